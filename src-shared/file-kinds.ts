@@ -55,6 +55,10 @@ const hasApi =
       (version) => typeof version === 'string' && group.test(version),
     )
 
+const isCompose = ({ top }: Sample): boolean =>
+  fieldsIn(top['services']).some((one) => hasAny(one, 'image', 'build', 'extends', 'command')) ||
+  (Array.isArray(top['include']) && !hasAny(top, 'stages', 'variables')) // GitLab's pipelines have it too
+
 /** Keys of a plan that lacks its version, and keys that tell other files from it. */
 const PLAN_KEYS = ['cluster', 'load', 'phases', 'timeline']
 const OTHER_KEYS = ['system', 'target', 'apiVersion', 'faults', 'client', 'run']
@@ -162,7 +166,7 @@ const foreignKinds: readonly FileKind[] = [
   },
   {
     name: message.reading.kinds.compose,
-    is: ({ top }) => fieldsIn(top['services']).some((one) => hasAny(one, 'image', 'build', 'extends', 'command')),
+    is: isCompose,
     advice: message.reading.advice.draft,
     page: 'services',
   },
@@ -258,6 +262,10 @@ export function wrongKindOf(text: string, wanted: Wanted): Message | null {
     ? message.reading.wrongKind(kind.name, wantedNames[wanted], what, page)
     : message.reading.cannotImport(kind.name, what, page)
 }
+
+/** Whether a file that was given as a description is a compose file instead. */
+export const isComposeFile = (text: string): boolean =>
+  !MARKS.description!.test(text.replace(/^\uFEFF/, '')) && isCompose(sampleOf(text.replace(/^\uFEFF/, '')))
 
 /** The pages for `adviceFor`. */
 const PAGES: Partial<Record<Wanted, string>> = {

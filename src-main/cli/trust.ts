@@ -1,10 +1,11 @@
 /** Asks before the commands of a system description run for the first time, after a change, or at another place. */
-import { dirname } from 'node:path'
+import { basename, dirname } from 'node:path'
 import type { Disclosure, SystemUse } from '@shared/api/systems'
 import { texts } from '@shared/languages'
 import { message } from '@shared/languages/message'
 import { translated } from '@shared/languages/translated'
 import type { Plan } from '@shared/plan/plan'
+import { asDescription } from '@shared/system/compose/files'
 import type { Description } from '@shared/system/description'
 import type { SettingTexts } from '@shared/system/sections/settings'
 import { visible } from '@shared/visible'
@@ -37,7 +38,7 @@ export async function trustedDescription(
   settingLabel?: (setting: string) => string,
 ): Promise<{ description: Description; home: string; settings: SettingTexts; file: string; text: string }> {
   const { file, isShipped } = systemFileNamed(name)
-  const text = readText(file)
+  const text = asDescription(basename(file), readText(file))
   const { description, problems } = parseSystem(text, dirname(file))
   if (!description) throw new BadPlan(name, problems, 'description')
   const { reviewed, ...found } = configure({ file, text, isShipped }, description, use, settingLabel)

@@ -16,6 +16,8 @@ import type { Plan } from '@shared/plan/plan'
 import { nearestWord } from '@shared/plan/reading/nearest'
 import { outlineOfSystem, outlineText } from '@shared/plan/sections/services'
 import { planDurationMs } from '@shared/plan/time/phases'
+import { asDescription } from '@shared/system/compose/files'
+import { withSurvey } from '@shared/system/compose/survey'
 import { descriptionFor, type FoundSystem, isFileReference, type Systems, withReferences } from '@shared/system/in-plan'
 import { type ParsedDescription, parseDescription, parsePart } from '@shared/system/parse'
 import type { FoundPart, OwnParts } from '@shared/system/sections/own-parts'
@@ -25,6 +27,8 @@ import { decodeText } from '@shared/text'
 import { readRegularFile, WRITTEN_BYTES_MAX } from '../output/read'
 import { inRoot } from '../setup/places.mjs'
 import { resourcePath } from './processes/paths'
+import { findProject } from './systems/described/loading/projects'
+import { readSurvey } from './systems/described/loading/surveys'
 
 export interface PlanFile {
   file: string
@@ -253,18 +257,21 @@ export function readOwnPart(reference: string, folder: string): FoundPart {
 }
 
 /**
- * Parses a description, whose services may use parts.
- * @param folder of its file, to which the paths of the team's own parts are relative; absent = it can't use any
+ * Parses a description, whose services may use parts. A compose project is as its stored survey has found it.
+ * @param folder of its file, to which the paths of own parts and compose files are relative; absent = it can't use any
  */
 export function parseSystem(text: string, folder?: string): ParsedDescription {
   if (folder === undefined) return parseDescription(text, shippedParts)
   const own: OwnParts = (reference) => readOwnPart(reference, folder)
-  return parseDescription(text, withOwnParts(shippedParts, own))
+  const parts = withOwnParts(shippedParts, own, (source) => findProject(source, folder))
+  const { description, problems } = parseDescription(text, parts)
+  const survey = description?.compose && readSurvey(description, folder)
+  return { description: survey ? withSurvey(description, survey) : description, problems }
 }
 
 export interface SystemFile {
   file: string
-  /** empty if it can't be used */
+  /** empty if it can't be used. For a compose file, it is the description that the file stands for */
   text: string
   found: FoundSystem
 }
@@ -288,7 +295,7 @@ function readReferenced(
   const file = systemPath(reference, folder)
   const refused = (problem: Message, suggestion: string | null) => ({ file, text: '', found: { problem, suggestion } })
   try {
-    const text = readDecoded(file)
+    const text = asDescription(basename(file), readDecoded(file))
     const { description, problems } = parse(text, dirname(file))
     const warnings = problems.map((one) => message.archive.file.warning(reference, one.line, one.message))
     if (description) return { file, text, found: { description, warnings } }

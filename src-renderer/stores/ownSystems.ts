@@ -9,6 +9,7 @@ import type { OwnSystemText, SystemExample } from '@shared/api/systems'
 import { asMessage } from '@shared/languages/message'
 import type { Problem } from '@shared/plan/plan'
 import { problemAt } from '@shared/plan/reading/syntax'
+import type { FoundProject } from '@shared/system/compose/found'
 import type { Description } from '@shared/system/description'
 import { completionsInDescription, helpInDescription } from '@shared/system/editing/assist'
 import { parseDescription } from '@shared/system/parse'
@@ -41,9 +42,11 @@ export const ownSystems = createStore('ownSystems', () => {
   const shippedParts = loadable('systems:parts')
   /** those that the text uses, as the engine has read them last */
   const ownParts = shallowRef<Record<string, FoundPart>>({})
+  const project = shallowRef<FoundProject | null>(null)
   const parts = withOwnParts(
     () => shippedParts.value.value ?? {},
     (reference) => ownParts.value[reference] ?? null,
+    () => project.value,
   )
 
   /** the open description, as it was read or saved last */
@@ -103,14 +106,15 @@ export const ownSystems = createStore('ownSystems', () => {
   // Text that was typed just before the window closes has not been checked yet.
   addEventListener('pagehide', check)
 
-  /** Reads the team's own parts again, and checks the text with them if they have changed. */
+  /** Reads the team's own parts and the compose project again, and checks the text with them if they have changed. */
   async function readParts(): Promise<void> {
     if (!file.value) return
     const asked = { id: file.value.id, text: text.value }
-    const result = await call('own-system:parts', asked)
-    if (!result.ok || file.value?.id !== asked.id || text.value !== asked.text) return
-    if (JSON.stringify(result.value) === JSON.stringify(ownParts.value)) return
-    ownParts.value = result.value
+    const [used, named] = await Promise.all([call('own-system:parts', asked), call('own-system:project', asked)])
+    if (!used.ok || !named.ok || file.value?.id !== asked.id || text.value !== asked.text) return
+    if (JSON.stringify([used.value, named.value]) === JSON.stringify([ownParts.value, project.value])) return
+    ownParts.value = used.value
+    project.value = named.value
     check()
     dispatch(state.value!.update({})) // the editor checks it too
   }

@@ -1,6 +1,7 @@
 /** The messages about systems that files describe. */
 import { z } from 'zod'
 import { textSchema } from '../languages/schema'
+import type { FoundProject } from '../system/compose/found'
 import type { FoundSystem } from '../system/in-plan'
 import type { FoundPart } from '../system/sections/own-parts'
 import type { Part } from '../system/sections/parts'
@@ -110,6 +111,12 @@ export const systemChannels = {
     by: 'files',
     request: z.object({ id, text: z.string().max(1024 * 1024) }),
     response: z.record(z.string(), z.custom<FoundPart>()),
+  },
+  /** the compose project that a text of this description names; null = it names none */
+  'own-system:project': {
+    by: 'files',
+    request: z.object({ id, text: z.string().max(1024 * 1024) }),
+    response: z.custom<FoundProject>().nullable(),
   },
   'own-systems:list': { by: 'files', request: z.object({}), response: z.array(ownSystem) },
   'own-system:read': { by: 'files', request: z.object({ id }), response: ownSystemText },

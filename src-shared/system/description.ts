@@ -5,7 +5,6 @@
 import { type Mixes, sendable } from '../plan/load/workload'
 import { UNNAMED } from '../plan/topology/service-names'
 import type { ClientProgram } from './client/program'
-import type { ServiceSurvey } from './compose/survey'
 import type { Body, NamedClient, NamedRequest, Trust } from './named/request'
 import type { KnownAs } from './sections/known-as'
 import type { Promises, Remedy } from './sections/promises'
@@ -77,8 +76,9 @@ export interface Description {
   }
 }
 
-/** The key `compose`. Paths are as written, and relative to the description. */
+/** The key `compose`. Paths are relative to the description. */
 export interface ComposeChoice {
+  /** with the override file that Compose would add */
   files: string[]
   profiles: string[]
   /** keys of the services that don't start */
@@ -108,6 +108,19 @@ export interface Composed {
   }
   /** what the compose file suggests. Its `calls` are all that are possible */
   expected: ServiceSurvey
+}
+
+/** What watching a service of a compose project has shown. */
+export interface ServiceSurvey {
+  /** those on which it listens */
+  ports: number[]
+  /** null = it listens on none */
+  mainPort: number | null
+  speaks: Service['speaks']
+  isStep: boolean
+  calls: string[]
+  /** a path whose GET was answered well */
+  page: string | null
 }
 
 export interface Service {

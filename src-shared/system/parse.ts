@@ -5,6 +5,7 @@ import type { Problem } from '../plan/plan'
 import { type Format, missing, readFormat } from '../plan/reading/format'
 import type { PlanMap } from '../plan/reading/map'
 import { readYaml } from '../plan/reading/yaml'
+import { readProject } from './compose/services'
 import { type Description, namedRequestsOf, type Service } from './description'
 import type { Trust } from './named/request'
 import { readKnownAs } from './sections/known-as'
@@ -35,6 +36,9 @@ const OF_NODES = [
   ...['ready', 'status', 'offers', 'knownAs', 'setup', 'loaders'],
 ]
 
+/** Each makes a description one of services. */
+const OF_SERVICES = ['services', 'compose']
+
 const FORMAT: Format = {
   key: 'system',
   version: 1,
@@ -42,7 +46,7 @@ const FORMAT: Format = {
   kind: 'description',
   keys: [
     ...['system', 'name', 'settings', 'rules', 'programs', 'readyWithin', ...OF_NODES],
-    ...['services', 'client', 'requests', 'lists', 'promises', 'remedies'],
+    ...['compose', 'services', 'client', 'requests', 'lists', 'promises', 'remedies'],
   ],
   bytesMax: 256 * 1024,
 }
@@ -63,8 +67,9 @@ export function parseDescription(written: string, parts: Parts = () => ({})): Pa
 /** Reads a description that services use. It has no services of its own, and needs no client. */
 export function parsePart(written: string): ParsedDescription {
   const { value, problems } = readFormat(written, FORMAT, (root) => {
-    if (!root.has('services')) return readCluster(root, true)
-    root.source.error('services', message.ownParts.hasServices, null, root.keyNode('services'))
+    const key = OF_SERVICES.find((one) => root.has(one))
+    if (key === undefined) return readCluster(root, true)
+    root.source.error(key, message.ownParts.hasServices, null, root.keyNode(key))
     return readCommon(root, [])
   })
   return { description: value, problems }
@@ -81,16 +86,19 @@ export function outlineOfDescription(written: string, parts: Parts): ReadText | 
 }
 
 function readDescription(root: PlanMap, parts: Parts): Description {
-  const read = root.has('services') ? readSystemOfServices(root, parts) : readCluster(root)
+  const read = OF_SERVICES.some((key) => root.has(key)) ? readSystemOfServices(root, parts) : readCluster(root)
   // Without its services, requests or settings, each promise and remedy would have a second error.
-  if (['services', 'requests', 'settings'].some((key) => root.source.isBroken(key))) return read
+  if ([...OF_SERVICES, 'requests', 'settings'].some((key) => root.source.isBroken(key))) return read
   const [requests, services] = [namedRequestsOf(read), read.services].map((all) => all.map(({ name }) => name))
   return { ...read, promises: readPromises(root, requests!, services!), remedies: readRemedies(root, read.settings) }
 }
 
-/** Reads what all descriptions have. The result has no nodes and no client yet. */
-function readCommon(root: PlanMap, ports: string[]): Description {
-  const name = root.read('name', fields.name) ?? ''
+/**
+ * Reads what all descriptions have. The result has no nodes and no client yet.
+ * @param usualName absent = it needs `name`
+ */
+function readCommon(root: PlanMap, ports: string[], usualName?: string): Description {
+  const name = root.read('name', usualName === undefined ? fields.name : { ...fields.name, initial: usualName }) ?? ''
   const settings = readSettings(root, ports)
   return {
     system: 1,
@@ -168,13 +176,21 @@ function readSystemOfServices(root: PlanMap, parts: Parts): Description {
   const { source } = root
   for (const key of OF_NODES.filter((one) => root.has(one)))
     source.error(key, message.services.description.besideServices(key), null, root.keyNode(key))
-  const common = readCommon(root, [])
-  const all = readServices(root, common, parts)
+  const project = root.has('compose') ? readProject(root, parts) : undefined
+  if (project === null) return readCommon(root, [], '')
+  const common = readCommon(root, [], project?.name)
+  const all = readServices(root, common, parts, project)
   if (!source.isBroken('services') && all.every(({ kind }) => kind === 'worker' || kind === 'step'))
     source.error('services', message.workers.description.noServer, null, root.keyNode('services'))
   // Without the services, every request would have a second error.
   if (source.isBroken('services')) return common
-  const targets = all.map(({ name, kind, calls }) => ({ name, kind, calls: calls.map(({ to }) => to) }))
+  const entries = project?.entriesAmong(all) ?? []
+  const targets = all.map(({ name, kind, calls }) => ({
+    name,
+    kind,
+    calls: calls.map(({ to }) => to),
+    isEntry: entries.includes(name),
+  }))
   const client = readNamedRequests(root, { source, nodes: [], known: knownNames(common) }, targets)
   const steps = all.filter(({ kind }) => kind === 'step')
   const lasting = all.filter(({ kind }) => kind !== 'step')
@@ -187,7 +203,8 @@ function readSystemOfServices(root: PlanMap, parts: Parts): Description {
     return { ...service, speaks, description } satisfies Service
   })
   const nodes = services.flatMap(({ description }) => description.nodes)
-  return { ...common, nodes, services, steps, client }
+  const whole = { ...common, nodes, services, steps, client }
+  return project?.complete(whole) ?? whole
 }
 
 /** Lets `ready` use HTTPS, and accept the same certificates as the clients. */

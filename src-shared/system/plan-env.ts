@@ -48,7 +48,7 @@ export function splitShortPath(path: string): [service: string, name: string] | 
   return match && [match[1]!, match[2]!]
 }
 
-/** Returns the variables of the services that the lab starts with the user's command, as the description has them. */
+/** Returns the variables of the services that the lab starts with the user's command or as containers, as the description has them. */
 export const variablesOf = (whole: Description): PlanEnv =>
   Object.fromEntries(
     servicesAndSteps(whole)
@@ -96,6 +96,8 @@ export function problemWith(description: Description, service: string, name: str
   if (!services.includes(service))
     return { problem: say.noService(service, services), suggestion: nearestWord(service, services), place: 'service' }
   const names = Object.keys(declared[service]!)
+  if (serviceNamed(description, service).composed?.secretVariables.includes(name))
+    return { problem: message.composed.secretVariable(service, name), suggestion: null, place: 'name' }
   if (!names.includes(name))
     return { problem: say.noVariable(service, name), suggestion: nearestWord(name, names), place: 'name' }
   if (isFixed(description, service, name)) return { problem: say.fixed(service, name), suggestion: null, place: 'name' }

@@ -5,12 +5,10 @@
 import { isSecretName, SCHEME } from '@shared/system/texts/secret-names'
 import { BUILT_IN, type Body, type KeptFrom, type NamedRequest, placeholdersOf } from '@shared/system/named/request'
 import { namesIn } from '@shared/system/texts/placeholders'
-import type { Secrets } from '@shared/system/texts/secrets'
+import { type Secrets, TOO_COMMON } from '@shared/system/texts/secrets'
 import { jsonOf } from '@shared/text'
 import { valueText, type Value } from './template'
 
-/** Hiding a value such as the session `12`, or that of `refresh=true`, would garble a log. */
-const TOO_COMMON = /^(?:.{0,3}|true|false|null|none)$/i
 /** Names beyond those that a draft turns into variables. Their words are joined by `_`. */
 const CREDENTIAL =
   /passw|(?:^|_)(?:pwd?|pin|otp|totp|passcode|jwt|bearer|auth|authorization|authentication|cookies?|csrf|xsrf|signature|refresh|sid)$|sess(?:ion)?_?(?:id|key)?$|(?:auth|license|subscription|app|client)_?key$/

@@ -3,6 +3,7 @@ import { archive } from './archive'
 import { causeNames, remedies, remediesAfterwards, remediesWithoutRaft } from './causes'
 import { checkups } from './checkups'
 import { commands } from './commands'
+import { composed } from './composed'
 import { configurations } from './configurations'
 import { containerEngine } from './container-engine'
 import { containerNodes } from './container-nodes'
@@ -89,6 +90,7 @@ export const texts = {
   causeNames,
   checkups,
   commands,
+  composed,
   configurations,
   containerEngine,
   containerNodes,

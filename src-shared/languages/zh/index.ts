@@ -4,6 +4,7 @@ import { archive } from './archive'
 import { causeNames, remedies, remediesAfterwards, remediesWithoutRaft } from './causes'
 import { checkups } from './checkups'
 import { commands } from './commands'
+import { composed } from './composed'
 import { configurations } from './configurations'
 import { containerEngine } from './container-engine'
 import { containerNodes } from './container-nodes'
@@ -88,6 +89,7 @@ export const texts: typeof en.texts = {
   causeNames,
   checkups,
   commands,
+  composed,
   configurations,
   containerEngine,
   containerNodes,

@@ -3,7 +3,7 @@
  * survey finds that out by watching the project, and completes the description.
  */
 import { z } from 'zod'
-import { type Description, type Service, type ServiceCall, servicesAndSteps } from '../description'
+import { type Description, type Service, type ServiceCall, servicesAndSteps, type ServiceSurvey } from '../description'
 import type { NamedClient, NamedRequest } from '../named/request'
 import { MAIN_PORT } from '../sections/services'
 import { withoutPlaceholders } from '../texts/names'
@@ -18,19 +18,17 @@ export const surveySchema = z.object({
     z.string(),
     z.object({
       ports: z.array(port),
-      /** null = it listens on none */
       mainPort: port.nullable(),
       speaks: z.enum(['http', 'tcp']),
       isStep: z.boolean(),
       calls: z.array(z.string()),
-      /** a path whose GET was answered well */
       page: z.string().nullable(),
-    }),
+    }) satisfies z.ZodType<ServiceSurvey>,
   ),
 })
 
 export type Survey = z.infer<typeof surveySchema>
-export type ServiceSurvey = Survey['services'][string]
+export type { ServiceSurvey }
 
 /**
  * Returns a description with `compose` as a survey has found it. What the description says stays. A service that the
@@ -52,6 +50,7 @@ export function withLinksOf(
   description: Description,
   planned: readonly { name: string; calls: string[] }[],
 ): Description {
+  if (!description.compose) return description
   const services = description.services.map((service) => {
     const calls = planned.find(({ name }) => name === service.name)?.calls
     return calls ? withCalls(service, calls, description.services) : service
@@ -134,7 +133,7 @@ const pageRequest = (service: string, path: string): NamedRequest => ({
   after: [],
   http: { method: 'GET', path: withoutPlaceholders(path), headers: {}, basicAuth: null },
   body: null,
-  ok: [[200, 399]],
+  ok: [[200, 299]],
   redirect: null,
   contains: [],
   has: [],

@@ -1,7 +1,7 @@
 /** Joins the services of several files, and the commands that the user has named, into one list. */
 import { FaultlineError } from '../../failure'
 import { message } from '../../languages/message'
-import { serviceName } from './links'
+import { serviceName } from '../sections/services'
 import { DRAFTED_MAX, type DraftService } from './types'
 
 /**

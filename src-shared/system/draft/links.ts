@@ -1,6 +1,6 @@
 /** Turns the addresses in a draft's commands and variables into links between its services, and hides its secrets. */
 import { message } from '../../languages/message'
-import { isReserved } from '../sections/services'
+import { serviceName } from '../sections/services'
 import { companionsOf, type Link, withLinkedFields, withLinkedOptions, withLinkedUrls } from './addresses'
 import { filledLine } from './commands'
 import { type KnownPart, partKnownAs, partOf } from './known-parts'
@@ -13,15 +13,6 @@ const say = message.drafts.doubts
 export const LOCAL_HOSTS = ['localhost', '127.0.0.1', '0.0.0.0', '[::1]', 'host.docker.internal']
 /** Such a variable has an address that browsers use, so no server has to listen there. */
 const FOR_BROWSERS = /^(?:APP|BASE|ROOT|SITE|WEB|NEXTAUTH)_URL$|PUBLIC|ORIGIN|CORS|FRONTEND|REDIRECT|CALLBACK/
-
-/** Returns the name of a service in a description, which allows fewer characters than other tools. */
-export function serviceName({ name }: Pick<DraftService, 'name'>): string {
-  const word = name
-    .replace(/\W+/g, '_')
-    .replace(/^(?![A-Za-z])/, 's')
-    .replace(/^(.{10}).{2,}(.{19})$/, '$1_$2') // long names often differ only at their ends
-  return isReserved(word) ? `${word}_service` : word
-}
 
 /** Returns the service at an address, as a container or as this computer sees it. */
 export const serviceAt = (services: readonly DraftService[], host: string, port: number): DraftService | undefined =>

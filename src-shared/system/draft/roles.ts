@@ -1,5 +1,5 @@
 /** Guesses what the services of a draft are for: steps, workers, and the one that users talk to. */
-import { serviceName } from './links'
+import { serviceName } from '../sections/services'
 import { portOptionsIn } from './own-port'
 import type { DraftService } from './types'
 

@@ -1,10 +1,10 @@
 /** Makes one system of the services that the readers have found: it links them, and says how each of them runs. */
 import { message } from '../../languages/message'
 import type { Message } from '../../languages/text'
-import { SERVICES_MAX } from '../sections/services'
+import { serviceName, SERVICES_MAX } from '../sections/services'
 import { withoutAssignments, withShell } from './commands'
 import { type KnownPart, partOf } from './known-parts'
-import { linkFrom, serviceAt, serviceName } from './links'
+import { linkFrom, serviceAt } from './links'
 import { portOptionsIn, portVariablesOf, useOwnPort } from './own-port'
 import { entrance, looksLikeStep, looksLikeWorker, workersAmong } from './roles'
 import { hidden } from './secrets'

@@ -10,6 +10,7 @@ const { after, logs } = message.workers.description
 const help = message.keyHelp.description
 const { answers, host, defaultDelay, ...canned } = message.thirdParties.description.help
 
+const { compose, ...choice } = message.composed.help
 const { setup, loaders, seed, password, neededFor } = message.parts.help
 const { http, headers, body, basicAuth } = request
 const ask = { port, http, headers, body, send: help.send }
@@ -17,7 +18,8 @@ const { children, unprivileged, offers, knownAs, promises, remedies, write, read
 
 /** The keys of the maps whose path, without the indexes of lists, matches the pattern. */
 const MAPS: [path: RegExp, keys: Record<string, Text>][] = [
-  [/^$/, { ...top, nodes, children, unprivileged, offers, knownAs, setup, loaders, promises, remedies }],
+  [/^$/, { ...top, compose, nodes, children, unprivileged, offers, knownAs, setup, loaders, promises, remedies }],
+  [/^compose$/, choice],
   [/^services\.\w+$/, { ...service, after, password, seed, answers, host, delay: defaultDelay }],
   [/^services\.\w+\.answers\.[^.]+$/, canned],
   [/^requests\.[\w-]+$/, request],

@@ -5,7 +5,7 @@ import { described, integer, text } from '../../plan/reading/field'
 import type { PlanMap } from '../../plan/reading/map'
 import { nearestWord } from '../../plan/reading/nearest'
 import { writtenText } from '../../plan/reading/source'
-import type { Address, Service } from '../description'
+import { type Address, isContainer, type Service } from '../description'
 import { normalHost } from '../host-names'
 import { oneOrMore } from '../named/expected'
 
@@ -59,7 +59,7 @@ const fixedPort = integer({ help: say.help.fixedPort, min: 1, max: 65_535 })
 
 /**
  * Reads `calls`: the port at which a service was told to reach each of the others. A list names services that it calls by
- * their own HTTPS address, and their port is null.
+ * their own HTTPS address, or any that a container calls. Their port is null.
  *
  * @param withOrigin the services that have such an address
  */
@@ -71,12 +71,14 @@ export function readCalls(
 ): Map<string, number | null> {
   const others = services.filter((name) => name !== caller.name)
   const node = map.node('calls')
-  if (!isSeq(node) && writtenText(node) === null) return readFixedPorts(map, caller, others)
+  if (!isSeq(node) && writtenText(node) === null && !isContainer(caller)) return readFixedPorts(map, caller, others)
   const names = oneOrMore(map, 'calls').flatMap((item) => {
     const name = writtenText(item.node)
-    if (name !== null && withOrigin.includes(name) && !caller.at) return [name]
+    if (name !== null && (isContainer(caller) ? others : withOrigin).includes(name) && !caller.at) return [name]
     const example = `{ ${name ?? 'db'}: 15432 }`
-    if (name === null || others.includes(name))
+    if (name === null && isContainer(caller))
+      map.source.error(item.path, message.composed.read.callsAreNames, `[${others[0] ?? 'db'}]`, item.node)
+    else if (name === null || others.includes(name))
       map.source.error(map.at('calls'), say.callsNeedPorts(described(node)), example, node)
     else map.source.error(item.path, say.unknownService(name, others), nearestWord(name, others), item.node)
     return []

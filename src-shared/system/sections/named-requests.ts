@@ -33,6 +33,8 @@ export interface RequestTarget {
   kind: Service['kind']
   /** names of the services that it calls */
   calls: readonly string[]
+  /** whether users come in here; absent = the calls decide */
+  isEntry?: boolean
 }
 
 const { help, read: say } = message.requests
@@ -70,7 +72,7 @@ export function readNamedRequests(
   const { source } = root
   const client = root.map('client', { known: [...CLIENT_KEYS, ...(services.length === 0 ? ['node', 'port'] : [])] })
   const written = root.openMap('requests') ?? new PlanMap(source, 'requests')
-  if (written.keys.length === 0 && !source.isBroken('requests'))
+  if (written.keys.length === 0 && !root.has('compose') && !source.isBroken('requests'))
     missing(root, 'requests', help.requests, 'requests: { home: GET / }')
 
   const own = names.known.filter((name) => ![...OF_NODE, ...ports].includes(name.split('.')[0]!))
@@ -207,7 +209,8 @@ function readService(map: PlanMap, targets: readonly RequestTarget[]): string | 
     ? uncalled
     : services.filter((one) => !isCalledBy(one.kind === 'nodes' ? targets : services, one))
   const callers = entries.filter(({ calls }) => calls.length > 0)
-  const candidates = [callers, entries, services].find((some) => some.length > 0)!.map(({ name }) => name)
+  const marked = services.filter(({ isEntry }) => isEntry)
+  const candidates = [marked, callers, entries, services].find((some) => some.length > 0)!.map(({ name }) => name)
   if (candidates.length > 1) map.source.error(map.at('to'), say.whichService(candidates), `to: ${candidates[0]}`)
   return candidates[0]!
 }

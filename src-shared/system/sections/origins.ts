@@ -4,7 +4,7 @@
  */
 import { message } from '../../languages/message'
 import type { PlanMap } from '../../plan/reading/map'
-import { type Address, forAll, isApplication, type Service } from '../description'
+import { type Address, forAll, isApplication, isContainer, type Service } from '../description'
 
 const say = message.thirdParties.description
 
@@ -21,8 +21,9 @@ export const originOf = ({ at, canned }: Service): Address | null => canned?.hos
 export const originText = ({ host, port }: Address): string =>
   `https://${host.includes(':') ? `[${host}]` : host}${port === 443 ? '' : `:${port}`}`
 
-/** Whether the lab starts a service with a command of the user, and so can give it variables. */
-export const takesVariables = (service: Service): boolean => isApplication(service) && !service.at && !service.canned
+/** Whether the lab starts a service with a command of the user, and so can give it the variables of the HTTPS proxy. */
+export const takesVariables = (service: Service): boolean =>
+  isApplication(service) && !isContainer(service) && !service.at && !service.canned
 
 /**
  * Whether a service gets the lab's HTTPS proxy. Beside a stand-in, all do: one that lacks the link would otherwise reach
@@ -42,6 +43,8 @@ export function linkOrigins(services: readonly Service[], maps: ReadonlyMap<stri
     for (const caller of callers) {
       const { path } = maps.get(caller.name)!
       if (caller.at) map.source.error(path, say.noProxy(caller.name), `\${${called.name}.url}`)
+      else if (isContainer(caller))
+        map.source.error(path, message.composed.read.noProxy(caller.name, called.name), `\${${called.name}.url}`)
       else if (!origin && !map.source.isBroken(map.path))
         map.source.error(path, say.noOrigin(called.name), `\${${called.name}.url}`)
     }

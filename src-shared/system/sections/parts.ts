@@ -4,6 +4,7 @@ import { choice, text } from '../../plan/reading/field'
 import type { PlanMap } from '../../plan/reading/map'
 import { writtenText } from '../../plan/reading/source'
 import { replicaIds } from '../../plan/topology/services'
+import type { Projects } from '../compose/found'
 import { type ByNode, type Description, type Service, serviceOfNodes } from '../description'
 import { isFileReference } from '../in-plan'
 import { fill, knownNames } from '../texts/placeholders'
@@ -23,9 +24,12 @@ export interface Parts {
   (): Readonly<Record<string, Part | null>>
   /** absent = the description has no folder */
   own?: OwnParts
+  /** absent = the description has no folder */
+  project?: Projects
 }
 
-export const withOwnParts = (shipped: Parts, own: OwnParts): Parts => Object.assign(() => shipped(), { own })
+export const withOwnParts = (shipped: Parts, own: OwnParts, project?: Projects): Parts =>
+  Object.assign(() => shipped(), { own, ...(project && { project }) })
 
 /** Returns null after reporting a problem. */
 export function readPart(name: string, map: PlanMap, whole: Description, parts: Parts): Service | null {

@@ -3,12 +3,20 @@ import { isMap, isSeq, type Node } from 'yaml'
 import { message } from '../../languages/message'
 import { choice, described, integer, text } from '../../plan/reading/field'
 import { missing } from '../../plan/reading/format'
-import { openMap, type PlanMap, valuesIn } from '../../plan/reading/map'
+import { openMap, PlanMap, valuesIn } from '../../plan/reading/map'
 import { nearestWord } from '../../plan/reading/nearest'
 import { writtenText } from '../../plan/reading/source'
 import { reservedNames } from '../../plan/targets/targets'
 import { replicaIds, REPLICAS_MAX } from '../../plan/topology/services'
-import { type ByNode, type Description, forAll, type Service, type ServiceCall, type Value } from '../description'
+import {
+  type ByNode,
+  type Description,
+  forAll,
+  isContainer,
+  type Service,
+  type ServiceCall,
+  type Value,
+} from '../description'
 import { assignmentsOf } from '../texts/command'
 import { knownNames, namesIn } from '../texts/placeholders'
 import { type Names, readCommand, readText } from '../texts/texts'
@@ -35,6 +43,15 @@ const PLACEHOLDERS = ['id', 'number', 'dir', 'home', 'env', 'address', MAIN_PORT
 /** Whether a target, a placeholder or the default client group has this name, so that no service can. */
 export const isReserved = (name: string): boolean => [...reservedNames, ...PLACEHOLDERS, 'client'].includes(name)
 
+/** Returns our name for a service of another tool, since ours have fewer characters. */
+export function serviceName({ name }: { name: string }): string {
+  const word = name
+    .replace(/\W+/g, '_')
+    .replace(/^(?![A-Za-z])/, 's')
+    .replace(/^(.{10}).{2,}(.{19})$/, '$1_$2') // long names often differ only at their ends
+  return isReserved(word) ? `${word}_service` : word
+}
+
 const KEYS = {
   run: [
     'replicas',
@@ -57,6 +74,8 @@ const KEYS = {
 } as const
 type Kind = keyof typeof KEYS
 const KINDS = Object.keys(KEYS) as Kind[]
+/** An entry without a kind adjusts the container of its name. */
+const OF_CONTAINERS = ['replicas', 'env', 'port', 'calls', 'speaks', 'ready', 'readyWithin', 'once', 'after']
 const ALL_KEYS = [...new Set([...KINDS, ...Object.values(KEYS).flat()])]
 
 const fields = {
@@ -65,13 +84,24 @@ const fields = {
   cwd: text({ help: say.help.cwd, maxLength: 1_000 }),
 }
 
+/** The compose project of a description, as far as `services` is concerned. */
+export interface Containers {
+  /** our names of its services */
+  names: readonly string[]
+  /** Completes any service of the description, before the links and the order of the start are known. */
+  adopt(service: Service, map: PlanMap): Service
+}
+
+/** Whether an entry of `services` says how it runs. Otherwise it is a container. */
+export const hasKind = (map: PlanMap): boolean => KINDS.some((kind) => map.has(kind))
+
 /**
  * Returns the services and the steps.
  *
  * @param whole the description so far, whose settings and programs apply to all services
  */
-export function readServices(root: PlanMap, whole: Description, parts: Parts): Service[] {
-  const maps = openServices(root, whole)
+export function readServices(root: PlanMap, whole: Description, parts: Parts, containers?: Containers): Service[] {
+  const maps = openServices(root, whole, containers?.names ?? [])
   const used = new Map(
     [...maps].flatMap(([name, map]) => (map.has('use') ? [[name, readPart(name, map, whole, parts)] as const] : [])),
   )
@@ -82,7 +112,8 @@ export function readServices(root: PlanMap, whole: Description, parts: Parts): S
   ])
   const unknown = [...used].flatMap(([name, part]) => (part === null ? [name] : []))
   const services = [...maps].flatMap(([name, map]) => {
-    const service = used.has(name) ? used.get(name) : readOwn(name, map, whole, addresses, unknown)
+    const read = used.has(name) ? used.get(name) : readOwn(name, map, whole, addresses, unknown)
+    const service = read && (containers?.adopt(read, map) ?? read)
     return service ? [{ ...service, description: { ...service.description, offers: offers.get(name)! } }] : []
   })
   const withOrigin = services.filter(originOf).map(({ name }) => name)
@@ -99,15 +130,15 @@ export function readServices(root: PlanMap, whole: Description, parts: Parts): S
   return services
 }
 
-/** Opens the map of each service that has a valid name, and one of `run`, `use`, `at` and `answers`. */
-function openServices(root: PlanMap, { settings }: Description): Map<string, PlanMap> {
+/** Opens the map of each service that has a valid name, and one of `run`, `use`, `at` and `answers` or else a container. */
+function openServices(root: PlanMap, { settings }: Description, containers: readonly string[]): Map<string, PlanMap> {
   const { source } = root
   const all = root.openMap('services')
   const names = all?.keys ?? []
-  if (names.length === 0 && !source.isBroken('services'))
+  if (names.length + containers.length === 0 && !source.isBroken('services'))
     source.error('services', say.none, 'web: { run: node server.js }')
   if (names.length > SERVICES_MAX) source.error('services', say.tooMany(SERVICES_MAX))
-  const maps = new Map<string, PlanMap>()
+  const maps = new Map(containers.map((name) => [name, new PlanMap(source, `services.${name}`)]))
   for (const name of names.slice(0, SERVICES_MAX)) {
     const [path, node, key] = [all!.at(name), all!.node(name), all!.keyNode(name)]
     const mended = name.replace(/\W+/g, '_').replace(/^[^A-Za-z]+/, '')
@@ -124,7 +155,12 @@ function openServices(root: PlanMap, { settings }: Description): Map<string, Pla
       source.error(`${path}.${word}`, message.planSyntax.map.unknownKey(word), ELSEWHERE[word]!, written.get(word))
     const map = openMap(source, path, node, { known: ALL_KEYS, ignored: new RegExp(`^(x-.*|${other.join('|')})$`) })!
     const [kind, second] = KINDS.filter((one) => map.has(one))
-    if (kind === undefined) missing(map, 'run', say.help.run, 'run: node server.js')
+    const near = nearestWord(name, containers)
+    if (kind === undefined && containers.includes(name))
+      for (const word of map.keys.filter((one) => !OF_CONTAINERS.includes(one)))
+        source.error(map.at(word), message.composed.read.notOfContainer(word, name), null, map.keyNode(word))
+    else if (kind === undefined && near !== null) source.error(path, message.composed.read.noContainer(name), near, key)
+    else if (kind === undefined) missing(map, 'run', say.help.run, 'run: node server.js')
     else if (second !== undefined) source.error(map.at(second), say.oneKind(kind, second))
     else
       for (const word of map.keys.filter((one) => one !== kind && !(KEYS[kind] as readonly string[]).includes(one)))
@@ -196,7 +232,7 @@ function readOwn(
   const { at, scheme } = map.has('at') ? readAddress(map) : { at: null, scheme: null }
   const { kind, port: written } = readKind(map, ready)
   const port = written ?? (kind === 'server' ? portIn(run[name], env) : null)
-  if (port !== null && at === null && (replicas > 1 || replicasFrom !== null))
+  if (port !== null && map.has('run') && (replicas > 1 || replicasFrom !== null))
     source.error(map.at('replicas'), say.replicasOnOnePort(port), 'PORT: ${port}')
   for (const [key, other] of [
     ['stop', 'start'],
@@ -302,7 +338,7 @@ function callsOf(
     if (caller.at && !fixed.has(name) && !map.source.isBroken(map.at('calls')))
       map.source.error(map.at('calls'), say.needsFixedPort(caller.name, name), `calls: { ${name}: 15432 }`)
     const each = [...new Set(forms.flatMap((form) => portsBehind(form, description)))]
-    const isByName = fixed.get(name) === null || forms.includes(ORIGIN)
+    const isByName = (fixed.get(name) === null && !isContainer(caller)) || forms.includes(ORIGIN)
     return [{ to: name, port: fixed.get(name) ?? null, each, isByName }]
   })
 }

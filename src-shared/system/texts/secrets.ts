@@ -10,6 +10,9 @@ const PLACEHOLDER = /\$\{[\w.-]{1,100}\}/y
 /** Once there is no room for more secrets, all such words are removed. */
 const LIKE_A_TOKEN = /[\w.~+%=-]{16,}/g
 
+/** Hiding a value such as the session `12`, or that of `refresh=true`, would garble a log. */
+export const TOO_COMMON = /^(?:.{0,3}|true|false|null|none)$/i
+
 /** Returns the variable of a placeholder such as `env.TOKEN`; null for any other name. */
 export const variableOf = (name: string): string | null => /^env\.([A-Za-z_]\w*)$/.exec(name)?.[1] ?? null
 

@@ -4,7 +4,7 @@ import { jsonOf } from '../../../text'
 import { pathIn } from '../paths'
 import { isSecret } from '../secrets'
 import { interpolate, type Lookup, nameAndValue, standIn } from '../variables'
-import type { Build, Mount } from './project'
+import type { Build, Mount } from '../../compose/project'
 
 /** Words, or a line that a shell runs. */
 export type Command = string[] | string

@@ -2,7 +2,7 @@
 import { folderOf, nameOf, pathBelow, pathIn } from '../paths'
 import type { DraftSource } from '../types'
 import type { Image } from './dockerfile'
-import type { Container, Mount } from './project'
+import type { Container, Mount } from '../../compose/project'
 
 /** The official images of databases run the scripts in this folder at their first start. */
 const INIT_FOLDER = '/docker-entrypoint-initdb.d'

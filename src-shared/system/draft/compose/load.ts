@@ -5,17 +5,14 @@
 import { message } from '../../../languages/message'
 import type { Message } from '../../../languages/text'
 import { jsonOf } from '../../../text'
+import { overridesOf } from '../../compose/files'
+import { type ComposeProject, projectOf } from '../../compose/project'
 import { folderOf, nameOf } from '../paths'
 import type { DraftSource } from '../types'
 import { firstReading, type Variables, withStandIns } from '../variables'
-import { type ComposeProject, projectOf } from './project'
 import { type ComposeFile, type Resolution, resolveProject } from './resolve'
 
 const say = message.drafts.leftOut
-
-const USUAL_NAME = /^(?:docker-)?compose\.ya?ml$/
-/** in the order in which Compose looks for them */
-const OVERRIDES = ['compose', 'docker-compose'].flatMap((name) => [`${name}.override.yml`, `${name}.override.yaml`])
 
 export const isCompose = (text: string): boolean =>
   /^\s*\{/.test(text)
@@ -31,7 +28,7 @@ export function withComposeFilesJoined(sources: readonly DraftSource[]): DraftSo
 /** @throws FaultlineError `usage` for a file that is not valid, or that expands beyond the limit */
 export function loadProject(source: DraftSource): Pick<Resolution, 'project' | 'cut' | 'leftOut'> {
   const { further = [], compose } = source
-  const beside = USUAL_NAME.test(source.name) ? overrideBeside(source) : null
+  const beside = overrideBeside(source)
   const files: (ComposeFile & { path?: string | undefined })[] = [source, ...further]
   if (beside && further.length === 0) files.push(beside)
   const input = { files, name: nameOf(folderOf(source.path ?? 'project/file')), read: source.read }
@@ -58,7 +55,7 @@ export function loadProject(source: DraftSource): Pick<Resolution, 'project' | '
 }
 
 function overrideBeside(source: DraftSource): (ComposeFile & { path: string }) | null {
-  for (const name of OVERRIDES) {
+  for (const name of overridesOf(source.name)) {
     const text = source.read(name)
     if (text !== null) return { name, text, path: name }
   }

@@ -16,7 +16,7 @@ import {
   variablesIn,
 } from '../variables'
 import { isCut, longForm } from './long-form'
-import { type ComposeProject, projectOf } from './project'
+import { type ComposeProject, projectOf } from '../../compose/project'
 import { isMapping, type Mapping, mapValues, merged, settled, type Value, valuesIn } from './values'
 
 const { leftOut: say, problems } = message.drafts

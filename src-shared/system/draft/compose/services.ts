@@ -4,15 +4,15 @@ import type { Message } from '../../../languages/text'
 import { ACCOUNT } from '../../sections/known-as'
 import { isSecretName } from '../../texts/secret-names'
 import { lineOf, needsShell } from '../commands'
-import { type KnownPart, partKnownAs } from '../known-parts'
-import { isOutside, isRemote, nameOf, pathBelow, pathIn } from '../paths'
+import { imageName, type KnownPart, partKnownAs } from '../known-parts'
+import { isOutside, isRemote, pathBelow, pathIn } from '../paths'
 import { withoutSecretSettings } from '../secrets'
 import { type DraftService, draftService, type DraftSource, type Findings } from '../types'
 import { asDescribed, describedVariables, expansionLimit } from '../variables'
 import { type Command, type Image, imageOf } from './dockerfile'
 import { ContainerFiles, isInitScript } from './files'
 import { loadProject } from './load'
-import type { ComposeProject, Container } from './project'
+import type { ComposeProject, Container } from '../../compose/project'
 
 const { doubts: say, leftOut: omitted } = message.drafts
 
@@ -77,9 +77,6 @@ function imageBuiltFor({ build }: Container, source: DraftSource, count: (chars:
   count(text?.length ?? 0)
   return text === null ? null : imageOf(text, build, count)
 }
-
-/** Returns `redis` for `docker.io/library/redis:7`. */
-const imageName = (image: string | null): string => nameOf(image ?? '').split(/[:@]/)[0]!
 
 /** Returns a service that already runs, with all that holds however it runs. */
 function serviceOf({ container, image }: Inside, isStep: boolean): DraftService {

@@ -11,6 +11,7 @@ import { FaultlineError, writingTo } from '@shared/failure'
 import { texts } from '@shared/languages'
 import { message } from '@shared/languages/message'
 import { asYaml, valueAt } from '@shared/plan/editing/edit'
+import type { FoundProject, Projects } from '@shared/system/compose/found'
 import { parseDescription } from '@shared/system/parse'
 import type { FoundPart, OwnParts } from '@shared/system/sections/own-parts'
 import { withOwnParts } from '@shared/system/sections/parts'
@@ -20,6 +21,7 @@ import { replaceFile, unusedPath, writeNew } from '../../../../output/write'
 import { fileErrorText, readOwnPart, readTextFile, sha256Of, shippedParts, systemPath } from '../../../plans'
 import type { DataFolder } from '../../../processes/paths'
 import { draftNameOf, draftSourceAt } from './draft-source'
+import { findProject } from './projects'
 
 const LISTED_MAX = 50
 const FILE_NAME = 'system.yaml'
@@ -53,6 +55,18 @@ export class SystemLibrary {
     const [folder, found] = [dirname(this.pathOf(id)), {} as Record<string, FoundPart>]
     const own: OwnParts = (reference) => (found[reference] ??= readOwnPart(reference, folder))
     parseDescription(text, withOwnParts(shippedParts, own))
+    return found
+  }
+
+  /** The same for its compose project; null = it names none. */
+  projectOf(id: string, text: string): FoundProject | null {
+    const folder = dirname(this.pathOf(id))
+    let found: FoundProject | null = null
+    const project: Projects = (source) => (found = findProject(source, folder))
+    parseDescription(
+      text,
+      withOwnParts(shippedParts, () => null, project),
+    )
     return found
   }
 

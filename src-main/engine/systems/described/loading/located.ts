@@ -8,6 +8,7 @@ import type { Mixes } from '@shared/plan/load/workload'
 import type { Plan } from '@shared/plan/plan'
 import { nearestWord } from '@shared/plan/reading/nearest'
 import type { Search } from '@shared/plan/variants/run-comparison'
+import { withLinksOf } from '@shared/system/compose/survey'
 import { type Description, withSendable } from '@shared/system/description'
 import { isFileReference } from '@shared/system/in-plan'
 import { entriesOf, problemWith, withEnv } from '@shared/system/plan-env'
@@ -37,8 +38,9 @@ export async function locateDescribed(
   otherFolders: string[]
 }> {
   const { reference } = described!
-  const { text, reviewed, ...options } = descriptionFor(described!)
-  const { description } = options
+  const { text, reviewed, ...configured } = descriptionFor(described!)
+  const description = withLinksOf(configured.description, services)
+  const options = { ...configured, description }
   if (!mayRun(dataFolder(), reviewed)) {
     const { file } = reviewed
     const newValues = newValuesIn(dataFolder(), reviewed)

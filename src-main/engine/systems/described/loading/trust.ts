@@ -26,14 +26,15 @@ export interface Reviewed {
 }
 
 /**
- * Adds to the text of a description what else decides which code runs: its own parts, the names of its seed files, and
- * a plan's free texts for variables.
+ * Adds to the text of a description what else decides which code runs: its own parts, the names of its seed files, its
+ * compose project, and a plan's free texts for variables.
  */
 export function reviewedOf(own: Reviewed, description: Description, env?: PlanEnv): Reviewed {
   const including = (more: readonly unknown[]): Reviewed =>
     more.length === 0 ? own : { file: own.file, text: `${own.text}\0${JSON.stringify(more)}`, isShipped: false }
   const seeds = description.services.flatMap((service) => seedNamesOf(service, dirname(resolve(own.file))))
   const parts = [...ownFilesOf(description).map(({ version }) => version), ...seeds]
+  if (description.compose) parts.push(description.compose.version)
   const values = Object.entries(freeTextsIn(description, env))
   if (values.length === 0) return including(parts)
   const variables = values.map(([path]) => visible(path))

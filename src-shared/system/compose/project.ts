@@ -1,10 +1,10 @@
 /**
  * A compose project after it has been resolved: no variables, includes or short forms are left. `projectOf` reads what
- * `docker compose config --format json` prints, and `resolve.ts` produces the same form.
+ * `docker compose config --format json` prints, and `../draft/compose/resolve.ts` produces the same form.
  */
 import { z } from 'zod'
-import { pathIn } from '../paths'
-import type { Variables } from '../variables'
+import { pathIn } from '../draft/paths'
+import type { Variables } from '../draft/variables'
 
 /** Its services in the active profiles. Paths on this computer begin in the folder of its first file. */
 export type ComposeProject = Container[]
@@ -22,6 +22,9 @@ export interface Container {
   /** its name, and the others by which containers reach it */
   hosts: string[]
   isOnHostNetwork: boolean
+  networks: string[]
+  /** the service whose network it uses instead of its own */
+  sharesNetworkOf: string | null
   /** TCP only, from `ports` and `expose` */
   ports: { target: number; published: number | null }[]
   dependsOn: { name: string; mustComplete: boolean }[]
@@ -122,6 +125,8 @@ function containerOf(name: string, service: Service, whole: Resolved, linkedAs: 
     environment: service.environment,
     hosts: [...new Set(hosts)].filter((host): host is string => Boolean(host)),
     isOnHostNetwork: service.network_mode === 'host',
+    networks: Object.keys(service.networks),
+    sharesNetworkOf: ownerOfNetwork(service),
     ports: portsOf(service),
     dependsOn: dependenciesOf(service),
     healthcheck: service.healthcheck?.test ?? [],
@@ -154,8 +159,12 @@ function portsOf({ ports, expose }: Service): Container['ports'] {
   return lastOfEach(all, ({ target, published }) => `${published}:${target}`)
 }
 
-function dependenciesOf({ depends_on, links, network_mode }: Service): Container['dependsOn'] {
-  const shared = /^service:(.+)/.exec(network_mode ?? '')?.[1] ?? []
+const ownerOfNetwork = ({ network_mode }: Service): string | null =>
+  /^service:(.+)/.exec(network_mode ?? '')?.[1] ?? null
+
+function dependenciesOf(service: Service): Container['dependsOn'] {
+  const { depends_on, links } = service
+  const shared = ownerOfNetwork(service) ?? []
   const names = new Set([...Object.keys(depends_on), ...links.map((link) => link.split(':')[0]!)].concat(shared))
   return [...names]
     .toSorted()

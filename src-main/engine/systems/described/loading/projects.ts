@@ -1,0 +1,77 @@
+/** Finds the compose project that a description names, and keeps its secrets out of all that this process shows or stores. */
+import { createHash } from 'node:crypto'
+import { existsSync, statSync } from 'node:fs'
+import { basename, dirname, join, resolve } from 'node:path'
+import { FaultlineError } from '@shared/failure'
+import { message } from '@shared/languages/message'
+import { overridesOf } from '@shared/system/compose/files'
+import { type FoundProject, type ProjectSource, servicesIn } from '@shared/system/compose/found'
+import { ProjectSecrets } from '@shared/system/compose/secrets'
+import { type Variables, variablesIn } from '@shared/system/draft/variables'
+import { isFields } from '@shared/text'
+import { type ResolvedProject, resolveProject } from '../../../../containers/project'
+import { textOrNothing, WRITTEN_BYTES_MAX } from '../../../../output/read'
+import { hide } from '../../../processes/logs'
+
+/** A key or a certificate fits; a larger file among the `secrets` is data. */
+const SECRET_BYTES_MAX = 16 * 1024
+
+export interface OpenProject {
+  /** It has the secrets, so it must not be stored. */
+  resolved: ResolvedProject
+  secrets: ProjectSecrets
+}
+
+const secretsByProject = new WeakMap<ResolvedProject, ProjectSecrets>()
+
+/** Reads a project for the reader of descriptions. Never throws. @param folder of the description */
+export function findProject({ files: named, profiles }: ProjectSource, folder: string): FoundProject {
+  const files = withOverride(named, folder)
+  const absent = files.find((file) => !statSync(resolve(folder, file), { throwIfNoEntry: false })?.isFile())
+  if (absent !== undefined) return { problem: message.composed.read.noFile(absent), suggestion: null }
+  try {
+    const { resolved, secrets } = openProject({ files, profiles }, folder)
+    const services = servicesIn(resolved, secrets)
+    if ('invalid' in services) return { problem: message.composed.read.invalid(services.invalid), suggestion: null }
+    const version = createHash('sha256').update(JSON.stringify(secrets.without(resolved)))
+    return { project: { name: resolved.name, files, version: version.digest('hex'), services } }
+  } catch (error) {
+    if (!(error instanceof FaultlineError)) throw error
+    const problem = error.remedy ? message.grammar.sentences([error.text, error.remedy]) : error.text
+    return { problem, suggestion: null }
+  }
+}
+
+/** @param folder of the description @throws FaultlineError as `resolveProject` */
+export function openProject({ files, profiles }: ProjectSource, folder: string): OpenProject {
+  const paths = files.map((file) => resolve(folder, file))
+  const resolved = resolveProject(paths, profiles)
+  const secrets = secretsByProject.get(resolved) ?? secretsOf(resolved, dirname(paths[0]!))
+  secretsByProject.set(resolved, secrets)
+  hide(paths, secrets.values)
+  return { resolved, secrets }
+}
+
+function withOverride(files: readonly string[], folder: string): string[] {
+  const beside =
+    files.length === 1 ? overridesOf(basename(files[0]!)).map((name) => join(dirname(files[0]!), name)) : []
+  return [...files, ...beside.filter((file) => existsSync(resolve(folder, file))).slice(0, 1)]
+}
+
+/** @param folder of the project */
+function secretsOf(resolved: ResolvedProject, folder: string): ProjectSecrets {
+  const shell = process.env as Variables
+  const ofFile = variablesIn(
+    textOrNothing(join(folder, '.env'), WRITTEN_BYTES_MAX),
+    (earlier) => (name) => shell[name] ?? earlier[name],
+  )
+  const valueOf = ({ file, environment }: Record<string, unknown>): string =>
+    typeof file === 'string'
+      ? textOrNothing(file, SECRET_BYTES_MAX)
+      : (shell[String(environment)] ?? ofFile[String(environment)] ?? '')
+  const granted = Object.entries(isFields(resolved['secrets']) ? resolved['secrets'] : {}).map(([name, source]) => [
+    name.replace(/\W/g, '_').toUpperCase(),
+    isFields(source) ? valueOf(source).trim() : '',
+  ])
+  return new ProjectSecrets(resolved, [shell, ofFile], Object.fromEntries(granted))
+}

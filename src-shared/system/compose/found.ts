@@ -1,0 +1,71 @@
+/**
+ * What the reader of a description gets to know of a compose project. Whoever reads the text hands it in, so that the
+ * reader needs no files. It has no secrets, since it reaches the window.
+ */
+import type { Message } from '../../languages/text'
+import type { ComposeChoice } from '../description'
+import { type Obstacle, obstaclesIn } from './obstacles'
+import { type Container, projectOf } from './project'
+import type { ProjectSecrets } from './secrets'
+
+/** Finds a project. Null = it can't be looked up here. */
+export type Projects = (source: ProjectSource) => FoundProject | null
+export type ProjectSource = Pick<ComposeChoice, 'files' | 'profiles'>
+export type FoundProject = { project: Project } | { problem: Message; suggestion: string | null }
+
+export interface Project {
+  name: string
+  /** those that were named, and the override file that Compose would add */
+  files: string[]
+  version: string
+  services: ProjectService[]
+}
+
+export interface ProjectService extends Pick<Container, 'image' | 'ports' | 'dependsOn' | 'replicas'> {
+  key: string
+  /** those without a secret */
+  variables: Record<string, string>
+  secretVariables: string[]
+  /** keys of the services with which it has a network in common */
+  neighbours: string[]
+  /** the services whose host names are in its variables and commands, with the port after the name */
+  named: { key: string; port: number | null }[]
+  obstacles: Obstacle[]
+}
+
+/** A host name, and the port after it. */
+const HOST = /(?<![\w.-])([\w.-]+)(?::(\d{1,5})(?!\w))?/g
+
+/** @param resolved what `compose config` has printed @returns or the path of the first value that has no valid form */
+export function servicesIn(resolved: unknown, secrets: ProjectSecrets): ProjectService[] | { invalid: string } {
+  const read = projectOf(resolved)
+  if ('invalid' in read) return read
+  const { project } = read
+  const obstacles = obstaclesIn(resolved)
+  const keyOfHost = new Map(project.flatMap(({ name, hosts }) => hosts.map((host) => [host, name] as const)))
+  const byKey = new Map(project.map((container) => [container.name, container]))
+  const networksOf = (own: Container): string[] => (byKey.get(own.sharesNetworkOf ?? '') ?? own).networks
+  return project.map((container) => {
+    const { name: key, image, ports, dependsOn, replicas, environment, entrypoint, command } = container
+    const variables = Object.entries(environment)
+    const secretVariables = variables.filter(([name, value]) => secrets.areIn(name, value)).map(([name]) => name)
+    const texts = [...Object.values(environment), ...(entrypoint ?? []), ...(command ?? [])]
+    const named = [...texts.join(' ').matchAll(HOST)].flatMap(([, host, port]) => {
+      const other = keyOfHost.get(host!) ?? key
+      return other === key ? [] : { key: other, port: port === undefined ? null : Number(port) }
+    })
+    const neighbours = project.filter((other) => networksOf(other).some((one) => networksOf(container).includes(one)))
+    return {
+      key,
+      image,
+      ports,
+      dependsOn,
+      replicas,
+      variables: Object.fromEntries(variables.filter(([name]) => !secretVariables.includes(name))),
+      secretVariables,
+      neighbours: neighbours.map(({ name }) => name),
+      named,
+      obstacles: obstacles.get(key) ?? [],
+    }
+  })
+}
