@@ -43,6 +43,7 @@ export default defineConfig({
           links: here('src-main/engine/systems/etcd/links.ts'),
           router: here('src-main/engine/systems/described/links/router.ts'),
           relay: here('src-main/engine/relay/main.ts'),
+          bridge: here('src-main/engine/systems/described/containers/bridge/main.ts'),
           https: here('src-main/engine/systems/described/third-parties/proxy-process.ts'),
           canned: here('src-main/engine/systems/described/third-parties/canned-server.ts'),
           judge: here('src-main/analysis/judge/worker.ts'),

@@ -1,12 +1,13 @@
-// Bundles a script for the browser into a string, so that a file which Faultline writes can contain it.
+// Bundles a script into a string, so that a file which Faultline writes can contain it, or a container can be given it.
 import { build } from 'vite'
 import { inRoot } from './places.mjs'
 
 /**
  * @param {string} entry path in the checkout
+ * @param {'iife' | 'es'} format for a page, or as a module for Node
  * @returns {Promise<string>}
  */
-export async function bundledScript(entry) {
+export async function bundledScript(entry, format = 'iife') {
   const result = await build({
     ...{ configFile: false, logLevel: 'warn', publicDir: false },
     resolve: { alias: { '@shared': inRoot('src-shared') } },
@@ -15,7 +16,7 @@ export async function bundledScript(entry) {
       target: 'es2022',
       minify: true,
       modulePreload: false,
-      rolldownOptions: { input: inRoot(entry), output: { format: 'iife' } },
+      rolldownOptions: { input: inRoot(entry), external: /^node:/, output: { format } },
     },
   })
   const [built] = [result].flat()
@@ -27,4 +28,7 @@ export async function bundledScript(entry) {
 export const mainConstants = async () => ({
   FILM_PLAYER: JSON.stringify(await bundledScript('src-renderer/player/page.ts')),
   COPIER_SCRIPT: JSON.stringify(await bundledScript('src-main/engine/systems/described/containers/copier.ts')),
+  STAND_IN_SCRIPT: JSON.stringify(
+    await bundledScript('src-main/engine/systems/described/containers/bridge/stand-in.ts', 'es'),
+  ),
 })

@@ -26,7 +26,7 @@ export function fidelity({ plan, sendLags, notSent, labSamples }, { fromMs, toMs
   const stallMs = (name) =>
     underLoad(name).length === 0 ? null : Math.max(...underLoad(name).map(({ loopLagMsMax }) => loopLagMsMax))
   const [engineMs, generatorMs] = [stallMs('engine'), stallMs('generator')]
-  const linksMs = ['router', 'links', 'relay', 'https']
+  const linksMs = ['router', 'links', 'relay', 'bridge', 'https']
     .flatMap(underLoad)
     .flatMap(({ loopLagMsMax }) => loopLagMsMax ?? [])
   const withinMs = plan.slos[0]?.withinMs ?? 0

@@ -16,7 +16,7 @@ import type { TimedLabSample, TimedRun } from './timed-run'
 
 const STALL_LIMIT_MS = 250
 /** the lab's processes that carry connections of the cluster, and report how long they held them up */
-const FORWARDER = /^(?:router|https|links|relay(?:-\d+)?)$/
+const FORWARDER = /^(?:router|bridge|https|links|relay(?:-\d+)?)$/
 /** a quarter of the shortest bin (100 ms) in which availability and recovery are counted */
 const SEND_LAG_FLOOR_MS = 25
 /** The limit is at least this share of the latency that the first objective permits. */

@@ -9,11 +9,12 @@ import type { Text } from '@shared/languages/text'
 import type { PlanService } from '@shared/plan/plan'
 import { learnersOf, votersOf } from '@shared/plan/targets/outage'
 import { serviceOf } from '@shared/plan/topology/services'
-import type { Kill } from '@shared/run/figures/interventions'
+import type { ClosedConnections, Kill } from '@shared/run/figures/interventions'
 import type { NodeExit } from '@shared/run/records/event'
 import { isStopped } from '../../janitor/identity'
 import { removeOwnFolder } from '../../janitor/own-folder'
 import type { NodeReport } from '../../node/protocol'
+import { platform } from '../../platform'
 import type { Lab } from '../lab'
 import { CONTROL, controlProbes, controlReading, nodeOfClientTarget } from '../probes/health'
 import type { LinkEnd } from '../probes/link'
@@ -22,7 +23,6 @@ import type { RunClock } from '../processes/clock'
 import { logTail } from '../processes/logs'
 import { ended, exited, type Running } from '../processes/processes'
 import type { RunningToxiproxy } from '../processes/toxiproxy'
-import { CAN_DROP } from '../relay/gate'
 import type { LinkState } from '../relay/protocol'
 import { Burners } from './burners'
 import { ClientPaths } from './client-paths'
@@ -90,7 +90,7 @@ export class Cluster implements ClusterContext {
   /** Starts the proxies, then all nodes that wait for no other. `ready` starts the rest. */
   async start(): Promise<void> {
     const { nodes, direct, groups } = this.settings
-    const relayed = CAN_DROP ? (this.settings.relayed ?? []) : []
+    const relayed = platform.canHangConnections ? (this.settings.relayed ?? []) : []
     const extra = this.system.extraPorts
     const wiring = this.system.serviceLinks?.wiring
     const shape = {
@@ -420,6 +420,10 @@ export class Cluster implements ClusterContext {
 
   stalled(process: string, ms: number): void {
     this.listener.stall?.(process, ms)
+  }
+
+  intervened(connections: ClosedConnections): void {
+    this.listener.event({ atNs: this.clock.nowNs(), kind: 'connections-closed', ...connections })
   }
 
   leaked(what: Text): void {

@@ -19,7 +19,7 @@ export class Forwarder<Report extends { type: string } = never> {
   /** @param entry the script of the process */
   constructor(
     protected readonly cluster: ClusterContext,
-    private readonly entry: 'links' | 'router' | 'relay' | 'https',
+    private readonly entry: 'links' | 'router' | 'relay' | 'bridge' | 'https',
   ) {}
 
   /** @throws FaultlineError if the process does not start */

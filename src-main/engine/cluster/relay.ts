@@ -38,6 +38,7 @@ export class Relay {
   private readonly own: Forwarder<RelayReport>
   private readonly borrowed: BorrowedPorts[] = []
   private readonly addresses = new Map<TapAddress, Tap>()
+  private links: ServiceLinks | undefined
   private leader: string | null = null
   /** by proxy, with the first address that leads to it */
   private readonly routes = new Map<string, { address: TapAddress; route: TapRoute; tap: Tap }>()
@@ -56,6 +57,7 @@ export class Relay {
   /** @throws FaultlineError if another program has a fixed port, or the process does not start */
   async start(links: ServiceLinks | undefined): Promise<void> {
     const { mesh, clock, settings } = this.cluster
+    this.links = links
     if (mesh.direct) return
     for (const address of mesh.addresses.map((wanted) => tapAddressOf(wanted, mesh, links!))) {
       // All addresses of a proxy have to be in the same tap, and the first one is the one that may be fixed.
@@ -109,7 +111,9 @@ export class Relay {
   async setEffects(proxy: string, effects: Effects): Promise<void> {
     const json = JSON.stringify(effects)
     if (json === (this.effects.get(proxy) ?? JSON.stringify(NO_EFFECTS))) return
-    await this.routes.get(proxy)?.tap.order({ type: 'effects', proxy, effects })
+    const order = { type: 'effects', proxy, effects } as const
+    await this.links?.follow?.(order) // first, because a caller that the tap cuts off connects again
+    await this.routes.get(proxy)?.tap.order(order)
     this.effects.set(proxy, json)
   }
 
@@ -124,8 +128,9 @@ export class Relay {
   }
 
   /** Tells the taps that the process behind a node's port has started or exited. */
-  nodeChanged(node: string, isStarted: boolean): Promise<void> {
-    return this.tellAll({ type: 'node', node, isStarted })
+  async nodeChanged(node: string, isStarted: boolean): Promise<void> {
+    const order = { type: 'node', node, isStarted } as const
+    await Promise.all([this.links?.follow?.(order), this.tellAll(order)])
   }
 
   /** Tells the addresses that follow the leader. @param leader null = none is known now, which changes nothing */

@@ -9,6 +9,7 @@ import type { Path } from '@shared/plan/faults/proxy-calls'
 import type { Plan, PlanNode, PlanService } from '@shared/plan/plan'
 import type { Call } from '@shared/plan/schedule'
 import type { RaftSettings } from '@shared/raft'
+import type { ClosedConnections } from '@shared/run/figures/interventions'
 import type { Failpoint } from '@shared/run/records/failpoint'
 import type { DescribedClient } from '@shared/system/client/client'
 import type { Monitoring, NodeReport } from '../../node/protocol'
@@ -17,6 +18,7 @@ import type { PingProtocol, Way } from '../probes/round-trips'
 import type { RunClock } from '../processes/clock'
 import type { Running } from '../processes/processes'
 import type { LinkState } from '../relay/protocol'
+import type { FollowedOrder } from '../relay/tap/messages'
 import type { LinkUse } from './link-use'
 import type { Mesh, Wiring } from './mesh'
 import type { NodeProcess } from './node-process'
@@ -117,8 +119,10 @@ export interface ServiceLinks {
   readonly wiring: Wiring
   /** Returns the port with this name on which a node listens. It is known as soon as `open` has been called. */
   portOf(node: string, name: string): number
-  /** Returns the pid of the HTTPS proxy by name, if there is one. */
+  /** Returns the pids of the HTTPS proxy and the bridge by name, if they run. */
   processes(): Record<string, number | null>
+  /** Makes the ports that containers dial follow an order to the taps. */
+  follow?(order: FollowedOrder): Promise<void>
   /** Warns of stand-ins that get no calls, and breaks the run if the load seems to reach the real host. `check` does so too. */
   checkStandIns(use: LinkUse): Promise<void>
   /** Reports links that their services don't use. It is called once, when the load has run for a while. */
@@ -167,6 +171,8 @@ export interface ClusterContext {
   clientPortChanged(node: NodeProcess, isStarted: boolean): void
   /** reports traffic between nodes that passes no proxy */
   leaked(what: Text): void
+  /** reports connections that the lab has not treated as a network would */
+  intervened(connections: ClosedConnections): void
   /** reports that a process of the lab has held up connections of the cluster for this time */
   stalled(process: string, ms: number): void
   /** reports that the cluster can't continue */

@@ -13,10 +13,10 @@ import { faultOf } from '@shared/plan/faults'
 import type { FaultSpec } from '@shared/plan/plan'
 import { type Call, type DrawnTarget, isOnProxy } from '@shared/plan/schedule'
 import type { FaultSize, FaultStage, RunEvent } from '@shared/run/records/event'
+import { platform } from '../../platform'
 import { isDrop, placeOf } from '../cluster/active-toxics'
 import type { Cluster } from '../cluster/cluster'
 import type { Toxic } from '../processes/toxiproxy-api'
-import { CAN_DROP } from '../relay/gate'
 import { type CallPerformer, Declined } from './calls'
 import type { ClientLoad } from './client-load'
 import { type Exercise, exerciseOfNodes, LinkExercise } from './exercise'
@@ -151,7 +151,7 @@ export class ActiveFault {
     if (method !== 'POST' || !isDrop(body as Toxic)) return false
     const { proxy } = placeOf(path)
     const way = this.ways.find(({ route }) => route.proxy === proxy)
-    return way ? !CAN_DROP || !closesAddress(way, this.ways) : !(proxy in this.cluster.mesh.relayed)
+    return way ? !platform.canHangConnections || !closesAddress(way, this.ways) : !(proxy in this.cluster.mesh.relayed)
   }
 
   /** Performs the first calls until the undo begins. Resolves with the error of the first one that fails, or null. */

@@ -57,19 +57,7 @@ function portRange(): { first: number; last: number } {
   throw new FaultlineError('usage', message.processes.invalidPortRange(configured), message.processes.portRangeExample)
 }
 
-/**
- * Keeps other labs from choosing a port while nothing listens on it. The mark is a UDP socket with the same number, which
- * ends with its process. A TCP socket that doesn't listen would not stop them, because Node sets SO_REUSEADDR.
- *
- * @returns a function that removes the mark
- */
-export function markPort(port: number): () => void {
-  const mark = createSocket('udp4').on('error', () => undefined) // then another socket has the number, and marks it
-  // Connected to itself, it takes no datagram of others, so those are still refused.
-  mark.bind(port, '127.0.0.1', () => mark.connect(port, '127.0.0.1')).unref()
-  return () => void mark.close()
-}
-
+/** Whether another lab has called `markPort`. */
 function isMarked(port: number): Promise<boolean> {
   return new Promise((settle) => {
     const socket = createSocket('udp4')

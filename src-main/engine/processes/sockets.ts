@@ -1,4 +1,5 @@
 /** Passes a connection on, so that both of its ends behave as if nothing were between them. */
+import { createSocket } from 'node:dgram'
 import { connect, type Socket } from 'node:net'
 
 /** How a sender has ended its direction: with FIN or with RST. */
@@ -85,4 +86,17 @@ export function close(socket: Socket | null, ending: Ending): void {
   socket.setTimeout(FLUSH_WITHIN_MS, now)
   if (socket.writable) socket.write('', now)
   else socket.once('finish', now)
+}
+
+/**
+ * Keeps other labs from choosing a port while nothing listens on it. The mark is a UDP socket with the same number, which
+ * ends with its process. A TCP socket that doesn't listen would not stop them, because Node sets SO_REUSEADDR.
+ *
+ * @returns a function that removes the mark
+ */
+export function markPort(port: number): () => void {
+  const mark = createSocket('udp4').on('error', () => undefined) // then another socket has the number, and marks it
+  // Connected to itself, it takes no datagram of others, so those are still refused.
+  mark.bind(port, '127.0.0.1', () => mark.connect(port, '127.0.0.1')).unref()
+  return () => void mark.close()
 }

@@ -1,5 +1,5 @@
 /**
- * A port on 127.0.0.1 that accepts connections, refuses them, or lets them hang.
+ * A port that accepts connections, refuses them, or lets them hang.
  *
  * When a drop begins or ends, the next listener opens before the previous one closes (SO_REUSEPORT). So no connection
  * is refused in between, and a SYN that the kernel repeats after the drop opens its connection.
@@ -10,15 +10,11 @@
 import { once } from 'node:events'
 import { createServer, type Server, type ServerOpts, type Socket } from 'node:net'
 import { setImmediate as turn } from 'node:timers/promises'
-import { platform } from '../../platform'
-import { markPort } from '../processes/ports'
-import { dial } from '../processes/sockets'
+import { dial, markPort } from '../processes/sockets'
 import { type Holder, QUEUE_LENGTH } from './holder'
 
 export type GateState = 'open' | 'refusing' | 'dropping'
 
-/** Hanging connections rely on Linux's queues. */
-export const CAN_DROP = platform.canHangConnections
 /** The kernel lowers it to its own limit. A burst that the service would queue must not be lost here. */
 const BACKLOG = 4_096
 const RETRY_AFTER_MS = 10
@@ -37,7 +33,17 @@ export interface GateOptions {
   accept: ServerOpts
   /** false = other programs may need the UDP port with the same number, which a mark would take */
   isMarked: boolean
+  /** that of the holder too; absent = 127.0.0.1 */
+  host?: string
 }
+
+/** Returns the state of a port with several ways behind it: the mildest of theirs. */
+export const mildest = (states: readonly GateState[]): GateState =>
+  (['open', 'dropping'] as const).find((state) => states.includes(state)) ?? 'refusing'
+
+/** Returns what a way does to a new connection. A drop hides that the service behind it is down. */
+export const stateBefore = (isListening: boolean, way: GateState): GateState =>
+  way === 'open' && !isListening ? 'refusing' : way
 
 export class Gate {
   private server: Server | null = null
@@ -100,8 +106,9 @@ export class Gate {
   private async serve(state: GateState): Promise<void> {
     if (state === 'refusing') this.stopAccepting()
     else if (!this.server) {
-      const server = createServer({ noDelay: true, ...this.options.accept }, this.onConnection)
-      const address = { host: '127.0.0.1', port: this.port, backlog: BACKLOG, reusePort: this.setting.holder !== null }
+      const { accept, host = '127.0.0.1' } = this.options
+      const server = createServer({ noDelay: true, ...accept }, this.onConnection)
+      const address = { host, port: this.port, backlog: BACKLOG, reusePort: this.setting.holder !== null }
       await once(server.listen(address), 'listening')
       this.server = server
     }

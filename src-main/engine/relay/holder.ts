@@ -25,8 +25,8 @@ export class Holder {
   readonly started: Promise<void>
 
   /** @param entry a script that calls `holdPorts` when it runs as a thread */
-  constructor(entry: URL) {
-    this.thread = new Worker(entry, { workerData: this.orders })
+  constructor(entry: URL, host = '127.0.0.1') {
+    this.thread = new Worker(entry, { workerData: { orders: this.orders, host } })
     this.thread.on('message', (code: string | null) => this.waiting.shift()!(code))
     this.started = this.answer()
   }
@@ -52,6 +52,7 @@ export class Holder {
 
 /** The thread of a `Holder`. */
 export async function holdPorts(): Promise<never> {
+  const { orders, host } = workerData as { orders: Int32Array; host: string }
   const servers = new Map<number, Server>()
   /** of the error with which the last order has failed */
   let code: string | null = null
@@ -59,10 +60,10 @@ export async function holdPorts(): Promise<never> {
     parentPort!.postMessage(code, [])
     code = null
     if (servers.size === 0) await turn() // frees the memory of closed servers
-    Atomics.wait(workerData as Int32Array, 0, done)
+    Atomics.wait(orders, 0, done)
     const { port, isHeld } = receiveMessageOnPort(parentPort!)!.message as Order
     if (isHeld) {
-      const server = createServer().listen({ host: '127.0.0.1', port, backlog: BACKLOG, reusePort: true })
+      const server = createServer().listen({ host, port, backlog: BACKLOG, reusePort: true })
       try {
         await once(server, 'listening')
         servers.set(port, server)

@@ -1,6 +1,6 @@
 /** The relay process: owns the addresses of links, in front of their proxies. Its second thread runs this too. */
 import { isMainThread } from 'node:worker_threads'
-import { CAN_DROP } from './gate'
+import { platform } from '../../platform'
 import { Holder, holdPorts } from './holder'
 import { forwarderProcess, type LinkOrder, type RelayConfig, type RelayReport } from './protocol'
 import { RelayedPort } from './relayed-port'
@@ -10,7 +10,7 @@ import { Tap } from './tap/tap'
 if (!isMainThread) await holdPorts()
 
 const { config, report, onOrder, ready } = forwarderProcess<RelayConfig, RelayReport>()
-const holder = CAN_DROP ? new Holder(new URL(import.meta.url)) : null
+const holder = platform.canHangConnections ? new Holder(new URL(import.meta.url)) : null
 const lostPort = (port: number): void => report({ type: 'lost-port', port })
 const ports = new Map(
   Object.entries(config.relayed).map(([proxy, pair]) => [proxy, new RelayedPort(pair, { holder, lostPort })]),

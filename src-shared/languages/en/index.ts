@@ -7,6 +7,7 @@ import { composed } from './composed'
 import { configurations } from './configurations'
 import { containerEngine } from './container-engine'
 import { containerNodes } from './container-nodes'
+import { containerLinks } from './container-links'
 import { course } from './course'
 import { dataChecks } from './data-checks'
 import { database } from './database'
@@ -94,6 +95,7 @@ export const texts = {
   configurations,
   containerEngine,
   containerNodes,
+  containerLinks,
   course,
   dataChecks,
   database,

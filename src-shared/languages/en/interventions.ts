@@ -23,6 +23,10 @@ export const interventions = {
       `When the leader changed, Faultline closed ${plural(connections, 'connection')} on ${listed(links)} to the former leader, as a proxy would. To test a failover without this signal, add the fault dead-connections before it.`,
     fault: (connections: number, links: readonly string[]) =>
       `During a fault, Faultline closed or reset ${plural(connections, 'connection')} on ${listed(links)}.`,
+    'not-refused': (connections: number, links: readonly string[]) =>
+      `On ${listed(links)}, Faultline accepted and then reset ${plural(connections, 'connection')} that a network would have refused, so callers saw ECONNRESET instead of ECONNREFUSED. That happens while other containers can still use the same port, and just after a service has stopped listening.`,
+    'not-dropped': (connections: number, links: readonly string[]) =>
+      `On ${listed(links)}, Faultline accepted ${plural(connections, 'connection')} during a drop and stayed silent, because other containers could still use the same port. So callers waited for an answer, and their connect timeout was not tested.`,
   },
   partitionCaution:
     'Faultline closes open connections when refuse begins, and when drop ends, so callers know that they have to reconnect. Between services, dead-connections gives no such signal',

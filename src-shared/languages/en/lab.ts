@@ -11,6 +11,7 @@ export const lab = {
     links: 'the link process',
     router: 'the router',
     relay: 'the relay',
+    bridge: 'the bridge to the containers',
     https: 'the HTTPS proxy',
     generator: 'the load generator',
   },

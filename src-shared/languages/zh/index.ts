@@ -8,6 +8,7 @@ import { composed } from './composed'
 import { configurations } from './configurations'
 import { containerEngine } from './container-engine'
 import { containerNodes } from './container-nodes'
+import { containerLinks } from './container-links'
 import { course } from './course'
 import { dataChecks } from './data-checks'
 import { database } from './database'
@@ -93,6 +94,7 @@ export const texts: typeof en.texts = {
   configurations,
   containerEngine,
   containerNodes,
+  containerLinks,
   course,
   dataChecks,
   database,

@@ -14,6 +14,7 @@ export const lab: typeof en.lab = {
     links: '链路进程',
     router: '路由进程',
     relay: '中继进程',
+    bridge: '容器桥接进程',
     https: 'HTTPS 代理',
     generator: '压测端',
   },

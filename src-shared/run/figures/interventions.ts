@@ -5,8 +5,12 @@
  * - `drop`: the connection had lost data, and the drop ended.
  * - `fault`: a fault refuses, resets or limits connections.
  * - `leader`: it led to a former leader, through an address that follows the leader.
+ *
+ * A stand-in has one port for all callers, so it may have to accept a connection that a network would not open.
+ * - `not-refused`: it was reset at once.
+ * - `not-dropped`: it was left silent for as long as its attempt to connect would have hung.
  */
-export const closingReasons = ['drop', 'leader', 'fault'] as const
+export const closingReasons = ['drop', 'leader', 'fault', 'not-refused', 'not-dropped'] as const
 export type ClosingReason = (typeof closingReasons)[number]
 
 export interface ClosedConnections {

@@ -271,11 +271,11 @@ export interface LinkSample {
 /** A sample of one of the lab's own processes, taken every second. The fidelity checks use its CPU time and stalls. */
 export interface LabSample {
   atNs: number
-  /** engine, generator, toxiproxy, janitor, relay, links, router, https */
+  /** engine, generator, toxiproxy, janitor, relay, links, router, bridge, https */
   process: string
   cpuMs: number
   rssBytes: number
-  /** longest stall since the last sample; for the router also the longest wait of a connection; null = not measured */
+  /** longest stall since the last sample; also of the router's connections and the bridge's stand-ins; null = not measured */
   loopLagMsMax: number | null
   /** engine only: difference between wall and monotonic clock since the origin, which shows a suspended host */
   skewMs?: number

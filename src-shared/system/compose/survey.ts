@@ -106,10 +106,10 @@ function withCalls(service: Service, found: readonly string[], callable: readonl
   const names = new Set([...written.calls.map(({ to }) => to), ...found])
   const calls = callable
     .filter(({ name }) => name !== service.name && names.has(name))
-    .map(({ name, composed }): ServiceCall => ({
+    .map(({ name }): ServiceCall => ({
       to: name,
       port: null,
-      each: Object.keys(composed!.ports).slice(1),
+      each: [],
       isByName: false,
     }))
   return { ...service, calls }

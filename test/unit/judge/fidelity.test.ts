@@ -81,7 +81,7 @@ describe('a run is valid', () => {
       fidelity: { engine_stall_ms_max: 250, generator_stall_ms_max: 250 },
     })
   })
-  it.each(['router', 'links', 'relay', 'https'])(
+  it.each(['router', 'links', 'relay', 'bridge', 'https'])(
     'only if the %s has held up no connection for more than 250 ms',
     (process) => {
       expect(gate({ labSamples: [stall(process, -200, 900), stall(process, 9_000, 250)] }).valid).toBe(true)

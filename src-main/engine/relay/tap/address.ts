@@ -1,6 +1,6 @@
 /** The port at which one caller reaches a service. Connections take turns among the replicas that listen. */
 import type { Socket } from 'node:net'
-import { Gate, type GateSetting, type GateState } from '../gate'
+import { Gate, type GateSetting, type GateState, mildest, stateBefore } from '../gate'
 import type { TappedConnection } from './connection'
 import type { TapAddress } from './messages'
 import type { Recording, Route } from './route'
@@ -30,8 +30,7 @@ export class Address {
 
   /** Makes the port follow its replicas. */
   update(): Promise<void> {
-    const states = this.usable().map(stateOf)
-    return this.gate.set((['open', 'dropping'] as const).find((state) => states.includes(state)) ?? 'refusing')
+    return this.gate.set(mildest(this.usable().map(stateOf)))
   }
 
   close(): Promise<void> {
@@ -70,6 +69,4 @@ export class Address {
   }
 }
 
-/** A drop hides that the replica behind it is down. */
-const stateOf = ({ route: { state }, target }: Replica): GateState =>
-  state === 'open' && !target.isListening ? 'refusing' : state
+const stateOf = ({ route, target }: Replica): GateState => stateBefore(target.isListening, route.state)

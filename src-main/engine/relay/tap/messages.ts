@@ -2,6 +2,7 @@
 import type { HookSetting } from '@shared/plan/faults/call-hook'
 import type { ClosingReason } from '@shared/run/figures/interventions'
 import type { LinkCall, LinkTraffic } from '@shared/run/records/calls'
+import type { GateState } from '../gate'
 
 export interface TapConfig {
   /** origin of the run on CLOCK_MONOTONIC, ns, as a decimal string; null = no run, so nothing is recorded */
@@ -65,6 +66,10 @@ export const NO_EFFECTS: Effects = { up: 'none', down: 'none', isRefusing: false
 
 export const isDropping = ({ up, down }: Effects): boolean => up === 'dropping' || down === 'dropping'
 
+/** Returns what these effects do to a new connection. */
+export const stateUnder = (effects: Effects): GateState =>
+  isDropping(effects) ? 'dropping' : effects.isRefusing ? 'refusing' : 'open'
+
 export const stricter = (a: Effect, b: Effect): Effect => (EFFECTS.indexOf(a) > EFFECTS.indexOf(b) ? a : b)
 
 /** Returns the effects of two sets of toxics together. */
@@ -85,6 +90,9 @@ export type TapOrder =
   | { type: 'leader'; node: string }
   /** records the calls that still wait, and nothing after them */
   | { type: 'finish' }
+
+/** The orders that decide whether an address accepts connections. */
+export type FollowedOrder = Extract<TapOrder, { type: 'effects' | 'node' }>
 
 /** What has happened on a route since the run began. Probes don't count. */
 export interface RouteCounts {

@@ -11,11 +11,11 @@ import { ByteFilter, type Filter, type FilterOutput, type SeenCall } from './fil
 import { ActiveHooks } from './hooks'
 import {
   type Effects,
-  isDropping,
   NO_COUNTS,
   NO_EFFECTS,
   type RouteCounts,
   type RoutePorts,
+  stateUnder,
   type TapAddress,
   type Way,
 } from './messages'
@@ -54,8 +54,7 @@ export class Route implements RouteState {
 
   /** what the faults alone do to a new connection */
   get state(): GateState {
-    if (isDropping(this.effects)) return 'dropping'
-    return this.effects.isRefusing ? 'refusing' : 'open'
+    return stateUnder(this.effects)
   }
 
   /** Ends all faults, and serves another run or none. Open connections stay, except those that a fault has left silent. */

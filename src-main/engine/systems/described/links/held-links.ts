@@ -3,9 +3,9 @@ import { pathToFileURL } from 'node:url'
 import { FaultlineError } from '@shared/failure'
 import { message } from '@shared/languages/message'
 import { type Address, type Description, servicesAndSteps } from '@shared/system/description'
+import { platform } from '../../../../platform'
 import { linkName } from '../../../cluster/mesh'
 import { entryPath } from '../../../processes/paths'
-import { CAN_DROP } from '../../../relay/gate'
 import { HeldPorts, type HeldPortsListener } from '../../../relay/held-ports'
 import { Holder } from '../../../relay/holder'
 import type { TapAddress } from '../../../relay/tap/messages'
@@ -40,7 +40,7 @@ export async function holdLinks(description: Description, listener: HeldPortsLis
     routes: at ? [{ proxy: linkName(from, to), node: to, host: at.host, port: at.port, ports: null }] : [],
   }))
   if (addresses.length === 0) throw new FaultlineError('usage', say.none(description.name), say.addOne)
-  const holder = CAN_DROP ? new Holder(pathToFileURL(entryPath('relay'))) : null
+  const holder = platform.canHangConnections ? new Holder(pathToFileURL(entryPath('relay'))) : null
   const ports = new HeldPorts(addresses, holder, listener)
   const close = (): Promise<void> => ports.close().finally(() => holder?.close())
   try {

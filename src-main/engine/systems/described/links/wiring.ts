@@ -4,6 +4,7 @@ import type { PlanService } from '@shared/plan/plan'
 import { callLinks, memberLinks } from '@shared/plan/topology/services'
 import {
   type Description,
+  isContainer,
   namedRequestsOf,
   type Service,
   type ServiceCall,
@@ -21,26 +22,27 @@ export function wiringOf(description: Description, services: readonly PlanServic
   const planned = (name: string): PlanService => services.find((service) => service.name === name)!
   const asked = new Set(namedRequestsOf(description).map(({ to }) => to))
 
-  function addressesOf(
-    { name: caller, kind }: Service,
-    from: string,
-    { to, port, each }: ServiceCall,
-  ): WantedAddress[] {
+  function addressesOf(caller: Service, from: string, { to, port, each }: ServiceCall): WantedAddress[] {
     const { nodes, isLed, speaks } = planned(to)
-    const link = kind === 'step' ? null : `${caller}->${to}`
+    const link = caller.kind === 'step' ? null : `${caller.name}->${to}`
     const common = { link, speaks, from, followsLeader: false, port: null }
-    const called = description.services.find(({ name }) => name === to)!.description
+    const { description: called, composed } = description.services.find(({ name }) => name === to)!
     const own = portFor(from, called)
     const leadingTo = (portName: string): string => (portName === called.client.port ? (own ?? portName) : portName)
+    // Only the main port of a container is known to speak its protocol.
+    const toPort = (portName: string) => ({
+      ...common,
+      portName: leadingTo(portName),
+      speaks: composed?.isContainer && portName !== called.client.port ? ('tcp' as const) : speaks,
+    })
+    const further = isContainer(caller)
+      ? Object.keys(composed!.ports).filter((name) => name !== called.client.port)
+      : []
     return [
       { ...common, name: addressName(from, to), nodes, followsLeader: isLed, port, ...(own && { portName: own }) },
+      ...further.map((portName) => ({ ...toPort(portName), name: addressName(from, to, portName), nodes })),
       ...nodes.flatMap((node) => [
-        ...each.map((portName) => ({
-          ...common,
-          name: addressName(from, node, portName),
-          nodes: [node],
-          portName: leadingTo(portName),
-        })),
+        ...each.map((portName) => ({ ...toPort(portName), name: addressName(from, node, portName), nodes: [node] })),
         ...(isLed ? [{ ...common, name: routedAddress(from, node), nodes: [node], speaks: 'routed' as const }] : []),
       ]),
     ]

@@ -1,0 +1,47 @@
+/** Counts the connections that containers open, and those that a stand-in should not have accepted. */
+import type { ClosedConnections, ClosingReason } from '@shared/run/figures/interventions'
+import type { BridgeReport, SeenLink } from './messages'
+
+const REPORT_AFTER_MS = 50
+/** The request line may be longer than the first piece of data. */
+const HTTP1 = /^[A-Z]{3,16} (?:\/|\*|https?:)\S*(?: HTTP\/1\.|$)/
+const LOOKED_AT_BYTES = 1_024
+
+export const beginsHttp1 = (first: Buffer): boolean => HTTP1.test(first.toString('latin1', 0, LOOKED_AT_BYTES))
+
+export class Seen {
+  private readonly links = new Map<string, SeenLink>()
+  private readonly changed = new Set<SeenLink>()
+  private readonly intervened = new Map<string, ClosedConnections>()
+  private timer: NodeJS.Timeout | undefined
+
+  constructor(private readonly report: (report: BridgeReport) => void) {}
+
+  /** @returns a function that says that the connection has begun with an HTTP/1 request */
+  connected(way: Omit<SeenLink, 'isHttp' | 'connections'>): () => void {
+    const name = `${way.from} ${way.to} ${way.port}`
+    const link = this.links.get(name) ?? { ...way, isHttp: false, connections: 0 }
+    this.links.set(name, link)
+    const change = (values: Partial<SeenLink>): void => {
+      this.changed.add(Object.assign(link, values))
+      this.reportSoon()
+    }
+    change({ connections: link.connections + 1 })
+    return () => change({ isHttp: true })
+  }
+
+  accepted(link: string, reason: ClosingReason): void {
+    const name = `${link} ${reason}`
+    this.intervened.set(name, { link, reason, connections: (this.intervened.get(name)?.connections ?? 0) + 1 })
+    this.reportSoon()
+  }
+
+  private reportSoon(): void {
+    this.timer ??= setTimeout(() => {
+      this.timer = undefined
+      this.report({ type: 'seen', links: [...this.changed], intervened: [...this.intervened.values()] })
+      this.changed.clear()
+      this.intervened.clear()
+    }, REPORT_AFTER_MS)
+  }
+}

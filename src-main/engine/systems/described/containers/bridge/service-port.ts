@@ -1,0 +1,105 @@
+/** One port of a stand-in: decides whether it accepts connections, and passes each on to the link of its caller. */
+import { connect } from 'node:net'
+import { setTimeout as delay } from 'node:timers/promises'
+import { linkName } from '../../../../cluster/mesh'
+import { type GateState, mildest, stateBefore } from '../../../../relay/gate'
+import type { Addresses } from './addresses'
+import type { PortConfig } from './messages'
+import { LocalReplica, type Replica } from './replicas'
+import { beginsHttp1, type Seen } from './seen'
+import type { Channel } from './tunnel'
+
+/** A tap opens its address a moment after the stand-in has opened its port. */
+const [TAP_OPEN_WITHIN_MS, RETRY_AFTER_MS] = [100, 2]
+
+/** What all ports of the bridge share. */
+export interface Traffic {
+  readonly seen: Seen
+  /** by proxy: what its faults do to a new connection; absent = nothing */
+  readonly routes: ReadonlyMap<string, GateState>
+  readonly addresses: Pick<Addresses, 'containerAt'>
+}
+
+export class ServicePort {
+  /** a container without a link uses the port, and must not feel the faults of the others */
+  private hasUnlinkedCaller = false
+  private turn = 0
+
+  constructor(
+    private readonly service: string,
+    private readonly config: PortConfig,
+    readonly replicas: readonly Replica[],
+    private readonly traffic: Traffic,
+  ) {}
+
+  /** The port refuses or drops only if it does so for all callers. Steps have ended before the first fault. */
+  get state(): GateState {
+    const callers = this.config.links.flatMap(({ from, isStep }): (string | null)[] => (isStep ? [] : [from]))
+    if (this.hasUnlinkedCaller || callers.length === 0) callers.push(null)
+    return mildest(callers.map((from) => this.stateFor(from)))
+  }
+
+  /** @param address the IP address of the caller */
+  async accept(channel: Channel, address: string): Promise<void> {
+    const isHttp = new Promise((resolve) => channel.once('data', (first) => resolve(beginsHttp1(first))))
+    const ended = new Promise<void>((resolve) => channel.once('end', resolve))
+    const caller = await this.traffic.addresses.containerAt(address)
+    const link = this.config.links.find(({ from }) => from === caller?.node)
+    if (!caller) return this.passUnchanged(channel)
+    const { seen } = this.traffic
+    const way = { from: caller.service, to: this.service, port: this.config.number, isKnown: link !== undefined }
+    const speaksHttp = seen.connected(way)
+    void isHttp.then((is) => is && speaksHttp())
+    this.hasUnlinkedCaller ||= !link
+    if (!link) return this.passUnchanged(channel)
+
+    const name = `${way.from}->${way.to}`
+    const isDropped = this.stateFor(link.from) === 'dropping'
+    if (isDropped) seen.accepted(name, 'not-dropped')
+    const untilMs = performance.now() + TAP_OPEN_WITHIN_MS
+    // A caller that gives up during a drop would never have sent its request.
+    while (!(await join(channel, '127.0.0.1', link.port, isDropped ? ended : undefined))) {
+      this.suspectLocals()
+      if (isDropped || this.stateFor(link.from) !== 'open' || performance.now() > untilMs) {
+        if (!isDropped) seen.accepted(name, 'not-refused')
+        return channel.abort()
+      }
+      await delay(RETRY_AFTER_MS)
+    }
+  }
+
+  /** Returns the state of a caller's address at the tap. @param from null = it has no link, and so no fault */
+  private stateFor(from: string | null): GateState {
+    const faultsTo = (node: string): GateState | undefined =>
+      from === null ? undefined : this.traffic.routes.get(linkName(from, node))
+    return mildest(
+      this.replicas.map(({ address, isListening }) => stateBefore(isListening, faultsTo(address.node) ?? 'open')),
+    )
+  }
+
+  private async passUnchanged(channel: Channel): Promise<void> {
+    const listening = this.replicas.filter(({ isListening }) => isListening)
+    const address = listening[this.turn++ % listening.length]?.address
+    if (address && (await join(channel, address.host, address.port))) return
+    this.suspectLocals()
+    channel.abort()
+  }
+
+  /** A local process may have closed its port without exiting. */
+  private suspectLocals(): void {
+    for (const replica of this.replicas) if (replica instanceof LocalReplica) replica.suspect()
+  }
+}
+
+/** Connects a channel with a port. Resolves with false if the port refuses, or `givenUp` comes first. */
+function join(channel: Channel, host: string, port: number, givenUp?: Promise<void>): Promise<boolean> {
+  const socket = connect({ host, port, noDelay: true, allowHalfOpen: true }).on('error', () => undefined)
+  void givenUp?.then(() => socket.connecting && socket.destroy())
+  return new Promise((resolve) => {
+    socket.once('close', () => resolve(false))
+    socket.once('connect', () => {
+      channel.attach(socket)
+      resolve(true)
+    })
+  })
+}

@@ -1,0 +1,125 @@
+/** The bridge's side of one service: keeps its stand-in's ports, and the ports of its containers on the host, up to date. */
+import { setTimeout as delay } from 'node:timers/promises'
+import type { Engine } from '../../../../../containers/engine'
+import { Control } from './control'
+import type { BridgeReport, FromBridge, PortConfig, ServiceConfig } from './messages'
+import { ContainerReplica, LocalReplica, type Replica, type ReplicaAddress } from './replicas'
+import { ServicePort, type Traffic } from './service-port'
+
+/** The time for a close to pass the tap, which then records a waiting call as cut off, not as given up. */
+const PASSES_TAP_MS = 20
+
+export class BridgedService {
+  private control!: Control
+  /** by number */
+  private readonly ports = new Map<number, ServicePort>()
+  /** by running container: its IP address */
+  private readonly nodes = new Map<string, string>()
+  /** the stand-in is not on the networks of its service */
+  private isAway = false
+  /** the last state that the stand-in was sent, as JSON, and its confirmation */
+  private sent = { state: '', done: Promise.resolve() }
+
+  constructor(
+    readonly config: ServiceConfig,
+    private readonly traffic: Traffic,
+    private readonly report: (report: BridgeReport) => void,
+  ) {}
+
+  async connect(engine: Engine, token: string): Promise<void> {
+    this.control = await Control.connect(engine, this.config.standIn, token, {
+      opened: (channel, { address, port }) => void this.ports.get(port)!.accept(channel, address),
+      listening: (node, port, isListening) => {
+        const replica = this.ports.get(port)!.replicas.find(({ address }) => address.node === node)
+        void this.setListening(replica as ContainerReplica, isListening && this.nodes.has(node) && !this.isAway)
+      },
+      closed: () => this.report({ type: 'lost-stand-in', service: this.config.name }),
+    })
+    await Promise.all(this.config.ports.map((port) => this.addPort(port)))
+  }
+
+  addPort(config: PortConfig): Promise<void> {
+    const replicas = config.replicas.map((address) => this.replicaAt(address, config.number))
+    this.ports.set(config.number, new ServicePort(this.config.name, config, replicas, this.traffic))
+    return this.update()
+  }
+
+  containerStarted(node: string, address: string): Promise<void> {
+    this.nodes.set(node, address)
+    return this.update()
+  }
+
+  async containerExited(node: string): Promise<void> {
+    this.nodes.delete(node)
+    await Promise.all([
+      this.closePorts(this.containers().filter(({ address }) => address.node === node)),
+      this.update(),
+    ])
+  }
+
+  /** Follows the start or the exit of a local process. */
+  processChanged(node: string, isStarted: boolean): Promise<void> {
+    for (const replica of this.replicas())
+      if (replica instanceof LocalReplica && replica.address.node === node) replica[isStarted ? 'expect' : 'lost']()
+    return this.update()
+  }
+
+  /** Closes all ports and connections before the stand-in leaves its networks, or opens the ports again. */
+  async setAway(isAway: boolean): Promise<void> {
+    this.isAway = isAway
+    await this.update()
+    if (!isAway) return
+    await this.closePorts(this.containers())
+    for (const replica of this.containers()) replica.closeConnections()
+    await delay(PASSES_TAP_MS)
+    await this.control.order({ type: 'close-connections' })
+  }
+
+  /** Resolves when the stand-in's ports are as its nodes and the faults on its links demand. */
+  update(): Promise<void> {
+    const ports = Array.from(this.ports, ([number, port]) => [number, this.isAway ? 'refusing' : port.state] as const)
+    const order: FromBridge['message'] = {
+      type: 'state',
+      ports: Object.fromEntries(ports),
+      nodes: this.isAway ? {} : Object.fromEntries(this.nodes),
+    }
+    const state = JSON.stringify(order)
+    if (state !== this.sent.state) this.sent = { state, done: this.control.order(order) }
+    return this.sent.done
+  }
+
+  takeStallMs(): number {
+    return this.control.takeStallMs()
+  }
+
+  private replicaAt(address: ReplicaAddress, number: number): Replica {
+    const lostPort = (port: number): void => this.report({ type: 'lost-port', port })
+    if (this.config.isContainer)
+      return new ContainerReplica(address, () => this.control.open(address.node, number), lostPort)
+    const replica: Replica = new LocalReplica(address, () => this.changed(replica))
+    return replica
+  }
+
+  private closePorts(replicas: readonly ContainerReplica[]): Promise<unknown> {
+    return Promise.all(replicas.map((replica) => this.setListening(replica, false)))
+  }
+
+  private async setListening(replica: ContainerReplica, isListening: boolean): Promise<void> {
+    if (replica.isListening === isListening) return
+    await replica.set(isListening)
+    this.changed(replica)
+  }
+
+  private changed({ address: { node, port }, isListening }: Replica): void {
+    this.report({ type: 'listening', node, port, isListening })
+    void this.update()
+  }
+
+  private replicas(): Replica[] {
+    return [...this.ports.values()].flatMap(({ replicas }) => replicas)
+  }
+
+  private containers(): ContainerReplica[] {
+    return this.replicas().filter((replica) => replica instanceof ContainerReplica)
+  }
+}

@@ -1,0 +1,115 @@
+/** The containers of the stand-ins, whose program is `bridge/stand-in.ts`. They are removed with the rest of the lab. */
+import { randomBytes } from 'node:crypto'
+import { text } from 'node:stream/consumers'
+import { z } from 'zod'
+import { type Engine, STAND_IN_IMAGE } from '../../../../containers/engine'
+import { framesOf } from '../../../../containers/streams'
+import { STAND_IN_ENV } from './bridge/messages'
+import type { LabProject } from './lab-project'
+
+/** Above the ports that Linux gives to outgoing connections. */
+const CONTROL_PORT = 64_999
+const NOBODY = '65534:65534'
+const SCRIPT_ENV = 'FAULTLINE_STAND_IN'
+const LOG_LINES = 10
+/** Callers wait for the engine's lock on a network, one after the other. */
+const STARTED_WITHIN_MS = 120_000
+
+const created = z.object({ Id: z.string() })
+
+type Network = ReturnType<LabProject['networksOf']>[number]
+
+/**
+ * Starts a stand-in for each service. Beside the service's networks it is on one that only stand-ins share, where its
+ * control port is published. So that port works for internal networks too, and while the stand-in has left the others.
+ *
+ * @param services each with the ports that its stand-in will have
+ * @throws EngineError
+ */
+export async function startStandIns(
+  project: LabProject,
+  labId: string,
+  services: readonly { name: string; ports: readonly number[] }[],
+): Promise<{ token: string; standIns: StandIn[] }> {
+  const { engine, labels } = project
+  const token = randomBytes(24).toString('base64url')
+  // Docker publishes ports on the network whose name comes first, and publishes them anew when that changes.
+  const control = `0-faultline-${labId}`
+  if (services.length > 0)
+    await engine.call('POST', '/networks/create', { body: { Name: control, Labels: labels }, schema: created })
+  const starts = services.map(async ({ name, ports }) => {
+    let controlPort = CONTROL_PORT
+    while (ports.includes(controlPort)) controlPort--
+    const query = { name: `faultline-${labId}-stand-in-${name}` }
+    const body = { ...containerOn(control, controlPort, token), Labels: labels }
+    const { Id } = await engine.call('POST', '/containers/create', { query, body, schema: created })
+    const standIn = new StandIn(engine, name, Id, controlPort, project.networksOf(name))
+    await standIn.join()
+    await engine.call('POST', `/containers/${Id}/start`, { withinMs: STARTED_WITHIN_MS })
+    return standIn
+  })
+  await Promise.allSettled(starts) // none may be created after the cleanup
+  return { token, standIns: await Promise.all(starts) }
+}
+
+export class StandIn {
+  constructor(
+    private readonly engine: Engine,
+    readonly service: string,
+    readonly id: string,
+    readonly controlPort: number,
+    readonly networks: readonly Network[],
+  ) {}
+
+  /** Joins the networks of its service, under the service's names. */
+  async join(): Promise<void> {
+    for (const { id, aliases } of this.networks)
+      await this.engine.call('POST', `/networks/${id}/connect`, {
+        body: { Container: this.id, EndpointConfig: { Aliases: aliases } },
+      })
+  }
+
+  /** Resolves when it has exited, with the code. */
+  async exit(signal: AbortSignal): Promise<number> {
+    const schema = z.object({ StatusCode: z.number() })
+    const request = { schema, signal, withinMs: STARTED_WITHIN_MS }
+    return (await this.engine.call('POST', `/containers/${this.id}/wait`, request)).StatusCode
+  }
+
+  async lastLines(): Promise<string> {
+    const query = { stdout: true, stderr: true, tail: LOG_LINES }
+    const frames = framesOf(await this.engine.stream('GET', `/containers/${this.id}/logs`, { query }))
+    const output = await text(
+      (async function* () {
+        for await (const { data } of frames) yield data
+      })(),
+    )
+    return output.replaceAll(/data:text\/javascript\S*/g, 'stand-in.js').trim()
+  }
+}
+
+/** The script is in a variable, since an engine in a virtual machine may not be able to mount a file of Faultline. */
+const containerOn = (network: string, controlPort: number, token: string): object => ({
+  Image: STAND_IN_IMAGE,
+  Entrypoint: ['node'],
+  Cmd: ['-e', `import('data:text/javascript;base64,' + process.env.${SCRIPT_ENV})`],
+  Env: [
+    `${SCRIPT_ENV}=${Buffer.from(STAND_IN_SCRIPT).toString('base64')}`,
+    `${STAND_IN_ENV.token}=${token}`,
+    `${STAND_IN_ENV.controlPort}=${controlPort}`,
+  ],
+  User: NOBODY,
+  Healthcheck: { Test: ['NONE'] },
+  ExposedPorts: { [`${controlPort}/tcp`]: {} },
+  HostConfig: {
+    NetworkMode: network,
+    PortBindings: { [`${controlPort}/tcp`]: [{ HostIp: '127.0.0.1', HostPort: '' }] },
+    CapDrop: ['ALL'],
+    SecurityOpt: ['no-new-privileges'],
+    ReadonlyRootfs: true,
+    Sysctls: {
+      'net.ipv4.ip_unprivileged_port_start': '0', // for port 80; Docker's default, but not Podman's
+      'net.ipv4.tcp_tw_reuse': '1', // it has the connections of all callers, which would use up its ports
+    },
+  },
+})
