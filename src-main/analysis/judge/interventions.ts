@@ -11,7 +11,13 @@ export function interventionsOf(events: readonly EventDetails[]): Interventions 
   }))
   const faults = events.filter((event) => event.kind === 'fault')
   const forced = faults.flatMap(({ id, kills = [] }) =>
-    kills.map(({ node, reason, afterMs }) => ({ fault: id, node, reason, after_ms: afterMs })),
+    kills.map(({ node, reason, afterMs, stopSignal }) => ({
+      fault: id,
+      node,
+      reason,
+      after_ms: afterMs,
+      ...(stopSignal && { stop_signal: stopSignal }),
+    })),
   )
   const skipped = faults.flatMap(({ id, notStopped }) => (notStopped ? [{ fault: id, nodes: notStopped }] : []))
   return {

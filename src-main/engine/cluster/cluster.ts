@@ -54,6 +54,7 @@ const { labelled } = message.grammar
 const { outOfMemory } = message.containerNodes
 
 const STOP_GRACE_MS = 2_000
+const ABORT_EVERY_MS = 100
 
 export class Cluster implements ClusterContext {
   readonly nodes: NodeProcess[] = []
@@ -88,7 +89,7 @@ export class Cluster implements ClusterContext {
   }
 
   /** Starts the proxies, then all nodes that wait for no other. `ready` starts the rest. */
-  async start(): Promise<void> {
+  async start(isAborted = (): boolean => false): Promise<void> {
     const { nodes, direct, groups } = this.settings
     const relayed = platform.canHangConnections ? (this.settings.relayed ?? []) : []
     const extra = this.system.extraPorts
@@ -129,12 +130,16 @@ export class Cluster implements ClusterContext {
         ),
       )
     }
+    const aborting = new AbortController()
+    const watch = setInterval(() => isAborted() && aborting.abort(), ABORT_EVERY_MS)
     // If one fails, the others still have to finish, or they would start processes after the cleanup.
     const started = await Promise.allSettled([
       this.proxies?.start(ports.at(-1)!, mesh.proxies, this.settings.baseToxics),
-      this.system.open(),
+      this.system.open(aborting.signal),
       this.relay.start(this.system.serviceLinks),
     ])
+    clearInterval(watch)
+    if (aborting.signal.aborted) return
     for (const one of started) if (one.status === 'rejected') throw one.reason
     await this.proxies?.announceStanding()
     // A spare node has ports and proxies, but no process until a fault or an operator starts it.
@@ -353,9 +358,10 @@ export class Cluster implements ClusterContext {
     const isPaused = node.state === 'paused'
     const runner = this.runnerOf(id)
     if (!isPaused) runner.shutDown(child)
-    const commandMs = runner.endsWithinMs
+    const { endsWithinMs: commandMs, stopSignal } = runner
     const kill = commandMs !== null ? null : isPaused ? SUSPENDED : await grace((ms) => exited(child, ms))
-    if (await ended(child, commandMs ?? 0, runner.killedWithinMs)) return kill
+    if (await ended(child, commandMs ?? 0, runner.killedWithinMs))
+      return kill && { ...kill, ...(stopSignal && { stopSignal }) }
     this.expectedExits.delete(id)
     throw new FaultlineError('instrument', say.notStopped(id, commandMs ?? kill!.afterMs))
   }

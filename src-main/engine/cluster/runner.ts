@@ -31,6 +31,8 @@ export interface Runner<R extends Running = Running> {
 
   /** what happens to a running node at the end of the run; absent = it is shut down */
   readonly atEnd?: 'kill' | 'leave'
+  /** the signal that `shutDown` sends */
+  readonly stopSignal?: string
   /** how long a graceful stop may take, unless its fault says so */
   readonly graceMs?: number
   /** how long it may take until the exit of a killed node is reported */

@@ -36,8 +36,8 @@ export interface System<R extends Running = Running> {
   readonly readiness: Readiness
   /** known as soon as `open` has been called */
   readonly clients: ClientAccess
-  /** Starts what the nodes share. The ports are known, and the proxies may still be starting. */
-  open(): Promise<void>
+  /** Starts what the nodes share. The ports are known, and the proxies may still be starting. The signal cancels it. */
+  open(signal: AbortSignal): Promise<void>
   /** Is called once for each node, after `open`. */
   createRunner(node: NodeProcess): Runner<R>
   /** Reports what a node does, from its launch to its exit. */

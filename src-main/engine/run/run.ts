@@ -187,7 +187,7 @@ export class Run {
       const { cluster } = experiment
       const steps: Step[] = [
         labStep(lab, source.faults),
-        { shows: say.steps.startNodes(plan.cluster.nodes.length), ...clusterStep(cluster) },
+        { shows: say.steps.startNodes(plan.cluster.nodes.length), ...clusterStep(cluster, isHalted) },
         { do: () => experiment.launchGenerator(), undo: () => experiment.endGenerator() },
         { do: () => writePrometheus(dir, plan, cluster) },
         {

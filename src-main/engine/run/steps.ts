@@ -102,8 +102,8 @@ export const labStep = (lab: Lab, faults: readonly { active: ActiveFault }[] = [
 })
 
 /** The processes of the nodes, and Toxiproxy. */
-export const clusterStep = (cluster: Cluster): Step => ({
-  do: () => cluster.start(),
+export const clusterStep = (cluster: Cluster, isHalted?: () => boolean): Step => ({
+  do: () => cluster.start(isHalted),
   undo: () => [
     { what: say.nodes(cluster.nodes.length), act: async () => listed(say.running, await cluster.stop()) },
     { what: say.toxiproxy, act: async () => ((await cluster.stopProxies()) ? null : say.running(['Toxiproxy'])) },

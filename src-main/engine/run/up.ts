@@ -93,7 +93,7 @@ export class UpSession {
     this.steps = [
       { undo: () => [{ act: async () => void tracing?.finish() }, { act: async () => files?.close() }] },
       labStep(lab),
-      clusterStep(cluster),
+      clusterStep(cluster, () => this.aborted),
       { do: () => writePrometheus(lab.nodesDir, plan, cluster) },
       { do: () => cluster.ready(() => this.aborted) },
       {

@@ -1,4 +1,5 @@
 /** Containers while they run: their starts and exits, their health checks, and an engine that fails. */
+import { listed } from './grammar'
 import { duration } from './numbers'
 
 export const containerNodes = {
@@ -10,6 +11,8 @@ export const containerNodes = {
   hadNoMemory: 'Its container had run out of memory.',
   restarts: 'Its restart policy starts it again.',
   paused: (who: string) => `${who} paused, as the container engine confirms`,
+  ignoredStop: (fault: string, nodes: readonly string[], signal: string, afterMs: number) =>
+    `During ${fault}, Faultline killed ${listed(nodes)} with SIGKILL, because the grace period of ${duration(afterMs)} after ${signal} had passed. The first process of a container ignores a signal that it has no handler for, and a shell doesn't pass it on. Check that the application gets and handles ${signal}.`,
   allowStepMore: (name: string) =>
     `Allow more time with readyWithin. If ${name} is meant to keep running, write once: false.`,
 

@@ -33,7 +33,7 @@ export const interventions = {
   lostPort: (port: number) =>
     `Another program took port ${port} while Faultline was not listening on it, so the port could not be opened in time`,
   grace: {
-    help: 'time from SIGTERM to SIGKILL; default: 30s for services, 5s for members of a cluster',
+    help: 'time from SIGTERM to SIGKILL; default: 30s for services, 5s for members of a cluster, stop_grace_period for containers',
     notOurs: (service: string) =>
       `Faultline didn’t start ${service}, so it never kills it. Put the grace period into its stop command.`,
     notExported: 'the command STOP decides how long a node may take, so grace can’t be set',

@@ -28,7 +28,7 @@ export const interventions: typeof en.interventions = {
     'refuse 开始时和 drop 结束时，Faultline 会关闭已有连接，调用方因此知道需要重连。在服务之间，dead-connections 不会给出这样的信号',
   lostPort: (port) => `Faultline 未监听端口 ${port} 期间，该端口被其他程序占用，因此未能及时打开`,
   grace: {
-    help: '从 SIGTERM 到 SIGKILL 的时间；服务默认为 30s，集群成员默认为 5s',
+    help: '从 SIGTERM 到 SIGKILL 的时间；服务默认为 30s，集群成员默认为 5s，容器默认为 stop_grace_period',
     notOurs: (service) => `${service} 不是由 Faultline 启动的，Faultline 不会杀掉它。请把宽限期写进它的 stop 命令。`,
     notExported: '节点的退出时限由 STOP 命令决定，因此无法设置 grace',
   },

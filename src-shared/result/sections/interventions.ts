@@ -7,10 +7,12 @@ const say = texts.interventions
 
 export function interventionBlocks(report: Interventions): Block[] {
   const { forced_stops: forced = [], skipped_stops: skipped = [], closed_connections: closed = [] } = report
-  const alike = Map.groupBy(forced, ({ fault, reason }) => `${fault} ${reason}`)
+  const alike = Map.groupBy(forced, ({ fault, reason, stop_signal: signal }) => `${fault} ${reason} ${signal}`)
   const kills = Array.from(alike.values(), (own) => {
-    const { fault, reason, after_ms: afterMs } = own[0]!
-    return say.killed[reason](fault, [...new Set(own.map(({ node }) => node))], afterMs)
+    const { fault, reason, after_ms: afterMs, stop_signal: signal } = own[0]!
+    const nodes = [...new Set(own.map(({ node }) => node))]
+    if (signal && reason === 'grace') return texts.containerNodes.ignoredStop(fault, nodes, signal, afterMs)
+    return say.killed[reason](fault, nodes, afterMs)
   })
   const closings = closingReasons.flatMap((reason) => {
     const own = closed.filter((one) => one.reason === reason)

@@ -26,12 +26,14 @@ export interface Kill {
   reason: 'grace' | 'run-end' | 'suspended'
   /** since SIGTERM */
   afterMs: number
+  /** present for a container: what it got instead of SIGTERM, which may be SIGTERM too */
+  stopSignal?: string
 }
 
 /** The parts of `report.json`. Each is absent if it would be empty. */
 export interface Interventions {
   closed_connections?: ClosedConnections[]
-  forced_stops?: { fault: string; node: string; reason: Kill['reason']; after_ms: number }[]
+  forced_stops?: { fault: string; node: string; reason: Kill['reason']; after_ms: number; stop_signal?: string }[]
   /** nodes whose turn had not come when their fault ended */
   skipped_stops?: { fault: string; nodes: string[] }[]
 }

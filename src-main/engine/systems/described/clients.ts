@@ -56,7 +56,7 @@ export class Clients implements ClientAccess {
    */
   async isServing(id: string, leads: boolean): Promise<boolean> {
     const { client } = this.scene.description
-    if (client.kind === 'named' || id !== (client.node ?? id)) return true
+    if (client.kind === 'named' || client.kind === 'none' || id !== (client.node ?? id)) return true
     const write = { op: 'put', ...PROBE, expect: null, client: PROBE.key, seq: 0 } as const
     const { outcome, node } = await this.clientOf(id).execute(write)
     const refersToOther = outcome === 'fail' && node !== null // without an answer, there is no node

@@ -7,7 +7,7 @@ import { message } from '@shared/languages/message'
 import { type Text, unpacked } from '@shared/languages/text'
 import type { Mixes } from '@shared/plan/load/workload'
 import { serviceOf } from '@shared/plan/topology/services'
-import { servicesOf } from '@shared/system/description'
+import { isContainer, servicesOf } from '@shared/system/description'
 import { addressText } from '@shared/system/sections/addresses'
 import { processesOf } from '@shared/system/sections/processes'
 import type { Place, Scene } from '@shared/system/texts/placeholders'
@@ -32,6 +32,7 @@ import type {
 import { hide, withoutSecrets } from '../../processes/logs'
 import { LinkProcess } from '../links/link-process'
 import { Clients } from './clients'
+import { Containers } from './containers/containers'
 import { type Bypass, findBypasses, howToLink } from './links/bypasses'
 import type { RoutedNode } from './links/router'
 import { routedAddress, wiringOf } from './links/wiring'
@@ -70,6 +71,8 @@ export class Described implements System<WatchedNode> {
   }
   readonly nodeProcesses: NodeProcesses
   readonly httpsProxy: HttpsProxy
+  /** null = the description has no compose project */
+  readonly containers: Containers | null
   /** one for each group of nodes; known once the system is open */
   scenes: Scene[] = []
   startOrder: StartOrder | undefined
@@ -105,12 +108,17 @@ export class Described implements System<WatchedNode> {
       this.serviceLinks = {
         wiring,
         portOf: (node, name) => this.placeOf(node).ports[name]!.own,
-        processes: () => (this.httpsProxy.child ? this.httpsProxy.processes() : {}),
+        processes: () => ({
+          ...(this.httpsProxy.child && this.httpsProxy.processes()),
+          ...this.containers?.processes(),
+        }),
+        follow: async (order) => this.containers?.follow(order),
         checkStandIns: (use) => this.checkStandIns(use),
         check: (use) => this.checkLinks(use),
       }
     }
     this.httpsProxy = new HttpsProxy(cluster)
+    this.containers = description.compose ? new Containers(cluster, configured) : null
     this.nodeProcesses = new NodeProcesses(
       cluster.lab,
       groups.flatMap(({ children }) => children),
@@ -129,16 +137,19 @@ export class Described implements System<WatchedNode> {
   }
 
   /**
-   * Starts the HTTPS proxy if a service needs it, and the router if there is a cluster. Without proxies there is no router,
-   * and the nodes dial each other directly.
+   * Starts the HTTPS proxy if a service needs it, the lab's copy of a compose project, and the router if there is a
+   * cluster. Without proxies there is no router, and the nodes dial each other directly.
    */
-  async open(): Promise<void> {
+  async open(signal: AbortSignal): Promise<void> {
     const { lab, mesh, settings } = this.cluster
     const layout = this.layout()
     this.scenes = scenesOf(this.configured, settings.services, layout)
-    this.startOrder = startOrderOf(this.scenes, (scene) => runCommandStep(scene, lab, this.nodeProcesses))
+    this.startOrder = startOrderOf(this.scenes, (scene) =>
+      isContainer(scene.service) ? this.containers!.runStep(scene) : runCommandStep(scene, lab, this.nodeProcesses),
+    )
     this.opened = new Clients(this.cluster, wholeScene(this.configured, this.scenes), this.loads)
     await this.httpsProxy.start(this.configured.description, this.scenes)
+    await this.containers?.open(this.scenes, signal)
     const members = mesh.nodes.filter(({ id }) => this.isMember(id))
     if (settings.direct || members.length === 0) return
     const nodes = members.map(({ id, peer }): RoutedNode => ({
@@ -165,6 +176,7 @@ export class Described implements System<WatchedNode> {
 
   createRunner(node: NodeProcess): Runner<WatchedNode> {
     const scene = sceneOf(this.scenes, node.id)
+    if (isContainer(scene.service)) return this.containers!.createRunner(node)
     if (scene.service?.at) return new AddressRunner(this.cluster, node, scene, () => this.readiness.waitsFor(node.id))
     const seed = scene.places[0]!.id === node.id ? seedFilesOf(scene.service!, this.configured.home) : []
     return new CommandRunner(this.cluster, node, scene, this.nodeProcesses, this.router, seed)
@@ -177,8 +189,8 @@ export class Described implements System<WatchedNode> {
   async close(): Promise<Text[]> {
     this.opened?.close()
     const left = await this.nodeProcesses.killAll(GONE_WITHIN_MS)
-    const forwarders = await Promise.all([this.router.close(), this.httpsProxy.close()])
-    return [...left.map((pid) => message.processes.process(pid)), ...forwarders.flat()]
+    const others = await Promise.all([this.router.close(), this.httpsProxy.close(), this.containers?.close() ?? []])
+    return [...left.map((pid) => message.processes.process(pid)), ...others.flat()]
   }
 
   /** Returns the open connections between services that pass no link. */

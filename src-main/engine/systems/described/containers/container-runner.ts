@@ -5,7 +5,7 @@ import { message } from '@shared/languages/message'
 import type { Runner } from '../../../cluster/runner'
 import { exited } from '../../../processes/processes'
 import { stepFailure } from '../nodes/one-time-steps'
-import type { RestartPolicy } from './restart-policy'
+import { RestartPolicy } from './restart-policy'
 import { type ContainerSetting, RunningContainer } from './running-container'
 
 const say = message.containerNodes
@@ -18,15 +18,17 @@ export class ContainerRunner implements Runner<RunningContainer> {
   readonly parts = new Map<string, never>()
   /** `Containers.close` kills all at once: their data is removed anyway, and many would ignore the stop signal */
   readonly atEnd = 'leave'
+  readonly stopSignal: string
+  readonly graceMs: number
+  private readonly policy: RestartPolicy
   /** since the last start */
   private running: RunningContainer | null = null
 
-  /** @param graceMs its `stop_grace_period` */
-  constructor(
-    private readonly setting: ContainerSetting,
-    private readonly policy: RestartPolicy,
-    readonly graceMs: number,
-  ) {}
+  constructor(private readonly setting: ContainerSetting) {
+    this.policy = new RestartPolicy(setting.spec.restart)
+    this.stopSignal = setting.spec.stopSignal
+    this.graceMs = setting.spec.stopGraceMs
+  }
 
   /** An engine that has failed reports no exit. */
   get killedWithinMs(): number {
@@ -45,7 +47,7 @@ export class ContainerRunner implements Runner<RunningContainer> {
 
   startFailure(): FaultlineError | null {
     const explanation = this.running?.explanation
-    return explanation ? new FaultlineError('missing', explanation) : null
+    return explanation ? new FaultlineError('missing', message.grammar.verbatim(explanation)) : null
   }
 
   shutDown(running: RunningContainer): void {

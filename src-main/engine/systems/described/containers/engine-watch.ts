@@ -39,6 +39,8 @@ export class EngineWatch {
   private readonly ending = new AbortController()
   /** ends all calls and streams, when the engine has failed or the lab is closed */
   readonly signal = this.ending.signal
+  /** why the engine counts as gone; null = it answers */
+  failure: Text | null = null
   private readonly listeners = new Map<string, (event: ContainerEvent) => void>()
   private arrivals: { engineMs: number; atNs: number }[] = []
 
@@ -82,6 +84,7 @@ export class EngineWatch {
     if (this.signal.aborted) return
     const reason = error instanceof EngineError ? error.reason : errorText(error)
     if (refusal && isRefusal(error)) return this.cluster.broken(refusal(reason))
+    this.failure = reason
     this.close()
     this.cluster.broken(say.gone(this.engine.name, reason))
   }

@@ -5,7 +5,7 @@
 import { EventEmitter } from 'node:events'
 import { setTimeout as delay } from 'node:timers/promises'
 import { message } from '@shared/languages/message'
-import type { Message } from '@shared/languages/text'
+import type { Message, Text } from '@shared/languages/text'
 import { NewLines } from '../../../../janitor/new-lines'
 import { withoutSecrets } from '../../../processes/logs'
 import { EngineError } from '../../../../containers/engine'
@@ -13,6 +13,7 @@ import type { Usage, WatchedNode } from '../nodes/roles'
 import type { Container, Inspection } from './container'
 import { type ContainerEvent, isRefusal } from './engine-watch'
 import type { HealthCheck } from './health-check'
+import type { ContainerSpec } from './lab-project'
 
 const say = message.containerNodes
 
@@ -31,8 +32,9 @@ export interface ContainerSetting {
   container: Container
   health: HealthCheck
   logFile: string
-  /** stands in for SIGTERM */
-  stopSignal: string
+  spec: ContainerSpec
+  /** Runs `post_start` or `pre_stop`. Resolves with why one has failed; null = none has. */
+  runHooks(when: 'post_start' | 'pre_stop'): Promise<Text | null>
   nowNs(): number
   /** It runs now. The next command waits for this. */
   onStarted(): Promise<void>
@@ -48,13 +50,14 @@ export class RunningContainer extends EventEmitter implements WatchedNode {
   signalCode: NodeJS.Signals | null = null
   exit: Exit | null = null
   startedNs = -Infinity
-  /** set if the engine has refused to start it */
-  explanation: Message | null = null
+  /** set if the engine has refused to start it, or `post_start` has failed */
+  explanation: Text | null = null
   isPaused = false
   /** the commands so far; it never rejects */
   private commands: Promise<void>
   /** resolves when `exit` was emitted, or when the engine has failed */
   private ended: Promise<void> = Promise.resolve()
+  private hooks: Promise<void> = Promise.resolve()
   private effectNs = -Infinity
   /** when the first signal was sent that should end it */
   private signalledNs: number | null = null
@@ -88,7 +91,8 @@ export class RunningContainer extends EventEmitter implements WatchedNode {
     if (this.isEnding) return false
     if (signal === 'SIGSTOP') this.enqueue('pause', () => this.setPaused(true))
     else if (signal === 'SIGCONT') this.enqueue('unpause', () => this.setPaused(false))
-    else this.enqueue('kill', () => this.signal(signal === 'SIGTERM' ? this.setting.stopSignal : String(signal)))
+    else if (signal === 'SIGTERM') void this.shutDown()
+    else this.enqueue('kill', () => this.signal(String(signal)))
     return true
   }
 
@@ -105,8 +109,9 @@ export class RunningContainer extends EventEmitter implements WatchedNode {
     await this.ended
   }
 
-  unmetCheck(): Promise<Message | null> {
-    return this.started && !this.isEnding ? this.setting.health.failure(this.started.Config) : Promise.resolve(null)
+  async unmetCheck(): Promise<Message | null> {
+    await this.hooks
+    return this.started && !this.isEnding ? this.setting.health.failure(this.started.Config) : null
   }
 
   takeUsage(): Usage | null {
@@ -144,7 +149,26 @@ export class RunningContainer extends EventEmitter implements WatchedNode {
     this.ended = this.follow(copied)
       .catch((error: unknown) => container.watch.failed(error))
       .finally(end)
-    if (this.started.State.Running) await this.setting.onStarted()
+    if (!this.started.State.Running) return
+    this.hooks = this.runStartHooks()
+    await this.setting.onStarted()
+  }
+
+  /** Hooks are not among the commands, since a kill must not wait for them. */
+  private async runStartHooks(): Promise<void> {
+    const failure = await this.setting.runHooks('post_start')
+    if (failure === null || this.isEnding || this.signalledNs !== null) return
+    this.explanation = failure
+    this.kill('SIGKILL')
+    await this.lastEffect()
+  }
+
+  /** The stop signal follows even if `pre_stop` fails. */
+  private async shutDown(): Promise<void> {
+    const { runHooks, spec } = this.setting
+    await this.commands
+    await runHooks('pre_stop')
+    this.enqueue('kill', () => this.signal(spec.stopSignal))
   }
 
   private begin(atNs: number): void {

@@ -23,7 +23,8 @@ const NO_PORT_FOR_MS = 10_000
 /** @returns whether no step failed. @throws FaultlineError `missing` for a program that is not installed */
 export const tryServices = (options: TrialOptions, secrets: Secrets): Promise<boolean> =>
   withServices(options, secrets, async (trial) => {
-    await trial.cluster.start()
+    await trial.cluster.start(() => trial.isAborted())
+    if (trial.isAborted()) return
     await untilReady(trial)
     if (!trial.isOver()) await checkUse(trial)
     await trial.checkThirdParties()

@@ -1,0 +1,104 @@
+/** The containers of a running system: opens and closes the lab's project and its links, and gives each node its runner. */
+import { errorText } from '@shared/failure'
+import { message } from '@shared/languages/message'
+import type { Text } from '@shared/languages/text'
+import type { Scene } from '@shared/system/texts/placeholders'
+import type { Configured } from '@shared/system/texts/scenes'
+import { findEngine } from '../../../../containers/engine'
+import type { NodeProcess } from '../../../cluster/node-process'
+import type { ClusterContext } from '../../../cluster/system'
+import type { FollowedOrder } from '../../../relay/tap/messages'
+import { Container } from './container'
+import { ContainerRunner } from './container-runner'
+import { EngineWatch } from './engine-watch'
+import { HealthCheck } from './health-check'
+import { LabProject } from './lab-project'
+import { ContainerLinks } from './links'
+
+const say = message.containerNodes
+
+export class Containers {
+  /** `open` fills it step by step, so that `close` ends as much as was begun */
+  private readonly opened: { watch?: EngineWatch; project?: LabProject; links?: ContainerLinks } = {}
+  private readonly runners: ContainerRunner[] = []
+  private isClosing = false
+
+  constructor(
+    private readonly cluster: ClusterContext,
+    private readonly configured: Configured,
+  ) {}
+
+  /** It is known when `open` has resolved, as are the links. */
+  get project(): LabProject {
+    return this.opened.project!
+  }
+
+  get links(): ContainerLinks {
+    return this.opened.links!
+  }
+
+  /** Creates the containers without starting them, and starts the stand-ins. `close` has to follow in any case. */
+  async open(scenes: readonly Scene[], signal: AbortSignal): Promise<void> {
+    const { cluster, opened } = this
+    const engine = await findEngine()
+    opened.project = await LabProject.create(cluster, engine, this.configured, scenes, signal)
+    signal.throwIfAborted()
+    opened.watch = new EngineWatch(cluster, engine)
+    await opened.watch.start(opened.project.labels)
+    opened.links = await ContainerLinks.start(cluster, opened.project, scenes, this.configured)
+  }
+
+  createRunner(node: NodeProcess): ContainerRunner {
+    return this.runnerOf(node.id, () => this.cluster.clientPortChanged(node, false))
+  }
+
+  runStep({ service, description }: Scene): Promise<void> {
+    return this.runnerOf(service!.name).runOnce(description.readyWithinMs)
+  }
+
+  /** Passes on an order to the taps, for the ports that containers dial. */
+  async follow(order: FollowedOrder): Promise<void> {
+    if (!this.isClosing) await this.opened.links?.follow(order)
+  }
+
+  /** Returns the pid of the bridge by name, if it runs. */
+  processes(): Record<string, number | null> {
+    return this.opened.links?.processes() ?? {}
+  }
+
+  /** Kills the containers, and removes all that the lab has in the engine. Returns what is left. */
+  async close(): Promise<Text[]> {
+    const { watch, project, links } = this.opened
+    this.isClosing = true
+    const [left = []] = await Promise.all([links?.close(), ...this.runners.map((runner) => runner.end())])
+    const failure = watch?.failure
+    watch?.close()
+    // An engine that hangs would hold up the rest of the cleanup.
+    const problem = failure ?? (await project?.remove().then(() => null, errorText))
+    return problem ? [...left, say.engine.left(problem)] : left
+  }
+
+  /** @param onDead is called as soon as it is dead, which is before its exit is reported */
+  private runnerOf(node: string, onDead?: () => void): ContainerRunner {
+    const { cluster, project, links } = this
+    const container = new Container(this.opened.watch!, project.containerOf(node))
+    const failed = (error: unknown): void => void (this.isClosing || cluster.broken(errorText(error)))
+    const runner = new ContainerRunner({
+      node,
+      container,
+      health: new HealthCheck(container, (output) => cluster.note('error', say.health.unusable(node, output))),
+      logFile: cluster.lab.logFile(node),
+      spec: project.specOf(node),
+      runHooks: (when) => project.runHooks(node, when).then(() => null, errorText),
+      nowNs: () => cluster.clock.nowNs(),
+      onStarted: () => links.nodeStarted(node).catch(failed),
+      onDead: () => {
+        if (this.isClosing) return
+        links.nodeExited(node).catch(failed)
+        onDead?.()
+      },
+    })
+    this.runners.push(runner)
+    return runner
+  }
+}
