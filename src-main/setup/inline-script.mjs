@@ -11,6 +11,7 @@ export async function bundledScript(entry, format = 'iife') {
   const result = await build({
     ...{ configFile: false, logLevel: 'warn', publicDir: false },
     resolve: { alias: { '@shared': inRoot('src-shared') } },
+    environments: { client: { keepProcessEnv: true } }, // or it would be replaced by an empty object
     build: {
       write: false,
       target: 'es2022',
