@@ -8,6 +8,8 @@ export type FailureCode =
   | 'usage'
   /** nobody has accepted the commands of a system description yet */
   | 'untrusted'
+  /** the window has to wait for the images and the survey of a compose project, and then to ask again */
+  | 'unprepared'
   | 'not-found'
   /** something that is required is missing or does not work */
   | 'missing'
@@ -22,7 +24,7 @@ export type FailureCode =
   /** a person stopped it before it began */
   | 'canceled'
 
-/** With the code `untrusted`: the path of the description, and the nodes and settings with which it was to run. */
+/** With the codes `untrusted` and `unprepared`: the path of the description, and what a plan adds to it. */
 export interface Untrusted {
   file: string
   use?: { nodes: string[]; settings: Record<string, string>; env?: PlanEnv | undefined }

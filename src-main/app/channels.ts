@@ -1,6 +1,6 @@
 /** Handles the page's requests about files, dialogs and settings. */
 import { dirname } from 'node:path'
-import { app, type BrowserWindow } from 'electron'
+import { app, type BrowserWindow, shell } from 'electron'
 import type { Channel, RequestOf, ResponseOf } from '@shared/api/contract'
 import { SEALED_EXTENSION } from '@shared/api/drills'
 import { FaultlineError, type FailureCode } from '@shared/failure'
@@ -123,10 +123,16 @@ export function shellHandlers(
         const paths = await openSources(window())
         return paths.length === 0 ? null : ask('own-system:draft', { paths })
       }
-      const path = await (from === 'description'
-        ? openFile(window(), 'system')
+      const path = await (from === 'description' || from === 'compose'
+        ? openFile(window(), from === 'compose' ? from : 'system')
         : choosePath(window(), 'openDirectory', texts.ownSystems.dialogs.folder))
       return path === null ? null : ask('own-system:open', { from, path })
+    },
+    'trial:browse': async ({ service }) => {
+      // The address comes from the engine, so the page can't have any other one opened.
+      const urls = (await ask('trial:state', {}))?.recording?.urls ?? {}
+      if (Object.hasOwn(urls, service)) await shell.openExternal(urls[service]!)
+      return {}
     },
     'report:save': async ({ run, format }) => {
       const model = await ask('run:result', { run })

@@ -105,6 +105,10 @@ const opened = {
     title: say.chooseDescription,
     filters: [{ name: say.descriptions, extensions: ['yaml', 'yml'] }],
   },
+  compose: {
+    title: texts.composeVerbs.dialog.title,
+    filters: [{ name: texts.composeVerbs.dialog.files, extensions: ['yaml', 'yml'] }],
+  },
 } satisfies Record<string, OpenDialogOptions>
 export type OpenedKind = keyof typeof opened
 

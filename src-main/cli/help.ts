@@ -18,6 +18,7 @@ export const welcome = (): string =>
       ['faultline run quick', say.welcome.quick],
       ['faultline open', say.welcome.open],
       ['faultline plans', say.welcome.plans],
+      ['faultline checkup .', say.welcome.compose],
       ['faultline new my-plan.yaml', say.welcome.new],
       ['faultline --help', say.welcome.help],
     ]),

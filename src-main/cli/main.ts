@@ -86,6 +86,7 @@ function reportFailure(error: unknown, json: boolean): number {
 const exitCodes: Record<FailureCode, number> = {
   usage: EXIT.usage,
   untrusted: EXIT.usage,
+  unprepared: EXIT.internalError,
   'not-found': EXIT.usage,
   missing: EXIT.missing,
   busy: EXIT.missing,

@@ -57,11 +57,15 @@ export function withValues(text: string, sets: readonly string[], systems: Syste
  * @param variant the value of `--variant`; without it, the plan is used as written
  * @throws BadPlan for a plan with errors, FaultlineError for an unreadable file or an unknown variant
  */
-export function readPlan(file: string, sets: readonly string[], variant?: string): { text: string; plan: Plan } {
+export const readPlan = (file: string, sets: readonly string[], variant?: string): { text: string; plan: Plan } =>
+  planIn(file, readPlanText(file, sets), variant)
+
+/** The same for a result of `readPlanText`. */
+export function planIn(file: string, written: string, variant?: string): { text: string; plan: Plan } {
   const {
     text,
     parsed: { plan, variants, problems },
-  } = readPortable(file, sets)
+  } = readPortable(file, written)
   if (!plan) throw new BadPlan(file, problems)
   for (const problem of problems) note(problemLine(file, problem))
   if (variant === undefined && variants.length > 0)
@@ -87,7 +91,7 @@ export function variantNamed<V extends { name: string }>(
 
 /** Returns how a plan finds its system description, whose path is relative to the plan's file. */
 export const systemsOf = (file: string): Systems => systemsFrom(folderOf(file))
-const folderOf = (file: string): string => resolve(file === '-' ? '.' : dirname(fileNamed(file)))
+export const folderOf = (file: string): string => resolve(file === '-' ? '.' : dirname(fileNamed(file)))
 
 /** Changes the text of a plan as the options of a verb ask. */
 type Edit = (text: string, systems: Systems) => string
@@ -95,26 +99,26 @@ type Edit = (text: string, systems: Systems) => string
 /** Parses a plan. A valid one is independent of its folder, so that its text can be stored. */
 function readPortable(
   file: string,
-  sets: readonly string[],
+  read: string,
   edit: Edit = (text) => text,
 ): { text: string; parsed: ParsedPlan } {
   const systems = systemsOf(file)
-  const written = edit(readPlanText(file, sets), systems)
+  const written = edit(read, systems)
   const parsed = parseTemplate(written, systems)
   const text = parsed.plan ? portable(written, folderOf(file)) : written
   return { text, parsed: text === written ? parsed : parseTemplate(text, systems) }
 }
 
-/** Reads a plan and the configurations that it compares. @throws as `readPlan`, also if it compares nothing */
-export function readComparisonPlan(
+/** Returns a plan and the configurations that it compares. @throws as `readPlan`, also if it compares nothing */
+export function comparisonPlanIn(
   file: string,
-  sets: readonly string[],
+  written: string,
   edit: Edit,
 ): { text: string; plan: Plan; comparison: PlanComparison } {
   const {
     text,
     parsed: { plan, comparison, problems },
-  } = readPortable(file, sets, edit)
+  } = readPortable(file, written, edit)
   if (!plan) throw new BadPlan(file, problems)
   for (const problem of problems.filter(
     ({ path }) => comparison?.kind !== 'trials' || /^(compare|cluster|zones)\b/.test(path),

@@ -8,9 +8,8 @@ import type { Archive } from '../engine/archive'
 import { type RepeatRequest, repeatStudy } from '../engine/repeat/repeat'
 import { seedsFor } from '../engine/study/conditions'
 import { note, type Output } from './output'
-import { readPlan } from './plan-file'
+import { readPlanToRun } from './projects'
 import { performStudy } from './studying'
-import { trustSystemOf } from './trust'
 import { usageError } from './values'
 
 interface Request extends Pick<RepeatRequest, 'isNew' | 'extended' | 'allowConcurrent'> {
@@ -48,15 +47,13 @@ export interface NamedPlan {
 /** Reads several plans. Their titles identify them, so they have to differ. @throws FaultlineError */
 export async function readPlans(
   names: readonly string[],
-  sets: readonly string[],
-  isTrusted: boolean,
+  options: Parameters<typeof readPlanToRun>[1],
 ): Promise<NamedPlan[]> {
   const plans: NamedPlan[] = []
   for (const name of names) {
-    const { text, plan } = readPlan(name, sets)
+    const { text, plan } = await readPlanToRun(name, options)
     const same = plans.find((other) => other.plan.title === plan.title)
     if (same) throw usageError(message.input.sameTitle(same.name, name, plan.title), message.input.ownTitles)
-    await trustSystemOf(plan, isTrusted)
     plans.push({ name, text, plan })
   }
   return plans

@@ -11,6 +11,7 @@ import { sweepAll } from '../janitor/sweep'
 import { onInterrupt } from './interrupt'
 import { repeatable, type ValuesOf } from './options'
 import type { Output } from './output'
+import { StatusLine } from './progress'
 import { trustedDescription, trustOption } from './trust'
 import { takeTurn, waitOption } from './turn'
 import type { ValueType } from './values'
@@ -41,18 +42,23 @@ export async function prepareTrial(name: string, given: ValuesOf<typeof trialOpt
   const interrupt = new AbortController()
   const handlers = onInterrupt(() => interrupt.abort())
   const steps: TrialStep[] = []
+  const status = new StatusLine()
   const options: TrialOptions = {
     ...system,
     data,
     isAborted: () => interrupt.signal.aborted,
+    onProgress: (doing) => status.show(translated(doing)),
     onStep(step) {
+      status.erase()
       steps.push(step)
       out.line(stepLines(step))
     },
   }
-  const end = (): void => [handlers, turn].forEach((one) => one?.[Symbol.dispose]())
+  const end = (): void => [status, handlers, turn].forEach((one) => one?.[Symbol.dispose]())
   return { file, text, options, steps, interrupt: interrupt.signal, [Symbol.dispose]: end }
 }
+
+export type PreparedTrial = Awaited<ReturnType<typeof prepareTrial>>
 
 function stepLines({ step, node, request, answer, pattern, ok, warning, remedy }: TrialStep): string {
   const labelWidth = Math.max(...Object.values(say.details).map(widthOf)) + 1

@@ -123,7 +123,7 @@ function boot(): void {
     'own-system:forget': ({ id }) => systems.forget(id),
     'own-system:copy': ({ example }) => systems.fromExample(example),
     'own-system:open': ({ from, path }) =>
-      from === 'description' ? systems.open(path) : systems.fromTemplate(from, path),
+      from === 'description' || from === 'compose' ? systems.open(path) : systems.fromTemplate(from, path),
     'own-system:draft': ({ paths }) => systems.draft(paths),
     'runs:list': () => {
       void completeList()

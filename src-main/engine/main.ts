@@ -5,6 +5,7 @@
 import { homedir } from 'node:os'
 import { z } from 'zod'
 import type { Handlers } from '@shared/api/contract'
+import type { DrillSource } from '@shared/api/drills'
 import type { LiveFrame } from '@shared/api/live'
 import { FaultlineError, messageOf } from '@shared/failure'
 import { message } from '@shared/languages/message'
@@ -16,7 +17,7 @@ import { answerRequests, endWith, send } from './answering'
 import { Archive } from './archive'
 import { checkupStudy, examineSystem, subjectOf, usableRemedies } from './checkup/checkups'
 import { Comparisons } from './comparison/comparisons'
-import { DrillLibrary, drillOfText } from './drills/library'
+import { type Drill, DrillLibrary, drillOfText } from './drills/library'
 import { ReferenceMeasurement, sessionFor } from './drills/references'
 import type { DrillSession } from './drills/session'
 import { bundledPlans, portable, systemsFrom } from './plans'
@@ -27,6 +28,7 @@ import { scenarioPlanText } from './scenarios/entries'
 import { scenarios } from './scenarios/scenario'
 import { seedsFor } from './study/conditions'
 import { CurrentStudy } from './study/current'
+import { WindowProjects } from './systems/described/projects/window'
 import { WindowTrial } from './systems/described/trial/window'
 import { Turns } from './turns'
 
@@ -63,6 +65,7 @@ async function boot(): Promise<void> {
   let drill: DrillSession | null = null
   let measurement: ReferenceMeasurement | null = null
   let trial: WindowTrial | null = null
+  const projects = new WindowProjects(archive.data)
 
   /** Called before any file is read, which would disturb the run. */
   const requireIdle = (): void => {
@@ -75,6 +78,7 @@ async function boot(): Promise<void> {
   }
   /** Returns what every run of a plan needs. @throws FaultlineError for a plan with errors */
   const read = (written: string) => {
+    projects.requireIn(written)
     const planText = portable(written, homedir())
     const { plan, problems } = parsePlan(planText, systemsFrom(homedir()))
     if (!plan)
@@ -104,6 +108,7 @@ async function boot(): Promise<void> {
   }
   const checkUp = async (subject: CheckupSubject, continued?: string): Promise<{ checkup: string }> => {
     requireIdle()
+    projects.requireNamed(subject.system)
     const { store, data } = archive
     const checkup = await study.begin('checkup', async () => {
       const examined = await examineSystem(subject, homedir(), data)
@@ -113,6 +118,11 @@ async function boot(): Promise<void> {
       })
     })
     return { checkup }
+  }
+  const drillOf = (source: DrillSource): Drill => {
+    const found = library.find(source)
+    projects.requireIn(found.text)
+    return found
   }
   const begin = async (run: Run): Promise<{ run: string }> => {
     const begun = run.begin()
@@ -142,18 +152,25 @@ async function boot(): Promise<void> {
   const stopAll = async (by: string): Promise<Cleanup | null> => {
     turns.close()
     await trial?.stop()
+    await projects.stop()
     await study.stop(by)
     return current && stop(current, by)
   }
 
   answerRequests({
     'turn:ask': async ({ id, title }) => ({ waiting: await turns.ask(id, title) }),
-    'turn:leave': ({ id }) => turns.leave(id),
+    'turn:leave': ({ id }) => {
+      turns.leave(id)
+      projects.forget()
+    },
     'run:start': async (request) => {
       requireIdle()
       if ('text' in request)
         return request.repeat === undefined ? start(request.text) : repeat(request.text, request.repeat)
-      if ('playground' in request) return start(playgroundPlan(request.playground, systemsFrom(homedir())), true)
+      if ('playground' in request) {
+        projects.requireNamed(request.playground.system)
+        return start(playgroundPlan(request.playground, systemsFrom(homedir())), true)
+      }
       const { plan: id } = request
       const text = bundledPlans().found.find((plan) => plan.id === id)?.text ?? scenarioPlanText(id, scenarios().found)
       if (text === null)
@@ -163,14 +180,14 @@ async function boot(): Promise<void> {
     'drill:begin': async ({ source, seed, sealed, isTrial }) => {
       requireIdle()
       if (sealed !== undefined) library.add(drillOfText(sealed))
-      const session = sessionFor(archive, library.find(source), seed, onFrame, isTrial)
+      const session = sessionFor(archive, drillOf(source), seed, onFrame, isTrial)
       const begun = await begin(session.run)
       drill = session
       return begun
     },
     'drill:measure': async ({ source }) => {
       requireIdle()
-      const own = new ReferenceMeasurement(archive, library.find(source), (run) => (current!.run = run))
+      const own = new ReferenceMeasurement(archive, drillOf(source), (run) => (current!.run = run))
       const ended = own.ended.catch(() => null).then(() => NOTHING)
       keep({ run: null, stop: (by) => own.stop(by), ended })
       measurement = own
@@ -189,17 +206,30 @@ async function boot(): Promise<void> {
     'run:end-fault': ({ id }) => required(current?.run).endFault(id),
     'run:stop': async () => ({ cleanup: await stop(required(current), 'person') }),
     'run:current': () => ({ run: current?.run?.id ?? null, study: study.kind }),
-    'comparison:start': async ({ text }) => ({ comparison: await comparisons.start(text) }),
-    'comparison:continue': async ({ comparison }) => ({ comparison: await comparisons.continue(comparison) }),
+    'comparison:start': async ({ text }) => {
+      projects.requireIn(text)
+      return { comparison: await comparisons.start(text) }
+    },
+    'comparison:continue': async ({ comparison }) => {
+      projects.requireIn(archive.store.studies.load(comparison)?.planText ?? '')
+      return { comparison: await comparisons.continue(comparison) }
+    },
     'checkup:start': (subject) => checkUp(subject),
     'checkup:continue': ({ checkup }) => checkUp(subjectOf(archive.store, checkup), checkup),
     'study:stop': () => study.stop('person'),
-    'trial:start': ({ file }) => {
+    'project:prepare': ({ file }) => {
       requireIdle()
-      trial = new WindowTrial(file, archive.data)
+      return projects.prepare(file)
+    },
+    'project:progress': () => projects.progress,
+    'project:stop': () => projects.stop(),
+    'trial:start': ({ file, isRecording = false }) => {
+      requireIdle()
+      trial = new WindowTrial(file, archive.data, isRecording)
       return trial.state
     },
     'trial:state': () => trial?.state ?? null,
+    'trial:finish': () => trial?.finish(),
     'trial:stop': () => trial?.stop(),
     'engine:shutdown': async () => {
       const cleanup = await stopAll('person')

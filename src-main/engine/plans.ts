@@ -29,6 +29,7 @@ import { inRoot } from '../setup/places.mjs'
 import { resourcePath } from './processes/paths'
 import { findProject } from './systems/described/loading/projects'
 import { readSurvey } from './systems/described/loading/surveys'
+import { descriptionBeside } from './systems/described/projects/files'
 
 export interface PlanFile {
   file: string
@@ -276,10 +277,14 @@ export interface SystemFile {
   found: FoundSystem
 }
 
-/** Reads the description that a plan names. Never throws: `found` says what is wrong. */
+/**
+ * Reads the description that a plan names; for a compose file, the one beside it that names it, if there is one.
+ * Never throws: `found` says what is wrong.
+ */
 export function readSystem(reference: string, folder: string): SystemFile {
   const { unreadableDescription, wrongDescription } = message.archive.file
-  return readReferenced(reference, folder, parseSystem, {
+  const beside = isFileReference(reference) ? descriptionBeside(systemPath(reference, folder)) : null
+  return readReferenced(beside ?? reference, folder, parseSystem, {
     unreadable: unreadableDescription,
     wrong: (name, line, column, problem, _suggestion, more) => wrongDescription(name, line, column, problem, more),
   })

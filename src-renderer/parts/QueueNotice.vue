@@ -8,16 +8,16 @@ import { queue } from '../stores/queue'
 import NoticeBar from './NoticeBar.vue'
 
 const { steps } = texts.studies.progress
-const shown = computed(() => queue.entries.filter(({ isShown }) => isShown))
+const shown = computed(() => queue.entries.filter(({ isShown, progress }) => isShown || progress !== null))
 </script>
 
 <template>
   <NoticeBar v-if="shown.length > 0" :title="t.app.queue.title" tone="plain">
     <ol>
-      <li v-for="{ id, key, title, waiting, isCanceled } in shown" :key="id" class="in-row gap-3">
+      <li v-for="{ id, key, title, waiting, progress, isCanceled } in shown" :key="id" class="in-row gap-3">
         <strong class="cut-off">{{ title }}</strong>
-        <span class="grow soft">{{
-          isCanceled ? steps.stopping : waiting === null ? steps.starting : translated(waiting)
+        <span class="grow soft" :class="{ 'cut-off': progress }">{{
+          isCanceled ? steps.stopping : translated(progress ?? waiting ?? steps.starting)
         }}</span>
         <button
           type="button"

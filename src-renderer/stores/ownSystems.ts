@@ -171,6 +171,7 @@ export const ownSystems = createStore('ownSystems', () => {
     if (file.value?.id !== id) return false // it was closed meanwhile
     failure.value = result.ok ? null : result.error
     if (!result.ok) return false
+    localStorage.removeItem(unsavedKey(id)) // the description of a compose file gets another id with its own file
     file.value = result.value
     check()
     void systems.refresh()
@@ -218,6 +219,6 @@ export const ownSystems = createStore('ownSystems', () => {
     open: (id: string) => show(call('own-system:read', { id })),
     choose: (from: RequestOf<'own-system:choose'>['from']) => show(call('own-system:choose', { from })),
     copy: (example: SystemExample) => show(call('own-system:copy', { example })),
-    ...{ dispatch, change, mark, close, save, reload, settle, forget },
+    ...{ dispatch, change, mark, close, save, reload, readParts, settle, forget },
   }
 })

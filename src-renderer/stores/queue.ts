@@ -3,7 +3,7 @@
  * for its turn, behind other runs of this window and of other processes.
  */
 import { reactive, ref } from 'vue'
-import type { Result } from '@shared/api/contract'
+import type { Failure, Result } from '@shared/api/contract'
 import { message } from '@shared/languages/message'
 import type { Text } from '@shared/languages/text'
 import { call } from './engine'
@@ -13,6 +13,7 @@ import { systems } from './systems'
 
 /** A start that takes longer is shown, so that it can be stopped. */
 const SLOW_START_MS = 1_000
+const PROGRESS_EVERY_MS = 300
 const TITLE_LENGTH_MAX = 200
 const CANCELED = { ok: false, error: { code: 'canceled', message: message.janitor.leftQueue, remedy: null } } as const
 
@@ -31,6 +32,8 @@ export interface QueueEntry extends Start {
   /** for whom it waits; null = it is beginning */
   waiting: Text | null
   hasTurn: boolean
+  /** how far the preparation of its compose project is; null = there is none in progress */
+  progress: Text | null
   isShown: boolean
   isCanceled: boolean
 }
@@ -56,6 +59,7 @@ export const queue = createStore('queue', () => {
       id,
       waiting: null,
       hasTurn: false,
+      progress: null,
       isShown: false,
       isCanceled: false,
     })
@@ -72,7 +76,7 @@ export const queue = createStore('queue', () => {
       } while (entry.waiting !== null)
       entry.hasTurn = true
       timer = setTimeout(() => (entry.isShown = what.stop !== null), SLOW_START_MS)
-      return await send()
+      return await whenPrepared(entry, send)
     } finally {
       clearTimeout(timer)
       entries.value = entries.value.filter((one) => one.id !== id)
@@ -80,12 +84,36 @@ export const queue = createStore('queue', () => {
     }
   }
 
+  /** Sends a request, and again after each compose project that has to be prepared for it. */
+  async function whenPrepared<T>(entry: QueueEntry, send: () => Promise<Result<T>>): Promise<Result<T>> {
+    const result = await send()
+    if (result.ok || result.error.code !== 'unprepared') return result
+    if (entry.isCanceled) return CANCELED
+    const prepared = await prepare(entry, result.error)
+    return entry.isCanceled ? CANCELED : prepared.ok ? whenPrepared(entry, send) : prepared
+  }
+
+  async function prepare(entry: QueueEntry, { message: first, file }: Failure): Promise<Result<void>> {
+    entry.progress = first
+    const timer = setInterval(async () => {
+      const now = await call('project:progress', {})
+      if (now.ok && now.value !== null && entry.progress !== null) entry.progress = now.value
+    }, PROGRESS_EVERY_MS)
+    const prepared = await call('project:prepare', { file: file! })
+    clearInterval(timer)
+    entry.progress = null
+    void systems.refresh() // plans are checked with the links that were found
+    return prepared
+  }
+
   /** @returns false if no such start is in the queue, or only its own screen can stop it now */
   function cancel(key: string): boolean {
     const entry = entries.value.find((one) => one.key === key && !one.isCanceled)
-    if (!entry || (entry.hasTurn && entry.stop === null)) return false
+    if (!entry) return false
+    const stop = entry.progress === null ? entry.stop : 'project:stop'
+    if (entry.hasTurn && stop === null) return false
     entry.isCanceled = true
-    if (entry.hasTurn) void call(entry.stop!, {})
+    if (entry.hasTurn) void call(stop!, {})
     return true
   }
 

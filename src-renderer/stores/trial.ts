@@ -8,9 +8,11 @@ import { problemAt } from '@shared/plan/reading/syntax'
 import type { Description } from '@shared/system/description'
 import { placeOfFailure, placeOfStep, type TrialState, type TrialStep } from '@shared/system/trial'
 import { call } from './engine'
+import { valueOf } from './notice'
 import { ownSystems } from './ownSystems'
 import { queue } from './queue'
 import { createStore } from './store'
+import { systems } from './systems'
 
 const ASK_EVERY_MS = 200
 const QUEUE_KEY = 'trial'
@@ -34,7 +36,8 @@ export const trial = createStore('trial', () => {
   const state = computed(() => (subject.value?.path === ownSystems.file?.file ? latest.value : null))
   const isOutdated = computed(() => subject.value?.text !== ownSystems.text)
 
-  async function start(): Promise<void> {
+  /** @param isRecording whether the user sends the requests, which are then added to the description */
+  async function start(isRecording = false): Promise<void> {
     if (isBusy.value) return
     isBusy.value = true
     const saved = await ownSystems.settle()
@@ -42,7 +45,7 @@ export const trial = createStore('trial', () => {
     const first =
       saved &&
       (await queue.start({ key: QUEUE_KEY, title: saved.description.name, stop: null }, () =>
-        call('trial:start', { file: saved.path }),
+        call('trial:start', { file: saved.path, isRecording }),
       ))
     if (saved && first) await follow({ ...saved, text }, first)
     isBusy.value = isStopping.value = false
@@ -55,19 +58,31 @@ export const trial = createStore('trial', () => {
       latest.value = now
       elapsedMs.value = performance.now() - startMs
       if (now === null) return // the engine has ended
-      if (now.end !== null) return ownSystems.mark(tried.text, problemsOf(tried, now))
+      if (now.end !== null) return conclude(tried, now)
       await new Promise((resolve) => setTimeout(resolve, ASK_EVERY_MS))
       const asked = await call('trial:state', {})
       now = asked.ok ? asked.value : null
     }
   }
 
+  /** Marks the problems, and shows what the trial has added: the links of a compose project, and recorded requests. */
+  async function conclude(tried: Subject, ended: TrialState): Promise<void> {
+    if (ownSystems.file?.file !== tried.path) return
+    ownSystems.mark(tried.text, problemsOf(tried, ended))
+    if (ended.recording && !ownSystems.isChanged && (await ownSystems.reload()))
+      subject.value = { ...tried, path: ownSystems.file.file, text: ownSystems.text }
+    await Promise.all([ownSystems.readParts(), systems.refresh()])
+  }
+
+  const finish = (): void => void call('trial:finish', {})
+  const browse = async (service: string): Promise<void> => void valueOf(await call('trial:browse', { service }))
+
   async function stop(): Promise<void> {
     isStopping.value = isBusy.value
     if (!queue.cancel(QUEUE_KEY)) await call('trial:stop', {})
   }
 
-  return { state, isBusy, isStopping, isOutdated, elapsedMs, start, stop }
+  return { state, isBusy, isStopping, isOutdated, elapsedMs, start, finish, browse, stop }
 })
 
 function problemsOf({ text, description }: Subject, { steps, failure }: TrialState): Problem[] {

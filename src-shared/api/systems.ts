@@ -67,8 +67,13 @@ export type SystemEntry = z.infer<typeof systemEntry>
 /** A description that the user edits in the window. */
 const ownSystem = z.object({ id: z.string(), file: z.string(), name: z.string(), changedMs: z.number() })
 export type OwnSystem = z.infer<typeof ownSystem>
-/** `version` changes with every change of the text */
-const ownSystemText = ownSystem.extend({ text: z.string(), version: z.string() })
+const ownSystemText = ownSystem.extend({
+  text: z.string(),
+  /** changes with every change of the text */
+  version: z.string(),
+  /** `file` is a compose file, and `text` the description that it stands for. Saving that creates a file beside it */
+  isComposeFile: z.boolean(),
+})
 export type OwnSystemText = z.infer<typeof ownSystemText>
 
 export const SYSTEM_TEMPLATES = ['service', 'running'] as const
@@ -78,8 +83,8 @@ export const SYSTEM_EXAMPLES = ['shop', 'http-service'] as const
 export type SystemExample = (typeof SYSTEM_EXAMPLES)[number]
 
 const id = z.string().min(1).max(120)
-/** a description, a compose file or Procfile to draft from, or a template, for which a folder is chosen */
-const from = z.enum(['description', 'source', ...SYSTEM_TEMPLATES])
+/** a description, a compose file to run as it is, files to draft from, or a template, for which a folder is chosen */
+const from = z.enum(['description', 'compose', 'source', ...SYSTEM_TEMPLATES])
 const trialState = z.custom<TrialState>((value) => typeof value === 'object' && value !== null && 'steps' in value)
 
 export const systemChannels = {
@@ -143,8 +148,27 @@ export const systemChannels = {
     request: z.object({ paths: z.array(reference).min(1).max(100) }),
     response: ownSystemText,
   },
-  /** starts `system try`. Fails with the code 'untrusted' until the commands of the description are accepted */
-  'trial:start': { by: 'engine', request: z.object({ file: reference }), response: trialState },
+  /** provides the images and the survey of a compose project, after a start has failed with the code 'unprepared' */
+  'project:prepare': {
+    by: 'engine',
+    withinMs: 3 * 3_600_000,
+    request: z.object({ file: reference }),
+    response: z.void(),
+  },
+  /** what `project:prepare` is doing; null = nothing yet */
+  'project:progress': { by: 'engine', request: z.object({}), response: textSchema.nullable() },
+  /** lets `project:prepare` fail with the code 'canceled' */
+  'project:stop': { by: 'engine', request: z.object({}), response: z.void() },
+  /** starts `system try`, or `record`. Fails with the code 'untrusted' until the commands of the description are accepted */
+  'trial:start': {
+    by: 'engine',
+    request: z.object({ file: reference, isRecording: z.boolean().optional() }),
+    response: trialState,
+  },
+  /** opens the address at which a service is recorded in the user's browser */
+  'trial:browse': { by: 'shell', request: z.object({ service: z.string().max(120) }), response: z.object({}) },
+  /** ends a recording, and saves its requests */
+  'trial:finish': { by: 'engine', request: z.object({}), response: z.void() },
   /** the last trial; null = this engine has made none */
   'trial:state': { by: 'engine', request: z.object({}), response: trialState.nullable() },
   /** responds when its processes have ended */

@@ -204,6 +204,8 @@ export interface PlanService {
   isLed: boolean
   /** it listens on no port, so neither requests nor links lead to it */
   isWorker?: true | undefined
+  /** it runs in containers, and its links were found by watching */
+  isContainer?: true | undefined
 }
 
 export interface EtcdSettings {

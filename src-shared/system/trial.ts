@@ -32,13 +32,27 @@ export const unusedLinksIn = (steps: readonly TrialStep[]): string[] =>
 
 /** A trial in the window, as far as it has come. */
 export interface TrialState {
+  /** what it is doing before the first step, such as building an image; null = nothing of that kind */
+  progress: Text | null
   steps: TrialStep[]
+  /** null = it records no requests, or the system isn't ready yet */
+  recording: RecordingState | null
   /** the end of what each node has printed */
   logs: Record<string, string>
   /** null = it is in progress */
   end: 'works' | 'fails' | 'stopped' | null
   /** why it could not go on, such as a program that is missing */
   failure: { message: Text; remedy: Text | null } | null
+}
+
+export interface RecordingState {
+  /** the addresses at which users reach the services; empty when the user has finished */
+  urls: Record<string, string>
+  /** the last requests, newest first. `status` is null if the service gave no answer */
+  answers: { service: string; route: string; status: number | null }[]
+  isFull: boolean
+  /** what was added to the description, and what was not; empty until the user has finished */
+  outcome: Text[]
 }
 
 /** Returns the offset in the text of the value that a step is about; null = there is none. */

@@ -36,7 +36,7 @@ export const baseline = verb({
     trust: trustOption,
   },
   async run({ argument: files, options: { out: file, repeat: count, new: isNew, set, verbose, wait, trust }, out }) {
-    const plans = await readPlans(files, set, trust)
+    const plans = await readPlans(files, { set, trust, wait })
     requireOutputFile(file, 'baseline')
     using _turn = await takeTurn(plans[0]!.plan.title, { wait })
     using archive = await Archive.open()

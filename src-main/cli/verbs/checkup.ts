@@ -1,20 +1,20 @@
 import { join, resolve } from 'node:path'
+import { FaultlineError } from '@shared/failure'
 import { texts } from '@shared/languages'
+import { message } from '@shared/languages/message'
 import { translated } from '@shared/languages/translated'
-import { SYSTEMS } from '@shared/plan/plan'
 import { repeatFormatNames } from '@shared/result/formats'
 import { describeCheckup, filesOfRow } from '@shared/result/studies/checkup'
 import { duration, localTime } from '@shared/result/words/numbers'
 import { isDisturbed } from '@shared/run/evidence'
 import { type Checkup, worstFirst } from '@shared/run/studies/checkup'
 import type { StudyRun } from '@shared/run/studies/study'
-import { isFileReference } from '@shared/system/in-plan'
 import type { Examined } from '../../analysis/checkup/design'
 import { countsOf, doubtOf, isClean, isUnexercised, wasNoticed } from '../../analysis/checkup/findings'
 import { Archive } from '../../engine/archive'
 import { checkupStudy, examineSystem, listCheckups, previewOf, usableRemedies } from '../../engine/checkup/checkups'
 import { dataFolder } from '../../engine/processes/paths'
-import { systemFileNamed } from '../../engine/shipped'
+import { lacksRequests, type Project, projectsIn } from '../../engine/systems/described/projects/prepare'
 import { requireOutput } from '../../output/write'
 import { renderCheckup } from '../../report/formats'
 import { CHECKUP_FILES, saveCheckup } from '../../report/save-checkup'
@@ -22,10 +22,13 @@ import { EXIT } from '../../setup/exit-codes.mjs'
 import { exporter, exportOptions } from '../export'
 import { aligned, shellWord } from '../layout'
 import { flag, optional, optionalWord, repeatable } from '../options'
-import { note, type Output } from '../output'
+import { answerTo, note, type Output } from '../output'
 import { verboseOption } from '../progress'
+import { checkRequests, noteUnknownLinks, prepareSystem, referenceOf, systemNamed } from '../projects'
+import { recordRequests } from '../recording'
 import { performStudy } from '../studying'
 import { summaryOfDocument } from '../summary'
+import { prepareTrial } from '../trial'
 import { trustOption, trustSystemOf } from '../trust'
 import { takeTurn, waitOption } from '../turn'
 import { listOf, path, text as anyText } from '../values'
@@ -34,7 +37,7 @@ import { verb } from '../verb'
 const { verb: say, page, screen } = texts.checkups
 
 export const checkup = verb({
-  example: 'faultline checkup etcd --only leader --out /tmp/etcd',
+  example: 'faultline checkup compose.yaml --out /tmp/checkup',
   notes: say.notes,
   argument: optionalWord('SYSTEM', say.argument),
   options: {
@@ -50,7 +53,8 @@ export const checkup = verb({
   },
   async run({ argument: name, options, out }) {
     if (name === undefined) return listRecorded(out)
-    const subject = { system: referenceOf(name), set: options.set, only: [...(options.only ?? [])] }
+    const system = referenceOf(options.list ? systemNamed(name) : await readySystem(systemNamed(name), options, out))
+    const subject = { system, set: options.set, only: [...(options.only ?? [])] }
     const examined = await examineSystem(subject, resolve('.'), dataFolder())
     if (options.list) return listExperiments(examined, out)
     await trustSystemOf(examined.plan, options.trust)
@@ -78,10 +82,27 @@ export const checkup = verb({
   },
 })
 
-/** Returns a system as a plan names it. @throws FaultlineError for an unknown name */
-function referenceOf(name: string): string {
-  if (SYSTEMS.some((system) => system === name)) return name
-  return systemFileNamed(name).isShipped || isFileReference(name) ? name : `./${name}`
+/**
+ * Prepares a compose project. If it has nothing to request, a user at a terminal can record requests first.
+ * @returns the system, or the description that the recording has created for it
+ */
+async function readySystem(system: string, options: { trust: boolean; wait: boolean }, out: Output): Promise<string> {
+  const project = await prepareSystem(system, options)
+  if (!project) return system
+  if (lacksRequests(project.description) && (await wantsRecording(project))) {
+    using trial = await prepareTrial(system, { ...options, set: [] }, out)
+    const { saved, ok, isCanceled } = await recordRequests(trial, [], [], out)
+    if (isCanceled) throw new FaultlineError('canceled', message.composeVerbs.canceled)
+    if (ok) return saved!.file
+  }
+  checkRequests(project)
+  return system
+}
+
+async function wantsRecording({ description }: Project): Promise<boolean> {
+  if (!process.stdin.isTTY || !process.stderr.isTTY) return false
+  note(texts.composeVerbs.noRequests(description.name))
+  return /^(y(es)?)?$/i.test(await answerTo(texts.composeVerbs.offerRecording))
 }
 
 function lineOf(run: StudyRun, number: number, of: number): string {
@@ -101,6 +122,7 @@ function listExperiments(examined: Examined, out: Output): void {
   const { experiments, durationMs } = previewOf(examined)
   out.line(aligned(experiments.map(({ id, name }) => [id, translated(name)])).join('\n'))
   out.line(`\n${screen.about(experiments.length, duration(durationMs))}`)
+  noteUnknownLinks(projectsIn(examined.text, resolve('.')))
   out.document({ experiments, duration_ms: durationMs })
 }
 

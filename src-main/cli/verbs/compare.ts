@@ -27,8 +27,9 @@ import { EXIT } from '../../setup/exit-codes.mjs'
 import { exporter, exportOptions } from '../export'
 import { flag, optional, repeatable, words } from '../options'
 import { note } from '../output'
-import { planOptions, readComparisonPlan } from '../plan-file'
+import { comparisonPlanIn, folderOf, planOptions, readPlanText } from '../plan-file'
 import { verboseOption } from '../progress'
+import { prepareProjectsIn } from '../projects'
 import { performStudy } from '../studying'
 import { linesOf, plain, summaryOfDocument } from '../summary'
 import { trustOption, trustSystemOf } from '../trust'
@@ -112,7 +113,10 @@ async function compareStored({ argument: ids, options, out }: Request): Promise<
 
 /** Measures what the plan's `compare` asks for, or the options instead of it. */
 async function comparePlan({ argument, options, out }: Request): Promise<number> {
-  const read = readComparisonPlan(argument[0]!, options.set, (written, systems) => asked(written, options, systems))
+  const name = argument[0]!
+  const written = readPlanText(name, options.set)
+  await prepareProjectsIn(written, folderOf(name), options)
+  const read = comparisonPlanIn(name, written, (text, systems) => asked(text, options, systems))
   const { text: planText, plan } = read
   const comparison = { ...read.comparison, trials: options.trials ?? read.comparison.trials }
   for (const { plan: one } of comparison.configurations) await trustSystemOf(one, options.trust)

@@ -24,7 +24,7 @@ import {
   lookoutsFor,
 } from '@shared/run/drills/drill'
 import { Archive } from '../../engine/archive'
-import { bundledDrills, type Drill, drillIn, drillOfRun, type PlanChange } from '../../engine/drills/library'
+import { bundledDrills, type Drill, drillIn, drillOfRun, type PlanChange, planOfDrillIn } from '../../engine/drills/library'
 import { measureReference, saveReference, sessionFor } from '../../engine/drills/references'
 import type { DrillSession } from '../../engine/drills/session'
 import { systemsFrom } from '../../engine/plans'
@@ -34,7 +34,9 @@ import { aligned, described } from '../layout'
 import { flag, optional, optionalWord } from '../options'
 import { planOptions, withValues } from '../plan-file'
 import { stateOf } from '../progress'
+import { prepareProjectsIn } from '../projects'
 import { summaryOf } from '../summary'
+import { trustOption } from '../trust'
 import { takeTurn, waitOption } from '../turn'
 import { integer, path, suggesting, usageError } from '../values'
 import { verb } from '../verb'
@@ -57,6 +59,7 @@ export const drill = verb({
     out: optional(path('FILE'), help.out),
     wait: waitOption,
     'allow-concurrent': flag(help.allowConcurrent),
+    trust: trustOption,
   },
   async run({ argument: name, options, out }) {
     if (name === undefined) {
@@ -75,7 +78,10 @@ export const drill = verb({
     const seed = options.seed ?? null
     using archive = await Archive.open()
     const allowConcurrent = options['allow-concurrent']
-    const chosen = findDrill(name, archive, (text, systems) => withValues(text, options.set, systems))
+    const change: PlanChange = (text, systems) => withValues(text, options.set, systems)
+    const { text, folder } = existsSync(name) ? planOfDrillIn(name) : { ...findDrill(name, archive, change), folder: '.' }
+    await prepareProjectsIn(text, folder, options)
+    const chosen = findDrill(name, archive, change)
     using _turn = await takeTurn('faultline drill', options)
     if (options.measure) {
       out.line(say.measuring(chosen.brief.id, seed ?? 1, duration(2 * chosen.brief.durationMs)))

@@ -57,7 +57,7 @@ export const gate = verb({
   async run({ argument: files, options, out }) {
     const { repeat: count, verbose: isVerbose, out: dir = null } = options
     const tolerance = { worseBy: options['worse-by'], least: options['least-difference'] ?? {} }
-    const plans = await readPlans(files, options.set, options.trust)
+    const plans = await readPlans(files, options)
     const all = options.baseline === undefined ? null : readBaselines(options.baseline)
     const baselines: Compared[] = []
     for (const plan of plans)

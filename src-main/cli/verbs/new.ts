@@ -7,11 +7,13 @@ import { translated } from '@shared/languages/translated'
 import { asYaml } from '@shared/plan/editing/edit'
 import { firstPlan } from '@shared/plan/templates/first-plan'
 import { NEW_PLAN } from '@shared/plan/templates/new-plan'
+import { asDescription } from '@shared/system/compose/files'
 import { namedRequestsOf } from '@shared/system/description'
 import { parseSystem } from '../../engine/plans'
 import { dataFolder } from '../../engine/processes/paths'
 import { systemFileNamed } from '../../engine/shipped'
 import { unusedLinksOf } from '../../engine/systems/described/links/unused-links'
+import { isComposeAt } from '../../engine/systems/described/projects/files'
 import { createFile } from '../../output/write'
 import { inRoot } from '../../setup/places.mjs'
 import { draftFrom, namedCommand } from '../draft'
@@ -19,6 +21,8 @@ import { shellWord } from '../layout'
 import { optional, optionalWord, repeatable } from '../options'
 import { BadPlan } from '../output'
 import { readText } from '../plan-file'
+import { checkRequests, prepareSystem, systemNamed, typedPath } from '../projects'
+import { trustOption } from '../trust'
 import { choice, path, usageError } from '../values'
 import { verb } from '../verb'
 
@@ -48,14 +52,15 @@ export const newPlan = verb({
     run: repeatable(namedCommand, help.run),
     system: optional(path('FILE'), texts.services.firstPlan.help),
     ci: optional(choice('KIND', PIPELINES), help.ci),
+    trust: { ...trustOption, needs: 'system' },
   },
-  async run({ argument: name, options: { from, run, system, ci }, out }) {
+  async run({ argument: name, options: { from, run, system, ci, trust }, out }) {
     const isDraft = from.length + run.length > 0
     if (system !== undefined && (ci !== undefined || isDraft)) throw usageError(message.services.firstPlan.alone)
     const created = isDraft
       ? await descriptionFile(from, run, name)
       : ci === undefined
-        ? planFile(name, system)
+        ? await planFile(name, system === undefined ? undefined : systemNamed(system), trust)
         : pipelineFile(ci, name)
     if (!createFile(created.file, created.text)) throw usageError(exists(created.file), created.remedy)
     for (const remark of created.remarks ?? []) out.line(remark)
@@ -65,10 +70,12 @@ export const newPlan = verb({
 })
 
 /** @param system the description of the system; absent = Faultline's own cluster */
-function planFile(given: string | undefined, system: string | undefined): NewFile {
+async function planFile(given: string | undefined, system: string | undefined, trust: boolean): Promise<NewFile> {
   const name = given ?? (system && `${basename(system).replace(/\.ya?ml$/i, '')}-plan`)
   if (name === undefined) throw usageError(message.usage.missingArgument, nameFile)
   const file = yamlFile(name)
+  const project = system === undefined ? null : await prepareSystem(system, { trust })
+  if (project) checkRequests(project)
   const { text, notes } =
     system !== undefined
       ? planOn(system, file)
@@ -88,10 +95,11 @@ async function descriptionFile(
 ): Promise<NewFile> {
   const file = yamlFile(name)
   const { text, doubts, variables, leftOut } = await draftFrom(from, commands, file)
+  const compose = from.find(isComposeAt)
   return {
     file,
     text,
-    remarks: leftOut.map(translated),
+    remarks: [...leftOut.map(translated), ...(compose === undefined ? [] : [texts.composeVerbs.simpler(typedPath(compose))])],
     next: [
       ...(doubts > 0 ? [texts.drafts.resolve(doubts)] : []),
       ...(variables.length > 0 ? [texts.drafts.export(variables)] : []),
@@ -107,7 +115,7 @@ const yamlFile = (name: string): string => (/\.ya?ml$/i.test(name) ? name : `${n
 /** @throws BadPlan for a description with errors */
 function planOn(system: string, file: string): { text: string; notes: string[] } {
   const { file: found, isShipped } = systemFileNamed(system)
-  const written = readText(found)
+  const written = asDescription(basename(found), readText(found))
   const { description, problems } = parseSystem(written, dirname(found))
   if (!description) throw new BadPlan(system, problems, 'description')
   const way = relative(dirname(resolve(file)), resolve(found))
@@ -116,7 +124,7 @@ function planOn(system: string, file: string): { text: string; notes: string[] }
   const { untried, unusedLinks } = texts.services.firstPlan
   const asked = namedRequestsOf(description).map(({ to }) => to)
   const hasLinkFaults = description.services.some(({ name, calls }) => asked.includes(name) && calls.length > 0)
-  const isUnknown = unused === null && !isShipped && hasLinkFaults
+  const isUnknown = unused === null && !isShipped && !description.compose && hasLinkFaults
   return {
     text: firstPlan(description, reference, titleOf(file), unused ?? []),
     notes: isUnknown ? [untried(shellWord(system))] : unused?.length ? [unusedLinks(unused)] : [],

@@ -12,9 +12,11 @@ import { ruleText } from '@shared/result/words/alert-text'
 import { duration } from '@shared/result/words/numbers'
 import type { Systems } from '@shared/system/in-plan'
 import { capacityPerS } from '../../engine/probes/capacity'
+import { projectsIn } from '../../engine/systems/described/projects/prepare'
 import { EXIT } from '../../setup/exit-codes.mjs'
 import { problemLine } from '../output'
-import { planArgument, planOptions, readPlan, readPlanText, seedFor, systemsOf, variantNamed } from '../plan-file'
+import { folderOf, planArgument, planOptions, readPlan, readPlanText, seedFor, systemsOf, variantNamed } from '../plan-file'
+import { noteUnknownLinks } from '../projects'
 import { type Call, form, type Verb } from '../verb'
 
 /** Up to this rate the capacity of the computer is not estimated: every computer that can run a cluster achieves it. */
@@ -41,6 +43,7 @@ export const plan: Verb = {
 
 async function check({ argument: file, options, out }: Request): Promise<number> {
   const [text, systems] = [readPlanText(file, options.set), systemsOf(file)]
+  noteUnknownLinks(projectsIn(text, folderOf(file)))
   const { plan: parsed, problems: found, variants } = await checkedPlan(text, systems)
   if (parsed) seedFor(variantNamed(file, variants, options.variant)?.plan ?? parsed, options.seed)
   const problems = parsed ? inOrder([...found, ...hintsOf(text, systems)]) : found

@@ -1,14 +1,12 @@
-import { once } from 'node:events'
 import { texts } from '@shared/languages'
 import { message } from '@shared/languages/message'
-import { visible } from '@shared/visible'
 import { systemFileNamed } from '../../engine/shipped'
-import { recordSystem, type Target } from '../../engine/systems/described/recording/record'
+import type { Target } from '../../engine/systems/described/recording/record'
 import { EXIT } from '../../setup/exit-codes.mjs'
 import { repeatable, words } from '../options'
-import type { Output } from '../output'
-import { type SavedRequests, saveRequests, summaryOf } from '../recorded-requests'
-import { requireProgram, runTests } from '../test-command'
+import { prepareSystem, systemNamed } from '../projects'
+import { recordRequests } from '../recording'
+import { requireProgram } from '../test-command'
 import { prepareTrial, trialOptions } from '../trial'
 import { integer, usageError, type ValueType } from '../values'
 import { verb } from '../verb'
@@ -32,49 +30,12 @@ export const record = verb({
     if (systemFileNamed(name!).isShipped) throw usageError(message.recording.shipped(name!), message.recording.draftOne)
     const [program] = command
     if (program !== undefined) requireProgram(program)
-    using prepared = await prepareTrial(name!, options, out)
-    const { file, text, steps, interrupt } = prepared
-    let [hasEndedByHand, hasCommandFailed] = [false, false]
-    let saved = null as SavedRequests | null
-    const isCanceled = (): boolean => interrupt.aborted && !hasEndedByHand
-    const hasWorked = await recordSystem({
-      ...prepared.options,
-      targets: options.to,
-      isAborted: isCanceled,
-      onAnswer(service, route, status) {
-        if (program === undefined) out.line(`  ${status ?? '---'}  ${service}  ${visible(route)}`)
-      },
-      onFull: () => out.line(say.full),
-      async whileRecording(urls, token) {
-        out.line(['', ...[...urls].map(([service, url]) => say.address(service, url))].join('\n'))
-        if (program === undefined) {
-          await untilFinished(interrupt, out)
-          hasEndedByHand = true
-          return
-        }
-        const failure = await runTests(command, { url: [...urls.values()][0]!, token, interrupt, out })
-        out.line('') // its last line may not have ended
-        hasCommandFailed = failure !== null
-        if (failure !== null && !interrupt.aborted) out.line(say.commandFailed(program, failure))
-      },
-      onRecorded(recorded) {
-        if (!isCanceled()) saved = saveRequests(recorded, file, text)
-      },
-    })
-    const { count = 0, names = [], leftOut = [] } = saved ?? {}
-    const ok = hasWorked && !hasCommandFailed && names.length > 0
-    if (saved) out.line(`\n${summaryOf(saved)}`)
-    else if (!isCanceled()) out.line(texts.commands.system.fails)
-    out.document({ ok, file: saved?.file ?? file, recorded: count, requests: names, leftOut, steps })
-    return isCanceled() ? EXIT.canceled : ok ? EXIT.held : EXIT.notHeld
+    const system = systemNamed(name!)
+    await prepareSystem(system, options) // which services can be recorded depends on the survey
+    using prepared = await prepareTrial(system, options, out)
+    const { saved, ok, isCanceled } = await recordRequests(prepared, options.to, command, out)
+    const { file = prepared.file, count = 0, names = [], leftOut = [] } = saved ?? {}
+    out.document({ ok, file, recorded: count, requests: names, leftOut, steps: prepared.steps })
+    return isCanceled ? EXIT.canceled : ok ? EXIT.held : EXIT.notHeld
   },
 })
-
-/** Waits for Enter in a terminal, or for an interrupt. */
-async function untilFinished(interrupt: AbortSignal, out: Output): Promise<void> {
-  const { stdin } = process
-  out.line(stdin.isTTY ? say.pressEnter : say.interruptIt)
-  if (interrupt.aborted) return
-  await Promise.race([once(interrupt, 'abort'), ...(stdin.isTTY ? [once(stdin, 'data')] : [])])
-  if (stdin.isTTY) stdin.pause()
-}

@@ -17,11 +17,12 @@ import { exporter, exportOptions } from '../export'
 import { onInterrupt } from '../interrupt'
 import { flag, optional, type ValuesOf } from '../options'
 import { note, type Output } from '../output'
-import { planArgument, planOptions, readPlan, seedFor } from '../plan-file'
+import { planArgument, planOptions, seedFor } from '../plan-file'
 import { Progress, verboseOption } from '../progress'
+import { readPlanToRun } from '../projects'
 import { repeatRuns } from '../repeating'
 import { exitOf, summaryOf, summaryOfDocument } from '../summary'
-import { trustOption, trustSystemOf } from '../trust'
+import { trustOption } from '../trust'
 import { takeTurn, waitOption } from '../turn'
 import { integer, path } from '../values'
 import { verb } from '../verb'
@@ -46,8 +47,7 @@ export const run = verb({
   argument: planArgument,
   options: declared,
   async run({ argument: file, options, out }) {
-    const { text, plan } = readPlan(file, options.set, options.variant)
-    await trustSystemOf(plan, options.trust)
+    const { text, plan } = await readPlanToRun(file, options)
     const seed = seedFor(plan, options.seed)
     const { out: dir, repeat: count } = options
     if (dir !== undefined) requireOutput(dir, 'result', count === undefined ? RUN_FILES : REPEAT_FILES)

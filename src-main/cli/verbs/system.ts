@@ -1,12 +1,18 @@
+import { resolve } from 'node:path'
 import { texts } from '@shared/languages'
+import { message } from '@shared/languages/message'
+import type { Message } from '@shared/languages/text'
+import { translated } from '@shared/languages/translated'
 import { addressText } from '@shared/system/sections/addresses'
 import { unusedLinksIn } from '@shared/system/trial'
 import { fixedLinksOf, holdLinks } from '../../engine/systems/described/links/held-links'
 import { rememberUnusedLinks } from '../../engine/systems/described/links/unused-links'
+import { contentsOf, lacksRequests, pagesNote, projectNamed } from '../../engine/systems/described/projects/prepare'
 import { trySystem } from '../../engine/systems/described/trial/trial'
 import { EXIT } from '../../setup/exit-codes.mjs'
 import { onInterrupt } from '../interrupt'
 import { oneWord } from '../options'
+import { systemNamed, typedPath } from '../projects'
 import { prepareTrial, trialOptions } from '../trial'
 import { trustedDescription, trustOption } from '../trust'
 import { form, type Verb } from '../verb'
@@ -20,7 +26,7 @@ const trial = form({
   argument: oneWord('NAME|FILE', help.argument),
   options: trialOptions,
   async run({ argument: name, options, out }) {
-    using prepared = await prepareTrial(name, options, out)
+    using prepared = await prepareTrial(systemNamed(name), options, out)
     const { file, text, steps, interrupt } = prepared
     const { description, data } = prepared.options
     const { name: title, nodes, services } = description
@@ -28,11 +34,21 @@ const trial = form({
     const ok = await trySystem(prepared.options)
     const isAborted = interrupt.aborted
     if (!isAborted) out.line(!ok ? say.fails : steps.every((step) => step.ok) ? say.works : say.worksInPart)
+    if (ok && description.compose) for (const line of findingsIn(file)) out.line(translated(line))
     if (ok && options.set.length === 0) rememberUnusedLinks(data, file, text, unusedLinksIn(steps))
     out.document({ ok, name: description.name, steps })
     return isAborted ? EXIT.canceled : ok ? EXIT.held : EXIT.notHeld
   },
 })
+
+/** Says what the survey of a compose project has found, and what runs will request. */
+function findingsIn(file: string): Message[] {
+  const { description } = projectNamed(resolve(file), '.')!
+  const { found, noRequests, howToRecord } = message.composeVerbs
+  const pages = pagesNote(description, typedPath(file))
+  const missing = lacksRequests(description) ? [noRequests(description.name), howToRecord(typedPath(file))] : []
+  return [found(contentsOf(description)), ...(pages ? [pages] : missing)]
+}
 
 const links = form({
   action: 'links',

@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs'
 import { FaultlineError } from '@shared/failure'
 import { texts } from '@shared/languages'
 import { asMessage, message } from '@shared/languages/message'
@@ -8,16 +9,19 @@ import { parsePlan } from '@shared/plan/parse'
 import { type Plan, SYSTEMS } from '@shared/plan/plan'
 import { numberedNodes } from '@shared/plan/sections/nodes'
 import { baseToxics } from '@shared/plan/topology/base-network'
+import { isFileReference } from '@shared/system/in-plan'
 import { systemsFrom } from '../../engine/plans'
 import { dataFolder } from '../../engine/processes/paths'
 import { UpSession } from '../../engine/run/up'
 import { locateSystem } from '../../engine/systems'
+import { requireRequests } from '../../engine/systems/described/projects/prepare'
 import { sweepAll } from '../../janitor/sweep'
 import { EXIT } from '../../setup/exit-codes.mjs'
 import { onInterrupt } from '../interrupt'
 import { flag, optional } from '../options'
 import { note } from '../output'
-import { planOptions, readPlan } from '../plan-file'
+import { planOptions } from '../plan-file'
+import { type Permissions, prepareSystem, readPlanToRun, referenceOf, systemNamed, typedPath } from '../projects'
 import { trustOption, trustSystemOf } from '../trust'
 import { integer, path, planName, text, usageError } from '../values'
 import { verb } from '../verb'
@@ -40,11 +44,10 @@ export const up = verb({
     trust: trustOption,
   },
   async run({ options }) {
-    const plan = options.plan === undefined ? defaultPlan(options.system) : readPlan(options.plan, options.set).plan
+    const { plan } = await (options.plan === undefined ? defaultPlan(options) : readPlanToRun(options.plan, options))
     if (options.plan !== undefined && options.system !== undefined && options.system !== plan.cluster.system)
       throw usageError(say.otherSystem(plan.cluster.system), say.omitSystem)
     if (options.nodes !== undefined && has(plan, 'services')) throw usageError(message.services.run.noNodesOption)
-    await trustSystemOf(plan, options.trust)
     const cluster = options.nodes === undefined ? plan.cluster : withNodes(plan.cluster, options.nodes)
     const system = await locateSystem(cluster)
     const data = dataFolder()
@@ -86,13 +89,18 @@ export const up = verb({
 })
 
 /** A plan with all defaults. Its load is never sent, but every system without named requests accepts writes. */
-function defaultPlan(system = 'faultline'): Plan {
+async function defaultPlan(options: Permissions & { system?: string | undefined }): Promise<{ plan: Plan }> {
+  const { system: given = 'faultline' } = options
+  const system = existsSync(given) ? referenceOf(systemNamed(given)) : given
+  const project = isFileReference(system) ? await prepareSystem(system, options) : null
+  if (project) requireRequests(project.description, typedPath(project.file))
   const start = `faultline: 1\ntitle: up\ncluster: { system: ${JSON.stringify(system)} }\n`
   const systems = systemsFrom(process.cwd())
   const usual = parsePlan(start, systems)
   const { plan, problems } = usual.plan ? usual : parsePlan(`${start}load: { mix: { put: 100 } }\n`, systems)
   if (!plan) throw usageError(message.grammar.labelled(`--system ${system}`, problems[0]!.message))
-  return plan
+  await trustSystemOf(plan, options.trust)
+  return { plan }
 }
 
 /** Returns a cluster with this many members. It keeps its support nodes. */

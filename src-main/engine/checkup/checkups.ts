@@ -5,7 +5,7 @@ import { message } from '@shared/languages/message'
 import type { Message, Text } from '@shared/languages/text'
 import { parsePlan } from '@shared/plan/parse'
 import { SYSTEMS } from '@shared/plan/plan'
-import { expectedDurationMs, runsMs } from '@shared/plan/time/phases'
+import { expectedRunMs, runsMs } from '@shared/plan/time/phases'
 import { setValues } from '@shared/plan/variants/set'
 import { type Checkup, type CheckupEntry, type CheckupSubject, isSelected } from '@shared/run/studies/checkup'
 import type { Description } from '@shared/system/description'
@@ -116,7 +116,7 @@ export function previewOf(examined: Examined): CheckupPreview {
       fault: entry?.fault ?? null,
       target: entry?.target ?? null,
     })),
-    durationMs: runsMs(expectedDurationMs(examined.plan), experiments.length),
+    durationMs: runsMs(expectedRunMs(examined.plan), experiments.length),
   }
 }
 

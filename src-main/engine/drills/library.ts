@@ -83,14 +83,22 @@ export type PlanChange = (text: string, systems: Systems) => string
  * @throws FaultlineError when it is neither
  */
 export function drillIn(path: string, change: PlanChange = (text) => text): Drill {
-  let text: string
+  const [text, folder] = [textIn(path), dirname(resolve(path))]
+  return drillOfText(unsealed(text) === null ? change(text, systemsFrom(folder)) : text, folder)
+}
+
+/** Returns the plan of such a file without parsing it, and the folder to which its paths are relative. */
+export function planOfDrillIn(path: string): { text: string; folder: string } {
+  const text = textIn(path)
+  return { text: unsealed(text) ?? text, folder: dirname(resolve(path)) }
+}
+
+function textIn(path: string): string {
   try {
-    text = readTextFile(path)
+    return readTextFile(path)
   } catch (error) {
     throw new FaultlineError('usage', message.debriefs.errors.unreadable(basename(path), fileErrorText(error)))
   }
-  const folder = dirname(resolve(path))
-  return drillOfText(unsealed(text) === null ? change(text, systemsFrom(folder)) : text, folder)
 }
 
 /** @param text of a sealed file or a plan. @throws FaultlineError when it is neither */

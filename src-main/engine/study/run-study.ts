@@ -6,7 +6,7 @@ import { rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as delay } from 'node:timers/promises'
 import { asMessage, message } from '@shared/languages/message'
-import { expectedDurationMs, runsMs } from '@shared/plan/time/phases'
+import { expectedRunMs, runsMs } from '@shared/plan/time/phases'
 import { withFixedRates } from '@shared/plan/time/until-steady'
 import { summaryOf } from '@shared/result/outcome'
 import { hasViolation } from '@shared/run/evidence'
@@ -75,7 +75,7 @@ export class RunStudy<Result extends object> extends Study<Result> {
   protected override leftMs(left: number, { count, ms }: { count: number; ms: number }): number {
     const { plans } = this.design
     if (count > 0) return (left * ms) / count
-    return runsMs(plans.reduce((sum, plan) => sum + expectedDurationMs(plan), 0) / plans.length, left)
+    return runsMs(plans.reduce((sum, plan) => sum + expectedRunMs(plan), 0) / plans.length, left)
   }
 
   protected override async perform(slot: Slot): Promise<void> {

@@ -19,11 +19,18 @@ const experiments = computed(() => checkup.preview?.experiments ?? [])
 const chosen = computed(() => experiments.value.filter(({ id }) => !checkup.skipped.includes(id)).length)
 const time = computed(() => duration(((checkup.preview?.durationMs ?? 0) * chosen.value) / experiments.value.length))
 
+const description = computed(() => {
+  const found = systems.entryOf(checkup.system)?.found
+  return found && 'description' in found ? found.description : null
+})
+/** The experiments follow from the links, so there is nothing to choose from yet. */
+const areLinksUnknown = computed(() => description.value?.compose?.isSurveyed === false)
+watch(areLinksUnknown, checkup.foresee)
+
 /** the settings of the description, with their defaults */
 const example = computed(() => {
-  const found = systems.entryOf(checkup.system)?.found
-  const settings = found && 'description' in found ? Object.entries(found.description.settings) : []
-  return settings.map(([name, { text }]) => `${name}=${text}`).join(', ') || 'cluster.nodes=3'
+  const settings = Object.entries(description.value?.settings ?? {})
+  return settings.map(([name, { text }]) => `${name}=${text}`).join(', ') || (description.value?.compose ? '' : 'cluster.nodes=3')
 })
 
 function toggleAll(): void {
@@ -45,15 +52,16 @@ function toggle(id: string): void {
         {{ say.settings }}
         <input v-model.lazy="checkup.settings" class="grow mono" :placeholder="example" spellcheck="false" />
       </label>
-      <button class="action primary" :disabled="!live.canStart || chosen < 2">
+      <button class="action primary" :disabled="!live.canStart || (chosen < 2 && !areLinksUnknown)">
         {{ say.start }}
       </button>
     </div>
     <MissingProgram :system="checkup.system" />
-    <p v-if="checkup.problem" class="caution" role="alert">
+    <p v-if="areLinksUnknown" class="soft" role="status">{{ texts.composeVerbs.allExperiments }}</p>
+    <p v-else-if="checkup.problem" class="caution" role="alert">
       {{ translated(checkup.problem.message) }} {{ translated(checkup.problem.remedy ?? '') }}
     </p>
-    <PanelBox v-if="checkup.preview" :title="say.experiments">
+    <PanelBox v-if="checkup.preview && !areLinksUnknown" :title="say.experiments">
       <template #aside>
         <span class="soft" role="status">{{ say.about(chosen, time) }}</span>
         <button type="button" class="action quiet" @click="toggleAll">

@@ -1,7 +1,7 @@
 <!-- A description: its text and its problems at the left, its map and its trial at the right. -->
 <script setup lang="ts">
-import { onBeforeUnmount, onMounted, useTemplateRef } from 'vue'
-import type { OwnSystem } from '@shared/api/systems'
+import { computed, onBeforeUnmount, onMounted, useTemplateRef } from 'vue'
+import type { OwnSystemText } from '@shared/api/systems'
 import { translated } from '@shared/languages/translated'
 import { t } from '../../i18n'
 import FailureNotice from '../../parts/FailureNotice.vue'
@@ -13,10 +13,13 @@ import SystemMap from './SystemMap.vue'
 import TrialPanel from './TrialPanel.vue'
 import UseSystem from './UseSystem.vue'
 
-defineProps<{ file: OwnSystem }>()
+const props = defineProps<{ file: OwnSystemText }>()
 
 const say = t.ownSystems
 const text = useTemplateRef('text')
+const saveState = computed(() =>
+  ownSystems.isChanged ? t.plans.unsaved : props.file.isComposeFile ? say.noFileYet : t.plans.saved,
+)
 
 function pressKey(event: KeyboardEvent): void {
   if (!(event.ctrlKey || event.metaKey) || event.altKey || event.key.toLowerCase() !== 's') return
@@ -28,6 +31,7 @@ const followFile = (): void => void (ownSystems.isChanged || ownSystems.reload()
 
 const listeners = new AbortController()
 onMounted(() => {
+  void ownSystems.readParts() // a run may have found the links of a compose project
   window.addEventListener('keydown', pressKey, listeners)
   window.addEventListener('focus', followFile, listeners)
 })
@@ -61,7 +65,7 @@ onBeforeUnmount(() => listeners.abort())
       <PanelBox fill class="yaml">
         <div class="tools in-row gap-2 rigid">
           <AddRequests />
-          <span class="soft small to-end">{{ ownSystems.isChanged ? t.plans.unsaved : t.plans.saved }}</span>
+          <span class="soft small to-end">{{ saveState }}</span>
           <button
             type="button"
             class="action"

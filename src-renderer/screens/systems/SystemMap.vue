@@ -16,6 +16,13 @@ const emit = defineEmits<{ show: [at: number] }>()
 
 const say = t.ownSystems.map
 
+/** Until a compose project has run, each of its services may call each other one. */
+const areLinksUnknown = computed(() => ownSystems.valid?.compose?.isSurveyed === false)
+const caption = computed(() => {
+  if (ownSystems.valid && !ownSystems.isValid) return say.outdated
+  return areLinksUnknown.value ? say.notSurveyed : undefined
+})
+
 const graph = computed(() => {
   const { valid } = ownSystems
   if (!valid || valid.services.length === 0) return null
@@ -23,7 +30,7 @@ const graph = computed(() => {
     services: valid.services.map(({ name, description, calls }) => ({
       name,
       nodes: description.nodes,
-      calls: calls.map(({ to }) => to),
+      calls: areLinksUnknown.value ? [] : calls.map(({ to }) => to),
     })),
     entries: [...new Set(namedRequestsOf(valid).flatMap(({ to }) => to ?? []))],
   }
@@ -53,7 +60,7 @@ function buttonOf(at: Place): Record<string, unknown> {
     class="rigid"
     :class="{ drawn: graph }"
     :title="say.title"
-    :caption="ownSystems.valid && !ownSystems.isValid ? say.outdated : undefined"
+    :caption="caption"
   >
     <ServiceMap v-if="graph" :graph="graph" :moment="moment" :button-of="buttonOf" />
     <p v-else class="soft">{{ ownSystems.valid ? say.cluster(grammar.and(ownSystems.valid.nodes)) : say.empty }}</p>

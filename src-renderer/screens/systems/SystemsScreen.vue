@@ -10,7 +10,7 @@ import { ownSystems } from '../../stores/ownSystems'
 import SystemEditor from './SystemEditor.vue'
 
 const say = t.ownSystems
-const { source, template, example } = say.starts
+const { compose, source, template, example } = say.starts
 
 onMounted(ownSystems.load)
 </script>
@@ -24,8 +24,11 @@ onMounted(ownSystems.load)
       <button type="button" class="action to-end" @click="ownSystems.choose('description')">{{ say.open }}</button>
     </header>
     <div class="starts gap-3">
+      <ChoiceCard :title="compose.title" :text="compose.text">
+        <button type="button" class="action primary" @click="ownSystems.choose('compose')">{{ compose.choose }}</button>
+      </ChoiceCard>
       <ChoiceCard :title="source.title" :text="source.text">
-        <button type="button" class="action primary" @click="ownSystems.choose('source')">{{ source.choose }}</button>
+        <button type="button" class="action" @click="ownSystems.choose('source')">{{ source.choose }}</button>
       </ChoiceCard>
       <ChoiceCard :title="template.title" :text="template.text">
         <button
@@ -64,7 +67,7 @@ onMounted(ownSystems.load)
 <style scoped>
 .starts {
   display: grid;
-  grid-template-columns: repeat(auto-fit, minmax(300px, 1fr));
+  grid-template-columns: repeat(2, minmax(0, 1fr));
 }
 
 .open {

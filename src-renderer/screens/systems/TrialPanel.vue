@@ -4,12 +4,16 @@ import { TabsContent, TabsList, TabsRoot, TabsTrigger } from 'reka-ui'
 import { computed, nextTick, useTemplateRef, watch } from 'vue'
 import { texts } from '@shared/languages'
 import { translated } from '@shared/languages/translated'
+import { startOf } from '@shared/plan/editing/edit'
+import { namedRequestsOf } from '@shared/system/description'
 import type { TrialStep } from '@shared/system/trial'
 import { t } from '../../i18n'
+import MissingProgram from '../../parts/MissingProgram.vue'
 import PanelBox from '../../parts/PanelBox.vue'
 import { engine } from '../../stores/engine'
 import { ownSystems } from '../../stores/ownSystems'
 import { trial } from '../../stores/trial'
+import RecordedRequests from './RecordedRequests.vue'
 
 const say = t.ownSystems.trial
 const { works, worksInPart, fails } = texts.commands.system
@@ -21,14 +25,27 @@ const LOOKS = {
 
 const outcomeOf = ({ ok, warning }: TrialStep) => (warning ? 'warning' : ok ? 'ok' : 'failed')
 
+const canStart = computed(() => ownSystems.isValid && !engine.isGone)
+const canRecord = computed(() => ownSystems.valid?.services.some(({ kind }) => kind === 'server'))
+const isRecording = computed(() => trial.state?.end === null && Object.keys(trial.state.recording?.urls ?? {}).length > 0)
+
 const summary = computed(() => {
   if (!trial.state) return null
   const { end, steps } = trial.state
+  if (isRecording.value && !trial.isStopping) return { text: t.ownSystems.recording.howTo }
   if (end === null) return { text: trial.isStopping ? say.stopping : say.running(Math.floor(trial.elapsedMs / 1000)) }
   if (trial.isOutdated) return { text: say.outdated }
   if (end === 'stopped') return { text: say.stopped }
   if (end === 'fails') return { text: fails, tone: 'tone-bad' }
   return steps.every(({ ok }) => ok) ? { text: works, tone: 'tone-good' } : { text: worksInPart, tone: 'tone-weak' }
+})
+
+/** A compose project whose description has no requests gets the pages that a trial has found, if there are any. */
+const advice = computed(() => {
+  const { valid, text } = ownSystems
+  if (!valid?.compose?.isSurveyed || trial.isBusy || startOf(text, 'requests') !== null) return null
+  const { onlyPages, noRequests } = t.ownSystems.recording
+  return namedRequestsOf(valid).length > 0 ? onlyPages : noRequests
 })
 
 /** Keeps the first failure in view, or else the newest step. */
@@ -47,13 +64,19 @@ watch(
   <PanelBox fill :title="say.title">
     <template #aside>
       <button v-if="trial.isBusy" type="button" class="action" :disabled="trial.isStopping" @click="trial.stop()">
-        {{ say.stop }}
+        {{ isRecording ? t.ownSystems.recording.discard : say.stop }}
+      </button>
+      <button v-else-if="canRecord" type="button" class="action" :disabled="!canStart" @click="trial.start(true)">
+        {{ t.ownSystems.recording.start }}
+      </button>
+      <button v-if="isRecording" type="button" class="action primary" @click="trial.finish()">
+        {{ t.ownSystems.recording.finish }}
       </button>
       <button
-        v-else
+        v-else-if="!trial.isBusy"
         type="button"
         class="action primary"
-        :disabled="!ownSystems.isValid || engine.isGone"
+        :disabled="!canStart"
         aria-keyshortcuts="Control+Enter"
         @click="trial.start()"
       >
@@ -62,11 +85,15 @@ watch(
     </template>
     <p v-if="!ownSystems.isValid" class="soft">{{ say.hasErrors }}</p>
     <p v-else-if="summary" class="summary" :class="summary.tone" role="status">{{ summary.text }}</p>
-    <p v-else class="soft">{{ say.empty }}</p>
+    <p v-else class="soft">{{ ownSystems.valid?.compose ? say.emptyOfProject : say.empty }}</p>
+    <MissingProgram v-if="!trial.state && ownSystems.valid?.compose" :system="ownSystems.file!.file" />
+    <p v-if="trial.state?.progress" class="soft cut-off rigid">{{ translated(trial.state.progress) }}</p>
+    <p v-if="advice" class="rigid">{{ advice }}</p>
     <p v-if="trial.state?.failure" class="caution rigid">
       {{ translated(trial.state.failure.message) }} {{ translated(trial.state.failure.remedy ?? '') }}
     </p>
-    <TabsRoot v-if="trial.state" default-value="steps" class="in-column grow">
+    <RecordedRequests v-if="trial.state?.recording" :recording="trial.state.recording" />
+    <TabsRoot v-if="trial.state && !isRecording" default-value="steps" class="in-column grow">
       <TabsList class="tab-list">
         <TabsTrigger value="steps" class="tab">{{ say.steps }}</TabsTrigger>
         <TabsTrigger value="logs" class="tab">{{ say.logs }}</TabsTrigger>

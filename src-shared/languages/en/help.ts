@@ -31,6 +31,7 @@ export const help = {
     quick: 'crash a leader under load, and judge the result (about 30 s)',
     open: 'open the window: plan, watch, compare and train',
     plans: 'list the built-in plans',
+    compose: 'find out what the compose project in this folder survives',
     new: 'start a plan of your own',
     help: 'list all verbs',
     question: 'Run the quick experiment now? [Y/n]',
@@ -115,7 +116,7 @@ export const help = {
     system: {
       summary: 'test the description of your own system, or hold its links',
       try: 'start the system once, and compare its answers with the description',
-      argument: 'the name of a built-in description, or a file',
+      argument: 'the name of a built-in description, a description file, a compose file, or a folder that has one',
       set: 'override a setting of the description or a variable of a service, e.g. timeout=5s or web.POOL_SIZE=10',
       notes:
         '`faultline handbook systems` explains how to describe a system. Exit codes: 0 if it works, 99 if it does not, 3 if a program is missing.',

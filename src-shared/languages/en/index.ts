@@ -4,6 +4,7 @@ import { causeNames, remedies, remediesAfterwards, remediesWithoutRaft } from '.
 import { checkups } from './checkups'
 import { commands } from './commands'
 import { composed } from './composed'
+import { composeVerbs } from './compose-verbs'
 import { configurations } from './configurations'
 import { containerEngine } from './container-engine'
 import { containerNodes } from './container-nodes'
@@ -92,6 +93,7 @@ export const texts = {
   checkups,
   commands,
   composed,
+  composeVerbs,
   configurations,
   containerEngine,
   containerNodes,

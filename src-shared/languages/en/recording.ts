@@ -7,7 +7,7 @@ export const recording = {
   verb: {
     summary: 'start your system, and draft its requests from what you click or test',
     argument:
-      'the description that gets the requests, and optionally a command that sends them. It finds the address in BASE_URL, and in place of {url}',
+      'the description that gets the requests, or a compose file, beside which a system.yaml gets them; and optionally a command that sends them. It finds the address in BASE_URL, and in place of {url}',
     to: 'record this service, optionally on a fixed port, instead of those that the requests go to. A command gets the first address',
     notes:
       'Without a command, use the application in your browser, then press Enter or Ctrl-C. `faultline handbook drafts` explains what is kept. Exit codes: 0 if requests were added, 99 if none were, or if the system or the command failed.',
@@ -31,7 +31,7 @@ export const recording = {
   otherHost: (url: string) => `Faultline records only requests to ${url}.`,
   shipped: (name: string) => `${name} is built in, so no requests can be added to it.`,
   needsServices: 'This description has no service of your own that answers HTTP requests.',
-  draftOne: 'Name a description of your services. `faultline new --from FILE` drafts one.',
+  draftOne: 'Name a compose file, or a description of your services. `faultline new --from FILE` drafts one.',
   unknownService: (service: string, near: string | null) =>
     `${service} is not a service that can be recorded.${near === null ? '' : ` Did you mean ${near}?`}`,
   choose: (services: string[]) => `These can be recorded: ${grammar.series(services)}.`,

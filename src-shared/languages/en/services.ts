@@ -129,7 +129,7 @@ export const services = {
   },
 
   firstPlan: {
-    help: 'write a plan for this description, with faults on each dependency',
+    help: 'write a plan for this description or compose file, with faults on each dependency',
     alone: "--system can't be used together with --from, --run or --ci.",
     hypothesis: (system: string) => `${system} keeps answering under each of these faults, and recovers within 3 s.`,
     slos: 'later answers count as failures',

@@ -28,6 +28,7 @@ export const help: typeof en.help = {
     quick: '在负载下杀掉五节点集群的 leader，并给出结论（约 30 秒）',
     open: '打开窗口：编写计划、实时观察、对比配置、故障演练',
     plans: '列出内置计划',
+    compose: '检查当前目录中的 compose 项目能经受住哪些故障',
     new: '新建自己的计划',
     help: '列出全部子命令',
     question: '现在就运行 quick 实验吗？[Y/n]',
@@ -110,7 +111,7 @@ export const help: typeof en.help = {
     system: {
       summary: '验证自己编写的系统描述，或保持它的链路',
       try: '启动一次系统，核对它的响应与描述是否一致',
-      argument: '内置描述的名称，或描述文件',
+      argument: '内置描述的名称、描述文件、compose 文件，或含有 compose 文件的目录',
       set: '覆盖描述中的某个参数或服务的变量，例如 timeout=5s 或 web.POOL_SIZE=10',
       notes: '`faultline handbook systems` 介绍了怎样描述一个系统。退出码：0 表示正常，99 表示不正常，3 表示缺少程序。',
     },

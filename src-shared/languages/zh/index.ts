@@ -5,6 +5,7 @@ import { causeNames, remedies, remediesAfterwards, remediesWithoutRaft } from '.
 import { checkups } from './checkups'
 import { commands } from './commands'
 import { composed } from './composed'
+import { composeVerbs } from './compose-verbs'
 import { configurations } from './configurations'
 import { containerEngine } from './container-engine'
 import { containerNodes } from './container-nodes'
@@ -91,6 +92,7 @@ export const texts: typeof en.texts = {
   checkups,
   commands,
   composed,
+  composeVerbs,
   configurations,
   containerEngine,
   containerNodes,

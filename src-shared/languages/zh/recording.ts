@@ -6,7 +6,7 @@ export const recording: typeof en.recording = {
   verb: {
     summary: '启动你的系统，根据你的点击或测试起草请求',
     argument:
-      '要添加请求的描述文件，其后可跟一条发送请求的命令。命令从 BASE_URL 获得地址，参数中的 {url} 也会替换为该地址',
+      '要添加请求的描述文件，或 compose 文件（请求会写入它旁边的 system.yaml），其后可跟一条发送请求的命令。命令从 BASE_URL 获得地址，参数中的 {url} 也会替换为该地址',
     to: '录制此服务（可指定固定端口），而不是请求所发往的服务。命令获得的是第一个地址',
     notes:
       '不带命令时，请在浏览器中使用应用，然后按 Enter 或 Ctrl-C。`faultline handbook drafts` 说明了哪些内容会被保留。退出码：添加了请求为 0；没有添加请求，或者系统或命令失败为 99。',

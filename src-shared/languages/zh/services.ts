@@ -112,7 +112,7 @@ export const services: typeof en.services = {
   },
 
   firstPlan: {
-    help: '为这个描述文件生成计划，对每个依赖注入故障',
+    help: '为这个描述文件或 compose 文件生成计划，对每个依赖注入故障',
     alone: '--system 不能与 --from、--run 或 --ci 同时使用。',
     hypothesis: (system) => `${system} 在以下每个故障期间都能继续响应，并在 3 秒内恢复。`,
     slos: '更慢的响应算作失败',

@@ -6,7 +6,7 @@
 import { isSeq, parseDocument } from 'yaml'
 import { z } from 'zod'
 import { message } from '../../languages/message'
-import { type Description, namedRequestsOf } from '../../system/description'
+import { type Description, isContainer, namedRequestsOf } from '../../system/description'
 import type { SettingTexts } from '../../system/sections/settings'
 import type { Plan, PlanNode, PlanService, PlanSystem } from '../plan'
 import { type PlanMap, valuesIn } from '../reading/map'
@@ -31,6 +31,7 @@ const outline = z.object({
         control: z.enum(['signals', 'commands', 'none']),
         isLed: z.boolean(),
         isWorker: z.literal(true).optional(),
+        isContainer: z.literal(true).optional(),
       }),
     )
     .max(100),
@@ -61,6 +62,7 @@ export function outlineOfSystem(description: Description): Outline {
       control: service.at === null ? 'signals' : service.commands ? 'commands' : 'none',
       isLed: service.description.status !== null,
       ...(service.kind === 'worker' && { isWorker: true as const }),
+      ...(isContainer(service) && { isContainer: true as const }),
     })),
     requests: namedRequestsOf(description).map((request) => ({
       name: request.name,

@@ -71,7 +71,12 @@ function parseLink(
     ends[0] === '*' && !both
       ? callLinks(cluster).filter((link) => to.includes(link.to))
       : linksBetween(from, to, both).filter((link) => carriesData(cluster, link))
-  if (links.length === 0) return { ok: false, message: say.noLink(text, known), suggestion: anyOf(known) }
+  if (links.length === 0) {
+    const [caller, called] = [from, to].map(([node], end) => (ends[end] === '*' ? undefined : serviceOf(cluster, node!)))
+    const isUnseen = caller?.isContainer && called && called !== caller && !called.isWorker
+    const advice = isUnseen ? message.composeVerbs.unseenLink(text, caller.name, called.name, known) : null
+    return { ok: false, message: advice ?? say.noLink(text, known), suggestion: advice ? null : anyOf(known) }
+  }
   const apart = new Map(links.map((link) => [`${link.from} ${link.to}`, link]))
   return { ok: true, value: { text, kind: 'links', links: [...apart.values()] } }
 }

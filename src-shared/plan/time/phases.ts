@@ -44,6 +44,15 @@ export const expectedDurationMs = (plan: Pick<Plan, 'phases' | 'cluster'>): numb
  */
 const AROUND_MS = 3_000
 
+/** Containers are created, started and removed for each run. Measured on the same computer. */
+const CONTAINER_MS = 2_000
+
+/** Estimates how long a run of a plan takes without `AROUND_MS`, in ms. */
+export function expectedRunMs(plan: Pick<Plan, 'phases' | 'cluster'>): number {
+  const containers = plan.cluster.services.flatMap(({ isContainer, nodes }) => (isContainer ? nodes : []))
+  return expectedDurationMs(plan) + containers.length * CONTAINER_MS
+}
+
 /** Estimates how long several runs take, one after the other. @param durationMs of the plan */
 export const runsMs = (durationMs: number, runs: number): number => runs * (durationMs + AROUND_MS)
 

@@ -11,7 +11,7 @@ import type { Plan, Problem } from '../plan'
 import { described, duration, type Field, integer, percentage, rate, text } from '../reading/field'
 import { type PlanMap, valuesIn } from '../reading/map'
 import { writtenText } from '../reading/source'
-import { expectedDurationMs, runsMs } from '../time/phases'
+import { expectedRunMs, runsMs } from '../time/phases'
 import { type Configuration, configurationsIn, repeatedConfigurations, type Reread } from './comparison'
 import { type Scale, scaleOf } from './scale'
 import { missingSituations } from './timeout-costs'
@@ -89,7 +89,7 @@ export const expectedRuns = (comparison: FigureComparison | Search): number =>
 
 /** Estimates how long so many of its runs take. */
 export function expectedMs(comparison: FigureComparison | Search, runs = expectedRuns(comparison)): number {
-  const durations = comparison.configurations.map(({ plan }) => expectedDurationMs(plan))
+  const durations = comparison.configurations.map(({ plan }) => expectedRunMs(plan))
   return runsMs(durations.reduce((sum, ms) => sum + ms) / durations.length, runs)
 }
 

@@ -116,8 +116,10 @@ export function draftDescription(
     add('requests', 'home', { to: to ? serviceName(to) : '', http: 'GET /' }, [to ? say.noRequests : say.noEntrance])
   }
   if (requests.some(({ isInsecure }) => isInsecure)) document.set('client', { insecure: true })
+  const compose = sources.find((source) => isCompose(source.text))
   document.commentBefore = commentOf([
     message.drafts.header([...sources, ...(commands ? [commands] : [])].map((source) => source.name)),
+    ...(compose ? [message.composeVerbs.simpler(compose.name)] : []),
     ...leftOut,
   ]).join('\n')
   const text = document.toString({ lineWidth: 0, doubleQuotedMinMultiLineLength: Infinity })

@@ -6,9 +6,14 @@ export const ownSystems = {
   open: 'Open a description…',
   forget: (name: string) => `Remove “${name}” from the list`,
   starts: {
+    compose: {
+      title: 'From a compose project',
+      text: 'Faultline runs a copy of your project in Docker or Podman, and finds its links by watching. Your files, containers and volumes stay as they are.',
+      choose: 'Open a compose file…',
+    },
     source: {
       title: 'From the files that you have',
-      text: 'Faultline drafts the description from a compose file or a Procfile, and its requests from an OpenAPI file or a Postman collection. It saves the draft beside them.',
+      text: 'Faultline drafts a description without containers from a Procfile or a compose file, and its requests from an OpenAPI file or a Postman collection. It saves the draft beside them.',
       choose: 'Choose files…',
     },
     template: {
@@ -25,12 +30,14 @@ export const ownSystems = {
     },
   },
   editor: 'Description as YAML',
+  noFileYet: 'Not saved as a file',
   problems: 'Problems',
   line: (line: number) => `Line ${line}`,
   showLine: (service: string) => `Show ${service} in the text`,
   map: {
     title: 'Services and links',
     outdated: 'as of the last text without errors',
+    notSurveyed: '“Try” finds the links',
     empty: 'The map appears when the description has no errors.',
     cluster: (nodes: string) => `A cluster of ${nodes}. Each node has a link to each other one.`,
   },
@@ -51,6 +58,8 @@ export const ownSystems = {
     stop: 'Stop',
     empty:
       '“Try” saves the description, starts the system once, sends each request, and stops it again. Writes really happen.',
+    emptyOfProject:
+      '“Try” pulls and builds the images, starts a copy of the project once, and finds its ports, links and pages. “Record” also keeps what you click as requests.',
     hasErrors: 'Correct the errors in the description first.',
     running: (seconds: number) => `Trying for ${seconds} s…`,
     stopping: 'Stopping…',
@@ -60,6 +69,19 @@ export const ownSystems = {
     logs: 'Logs',
     noOutput: 'no output',
     outcomes: { ok: 'passed', warning: 'warning', failed: 'failed' },
+  },
+  recording: {
+    title: 'Recording',
+    start: 'Record',
+    finish: 'Finish',
+    discard: 'Discard',
+    howTo: 'Use your application as its users do, then choose “Finish”.',
+    browse: 'Open in browser',
+    browseTo: (service: string) => `Open in browser: ${service}`,
+    arrived: 'Recorded requests',
+    noneYet: 'No request has arrived yet.',
+    onlyPages: 'Runs request only the pages that were found. Choose “Record” to add what your users do.',
+    noRequests: 'No page was found, so runs have nothing to request. Choose “Record”, and use your application.',
   },
   next: {
     label: 'Use this system',

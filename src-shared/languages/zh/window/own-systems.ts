@@ -8,9 +8,14 @@ export const ownSystems: typeof en.ownSystems = {
   open: '打开描述文件…',
   forget: (name) => `从列表中移除“${name}”`,
   starts: {
+    compose: {
+      title: '从 compose 项目开始',
+      text: 'Faultline 在 Docker 或 Podman 中运行项目的一个副本，通过观察找出链路。你的文件、容器和卷都保持原样。',
+      choose: '打开 compose 文件…',
+    },
     source: {
       title: '从现有文件开始',
-      text: 'Faultline 根据 compose 文件或 Procfile 生成草稿，根据 OpenAPI 文件或 Postman 集合生成其中的请求，并把草稿保存在这些文件旁边。',
+      text: 'Faultline 根据 Procfile 或 compose 文件生成不使用容器的草稿，根据 OpenAPI 文件或 Postman 集合生成其中的请求，并把草稿保存在这些文件旁边。',
       choose: '选择文件…',
     },
     template: {
@@ -27,12 +32,14 @@ export const ownSystems: typeof en.ownSystems = {
     },
   },
   editor: '描述文件的 YAML',
+  noFileYet: '尚未保存为文件',
   problems: '问题',
   line: (line) => `第 ${line} 行`,
   showLine: (service) => `在文本中显示 ${service}`,
   map: {
     title: '服务与链路',
     outdated: '基于最近一次没有错误的文本',
+    notSurveyed: '“试运行”会找出链路',
     empty: '描述文件没有错误时，这里会显示拓扑图。',
     cluster: (nodes) => `由 ${nodes} 组成的集群，节点两两之间都有链路。`,
   },
@@ -52,6 +59,7 @@ export const ownSystems: typeof en.ownSystems = {
     start: '试运行',
     stop: '停止',
     empty: '“试运行”会保存描述文件，启动系统一次，发送每个请求，然后停止系统。写入会真实发生。',
+    emptyOfProject: '“试运行”会拉取并构建镜像，启动项目的副本一次，找出端口、链路和页面。“录制”还会把你的点击保存为请求。',
     hasErrors: '请先改正描述文件中的错误。',
     running: (seconds) => `正在试运行，已用 ${seconds} 秒…`,
     stopping: '正在停止…',
@@ -61,6 +69,19 @@ export const ownSystems: typeof en.ownSystems = {
     logs: '日志',
     noOutput: '没有输出',
     outcomes: { ok: '通过', warning: '警告', failed: '失败' },
+  },
+  recording: {
+    title: '录制',
+    start: '录制',
+    finish: '完成',
+    discard: '放弃',
+    howTo: '请像用户那样使用你的应用，然后选择“完成”。',
+    browse: '在浏览器中打开',
+    browseTo: (service) => `在浏览器中打开：${service}`,
+    arrived: '已录制的请求',
+    noneYet: '还没有收到请求。',
+    onlyPages: '运行时只会请求找到的页面。选择“录制”可以加入用户的实际操作。',
+    noRequests: '没有找到页面，运行时没有请求可发。请选择“录制”，然后使用你的应用。',
   },
   next: {
     label: '使用这个系统',

@@ -3,14 +3,17 @@
  *
  * The window refers to one by its id, so it can write only to files that were chosen in a dialog or created here. A new
  * description takes a name that is free, and a file that another program has changed is replaced only on request.
+ *
+ * A compose file is listed like a description until it has one. It is never written: saving creates a file beside it.
  */
 import { cpSync, existsSync, mkdirSync, readFileSync, statSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
 import type { OwnSystem, OwnSystemText, SystemExample, SystemTemplate } from '@shared/api/systems'
 import { FaultlineError, writingTo } from '@shared/failure'
+import { isComposeFile } from '@shared/file-kinds'
 import { texts } from '@shared/languages'
 import { message } from '@shared/languages/message'
-import { asYaml, valueAt } from '@shared/plan/editing/edit'
+import { asYaml, startOf, valueAt } from '@shared/plan/editing/edit'
 import type { FoundProject, Projects } from '@shared/system/compose/found'
 import { parseDescription } from '@shared/system/parse'
 import type { FoundPart, OwnParts } from '@shared/system/sections/own-parts'
@@ -20,11 +23,11 @@ import { textOrNothing, WRITTEN_BYTES_MAX } from '../../../../output/read'
 import { replaceFile, unusedPath, writeNew } from '../../../../output/write'
 import { fileErrorText, readOwnPart, readTextFile, sha256Of, shippedParts, systemPath } from '../../../plans'
 import type { DataFolder } from '../../../processes/paths'
+import { DESCRIPTION_NAME, descriptionBeside, isComposeAt, starterFor } from '../projects/files'
 import { draftNameOf, draftSourceAt } from './draft-source'
 import { findProject } from './projects'
 
 const LISTED_MAX = 50
-const FILE_NAME = 'system.yaml'
 /** What the description of each example runs, from its folder. */
 const PROGRAMS: Record<SystemExample, string> = { shop: 'shop', 'http-service': 'http-service.mjs' }
 
@@ -47,7 +50,8 @@ export class SystemLibrary {
   }
 
   read(id: string): OwnSystemText {
-    return withText(this.pathOf(id))
+    const file = this.pathOf(id)
+    return descriptionBeside(file) === null ? withText(file) : this.open(file)
   }
 
   /** Reads the team's own parts that a text uses, as if it were the text of this description. */
@@ -71,9 +75,10 @@ export class SystemLibrary {
   }
 
   /** Adds a description to the list, where it is. */
-  open(file: string): OwnSystemText {
+  open(chosen: string): OwnSystemText {
+    const file = descriptionBeside(chosen) ?? chosen
     const opened = withText(file)
-    this.setPaths([file, ...this.paths().filter((other) => other !== file)])
+    this.setPaths([file, ...this.paths().filter((other) => other !== file && other !== chosen)])
     return opened
   }
 
@@ -104,6 +109,11 @@ export class SystemLibrary {
    */
   save(id: string, text: string, expected: string | null): OwnSystemText {
     const file = this.pathOf(id)
+    if (isComposeAt(file)) {
+      const created = this.create(dirname(file), text)
+      this.forget(id)
+      return created
+    }
     if (expected !== null && existsSync(file) && withText(file).version !== expected)
       throw new FaultlineError('busy', message.archive.plans.changed(basename(file)), message.ownSystems.chooseVersion)
     replaceFile(file, text)
@@ -117,7 +127,7 @@ export class SystemLibrary {
 
   /** The same draft is written only once. */
   private create(folder: string, text: string): OwnSystemText {
-    const file = join(folder, FILE_NAME)
+    const file = join(folder, DESCRIPTION_NAME)
     const isThere = textOrNothing(file, WRITTEN_BYTES_MAX) === text
     return this.open(isThere ? file : writeNew(file, text))
   }
@@ -149,14 +159,20 @@ const idOf = (file: string): string => sha256Of(file).slice(0, 12)
 const describe = (file: string, text: string): OwnSystem => ({
   id: idOf(file),
   file,
-  name: valueAt(text, 'name')?.replace(/^(["'])(.*)\1$/, '$2') ?? basename(file),
+  name: valueAt(text, 'name')?.replace(/^(["'])(.*)\1$/, '$2') ?? nameWithout(file, text),
   changedMs: statSync(file).mtimeMs,
 })
 
+/** A compose project without a name is called after its folder. */
+const nameWithout = (file: string, text: string): string =>
+  basename(isComposeFile(text) || startOf(text, 'compose') !== null ? dirname(file) : file)
+
 function withText(file: string): OwnSystemText {
   try {
-    const text = readTextFile(file)
-    return { ...describe(file, text), text, version: sha256Of(text) }
+    const written = readTextFile(file)
+    const isCompose = isComposeFile(written)
+    const text = isCompose ? starterFor(file) : written
+    return { ...describe(file, written), text, version: sha256Of(text), isComposeFile: isCompose }
   } catch (error) {
     throw new FaultlineError('not-found', message.drafts.problems.unreadable(file, fileErrorText(error)))
   }

@@ -84,6 +84,16 @@ export function descriptionFor({
 }
 
 /**
+ * Reads a description with its own settings.
+ * @throws FaultlineError `untrusted` until a person has accepted its commands
+ */
+export function trustedAt(file: string, data: DataFolder): Configured & { text: string } {
+  const { reviewed, ...configured } = descriptionFor({ reference: file, settings: {} })
+  if (!mayRun(data, reviewed)) throw new FaultlineError('untrusted', message.systems.untrusted(file), null, { file })
+  return configured
+}
+
+/**
  * Applies the choices of a plan to a description. Also returns what a person has to accept before it runs.
  *
  * @param settingLabel how a message names a setting

@@ -60,11 +60,14 @@ export function trust(data: DataFolder, file: string, text: string): void {
   replaceFile(recordOf(data, versionOf(file, text)), `${placeOf(file)}\n`)
 }
 
-/** Lets the answer for a description count for another text of it, which runs the same commands. */
-export function passTrustOn(data: DataFolder, file: string, before: string, after: string): void {
+/**
+ * Lets the answer for a description count for another text of it, which runs the same commands.
+ * @param heir the file with that text, in the same folder
+ */
+export function passTrustOn(data: DataFolder, file: string, before: string, after: string, heir = file): void {
   const { description } = parseSystem(before, dirname(file))
   const reviewed = (text: string): string => reviewedOf({ file, text, isShipped: false }, description!).text
-  if (description && isTrusted(data, file, reviewed(before))) trust(data, file, reviewed(after))
+  if (description && isTrusted(data, file, reviewed(before))) trust(data, heir, reviewed(after))
 }
 
 const recordOf = (data: DataFolder, hash: string): string => join(data.root, 'trusted-systems', hash)

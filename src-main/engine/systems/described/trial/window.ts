@@ -1,48 +1,94 @@
-/** `system try` for the window, which asks for the steps and the logs while the trial goes on. */
+/** `system try` and `record` for the window, which asks for the steps and the logs while the trial goes on. */
 import { failureOf } from '@shared/api/contract'
-import { FaultlineError } from '@shared/failure'
-import { message } from '@shared/languages/message'
-import type { TrialState } from '@shared/system/trial'
+import type { Text } from '@shared/languages/text'
+import type { RecordingState, TrialState } from '@shared/system/trial'
 import { reserveMeasuring } from '../../../../janitor/measuring'
 import type { DataFolder } from '../../../processes/paths'
-import { descriptionFor } from '../loading/located'
-import { mayRun } from '../loading/trust'
+import { forgetImages } from '../containers/images'
+import { trustedAt } from '../loading/located'
+import { prepareProject } from '../projects/prepare'
+import { recordSystem } from '../recording/record'
+import { outcomeOf, saveRequests } from '../recording/save'
+import type { TrialOptions } from './steps'
 import { trySystem } from './trial'
 
+const ANSWERS_SHOWN_MAX = 100
+
 export class WindowTrial {
-  readonly state: TrialState = { steps: [], logs: {}, end: null, failure: null }
+  readonly state: TrialState = { progress: null, steps: [], recording: null, logs: {}, end: null, failure: null }
   private readonly ended: Promise<void>
-  private isAborted = false
+  private readonly stopping = new AbortController()
+  private readonly finished = Promise.withResolvers<void>()
 
   /**
    * Starts the trial. It takes its turn like a run, which it would disturb.
    * @throws FaultlineError `untrusted` until a person has accepted the commands, and `busy` during a run
    */
-  constructor(file: string, data: DataFolder) {
-    const { text: _, reviewed, ...configured } = descriptionFor({ reference: file, settings: {} })
-    if (!mayRun(data, reviewed)) throw new FaultlineError('untrusted', message.systems.untrusted(file), null, { file })
+  constructor(file: string, data: DataFolder, isRecording: boolean) {
+    const { text, ...configured } = trustedAt(file, data)
     const measuring = reserveMeasuring()
+    forgetImages()
     const { state } = this
-    this.ended = trySystem({
+    const { signal } = this.stopping
+    const options: TrialOptions = {
       ...configured,
       data,
-      isAborted: () => this.isAborted,
-      onStep: (step) => void (this.isAborted || state.steps.push(step)),
+      isAborted: () => signal.aborted,
+      onProgress: this.show,
+      onStep(step) {
+        state.progress = null
+        if (!signal.aborted) state.steps.push(step)
+      },
       onLogs: (logs) => (state.logs = logs),
-    })
+    }
+    this.ended = (isRecording ? this.record(file, text, options) : trySystem(options))
       .catch((error: unknown) => {
-        state.failure = failureOf(error)
+        if (!signal.aborted) state.failure = failureOf(error)
         return false
       })
       .then((works) => {
         measuring.release()
-        state.end = this.isAborted ? 'stopped' : works ? 'works' : 'fails'
+        state.progress = null
+        state.end = signal.aborted ? 'stopped' : works ? 'works' : 'fails'
       })
   }
 
-  /** Resolves when all its processes have ended. */
+  /** Ends the recording, and keeps its requests. */
+  finish(): void {
+    this.finished.resolve()
+  }
+
+  /** Resolves when all its processes have ended. A recording that isn't finished is discarded. */
   stop(): Promise<void> {
-    this.isAborted = true
+    this.stopping.abort()
+    this.finish()
     return this.ended
+  }
+
+  private readonly show = (doing: Text): void => void (this.state.progress = doing)
+
+  private async record(file: string, text: string, options: TrialOptions): Promise<boolean> {
+    const { state, show } = this
+    const { signal } = this.stopping
+    const preparing = { data: options.data, shown: file, signal, onProgress: show, onNote: show }
+    const recording: RecordingState = { urls: {}, answers: [], isFull: false, outcome: [] }
+    return recordSystem({
+      ...options,
+      ...(options.description.compose && { description: await prepareProject(file, preparing) }),
+      targets: [],
+      onAnswer(service, route, status) {
+        recording.answers = [{ service, route, status }, ...recording.answers].slice(0, ANSWERS_SHOWN_MAX)
+      },
+      onFull: () => (recording.isFull = true),
+      whileRecording: (urls) => {
+        state.recording = Object.assign(recording, { urls: Object.fromEntries(urls) })
+        return this.finished.promise
+      },
+      onRecorded(recorded) {
+        recording.urls = {}
+        if (signal.aborted) state.recording = null
+        else recording.outcome = outcomeOf(saveRequests(recorded, file, text))
+      },
+    })
   }
 }

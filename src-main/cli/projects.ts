@@ -1,0 +1,124 @@
+/** Finds the compose project that a command names, and prepares it with its question and its progress in the terminal. */
+import { relative, resolve } from 'node:path'
+import { texts } from '@shared/languages'
+import { translated } from '@shared/languages/translated'
+import { SYSTEMS } from '@shared/plan/plan'
+import { isFileReference } from '@shared/system/in-plan'
+import { dataFolder } from '../engine/processes/paths'
+import { systemFileNamed } from '../engine/shipped'
+import { composeFileFor, descriptionBeside } from '../engine/systems/described/projects/files'
+import {
+  pagesNote,
+  prepareProject,
+  type Project,
+  projectNamed,
+  projectsIn,
+  requireRequests,
+} from '../engine/systems/described/projects/prepare'
+import { sweepAll } from '../janitor/sweep'
+import { onInterrupt } from './interrupt'
+import { shellWord } from './layout'
+import { note } from './output'
+import { folderOf, planIn, readPlanText } from './plan-file'
+import { StatusLine } from './progress'
+import { trustedDescription, trustSystemOf } from './trust'
+import { takeTurn } from './turn'
+
+const say = texts.composeVerbs
+
+/** The values of `--trust` and `--wait`. A verb without `--wait` takes no turn. */
+export interface Permissions {
+  trust: boolean
+  wait?: boolean
+  'allow-concurrent'?: boolean
+}
+
+/**
+ * Returns the name or the path of the system that a user means. A folder stands for its compose file, and a compose
+ * file for the description beside it that names it.
+ * @throws FaultlineError for an unknown name, or a folder without a compose file
+ */
+export function systemNamed(name: string): string {
+  if (SYSTEMS.some((system) => system === name) || systemFileNamed(name).isShipped) return name
+  const file = composeFileFor(name)
+  const beside = descriptionBeside(file)
+  if (beside !== null) note(say.usesDescription(beside, file))
+  return beside ?? file
+}
+
+/** Returns the result of `systemNamed` as a plan in the current folder has to name it. */
+export const referenceOf = (system: string): string =>
+  SYSTEMS.some((name) => name === system) || systemFileNamed(system).isShipped || isFileReference(system)
+    ? system
+    : `./${system}`
+
+/** Returns a file as the user would type it. */
+export const typedPath = (file: string): string => shellWord(relative('.', file))
+
+/**
+ * Prepares a system if it is a compose project.
+ * @param system a result of `systemNamed`
+ * @returns null for any other system
+ */
+export async function prepareSystem(system: string, permissions: Permissions): Promise<Project | null> {
+  const project = projectNamed(referenceOf(system), resolve('.'))
+  return project && prepare(project, permissions)
+}
+
+/** Prepares the projects that a plan names, before it is parsed. @throws FaultlineError for one without requests */
+export async function prepareProjectsIn(planText: string, folder: string, permissions: Permissions): Promise<void> {
+  for (const project of projectsIn(planText, folder)) checkRequests(await prepare(project, permissions))
+}
+
+/** Reads a plan as `readPlan` does, once its system is prepared and trusted. */
+export async function readPlanToRun(
+  file: string,
+  options: Permissions & { set: readonly string[]; variant?: string | undefined },
+): Promise<ReturnType<typeof planIn>> {
+  const written = readPlanText(file, options.set)
+  await prepareProjectsIn(written, folderOf(file), options)
+  const read = planIn(file, written, options.variant)
+  await trustSystemOf(read.plan, options.trust)
+  return read
+}
+
+/** Says if pages stand in for the requests of a surveyed project. @throws FaultlineError if it has neither */
+export function checkRequests({ file, description }: Project): void {
+  requireRequests(description, typedPath(file))
+  const pages = pagesNote(description, typedPath(file))
+  if (pages !== null) note(translated(pages))
+}
+
+/** For the verbs that start nothing. */
+export function noteUnknownLinks(projects: readonly Project[]): void {
+  for (const { file, description } of projects) if (!description.compose!.isSurveyed) note(say.notSurveyed(typedPath(file)))
+}
+
+/** The plans of a gate share their projects. */
+const prepared = new Set<string>()
+
+async function prepare(project: Project, permissions: Permissions): Promise<Project> {
+  const { file, named, description } = project
+  if (prepared.has(file)) return project
+  if (named !== file) note(say.usesDescription(relative('.', file), relative('.', named)))
+  const { trust, wait } = permissions
+  await trustedDescription(referenceOf(relative('.', file)), trust, { nodes: [], settings: {} })
+  using _turn = wait === undefined ? null : await takeTurn(description.name, { ...permissions, wait })
+  const data = dataFolder()
+  await sweepAll(data.root)
+  const interrupt = new AbortController()
+  using _handlers = onInterrupt(() => interrupt.abort())
+  using status = new StatusLine()
+  const surveyed = await prepareProject(file, {
+    data,
+    shown: typedPath(file),
+    signal: interrupt.signal,
+    onProgress: (doing) => status.show(translated(doing)),
+    onNote(text) {
+      status.erase()
+      note(translated(text))
+    },
+  })
+  prepared.add(file)
+  return { ...project, description: surveyed }
+}

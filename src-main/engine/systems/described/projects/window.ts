@@ -1,0 +1,68 @@
+/**
+ * Prepares compose projects for the window. That can take minutes, so it is a request of its own: a start fails with the
+ * code `unprepared`, the page has the project prepared while it shows the progress, and then starts again.
+ */
+import { homedir } from 'node:os'
+import { FaultlineError } from '@shared/failure'
+import { message } from '@shared/languages/message'
+import type { Text } from '@shared/languages/text'
+import { reserveMeasuring } from '../../../../janitor/measuring'
+import type { DataFolder } from '../../../processes/paths'
+import { forgetImages } from '../containers/images'
+import { trustedAt } from '../loading/located'
+import { prepareProject, type Project, projectNamed, projectsIn, requireRequests } from './prepare'
+
+export class WindowProjects {
+  /** null = none is being prepared */
+  progress: Text | null = null
+  private readonly prepared = new Set<string>()
+  private current: { stopping: AbortController; ended: Promise<unknown> } | null = null
+
+  constructor(private readonly data: DataFolder) {}
+
+  /** @throws FaultlineError `untrusted`, and then `unprepared`, for a project that the plan names */
+  requireIn(planText: string): void {
+    for (const project of projectsIn(planText, homedir())) this.require(project)
+  }
+
+  /** The same for a system as a plan names it. */
+  requireNamed(system: string): void {
+    const project = projectNamed(system, homedir())
+    if (project) this.require(project)
+  }
+
+  /** @throws FaultlineError as `prepareProject` does, and for a project without requests */
+  async prepare(file: string): Promise<void> {
+    const measuring = reserveMeasuring()
+    forgetImages()
+    const stopping = new AbortController()
+    const show = (text: Text): void => void (this.progress = text)
+    const listener = { signal: stopping.signal, onProgress: show, onNote: show }
+    const preparing = prepareProject(file, { data: this.data, shown: file, ...listener })
+    this.current = { stopping, ended: preparing.catch(() => null) }
+    try {
+      requireRequests(await preparing, file)
+      this.prepared.add(file)
+    } finally {
+      measuring.release()
+      this.current = this.progress = null
+    }
+  }
+
+  /** Resolves when all that was started has ended. */
+  async stop(): Promise<void> {
+    this.current?.stopping.abort()
+    await this.current?.ended
+  }
+
+  /** The next start prepares its projects again, since their code may have changed. */
+  forget(): void {
+    this.prepared.clear()
+  }
+
+  private require({ file, description }: Project): void {
+    if (this.prepared.has(file)) return
+    trustedAt(file, this.data)
+    throw new FaultlineError('unprepared', message.composeVerbs.preparing(description.name), null, { file })
+  }
+}
