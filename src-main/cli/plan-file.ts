@@ -97,11 +97,7 @@ export const folderOf = (file: string): string => resolve(file === '-' ? '.' : d
 type Edit = (text: string, systems: Systems) => string
 
 /** Parses a plan. A valid one is independent of its folder, so that its text can be stored. */
-function readPortable(
-  file: string,
-  read: string,
-  edit: Edit = (text) => text,
-): { text: string; parsed: ParsedPlan } {
+function readPortable(file: string, read: string, edit: Edit = (text) => text): { text: string; parsed: ParsedPlan } {
   const systems = systemsOf(file)
   const written = edit(read, systems)
   const parsed = parseTemplate(written, systems)

@@ -91,7 +91,8 @@ export function checkRequests({ file, description }: Project): void {
 
 /** For the verbs that start nothing. */
 export function noteUnknownLinks(projects: readonly Project[]): void {
-  for (const { file, description } of projects) if (!description.compose!.isSurveyed) note(say.notSurveyed(typedPath(file)))
+  for (const { file, description } of projects)
+    if (!description.compose!.isSurveyed) note(say.notSurveyed(typedPath(file)))
 }
 
 /** The plans of a gate share their projects. */

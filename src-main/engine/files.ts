@@ -118,7 +118,10 @@ function boot(): void {
     'own-systems:list': () => systems.list(),
     'own-system:read': ({ id }) => systems.read(id),
     'own-system:parts': ({ id, text }) => systems.partsOf(id, text),
-    'own-system:project': ({ id, text }) => systems.projectOf(id, text),
+    'own-system:project': ({ id, text }) => ({
+      found: systems.projectOf(id, text),
+      survey: systems.surveyOf(id, text),
+    }),
     'own-system:save': ({ id, text, version }) => systems.save(id, text, version),
     'own-system:forget': ({ id }) => systems.forget(id),
     'own-system:copy': ({ example }) => systems.fromExample(example),

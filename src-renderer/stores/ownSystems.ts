@@ -4,12 +4,12 @@
  */
 import { EditorState, type Transaction } from '@codemirror/state'
 import { computed, markRaw, ref, shallowRef } from 'vue'
-import type { Failure, RequestOf, Result } from '@shared/api/contract'
+import type { Failure, RequestOf, ResponseOf, Result } from '@shared/api/contract'
 import type { OwnSystemText, SystemExample } from '@shared/api/systems'
 import { asMessage } from '@shared/languages/message'
 import type { Problem } from '@shared/plan/plan'
 import { problemAt } from '@shared/plan/reading/syntax'
-import type { FoundProject } from '@shared/system/compose/found'
+import { withSurvey } from '@shared/system/compose/survey'
 import type { Description } from '@shared/system/description'
 import { completionsInDescription, helpInDescription } from '@shared/system/editing/assist'
 import { parseDescription } from '@shared/system/parse'
@@ -24,6 +24,7 @@ import { systems } from './systems'
 import { smallestEdit, withLf, yamlEditor } from './yamlEditor'
 
 const CHECK_AFTER_MS = 150
+const NO_PROJECT = { found: null, survey: null }
 
 /** `version`: that of the file which the text is based on */
 type Unsaved = Pick<OwnSystemText, 'text' | 'version'>
@@ -42,11 +43,11 @@ export const ownSystems = createStore('ownSystems', () => {
   const shippedParts = loadable('systems:parts')
   /** those that the text uses, as the engine has read them last */
   const ownParts = shallowRef<Record<string, FoundPart>>({})
-  const project = shallowRef<FoundProject | null>(null)
+  const project = shallowRef<ResponseOf<'own-system:project'>>(NO_PROJECT)
   const parts = withOwnParts(
     () => shippedParts.value.value ?? {},
     (reference) => ownParts.value[reference] ?? null,
-    () => project.value,
+    () => project.value.found,
   )
 
   /** the open description, as it was read or saved last */
@@ -60,7 +61,14 @@ export const ownSystems = createStore('ownSystems', () => {
 
   /** the text as of the last check */
   const checkedText = ref('')
-  const parsed = computed(() => parseDescription(checkedText.value, parts))
+  const parsed = computed(() => {
+    const { description, problems: found } = parseDescription(checkedText.value, parts)
+    const { survey } = project.value
+    return {
+      description: description?.compose && survey ? withSurvey(description, survey) : description,
+      problems: found,
+    }
+  })
   /** the last description without errors; the map shows it while the text has some */
   const valid = shallowRef<Description | null>(null)
   /** what a trial has found, and the text that it has tried */
@@ -159,6 +167,7 @@ export const ownSystems = createStore('ownSystems', () => {
   function close(): void {
     check()
     file.value = state.value = failure.value = valid.value = tried.value = null
+    project.value = NO_PROJECT
     void listing.load({})
   }
 

@@ -2,6 +2,7 @@
 import { z } from 'zod'
 import { textSchema } from '../languages/schema'
 import type { FoundProject } from '../system/compose/found'
+import type { Survey } from '../system/compose/survey'
 import type { FoundSystem } from '../system/in-plan'
 import type { FoundPart } from '../system/sections/own-parts'
 import type { Part } from '../system/sections/parts'
@@ -117,11 +118,11 @@ export const systemChannels = {
     request: z.object({ id, text: z.string().max(1024 * 1024) }),
     response: z.record(z.string(), z.custom<FoundPart>()),
   },
-  /** the compose project that a text of this description names; null = it names none */
+  /** the compose project that a text of this description names, and its survey; null = there is none */
   'own-system:project': {
     by: 'files',
     request: z.object({ id, text: z.string().max(1024 * 1024) }),
-    response: z.custom<FoundProject>().nullable(),
+    response: z.object({ found: z.custom<FoundProject>().nullable(), survey: z.custom<Survey>().nullable() }),
   },
   'own-systems:list': { by: 'files', request: z.object({}), response: z.array(ownSystem) },
   'own-system:read': { by: 'files', request: z.object({ id }), response: ownSystemText },

@@ -24,7 +24,14 @@ import {
   lookoutsFor,
 } from '@shared/run/drills/drill'
 import { Archive } from '../../engine/archive'
-import { bundledDrills, type Drill, drillIn, drillOfRun, type PlanChange, planOfDrillIn } from '../../engine/drills/library'
+import {
+  bundledDrills,
+  type Drill,
+  drillIn,
+  drillOfRun,
+  type PlanChange,
+  planOfDrillIn,
+} from '../../engine/drills/library'
 import { measureReference, saveReference, sessionFor } from '../../engine/drills/references'
 import type { DrillSession } from '../../engine/drills/session'
 import { systemsFrom } from '../../engine/plans'
@@ -79,7 +86,9 @@ export const drill = verb({
     using archive = await Archive.open()
     const allowConcurrent = options['allow-concurrent']
     const change: PlanChange = (text, systems) => withValues(text, options.set, systems)
-    const { text, folder } = existsSync(name) ? planOfDrillIn(name) : { ...findDrill(name, archive, change), folder: '.' }
+    const { text, folder } = existsSync(name)
+      ? planOfDrillIn(name)
+      : { ...findDrill(name, archive, change), folder: '.' }
     await prepareProjectsIn(text, folder, options)
     const chosen = findDrill(name, archive, change)
     using _turn = await takeTurn('faultline drill', options)

@@ -99,7 +99,10 @@ async function descriptionFile(
   return {
     file,
     text,
-    remarks: [...leftOut.map(translated), ...(compose === undefined ? [] : [texts.composeVerbs.simpler(typedPath(compose))])],
+    remarks: [
+      ...leftOut.map(translated),
+      ...(compose === undefined ? [] : [texts.composeVerbs.simpler(typedPath(compose))]),
+    ],
     next: [
       ...(doubts > 0 ? [texts.drafts.resolve(doubts)] : []),
       ...(variables.length > 0 ? [texts.drafts.export(variables)] : []),

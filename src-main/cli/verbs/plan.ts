@@ -15,7 +15,16 @@ import { capacityPerS } from '../../engine/probes/capacity'
 import { projectsIn } from '../../engine/systems/described/projects/prepare'
 import { EXIT } from '../../setup/exit-codes.mjs'
 import { problemLine } from '../output'
-import { folderOf, planArgument, planOptions, readPlan, readPlanText, seedFor, systemsOf, variantNamed } from '../plan-file'
+import {
+  folderOf,
+  planArgument,
+  planOptions,
+  readPlan,
+  readPlanText,
+  seedFor,
+  systemsOf,
+  variantNamed,
+} from '../plan-file'
 import { noteUnknownLinks } from '../projects'
 import { type Call, form, type Verb } from '../verb'
 

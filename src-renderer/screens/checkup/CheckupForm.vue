@@ -30,7 +30,10 @@ watch(areLinksUnknown, checkup.foresee)
 /** the settings of the description, with their defaults */
 const example = computed(() => {
   const settings = Object.entries(description.value?.settings ?? {})
-  return settings.map(([name, { text }]) => `${name}=${text}`).join(', ') || (description.value?.compose ? '' : 'cluster.nodes=3')
+  return (
+    settings.map(([name, { text }]) => `${name}=${text}`).join(', ') ||
+    (description.value?.compose ? '' : 'cluster.nodes=3')
+  )
 })
 
 function toggleAll(): void {

@@ -55,13 +55,7 @@ function buttonOf(at: Place): Record<string, unknown> {
 </script>
 
 <template>
-  <PanelBox
-    fill
-    class="rigid"
-    :class="{ drawn: graph }"
-    :title="say.title"
-    :caption="caption"
-  >
+  <PanelBox fill class="rigid" :class="{ drawn: graph }" :title="say.title" :caption="caption">
     <ServiceMap v-if="graph" :graph="graph" :moment="moment" :button-of="buttonOf" />
     <p v-else class="soft">{{ ownSystems.valid ? say.cluster(grammar.and(ownSystems.valid.nodes)) : say.empty }}</p>
   </PanelBox>

@@ -27,7 +27,9 @@ const outcomeOf = ({ ok, warning }: TrialStep) => (warning ? 'warning' : ok ? 'o
 
 const canStart = computed(() => ownSystems.isValid && !engine.isGone)
 const canRecord = computed(() => ownSystems.valid?.services.some(({ kind }) => kind === 'server'))
-const isRecording = computed(() => trial.state?.end === null && Object.keys(trial.state.recording?.urls ?? {}).length > 0)
+const isRecording = computed(
+  () => trial.state?.end === null && Object.keys(trial.state.recording?.urls ?? {}).length > 0,
+)
 
 const summary = computed(() => {
   if (!trial.state) return null

@@ -5,10 +5,12 @@ export const composeVerbs = {
   dialog: { title: 'Choose the compose file of your project', files: 'Compose files' },
   noComposeFile: (folder: string) => `${folder} is a folder without a compose file.`,
   nameFile: 'Name a description or a compose file.',
-  usesDescription: (description: string, composeFile: string) => `Using ${description}, which describes ${composeFile}.`,
+  usesDescription: (description: string, composeFile: string) =>
+    `Using ${description}, which describes ${composeFile}.`,
   /** the first lines of a new description */
   header: '# Runs the compose project as it is. `faultline handbook compose` explains what you can add.',
-  simpler: (file: string) => `With Docker or Podman, \`faultline checkup ${file}\` runs the project as it is, without a draft.`,
+  simpler: (file: string) =>
+    `With Docker or Podman, \`faultline checkup ${file}\` runs the project as it is, without a draft.`,
 
   preparing: (name: string) => `Preparing the images of ${name}`,
   surveying: (name: string) => `Starting ${name} once, to find its ports and links.`,
@@ -30,7 +32,7 @@ export const composeVerbs = {
   allExperiments:
     'The links of this project are not known yet. The check-up starts it once to find them, and then runs all experiments.',
   unseenLink: (target: string, from: string, to: string, links: readonly string[]) =>
-    `there is no link for "${target}", because ${from} was not seen to call ${to}${links.length === 0 ? '' : ` (the links are ${listed(links)})`}. If it does, record requests that use this link with \`faultline record\`, or write \`calls: [${to}]\` under \`services.${from}\` in the description`,
+    `there is no link for "${target}", because ${from} was not seen to call ${to}${links.length === 0 ? '' : ` (the links are ${listed(links)})`}. If it does, record requests that use this link with \`faultline record FILE\`, or write \`calls: [${to}]\` under \`services.${from}\` in the description`,
 
   page: (route: string, service: string) => `${route} of ${service}`,
   onlyPages: (pages: string[], file: string) =>

@@ -72,7 +72,9 @@ function parseLink(
       ? callLinks(cluster).filter((link) => to.includes(link.to))
       : linksBetween(from, to, both).filter((link) => carriesData(cluster, link))
   if (links.length === 0) {
-    const [caller, called] = [from, to].map(([node], end) => (ends[end] === '*' ? undefined : serviceOf(cluster, node!)))
+    const [caller, called] = [from, to].map(([node], end) =>
+      ends[end] === '*' ? undefined : serviceOf(cluster, node!),
+    )
     const isUnseen = caller?.isContainer && called && called !== caller && !called.isWorker
     const advice = isUnseen ? message.composeVerbs.unseenLink(text, caller.name, called.name, known) : null
     return { ok: false, message: advice ?? say.noLink(text, known), suggestion: advice ? null : anyOf(known) }

@@ -56,7 +56,7 @@ function commandLinesIn(file: string): string[][] {
 }
 
 it('each verb, action and flag of the help is in a command line of an integration or window test', async () => {
-  const files = ['test/integration', 'test/e2e']
+  const files = ['test/integration', 'test/containers', 'test/e2e']
     .flatMap((folder) => filesIn(folder))
     .filter((one) => one.endsWith('.ts'))
   const lines = files.flatMap(commandLinesIn)

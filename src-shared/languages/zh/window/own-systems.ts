@@ -59,7 +59,8 @@ export const ownSystems: typeof en.ownSystems = {
     start: '试运行',
     stop: '停止',
     empty: '“试运行”会保存描述文件，启动系统一次，发送每个请求，然后停止系统。写入会真实发生。',
-    emptyOfProject: '“试运行”会拉取并构建镜像，启动项目的副本一次，找出端口、链路和页面。“录制”还会把你的点击保存为请求。',
+    emptyOfProject:
+      '“试运行”会拉取并构建镜像，启动项目的副本一次，找出端口、链路和页面。“录制”还会把你的点击保存为请求。',
     hasErrors: '请先改正描述文件中的错误。',
     running: (seconds) => `正在试运行，已用 ${seconds} 秒…`,
     stopping: '正在停止…',

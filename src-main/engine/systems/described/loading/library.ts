@@ -15,17 +15,27 @@ import { texts } from '@shared/languages'
 import { message } from '@shared/languages/message'
 import { asYaml, startOf, valueAt } from '@shared/plan/editing/edit'
 import type { FoundProject, Projects } from '@shared/system/compose/found'
+import type { Survey } from '@shared/system/compose/survey'
 import { parseDescription } from '@shared/system/parse'
 import type { FoundPart, OwnParts } from '@shared/system/sections/own-parts'
 import { withOwnParts } from '@shared/system/sections/parts'
 import { jsonOf } from '@shared/text'
 import { textOrNothing, WRITTEN_BYTES_MAX } from '../../../../output/read'
 import { replaceFile, unusedPath, writeNew } from '../../../../output/write'
-import { fileErrorText, readOwnPart, readTextFile, sha256Of, shippedParts, systemPath } from '../../../plans'
+import {
+  fileErrorText,
+  parseSystem,
+  readOwnPart,
+  readTextFile,
+  sha256Of,
+  shippedParts,
+  systemPath,
+} from '../../../plans'
 import type { DataFolder } from '../../../processes/paths'
 import { DESCRIPTION_NAME, descriptionBeside, isComposeAt, starterFor } from '../projects/files'
 import { draftNameOf, draftSourceAt } from './draft-source'
 import { findProject } from './projects'
+import { readSurvey } from './surveys'
 
 const LISTED_MAX = 50
 /** What the description of each example runs, from its folder. */
@@ -72,6 +82,13 @@ export class SystemLibrary {
       withOwnParts(shippedParts, () => null, project),
     )
     return found
+  }
+
+  /** Returns the stored survey of that project; null = there is no current one, or the text has errors. */
+  surveyOf(id: string, text: string): Survey | null {
+    const folder = dirname(this.pathOf(id))
+    const { description } = parseSystem(text, folder)
+    return description?.compose ? readSurvey(description, folder) : null
   }
 
   /** Adds a description to the list, where it is. */

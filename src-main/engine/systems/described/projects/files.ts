@@ -44,10 +44,10 @@ export const starterFor = (file: string): string =>
 /** It reads only the key `compose`, so a description with errors is found too, and its errors are reported. */
 function composeFilesIn(text: string): string[] {
   try {
-    const { compose } = readYaml(text).toJS() as { compose?: unknown }
+    const { compose } = (readYaml(text)?.toJS() ?? {}) as { compose?: unknown }
     return [isFields(compose) ? compose['files'] : compose].flat().filter((one) => typeof one === 'string')
   } catch {
-    return [] // it is empty, or no YAML
+    return [] // an alias has no anchor
   }
 }
 

@@ -1,4 +1,5 @@
 /** `system try` and `record` for the window, which asks for the steps and the logs while the trial goes on. */
+import { once } from 'node:events'
 import { failureOf } from '@shared/api/contract'
 import type { Text } from '@shared/languages/text'
 import type { RecordingState, TrialState } from '@shared/system/trial'
@@ -18,7 +19,7 @@ export class WindowTrial {
   readonly state: TrialState = { progress: null, steps: [], recording: null, logs: {}, end: null, failure: null }
   private readonly ended: Promise<void>
   private readonly stopping = new AbortController()
-  private readonly finished = Promise.withResolvers<void>()
+  private readonly finishing = new AbortController()
 
   /**
    * Starts the trial. It takes its turn like a run, which it would disturb.
@@ -55,7 +56,7 @@ export class WindowTrial {
 
   /** Ends the recording, and keeps its requests. */
   finish(): void {
-    this.finished.resolve()
+    this.finishing.abort()
   }
 
   /** Resolves when all its processes have ended. A recording that isn't finished is discarded. */
@@ -68,7 +69,7 @@ export class WindowTrial {
   private readonly show = (doing: Text): void => void (this.state.progress = doing)
 
   private async record(file: string, text: string, options: TrialOptions): Promise<boolean> {
-    const { state, show } = this
+    const { state, show, finishing } = this
     const { signal } = this.stopping
     const preparing = { data: options.data, shown: file, signal, onProgress: show, onNote: show }
     const recording: RecordingState = { urls: {}, answers: [], isFull: false, outcome: [] }
@@ -80,9 +81,9 @@ export class WindowTrial {
         recording.answers = [{ service, route, status }, ...recording.answers].slice(0, ANSWERS_SHOWN_MAX)
       },
       onFull: () => (recording.isFull = true),
-      whileRecording: (urls) => {
+      async whileRecording(urls) {
         state.recording = Object.assign(recording, { urls: Object.fromEntries(urls) })
-        return this.finished.promise
+        if (!finishing.signal.aborted) await once(finishing.signal, 'abort')
       },
       onRecorded(recorded) {
         recording.urls = {}
