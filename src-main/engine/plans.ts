@@ -28,7 +28,7 @@ import { readRegularFile, WRITTEN_BYTES_MAX } from '../output/read'
 import { inRoot } from '../setup/places.mjs'
 import { resourcePath } from './processes/paths'
 import { findProject } from './systems/described/loading/projects'
-import { readSurvey } from './systems/described/loading/surveys'
+import { currentSurvey } from './systems/described/loading/surveys'
 import { descriptionBeside } from './systems/described/projects/files'
 
 export interface PlanFile {
@@ -266,7 +266,7 @@ export function parseSystem(text: string, folder?: string): ParsedDescription {
   const own: OwnParts = (reference) => readOwnPart(reference, folder)
   const parts = withOwnParts(shippedParts, own, (source) => findProject(source, folder))
   const { description, problems } = parseDescription(text, parts)
-  const survey = description?.compose && readSurvey(description, folder)
+  const survey = description?.compose && currentSurvey(description, folder)
   return { description: survey ? withSurvey(description, survey) : description, problems }
 }
 

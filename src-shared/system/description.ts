@@ -105,6 +105,8 @@ export interface Composed {
     port: number | null
     speaks: Service['speaks'] | null
     calls: ServiceCall[]
+    /** with `depends_on` */
+    after: string[]
   }
   /** what the compose file suggests. Its `calls` are all that are possible */
   expected: ServiceSurvey
@@ -119,6 +121,8 @@ export interface ServiceSurvey {
   speaks: Service['speaks']
   isStep: boolean
   calls: string[]
+  /** the services and steps that it needs while it starts */
+  after?: string[] | undefined
   /** a path whose GET was answered well */
   page: string | null
 }

@@ -388,6 +388,11 @@ export class Cluster implements ClusterContext {
     return this.startup!.finish(isAborted)
   }
 
+  /** In place of `ready`, for a caller that knows better when a node has started: starts those that wait for no other. */
+  startDue(hasStarted: (node: string) => boolean): void {
+    this.startup!.startDue(hasStarted)
+  }
+
   /** Stops every process gracefully, and kills it if that takes too long. Returns the names of those still running. */
   async stop(): Promise<Text[]> {
     this.stopping = true

@@ -37,10 +37,16 @@ export class Startup {
     private readonly onStep: (name: string, state: StepState) => void,
   ) {}
 
-  /** Starts the nodes and steps that have never run, and have nothing left to wait for. @returns whether there were any */
-  startDue(): boolean {
+  /**
+   * Starts the nodes and steps that have never run, and have nothing left to wait for.
+   * @param hasStarted decides for nodes in place of their readiness
+   * @returns whether there were any
+   */
+  startDue(hasStarted?: (node: string) => boolean): boolean {
     const { startOrder } = this.cluster.system
-    const isDue = (name: string): boolean => (startOrder?.before(name) ?? []).every((one) => this.isReady(one))
+    const isReady = (name: string): boolean =>
+      hasStarted && this.nodes.some(({ id }) => id === name) ? hasStarted(name) : this.isReady(name)
+    const isDue = (name: string): boolean => (startOrder?.before(name) ?? []).every(isReady)
     const nodes = this.nodes.filter(({ id, lives }) => lives.list.length === 0 && isDue(id))
     const steps = this.steps.filter(({ name }) => !this.states.has(name) && isDue(name))
     for (const { id } of nodes) this.cluster.startNode(id)

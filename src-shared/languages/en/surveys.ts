@@ -1,6 +1,5 @@
 /** The trial of a compose project, which finds its ports, steps and links by watching it. */
 import { listed, plural } from './grammar'
-import { duration } from './numbers'
 
 const ports = (numbers: readonly number[]): string =>
   `${numbers.length === 1 ? 'port' : 'ports'} ${listed(numbers.map(String))}`
@@ -8,26 +7,24 @@ const ports = (numbers: readonly number[]): string =>
 export const surveys = {
   start: {
     waitingFor: (services: readonly string[]) => `Waiting for ${listed(services)}`,
-    restarted: (times: number) => `it exited ${times === 1 ? 'once' : `${times} times`}, and was started again`,
+    restarted: (times: number, how: string) =>
+      `it exited ${times === 1 ? 'once' : `${times} times`} (${how}), and was started again`,
     startsLater: (service: string) => `Runs start ${service} after the services that it calls at its start.`,
     without: (service: string, key: string) =>
       `If the project works without ${service}, leave it out: write compose: { without: [${key}] } in a description, beside its files.`,
     once: (service: string) =>
       `${service} has ended by itself, so it counts as a step: runs wait for its end before the load begins.`,
-    again: (services: readonly string[]) =>
-      `The project starts again, now that the port of ${listed(services)} is known.`,
     noLookout: (node: string, reason: string) => `Faultline can't see the sockets of ${node}: ${reason}`,
   },
 
   ports: {
     listens: (numbers: readonly number[]) => `it listens on ${ports(numbers)}`,
-    listensWithMain: (numbers: readonly number[], main: number) =>
-      `it listens on ${ports(numbers)}; the main one is ${main}`,
     worker: 'it listens on no port, so it counts as a worker',
     ifSlow: (service: string, port: number) =>
       `If ${service} only starts slowly, write services.${service}.port: ${port} in a description. The trial then waits for that port.`,
     loopback: (numbers: readonly number[]) =>
       `it listens on ${ports(numbers)} only at 127.0.0.1, which nothing outside its container can reach`,
+    namePort: (service: string, port: number) => `If that is its port, write services.${service}.port: ${port}.`,
     listenOnAll: (service: string) => `Let ${service} listen at 0.0.0.0.`,
     udp: (numbers: readonly number[]) => `it listens for UDP on ${ports(numbers)}`,
     udpIsLost: (service: string) =>
@@ -53,8 +50,7 @@ export const surveys = {
     uncalled: (service: string) => `nothing has called ${service}, so a fault on it may reach nobody`,
     requestOrWithout: (service: string, key: string) =>
       `Add a request that needs ${service}, or leave it out with compose: { without: [${key}] }.`,
-    idleWorker: (service: string, ms: number) =>
-      `${service} listens on no port, and has called no service within ${duration(ms)}`,
+    idle: (service: string) => `${service} listens on no port, and has called no service`,
   },
 
   direct: {

@@ -1,26 +1,24 @@
 /** The trial of a compose project, which finds its ports, steps and links by watching it. */
 import type * as en from '../en/surveys'
-import { duration } from './numbers'
 
 export const surveys: typeof en.surveys = {
   start: {
     waitingFor: (services) => `正在等待 ${services.join('、')}`,
-    restarted: (times) => `它退出过 ${times} 次，之后被重新启动`,
+    restarted: (times, how) => `它退出过 ${times} 次（${how}），之后被重新启动`,
     startsLater: (service) => `正式运行时，${service} 会在它启动时调用的服务就绪之后再启动。`,
     without: (service, key) =>
       `如果项目没有 ${service} 也能工作，可以不启动它：在描述文件的 compose 下，与 files 并列写上 without: [${key}]。`,
     once: (service) => `${service} 已自行结束，因此视为一次性步骤：正式运行时，等它结束后才开始施加负载。`,
-    again: (services) => `已找到 ${services.join('、')} 的端口，项目将重新启动。`,
     noLookout: (node, reason) => `Faultline 无法查看 ${node} 的套接字：${reason}`,
   },
 
   ports: {
     listens: (numbers) => `监听端口 ${numbers.join('、')}`,
-    listensWithMain: (numbers, main) => `监听端口 ${numbers.join('、')}，主端口是 ${main}`,
     worker: '没有监听任何端口，因此视为 worker',
     ifSlow: (service, port) =>
       `如果 ${service} 只是启动较慢，请在描述文件中写 services.${service}.port: ${port}，试运行就会等待这个端口。`,
     loopback: (numbers) => `它只在 127.0.0.1 上监听端口 ${numbers.join('、')}，容器之外无法访问`,
+    namePort: (service, port) => `如果这就是它的端口，请写 services.${service}.port: ${port}。`,
     listenOnAll: (service) => `请让 ${service} 监听 0.0.0.0。`,
     udp: (numbers) => `监听 UDP 端口 ${numbers.join('、')}`,
     udpIsLost: (service) =>
@@ -45,7 +43,7 @@ export const surveys: typeof en.surveys = {
     uncalled: (service) => `没有请求或服务调用过 ${service}，它上面的故障可能不起作用`,
     requestOrWithout: (service, key) =>
       `请添加一个会用到 ${service} 的请求，或用 compose: { without: [${key}] } 不启动它。`,
-    idleWorker: (service, ms) => `${service} 没有监听任何端口，${duration(ms)} 内也没有调用任何服务`,
+    idle: (service) => `${service} 没有监听任何端口，也没有调用任何服务`,
   },
 
   direct: {

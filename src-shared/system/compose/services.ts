@@ -93,7 +93,13 @@ export class DescribedProject implements Containers {
       ports,
       changedVariables: [],
       secretVariables: [],
-      written: { kind, port: null, speaks: map.has('run') && !map.has('speaks') ? null : service.speaks, calls: [] },
+      written: {
+        kind,
+        port: null,
+        speaks: map.has('run') && !map.has('speaks') ? null : service.speaks,
+        calls: [],
+        after: [],
+      },
       expected: { ports: [], mainPort: null, speaks: 'http', isStep: false, calls: [], page: null },
     }
     return { ...service, kind, after, composed }
@@ -127,7 +133,7 @@ export class DescribedProject implements Containers {
     const requests = namedRequestsOf(description)
     const [entry] = this.entriesAmong(all)
     const settled = (service: Service): Service => {
-      const { name, speaks, calls } = service
+      const { name, speaks, calls, after } = service
       const isAsked = requests.some(({ to }) => to === name)
       const isNeeded = isAsked || all.some((other) => other.calls.some(({ to }) => to === name))
       const composed = isNeeded || service.description.ready.length > 0 ? this.asServer(service) : service.composed!
@@ -136,7 +142,7 @@ export class DescribedProject implements Containers {
         ...service,
         composed: {
           ...composed,
-          written: { ...written, calls, speaks: isAsked || speaks === 'http' ? speaks : written.speaks },
+          written: { ...written, calls, after, speaks: isAsked || speaks === 'http' ? speaks : written.speaks },
           expected: {
             ...expected,
             calls: isContainer(service) ? this.reachedBy(name, all) : [],
@@ -184,6 +190,7 @@ export class DescribedProject implements Containers {
         port: service.port,
         speaks: map.has('speaks') ? service.speaks : null,
         calls: [],
+        after: [],
       },
       expected: {
         ports,

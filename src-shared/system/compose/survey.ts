@@ -3,6 +3,7 @@
  * survey finds that out by watching the project, and completes the description.
  */
 import { z } from 'zod'
+import { reachedFrom } from '../../plan/topology/services'
 import { type Description, type Service, type ServiceCall, servicesAndSteps, type ServiceSurvey } from '../description'
 import type { NamedClient, NamedRequest } from '../named/request'
 import { MAIN_PORT } from '../sections/services'
@@ -13,6 +14,8 @@ const port = z.int().min(1).max(65_535)
 export const surveySchema = z.object({
   /** the `version` of the project that was watched */
   version: z.string(),
+  /** changes with the requests that were sent, which decide the links that are seen; absent = the description had none */
+  requests: z.string().optional(),
   /** by our name of the service */
   services: z.record(
     z.string(),
@@ -22,6 +25,7 @@ export const surveySchema = z.object({
       speaks: z.enum(['http', 'tcp']),
       isStep: z.boolean(),
       calls: z.array(z.string()),
+      after: z.array(z.string()).optional(),
       page: z.string().nullable(),
     }) satisfies z.ZodType<ServiceSurvey>,
   ),
@@ -34,7 +38,7 @@ export type { ServiceSurvey }
  * Returns a description with `compose` as a survey has found it. What the description says stays. A service that the
  * survey lacks has the ports of the compose file and only its written links, so the first survey starts from an empty one.
  */
-export function withSurvey(description: Description, { services }: Survey): Description {
+export function withSurvey(description: Description, { services }: Pick<Survey, 'services'>): Description {
   const surveyed = completed(description, ({ name, composed }) =>
     Object.hasOwn(services, name) ? services[name]! : { ...composed!.expected, speaks: 'tcp', calls: [], page: null },
   )
@@ -65,7 +69,8 @@ function completed(
 ): Description {
   const shaped = servicesAndSteps(description).map((service) => withPorts(service, surveyOf(service)))
   const callable = shaped.filter(({ kind }) => kind !== 'step' && (kind !== 'worker' || mayCallWorkers))
-  const all = shaped.map((service) => withCalls(service, surveyOf(service).calls, callable))
+  const linked = shaped.map((service) => withCalls(service, surveyOf(service).calls, callable))
+  const all = inOrder(linked, (service) => surveyOf(service).after ?? [])
   const services = all.filter(({ kind }) => kind !== 'step')
   const pages = services.flatMap((service) => {
     const { page } = surveyOf(service)
@@ -113,6 +118,19 @@ function withCalls(service: Service, found: readonly string[], callable: readonl
       isByName: false,
     }))
   return { ...service, calls }
+}
+
+/** A service waits for those that it needs while it starts. Services that need each other start together. */
+function inOrder(all: readonly Service[], neededBy: (service: Service) => string[]): Service[] {
+  const services = all.map((one) => ({ name: one.name, calls: [...one.composed!.written.after, ...neededBy(one)] }))
+  return all.map((service) => {
+    const awaited = services.filter(
+      (other) =>
+        neededBy(service).includes(other.name) &&
+        ![...reachedFrom({ services }, [other])].some(({ name }) => name === service.name),
+    )
+    return { ...service, after: [...new Set([...service.composed!.written.after, ...awaited.map(({ name }) => name)])] }
+  })
 }
 
 function clientOf(requests: NamedRequest[]): Description['client'] {

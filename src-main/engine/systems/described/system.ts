@@ -33,6 +33,7 @@ import { hide, withoutSecrets } from '../../processes/logs'
 import { LinkProcess } from '../links/link-process'
 import { Clients } from './clients'
 import { Containers } from './containers/containers'
+import { directTrafficOf } from './containers/sockets'
 import { type Bypass, findBypasses, howToLink } from './links/bypasses'
 import type { RoutedNode } from './links/router'
 import { routedAddress, wiringOf } from './links/wiring'
@@ -100,7 +101,7 @@ export class Described implements System<WatchedNode> {
     this.readiness = {
       withinMs: Math.max(...lasting.map((service) => service.description.readyWithinMs)),
       waitsFor: (node) => this.roles.unmet.get(node) ?? null,
-      isServing: ({ id }) => this.clients.isServing(id, this.roles.leads(id)),
+      isServing: (node) => this.isServing(node),
     }
     if (description.services.length > 0) {
       const wiring = wiringOf(description, services)
@@ -217,6 +218,13 @@ export class Described implements System<WatchedNode> {
     }
   }
 
+  /** A container gets its lookout now, so that its start costs nothing in the measured time. */
+  private async isServing(node: NodeProcess): Promise<boolean> {
+    const { id } = node
+    if (isContainer(sceneOf(this.scenes, id).service)) await this.containers!.lookouts.prepare(node)
+    return this.clients.isServing(id, this.roles.leads(id))
+  }
+
   /** Whether a node belongs to a cluster. */
   private isMember(node: string): boolean {
     return serviceOf(this.cluster.settings, node)?.hasPeers ?? false
@@ -242,7 +250,9 @@ export class Described implements System<WatchedNode> {
     await this.checkStandIns(use)
     const bypasses = (await this.bypasses()).filter(({ isDescribed }) => isDescribed)
     const { sentences } = message.grammar
-    for (const { what, remedy } of bypasses) this.cluster.leaked(sentences([message.systems.sentence(what), remedy]))
+    const direct = directTrafficOf((await this.containers?.lookouts.look()) ?? [])
+    for (const { what, remedy } of [...bypasses, ...direct])
+      this.cluster.leaked(sentences([message.systems.sentence(what), remedy]))
     const { services } = this.configured.description
     for (const finding of unansweredCalls(services, use)) this.cluster.note('error', noteOf(finding))
     for (const service of services)

@@ -14,12 +14,14 @@ import { EngineWatch } from './engine-watch'
 import { HealthCheck } from './health-check'
 import { LabProject } from './lab-project'
 import { ContainerLinks } from './links'
+import { Lookouts } from './lookouts'
 
 const say = message.containerNodes
 
 export class Containers {
   /** `open` fills it step by step, so that `close` ends as much as was begun */
-  private readonly opened: { watch?: EngineWatch; project?: LabProject; links?: ContainerLinks } = {}
+  private readonly opened: { watch?: EngineWatch; project?: LabProject; links?: ContainerLinks; lookouts?: Lookouts } =
+    {}
   private readonly runners: ContainerRunner[] = []
   private isClosing = false
 
@@ -37,12 +39,17 @@ export class Containers {
     return this.opened.links!
   }
 
+  get lookouts(): Lookouts {
+    return this.opened.lookouts!
+  }
+
   /** Creates the containers without starting them, and starts the stand-ins. `close` has to follow in any case. */
   async open(scenes: readonly Scene[], signal: AbortSignal): Promise<void> {
     const { cluster, opened } = this
     const engine = await findEngine()
     opened.project = await LabProject.create(cluster, engine, this.configured, scenes, signal)
     signal.throwIfAborted()
+    opened.lookouts = new Lookouts(cluster, opened.project)
     opened.watch = new EngineWatch(cluster, engine)
     await opened.watch.start(opened.project.labels)
     opened.links = await ContainerLinks.start(cluster, opened.project, scenes, this.configured)
@@ -68,8 +75,9 @@ export class Containers {
 
   /** Kills the containers, and removes all that the lab has in the engine. Returns what is left. */
   async close(): Promise<Text[]> {
-    const { watch, project, links } = this.opened
+    const { watch, project, links, lookouts } = this.opened
     this.isClosing = true
+    await lookouts?.close()
     const [left = []] = await Promise.all([links?.close(), ...this.runners.map((runner) => runner.end())])
     const failure = watch?.failure
     watch?.close()

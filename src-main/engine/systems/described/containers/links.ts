@@ -105,8 +105,9 @@ export class ContainerLinks {
     const { project, scenes } = this
     const called = scenes.filter(({ service }) => canBeCalled(service!, this.configured.description))
     for (const { service, places } of called) {
+      const { ports, expected } = service!.composed!
       const exposed = isContainer(service) ? project.specOf(places[0]!.id).imagePorts : []
-      this.numbers.set(service!.name, new Set([...Object.values(service!.composed!.ports), ...exposed]))
+      this.numbers.set(service!.name, new Set([...Object.values(ports), ...expected.ports, ...exposed]))
     }
     const wanted = Array.from(this.numbers, ([name, numbers]) => ({ name, ports: [...numbers] }))
     const { token, standIns } = await startStandIns(project, this.cluster.lab.id, wanted)
@@ -224,7 +225,12 @@ export class ContainerLinks {
   }
 }
 
-/** Before the survey, any container may turn out to listen. */
-const canBeCalled = (service: Service, { compose }: Description): boolean =>
-  Object.keys(service.composed!.ports).length > 0 ||
-  (!compose!.isSurveyed && isContainer(service) && service.kind !== 'step')
+/**
+ * Before the survey, any container may turn out to listen. Afterwards, a worker keeps its name if another service depends
+ * on it: nginx doesn't start unless the names of its upstreams resolve.
+ */
+function canBeCalled(service: Service, { compose, services }: Description): boolean {
+  if (Object.keys(service.composed!.ports).length > 0) return true
+  const isAwaited = services.some(({ after }) => after.includes(service.name))
+  return isContainer(service) && service.kind !== 'step' && (!compose!.isSurveyed || isAwaited)
+}

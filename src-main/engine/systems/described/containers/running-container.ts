@@ -53,6 +53,8 @@ export class RunningContainer extends EventEmitter implements WatchedNode {
   /** set if the engine has refused to start it, or `post_start` has failed */
   explanation: Text | null = null
   isPaused = false
+  /** as the engine has last reported it */
+  cpuMs = 0
   /** the commands so far; it never rejects */
   private commands: Promise<void>
   /** resolves when `exit` was emitted, or when the engine has failed */
@@ -203,7 +205,7 @@ export class RunningContainer extends EventEmitter implements WatchedNode {
   }
 
   private async measure(signal: AbortSignal): Promise<void> {
-    for await (const usage of this.setting.container.usage(signal)) this.usage = usage
+    for await (const usage of this.setting.container.usage(signal)) [this.usage, this.cpuMs] = [usage, usage.cpuMs]
   }
 
   private async signal(signal: string): Promise<void> {

@@ -78,6 +78,7 @@ export interface WatchedContainer {
 
 /** Traffic between containers that no fault on a link reaches. */
 export interface DirectTraffic {
+  kind: 'tcp' | 'udp' | 'unix'
   /** the services, such as `web->db`; only the receiving one if the sender is not known */
   link: string
   /** a sentence without its end */
@@ -87,7 +88,7 @@ export interface DirectTraffic {
 
 /** Returns one finding for each kind of traffic and pair of services. A connection through a link ends at a stand-in. */
 export function directTrafficOf(containers: readonly WatchedContainer[]): DirectTraffic[] {
-  const found = containers.flatMap((to) => {
+  const found = containers.flatMap((to): DirectTraffic[] => {
     const others = containers.filter((from) => from !== to)
     const between = others.flatMap((from) => trafficBetween(from, to))
     const { udpPorts, getsDatagrams } = to.sockets
@@ -95,11 +96,12 @@ export function directTrafficOf(containers: readonly WatchedContainer[]): Direct
     const what = say.getsUdp(to.node, udpPorts)
     return isUnexplained ? [...between, { kind: 'udp', link: to.service, what, remedy: say.avoidUdp }] : between
   })
-  const groups = Map.groupBy(found, ({ kind, link }) => `${kind} ${link}`)
-  return [...groups.values()].map(([first]) => ({ link: first!.link, what: first!.what, remedy: first!.remedy }))
+  return [...new Map(found.map((one) => [keyOf(one), one])).values()]
 }
 
-function trafficBetween(from: WatchedContainer, to: WatchedContainer): (DirectTraffic & { kind: string })[] {
+export const keyOf = ({ kind, link }: DirectTraffic): string => `${kind} ${link}`
+
+function trafficBetween(from: WatchedContainer, to: WatchedContainer): DirectTraffic[] {
   const link = `${from.service}->${to.service}`
   const towards = (rows: readonly Row[], { addresses }: WatchedContainer): Row[] =>
     rows.filter(({ remoteAddress }) => addresses.includes(remoteAddress.replace(/^\[::ffff:([\d.]+)\]$/, '$1')))
@@ -112,14 +114,19 @@ function trafficBetween(from: WatchedContainer, to: WatchedContainer): (DirectTr
   const paths = from.sockets.foreignPaths.filter((path) => to.sockets.paths.includes(path))
   const [sender, receiver] = [from.node, to.node]
   return [
-    ...tcp.map((port) => ({
+    ...tcp.map((port): DirectTraffic => ({
       kind: 'tcp',
       link,
       what: say.tcp(sender, receiver, port),
       remedy: say.useName(to.service),
     })),
-    ...udp.map((port) => ({ kind: 'udp', link, what: say.udp(sender, receiver, port), remedy: say.avoidUdp })),
-    ...paths.map((path) => ({
+    ...udp.map((port): DirectTraffic => ({
+      kind: 'udp',
+      link,
+      what: say.udp(sender, receiver, port),
+      remedy: say.avoidUdp,
+    })),
+    ...paths.map((path): DirectTraffic => ({
       kind: 'unix',
       link,
       what: say.unix(sender, receiver, path),

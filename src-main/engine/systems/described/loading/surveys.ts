@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto'
 import { existsSync, mkdirSync, readFileSync, realpathSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
 import { type Survey, surveySchema } from '@shared/system/compose/survey'
-import { type Description, isContainer, servicesAndSteps } from '@shared/system/description'
+import { type Description, isContainer, namedRequestsOf, servicesAndSteps } from '@shared/system/description'
 import { jsonOf } from '@shared/text'
 import { replaceFile } from '../../../../output/write'
 import { dataFolder } from '../../../processes/paths'
@@ -17,6 +17,19 @@ export function readSurvey(description: Description, home: string): Survey | nul
   const { data } = surveySchema.safeParse(existsSync(file) ? jsonOf(readFileSync(file, 'utf8')) : null)
   return data?.version === description.compose!.version ? data : null
 }
+
+/** Returns null also if the requests have changed since. The next survey then keeps the links of the stored one. */
+export function currentSurvey(description: Description, home: string): Survey | null {
+  const survey = readSurvey(description, home)
+  return survey?.requests === requestsVersionOf(description) ? survey : null
+}
+
+export const requestsVersionOf = (description: Description): string | undefined =>
+  description.compose!.hasOwnRequests
+    ? createHash('sha256')
+        .update(JSON.stringify(namedRequestsOf(description)))
+        .digest('hex')
+    : undefined
 
 export function saveSurvey(description: Description, home: string, survey: Survey): void {
   const file = fileOf(description, home)

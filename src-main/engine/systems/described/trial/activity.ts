@@ -52,24 +52,19 @@ const shapeOf = (line: string): string =>
 
 /** What speaks for and against a port that a container has not opened yet. */
 export interface Hints {
-  /** those on which it listens */
-  ports: readonly number[]
-  /** of `ports` and `expose` in the compose file, or of the description */
-  declared: readonly number[]
-  /** of the image's EXPOSE */
-  exposed: readonly number[]
-  /** whether another service has it under `depends_on` */
-  isAwaited: boolean
+  /** whether it listens on any port */
+  listens: boolean
+  /** whether the compose file or the image names a port on which it doesn't listen, and none on which it does */
+  isExpected: boolean
   /** whether it has connected to another service, as a worker does */
   hasCalled: boolean
+  /** whether the compose file names a port. A worker often has the image of the web server, and so its EXPOSE */
+  isDeclared: boolean
 }
 
 /** Returns for how long a container has to do nothing new until it counts as started. */
-export function patienceMs({ ports, declared, exposed, isAwaited, hasCalled }: Hints): number {
-  const listensOn = (some: readonly number[]): boolean => some.some((port) => ports.includes(port))
-  if (declared.length > 0) return listensOn(declared) ? 500 : 30_000
-  if (listensOn(exposed) || (ports.length > 0 && exposed.length === 0)) return 500
-  if (isAwaited) return 15_000
-  // A worker often has the image of the web server, and so its EXPOSE.
-  return exposed.length > 0 && !hasCalled ? 10_000 : 2_000
+export function patienceMs({ listens, isExpected, hasCalled, isDeclared }: Hints): number {
+  if (listens && !isExpected) return 1_500
+  if (listens || hasCalled) return isDeclared ? 10_000 : 2_500
+  return isExpected ? 30_000 : 15_000 // it has done nothing that others could notice
 }

@@ -21,11 +21,15 @@ const ANSWER_WITHIN_MS = 5_000
 /** A service that has just become ready may still be connecting to its dependencies. */
 const REPEATED_FOR_MS = 1_500
 
+/** @param sinceMs of `performance.now()` */
+export type MayRecover = (sinceMs: number) => boolean
+
 /**
  * Sends each request to each replica, in an order in which it has the values that it needs. Those with the
  * weight 0 are not sent.
  *
  * @param nodes the port on which clients reach each node
+ * @param mayRecover says whether a request that fails since a time is repeated
  * @returns whether all answers were good
  */
 export async function checkNamedRequests(
@@ -33,6 +37,7 @@ export async function checkNamedRequests(
   workload: NamedWorkload,
   nodes: readonly { id: string; port: number }[],
   afterEach?: () => Promise<void>,
+  mayRecover: MayRecover = (sinceMs) => performance.now() - sinceMs <= REPEATED_FOR_MS,
 ): Promise<boolean> {
   let broken: Message | null = null
   const sender = new NamedSender(workload, nodes, (what) => (broken = what), steps.lab.hide)
@@ -60,7 +65,7 @@ export async function checkNamedRequests(
       for (const node of request.forget.length > 0 ? replicas.slice(0, 1) : replicas) {
         if (steps.isAborted()) return false
         if (!isGood || !nodes.some(({ id }) => id === node)) continue
-        const sent = await send(sender, request, node)
+        const sent = await send(sender, request, node, mayRecover)
         isGood = sent.outcome === 'ok'
         const remedy = isGood ? null : (broken ?? remedyFor(sent, node, steps.outputOf(node)))
         steps.report({
@@ -82,14 +87,19 @@ export async function checkNamedRequests(
 }
 
 /** Only a request that can be repeated without harm is sent again. */
-async function send(sender: NamedSender, { name, isIdempotent }: NamedRequest, node: string): Promise<SentRequest> {
-  for (const untilMs = performance.now() + REPEATED_FOR_MS; ; await delay(ASK_EVERY_MS)) {
+async function send(
+  sender: NamedSender,
+  { name, isIdempotent }: NamedRequest,
+  node: string,
+  mayRecover: MayRecover,
+): Promise<SentRequest> {
+  for (const sinceMs = performance.now(); ; await delay(ASK_EVERY_MS)) {
     let sent = await sender.send(name, ANSWER_WITHIN_MS, node)
     // If an earlier request has used up a value, those that keep a new one are sent first.
     for (let keepers = 0; sent.name !== name && sent.outcome === 'ok' && keepers < KEYS_MAX; keepers++)
       sent = await sender.send(name, ANSWER_WITHIN_MS, node)
     const mayPass = sent.outcome !== 'ok' && (sent.status ?? 500) >= 500
-    if (!mayPass || !isIdempotent || performance.now() > untilMs) return sent
+    if (!mayPass || !isIdempotent || !mayRecover(sinceMs)) return sent
   }
 }
 

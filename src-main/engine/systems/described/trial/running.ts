@@ -8,7 +8,7 @@ import { parsePlan } from '@shared/plan/parse'
 import type { Plan } from '@shared/plan/plan'
 import { entryNodes } from '@shared/plan/topology/services'
 import type { RunEvent } from '@shared/run/records/event'
-import { isApplication, namedRequestsOf, textFor } from '@shared/system/description'
+import { isApplication, isContainer, namedRequestsOf, textFor } from '@shared/system/description'
 import type { NamedWorkload } from '@shared/system/named/request'
 import { addressText } from '@shared/system/sections/addresses'
 import { withPort } from '@shared/system/texts/command'
@@ -26,7 +26,7 @@ import { askedText } from '../nodes/ask'
 import { commandsOf, findPrograms } from '../nodes/commands'
 import { type Described, describedSystem } from '../system'
 import { unansweredCalls } from '../third-parties/findings'
-import { checkNamedRequests } from './requests'
+import { checkNamedRequests, type MayRecover } from './requests'
 import { inLab, LOG_LINES, type SentTo, startStep, stepOf, stopStep, type TrialOptions, type TrialSteps } from './steps'
 import { usualPortRemedies } from './usual-ports'
 
@@ -85,6 +85,9 @@ export class RunningTrial {
   readonly useSinceStart = new LinkUse()
   readonly bypasses = new Map<string, Bypass>()
   sent: SentTo[] = []
+  readonly runningSteps = new Set<string>()
+  /** by the steps that have succeeded: when they have ended, as `performance.now()` */
+  readonly endedSteps = new Map<string, number>()
   hasFailed = false
   /** Returns whether the caller takes care of an event, so that it gives no step. */
   intercept: (event: RunEvent) => boolean = () => false
@@ -142,11 +145,29 @@ export class RunningTrial {
     }
   }
 
-  /** Sends the requests of the description, or lets the user send theirs. */
-  async sendRequests(): Promise<void> {
+  /** Counts the use of links from now on: without migrations, and connections that a pool opens at its start. */
+  async beginUse(): Promise<void> {
     await delay(REPORTED_WITHIN_MS)
-    this.use = new LinkUse() // without migrations, and connections that a pool opens at its start
-    this.sent = await this.send()
+    this.use = new LinkUse()
+  }
+
+  /** Sends the requests of the description, or lets the user send theirs. */
+  async sendRequests(mayRecover?: MayRecover): Promise<void> {
+    this.sent = await this.send(mayRecover)
+  }
+
+  /** Fails the trial for a node that has exited by itself. */
+  showExit(node: string, how: Text): void {
+    const failure = this.cluster.runnerOf(node).startFailure()
+    const remedy = failure ? asMessage(failure.text) : this.withCauses(node, say.exited(node, how, this.outputOf(node)))
+    this.report({ step: 'start', node, remedy })
+  }
+
+  /** Fails the trial for a node that is not ready in time. */
+  showUnready(node: string): void {
+    const answer = this.system.readiness.waitsFor(node)
+    const advice = isAbout(answer ?? '', 'workers.ready.noLine') ? ofWorkers.noLine : say.notReady
+    this.report({ step: 'ready', node, answer, remedy: this.withCauses(node, advice(node, this.outputOf(node))) })
   }
 
   /** Also after a start that has failed, since such a call may be the cause. */
@@ -175,18 +196,13 @@ export class RunningTrial {
       const remedy = kind === 'worker' && pattern === null ? ofWorkers.readyAsItRuns : null
       this.report({ step: 'ready', node: event.node, request, pattern, remedy, ok: true })
     }
-    if (event.kind === 'node-exited' && !event.expected) {
-      const { node, code, signal } = event
-      const how = signal ?? message.processes.exitCode(code)
-      const failure = this.cluster.runnerOf(node).startFailure()
-      const remedy = failure
-        ? asMessage(failure.text)
-        : this.withCauses(node, say.exited(node, how, this.outputOf(node)))
-      this.report({ step: 'start', node, remedy })
-    }
+    if (event.kind === 'node-exited' && !event.expected)
+      this.showExit(event.node, event.signal ?? message.processes.exitCode(event.code))
   }
 
   private showStep(node: string, state: StepState): void {
+    this.runningSteps[state.is === 'running' ? 'add' : 'delete'](node)
+    if (state.is === 'done') this.endedSteps.set(node, performance.now())
     if (state.is === 'running') return this.showStart(node)
     if (state.is === 'done') return this.report({ step: 'once', node, answer: ofWorkers.ended(state.tookMs), ok: true })
     // The end of a trial that has failed or was stopped also ends its step.
@@ -198,7 +214,7 @@ export class RunningTrial {
   private showStart(node: string): void {
     const scene = sceneOf(this.system.scenes, node)
     const { at, canned } = scene.service!
-    if (canned) return this.report({ step: 'start', node, ok: true })
+    if (canned || isContainer(scene.service)) return this.report({ step: 'start', node, ok: true })
     if (at) return this.report({ step: 'running', node, request: addressText(at), ok: true })
     for (const command of commandsOf({ ...scene, secrets: undefined }, node))
       this.report(startStep(command, withPort(textFor(scene.description.run[command.name]!, node)!)))
@@ -208,22 +224,20 @@ export class RunningTrial {
     const waiting = this.cluster.nodes.filter(({ state }) => state === 'starting')
     if (remedy !== null || waiting.length === 0)
       return this.report({ step: 'ready', answer: text, remedy: remedy === null ? null : asMessage(remedy) })
-    for (const { id: node } of waiting) {
-      const answer = this.system.readiness.waitsFor(node)
-      const advice = isAbout(answer ?? '', 'workers.ready.noLine') ? ofWorkers.noLine : say.notReady
-      this.report({ step: 'ready', node, answer, remedy: this.withCauses(node, advice(node, this.outputOf(node))) })
-    }
+    for (const { id } of waiting) this.showUnready(id)
   }
 
-  /** Puts what the output of a node shows before the general remedy for its failed start. */
+  /** Puts what the output of a node shows before the general remedy for its failed start. A container can be left out. */
   private withCauses(node: string, remedy: Message): Message {
     const { service } = sceneOf(this.system.scenes, node)
+    if (isContainer(service))
+      return message.grammar.lines([remedy, message.surveys.start.without(service!.name, service!.composed!.key!)])
     const output = isApplication(service) ? logEnd(this.lab.logFile(node)) : ''
     const causes = usualPortRemedies(service!, this.options.description.services, output)
     return causes.length === 0 ? remedy : message.grammar.sentences([...causes, remedy])
   }
 
-  private async send(): Promise<SentTo[]> {
+  private async send(mayRecover?: MayRecover): Promise<SentTo[]> {
     const { cluster, options, plan } = this
     if (options.sendRequests) {
       const portOf = (service: string): number =>
@@ -231,8 +245,12 @@ export class RunningTrial {
       return this.watchingBypasses(options.sendRequests({ portOf, token: this.lab.token }))
     }
     const entries = entryNodes(plan).map((id) => ({ id, port: cluster.clientPort(GROUP, id) }))
-    await checkNamedRequests(this, this.system.clients.described as NamedWorkload, entries, () =>
-      this.lookForBypasses(),
+    await checkNamedRequests(
+      this,
+      this.system.clients.described as NamedWorkload,
+      entries,
+      () => this.lookForBypasses(),
+      mayRecover,
     )
     return sendable(namedRequestsOf(options.description)).map(({ to, http }) => ({
       to,

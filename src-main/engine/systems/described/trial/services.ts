@@ -42,6 +42,7 @@ async function untilReady(trial: RunningTrial): Promise<void> {
 }
 
 async function checkUse(trial: RunningTrial): Promise<void> {
+  await trial.beginUse()
   await trial.sendRequests()
   if (!trial.isAborted()) {
     await checkLinks(trial, trial.options.description.services)

@@ -20,7 +20,7 @@ export const VALUES = { key: 'faultline', value: 'tried1' }
 export const LOG_LINES = 8
 const LOGS_EVERY_MS = 500
 
-type GivenStep = Partial<TrialStep> & Pick<TrialStep, 'step'>
+export type GivenStep = Partial<TrialStep> & Pick<TrialStep, 'step'>
 
 /** Completes a step. Without `ok` or `warning`, it has failed. */
 export function stepOf({ step, ...given }: GivenStep): TrialStep {

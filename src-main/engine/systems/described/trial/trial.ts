@@ -7,8 +7,10 @@ import { brokenRules } from '@shared/system/sections/rules'
 import { valuesOf } from '@shared/system/sections/settings'
 import { Secrets, variablesIn } from '@shared/system/texts/secrets'
 import { hide } from '../../../processes/logs'
+import { currentSurvey } from '../loading/surveys'
 import { provideEtcd } from '../nodes/commands'
 import { tryCluster } from './cluster'
+import { tryProject } from './project'
 import { tryServices } from './services'
 import { stepOf, type TrialOptions } from './steps'
 
@@ -34,7 +36,10 @@ export async function trySystem(options: TrialOptions): Promise<boolean> {
  * @throws FaultlineError as `trySystem` does
  */
 export async function ensureSurveyed(options: Omit<TrialOptions, 'sendRequests'>): Promise<boolean> {
-  return !needsSurvey(options.description) || trySystem(options)
+  const { description, home } = options
+  if (!needsSurvey(description)) return true
+  await trySystem(options)
+  return !options.isAborted() && currentSurvey(description, home) !== null
 }
 
 export const needsSurvey = (description: Description): boolean => description.compose?.isSurveyed === false
@@ -50,6 +55,7 @@ async function tryOnce(options: TrialOptions): Promise<boolean> {
   const secrets = checkSecrets(options)
   if (!secrets) return false
   await provideEtcd(description)
+  if (description.compose) return tryProject(options, secrets)
   return description.services.length > 0 ? tryServices(options, secrets) : tryCluster(options, secrets)
 }
 

@@ -54,6 +54,8 @@ export interface SeenLink {
   /** false = they have passed no tap, since the run has no such link or port */
   isKnown: boolean
   connections: number
+  /** those that the caller has sent past the taps */
+  bytes: number
 }
 
 export type BridgeReport =

@@ -17,17 +17,20 @@ export class Seen {
 
   constructor(private readonly report: (report: BridgeReport) => void) {}
 
-  /** @returns a function that says that the connection has begun with an HTTP/1 request */
-  connected(way: Omit<SeenLink, 'isHttp' | 'connections'>): () => void {
+  /** @returns functions that say that the connection has begun with an HTTP/1 request, and that bytes have passed no tap */
+  connected(way: Omit<SeenLink, 'isHttp' | 'connections' | 'bytes'>): {
+    speaksHttp(): void
+    sent(bytes: number): void
+  } {
     const name = `${way.from} ${way.to} ${way.port}`
-    const link = this.links.get(name) ?? { ...way, isHttp: false, connections: 0 }
+    const link = this.links.get(name) ?? { ...way, isHttp: false, connections: 0, bytes: 0 }
     this.links.set(name, link)
     const change = (values: Partial<SeenLink>): void => {
       this.changed.add(Object.assign(link, values))
       this.reportSoon()
     }
     change({ connections: link.connections + 1 })
-    return () => change({ isHttp: true })
+    return { speaksHttp: () => change({ isHttp: true }), sent: (bytes) => change({ bytes: link.bytes + bytes }) }
   }
 
   accepted(link: string, reason: ClosingReason): void {

@@ -48,10 +48,10 @@ export class ServicePort {
     if (!caller) return this.passUnchanged(channel)
     const { seen } = this.traffic
     const way = { from: caller.service, to: this.service, port: this.config.number, isKnown: link !== undefined }
-    const speaksHttp = seen.connected(way)
+    const { speaksHttp, sent } = seen.connected(way)
     void isHttp.then((is) => is && speaksHttp())
     this.hasUnlinkedCaller ||= !link
-    if (!link) return this.passUnchanged(channel)
+    if (!link) return this.passUnchanged(channel.on('data', (chunk) => sent(chunk.length)))
 
     const name = `${way.from}->${way.to}`
     const isDropped = this.stateFor(link.from) === 'dropping'
