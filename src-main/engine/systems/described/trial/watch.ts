@@ -4,7 +4,7 @@
  */
 import { setTimeout as delay } from 'node:timers/promises'
 import { errorText } from '@shared/failure'
-import { asMessage, message } from '@shared/languages/message'
+import { message } from '@shared/languages/message'
 import type { Message, Text } from '@shared/languages/text'
 import type { RunEvent } from '@shared/run/records/event'
 import { isContainer, type Service } from '@shared/system/description'
@@ -33,7 +33,7 @@ export interface Watched {
   readonly output: NewLines
   firstStartMs: number
   lastStartMs: number
-  /** since its last start; null = it has never started */
+  /** since its last start; null = it doesn't run */
   activity: Activity | null
   /** at the last look; null = it is no container, or has not been seen since its last start */
   sockets: Sockets | null
@@ -68,11 +68,10 @@ export class ProjectWatch {
       exits: [],
       isStep: false,
     }))
-    for (const one of this.all) if (one.node.child) started(one)
+    for (const one of this.all) if (one.node.child && !isContainer(one.service)) started(one)
     trial.intercept = (event) => this.notice(event)
-    this.watching = this.watch().catch((error: unknown) => {
-      if (!trial.isOver()) trial.report({ step: 'start', remedy: asMessage(errorText(error)) })
-    })
+    this.watching = this.watch()
+    this.watching.catch(() => (trial.hasFailed = true)) // `end` throws the error
   }
 
   /** Resolves when every node has started and every step has ended, or when the trial is over. */
@@ -106,11 +105,10 @@ export class ProjectWatch {
     return isContainer(service) ? this.containers.project.specOf(node.id).imagePorts : []
   }
 
-  /** Ends after one more look. Later exits are failures, as in any trial. */
+  /** Ends after one more look. */
   async end(): Promise<void> {
     this.ending.abort()
     await this.watching
-    this.trial.intercept = () => false
   }
 
   private async watch(): Promise<void> {
@@ -132,7 +130,7 @@ export class ProjectWatch {
     for (const traffic of directTrafficOf(seen)) this.direct.set(keyOf(traffic), traffic)
     const nowMs = performance.now()
     if (this.trial.endedSteps.size > this.stepsDone) [this.stepsDone, this.newsMs] = [this.trial.endedSteps.size, nowMs]
-    for (const one of this.all.filter(({ node }) => node.child !== null)) {
+    for (const one of this.all.filter(({ activity }) => activity !== null)) {
       one.sockets = seen.find(({ node }) => node === one.node.id)?.sockets ?? one.sockets
       const ports = one.sockets?.ports ?? []
       if (ports.some((port) => !one.activity!.ports.has(port)) && one.exits.length < EXITS_MAX) this.newsMs = nowMs
@@ -153,6 +151,7 @@ export class ProjectWatch {
     else if (event.kind === 'node-exited' && !event.expected) {
       const how = event.signal ?? message.processes.exitCode(event.code)
       one.exits.push({ atMs: nowMs, isClean: event.code === 0, how })
+      one.activity = one.sockets = null
       if (mayBeStep(one) && !event.restarts) this.endAsStep(one)
       return this.trial.cluster.runnerOf(event.node).startFailure() === null
     }
@@ -259,7 +258,6 @@ function started(one: Watched): void {
   one.firstStartMs = Math.min(one.firstStartMs, nowMs)
   one.lastStartMs = nowMs
   one.activity = new Activity(nowMs)
-  one.sockets = null
 }
 
 const isLate = ({ firstStartMs, service }: Watched): boolean =>
