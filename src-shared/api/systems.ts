@@ -35,7 +35,18 @@ export type DisclosedItem = z.infer<typeof disclosedItem>
 /** Everything that a description runs on this computer. */
 const disclosure = z.array(
   z.object({
-    section: z.enum(['commands', 'programs', 'env', 'files', 'values', 'settings', 'requests']),
+    section: z.enum([
+      'containers',
+      'commands',
+      'programs',
+      'env',
+      'files',
+      'values',
+      'settings',
+      'requests',
+      'data',
+      'host',
+    ]),
     items: z.array(disclosedItem),
   }),
 )

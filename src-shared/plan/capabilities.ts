@@ -38,6 +38,8 @@ export type Capability =
   | 'link-addresses'
   /** A file gives the commands of the nodes, so that a node may have several processes and its own settings. */
   | 'commands'
+  /** Not all nodes are containers, so some have their data in a folder of this computer. */
+  | 'node-folders'
   /** The services have names. The tap records what reaches each of them, and people see services, not nodes. */
   | 'services'
   /** A service calls another one over HTTP, so that single calls are seen. */
@@ -57,6 +59,7 @@ export interface Capable {
       calls: readonly string[]
       hasPeers: boolean
       isLed: boolean
+      isContainer?: true | undefined
     }[]
   }
   workload?: Workload
@@ -85,6 +88,7 @@ export function capabilitiesOf({ cluster: { system, services }, workload }: Capa
   else all.push('quorum')
   if (services.some(({ hasPeers }) => hasPeers)) all.push('peers')
   if (services.some(({ isLed }) => isLed)) all.push('leader')
+  if (services.some(({ isContainer }) => !isContainer)) all.push('node-folders')
   if (httpLinks({ services }).length > 0) all.push('http-links')
   if (workload) all.push(workload.kind)
   return all
@@ -104,6 +108,7 @@ export const USUAL_CAPABILITIES: readonly Capability[] = [
   'quorum',
   'peers',
   'leader',
+  'node-folders',
   'register',
 ]
 

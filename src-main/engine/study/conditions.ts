@@ -13,6 +13,7 @@ import { readSystem, sha256Of } from '../plans'
 import { locateToxiproxy } from '../processes/toxiproxy'
 import { hostWith } from '../run/host'
 import type { LocatedSystem } from '../systems'
+import { provideImages } from '../systems/described/containers/images'
 import { descriptionFor } from '../systems/described/loading/located'
 import { filesOf, Programs } from './programs'
 
@@ -50,6 +51,11 @@ export async function conditionsOf(
     cluster.described ? filesOf(descriptionFor(cluster.described), cluster.services) : [systems[i]!.program!],
   )
   const programs = await Programs.read(distinct(files), signal)
+  const images: string[] = []
+  for (const { cluster } of plans) {
+    const provided = cluster.described && (await provideImages(descriptionFor(cluster.described), { signal }))
+    if (provided) images.push(provided.version)
+  }
   const described = plans.flatMap(({ cluster }) =>
     cluster.described ? readSystem(cluster.described.reference, '.').file : [],
   )
@@ -57,12 +63,13 @@ export async function conditionsOf(
   const descriptions = distinct([
     ...systems.flatMap((system) => system.described?.text ?? []),
     ...parts.map(({ version }) => version),
+    ...systems.flatMap((system) => system.described?.description.compose?.version ?? []),
   ])
   return {
     conditions: {
       ...hostWith(toxiproxy.version, listed(distinct(systems.map(({ name }) => name)))),
       ...(descriptions.length > 0 && { description: sha256Of(descriptions.join('\n')) }),
-      programs: programs.hash,
+      programs: images.length === 0 ? programs.hash : sha256Of([programs.hash, ...distinct(images)].join('\n')),
     },
     watched: [programs, await Programs.read(distinct([...described, ...parts.map(({ file }) => file)]))],
   }

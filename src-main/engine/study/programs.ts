@@ -2,15 +2,17 @@
  * Identifies the code that a system runs, so that a study never mixes runs from before and after an edit.
  *
  * A script's imports can't be known without running it. So all source files count that are in the folder of the
- * description, or in that of a script which it names. An unrelated edit there only costs the runs so far.
+ * description, or in that of a script which it names. An unrelated edit there only costs the runs so far. Of a
+ * container, the mounted files count here, and its image in `conditions.ts`.
  */
 import { createHash } from 'node:crypto'
 import { createReadStream, type Dirent, readdirSync, statSync } from 'node:fs'
 import { dirname, extname, isAbsolute, join, normalize, resolve } from 'node:path'
-import { clientProgramOf, isApplication, textFor } from '@shared/system/description'
+import { clientProgramOf, isApplication, isContainer, textFor } from '@shared/system/description'
 import { commandOf, isComplete } from '@shared/system/texts/command'
 import { fill, type Scene } from '@shared/system/texts/placeholders'
 import { type Configured, scenesOf, type Shape, wholeScene } from '@shared/system/texts/scenes'
+import { mountsOf } from '../systems/described/containers/user-project'
 import { findPrograms, folderOf } from '../systems/described/nodes/commands'
 
 const SOURCE = /\.([cm]?[jt]s|py|rb|php|pl|lua|sh|go|rs|java|kt|scala|clj|exs?|erl|beam|class|jar|dll|so|node|wasm)$/
@@ -32,16 +34,29 @@ export function filesOf(configured: Configured, shape?: Shape): string[] {
   const applications = scenesOf(configured, shape).filter(({ service }) => isApplication(service))
   const paths = words.map((word) => normalize(word.replace(HOME, () => home))).filter((path) => isAbsolute(path))
   const relative = applications.flatMap((scene) => wordsIn(scene).map((word) => resolve(folderOf(scene), word)))
-  const named = [...findPrograms(configured, shape).values(), ...paths, ...relative.filter(isCode)].filter(
-    (path) => !OF_KERNEL.test(path) && statOf(path)?.isFile(),
-  )
+  const mounted = mountedPathsOf(configured)
+  const named = [
+    ...findPrograms(configured, shape).values(),
+    ...paths,
+    ...[...relative, ...mounted].filter(isCode),
+  ].filter((path) => !OF_KERNEL.test(path) && statOf(path)?.isFile())
   const folders = [
     home,
     ...applications.map(folderOf),
     ...named.filter((path) => SOURCE.test(path)).map((path) => dirname(path)),
     ...words.filter((word) => word.startsWith(HOME)).map((word) => join(home, word.slice(HOME.length))),
   ]
-  return [...new Set([...named, ...sourcesIn(folders)])].toSorted()
+  return [...new Set([...named, ...filesIn(folders, [SOURCE]), ...filesIn(mounted, [SOURCE, CONFIG])])].toSorted()
+}
+
+/** Returns the user's files and folders that containers see, themselves or as a copy. */
+function mountedPathsOf(configured: Configured): string[] {
+  if (!configured.description.compose) return []
+  const { services, copies } = mountsOf(configured)
+  const readOnly = Object.values(services)
+    .flat()
+    .flatMap((mount) => (mount.kind === 'host' && mount.reason === 'read-only' ? mount.written.source! : []))
+  return [...readOnly, ...copies.flatMap(({ path, empty }) => (empty.includes('.') ? [] : path))]
 }
 
 /** The contents of some files at one moment. */
@@ -106,6 +121,7 @@ async function* contentOf(file: string): AsyncGenerator<Buffer | string> {
 
 /** Returns what could be a path in commands, variables and config files, also inside `--jar=…` or `sh -c '…'`. */
 function wordsIn(scene: Scene): string[] {
+  if (isContainer(scene.service)) return [] // its paths are not those of this computer
   const { run, env, files } = scene.description
   const client = clientProgramOf(scene.description)
   const placed = { ...scene, places: scene.places.map((place) => ({ ...place, dir: '.' })) }
@@ -121,7 +137,7 @@ function wordsIn(scene: Scene): string[] {
 }
 
 /** Searches the nearest folders first, and leaves out installed packages and hidden folders. */
-function sourcesIn(roots: readonly string[]): string[] {
+function filesIn(roots: readonly string[], kinds: readonly RegExp[]): string[] {
   const [folders, found] = [new Set(roots), [] as string[]]
   let entries = 0
   for (const folder of folders) {
@@ -130,7 +146,7 @@ function sourcesIn(roots: readonly string[]): string[] {
       const path = join(folder, entry.name)
       if (entry.isDirectory()) {
         if (!/^(\.|node_modules$|site-packages$)/.test(entry.name)) folders.add(path)
-      } else if (SOURCE.test(entry.name) && statOf(path)?.isFile()) found.push(path)
+      } else if (kinds.some((kind) => kind.test(entry.name)) && statOf(path)?.isFile()) found.push(path)
     }
   }
   return found

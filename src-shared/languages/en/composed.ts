@@ -21,8 +21,6 @@ export const composed = {
       `the compose project starts ${count} services, and the lab runs at most ${most}. Name those that you can spare under without`,
     tooManyReplicas: (name: string, count: number, most: number) =>
       `${name} has ${count} replicas, and the lab runs at most ${most}. Write services: { ${name}: { replicas: ${most} } } in a description`,
-    cannotRun: (obstacle: string, key: string, name: string) =>
-      `${obstacle}. In a description, leave it out with compose: { without: [${key}] }, or run it as a local process with services: { ${name}: { run: COMMAND } }`,
     noContainer: (name: string) =>
       `the compose project starts no service ${name}. A service that only the description has needs run, use, at or answers`,
     notOfContainer: (key: string, name: string) =>
@@ -45,15 +43,59 @@ export const composed = {
   obstacles: {
     hostNetwork: (key: string) =>
       `${key} has network_mode: host, so it would take this computer's ports, and its calls would pass no link`,
-    otherContainer: (key: string, setting: string) =>
-      `${key} uses a container outside the project (${setting}), and the lab leaves your containers alone`,
-    outerNetwork: (key: string, network: string, driver: string) =>
-      `${key} is on the ${driver} network ${network}, so it would appear on your real network`,
-    provider: (key: string, type: string) =>
-      `${key} is made by the provider ${type}, and the lab can neither copy nor remove what that creates`,
+    outside: (key: string, setting: string) =>
+      `${key} joins something outside the project (${setting}), and the lab leaves your containers and networks alone`,
+    sharesAbsent: (key: string, other: string) =>
+      `${key} shares the network, processes or volumes of ${other}, which doesn't run as a container here`,
+    provider: (key: string) => `${key} has a provider, and the lab can neither copy nor remove what that creates`,
     models: (key: string) => `${key} uses models of Docker Model Runner, which the lab can't start or remove`,
+    pre_start: (key: string) => `${key} has pre_start, whose containers the lab couldn't tell from yours`,
+    use_api_socket: (key: string) =>
+      `${key} has use_api_socket, which would give it your container engine and your registry logins`,
+    unknownKey: (key: string, unknown: string) =>
+      `${key} has the key ${unknown}, and Faultline doesn't know whether that would touch your own containers or data`,
+    withRemedy: (reason: string, key: string, name: string) =>
+      `${reason}. In a description, leave it out with without: [${key}] under compose, or run it as a local process with services: { ${name}: { run: COMMAND } }`,
   },
 
+  faults: {
+    powerCut: (service: string) =>
+      `${service} is a container. The engine keeps its data, so Faultline can't discard what is unsynced`,
+    noPowerCut: "all services are containers. The engine keeps their data, so Faultline can't discard what is unsynced",
+    emptyDisk: (service: string) => `${service} is a container, and keeps its volumes for the whole run`,
+    process: (service: string) => `${service} is a container, and faults act on all of its processes together`,
+  },
+
+  disclosure: {
+    image: 'image; pulled if it is missing',
+    built: (context: string) => `built from ${context}, under a tag of the lab`,
+    builtBy: (service: string) => `the image that is built for ${service}`,
+    copied: 'each run gets a copy; yours stays as it is',
+    copiedWithout: (paths: readonly string[]) =>
+      `each run gets a copy without the content of ${listed(paths)}; yours stays as it is`,
+    emptyFolder: 'begins empty in each run; yours stays as it is',
+    emptyVolume: 'a new, empty volume in each run',
+    ownNetwork: 'a new bridge network in each run, without your other containers',
+    notLinked: "a container outside the project, which the lab's containers don't reach by this name",
+    reads: 'mounted read-only',
+    readsVolume: 'your own volume, mounted read-only',
+    readsSystem: 'a folder of the system, mounted read-only; sockets and devices in it can still be used',
+    writesSystem:
+      "a folder of the system, mounted for writing. The lab can't copy it, so it can't protect what is in it",
+    engine:
+      "controls your container engine. The lab can't protect your containers, volumes and files from this service",
+    socket: "a socket or a device. The lab can't copy it, so it can't protect what is behind it",
+    unconfined: "gives access beyond the container. The lab can't protect your data from this service",
+    wider: 'more access to this computer than a container usually has',
+    extraHosts: 'these names lead out of the project; host-gateway is this computer',
+    buildAccess: 'the steps of the build get this',
+    networks: "its containers can reach this computer's networks and the internet, as under docker compose up",
+    thisComputer: "this computer. If the service uses a server here, the lab can't protect that server's data",
+    outsideHost: "outside the project. If the service calls it, the lab can't protect its data",
+  },
+
+  changed: (file: string) => `The compose project of ${file} has changed since it was read.`,
+  startAgain: 'Start again, so that Faultline reads it and asks whether to run it.',
   secretVariable: (service: string, name: string) =>
     `${name} of ${service} contains a secret, and plans are stored with their runs. Set it under env in the description, with \${env.NAME} for the secret`,
 }

@@ -21,8 +21,6 @@ export const composed: typeof en.composed = {
       `compose 项目会启动 ${count} 个服务，而实验室最多运行 ${most} 个。请把不需要的服务写入 without`,
     tooManyReplicas: (name, count, most) =>
       `${name} 有 ${count} 个副本，而实验室最多运行 ${most} 个。请在系统描述中写 services: { ${name}: { replicas: ${most} } }`,
-    cannotRun: (obstacle, key, name) =>
-      `${obstacle}。请在系统描述中用 compose: { without: [${key}] } 排除它，或用 services: { ${name}: { run: COMMAND } } 把它作为本地进程运行`,
     noContainer: (name) =>
       `compose 项目不会启动名为 ${name} 的服务。只在系统描述中定义的服务需要 run、use、at 或 answers`,
     notOfContainer: (key, name) => `${name} 是容器，不能有 ${key}。如果要改为本地进程，请添加 run`,
@@ -39,12 +37,51 @@ export const composed: typeof en.composed = {
 
   obstacles: {
     hostNetwork: (key) => `${key} 设置了 network_mode: host，会占用本机端口，它的调用也不会经过任何链路`,
-    otherContainer: (key, setting) => `${key} 使用了项目之外的容器（${setting}），而实验室不会动你的容器`,
-    outerNetwork: (key, network, driver) => `${key} 位于 ${driver} 网络 ${network} 中，会出现在你的真实网络上`,
-    provider: (key, type) => `${key} 由 provider ${type} 创建，实验室既无法复制也无法删除它创建的资源`,
+    outside: (key, setting) => `${key} 要加入项目之外的对象（${setting}），而实验室不会动你的容器和网络`,
+    sharesAbsent: (key, other) => `${key} 与 ${other} 共用网络、进程或卷，而后者在这里不以容器运行`,
+    provider: (key) => `${key} 设置了 provider，实验室既无法复制也无法删除它创建的资源`,
     models: (key) => `${key} 使用 Docker Model Runner 的模型，实验室无法启动或删除这些模型`,
+    pre_start: (key) => `${key} 设置了 pre_start，实验室无法区分它启动的容器和你的容器`,
+    use_api_socket: (key) => `${key} 设置了 use_api_socket，会得到你的容器引擎和镜像仓库的登录凭据`,
+    unknownKey: (key, unknown) => `${key} 使用了键 ${unknown}，Faultline 不知道它是否会影响你自己的容器或数据`,
+    withRemedy: (reason, key, name) =>
+      `${reason}。请在系统描述的 compose 下用 without: [${key}] 排除它，或用 services: { ${name}: { run: COMMAND } } 把它作为本地进程运行`,
   },
 
+  faults: {
+    powerCut: (service) => `${service} 是容器，数据由容器引擎保管，Faultline 无法丢弃其中未同步的部分`,
+    noPowerCut: '所有服务都是容器，数据由容器引擎保管，Faultline 无法丢弃其中未同步的部分',
+    emptyDisk: (service) => `${service} 是容器，它的卷在整次运行中都会保留`,
+    process: (service) => `${service} 是容器，故障会同时作用于它的所有进程`,
+  },
+
+  disclosure: {
+    image: '镜像；本机没有时会拉取',
+    built: (context) => `从 ${context} 构建，使用实验室自己的标签`,
+    builtBy: (service) => `为 ${service} 构建的镜像`,
+    copied: '每次运行使用一份副本，你的原件保持不变',
+    copiedWithout: (paths) => `每次运行使用一份副本，其中不含 ${listed(paths)} 的内容；你的原件保持不变`,
+    emptyFolder: '每次运行从空目录开始，你的原件保持不变',
+    emptyVolume: '每次运行使用新建的空卷',
+    ownNetwork: '每次运行使用新建的 bridge 网络，其中没有你的其他容器',
+    notLinked: '项目之外的容器，实验室的容器无法通过这个名称访问它',
+    reads: '只读挂载',
+    readsVolume: '你自己的卷，只读挂载',
+    readsSystem: '系统目录，只读挂载；其中的套接字和设备仍然可以使用',
+    writesSystem: '系统目录，可写挂载。实验室无法复制它，因此无法保护其中的内容',
+    engine: '可以控制你的容器引擎。实验室无法保护你的容器、卷和文件不受这个服务影响',
+    socket: '套接字或设备。实验室无法复制它，因此无法保护它背后的数据',
+    unconfined: '可以访问容器之外的资源。实验室无法保护你的数据不受这个服务影响',
+    wider: '对本机的访问权限高于普通容器',
+    extraHosts: '这些名称指向项目之外；host-gateway 就是本机',
+    buildAccess: '构建步骤可以使用',
+    networks: '与 docker compose up 一样，其中的容器可以访问本机所在的网络和互联网',
+    thisComputer: '即本机。如果服务使用本机上的服务器，实验室无法保护那里的数据',
+    outsideHost: '位于项目之外。如果服务调用它，实验室无法保护那里的数据',
+  },
+
+  changed: (file) => `${file} 的 compose 项目在读取之后发生了变化。`,
+  startAgain: '请重新开始，Faultline 会重新读取并询问是否运行。',
   secretVariable: (service, name) =>
     `${service} 的 ${name} 包含机密信息，而计划会随运行记录一起保存。请在系统描述的 env 中设置它，并用 \${env.NAME} 表示机密部分`,
 }

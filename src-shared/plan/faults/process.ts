@@ -132,6 +132,7 @@ export const processFaults = {
   'power-cut': define({
     help: message.powerCut.help,
     everyday: message.powerCut.everyday,
+    needs: ['node-folders'],
     caution: message.powerCut.caution,
     alsoCalled: ['powercut', 'power-loss', 'power-failure', 'power-outage', 'lazyfs', 'lose-unfsynced-writes'],
     parameters: { restart: restartAfter(message.powerCut.restart) },

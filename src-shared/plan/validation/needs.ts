@@ -95,6 +95,7 @@ function refusalOfFault(fault: string, missing: Capability, own: readonly Capabi
   if (missing === 'register') return [message.needs.faultOfKeys(fault), 'spike']
   if (missing === 'services') return [message.interventions.dead.needsServices(fault), 'partition']
   if (missing === 'http-links') return [message.needs.noHttpLink(fault), 'reset']
+  if (missing === 'node-folders') return [message.composed.faults.noPowerCut, 'crash']
   if (own.includes('services')) return [message.needs.notOnServices(fault), ON_ANY_SYSTEM]
   if (missing === 'maintenance') return [say.faultOfOtherSystem(fault, 'etcd'), 'cluster.system: etcd']
   if (missing === 'commands') return [say.faultOnlyDescribed(fault), 'add-node']

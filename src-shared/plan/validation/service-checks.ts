@@ -16,6 +16,7 @@ import { MONKEY } from '../time/unfold'
 import { entryNodes, linkNames, serviceOf } from '../topology/services'
 
 const say = message.services.plan
+const ofContainers = message.composed.faults
 
 interface Refusal {
   key: string
@@ -55,7 +56,10 @@ function checkParts({ cluster }: Plan, description: Description, source: Source)
       source.error('cluster.settings', message.grammar.labelled(service.name, problem))
 }
 
-/** Faultline signals no process that it didn't start. The commands of the user can only stop and start one. */
+/**
+ * Faultline signals no process that it didn't start. The commands of the user can only stop and start one.
+ * The data of a container is out of its reach.
+ */
 function refusalOfControl({ cluster }: Plan, spec: FaultSpec, calls: readonly Call[]): Refusal | null {
   const onProcess = calls.filter(({ method }) => ['SIGNAL', 'STOP', 'START'].includes(method))
   if (onProcess.length === 0) return null
@@ -63,7 +67,9 @@ function refusalOfControl({ cluster }: Plan, spec: FaultSpec, calls: readonly Ca
   const erases = spec.values['disk'] === 'empty'
   const discards = calls.some(({ method }) => method === 'DISCARD')
   for (const node of candidatesOf(spec.target, cluster.nodes)) {
-    const { name, control } = serviceOf(cluster, node)!
+    const { name, control, isContainer } = serviceOf(cluster, node)!
+    if (isContainer && discards) return { key: 'fault', why: ofContainers.powerCut(name), suggestion: 'crash' }
+    if (isContainer && erases) return { key: 'disk', why: ofContainers.emptyDisk(name), suggestion: 'kept' }
     if (control !== 'signals' && discards)
       return { key: 'fault', why: message.powerCut.notOurs(name), suggestion: 'crash' }
     if (control === 'commands' && typeof spec.values['grace'] === 'number')

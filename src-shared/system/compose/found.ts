@@ -4,8 +4,10 @@
  */
 import type { Message } from '../../languages/text'
 import type { ComposeChoice } from '../description'
-import { type Obstacle, obstaclesIn } from './obstacles'
+import { networkKeysOf } from './networks'
+import { type Demands, demandsOf } from './obstacles'
 import { type Container, projectOf } from './project'
+import type { ResolvedProject } from './resolved'
 import type { ProjectSecrets } from './secrets'
 
 /** Finds a project. Null = it can't be looked up here. */
@@ -30,21 +32,19 @@ export interface ProjectService extends Pick<Container, 'image' | 'ports' | 'dep
   neighbours: string[]
   /** the services whose host names are in its variables and commands, with the port after the name */
   named: { key: string; port: number | null }[]
-  obstacles: Obstacle[]
+  demands: Demands
 }
 
 /** A host name, and the port after it. */
 const HOST = /(?<![\w.-])([\w.-]+)(?::(\d{1,5})(?!\w))?/g
 
-/** @param resolved what `compose config` has printed @returns or the path of the first value that has no valid form */
-export function servicesIn(resolved: unknown, secrets: ProjectSecrets): ProjectService[] | { invalid: string } {
+/** Returns the services of a project, or the path of the first value that has no valid form. */
+export function servicesIn(resolved: ResolvedProject, secrets: ProjectSecrets): ProjectService[] | { invalid: string } {
   const read = projectOf(resolved)
   if ('invalid' in read) return read
   const { project } = read
-  const obstacles = obstaclesIn(resolved)
   const keyOfHost = new Map(project.flatMap(({ name, hosts }) => hosts.map((host) => [host, name] as const)))
-  const byKey = new Map(project.map((container) => [container.name, container]))
-  const networksOf = (own: Container): string[] => (byKey.get(own.sharesNetworkOf ?? '') ?? own).networks
+  const networks = new Map(project.map(({ name }) => [name, networkKeysOf(resolved, name)]))
   return project.map((container) => {
     const { name: key, image, ports, dependsOn, replicas, environment, entrypoint, command } = container
     const variables = Object.entries(environment)
@@ -54,7 +54,7 @@ export function servicesIn(resolved: unknown, secrets: ProjectSecrets): ProjectS
       const other = keyOfHost.get(host!) ?? key
       return other === key ? [] : { key: other, port: port === undefined ? null : Number(port) }
     })
-    const neighbours = project.filter((other) => networksOf(other).some((one) => networksOf(container).includes(one)))
+    const neighbours = project.filter(({ name }) => networks.get(name)!.some((one) => networks.get(key)!.includes(one)))
     return {
       key,
       image,
@@ -65,7 +65,7 @@ export function servicesIn(resolved: unknown, secrets: ProjectSecrets): ProjectS
       secretVariables,
       neighbours: neighbours.map(({ name }) => name),
       named,
-      obstacles: obstacles.get(key) ?? [],
+      demands: demandsOf(resolved.services[key]!),
     }
   })
 }

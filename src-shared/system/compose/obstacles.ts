@@ -1,54 +1,50 @@
-/** Finds what the lab can't run of a compose project, because it would pass no link or touch the user's own containers. */
-import { z } from 'zod'
+/** Says why the lab can't run a service of a compose project as a container. `isolation.ts` decides which keys it refuses. */
 import { message } from '../../languages/message'
 import type { Message } from '../../languages/text'
+import { isKnownKey, keysThatAre, sharedServicesOf } from './isolation'
+import type { ResolvedService } from './resolved'
 
 const say = message.composed.obstacles
 
-/** Why a service can't be a container of the lab. It can be left out, or replaced by a local process. */
-export type Obstacle = Message
+/** What the refusals need to know of a service. It has no secret. */
+export interface Demands {
+  /** its keys that the lab refuses; the value is empty unless it says what the service would join */
+  refused: { key: string; value: string }[]
+  /** keys of the services whose namespaces or volumes it shares */
+  shares: string[]
+}
 
-/** These put a container on the computer's own network. */
-const OUTER_DRIVERS = ['macvlan', 'ipvlan', 'host']
-
-const names = z.array(z.string()).catch([])
-const resolved = z.object({
-  services: z
-    .record(
-      z.string(),
-      z.object({
-        network_mode: z.string().catch(''),
-        pid: z.string().catch(''),
-        ipc: z.string().catch(''),
-        networks: z.record(z.string(), z.unknown()).catch({}),
-        volumes_from: names,
-        external_links: names,
-        provider: z.object({ type: z.string() }).nullable().catch(null),
-        models: z.unknown().optional(),
-      }),
-    )
-    .catch({}),
-  networks: z.record(z.string(), z.object({ driver: z.string() }).catch({ driver: '' })).catch({}),
+export const demandsOf = (service: ResolvedService): Demands => ({
+  refused: keysThatAre('refused', service).map(([key, value]) => ({
+    key,
+    value: isKnownKey(key) ? ([value].flat().find(isOutside) ?? '') : '',
+  })),
+  shares: sharedServicesOf(service),
 })
 
-/** @param json what `compose config` has printed @returns by the key of each service */
-export function obstaclesIn(json: unknown): Map<string, Obstacle[]> {
-  const { services, networks } = resolved.parse(json)
-  return new Map(
-    Object.entries(services).map(([key, service]) => {
-      const shared = (['network_mode', 'pid', 'ipc', 'volumes_from'] as const).flatMap((setting) =>
-        [service[setting]].flat().flatMap((value) => (value.startsWith('container:') ? `${setting}: ${value}` : [])),
-      )
-      const outer = Object.keys(service.networks).filter((name) => OUTER_DRIVERS.includes(networks[name]?.driver ?? ''))
-      const obstacles = [
-        ...(service.network_mode === 'host' ? [say.hostNetwork(key)] : []),
-        ...shared.map((setting) => say.otherContainer(key, setting)),
-        ...service.external_links.map((link) => say.otherContainer(key, `external_links: ${link}`)),
-        ...outer.map((name) => say.outerNetwork(key, name, networks[name]!.driver)),
-        ...(service.provider ? [say.provider(key, service.provider.type)] : []),
-        ...(service.models ? [say.models(key)] : []),
-      ]
-      return [key, obstacles]
-    }),
-  )
+const isOutside = (value: unknown): value is string => typeof value === 'string' && !value.startsWith('service:')
+
+/**
+ * Returns a sentence for each reason why a service can't be a container of the lab, with its remedy.
+ *
+ * @param own its key in the compose file, and our name
+ * @param containers keys of all services that run as containers
+ */
+export function obstaclesOf(
+  own: { key: string; name: string },
+  { refused, shares }: Demands,
+  containers: readonly string[],
+): Message[] {
+  const reasons = [
+    ...refused.map(({ key, value }) => reasonFor(own.key, key, value)),
+    ...shares.filter((other) => !containers.includes(other)).map((other) => say.sharesAbsent(own.key, other)),
+  ]
+  return reasons.map((reason) => say.withRemedy(reason, own.key, own.name))
+}
+
+function reasonFor(service: string, key: string, value: string): Message {
+  if (key === 'provider' || key === 'models' || key === 'pre_start' || key === 'use_api_socket')
+    return say[key](service)
+  if (!isKnownKey(key)) return say.unknownKey(service, key)
+  return value === 'host' ? say.hostNetwork(service) : say.outside(service, `${key}: ${value}`)
 }

@@ -5,6 +5,7 @@
 import { z } from 'zod'
 import { pathIn } from '../draft/paths'
 import type { Variables } from '../draft/variables'
+import { ownerOf } from './isolation'
 
 /** Its services in the active profiles. Paths on this computer begin in the folder of its first file. */
 export type ComposeProject = Container[]
@@ -22,9 +23,6 @@ export interface Container {
   /** its name, and the others by which containers reach it */
   hosts: string[]
   isOnHostNetwork: boolean
-  networks: string[]
-  /** the service whose network it uses instead of its own */
-  sharesNetworkOf: string | null
   /** TCP only, from `ports` and `expose` */
   ports: { target: number; published: number | null }[]
   dependsOn: { name: string; mustComplete: boolean }[]
@@ -125,8 +123,6 @@ function containerOf(name: string, service: Service, whole: Resolved, linkedAs: 
     environment: service.environment,
     hosts: [...new Set(hosts)].filter((host): host is string => Boolean(host)),
     isOnHostNetwork: service.network_mode === 'host',
-    networks: Object.keys(service.networks),
-    sharesNetworkOf: ownerOfNetwork(service),
     ports: portsOf(service),
     dependsOn: dependenciesOf(service),
     healthcheck: service.healthcheck?.test ?? [],
@@ -159,12 +155,8 @@ function portsOf({ ports, expose }: Service): Container['ports'] {
   return lastOfEach(all, ({ target, published }) => `${published}:${target}`)
 }
 
-const ownerOfNetwork = ({ network_mode }: Service): string | null =>
-  /^service:(.+)/.exec(network_mode ?? '')?.[1] ?? null
-
-function dependenciesOf(service: Service): Container['dependsOn'] {
-  const { depends_on, links } = service
-  const shared = ownerOfNetwork(service) ?? []
+function dependenciesOf({ depends_on, links, network_mode }: Service): Container['dependsOn'] {
+  const shared = ownerOf(network_mode ?? undefined) ?? []
   const names = new Set([...Object.keys(depends_on), ...links.map((link) => link.split(':')[0]!)].concat(shared))
   return [...names]
     .toSorted()

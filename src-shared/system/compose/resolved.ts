@@ -26,6 +26,7 @@ export interface ResolvedService {
   network_mode?: string
   /** `KEY` or `KEY:ALIAS` */
   links?: string[]
+  external_links?: string[]
   /** `NAME=ADDRESS`; older versions of Compose print `NAME:ADDRESS`, or a map */
   extra_hosts?: string[] | Record<string, string | string[]>
   ipc?: string
@@ -62,6 +63,7 @@ export interface ResolvedNetwork {
   name?: string
   external?: boolean
   internal?: boolean
+  driver?: string
   driver_opts?: Record<string, string>
 }
 

@@ -7,6 +7,7 @@ import { isSecret, withoutPasswords, withoutSecret, withoutSecretSettings } from
 import { withoutUnnamedSecrets } from '../draft/unnamed-secrets'
 import type { Variables } from '../draft/variables'
 import { Secrets, TOO_COMMON } from '../texts/secrets'
+import type { ResolvedProject } from './resolved'
 
 /** The keys under which a project has free text. All others say what runs and what it may reach, and are never masked. */
 const FREE_TEXT =
@@ -24,11 +25,10 @@ export class ProjectSecrets {
   readonly values = new Secrets()
 
   /**
-   * @param resolved what `compose config` has printed
-   * @param sources the variables that it may have used, such as those of `.env`
+   * @param sources the variables that the project may have used, such as those of `.env`
    * @param granted the contents of its `secrets`, by their names
    */
-  constructor(resolved: unknown, sources: readonly Variables[] = [], granted: Variables = {}) {
+  constructor(resolved: ResolvedProject, sources: readonly Variables[] = [], granted: Variables = {}) {
     const texts = freeTextsIn(resolved)
     const all = texts.map(([, text]) => text).join('\n')
     const used = sources.flatMap(Object.entries<string>).filter(([name, value]) => isSecret(name, value))
@@ -97,10 +97,9 @@ function secretsIn(name: string, text: string): [name: string, value: string][] 
  * Returns the words that a project shows anyway. A password such as `postgres` can't be hidden: its placeholder would
  * garble the logs, and give it away wherever the word is expected.
  */
-function publicWordsOf(resolved: unknown, texts: readonly [string, string][]): Set<string> {
-  const services = isFields(resolved) && isFields(resolved['services']) ? Object.entries(resolved['services']) : []
-  const images = services.map(([, service]) => (isFields(service) ? String(service['image'] ?? '') : ''))
-  const names = [...services.map(([key]) => key), ...images, ...texts.map(([name]) => name)]
+function publicWordsOf({ services }: ResolvedProject, texts: readonly [string, string][]): Set<string> {
+  const images = Object.values(services).flatMap(({ image }) => image ?? [])
+  const names = [...Object.keys(services), ...images, ...texts.map(([name]) => name)]
   const accounts = texts.filter(([name]) => NAME_OF_NAME.test(name)).map(([, text]) => text)
   return new Set([...names.flatMap((name) => name.split(/[\W_]/)), ...accounts].map((word) => word.toLowerCase()))
 }

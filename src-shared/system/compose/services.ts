@@ -22,6 +22,7 @@ import { type Containers, hasKind, serviceName, SERVICES_MAX } from '../sections
 import { withoutPlaceholders } from '../texts/names'
 import { readChoice, valuesOfChoice } from './choice'
 import type { Project, ProjectService } from './found'
+import { obstaclesOf } from './obstacles'
 import { withExpected } from './survey'
 
 const say = message.composed.read
@@ -151,6 +152,7 @@ export class DescribedProject implements Containers {
         },
       }
     }
+    this.checkContainers(all)
     this.checkReach(all)
     return withExpected({
       ...description,
@@ -168,7 +170,6 @@ export class DescribedProject implements Containers {
   private asContainer(service: Service, own: ProjectService, map: PlanMap): Service {
     const { name, description } = service
     const { source } = map
-    for (const obstacle of own.obstacles) source.error('compose', say.cannotRun(obstacle, own.key, name))
     const wanted = map.has('replicas') ? service.replicas : own.replicas
     if (wanted > REPLICAS_MAX) source.error('compose', say.tooManyReplicas(name, wanted, REPLICAS_MAX))
     const replicas = Math.min(wanted, REPLICAS_MAX)
@@ -256,6 +257,13 @@ export class DescribedProject implements Containers {
   private reachedBy(name: string, all: readonly Service[]): string[] {
     const added = all.filter(({ composed }) => composed!.key === null).map((service) => service.name)
     return [...this.namesOf(this.services.get(name)!.neighbours), ...added]
+  }
+
+  private checkContainers(all: readonly Service[]): void {
+    const containers = all.filter(isContainer).map(({ name }) => ({ name, ...this.services.get(name)! }))
+    const keys = containers.map(({ key }) => key)
+    for (const own of containers)
+      for (const obstacle of obstaclesOf(own, own.demands, keys)) this.root.source.error('compose', obstacle)
   }
 
   /** Reports the services that containers can't reach through a stand-in. */

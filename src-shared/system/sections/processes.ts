@@ -34,7 +34,11 @@ export function checkProcesses(
     if (typeof name !== 'string') continue
     if (!has({ cluster }, 'commands')) source.error(path, message.descriptions.faults.oneProcess)
     else if (disk === 'empty') source.error(path, message.descriptions.faults.sharedFolder)
-    if (!description) continue
+    const container = candidatesOf(target, cluster.nodes)
+      .map((id) => serviceOf(cluster, id))
+      .find((service) => service?.isContainer)
+    if (container) source.error(path, message.composed.faults.process(container.name))
+    if (container || !description) continue
     const groupOf = (id: string): Description =>
       description.services.find((service) => service.name === serviceOf(cluster, id)?.name)?.description ?? description
     const known = groupsOf(description).flatMap(({ run, children }) => [...Object.keys(run), ...children])

@@ -80,3 +80,7 @@ function wordsOf(text: string): string[] {
   const marked = text.replace(/\\([\\$`])/g, (pair, char: string) => (char === '\\' ? pair : `\0<\\\\\0${char}`))
   return split(marked).map((word) => word.replaceAll('\0<\\\\\0', '\\').replaceAll('\0<\\\0', ''))
 }
+
+/** Writes a word as a shell would need it. Placeholders need no quotes. */
+export const quotedWord = (word: string): string =>
+  /^(?:[\w@%+=:,./-]|\$\{[\w.…-]+\})+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`

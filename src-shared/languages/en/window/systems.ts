@@ -8,6 +8,7 @@ export const systems = {
     text: (file: string, variables: readonly string[]) =>
       `${variables.length === 0 ? `${file} is new here, or what it runs has changed.` : `${file} gets a value for ${listed(variables)} that is not in its description.`} It runs all of this on your computer:`,
     sections: {
+      containers: 'Containers',
       commands: 'Commands',
       programs: 'Programs',
       env: 'Environment variables',
@@ -15,6 +16,8 @@ export const systems = {
       values: 'Values',
       settings: 'Settings',
       requests: 'Requests to the nodes',
+      data: 'What the containers get in place of your data',
+      host: 'What the containers can reach on this computer and beyond',
     },
     scope:
       'The remaining placeholders become the name, folder and ports of each node. Your answer covers this file in this folder, with any settings, and with other amounts for variables, such as timeouts and sizes. For a search, it also covers the values between its two ends. Faultline does not check the programs and scripts that it names.',

@@ -8,6 +8,7 @@ export const systems: typeof en.systems = {
     text: (file, variables) =>
       `${variables.length === 0 ? `${file} 是第一次使用，或者要执行的内容有变。` : `${file} 的 ${variables.join('、')} 将使用与描述文件不同的值。`}它会在本机执行以下全部内容：`,
     sections: {
+      containers: '容器',
       commands: '命令',
       programs: '程序',
       env: '环境变量',
@@ -15,6 +16,8 @@ export const systems: typeof en.systems = {
       values: '复用的文本',
       settings: '设置',
       requests: '发给节点的请求',
+      data: '容器用什么代替你的数据',
+      host: '容器能访问的本机及外部资源',
     },
     scope:
       '剩下的占位符会换成各节点的名称、目录和端口。确认只对这个目录中的这个文件有效，与设置的取值无关，也与超时、大小等数量类变量的取值无关。查找临界点时，确认也适用于两端之间的值。Faultline 不检查其中引用的程序和脚本。',

@@ -1,12 +1,15 @@
 /** Reads the compose project of a description, and looks at the paths that it mounts. */
 import { realpathSync, statSync } from 'node:fs'
 import { basename, dirname, join, resolve } from 'node:path'
+import { FaultlineError } from '@shared/failure'
+import { message } from '@shared/languages/message'
 import { type HostPath, type Mounts, planMounts } from '@shared/system/compose/mounts'
 import type { ResolvedProject } from '@shared/system/compose/resolved'
+import type { ProjectSecrets } from '@shared/system/compose/secrets'
 import { isContainer, servicesAndSteps } from '@shared/system/description'
 import type { Configured } from '@shared/system/texts/scenes'
-import { resolveProject } from '../../../../containers/project'
 import { dataFolder } from '../../../processes/paths'
+import { openProject } from '../loading/projects'
 
 /** A description with `compose`, and its folder. */
 export type Composing = Pick<Configured, 'description' | 'home'>
@@ -14,6 +17,7 @@ export type Composing = Pick<Configured, 'description' | 'home'>
 export interface UserProject {
   /** It has secrets, so it must not be stored. */
   project: ResolvedProject
+  secrets: ProjectSecrets
   /** absolute paths */
   files: string[]
   profiles: string[]
@@ -22,12 +26,17 @@ export interface UserProject {
   keys: string[]
 }
 
+/** @throws FaultlineError if the project is no longer the one of the description, which a person has accepted */
 export function userProjectOf({ description, home }: Composing): UserProject {
   const { profiles } = description.compose!
   const files = description.compose!.files.map((file) => resolve(home, file))
+  const { resolved: project, secrets, version } = openProject({ files, profiles }, home)
+  if (version !== description.compose!.version)
+    throw new FaultlineError('usage', message.composed.changed(description.name), message.composed.startAgain)
   const keys = servicesAndSteps(description).flatMap((service) => (isContainer(service) ? service.composed!.key! : []))
   return {
-    project: resolveProject(files, profiles),
+    project,
+    secrets,
     files,
     profiles,
     folder: dirname(files[0]!),

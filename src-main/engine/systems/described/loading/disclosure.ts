@@ -17,19 +17,22 @@ import {
   clientProgramOf,
   type Description,
   forAll,
+  isContainer,
   type Service,
   textFor,
 } from '@shared/system/description'
 import { entriesOf } from '@shared/system/plan-env'
 import { addressText } from '@shared/system/sections/addresses'
 import { getsHttpsProxy, originText } from '@shared/system/sections/origins'
-import { commandOf, splitCommand } from '@shared/system/texts/command'
+import { commandOf, quotedWord, splitCommand } from '@shared/system/texts/command'
 import { fill, type Scene } from '@shared/system/texts/placeholders'
 import { type Configured, scenesOf, wholeScene, withFile } from '@shared/system/texts/scenes'
 import { variablesIn } from '@shared/system/texts/secrets'
 import { visible, visibleLines } from '@shared/visible'
+import { mountsOf, userProjectOf } from '../containers/user-project'
 import { locate } from '../nodes/commands'
 import { neededFor, seedNamesOf } from '../nodes/seed-files'
+import { disclosureOfProject } from './project-disclosure'
 
 /** Stands for a node that a plan may add. No real node can have this name. */
 const FURTHER = '…'
@@ -50,12 +53,17 @@ export function disclosureOf(given: Configured, nodes: readonly string[] = [], e
     ...scene,
     description: neededFor(scene.service ? seedNamesOf(scene.service, given.home) : [], scene.description),
   })
+  const [containers, ...reached] = given.description.compose
+    ? disclosureOfProject({ ...userProjectOf(given), mounts: mountsOf(given) })
+    : []
   const all: Disclosure = [
+    ...(containers ? [containers] : []),
     ...scenes
       .filter((scene) => scene !== whole)
       .flatMap((scene) => sectionsOfService(withNeeded(scene), given.description.services)),
     { section: 'commands', items: given.description.services.flatMap((service) => seedItems(service, given.home)) },
     ...sectionsOf(withNeeded(whole)),
+    ...reached, // last, so that it stands next to the question
   ]
   const names = [...new Set(all.map(({ section }) => section))]
   return names.flatMap((section) => {
@@ -68,7 +76,10 @@ const distinct = (items: readonly DisclosedItem[]): DisclosedItem[] => [
   ...new Map(items.map((item) => [JSON.stringify(item), item])).values(),
 ]
 
-/** For a part that ships with Faultline, its name, its settings and its programs are enough. */
+/**
+ * For a part that ships with Faultline, its name, its settings and its programs are enough. A container has only the
+ * variables that differ from its project.
+ */
 function sectionsOfService(scene: Scene, all: readonly Service[]): Disclosure {
   const { name: service, kind, part, at, cwd, commands, calls, canned } = scene.service!
   const { disclosure: say } = message.services
@@ -79,7 +90,10 @@ function sectionsOfService(scene: Scene, all: readonly Service[]): Disclosure {
     ...scene.description.run,
     ...(commands && { stop: forAll(commands.stop), start: forAll(commands.start) }),
   }
-  return sectionsOf({ ...scene, description: { ...scene.description, run } }).map(({ section, items }) => {
+  const isShown = ([name]: [string, ByNode]): boolean =>
+    !isContainer(scene.service) || scene.service!.composed!.changedVariables.includes(name)
+  const env = Object.fromEntries(Object.entries(scene.description.env).filter(isShown))
+  return sectionsOf({ ...scene, description: { ...scene.description, run, env } }).map(({ section, items }) => {
     const own = items.map((item) => ({ ...item, name: item.name === service ? service : `${service} ${item.name}` }))
     if (section === 'programs') return { section, items }
     if (section === 'settings') return { section, items: part ? own : [] }
@@ -153,10 +167,10 @@ function sectionsOf(scene: Scene): Disclosure {
     {
       section: 'settings',
       items: Object.entries(description.settings).map(([name, setting]) => {
-        const others = setting.options.filter((option) => option !== settings[name]).map(quoted)
+        const others = setting.options.filter((option) => option !== settings[name]).map(quotedWord)
         return {
           name,
-          text: visible(quoted(settings[name]!)),
+          text: visible(quotedWord(settings[name]!)),
           ...(others.length > 0 && { note: message.systems.disclosure.otherChoices(visible(others.join(', '))) }),
         }
       }),
@@ -217,19 +231,16 @@ function variantsOf<T>(
 /** Writes a command as a shell would need it, with the program that really starts. */
 function commandIn(text: string, scene: Scene, node: string): { program: string; text: string; note?: Message } {
   const { env, program = '', args } = splitCommand(commandOf(text, scene, node))
-  const variables = Object.entries(env).map(([name, value]) => `${name}=${quoted(value)}`)
+  const variables = Object.entries(env).map(([name, value]) => `${name}=${quotedWord(value)}`)
   const replacement = replacementOf(program, scene)
   return {
     program,
-    text: visible([...variables, ...[replacement ?? program, ...args].map(quoted)].join(' ')),
+    text: visible([...variables, ...[replacement ?? program, ...args].map(quotedWord)].join(' ')),
     ...(replacement !== null && {
       note: message.systems.disclosure.runsInstead(visible(replacement), visible(program)),
     }),
   }
 }
-
-const quoted = (word: string): string =>
-  /^(?:[\w@%+=:,./-]|\$\{[\w.…-]+\})+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`
 
 /** Says which file a name stands for on this computer. */
 function programItem(word: string, scene: Scene): DisclosedItem[] {

@@ -20,9 +20,11 @@ export interface OpenProject {
   /** It has the secrets, so it must not be stored. */
   resolved: ResolvedProject
   secrets: ProjectSecrets
+  /** changes with everything but the secrets */
+  version: string
 }
 
-const secretsByProject = new WeakMap<ResolvedProject, ProjectSecrets>()
+const opened = new WeakMap<ResolvedProject, OpenProject>()
 
 /** Reads a project for the reader of descriptions. Never throws. @param folder of the description */
 export function findProject({ files: named, profiles }: ProjectSource, folder: string): FoundProject {
@@ -30,11 +32,10 @@ export function findProject({ files: named, profiles }: ProjectSource, folder: s
   const absent = files.find((file) => !statSync(resolve(folder, file), { throwIfNoEntry: false })?.isFile())
   if (absent !== undefined) return { problem: message.composed.read.noFile(absent), suggestion: null }
   try {
-    const { resolved, secrets } = openProject({ files, profiles }, folder)
+    const { resolved, secrets, version } = openProject({ files, profiles }, folder)
     const services = servicesIn(resolved, secrets)
     if ('invalid' in services) return { problem: message.composed.read.invalid(services.invalid), suggestion: null }
-    const version = createHash('sha256').update(JSON.stringify(secrets.without(resolved)))
-    return { project: { name: resolved.name, files, version: version.digest('hex'), services } }
+    return { project: { name: resolved.name, files, version, services } }
   } catch (error) {
     if (!(error instanceof FaultlineError)) throw error
     const problem = error.remedy ? message.grammar.sentences([error.text, error.remedy]) : error.text
@@ -46,10 +47,14 @@ export function findProject({ files: named, profiles }: ProjectSource, folder: s
 export function openProject({ files, profiles }: ProjectSource, folder: string): OpenProject {
   const paths = files.map((file) => resolve(folder, file))
   const resolved = resolveProject(paths, profiles)
-  const secrets = secretsByProject.get(resolved) ?? secretsOf(resolved, dirname(paths[0]!))
-  secretsByProject.set(resolved, secrets)
-  hide(paths, secrets.values)
-  return { resolved, secrets }
+  if (!opened.has(resolved)) {
+    const secrets = secretsOf(resolved, dirname(paths[0]!))
+    const version = createHash('sha256').update(JSON.stringify(secrets.without(resolved)))
+    opened.set(resolved, { resolved, secrets, version: version.digest('hex') })
+  }
+  const project = opened.get(resolved)!
+  hide(paths, project.secrets.values)
+  return project
 }
 
 function withOverride(files: readonly string[], folder: string): string[] {

@@ -1,0 +1,184 @@
+/**
+ * Lists what the containers of a compose project run, what they get in place of the user's data, and what they can reach
+ * on this computer. It follows the same decisions as the lab's project, and shows no secret.
+ */
+import { resolve } from 'node:path'
+import type { Disclosure, DisclosedItem } from '@shared/api/systems'
+import { message } from '@shared/languages/message'
+import type { Message } from '@shared/languages/text'
+import { keysThatAre } from '@shared/system/compose/isolation'
+import type { Mount, Mounts } from '@shared/system/compose/mounts'
+import { networkKeysOf } from '@shared/system/compose/networks'
+import { isThisComputer, outsideHostsOf } from '@shared/system/compose/outside-hosts'
+import type { ResolvedProject, ResolvedService } from '@shared/system/compose/resolved'
+import type { ProjectSecrets } from '@shared/system/compose/secrets'
+import { isRemote } from '@shared/system/draft/paths'
+import { quotedWord } from '@shared/system/texts/command'
+import { isFields } from '@shared/text'
+import { visible, visibleLines } from '@shared/visible'
+import { planImages } from '../containers/image-plan'
+
+const say = message.composed.disclosure
+
+/** With these, a container can get at everything on the computer. */
+const UNCONFINED = /^(?:privileged|devices|device_cgroup_rules|pid|post_start|pre_stop)$/
+const MIGHTY_CAPABILITY = /^(?:CAP_)?(?:ALL|SYS_ADMIN|SYS_MODULE|SYS_RAWIO|DAC_READ_SEARCH)$/i
+/** The keys of `build` that give its steps more than their context. */
+const BUILD_ACCESS = ['ssh', 'secrets', 'network', 'extra_hosts', 'entitlements', 'privileged', 'additional_contexts']
+
+export interface DisclosedProject {
+  project: ResolvedProject
+  /** of the services that run as containers */
+  keys: readonly string[]
+  mounts: Mounts
+  secrets: ProjectSecrets
+}
+
+export function disclosureOfProject({ project, keys, mounts, secrets }: DisclosedProject): Disclosure {
+  const masked = secrets.without(project) as ResolvedProject
+  const { names, built } = planImages(masked, keys, { repository: '', labels: {} })
+  const builds = Object.entries(built)
+  const ofEach = (itemsOf: (key: string, service: ResolvedService) => DisclosedItem[]): DisclosedItem[] =>
+    keys.flatMap((key) => itemsOf(key, masked.services[key]!))
+  const sections: Disclosure = [
+    {
+      section: 'containers',
+      items: [
+        ...builds.map(([key, { build }]) => buildItem(key, build!)),
+        ...ofEach((key, service) => {
+          const builder = builds.find(([, { image }]) => image === names[key])?.[0]
+          const image = builder === undefined ? { note: say.image } : { note: say.builtBy(builder) }
+          return [
+            ...(builder === key ? [] : [{ name: key, text: service.image!, ...image }]),
+            ...commandItems(key, service),
+          ]
+        }),
+      ],
+    },
+    { section: 'data', items: merged([...copyItems(mounts), ...ofEach((key) => replacedItems(masked, key, mounts))]) },
+    {
+      section: 'host',
+      items: merged([
+        ...ofEach((key) => mounts.services[key]!.flatMap((mount) => mountItems(key, mount))),
+        ...ofEach((key, service) => [...fileItems(masked, key), ...settingItems(key, service)]),
+        ...builds.flatMap(([key, { build }]) => buildAccessItems(masked, key, build!)),
+        ...(keys.length > 0 ? [{ name: project.name, text: '', note: say.networks }] : []),
+        ...outsideHostsOf(masked, keys).map(({ host, place }) => ({
+          name: place,
+          text: host,
+          note: isThisComputer(host) ? say.thisComputer : say.outsideHost,
+        })),
+      ]),
+    },
+  ]
+  return sections.map(({ section, items }) => ({
+    section,
+    items: items.map((item) => ({ ...item, name: visible(item.name), text: visible(item.text) })),
+  }))
+}
+
+function buildItem(key: string, build: NonNullable<ResolvedService['build']>): DisclosedItem {
+  const { context, dockerfile = 'Dockerfile', dockerfile_inline: inline } = build as Record<string, string | undefined>
+  const note = say.built(visible(context!))
+  if (inline) return { name: key, text: '', lines: visibleLines(inline), note }
+  return { name: key, text: isRemote(context!) ? dockerfile : resolve(context!, dockerfile), note }
+}
+
+function commandItems(key: string, service: ResolvedService): DisclosedItem[] {
+  const { entrypoint, command, healthcheck, post_start: afterStart = [], pre_stop: beforeStop = [] } = service
+  const [form, ...check] = isFields(healthcheck) && Array.isArray(healthcheck['test']) ? healthcheck['test'] : []
+  const lineOf = (words: unknown): string => (Array.isArray(words) ? words.map(quotedWord).join(' ') : '')
+  const lines = [
+    ['entrypoint', lineOf(entrypoint)],
+    ['command', lineOf(command)],
+    ['healthcheck', form === 'CMD-SHELL' ? check.join(' ') : lineOf(check)],
+    ...afterStart.map((hook) => ['post_start', lineOf(hook.command)]),
+    ...beforeStop.map((hook) => ['pre_stop', lineOf(hook.command)]),
+  ]
+  return lines.flatMap(([name, text]) => (text ? { name: `${key} ${name}`, text } : []))
+}
+
+function copyItems({ services, copies }: Mounts): DisclosedItem[] {
+  return copies.flatMap((copy) => {
+    const name = Object.keys(services)
+      .filter((key) => services[key]!.some((mount) => mount.kind === 'copy' && mount.copy === copy))
+      .join(', ')
+    if (copy.kind === 'missing' || copy.empty.includes('.')) return { name, text: copy.path, note: say.emptyFolder }
+    return {
+      name,
+      text: copy.path,
+      note: copy.empty.length > 0 ? say.copiedWithout(copy.empty.map(visible)) : say.copied,
+    }
+  })
+}
+
+/** Returns the volumes, networks and containers of the user that a service doesn't get. */
+function replacedItems(project: ResolvedProject, key: string, mounts: Mounts): DisclosedItem[] {
+  const item = (note: Message) => (text: string) => ({ name: key, text, note })
+  const volumes = mounts.services[key]!.flatMap((mount) => (mount.kind === 'volume' ? mount.key : []))
+  const outer = networkKeysOf(project, key).filter((network) => {
+    const { external, driver = 'bridge' } = project.networks?.[network] ?? {}
+    return external || driver !== 'bridge'
+  })
+  return [
+    ...volumes.map(item(say.emptyVolume)),
+    ...outer.map(item(say.ownNetwork)),
+    ...(project.services[key]!.external_links ?? []).map(item(say.notLinked)),
+  ]
+}
+
+function mountItems(name: string, mount: Mount): DisclosedItem[] {
+  if (mount.kind === 'external') return [{ name, text: mount.name, note: say.readsVolume }]
+  if (mount.kind !== 'host') return []
+  const { source, read_only: isReadOnly } = mount.written
+  const notes = {
+    'read-only': say.reads,
+    engine: say.engine,
+    special: say.socket,
+    system: isReadOnly ? say.readsSystem : say.writesSystem,
+  }
+  return [{ name, text: source!, note: notes[mount.reason] }]
+}
+
+const fileItems = (project: ResolvedProject, name: string): DisclosedItem[] =>
+  (['configs', 'secrets'] as const).flatMap((kind) =>
+    (project.services[name]![kind] ?? []).flatMap(({ source }) => {
+      const text = project[kind]?.[source]?.file
+      return text === undefined ? [] : { name, text, note: say.reads }
+    }),
+  )
+
+function settingItems(name: string, service: ResolvedService): DisclosedItem[] {
+  const { reservations } = (service.deploy?.resources ?? {}) as { reservations?: { devices?: unknown } }
+  const reserved = reservations?.devices
+    ? [['deploy.resources.reservations.devices', reservations.devices] as const]
+    : []
+  return [...keysThatAre('asked', service), ...reserved].map(([key, value]) => {
+    const isMighty = key === 'cap_add' && (value as string[]).some((one) => MIGHTY_CAPABILITY.test(one))
+    const note = key === 'extra_hosts' ? say.extraHosts : isMighty || UNCONFINED.test(key) ? say.unconfined : say.wider
+    return { name, text: `${key}: ${textOf(value)}`, note }
+  })
+}
+
+function buildAccessItems(project: ResolvedProject, key: string, build: Record<string, unknown>): DisclosedItem[] {
+  const sourceOf = ({ source }: { source: string }): string => {
+    const { file, environment } = project.secrets?.[source] ?? {}
+    return file ?? environment ?? source
+  }
+  return BUILD_ACCESS.filter((name) => build[name] && !['none', 'default'].includes(build[name] as string)).map(
+    (name) => {
+      const value = name === 'secrets' ? (build[name] as { source: string }[]).map(sourceOf) : build[name]
+      return { name: `${key} build`, text: `${name}: ${textOf(value)}`, note: say.buildAccess }
+    },
+  )
+}
+
+const textOf = (value: unknown): string =>
+  Array.isArray(value) ? value.map(textOf).join(', ') : typeof value === 'string' ? value : JSON.stringify(value)
+
+/** Makes one item of those that differ only in their names. */
+const merged = (items: readonly DisclosedItem[]): DisclosedItem[] =>
+  [...Map.groupBy(items, ({ text, note }) => `${text}\0${note}`).values()].map((same) => ({
+    ...same[0]!,
+    name: [...new Set(same.map(({ name }) => name))].join(', '),
+  }))
