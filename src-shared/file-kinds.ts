@@ -55,7 +55,11 @@ const hasApi =
       (version) => typeof version === 'string' && group.test(version),
     )
 
-const isCompose = ({ top }: Sample): boolean =>
+/** A large file may be cut off, or have more aliases than the parser resolves, so its lines count too. */
+const isCompose = ({ text, top }: Sample): boolean =>
+  (/^services *:/m.test(text) &&
+    /^ +(?:image|build) *:/m.test(text) &&
+    !/^(?:apiVersion|stages|jobs) *:/m.test(text)) ||
   fieldsIn(top['services']).some((one) => hasAny(one, 'image', 'build', 'extends', 'command')) ||
   (Array.isArray(top['include']) && !hasAny(top, 'stages', 'variables')) // GitLab's pipelines have it too
 

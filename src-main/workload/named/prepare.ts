@@ -34,6 +34,7 @@ export interface Surroundings {
   loads?: Mixes | undefined
   /** all secrets of the description, by variable */
   variables?: string[]
+  hidden?: NamedWorkload['hidden']
   /** gets the credentials that are known before the first request */
   onCredential?: Secrets['onHide']
 }
@@ -41,7 +42,7 @@ export interface Surroundings {
 /** @throws FaultlineError if a secret is missing, or a file can't be used */
 export function prepareNamed(
   client: NamedClient,
-  { home, valueOf, services, program, loads, variables = [], onCredential }: Surroundings,
+  { home, valueOf, services, program, loads, variables = [], hidden = [], onCredential }: Surroundings,
 ): NamedWorkload {
   const requests = requestsToSend(client.requests, loads)
   const { lists, node, ca, isHttps, isInsecure } = client
@@ -66,6 +67,7 @@ export function prepareNamed(
     })),
     program,
     variables,
+    hidden,
   }
   if (Buffer.byteLength(JSON.stringify(workload)) > KILOBYTES_MAX * 1024)
     throw new FaultlineError('usage', message.requests.files.tooMuch(KILOBYTES_MAX), message.requests.files.useFiles)

@@ -201,6 +201,7 @@ export class NamedRequests {
 export function secretsOf(workload: NamedWorkload, onCredential?: Secrets['onHide']): Secrets {
   const secrets = Secrets.of(workload, process.env)
   for (const variable of workload.variables) secrets.hide(process.env[variable] ?? '', `\${env.${variable}}`)
+  for (const [name, value] of workload.hidden) secrets.hide(value, `\${env.${name}}`)
   secrets.onHide = onCredential
   return secrets
 }

@@ -67,19 +67,19 @@ export const composed = {
   },
 
   disclosure: {
-    image: 'image; pulled if it is missing',
-    built: (context: string) => `built from ${context}, under a tag of the lab`,
+    context: (folder: string) => `with the files of ${folder}`,
     builtBy: (service: string) => `the image that is built for ${service}`,
     copied: 'each run gets a copy; yours stays as it is',
     copiedWithout: (paths: readonly string[]) =>
       `each run gets a copy without the content of ${listed(paths)}; yours stays as it is`,
     emptyFolder: 'begins empty in each run; yours stays as it is',
-    emptyVolume: 'a new, empty volume in each run',
+    emptyVolumes: 'each run gets new, empty ones; yours stay as they are',
     ownNetwork: 'a new bridge network in each run, without your other containers',
     notLinked: "a container outside the project, which the lab's containers don't reach by this name",
     reads: 'mounted read-only',
     readsVolume: 'your own volume, mounted read-only',
-    readsSystem: 'a folder of the system, mounted read-only; sockets and devices in it can still be used',
+    readsSystem:
+      "a folder of the system, mounted read-only. Its sockets and devices still work, so the lab can't protect what is behind them",
     writesSystem:
       "a folder of the system, mounted for writing. The lab can't copy it, so it can't protect what is in it",
     engine:
@@ -87,8 +87,10 @@ export const composed = {
     socket: "a socket or a device. The lab can't copy it, so it can't protect what is behind it",
     unconfined: "gives access beyond the container. The lab can't protect your data from this service",
     wider: 'more access to this computer than a container usually has',
-    extraHosts: 'these names lead out of the project; host-gateway is this computer',
+    extraHosts:
+      "these names lead out of the project, and host-gateway is this computer. The lab can't protect the data there",
     buildAccess: 'the steps of the build get this',
+    pages: 'to each service with a published port, and the path of its health check; this finds the pages to load',
     networks: "its containers can reach this computer's networks and the internet, as under docker compose up",
     thisComputer: "this computer. If the service uses a server here, the lab can't protect that server's data",
     outsideHost: "outside the project. If the service calls it, the lab can't protect its data",

@@ -82,7 +82,7 @@ function treatmentOf(key: string, value: unknown): Treatment {
 /** Returns the keys of the services whose namespaces or volumes a service shares. They have to be containers too. */
 export function sharedServicesOf({ network_mode, ipc, pid, volumes_from = [] }: ResolvedService): string[] {
   const owners = [network_mode, ipc, pid].flatMap((mode) => ownerOf(mode) ?? [])
-  return [...new Set([...owners, ...volumes_from.map((entry) => entry.split(':')[0]!)])]
+  return [...new Set([...owners, ...volumes_from.flatMap((entry) => /^(?!container:)[^:]+/.exec(entry) ?? [])])]
 }
 
 /** Returns the key in `service:KEY`; null = the mode names no service. */

@@ -113,10 +113,7 @@ export class DescribedProject implements Containers {
       ...calls.map(({ to }) => to),
       ...this.namesOf(this.services.get(name)?.named.map(({ key }) => key) ?? []),
     ]
-    const isPublished = (service: Service): boolean => {
-      const own = this.services.get(service.name)
-      return own ? own.ports.some(({ published }) => published !== null) : !service.canned && !service.at
-    }
+    const isPublished = (service: Service): boolean => this.isPublished(service)
     const isOwn = ({ name }: Service): boolean => this.partLike(this.services.get(name)) === null
     const hasPort = (service: Service): boolean => !isContainer(service) || service.composed!.expected.mainPort !== null
     const isUnneeded = ({ name }: Service): boolean =>
@@ -147,7 +144,7 @@ export class DescribedProject implements Containers {
           expected: {
             ...expected,
             calls: isContainer(service) ? this.reachedBy(name, all) : [],
-            page: name === entry ? '/' : null,
+            page: name === entry || (this.isPublished(service) && expected.speaks === 'http') ? '/' : null,
           },
         },
       }
@@ -247,6 +244,11 @@ export class DescribedProject implements Containers {
   /** Returns the part that has the same server as a container, such as `postgresql`. */
   private partLike(own: ProjectService | undefined): KnownPart | null {
     return partKnownAs(this.knownParts, 'images', imageName(own?.image ?? null))
+  }
+
+  /** Whether the user reaches a service without the lab. */
+  private isPublished({ name, canned, at, part }: Service): boolean {
+    return this.services.get(name)?.ports.some(({ published }) => published !== null) ?? !(canned ?? at ?? part)
   }
 
   private isAwaited({ key }: ProjectService): boolean {

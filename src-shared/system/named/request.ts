@@ -96,7 +96,7 @@ export const successOf = (request: string): string => `after ${request}`
 export const isMixed = ({ isSetup, weight }: { isSetup?: boolean | undefined; weight?: number | undefined }): boolean =>
   !isSetup && weight !== 0
 
-/** What the load generator gets. It reads files and secrets itself, so that neither is part of its configuration. */
+/** What the load generator gets. It reads files and variables itself, so that neither is part of its configuration. */
 export interface NamedWorkload extends Pick<NamedClient, 'kind' | 'requests' | 'isInsecure'> {
   /** with absolute paths */
   lists: Record<string, List>
@@ -108,6 +108,8 @@ export interface NamedWorkload extends Pick<NamedClient, 'kind' | 'requests' | '
   program: StartableProgram | null
   /** all secrets of the description, by variable. A service may repeat its own in an answer */
   variables: string[]
+  /** the secrets of a compose project that the generator can't read itself, and hides for the same reason */
+  hidden: [name: string, value: string][]
 }
 
 /** How clients address a service. Its connections go to the ports of the client group, whatever the host is. */

@@ -13,9 +13,12 @@ import { prepareNamed } from '../../../workload/named/prepare'
 import { programApi } from '../../../workload/program-api'
 import type { ClientAccess, ClusterContext } from '../../cluster/system'
 import type { Lab } from '../../lab'
+import { userProjectOf } from './containers/user-project'
 import { startable } from './nodes/commands'
 
 const ANSWER_WITHIN_MS = 1_000
+/** The generator's configuration has a limit, and a few certificates would exceed it. */
+const HANDED_CHARS_MAX = 4_000
 const PROBE = { key: 'faultline-ready', value: 'ready' }
 
 export class Clients implements ClientAccess {
@@ -102,12 +105,14 @@ export function namedWorkloadOf(
     const nodes = services.find((service) => service.name === name)?.nodes ?? description.nodes
     return [name, { nodes, isHttps: at?.isTls ?? false, host: at && addressText(at) }] as const
   })
+  const ofProject = scene.description.compose ? userProjectOf(scene).secrets.entries() : []
   return prepareNamed(client, {
     home: scene.home,
     valueOf: (name) => fill(`\${${name}}`, withPlaceholders, scene.places[0]!.id),
     services: Object.fromEntries(endpoints),
     loads,
     variables: variablesIn(scene.description),
+    hidden: ofProject.filter(([, value]) => value.length <= HANDED_CHARS_MAX),
     onCredential: lab.hide,
     program: client.program && startable(client.program, scene, lab),
   })

@@ -24,9 +24,9 @@ export const SHOP = {
 }
 
 /** @param more the lines after `compose` */
-export function read(more = '', services = SHOP, compose = './compose.yaml', top = {}) {
+export function read(more = '', services = SHOP, compose = './compose.yaml') {
   const entries = Object.entries(services).map(([key, own]) => [key, { networks: { default: null }, ...own }])
-  const resolved = { name: 'shop', services: Object.fromEntries(entries), ...top }
+  const resolved = { name: 'shop', services: Object.fromEntries(entries) }
   const found = servicesIn(resolved, new ProjectSecrets(resolved))
   const project = ({ files }) => ({ project: { name: 'shop', files, version: 'v1', services: found } })
   const parts = withOwnParts(shippedParts, () => null, project)

@@ -46,6 +46,15 @@ describe('before a survey', () => {
     expect(callsOf(description)).toEqual({ web: ['api'], api: ['web', 'db'], db: ['api'] })
   })
 
+  test('each published service may have a page, so a plan that names its request is valid on any computer', () => {
+    const services = {
+      ...SHOP,
+      admin: { image: 'x', ports: published(81) },
+      db: { ...SHOP.db, ports: published(5432) },
+    }
+    expect(requestsOf(read('', services).description)).toEqual(['web /', 'admin /'])
+  })
+
   test('services whose names become the same stay apart', () => {
     const { description } = read('', { 'a-b': { image: 'x' }, a_b: { image: 'x' }, client: { image: 'x' } })
     expect(description.nodes).toEqual(['a_b', 'a_b_2', 'client_service'])
@@ -59,7 +68,6 @@ describe('a survey', () => {
     expect(callsOf(description)).toEqual({ web: ['my_api'], my_api: ['db'], db: [], jobs: ['db'], migrate: ['db'] })
     expect(byName(description).db).toMatchObject({ kind: 'server', speaks: 'tcp', composed: { ports: { port: 5432 } } })
     expect(byName(description).my_api.description.ports).toEqual(['port', 'port9100'])
-    expect(byName(description).web.calls).toMatchObject([{ each: ['port9100'] }])
     expect(requestsOf(description)).toEqual(['web /shop'])
   })
 

@@ -53,7 +53,10 @@ export function disclosureOf(given: Configured, nodes: readonly string[] = [], e
     ...scene,
     description: neededFor(scene.service ? seedNamesOf(scene.service, given.home) : [], scene.description),
   })
-  const [containers, ...reached] = given.description.compose
+  const { compose } = given.description
+  // The answer also holds for the pages that a later survey finds.
+  const pages = { name: visible(given.description.name), text: 'GET /', note: message.composed.disclosure.pages }
+  const [containers, ...reached] = compose
     ? disclosureOfProject({ ...userProjectOf(given), mounts: mountsOf(given) })
     : []
   const all: Disclosure = [
@@ -62,7 +65,9 @@ export function disclosureOf(given: Configured, nodes: readonly string[] = [], e
       .filter((scene) => scene !== whole)
       .flatMap((scene) => sectionsOfService(withNeeded(scene), given.description.services)),
     { section: 'commands', items: given.description.services.flatMap((service) => seedItems(service, given.home)) },
-    ...sectionsOf(withNeeded(whole)),
+    ...sectionsOf(withNeeded(whole)).map((one) =>
+      one.section === 'requests' && compose?.hasOwnRequests === false ? { ...one, items: [pages] } : one,
+    ),
     ...reached, // last, so that it stands next to the question
   ]
   const names = [...new Set(all.map(({ section }) => section))]

@@ -2,7 +2,7 @@
  * Lists what the containers of a compose project run, what they get in place of the user's data, and what they can reach
  * on this computer. It follows the same decisions as the lab's project, and shows no secret.
  */
-import { resolve } from 'node:path'
+import { dirname, resolve } from 'node:path'
 import type { Disclosure, DisclosedItem } from '@shared/api/systems'
 import { message } from '@shared/languages/message'
 import type { Message } from '@shared/languages/text'
@@ -43,19 +43,20 @@ export function disclosureOfProject({ project, keys, mounts, secrets }: Disclose
   const sections: Disclosure = [
     {
       section: 'containers',
-      items: [
-        ...builds.map(([key, { build }]) => buildItem(key, build!)),
-        ...ofEach((key, service) => {
-          const builder = builds.find(([, { image }]) => image === names[key])?.[0]
-          const image = builder === undefined ? { note: say.image } : { note: say.builtBy(builder) }
-          return [
-            ...(builder === key ? [] : [{ name: key, text: service.image!, ...image }]),
-            ...commandItems(key, service),
-          ]
-        }),
-      ],
+      items: [...new Set([...keys, ...Object.keys(built)])].flatMap((key) => {
+        const service = masked.services[key]!
+        const builder = builds.find(([, { image }]) => image === names[key])?.[0]
+        const image = { name: `${key} image`, text: service.image!, ...(builder && { note: say.builtBy(builder) }) }
+        return [
+          Object.hasOwn(built, key) ? buildItem(key, built[key]!.build!) : image,
+          ...(keys.includes(key) ? commandItems(key, service) : []),
+        ]
+      }),
     },
-    { section: 'data', items: merged([...copyItems(mounts), ...ofEach((key) => replacedItems(masked, key, mounts))]) },
+    {
+      section: 'data',
+      items: merged([...copyItems(mounts), ...volumeItems(mounts), ...keys.flatMap((key) => outerItems(masked, key))]),
+    },
     {
       section: 'host',
       items: merged([
@@ -79,9 +80,10 @@ export function disclosureOfProject({ project, keys, mounts, secrets }: Disclose
 
 function buildItem(key: string, build: NonNullable<ResolvedService['build']>): DisclosedItem {
   const { context, dockerfile = 'Dockerfile', dockerfile_inline: inline } = build as Record<string, string | undefined>
-  const note = say.built(visible(context!))
-  if (inline) return { name: key, text: '', lines: visibleLines(inline), note }
-  return { name: key, text: isRemote(context!) ? dockerfile : resolve(context!, dockerfile), note }
+  const [name, note] = [`${key} build`, say.context(visible(context!))]
+  if (inline) return { name, text: '', lines: visibleLines(inline), note }
+  const file = isRemote(context!) ? dockerfile : resolve(context!, dockerfile)
+  return { name, text: file, ...(dirname(file) !== context && { note }) }
 }
 
 function commandItems(key: string, service: ResolvedService): DisclosedItem[] {
@@ -112,19 +114,21 @@ function copyItems({ services, copies }: Mounts): DisclosedItem[] {
   })
 }
 
-/** Returns the volumes, networks and containers of the user that a service doesn't get. */
-function replacedItems(project: ResolvedProject, key: string, mounts: Mounts): DisclosedItem[] {
+function volumeItems({ services }: Mounts): DisclosedItem[] {
+  const keys = Object.values(services).flatMap((own) =>
+    own.flatMap((mount) => (mount.kind === 'volume' ? mount.key : [])),
+  )
+  return keys.length === 0 ? [] : [{ name: 'volumes', text: [...new Set(keys)].join(', '), note: say.emptyVolumes }]
+}
+
+/** Returns the networks and containers of the user that a service doesn't reach in the lab. */
+function outerItems(project: ResolvedProject, key: string): DisclosedItem[] {
   const item = (note: Message) => (text: string) => ({ name: key, text, note })
-  const volumes = mounts.services[key]!.flatMap((mount) => (mount.kind === 'volume' ? mount.key : []))
   const outer = networkKeysOf(project, key).filter((network) => {
     const { external, driver = 'bridge' } = project.networks?.[network] ?? {}
     return external || driver !== 'bridge'
   })
-  return [
-    ...volumes.map(item(say.emptyVolume)),
-    ...outer.map(item(say.ownNetwork)),
-    ...(project.services[key]!.external_links ?? []).map(item(say.notLinked)),
-  ]
+  return [...outer.map(item(say.ownNetwork)), ...(project.services[key]!.external_links ?? []).map(item(say.notLinked))]
 }
 
 function mountItems(name: string, mount: Mount): DisclosedItem[] {
