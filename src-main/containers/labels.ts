@@ -8,7 +8,8 @@ const LAB_LABEL = 'dev.faultline.lab'
 /** Returns the labels of each container, network and volume of a lab. An image must not have them. */
 export const labelsOf = (labId: string): Record<string, string> => ({ [LAB_LABEL]: labId })
 
-/** The labels of each image that Faultline builds. `faultline clean` removes these images. */
+/** Each image that Faultline builds has a name that begins with this, and these labels. */
+export const IMAGE_PREFIX = 'localhost/faultline/'
 export const IMAGE_LABELS: Readonly<Record<string, string>> = { 'dev.faultline.built': 'true' }
 
 export interface Labelled {
@@ -64,6 +65,29 @@ export async function removeLabelled(engine: Engine, labId: string): Promise<Lab
     if (!(refusal instanceof EngineError) || refusal.status === null || performance.now() > deadlineMs) throw refusal
     await delay(RETRY_AFTER_MS)
   }
+}
+
+const image = z.object({ Id: z.string(), RepoTags: z.array(z.string()).nullish(), Labels: labels })
+
+/**
+ * Removes the images that Faultline has built, unless a container uses them. The user's images may have inherited the
+ * label, so it removes only Faultline's names, and images that have no name.
+ *
+ * @returns their names
+ */
+export async function removeBuiltImages(engine: Engine): Promise<string[]> {
+  const query = { filters: { label: Object.keys(IMAGE_LABELS) } }
+  const images = await engine.call('GET', '/images/json', { query, schema: z.array(image) })
+  const removed: string[] = []
+  for (const { Id, RepoTags, Labels } of images) {
+    if (!Object.keys(IMAGE_LABELS).every((label) => Labels?.[label])) continue
+    const tags = (RepoTags ?? []).filter((tag) => tag !== '<none>:<none>')
+    for (const name of tags.length === 0 ? [Id] : tags.filter((tag) => tag.startsWith(IMAGE_PREFIX))) {
+      const answer = await engine.call('DELETE', `/images/${name}`).catch(ignoring(404, 409))
+      if (answer !== null) removed.push(name)
+    }
+  }
+  return removed
 }
 
 /** @param removed is added to @returns the errors */

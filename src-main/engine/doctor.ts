@@ -3,13 +3,18 @@
  */
 import { execFileSync } from 'node:child_process'
 import { mkdirSync } from 'node:fs'
+import { basename } from 'node:path'
 import { FaultlineError, errorText } from '@shared/failure'
 import { message } from '@shared/languages/message'
 import type { Text } from '@shared/languages/text'
 import { megabytes } from '@shared/result/words/numbers'
 import { ascending, quantile } from '@shared/stats/quantiles'
+import { asDescription } from '@shared/system/compose/files'
+import { isContainer, servicesAndSteps } from '@shared/system/description'
 import { SHIPPED_SYSTEMS } from '@shared/system/shipped'
+import { parseDocument } from 'yaml'
 import { otherMeasuringPids } from '../janitor/measuring'
+import { textOrNothing, WRITTEN_BYTES_MAX } from '../output/read'
 import { findElectron } from '../setup/electron.mjs'
 import { canRunEngine, OLDEST_NODE } from '../setup/environment.mjs'
 import { findEtcd } from '../setup/etcd.mjs'
@@ -22,7 +27,7 @@ import type { DataFolder } from './processes/paths'
 import { ephemeralStart, freePorts } from './processes/ports'
 import { logWritesMs } from './run/calibrate'
 import { spaceOf } from './space'
-import { programsOf } from './systems/described/loading/located'
+import { descriptionFor, programsOf } from './systems/described/loading/located'
 
 interface Finding {
   /** null = missing */
@@ -103,10 +108,18 @@ function checkSystem(name: string): Check {
   }
 }
 
-/** Finds the programs of the user's description, and those of its parts. */
+/** Whether a file is a compose file, or a description with one. This works without Compose. */
+export const namesCompose = (file: string): boolean =>
+  parseDocument(asDescription(basename(file), textOrNothing(file, WRITTEN_BYTES_MAX))).has('compose')
+
+/** Finds the programs of the user's description and those of its parts, and names its containers. */
 export function checkDescription(name: string, file: string): Check {
   try {
-    return { name, ok: true, problem: null, found: programsOf(file).join(', '), remedy: null, needed: true }
+    const { description } = descriptionFor({ reference: file, settings: {} })
+    const containers = servicesAndSteps(description).flatMap((one) => (isContainer(one) ? one.composed!.key! : []))
+    const named = containers.length > 0 ? [message.containerEngine.doctor.containers(containers)] : []
+    const found = message.grammar.series([...programsOf(file), ...named])
+    return { name, ok: true, problem: null, found, remedy: null, needed: true }
   } catch (error) {
     if (!(error instanceof FaultlineError) || error.code !== 'missing') throw error
     return { name, ok: false, problem: error.text, found: error.text, remedy: error.remedy, needed: true }

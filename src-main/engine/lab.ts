@@ -18,7 +18,7 @@ import { acquireLock, type Lock } from '../janitor/lock'
 import { logsIn, readLog } from '../janitor/log-limit'
 import { JANITOR_CONFIG_ENV, type JanitorConfig } from '../janitor/protocol'
 import { removeSharedMemory } from '../janitor/shared-memory'
-import { removeLab, sweep } from '../janitor/sweep'
+import { type Failed, removeLab, sweep } from '../janitor/sweep'
 import { keepOpenFolders, removeOpenFolder } from '../janitor/unprivileged'
 import type { UserCommand } from '../janitor/user-command'
 import { hideForNow, withoutSecrets } from './processes/logs'
@@ -47,6 +47,8 @@ export class Lab {
   readonly token = randomBytes(24).toString('base64url')
   /** those that requests have sent to the lab's services */
   readonly credentials = new Secrets()
+  /** what `close` could not remove */
+  readonly leftOver: Failed[] = []
   private readonly stopHiding = hideForNow(this.credentials)
   private readonly lock: Lock
   private readonly ledger: Ledger
@@ -198,7 +200,7 @@ export class Lab {
       removeLab(this.dir, this.lock)
     } else {
       this.lock.release()
-      await sweep(this.dir)
+      this.leftOver.push(...(await sweep(this.dir)).failed)
     }
     return janitorGone
   }

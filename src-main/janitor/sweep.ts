@@ -5,17 +5,18 @@
 import { existsSync, readdirSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as delay } from 'node:timers/promises'
-import { errorText, messageOf } from '@shared/failure'
+import { errorText, FaultlineError, messageOf } from '@shared/failure'
 import { message } from '@shared/languages/message'
 import type { Text } from '@shared/languages/text'
-import { Engine } from '../containers/engine'
-import { type Labelled, removeLabelled } from '../containers/labels'
+import { Engine, findEngine } from '../containers/engine'
+import { type Labelled, removeBuiltImages, removeLabelled } from '../containers/labels'
 import { pidsWithVariable } from '../platform'
 import { endProcess, identify, isSame, isStopped, sendSignal, TOKEN_ENV, type Identity } from './identity'
 import { NodeFinder } from './node-finder'
 import { openLedger, readLedger, type Outstanding } from './ledger'
 import { LOCK_FILE, lockFile, type Lock } from './lock'
 import { markedPids } from './marks'
+import { otherMeasuringPids } from './measuring'
 import { removeOwnFolder } from './own-folder'
 import { removeSharedMemory } from './shared-memory'
 import { removeOpenFolder } from './unprivileged'
@@ -24,7 +25,7 @@ import { runUserCommand, untilStopsEnded } from './user-command'
 const say = message.janitor
 
 export interface Undone {
-  kind: 'stopped process' | 'process' | 'fault' | Labelled['kind']
+  kind: 'stopped process' | 'process' | 'fault' | Labelled['kind'] | 'image'
   what: Text
 }
 
@@ -65,6 +66,22 @@ export async function sweepAll(dataDir: string): Promise<Swept> {
     all.failed.push(...(swept?.failed ?? []))
   }
   return all
+}
+
+/** Removes the images that Faultline has built, if there is a container engine. While a run measures, they stay. */
+export async function sweepImages(): Promise<Pick<Swept, 'undone' | 'failed'>> {
+  const engine = await findEngine().catch((error: unknown) => {
+    if (error instanceof FaultlineError) return null
+    throw error
+  })
+  if (engine === null || otherMeasuringPids().length > 0) return { undone: [], failed: [] }
+  return removeBuiltImages(engine).then(
+    (names) => ({ undone: names.map((what) => ({ kind: 'image', what })), failed: [] }),
+    (error: unknown) => ({
+      undone: [],
+      failed: [{ kind: 'container engine', what: engine.endpoint, why: errorText(error) }],
+    }),
+  )
 }
 
 async function labFolders(labs: string): Promise<string[]> {

@@ -40,6 +40,8 @@ const repeatedMax = 20
 /** Ends a program that hangs. */
 const programMsMax = 40 * 60_000
 const withEngine = [process.execPath, inRoot('test/container-engine/with-engine.mjs')]
+/** Other tests run `doctor` and `clean`, which must not reach the user's engine. */
+const noEngine = { FAULTLINE_ENGINE: 'unix:///dev/null' }
 
 /** @type {Program} */
 const vitest = {
@@ -158,7 +160,14 @@ async function runOnce({ program, projects, besideEngine }, args, { checkout, en
   const chosen = projects.map((project) => `--project=${project}`)
   const around = [...(besideEngine ? withEngine : []), ...display]
   const [command, ...words] = [...around, process.execPath, ...program.command, ...paths, ...chosen, ...args]
-  const ended = await run(command, words, { cwd: checkout, env, timeoutMs: programMsMax, show, ownGroup: true, stop })
+  const ended = await run(command, words, {
+    cwd: checkout,
+    env: besideEngine ? env : { ...env, ...noEngine },
+    timeoutMs: programMsMax,
+    show,
+    ownGroup: true,
+    stop,
+  })
   const results = fs.existsSync(report) ? program.resultsOf(JSON.parse(fs.readFileSync(report, 'utf8'))) : []
   if (ended.code === 0 || (ended.code === 1 && results.some(({ state }) => state === 'failed'))) return results
   const why = ended.code === null ? reasonOf(ended) : `exit code ${ended.code}`

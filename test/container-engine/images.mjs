@@ -36,14 +36,8 @@ export function writeBaseFiles(root, busybox) {
 
 /** Finds the user's engine as Faultline does, and builds the base there from a public image. */
 export async function prepareUsersEngine() {
-  const { runnerImport } = await import('vite')
-  const load = async (file) =>
-    (
-      await runnerImport(inRoot('src-main/containers', file), {
-        resolve: { alias: { '@shared': inRoot('src-shared') } },
-      })
-    ).module
-  const [{ findEngine }, { runCompose }] = await Promise.all([load('engine.ts'), load('compose.ts')])
+  const { findEngine } = await importSource('engine.ts')
+  const { runCompose } = await importSource('compose.ts')
   const engine = await findEngine()
   if (
     await engine.call('GET', `/images/${BASE_IMAGE}/json`).then(
@@ -54,4 +48,11 @@ export async function prepareUsersEngine() {
     return
   const base = { image: BASE_IMAGE, build: { context: import.meta.dirname } }
   await runCompose(engine, { name: BASE_IMAGE, services: { base } }, ['build'])
+}
+
+/** Loads TypeScript into this plain script. @param {string} file in src-main/containers */
+async function importSource(file) {
+  const { runnerImport } = await import('vite')
+  const settings = { resolve: { alias: { '@shared': inRoot('src-shared') } } }
+  return (await runnerImport(inRoot('src-main/containers', file), settings)).module
 }

@@ -122,14 +122,14 @@ describe('Compose', () => {
             profiles: [jobs]
             network_mode: none
             environment: { WORD: "\${WORD}", "KEY$": "$$$$" }
-            command: [sh, -c, 'echo "$$WORD"; env | grep ^KEY']`,
+            command: [node, -p, '[process.env.WORD, process.env["KEY$$"]].join(" ")']`,
     })
     const lab = newLabId(engine)
     const { one } = resolveProject([`${folder}/compose.yaml`], ['jobs']).services
     await runCompose(engine, { name: lab, services: { one: { ...one, labels: labelsOf(lab) } } }, ['up'], { folder })
     const [name] = (await namesWith(engine, lab)).containers
     expect(name).toBe(`${lab}-one-1`)
-    expect((await outputOf(name)).stdout).toBe('a$b$$c${d}\nKEY$=$$\n')
+    expect((await outputOf(name)).stdout).toBe('a$b$$c${d} $$\n')
   })
 
   it('that fails is quoted', async () => {

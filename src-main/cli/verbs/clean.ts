@@ -1,7 +1,7 @@
 import { texts } from '@shared/languages'
 import { translated } from '@shared/languages/translated'
 import { dataFolder } from '../../engine/processes/paths'
-import { sweepAll } from '../../janitor/sweep'
+import { sweepAll, sweepImages } from '../../janitor/sweep'
 import { EXIT } from '../../setup/exit-codes.mjs'
 import { verb } from '../verb'
 
@@ -10,7 +10,8 @@ const say = texts.commands.clean
 export const clean = verb({
   example: 'faultline clean',
   async run({ out }) {
-    const { undone, failed } = await sweepAll(dataFolder().root)
+    const sweeps = [await sweepAll(dataFolder().root), await sweepImages()]
+    const [undone, failed] = [sweeps.flatMap((swept) => swept.undone), sweeps.flatMap((swept) => swept.failed)]
     for (const { kind, what } of undone) out.line(say.undone(texts.janitor.kinds[kind], translated(what)))
     for (const { kind, what, why } of failed)
       out.line(say.failed(texts.janitor.kinds[kind], translated(what), translated(why)))

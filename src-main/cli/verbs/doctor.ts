@@ -3,7 +3,8 @@ import { FaultlineError } from '@shared/failure'
 import { texts } from '@shared/languages'
 import { message } from '@shared/languages/message'
 import { translated } from '@shared/languages/translated'
-import { checkDescription, examine } from '../../engine/doctor'
+import { checkContainers } from '../../engine/container-checks'
+import { checkDescription, examine, namesCompose } from '../../engine/doctor'
 import { loggedErrors } from '../../engine/processes/error-log'
 import { dataFolder } from '../../engine/processes/paths'
 import { systemFileNamed } from '../../engine/shipped'
@@ -34,8 +35,10 @@ export const doctor = verb({
       return result.ok ? EXIT.held : EXIT.missing
     }
     const data = dataFolder()
-    const own = file === undefined ? [] : [checkDescription(file, resolve(systemFileNamed(file).file))]
-    const checks = [...(await examine(data)), ...own]
+    const path = file && resolve(systemFileNamed(file).file)
+    const containers = await checkContainers(path !== undefined && namesCompose(path))
+    const own = path && containers.compose.ok ? [checkDescription(file, path)] : [] // only Compose can read its project
+    const checks = [...(await examine(data)), ...Object.values(containers), ...own]
     const ok = checks.every((check) => check.ok || !check.needed)
     const lines = aligned(
       checks.map((check) => [

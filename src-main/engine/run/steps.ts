@@ -94,7 +94,8 @@ export const labStep = (lab: Lab, faults: readonly { active: ActiveFault }[] = [
         what: say.lab,
         act: async () => {
           if (!(await lab.close(areProcessesGone))) return say.janitorRuns
-          return existsSync(lab.dir) ? say.folderExists(lab.dir) : null
+          if (!existsSync(lab.dir)) return null
+          return message.grammar.separate([say.folderExists(lab.dir), ...lab.leftOver.map(({ why }) => why)])
         },
       },
     ]

@@ -4,12 +4,12 @@ export const containerEngine = {
   none: 'No running Docker or Podman was found.',
   install: 'Install Docker (https://docs.docker.com/get-docker/) or Podman (https://podman.io).',
   startDocker: 'Start Docker: open Docker Desktop, or run `colima start` or `sudo systemctl start docker`.',
-  startPodman: (command: string) => `Start Podman’s service: \`${command}\``,
+  startPodman: (command: string) => `Start Podman’s service with \`${command}\`.`,
   getAccess: 'Add your user to the group `docker` and log in again, or use rootless Docker or Podman.',
   checkElsewhere: 'Check that `docker version` reaches that engine.',
   elsewhere: (endpoint: string) =>
     `The container engine at ${endpoint} is on another computer. Faultline uses such an engine only if you name it.`,
-  nameIt: (name: string) => `To use it, set FAULTLINE_ENGINE=${name}`,
+  nameIt: (name: string) => `To use it, set \`FAULTLINE_ENGINE=${name}\`.`,
   unknownContext: (name: string) => `Docker has no context named “${name}”.`,
   listContexts: '`docker context ls` lists the contexts. An endpoint begins with unix://, tcp:// or ssh://.',
   tooOld: (name: string, version: string) => `${name} ${version} is too old.`,
@@ -32,4 +32,15 @@ export const containerEngine = {
   remoteFiles: (file: string) =>
     `${file} includes a file from a Git repository or a registry. Faultline doesn’t fetch such files.`,
   copyRemoteFiles: 'Download that file, and include it by its path.',
+
+  doctor: {
+    engine: 'container engine',
+    image: 'stand-in image',
+    Docker: (version: string, endpoint: string) => `Docker ${version} (${endpoint})`,
+    Podman: (version: string, endpoint: string) => `Podman ${version} (${endpoint})`,
+    optional: 'Only compose projects need it.',
+    pulled: (image: string) =>
+      `The first run of a compose project pulls ${image}. Without a registry, set FAULTLINE_STAND_IN_IMAGE to another image that has Node.`,
+    containers: (services: readonly string[]) => `containers for ${services.join(', ')}`,
+  },
 }

@@ -258,11 +258,11 @@ export const help = {
     },
     doctor: {
       summary: 'check whether experiments can run here, and how to get what is missing',
-      argument: 'a description: also look for its programs, and those of its parts',
+      argument: 'a description or a compose file: also look for what it needs',
       smoke: 'test the installation: open the window, run for five seconds, and print one line of JSON',
       report: 'also write versions, checks and the last errors into a file for a bug report, without your data',
     },
-    clean: { summary: 'clean up after a killed engine, without touching runs in progress' },
+    clean: { summary: 'clean up after a killed engine, and remove the images that Faultline has built' },
     completion: {
       summary: 'set up Tab completion for verbs, options, plans and runs',
       bash: 'add `source <(faultline completion bash)` to ~/.bashrc',

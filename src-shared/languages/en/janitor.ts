@@ -13,6 +13,7 @@ export const janitor = {
     container: 'container',
     network: 'network',
     volume: 'volume',
+    image: 'image',
     'container engine': 'container engine',
   },
   unrecorded: 'unrecorded process',

@@ -246,11 +246,11 @@ export const help: typeof en.help = {
     },
     doctor: {
       summary: '检查本机能否做实验，以及怎样补齐缺少的组件',
-      argument: '描述文件：同时查找它和它的组件所需的程序',
+      argument: '描述文件或 Compose 文件：同时查找它所需的程序',
       smoke: '验证安装：打开窗口，运行 5 秒，并输出一行 JSON',
       report: '同时把版本、检查结果和最近的错误写入一个文件，用于报告问题，不含你的数据',
     },
-    clean: { summary: '清理引擎被强行结束后的残留，不影响正在进行的运行' },
+    clean: { summary: '清理引擎被强行结束后的残留，并删除 Faultline 构建的镜像' },
     completion: {
       summary: '配置 Tab 补全：子命令、选项、计划和运行',
       bash: '把 `source <(faultline completion bash)` 加到 ~/.bashrc',

@@ -13,6 +13,7 @@ export const janitor: typeof en.janitor = {
     container: '容器',
     network: '网络',
     volume: '卷',
+    image: '镜像',
     'container engine': '容器引擎',
   },
   unrecorded: '未登记的进程',

@@ -19,7 +19,7 @@ const programs = {
 const name = process.argv[2]
 process.on('SIGTERM', () => process.exit(0)) // the first process of a container ignores it otherwise
 await programs[name]()
-console.log(`${name} has started`)
+process.stdout.write(`${name} has started\n`)
 
 function serve(port, answer) {
   createServer(async (request, response) => {

@@ -8,7 +8,7 @@ import type { ResolvedProject } from '@shared/system/compose/resolved'
 import { z } from 'zod'
 import { runCompose } from '../../../../containers/compose'
 import { type Engine, findEngine, ignoring, STAND_IN_IMAGE } from '../../../../containers/engine'
-import { IMAGE_LABELS } from '../../../../containers/labels'
+import { IMAGE_LABELS, IMAGE_PREFIX } from '../../../../containers/labels'
 import { type ImagePlan, planImages } from './image-plan'
 import { type Composing, type UserProject, userProjectOf } from './user-project'
 
@@ -48,7 +48,7 @@ export async function provideImages(configured: Composing, options: ImageOptions
   if (!configured.description.compose) return null
   const [engine, user] = [await findEngine(), userProjectOf(configured)]
   const id = `${user.project.name.replace(/[^a-z\d]+/g, '-')}-${hashOf(user.files).slice(0, 8)}`.replace('--', '-')
-  const marks = { repository: `localhost/faultline/${id}`, labels: { ...IMAGE_LABELS, [PROJECT_LABEL]: id } }
+  const marks = { repository: IMAGE_PREFIX + id, labels: { ...IMAGE_LABELS, [PROJECT_LABEL]: id } }
   const plan = planImages(user.project, user.keys, marks)
   const known = hashOf([engine.endpoint, plan])
   if (!provided.has(known)) {
