@@ -7,6 +7,7 @@ import { stringify } from 'yaml'
 import { z } from 'zod'
 import { Engine, findEngine, ignoring } from '../../src-main/containers/engine'
 import { IMAGE_LABELS, IMAGE_PREFIX, labelsOf } from '../../src-main/containers/labels'
+import { jsonLinesOf } from '../../src-main/containers/streams'
 import { Lab } from '../../src-main/engine/lab'
 import { dataFolder } from '../../src-main/engine/processes/paths'
 import { BASE_IMAGE } from '../container-engine/images.mjs'
@@ -62,12 +63,12 @@ describe('a lab', () => {
 
   it('whose process is killed while Compose creates its containers leaves nothing', async () => {
     const before = await withForeignThings()
-    const service = { image: BASE_IMAGE, command: ['sleep', '600'], volumes: ['/anonymous'], deploy: { replicas: 3 } }
+    const service = { image: BASE_IMAGE, command: ['sleep', '600'], volumes: ['/anonymous'], deploy: { replicas: 5 } }
     const services = Object.fromEntries(Array.from({ length: 6 }, (_, index) => [`s${index}`, service]))
+    const events = await engine.stream('GET', '/events', { query: { filters: { type: ['container'] } } })
     const going = sandbox.start(['system', 'try', sandbox.file('compose.yaml', stringify({ services })), '--trust'])
-    const isCreating = async () => (await namesWith(engine)).containers.length > before.containers.length
-    await until('the first container exists', async () => going.child.exitCode !== null || (await isCreating()))
-    expect(sandbox.byEntry('--project-name'), going.stderr()).not.toEqual([])
+    for await (const _ of jsonLinesOf(events, z.object({ Action: z.literal('create') }))) break
+    expect(sandbox.byEntry('--project-name')).not.toEqual([])
     going.child.kill('SIGKILL')
     await until('the janitor has ended', () => sandbox.processes().length === 0)
     expect(sandbox.labFolders()).toEqual([])

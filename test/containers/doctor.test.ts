@@ -18,7 +18,7 @@ it('finds the engine, Compose and the containers of a project, and says that a m
     code: 0,
     checks: {
       'container engine': { ok: true, found: `${name} ${version} (${endpoint})` },
-      Compose: { ok: true, found: expect.stringMatching(/^\d+\.\d+/) },
+      Compose: { ok: true, found: expect.stringMatching(/compose\)$/) },
       'stand-in image': { ok: true, found: null, remedy: expect.stringContaining('pulls localhost/absent') },
       [SHOP]: { ok: true, found: expect.stringMatching(/^containers for .*web/) },
     },

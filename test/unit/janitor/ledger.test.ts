@@ -39,6 +39,13 @@ describe('ledger', () => {
     expect(readLedger(dir)).toMatchObject({ processes: [], leases: [] })
   })
 
+  it('lists the container engines of a lab, and none for the ledger of an earlier version', () => {
+    const record = { type: 'container-engine', lab: 'lab-1', address: { endpoint: 'unix:///engine.sock' } }
+    const earlier = `${JSON.stringify(started(11, 'n1'))}\n`
+    expect(outstanding(earlier)).toMatchObject({ engines: [], unreadable: 0 })
+    expect(outstanding(`${earlier}${JSON.stringify(record)}\n`).engines).toEqual([record])
+  })
+
   it('ignores a torn last line, and removes it before the next record', () => {
     const whole = `${JSON.stringify(started(11, 'n1'))}\n`
     const torn = `${JSON.stringify(started(12, 'n2'))}\n`
