@@ -23,7 +23,10 @@ export interface Project {
   services: ProjectService[]
 }
 
-export interface ProjectService extends Pick<Container, 'image' | 'ports' | 'dependsOn' | 'replicas'> {
+export interface ProjectService extends Pick<
+  Container,
+  'image' | 'ports' | 'dependsOn' | 'replicas' | 'startPeriodMs'
+> {
   key: string
   /** those without a secret */
   variables: Record<string, string>
@@ -46,7 +49,7 @@ export function servicesIn(resolved: ResolvedProject, secrets: ProjectSecrets): 
   const keyOfHost = new Map(project.flatMap(({ name, hosts }) => hosts.map((host) => [host, name] as const)))
   const networks = new Map(project.map(({ name }) => [name, networkKeysOf(resolved, name)]))
   return project.map((container) => {
-    const { name: key, image, ports, dependsOn, replicas, environment, entrypoint, command } = container
+    const { name: key, image, ports, dependsOn, replicas, startPeriodMs, environment, entrypoint, command } = container
     const variables = Object.entries(environment)
     const secretVariables = variables.filter(([name, value]) => secrets.areIn(name, value)).map(([name]) => name)
     const texts = [...Object.values(environment), ...(entrypoint ?? []), ...(command ?? [])]
@@ -61,6 +64,7 @@ export function servicesIn(resolved: ResolvedProject, secrets: ProjectSecrets): 
       ports,
       dependsOn,
       replicas,
+      startPeriodMs,
       variables: Object.fromEntries(variables.filter(([name]) => !secretVariables.includes(name))),
       secretVariables,
       neighbours: neighbours.map(({ name }) => name),

@@ -3,6 +3,7 @@
  * `docker compose config --format json` prints, and `../draft/compose/resolve.ts` produces the same form.
  */
 import { z } from 'zod'
+import { parseDuration } from '../../plan/reading/units'
 import { pathIn } from '../draft/paths'
 import type { Variables } from '../draft/variables'
 import { ownerOf } from './isolation'
@@ -27,6 +28,8 @@ export interface Container {
   ports: { target: number; published: number | null }[]
   dependsOn: { name: string; mustComplete: boolean }[]
   healthcheck: string[]
+  /** the `start_period` of its health check */
+  startPeriodMs: number
   replicas: number
   /** files and folders of this computer, from `volumes`, `configs` and `secrets` */
   mounts: Mount[]
@@ -83,7 +86,7 @@ const keys = {
   ports: listOf(z.object({ target: text, published: maybe, protocol: maybe })),
   expose: listOf(text),
   depends_on: mapOf(z.object({ condition: maybe }).nullable()),
-  healthcheck: z.object({ test: listOf(text) }).nullish(),
+  healthcheck: z.object({ test: listOf(text), start_period: maybe }).nullish(),
   deploy: z.object({ replicas: maybe }).nullish(),
   scale: maybe,
   volumes: listOf(z.object({ type: maybe, source: maybe, target: text })),
@@ -113,6 +116,7 @@ export function projectOf(json: unknown): { project: ComposeProject } | { invali
 function containerOf(name: string, service: Service, whole: Resolved, linkedAs: readonly string[]): Container {
   const aliases = Object.values(service.networks).flatMap((network) => network?.aliases ?? [])
   const hosts = [name, service.container_name, service.hostname, ...aliases, ...linkedAs]
+  const startPeriod = parseDuration(service.healthcheck?.start_period ?? '')
   return {
     name,
     image: service.image || null,
@@ -126,6 +130,7 @@ function containerOf(name: string, service: Service, whole: Resolved, linkedAs: 
     ports: portsOf(service),
     dependsOn: dependenciesOf(service),
     healthcheck: service.healthcheck?.test ?? [],
+    startPeriodMs: startPeriod.ok ? startPeriod.value : 0,
     replicas: numberIn(service.deploy?.replicas ?? service.scale) ?? 1,
     mounts: mountsOf(service, whole),
     otherKeys: Object.keys(service)

@@ -30,6 +30,8 @@ const say = message.composed.read
 /** Debuggers of Node, Java, Python, Go and PHP listen here, so these are never the main port of a service that has another. */
 const DEBUG_PORTS = [9229, 9230, 5005, 5678, 2345, 40_000, 9003]
 const HTTP_PORT = 80
+/** Each run begins with empty volumes, and a database may take minutes to fill its own. */
+const READY_WITHIN_MS = 180_000
 
 /** Reads `compose`. Returns null after reporting a problem. */
 export function readProject(root: PlanMap, parts: Parts): DescribedProject | null {
@@ -201,7 +203,9 @@ export class DescribedProject implements Containers {
     }
     const env = { ...Object.fromEntries(variables), ...description.env }
     const nodes = replicaIds(name, replicas)
-    return { ...service, replicas, port: null, composed, description: { ...description, nodes, env } }
+    const isLimited = map.has('readyWithin') || this.root.has('readyWithin')
+    const readyWithinMs = isLimited ? description.readyWithinMs : READY_WITHIN_MS + own.startPeriodMs
+    return { ...service, replicas, port: null, composed, description: { ...description, nodes, env, readyWithinMs } }
   }
 
   /** A container that the description calls or asks needs a port before the first survey. */

@@ -218,10 +218,10 @@ export class Described implements System<WatchedNode> {
     }
   }
 
-  /** A container gets its lookout now, so that its start costs nothing in the measured time. */
   private async isServing(node: NodeProcess): Promise<boolean> {
     const { id } = node
-    if (isContainer(sceneOf(this.scenes, id).service)) await this.containers!.lookouts.prepare(node)
+    const { service } = sceneOf(this.scenes, id)
+    if (isContainer(service) && !(await this.containers!.isServing(node, service!))) return false
     return this.clients.isServing(id, this.roles.leads(id))
   }
 

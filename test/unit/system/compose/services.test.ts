@@ -55,6 +55,13 @@ describe('before a survey', () => {
     expect(requestsOf(read('', services).description)).toEqual(['web /', 'admin /'])
   })
 
+  test('a container has three minutes and its start period to become ready, unless the description sets a limit', () => {
+    const project = { web: { image: 'x' }, db: { image: 'x', healthcheck: { start_period: '1m30s' } } }
+    const limitsOf = (text) => byName(read(text, project).description, ({ description }) => description.readyWithinMs)
+    expect(limitsOf('')).toEqual({ web: 180_000, db: 270_000 })
+    expect(limitsOf('readyWithin: 10s\nservices: { db: { readyWithin: 20s } }')).toEqual({ web: 10_000, db: 20_000 })
+  })
+
   test('services whose names become the same stay apart', () => {
     const { description } = read('', { 'a-b': { image: 'x' }, a_b: { image: 'x' }, client: { image: 'x' } })
     expect(description.nodes).toEqual(['a_b', 'a_b_2', 'client_service'])

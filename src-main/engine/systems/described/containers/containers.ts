@@ -2,11 +2,13 @@
 import { errorText } from '@shared/failure'
 import { message } from '@shared/languages/message'
 import type { Text } from '@shared/languages/text'
+import type { Service } from '@shared/system/description'
 import type { Scene } from '@shared/system/texts/placeholders'
 import type { Configured } from '@shared/system/texts/scenes'
 import { findEngine } from '../../../../containers/engine'
 import type { NodeProcess } from '../../../cluster/node-process'
 import type { ClusterContext } from '../../../cluster/system'
+import { isAccepting } from '../../../processes/ports'
 import type { FollowedOrder } from '../../../relay/tap/messages'
 import { Container } from './container'
 import { ContainerRunner } from './container-runner'
@@ -57,6 +59,15 @@ export class Containers {
 
   createRunner(node: NodeProcess): ContainerRunner {
     return this.runnerOf(node.id, () => this.cluster.clientPortChanged(node, false))
+  }
+
+  /**
+   * Whether a container that has been ready still listens: the image of a database may run a first server while it
+   * initializes. The container also gets its lookout now, whose start then costs nothing in the measured time.
+   */
+  async isServing(node: NodeProcess, { kind }: Service): Promise<boolean> {
+    await this.lookouts.prepare(node)
+    return kind !== 'server' || isAccepting(node.http)
   }
 
   runStep({ service, description }: Scene): Promise<void> {

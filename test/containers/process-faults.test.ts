@@ -1,0 +1,210 @@
+/** Holds what a run says about containers against what they printed themselves. */
+import { copyFileSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import type { Report } from '@shared/run/report'
+import { findEngine } from '../../src-main/containers/engine'
+import { inRoot } from '../../src-main/setup/places.mjs'
+import { BASE_IMAGE } from '../container-engine/images.mjs'
+import { isServed, request, Sandbox } from '../integration/engine/command-line'
+import { until } from '../until'
+import { namesWith } from './things'
+
+const sandbox = new Sandbox()
+const engine = await findEngine()
+copyFileSync(inRoot('test', 'services', 'heartbeat.mjs'), join(sandbox.dir, 'heartbeat.mjs'))
+afterAll(() => sandbox.close())
+
+/** Writes a compose file whose services all run `heartbeat.mjs`, and a description of it. */
+function describeProject(name: string, services: Record<string, object>, description: object = {}): string {
+  const common = { image: BASE_IMAGE, command: 'node /heartbeat.mjs', volumes: ['./heartbeat.mjs:/heartbeat.mjs:ro'] }
+  const all = Object.entries(services).map(([key, service]) => [key, { ...common, ...service }])
+  sandbox.file(`${name}.compose.yaml`, JSON.stringify({ services: Object.fromEntries(all) }))
+  return sandbox.file(
+    `${name}.yaml`,
+    JSON.stringify({ system: 1, name, compose: `./${name}.compose.yaml`, ...description }),
+  )
+}
+
+describe('in a run', () => {
+  const PLAN = `faultline: 1
+title: t
+cluster: { system: ./hearts.yaml }
+load: { rate: 10/s }
+phases: { warmup: 1s, baseline: 1s, faults: 10s, recovery: 1s, hold: 1s }
+timeline:
+  - { id: crash, at: 0s, for: 1500ms, fault: crash, target: app }
+  - { id: pause, at: 0s, for: 1s, fault: pause, target: deaf }
+  - { id: restart, at: 2s, for: 4s, fault: restart, target: deaf, down: 500ms }
+  - { id: loop, at: 7s, for: 3s, fault: crash-loop, target: deaf, period: 2s, up: 1500ms }
+  - { id: rolling, at: 0s, for: 7s, fault: rolling-restart, target: pair, down: 100ms }
+  - { id: scale, at: 7s, for: 3s, fault: scale, target: pair, to: 3 }
+`
+  let report: Report
+  let summary: string
+
+  beforeAll(async () => {
+    const healthcheck = { test: 'test -f /tmp/warm', interval: '1h' }
+    describeProject(
+      'hearts',
+      {
+        app: {
+          environment: { PORT: 8080, WARM_AFTER_MS: 700, EXITS: '{ "1": 0, "3": 2500 }' },
+          restart: 'always',
+          healthcheck,
+        },
+        deaf: { stop_grace_period: '1s' },
+        pair: { environment: { PORT: 8080, STOPS_ON: 'SIGUSR2' }, stop_signal: 'SIGUSR2', deploy: { replicas: 2 } },
+        steady: { tty: true, logging: { driver: 'none' } },
+      },
+      {
+        services: {
+          app: { port: 8080, speaks: 'http' },
+          pair: { port: 8080, speaks: 'http' },
+          steady: { ready: { logs: '^start 1 0 \\d+$' } },
+        },
+        requests: { home: { to: 'app', http: 'GET /' } },
+      },
+    )
+    const { stdout, stderr } = await sandbox.run('run', sandbox.file('plan.yaml', PLAN), '--trust', '--json')
+    expect(stdout, stderr).toContain('"COMPLETED"')
+    report = JSON.parse(stdout) as Report
+    summary = (await sandbox.run('show', report.run)).stdout.replaceAll(/\s+/g, ' ')
+  }, 180_000)
+
+  /** Returns the lines of a node's stored log, with their times since the start of the load. */
+  const linesOf = (node: string) =>
+    readFileSync(join(sandbox.data, 'runs', report.run, 'logs', `${node}.log`), 'utf8')
+      .trim()
+      .split('\n')
+      .map((line) => line.trim().split(' '))
+      .map(([what, life, number, wallMs]) => ({
+        what,
+        life: Number(life),
+        number: Number(number),
+        ms: Number(wallMs) - Date.parse(report.load_start!),
+      }))
+  const msOf = (node: string, life: number, what: string): number =>
+    linesOf(node).findLast((line) => line.life === life && line.what === what)!.ms
+  const faultOf = (id: string) => report.faults.find((fault) => fault.id === id)!
+  const exitsOf = (node: string) =>
+    report
+      .service_facts!.flatMap((group) => group.facts)
+      .filter((fact) => fact.kind === 'exited' && fact.node === node)
+      .toSorted((a, b) => a.at_ms - b.at_ms)
+  /** Within 500 ms: on a busy machine, a service prints its last line some time before it ends. */
+  const near = (ms: number): unknown => expect.closeTo(ms, -3)
+
+  it('a crash is dated by the end of the container, which stays down in spite of restart: always', () => {
+    const { effective_ms, undone_ms } = faultOf('crash')
+    expect(effective_ms).toEqual(near(msOf('app', 2, 'beat')))
+    expect(exitsOf('app')[0]).toMatchObject({ at_ms: effective_ms, signal: 'SIGKILL', by_lab: true })
+    expect(undone_ms).toBeGreaterThan(3_500)
+    expect(msOf('app', 3, 'start')).toBeGreaterThan(undone_ms!)
+  })
+
+  it('the policy brings back a container that exits by itself, at the start too, and the exit is reported', () => {
+    expect(msOf('app', 1, 'exit')).toBeLessThan(0)
+    const [, own] = exitsOf('app')
+    expect(own).toMatchObject({ at_ms: near(msOf('app', 3, 'exit')), code: 3, by_lab: false })
+    expect(own!.back_ms).toBeGreaterThan(msOf('app', 4, 'start'))
+  })
+
+  it('a container is ready when its health check passes, whatever its interval is', () => {
+    expect(msOf('app', 2, 'warm')).toBeLessThan(0)
+    expect(exitsOf('app')[0]!.back_ms).toBeGreaterThan(msOf('app', 3, 'warm'))
+  })
+
+  it('a pause lasts from the last beat before it to the first one after it', () => {
+    const beats = linesOf('deaf').filter(({ life }) => life === 1)
+    const gapsMs = beats.slice(1).map(({ ms }, at) => ms - beats[at]!.ms)
+    const longest = gapsMs.indexOf(Math.max(...gapsMs))
+    expect(faultOf('pause')).toMatchObject({
+      effective_ms: near(beats[longest]!.ms),
+      undone_ms: near(beats[longest + 1]!.ms),
+    })
+  })
+
+  it('a container that ignores its stop signal is killed after its grace period, and the summary says so', () => {
+    expect(report.forced_stops).toEqual([
+      { fault: 'restart', node: 'deaf', reason: 'grace', after_ms: 1_000, stop_signal: 'SIGTERM' },
+    ])
+    expect(faultOf('restart').effective_ms).toEqual(near(msOf('deaf', 1, 'beat')))
+    expect(summary).toContain('Check that the application gets and handles SIGTERM.')
+  })
+
+  it('a crash loop kills each start', () => {
+    expect(exitsOf('deaf').map(({ at_ms }) => at_ms)).toEqual([
+      expect.any(Number),
+      faultOf('loop').effective_ms,
+      expect.any(Number),
+    ])
+    expect(faultOf('loop').effective_ms).toEqual(near(msOf('deaf', 2, 'beat')))
+  })
+
+  it('a rolling restart stops one replica after the other with its stop signal, and scale adds one', () => {
+    for (const node of ['pair1', 'pair2', 'pair3'])
+      expect(exitsOf(node)).toMatchObject([{ at_ms: near(msOf(node, 1, 'stop')), code: 0, by_lab: true }])
+    expect(msOf('pair2', 1, 'stop')).toBeGreaterThan(msOf('pair1', 2, 'start'))
+    expect(msOf('pair3', 1, 'start')).toBeGreaterThan(faultOf('scale').effective_ms!)
+  })
+
+  it('a container without a fault starts once, and is measured', () => {
+    expect(exitsOf('steady')).toEqual([])
+    expect(linesOf('steady').filter(({ what }) => what !== 'beat')).toMatchObject([{ what: 'start' }])
+    const { cores_mean, rss_bytes_max } = report.cpu.find(({ process }) => process === 'steady')!
+    expect(cores_mean).toBeGreaterThan(0)
+    expect(rss_bytes_max).toBeGreaterThan(2 ** 20)
+  })
+
+  it.each(['app', 'deaf', 'pair1', 'steady'])('the log of %s has each line of each start once', (node) => {
+    for (const lines of Map.groupBy(linesOf(node), ({ life }) => life).values())
+      expect(lines.map(({ number }) => number)).toEqual(lines.map((_, at) => at))
+  })
+})
+
+it('up serves a local process beside a container, takes signals in any state, and leaves nothing', async () => {
+  const before = await namesWith(engine)
+  sandbox.file(
+    'front.mjs',
+    `import { createServer } from 'node:http'
+createServer((_, response) =>
+  fetch(process.env.BACK).then((answer) => answer.text(), () => 'down').then((text) => response.end(text)),
+).listen(process.env.PORT, '127.0.0.1')`,
+  )
+  const file = describeProject(
+    'mixed',
+    { back: { environment: { PORT: 8080 } } },
+    {
+      services: {
+        back: { port: 8080, speaks: 'http' },
+        front: { run: 'node front.mjs', env: { BACK: 'http://${back}' } },
+      },
+      requests: { home: { to: 'front', http: 'GET /' } },
+    },
+  )
+  const plan = sandbox.file('up.yaml', `faultline: 1\ntitle: t\ncluster: { system: ${file} }\n`)
+  const { going, line } = await sandbox.up('--plan', plan, '--trust')
+  const [back, front] = ['back', 'front'].map((id) => line.nodes.find((node) => node.id === id)!)
+  const answer = async (): Promise<string> => (await fetch(front!.client)).text()
+  const call = (name: string) =>
+    request('POST', `${line.admin}/nodes/back/calls/${name}`, '', { authorization: `Bearer ${line.token}` })
+  expect([back!.pid, typeof front!.pid]).toEqual([null, 'number'])
+  expect(await answer()).toBe('ok')
+
+  await call('SIGSTOP')
+  await call('SIGKILL')
+  await until('the paused container is dead', async () => !(await isServed(back!.http)))
+  expect(await answer()).toBe('down')
+  const starting = call('START')
+  await until('it is starting', async () => (await call('SIGSTOP')).status === 200)
+  await call('SIGKILL')
+  await starting
+  expect(await call('START')).toMatchObject({ status: 200 })
+  await until('it serves again', async () => (await answer()) === 'ok')
+
+  going.child.kill('SIGINT')
+  expect(await going.ended).toMatchObject({ code: 0 })
+  expect(await namesWith(engine)).toEqual(before)
+  expect(sandbox.leftovers()).toEqual({ processes: [], labs: [] })
+}, 120_000)
