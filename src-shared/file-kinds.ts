@@ -67,7 +67,7 @@ const isCompose = ({ text, top }: Sample): boolean =>
 const PLAN_KEYS = ['cluster', 'load', 'phases', 'timeline']
 const OTHER_KEYS = ['system', 'target', 'apiVersion', 'faults', 'client', 'run']
 
-/** Faultline's own files, and the journals that it reads. The first match counts. */
+/** Faultline's own files, and the journals and compose files that it reads. The first match counts. */
 const ownKinds: readonly FileKind[] = [
   {
     name: message.reading.kinds.result,
@@ -135,6 +135,13 @@ const ownKinds: readonly FileKind[] = [
     advice: message.reading.advice.exportCluster,
     page: 'beyond',
   },
+  {
+    name: message.reading.kinds.compose,
+    is: isCompose,
+    advice: message.reading.advice.checkProject,
+    adviceFor: { description: message.reading.advice.nameProject },
+    page: 'services',
+  },
 ]
 
 /** Files of other tools. The first match counts. */
@@ -167,12 +174,6 @@ const foreignKinds: readonly FileKind[] = [
       target: message.reading.advice.exportAgain,
     },
     page: 'systems',
-  },
-  {
-    name: message.reading.kinds.compose,
-    is: isCompose,
-    advice: message.reading.advice.draft,
-    page: 'services',
   },
   {
     name: message.reading.kinds.chaosToolkit,

@@ -94,3 +94,12 @@ run: { NAME: a }
 ready: GET /
 client: { program: a }
 requests: { NAME1: GET /, NAME2: {} }
+---
+system: 1
+compose: a
+---
+system: 1
+compose: { files: a, profiles: a, without: NAME2, empty: a }
+---
+system: 1
+compose: { files: [a], profiles: [a], without: [NAME2], empty: [a] }

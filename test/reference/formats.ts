@@ -5,8 +5,11 @@ import { faultKinds } from '@shared/plan/faults'
 import { wholeOutlineOf } from '@shared/plan/parse'
 import { SYSTEMS } from '@shared/plan/plan'
 import { helpOfKey as helpInPlan } from '@shared/plan/reading/key-help'
+import { servicesIn } from '@shared/system/compose/found'
+import { ProjectSecrets } from '@shared/system/compose/secrets'
 import { helpOfKey as helpInDescription } from '@shared/system/editing/key-help'
 import { outlineOfDescription } from '@shared/system/parse'
+import { withOwnParts } from '@shared/system/sections/parts'
 import { SHIPPED_SYSTEMS } from '@shared/system/shipped'
 import { shippedParts } from '../../src-main/engine/plans'
 import { inRoot } from '../../src-main/setup/places.mjs'
@@ -95,15 +98,25 @@ const readyRemarks = (path: string): Record<string, Remark> => ({
 
 const DELAY: Remark = { type: ['duration, or a setting', TEXT], initial: '`0s`' }
 
+/** The project of the specimens. */
+const resolved = { name: 'a', services: { NAME1: { image: 'a', expose: ['1'] }, NAME2: { image: 'a' } } }
+const services = servicesIn(resolved, new ProjectSecrets(resolved))
+const withProject = withOwnParts(
+  shippedParts,
+  () => null,
+  ({ files }) => ({ project: { name: 'a', files, version: '', services } }),
+)
+
 const descriptions: Format = {
   specimens: 'descriptions.yaml',
-  read: (text) => outlineOfDescription(text, shippedParts)!.source,
+  read: (text) => outlineOfDescription(text, withProject)!.source,
   helpOf: helpInDescription,
   remarks: {
     '': { ignored: '^x-' },
     system: VERSION,
-    ports: { initial: 'required without `services`' },
-    run: { initial: 'required without `services`' },
+    name: { unless: 'compose', initial: 'required without `compose`, else the name of the project' },
+    ports: { initial: 'required without `services` and `compose`' },
+    run: { initial: 'required without `services` and `compose`' },
     'rules.is': { initial: 'required' },
     'values.NAME.join': { initial: '`,`' },
     'offers.NAME.join': { initial: '`,`' },
@@ -120,7 +133,7 @@ const descriptions: Format = {
     'services.NAME.use': { type: [`${choices(parts)}, or a path`, { anyOf: [{ enum: parts }, FILE] }] },
     'services.NAME.settings': { ...SETTINGS, initial: 'those of the part' },
     'services.NAME.cwd': { initial: '`.`' },
-    'services.NAME.port': { initial: 'a free port' },
+    'services.NAME.port': { initial: 'a free port; for a container, the one that it listens on' },
     'services.NAME.speaks': { initial: '`http` if it is called or checked over HTTP, otherwise `tcp`' },
     'services.NAME.readyWithin': { initial: 'that of the description' },
     'services.NAME.delay': DELAY,

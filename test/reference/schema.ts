@@ -73,12 +73,14 @@ function alternativesOf(shape: Shape): object[] {
 function mapSchema({ keys, required, ignored, isFault }: Shape): Schema {
   const own = [...keys].filter(([key]) => key !== NAME)
   const named = keys.get(NAME)
+  const either = own.flatMap(([key, { unless }]) => (unless ? [{ required: [key] }, { required: [unless] }] : []))
   const parameters = faultKinds.flatMap((fault) => Object.keys(fault.parameters))
   const skipped = [MERGE_KEY, ...(ignored ? [ignored] : []), ...(isFault ? [oneOf(parameters)] : [])]
   return {
     type: 'object',
     ...(own.length > 0 && { properties: Object.fromEntries(own.map(([key, shape]) => [key, keySchema(shape)])) }),
     ...(required!.length > 0 && { required }),
+    ...(either.length > 0 && { anyOf: either }),
     patternProperties: { [skipped.join('|')]: {} },
     additionalProperties: named ? keySchema(named) : false,
     ...(isFault && { allOf: [{ $ref: '#/definitions/parameters' }] }),

@@ -25,6 +25,8 @@ export interface Remark {
   type?: [words: string, schema: object]
   /** a default that depends on other values, or that the reader applies itself */
   initial?: string
+  /** it is required unless the map has this other key */
+  unless?: string
   /** a pattern for further keys of the map, which the reader skips */
   ignored?: string
   /** whether the map is a fault, and so also has the parameters of that fault */

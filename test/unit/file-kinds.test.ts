@@ -17,9 +17,6 @@ const WANTED: Wanted[] = ['plan', 'description', 'target', 'history', 'journal',
 const written = (...path: string[]): string => readFileSync(inRoot('test/unit/output/earlier', ...path), 'utf8')
 
 const foreign: [name: string, text: string][] = [
-  ['a Docker Compose file', 'name: shop\nservices:\n  db:\n    image: postgres:${TAG}\n'],
-  ['a Docker Compose file', 'x-node: &node { build: . }\nservices: { a: *node }\n'],
-  ['a Docker Compose file', 'x-node: &node { image: etcd }\nservices:\n  a:\n    <<: *node\n'],
   ['a Chaos Mesh experiment', 'kind: PodChaos\napiVersion: chaos-mesh.org/v1alpha1\nspec: { action: pod-kill }\n'],
   [
     'a Chaos Mesh experiment',
@@ -72,6 +69,14 @@ const own: [name: string, wanted: Wanted | null, text: string][] = [
   ['a journal of faults', 'journal', '{"items":[{"apiVersion":"chaos-mesh.org/v1alpha1","kind":"WorkflowNode"}]}'],
   ['a journal of faults', 'journal', '{"apiVersion":"v1","kind":"List","items":[]}'],
   ['a journal of faults', 'journal', '{"apiVersion":"v1","kind":"List","items":[{"spec":{"templateName":"a"}}]}'],
+  ['a Docker Compose file', null, 'name: shop\nservices:\n  db:\n    image: postgres:${TAG}\n'],
+  ['a Docker Compose file', null, 'x-node: &node { build: . }\nservices: { a: *node }\n'],
+  ['a Docker Compose file', null, 'x-node: &node { image: etcd }\nservices:\n  a:\n    <<: *node\n'],
+  [
+    'a Docker Compose file',
+    null,
+    `x-a: &a { image: a }\nservices:\n  db:\n    image: b\n${Array.from({ length: 200 }, (_, i) => `  s${i}: *a\n`).join('')}`,
+  ],
   ['a saved baseline', 'baseline', '{"baseline":1,"plans":[]}'],
   ['the output of `faultline up`', 'cluster', '{"nodes":[],"admin":"","token":""}'],
   ['the result of a run', null, written('run', 'report.json')],
@@ -118,7 +123,7 @@ it('a plan or description that ships is not taken for something else when its ve
 })
 
 describe('the sentence is all that is said about', () => {
-  const COMPOSE = foreign[0]![1]
+  const COMPOSE = own.find(([name]) => name === 'a Docker Compose file')![2]
   const SENTENCE = 'this is a Docker Compose file'
   const saved = (text: string): string => {
     const file = join(newFolder(), 'given')

@@ -123,6 +123,12 @@ describe('the schema of descriptions', () => {
     expect(errorsOf(text)).toEqual([])
   })
 
+  it('accepts a compose project without a name and requests, and knows the keys of its map', () => {
+    expect(errorsOf('system: 1\ncompose: ./compose.yaml\nservices: { web: { replicas: 2, calls: [db] } }')).toEqual([])
+    expect(errorsOf('system: 1\ncompose: { files: [a.yaml], profiles: jobs, without: [a], empty: [./b] }')).toEqual([])
+    expect(errorsOf('system: 1\ncompose: { file: a.yaml }').join('\n')).toContain('"file"')
+  })
+
   it.each([
     ['a misspelt section', system('run: a', 'GET /', 'setings: {}'), 'setings'],
     ['a key of a compose file', system('run: a, depends_on: [db]'), 'depends_on'],

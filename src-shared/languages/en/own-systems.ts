@@ -73,7 +73,7 @@ requests:
       env: 'environment variables; the placeholder of another service, such as ${db}, creates a link to it',
       ready: 'a request that succeeds once the service has started, e.g. GET /health',
       calls:
-        'a fixed port for each link, if the service already runs or has the port in its code, e.g. { db: 15432 }; or the services whose HTTPS host stands in its code, e.g. [api]',
+        'a fixed port for each link, if the service already runs or has the port in its code, e.g. { db: 15432 }; or the services whose HTTPS host stands in its code, or that a container calls, e.g. [api]',
       ports: 'names of further free ports: with [admin], write ${admin.port}',
       files: 'config files with placeholders, written to ${dir}',
       children: 'programs that the service starts, if a fault should name them',

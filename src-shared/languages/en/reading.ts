@@ -52,6 +52,8 @@ export const reading = {
     writeObjectives: 'write its objectives into the `slos` of a plan',
     writeContainers: 'write the command of each container into a system description',
     exportAgain: 'move it away, export again, and fill in the new target.yaml',
+    checkProject: 'check its services with `faultline checkup FILE`, or name it as `cluster.system` in a plan',
+    nameProject: 'name it under `compose` in a description',
     draft: 'draft a system description from it with `faultline new --from FILE`',
     exportExperiment:
       'write its faults into the `timeline` of a plan, which `faultline export PLAN` turns into an experiment',

@@ -52,6 +52,8 @@ export const reading: typeof en.reading = {
     writeObjectives: '请把其中的目标写进计划的 `slos`',
     writeContainers: '请把每个容器的命令写进系统描述',
     exportAgain: '请移走它，重新导出，再填写新的 target.yaml',
+    checkProject: '请用 `faultline checkup FILE` 检查其中的服务，或在计划中把它写为 `cluster.system`',
+    nameProject: '请在系统描述的 `compose` 下引用它',
     draft: '请用 `faultline new --from FILE` 根据它生成系统描述的草稿',
     exportExperiment: '请把其中的故障写进计划的 `timeline`，再用 `faultline export PLAN` 导出为实验',
     passJournal: '请传入 `chaos run` 生成的 journal.json',

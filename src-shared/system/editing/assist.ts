@@ -20,7 +20,7 @@ const { placeholders } = message.ownSystems.help
 
 export function completionsInDescription(text: string, offset: number, parts: Parts): Completions | null {
   const begun = /\$\{([\w.]*)$/.exec(text.slice(Math.max(0, offset - 80), offset))?.[1]
-  if (begun !== undefined) return placeholdersAt(text, offset - begun.length)
+  if (begun !== undefined) return placeholdersAt(text, offset - begun.length, parts)
   const valuesAt = (path: string, { source }: ReadText) => {
     const field = source.values.get(path)
     return field ? valuesOfField(field) : []
@@ -41,13 +41,14 @@ export function helpInDescription(text: string, offset: number, parts: Parts): H
 }
 
 /** Returns what can follow `${` in a service: the addresses of the others, its own values, and the settings. */
-function placeholdersAt(text: string, from: number): Completions | null {
+function placeholdersAt(text: string, from: number, parts: Parts): Completions | null {
   const document = readYaml(text)
   const [section, own] = ((document && pathAt(document, from)) ?? '').split('.')
   if (!document || section !== 'services') return null
   const hasAddress = (name: string): boolean =>
     document.getIn(['services', name, 'port']) !== 'none' && document.getIn(['services', name, 'once']) !== true
-  const links = keysOf(document, 'services')
+  const services = outlineOfDescription(text, parts)?.source.maps.get('services')?.known // with the containers
+  const links = (services ?? keysOf(document, 'services'))
     .filter((name) => name !== own && hasAddress(name))
     .flatMap((name): [string, Text][] => [
       [name, placeholders.address(name)],

@@ -137,6 +137,7 @@ function openServices(root: PlanMap, { settings }: Description, containers: read
   const names = all?.keys ?? []
   if (names.length + containers.length === 0 && !source.isBroken('services'))
     source.error('services', say.none, 'web: { run: node server.js }')
+  source.maps.set('services', { known: [...new Set([...names, ...containers])], present: names }) // for the editor
   if (names.length > SERVICES_MAX) source.error('services', say.tooMany(SERVICES_MAX))
   const maps = new Map(containers.map((name) => [name, new PlanMap(source, `services.${name}`)]))
   for (const name of names.slice(0, SERVICES_MAX)) {

@@ -23,14 +23,17 @@ export const SHOP = {
   jobs: { image: 'shop' },
 }
 
-/** @param more the lines after `compose` */
-export function read(more = '', services = SHOP, compose = './compose.yaml') {
+export function partsWith(services = SHOP) {
   const entries = Object.entries(services).map(([key, own]) => [key, { networks: { default: null }, ...own }])
   const resolved = { name: 'shop', services: Object.fromEntries(entries) }
   const found = servicesIn(resolved, new ProjectSecrets(resolved))
   const project = ({ files }) => ({ project: { name: 'shop', files, version: 'v1', services: found } })
-  const parts = withOwnParts(shippedParts, () => null, project)
-  const { description, problems } = parseDescription(`system: 1\ncompose: ${compose}\n${more}`, parts)
+  return withOwnParts(shippedParts, () => null, project)
+}
+
+/** @param more the lines after `compose` */
+export function read(more = '', services = SHOP, compose = './compose.yaml') {
+  const { description, problems } = parseDescription(`system: 1\ncompose: ${compose}\n${more}`, partsWith(services))
   return { description, problems: problems.map(({ message, suggestion }) => [`${message}`, suggestion]) }
 }
 

@@ -3,10 +3,11 @@ import { asDescription } from '@shared/system/compose/files'
 import { withLinksOf, withSurvey } from '@shared/system/compose/survey'
 import { changedVariablesOf } from '@shared/system/compose/variables'
 import { namedRequestsOf } from '@shared/system/description'
+import { completionsInDescription, helpInDescription } from '@shared/system/editing/assist'
 import { problemWith, withEnv } from '@shared/system/plan-env'
 import { scenesOf } from '@shared/system/texts/scenes'
 import { Secrets } from '@shared/system/texts/secrets'
-import { byName, callsOf, dependsOn, published, read, SHOP, SURVEY, surveyOf } from './projects'
+import { byName, callsOf, dependsOn, partsWith, published, read, SHOP, SURVEY, surveyOf } from './projects'
 
 const requestsOf = (description) => namedRequestsOf(description).map(({ to, http }) => `${to} ${http.path}`)
 
@@ -184,6 +185,23 @@ describe('entries of services', () => {
       OWN: '8080',
     })
     expect(byName(description).jobs.after).toEqual(['mail', 'cache'])
+  })
+})
+
+describe('the editor', () => {
+  const labelsAtEnd = (more, after = '') => {
+    const text = `system: 1\ncompose: ./compose.yaml\n${more}`
+    return completionsInDescription(text + after, text.length, partsWith()).options.map(({ label }) => label)
+  }
+
+  test('offers the containers as entries of services, and their addresses as placeholders', () => {
+    expect(labelsAtEnd('services:\n  web: {}\n  ')).toEqual(['my_api', 'db', 'migrate', 'jobs'])
+    expect(labelsAtEnd('services:\n  web:\n    env:\n      A: "${', '}"')).toContain('my_api.url')
+  })
+
+  test('explains the keys of compose', () => {
+    const text = 'system: 1\ncompose: { files: a.yaml, without: [jobs] }'
+    expect(`${helpInDescription(text, text.indexOf('without') + 1, partsWith()).text}`).toContain("don't start")
   })
 })
 
