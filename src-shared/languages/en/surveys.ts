@@ -50,7 +50,7 @@ export const surveys = {
     uncalled: (service: string) => `nothing has called ${service}, so a fault on it may reach nobody`,
     requestOrWithout: (service: string, key: string) =>
       `Add a request that needs ${service}, or leave it out with compose: { without: [${key}] }.`,
-    idle: (service: string) => `${service} listens on no port, and has called no service`,
+    idle: (service: string) => `${service} has called no service, and no service can call it`,
   },
 
   direct: {

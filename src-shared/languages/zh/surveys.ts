@@ -43,7 +43,7 @@ export const surveys: typeof en.surveys = {
     uncalled: (service) => `没有请求或服务调用过 ${service}，它上面的故障可能不起作用`,
     requestOrWithout: (service, key) =>
       `请添加一个会用到 ${service} 的请求，或用 compose: { without: [${key}] } 不启动它。`,
-    idle: (service) => `${service} 没有监听任何端口，也没有调用任何服务`,
+    idle: (service) => `${service} 没有调用任何服务，其他服务也无法调用它`,
   },
 
   direct: {

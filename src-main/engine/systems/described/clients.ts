@@ -1,7 +1,10 @@
 /** How clients use a described system: what the load generator gets, and the engine's own check that a node serves. */
+import { setTimeout as delay } from 'node:timers/promises'
 import type { Mixes } from '@shared/plan/load/workload'
 import type { PlanService } from '@shared/plan/plan'
+import { serviceOf } from '@shared/plan/topology/services'
 import { type DescribedClient, requestsOf } from '@shared/system/client/client'
+import { namedRequestsOf } from '@shared/system/description'
 import type { NamedClient, NamedWorkload } from '@shared/system/named/request'
 import { addressText } from '@shared/system/sections/addresses'
 import { fill, type Scene } from '@shared/system/texts/placeholders'
@@ -13,12 +16,14 @@ import { prepareNamed } from '../../../workload/named/prepare'
 import { programApi } from '../../../workload/program-api'
 import type { ClientAccess, ClusterContext } from '../../cluster/system'
 import type { Lab } from '../../lab'
+import { ask } from '../../processes/http'
 import { userProjectOf } from './containers/user-project'
 import { startable } from './nodes/commands'
 
 const ANSWER_WITHIN_MS = 1_000
 /** The generator's configuration has a limit, and a few certificates would exceed it. */
 const HANDED_CHARS_MAX = 4_000
+const [PAGE_WITHIN_MS, PAGE_EVERY_MS] = [5_000, 200]
 const PROBE = { key: 'faultline-ready', value: 'ready' }
 
 export class Clients implements ClientAccess {
@@ -27,6 +32,7 @@ export class Clients implements ClientAccess {
   /** the engine's own, one for each node */
   private readonly clients = new Map<string, Client>()
   private programs: ClientPrograms | undefined
+  private pagesUntilMs: number | undefined
 
   /** @param scene of the whole description */
   constructor(
@@ -49,8 +55,8 @@ export class Clients implements ClientAccess {
   get healthRequest(): string | null | undefined {
     const { client } = this.scene.description
     if (client.kind !== 'requests') return null
-    const { ask } = client.read ?? client.write
-    return ask.kind === 'text' ? fill(ask.send, this.scene, this.cluster.nodes[0]!.id, PROBE) : undefined
+    const { ask: asked } = client.read ?? client.write
+    return asked.kind === 'text' ? fill(asked.send, this.scene, this.cluster.nodes[0]!.id, PROBE) : undefined
   }
 
   /**
@@ -58,7 +64,8 @@ export class Clients implements ClientAccess {
    * have effects, so with them `ready` has to be enough.
    */
   async isServing(id: string, leads: boolean): Promise<boolean> {
-    const { client } = this.scene.description
+    const { client, compose } = this.scene.description
+    if (compose && !compose.hasOwnRequests) return this.servesPage(id)
     if (client.kind === 'named' || client.kind === 'none' || id !== (client.node ?? id)) return true
     const write = { op: 'put', ...PROBE, expect: null, client: PROBE.key, seq: 0 } as const
     const { outcome, node } = await this.clientOf(id).execute(write)
@@ -68,6 +75,21 @@ export class Clients implements ClientAccess {
 
   close(): void {
     for (const client of this.clients.values()) client.close()
+  }
+
+  /**
+   * A server may answer with 502 for a while after all ports have opened. The pages that a survey has found have no
+   * effects, so they are asked for. A plan may break them on purpose, so the load begins in any case.
+   */
+  private async servesPage(id: string): Promise<boolean> {
+    const { description } = this.scene
+    const { name } = serviceOf(this.cluster.settings, id)!
+    const path = namedRequestsOf(description).find(({ to }) => to === name)?.http!.path
+    this.pagesUntilMs ??= performance.now() + description.readyWithinMs / 4
+    if (path === undefined || performance.now() > this.pagesUntilMs) return true
+    const { status } = await ask(this.cluster.nodes.find((node) => node.id === id)!.http, path, PAGE_WITHIN_MS)
+    if (status > 0 && status < 500) return true
+    return delay(PAGE_EVERY_MS, false)
   }
 
   /** Returns a client that asks only this node, directly. */

@@ -12,8 +12,9 @@ import type { ProjectWatch, Watched } from './watch'
 
 const say = message.surveys.pages
 
-/** A server for development compiles a page when it is first asked for. */
 const ANSWER_WITHIN_MS = 5_000
+/** A server for development compiles a page when it is first asked for. One that speaks no HTTP may never answer. */
+const SILENT_FOR_MS = 30_000
 const ASK_EVERY_MS = 300
 const REDIRECTS_MAX = 5
 const LOCAL_URL = /\bhttp:\/\/(?:localhost|127\.0\.0\.1|0\.0\.0\.0)(?::\d+)?(\/[\w./-]+)/
@@ -85,13 +86,14 @@ async function pageOf(
 async function lastAnswer(port: number, path: string, watch: ProjectWatch): Promise<Answer> {
   for (const sinceMs = performance.now(); ; await delay(ASK_EVERY_MS)) {
     const answer = await followed(port, path)
-    const isFailing = answer.status === null ? answer.isLate : answer.status >= 500
+    const isFailing =
+      answer.status === null ? answer.isLate && performance.now() - sinceMs < SILENT_FOR_MS : answer.status >= 500
     if (!isFailing || !watch.mayRecover(sinceMs)) return answer
   }
 }
 
 /** Follows redirects to the same host. It drops their queries, which may have a token that a survey must not store. */
-export async function followed(port: number, path: string, redirects = REDIRECTS_MAX): Promise<Answer> {
+async function followed(port: number, path: string, redirects = REDIRECTS_MAX): Promise<Answer> {
   const url = new URL(`http://127.0.0.1:${port}${path}`)
   const signal = AbortSignal.timeout(ANSWER_WITHIN_MS)
   const { location, ...answer } = await new Promise<Answer & { location?: string | undefined }>((resolve) => {

@@ -2,7 +2,13 @@
 import { message } from '@shared/languages/message'
 import { endsOf } from '@shared/run/figures/impact'
 import type { Survey } from '@shared/system/compose/survey'
-import { type Description, isContainer, type ServiceSurvey, servicesAndSteps } from '@shared/system/description'
+import {
+  type Description,
+  isContainer,
+  type Service,
+  type ServiceSurvey,
+  servicesAndSteps,
+} from '@shared/system/description'
 import type { SeenLink } from '../containers/bridge/messages'
 import type { DirectTraffic } from '../containers/sockets'
 import type { GivenStep, SentTo } from './steps'
@@ -12,22 +18,20 @@ const say = message.surveys
 
 /** Returns what each container listens on when the project has started. */
 export const portSteps = (watch: ProjectWatch, services: Survey['services']): GivenStep[] =>
-  watch.all.flatMap((one) =>
-    one.isStep ? [] : [...restartSteps(one), ...socketSteps(one, services[one.service.name]!, watch.exposedBy(one))],
-  )
+  watch.all.flatMap((one) => socketSteps(one, services[one.service.name]!, watch.exposedBy(one)))
 
-const restartSteps = ({ node, service, exits }: Watched): GivenStep[] =>
-  exits.length === 0
-    ? []
-    : [
-        {
-          step: 'restart',
-          node: node.id,
-          answer: say.start.restarted(exits.length, exits.at(-1)!.how),
-          ok: true,
-          remedy: say.start.startsLater(service.name),
-        },
-      ]
+/** Names the nodes that run although they have exited. That is usual while a project starts, and a warning later. */
+export const restartSteps = ({ all, upMs }: ProjectWatch): GivenStep[] =>
+  all.flatMap(({ node, service, exits }): GivenStep[] => {
+    const last = exits.at(-1)
+    if (!last || node.state === 'down') return []
+    const step = { step: 'restart', node: node.id, answer: say.start.restarted(exits.length, last.how) } as const
+    return [
+      last.atMs > upMs
+        ? { ...step, warning: true }
+        : { ...step, ok: true, remedy: say.start.startsLater(service.name) },
+    ]
+  })
 
 function socketSteps({ node, service, sockets }: Watched, found: ServiceSurvey, exposed: number[]): GivenStep[] {
   if (sockets === null) return []
@@ -65,27 +69,28 @@ export interface Findings {
 }
 
 /** Returns the use of each link that watching has found, and the traffic that has passed none. */
-export function linkSteps({ description, services, links, atStart, direct }: Findings): GivenStep[] {
-  const found = servicesAndSteps(description).flatMap(({ name: from, calls: written }) => {
-    const { calls, isStep } = services[from]!
-    const unwritten = calls.filter((to) => !written.some((call) => call.to === to))
-    return unwritten.map((to): GivenStep => {
-      const [now, before] = [links, atStart].map((all) => useOf(all, from, to)) as [Use, Use]
-      const step = { step: 'link', request: `${from}->${to}` } as const
-      const isUsed = now.connections + now.bytes > before.connections + before.bytes
-      if (isStep || isUsed)
-        return { ...step, answer: now.connections > 0 ? say.links.used(now.connections, now.ports) : null, ok: true }
-      if (now.connections === 0) return { ...step, answer: say.links.seenEarlier, ok: true }
-      // A worker may wait for jobs on a connection on which it sends nothing.
-      if (services[from]!.mainPort === null)
-        return { ...step, answer: say.links.used(now.connections, now.ports), ok: true }
-      return { ...step, answer: say.links.onlyAtStart, warning: true, unused: true, remedy: say.links.addRequest }
-    })
-  })
+export function linkSteps(findings: Findings): GivenStep[] {
+  const { description, services, direct } = findings
+  const found = servicesAndSteps(description).flatMap(({ name: from, calls: written }) =>
+    services[from]!.calls.filter((to) => !written.some((call) => call.to === to)).map((to) =>
+      linkStep(findings, from, to),
+    ),
+  )
   return [
     ...found,
     ...direct.map(({ what, remedy }): GivenStep => ({ step: 'links', answer: what, warning: true, remedy })),
   ]
+}
+
+function linkStep({ services, links, atStart }: Findings, from: string, to: string): GivenStep {
+  const [now, before] = [useOf(links, from, to), useOf(atStart, from, to)]
+  const step = { step: 'link', request: `${from}->${to}` } as const
+  if (now.connections === 0) return { ...step, answer: say.links.seenEarlier, ok: true }
+  // A step has ended before the requests, and a worker may wait for jobs on a connection on which it sends nothing.
+  const isUsed = services[from]!.mainPort === null || now.connections > before.connections || now.bytes > before.bytes
+  return isUsed
+    ? { ...step, answer: say.links.used(now.connections, now.ports), ok: true }
+    : { ...step, answer: say.links.onlyAtStart, warning: true, unused: true, remedy: say.links.addRequest }
 }
 
 type Use = Pick<SeenLink, 'connections' | 'bytes'> & { ports: number[] }
@@ -98,44 +103,41 @@ function useOf(links: readonly SeenLink[], from: string, to: string): Use {
 
 /** Warns of the links that `depends_on` suggests in vain, and of the services that have none. */
 export function unseenSteps({ description, services, sent, direct }: Findings): GivenStep[] {
-  const all = servicesAndSteps(description)
-  const links = [
-    ...all.flatMap(({ name, calls }) =>
-      [...services[name]!.calls, ...calls.map(({ to }) => to)].map((to) => `${name}->${to}`),
-    ),
-    ...direct.map(({ link }) => link),
-  ]
-  const step = { step: 'link', warning: true } as const
-  const unconnected = description.services
+  const links = servicesAndSteps(description).flatMap(({ name, calls }) =>
+    [...services[name]!.calls, ...calls.map(({ to }) => to)].map((to) => `${name}->${to}`),
+  )
+  links.push(...direct.map(({ link }) => link))
+  const lasting = description.services.filter(({ name }) => !services[name]!.isStep)
+  const isWorker = ({ name, kind, composed }: Service): boolean =>
+    composed!.isContainer ? services[name]!.mainPort === null : kind === 'worker'
+  const unconnected = lasting
     .filter(isContainer)
     .flatMap(({ name: from, after }) =>
-      after
-        .filter((to) => !services[from]!.isStep && services[to]!.mainPort !== null && !links.includes(`${from}->${to}`))
-        .map((to) => ({ from, to })),
+      lasting
+        .filter((to) => after.includes(to.name) && !isWorker(to) && !links.includes(`${from}->${to.name}`))
+        .map(({ name: to }) => ({ from, to })),
     )
-  const alone = description.services.filter(({ name }) => {
-    const isLinked = links.some((link) =>
-      services[name]!.mainPort === null ? endsOf(link).includes(name) : link.endsWith(`->${name}`),
-    )
-    const isNamed = sent.some(({ to }) => to === name) || unconnected.some(({ to }) => to === name)
-    return !services[name]!.isStep && !isLinked && !isNamed
-  })
+  const isAlone = (service: Service): boolean =>
+    ![...sent, ...unconnected].some(({ to }) => to === service.name) &&
+    !links.some((link) => endsOf(link)[isWorker(service) ? 0 : 1] === service.name)
   return [
-    ...unconnected.map(({ from, to }) => ({
-      ...step,
-      request: `${from}->${to}`,
-      answer: say.links.notConnected(from, to),
-      remedy: say.links.ifItCalls(from, to),
-    })),
-    ...alone.map((service) => ({
-      ...step,
-      node: service.description.nodes[0]!,
-      answer: (isContainer(service) && services[service.name]!.mainPort === null ? say.links.idle : say.links.uncalled)(
-        service.name,
-      ),
-      remedy: isContainer(service)
-        ? say.links.requestOrWithout(service.name, service.composed!.key!)
-        : say.links.addRequest,
-    })),
+    ...unconnected.map(({ from, to }) => unconnectedStep(from, to)),
+    ...lasting.filter(isAlone).map((service) => aloneStep(service, isWorker(service))),
   ]
 }
+
+const unconnectedStep = (from: string, to: string): GivenStep => ({
+  step: 'link',
+  request: `${from}->${to}`,
+  answer: say.links.notConnected(from, to),
+  warning: true,
+  remedy: say.links.ifItCalls(from, to),
+})
+
+const aloneStep = ({ name, description, composed }: Service, isWorker: boolean): GivenStep => ({
+  step: 'link',
+  node: description.nodes[0]!,
+  answer: isWorker ? say.links.idle(name) : say.links.uncalled(name),
+  warning: true,
+  remedy: composed!.isContainer ? say.links.requestOrWithout(name, composed!.key!) : null,
+})

@@ -12,7 +12,7 @@ import type { SeenLink } from '../containers/links'
 import { readSurvey, requestsVersionOf, saveSurvey } from '../loading/surveys'
 import { checkLinks } from './links'
 import { findPages, type Page } from './pages'
-import { linkSteps, portSteps, unseenSteps } from './project-steps'
+import { linkSteps, portSteps, restartSteps, unseenSteps } from './project-steps'
 import { type RunningTrial, withServices } from './running'
 import { ASK_EVERY_MS, openPortSteps, stepOf, type TrialOptions } from './steps'
 import { type Observed, surveyOf } from './survey'
@@ -98,7 +98,7 @@ async function survey(trial: RunningTrial, watch: ProjectWatch, earlier: Survey[
     sent: trial.sent,
     direct: [...watch.direct.values()],
   }
-  for (const step of linkSteps(findings)) trial.report(step)
+  for (const step of [...restartSteps(watch), ...linkSteps(findings)]) trial.report(step)
   await checkLinks(trial, description.services)
   for (const step of unseenSteps(findings)) trial.report(step)
   const processes = watch.all.flatMap(({ node, service }) => (isContainer(service) ? [] : node.id))

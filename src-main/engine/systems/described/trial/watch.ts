@@ -33,23 +33,27 @@ export interface Watched {
   readonly output: NewLines
   firstStartMs: number
   lastStartMs: number
+  /** when it has last opened a port, or has ended as a step. Another node that has failed before may work now */
+  newsMs: number
   /** since its last start; null = it doesn't run */
   activity: Activity | null
   /** at the last look; null = it is no container, or has not been seen since its last start */
   sockets: Sockets | null
-  /** those that the trial has not caused */
+  /** those that the trial has not caused. `isClean`: with exit code 0, and not as a server of the running project */
   readonly exits: { atMs: number; isClean: boolean; how: Text }[]
   /** it has ended for good with exit code 0 */
   isStep: boolean
+  /** the last that a step has said of it */
+  shown: 'ready' | 'failed' | null
 }
 
 export class ProjectWatch {
   readonly all: Watched[]
   readonly direct = new Map<string, DirectTraffic>()
   private readonly containers: Containers
-  /** when a port has last opened, or a step has ended. A node that has failed before may work now */
-  private newsMs = 0
-  private stepsDone = 0
+  /** when all had started; Infinity = not yet */
+  upMs = Infinity
+  private waitingFor = ''
   private readonly ending = new AbortController()
   private readonly watching: Promise<void>
 
@@ -63,10 +67,12 @@ export class ProjectWatch {
       output: new NewLines(lab.logFile(node.id), 0),
       firstStartMs: Infinity,
       lastStartMs: Infinity,
+      newsMs: 0,
       activity: null,
       sockets: null,
       exits: [],
       isStep: false,
+      shown: null,
     }))
     for (const one of this.all) if (one.node.child && !isContainer(one.service)) started(one)
     trial.intercept = (event) => this.notice(event)
@@ -77,27 +83,29 @@ export class ProjectWatch {
   /** Resolves when every node has started and every step has ended, or when the trial is over. */
   async untilStarted(): Promise<void> {
     const { trial } = this
-    for (let told = ''; !trial.isOver(); await delay(LOOK_EVERY_MS)) {
-      const waiting = new Set([...this.unstarted().map(({ service }) => service.name), ...trial.runningSteps])
-      const isDone = this.all.every((one) => this.hasStarted(one))
-      if (isDone && trial.endedSteps.size === trial.options.description.steps.length) return
-      if (waiting.size > 0 && told !== [...waiting].join())
-        trial.options.onProgress?.(say.start.waitingFor([...waiting]))
-      told = [...waiting].join()
-    }
+    const isUp = (): boolean =>
+      this.all.every((one) => this.hasStarted(one)) && trial.endedSteps.size === trial.options.description.steps.length
+    for (; !trial.isOver() && !isUp(); await delay(LOOK_EVERY_MS))
+      this.showWaiting([...this.unstarted().map(({ service }) => service.name), ...trial.runningSteps])
+    this.upMs = performance.now()
+    if (!trial.isOver()) for (const one of this.all.filter(({ isStep }) => !isStep)) this.judgeStart(one)
   }
 
-  /** Whether a request that fails since this time may still succeed, since the project may not be up yet. */
+  /**
+   * Whether a request that fails since this time may still succeed. A container that neither listens nor calls may be the
+   * server that it needs, and gets all of `readyWithin`.
+   */
   mayRecover(sinceMs: number): boolean {
     const nowMs = performance.now()
     if (this.trial.isOver() || nowMs - sinceMs > this.trial.system.readiness.withinMs) return false
-    const isMute = (one: Watched): boolean => !one.isStep && one.sockets?.ports.length === 0 && !this.hasCalled(one)
-    return this.all.some(isMute) || nowMs - Math.max(sinceMs, this.lastChangeMs()) < RECOVERS_WITHIN_MS
+    const mute = this.all.filter((one) => one.sockets?.ports.length === 0 && !isLate(one) && !this.hasCalled(one))
+    this.showWaiting(mute.map(({ service }) => service.name))
+    return mute.length > 0 || nowMs - Math.max(sinceMs, this.lastChangeMs()) < RECOVERS_WITHIN_MS
   }
 
   /** Returns when a node has last done something new. */
   lastChangeMs(): number {
-    return Math.max(this.newsMs, ...this.all.map(({ activity }) => activity?.lastMs ?? 0))
+    return Math.max(this.newsFor(null), ...this.all.map(({ activity }) => activity?.lastMs ?? 0))
   }
 
   /** Returns the ports that the image of a node names. */
@@ -105,10 +113,11 @@ export class ProjectWatch {
     return isContainer(service) ? this.containers.project.specOf(node.id).imagePorts : []
   }
 
-  /** Ends after one more look. */
+  /** Ends after one more look. It shows the exits that were not judged yet, which may be why something has failed. */
   async end(): Promise<void> {
     this.ending.abort()
     await this.watching
+    if (!this.trial.isAborted()) for (const one of this.down()) if (!mayBeStep(one)) this.showExit(one)
   }
 
   private async watch(): Promise<void> {
@@ -118,7 +127,7 @@ export class ProjectWatch {
       if (this.trial.isOver()) return
       this.trial.cluster.startDue((id) => this.hasStarted(this.of(id)))
       this.judgeExits(isLast)
-      for (const one of this.unstarted()) this.judgeStart(one)
+      for (const one of this.all.filter(({ node }) => node.state !== 'down')) this.judgeStart(one)
     }
   }
 
@@ -129,31 +138,31 @@ export class ProjectWatch {
     const seen = await lookouts.look()
     for (const traffic of directTrafficOf(seen)) this.direct.set(keyOf(traffic), traffic)
     const nowMs = performance.now()
-    if (this.trial.endedSteps.size > this.stepsDone) [this.stepsDone, this.newsMs] = [this.trial.endedSteps.size, nowMs]
     for (const one of this.all.filter(({ activity }) => activity !== null)) {
       one.sockets = seen.find(({ node }) => node === one.node.id)?.sockets ?? one.sockets
       const ports = one.sockets?.ports ?? []
-      if (ports.some((port) => !one.activity!.ports.has(port)) && one.exits.length < EXITS_MAX) this.newsMs = nowMs
+      if (ports.some((port) => !one.activity!.ports.has(port)) && one.exits.length < EXITS_MAX) one.newsMs = nowMs
       const cpuMs = isContainer(one.service) ? (one.node.child as RunningContainer).cpuMs : 0
       one.activity!.see(nowMs, { ports, lines: one.output.read(OUTPUT_BYTES_MAX), cpuMs })
     }
     await Promise.all(seen.flatMap(({ service, sockets }) => sockets.ports.map((port) => links.addPort(service, port))))
   }
 
-  /** @returns whether the event needs no step. That a container is ready is told with its ports */
+  /** @returns whether the event needs no step. A container counts as ready only when it has started */
   private notice(event: RunEvent): boolean {
     if (event.kind === 'leak') return true // a survey has no links, and reports what passes none itself
     if (event.kind !== 'node-started' && event.kind !== 'node-ready' && event.kind !== 'node-exited') return false
     const one = this.of(event.node)
     const nowMs = performance.now()
     if (event.kind === 'node-started') started(one)
-    else if (event.kind === 'node-ready' && !isContainer(one.service)) this.newsMs = nowMs
+    else if (event.kind === 'node-ready' && !isContainer(one.service)) one.newsMs = nowMs
     else if (event.kind === 'node-exited' && !event.expected) {
       const how = event.signal ?? message.processes.exitCode(event.code)
-      one.exits.push({ atMs: nowMs, isClean: event.code === 0, how })
+      const hasServed = nowMs > this.upMs && one.activity!.ports.size > 0
+      one.exits.push({ atMs: nowMs, isClean: event.code === 0 && !hasServed, how })
       one.activity = one.sockets = null
       if (mayBeStep(one) && !event.restarts) this.endAsStep(one)
-      return this.trial.cluster.runnerOf(event.node).startFailure() === null
+      if (this.trial.cluster.runnerOf(event.node).startFailure()) this.showExit(one)
     }
     return one.exits.length > 0 || (event.kind === 'node-ready' && isContainer(one.service))
   }
@@ -196,38 +205,62 @@ export class ProjectWatch {
    */
   private judgeExits(isLast: boolean): void {
     const { cluster, runningSteps } = this.trial
-    const down = this.all.filter(({ node, exits, isStep }) => node.state === 'down' && exits.length > 0 && !isStep)
+    const down = this.down()
     const isOthersTurn = this.unstarted().length > 0 || runningSteps.size > 0
     const hasTime = (one: Watched): boolean => !isLast && !isLate(one)
     if (isOthersTurn && down.every(hasTime)) return
-    const early = down.filter((one) => hasTime(one) && one.lastStartMs < this.newsMs)
+    const early = down.filter((one) => hasTime(one) && this.upMs === Infinity && one.lastStartMs < this.newsFor(one))
     for (const { node } of early) cluster.startNode(node.id)
     const mayReturn = (one: Watched): boolean =>
       hasTime(one) &&
       cluster.restarts.isPlanned(one.node.id) &&
-      one.exits.filter(({ atMs }) => atMs > this.newsMs).length < EXITS_MAX
+      one.exits.filter(({ atMs }) => atMs > this.newsFor(one)).length < EXITS_MAX
     if (early.length > 0 || down.some(mayReturn)) return
     const steps = down.filter(mayBeStep)
     for (const one of steps) this.endAsStep(one)
     if (steps.length > 0 && !isLast) return
-    for (const { node, exits } of down.filter(({ isStep }) => !isStep)) this.trial.showExit(node.id, exits.at(-1)!.how)
+    for (const one of this.down()) this.showExit(one)
+  }
+
+  /** Returns when another node has last opened a port, or a step has ended. */
+  private newsFor(one: Watched | null): number {
+    return Math.max(
+      0,
+      ...this.trial.endedSteps.values(),
+      ...this.all.map((other) => (other === one ? 0 : other.newsMs)),
+    )
+  }
+
+  /** Returns the nodes that have exited by themselves, and are no steps. */
+  private down(): Watched[] {
+    return this.all.filter(({ node, exits, isStep }) => node.state === 'down' && exits.length > 0 && !isStep)
+  }
+
+  private showExit(one: Watched): void {
+    if (one.shown !== 'failed') this.trial.showExit(one.node.id, one.exits.at(-1)!.how)
+    one.shown = 'failed'
   }
 
   private endAsStep(one: Watched): void {
     const { node, service, lastStartMs, exits } = one
     one.isStep = true
-    this.newsMs = performance.now()
+    one.newsMs = performance.now()
     this.trial.cluster.restarts.cancel(node.id)
     const answer = message.workers.trial.ended(exits.at(-1)!.atMs - lastStartMs)
     this.trial.report({ step: 'once', node: node.id, answer, ok: true, remedy: say.start.once(service.name) })
   }
 
-  /** Fails a node that is not ready in time, or that listens elsewhere than where requests and callers need it. */
+  /** Shows that a node has started. Fails one that is not ready in time, or that listens elsewhere than where requests and callers need it. */
   private judgeStart(one: Watched): void {
     const { node, service, sockets, activity } = one
     const [main] = Object.values(service.composed!.ports)
     const isSettled = sockets !== null && performance.now() - activity!.lastMs > RECOVERS_WITHIN_MS
     const step = { step: 'ready', node: node.id } as const
+    if (this.hasStarted(one)) {
+      if (one.shown === null && isContainer(service)) this.trial.report({ ...step, ok: true })
+      one.shown = 'ready'
+      return
+    }
     if (isSettled && service.composed!.written.kind === 'server' && !sockets.ports.includes(main!)) {
       const [other] = sockets.ports
       if (sockets.loopbackPorts.includes(main!))
@@ -242,6 +275,13 @@ export class ProjectWatch {
       }
     }
     if (isLate(one)) this.trial.showUnready(node.id)
+  }
+
+  private showWaiting(names: readonly string[]): void {
+    const services = [...new Set(names)]
+    if (services.length > 0 && services.join() !== this.waitingFor)
+      this.trial.options.onProgress?.(say.start.waitingFor(services))
+    this.waitingFor = services.join()
   }
 
   private fail(node: string, remedy: Message): void {
