@@ -36,6 +36,8 @@ export interface ContainerSpec {
   imagePorts: number[]
 }
 
+type Owner = Pick<Lab, 'id' | 'dir' | 'usesEngine'>
+
 const STOP_GRACE_S = 10
 const HOOK_WITHIN_MS = 10 * 60_000
 const MTU = 'com.docker.network.driver.mtu'
@@ -62,7 +64,7 @@ export class LabProject {
   private readonly containers = new Map<string, z.infer<typeof inspected>>()
 
   private constructor(
-    private readonly lab: Lab,
+    private readonly lab: Owner,
     readonly engine: Engine,
     private readonly configured: Composing,
     private readonly nodes: readonly LabNode[],
@@ -79,7 +81,7 @@ export class LabProject {
    * @param signal ends the copying. Compose is left to finish, so that nothing appears after the cleanup
    */
   static async create(
-    { lab }: { lab: Lab },
+    { lab }: { lab: Owner },
     engine: Engine,
     configured: Composing,
     scenes: readonly Scene[],

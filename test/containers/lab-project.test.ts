@@ -1,0 +1,201 @@
+/** The lab's copy of a compose project, created in a real engine: its data, its files, its names and its images. */
+import { randomBytes } from 'node:crypto'
+import {
+  chmodSync,
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  statSync,
+  symlinkSync,
+  truncateSync,
+  writeFileSync,
+} from 'node:fs'
+import { createServer } from 'node:net'
+import { join } from 'node:path'
+import { scenesOf } from '@shared/system/texts/scenes'
+import { describe, expect, it, onTestFinished, vi } from 'vitest'
+import { z } from 'zod'
+import { findEngine } from '../../src-main/containers/engine'
+import { framesOf } from '../../src-main/containers/streams'
+import { COPIED_BYTES_MAX } from '../../src-main/engine/systems/described/containers/copies'
+import { forgetImages, provideImages } from '../../src-main/engine/systems/described/containers/images'
+import { LabProject } from '../../src-main/engine/systems/described/containers/lab-project'
+import { descriptionFor } from '../../src-main/engine/systems/described/loading/located'
+import { BASE_IMAGE } from '../container-engine/images.mjs'
+import { folderWith, newFolder } from '../folder'
+import { namesWith, newLabId, removeImagesAfterTest } from './things'
+
+const engine = await findEngine()
+
+/** Writes a project and its description. Faultline's data folder is inside it. */
+function projectWith(compose: string, files: Record<string, string> = {}, choice = '') {
+  const name = `test-${randomBytes(4).toString('hex')}`
+  const folder = folderWith({
+    'compose.yaml': `name: ${name}\n${compose.replaceAll('BASE', BASE_IMAGE)}`,
+    'system.yaml': `system: 1\nname: tried\ncompose: { files: [compose.yaml], ${choice} }\n`,
+    'faultline/token': '',
+    ...files,
+  })
+  vi.stubEnv('FAULTLINE_DATA', join(folder, 'faultline'))
+  onTestFinished(() => void vi.unstubAllEnvs())
+  removeImagesAfterTest(engine, name)
+  return { name, folder, configured: () => descriptionFor({ reference: join(folder, 'system.yaml'), settings: {} }) }
+}
+
+function create({ configured }: ReturnType<typeof projectWith>): Promise<LabProject> {
+  const lab = { id: newLabId(engine), dir: newFolder(), usesEngine() {} }
+  return LabProject.create({ lab }, engine, configured(), scenesOf(configured()))
+}
+
+/** Runs a node's container to its end. Returns the lines that it has printed. */
+async function run(project: LabProject, node: string): Promise<string[]> {
+  const container = `/containers/${project.containerOf(node)}`
+  await engine.call('POST', `${container}/start`)
+  await engine.call('POST', `${container}/wait`)
+  const logs = await engine.stream('GET', `${container}/logs`, { query: { stdout: true, stderr: true } })
+  const frames = await Array.fromAsync(framesOf(logs))
+  return frames
+    .map(({ data }) => data)
+    .join('')
+    .trimEnd()
+    .split('\n')
+}
+
+describe('mounted paths', () => {
+  it('are copies that services share as they would share the originals, with owners, modes, times and links', async () => {
+    const written = projectWith(
+      `services:
+  writer:
+    image: BASE
+    working_dir: /app
+    volumes: [".:/app", /app/node_modules, "./one$$.conf:/one.conf", "./absent:/absent", "./public/new:/new"]
+    command: [sh, -c, "stat -c '%u %a %Y' closed; readlink link; cat caf* /one.conf; find faultline pg node_modules *.sock 2>/dev/null;
+      echo page > public/index; echo nested > /new/file; echo changed > /one.conf; echo made > /absent/file"]
+  reader:
+    image: BASE
+    volumes: ["./public:/www:ro", "./one$$.conf:/one.conf:ro", "./absent:/absent:ro", "./pg:/pg"]
+    command: [sh, -c, "cat /www/index /www/new/file /one.conf /absent/file; stat -c %a /pg; ls /pg; touch /www/x 2>&1"]
+`,
+      { 'closed/key': '', 'public/index': 'old', 'one$.conf': 'mine\n', 'pg/base': '', 'node_modules/x': '' },
+      'empty: [./pg]',
+    )
+    const at = (path: string): string => join(written.folder, path)
+    for (const folder of ['closed', 'pg']) chmodSync(at(folder), 0o700)
+    symlinkSync('../elsewhere', at('link'))
+    writeFileSync(at('café'), 'accent\n')
+    const server = createServer().listen(at('mine.sock'))
+    onTestFinished(() => void server.close())
+    const { uid, mtimeMs } = statSync(at('closed'))
+
+    const project = await create(written)
+    // An engine that is rootless, or in a virtual machine, shows the user's files as root's.
+    const closed = expect.stringMatching(`^(0|${uid}) 700 ${Math.floor(mtimeMs / 1000)}$`)
+    const emptied = ['faultline', 'pg', 'node_modules']
+    expect(await run(project, 'writer')).toEqual([closed, '../elsewhere', 'accent', 'mine', ...emptied])
+    const shared = ['page', 'nested', 'changed', 'made', '700', expect.stringContaining('Read-only')]
+    expect(await run(project, 'reader')).toEqual(shared)
+    expect([existsSync(at('absent')), readdirSync(at('public'))]).toEqual([false, ['index']])
+    expect(project.remedyForCopies('writer')?.english).toContain('writer got a copy of ./.')
+    expect(project.remedyForCopies('reader')).toBeNull()
+  })
+
+  it('that are too large are refused, and the remedy names the largest part', async () => {
+    const written = projectWith('services: { web: { image: BASE, volumes: [".:/app"] } }')
+    mkdirSync(join(written.folder, 'dumps'))
+    writeFileSync(join(written.folder, 'dumps/all.sql'), '')
+    truncateSync(join(written.folder, 'dumps/all.sql'), COPIED_BYTES_MAX + 1) // a sparse file takes no space
+    const refusal = await create(written).catch((error) => error)
+    expect(refusal.message).toContain('exceed the limit of 2 GB')
+    expect(refusal.remedy.english).toContain('empty: [./dumps]')
+  })
+})
+
+it('a container has its variables, configs and secrets, can bind to its names, and runs its hooks', async () => {
+  const binds = `for (const name of ['broker', 'queue']) net.createServer().listen(name.length + 9000, name, function () {
+        net.connect(this.address().port, name, () => { console.log(name); this.unref() }).end().resume() }).on('connection', (one) => one.end())`
+  const written = projectWith(
+    `services:
+  broker:
+    image: BASE
+    hostname: queue
+    environment: { PRICE: "$$5 \${UNIT}" }
+    configs: [{ source: inline, target: /etc/new/app.conf }]
+    secrets: [filed, { source: token, mode: 0400 }]
+    command: [sh, -c, 'echo $$PRICE $$HOSTNAME; cat /etc/new/app.conf /run/secrets/*; stat -c " %a" /run/secrets/token; node /binds.js | sort']
+    volumes: ["./binds.js:/binds.js:ro"]
+  hooked:
+    image: BASE
+    command: [sleep, "60"]
+    stop_signal: SIGINT
+    stop_grace_period: 3s
+    deploy: { restart_policy: { condition: on-failure, max_attempts: 2 } }
+    post_start: [{ command: [sh, -c, "sleep 0.2; echo $$CODE > /code"], environment: { CODE: 7 } }]
+    pre_stop: [{ command: [sh, -c, "exit $$(cat /code)"] }]
+configs: { inline: { content: "unit $\${UNIT} is \${UNIT}\\n" } }
+secrets: { filed: { file: ./secret.txt }, token: { environment: TOKEN } }
+`,
+    {
+      '.env': "UNIT=each\nTOKEN='to$ken'\n",
+      'secret.txt': 'filed\n',
+      'binds.js': `const net = require('net'); ${binds}`,
+    },
+  )
+  const project = await create(written)
+  expect(await run(project, 'broker')).toEqual([
+    '$5 each queue',
+    'unit ${UNIT} is each',
+    'filed',
+    'to$ken 400',
+    'broker',
+    'queue',
+  ])
+  expect(project.networksOf('broker')).toMatchObject([{ aliases: ['broker', `${written.name}-broker-1`, 'queue'] }])
+  expect(project.specOf('hooked')).toMatchObject({ restart: 'on-failure:2', stopSignal: 'SIGINT', stopGraceMs: 3000 })
+  await engine.call('POST', `/containers/${project.containerOf('hooked')}/start`)
+  await project.runHooks('hooked', 'post_start')
+  await expect(project.runHooks('hooked', 'pre_stop')).rejects.toThrow(
+    'A pre_stop hook of hooked failed with exit code 7.',
+  )
+})
+
+describe('images', () => {
+  const quietly = { onProgress: () => {} }
+  const exists = (image: string) =>
+    engine.call('GET', `/images/${image}/json`, { schema: z.any() }).then(Boolean, () => false)
+
+  it('are built once, and again after `forgetImages`, which leaves no older build', async () => {
+    const files = { Dockerfile: `FROM ${BASE_IMAGE}\nCOPY code /code\n`, code: 'first' }
+    const { folder, configured } = projectWith('services: { web: { build: . } }', files)
+    const shown: string[] = []
+    const first = (await provideImages(configured(), { onProgress: (text) => shown.push(`${text}`) }))!
+    expect(shown[0]).toBe('Building the image of web…')
+    forgetImages()
+    expect((await provideImages(configured(), quietly))!.version).toBe(first.version)
+    writeFileSync(join(folder, 'code'), 'second')
+    expect((await provideImages(configured(), quietly))!.version).toBe(first.version)
+    forgetImages()
+    const second = (await provideImages(configured(), quietly))!
+    expect(second.version).not.toBe(first.version)
+    expect([await exists(first.ids['web']!), await exists(second.ids['web']!)]).toEqual([false, true])
+  })
+
+  it('whose build fails show its last lines, and leave no container; nor does a canceled build', async () => {
+    const before = await namesWith(engine)
+    const building = (step: string) =>
+      projectWith('services: { web: { build: . } }', { Dockerfile: `FROM ${BASE_IMAGE}\nRUN ${step}\n` }).configured()
+    await expect(provideImages(building('echo no such $((6 * 7)); false'), quietly)).rejects.toMatchObject({
+      code: 'missing',
+      message: expect.stringContaining('no such 42'),
+    })
+    const cancel = new AbortController()
+    const onProgress = (text: unknown) => `${text}`.includes('at 42') && cancel.abort(new Error('canceled'))
+    const canceled = provideImages(building('echo at $((6 * 7)); sleep 600'), { onProgress, signal: cancel.signal })
+    await expect(canceled).rejects.toThrow('canceled')
+    await expect.poll(() => namesWith(engine), { timeout: 30_000 }).toEqual(before)
+  })
+
+  it('that are missing are not pulled against their pull_policy', async () => {
+    const { configured } = projectWith('services: { web: { image: faultline-nowhere, pull_policy: never } }')
+    await expect(provideImages(configured(), quietly)).rejects.toThrow('its pull_policy is never')
+  })
+})
