@@ -23,7 +23,7 @@ import { LabProject } from '../../src-main/engine/systems/described/containers/l
 import { descriptionFor } from '../../src-main/engine/systems/described/loading/located'
 import { BASE_IMAGE } from '../container-engine/images.mjs'
 import { folderWith, newFolder } from '../folder'
-import { namesWith, newLabId, removeImagesAfterTest } from './things'
+import { namesWith, newLabId, removeImagesOf } from './things'
 
 const engine = await findEngine()
 
@@ -38,7 +38,7 @@ function projectWith(compose: string, files: Record<string, string> = {}, choice
   })
   vi.stubEnv('FAULTLINE_DATA', join(folder, 'faultline'))
   onTestFinished(() => void vi.unstubAllEnvs())
-  removeImagesAfterTest(engine, name)
+  onTestFinished(() => removeImagesOf(engine, name))
   return { name, folder, configured: () => descriptionFor({ reference: join(folder, 'system.yaml'), settings: {} }) }
 }
 

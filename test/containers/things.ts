@@ -34,10 +34,8 @@ export async function namesWith(engine: Engine, labId?: string) {
 }
 
 /** Removes the images whose tags have the unique name of a test's project: the project's own, and the lab's builds. */
-export function removeImagesAfterTest(engine: Engine, project: string): void {
-  onTestFinished(async () => {
-    const images = await engine.call('GET', '/images/json', { schema: z.any() })
-    for (const tag of images.flatMap(({ RepoTags }) => RepoTags ?? []))
-      if (tag.includes(project)) await engine.call('DELETE', `/images/${tag}`)
-  })
+export async function removeImagesOf(engine: Engine, project: string): Promise<void> {
+  const images = await engine.call('GET', '/images/json', { schema: z.any() })
+  for (const tag of images.flatMap(({ RepoTags }) => RepoTags ?? []))
+    if (tag.includes(project)) await engine.call('DELETE', `/images/${tag}`)
 }
