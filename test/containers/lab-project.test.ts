@@ -69,14 +69,23 @@ describe('mounted paths', () => {
     image: BASE
     working_dir: /app
     volumes: [".:/app", /app/node_modules, "./one$$.conf:/one.conf", "./absent:/absent", "./public/new:/new"]
-    command: [sh, -c, "stat -c '%u %a %Y' closed; readlink link; cat caf* /one.conf; find faultline pg node_modules *.sock 2>/dev/null;
+    command: [sh, -c, "stat -c '%u %a %Y' closed; readlink link; cat caf* /one.conf; find faultline node_modules *.sock 2>/dev/null;
       echo page > public/index; echo nested > /new/file; echo changed > /one.conf; echo made > /absent/file"]
   reader:
     image: BASE
-    volumes: ["./public:/www:ro", "./one$$.conf:/one.conf:ro", "./absent:/absent:ro", "./pg:/pg"]
-    command: [sh, -c, "cat /www/index /www/new/file /one.conf /absent/file; stat -c %a /pg; ls /pg; touch /www/x 2>&1"]
+    volumes: ["./public:/www:ro", "./one$$.conf:/one.conf:ro", "./absent:/absent:ro", "./pg:/pg",
+      "./pg/wal/ä:/wal", "./pg/wal/pg.conf:/pg.conf:ro"]
+    command: [sh, -c, "cat /www/index /www/new/file /one.conf /absent/file; stat -c %a /pg; cat /pg.conf; ls /wal; ls /pg; touch /www/x 2>&1"]
 `,
-      { 'closed/key': '', 'public/index': 'old', 'one$.conf': 'mine\n', 'pg/base': '', 'node_modules/x': '' },
+      {
+        'closed/key': '',
+        'public/index': 'old',
+        'one$.conf': 'mine\n',
+        'pg/base': '',
+        'pg/wal/ä/1': '',
+        'pg/wal/pg.conf': 'setting\n',
+        'node_modules/x': '',
+      },
       'empty: [./pg]',
     )
     const at = (path: string): string => join(written.folder, path)
@@ -90,9 +99,9 @@ describe('mounted paths', () => {
     const project = await create(written)
     // An engine that is rootless, or in a virtual machine, shows the user's files as root's.
     const closed = expect.stringMatching(`^(0|${uid}) 700 ${Math.floor(mtimeMs / 1000)}$`)
-    const emptied = ['faultline', 'pg', 'node_modules']
+    const emptied = ['faultline', 'node_modules']
     expect(await run(project, 'writer')).toEqual([closed, '../elsewhere', 'accent', 'mine', ...emptied])
-    const shared = ['page', 'nested', 'changed', 'made', '700', expect.stringContaining('Read-only')]
+    const shared = ['page', 'nested', 'changed', 'made', '700', 'setting', 'wal', expect.stringContaining('Read-only')]
     expect(await run(project, 'reader')).toEqual(shared)
     expect([existsSync(at('absent')), readdirSync(at('public'))]).toEqual([false, ['index']])
     expect(project.remedyForCopies('writer')?.english).toContain('writer got a copy of ./.')

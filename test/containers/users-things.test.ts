@@ -130,7 +130,11 @@ load: { rate: 10/s }
 phases: { warmup: 0s, baseline: ${hold}, faults: 0s, recovery: 0s }
 `,
   )
-  const variables = { COMPOSE_PROJECT_NAME: name, COMPOSE_REMOVE_ORPHANS: 'true', COMPOSE_FILE: join(folder, 'compose.yaml') }
+  const variables = {
+    COMPOSE_PROJECT_NAME: name,
+    COMPOSE_REMOVE_ORPHANS: 'true',
+    COMPOSE_FILE: join(folder, 'compose.yaml'),
+  }
   return sandbox.start(['run', plan, '--trust', '--json'], variables)
 }
 

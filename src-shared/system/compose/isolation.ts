@@ -2,7 +2,7 @@
  * Decides for each key of a compose service what the lab does with it, so that the lab's containers stay apart from the
  * user's. The lab's project, the refusals and the trust question all follow this one list.
  */
-import type { Hook, ResolvedService } from './resolved'
+import type { Hook, ResolvedMount, ResolvedService } from './resolved'
 
 /**
  * - `kept`: it acts only inside the container.
@@ -18,6 +18,9 @@ type Rule = Treatment | ((value: unknown) => Treatment)
 const all = (treatment: Treatment, keys: string): Record<string, Treatment> =>
   Object.fromEntries(keys.split(' ').map((key) => [key, treatment]))
 
+/** `mounts.ts` knows what to do with these. */
+const MOUNT_TYPES = ['bind', 'volume', 'tmpfs', 'image']
+
 const RULES: Record<string, Rule> = {
   ...all('kept', 'command entrypoint working_dir user group_add init tty stdin_open read_only platform isolation'),
   ...all('kept', 'healthcheck stop_signal stop_grace_period expose dns dns_opt dns_search domainname'),
@@ -26,7 +29,7 @@ const RULES: Record<string, Rule> = {
   ...all('kept', 'mem_limit mem_reservation mem_swappiness memswap_limit oom_kill_disable oom_score_adj'),
   ...all('asked', 'privileged cap_add devices device_cgroup_rules gpus runtime userns_mode uts extra_hosts'),
   ...all('replaced', 'image build pull_policy environment labels logging networks hostname container_name links'),
-  ...all('replaced', 'volumes configs secrets ports depends_on restart scale deploy'),
+  ...all('replaced', 'configs secrets ports depends_on restart scale deploy'),
   // Compose has already applied these.
   ...all('dropped', 'profiles extends env_file label_file'),
   // These would join what the user has running, or take its addresses. Podman takes options from annotations.
@@ -41,6 +44,8 @@ const RULES: Record<string, Rule> = {
   volumes_from: (value) => (listOf(value).some((one) => String(one).startsWith('container:')) ? 'refused' : 'replaced'),
   security_opt: (value) =>
     listOf(value).every((one) => String(one).startsWith('no-new-privileges')) ? 'kept' : 'asked',
+  volumes: (value) =>
+    listOf(value).every((one) => MOUNT_TYPES.includes((one as ResolvedMount).type)) ? 'replaced' : 'refused',
   post_start: hooks,
   pre_stop: hooks,
 }

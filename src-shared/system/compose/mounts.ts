@@ -38,8 +38,8 @@ export type Mount = { written: ResolvedMount } &
 export interface Copy extends HostPath {
   /** relative paths that are copied without their content; `.` = the path itself */
   empty: string[]
-  /** relative paths of mounted folders that don't exist yet */
-  missing: string[]
+  /** relative paths that services mount. They exist in the copy, also inside an empty folder, and a file keeps its content */
+  mounted: string[]
 }
 
 export interface Mounts {
@@ -134,7 +134,7 @@ function copiesOf(binds: readonly Bind[], empty: readonly string[], dataFolder: 
   const isSeen = (path: string): boolean =>
     binds.some((bind) => overlap(bind.path, path) && !bind.hidden.some((hidden) => contains(hidden, path)))
   const unseen = binds.flatMap(({ hidden }) => hidden).filter((path) => !isSeen(path))
-  const missing = binds.filter(({ kind }) => kind === 'missing').map(({ path }) => path)
+  const mounted = binds.map(({ path }) => path)
   const outermost = binds.filter(
     ({ path }) => !binds.some((other) => other.path !== path && contains(other.path, path)),
   )
@@ -142,8 +142,8 @@ function copiesOf(binds: readonly Bind[], empty: readonly string[], dataFolder: 
     const inside = (paths: readonly string[]): string[] => [
       ...new Set(paths.flatMap((one) => pathBelow(path, one) ?? [])),
     ]
-    const isEmpty = empty.some((folder) => contains(folder, path))
-    return { path, kind, empty: isEmpty ? ['.'] : inside([...empty, ...unseen, dataFolder]), missing: inside(missing) }
+    const isEmpty = kind !== 'file' && empty.some((folder) => contains(folder, path))
+    return { path, kind, empty: isEmpty ? ['.'] : inside([...empty, ...unseen, dataFolder]), mounted: inside(mounted) }
   })
 }
 

@@ -14,7 +14,13 @@ function mount(short: string): ResolvedMount {
 /** A path is a folder, unless its name says otherwise. `/link` leads to `/p`. */
 const lookAt = (path: string): HostPath => ({
   path: path.replace(/^\/link/, '/p').replace(/^\/to-root$/, '/'),
-  kind: path.includes('absent') ? 'missing' : path.endsWith('.conf') ? 'file' : path.endsWith('.pipe') ? 'special' : 'folder',
+  kind: path.includes('absent')
+    ? 'missing'
+    : path.endsWith('.conf')
+      ? 'file'
+      : path.endsWith('.pipe')
+        ? 'special'
+        : 'folder',
 })
 
 function plan(services: Record<string, string[]>, { empty = [], volumes = {} } = {}) {
@@ -71,7 +77,9 @@ describe('a mounted path', () => {
       cdn: ['/link/public:/www:ro', '/p/public-too:/other:ro'],
       job: ['/p/public/uploads/absent/new:/n:ro'],
     })
-    expect(copies).toEqual([{ path: '/p/public', kind: 'folder', empty: [], missing: ['uploads/absent/new'] }])
+    expect(copies).toEqual([
+      { path: '/p/public', kind: 'folder', empty: [], mounted: ['uploads', '.', 'uploads/absent/new'] },
+    ])
     expect(Object.values(services).flat()).toMatchObject([
       { below: 'uploads' },
       { below: '.' },

@@ -7,7 +7,7 @@ import type { Copy } from '@shared/system/compose/mounts'
 
 export interface CopyOrder {
   /** `from` is the user's path, mounted read-only, and `to` is in a new volume */
-  copies: (Pick<Copy, 'empty' | 'missing'> & { from: string; to: string })[]
+  copies: (Pick<Copy, 'empty' | 'mounted'> & { from: string; to: string })[]
   bytesMax: number
   filesMax: number
 }
@@ -20,41 +20,44 @@ export type CopyReport =
 
 interface Entry {
   copy: number
-  /** in Latin-1, which keeps the bytes of any name */
   below: string
   stats: Stats
-  isEmpty: boolean
+  /** the bytes to copy */
+  size: number
 }
 
 const fs = process.getBuiltinModule('node:fs')
-const order = JSON.parse(process.argv[1]!) as CopyOrder
+// All paths are read as Latin-1, which keeps the bytes of any name.
+const order = JSON.parse(Buffer.from(process.argv[1]!).toString('latin1')) as CopyOrder
 const entries: Entry[] = []
 let bytes = 0
 
 // All is listed first, so that too much is refused before anything is written.
-order.copies.forEach(({ from, empty }, copy) => {
-  if (fs.existsSync(from)) list(copy, '.', new Set(empty.map((path) => Buffer.from(path).toString('latin1'))))
-})
+for (const [copy, { from }] of order.copies.entries()) if (fs.existsSync(from)) list(copy, '.', false)
 for (const entry of entries) attempt(entry, () => create(entry))
-for (const { to, missing } of order.copies)
-  for (const path of missing) fs.mkdirSync(`${to}/${path}`, { recursive: true })
+for (const [copy, { mounted }] of order.copies.entries())
+  for (const path of mounted.map((below) => pathOf('to', { copy, below })))
+    if (!fs.existsSync(path)) fs.mkdirSync(path, { recursive: true })
 // A folder gets its time after its content.
 for (const entry of entries.toReversed()) attempt(entry, () => keepAttributes(entry))
 end({ outcome: 'copied', files: entries.length, bytes })
 
-function list(copy: number, below: string, empty: ReadonlySet<string>): void {
+function list(copy: number, below: string, isInEmpty: boolean): void {
+  const { empty, mounted } = order.copies[copy]!
+  if (isInEmpty && !mounted.some((path) => `${path}/`.startsWith(`${below}/`))) return
   attempt({ copy, below }, () => {
     const source = pathOf('from', { copy, below })
     const stats = fs.lstatSync(source)
     // Sockets, pipes and devices have no content, and lead to the user's programs.
     if (!stats.isDirectory() && !stats.isFile() && !stats.isSymbolicLink()) return
-    const isEmpty = empty.has(below)
-    entries.push({ copy, below, stats, isEmpty })
-    if (isEmpty) return
-    if (stats.isFile()) bytes += stats.size
+    const isEmpty = empty.includes(below) || (isInEmpty && stats.isDirectory())
+    const size = stats.isFile() && !isEmpty ? stats.size : 0
+    entries.push({ copy, below, stats, size })
+    bytes += size
     if (bytes > order.bytesMax || entries.length > order.filesMax) end({ outcome: 'too-large', ...largestPart() })
-    if (!stats.isDirectory()) return
-    for (const name of fs.readdirSync(source, 'latin1')) list(copy, below === '.' ? name : `${below}/${name}`, empty)
+    const inside = below === '.' ? '' : `${below}/`
+    if (!stats.isDirectory() || (isEmpty && !mounted.some((path) => path !== '.' && path.startsWith(inside)))) return
+    for (const name of fs.readdirSync(source, 'latin1')) list(copy, inside + name, isEmpty)
   })
 }
 
@@ -62,7 +65,7 @@ function create(entry: Entry): void {
   const [source, target] = [pathOf('from', entry), pathOf('to', entry)]
   if (entry.stats.isDirectory()) fs.mkdirSync(target, { recursive: true })
   else if (entry.stats.isSymbolicLink()) fs.symlinkSync(fs.readlinkSync(source, 'buffer'), target)
-  else if (entry.isEmpty) fs.writeFileSync(target, '')
+  else if (entry.size === 0) fs.writeFileSync(target, '')
   else fs.copyFileSync(source, target)
 }
 
@@ -80,20 +83,15 @@ function keepAttributes(entry: Entry): void {
 
 /** Returns the largest copy, or the entry in it that has more than half of its bytes or files. */
 function largestPart(): Pick<Entry, 'copy' | 'below'> {
-  const weightOf = ({ stats, isEmpty }: Entry): number => (bytes <= order.bytesMax ? 1 : isEmpty ? 0 : stats.size)
-  const largestOf = (among: Entry[], partOf: (entry: Entry) => string): [string, Entry[], number] => {
-    const parts = new Map<string, [string, Entry[], number]>()
-    for (const entry of among) {
-      const name = partOf(entry)
-      const part = parts.get(name) ?? [name, [], 0]
-      part[1].push(entry)
-      part[2] += weightOf(entry)
-      parts.set(name, part)
-    }
-    return [...parts.values()].reduce((one, other) => (other[2] > one[2] ? other : one))
+  const largestOf = (among: readonly Entry[], partOf: (entry: Entry) => string): [part: string, weight: number] => {
+    const weights = new Map<string, number>()
+    for (const entry of among)
+      weights.set(partOf(entry), (weights.get(partOf(entry)) ?? 0) + (bytes > order.bytesMax ? entry.size : 1))
+    return [...weights].reduce((one, other) => (other[1] > one[1] ? other : one))
   }
-  const [copy, ofCopy, whole] = largestOf(entries, (entry) => String(entry.copy))
-  const [below, , weight] = largestOf(ofCopy, (entry) => entry.below.split('/')[0]!)
+  const [copy, whole] = largestOf(entries, (entry) => String(entry.copy))
+  const ofCopy = entries.filter((entry) => entry.copy === Number(copy))
+  const [below, weight] = largestOf(ofCopy, (entry) => entry.below.split('/')[0]!)
   return { copy: Number(copy), below: weight > whole / 2 ? below : '.' }
 }
 

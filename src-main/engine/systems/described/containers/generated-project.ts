@@ -39,7 +39,7 @@ export interface PlacedCopy {
 export const NODE_LABEL = 'dev.faultline.node'
 
 /** Traefik and Watchtower act on every container of the engine that doesn't have these labels. */
-const KEEP_AWAY = { 'traefik.enable': 'false', 'com.centurylinklabs.watchtower.enable': 'false' }
+export const KEEP_AWAY = { 'traefik.enable': 'false', 'com.centurylinklabs.watchtower.enable': 'false' }
 /** Every engine has this driver, and can follow it. The user's may send the lines elsewhere. */
 const LOGGING = { driver: 'json-file', options: { 'max-size': '50m', 'max-file': '2' } }
 

@@ -10,6 +10,7 @@ import type { Mounts } from '@shared/system/compose/mounts'
 import { hostNamesOf, networkKeysOf } from '@shared/system/compose/networks'
 import type { ResolvedService } from '@shared/system/compose/resolved'
 import { changedVariablesOf } from '@shared/system/compose/variables'
+import { pathBelow } from '@shared/system/draft/paths'
 import { isContainer, type Service, servicesAndSteps } from '@shared/system/description'
 import type { Scene } from '@shared/system/texts/placeholders'
 import { z } from 'zod'
@@ -27,7 +28,6 @@ const say = message.labProject
 
 /** What the project and the image say about a container. */
 export interface ContainerSpec {
-  hasHealthcheck: boolean
   /** as the key `restart` has it. The engine never restarts a container of the lab */
   restart: string
   stopSignal: string
@@ -47,7 +47,6 @@ const inspected = z.object({
   Id: z.string(),
   Config: z.object({
     Labels: z.record(z.string(), z.string()),
-    Healthcheck: z.object({ Test: z.array(z.string()).nullish() }).nullish(),
     StopSignal: z.union([z.string(), z.number()]).nullish(),
     StopTimeout: z.number().nullish(),
     ExposedPorts: z.record(z.string(), z.unknown()).nullish(),
@@ -121,9 +120,8 @@ export class LabProject {
   }
 
   specOf(node: string): ContainerSpec {
-    const { Healthcheck, StopSignal, StopTimeout, ExposedPorts } = this.containers.get(node)!.Config
+    const { StopSignal, StopTimeout, ExposedPorts } = this.containers.get(node)!.Config
     return {
-      hasHealthcheck: (Healthcheck?.Test?.[0] ?? 'NONE') !== 'NONE',
       restart: restartOf(this.writtenFor(node)),
       stopSignal: String(StopSignal || 'SIGTERM'),
       stopGraceMs: (StopTimeout ?? STOP_GRACE_S) * 1000,
@@ -154,7 +152,7 @@ export class LabProject {
   remedyForCopies(node: string): Message | null {
     const folders = this.mounts.services[this.keyOf(node)]!.flatMap((mount) => {
       if (mount.kind !== 'copy' || mount.written.read_only) return []
-      const isEmpty = ['.', mount.below].some((path) => mount.copy.empty.includes(path))
+      const isEmpty = mount.copy.empty.some((path) => pathBelow(path, mount.below) !== null)
       const { path, kind } = lookAt(mount.written.source!)
       return isEmpty || kind !== 'folder' ? [] : this.asWritten(path)
     })

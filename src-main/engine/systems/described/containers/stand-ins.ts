@@ -5,6 +5,7 @@ import { z } from 'zod'
 import { type Engine, STAND_IN_IMAGE } from '../../../../containers/engine'
 import { framesOf } from '../../../../containers/streams'
 import { STAND_IN_ENV } from './bridge/messages'
+import { KEEP_AWAY } from './generated-project'
 import type { LabProject } from './lab-project'
 
 /** Above the ports that Linux gives to outgoing connections. */
@@ -41,7 +42,7 @@ export async function startStandIns(
     let controlPort = CONTROL_PORT
     while (ports.includes(controlPort)) controlPort--
     const query = { name: `faultline-${labId}-stand-in-${name}` }
-    const body = { ...containerOn(control, controlPort, token), Labels: labels }
+    const body = { ...containerOn(control, controlPort, token), Labels: { ...KEEP_AWAY, ...labels } }
     const { Id } = await engine.call('POST', '/containers/create', { query, body, schema: created })
     const standIn = new StandIn(engine, name, Id, controlPort, project.networksOf(name))
     await standIn.join()
