@@ -68,7 +68,7 @@ describe('mounted paths', () => {
   writer:
     image: BASE
     working_dir: /app
-    volumes: [".:/app", /app/node_modules, "./one$$.conf:/one.conf", "./absent:/absent", "./public/new:/new"]
+    volumes: [".:/app", /app/node_modules, "./one$$.conf:/one.conf", "./absent:/absent", "./public/new:/new", "./closed:/db"]
     command: [sh, -c, "stat -c '%u %a %Y' closed; readlink link; cat caf* /one.conf; find faultline node_modules *.sock 2>/dev/null;
       echo page > public/index; echo nested > /new/file; echo changed > /one.conf; echo made > /absent/file"]
   reader:
@@ -104,8 +104,8 @@ describe('mounted paths', () => {
     const shared = ['page', 'nested', 'changed', 'made', '700', 'setting', 'wal', expect.stringContaining('Read-only')]
     expect(await run(project, 'reader')).toEqual(shared)
     expect([existsSync(at('absent')), readdirSync(at('public'))]).toEqual([false, ['index']])
-    expect(project.remedyForCopies('writer')?.english).toContain('writer got a copy of ./.')
-    expect(project.remedyForCopies('reader')).toBeNull()
+    expect(project.specOf('writer').startRemedy?.english).toContain('writer got a copy of ./closed. ')
+    expect(project.specOf('reader').startRemedy).toBeNull()
   })
 
   it('that are too large are refused, and the remedy names the largest part', async () => {

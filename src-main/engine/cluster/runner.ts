@@ -4,6 +4,7 @@
  */
 import type { ChildProcess } from 'node:child_process'
 import type { FaultlineError } from '@shared/failure'
+import type { Message } from '@shared/languages/text'
 import type { Kill } from '@shared/run/figures/interventions'
 import type { Running } from '../processes/processes'
 import type { GracePeriod } from './grace'
@@ -31,6 +32,8 @@ export interface Runner<R extends Running = Running> {
 
   /** what happens to a running node at the end of the run; absent = it is shut down */
   readonly atEnd?: 'kill' | 'leave'
+  /** what may help if it doesn't start */
+  readonly startRemedy?: Message | null
   /** the signal that `shutDown` sends */
   readonly stopSignal?: string
   /** how long a graceful stop may take, unless its fault says so */

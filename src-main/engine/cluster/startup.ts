@@ -112,7 +112,11 @@ export class Startup {
     const mayReturn = ({ id, lives }: NodeProcess): boolean =>
       restarts.isPlanned(id) && !isLate && lives.endsSince(this.progressNs).length < EXITS_MAX
     const down = this.nodes.find((node) => node.state === 'down' && node.lives.list.length > 0 && !mayReturn(node))
-    if (down) throw new FaultlineError('missing', say.exitedAtStart(down.id, logTail(lab.logFile(down.id))))
+    if (down) {
+      const exited = say.exitedAtStart(down.id, logTail(lab.logFile(down.id)))
+      const { startRemedy } = this.cluster.runnerOf(down.id) // a run records only the text of an error
+      throw new FaultlineError('missing', startRemedy ? message.grammar.lines([exited, startRemedy]) : exited)
+    }
     for (const state of this.states.values()) if (state.is === 'failed') throw state.error
   }
 }

@@ -147,6 +147,6 @@ function copiesOf(binds: readonly Bind[], empty: readonly string[], dataFolder: 
   })
 }
 
-const contains = (folder: string, path: string): boolean => pathBelow(folder, path) !== null
+export const contains = (folder: string, path: string): boolean => pathBelow(folder, path) !== null
 
 const overlap = (one: string, other: string): boolean => contains(one, other) || contains(other, one)

@@ -2,6 +2,7 @@
 import { setTimeout as delay } from 'node:timers/promises'
 import { FaultlineError } from '@shared/failure'
 import { message } from '@shared/languages/message'
+import type { Message } from '@shared/languages/text'
 import type { Runner } from '../../../cluster/runner'
 import { exited } from '../../../processes/processes'
 import { stepFailure } from '../nodes/one-time-steps'
@@ -20,6 +21,7 @@ export class ContainerRunner implements Runner<RunningContainer> {
   readonly atEnd = 'leave'
   readonly stopSignal: string
   readonly graceMs: number
+  readonly startRemedy: Message | null
   private readonly policy: RestartPolicy
   /** since the last start */
   private running: RunningContainer | null = null
@@ -28,6 +30,7 @@ export class ContainerRunner implements Runner<RunningContainer> {
     this.policy = new RestartPolicy(setting.spec.restart)
     this.stopSignal = setting.spec.stopSignal
     this.graceMs = setting.spec.stopGraceMs
+    this.startRemedy = setting.spec.startRemedy
   }
 
   /** An engine that has failed reports no exit. */

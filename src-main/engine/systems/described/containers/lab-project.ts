@@ -6,11 +6,10 @@ import { join, relative } from 'node:path'
 import { FaultlineError } from '@shared/failure'
 import { message } from '@shared/languages/message'
 import type { Message } from '@shared/languages/text'
-import type { Mounts } from '@shared/system/compose/mounts'
+import { contains, type Mounts } from '@shared/system/compose/mounts'
 import { hostNamesOf, networkKeysOf } from '@shared/system/compose/networks'
 import type { ResolvedService } from '@shared/system/compose/resolved'
 import { changedVariablesOf } from '@shared/system/compose/variables'
-import { pathBelow } from '@shared/system/draft/paths'
 import { isContainer, type Service, servicesAndSteps } from '@shared/system/description'
 import type { Scene } from '@shared/system/texts/placeholders'
 import { z } from 'zod'
@@ -34,6 +33,8 @@ export interface ContainerSpec {
   stopGraceMs: number
   /** the TCP ports in the image's `EXPOSE` and in `expose` */
   imagePorts: number[]
+  /** what may help if it doesn't start */
+  startRemedy: Message | null
 }
 
 type Owner = Pick<Lab, 'id' | 'dir' | 'usesEngine'>
@@ -123,6 +124,7 @@ export class LabProject {
     const { StopSignal, StopTimeout, ExposedPorts } = this.containers.get(node)!.Config
     return {
       restart: restartOf(this.writtenFor(node)),
+      startRemedy: this.remedyForCopies(node),
       stopSignal: String(StopSignal || 'SIGTERM'),
       stopGraceMs: (StopTimeout ?? STOP_GRACE_S) * 1000,
       imagePorts: Object.keys(ExposedPorts ?? {}).flatMap((port) =>
@@ -148,17 +150,6 @@ export class LabProject {
     }
   }
 
-  /** Returns a remedy for a node that doesn't start and has a copied folder, which may be torn; null = it has none. */
-  remedyForCopies(node: string): Message | null {
-    const folders = this.mounts.services[this.keyOf(node)]!.flatMap((mount) => {
-      if (mount.kind !== 'copy' || mount.written.read_only) return []
-      const isEmpty = mount.copy.empty.some((path) => pathBelow(path, mount.below) !== null)
-      const { path, kind } = lookAt(mount.written.source!)
-      return isEmpty || kind !== 'folder' ? [] : this.asWritten(path)
-    })
-    return folders.length === 0 ? null : say.mayBeTorn(node, folders)
-  }
-
   /** Removes all that has the lab's label, the stand-ins too. */
   async remove(): Promise<void> {
     await removeLabelled(this.engine, this.lab.id)
@@ -174,6 +165,17 @@ export class LabProject {
 
   private writtenFor(node: string): ResolvedService {
     return this.user.project.services[this.keyOf(node)]!
+  }
+
+  /** A copy of a database's folder may be torn. A folder with the project itself in it is taken for code. */
+  private remedyForCopies(node: string): Message | null {
+    const folders = this.mounts.services[this.keyOf(node)]!.flatMap((mount) => {
+      if (mount.kind !== 'copy' || mount.written.read_only) return []
+      const { path, kind } = lookAt(mount.written.source!)
+      const isEmpty = mount.copy.empty.some((empty) => contains(empty, mount.below))
+      return kind !== 'folder' || isEmpty || contains(path, lookAt(this.user.folder).path) ? [] : this.asWritten(path)
+    })
+    return folders.length === 0 ? null : say.mayBeTorn(node, folders)
   }
 
   /** Returns a path as `compose.empty` would list it. */

@@ -230,8 +230,10 @@ export class RunningTrial {
   /** Puts what the output of a node shows before the general remedy for its failed start. A container can be left out. */
   private withCauses(node: string, remedy: Message): Message {
     const { service } = sceneOf(this.system.scenes, node)
-    if (isContainer(service))
-      return message.grammar.lines([remedy, message.surveys.start.without(service!.name, service!.composed!.key!)])
+    if (isContainer(service)) {
+      const without = message.surveys.start.without(service!.name, service!.composed!.key!)
+      return message.grammar.lines([remedy, this.cluster.runnerOf(node).startRemedy ?? [], without].flat())
+    }
     const output = isApplication(service) ? logEnd(this.lab.logFile(node)) : ''
     const causes = usualPortRemedies(service!, this.options.description.services, output)
     return causes.length === 0 ? remedy : message.grammar.sentences([...causes, remedy])
