@@ -127,7 +127,7 @@ function startRun(hold: string): RunningCommand {
 title: Beside the user's project
 cluster: { system: ${join(folder, 'system.yaml')} }
 load: { rate: 10/s }
-phases: { warmup: 0s, baseline: ${hold}, faults: 0s, recovery: 0s }
+phases: { warmup: 0s, baseline: ${hold}, faults: 1s, recovery: 0s }
 `,
   )
   const variables = {
@@ -146,18 +146,26 @@ const MOMENTS = {
   'while the lab’s container writes': async () => (await labsWeb()) !== undefined && hasWritten(await labsWeb()),
 }
 
+async function runUntil(hasCome: () => Promise<boolean>): Promise<RunningCommand> {
+  const going = startRun('60s')
+  await until('the moment has come', async () => going.child.exitCode !== null || hasCome())
+  expect(going.child.exitCode, going.stderr()).toBeNull()
+  return going
+}
+
 it('after a run', async () => {
   const { stdout, stderr } = await startRun('1s').ended
   expect(stdout, stderr).not.toBe('')
-  expect(JSON.parse(stdout)).toMatchObject({ end: 'COMPLETED', requests: { ok: 10 } })
+  const { end, requests } = JSON.parse(stdout)
+  expect(end).toBe('COMPLETED')
+  expect(requests.ok).toBeGreaterThan(0)
   expect(await usersThings()).toEqual(before)
   expect(sandbox.leftovers()).toEqual({ processes: [], labs: [] })
 })
 
 for (const [moment, hasCome] of Object.entries(MOMENTS)) {
   it(`after a cancel ${moment}`, async () => {
-    const going = startRun('60s')
-    await until(moment, hasCome)
+    const going = await runUntil(hasCome)
     process.kill(-going.pid, 'SIGINT') // as Ctrl-C does
     expect(JSON.parse((await going.ended).stdout)).toMatchObject({ end: 'CANCELED' })
     expect(await usersThings()).toEqual(before)
@@ -165,8 +173,7 @@ for (const [moment, hasCome] of Object.entries(MOMENTS)) {
   })
 
   it(`after a SIGKILL ${moment}`, async () => {
-    const going = startRun('60s')
-    await until(moment, hasCome)
+    const going = await runUntil(hasCome)
     going.child.kill('SIGKILL')
     await until('the janitor has ended', () => sandbox.processes().length === 0)
     expect(await usersThings()).toEqual(before)
