@@ -14,6 +14,8 @@ export const surveys = {
       `If the project works without ${service}, leave it out: write compose: { without: [${key}] } in a description, beside its files.`,
     once: (service: string) =>
       `${service} has ended by itself, so it counts as a step: runs wait for its end before the load begins.`,
+    allEnded:
+      'All services have ended by themselves, so nothing is left to test. If the servers are in a profile, name it under compose.profiles.',
     noLookout: (node: string, reason: string) => `Faultline can't see the sockets of ${node}: ${reason}`,
   },
 

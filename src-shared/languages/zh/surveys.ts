@@ -9,6 +9,7 @@ export const surveys: typeof en.surveys = {
     without: (service, key) =>
       `如果项目没有 ${service} 也能工作，可以不启动它：在描述文件的 compose 下，与 files 并列写上 without: [${key}]。`,
     once: (service) => `${service} 已自行结束，因此视为一次性步骤：正式运行时，等它结束后才开始施加负载。`,
+    allEnded: '所有服务都已自行结束，没有可测试的对象。如果服务器属于某个 profile，请把它写在 compose.profiles 下。',
     noLookout: (node, reason) => `Faultline 无法查看 ${node} 的套接字：${reason}`,
   },
 

@@ -73,9 +73,10 @@ export class Lookouts {
     return this.opening.get(child)!
   }
 
-  /** The same before the load of a run, which goes on without a lookout, and says so. A single container needs none. */
+  /** The same before the load of a run, which goes on without a lookout, and says so. A run without links needs none. */
   async prepare(node: NodeProcess): Promise<void> {
-    if (this.cluster.nodes.length === 1 || this.opening.has(node.child ?? node)) return
+    const { nodes, settings } = this.cluster
+    if (nodes.length === 1 || settings.direct || this.opening.has(node.child ?? node)) return
     await this.open(node).catch((error: unknown) =>
       this.cluster.note('error', message.surveys.start.noLookout(node.id, errorText(error))),
     )

@@ -73,6 +73,7 @@ async function survey(trial: RunningTrial, watch: ProjectWatch, earlier: Survey[
   const serviceSurveys = (pages: ReadonlyMap<string, Page>, atStart: readonly SeenLink[]): Survey['services'] =>
     surveyOf(observedBy(trial, watch, pages), { links: seen(), atStart }, earlier)
 
+  if (watch.all.every(({ isStep }) => isStep)) return trial.report({ step: 'ready', remedy: say.start.allEnded })
   await trial.beginUse()
   const atStart = seen()
   for (const step of portSteps(watch, serviceSurveys(new Map(), atStart))) trial.report(step)
