@@ -66,6 +66,8 @@ export interface ComposeOptions {
   /** gets each line of its output */
   onLine?: (line: string) => void
   signal?: AbortSignal | undefined
+  /** An interrupted Compose leaves requests in the engine, whose containers could appear after the cleanup. */
+  outlastsCtrlC?: boolean
   /** that of the user's project, whose `.env` may have the values of `secrets` and `configs` */
   folder?: string
 }
@@ -80,7 +82,7 @@ export async function runCompose(
   engine: Engine,
   project: ResolvedProject,
   args: readonly string[],
-  { onLine, signal, folder }: ComposeOptions = {},
+  { onLine, signal, outlastsCtrlC, folder }: ComposeOptions = {},
 ): Promise<void> {
   signal?.throwIfAborted()
   const compose = findCompose()
@@ -94,6 +96,7 @@ export async function runCompose(
     input: JSON.stringify(project, (_, value) => (typeof value === 'string' ? value.split('$').join('$$') : value)),
     timeoutMs: COMPOSE_WITHIN_MS,
     ownGroup: true,
+    outlastsCtrlC,
     stop: signal,
     onLine(line) {
       if (line.trim() !== '' && lastLines.push(line.trimEnd()) > LINES_OF_FAILURE) lastLines.shift()

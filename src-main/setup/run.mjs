@@ -30,12 +30,18 @@ const tidyMs = 5_000
  * @param {boolean} [options.show] print its output; otherwise it is captured
  * @param {boolean} [options.ownGroup] start it in its own process group, and send signals to the whole group. The group
  *   never outlives this process
+ * @param {boolean} [options.outlastsCtrlC] with `ownGroup`: Ctrl-C is not passed on, so the program goes on if this
+ *   process does
  * @param {string} [options.scratch] with `ownGroup`: a folder to remove if this process dies before the program has ended
  * @param {(line: string) => void} [options.onLine] gets each line of its output
  * @param {AbortSignal} [options.stop] ends the program early, like the timeout
  * @returns {Promise<Ended>}
  */
-export function run(command, args, { timeoutMs, cwd, env, input, show, ownGroup, scratch, onLine, stop }) {
+export function run(
+  command,
+  args,
+  { timeoutMs, cwd, env, input, show, ownGroup, outlastsCtrlC, scratch, onLine, stop },
+) {
   const grouped = ownGroup === true && process.platform !== 'win32'
   return new Promise((resolve) => {
     const watchdog = grouped ? startWatchdog(scratch) : null // first, since starting it takes a while
@@ -60,7 +66,7 @@ export function run(command, args, { timeoutMs, cwd, env, input, show, ownGroup,
       signalTree(child, grouped, 'SIGTERM')
       lastDeadline = setTimeout(() => signalTree(child, grouped, 'SIGKILL'), tidyMs)
     }
-    const untie = watchdog && tie(watchdog, child.pid, end)
+    const untie = watchdog && tie(watchdog, child.pid, outlastsCtrlC ? () => {} : end)
     const deadline = setTimeout(() => {
       timedOut = true
       end()

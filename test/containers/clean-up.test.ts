@@ -61,7 +61,7 @@ describe('a lab', () => {
     expect(existsSync(lab.dir)).toBe(false)
   })
 
-  it('whose process is killed while Compose creates its containers leaves nothing', async () => {
+  it.each(['SIGKILL', 'SIGINT'])('that gets %s while Compose creates its containers leaves nothing', async (signal) => {
     const before = await withForeignThings()
     const service = { image: BASE_IMAGE, command: ['sleep', '600'], volumes: ['/anonymous'], deploy: { replicas: 5 } }
     const services = Object.fromEntries(Array.from({ length: 6 }, (_, index) => [`s${index}`, service]))
@@ -69,8 +69,8 @@ describe('a lab', () => {
     const going = sandbox.start(['system', 'try', sandbox.file('compose.yaml', stringify({ services })), '--trust'])
     for await (const _ of jsonLinesOf(events, z.object({ Action: z.literal('create') }))) break
     expect(sandbox.byEntry('--project-name')).not.toEqual([])
-    going.child.kill('SIGKILL')
-    await until('the janitor has ended', () => sandbox.processes().length === 0)
+    going.child.kill(signal)
+    await until('all its processes have ended', () => sandbox.processes().length === 0)
     expect(sandbox.labFolders()).toEqual([])
     expect(await namesWith(engine)).toEqual(before)
   })

@@ -5,6 +5,7 @@ import { describe, expect, it, onTestFinished } from 'vitest'
 import { inRoot } from '../../../src-main/setup/places.mjs'
 import { afterRepeat, conclusionOf } from '../../../src-main/setup/test-results.mjs'
 import { runStages, stagesOf } from '../../../src-main/setup/test-stages.mjs'
+import { newFolder } from '../../folder'
 
 const CONFIGS = {
   'vitest.config.ts': `import real from ${JSON.stringify(inRoot('test/vitest.config.ts'))}
@@ -33,8 +34,8 @@ function checkoutWith(files: Record<string, string>) {
   }
   return {
     read: (name: string) => readFileSync(join(checkout, name), 'utf8'),
-    async test(level: string, { seed = '', paths = [] as string[] } = {}) {
-      const env = { ...process.env, FAULTLINE_TEST_SEED: seed }
+    async test(level: string, { seed = '', paths = [] as string[], variables = {} } = {}) {
+      const env = { ...process.env, FAULTLINE_TEST_SEED: seed, ...variables }
       const options = { checkout, env, paths, show: false, needsDisplay: false, log: () => undefined }
       const conclusion = conclusionOf(await runStages(stagesOf(level), options))
       return { ...conclusion, problems: conclusion.problems.toSorted() }
@@ -80,6 +81,23 @@ describe('a unit test', () => {
     expect(await test('unit', { paths: ['typo'] })).toMatchObject({
       problems: ['failed: typo: no test ran'],
       exitCode: 1,
+    })
+  })
+})
+
+describe('a test on containers, where there is no engine,', () => {
+  it.each([
+    [{ CI: '' }, '0 passed, 0 failed, 1 skipped'],
+    [{ CI: '1' }, '0 passed, 1 failed'],
+    [{ CI: '1', FAULTLINE_TEST_ENGINE: 'optional' }, '0 passed, 0 failed, 1 skipped'],
+  ])('with %j counts as %s', async (settings, totals) => {
+    const { test } = checkoutWith({ 'containers/a.test.ts': `${VITEST}it('one', () => {})` })
+    // Root can't install an engine without programs, and other users find none.
+    const noEngine = { PATH: '', XDG_CACHE_HOME: newFolder(), FAULTLINE_ENGINE: 'unix:///dev/null' }
+    const variables = { ...noEngine, FAULTLINE_TEST_ENGINE: '', ...settings }
+    expect(await test('containers', { variables })).toMatchObject({
+      totals: `0 flaky\n${totals}\n`,
+      problems: totals.endsWith('skipped') ? [] : [expect.stringContaining('a.test.ts: no container engine: ')],
     })
   })
 })

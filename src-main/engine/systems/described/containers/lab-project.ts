@@ -207,7 +207,7 @@ export class LabProject {
       copies,
       ...prepared,
     })
-    await runCompose(engine, generated, ['create'], { folder: user.folder })
+    await runCompose(engine, generated, ['create'], { outlastsCtrlC: true, folder: user.folder })
     await this.findContainers()
     for (const { id, key } of nodes) await writeInlineFiles(engine, this.containerOf(id), inline.get(key)!, variables)
   }
