@@ -99,6 +99,8 @@ async function removeOnce(engine: Engine, labId: string, removed: Labelled[]): P
     const listed = await engine.call('GET', list.path, { query: { ...list.query, filters }, schema })
     const own = listed.filter(({ Labels }) => Labels?.[LAB_LABEL] === labId) // an engine may ignore the filter
     const removals = own.map(async ({ Id, Name }) => {
+      // Podman's forced removal would wait for the grace period. A container that doesn't run refuses the signal.
+      if (kind === 'container') await engine.call('POST', `${path}/${Id}/kill`).catch(ignoring(409, 500))
       await engine.call('DELETE', `${path}/${Id ?? Name}`, { query: removal })
       removed.push({ kind, name: Name })
     })
