@@ -27,6 +27,8 @@ export const composeVerbs = {
   found: (contents: string) => `Found ${contents}.`,
   foundBefore: (contents: string, file: string) =>
     `An earlier start found ${contents}. \`faultline system try ${file}\` looks again.`,
+  warnings: (count: number, file: string) =>
+    `That start had ${plural(count, 'warning')}, which \`faultline system try ${file}\` explains.`,
   notSurveyed: (file: string) =>
     `The links of this project are not known yet, so every possible one is assumed. The first run finds them, and so does \`faultline system try ${file}\`.`,
   allExperiments:

@@ -20,6 +20,7 @@ export const composeVerbs: typeof en.composeVerbs = {
     `${services} 个服务${steps > 0 ? `、${steps} 个一次性步骤` : ''}${links.length === 0 ? '，没有链路' : `和 ${links.length + more} 条链路（${links.join('、')}${more > 0 ? ' 等' : ''}）`}`,
   found: (contents) => `找到 ${contents}。`,
   foundBefore: (contents, file) => `之前启动时找到 ${contents}。\`faultline system try ${file}\` 会重新查找。`,
+  warnings: (count, file) => `这次启动有 ${count} 条警告，\`faultline system try ${file}\` 会给出说明。`,
   notSurveyed: (file) =>
     `这个项目的链路尚不清楚，因此假定所有可能的链路都存在。首次运行或 \`faultline system try ${file}\` 会找出它们。`,
   allExperiments: '这个项目的链路尚不清楚。体检会先启动项目一次来找出链路，然后运行全部实验。',

@@ -74,14 +74,16 @@ export async function prepareProject(file: string, preparing: Preparing): Promis
       steps.push(step)
       onProgress(say.surveyStep(message.systems.trial.steps[step.step], step.node ?? step.request ?? ''))
     }
-    if (!(await ensureSurveyed({ ...configured, data, onStep, isAborted: () => signal.aborted })))
+    if (!(await ensureSurveyed({ ...configured, data, onStep, onProgress, isAborted: () => signal.aborted })))
       throw new FaultlineError('missing', failureIn(steps, description), say.seeSteps(shown))
   } catch (error) {
     throw signal.aborted ? new FaultlineError('canceled', say.canceled) : error
   }
-  rememberUnusedLinks(data, file, text, unusedLinksIn(steps))
+  if (!steps.some(hasFailed)) rememberUnusedLinks(data, file, text, unusedLinksIn(steps))
   const surveyed = descriptionFor({ reference: file, settings: {} }).description
   onNote(say.found(contentsOf(surveyed)))
+  const doubts = steps.filter(({ ok }) => !ok).length
+  if (doubts > 0 && !lacksRequests(surveyed)) onNote(say.warnings(doubts, shown))
   return surveyed
 }
 
@@ -106,9 +108,11 @@ export function contentsOf({ services, steps }: Description): Message {
   return say.contents(services.length, steps.length, named, links.length - named.length)
 }
 
+const hasFailed = ({ ok, warning }: TrialStep): boolean => !ok && !warning
+
 /** The first failure is the cause of the others. */
 function failureIn(steps: readonly TrialStep[], { name }: Description): Message {
-  const { node, request, answer, remedy } = steps.find(({ ok, warning }) => !ok && !warning) ?? {}
+  const { node, request, answer, remedy } = steps.find(hasFailed) ?? {}
   const place = node ?? request
   const came = answer && place ? message.grammar.labelled(place, answer) : answer
   return message.grammar.lines([say.failed(name), ...(came ? [came] : []), ...(remedy ? [remedy] : [])])

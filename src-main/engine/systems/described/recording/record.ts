@@ -105,7 +105,10 @@ function resolveTargets(given: readonly Target[], description: Description): Tar
   const names = servers.map(({ name }) => name)
   if (servers.length === 0) throw new FaultlineError('usage', say.needsServices, say.draftOne)
   const entries = entryServices(servers, namedRequestsOf(description))
-  const defaults = (entries.length > 0 ? entries : names.slice(0, 1)).map((service) => ({ service, port: null }))
+  const defaults = (entries.length > 0 ? entries : [likelyEntrance(servers).name]).map((service) => ({
+    service,
+    port: null,
+  }))
   return (given.length > 0 ? given : defaults).map(({ service, port }, index, all) => {
     if (!names.includes(service))
       throw new FaultlineError('usage', say.unknownService(service, nearestWord(service, names)), say.choose(names))
@@ -115,6 +118,12 @@ function resolveTargets(given: readonly Target[], description: Description): Tar
     return { service: servers[names.indexOf(service)]!, port }
   })
 }
+
+/** The services of a compose project are in no telling order. Its users reach one that publishes a port, or that nobody calls. */
+const likelyEntrance = (servers: readonly Service[]): Service =>
+  servers.find(({ composed }) => composed?.expected.page) ??
+  servers.find(({ name, composed }) => composed && !servers.some(({ calls }) => calls.some(({ to }) => to === name))) ??
+  servers[0]!
 
 const portTaken = (port: number): FaultlineError => new FaultlineError('usage', say.portTaken(port), say.otherPort)
 
