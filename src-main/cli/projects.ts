@@ -53,7 +53,13 @@ export const referenceOf = (system: string): string =>
     : `./${system}`
 
 /** Returns a file as the user would type it. */
-export const typedPath = (file: string): string => shellWord(relative('.', file))
+export const typedPath = (file: string): string => shellWord(shortPath(file))
+
+/** A file below the current folder gets a relative path, and any other one a whole path. */
+function shortPath(file: string): string {
+  const way = relative('.', file)
+  return way.startsWith('..') ? resolve(file) : way
+}
 
 /**
  * Prepares a system if it is a compose project.
@@ -101,9 +107,9 @@ const prepared = new Set<string>()
 async function prepare(project: Project, permissions: Permissions): Promise<Project> {
   const { file, named, description } = project
   if (prepared.has(file)) return project
-  if (named !== file) note(say.usesDescription(relative('.', file), relative('.', named)))
+  if (named !== file) note(say.usesDescription(shortPath(file), shortPath(named)))
   const { trust, wait } = permissions
-  await trustedDescription(referenceOf(relative('.', file)), trust, { nodes: [], settings: {} })
+  await trustedDescription(referenceOf(shortPath(file)), trust, { nodes: [], settings: {} })
   using _turn = wait === undefined ? null : await takeTurn(description.name, { ...permissions, wait })
   const data = dataFolder()
   await sweepAll(data.root)

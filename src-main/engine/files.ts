@@ -31,7 +31,7 @@ import { shipped } from './shipped'
 import { spaceOf } from './space'
 import { compareStudies } from './stored-studies'
 import { SystemLibrary } from './systems/described/loading/library'
-import { shippedSystems, systemEntryOf, trustVersion } from './systems/described/loading/located'
+import { shippedSystems, systemEntryOf, trustVersion, withEngineChecked } from './systems/described/loading/located'
 
 z.config({ jitless: true })
 prepareEnvironment()
@@ -112,7 +112,9 @@ function boot(): void {
     'team:remove': ({ runs }) => team.remove(runs),
     'systems:list': () => shippedSystems(archive.data),
     'system:find': ({ reference, plan, use }) =>
-      systemEntryOf(reference, plan === null ? homedir() : library.folderOf(plan), archive.data, use),
+      withEngineChecked(
+        systemEntryOf(reference, plan === null ? homedir() : library.folderOf(plan), archive.data, use),
+      ),
     'system:trust': ({ file, version, use }) => trustVersion(file, version, archive.data, use),
     'systems:parts': shippedParts,
     'own-systems:list': () => systems.list(),

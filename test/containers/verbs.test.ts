@@ -55,7 +55,7 @@ describe('a project with a page', () => {
     expect(await sandbox.run('plan', 'check', plan)).toMatchObject({ code: 0, stderr: '' })
   })
 
-  it('names the better value of a variable', async () => {
+  it('holds only with the value of a variable that outlasts a delay', async () => {
     const plan = planWith(
       'slow-pay',
       PHASES,
@@ -64,7 +64,9 @@ describe('a project with a page', () => {
     )
     const asked = ['--vary', 'web.TIMEOUT_MS=150,2000', '--by', 'availability', '--trials', '1']
     const { stdout, stderr } = await sandbox.run('compare', plan, ...asked, '--json')
-    console.log(stdout, stderr)
+    expect(JSON.parse(stdout), stderr).toMatchObject({ end: 'COMPLETED' })
+    expect(stderr).toMatch(/^web\.TIMEOUT_MS 150 +0 of 1 /m)
+    expect(stderr).toMatch(/^web\.TIMEOUT_MS 2000 +1 of 1 /m)
   })
 
   it('can be played as a drill', async () => {
@@ -107,14 +109,13 @@ describe('a project without a page', () => {
     for (const [name, text] of Object.entries(files)) expect(readFileSync(join(folder, name), 'utf8')).toBe(text)
 
     const plan = planWith(
-      'failing-pay',
+      'slow-pay',
       PHASES,
-      'timeline: [{ id: errors, at: 0s, for: 2s, fault: http-error, status: 503, target: web->pay }]',
-      'expect: [{ metric: availability, op: get_orders, fault: errors, during: fault, is: ">= 50%" }]',
+      'timeline: [{ id: slow, at: 0s, for: 1s, fault: latency, latency: 50ms, target: web->pay }]',
+      'expect: [{ metric: availability, op: get_orders, is: ">= 50%" }]',
     )
-    const { stdout, stderr } = await sandbox.run('run', plan, '--json')
-    expect(stderr).toMatch(/Using \S*system-2\.yaml, which describes \S*compose\.yaml/)
-    expect(JSON.parse(stdout)).toMatchObject({ end: 'COMPLETED', faults: [{ id: 'errors' }] })
-    expect(JSON.parse(stdout).expectations[0].value).toBeLessThan(0.5)
+    const { stdout, stderr } = await sandbox.run('gate', plan, '--repeat', '1', '--json')
+    expect(stderr).toContain(`Using ${description}, which describes ${compose}.`)
+    expect(JSON.parse(stdout), stderr).toMatchObject({ answer: 'passed' })
   })
 })

@@ -84,7 +84,7 @@ async function planFile(given: string | undefined, system: string | undefined, t
     file,
     text,
     next: [...notes, `faultline plan check ${shellWord(file)}`, `faultline run ${shellWord(file)}`],
-    remedy: otherName,
+    remedy: isComposeAt(file) ? message.composeVerbs.planFor(shellWord(file)) : otherName,
   }
 }
 

@@ -11,6 +11,7 @@ export const composeVerbs = {
   header: '# Runs the compose project as it is. `faultline handbook compose` explains what you can add.',
   simpler: (file: string) =>
     `With Docker or Podman, \`faultline checkup ${file}\` runs the project as it is, without a draft.`,
+  planFor: (file: string) => `To write a plan for this project: faultline new --system ${file}`,
 
   preparing: (name: string) => `Preparing the images of ${name}`,
   surveying: (name: string) => `Starting ${name} once, to find its ports and links.`,

@@ -9,6 +9,7 @@ export const composeVerbs: typeof en.composeVerbs = {
   usesDescription: (description, composeFile) => `使用 ${description}，它是 ${composeFile} 的描述文件。`,
   header: '# 按原样运行 compose 项目。`faultline handbook compose` 说明了可以添加哪些内容。',
   simpler: (file) => `如果装有 Docker 或 Podman，\`faultline checkup ${file}\` 可以按原样运行项目，无需草稿。`,
+  planFor: (file) => `要为这个项目生成计划：faultline new --system ${file}`,
 
   preparing: (name) => `正在准备 ${name} 的镜像`,
   surveying: (name) => `先启动 ${name} 一次，以找出端口和链路。`,

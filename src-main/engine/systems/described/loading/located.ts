@@ -16,6 +16,7 @@ import { readSetting, type SettingTexts, settingText } from '@shared/system/sect
 import { SHIPPED_SYSTEMS } from '@shared/system/shipped'
 import { type Configured, scenesOf } from '@shared/system/texts/scenes'
 import { Secrets } from '@shared/system/texts/secrets'
+import { findEngine } from '../../../../containers/engine'
 import type { SystemFactory } from '../../../cluster/system'
 import { readSystem } from '../../../plans'
 import { dataFolder, type DataFolder } from '../../../processes/paths'
@@ -188,6 +189,13 @@ export function systemEntryOf(reference: string, folder: string, data: DataFolde
   }
 }
 
+/** Adds what is missing if a compose project has no container engine. */
+export async function withEngineChecked(entry: SystemEntry): Promise<SystemEntry> {
+  const { found, missing } = entry
+  if (missing !== null || !('description' in found) || !found.description.compose) return entry
+  return { ...entry, missing: await findEngine().then(() => null, missingFrom) }
+}
+
 export const shippedSystems = (data: DataFolder): SystemEntry[] =>
   SHIPPED_SYSTEMS.map((name) => systemEntryOf(name, '', data))
 
@@ -223,7 +231,11 @@ function missingProgram(reference: string): SystemEntry['missing'] {
     programsOf(reference)
     return null
   } catch (error) {
-    if (error instanceof FaultlineError) return { message: error.text, remedy: error.remedy }
-    throw error
+    return missingFrom(error)
   }
+}
+
+function missingFrom(error: unknown): SystemEntry['missing'] {
+  if (error instanceof FaultlineError) return { message: error.text, remedy: error.remedy }
+  throw error
 }
