@@ -68,20 +68,21 @@ export async function sweepAll(dataDir: string): Promise<Swept> {
   return all
 }
 
-/** Removes the images that Faultline has built, if there is a container engine. While a run measures, they stay. */
-export async function sweepImages(): Promise<Pick<Swept, 'undone' | 'failed'>> {
+/** Removes the images that Faultline has built, if there is a container engine. A measuring run holds them. */
+export async function sweepImages(): Promise<Swept> {
+  const swept: Swept = { undone: [], failed: [], held: false }
   const engine = await findEngine().catch((error: unknown) => {
     if (error instanceof FaultlineError) return null
     throw error
   })
-  if (engine === null || otherMeasuringPids().length > 0) return { undone: [], failed: [] }
-  return removeBuiltImages(engine).then(
-    (names) => ({ undone: names.map((what) => ({ kind: 'image', what })), failed: [] }),
-    (error: unknown) => ({
-      undone: [],
-      failed: [{ kind: 'container engine', what: engine.endpoint, why: errorText(error) }],
-    }),
-  )
+  if (engine === null) return swept
+  if (otherMeasuringPids().length > 0) return { ...swept, held: true }
+  try {
+    for (const what of await removeBuiltImages(engine)) swept.undone.push({ kind: 'image', what })
+  } catch (error) {
+    swept.failed.push({ kind: 'container engine', what: engine.endpoint, why: errorText(error) })
+  }
+  return swept
 }
 
 async function labFolders(labs: string): Promise<string[]> {

@@ -109,7 +109,6 @@ describe('a lab', () => {
 
 it('`clean` removes the images that Faultline has built, except one in use and one with a name of the user', async () => {
   const labId = newLabId(engine)
-  const container = await startContainer(engine, labId, ['true'])
   const names = {
     built: `${IMAGE_PREFIX}${labId}:built`,
     used: `${IMAGE_PREFIX}${labId}:used`,
@@ -118,11 +117,9 @@ it('`clean` removes the images that Faultline has built, except one in use and o
   }
   for (const [key, name] of Object.entries(names)) {
     const [repo, tag] = name.split(':')
-    const labels = key === 'unlabelled' ? { key } : { key, ...IMAGE_LABELS }
-    const changes = `LABEL ${Object.entries(labels)
-      .map((pair) => pair.join('='))
-      .join(' ')}`
-    await engine.call('POST', '/commit', { query: { container, repo, tag, changes }, body: {} })
+    const Labels = { key, ...labelsOf(labId), ...(key !== 'unlabelled' && IMAGE_LABELS) } // the image inherits them
+    const container = await startContainer(engine, labId, ['true'], { Labels })
+    await engine.call('POST', '/commit', { query: { container, repo, tag }, body: {} })
   }
   const user = await startContainer(engine, labId, ['true'], { Image: names.used })
   onTestFinished(async () => {

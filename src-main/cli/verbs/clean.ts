@@ -10,12 +10,14 @@ const say = texts.commands.clean
 export const clean = verb({
   example: 'faultline clean',
   async run({ out }) {
-    const sweeps = [await sweepAll(dataFolder().root), await sweepImages()]
-    const [undone, failed] = [sweeps.flatMap((swept) => swept.undone), sweeps.flatMap((swept) => swept.failed)]
+    const labs = await sweepAll(dataFolder().root)
+    const images = await sweepImages()
+    const [undone, failed] = [labs.undone.concat(images.undone), labs.failed.concat(images.failed)]
     for (const { kind, what } of undone) out.line(say.undone(texts.janitor.kinds[kind], translated(what)))
     for (const { kind, what, why } of failed)
       out.line(say.failed(texts.janitor.kinds[kind], translated(what), translated(why)))
-    if (undone.length === 0 && failed.length === 0) out.line(say.nothing)
+    if (images.held) out.line(say.imagesStay)
+    else if (undone.length === 0 && failed.length === 0) out.line(say.nothing)
     out.document({ undone, failed })
     return failed.length === 0 ? EXIT.held : EXIT.internalError
   },
