@@ -174,7 +174,7 @@ function defaultOf(description: Description, service: string, name: string): str
   const settings = Object.fromEntries(Object.entries(description.settings).map(([key, { text }]) => [key, text]))
   const given = (word: string) => (Object.hasOwn(settings, word.split('.')[0]!) ? undefined : `\${${word}}`)
   const scene = { description, home: '', places: [{ id: '', dir: '', ports: {} }], settings, given }
-  return fill(variablesOf(description)[service]![name]!, scene, '')
+  return fill(serviceNamed(description, service).description.env[name]!.others ?? '', scene, '')
 }
 
 /** Describes a variable for the editor and for the forms of Compare. */

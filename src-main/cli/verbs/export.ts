@@ -1,12 +1,14 @@
 import { existsSync, readFileSync } from 'node:fs'
-import { join, resolve } from 'node:path'
+import { join, relative, resolve } from 'node:path'
 import { texts } from '@shared/languages'
 import { message } from '@shared/languages/message'
 import { translated } from '@shared/languages/translated'
 import type { Plan } from '@shared/plan/plan'
 import type { Opened } from '@shared/plan/reading/format'
+import { descriptionFor } from '@shared/system/in-plan'
 import { Archive } from '../../engine/archive'
 import { observedIn } from '../../engine/elsewhere/observed'
+import { systemsFrom } from '../../engine/plans'
 import { dataFolder, resourcePath } from '../../engine/processes/paths'
 import { chaosMeshWorkflow } from '../../export/chaos-mesh'
 import { chaosToolkitExperiment } from '../../export/chaos-toolkit'
@@ -39,6 +41,7 @@ export const exportPlan = verb({
   async run({ argument: file, options, out }) {
     const { to: engine, cluster } = options
     const { text, plan } = readPlan(file, options.set, options.variant)
+    expectKnownLinks(plan)
     const seed = seedFor(plan, options.seed)
     const dir = options.out ?? resolve(engine)
     const isNew = !existsSync(join(dir, TARGET))
@@ -88,6 +91,13 @@ function exported(
     cluster !== undefined,
   )
   return chaosToolkitExperiment(plan, seed, target, readFileSync(resourcePath('export', 'faults.py'), 'utf8'), observed)
+}
+
+/** The links of a compose project are only assumed before its survey, and an export starts nothing to find them. */
+function expectKnownLinks(plan: Plan): void {
+  if (descriptionFor(plan, systemsFrom('.'))?.compose?.isSurveyed !== false) return
+  const { notExported, tryFirst } = message.composed
+  throw usageError(notExported, tryFirst(shellWord(relative('.', plan.cluster.described!.reference))))
 }
 
 /** Returns what runs of this plan have shown on this computer. */

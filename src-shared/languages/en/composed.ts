@@ -13,12 +13,14 @@ export const composed = {
   read: {
     notHere: "the compose project can't be looked up here",
     noFile: (file: string) => `there is no compose file ${file}`,
+    notMounted: (path: string) =>
+      `no service mounts ${path}, so it can't be under empty. Volumes always begin empty, and needn't be listed`,
     invalid: (path: string) => `the compose project has a value that Faultline can't read: ${path}`,
     notInProject: (name: string, keys: readonly string[]) =>
       `${name} is not among the services that the compose project starts: ${listed(keys)}`,
     nothingStarts: 'the compose project starts no service. If its services have profiles, name one under profiles',
     tooMany: (count: number, most: number) =>
-      `the compose project starts ${count} services, and the lab runs at most ${most}. Name those that you can spare under without`,
+      `the compose project starts ${count} services, and the lab runs at most ${most}. In a description, list those that you can spare in without under compose`,
     tooManyReplicas: (name: string, count: number, most: number) =>
       `${name} has ${count} replicas, and the lab runs at most ${most}. Write services: { ${name}: { replicas: ${most} } } in a description`,
     noContainer: (name: string) =>
@@ -96,7 +98,9 @@ export const composed = {
     outsideHost: "outside the project. If the service calls it, the lab can't protect its data",
   },
 
-  changed: (file: string) => `The compose project of ${file} has changed since it was read.`,
+  notExported: "The links of this compose project are not known yet, so the plan can't be exported.",
+  tryFirst: (file: string) => `Run \`faultline system try ${file}\`, which finds them.`,
+  changed: (name: string) => `The compose project of ${name} has changed since it was read.`,
   startAgain: 'Start again, so that Faultline reads it and asks whether to run it.',
   secretVariable: (service: string, name: string) =>
     `${name} of ${service} contains a secret, and plans are stored with their runs. Set it under env in the description, with \${env.NAME} for the secret`,

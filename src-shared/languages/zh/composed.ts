@@ -14,11 +14,12 @@ export const composed: typeof en.composed = {
   read: {
     notHere: '这里无法读取 compose 项目',
     noFile: (file) => `找不到 compose 文件 ${file}`,
+    notMounted: (path) => `没有服务挂载 ${path}，所以它不能写在 empty 中。卷总是从空开始，无需列出`,
     invalid: (path) => `compose 项目中有 Faultline 无法读取的值：${path}`,
     notInProject: (name, keys) => `${name} 不在 compose 项目启动的服务之中：${listed(keys)}`,
     nothingStarts: 'compose 项目不会启动任何服务。如果服务设置了 profile，请在 profiles 中指定',
     tooMany: (count, most) =>
-      `compose 项目会启动 ${count} 个服务，而实验室最多运行 ${most} 个。请把不需要的服务写入 without`,
+      `compose 项目会启动 ${count} 个服务，而实验室最多运行 ${most} 个。请在系统描述的 compose 下把不需要的服务写入 without`,
     tooManyReplicas: (name, count, most) =>
       `${name} 有 ${count} 个副本，而实验室最多运行 ${most} 个。请在系统描述中写 services: { ${name}: { replicas: ${most} } }`,
     noContainer: (name) =>
@@ -80,7 +81,9 @@ export const composed: typeof en.composed = {
     outsideHost: '位于项目之外。如果服务调用它，实验室无法保护那里的数据',
   },
 
-  changed: (file) => `${file} 的 compose 项目在读取之后发生了变化。`,
+  notExported: '这个 compose 项目的链路尚未确定，所以无法导出计划。',
+  tryFirst: (file) => `请先运行 \`faultline system try ${file}\` 找出链路。`,
+  changed: (name) => `${name} 的 compose 项目在读取之后发生了变化。`,
   startAgain: '请重新开始，Faultline 会重新读取并询问是否运行。',
   secretVariable: (service, name) =>
     `${service} 的 ${name} 包含机密信息，而计划会随运行记录一起保存。请在系统描述的 env 中设置它，并用 \${env.NAME} 表示机密部分`,

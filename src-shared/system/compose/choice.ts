@@ -9,7 +9,9 @@ import { oneOrMore } from '../named/expected'
 
 const { help } = message.composed
 
-const KEYS = ['files', 'profiles', 'without', 'empty'] as const
+const KEYS = ['files', 'profiles', 'without', 'empty']
+
+const item = text({ help: help.files, maxLength: 1_000 })
 
 /** The items of each list with their places, for problems that only the project shows. */
 export type WrittenChoice = Record<keyof ComposeChoice, { value: string; path: string; node: Node | null }[]>
@@ -18,9 +20,9 @@ export function readChoice(root: PlanMap): WrittenChoice {
   const { source } = root
   const isLong = isMap(root.node('compose'))
   const map = isLong ? root.map('compose', { known: KEYS }) : new PlanMap(source, 'compose')
-  const listOf = (owner: PlanMap, key: string, field = text({ help: help.files, maxLength: 1_000 })) =>
+  const listOf = (owner: PlanMap, key: string) =>
     oneOrMore(owner, key).flatMap(({ path, node }) => {
-      const reading = field.read(node)
+      const reading = item.read(node)
       if (!reading.ok) source.error(path, reading.message, reading.suggestion, node)
       return reading.ok ? { value: reading.value, path, node } : []
     })
@@ -29,8 +31,7 @@ export function readChoice(root: PlanMap): WrittenChoice {
   return { files, profiles: listOf(map, 'profiles'), without: listOf(map, 'without'), empty: listOf(map, 'empty') }
 }
 
-export const valuesOfChoice = (written: WrittenChoice): ComposeChoice =>
-  Object.fromEntries(KEYS.map((key) => [key, written[key].map(({ value }) => value)])) as Record<
-    keyof ComposeChoice,
-    string[]
-  >
+export function valuesOfChoice({ files, profiles, without, empty }: WrittenChoice): ComposeChoice {
+  const valuesOf = (items: WrittenChoice['files']): string[] => items.map(({ value }) => value)
+  return { files: valuesOf(files), profiles: valuesOf(profiles), without: valuesOf(without), empty: valuesOf(empty) }
+}

@@ -12,7 +12,7 @@ import type { ProjectSecrets } from './secrets'
 
 /** Finds a project. Null = it can't be looked up here. */
 export type Projects = (source: ProjectSource) => FoundProject | null
-export type ProjectSource = Pick<ComposeChoice, 'files' | 'profiles'>
+export type ProjectSource = Omit<ComposeChoice, 'without'>
 export type FoundProject = { project: Project } | { problem: Message; suggestion: string | null }
 
 export interface Project {

@@ -149,4 +149,5 @@ function copiesOf(binds: readonly Bind[], empty: readonly string[], dataFolder: 
 
 export const contains = (folder: string, path: string): boolean => pathBelow(folder, path) !== null
 
-const overlap = (one: string, other: string): boolean => contains(one, other) || contains(other, one)
+/** Whether one path is the other, or is inside it. */
+export const overlap = (one: string, other: string): boolean => contains(one, other) || contains(other, one)

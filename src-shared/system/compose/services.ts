@@ -39,7 +39,7 @@ export function readProject(root: PlanMap, parts: Parts): DescribedProject | nul
   const written = readChoice(root)
   if (source.isBroken('compose')) return null
   const choice = valuesOfChoice(written)
-  const found = parts.project?.({ files: choice.files, profiles: choice.profiles })
+  const found = parts.project?.(choice)
   if (!found || 'problem' in found) {
     source.error('compose', found?.problem ?? say.notHere, found?.suggestion, written.files[0]!.node)
     return null
@@ -90,6 +90,7 @@ export class DescribedProject implements Containers {
     const kind = own && this.isAwaited(own) && map.has('run') && !map.has('once') ? 'step' : service.kind
     const ports =
       kind === 'step' || kind === 'worker' ? {} : { [service.description.client.port]: this.portOf(service, map) }
+    const speaks = map.has('run') && !map.has('speaks') ? null : service.speaks
     const composed: Composed = {
       key: own?.key ?? null,
       isContainer: false,
@@ -99,11 +100,11 @@ export class DescribedProject implements Containers {
       written: {
         kind,
         port: null,
-        speaks: map.has('run') && !map.has('speaks') ? null : service.speaks,
+        speaks,
         calls: [],
         after: [],
       },
-      expected: { ports: [], mainPort: null, speaks: 'http', isStep: false, calls: [], page: null },
+      expected: { ports: [], mainPort: null, speaks: speaks ?? 'http', isStep: false, calls: [], page: null },
     }
     return { ...service, kind, after, composed }
   }

@@ -1,0 +1,175 @@
+/** A description with `compose`, as Compose resolves it: what a person is asked, and what a run keeps of its secrets. */
+import { appendFileSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { afterAll, describe, expect, it, onTestFinished, vi } from 'vitest'
+import { requestsVersionOf, saveSurvey } from '../../src-main/engine/systems/described/loading/surveys'
+import { parseSystem } from '../../src-main/engine/plans'
+import { descriptionFor } from '../../src-main/engine/systems/described/loading/located'
+import { userProjectOf } from '../../src-main/engine/systems/described/containers/user-project'
+import { filesOf } from '../../src-main/engine/study/programs'
+import { folderWith, newFolder } from '../folder'
+import { Sandbox } from '../integration/engine/command-line'
+
+const SECRETS = { ofEnv: 'tr0ub4dor-of-env', ofEnvFile: 'tr0ub4dor-of-file', written: 'tr0ub4dor-written' }
+
+const FILES = {
+  '.env': `DB_PASSWORD=${SECRETS.ofEnv}\nTIMEOUT=1000\n`,
+  'web.env': `API_TOKEN=${SECRETS.ofEnvFile}\n`,
+  'compose.yaml': `
+name: mixed
+include: [redis.yaml]
+services:
+  web:
+    image: faultline-test-base
+    init: true
+    command: [node, /web.mjs, --password, ${SECRETS.written}]
+    ports: ["8080"]
+    env_file: web.env
+    environment:
+      DB: postgres://shop:\${DB_PASSWORD}@db.prod.example/shop
+      TIMEOUT_MS: \${TIMEOUT}
+    volumes: ["./web.mjs:/web.mjs:ro"]
+    depends_on: [my-api]
+  my-api: { image: is-never-pulled, expose: [3000], depends_on: [redis] }
+`,
+  'redis.yaml':
+    'services: { redis: { image: faultline-test-base, command: redis-server --protected-mode no, expose: [6379] } }',
+  // It gives its secrets away in its log, and in each failed answer.
+  'web.mjs': `
+import { createServer } from 'node:http'
+const { DB, API_TOKEN, MAIL, TIMEOUT_MS } = process.env
+const secrets = [API_TOKEN, process.argv[3], DB].join(' ')
+const get = (url) => fetch(url, { signal: AbortSignal.timeout(Number(TIMEOUT_MS)) }).then((answer) => answer.text())
+console.log(\`timeout \${TIMEOUT_MS} with \${secrets}\`)
+createServer((_, response) =>
+  Promise.all([get('http://my-api:3000/'), get(MAIL + '/send')]).then(
+    (texts) => response.end(texts.join(' ')),
+    () => response.writeHead(502).end(secrets),
+  ),
+).listen(8080)
+`,
+  'api.mjs': `
+import { createServer } from 'node:http'
+import { connect } from 'node:net'
+createServer((_, response) => {
+  const redis = connect(Number(process.env.REDIS_PORT), '127.0.0.1', () => redis.write('PING\\r\\n'))
+  redis.once('data', (reply) => (redis.end(), response.end(String(reply).trim()))).on('error', () => response.destroy())
+}).listen(process.env.PORT, '127.0.0.1')
+`,
+  'system.yaml': `
+system: 1
+compose: ./compose.yaml
+services:
+  web: { env: { MAIL: "\${mail.url}" } }
+  my_api: { run: node api.mjs, env: { REDIS_PORT: "\${redis.port}" } }
+  mail: { answers: { GET /send: { body: sent } } }
+requests:
+  home: { http: GET /, contains: +PONG sent }
+`,
+  'plan.yaml': `
+faultline: 1
+title: Mixed
+cluster: { system: ./system.yaml, env: { web: { TIMEOUT_MS: 200 } } }
+load: { rate: 20/s }
+phases: { warmup: 0s, baseline: 1s, faults: 2s, recovery: 1s, hold: 1s }
+timeline: [{ id: slow, at: 0s, for: 1500ms, fault: latency, latency: 500ms, target: web->my_api }]
+`,
+}
+
+const read = (folder: string) => descriptionFor({ reference: join(folder, 'system.yaml'), settings: {} })
+const change = (file: string, from: string, to: string) =>
+  writeFileSync(file, readFileSync(file, 'utf8').replace(from, to))
+
+describe('what a person accepts', () => {
+  it.each([
+    ['compose.yaml', 'init: true', 'privileged: true'],
+    ['redis.yaml', '--protected-mode no', '--loadmodule /x.so'],
+    ['.env', 'TIMEOUT=1000', 'TIMEOUT=1'],
+    ['web.env', 'API_TOKEN', 'NODE_OPTIONS=--inspect\nAPI_TOKEN'],
+  ])('changes with %s, and the changed project does not start in its place', (file, from, to) => {
+    const folder = folderWith(FILES)
+    const before = read(folder)
+    change(join(folder, file), from, to)
+    expect(read(folder).reviewed.text).not.toBe(before.reviewed.text)
+    expect(() => userProjectOf(before)).toThrow('has changed since it was read')
+  })
+
+  it('changes with a new override file', () => {
+    const folder = folderWith(FILES)
+    const before = read(folder).reviewed.text
+    writeFileSync(join(folder, 'compose.override.yml'), 'services: { web: { pid: host } }')
+    expect(read(folder).reviewed.text).not.toBe(before)
+  })
+
+  it('stays with a comment, another password and a survey, and has no secret', () => {
+    vi.stubEnv('FAULTLINE_DATA', newFolder())
+    onTestFinished(() => void vi.unstubAllEnvs())
+    const folder = folderWith(FILES)
+    const before = read(folder)
+    expect(JSON.stringify(before)).not.toContain('tr0ub4dor')
+    appendFileSync(join(folder, 'compose.yaml'), '# a remark\n')
+    change(join(folder, '.env'), SECRETS.ofEnv, 'an0ther-passw0rd')
+    const { version } = before.description.compose
+    const redis = { ports: [6379], mainPort: 6379, speaks: 'tcp', isStep: false, calls: [], page: null }
+    saveSurvey(before.description, folder, {
+      version,
+      requests: requestsVersionOf(before.description),
+      services: { redis },
+    })
+    expect(read(folder)).toMatchObject({ reviewed: before.reviewed, description: { compose: { isSurveyed: true } } })
+  })
+})
+
+it('a study watches the files that containers mount', () => {
+  const folder = folderWith({ ...FILES, 'compose.override.yml': 'services: { redis: { volumes: [./conf:/conf] } }' })
+  mkdirSync(join(folder, 'conf'))
+  writeFileSync(join(folder, 'conf', 'redis.conf'), '')
+  expect(filesOf(read(folder))).toContain(join(folder, 'conf', 'redis.conf'))
+})
+
+it.each([
+  ['compose: ./compos.yaml', 'there is no compose file ./compos.yaml', null],
+  ['compose: { files: compose.yaml, empty: ./web.js }', 'no service mounts ./web.js', './web.mjs'],
+  ['compose: ./broken.yaml', 'NOT_SET', null],
+])('%s is explained', (line, problem, suggestion) => {
+  const folder = folderWith({ ...FILES, 'broken.yaml': 'services: { a: { image: "${NOT_SET:?}" } }' })
+  expect(parseSystem(`system: 1\n${line}`, folder).problems).toMatchObject([
+    { line: 2, message: expect.stringContaining(problem), suggestion },
+  ])
+})
+
+describe('containers beside a local process and canned answers', () => {
+  const [folder, sandbox] = [folderWith(FILES), new Sandbox()]
+  const plan = join(folder, 'plan.yaml')
+  afterAll(() => sandbox.close())
+
+  it('are shown in the question with the real database, and without its password', async () => {
+    const { code, stderr } = await sandbox.run('run', plan)
+    expect(code).toBe(2)
+    for (const line of ['web image: faultline-test-base', 'my_api: node api.mjs', 'web DB: db.prod.example'])
+      expect(stderr).toContain(line)
+    expect(stderr).not.toMatch(/tr0ub4dor|is-never-pulled/)
+  })
+
+  it('are not exported before their links are known', async () => {
+    const { code, stderr } = await sandbox.run('export', plan, '--to', 'chaos-mesh', '--out', join(sandbox.dir, 'out'))
+    expect([code, stderr]).toEqual([2, expect.stringContaining('faultline system try')])
+  })
+
+  it("call each other with the plan's variable, and no secret is kept", { timeout: 120_000 }, async () => {
+    const { stdout, stderr } = await sandbox.run('run', plan, '--trust', '--json')
+    expect(JSON.parse(stdout || '{}'), stderr).toMatchObject({ end: 'COMPLETED' })
+    const kept = readdirSync(sandbox.data, { recursive: true, withFileTypes: true })
+      .filter((entry) => entry.isFile())
+      .map((entry) => readFileSync(join(entry.parentPath, entry.name), 'latin1'))
+    const all = [stdout, stderr, ...kept].join('\n')
+    expect(all).toContain('timeout 200 with ${env.API_TOKEN} ${env.PASSWORD} postgres://shop:${env.DB_PASSWORD}@')
+    expect(all).toMatch(/502[^"]*\$\{env\.API_TOKEN\}/)
+    expect(all.match(/.{0,60}tr0ub4dor/)).toBeNull()
+  })
+
+  it('are exported afterwards', async () => {
+    const { code, stdout } = await sandbox.run('export', plan, '--to', 'chaos-mesh', '--out', join(sandbox.dir, 'out'))
+    expect([code, stdout]).toEqual([0, expect.stringContaining('Exported 1 of 1')])
+  })
+})
