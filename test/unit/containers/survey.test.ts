@@ -52,11 +52,14 @@ describe('a survey', () => {
     expect(jobs).toMatchObject({ ports: [], mainPort: null })
   })
 
-  it('says HTTP only if each port that was called speaks it', () => {
+  it('says HTTP only if the main port speaks it', () => {
     const seen = { my_api: { listening: [3000, 9100] } }
     const http = linkOf('web', 'my_api', 3000, { isHttp: true })
     expect(surveyWith(seen, { links: [http] }).my_api.speaks).toBe('http')
-    expect(surveyWith(seen, { links: [http, linkOf('jobs', 'my_api', 9100)] }).my_api.speaks).toBe('tcp')
+    const withOther = (connections: number) =>
+      surveyWith(seen, { links: [{ ...http, connections: 2 }, linkOf('jobs', 'my_api', 9100, { connections })] }).my_api
+    expect(withOther(1)).toMatchObject({ mainPort: 3000, speaks: 'http' })
+    expect(withOther(3)).toMatchObject({ mainPort: 9100, speaks: 'tcp' })
   })
 
   it('keeps the links of an earlier one', () => {

@@ -41,7 +41,10 @@ export function surveyOf(
     const survey: ServiceSurvey = {
       ports,
       mainPort,
-      speaks: speaksHttp(incoming, one.page) || (incoming.length === 0 && before?.speaks === 'http') ? 'http' : 'tcp',
+      speaks:
+        speaksHttp(mainPort, incoming, one.page) || (incoming.length === 0 && before?.speaks === 'http')
+          ? 'http'
+          : 'tcp',
       isStep: one.isStep,
       calls: united(before?.calls, calledIn(links)),
       after: united(before?.after, [...calledIn(atStart), ...one.awaitedSteps]),
@@ -74,10 +77,11 @@ function mainPortOf({ service, exposed, page }: Observed, ports: number[], incom
   return likely.find((port) => typeof port === 'number' && ports.includes(port)) ?? null
 }
 
-/** All links to a service have one protocol, so each port that was called has to speak HTTP. */
-function speaksHttp(incoming: readonly SeenLink[], page: Page | null): boolean {
-  const http = [...incoming.filter(({ isHttp }) => isHttp), ...(page ? [page] : [])].map(({ port }) => port)
-  return http.length > 0 && incoming.every(({ port }) => http.includes(port))
+/** Only the main port counts, since the links to the others carry plain TCP. */
+function speaksHttp(mainPort: number | null, incoming: readonly SeenLink[], page: Page | null): boolean {
+  return [...incoming.filter(({ isHttp }) => isHttp), ...(page ? [page] : [])].some(
+    ({ port }) => mainPort === null || port === mainPort,
+  )
 }
 
 const united = (before: readonly string[] = [], now: readonly string[]): string[] =>
