@@ -50,6 +50,7 @@ const translations: Record<string, Translate<any>> = {
   },
   'http-error': errorAnswers,
   'dead-connections': () => message.interventions.dead.notExported,
+  unresolvable: () => message.containerLinks.unresolvable.notInChaosMesh,
   loss: ({ share }: { share: number }, scene) =>
     onLinks(scene, { action: 'loss', loss: { loss: percent(share) } }, say.packetsLost),
   duplicate: ({ share }: { share: number }, scene) =>

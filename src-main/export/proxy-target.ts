@@ -41,7 +41,7 @@ export function parseProxyTarget(written: string): Opened<ProxyTarget> {
   return readFormat(written, targetFormat('toxiproxy', 'status', 'commands'), (root) => {
     const status = root.openMap('status')
     const commands = root.map('commands', {
-      known: ['leader', ...signals, ...nodeMethods.filter((method) => method !== 'DISCARD')],
+      known: ['leader', ...signals, ...nodeMethods.filter((method) => method !== 'DISCARD' && method !== 'NAMES')],
     })
     return {
       toxiproxy: (root.read('toxiproxy', address) ?? '').replace(/\/$/, ''),

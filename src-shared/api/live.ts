@@ -78,6 +78,7 @@ export const liveFrame = z.object({
       calls: z.array(z.string()),
       control: z.enum(['signals', 'commands', 'none']),
       isLed: z.boolean(),
+      isContainer: z.literal(true).optional(),
     }),
   ),
   /** between nodes; of services, only those that carry calls or answers */

@@ -44,6 +44,8 @@ export type Capability =
   | 'services'
   /** A service calls another one over HTTP, so that single calls are seen. */
   | 'http-links'
+  /** A container calls a service by its name. */
+  | 'container-links'
   /** The workload reads and writes keys. */
   | 'register'
   /** The workload consists of requests that a description names. */
@@ -90,6 +92,7 @@ export function capabilitiesOf({ cluster: { system, services }, workload }: Capa
   if (services.some(({ isLed }) => isLed)) all.push('leader')
   if (services.some(({ isContainer }) => !isContainer)) all.push('node-folders')
   if (httpLinks({ services }).length > 0) all.push('http-links')
+  if (calledByContainers({ services }).length > 0) all.push('container-links')
   if (workload) all.push(workload.kind)
   return all
 }
@@ -101,6 +104,13 @@ export const httpLinks = ({ services }: Pick<Capable['cluster'], 'services'>): s
       calls.includes(called.name) && called.speaks === 'http' ? [`${name}->${called.name}`] : [],
     ),
   )
+
+/** Returns the names of the services that a container calls. */
+export const calledByContainers = ({
+  services,
+}: {
+  services: readonly Pick<Capable['cluster']['services'][number], 'calls' | 'isContainer'>[]
+}): string[] => [...new Set(services.flatMap(({ isContainer, calls }) => (isContainer ? calls : [])))]
 
 /** Those of Faultline's own nodes with the register, which a plan has unless it names a system. */
 export const USUAL_CAPABILITIES: readonly Capability[] = [

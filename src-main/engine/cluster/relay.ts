@@ -112,7 +112,7 @@ export class Relay {
     const json = JSON.stringify(effects)
     if (json === (this.effects.get(proxy) ?? JSON.stringify(NO_EFFECTS))) return
     const order = { type: 'effects', proxy, effects } as const
-    await this.links?.follow?.(order) // first, because a caller that the tap cuts off connects again
+    await this.links?.follow(order) // first, because a caller that the tap cuts off connects again
     await this.routes.get(proxy)?.tap.order(order)
     this.effects.set(proxy, json)
   }
@@ -130,7 +130,7 @@ export class Relay {
   /** Tells the taps that the process behind a node's port has started or exited. */
   async nodeChanged(node: string, isStarted: boolean): Promise<void> {
     const order = { type: 'node', node, isStarted } as const
-    await Promise.all([this.links?.follow?.(order), this.tellAll(order)])
+    await Promise.all([this.links?.follow(order), this.tellAll(order)])
   }
 
   /** Tells the addresses that follow the leader. @param leader null = none is known now, which changes nothing */

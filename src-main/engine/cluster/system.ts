@@ -55,6 +55,8 @@ export interface System<R extends Running = Running> {
   readonly commands?: Commands
   /** with the capability `services` */
   readonly serviceLinks?: ServiceLinks | undefined
+  /** with the capability `container-links`; it is known once the system is open */
+  readonly names?: Names | undefined
   /** absent if a node can be told another address for each of its peers, as our own nodes can */
   readonly peerLinks?: PeerLinks
 }
@@ -122,11 +124,27 @@ export interface ServiceLinks {
   /** Returns the pids of the HTTPS proxy and the bridge by name, if they run. */
   processes(): Record<string, number | null>
   /** Makes the ports that containers dial follow an order to the taps. */
-  follow?(order: FollowedOrder): Promise<void>
+  follow(order: FollowedOrder): Promise<void>
   /** Warns of stand-ins that get no calls, and breaks the run if the load seems to reach the real host. `check` does so too. */
   checkStandIns(use: LinkUse): Promise<void>
   /** Reports links that their services don't use. It is called once, when the load has run for a while. */
   check(use: LinkUse): Promise<void>
+}
+
+/** The names by which containers find services. They stay away for as long as one fault keeps them. */
+export interface Names {
+  /** Resolves when the service can't be reached any more. Its names follow within a moment. */
+  take(service: string, fault: string): Promise<void>
+  giveBack(service: string, fault: string): Promise<void>
+  /** Returns the lookup that has confirmed the last change; null = there is none yet. */
+  lookupOf(service: string): Lookup | null
+}
+
+export interface Lookup {
+  name: string
+  resolves: boolean
+  /** it has another IP address than before it was taken away */
+  hasMoved: boolean
 }
 
 /** The links between peers that all dial a node at one address. A process of the lab puts each on its proxy. */

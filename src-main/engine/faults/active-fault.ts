@@ -225,9 +225,9 @@ export class ActiveFault {
     return this.size
   }
 
-  /** Whether its undo resumes suspended processes. */
-  get resumes(): boolean {
-    return this.undo.some((call) => call.method === 'SIGNAL' && call.body === 'SIGCONT')
+  /** Whether its undo resumes suspended processes, or gives names back. */
+  get endsFirst(): boolean {
+    return this.undo.some(({ method, body }) => (method === 'SIGNAL' && body === 'SIGCONT') || method === 'NAMES')
   }
 
   private async undoAll(): Promise<boolean> {
@@ -365,16 +365,17 @@ export class ActiveFault {
  * Ends several faults and resolves with whether each was undone. An error in one doesn't affect the others.
  *
  * Faults that suspend processes end first. A toxic on a link to a suspended receiver can't be removed once its buffers
- * are full (github.com/Shopify/toxiproxy/issues/558): Toxiproxy would hang.
+ * are full (github.com/Shopify/toxiproxy/issues/558): Toxiproxy would hang. So do those that have taken names away,
+ * or a container that starts could get the address of a name.
  */
 export async function endTogether(faults: readonly ActiveFault[]): Promise<boolean[]> {
-  await Promise.allSettled(faults.filter((fault) => fault.resumes).map((fault) => fault.release()))
+  await Promise.allSettled(faults.filter((fault) => fault.endsFirst).map((fault) => fault.release()))
   const ended = await Promise.allSettled(faults.map((fault) => fault.end()))
   return ended.map((one) => one.status === 'fulfilled' && one.value)
 }
 
-/** Ends a fault, but first undoes those of the other due faults that suspend processes. The reason is the same. */
+/** Ends a fault, but first undoes those of the other due faults that have to end first. The reasons are the same. */
 export async function endAfter(fault: ActiveFault, due: readonly ActiveFault[]): Promise<boolean> {
-  await Promise.all(due.filter((other) => other !== fault && other.resumes).map((other) => other.release()))
+  await Promise.all(due.filter((other) => other !== fault && other.endsFirst).map((other) => other.release()))
   return fault.end()
 }

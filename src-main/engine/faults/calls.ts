@@ -4,9 +4,11 @@ import { FaultlineError } from '@shared/failure'
 import { message } from '@shared/languages/message'
 import type { Text } from '@shared/languages/text'
 import type { TapBody } from '@shared/plan/faults/call-hook'
+import type { NamesBody } from '@shared/plan/faults/names'
 import type { StopBody } from '@shared/plan/faults/node-calls'
 import type { AdminBody } from '@shared/plan/faults/operator'
 import { type AwaitedState, type Call, isOnProxy } from '@shared/plan/schedule'
+import { serviceOf } from '@shared/plan/topology/services'
 import type { Kill } from '@shared/run/figures/interventions'
 import { innerOf } from '@shared/run/records/event'
 import type { Failpoint } from '@shared/run/records/failpoint'
@@ -68,6 +70,11 @@ export class CallPerformer {
         return this.burn(call.path, call.body as { id: string; share: number; cores: number })
       case 'DISCARD':
         return this.discard(call.path)
+      case 'NAMES': {
+        const { id, isResolvable } = call.body as NamesBody
+        const { name } = serviceOf(this.cluster.settings, call.path)!
+        return this.cluster.system.names![isResolvable ? 'giveBack' : 'take'](name, id)
+      }
       case 'TAP': {
         const body = call.body as TapBody
         if (!('silence' in body)) return this.cluster.relay.setHook(call.path, body.id, body.hook ?? null)

@@ -4,6 +4,7 @@ import { clockObservers } from './clock'
 import { connectionObservers } from './connection'
 import type { FaultObserver, ObserversOf } from './fault'
 import { messageObservers } from './message'
+import { nameObservers } from './names'
 import { operatorObservers } from './operator'
 import { partitionObservers } from './partition'
 import { processObservers } from './process'
@@ -18,6 +19,7 @@ const observers: ObserversOf<typeof faultDefinitions> = {
   ...slowLinkObservers,
   ...partitionObservers,
   ...connectionObservers,
+  ...nameObservers,
   ...singleCallObservers,
   ...messageObservers,
   ...storageObservers,

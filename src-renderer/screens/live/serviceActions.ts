@@ -2,6 +2,7 @@
 import type { RequestOf } from '@shared/api/contract'
 import type { LiveFrame } from '@shared/api/live'
 import type { live as texts } from '@shared/languages/en/window/live'
+import { calledByContainers } from '@shared/plan/capabilities'
 import { entryServices } from '@shared/plan/topology/services'
 import { USERS } from '@shared/result/maps/call-layers'
 import type { Place } from './placeMenu'
@@ -20,6 +21,9 @@ export function serviceActions(frame: LiveFrame, at: Place): Action[] {
     ...onProcess(name, service),
     ...(isCalled || service.calls.length > 0
       ? [{ label: 'cutOff', fault: 'partition', target: name, values: { mode: 'drop' } } as const]
+      : []),
+    ...(calledByContainers(frame).includes(name)
+      ? [{ label: 'unresolvable', fault: 'unresolvable', target: name, values: {} } as const]
       : []),
     ...(isCalled ? onCalls(name, service) : isEntry ? onUsers(name) : []),
   ]

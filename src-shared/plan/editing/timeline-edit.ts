@@ -55,9 +55,10 @@ export function newFault(
   }
 }
 
-/** The examples of faults act on the leader of a cluster. Others name a link, and `scale` needs a service. */
+/** The examples of faults act on the leader of a cluster. Others name a link or a service, and `scale` needs one. */
 function needsOtherTarget(plan: Plan, chosen: string | null, fault: string, item: string): boolean {
-  if (!item.includes('target: leader')) return has(plan, 'services') && (fault === 'scale' || item.includes('->'))
+  if (!item.includes('target: leader'))
+    return has(plan, 'services') && (fault === 'scale' || /->|target: payments/.test(item))
   return !has(plan, 'leader') || (has(plan, 'services') && chosen === null)
 }
 

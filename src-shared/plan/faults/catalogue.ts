@@ -1,5 +1,6 @@
 /** The list of faults as plain data: for the command line, the window and the handbook. */
 import type { Message } from '../../languages/text'
+import type { Capability } from '../capabilities'
 import type { Field } from '../reading/field'
 import { faultFamilies, type FaultFamily } from './fault'
 import { type Fault, faultKinds } from './index'
@@ -61,6 +62,12 @@ const EXAMPLE_TARGET: Record<Fault['targets'], string> = {
   none: '',
 }
 
+const SERVICE_TARGET: Partial<Record<Capability, string>> = {
+  services: ', target: web->payments',
+  'http-links': ', target: web->payments',
+  'container-links': ', target: payments',
+}
+
 /** Returns an entry with the required parameters only. */
 function exampleOf(fault: Fault, parameters: readonly CatalogueParameter[]): string {
   const { kind, targets } = fault
@@ -69,10 +76,8 @@ function exampleOf(fault: Fault, parameters: readonly CatalogueParameter[]): str
     .map((parameter) => `, ${parameter.name}: ${valueFor(parameter)}`)
   const change = fault.membersChange({}, ['n6'])
   const target = change?.kind === 'change' && change.joins.includes('n6') ? ', target: n6' : EXAMPLE_TARGET[targets]
-  const link = fault.needs.some((need) => need === 'http-links' || need === 'services')
-    ? ', target: web->payments'
-    : null
-  return `{ id: ${kind}-1, at: 2s, for: 5s, fault: ${kind}${link ?? target}${required.join('')} }`
+  const ofServices = fault.needs.map((need) => SERVICE_TARGET[need]).find(Boolean)
+  return `{ id: ${kind}-1, at: 2s, for: 5s, fault: ${kind}${ofServices ?? target}${required.join('')} }`
 }
 
 /** Returns the value after `e.g.` in the help text, else the first accepted word, else the smallest value. */

@@ -4,6 +4,7 @@ import { clockFaults } from './clock'
 import { connectionFaults } from './connection'
 import type { FaultDefinition } from './fault'
 import { messageFaults } from './message'
+import { nameFaults } from './names'
 import { operatorFaults } from './operator'
 import { partitionFaults } from './partition'
 import { processFaults } from './process'
@@ -22,6 +23,7 @@ export const faultDefinitions = {
   ...slowLinkFaults,
   ...partitionFaults,
   ...connectionFaults,
+  ...nameFaults,
   ...singleCallFaults,
   ...messageFaults,
   ...storageFaults,
@@ -64,7 +66,7 @@ export function faultMeantBy(name: string): FaultKind | null {
   return faultCalled(name) ?? kindsByName.get(near[0] ?? '') ?? null
 }
 
-/** Many names differ in one short word only: `disk-error` is no correction of `dns-error`. */
+/** Many names differ in one short word only: `disk-error` is no correction of `tls-error`. */
 const LETTERS_PER_MISTAKE = 6
 
 /** Words with which other tools say where a fault happens, not what happens. */

@@ -1,7 +1,8 @@
 /** Reads a fault with its parameters and target, for entries of the timeline and of the monkey. */
 import { isScalar, isSeq, Scalar } from 'yaml'
 import { message } from '../../languages/message'
-import type { Capability } from '../capabilities'
+import type { Message } from '../../languages/text'
+import { calledByContainers, type Capability } from '../capabilities'
 import { type Fault, faultCalled, faultKinds, faultMeantBy } from '../faults'
 import { replicasAmong } from '../faults/operator'
 import { shapeConflict } from '../faults/shapes'
@@ -111,7 +112,14 @@ function faultOfItem(plan: PlanMap, item: Item): Fault | null {
 
 function readTarget(map: PlanMap, fault: Fault | null, parts: Parts): Target | null {
   const { capabilities, nodes, services, groups, named } = parts
-  if (fault?.kind === 'scale' && capabilities.includes('services')) return readScaled(map, services)
+  if (fault?.kind === 'scale' && capabilities.includes('services')) {
+    const scalable = services.filter(({ control, hasPeers }) => control === 'signals' && !hasPeers)
+    return readService(map, scalable, message.services.plan.scaled)
+  }
+  if (fault?.kind === 'unresolvable' && capabilities.includes('container-links')) {
+    const called = services.filter(({ name }) => calledByContainers({ services }).includes(name))
+    return readService(map, called, message.containerLinks.unresolvable.target)
+  }
   if (fault?.targets === 'none' && !map.has('target')) return NO_TARGET
   if (fault?.targets === 'groups' && !map.has('target')) return groupTarget('all', groups)
   const written = map.read('target', entryTarget)
@@ -137,10 +145,9 @@ function readTarget(map: PlanMap, fault: Fault | null, parts: Parts): Target | n
   return null
 }
 
-/** Returns all replicas of a service, also those that don't run yet. */
-function readScaled(map: PlanMap, services: readonly PlanService[]): Target | null {
-  const options = services.filter(({ control, hasPeers }) => control === 'signals' && !hasPeers).map(({ name }) => name)
-  const name = map.read('target', choice({ help: message.services.plan.scaled, options }))
+/** Returns all replicas of one of these services, also those that don't run yet. */
+function readService(map: PlanMap, services: readonly PlanService[], help: Message): Target | null {
+  const name = map.read('target', choice({ help, options: services.map((service) => service.name) }))
   const others = services.find((service) => service.name === name)?.nodes
   return others ? { text: name!, kind: 'set', isByRole: false, parts: [{ take: null, leading: [], others }] } : null
 }

@@ -93,6 +93,7 @@ const ON_ANY_SYSTEM = 'crash | pause | partition | latency'
 
 function refusalOfFault(fault: string, missing: Capability, own: readonly Capability[]): Refusal {
   if (missing === 'register') return [message.needs.faultOfKeys(fault), 'spike']
+  if (missing === 'container-links') return [message.containerLinks.unresolvable.needsContainers(fault), 'partition']
   if (missing === 'services') return [message.interventions.dead.needsServices(fault), 'partition']
   if (missing === 'http-links') return [message.needs.noHttpLink(fault), 'reset']
   if (missing === 'node-folders') return [message.composed.faults.noPowerCut, 'crash']

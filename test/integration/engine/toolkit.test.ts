@@ -43,6 +43,7 @@ const FAULTS = [
 /** Their examples need spare nodes, or another system. `toolkit-systems.test.ts` runs `scale`. */
 const NEED_OTHER_CLUSTERS = [
   'dead-connections',
+  'unresolvable',
   ...Object.keys(singleCallFaults),
   'defragment',
   'add-node',

@@ -6,7 +6,7 @@ import { catalogue } from '@shared/plan/faults/catalogue'
 import { configuredParameters, configuredText, shortText } from '@shared/plan/faults/configured'
 import { parsePlan } from '@shared/plan/parse'
 import { noDescriptions } from '@shared/system/in-plan'
-import { planOfShop } from './faults/shop'
+import { planOfContainers } from './faults/shop'
 import { systemFor } from './system-for'
 
 const PAGE = new URL('../../../resources/handbook/reference/faults.md', import.meta.url)
@@ -19,7 +19,9 @@ describe('the catalogue of faults', () => {
   it.each(catalogue().map(({ fault, example }) => [fault, example]))('%s has a valid example: %s', (fault, example) => {
     const head = HEAD.replace('nodes:', `system: ${systemFor(fault)}, nodes:`)
     const { problems } =
-      systemFor(fault) === null ? planOfShop(example) : parsePlan(`${head}timeline:\n  - ${example}\n`, noDescriptions)
+      systemFor(fault) === null
+        ? planOfContainers(example)
+        : parsePlan(`${head}timeline:\n  - ${example}\n`, noDescriptions)
     expect(problems.filter(({ severity }) => severity === 'error')).toEqual([])
   })
 

@@ -22,6 +22,7 @@ import type { Runner } from '../../cluster/runner'
 import type {
   ClusterContext,
   Commands,
+  Names,
   PeerLinks,
   Readiness,
   ServiceLinks,
@@ -131,6 +132,10 @@ export class Described implements System<WatchedNode> {
       usageOf: (node) => this.nodeProcesses.usageOf(node),
       linksOf: (node) => this.router.linksOf(node),
     })
+  }
+
+  get names(): Names | undefined {
+    return this.containers?.links.names
   }
 
   get clients(): Clients {

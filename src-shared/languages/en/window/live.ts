@@ -66,6 +66,7 @@ export const live = {
     lose: 'Lose 20 % in both directions',
     loseOneWay: 'Lose 20 % in this direction',
     cutOff: 'Cut all its links',
+    unresolvable: 'Stop its name from resolving',
     slowLinks: 'Delay its links by 1 s each way',
     slowAnswers: 'Delay answers by 300 ms',
     verySlowAnswers: 'Delay answers by 3 s',

@@ -68,6 +68,7 @@ export const live: typeof en.live = {
     lose: '双向丢包 20%',
     loseOneWay: '单向丢包 20%',
     cutOff: '断开它的所有链路',
+    unresolvable: '让它的域名无法解析',
     slowLinks: '它的链路双向各延迟 1 s',
     slowAnswers: '响应延迟 300 ms',
     verySlowAnswers: '响应延迟 3 s',

@@ -93,7 +93,7 @@ describe('a fault name of another tool is understood', () => {
   }
 
   it('even if it is misspelled', () => expect(faultMeantBy('network-dellay')).toBe('latency'))
-  it.each(['xylophone', 'dns-error', 'gray-failure', 'jvm-exception'])('but not if it resembles no fault: %s', (name) =>
+  it.each(['xylophone', 'tls-error', 'gray-failure', 'jvm-exception'])('but not if it resembles no fault: %s', (name) =>
     expect(faultMeantBy(name)).toBeNull(),
   )
   it('while the names in this tool keep their meaning', () =>

@@ -2,6 +2,7 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { parsePlan } from '@shared/plan/parse'
+import { noDescriptions } from '@shared/system/in-plan'
 import { systemsFrom } from '../../../../src-main/engine/plans'
 import { newFolder } from '../../../folder'
 
@@ -21,4 +22,21 @@ export function planOfShop(entry: string): ReturnType<typeof parsePlan> {
   writeFileSync(join(folder, 'shop.yaml'), SHOP)
   const text = `faultline: 1\ntitle: T\nseed: 7\ncluster: { system: ./shop.yaml }\ntimeline:\n  - ${entry}\n`
   return parsePlan(text, systemsFrom(folder))
+}
+
+/** The same shop as a compose project in which `payments` is a local process. Its outline needs no Compose. */
+export function planOfContainers(entry: string): ReturnType<typeof parsePlan> {
+  const service = (name: string, calls: string[], more: object = { isContainer: true }) => ({
+    ...{ name, calls, replicas: 1, speaks: 'http', control: 'signals', isLed: false },
+    ...more,
+  })
+  const services = [
+    service('web', ['payments', 'db']),
+    service('payments', ['bank'], { replicas: 2 }),
+    service('bank', []),
+    service('db', []),
+  ]
+  const outline = { services, requests: [{ name: 'order', isRead: false, to: 'web' }] }
+  const cluster = JSON.stringify({ system: './compose.yaml', outline })
+  return parsePlan(`faultline: 1\ntitle: T\nseed: 7\ncluster: ${cluster}\ntimeline:\n  - ${entry}\n`, noDescriptions)
 }

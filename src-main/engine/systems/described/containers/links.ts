@@ -16,6 +16,7 @@ import type { FollowedOrder } from '../../../relay/tap/messages'
 import { readSurvey, saveSurvey } from '../loading/surveys'
 import type { BridgeConfig, BridgeOrder, BridgeReport, PortConfig, SeenLink } from './bridge/messages'
 import type { LabProject } from './lab-project'
+import { ServiceNames } from './names'
 import { type StandIn, startStandIns } from './stand-ins'
 
 export type { SeenLink }
@@ -25,6 +26,7 @@ const say = message.containerLinks
 const EXIT_WITHIN_MS = 2_000
 
 export class ContainerLinks {
+  readonly names: ServiceNames
   private readonly bridge: Forwarder<BridgeReport>
   private standIns: StandIn[] = []
   /** by service: the numbers of its stand-in's ports */
@@ -58,6 +60,11 @@ export class ContainerLinks {
     private readonly configured: Configured,
   ) {
     this.bridge = new Forwarder(cluster, 'bridge')
+    this.names = new ServiceNames(cluster, {
+      standInOf: (service) => this.standInOf(service),
+      order: (order) => this.order(order),
+      closed: this.closed.signal,
+    })
     this.taken = new Set([...portsOf(cluster.mesh, undefined), ...cluster.mesh.addresses.map(({ port }) => port)])
   }
 
@@ -137,6 +144,10 @@ export class ContainerLinks {
     )
   }
 
+  private standInOf(service: string): StandIn | undefined {
+    return this.standIns.find((standIn) => standIn.service === service)
+  }
+
   private containers(): { node: string; service: Service }[] {
     return this.scenes.flatMap(({ service, places }) =>
       isContainer(service) ? places.map(({ id }) => ({ node: id, service: service! })) : [],
@@ -186,6 +197,8 @@ export class ContainerLinks {
         for (const link of report.links) this.note(link)
         for (const connections of report.intervened) cluster.intervened(connections)
         return
+      case 'looked-up':
+        return this.names.lookedUp(report.service, report.resolves)
       case 'lost-stand-in':
         return void this.standInLost(report.service)
       case 'lost-port':
@@ -208,11 +221,12 @@ export class ContainerLinks {
       if (!called.ports.includes(port)) called.ports.push(port)
       saveSurvey(description, home, survey)
     }
-    this.cluster.leaked(say.unknownLink(from, to, port))
+    const isStep = description.steps.some((step) => step.name === from) // it ends before the first fault
+    if (!isStep) this.cluster.leaked(say.unknownLink(from, to, port))
   }
 
   private async standInLost(service: string): Promise<void> {
-    const standIn = this.standIns.find((one) => one.service === service)!
+    const standIn = this.standInOf(service)!
     const what = await this.endOf(standIn, AbortSignal.timeout(EXIT_WITHIN_MS)).catch(() => say.standInLost(service))
     if (!this.closed.signal.aborted) this.cluster.broken(what)
   }

@@ -1,9 +1,9 @@
 /** The containers of the stand-ins, whose program is `bridge/stand-in.ts`. They are removed with the rest of the lab. */
 import { randomBytes } from 'node:crypto'
-import { text } from 'node:stream/consumers'
 import { z } from 'zod'
 import { type Engine, STAND_IN_IMAGE } from '../../../../containers/engine'
 import { framesOf } from '../../../../containers/streams'
+import { addressesOf } from './bridge/addresses'
 import { STAND_IN_ENV } from './bridge/messages'
 import { KEEP_AWAY } from './generated-project'
 import type { LabProject } from './lab-project'
@@ -17,6 +17,7 @@ const LOG_LINES = 10
 const STARTED_WITHIN_MS = 120_000
 
 const created = z.object({ Id: z.string() })
+const inspectedNetwork = z.object({ Containers: z.record(z.string(), z.object({ IPv4Address: z.string() })) })
 
 type Network = ReturnType<LabProject['networksOf']>[number]
 
@@ -59,15 +60,31 @@ export class StandIn {
     readonly service: string,
     readonly id: string,
     readonly controlPort: number,
-    readonly networks: readonly Network[],
+    private readonly networks: readonly Network[],
   ) {}
+
+  /** the first of its names */
+  get hostName(): string {
+    return this.networks.flatMap(({ aliases }) => aliases)[0] ?? this.service
+  }
+
+  addresses(): Promise<string[]> {
+    return addressesOf(this.engine, this.id)
+  }
 
   /** Joins the networks of its service, under the service's names. */
   async join(): Promise<void> {
-    for (const { id, aliases } of this.networks)
-      await this.engine.call('POST', `/networks/${id}/connect`, {
-        body: { Container: this.id, EndpointConfig: { Aliases: aliases } },
-      })
+    for (const { id, aliases } of this.networks) await this.connect(id, { Aliases: aliases })
+  }
+
+  /** Leaves each network and joins it again. Docker then gives it the lowest free address, and Podman the one it asks for. */
+  async rejoin({ isNamed }: { isNamed: boolean }): Promise<void> {
+    for (const { id, aliases } of this.networks) {
+      const { Containers } = await this.engine.call('GET', `/networks/${id}`, { schema: inspectedNetwork })
+      const IPAMConfig = { IPv4Address: Containers[this.id]?.IPv4Address.split('/')[0] }
+      await this.engine.call('POST', `/networks/${id}/disconnect`, { body: { Container: this.id } })
+      await this.connect(id, { Aliases: isNamed ? aliases : [], ...(this.engine.name === 'Podman' && { IPAMConfig }) })
+    }
   }
 
   /** Resolves when it has exited, with the code. */
@@ -79,13 +96,14 @@ export class StandIn {
 
   async lastLines(): Promise<string> {
     const query = { stdout: true, stderr: true, tail: LOG_LINES }
-    const frames = framesOf(await this.engine.stream('GET', `/containers/${this.id}/logs`, { query }))
-    const output = await text(
-      (async function* () {
-        for await (const { data } of frames) yield data
-      })(),
-    )
+    const logs = await this.engine.stream('GET', `/containers/${this.id}/logs`, { query })
+    let output = ''
+    for await (const { data } of framesOf(logs)) output += data.toString()
     return output.replaceAll(/data:text\/javascript\S*/g, 'stand-in.js').trim()
+  }
+
+  private connect(network: string, EndpointConfig: object): Promise<void> {
+    return this.engine.call('POST', `/networks/${network}/connect`, { body: { Container: this.id, EndpointConfig } })
   }
 }
 

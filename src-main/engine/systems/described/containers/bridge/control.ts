@@ -10,6 +10,7 @@ const RETRY_AFTER_MS = 50
 
 export interface ControlListener extends Omit<TunnelListener<FromStandIn>, 'message'> {
   listening(node: string, port: number, isListening: boolean): void
+  lookedUp(resolves: boolean): void
 }
 
 export class Control {
@@ -41,6 +42,7 @@ export class Control {
         this.noteSilence()
         this.heardMs = performance.now()
         if (message.type === 'done') this.waiting.shift()!()
+        if (message.type === 'looked-up') listener.lookedUp(message.resolves)
         if (message.type === 'listening') listener.listening(message.node, message.port, message.isListening)
       },
     })

@@ -31,8 +31,10 @@ function carryOut(order: BridgeOrder): Promise<unknown> {
       return containerChanged(order.node, order.isRunning)
     case 'port':
       return named(order.service)!.addPort(order.port)
-    case 'away':
-      return named(order.service)!.setAway(order.isAway)
+    case 'look-up':
+      return named(order.service)!.lookUp(order)
+    case 'absence':
+      return named(order.service)!.setAbsence(order.absence)
   }
 }
 

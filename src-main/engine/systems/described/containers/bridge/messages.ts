@@ -41,8 +41,18 @@ export type BridgeOrder =
   | FollowedOrder
   | { type: 'container'; node: string; isRunning: boolean }
   | { type: 'port'; service: string; port: PortConfig }
-  /** the stand-in is about to leave the networks of its service, or has returned */
-  | { type: 'away'; service: string; isAway: boolean }
+  | { type: 'absence'; service: string; absence: Absence }
+  | (LookUp & { service: string })
+
+/** Looks a name of the stand-in up until it resolves, or until it doesn't. `looked-up` follows if that is seen in time. */
+export interface LookUp {
+  type: 'look-up'
+  name: string
+  resolves: boolean
+}
+
+/** What the ports of a stand-in do while its service has no names, and nobody reaches it; null = it has them. */
+export type Absence = Exclude<GateState, 'open'> | null
 
 /** The connections that one service has opened to a port of another, or of its own. */
 export interface SeenLink {
@@ -63,6 +73,7 @@ export type BridgeReport =
   | { type: 'listening'; node: string; port: number; isListening: boolean }
   /** `links` are those that have changed. `intervened` counts since the last report */
   | { type: 'seen'; links: SeenLink[]; intervened: ClosedConnections[] }
+  | { type: 'looked-up'; service: string; resolves: boolean }
   | { type: 'lost-stand-in'; service: string }
   | { type: 'lost-port'; port: number }
 
@@ -83,13 +94,17 @@ export interface FromBridge {
         nodes: Record<string, string>
       }
     | { type: 'close-connections' }
+    | LookUp
   /** a connection to a container */
   header: { node: string; port: number }
 }
 
 export interface FromStandIn {
   message:
-    { type: 'alive' } | { type: 'done' } | { type: 'listening'; node: string; port: number; isListening: boolean }
+    | { type: 'alive' }
+    | { type: 'done' }
+    | { type: 'looked-up'; resolves: boolean }
+    | { type: 'listening'; node: string; port: number; isListening: boolean }
   /** a connection of the caller with this IP address */
   header: { address: string; port: number }
 }

@@ -2,7 +2,7 @@
 import { setTimeout as delay } from 'node:timers/promises'
 import type { Engine } from '../../../../../containers/engine'
 import { Control } from './control'
-import type { BridgeReport, FromBridge, PortConfig, ServiceConfig } from './messages'
+import type { Absence, BridgeReport, FromBridge, LookUp, PortConfig, ServiceConfig } from './messages'
 import { ContainerReplica, LocalReplica, type Replica, type ReplicaAddress } from './replicas'
 import { ServicePort, type Traffic } from './service-port'
 
@@ -15,8 +15,7 @@ export class BridgedService {
   private readonly ports = new Map<number, ServicePort>()
   /** by running container: its IP address */
   private readonly nodes = new Map<string, string>()
-  /** the stand-in is not on the networks of its service */
-  private isAway = false
+  private absence: Absence = null
   /** the last state that the stand-in was sent, as JSON, and its confirmation */
   private sent = { state: '', done: Promise.resolve() }
 
@@ -31,8 +30,9 @@ export class BridgedService {
       opened: (channel, { address, port }) => void this.ports.get(port)!.accept(channel, address),
       listening: (node, port, isListening) => {
         const replica = this.ports.get(port)!.replicas.find(({ address }) => address.node === node)
-        void this.setListening(replica as ContainerReplica, isListening && this.nodes.has(node) && !this.isAway)
+        void this.setListening(replica as ContainerReplica, isListening && this.nodes.has(node) && !this.absence)
       },
+      lookedUp: (resolves) => this.report({ type: 'looked-up', service: this.config.name, resolves }),
       closed: () => this.report({ type: 'lost-stand-in', service: this.config.name }),
     })
     await Promise.all(this.config.ports.map((port) => this.addPort(port)))
@@ -64,11 +64,12 @@ export class BridgedService {
     return this.update()
   }
 
-  /** Closes all ports and connections before the stand-in leaves its networks, or opens the ports again. */
-  async setAway(isAway: boolean): Promise<void> {
-    this.isAway = isAway
+  /** Closes all ports and connections as the death of its containers would, or opens the ports again. */
+  async setAbsence(absence: Absence): Promise<void> {
+    const begins = absence !== null && this.absence === null
+    this.absence = absence
     await this.update()
-    if (!isAway) return
+    if (!begins) return
     await this.closePorts(this.containers())
     for (const replica of this.containers()) replica.closeConnections()
     await delay(PASSES_TAP_MS)
@@ -77,15 +78,19 @@ export class BridgedService {
 
   /** Resolves when the stand-in's ports are as its nodes and the faults on its links demand. */
   update(): Promise<void> {
-    const ports = Array.from(this.ports, ([number, port]) => [number, this.isAway ? 'refusing' : port.state] as const)
+    const ports = Array.from(this.ports, ([number, port]) => [number, this.absence ?? port.state] as const)
     const order: FromBridge['message'] = {
       type: 'state',
       ports: Object.fromEntries(ports),
-      nodes: this.isAway ? {} : Object.fromEntries(this.nodes),
+      nodes: this.absence ? {} : Object.fromEntries(this.nodes),
     }
     const state = JSON.stringify(order)
     if (state !== this.sent.state) this.sent = { state, done: this.control.order(order) }
     return this.sent.done
+  }
+
+  lookUp(order: LookUp): Promise<void> {
+    return this.control.order(order)
   }
 
   takeStallMs(): number {

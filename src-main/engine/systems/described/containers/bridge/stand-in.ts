@@ -5,17 +5,20 @@
  * The build makes one script of this file, so it imports no texts and nothing that asks the host. Its second thread runs it too.
  */
 import { timingSafeEqual } from 'node:crypto'
+import { Resolver } from 'node:dns/promises'
 import { createServer, type Socket } from 'node:net'
-import { networkInterfaces } from 'node:os'
+import { hostname, networkInterfaces } from 'node:os'
+import { setTimeout as delay } from 'node:timers/promises'
 import { isMainThread } from 'node:worker_threads'
 import { Gate } from '../../../../relay/gate'
 import { Holder, holdPorts } from '../../../../relay/holder'
 import { PortWatch } from '../../../../relay/port-watch'
-import { ALIVE_EVERY_MS, type FromBridge, type FromStandIn, STAND_IN_ENV } from './messages'
+import { ALIVE_EVERY_MS, type FromBridge, type FromStandIn, type LookUp, STAND_IN_ENV } from './messages'
 import { type Channel, Tunnel } from './tunnel'
 
 const BRIDGE_WITHIN_MS = 120_000
 const TOKEN_WITHIN_MS = 10_000
+const [LOOK_UP_FOR_MS, LOOK_UP_EVERY_MS, ANSWER_WITHIN_MS] = [10_000, 20, 200]
 
 type State = Extract<FromBridge['message'], { type: 'state' }>
 
@@ -56,8 +59,8 @@ class ContainerPort {
 
 if (!isMainThread) await holdPorts()
 
-const hasIpv6 = Object.values(networkInterfaces()).some((all) => all?.some(({ family }) => family === 'IPv6'))
-const host = hasIpv6 ? '::' : '0.0.0.0'
+const ownAddresses = () => Object.values(networkInterfaces()).flatMap((all) => all ?? [])
+const host = ownAddresses().some(({ family }) => family === 'IPv6') ? '::' : '0.0.0.0'
 const holder = new Holder(new URL(import.meta.url), host)
 const gates = new Map<number, Gate>()
 /** by node and port */
@@ -68,6 +71,7 @@ const tunnel: Tunnel<FromStandIn, FromBridge> = new Tunnel(await bridge(), 0, {
   message(order) {
     carriedOut = carriedOut.then(async () => {
       if (order.type === 'state') await become(order)
+      else if (order.type === 'look-up') void lookUp(order)
       else tunnel.closeChannels()
       tunnel.send({ type: 'done' })
     })
@@ -131,4 +135,20 @@ function gateAt(port: number): Gate {
   const gate = gates.get(port) ?? new Gate(port, { holder, lostPort: () => undefined }, accept, options)
   gates.set(port, gate)
   return gate
+}
+
+/**
+ * Asks the engine's DNS, as callers do. That passes an unknown name on to other servers, which may never answer. So
+ * silence counts as a name that doesn't resolve, but only if the container's own name does.
+ */
+async function lookUp({ name, resolves }: LookUp): Promise<void> {
+  const resolver = new Resolver({ timeout: ANSWER_WITHIN_MS, tries: 1 })
+  const leadsHere = async (asked: string): Promise<boolean> => {
+    const found = await resolver.resolve4(asked).catch((): string[] => [])
+    return ownAddresses().some(({ address }) => found.includes(address))
+  }
+  const untilMs = performance.now() + LOOK_UP_FOR_MS
+  for (; performance.now() < untilMs; await delay(LOOK_UP_EVERY_MS))
+    if ((await leadsHere(name)) === resolves && (resolves || (await leadsHere(hostname()))))
+      return tunnel.send({ type: 'looked-up', resolves })
 }

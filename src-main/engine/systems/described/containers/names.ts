@@ -1,0 +1,87 @@
+/**
+ * Takes the names of a service away and gives them back. An engine sets names only when a container joins a network, so
+ * the stand-in leaves its networks and joins them again without names. That way it keeps its addresses from other containers.
+ */
+import { errorText, FaultlineError } from '@shared/failure'
+import { message } from '@shared/languages/message'
+import type { ClusterContext, Lookup, Names } from '../../../cluster/system'
+import type { BridgeOrder } from './bridge/messages'
+import type { StandIn } from './stand-ins'
+
+const say = message.containerLinks.unresolvable
+
+interface NamesSetting {
+  standInOf(service: string): StandIn | undefined
+  order(order: BridgeOrder): Promise<void>
+  readonly closed: AbortSignal
+}
+
+export class ServiceNames implements Names {
+  /** by service: the faults that keep its names away, and the addresses that they had */
+  private readonly taken = new Map<string, { faults: Set<string>; addresses: string[] }>()
+  /** by service: what its stand-in was last asked to find, and whether it has */
+  private readonly lookups = new Map<string, Lookup & { isConfirmed: boolean }>()
+  /** Stand-ins move one after the other, or they would get each other's addresses. */
+  private moved: Promise<unknown> = Promise.resolve()
+
+  constructor(
+    private readonly cluster: Pick<ClusterContext, 'broken' | 'note'>,
+    private readonly setting: NamesSetting,
+  ) {}
+
+  async take(service: string, fault: string): Promise<void> {
+    const { standInOf, order, closed } = this.setting
+    const standIn = standInOf(service)
+    if (!standIn) throw new FaultlineError('usage', say.noPort(service))
+    const known = this.taken.get(service)
+    if (known) return void known.faults.add(fault)
+    const taken = { faults: new Set([fault]), addresses: [] as string[] }
+    this.taken.set(service, taken)
+    // As at the death of a container, its ports refuse at first, and later nothing answers at its address.
+    const refusing = order({ type: 'absence', service, absence: 'refusing' })
+    this.inTurn(async () => {
+      await refusing
+      taken.addresses = await standIn.addresses()
+      await standIn.rejoin({ isNamed: false })
+      await order({ type: 'absence', service, absence: 'dropping' })
+      await this.lookUp(standIn, { resolves: false, hasMoved: false })
+    }).catch((error: unknown) => closed.aborted || this.cluster.broken(errorText(error)))
+    await refusing
+  }
+
+  async giveBack(service: string, fault: string): Promise<void> {
+    const taken = this.taken.get(service)
+    if (!taken?.faults.delete(fault) || taken.faults.size > 0) return
+    this.taken.delete(service)
+    const standIn = this.setting.standInOf(service)!
+    await this.inTurn(async () => {
+      await standIn.rejoin({ isNamed: true })
+      if (!this.taken.has(service)) await this.setting.order({ type: 'absence', service, absence: null })
+      const hasMoved = (await standIn.addresses()).some((address) => !taken.addresses.includes(address))
+      if (hasMoved) this.cluster.note('error', say.moved(standIn.hostName))
+      await this.lookUp(standIn, { resolves: true, hasMoved })
+    })
+  }
+
+  lookupOf(service: string): Lookup | null {
+    const lookup = this.lookups.get(service)
+    return lookup?.isConfirmed ? lookup : null
+  }
+
+  /** Takes the report of a stand-in. */
+  lookedUp(service: string, resolves: boolean): void {
+    const lookup = this.lookups.get(service)!
+    lookup.isConfirmed ||= lookup.resolves === resolves
+  }
+
+  private lookUp({ service, hostName: name }: StandIn, expected: Omit<Lookup, 'name'>): Promise<void> {
+    this.lookups.set(service, { ...expected, name, isConfirmed: false })
+    return this.setting.order({ type: 'look-up', service, name, resolves: expected.resolves })
+  }
+
+  private inTurn(move: () => Promise<void>): Promise<void> {
+    const done = this.moved.then(move)
+    this.moved = done.catch(() => undefined) // the caller gets the error
+    return done
+  }
+}
