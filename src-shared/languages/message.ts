@@ -17,6 +17,9 @@ type Id<T> = {
 export const isAbout = (
   text: Text,
   id: Id<
-    Pick<typeof english, 'planSyntax' | 'processes' | 'recovering' | 'systems' | 'services' | 'warming' | 'workers'>
+    Pick<
+      typeof english,
+      'containerNodes' | 'planSyntax' | 'processes' | 'recovering' | 'systems' | 'services' | 'warming' | 'workers'
+    >
   >,
 ): boolean => isMessage(text) && text.$message === id

@@ -208,3 +208,13 @@ createServer((_, response) =>
   expect(await namesWith(engine)).toEqual(before)
   expect(sandbox.leftovers()).toEqual({ processes: [], labs: [] })
 }, 120_000)
+
+it('a trial names a lack of memory, and does not wait for a health check that cannot pass', async () => {
+  const file = describeProject('hungry', {
+    checked: { environment: { PORT: 8080 }, expose: [8080], healthcheck: { test: 'no-such-tool || exit 1' } },
+    hungry: { environment: { GROWS: 1 }, mem_limit: '100m', memswap_limit: '100m', depends_on: ['checked'] },
+  })
+  const { stdout } = await sandbox.run('system', 'try', file, '--trust')
+  expect(stdout).toMatch(/checked counts as ready.*no-such-tool: not found/s)
+  expect(stdout).toContain('hungry exited (out of memory)')
+}, 120_000)

@@ -10,6 +10,7 @@ import { closeSync, openSync } from 'node:fs'
 import { FaultlineError } from '@shared/failure'
 import { message } from '@shared/languages/message'
 import { type Text, unpacked } from '@shared/languages/text'
+import type { NodeExit } from '@shared/run/records/event'
 import { TOKEN_ENV } from '../../janitor/identity'
 import { platform } from '../../platform'
 import { withoutNodeSwitches } from '../../setup/environment.mjs'
@@ -92,6 +93,10 @@ export interface Running extends EventEmitter, Pick<ChildProcess, 'pid' | 'exitC
 }
 
 export const hasExited = ({ exitCode, signalCode }: Running): boolean => exitCode !== null || signalCode !== null
+
+/** Says in a few words how a process or a container has ended, such as "exit code 3". */
+export const endingOf = (end: Pick<NodeExit, 'code' | 'signal' | 'isOutOfMemory'>): Text =>
+  end.isOutOfMemory ? message.containerNodes.noMemory : (end.signal ?? message.processes.exitCode(end.code))
 
 /** Resolves with true when the child has exited, or with false after the deadline. */
 export async function exited(child: Running, withinMs: number): Promise<boolean> {

@@ -17,11 +17,10 @@ export const containerNodes = {
     `Allow more time with readyWithin. If ${name} is meant to keep running, write once: false.`,
 
   health: {
-    failed: (command: string, how: string, output: string) =>
-      `its health check "${command}" fails (${how})${output === '' ? '' : `: ${output}`}`,
-    late: (command: string, ms: number) => `its health check "${command}" did not end within ${duration(ms)}`,
-    unusable: (node: string, output: string) =>
-      `The health check of ${node} can't run in its image, so Faultline doesn't wait for it: ${output}`,
+    failed: (how: string, output: string) => `its health check fails (${how})${output === '' ? '' : `: ${output}`}`,
+    late: (ms: number) => `its health check did not end within ${duration(ms)}`,
+    givenUp: (node: string, failure: string) =>
+      `${node} counts as ready, since no service waits for it to be healthy. However, ${failure}`,
   },
 
   engine: {

@@ -17,9 +17,9 @@ export const containerNodes: typeof en.containerNodes = {
   allowStepMore: (name) => `请用 readyWithin 放宽时限。如果 ${name} 本应持续运行，请写 once: false。`,
 
   health: {
-    failed: (command, how, output) => `它的健康检查“${command}”未通过（${how}）${output === '' ? '' : `：${output}`}`,
-    late: (command, ms) => `它的健康检查“${command}”没有在 ${duration(ms)} 内结束`,
-    unusable: (node, output) => `${node} 的健康检查无法在其镜像中运行，因此 Faultline 不再等待它：${output}`,
+    failed: (how, output) => `它的健康检查未通过（${how}）${output === '' ? '' : `：${output}`}`,
+    late: (ms) => `它的健康检查没有在 ${duration(ms)} 内结束`,
+    givenUp: (node, failure) => `没有服务等待 ${node} 变为健康状态，因此将它视为已就绪。不过，${failure}`,
   },
 
   engine: {

@@ -37,6 +37,7 @@ export interface ResolvedService {
   tmpfs?: string | string[]
   configs?: FileUse[]
   secrets?: FileUse[]
+  depends_on?: Record<string, { condition?: string }>
   restart?: string
   scale?: number
   deploy?: {

@@ -15,6 +15,9 @@ const OUTPUT_CHARS_MAX = 4_096
 /** ms since 1970 on the engine's clock */
 const time = z.string().transform(Date.parse)
 
+/** 0 = the default */
+const setting = z.number().default(0)
+
 const inspection = z.object({
   State: z.object({
     Status: z.string(),
@@ -29,7 +32,7 @@ const inspection = z.object({
     Tty: z.boolean().default(false),
     Shell: z.array(z.string()).nullish(),
     /** with what the image says; times are in ns */
-    Healthcheck: z.object({ Test: z.array(z.string()).nullish(), Timeout: z.number().optional() }).nullish(),
+    Healthcheck: z.object({ Test: z.array(z.string()).nullish(), Timeout: setting, StartPeriod: setting }).nullish(),
   }),
 })
 

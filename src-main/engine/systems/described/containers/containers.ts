@@ -100,14 +100,17 @@ export class Containers {
   /** @param onDead is called as soon as it is dead, which is before its exit is reported */
   private runnerOf(node: string, onDead?: () => void): ContainerRunner {
     const { cluster, project, links } = this
+    const spec = project.specOf(node)
     const container = new Container(this.opened.watch!, project.containerOf(node))
     const failed = (error: unknown): void => void (this.isClosing || cluster.broken(errorText(error)))
     const runner = new ContainerRunner({
       node,
       container,
-      health: new HealthCheck(container, (output) => cluster.note('error', say.health.unusable(node, output))),
+      health: new HealthCheck(container, spec.mustBeHealthy, (failure) =>
+        cluster.note('error', say.health.givenUp(node, failure)),
+      ),
       logFile: cluster.lab.logFile(node),
-      spec: project.specOf(node),
+      spec,
       runHooks: (when) => project.runHooks(node, when).then(() => null, errorText),
       nowNs: () => cluster.clock.nowNs(),
       onStarted: () => links.nodeStarted(node).catch(failed),

@@ -27,6 +27,8 @@ const say = message.labProject
 
 /** What the project and the image say about a container. */
 export interface ContainerSpec {
+  /** another service has it in `depends_on` with `service_healthy` */
+  mustBeHealthy: boolean
   /** as the key `restart` has it. The engine never restarts a container of the lab */
   restart: string
   stopSignal: string
@@ -123,6 +125,9 @@ export class LabProject {
   specOf(node: string): ContainerSpec {
     const { StopSignal, StopTimeout, ExposedPorts } = this.containers.get(node)!.Config
     return {
+      mustBeHealthy: this.nodes.some(
+        ({ id }) => this.writtenFor(id).depends_on?.[this.keyOf(node)]?.condition === 'service_healthy',
+      ),
       restart: restartOf(this.writtenFor(node)),
       startRemedy: this.remedyForCopies(node),
       stopSignal: String(StopSignal || 'SIGTERM'),

@@ -63,6 +63,8 @@ export class RunningContainer extends EventEmitter implements WatchedNode {
   private effectNs = -Infinity
   /** when the first signal was sent that should end it */
   private signalledNs: number | null = null
+  /** when its health check was first run */
+  private checkedNs: number | null = null
   private wasKilled = false
   private isDead = false
   /** as it was just after the start */
@@ -113,7 +115,10 @@ export class RunningContainer extends EventEmitter implements WatchedNode {
 
   async unmetCheck(): Promise<Message | null> {
     await this.hooks
-    return this.started && !this.isEnding ? this.setting.health.failure(this.started.Config) : null
+    if (this.started === null || this.isEnding) return null
+    const { health, nowNs } = this.setting
+    this.checkedNs ??= nowNs()
+    return health.failure(this.started.Config, (nowNs() - this.checkedNs) / 1e6)
   }
 
   takeUsage(): Usage | null {

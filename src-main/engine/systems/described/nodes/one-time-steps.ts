@@ -7,7 +7,7 @@ import { sceneOf } from '@shared/system/texts/scenes'
 import type { StartOrder } from '../../../cluster/system'
 import type { Lab } from '../../../lab'
 import { logTail } from '../../../processes/logs'
-import { exited, hasExited, type Running } from '../../../processes/processes'
+import { endingOf, exited, hasExited, type Running } from '../../../processes/processes'
 import { commandsOf } from './commands'
 import { prepareFolder } from './folders'
 import type { NodeProcesses } from './node-processes'
@@ -54,7 +54,6 @@ export function stepFailure(
 ): FaultlineError {
   const output = logTail(logFile, SHOWN_LINES)
   if (!hasExited(step)) return new FaultlineError('missing', say.notEnded(name, withinMs, output), ifLate)
-  const ending = step.signalCode ?? message.processes.exitCode(step.exitCode)
-  const how = step.exit?.isOutOfMemory ? message.containerNodes.noMemory : ending
+  const how = endingOf({ code: step.exitCode, signal: step.signalCode, ...step.exit })
   return new FaultlineError('missing', say.failed(name, how, output))
 }

@@ -21,6 +21,7 @@ import { monitoringOf } from '../../../cluster/system'
 import type { Lab } from '../../../lab'
 import { RunClock } from '../../../processes/clock'
 import { logEnd, logTail } from '../../../processes/logs'
+import { endingOf } from '../../../processes/processes'
 import type { Bypass } from '../links/bypasses'
 import { askedText } from '../nodes/ask'
 import { commandsOf, findPrograms } from '../nodes/commands'
@@ -186,6 +187,8 @@ export class RunningTrial {
 
   private show(event: RunEvent): void {
     if (event.kind === 'leak') this.report({ step: 'links', answer: event.what, warning: true })
+    if (event.kind === 'note' && isAbout(event.text, 'containerNodes.health.givenUp'))
+      this.report({ step: 'ready', answer: event.text, warning: true })
     if (event.kind === 'node-started') this.showStart(event.node)
     if (event.kind === 'node-ready') {
       const scene = sceneOf(this.system.scenes, event.node)
@@ -196,8 +199,7 @@ export class RunningTrial {
       const remedy = kind === 'worker' && pattern === null ? ofWorkers.readyAsItRuns : null
       this.report({ step: 'ready', node: event.node, request, pattern, remedy, ok: true })
     }
-    if (event.kind === 'node-exited' && !event.expected)
-      this.showExit(event.node, event.signal ?? message.processes.exitCode(event.code))
+    if (event.kind === 'node-exited' && !event.expected) this.showExit(event.node, endingOf(event))
   }
 
   private showStep(node: string, state: StepState): void {

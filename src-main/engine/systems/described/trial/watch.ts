@@ -11,6 +11,7 @@ import { isContainer, type Service } from '@shared/system/description'
 import { sceneOf } from '@shared/system/texts/scenes'
 import { NewLines } from '../../../../janitor/new-lines'
 import type { NodeProcess } from '../../../cluster/node-process'
+import { endingOf } from '../../../processes/processes'
 import type { Containers } from '../containers/containers'
 import type { RunningContainer } from '../containers/running-container'
 import { type DirectTraffic, directTrafficOf, keyOf, type Sockets } from '../containers/sockets'
@@ -157,7 +158,7 @@ export class ProjectWatch {
     if (event.kind === 'node-started') started(one)
     else if (event.kind === 'node-ready' && !isContainer(one.service)) one.newsMs = nowMs
     else if (event.kind === 'node-exited' && !event.expected) {
-      const how = event.signal ?? message.processes.exitCode(event.code)
+      const how = endingOf(event)
       const hasServed = nowMs > this.upMs && one.activity!.ports.size > 0
       one.exits.push({ atMs: nowMs, isClean: event.code === 0 && !hasServed, how })
       one.activity = one.sockets = null
