@@ -25,6 +25,7 @@ export class ContainerRunner implements Runner<RunningContainer> {
   private readonly policy: RestartPolicy
   /** since the last start */
   private running: RunningContainer | null = null
+  private isEnded = false
 
   constructor(private readonly setting: ContainerSetting) {
     this.policy = new RestartPolicy(setting.spec.restart)
@@ -49,7 +50,7 @@ export class ContainerRunner implements Runner<RunningContainer> {
   }
 
   startFailure(): FaultlineError | null {
-    const explanation = this.running?.explanation
+    const explanation = this.running?.explanation ?? this.setting.container.watch.failure
     return explanation ? new FaultlineError('missing', message.grammar.verbatim(explanation)) : null
   }
 
@@ -88,19 +89,20 @@ export class ContainerRunner implements Runner<RunningContainer> {
     const { node, logFile } = this.setting
     const deadlineMs = performance.now() + withinMs
     const restMs = (): number => Math.max(0, Math.round(deadlineMs - performance.now()))
-    for (;;) {
+    while (!this.isEnded) {
       const running = this.launch()
       const isInTime = await exited(running, restMs())
       if (running.exitCode === 0) return
       const pauseMs = isInTime ? this.restartsAfterMs() : null
       if (pauseMs === null || pauseMs >= restMs())
         throw this.startFailure() ?? stepFailure(node, running, logFile, withinMs, say.allowStepMore(node))
-      await delay(pauseMs, null, { signal: this.signal })
+      await delay(pauseMs, null, { ref: false })
     }
   }
 
   /** Kills the container. Resolves when its last output is in its log. */
   async end(): Promise<void> {
+    this.isEnded = true
     this.running?.kill('SIGKILL')
     await this.running?.untilEnded()
   }

@@ -90,10 +90,9 @@ export class Containers {
     this.isClosing = true
     await lookouts?.close()
     const [left = []] = await Promise.all([links?.close(), ...this.runners.map((runner) => runner.end())])
-    const failure = watch?.failure
     watch?.close()
     // An engine that hangs would hold up the rest of the cleanup.
-    const problem = failure ?? (await project?.remove().then(() => null, errorText))
+    const problem = watch?.failure ? say.engine.noAnswer : await project?.remove().then(() => null, errorText)
     return problem ? [...left, say.engine.left(problem)] : left
   }
 

@@ -6,7 +6,7 @@ import { setMaxListeners } from 'node:events'
 import { setTimeout as delay } from 'node:timers/promises'
 import { errorText } from '@shared/failure'
 import { message } from '@shared/languages/message'
-import type { Text } from '@shared/languages/text'
+import type { Message, Text } from '@shared/languages/text'
 import { z } from 'zod'
 import { type Engine, EngineError } from '../../../../containers/engine'
 import { jsonLinesOf } from '../../../../containers/streams'
@@ -39,8 +39,8 @@ export class EngineWatch {
   private readonly ending = new AbortController()
   /** ends all calls and streams, when the engine has failed or the lab is closed */
   readonly signal = this.ending.signal
-  /** why the engine counts as gone; null = it answers */
-  failure: Text | null = null
+  /** says that the engine is gone; null = it answers */
+  failure: Message | null = null
   private readonly listeners = new Map<string, (event: ContainerEvent) => void>()
   private arrivals: { engineMs: number; atNs: number }[] = []
 
@@ -82,11 +82,11 @@ export class EngineWatch {
   /** Breaks the run. @param refusal says what the engine has refused, if it has answered at all */
   failed(error: unknown, refusal?: (reason: Text) => Text): void {
     if (this.signal.aborted) return
-    const reason = error instanceof EngineError ? error.reason : errorText(error)
+    const reason = error instanceof EngineError ? error.reason : ((error as NodeJS.ErrnoException).code ?? errorText(error))
     if (refusal && isRefusal(error)) return this.cluster.broken(refusal(reason))
-    this.failure = reason
+    this.failure = say.gone(this.engine.name, reason)
     this.close()
-    this.cluster.broken(say.gone(this.engine.name, reason))
+    this.cluster.broken(this.failure)
   }
 
   close(): void {

@@ -128,14 +128,17 @@ export class RunningContainer extends EventEmitter implements WatchedNode {
   }
 
   private enqueue(action: string, command: () => Promise<void>): void {
-    const { container, node } = this.setting
     this.commands = this.commands
       .then(() => (this.isEnding ? undefined : command()))
-      .catch((error: unknown) =>
-        container.watch.failed(error, (reason) =>
-          say.engine.refused(container.watch.engine.name, action, node, reason),
-        ),
-      )
+      .catch((error: unknown) => this.failed(action, error))
+  }
+
+  private failed(action: string, error: unknown): void {
+    const {
+      container: { watch },
+      node,
+    } = this.setting
+    watch.failed(error, (reason) => say.engine.refused(watch.engine.name, action, node, reason))
   }
 
   private async start(): Promise<void> {
@@ -154,7 +157,7 @@ export class RunningContainer extends EventEmitter implements WatchedNode {
     this.started = await container.inspect()
     this.begin(container.watch.toRunNs(this.started.State.StartedAt, sentNs))
     this.ended = this.follow(copied)
-      .catch((error: unknown) => container.watch.failed(error))
+      .catch((error: unknown) => this.failed('wait', error))
       .finally(end)
     if (!this.started.State.Running) return
     this.hooks = this.runStartHooks()
