@@ -37,6 +37,7 @@ timeline:
   - { id: pause, at: 0s, for: 1s, fault: pause, target: deaf }
   - { id: restart, at: 2s, for: 4s, fault: restart, target: deaf, down: 500ms }
   - { id: loop, at: 7s, for: 3s, fault: crash-loop, target: deaf, period: 2s, up: 1500ms }
+  - { id: short, at: 9s, for: 100ms, fault: crash, target: pair1 }
   - { id: rolling, at: 0s, for: 7s, fault: rolling-restart, target: pair, down: 100ms }
   - { id: scale, at: 7s, for: 3s, fault: scale, target: pair, to: 3 }
 `
@@ -103,6 +104,10 @@ timeline:
     expect(msOf('app', 3, 'start')).toBeGreaterThan(undone_ms!)
   })
 
+  it('a crash counts although it ends before the engine has reported the exit', () => {
+    expect(faultOf('short').effective_ms).toEqual(near(msOf('pair1', 2, 'beat')))
+  })
+
   it('the policy brings back a container that exits by itself, at the start too, and the exit is reported', () => {
     expect(msOf('app', 1, 'exit')).toBeLessThan(0)
     const [, own] = exitsOf('app')
@@ -144,7 +149,7 @@ timeline:
 
   it('a rolling restart stops one replica after the other with its stop signal, and scale adds one', () => {
     for (const node of ['pair1', 'pair2', 'pair3'])
-      expect(exitsOf(node)).toMatchObject([{ at_ms: near(msOf(node, 1, 'stop')), code: 0, by_lab: true }])
+      expect(exitsOf(node)[0]).toMatchObject({ at_ms: near(msOf(node, 1, 'stop')), code: 0, by_lab: true })
     expect(msOf('pair2', 1, 'stop')).toBeGreaterThan(msOf('pair1', 2, 'start'))
     expect(msOf('pair3', 1, 'start')).toBeGreaterThan(faultOf('scale').effective_ms!)
   })

@@ -52,7 +52,7 @@ export class ActiveFault {
   private size: FaultSize | null = null
   private sizedNs = -Infinity
   private undo: Call[] = []
-  private applying: Promise<Text | null> = Promise.resolve(null)
+  private applying: Promise<unknown> = Promise.resolve()
   private undoing: Promise<boolean> | null = null
   private ending: Promise<boolean> | null = null
   private requestedNs = 0
@@ -107,21 +107,28 @@ export class ActiveFault {
       (call) => (call.after_ms ?? 0) > 0 || call.gap_ms !== undefined || SLOW_METHODS.includes(call.method),
     )
     const atOnce = later < 0 ? calls : calls.slice(0, later)
-    this.applying = this.performAtOnce(atOnce)
-    const failure = await this.applying
+    const applying = this.performAtOnce(atOnce).then(async (failure) => ({
+      failure,
+      actedNs: await this.calls.effectOf(atOnce, this.requestedNs),
+    }))
+    this.applying = applying
+    const { failure, actedNs } = await applying
     if (failure !== null) {
       this.state = 'failed'
       this.emit('failed', { detail: failure })
       await this.end()
       return this.isDeclined ? null : failure
     }
-    const actedNs = await this.calls.effectOf(atOnce, this.requestedNs)
-    if (this.undoing) return null // the run was stopped in the meantime
+    if (this.undoing && actedNs === null) return null // the run was stopped in the meantime
     this.acknowledgedNs = this.emit(
       'acknowledged',
       atOnce.some((call) => this.letsConnect(call)) ? { connectionsOpen: true } : {},
       actedNs,
     )
+    if (this.undoing) {
+      this.observe('observed', this.acknowledgedNs) // a container engine may report the effect of a short fault this late
+      return null
+    }
     this.state = 'active'
     this.cluster.prober.start(
       this.spec.id,
@@ -278,17 +285,21 @@ export class ActiveFault {
     const deadlineNs = Math.max(acknowledgedNs + enoughMs * 1e6, stage === 'observed' ? this.untilNs : 0)
     while (this.cluster.clock.nowNs() < deadlineNs) {
       if (stage === 'observed' && this.undoing) return
-      const observation = this.observation(acknowledgedNs)
-      const measured = stage === 'observed' ? this.observer.isThere(observation) : this.observer.isGone(observation)
-      if (measured !== null) {
-        if (stage === 'observed') this.effectiveNs = acknowledgedNs
-        this.measured = measured
-        const droppedBytes = stage === 'observed' ? this.observer.droppedBytes?.(observation) : null
-        this.emit(stage, { detail: measured, ...(droppedBytes != null && { droppedBytes }) })
-        return
-      }
+      if (this.observe(stage, acknowledgedNs)) return
       await delay(Math.max(CHECK_EVERY_MS, (this.cluster.clock.nowNs() - acknowledgedNs) / 1e6 / CHECKS))
     }
+  }
+
+  /** Looks once, and records the evidence. @returns whether there is any */
+  private observe(stage: 'observed' | 'observed-gone', acknowledgedNs: number): boolean {
+    const observation = this.observation(acknowledgedNs)
+    const measured = stage === 'observed' ? this.observer.isThere(observation) : this.observer.isGone(observation)
+    if (measured === null) return false
+    if (stage === 'observed') this.effectiveNs = acknowledgedNs
+    this.measured = measured
+    const droppedBytes = stage === 'observed' ? this.observer.droppedBytes?.(observation) : null
+    this.emit(stage, { detail: measured, ...(droppedBytes != null && { droppedBytes }) })
+    return true
   }
 
   /** Records the size, just before the undo. */

@@ -113,6 +113,7 @@ export class Containers {
       runHooks: (when) => project.runHooks(node, when).then(() => null, errorText),
       nowNs: () => cluster.clock.nowNs(),
       onStarted: () => links.nodeStarted(node).catch(failed),
+      onFailure: (why) => cluster.note('error', why),
       onDead: () => {
         if (this.isClosing) return
         links.nodeExited(node).catch(failed)

@@ -82,7 +82,8 @@ export class EngineWatch {
   /** Breaks the run. @param refusal says what the engine has refused, if it has answered at all */
   failed(error: unknown, refusal?: (reason: Text) => Text): void {
     if (this.signal.aborted) return
-    const reason = error instanceof EngineError ? error.reason : ((error as NodeJS.ErrnoException).code ?? errorText(error))
+    const reason =
+      error instanceof EngineError ? error.reason : ((error as NodeJS.ErrnoException).code ?? errorText(error))
     if (refusal && isRefusal(error)) return this.cluster.broken(refusal(reason))
     this.failure = say.gone(this.engine.name, reason)
     this.close()

@@ -6,9 +6,9 @@ import { EventEmitter } from 'node:events'
 import { setTimeout as delay } from 'node:timers/promises'
 import { message } from '@shared/languages/message'
 import type { Message, Text } from '@shared/languages/text'
+import { EngineError } from '../../../../containers/engine'
 import { NewLines } from '../../../../janitor/new-lines'
 import { withoutSecrets } from '../../../processes/logs'
-import { EngineError } from '../../../../containers/engine'
 import type { Usage, WatchedNode } from '../nodes/roles'
 import type { Container, Inspection } from './container'
 import { type ContainerEvent, isRefusal } from './engine-watch'
@@ -38,6 +38,8 @@ export interface ContainerSetting {
   nowNs(): number
   /** It runs now. The next command waits for this. */
   onStarted(): Promise<void>
+  /** It could not be started, or `post_start` has failed. */
+  onFailure(why: Text): void
   /** It is dead. The engine reports that a few hundred milliseconds before it has cleaned up and `exit` follows. */
   onDead(): void
 }
@@ -134,11 +136,8 @@ export class RunningContainer extends EventEmitter implements WatchedNode {
   }
 
   private failed(action: string, error: unknown): void {
-    const {
-      container: { watch },
-      node,
-    } = this.setting
-    watch.failed(error, (reason) => say.engine.refused(watch.engine.name, action, node, reason))
+    const { watch } = this.setting.container
+    watch.failed(error, (reason) => say.engine.refused(watch.engine.name, action, this.setting.node, reason))
   }
 
   private async start(): Promise<void> {
@@ -170,7 +169,7 @@ export class RunningContainer extends EventEmitter implements WatchedNode {
     if (failure === null || this.isEnding || this.signalledNs !== null) return
     this.explanation = failure
     this.kill('SIGKILL')
-    await this.lastEffect()
+    await this.lastEffect() // or it would count as ready meanwhile
   }
 
   /** The stop signal follows even if `pre_stop` fails. */
@@ -210,6 +209,7 @@ export class RunningContainer extends EventEmitter implements WatchedNode {
     if (code === KILLED && (this.wasKilled || exit.isOutOfMemory)) this.signalCode = 'SIGKILL'
     else this.exitCode = code
     this.emit('exit', this.exitCode, this.signalCode)
+    if (this.explanation) this.setting.onFailure(this.explanation)
   }
 
   private async measure(signal: AbortSignal): Promise<void> {
