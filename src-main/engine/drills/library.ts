@@ -1,7 +1,8 @@
 /** The drills that can be played: those that ship with Faultline, sealed files, recorded runs, and any plan. */
 import { createCipheriv, createDecipheriv, createHash, randomBytes } from 'node:crypto'
+import { existsSync } from 'node:fs'
 import { homedir } from 'node:os'
-import { basename, dirname, resolve } from 'node:path'
+import { basename, dirname, join, resolve } from 'node:path'
 import { deflateRawSync, inflateRawSync } from 'node:zlib'
 import { z } from 'zod'
 import type { UnreadableFile } from '@shared/api/contract'
@@ -17,7 +18,7 @@ import { actionsFor, drillPlan, drillSectionOf, HEALTHY_MS_MAX, withWholeInciden
 import { planDurationMs } from '@shared/plan/time/phases'
 import { namedServices } from '@shared/plan/topology/service-names'
 import { type DrillReference, drillReference } from '@shared/run/drills/drill'
-import type { Systems } from '@shared/system/in-plan'
+import { type Systems, withReferences } from '@shared/system/in-plan'
 import { jsonOf } from '@shared/text'
 import type { Archive } from '../archive'
 import { fileErrorText, portable, readFolder, readTextFile, remembered, sha256Of, systemsFrom } from '../plans'
@@ -89,8 +90,22 @@ export function drillIn(path: string, change: PlanChange = (text) => text): Dril
 
 /** Returns the plan of such a file without parsing it, and the folder to which its paths are relative. */
 export function planOfDrillIn(path: string): { text: string; folder: string } {
-  const text = textIn(path)
-  return { text: unsealed(text) ?? text, folder: dirname(resolve(path)) }
+  const [text, folder] = [textIn(path), dirname(resolve(path))]
+  return { text: planIn(text, folder), folder }
+}
+
+/**
+ * Returns the plan of a sealed file, or the text if it is a plan. A sealed plan has the path that its description had on
+ * the author's computer. If nothing is there, the longest end of that path that exists in `folder` replaces it.
+ */
+function planIn(text: string, folder: string | undefined): string {
+  const plan = unsealed(text)
+  if (plan === null || folder === undefined) return plan ?? text
+  return withReferences(plan, (reference) => {
+    const steps = reference.split('/')
+    const ends = steps.map((_, index) => join(folder, ...steps.slice(index)))
+    return [reference, ...ends].find((path) => existsSync(path)) ?? reference
+  })
 }
 
 function textIn(path: string): string {
@@ -103,8 +118,8 @@ function textIn(path: string): string {
 
 /** @param text of a sealed file or a plan. @throws FaultlineError when it is neither */
 export function drillOfText(text: string, folder?: string): Drill {
-  const plan = unsealed(text) ?? text
-  return { ...drillOf(plan, idOf(plan), folder), references: sealedReferences(text) }
+  const id = idOf(unsealed(text) ?? text)
+  return { ...drillOf(planIn(text, folder), id, folder), references: sealedReferences(text) }
 }
 
 /** @throws FaultlineError when no such drill ships */

@@ -1,6 +1,8 @@
 /** Sealed drill files. */
+import { join } from 'node:path'
 import { expect, it } from 'vitest'
-import { drillOfText, sealed, unsealed } from '../../../src-main/engine/drills/library'
+import { drillIn, drillOfText, planOfDrillIn, sealed, unsealed } from '../../../src-main/engine/drills/library'
+import { folderWith } from '../../folder'
 
 const plan = 'faultline: 1\ntitle: The disk of the leader is slow\n# Grüße 🐢\n'
 
@@ -30,4 +32,20 @@ it('carries the measured references to the trainee, who can’t read them either
   expect(file).not.toMatch(/123456|unattended/)
   expect(drillOfText(file).references).toEqual([reference])
   expect(drillOfText(file).brief).toEqual(drillOfText(sealed(plan)).brief)
+})
+
+it('finds its system in another clone, and stays the same drill', () => {
+  const system = 'system: 1\nname: Shop\nservices: { web: { run: ./web } }\nrequests: { home: GET / }\n'
+  const ofAuthor = [
+    'faultline: 1',
+    'title: Down',
+    'cluster: { system: /home/author/shop/deploy/system.yaml }',
+    'timeline: [{ id: down, at: 1s, for: 5s, fault: crash, target: web }]',
+  ].join('\n')
+  const files = { 'deploy/system.yaml': system, 'system.yaml': system, 'a.drill': sealed(ofAuthor) }
+  const [one, other] = [folderWith(files), folderWith(files)]
+  const drill = drillIn(join(one, 'a.drill'))
+  for (const { text } of [drill, planOfDrillIn(join(one, 'a.drill'))])
+    expect(text).toContain(join(one, 'deploy/system.yaml'))
+  expect(drillIn(join(other, 'a.drill')).brief.id).toBe(drill.brief.id)
 })
