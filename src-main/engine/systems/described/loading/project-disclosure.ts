@@ -16,7 +16,7 @@ import { isRemote } from '@shared/system/draft/paths'
 import { quotedWord } from '@shared/system/texts/command'
 import { isFields } from '@shared/text'
 import { visible, visibleLines } from '@shared/visible'
-import { planImages } from '../containers/image-plan'
+import { type ImagePlan, planImages } from '../containers/image-plan'
 
 const say = message.composed.disclosure
 
@@ -36,23 +36,9 @@ export interface DisclosedProject {
 
 export function disclosureOfProject({ project, keys, mounts, secrets }: DisclosedProject): Disclosure {
   const masked = secrets.without(project) as ResolvedProject
-  const { names, built } = planImages(masked, keys, { repository: '', labels: {} })
-  const builds = Object.entries(built)
-  const ofEach = (itemsOf: (key: string, service: ResolvedService) => DisclosedItem[]): DisclosedItem[] =>
-    keys.flatMap((key) => itemsOf(key, masked.services[key]!))
+  const images = planImages(masked, keys, { repository: '', labels: {} })
   const sections: Disclosure = [
-    {
-      section: 'containers',
-      items: [...new Set([...keys, ...Object.keys(built)])].flatMap((key) => {
-        const service = masked.services[key]!
-        const builder = builds.find(([, { image }]) => image === names[key])?.[0]
-        const image = { name: `${key} image`, text: service.image!, ...(builder && { note: say.builtBy(builder) }) }
-        return [
-          Object.hasOwn(built, key) ? buildItem(key, built[key]!.build!) : image,
-          ...(keys.includes(key) ? commandItems(key, service) : []),
-        ]
-      }),
-    },
+    { section: 'containers', items: containerItems(masked, keys, images) },
     {
       section: 'data',
       items: merged([...copyItems(mounts), ...volumeItems(mounts), ...keys.flatMap((key) => outerItems(masked, key))]),
@@ -60,9 +46,9 @@ export function disclosureOfProject({ project, keys, mounts, secrets }: Disclose
     {
       section: 'host',
       items: merged([
-        ...ofEach((key) => mounts.services[key]!.flatMap((mount) => mountItems(key, mount))),
-        ...ofEach((key, service) => [...fileItems(masked, key), ...settingItems(key, service)]),
-        ...builds.flatMap(([key, { build }]) => buildAccessItems(masked, key, build!)),
+        ...keys.flatMap((key) => mounts.services[key]!.flatMap((mount) => mountItems(key, mount))),
+        ...keys.flatMap((key) => [...fileItems(masked, key), ...settingItems(key, masked.services[key]!)]),
+        ...Object.entries(images.built).flatMap(([key, { build }]) => buildAccessItems(masked, key, build!)),
         ...(keys.length > 0 ? [{ name: project.name, text: '', note: say.networks }] : []),
         ...outsideHostsOf(masked, keys).map(({ host, place }) => ({
           name: place,
@@ -76,6 +62,21 @@ export function disclosureOfProject({ project, keys, mounts, secrets }: Disclose
     section,
     items: items.map((item) => ({ ...item, name: visible(item.name), text: visible(item.text) })),
   }))
+}
+
+/** A service that is left out is still built if a container needs its image. */
+function containerItems(
+  project: ResolvedProject,
+  keys: readonly string[],
+  { names, built }: ImagePlan,
+): DisclosedItem[] {
+  return [...new Set([...keys, ...Object.keys(built)])].flatMap((key) => {
+    const service = project.services[key]!
+    const commands = keys.includes(key) ? commandItems(key, service) : []
+    if (Object.hasOwn(built, key)) return [buildItem(key, built[key]!.build!), ...commands]
+    const builder = Object.keys(built).find((other) => built[other]!.image === names[key])
+    return [{ name: `${key} image`, text: service.image!, ...(builder && { note: say.builtBy(builder) }) }, ...commands]
+  })
 }
 
 function buildItem(key: string, build: NonNullable<ResolvedService['build']>): DisclosedItem {
