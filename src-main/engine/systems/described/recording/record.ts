@@ -5,16 +5,14 @@ import { FaultlineError } from '@shared/failure'
 import { message } from '@shared/languages/message'
 import { nearestWord } from '@shared/plan/reading/nearest'
 import { entryServices } from '@shared/plan/topology/services'
-import { withSurvey } from '@shared/system/compose/survey'
 import { type Description, namedRequestsOf, type Service } from '@shared/system/description'
 import { withDrafted } from '@shared/system/draft/more-requests'
 import { requestsOfExchanges } from '@shared/system/draft/recorded/requests'
 import type { NamedClient } from '@shared/system/named/request'
 import { addressText } from '@shared/system/sections/addresses'
 import { freePorts, isFree } from '../../../processes/ports'
-import { readSurvey } from '../loading/surveys'
 import type { RunningServices, SentTo, TrialOptions } from '../trial/steps'
-import { ensureSurveyed, needsSurvey, trySystem } from '../trial/trial'
+import { trySystem } from '../trial/trial'
 import { isLocalUrl } from './headers'
 import { Recorder, type Upstream } from './recorder'
 import { Recording } from './recording'
@@ -52,21 +50,9 @@ export interface Recorded {
  * @throws FaultlineError `usage` if a service can't be recorded or a port is taken, `missing` for a missing program
  */
 export async function recordSystem(options: RecordOptions): Promise<boolean> {
-  const description = await withPortsOfTargets(options)
-  if (!description) return false
-  const targets = resolveTargets(options.targets, description)
+  const targets = resolveTargets(options.targets, options.description)
   for (const { port } of targets) if (port !== null && !(await isFree(port))) throw portTaken(port)
-  return trySystem({ ...options, description, sendRequests: (running) => record(targets, running, options) })
-}
-
-/** A recording is a survey too, but it needs one before if no file names the port of its service. Null = that has failed. */
-async function withPortsOfTargets(options: RecordOptions): Promise<Description | null> {
-  const { description, home, targets } = options
-  const portless = description.services.filter(({ kind }) => kind === 'worker').map(({ name }) => name)
-  const isUnknown =
-    portless.length === description.services.length || targets.some(({ service }) => portless.includes(service))
-  if (!needsSurvey(description) || !isUnknown) return description
-  return (await ensureSurveyed(options)) ? withSurvey(description, readSurvey(description, home)!) : null
+  return trySystem({ ...options, sendRequests: (running) => record(targets, running, options) })
 }
 
 async function record(targets: Target<Service>[], running: RunningServices, options: RecordOptions): Promise<SentTo[]> {

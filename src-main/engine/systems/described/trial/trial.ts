@@ -2,7 +2,7 @@
 import { FaultlineError } from '@shared/failure'
 import { asMessage, isAbout, message } from '@shared/languages/message'
 import type { Message } from '@shared/languages/text'
-import { type Description, withSendable } from '@shared/system/description'
+import { withSendable } from '@shared/system/description'
 import { brokenRules } from '@shared/system/sections/rules'
 import { valuesOf } from '@shared/system/sections/settings'
 import { Secrets, variablesIn } from '@shared/system/texts/secrets'
@@ -37,12 +37,10 @@ export async function trySystem(options: TrialOptions): Promise<boolean> {
  */
 export async function ensureSurveyed(options: Omit<TrialOptions, 'sendRequests'>): Promise<boolean> {
   const { description, home } = options
-  if (!needsSurvey(description)) return true
+  if (!description.compose || description.compose.isSurveyed) return true
   await trySystem(options)
   return !options.isAborted() && currentSurvey(description, home) !== null
 }
-
-export const needsSurvey = (description: Description): boolean => description.compose?.isSurveyed === false
 
 async function tryOnce(options: TrialOptions): Promise<boolean> {
   const { description, settings } = options
