@@ -83,11 +83,6 @@ export class Engine {
     return new Engine(address, name, found.Version, http, `/v${apiVersion}`)
   }
 
-  /** Whether its containers see this computer's files, and publish their ports here. */
-  get isLocal(): boolean {
-    return isLocal(this.address)
-  }
-
   /**
    * Makes a call, such as `call('POST', '/containers/ID/kill')`. With a schema, it returns the answer.
    *
@@ -101,6 +96,19 @@ export class Engine {
   /** Resolves when the answer begins. `streams.ts` reads it; destroying it ends the request. @throws EngineError */
   stream(method: Method, path: string, request: Request = {}): Promise<IncomingMessage> {
     return this.http.send(method, this.prefix + path, request, (response) => response)
+  }
+
+  /**
+   * Connects to a TCP port of a container that has Node. A published port may accept the connection and close it at
+   * once, if nothing listens behind it yet.
+   *
+   * @throws EngineError
+   */
+  async dial(container: string, port: number): Promise<Duplex> {
+    const ports =
+      isLocal(this.address) && (await this.call('GET', `/containers/${container}/json`, { schema: publishedPorts }))
+    const published = ports && (await publishedConnection(ports, port))
+    return published || connectionThrough(await this.exec(container, ['node', '-e', PIPE_SCRIPT, `${port}`]), port)
   }
 
   /** Starts a process in a container. The socket takes its input, and gives its output in frames (`framesOf`). */
@@ -122,18 +130,6 @@ export class Engine {
       ({ socket }) => socket,
       true,
     )
-  }
-
-  /**
-   * Connects to a TCP port of a container that has Node. A published port may accept the connection and close it at
-   * once, if nothing listens behind it yet.
-   *
-   * @throws EngineError
-   */
-  async dial(container: string, port: number): Promise<Duplex> {
-    const ports = this.isLocal && (await this.call('GET', `/containers/${container}/json`, { schema: publishedPorts }))
-    const published = ports && (await publishedConnection(ports, port))
-    return published || connectionThrough(await this.exec(container, ['node', '-e', PIPE_SCRIPT, `${port}`]), port)
   }
 }
 

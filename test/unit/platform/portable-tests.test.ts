@@ -3,8 +3,13 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
 import { inRoot } from '../../../src-main/setup/places.mjs'
 
-/** These name /proc only in tests that other systems skip, and say why. */
-const LINUX_ONLY = ['e2e/sandbox.spec.ts', 'unit/node/wal.test.ts', 'unit/report/formats.test.ts']
+/** These name /proc only in tests that other systems skip, and say why, or as a path that a container mounts. */
+const LINUX_ONLY = [
+  'e2e/sandbox.spec.ts',
+  'unit/containers/mounts.test.ts',
+  'unit/node/wal.test.ts',
+  'unit/report/formats.test.ts',
+]
 /** The stand-ins for macOS run on Linux, and benchmarks are not part of the suite. */
 const OUTSIDE_THE_SUITE = /^(as-macos|bench)\//
 
