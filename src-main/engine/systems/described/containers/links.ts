@@ -24,6 +24,8 @@ export type { SeenLink }
 const say = message.containerLinks
 
 const EXIT_WITHIN_MS = 2_000
+/** A port is polled until it listens, and a file may declare a range of thousands. The survey finds those in use. */
+const DECLARED_PORTS_MAX = 32
 
 export class ContainerLinks {
   readonly names: ServiceNames
@@ -114,7 +116,8 @@ export class ContainerLinks {
     for (const { service, places } of called) {
       const { ports, expected } = service!.composed!
       const exposed = isContainer(service) ? project.specOf(places[0]!.id).imagePorts : []
-      this.numbers.set(service!.name, new Set([...Object.values(ports), ...expected.ports, ...exposed]))
+      const declared = [...new Set([...expected.ports, ...exposed])].slice(0, DECLARED_PORTS_MAX)
+      this.numbers.set(service!.name, new Set([...Object.values(ports), ...declared]))
     }
     const wanted = Array.from(this.numbers, ([name, numbers]) => ({ name, ports: [...numbers] }))
     const { token, standIns } = await startStandIns(project, this.cluster.lab.id, wanted)

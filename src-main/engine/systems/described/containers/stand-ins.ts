@@ -13,7 +13,7 @@ const CONTROL_PORT = 64_999
 const NOBODY = '65534:65534'
 const SCRIPT_ENV = 'FAULTLINE_STAND_IN'
 const LOG_LINES = 10
-/** Callers wait for the engine's lock on a network, one after the other. */
+/** The engine connects containers to a network one after the other. */
 const STARTED_WITHIN_MS = 120_000
 
 const created = z.object({ Id: z.string() })
