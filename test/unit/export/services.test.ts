@@ -8,6 +8,7 @@ import { type Exported, noteLines } from '../../../src-main/export/exported'
 import { newProxyTarget, parseProxyTarget } from '../../../src-main/export/proxy-target'
 import { newKubernetesTarget, parseKubernetesTarget } from '../../../src-main/export/target'
 import { MIXED_TARGET, planOnServices } from '../../exports/services'
+import { planOfContainers } from '../plan/faults/shop'
 
 const saidOf = ({ notes }: Exported, what = 'f1'): string =>
   noteLines(notes.filter((note) => note.what === what)).join('\n')
@@ -230,4 +231,12 @@ describe('the Chaos Toolkit', () => {
     expect(saidOf(exported, 'f3')).toMatch(/^not exported: .*cannot act on a single HTTP call/)
     expect(saidOf(exported, 'cluster.settings')).toContain('start the services with wait: 2s')
   })
+})
+
+it('unresolvable is not exported, and both exports say why', () => {
+  const plan = planOfContainers('{ id: f1, at: 1s, for: 2s, fault: unresolvable, target: db }').plan!
+  const mesh = chaosMeshWorkflow(plan, 1, parseKubernetesTarget(newKubernetesTarget(plan), plan).value!, null)
+  const toolkit = chaosToolkitExperiment(plan, 1, parseProxyTarget(newProxyTarget(plan, null)).value!, null)
+  expect(saidOf(mesh)).toMatch(/^not exported: .*DNSChaos/)
+  expect(saidOf(toolkit)).toMatch(/^not exported: .*can’t take a name away/)
 })
