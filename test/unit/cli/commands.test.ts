@@ -59,7 +59,7 @@ it('names existing scripts of npm and files of node', () => {
   const { scripts } = JSON.parse(readFileSync(inRoot('package.json'), 'utf8')) as { scripts: Record<string, string> }
   for (const file of ['README.md', 'test/README.md', ...filesIn('resources/handbook')]) {
     const text = readFileSync(inRoot(file), 'utf8')
-    for (const [, script = ''] of text.matchAll(/\bnpm run (?:-s )?([a-z][\w:]*)/g))
+    for (const [, script = ''] of text.matchAll(/\bnpm run (?:-s )?([a-z][\w:-]*)/g))
       expect(scripts, file).toHaveProperty([script])
     for (const [, program = ''] of text.matchAll(/\bnode ([\w./-]+\.mjs)/g))
       expect(existsSync(inRoot(program)), `${file}: node ${program}`).toBe(true)
