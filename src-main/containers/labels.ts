@@ -54,12 +54,12 @@ const KINDS = [
  * @returns what it has removed
  * @throws EngineError if the engine doesn't answer, or keeps refusing
  */
-export async function removeLabelled(engine: Engine, labId: string): Promise<Labelled[]> {
+export async function removeLabelled(engine: Engine, labId: string, only?: Labelled['kind']): Promise<Labelled[]> {
   const removed: Labelled[] = []
   const deadlineMs = performance.now() + REMOVED_WITHIN_MS
   for (;;) {
     const before = removed.length
-    const [refusal] = await removeOnce(engine, labId, removed)
+    const [refusal] = await removeOnce(engine, labId, only, removed)
     if (refusal === undefined && removed.length === before) return removed
     if (refusal === undefined) continue
     if (!(refusal instanceof EngineError) || refusal.status === null || performance.now() > deadlineMs) throw refusal
@@ -91,10 +91,15 @@ export async function removeBuiltImages(engine: Engine): Promise<string[]> {
 }
 
 /** @param removed is added to @returns the errors */
-async function removeOnce(engine: Engine, labId: string, removed: Labelled[]): Promise<unknown[]> {
+async function removeOnce(
+  engine: Engine,
+  labId: string,
+  only: Labelled['kind'] | undefined,
+  removed: Labelled[],
+): Promise<unknown[]> {
   const errors: unknown[] = []
   const filters = { label: [`${LAB_LABEL}=${labId}`] }
-  for (const { kind, path, list, removal } of KINDS) {
+  for (const { kind, path, list, removal } of KINDS.filter((one) => one.kind === (only ?? one.kind))) {
     const schema: z.ZodType<z.infer<typeof named>[]> = list.schema
     const listed = await engine.call('GET', list.path, { query: { ...list.query, filters }, schema })
     const own = listed.filter(({ Labels }) => Labels?.[LAB_LABEL] === labId) // an engine may ignore the filter

@@ -205,14 +205,16 @@ async function removeContainers({ engines }: Outstanding, swept: Swept): Promise
   for (const { lab, address } of engines) {
     try {
       const engine = await Engine.at(address)
-      const remove = async (): Promise<number> => {
-        const removed = await removeLabelled(engine, lab)
+      const remove = async (only?: Labelled['kind']): Promise<number> => {
+        const removed = await removeLabelled(engine, lab, only)
         swept.undone.push(...removed.map(({ kind, name }) => ({ kind, what: name })))
         return removed.length
       }
-      await remove()
+      // For a container that is still being created, the engine would create a removed volume anew, without our label.
+      await remove('container')
       do await delay(CREATING_MS)
-      while ((await remove()) > 0)
+      while ((await remove('container')) > 0)
+      await remove()
     } catch (error) {
       swept.failed.push({ kind: 'container engine', what: address.endpoint, why: say.containersStay(errorText(error)) })
     }

@@ -2,6 +2,7 @@
 import { randomBytes } from 'node:crypto'
 import {
   chmodSync,
+  chownSync,
   existsSync,
   mkdirSync,
   readdirSync,
@@ -90,6 +91,7 @@ describe('mounted paths', () => {
     )
     const at = (path: string): string => join(written.folder, path)
     for (const folder of ['closed', 'pg']) chmodSync(at(folder), 0o700)
+    if (process.getuid!() === 0) chownSync(at('closed'), 999, 999) // as a database's container does
     symlinkSync('../elsewhere', at('link'))
     writeFileSync(at('café'), 'accent\n')
     const server = createServer().listen(at('mine.sock'))
@@ -97,8 +99,10 @@ describe('mounted paths', () => {
     const { uid, mtimeMs } = statSync(at('closed'))
 
     const project = await create(written)
-    // An engine that is rootless, or in a virtual machine, shows the user's files as root's.
-    const closed = expect.stringMatching(`^(0|${uid}) 700 ${Math.floor(mtimeMs / 1000)}$`)
+    // An engine that is rootless, or in a virtual machine, shows the user's own files as root's.
+    const closed = expect.stringMatching(
+      `^(${uid}${uid === process.getuid!() ? '|0' : ''}) 700 ${Math.floor(mtimeMs / 1000)}$`,
+    )
     const emptied = ['faultline', 'node_modules']
     expect(await run(project, 'writer')).toEqual([closed, '../elsewhere', 'accent', 'mine', ...emptied])
     const shared = ['page', 'nested', 'changed', 'made', '700', 'setting', 'wal', expect.stringContaining('Read-only')]
