@@ -48,7 +48,7 @@ const programs = {
   /** `/` calls the registry by its name. It also uses the address that it has learned, and a shared socket. */
   caller() {
     createServer(async (_, response) => {
-      await useDirectly(await get('http://registry:8848/'))
+      await get('http://registry:8848/').then(useDirectly, () => response.writeHead(502))
       response.end()
     }).listen(8080)
   },
