@@ -1,5 +1,5 @@
 /** The trial of the open description: its steps and logs while it goes on, and the lines that its failures are about. */
-import { computed, ref, shallowRef } from 'vue'
+import { computed, ref, shallowRef, watch } from 'vue'
 import { asMessage } from '@shared/languages/message'
 import type { Text } from '@shared/languages/text'
 import { translated } from '@shared/languages/translated'
@@ -36,6 +36,16 @@ export const trial = createStore('trial', () => {
   const state = computed(() => (subject.value?.path === ownSystems.file?.file ? latest.value : null))
   const isOutdated = computed(() => subject.value?.text !== ownSystems.text)
 
+  // The trial of a compose file stays in view when its description gets a file.
+  watch(
+    () => ownSystems.file,
+    (now, before) => {
+      if (now && before?.isComposeFile && subject.value?.path === before.file)
+        subject.value = { ...subject.value, path: now.file }
+    },
+    { flush: 'sync' },
+  )
+
   /** @param isRecording whether the user sends the requests, which are then added to the description */
   async function start(isRecording = false): Promise<void> {
     if (isBusy.value) return
@@ -67,10 +77,10 @@ export const trial = createStore('trial', () => {
 
   /** Marks the problems, and shows what the trial has added: the links of a compose project, and recorded requests. */
   async function conclude(tried: Subject, ended: TrialState): Promise<void> {
-    if (ownSystems.file?.file !== tried.path) return
+    if (state.value === null) return // another description is open
     ownSystems.mark(tried.text, problemsOf(tried, ended))
     if (ended.recording && !ownSystems.isChanged && (await ownSystems.reload()))
-      subject.value = { ...tried, path: ownSystems.file.file, text: ownSystems.text }
+      subject.value = { ...subject.value!, text: ownSystems.text }
     await Promise.all([ownSystems.readParts(), systems.refresh()])
   }
 

@@ -7,7 +7,7 @@ import { expect, isServing, shoot, test } from './lab'
 import { expectToFit, resize } from './layout'
 import { choose } from './training'
 
-test('a compose file is opened, tried, given recorded requests, and played with', async ({ lab }) => {
+test('a compose file is opened, tried, given recorded requests, played with, and compared', async ({ lab }) => {
   const { page, data } = lab
   const [folder, files] = [join(data, 'kiosk'), smallProject('/orders')]
   mkdirSync(folder)
@@ -51,6 +51,12 @@ test('a compose file is opened, tried, given recorded requests, and played with'
   await expectToFit(lab, 'compose')
   await resize(lab, 1024, 700)
 
+  await button('Check-up').click()
+  await page.getByRole('combobox').selectOption({ label: 'kiosk' })
+  await expect(page.getByRole('checkbox', { name: 'pay answers 503' })).toBeChecked()
+  await shoot(page, 'compose-checkup')
+  await button('Systems').click()
+
   // A build that never ends is shown, and can be canceled.
   writeFileSync(join(folder, 'Dockerfile'), `${files['Dockerfile']}RUN echo compiling && sleep 600\n`)
   await button('Playground').click()
@@ -64,4 +70,19 @@ test('a compose file is opened, tried, given recorded requests, and played with'
   await isServing(page)
   await expect(page.locator('[data-link="web->pay"]')).toBeAttached()
   await shoot(page, 'compose-playground')
+  await page.getByRole('button', { name: /^Stop/ }).first().click()
+
+  await button('Systems').click()
+  await button('New plan').click()
+  await button('Save').click()
+  await button('Compare').first().click()
+  await page.getByLabel('Start from').selectOption({ label: 'kiosk under faults' })
+  await page.getByLabel('Field 1', { exact: true }).selectOption('cluster.env.web.TIMEOUT_MS')
+  await page.getByLabel('Values of field 1').fill('100, 3000')
+  await page.getByLabel('Values of field 1').blur()
+  await shoot(page, 'compose-compare')
+  await button('Measure').click()
+  await expect(page.getByText(/Run 1 of at most/)).toBeVisible()
+  await button('Stop').click()
+  await expect(button('Continue')).toBeVisible()
 })

@@ -4,7 +4,6 @@ import { TabsContent, TabsList, TabsRoot, TabsTrigger } from 'reka-ui'
 import { computed, nextTick, useTemplateRef, watch } from 'vue'
 import { texts } from '@shared/languages'
 import { translated } from '@shared/languages/translated'
-import { startOf } from '@shared/plan/editing/edit'
 import { namedRequestsOf } from '@shared/system/description'
 import type { TrialStep } from '@shared/system/trial'
 import { t } from '../../i18n'
@@ -44,8 +43,8 @@ const summary = computed(() => {
 
 /** A compose project whose description has no requests gets the pages that a trial has found, if there are any. */
 const advice = computed(() => {
-  const { valid, text } = ownSystems
-  if (!valid?.compose?.isSurveyed || trial.isBusy || startOf(text, 'requests') !== null) return null
+  const { valid } = ownSystems
+  if (!valid?.compose?.isSurveyed || trial.isBusy || valid.compose.hasOwnRequests) return null
   const { onlyPages, noRequests } = t.ownSystems.recording
   return namedRequestsOf(valid).length > 0 ? onlyPages : noRequests
 })
@@ -65,25 +64,27 @@ watch(
 <template>
   <PanelBox fill :title="say.title">
     <template #aside>
-      <button v-if="trial.isBusy" type="button" class="action" :disabled="trial.isStopping" @click="trial.stop()">
-        {{ isRecording ? t.ownSystems.recording.discard : say.stop }}
-      </button>
-      <button v-else-if="canRecord" type="button" class="action" :disabled="!canStart" @click="trial.start(true)">
-        {{ t.ownSystems.recording.start }}
-      </button>
-      <button v-if="isRecording" type="button" class="action primary" @click="trial.finish()">
-        {{ t.ownSystems.recording.finish }}
-      </button>
-      <button
-        v-else-if="!trial.isBusy"
-        type="button"
-        class="action primary"
-        :disabled="!canStart"
-        aria-keyshortcuts="Control+Enter"
-        @click="trial.start()"
+      <span class="in-row gap-2">
+        <button v-if="trial.isBusy" type="button" class="action" :disabled="trial.isStopping" @click="trial.stop()">
+          {{ isRecording ? t.ownSystems.recording.discard : say.stop }}
+        </button>
+        <button v-else-if="canRecord" type="button" class="action" :disabled="!canStart" @click="trial.start(true)">
+          {{ t.ownSystems.recording.start }}
+        </button>
+        <button v-if="isRecording" type="button" class="action primary" @click="trial.finish()">
+          {{ t.ownSystems.recording.finish }}
+        </button>
+        <button
+          v-else-if="!trial.isBusy"
+          type="button"
+          class="action primary"
+          :disabled="!canStart"
+          aria-keyshortcuts="Control+Enter"
+          @click="trial.start()"
+        >
+          {{ say.start }}
+        </button></span
       >
-        {{ say.start }}
-      </button>
     </template>
     <p v-if="!ownSystems.isValid" class="soft">{{ say.hasErrors }}</p>
     <p v-else-if="summary" class="summary" :class="summary.tone" role="status">{{ summary.text }}</p>

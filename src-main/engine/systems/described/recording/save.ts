@@ -7,7 +7,7 @@ import { replaceFile, writeNew } from '../../../../output/write'
 import { fileErrorText, parseSystem, readTextFile } from '../../../plans'
 import { dataFolder } from '../../../processes/paths'
 import { passTrustOn } from '../loading/trust'
-import { DESCRIPTION_NAME, isComposeAt, starterFor } from '../projects/files'
+import { DESCRIPTION_NAME, descriptionBeside, isComposeAt, starterFor } from '../projects/files'
 import type { Recorded } from './record'
 
 const say = message.recording
@@ -30,7 +30,8 @@ export interface SavedRequests {
  *
  * @param started the text with which the system was started
  */
-export function saveRequests({ count, addTo }: Recorded, file: string, started: string): SavedRequests {
+export function saveRequests({ count, addTo }: Recorded, named: string, started: string): SavedRequests {
+  const file = descriptionBeside(named) ?? named // it may have been created meanwhile
   const isNew = isComposeAt(file)
   const copy = addTo(isNew ? starterFor(file) : started)
   if (copy.names.length === 0) return { ...copy, count, file, problem: null }
