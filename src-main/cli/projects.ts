@@ -106,7 +106,7 @@ const prepared = new Set<string>()
 
 async function prepare(project: Project, permissions: Permissions): Promise<Project> {
   const { file, named, description } = project
-  if (prepared.has(file)) return project
+  if (prepared.has(file) && description.compose!.isSurveyed) return project
   if (named !== file) note(say.usesDescription(shortPath(file), shortPath(named)))
   const { trust, wait } = permissions
   await trustedDescription(referenceOf(shortPath(file)), trust, { nodes: [], settings: {} })

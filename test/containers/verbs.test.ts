@@ -105,7 +105,9 @@ describe('a project without a page', () => {
     const recorded = await sandbox.run('record', compose, '--json', '--', ...client)
     const description = join(folder, 'system-2.yaml')
     expect(JSON.parse(recorded.stdout), recorded.stderr).toMatchObject({ ok: true, requests: ['get_orders'] })
-    expect(readFileSync(description, 'utf8')).toMatch(/compose: .*compose\.yaml[^]*GET \/orders/)
+    expect(readFileSync(description, 'utf8')).toMatch(
+      /compose: .*compose\.yaml[^]*^requests:\n {2}get_orders: .*GET \/orders/m,
+    )
     for (const [name, text] of Object.entries(files)) expect(readFileSync(join(folder, name), 'utf8')).toBe(text)
 
     const plan = planWith(

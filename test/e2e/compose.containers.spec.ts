@@ -53,8 +53,8 @@ test('a compose file is opened, tried, given recorded requests, played with, and
 
   await button('Check-up').click()
   await page.getByRole('combobox').selectOption({ label: 'kiosk' })
-  await expect(page.getByRole('checkbox', { name: 'pay answers 503' })).toBeChecked()
-  await shoot(page, 'compose-checkup')
+  await expect(page.getByText('The check-up starts it once')).toBeVisible() // its new requests may use other links
+  await expect(button('Start check-up')).toBeEnabled()
   await button('Systems').click()
 
   // A build that never ends is shown, and can be canceled.
@@ -71,6 +71,9 @@ test('a compose file is opened, tried, given recorded requests, played with, and
   await expect(page.locator('[data-link="web->pay"]')).toBeAttached()
   await shoot(page, 'compose-playground')
   await page.getByRole('button', { name: /^Stop/ }).first().click()
+  await page.getByRole('navigation').getByRole('button', { name: 'Check-up' }).click()
+  await expect(page.getByRole('checkbox', { name: 'pay answers 503' })).toBeChecked()
+  await shoot(page, 'compose-checkup')
 
   await button('Systems').click()
   await button('New plan').click()

@@ -93,7 +93,7 @@ async function readySystem(system: string, options: { trust: boolean; wait: bool
     using trial = await prepareTrial(system, { ...options, set: [] }, out)
     const { saved, ok, isCanceled } = await recordRequests(trial, [], [], out)
     if (isCanceled) throw new FaultlineError('canceled', message.composeVerbs.canceled)
-    if (ok) return saved!.file
+    if (ok) return readySystem(saved!.file, options, out) // new requests need a new survey
   }
   checkRequests(project)
   return system

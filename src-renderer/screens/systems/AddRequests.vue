@@ -23,10 +23,12 @@ const to = ref<string | null>(null)
 const chooser = useTemplateRef('chooser')
 const problem = shallowRef<Text | null>(null)
 
-const services = computed(() => ownSystems.valid?.services.filter(({ part }) => part === null) ?? [])
+const services = computed(
+  () => ownSystems.valid?.services.filter(({ part, kind }) => part === null && kind !== 'worker') ?? [],
+)
 
 function open(): void {
-  to.value = (ownSystems.valid && namedRequestsOf(ownSystems.valid)[0]?.to) ?? null
+  to.value = (ownSystems.valid && namedRequestsOf(ownSystems.valid)[0]?.to) ?? services.value[0]?.name ?? null
   problem.value = null
   isOpen.value = true
 }
@@ -69,7 +71,7 @@ async function textOf(file: File): Promise<{ name: string; text: string }> {
 
 <template>
   <button
-    v-if="!ownSystems.valid || ownSystems.valid.client.kind === 'named'"
+    v-if="!ownSystems.valid || ownSystems.valid.client.kind === 'named' || ownSystems.valid.compose"
     type="button"
     class="action"
     @click="open"

@@ -42,6 +42,10 @@ onMounted(() => document.activeElement === document.body && root.value?.querySel
 </template>
 
 <style scoped>
+section {
+  padding-top: var(--gap-2);
+}
+
 .answers {
   overflow-y: auto;
   outline-offset: -2px;

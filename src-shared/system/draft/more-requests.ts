@@ -97,9 +97,9 @@ export function withDrafted(
   const edits = requests.flatMap((request, index) => {
     const path = `requests.${names[index]}`
     const comment = commentOf([...(index === 0 ? leftOut : []), ...remarksOn(request)], request.doubts)
+    const value = flowYaml(requestOf(request, targetOf(request), request.after && nameOf(request.after)))
     return [
-      (now: string) =>
-        setValue(now, path, flowYaml(requestOf(request, targetOf(request), request.after && nameOf(request.after)))),
+      (now: string) => asFirstRequest(now, names[index]!, value) ?? setValue(now, path, value),
       (now: string) => commented(now, path, comment),
     ]
   })
@@ -123,6 +123,14 @@ function valueNamesIn(text: string, existing: readonly Existing[]): Set<string> 
   const document = readYaml(text)
   const kept = existing.flatMap(({ keep }) => Object.keys(keep))
   return new Set([...keysOf(document?.get('settings')), ...keysOf(document?.get('lists')), ...kept])
+}
+
+/** Begins the section `requests` with one request a line; null = the text has that section, or is written in flow style. */
+function asFirstRequest(text: string, name: string, value: string): EditResult | null {
+  const top = readYaml(text)?.contents
+  if (!isMap(top) || top.flow || top.has('requests')) return null
+  const insert = `${text.endsWith('\n') ? '' : '\n'}requests:\n  ${name}: ${value}\n`
+  return { edit: { from: text.length, to: text.length, insert } }
 }
 
 /** Writes a comment above the line of a request. */
