@@ -99,7 +99,9 @@ timeline:
   it('a crash is dated by the end of the container, which stays down in spite of restart: always', () => {
     const { effective_ms, undone_ms } = faultOf('crash')
     expect(effective_ms).toEqual(near(msOf('app', 2, 'beat')))
-    expect(exitsOf('app')[0]).toMatchObject({ at_ms: effective_ms, signal: 'SIGKILL', by_lab: true })
+    expect(exitsOf('app')[0]).toMatchObject({ at_ms: near(effective_ms!), signal: 'SIGKILL', by_lab: true })
+    // It is earlier if the first request that failed was due just before the exit.
+    expect(effective_ms).toBeLessThanOrEqual(exitsOf('app')[0]!.at_ms)
     expect(undone_ms).toBeGreaterThan(3_500)
     expect(msOf('app', 3, 'start')).toBeGreaterThan(undone_ms!)
   })
@@ -141,7 +143,7 @@ timeline:
   it('a crash loop kills each start', () => {
     expect(exitsOf('deaf').map(({ at_ms }) => at_ms)).toEqual([
       expect.any(Number),
-      faultOf('loop').effective_ms,
+      near(faultOf('loop').effective_ms!),
       expect.any(Number),
     ])
     expect(faultOf('loop').effective_ms).toEqual(near(msOf('deaf', 2, 'beat')))
