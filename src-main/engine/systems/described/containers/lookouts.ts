@@ -113,11 +113,12 @@ export class Lookouts {
     ])
     const body = containerIn(watched, labels)
     const { Id } = await engine.call('POST', '/containers/create', { body, schema: z.object({ Id: z.string() }) })
-    const lookout = new Lookout(await engine.attach(Id), addresses)
+    let lookout: Lookout | undefined
     try {
+      lookout = new Lookout(await engine.attach(Id), addresses) // Podman joins the namespace already now
       await engine.call('POST', `/containers/${Id}/start`)
     } catch (error) {
-      lookout.end()
+      lookout?.end()
       // The node may have exited meanwhile, and its namespace with it.
       const { State: now } = await inspect()
       if (now.Running && now.StartedAt === State.StartedAt) throw error
