@@ -62,11 +62,11 @@ async function startRun() {
   const faultline = (...words) =>
     spawn(process.execPath, [CLI, ...words, '--trust'], {
       env: { ...process.env, FAULTLINE_DATA: data, XDG_RUNTIME_DIR: data },
-      stdio: 'ignore',
+      stdio: ['ignore', 'ignore', 'inherit'],
     })
   const system = join(FOLDER, 'system.yaml')
   await once(faultline('system', 'try', system), 'exit')
-  const phases = { warmup: '0s', baseline: '30m', faults: '0s', recovery: '0s' }
+  const phases = { warmup: '0s', baseline: '10m', faults: '1s', recovery: '1s' }
   const plan = { faultline: 1, title: 'Delay of a link', cluster: { system }, load: { rate: '1/s' }, phases }
   writeFileSync(join(data, 'plan.yaml'), JSON.stringify(plan))
   run = faultline('run', join(data, 'plan.yaml'))

@@ -236,7 +236,7 @@ describe('the Chaos Toolkit', () => {
 it('unresolvable is not exported, and both exports say why', () => {
   const plan = planOfContainers('{ id: f1, at: 1s, for: 2s, fault: unresolvable, target: db }').plan!
   const mesh = chaosMeshWorkflow(plan, 1, parseKubernetesTarget(newKubernetesTarget(plan), plan).value!, null)
-  const toolkit = chaosToolkitExperiment(plan, 1, parseProxyTarget(newProxyTarget(plan, null)).value!, null)
+  const toolkit = chaosToolkitExperiment(plan, 1, parseProxyTarget(newProxyTarget(plan, null)).value!, '', null)
   expect(saidOf(mesh)).toMatch(/^not exported: .*DNSChaos/)
   expect(saidOf(toolkit)).toMatch(/^not exported: .*can’t take a name away/)
 })
