@@ -42,6 +42,17 @@ export interface ContainerSpec {
 type Owner = Pick<Lab, 'id' | 'dir' | 'usesEngine'>
 
 const STOP_GRACE_S = 10
+/** Podman reports a stop signal by its number on Linux. */
+const SIGNALS: Record<string, string> = {
+  1: 'SIGHUP',
+  2: 'SIGINT',
+  3: 'SIGQUIT',
+  9: 'SIGKILL',
+  10: 'SIGUSR1',
+  12: 'SIGUSR2',
+  15: 'SIGTERM',
+  28: 'SIGWINCH',
+}
 const HOOK_WITHIN_MS = 10 * 60_000
 const MTU = 'com.docker.network.driver.mtu'
 
@@ -130,7 +141,7 @@ export class LabProject {
       ),
       restart: restartOf(this.writtenFor(node)),
       startRemedy: this.remedyForCopies(node),
-      stopSignal: String(StopSignal || 'SIGTERM'),
+      stopSignal: SIGNALS[StopSignal ?? ''] ?? String(StopSignal || 'SIGTERM'),
       stopGraceMs: (StopTimeout ?? STOP_GRACE_S) * 1000,
       imagePorts: Object.keys(ExposedPorts ?? {}).flatMap((port) =>
         /^\d+(?:\/tcp)?$/.test(port) ? parseInt(port) : [],
