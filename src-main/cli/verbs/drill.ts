@@ -39,6 +39,7 @@ import { EXIT } from '../../setup/exit-codes.mjs'
 import { onInterrupt } from '../interrupt'
 import { aligned, described } from '../layout'
 import { flag, optional, optionalWord } from '../options'
+import { note } from '../output'
 import { planOptions, withValues } from '../plan-file'
 import { stateOf } from '../progress'
 import { prepareProjectsIn } from '../projects'
@@ -86,9 +87,10 @@ export const drill = verb({
     using archive = await Archive.open()
     const allowConcurrent = options['allow-concurrent']
     const change: PlanChange = (text, systems) => withValues(text, options.set, systems)
-    const { text, folder } = existsSync(name)
+    const { text, folder, taken } = existsSync(name)
       ? planOfDrillIn(name)
-      : { ...findDrill(name, archive, change), folder: '.' }
+      : { ...findDrill(name, archive, change), folder: '.', taken: [] }
+    for (const file of taken) note(say.takesSystem(file))
     await prepareProjectsIn(text, folder, options)
     const chosen = findDrill(name, archive, change)
     using _turn = await takeTurn('faultline drill', options)

@@ -18,10 +18,20 @@ import { actionsFor, drillPlan, drillSectionOf, HEALTHY_MS_MAX, withWholeInciden
 import { planDurationMs } from '@shared/plan/time/phases'
 import { namedServices } from '@shared/plan/topology/service-names'
 import { type DrillReference, drillReference } from '@shared/run/drills/drill'
+import { namedRequestsOf, servicesAndSteps } from '@shared/system/description'
 import { type Systems, withReferences } from '@shared/system/in-plan'
 import { jsonOf } from '@shared/text'
 import type { Archive } from '../archive'
-import { fileErrorText, portable, readFolder, readTextFile, remembered, sha256Of, systemsFrom } from '../plans'
+import {
+  fileErrorText,
+  portable,
+  readFolder,
+  readSystem,
+  readTextFile,
+  remembered,
+  sha256Of,
+  systemsFrom,
+} from '../plans'
 import { resourcePath } from '../processes/paths'
 
 export interface Drill {
@@ -89,23 +99,43 @@ export function drillIn(path: string, change: PlanChange = (text) => text): Dril
 }
 
 /** Returns the plan of such a file without parsing it, and the folder to which its paths are relative. */
-export function planOfDrillIn(path: string): { text: string; folder: string } {
+export function planOfDrillIn(path: string): ReturnType<typeof planIn> & { folder: string } {
   const [text, folder] = [textIn(path), dirname(resolve(path))]
-  return { text: planIn(text, folder), folder }
+  return { ...planIn(text, folder), folder }
 }
 
 /**
  * Returns the plan of a sealed file, or the text if it is a plan. A sealed plan has the path that its description had on
- * the author's computer. If nothing is there, the longest end of that path that exists in `folder` replaces it.
+ * the author's computer. If nothing is there, the longest end of that path at which `folder` has the same system
+ * replaces it. `taken` has those files.
  */
-function planIn(text: string, folder: string | undefined): string {
-  const plan = unsealed(text)
-  if (plan === null || folder === undefined) return plan ?? text
-  return withReferences(plan, (reference) => {
+function planIn(written: string, folder: string | undefined): { text: string; taken: string[] } {
+  const [plan, taken] = [unsealed(written), new Set<string>()]
+  if (plan === null || folder === undefined) return { text: plan ?? written, taken: [] }
+  const { systems = [] } = sealedFileIn(written)!
+  const isSame = (path: string): boolean => existsSync(path) && systems.includes(markOf(path) ?? '')
+  const text = withReferences(plan, (reference) => {
     const steps = reference.split('/')
     const ends = steps.map((_, index) => join(folder, ...steps.slice(index)))
-    return [reference, ...ends].find((path) => existsSync(path)) ?? reference
+    const other = existsSync(reference) ? undefined : ends.find(isSame)
+    if (other !== undefined) taken.add(other)
+    return other ?? reference
   })
+  return { text, taken: [...taken] }
+}
+
+/**
+ * Returns what is the same for a system in each clone, before and after a survey: its name, services and requests. A
+ * compose project may be named after its folder, so its name doesn't count. Null = the file has no description.
+ */
+function markOf(path: string): string | null {
+  const { found } = readSystem(path, homedir())
+  if (!('description' in found)) return null
+  const { description } = found
+  const { name, compose } = description
+  const requests = compose?.hasOwnRequests === false ? [] : namedRequestsOf(description)
+  const names = [servicesAndSteps(description), requests].map((some) => some.map((one) => one.name).toSorted())
+  return sha256Of(JSON.stringify([compose ? null : name, names]))
 }
 
 function textIn(path: string): string {
@@ -119,7 +149,7 @@ function textIn(path: string): string {
 /** @param text of a sealed file or a plan. @throws FaultlineError when it is neither */
 export function drillOfText(text: string, folder?: string): Drill {
   const id = idOf(unsealed(text) ?? text)
-  return { ...drillOf(planIn(text, folder), id, folder), references: sealedReferences(text) }
+  return { ...drillOf(planIn(text, folder).text, id, folder), references: sealedReferences(text) }
 }
 
 /** @throws FaultlineError when no such drill ships */
@@ -198,12 +228,21 @@ const REFERENCES_MAX = 100
 const box = z.object({ iv: z.string(), tag: z.string(), plan: z.string() })
 type Box = z.infer<typeof box>
 /** The references have a box of their own, which earlier versions ignore. They would tell whether anything happens. */
-const sealedFile = box.extend({ faultlineDrill: z.number(), references: box.optional() })
+const sealedFile = box.extend({
+  faultlineDrill: z.number(),
+  references: box.optional(),
+  /** the marks of the descriptions that its plan names */
+  systems: z.array(z.string()).optional(),
+})
 
 export function sealed(plan: string, references: readonly DrillReference[] = []): string {
+  const paths: string[] = []
+  withReferences(plan, (reference) => (paths.push(reference), reference))
+  const systems = paths.flatMap((path) => markOf(path) ?? [])
   const file: z.infer<typeof sealedFile> = {
     faultlineDrill: VERSION,
     ...boxOf(plan),
+    ...(systems.length > 0 && { systems }),
     ...(references.length > 0 && { references: boxOf(JSON.stringify(references.slice(0, REFERENCES_MAX))) }),
   }
   return `${JSON.stringify(file, null, 2)}\n`

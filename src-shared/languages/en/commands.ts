@@ -60,6 +60,7 @@ export const commands = {
     hint: 'Start one with `faultline drill NAME`. The window has the full version.',
     unknown: (name: string) => `There is no drill, file or run "${name}".`,
     areListed: '`faultline drill` lists the drills, and `faultline runs` the recorded runs.',
+    takesSystem: (file: string) => `The drill’s description isn’t where its author had it, so it uses ${file}.`,
     measuring: (id: string, seed: number, time: string) =>
       `Measuring ${id} with seed ${seed}. This takes up to ${time}.`,
     /** @param unattended and `fixed` in user-seconds; null = the drill has no fix */

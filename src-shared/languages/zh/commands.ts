@@ -60,6 +60,7 @@ export const commands: typeof en.commands = {
     hint: '用 `faultline drill NAME` 开始演练。窗口中的演练功能更完整。',
     unknown: (name) => `没有名为“${name}”的演练、文件或运行。`,
     areListed: '用 `faultline drill` 查看演练，用 `faultline runs` 查看运行记录。',
+    takesSystem: (file) => `演练的系统描述不在作者保存它的位置，因此改用 ${file}。`,
     measuring: (id, seed, time) => `正在测量 ${id}，种子 ${seed}，最长需要 ${time}。`,
     measured: (unattended, fixed, visible, paged) =>
       `无人处理时损失 ${unattended} 用户·秒${fixed === null ? '' : `，按标准做法处理时损失 ${fixed} 用户·秒`}。SLO 不达标的时间：${visible}。首次紧急告警的时间：${paged}。`,

@@ -1,4 +1,5 @@
 /** Sealed drill files. */
+import { rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { drillIn, drillOfText, planOfDrillIn, sealed, unsealed } from '../../../src-main/engine/drills/library'
@@ -34,18 +35,39 @@ it('carries the measured references to the trainee, who can’t read them either
   expect(drillOfText(file).brief).toEqual(drillOfText(sealed(plan)).brief)
 })
 
+const SHOP = 'system: 1\nname: Shop\nservices: { web: { run: ./web } }\nrequests: { home: GET / }\n'
+
+/** Returns a drill that was sealed in a folder that is gone. */
+function sealedElsewhere() {
+  const home = folderWith({ 'deploy/system.yaml': SHOP })
+  const file = sealed(
+    [
+      'faultline: 1',
+      'title: Down',
+      `cluster: { system: ${home}/deploy/system.yaml }`,
+      'timeline: [{ id: down, at: 1s, for: 5s, fault: crash, target: web }]',
+    ].join('\n'),
+  )
+  rmSync(join(home, 'deploy'), { recursive: true })
+  return file
+}
+
 it('finds its system in another clone, and stays the same drill', () => {
-  const system = 'system: 1\nname: Shop\nservices: { web: { run: ./web } }\nrequests: { home: GET / }\n'
-  const ofAuthor = [
-    'faultline: 1',
-    'title: Down',
-    'cluster: { system: /home/author/shop/deploy/system.yaml }',
-    'timeline: [{ id: down, at: 1s, for: 5s, fault: crash, target: web }]',
-  ].join('\n')
-  const files = { 'deploy/system.yaml': system, 'system.yaml': system, 'a.drill': sealed(ofAuthor) }
+  const files = { 'deploy/system.yaml': SHOP, 'system.yaml': SHOP, 'a.drill': sealedElsewhere() }
   const [one, other] = [folderWith(files), folderWith(files)]
   const drill = drillIn(join(one, 'a.drill'))
   for (const { text } of [drill, planOfDrillIn(join(one, 'a.drill'))])
     expect(text).toContain(join(one, 'deploy/system.yaml'))
+  expect(planOfDrillIn(join(one, 'a.drill')).taken).toEqual([join(one, 'deploy/system.yaml')])
   expect(drillIn(join(other, 'a.drill')).brief.id).toBe(drill.brief.id)
+})
+
+it.each([
+  ['Shop', 'Bank'],
+  ['web', 'api'],
+  ['home', 'cart'],
+])('takes no description in which %s is %s', (own, other) => {
+  const folder = folderWith({ 'system.yaml': SHOP.replace(own, other), 'a.drill': sealedElsewhere() })
+  const { text, taken } = planOfDrillIn(join(folder, 'a.drill'))
+  expect([text.includes(folder), taken]).toEqual([false, []])
 })
