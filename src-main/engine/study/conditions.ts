@@ -13,7 +13,6 @@ import { readSystem, sha256Of } from '../plans'
 import { locateToxiproxy } from '../processes/toxiproxy'
 import { hostWith } from '../run/host'
 import type { LocatedSystem } from '../systems'
-import { provideImages } from '../systems/described/containers/images'
 import { descriptionFor } from '../systems/described/loading/located'
 import { filesOf, Programs } from './programs'
 
@@ -51,11 +50,7 @@ export async function conditionsOf(
     cluster.described ? filesOf(descriptionFor(cluster.described), cluster.services) : [systems[i]!.program!],
   )
   const programs = await Programs.read(distinct(files), signal)
-  const images: string[] = []
-  for (const { cluster } of plans) {
-    const provided = cluster.described && (await provideImages(descriptionFor(cluster.described), { signal }))
-    if (provided) images.push(provided.version)
-  }
+  const images = systems.flatMap(({ imagesVersion }) => imagesVersion ?? [])
   const described = plans.flatMap(({ cluster }) =>
     cluster.described ? readSystem(cluster.described.reference, '.').file : [],
   )

@@ -19,6 +19,8 @@ export interface LocatedSystem {
   described?: { text: string; description: Description }
   /** the file that its nodes run; absent for a described system, which may have many */
   program?: string
+  /** changes with the images of its containers; absent = it has none */
+  imagesVersion?: string | undefined
   /** folders beside the lab's in which nodes keep their data; absent = none */
   otherFolders?: readonly string[]
 }

@@ -36,6 +36,7 @@ export async function locateDescribed(
   name: string
   create: SystemFactory
   described: { text: string; description: Description }
+  imagesVersion: string | undefined
   otherFolders: string[]
 }> {
   const { reference } = described!
@@ -54,13 +55,14 @@ export async function locateDescribed(
   if (description.client.kind === 'none')
     throw new FaultlineError('usage', message.services.run.noClient(description.name))
   await provideEtcd(description)
-  await provideImages(options)
+  const images = await provideImages(options)
   const replacements = replacementsIn(findPrograms(options, services), description)
   await expectVersions(scenesOf(options, services))
   return {
     name: replacements.length === 0 ? description.name : `${description.name} (${replacements.join(', ')})`,
     create: describedSystem(options, Secrets.of(withSendable(description, loads), process.env), loads),
     described: { text, description },
+    imagesVersion: images?.version,
     otherFolders: otherFoldersOf(description),
   }
 }
