@@ -268,9 +268,21 @@ export function wrongKindOf(text: string, wanted: Wanted): Message | null {
     : message.reading.cannotImport(kind.name, what, page)
 }
 
-/** Whether a file that was given as a description is a compose file instead. */
-export const isComposeFile = (text: string): boolean =>
-  !MARKS.description!.test(text.replace(/^\uFEFF/, '')) && isCompose(sampleOf(text.replace(/^\uFEFF/, '')))
+/** Keys of a description, and of its services, that no compose file has. */
+const DESCRIPTION_KEYS = ['system', 'compose', 'requests', 'settings', 'run', 'ports', 'client', 'env']
+const SERVICE_KEYS = ['run', 'use', 'at', 'answers']
+
+/** Whether a file that was given as a description is a compose file instead. In doubt, it is a description. */
+export function isComposeFile(whole: string): boolean {
+  const text = whole.replace(/^\uFEFF/, '')
+  if (/^["']?system["']? *:/m.test(text)) return false
+  const sample = sampleOf(text)
+  return (
+    isCompose(sample) &&
+    !hasAny(sample.top, ...DESCRIPTION_KEYS) &&
+    !fieldsIn(sample.top['services']).some((service) => hasAny(service, ...SERVICE_KEYS))
+  )
+}
 
 /** The pages for `adviceFor`. */
 const PAGES: Partial<Record<Wanted, string>> = {

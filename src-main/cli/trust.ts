@@ -1,23 +1,20 @@
 /** Asks before the commands of a system description run for the first time, after a change, or at another place. */
-import { basename, dirname } from 'node:path'
 import type { Disclosure, SystemUse } from '@shared/api/systems'
 import { texts } from '@shared/languages'
 import { message } from '@shared/languages/message'
 import { translated } from '@shared/languages/translated'
 import type { Plan } from '@shared/plan/plan'
-import { asDescription } from '@shared/system/compose/files'
 import type { Description } from '@shared/system/description'
 import type { SettingTexts } from '@shared/system/sections/settings'
 import { visible } from '@shared/visible'
-import { parseSystem } from '../engine/plans'
 import { dataFolder } from '../engine/processes/paths'
 import { systemFileNamed } from '../engine/shipped'
 import { disclosureOf } from '../engine/systems/described/loading/disclosure'
 import { configure, useOf } from '../engine/systems/described/loading/located'
 import { mayRun, newValuesIn, trust } from '../engine/systems/described/loading/trust'
 import { flag } from './options'
-import { answerTo, BadPlan, note as printNote } from './output'
-import { readText } from './plan-file'
+import { answerTo, note as printNote } from './output'
+import { readDescription } from './description-file'
 import { usageError } from './values'
 
 /** The option of every verb that can run a described system. */
@@ -38,9 +35,7 @@ export async function trustedDescription(
   settingLabel?: (setting: string) => string,
 ): Promise<{ description: Description; home: string; settings: SettingTexts; file: string; text: string }> {
   const { file, isShipped } = systemFileNamed(name)
-  const text = asDescription(basename(file), readText(file))
-  const { description, problems } = parseSystem(text, dirname(file))
-  if (!description) throw new BadPlan(name, problems, 'description')
+  const { text, description } = readDescription(file, name)
   const { reviewed, ...found } = configure({ file, text, isShipped }, description, use, settingLabel)
   const data = dataFolder()
   if (!mayRun(data, reviewed)) {

@@ -284,28 +284,41 @@ export interface SystemFile {
 export function readSystem(reference: string, folder: string): SystemFile {
   const { unreadableDescription, wrongDescription } = message.archive.file
   const beside = isFileReference(reference) ? descriptionBeside(systemPath(reference, folder)) : null
-  return readReferenced(beside ?? reference, folder, parseSystem, {
-    unreadable: unreadableDescription,
-    wrong: (name, line, column, problem, _suggestion, more) => wrongDescription(name, line, column, problem, more),
-  })
+  return readReferenced(
+    beside ?? reference,
+    folder,
+    parseSystem,
+    {
+      unreadable: unreadableDescription,
+      wrong: (name, line, column, problem, _suggestion, more) => wrongDescription(name, line, column, problem, more),
+    },
+    asDescription,
+  )
 }
 
-/** Reads the description or the part that another file names. */
+/**
+ * Reads the description or the part that another file names.
+ * @param meaningOf returns the text that a file stands for
+ */
 function readReferenced(
   reference: string,
   folder: string,
   parse: (text: string, folder: string) => ParsedDescription,
   say: Pick<typeof message.ownParts, 'unreadable' | 'wrong'>,
+  meaningOf = (_name: string, text: string): string => text,
 ): SystemFile {
   const file = systemPath(reference, folder)
   const refused = (problem: Message, suggestion: string | null) => ({ file, text: '', found: { problem, suggestion } })
   try {
-    const text = asDescription(basename(file), readDecoded(file))
+    const written = readDecoded(file)
+    const text = meaningOf(basename(file), written)
     const { description, problems } = parse(text, dirname(file))
     const warnings = problems.map((one) => message.archive.file.warning(reference, one.line, one.message))
     if (description) return { file, text, found: { description, warnings } }
     const [first, ...more] = problems.filter(({ severity }) => severity === 'error')
     const { line, column, message: problem, suggestion } = first!
+    if (text !== written)
+      return refused(message.grammar.labelled(reference, message.input.problem('', problem, suggestion || null)), null) // it has no such line
     return refused(say.wrong(reference, line, column, problem, suggestion, more.length), null)
   } catch (error) {
     return refused(say.unreadable(reference, fileErrorText(error)), nearestFile(reference, file))

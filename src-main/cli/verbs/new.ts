@@ -7,20 +7,17 @@ import { translated } from '@shared/languages/translated'
 import { asYaml } from '@shared/plan/editing/edit'
 import { firstPlan } from '@shared/plan/templates/first-plan'
 import { NEW_PLAN } from '@shared/plan/templates/new-plan'
-import { asDescription } from '@shared/system/compose/files'
 import { namedRequestsOf } from '@shared/system/description'
-import { parseSystem } from '../../engine/plans'
 import { dataFolder } from '../../engine/processes/paths'
 import { systemFileNamed } from '../../engine/shipped'
 import { unusedLinksOf } from '../../engine/systems/described/links/unused-links'
 import { isComposeAt } from '../../engine/systems/described/projects/files'
 import { createFile } from '../../output/write'
 import { inRoot } from '../../setup/places.mjs'
+import { readDescription } from '../description-file'
 import { draftFrom, namedCommand } from '../draft'
 import { shellWord } from '../layout'
 import { optional, optionalWord, repeatable } from '../options'
-import { BadPlan } from '../output'
-import { readText } from '../plan-file'
 import { checkRequests, prepareSystem, systemNamed, typedPath } from '../projects'
 import { trustOption } from '../trust'
 import { choice, path, usageError } from '../values'
@@ -118,9 +115,7 @@ const yamlFile = (name: string): string => (/\.ya?ml$/i.test(name) ? name : `${n
 /** @throws BadPlan for a description with errors */
 function planOn(system: string, file: string): { text: string; notes: string[] } {
   const { file: found, isShipped } = systemFileNamed(system)
-  const written = asDescription(basename(found), readText(found))
-  const { description, problems } = parseSystem(written, dirname(found))
-  if (!description) throw new BadPlan(system, problems, 'description')
+  const { text: written, description } = readDescription(found, system)
   const way = relative(dirname(resolve(file)), resolve(found))
   const reference = isShipped ? system : way.startsWith('../') ? way : `./${way}`
   const unused = unusedLinksOf(dataFolder(), found, written)
