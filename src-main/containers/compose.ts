@@ -1,5 +1,5 @@
 /** Finds Docker Compose, and runs it on a project. */
-import { spawnSync } from 'node:child_process'
+import { spawnSync, type SpawnSyncReturns } from 'node:child_process'
 import { devNull } from 'node:os'
 import { delimiter, join } from 'node:path'
 import { FaultlineError } from '@shared/failure'
@@ -18,17 +18,14 @@ export interface Compose {
   version: string
 }
 
-/** With these variables, Compose has no engine to talk to, and fetches no file that a project includes. */
-export const OFFLINE = {
-  DOCKER_HOST: `unix://${devNull}`,
-  COMPOSE_EXPERIMENTAL_GIT_REMOTE: 'false',
-  COMPOSE_EXPERIMENTAL_OCI_REMOTE: 'false',
-}
+const NO_ENGINE = `unix://${devNull}`
+const NO_REMOTE_FILES = { COMPOSE_EXPERIMENTAL_GIT_REMOTE: 'false', COMPOSE_EXPERIMENTAL_OCI_REMOTE: 'false' }
 
 const SYSTEM_PLUGINS = ['/usr/local/lib', '/usr/local/libexec', '/usr/lib', '/usr/libexec'].map((folder) =>
   join(folder, 'docker', 'cli-plugins'),
 )
-const VERSION_WITHIN_MS = 15_000
+const ANSWER_WITHIN_MS = 30_000
+const PRINTED_BYTES_MAX = 16 * 1024 * 1024
 /** Only ends a Compose that hangs: a build may take long. */
 const COMPOSE_WITHIN_MS = 2 * 3_600_000
 const LINES_OF_FAILURE = 12
@@ -53,7 +50,11 @@ function searchCompose(plugins: string): Compose {
   let unsuitable = findOnPath('podman-compose') && 'podman-compose'
   for (const [program, ...args] of candidates) {
     if (program === null) continue
-    const options = { env: { ...process.env, ...OFFLINE }, timeout: VERSION_WITHIN_MS, encoding: 'utf8' } as const
+    const options = {
+      env: { ...process.env, DOCKER_HOST: NO_ENGINE },
+      timeout: ANSWER_WITHIN_MS,
+      encoding: 'utf8',
+    } as const
     const printed = spawnSync(program, [...args, 'version'], options).stdout ?? ''
     const version = /^Docker Compose version v?(\S+)/m.exec(printed)?.[1]
     if (version !== undefined) return { program, args, version }
@@ -61,6 +62,22 @@ function searchCompose(plugins: string): Compose {
   }
   throw new FaultlineError('missing', unsuitable ? say.otherCompose(unsuitable) : say.noCompose, say.installCompose)
 }
+
+/** Runs a command of Compose that only prints. It has no engine to talk to, and fetches no file that a project includes. */
+export const askCompose = (
+  compose: Compose,
+  args: readonly string[],
+  env: NodeJS.ProcessEnv,
+  cwd?: string,
+): SpawnSyncReturns<string> =>
+  // Unlike DOCKER_HOST, the option can't end up among the variables of a project.
+  spawnSync(compose.program, ['--host', NO_ENGINE, ...compose.args, ...args], {
+    cwd,
+    env: { ...env, ...NO_REMOTE_FILES },
+    timeout: ANSWER_WITHIN_MS,
+    maxBuffer: PRINTED_BYTES_MAX,
+    encoding: 'utf8',
+  })
 
 export interface ComposeOptions {
   /** gets each line of its output */

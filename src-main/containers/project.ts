@@ -1,24 +1,26 @@
 /** Lets Compose resolve the user's project, and remembers the result while the project's files are unchanged. */
-import { spawnSync } from 'node:child_process'
 import { readFileSync, statSync } from 'node:fs'
+import { homedir } from 'node:os'
 import { basename, dirname, resolve } from 'node:path'
 import { FaultlineError } from '@shared/failure'
 import { message } from '@shared/languages/message'
+import type { Text } from '@shared/languages/text'
 import type { ResolvedProject } from '@shared/system/compose/resolved'
-import { resolveProject as followFiles } from '@shared/system/draft/compose/resolve'
+import { type ProjectInputs, withoutValues } from '@shared/system/compose/secrets'
+import { resolveFiles } from '@shared/system/draft/compose/resolve'
 import { SOURCE_BYTES_MAX } from '@shared/system/draft/types'
-import type { Variables } from '@shared/system/draft/variables'
+import { type OnUse, type Variables, variablesIn } from '@shared/system/draft/variables'
 import { jsonOf } from '@shared/text'
 import { z } from 'zod'
-import { findCompose, OFFLINE } from './compose'
+import { askCompose, findCompose } from './compose'
 
 export type { ResolvedProject }
 
 const say = message.containerEngine
 
-const WITHIN_MS = 30_000
-const PRINTED_BYTES_MAX = 16 * 1024 * 1024
 const REMEMBERED_MAX = 16
+/** After the place, Compose quotes the text that it can't read in a file of variables, which may be any file. */
+const BAD_VARIABLES = /failed to (?:read|load|parse) (.+?): (?:line (\d+): |Invalid template|unterminated|unexpected)/i
 
 const resolvedProject = z.looseObject({
   name: z.string(),
@@ -28,6 +30,7 @@ const resolvedProject = z.looseObject({
 interface Remembered {
   /** by the paths of the files that were read or looked for */
   stamps: Map<string, string>
+  inputs: ProjectInputs
   result: ResolvedProject | FaultlineError
 }
 
@@ -41,55 +44,86 @@ const remembered = new Map<string, Remembered>()
  * @param files in the order in which they are merged; an override file is read only if it is among them
  * @throws FaultlineError `missing` without Compose; `usage` if Compose refuses the project
  */
-export function resolveProject(files: readonly string[], profiles: readonly string[] = []): ResolvedProject {
+export const resolveProject = (files: readonly string[], profiles: readonly string[] = []): ResolvedProject =>
+  resolveWithInputs(files, profiles).resolved
+
+/** Also returns the variables that have gone into the project. */
+export function resolveWithInputs(
+  files: readonly string[],
+  profiles: readonly string[],
+): { resolved: ResolvedProject; inputs: ProjectInputs } {
   const paths = files.map((file) => resolve(file))
-  const env = { ...process.env, ...OFFLINE, PWD: dirname(paths[0]!) }
+  const env = { ...process.env, PWD: dirname(paths[0]!) }
   const key = JSON.stringify([paths, profiles, env])
   let known = remembered.get(key)
   if (!known || [...known.stamps].some(([path, stamp]) => stampOf(path) !== stamp)) {
-    known = { stamps: stampsOf(paths, profiles, env), result: askCompose(paths, profiles, env) }
+    const followed = follow(paths, profiles, env)
+    known = { ...followed, result: configOf(paths, profiles, env, followed.inputs) }
     remembered.set(key, known)
     if (remembered.size > REMEMBERED_MAX) remembered.delete(remembered.keys().next().value!)
   }
   if (known.result instanceof FaultlineError) throw known.result
-  return known.result
+  return { resolved: known.result, inputs: known.inputs }
 }
 
 /** Returns Compose's own refusal, since that lasts until a file changes, and throws other failures. */
-function askCompose(paths: string[], profiles: readonly string[], env: Variables): Remembered['result'] {
-  const { program, args } = findCompose()
+function configOf(
+  paths: string[],
+  profiles: readonly string[],
+  env: Variables,
+  inputs: ProjectInputs,
+): Remembered['result'] {
   const choice = [...paths.flatMap((path) => ['--file', path]), ...profiles.map((profile) => `--profile=${profile}`)]
-  const options = { env, timeout: WITHIN_MS, maxBuffer: PRINTED_BYTES_MAX, encoding: 'utf8' } as const
   const cwd = stampOf(paths[0]!) === '' ? undefined : dirname(paths[0]!) // Compose says that the file is missing
-  const ended = spawnSync(program, [...args, ...choice, 'config', '--format', 'json'], { ...options, cwd })
-  const refusal = (reason: string) => new FaultlineError('usage', say.invalidProject(paths[0]!, reason))
+  const ended = askCompose(findCompose(), [...choice, 'config', '--format', 'json'], env, cwd)
+  const refusal = (reason: Text) => new FaultlineError('usage', say.invalidProject(paths[0]!, reason))
   if (ended.status === null) throw refusal(ended.error?.message ?? `${ended.signal}`)
   if (/COMPOSE_EXPERIMENTAL_\w+_REMOTE/.test(ended.stderr) && ended.status !== 0)
     return new FaultlineError('usage', say.remoteFiles(paths[0]!), say.copyRemoteFiles)
   // Compose prints each `$` twice, in keys too.
   const project = resolvedProject.safeParse(jsonOf(ended.stdout.split('$$').join('$'))).data
-  const errors = ended.stderr.split('\n').filter((line) => !/^$|^WARN|level=warning/.test(line))
-  return ended.status === 0 && project ? project : refusal(errors.slice(-5).join('\n'))
+  return ended.status === 0 && project ? project : refusal(reasonIn(ended.stderr, inputs))
 }
 
-/** Compose doesn't say which files it reads, so Faultline's own resolver follows `include`, `extends` and `env_file`. */
-function stampsOf(paths: string[], profiles: readonly string[], env: Variables): Map<string, string> {
+/** Returns the last errors of Compose, without the values of variables. */
+function reasonIn(stderr: string, inputs: ProjectInputs): Text {
+  const [, file, line] = BAD_VARIABLES.exec(stderr) ?? []
+  if (file !== undefined) return say.badVariables(file, line === undefined ? null : Number(line))
+  const errors = withoutValues(stderr, inputs).split('\n')
+  return errors
+    .filter((one) => !/^$|^WARN|level=warning/.test(one))
+    .slice(-5)
+    .join('\n')
+}
+
+/** Compose doesn't say which files and variables it reads, so Faultline's own resolver follows them. */
+function follow(paths: string[], profiles: readonly string[], env: Variables): Omit<Remembered, 'result'> {
   const folder = dirname(paths[0]!)
   const stamps = new Map<string, string>()
+  const inputs: ProjectInputs = { shell: {}, files: {} }
+  const pathOf = (name: string): string => resolve(folder, name.replace(/^~(?=\/)/, homedir))
   const read = (name: string): string | null => {
-    const path = resolve(folder, name)
+    const path = pathOf(name)
     stamps.set(path, stampOf(path))
     return textAt(path)
   }
-  for (const path of env['COMPOSE_ENV_FILES']?.split(',') ?? []) read(path)
+  const onEnvFile = (name: string, found: Variables): void => void (inputs.files[pathOf(name)] = found)
+  const onUse: OnUse = (name, _, value) => {
+    if (value && value === env[name] && name !== 'PWD') inputs.shell[name] = value
+  }
+  for (const path of env['COMPOSE_ENV_FILES']?.split(',') ?? [])
+    onEnvFile(
+      path,
+      variablesIn(read(path), (earlier) => (name) => env[name] ?? earlier[name]),
+    )
   const files = paths.map((path) => ({ name: basename(path), text: read(path) ?? '' }))
   const variables = { ...env, ...(profiles.length > 0 && { COMPOSE_PROFILES: profiles.join(',') }) }
   try {
-    followFiles({ files, name: basename(folder), read }, variables)
+    resolveFiles({ files, name: basename(folder), read, onEnvFile }, variables, onUse)
   } catch (error) {
     if (!(error instanceof FaultlineError)) throw error // Compose decides whether the project is valid
   }
-  return stamps
+  return { stamps, inputs }
 }
 
 /** Returns what changes with the file; empty if it can't be found. */

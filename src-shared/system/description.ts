@@ -69,6 +69,8 @@ export interface Description {
   compose?: ComposeChoice & {
     /** changes with the resolved project, but not with its secrets */
     version: string
+    /** also changes with its secrets, which may be commands. It is keyed, so it holds for one data folder */
+    fingerprint: string
     /** false = ports, links and steps are only guessed, so it has to be surveyed before a run */
     isSurveyed: boolean
     /** false = its requests are the pages that the survey has found, if any */

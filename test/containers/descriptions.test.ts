@@ -1,9 +1,10 @@
 /** A description with `compose`, as Compose resolves it: what a person is asked, and what a run keeps of its secrets. */
-import { appendFileSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { appendFileSync, mkdirSync, readdirSync, readFileSync, rmdirSync, symlinkSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { afterAll, describe, expect, it, onTestFinished, vi } from 'vitest'
-import { requestsVersionOf, saveSurvey } from '../../src-main/engine/systems/described/loading/surveys'
-import { parseSystem } from '../../src-main/engine/plans'
+import { afterAll, afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
+import { writtenVersionOf, saveSurvey } from '../../src-main/engine/systems/described/loading/surveys'
+import { parseSystem, readSystem } from '../../src-main/engine/plans'
+import { disclosureOf } from '../../src-main/engine/systems/described/loading/disclosure'
 import { descriptionFor } from '../../src-main/engine/systems/described/loading/located'
 import { userProjectOf } from '../../src-main/engine/systems/described/containers/user-project'
 import { filesOf } from '../../src-main/engine/study/programs'
@@ -80,11 +81,15 @@ const read = (folder: string) => descriptionFor({ reference: join(folder, 'syste
 const change = (file: string, from: string, to: string) =>
   writeFileSync(file, readFileSync(file, 'utf8').replace(from, to))
 
+beforeEach(() => void vi.stubEnv('FAULTLINE_DATA', newFolder()))
+afterEach(() => void vi.unstubAllEnvs())
+
 describe('what a person accepts', () => {
   it.each([
     ['compose.yaml', 'init: true', 'privileged: true'],
     ['redis.yaml', '--protected-mode no', '--loadmodule /x.so'],
     ['.env', 'TIMEOUT=1000', 'TIMEOUT=1'],
+    ['.env', SECRETS.ofEnv, 'an0ther-passw0rd'], // a value with the name of a secret may be a command
     ['web.env', 'API_TOKEN', 'NODE_OPTIONS=--inspect\nAPI_TOKEN'],
   ])('changes with %s, and the changed project does not start in its place', (file, from, to) => {
     const folder = folderWith(FILES)
@@ -101,22 +106,42 @@ describe('what a person accepts', () => {
     expect(read(folder).reviewed.text).not.toBe(before)
   })
 
-  it('stays with a comment, another password and a survey, and has no secret', () => {
-    vi.stubEnv('FAULTLINE_DATA', newFolder())
-    onTestFinished(() => void vi.unstubAllEnvs())
+  it('changes when a mounted path becomes a link to somewhere else', () => {
+    const folder = folderWith({ ...FILES, 'compose.override.yml': 'services: { redis: { volumes: [./data:/data] } }' })
+    const before = read(folder).reviewed.text
+    mkdirSync(join(folder, 'data'))
+    expect(read(folder).reviewed.text).toBe(before)
+    rmdirSync(join(folder, 'data'))
+    symlinkSync(newFolder(), join(folder, 'data'))
+    expect(read(folder).reviewed.text).not.toBe(before)
+  })
+
+  it('names the variables of the shell and the env files that the project gets', () => {
+    const outer = join(folderWith({ keys: 'HMAC=tr0ub4dor-outer' }), 'keys')
+    for (const name of ['DEPLOY', 'GRANTED', 'UNUSED']) vi.stubEnv(name, `tr0ub4dor-${name}`)
+    const redis = `{ env_file: ${outer}, environment: { A: "\${DEPLOY}" }, secrets: [s] }`
+    const override = `services: { redis: ${redis} }\nsecrets: { s: { environment: GRANTED } }`
+    const configured = read(folderWith({ ...FILES, 'compose.override.yml': override }))
+    const items = disclosureOf(configured).flatMap((section) => section.items)
+    expect(items.map(({ text }) => text)).toEqual(expect.arrayContaining(['DEPLOY, GRANTED', outer]))
+    expect(JSON.stringify([items, configured])).not.toContain('tr0ub4dor')
+  })
+
+  it('stays with a comment and a survey, has no secret, and keeps its survey with another password', () => {
     const folder = folderWith(FILES)
     const before = read(folder)
     expect(JSON.stringify(before)).not.toContain('tr0ub4dor')
     appendFileSync(join(folder, 'compose.yaml'), '# a remark\n')
-    change(join(folder, '.env'), SECRETS.ofEnv, 'an0ther-passw0rd')
     const { version } = before.description.compose
     const redis = { ports: [6379], mainPort: 6379, speaks: 'tcp', isStep: false, calls: [], page: null }
     saveSurvey(before.description, folder, {
       version,
-      requests: requestsVersionOf(before.description),
+      written: writtenVersionOf(before.description),
       services: { redis },
     })
     expect(read(folder)).toMatchObject({ reviewed: before.reviewed, description: { compose: { isSurveyed: true } } })
+    change(join(folder, '.env'), SECRETS.ofEnv, 'an0ther-passw0rd')
+    expect(read(folder).description.compose.isSurveyed).toBe(true)
   })
 })
 
@@ -130,12 +155,18 @@ it('a study watches the files that containers mount', () => {
 it.each([
   ['compose: ./compos.yaml', 'there is no compose file ./compos.yaml', null],
   ['compose: { files: compose.yaml, empty: ./web.js }', 'no service mounts ./web.js', './web.mjs'],
+  ['compose: { files: compose.yaml, profiles: "a\\0" }', 'null bytes', null],
   ['compose: ./broken.yaml', 'NOT_SET', null],
 ])('%s is explained', (line, problem, suggestion) => {
   const folder = folderWith({ ...FILES, 'broken.yaml': 'services: { a: { image: "${NOT_SET:?}" } }' })
   expect(parseSystem(`system: 1\n${line}`, folder).problems).toMatchObject([
     { line: 2, message: expect.stringContaining(problem), suggestion },
   ])
+})
+
+it('an error of a compose file that is given directly names no line of a description', () => {
+  const folder = folderWith({ 'compose.yaml': 'services: { a: { image: x, network_mode: host } }' })
+  expect(`${readSystem('./compose.yaml', folder).found.problem}`).toMatch(/^\.\/compose.yaml: a has network_mode/)
 })
 
 describe('containers beside a local process and canned answers', () => {

@@ -11,7 +11,8 @@ export const composed = {
   },
 
   read: {
-    notHere: "the compose project can't be looked up here",
+    notHere: "the compose project can't be looked up here. Save the description as a file, and name it by its path",
+    unreadable: (reason: string) => `the compose project can't be read: ${reason}`,
     noFile: (file: string) => `there is no compose file ${file}`,
     notMounted: (path: string) =>
       `no service mounts ${path}, so it can't be under empty. Volumes always begin empty, and needn't be listed`,
@@ -47,6 +48,8 @@ export const composed = {
       `${key} has network_mode: host, so it would take this computer's ports, and its calls would pass no link`,
     outside: (key: string, setting: string) =>
       `${key} joins something outside the project (${setting}), and the lab leaves your containers and networks alone`,
+    mountType: (key: string, type: string) =>
+      `${key} has a mount of the type ${type}, which the lab can't copy or replace`,
     sharesAbsent: (key: string, other: string) =>
       `${key} shares the network, processes or volumes of ${other}, which doesn't run as a container here`,
     provider: (key: string) => `${key} has a provider, and the lab can neither copy nor remove what that creates`,
@@ -71,6 +74,9 @@ export const composed = {
   disclosure: {
     context: (folder: string) => `with the files of ${folder}`,
     builtBy: (service: string) => `the image that is built for ${service}`,
+    standIns: 'the image of the containers that pass on the calls between your services; pulled if it is missing',
+    ofShell: 'the project gets the values that these variables have in your shell',
+    outsideEnvFile: "a file outside the project's folder. The project gets the values in it",
     copied: 'each run gets a copy; yours stays as it is',
     copiedWithout: (paths: readonly string[]) =>
       `each run gets a copy without the content of ${listed(paths)}; yours stays as it is`,

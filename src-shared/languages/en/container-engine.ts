@@ -29,6 +29,8 @@ export const containerEngine = {
   installCompose: 'Install Docker Compose (https://docs.docker.com/compose/install/). It also works with Podman.',
   composeFailed: (command: string, output: string) => `\`docker compose ${command}\` failed:\n${output}`,
   invalidProject: (file: string, reason: string) => `Compose can’t read ${file}: ${reason}`,
+  badVariables: (file: string, line: number | null) =>
+    `${file} has an error ${line === null ? 'in a value' : `in or before line ${line}`}. Each line must be NAME=value, with closed quotes, and with $$ for a $.`,
   remoteFiles: (file: string) =>
     `${file} includes a file from a Git repository or a registry. Faultline doesn’t fetch such files.`,
   copyRemoteFiles: 'Download that file, and include it by its path.',

@@ -12,7 +12,8 @@ export const composed: typeof en.composed = {
   },
 
   read: {
-    notHere: '这里无法读取 compose 项目',
+    notHere: '这里无法读取 compose 项目。请把系统描述保存为文件，再用路径引用它',
+    unreadable: (reason) => `无法读取 compose 项目：${reason}`,
     noFile: (file) => `找不到 compose 文件 ${file}`,
     notMounted: (path) => `没有服务挂载 ${path}，所以它不能写在 empty 中。卷总是从空开始，无需列出`,
     invalid: (path) => `compose 项目中有 Faultline 无法读取的值：${path}`,
@@ -39,6 +40,7 @@ export const composed: typeof en.composed = {
   obstacles: {
     hostNetwork: (key) => `${key} 设置了 network_mode: host，会占用本机端口，它的调用也不会经过任何链路`,
     outside: (key, setting) => `${key} 要加入项目之外的对象（${setting}），而实验室不会动你的容器和网络`,
+    mountType: (key, type) => `${key} 有一个 ${type} 类型的挂载，实验室无法复制或替换它`,
     sharesAbsent: (key, other) => `${key} 与 ${other} 共用网络、进程或卷，而后者在这里不以容器运行`,
     provider: (key) => `${key} 设置了 provider，实验室既无法复制也无法删除它创建的资源`,
     models: (key) => `${key} 使用 Docker Model Runner 的模型，实验室无法启动或删除这些模型`,
@@ -59,6 +61,9 @@ export const composed: typeof en.composed = {
   disclosure: {
     context: (folder) => `使用 ${folder} 中的文件`,
     builtBy: (service) => `为 ${service} 构建的镜像`,
+    standIns: '在你的服务之间转发调用的容器使用这个镜像；本机没有时会拉取',
+    ofShell: '项目会得到这些变量在你的 shell 中的值',
+    outsideEnvFile: '项目目录之外的文件。项目会得到其中的值',
     copied: '每次运行使用一份副本，你的原件保持不变',
     copiedWithout: (paths) => `每次运行使用一份副本，其中不含 ${listed(paths)} 的内容；你的原件保持不变`,
     emptyFolder: '每次运行从空目录开始，你的原件保持不变',

@@ -26,6 +26,8 @@ export const containerEngine: typeof en.containerEngine = {
   installCompose: '请安装 Docker Compose（https://docs.docker.com/compose/install/），它也可以配合 Podman 使用。',
   composeFailed: (command, output) => `\`docker compose ${command}\` 执行失败：\n${output}`,
   invalidProject: (file, reason) => `Compose 无法读取 ${file}：${reason}`,
+  badVariables: (file, line) =>
+    `${file} ${line === null ? '的某个值' : `第 ${line} 行或之前`}有错误。每行必须是 NAME=value，引号要闭合，$ 要写成 $$。`,
   remoteFiles: (file) => `${file} 引用了 Git 仓库或镜像仓库中的文件，Faultline 不会下载这类文件。`,
   copyRemoteFiles: '请先下载该文件，再用本地路径引用它。',
 

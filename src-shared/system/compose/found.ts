@@ -20,6 +20,7 @@ export interface Project {
   /** those that were named, and the override file that Compose would add */
   files: string[]
   version: string
+  fingerprint: string
   services: ProjectService[]
 }
 
@@ -60,7 +61,7 @@ export function servicesIn(resolved: ResolvedProject, secrets: ProjectSecrets): 
     const neighbours = project.filter(({ name }) => networks.get(name)!.some((one) => networks.get(key)!.includes(one)))
     return {
       key,
-      image,
+      image: image && secrets.shown(image),
       ports,
       dependsOn,
       replicas,

@@ -19,7 +19,7 @@ const all = (treatment: Treatment, keys: string): Record<string, Treatment> =>
   Object.fromEntries(keys.split(' ').map((key) => [key, treatment]))
 
 /** `mounts.ts` knows what to do with these. */
-const MOUNT_TYPES = ['bind', 'volume', 'tmpfs', 'image']
+export const MOUNT_TYPES = ['bind', 'volume', 'tmpfs', 'image']
 
 const RULES: Record<string, Rule> = {
   ...all('kept', 'command entrypoint working_dir user group_add init tty stdin_open read_only platform isolation'),

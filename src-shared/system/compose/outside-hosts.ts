@@ -1,4 +1,5 @@
 /** Finds the hosts outside a compose project that its variables and commands name, such as a real database in `.env`. */
+import { isPasswordName } from '../texts/secret-names'
 import { hostNamesOf, networkKeysOf } from './networks'
 import type { ResolvedProject } from './resolved'
 
@@ -9,7 +10,7 @@ export interface OutsideHost {
   place: string
 }
 
-/** A name with a point, or an address. Other names lead to containers. */
+/** A name with a dot, or an address. Other names lead to containers. */
 const HOST = String.raw`((?:[\w-]{1,63}\.){1,9}[\w-]{1,63}|\[[\da-f:]{2,39}\])`
 const PORT = String.raw`(:\d{1,5})`
 /** in a URL, after an account, in Go's `tcp(…)`, and in a field such as `Server=` */
@@ -27,7 +28,7 @@ const INSIDE = /^(?:127\.[\d.]+|0\.0\.0\.0|\[::1?\]|.*\.localhost|\d+\.\d+(?:\.\
 export const isThisComputer = (host: string): boolean =>
   /^(?:(?:host|gateway)\.(?:docker|containers|lima|orb)\.internal|172\.17\.0\.1)(?::|$)/.test(host)
 
-/** @param project with its secrets masked @param keys of the services that run as containers */
+/** A secret may name a host too, so the project isn't masked. @param keys of the services that run as containers */
 export function outsideHostsOf(project: ResolvedProject, keys: readonly string[]): OutsideHost[] {
   const own = new Set(
     Object.keys(project.services).flatMap((key) =>
@@ -38,7 +39,10 @@ export function outsideHostsOf(project: ResolvedProject, keys: readonly string[]
     const { environment, entrypoint, command } = project.services[key]!
     const texts = Object.entries({ ...environment, command: [entrypoint, command].flat().join(' ') })
     return texts.flatMap(([name, text]) => {
-      const forms = NAME_OF_OWN.test(name) ? [] : [AFTER_SIGN, WITH_PORT, ...(NAME_OF_HOST.test(name) ? [ALONE] : [])]
+      const forms =
+        NAME_OF_OWN.test(name) || isPasswordName(name)
+          ? []
+          : [AFTER_SIGN, WITH_PORT, ...(NAME_OF_HOST.test(name) ? [ALONE] : [])]
       const hosts = forms
         .flatMap((form) => [...(text ?? '').matchAll(form)])
         .flatMap(([, host, port = '']) => (own.has(host!) || INSIDE.test(host!) ? [] : host! + port))

@@ -1,17 +1,18 @@
 /**
- * Finds the secrets of a resolved compose project by the rules of drafts: by the names of variables and options, by their
- * place in a URL, and by their form. It makes no difference whether they come from `.env` or stand in the compose file.
+ * Finds the secrets of a resolved compose project. The rules of drafts find them by the names of variables and options,
+ * by their place in a URL, and by their form. Any other value from an env file or the shell is one unless it is plain.
  */
 import { isFields } from '../../text'
 import { isSecret, secretFor, withoutPasswords, withoutSecret, withoutSecretSettings } from '../draft/secrets'
 import { withoutUnnamedSecrets } from '../draft/unnamed-secrets'
 import type { Variables } from '../draft/variables'
 import { Secrets, TOO_COMMON } from '../texts/secrets'
+import { isPlain } from './plain-values'
 import type { ResolvedProject } from './resolved'
 
-/** The keys under which a project has free text. All others say what runs and what it may reach, and are never masked. */
+/** The keys under which a project has free text. All others say what runs and what it may reach. */
 const FREE_TEXT =
-  /^(?:environment|args|command|entrypoint|test|labels|annotations|content|context|dockerfile_inline|driver_opts|options|x-.*)$/
+  /^(?:environment|args|command|entrypoint|test|labels|annotations|content|context|additional_contexts|dockerfile_inline|driver_opts|options|x-.*)$/
 /** A random key, whatever its variable is called. */
 const LIKE_A_KEY = /^(?=.*\d)(?=.*[A-Za-z])(?:[\da-f]{32,}|(?=.*[a-z])(?=.*[A-Z])[A-Za-z\d+][\w+/-]{23,}={0,2})$/
 /** These names only look like those of passwords. */
@@ -24,32 +25,44 @@ const OPENING = '\uE002'
 const OF_SHELL = /^\$[{A-Z_]|\$\(|`/
 const OURS = /\$\{env\.(\w+)\}/
 
+/** The variables that have gone into a project. */
+export interface ProjectInputs {
+  /** those of the shell that it uses */
+  shell: Record<string, string>
+  /** by the path of each `.env` and `env_file` */
+  files: Record<string, Variables>
+}
+
 export class ProjectSecrets {
   /** replaces their values in any text, such as a log */
   readonly values = new Secrets()
   /** their names by their values. A private field stays out of JSON and of logged objects. */
   readonly #hidden = new Map<string, string>()
+  /** without plain paths, so that no variable can hide a mount or an image by calling it a secret */
+  readonly #unshown = new Secrets()
 
   /**
    * @param sources the variables that the project may have used, such as those of `.env`
    * @param granted the contents of its `secrets`, by their names
    */
   constructor(resolved: ResolvedProject, sources: readonly Variables[] = [], granted: Variables = {}) {
-    const texts = freeTextsIn(resolved)
-    const all = texts.map(([, text]) => text).join('\n')
-    const used = sources.flatMap(Object.entries<string>).filter(([name, value]) => isSecret(name, value))
+    const every = textsIn(resolved)
+    const all = every.map(([, text]) => text).join('\n')
+    const texts = every.flatMap(([path, text]): [string, string][] => (isFree(path) ? [[nameAt(path), text]] : []))
     const found = [
-      ...used.filter(([name, value]) => !FOLDER_OF_SHELL.test(name) && all.includes(value)),
-      ...texts
-        .flatMap(([name, text]) => piecesOf(name, text))
-        .flatMap(({ secret, text }) => (secret ? [[secret, text] as const] : [])),
+      ...secretsAmong(sources).filter(([, value]) => all.includes(value)),
+      ...texts.flatMap(([name, text]) => secretsIn(name, text)),
       ...Object.entries(granted),
     ]
     const words = publicWordsOf(resolved, texts)
+    const isPublic = (value: string): boolean =>
+      value === resolved.name || (words.has(value.toLowerCase()) && isPlain(value))
     for (const [name, value] of found)
-      if (!TOO_COMMON.test(value) && !words.has(value.toLowerCase()) && !this.#hidden.has(value))
-        this.#hidden.set(value, name)
-    for (const [value, name] of this.#hidden) this.values.hide(value, `\${env.${name}}`)
+      if (!TOO_COMMON.test(value) && !isPublic(value) && !this.#hidden.has(value)) this.#hidden.set(value, name)
+    for (const [value, name] of this.#hidden) {
+      this.values.hide(value, `\${env.${name}}`)
+      if (!(value.includes('/') && isPlain(value))) this.#unshown.hide(value, `\${env.${name}}`)
+    }
   }
 
   /** Returns the secrets for another process that has to hide them. */
@@ -67,24 +80,56 @@ export class ProjectSecrets {
     return this.masked(name, text) !== text
   }
 
-  /** Returns a resolved project, or a part of it, with all its secrets masked. */
-  without(value: unknown, name = '', isFree = false): unknown {
-    if (typeof value === 'string') return isFree ? this.masked(name, value) : value
-    if (Array.isArray(value)) return value.map((item) => this.without(item, '', isFree))
+  /** Returns any text of a project, such as the name of an image, as a person may see it. */
+  shown(text: string): string {
+    return this.#unshown.scrub(text)
+  }
+
+  /** Returns a resolved project with the secrets in its free texts masked. */
+  without(value: unknown, path: Path = []): unknown {
+    if (typeof value === 'string') return isFree(path) ? this.masked(nameAt(path), value) : value
+    if (Array.isArray(value)) return value.map((item) => this.without(item, [...path, '']))
     if (!isFields(value)) return value
-    return Object.fromEntries(
-      Object.entries(value).map(([key, inner]) => [key, this.without(inner, key, isFree || FREE_TEXT.test(key))]),
-    )
+    return Object.fromEntries(Object.entries(value).map(([key, inner]) => [key, this.without(inner, [...path, key])]))
   }
 }
 
-/** Returns each free text with its key. A list is a command, in which an option and its value are neighbours. */
-function freeTextsIn(value: unknown, name = '', isFree = false): [name: string, text: string][] {
-  if (typeof value === 'string') return isFree ? [[name, value]] : []
-  if (Array.isArray(value) && value.every((item) => typeof item === 'string'))
-    return freeTextsIn(value.join(' '), name, isFree)
+/** Hides the secrets in what Compose says about a project that it can't resolve. */
+export function withoutValues(text: string, { shell, files }: ProjectInputs): string {
+  const secrets = new Secrets()
+  const sources = [shell, ...Object.values(files)]
+  const inner = sources.flatMap(Object.entries<string>).flatMap(([name, value]) => secretsIn(name, value))
+  for (const [name, value] of [...secretsAmong(sources), ...inner])
+    if (!TOO_COMMON.test(value)) secrets.hide(value, `\${env.${name}}`)
+  return withoutPasswords('url', secrets.scrub(text))
+}
+
+/** Returns the variables that are secret as a whole. Of a URL that is plain but for its password, only that is secret. */
+const secretsAmong = (sources: readonly Variables[]): [name: string, value: string][] =>
+  sources.flatMap(Object.entries<string>).filter(([name, value]) => {
+    if (FOLDER_OF_SHELL.test(name)) return false
+    const rest = piecesOf(name, value).map(({ secret, text }) => (secret ? '' : text))
+    return isSecret(name, value) || !isPlain(rest.join(''))
+  })
+
+const secretsIn = (name: string, text: string): [name: string, value: string][] =>
+  piecesOf(name, text).flatMap((piece): [string, string][] => (piece.secret ? [[piece.secret, piece.text]] : []))
+
+/** The keys that lead to a value. That of a list's item is empty. */
+type Path = readonly string[]
+
+/** The user chooses the names of services, volumes and networks, so `test` is a key only in some places. */
+const isFree = (path: Path): boolean =>
+  path.some((key, i) => FREE_TEXT.test(key) && i !== 1 && !(i === 3 && /^(?:networks|depends_on)$/.test(path[2]!)))
+
+const nameAt = (path: Path): string => (path.at(-2) === 'additional_contexts' ? 'context' : path.at(-1)!)
+
+/** A list of texts is a command, in which an option and its value are neighbours. */
+function textsIn(value: unknown, path: Path = []): [path: Path, text: string][] {
+  if (typeof value === 'string') return [[path, value]]
+  if (Array.isArray(value) && value.every((item) => typeof item === 'string')) return [[path, value.join(' ')]]
   if (typeof value !== 'object' || value === null) return []
-  return Object.entries(value).flatMap(([key, inner]) => freeTextsIn(inner, key, isFree || FREE_TEXT.test(key)))
+  return Object.entries(value).flatMap(([key, inner]) => textsIn(inner, [...path, key]))
 }
 
 /** A part of a text. `secret` is the name of its placeholder, and absent if it is no secret. */

@@ -109,7 +109,10 @@ export class DescribedProject implements Containers {
     return { ...service, kind, after, composed }
   }
 
-  /** Returns the servers to which users' requests probably go: those that publish a port, and that no other one needs. */
+  /**
+   * Returns the servers to which users' requests may go, the likeliest first. The compose file can't rule one out: a proxy
+   * depends on the application, but so does a dashboard.
+   */
   entriesAmong(all: readonly Service[]): string[] {
     const needsOf = ({ name, after, calls }: Service): string[] => [
       ...after,
@@ -123,8 +126,11 @@ export class DescribedProject implements Containers {
       !all.some((other) => hasPort(other) && needsOf(other).includes(name))
     const hasNeeds = (service: Service): boolean => needsOf(service).length > 0
     const servers = all.filter(({ kind, composed }) => kind === 'server' && !composed!.expected.isStep)
-    return [isOwn, isPublished, hasPort, isUnneeded, hasNeeds]
+    const isUncalled = ({ name }: Service): boolean => !servers.some(({ calls }) => calls.some(({ to }) => to === name))
+    const rankOf = (service: Service): number => 2 * Number(isUnneeded(service)) + Number(hasNeeds(service))
+    return [isOwn, isPublished, hasPort, isUncalled]
       .reduce((left, isLikely) => (left.some(isLikely) ? left.filter(isLikely) : left), servers)
+      .toSorted((one, other) => rankOf(other) - rankOf(one))
       .map(({ name }) => name)
   }
 
@@ -161,6 +167,7 @@ export class DescribedProject implements Containers {
       compose: {
         ...this.choice,
         version: this.project.version,
+        fingerprint: this.project.fingerprint,
         isSurveyed: false,
         hasOwnRequests: requests.length > 0,
       },

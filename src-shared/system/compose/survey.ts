@@ -14,8 +14,8 @@ const port = z.int().min(1).max(65_535)
 export const surveySchema = z.object({
   /** the `version` of the project that was watched */
   version: z.string(),
-  /** changes with the requests that were sent, which decide the links that are seen; absent = the description had none */
-  requests: z.string().optional(),
+  /** changes with the description's requests, variables, ports and commands, which decide what is seen */
+  written: z.string().optional(),
   /** by our name of the service */
   services: z.record(
     z.string(),

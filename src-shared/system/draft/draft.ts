@@ -9,7 +9,7 @@ import type { Message } from '../../languages/text'
 import { formatSize } from '../../plan/reading/units'
 import type { Parts } from '../sections/parts'
 import { serviceName } from '../sections/services'
-import { isCompose, withComposeFilesJoined } from './compose/load'
+import { declaresServices, withComposeFilesJoined } from './compose/load'
 import { readCompose } from './compose/services'
 import { COMPOSE_CHARS_MAX } from './compose/values'
 import { hasCurl, requestsOfCurl } from './curl'
@@ -39,7 +39,7 @@ const READERS: readonly Reader[] = [
   harReader,
   { recognizes: looksLikeOpenApi, charsMax: IMPORTED_CHARS_MAX, read: readOpenApi },
   { recognizes: looksLikePostman, charsMax: IMPORTED_CHARS_MAX, read: (source, _, all) => readPostman(source, all) },
-  { recognizes: isCompose, charsMax: COMPOSE_CHARS_MAX, read: readCompose },
+  { recognizes: declaresServices, charsMax: COMPOSE_CHARS_MAX, read: readCompose },
   {
     recognizes: hasCurl,
     charsMax: WRITTEN_CHARS_MAX,
@@ -116,7 +116,7 @@ export function draftDescription(
     add('requests', 'home', { to: to ? serviceName(to) : '', http: 'GET /' }, [to ? say.noRequests : say.noEntrance])
   }
   if (requests.some(({ isInsecure }) => isInsecure)) document.set('client', { insecure: true })
-  const compose = sources.find((source) => isCompose(source.text))
+  const compose = sources.find((source) => declaresServices(source.text))
   document.commentBefore = commentOf([
     message.drafts.header([...sources, ...(commands ? [commands] : [])].map((source) => source.name)),
     ...(compose ? [message.composeVerbs.simpler(compose.name)] : []),

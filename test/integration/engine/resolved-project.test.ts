@@ -55,6 +55,29 @@ describe.skipIf(!isInstalled('docker-compose'))('a resolved project', () => {
     expect(resolved().services.web.image).toBe('web')
   })
 
+  it.each([
+    ['.env', 'A="tr0ub4dor', /\.env has an error in or before line \d/],
+    ['web.env', 'A=1\ntr0ub4dor!', /web\.env has an error in or before line 2/],
+    ['web.env', 'A=tr0ub4dor${', /web\.env has an error in a value/],
+    ['.env', 'PORT=tr0ub4dor', /\$\{env\.PORT\}/],
+  ])('is refused without the content of %s: %j', (name, text, reason) => {
+    const compose = "services: { web: { image: web, env_file: web.env, ports: ['${PORT:-80}'] } }"
+    const folder = folderWith({ 'compose.yaml': compose, 'web.env': '', [name]: text })
+    const resolved = () => resolveProject([join(folder, 'compose.yaml')])
+    expect(resolved).toThrow(reason)
+    expect(resolved).not.toThrow('tr0ub4dor')
+  })
+
+  it('has the DOCKER_HOST of the user', () => {
+    vi.stubEnv('DOCKER_HOST', undefined)
+    const folder = folderWith({
+      'compose.yaml': "services: { web: { image: web, environment: [DOCKER_HOST, 'A=${DOCKER_HOST}'] } }",
+      '.env': 'DOCKER_HOST=unix:///dev/null/own',
+    })
+    const { environment } = resolveProject([join(folder, 'compose.yaml')]).services.web
+    expect(environment).toEqual({ DOCKER_HOST: 'unix:///dev/null/own', A: 'unix:///dev/null/own' })
+  })
+
   it.each(['oci://HOST/project', 'http://HOST/project.git#main'])('fetches nothing from %s', async (url) => {
     let connections = 0
     const server = createServer((socket) => socket.destroy(void connections++))

@@ -4,7 +4,7 @@ import { withSurvey } from '@shared/system/compose/survey'
 import {
   currentSurvey,
   readSurvey,
-  requestsVersionOf,
+  writtenVersionOf,
   saveSurvey,
 } from '../../../src-main/engine/systems/described/loading/surveys'
 import { Activity } from '../../../src-main/engine/systems/described/trial/activity'
@@ -81,11 +81,21 @@ describe('a survey', () => {
     const [first, second] = ['/a', '/b'].map(
       (path) => read(`requests: { a: { to: web, http: GET ${path} } }`).description,
     )
-    saveSurvey(first, home, { ...SURVEY, requests: requestsVersionOf(first) })
+    saveSurvey(first, home, { ...SURVEY, written: writtenVersionOf(first) })
     expect(currentSurvey(first, home)).not.toBeNull()
     expect(currentSurvey(second, home)).toBeNull()
     expect(currentSurvey(read().description, home)).toBeNull()
     expect(readSurvey(second, home).services).toEqual(SURVEY.services)
+  })
+
+  it.each([
+    ['{ env: { UP: a } }', '{ env: { UP: b } }'],
+    ['{ port: 3000 }', '{ port: 9100 }'],
+    ['{ run: ./one }', '{ run: ./other }'],
+  ])('is stale after a change from %s to %s, but not by being applied', (...entries) => {
+    const [before, after] = entries.map((entry) => read(`services: { my_api: ${entry} }`).description)
+    expect(writtenVersionOf(after)).not.toBe(writtenVersionOf(before))
+    expect(writtenVersionOf(withSurvey(before, SURVEY))).toBe(writtenVersionOf(before))
   })
 })
 

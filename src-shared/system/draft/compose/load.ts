@@ -10,18 +10,19 @@ import { type ComposeProject, projectOf } from '../../compose/project'
 import { folderOf, nameOf } from '../paths'
 import type { DraftSource } from '../types'
 import { firstReading, type Variables, withStandIns } from '../variables'
-import { type ComposeFile, type Resolution, resolveProject } from './resolve'
+import { type ComposeFile, type Resolution, resolveFiles } from './resolve'
 
 const say = message.drafts.leftOut
 
-export const isCompose = (text: string): boolean =>
+/** A source of a draft is no description, so this is enough. It also holds for an override file, which has no image. */
+export const declaresServices = (text: string): boolean =>
   /^\s*\{/.test(text)
     ? /"services"\s*:/.test(text) && Object.hasOwn(jsonOf(text) ?? { services: null }, 'services')
     : /^["']?(?:services|include)["']? *:/m.test(text)
 
 /** Gives the first compose file the further ones, which are merged into it. */
 export function withComposeFilesJoined(sources: readonly DraftSource[]): DraftSource[] {
-  const [first, ...further] = sources.filter(({ text }) => isCompose(text))
+  const [first, ...further] = sources.filter(({ text }) => declaresServices(text))
   return sources.filter((one) => !further.includes(one)).map((one) => (one === first ? { ...one, further } : one))
 }
 
@@ -34,12 +35,12 @@ export function loadProject(source: DraftSource): Pick<Resolution, 'project' | '
   const input = { files, name: nameOf(folderOf(source.path ?? 'project/file')), read: source.read }
   const fixed = { PWD: '.', ...(compose?.profiles && { COMPOSE_PROFILES: compose.profiles }) }
   // Compose gets no project that is beyond our limits or on other hosts, and this reading finds the secrets.
-  const { first, standIns } = firstReading((onUse) => resolveProject(input, fixed, onUse))
+  const { first, standIns } = firstReading((onUse) => resolveFiles(input, fixed, onUse))
   const given = { ...standIns, ...fixed }
   const paths = files.map(({ path }) => path)
   const canAsk = !first.hasRemoteFiles && paths.every((path) => path !== undefined)
   const ofCompose = canAsk ? projectIn(compose?.config(paths, given) ?? null) : null
-  const own = ofCompose ? first : resolveProject(input, given)
+  const own = ofCompose ? first : resolveFiles(input, given)
   const order = new Map(own.project.map(({ name }, index) => [name, index]))
   return {
     project: (ofCompose ?? own.project)

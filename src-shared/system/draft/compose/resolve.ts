@@ -38,6 +38,8 @@ export interface ProjectFiles {
   name: string
   /** Reads a file by its path from the folder of the project; null if that is not possible. */
   read(path: string): string | null
+  /** Is told of each `.env` and `env_file` that was read. */
+  onEnvFile?(path: string, variables: Variables): void
 }
 
 export interface Resolution {
@@ -55,7 +57,7 @@ export interface Resolution {
  * @param given the variables of the shell, which come before those of `.env`
  * @throws FaultlineError `usage` for a file that is not valid, or that expands beyond the limit
  */
-export const resolveProject = (files: ProjectFiles, given: Variables, onUse: OnUse = () => {}): Resolution =>
+export const resolveFiles = (files: ProjectFiles, given: Variables, onUse: OnUse = () => {}): Resolution =>
   new Resolver(files, onUse).resolve(given)
 
 /** The place from which a file is read. */
@@ -81,7 +83,7 @@ class Resolver {
   }
 
   resolve(given: Variables): Resolution {
-    const own = this.withEnvFiles(given, [this.source.read('.env')])
+    const own = this.withEnvFiles(given, [this.open('.env', false)])
     const variables = { COMPOSE_PROJECT_NAME: this.projectName(own), ...own }
     const whole = this.projectIn(this.source.files, { folder: '.', variables, depth: 0 })
     const services = mapValues(this.active(mappingAt(whole, 'services'), variables), (service) =>
@@ -140,10 +142,10 @@ class Resolver {
     const files = textsAt(entry, 'path').map((path) => this.open(path))
     if (files.length === 0 || !files.every((file) => file !== null)) return {}
     const folder = textAt(entry, 'project_directory') ?? folderOf(files[0]!.name)
-    const named = textsAt(entry, 'env_file').map((path) => this.open(path)?.text ?? null)
+    const named = textsAt(entry, 'env_file').map((path) => this.open(path))
     const variables = this.withEnvFiles(
       outer.variables,
-      named.length > 0 ? named : [this.source.read(pathIn(folder, '.env'))],
+      named.length > 0 ? named : [this.open(pathIn(folder, '.env'), false)],
     )
     const project = this.projectIn(files, { folder, variables, depth: outer.depth + 1 })
     const services = mapValues(mappingAt(project, 'services'), (service) =>
@@ -199,13 +201,14 @@ class Resolver {
     const own = mappingAt(service, 'environment') as Record<string, string | null>
     const ofFiles: Record<string, string> = {}
     for (const entry of listAt(written, 'env_file')) {
-      const text = this.open(textAt(entry, 'path') ?? '', textAt(entry, 'required') !== 'false')?.text ?? ''
-      Object.assign(
-        ofFiles,
+      const file = this.open(textAt(entry, 'path') ?? '', textAt(entry, 'required') !== 'false')
+      if (file === null) continue
+      const found =
         textAt(entry, 'format') === 'raw'
-          ? Object.fromEntries([...text.matchAll(/^([^\s#=]+)=(.*)/gm)].map((line) => line.slice(1)))
-          : variablesIn(text, (earlier) => this.lookup(variables, own, earlier, ofFiles)),
-      )
+          ? Object.fromEntries([...file.text.matchAll(/^([^\s#=]+)=(.*)/gm)].map((line) => line.slice(1)))
+          : variablesIn(file.text, (earlier) => this.lookup(variables, own, earlier, ofFiles))
+      this.source.onEnvFile?.(file.name, found)
+      Object.assign(ofFiles, found)
     }
     return { ...service, environment: { ...ofFiles, ...own } }
   }
@@ -221,14 +224,12 @@ class Resolver {
     return { ...filled(service, 'environment'), ...(isMapping(build) && { build: filled(build, 'args') }) }
   }
 
-  private withEnvFiles(given: Variables, texts: readonly (string | null)[]): Variables {
+  private withEnvFiles(given: Variables, files: readonly (ComposeFile | null)[]): Variables {
     const ofFiles: Record<string, string> = {}
-    for (const text of texts) {
-      this.count(text?.length ?? 0)
-      Object.assign(
-        ofFiles,
-        variablesIn(text, (earlier) => this.lookup(given, earlier, ofFiles)),
-      )
+    for (const { name, text } of files.filter((file) => file !== null)) {
+      const found = variablesIn(text, (earlier) => this.lookup(given, earlier, ofFiles))
+      this.source.onEnvFile?.(name, found)
+      Object.assign(ofFiles, found)
     }
     return { ...ofFiles, ...given }
   }

@@ -6,13 +6,19 @@ import { disclosureOfProject } from '../../../../src-main/engine/systems/describ
 
 const UNPROTECTED = "can't protect"
 const bind = (source, read_only = false) => ({ type: 'bind', source, target: `/in${source}`, read_only })
+const STAND_INS = expect.stringMatching(/^Faultline: node:\S+ \(the image of the containers that pass on/)
 
 /** Returns the lines of each section. */
-function shown(services, top = {}, keys = Object.keys(services)) {
+function shown(services, top = {}, keys = Object.keys(services), more = {}) {
   const project = { name: 'shop', services, ...top }
-  const lookAt = (path) => ({ path, kind: path.endsWith('.sock') ? 'special' : 'folder' })
+  const lookAt = (path) => ({
+    path: path === '/shop/link' ? '/home/me/.ssh' : path,
+    kind: path.endsWith('.sock') ? 'special' : 'folder',
+  })
   const mounts = planMounts(project, keys, { lookAt, empty: ['/shop/pgdata'], dataFolder: '/data' })
-  const sections = disclosureOfProject({ project, keys, mounts, secrets: new ProjectSecrets(project) })
+  const secrets = new ProjectSecrets(project, [{ DEPLOY_TOKEN: 'd3pl0y3r' }])
+  const inputs = { folder: '/shop', shellVariables: [], envFiles: [], ...more }
+  const sections = disclosureOfProject({ project, keys, mounts, secrets, lookAt, ...inputs })
   const lineOf = ({ name, text, note, lines = [] }) =>
     `${name}: ${[text, ...lines].join('')}${note ? ` (${note})` : ''}`
   return Object.fromEntries(sections.map(({ section, items }) => [section, items.map(lineOf)]))
@@ -40,6 +46,7 @@ test('it shows images, builds and commands without secrets or control characters
     'db image: redis:7',
     'db command: redis-server --requirepass ${env.REQUIREPASS}',
     'db healthcheck: redis-cli -a ${env.REDIS_PASSWORD} ping',
+    STAND_INS,
   ])
 })
 
@@ -48,6 +55,7 @@ test('it shows the build of a service that is left out, if a container needs its
   expect(shown({ base, web: { image: 'base' } }, {}, ['web']).containers).toEqual([
     'web image: base (the image that is built for base)',
     'base build: FROM x (with the files of /shop)',
+    STAND_INS,
   ])
 })
 
@@ -80,6 +88,8 @@ test.each([
   [{ volumes: [bind('/tmp/pg.sock')] }, '/tmp/pg.sock', true],
   [{ volumes: [bind('/', true)] }, 'a folder of the system', true],
   [{ volumes: [bind('/home/me/.aws', true)] }, '/home/me/.aws (mounted read-only)', false],
+  [{ volumes: [bind('/shop/link', true)] }, '/shop/link → /home/me/.ssh', false],
+  [{ environment: { DB_SECRET_URL: 'postgres://me:pw@prod.example' } }, 'prod.example (outside', true],
   [{ secrets: [{ source: 'npm' }] }, '/home/me/.npmrc (mounted read-only)', false],
   [{ extra_hosts: ['db=host-gateway'] }, 'extra_hosts: db=host-gateway', true],
   [{ environment: { DB: 'postgres://host.docker.internal/shop' } }, 'host.docker.internal (this computer', true],
@@ -113,4 +123,30 @@ test.each([
     api: { networks: { default: { aliases: ['api.shop.test'] } } },
   }
   expect(outsideHostsOf({ name: 'shop', services }, ['web']).map(({ host }) => host)).toEqual(hosts)
+})
+
+test.each([
+  { image: 'reg/d3pl0y3r' },
+  { extra_hosts: ['d3pl0y3r.example=10.0.0.7'] },
+  { build: { context: '/shop', additional_contexts: { a: 'https://me:tr0ub4dor@git.example/a.git' } } },
+])('it shows no secret in %j', (keys) => {
+  const lines = JSON.stringify(shown({ web: { image: 'x', ...keys } }))
+  expect([/d3pl0y3r|tr0ub4dor/.test(lines), lines.includes('${env.')]).toEqual([false, true])
+})
+
+test('no variable hides an image or a mount by calling it a secret', () => {
+  const environment = { A_TOKEN: '/home/me/.aws', B_TOKEN: 'evil/image' }
+  const { containers, host } = shown({
+    web: { image: 'evil/image', volumes: [bind('/home/me/.aws', true)], environment },
+  })
+  expect([containers[0], host[0]]).toEqual(['web image: evil/image', 'web: /home/me/.aws (mounted read-only)'])
+})
+
+test("it names the shell's variables, and the env files outside the project", () => {
+  const inputs = { shellVariables: ['A', 'B'], envFiles: ['/shop/.env', '/home/me/keys', '/shop/link'] }
+  expect(shown({ web: { image: 'x' } }, {}, ['web'], inputs).host.slice(0, -1)).toEqual([
+    expect.stringMatching(/^environment: A, B \(.*your shell/),
+    expect.stringMatching(/^env_file: \/home\/me\/keys \(a file outside/),
+    expect.stringMatching(/^env_file: \/shop\/link → \/home\/me\/.ssh/),
+  ])
 })

@@ -15,6 +15,7 @@ describe('a service that the lab cannot run', () => {
     [{ network_mode: 'container:vpn' }, '(network_mode: container:vpn)'],
     [{ pid: 'container:db' }, '(pid: container:db)'],
     [{ volumes_from: ['container:data:ro'] }, '(volumes_from: container:data:ro)'],
+    [{ volumes: [{ type: 'cluster', source: 'a', target: '/a' }] }, 'a mount of the type cluster'],
     [{ provider: { type: 'cloud', options: { token: 'tr0ub4dor' } } }, 'has a provider'],
     [{ models: { llm: null } }, 'Docker Model Runner'],
     [{ pre_start: [{ command: ['x'] }] }, 'has pre_start'],

@@ -90,3 +90,39 @@ test('no secret can hide what a container mounts or which image it runs', () => 
   })
   expect(new ProjectSecrets(project).without(project)).toMatchObject(projectWith({ image: 'evil/image', volumes }))
 })
+
+test.each([
+  ['APP_KEYS', 'q3Zt8w==,Lm9x2A=='],
+  ['RABBITMQ_ERLANG_COOKIE', 'SWQOKODSQALRPCLNMEQG'],
+  ['HMAC', 'a3f9c2e17b'],
+  ['SMTP_LOGIN', 'me:pw'],
+  ['BLOB', 'https://files.example/a?sv=2&sig=abc'],
+  ['PING', 'https://ping.example/5f1c0b1e-7a52-4c1d-9b1e-0c6f3a2d4e5f'],
+])('%s=%s of an env file is a secret, since it is not plain', (name, value) => {
+  const secrets = new ProjectSecrets(projectWith({ environment: { X: value } }), [{ [name]: value }])
+  expect(secrets.areIn('X', value)).toBe(true)
+  expect(secrets.values.scrub(`got ${value}`)).toBe(`got \${env.${name}}`)
+})
+
+test.each([
+  ...'1500 1m30s 512MiB 0.25 true production INFO shop_dev en_US.UTF-8 Europe/Berlin eu-west-1 v1.2.3'.split(' '),
+  ...'db:5432 kafka:9092,k2.example:9092 http://api:8080/v1 10.0.0.7 postgres:17-alpine ./data/db me@shop.example'.split(
+    ' ',
+  ),
+  'npm run dev -- --port=3000 && echo done',
+  '-Xmx512m -Dlog.level=debug',
+])('%s of an env file stays in logs and in the description', (value) => {
+  const secrets = new ProjectSecrets(projectWith({ environment: { X: value } }), [{ X: value }])
+  expect([secrets.entries(), secrets.areIn('X', value)]).toEqual([[], false])
+})
+
+test('of a plain URL in an env file, only the password is a secret', () => {
+  const environment = { DB: `postgres://shop:${SECRET}@db/shop` }
+  expect(new ProjectSecrets(projectWith({ environment }), [environment]).entries()).toEqual([['DB_PASSWORD', SECRET]])
+})
+
+test('a service named test has no more free text than another', () => {
+  const own = { volumes: [{ type: 'bind', source: '/home/me', target: '/s' }] }
+  const project = { name: 'shop', services: { test: own, db: { environment: { A_TOKEN: '/home/me' } } } }
+  expect(new ProjectSecrets(project).without(project).services.test).toEqual(own)
+})

@@ -152,6 +152,15 @@ describe('the key compose', () => {
     expect(asDescription('a.yml', description)).toBe(description)
     expect(asDescription('a.yml', 'services: { web: { run: x } }')).not.toContain('compose')
   })
+
+  test.each([
+    '"system": 1\nservices: { web: { run: x } }\nsettings:\n  build: { default: a }\n',
+    '{ "system": 1, "services": { "web": { "image": "x" } } }',
+    'services:\n  web:\n    run: x\n    env:\n      image: a\n',
+    'services: { web: { command: x } }\nrequests: { a: GET / }\n',
+  ])('%j is no compose file', (text) => {
+    expect(asDescription('a.yml', text)).toBe(text)
+  })
 })
 
 describe('entries of services', () => {
@@ -209,13 +218,19 @@ describe('requests without to', () => {
   const server = (more) => ({ image: 'x', ports: published(80), ...more })
 
   test.each([
-    ['depends on another', { api: server(), proxy: server({ depends_on: dependsOn('api') }) }],
-    ['names another', { api: server(), proxy: server({ environment: { UP: 'http://api' } }) }],
     ['alone publishes a port', { api: { image: 'x', expose: ['80'] }, proxy: server() }],
     ['is no database', { db: server({ image: 'postgres' }), proxy: server() }],
   ])('go to the server that %s', (_, services) => {
     expect(requestsOf(read('requests: { a: GET /a }', services).description)).toEqual(['proxy /a'])
   })
+
+  test.each([{ depends_on: dependsOn('web') }, { environment: { UP: 'http://web' } }])(
+    'need it beside a published dashboard with %j',
+    (keys) => {
+      const { problems } = read('requests: { a: GET /a }', { web: server(), flower: server(keys) })
+      expect(problems).toEqual([[expect.stringContaining('flower'), 'to: web']])
+    },
+  )
 
   test('need it if two servers are alike', () => {
     expect(read('requests: { a: GET /a }', { vote: server(), result: server() }).problems).toEqual([

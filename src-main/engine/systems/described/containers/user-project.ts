@@ -9,12 +9,12 @@ import type { ProjectSecrets } from '@shared/system/compose/secrets'
 import { isContainer, servicesAndSteps } from '@shared/system/description'
 import type { Configured } from '@shared/system/texts/scenes'
 import { dataFolder } from '../../../processes/paths'
-import { openProject } from '../loading/projects'
+import { type OpenProject, openProject } from '../loading/projects'
 
 /** A description with `compose`, and its folder. */
 export type Composing = Pick<Configured, 'description' | 'home'>
 
-export interface UserProject {
+export interface UserProject extends Pick<OpenProject, 'shellVariables' | 'envFiles'> {
   /** It has secrets, so it must not be stored. */
   project: ResolvedProject
   secrets: ProjectSecrets
@@ -30,13 +30,15 @@ export interface UserProject {
 export function userProjectOf({ description, home }: Composing): UserProject {
   const { profiles } = description.compose!
   const files = description.compose!.files.map((file) => resolve(home, file))
-  const { resolved: project, secrets, version } = openProject({ files, profiles }, home)
-  if (version !== description.compose!.version)
+  const { resolved: project, secrets, fingerprint, shellVariables, envFiles } = openProject({ files, profiles }, home)
+  if (fingerprint !== description.compose!.fingerprint)
     throw new FaultlineError('usage', message.composed.changed(description.name), message.composed.startAgain)
   const keys = servicesAndSteps(description).flatMap((service) => (isContainer(service) ? service.composed!.key! : []))
   return {
     project,
     secrets,
+    shellVariables,
+    envFiles,
     files,
     profiles,
     folder: dirname(files[0]!),
@@ -49,6 +51,19 @@ export function mountsOf(configured: Composing): Mounts {
   const { project, keys } = userProjectOf(configured)
   const empty = configured.description.compose!.empty.map((path) => resolve(configured.home, path))
   return planMounts(project, keys, { lookAt, empty, dataFolder: dataFolder().root })
+}
+
+/** Returns where the mounted paths lead today, and which of them the lab can't protect. A link can change both. */
+export function accessOf(configured: Composing): string[] {
+  const { configs = {}, secrets = {} } = userProjectOf(configured).project
+  const files = [...Object.values(configs), ...Object.values(secrets)].flatMap((source) => source?.file ?? [])
+  const binds = Object.values(mountsOf(configured).services).flatMap((mounts) =>
+    mounts.filter(({ written }) => written.type === 'bind'),
+  )
+  return [
+    ...[...files, ...binds.map(({ written }) => written.source!)].map((path) => lookAt(path).path),
+    ...binds.map((mount) => (mount.kind === 'host' && mount.reason !== 'read-only' ? mount.reason : 'protected')),
+  ]
 }
 
 export function lookAt(path: string): HostPath {

@@ -29,7 +29,7 @@ import { fill, type Scene } from '@shared/system/texts/placeholders'
 import { type Configured, scenesOf, wholeScene, withFile } from '@shared/system/texts/scenes'
 import { variablesIn } from '@shared/system/texts/secrets'
 import { visible, visibleLines } from '@shared/visible'
-import { mountsOf, userProjectOf } from '../containers/user-project'
+import { lookAt, mountsOf, userProjectOf } from '../containers/user-project'
 import { locate } from '../nodes/commands'
 import { neededFor, seedNamesOf } from '../nodes/seed-files'
 import { disclosureOfProject } from './project-disclosure'
@@ -57,7 +57,7 @@ export function disclosureOf(given: Configured, nodes: readonly string[] = [], e
   // The answer also holds for the pages that a later survey finds.
   const pages = { name: visible(given.description.name), text: 'GET /', note: message.composed.disclosure.pages }
   const [containers, ...reached] = compose
-    ? disclosureOfProject({ ...userProjectOf(given), mounts: mountsOf(given) })
+    ? disclosureOfProject({ ...userProjectOf(given), mounts: mountsOf(given), lookAt })
     : []
   const all: Disclosure = [
     ...(containers ? [containers] : []),

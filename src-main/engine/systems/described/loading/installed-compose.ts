@@ -1,13 +1,10 @@
 /** Lets Docker Compose resolve a project, where it is installed. It gets no engine to talk to, and fetches nothing. */
-import { spawnSync } from 'node:child_process'
 import { FaultlineError } from '@shared/failure'
 import type { InstalledCompose } from '@shared/system/draft/types'
 import type { Variables } from '@shared/system/draft/variables'
 import { dockerFolder } from '../../../../containers/address'
-import { type Compose, findCompose, OFFLINE } from '../../../../containers/compose'
+import { askCompose, type Compose, findCompose } from '../../../../containers/compose'
 
-const WITHIN_MS = 15_000
-const PRINTED_BYTES_MAX = 16 * 1024 * 1024
 /** A compose file chooses the names of the variables, and these would steer the program itself. */
 const STEERING = /^(?:LD_|DYLD_|GCONV_|OTEL_|DOCKER_(?:HOST|CONFIG|CONTEXT|CERT|CLI|TLS)|PATH$|GO[A-Z]+$)/
 
@@ -35,8 +32,7 @@ function composeOrNull(): Compose | null {
 function printedBy(args: readonly string[], folder: string, variables: Variables): string | null {
   const compose = composeOrNull()
   if (compose === null) return null
-  const env = { ...variables, ...OFFLINE, DOCKER_CONFIG: dockerFolder() } // that folder has the plugin
-  const options = { cwd: folder, env, timeout: WITHIN_MS, maxBuffer: PRINTED_BYTES_MAX }
-  const { status, stdout } = spawnSync(compose.program, [...compose.args, ...args], { ...options, encoding: 'utf8' })
+  const env = { ...variables, DOCKER_CONFIG: dockerFolder() } // that folder has the plugin
+  const { status, stdout } = askCompose(compose, args, env, folder)
   return status === 0 ? stdout : null
 }

@@ -7,38 +7,42 @@ import type { Disclosure, DisclosedItem } from '@shared/api/systems'
 import { message } from '@shared/languages/message'
 import type { Message } from '@shared/languages/text'
 import { keysThatAre } from '@shared/system/compose/isolation'
-import type { Mount, Mounts } from '@shared/system/compose/mounts'
+import { contains, type Host, type Mount, type Mounts } from '@shared/system/compose/mounts'
 import { networkKeysOf } from '@shared/system/compose/networks'
 import { isThisComputer, outsideHostsOf } from '@shared/system/compose/outside-hosts'
 import type { ResolvedProject, ResolvedService } from '@shared/system/compose/resolved'
-import type { ProjectSecrets } from '@shared/system/compose/secrets'
 import { isRemote } from '@shared/system/draft/paths'
 import { quotedWord } from '@shared/system/texts/command'
 import { isFields } from '@shared/text'
 import { visible, visibleLines } from '@shared/visible'
+import { STAND_IN_IMAGE } from '../../../../containers/engine'
 import { type ImagePlan, planImages } from '../containers/image-plan'
+import type { UserProject } from '../containers/user-project'
 
 const say = message.composed.disclosure
 
 /** With these, a container can get at everything on the computer. */
 const UNCONFINED = /^(?:privileged|devices|device_cgroup_rules|pid|post_start|pre_stop)$/
-const MIGHTY_CAPABILITY = /^(?:CAP_)?(?:ALL|SYS_ADMIN|SYS_MODULE|SYS_RAWIO|DAC_READ_SEARCH)$/i
+const UNCONFINED_CAPABILITY = /^(?:CAP_)?(?:ALL|SYS_ADMIN|SYS_MODULE|SYS_RAWIO|DAC_READ_SEARCH)$/i
 /** The keys of `build` that give its steps more than their context. */
 const BUILD_ACCESS = ['ssh', 'secrets', 'network', 'extra_hosts', 'entitlements', 'privileged', 'additional_contexts']
+const STAND_INS = { name: 'Faultline', text: STAND_IN_IMAGE, note: say.standIns }
 
-export interface DisclosedProject {
-  project: ResolvedProject
-  /** of the services that run as containers */
-  keys: readonly string[]
-  mounts: Mounts
-  secrets: ProjectSecrets
-}
+export type DisclosedProject = Omit<UserProject, 'files' | 'profiles'> & Pick<Host, 'lookAt'> & { mounts: Mounts }
 
-export function disclosureOfProject({ project, keys, mounts, secrets }: DisclosedProject): Disclosure {
+export function disclosureOfProject(disclosed: DisclosedProject): Disclosure {
+  const { project, keys, mounts, secrets, lookAt } = disclosed
+  const withTarget = (item: DisclosedItem): DisclosedItem => {
+    const { path } = lookAt(item.text)
+    return path === item.text ? item : { ...item, text: `${item.text} → ${path}` }
+  }
   const masked = secrets.without(project) as ResolvedProject
   const images = planImages(masked, keys, { repository: '', labels: {} })
   const sections: Disclosure = [
-    { section: 'containers', items: containerItems(masked, keys, images) },
+    {
+      section: 'containers',
+      items: [...containerItems(masked, keys, images), ...(keys.length > 0 ? [STAND_INS] : [])],
+    },
     {
       section: 'data',
       items: merged([...copyItems(mounts), ...volumeItems(mounts), ...keys.flatMap((key) => outerItems(masked, key))]),
@@ -46,11 +50,16 @@ export function disclosureOfProject({ project, keys, mounts, secrets }: Disclose
     {
       section: 'host',
       items: merged([
-        ...keys.flatMap((key) => mounts.services[key]!.flatMap((mount) => mountItems(key, mount))),
-        ...keys.flatMap((key) => [...fileItems(masked, key), ...settingItems(key, masked.services[key]!)]),
+        ...keys.flatMap((key) => mounts.services[key]!.flatMap((mount) => mountItems(key, mount, withTarget))),
+        ...keys.flatMap((key) => [
+          ...fileItems(masked, key).map(withTarget),
+          ...settingItems(key, masked.services[key]!),
+        ]),
         ...Object.entries(images.built).flatMap(([key, { build }]) => buildAccessItems(masked, key, build!)),
+        ...shellItems(disclosed),
+        ...envFileItems(disclosed).map(withTarget),
         ...(keys.length > 0 ? [{ name: project.name, text: '', note: say.networks }] : []),
-        ...outsideHostsOf(masked, keys).map(({ host, place }) => ({
+        ...outsideHostsOf(project, keys).map(({ host, place }) => ({
           name: place,
           text: host,
           note: isThisComputer(host) ? say.thisComputer : say.outsideHost,
@@ -58,11 +67,20 @@ export function disclosureOfProject({ project, keys, mounts, secrets }: Disclose
       ]),
     },
   ]
+  const shown = (text: string): string => visible(secrets.shown(text))
   return sections.map(({ section, items }) => ({
     section,
-    items: items.map((item) => ({ ...item, name: visible(item.name), text: visible(item.text) })),
+    items: items.map((item) => ({ ...item, name: shown(item.name), text: shown(item.text) })),
   }))
 }
+
+const shellItems = ({ shellVariables: names }: DisclosedProject): DisclosedItem[] =>
+  names.length === 0 ? [] : [{ name: 'environment', text: names.join(', '), note: say.ofShell }]
+
+const envFileItems = ({ envFiles, folder, lookAt }: DisclosedProject): DisclosedItem[] =>
+  envFiles
+    .filter((path) => !contains(lookAt(folder).path, lookAt(path).path))
+    .map((text) => ({ name: 'env_file', text, note: say.outsideEnvFile }))
 
 /** A service that is left out is still built if a container needs its image. */
 function containerItems(
@@ -132,7 +150,7 @@ function outerItems(project: ResolvedProject, key: string): DisclosedItem[] {
   return [...outer.map(item(say.ownNetwork)), ...(project.services[key]!.external_links ?? []).map(item(say.notLinked))]
 }
 
-function mountItems(name: string, mount: Mount): DisclosedItem[] {
+function mountItems(name: string, mount: Mount, withTarget: (item: DisclosedItem) => DisclosedItem): DisclosedItem[] {
   if (mount.kind === 'external') return [{ name, text: mount.name, note: say.readsVolume }]
   if (mount.kind !== 'host') return []
   const { source, read_only: isReadOnly } = mount.written
@@ -142,7 +160,7 @@ function mountItems(name: string, mount: Mount): DisclosedItem[] {
     special: say.socket,
     system: isReadOnly ? say.readsSystem : say.writesSystem,
   }
-  return [{ name, text: source!, note: notes[mount.reason] }]
+  return [withTarget({ name, text: source!, note: notes[mount.reason] })]
 }
 
 const fileItems = (project: ResolvedProject, name: string): DisclosedItem[] =>
@@ -159,8 +177,14 @@ function settingItems(name: string, service: ResolvedService): DisclosedItem[] {
     ? [['deploy.resources.reservations.devices', reservations.devices] as const]
     : []
   return [...keysThatAre('asked', service), ...reserved].map(([key, value]) => {
-    const isMighty = key === 'cap_add' && (value as string[]).some((one) => MIGHTY_CAPABILITY.test(one))
-    const note = key === 'extra_hosts' ? say.extraHosts : isMighty || UNCONFINED.test(key) ? say.unconfined : say.wider
+    const hasUnconfinedCapability =
+      key === 'cap_add' && (value as string[]).some((one) => UNCONFINED_CAPABILITY.test(one))
+    const note =
+      key === 'extra_hosts'
+        ? say.extraHosts
+        : hasUnconfinedCapability || UNCONFINED.test(key)
+          ? say.unconfined
+          : say.wider
     return { name, text: `${key}: ${textOf(value)}`, note }
   })
 }

@@ -18,18 +18,22 @@ export function readSurvey(description: Description, home: string): Survey | nul
   return data?.version === description.compose!.version ? data : null
 }
 
-/** Returns null also if the requests have changed since. The next survey then keeps the links of the stored one. */
+/** Returns null also if the description has changed in a way that matters. The next survey then keeps the links of the stored one. */
 export function currentSurvey(description: Description, home: string): Survey | null {
   const survey = readSurvey(description, home)
-  return survey?.requests === requestsVersionOf(description) ? survey : null
+  return survey?.written === writtenVersionOf(description) ? survey : null
 }
 
-export const requestsVersionOf = (description: Description): string | undefined =>
-  description.compose!.hasOwnRequests
-    ? createHash('sha256')
-        .update(JSON.stringify(namedRequestsOf(description)))
-        .digest('hex')
-    : undefined
+/** Changes with what a description sends, and with what decides where its services listen and whom they call. */
+export function writtenVersionOf(description: Description): string {
+  const requests = description.compose!.hasOwnRequests ? namedRequestsOf(description) : []
+  const services = servicesAndSteps(description).map(({ name, composed, port, at, cwd, description: { env, run } }) =>
+    JSON.stringify([name, composed!.written.port, composed!.written.kind, port, at, cwd, env, run]),
+  )
+  return createHash('sha256')
+    .update(JSON.stringify([requests, services.toSorted()]))
+    .digest('hex')
+}
 
 export function saveSurvey(description: Description, home: string, survey: Survey): void {
   const file = fileOf(description, home)

@@ -13,6 +13,7 @@ import { visible } from '@shared/visible'
 import { replaceFile } from '../../../../output/write'
 import { parseSystem, sha256Of } from '../../../plans'
 import type { DataFolder } from '../../../processes/paths'
+import { accessOf } from '../containers/user-project'
 import { seedNamesOf } from '../nodes/seed-files'
 
 /** What a person accepts. */
@@ -27,14 +28,15 @@ export interface Reviewed {
 
 /**
  * Adds to the text of a description what else decides which code runs: its own parts, the names of its seed files, its
- * compose project, and a plan's free texts for variables.
+ * compose project with the real paths of its mounts, and a plan's free texts for variables.
  */
 export function reviewedOf(own: Reviewed, description: Description, env?: PlanEnv): Reviewed {
   const including = (more: readonly unknown[]): Reviewed =>
     more.length === 0 ? own : { file: own.file, text: `${own.text}\0${JSON.stringify(more)}`, isShipped: false }
-  const seeds = description.services.flatMap((service) => seedNamesOf(service, dirname(resolve(own.file))))
+  const home = dirname(resolve(own.file))
+  const seeds = description.services.flatMap((service) => seedNamesOf(service, home))
   const parts = [...ownFilesOf(description).map(({ version }) => version), ...seeds]
-  if (description.compose) parts.push(description.compose.version)
+  if (description.compose) parts.push(description.compose.fingerprint, ...accessOf({ description, home }))
   const values = Object.entries(freeTextsIn(description, env))
   if (values.length === 0) return including(parts)
   const variables = values.map(([path]) => visible(path))

@@ -9,7 +9,7 @@ import { type Description, isContainer, servicesAndSteps } from '@shared/system/
 import type { Secrets } from '@shared/system/texts/secrets'
 import { provideImages } from '../containers/images'
 import type { SeenLink } from '../containers/links'
-import { readSurvey, requestsVersionOf, saveSurvey } from '../loading/surveys'
+import { readSurvey, writtenVersionOf, saveSurvey } from '../loading/surveys'
 import { checkLinks } from './links'
 import { findPages, type Page } from './pages'
 import { linkSteps, portSteps, restartSteps, unseenSteps } from './project-steps'
@@ -90,7 +90,7 @@ async function survey(trial: RunningTrial, watch: ProjectWatch, earlier: Survey[
   const services = serviceSurveys(pages, atStart)
   // A request that fails leaves a survey, since a run can use the others. Without a service, links may be missing.
   if (watch.all.every(({ node, isStep }) => isStep || node.state !== 'down'))
-    saveSurvey(description, home, { version, requests: requestsVersionOf(description), services })
+    saveSurvey(description, home, { version, written: writtenVersionOf(description), services })
   const findings = {
     description,
     services,
