@@ -29,6 +29,8 @@ export interface ProjectService extends Pick<
   'image' | 'ports' | 'dependsOn' | 'replicas' | 'startPeriodMs'
 > {
   key: string
+  /** also at a port that the engine chooses */
+  isPublished: boolean
   /** those without a secret */
   variables: Record<string, string>
   secretVariables: string[]
@@ -63,6 +65,7 @@ export function servicesIn(resolved: ResolvedProject, secrets: ProjectSecrets): 
       key,
       image: image && secrets.shown(image),
       ports,
+      isPublished: resolved.services[key]!.ports?.some(({ protocol = 'tcp' }) => protocol === 'tcp') ?? false,
       dependsOn,
       replicas,
       startPeriodMs,

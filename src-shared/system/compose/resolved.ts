@@ -19,6 +19,7 @@ export interface ResolvedService {
   /** null = the variable has no value */
   environment?: Record<string, string | null>
   labels?: Record<string, string>
+  ports?: { protocol?: string }[]
   container_name?: string
   hostname?: string
   domainname?: string

@@ -260,7 +260,7 @@ export class DescribedProject implements Containers {
 
   /** Whether the user reaches a service without the lab. */
   private isPublished({ name, canned, at, part }: Service): boolean {
-    return this.services.get(name)?.ports.some(({ published }) => published !== null) ?? !(canned ?? at ?? part)
+    return this.services.get(name)?.isPublished ?? !(canned ?? at ?? part)
   }
 
   private isAwaited({ key }: ProjectService): boolean {

@@ -219,6 +219,7 @@ describe('requests without to', () => {
 
   test.each([
     ['alone publishes a port', { api: { image: 'x', expose: ['80'] }, proxy: server() }],
+    ['publishes at any port', { api: { image: 'x', expose: ['80'] }, proxy: server({ ports: [{ target: 80 }] }) }],
     ['is no database', { db: server({ image: 'postgres' }), proxy: server() }],
   ])('go to the server that %s', (_, services) => {
     expect(requestsOf(read('requests: { a: GET /a }', services).description)).toEqual(['proxy /a'])
