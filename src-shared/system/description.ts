@@ -101,6 +101,8 @@ export interface Composed {
   changedVariables: string[]
   /** the variables of a container that contain a secret. `description.env` has all others */
   secretVariables: string[]
+  /** the services whose host names are in the variables or the command of a container */
+  named: string[]
   /** what the description says, which no survey changes; null = the survey decides */
   written: {
     kind: Service['kind'] | null
@@ -125,7 +127,7 @@ export interface ServiceSurvey {
   calls: string[]
   /** the services and steps that it needs while it starts */
   after?: string[] | undefined
-  /** a path whose GET was answered well */
+  /** a path whose GET has returned 2xx */
   page: string | null
 }
 

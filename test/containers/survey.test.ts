@@ -88,6 +88,32 @@ describe('a project that declares almost nothing', () => {
   })
 })
 
+describe('a project whose services all publish a port', () => {
+  const page = { command: 'node /app.mjs page' }
+  const { sandbox, file } = projectOf({
+    balancer: { ports: ['8080:8080'] },
+    left: { ...page, ports: ['5001:5000'] },
+    right: { ...page, ports: ['5002:5000'] },
+    dashboard: { command: 'node /app.mjs page flower', ports: ['5003:5000'] },
+    migrating: { ports: ['5004:5000'], depends_on: ['left'] },
+  })
+
+  beforeAll(async () => void (await tried(sandbox, file)))
+
+  it('has a link to each upstream, and pages only where users come in', () => {
+    expect(surveyIn(sandbox)).toMatchObject({
+      balancer: { calls: ['left', 'right'], page: '/' },
+      left: { speaks: 'http', page: null },
+      right: { speaks: 'http', page: null },
+      dashboard: { page: null },
+    })
+  })
+
+  it('is waited for until a silent migration has ended', () => {
+    expect(surveyIn(sandbox).migrating).toMatchObject({ mainPort: 5000, page: '/' })
+  })
+})
+
 describe('traffic that passes no link', () => {
   const { sandbox, file } = projectOf({
     caller: { ports: ['8080:8080'], depends_on: ['registry', 'hidden'] },
@@ -121,6 +147,19 @@ timeline: [{ id: cut, at: 0s, for: 1s, fault: partition, mode: refuse, target: c
     const { stdout, stderr } = await sandbox.run('run', plan, '--trust', '--json')
     expect(stdout, stderr).not.toBe('')
     expect(JSON.parse(stdout).invalid).toEqual(expect.arrayContaining(DIRECT))
+  })
+})
+
+describe('a request that fails', () => {
+  const { sandbox, file } = projectOf({ page: { ports: ['5000:5000'] } })
+
+  it('stops the next verb too, since the links behind it are unknown', async () => {
+    const text = `system: 1\nname: a\ncompose: ${file}\nrequests: { missing: { to: page, http: GET /, ok: 201 } }\n`
+    const described = sandbox.file('a.yaml', text)
+    expect((await tried(sandbox, described)).ok).toBe(false)
+    const { code, stderr } = await sandbox.run('new', '--system', described, '--trust')
+    expect(code).not.toBe(0)
+    expect(stderr).toContain('a failed when it was started to find its links')
   })
 })
 

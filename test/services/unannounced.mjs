@@ -53,6 +53,23 @@ const programs = {
     }).listen(8080)
   },
 
+  /** Takes turns between its upstreams, as nginx does. */
+  balancer() {
+    let turn = 0
+    createServer(async (_, response) =>
+      response.end(await get(`http://${['left', 'right'][turn++ % 2]}:5000/`)),
+    ).listen(8080)
+  },
+
+  /** Connects to another service, and then migrates for longer than a worker is waited for. */
+  async migrating() {
+    await get('http://left:5000/')
+    await delay(13_000)
+    programs.page()
+  },
+
+  page: () => createServer((_, response) => response.end('page')).listen(5000),
+
   broken() {
     console.error('DATABASE_URL is not set')
     process.exit(3)

@@ -27,7 +27,7 @@ export const composeVerbs = {
     ])}${links.length === 0 ? '' : ` (${links.join(', ')}${more > 0 ? ', …' : ''})`}`,
   found: (contents: string) => `Found ${contents}.`,
   foundBefore: (contents: string, file: string) =>
-    `An earlier start found ${contents}. \`faultline system try ${file}\` looks again.`,
+    `An earlier start found ${contents}. \`faultline system try ${file}\` updates this.`,
   warnings: (count: number, file: string) =>
     `That start had ${plural(count, 'warning')}, which \`faultline system try ${file}\` explains.`,
   notSurveyed: (file: string) =>
@@ -35,7 +35,7 @@ export const composeVerbs = {
   allExperiments:
     'The links of this project are not known yet. The check-up starts it once to find them, and then runs all experiments.',
   unseenLink: (target: string, from: string, to: string, links: readonly string[]) =>
-    `there is no link for "${target}", because ${from} was not seen to call ${to}${links.length === 0 ? '' : ` (the links are ${listed(links)})`}. If it does, record requests that use this link with \`faultline record FILE\`, or write \`calls: [${to}]\` under \`services.${from}\` in the description`,
+    `there is no link for "${target}", because ${from} was not seen to call ${to}${links.length === 0 ? '' : ` (the links are ${listed(links)})`}. If it does, record requests that use this link with \`faultline record\`, or write \`calls: [${to}]\` under \`services.${from}\` in the description`,
 
   page: (route: string, service: string) => `${route} of ${service}`,
   onlyPages: (pages: string[], file: string) =>

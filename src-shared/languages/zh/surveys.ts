@@ -6,18 +6,24 @@ export const surveys: typeof en.surveys = {
     waitingFor: (services) => `正在等待 ${services.join('、')}`,
     restarted: (times, how) => `它退出过 ${times} 次（${how}），之后被重新启动`,
     startsLater: (service) => `正式运行时，${service} 会在它启动时调用的服务就绪之后再启动。`,
-    without: (service, key) =>
-      `如果项目没有 ${service} 也能工作，可以不启动它：在描述文件的 compose 下，与 files 并列写上 without: [${key}]。`,
-    once: (service) => `${service} 已自行结束，因此视为一次性步骤：正式运行时，等它结束后才开始施加负载。`,
-    allEnded: '所有服务都已自行结束，没有可测试的对象。如果服务器属于某个 profile，请把它写在 compose.profiles 下。',
+    without: (service, compose) => `如果项目没有 ${service} 也能工作，可以不启动它：在描述文件中写 ${compose}。`,
+    once: (service) => `${service} 以退出码 0 结束，因此视为一次性步骤：正式运行时，等它结束后才开始施加负载。`,
+    allEnded:
+      '所有服务都以退出码 0 结束，没有可测试的对象。如果服务器属于某个 profile，请把它写在 compose.profiles 下。',
     noLookout: (node, reason) => `Faultline 无法查看 ${node} 的套接字：${reason}`,
   },
 
   ports: {
     listens: (numbers) => `监听端口 ${numbers.join('、')}`,
     worker: '没有监听任何端口，因此视为 worker',
-    ifSlow: (service, port) =>
-      `如果 ${service} 只是启动较慢，请在描述文件中写 services.${service}.port: ${port}，试运行就会等待这个端口。`,
+    ifOnce: (service) =>
+      `如果 ${service} 是尚未结束的一次性步骤，请在描述文件中写 services.${service}.once: true，正式运行时就会等它退出。`,
+    notOpened: (numbers, withinMs) =>
+      `compose 文件声明了端口 ${numbers.join('、')}，但 ${Math.round(withinMs / 1000)} 秒内没有程序监听`,
+    slowOrWorker: (service) =>
+      `${service} 被视为 worker。如果确实如此，在描述文件中写 services.${service}.port: none 即可跳过这段等待。如果它需要更多时间，请调大 services.${service}.readyWithin。`,
+    slowOrOther: (service, port) =>
+      `如果 ${port} 就是它的端口，在描述文件中写 services.${service}.port: ${port} 即可跳过这段等待。如果它需要更多时间，请调大 services.${service}.readyWithin。`,
     loopback: (numbers) => `它只在 127.0.0.1 上监听端口 ${numbers.join('、')}，容器之外无法访问`,
     namePort: (service, port) => `如果这就是它的端口，请写 services.${service}.port: ${port}。`,
     listenOnAll: (service) => `请让 ${service} 监听 0.0.0.0。`,
@@ -27,23 +33,26 @@ export const surveys: typeof en.surveys = {
   },
 
   pages: {
-    noPage: (service) => `${service} 没有能正常响应的页面，因此不会向它发送请求。`,
+    noPage: (service) => `${service} 没有返回 2xx 的页面，因此不会向它发送请求。`,
+    behind: (service, caller) =>
+      `${caller} 会调用 ${service}，因此这个页面不计入负载。如果用户也会直接访问它，请录制或编写相应的请求。`,
+    ofHelper: (service) => `${service} 是用户不会访问的已知工具，因此它的页面不计入负载。`,
     fails: (node, output) => `不会向 ${node} 发送请求。输出的结尾：${output}`,
     noRequests: '项目没有请求，因此无法施加负载',
-    record: '请用“faultline record FILE”录制请求，或写在描述文件的 requests 下。',
+    record: '请录制请求，或写在描述文件的 requests 下。',
   },
 
   links: {
     used: (connections, numbers) => `${connections} 个连接，端口 ${numbers.join('、')}`,
     onlyAtStart: '只在启动时用到，没有请求用到它，其上的故障可能不起作用',
-    addRequest: '请添加一个会用到它的请求，例如用“faultline record FILE”录制。',
+    addRequest: '请录制或编写一个会用到它的请求。',
     seenEarlier: '之前的试运行发现了这条链路，但这一次没有用到',
     notConnected: (from, to) => `${from} 依赖 ${to}，但没有连接过它`,
     ifItCalls: (from, to) =>
       `计划不会在这条链路上注入故障。如果 ${from} 会用到它，请添加相应的请求，或写 services.${from}.calls: [${to}]。`,
     uncalled: (service) => `没有请求或服务调用过 ${service}，它上面的故障可能不起作用`,
-    requestOrWithout: (service, key) =>
-      `请添加一个会用到 ${service} 的请求，或用 compose: { without: [${key}] } 不启动它。`,
+    requestOrWithout: (service, compose) =>
+      `请添加一个会用到 ${service} 的请求，或者不启动它：在描述文件中写 ${compose}。`,
     idle: (service) => `${service} 没有调用任何服务，其他服务也无法调用它`,
   },
 

@@ -4,6 +4,7 @@
  */
 import type { Message } from '../../languages/text'
 import type { ComposeChoice } from '../description'
+import { isHelper } from './helpers'
 import { networkKeysOf } from './networks'
 import { type Demands, demandsOf } from './obstacles'
 import { type Container, projectOf } from './project'
@@ -38,6 +39,8 @@ export interface ProjectService extends Pick<
   neighbours: string[]
   /** the services whose host names are in its variables and commands, with the port after the name */
   named: { key: string; port: number | null }[]
+  /** whether it is a known tool, such as Adminer, to which no requests of users go */
+  isHelper: boolean
   demands: Demands
 }
 
@@ -73,6 +76,7 @@ export function servicesIn(resolved: ResolvedProject, secrets: ProjectSecrets): 
       secretVariables,
       neighbours: neighbours.map(({ name }) => name),
       named,
+      isHelper: isHelper(container),
       demands: demandsOf(resolved.services[key]!),
     }
   })

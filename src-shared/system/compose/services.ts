@@ -28,7 +28,7 @@ import { withExpected } from './survey'
 const say = message.composed.read
 
 /** Debuggers of Node, Java, Python, Go and PHP listen here, so these are never the main port of a service that has another. */
-const DEBUG_PORTS = [9229, 9230, 5005, 5678, 2345, 40_000, 9003]
+export const DEBUG_PORTS = [9229, 9230, 5005, 5678, 2345, 40_000, 9003]
 const HTTP_PORT = 80
 /** Each run begins with empty volumes, and a database may take minutes to fill its own. */
 const READY_WITHIN_MS = 180_000
@@ -97,6 +97,7 @@ export class DescribedProject implements Containers {
       ports,
       changedVariables: [],
       secretVariables: [],
+      named: [],
       written: {
         kind,
         port: null,
@@ -120,10 +121,11 @@ export class DescribedProject implements Containers {
       ...this.namesOf(this.services.get(name)?.named.map(({ key }) => key) ?? []),
     ]
     const isPublished = (service: Service): boolean => this.isPublished(service)
-    const isOwn = ({ name }: Service): boolean => this.partLike(this.services.get(name)) === null
+    const isOwn = (service: Service): boolean =>
+      !this.isHelper(service) && !this.partLike(this.services.get(service.name))
     const hasPort = (service: Service): boolean => !isContainer(service) || service.composed!.expected.mainPort !== null
     const isUnneeded = ({ name }: Service): boolean =>
-      !all.some((other) => hasPort(other) && needsOf(other).includes(name))
+      !all.some((other) => hasPort(other) && !this.isHelper(other) && needsOf(other).includes(name))
     const hasNeeds = (service: Service): boolean => needsOf(service).length > 0
     const servers = all.filter(({ kind, composed }) => kind === 'server' && !composed!.expected.isStep)
     const isUncalled = ({ name }: Service): boolean => !servers.some(({ calls }) => calls.some(({ to }) => to === name))
@@ -145,6 +147,7 @@ export class DescribedProject implements Containers {
       const isNeeded = isAsked || all.some((other) => other.calls.some(({ to }) => to === name))
       const composed = isNeeded || service.description.ready.length > 0 ? this.asServer(service) : service.composed!
       const { written, expected } = composed
+      const isForUsers = this.isPublished(service) && !this.isHelper(service)
       return {
         ...service,
         composed: {
@@ -153,7 +156,7 @@ export class DescribedProject implements Containers {
           expected: {
             ...expected,
             calls: isContainer(service) ? this.reachedBy(name, all) : [],
-            page: name === entry || (this.isPublished(service) && expected.speaks === 'http') ? '/' : null,
+            page: name === entry || (isForUsers && expected.speaks === 'http') ? '/' : null,
           },
         },
       }
@@ -193,6 +196,7 @@ export class DescribedProject implements Containers {
       ports: {},
       changedVariables,
       secretVariables: own.secretVariables.filter((variable) => !changedVariables.includes(variable)),
+      named: this.namesOf(own.named.map(({ key }) => key)),
       written: {
         kind: !isKindWritten ? null : service.kind === 'server' ? lasting : service.kind,
         port: service.port,
@@ -261,6 +265,10 @@ export class DescribedProject implements Containers {
   /** Whether the user reaches a service without the lab. */
   private isPublished({ name, canned, at, part }: Service): boolean {
     return this.services.get(name)?.isPublished ?? !(canned ?? at ?? part)
+  }
+
+  private isHelper({ name }: Service): boolean {
+    return this.services.get(name)?.isHelper === true
   }
 
   private isAwaited({ key }: ProjectService): boolean {

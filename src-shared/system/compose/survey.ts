@@ -14,7 +14,10 @@ const port = z.int().min(1).max(65_535)
 export const surveySchema = z.object({
   /** the `version` of the project that was watched */
   version: z.string(),
-  /** changes with the description's requests, variables, ports and commands, which decide what is seen */
+  /**
+   * changes with the description's requests, variables, ports and commands, which decide what is seen; absent = a
+   * request has failed, so the survey is current for no description
+   */
   written: z.string().optional(),
   /** by our name of the service */
   services: z.record(

@@ -1,20 +1,38 @@
 /** What a survey concludes from what it has seen. */
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
+import { isHelper } from '@shared/system/compose/helpers'
 import { withSurvey } from '@shared/system/compose/survey'
+import { Seen } from '../../../src-main/engine/systems/described/containers/bridge/seen'
 import {
   currentSurvey,
   readSurvey,
   writtenVersionOf,
   saveSurvey,
 } from '../../../src-main/engine/systems/described/loading/surveys'
-import { Activity } from '../../../src-main/engine/systems/described/trial/activity'
-import { linkSteps, unseenSteps } from '../../../src-main/engine/systems/described/trial/project-steps'
+import { Activity, missingPorts } from '../../../src-main/engine/systems/described/trial/activity'
+import { innerAmong, storablePath } from '../../../src-main/engine/systems/described/trial/pages'
+import { repeatWhileLinksAppear } from '../../../src-main/engine/systems/described/trial/rounds'
+import {
+  composeWithout,
+  linkSteps,
+  socketSteps,
+  unseenSteps,
+} from '../../../src-main/engine/systems/described/trial/project-steps'
 import { surveyOf as concluded } from '../../../src-main/engine/systems/described/trial/survey'
 import { newFolder } from '../../folder'
-import { byName, read, SURVEY, surveyOf } from '../system/compose/projects'
+import { byName, dependsOn, published, read, SHOP, SURVEY, surveyOf } from '../system/compose/projects'
 
 const unlinked = withSurvey(read().description, { services: {} })
-const linkOf = (from, to, port, more = {}) => ({ from, to, port, isHttp: false, connections: 1, bytes: 10, ...more })
+const linkOf = (from, to, port, more = {}) => ({
+  from,
+  to,
+  port,
+  isHttp: false,
+  connections: 1,
+  bytes: 10,
+  calls: {},
+  ...more,
+})
 
 function surveyWith(seen, { links = [], atStart = [], earlier = {} } = {}) {
   const nothing = { listening: [], exposed: [], isStep: false, page: null, awaitedSteps: [] }
@@ -39,6 +57,75 @@ describe('a container that starts', () => {
     for (let second = 1; second < 9; second++)
       activity.see(second * 1_000, { ...idle, lines: [`12:00:0${second} job a${second}f done`], cpuMs: 20 * second })
     expect(activity.lastMs).toBe(1_000)
+  })
+})
+
+describe('a container without a port', () => {
+  const stepsOf = (name, description = unlinked, open = {}) => {
+    const sockets = { ports: [], loopbackPorts: [], udpPorts: [], ...open }
+    const watched = { node: { id: name }, service: byName(description)[name], sockets }
+    return socketSteps(watched, { ports: [], mainPort: null }, []).map((step) => [
+      !!step.warning,
+      `${step.answer} ${step.remedy}`,
+    ])
+  }
+
+  it('is awaited as long as it has opened none that the compose file names', () => {
+    const missing = (name, ports, loopbackPorts = []) => missingPorts(byName(unlinked)[name], { ports, loopbackPorts })
+    expect([missing('web', []), missing('web', [41_000]), missing('my_api', [9229])]).toEqual([[8080], [8080], [3000]])
+    expect([missing('web', [8080]), missing('web', [], [8080]), missing('jobs', [])]).toEqual([[], [], []])
+  })
+
+  it('gets a warning if such a port has not opened, unless the description makes it a worker', () => {
+    expect(stepsOf('my_api')).toEqual([[true, expect.stringMatching(/port 3000.*within 180 s.*my_api.port: none/)]])
+    expect(stepsOf('my_api', read('services: { my_api: { port: none } }').description)[0][0]).toBe(false)
+  })
+
+  it('may be a step that is still running', () => {
+    expect(stepsOf('jobs')).toEqual([[false, expect.stringContaining('services.jobs.once: true')]])
+  })
+})
+
+describe('the pages of a project', () => {
+  it('are repeated until each upstream of a load balancer was met', async () => {
+    const met = new Set()
+    let turn = 0
+    await repeatWhileLinksAppear(
+      [async () => met.add(turn++ % 10)],
+      () => met.size,
+      () => false,
+    )
+    expect(met.size).toBe(10)
+  })
+
+  it('leave out those of services that another server calls, but never all', () => {
+    const inner = (withPage, ...links) => {
+      const ends = links.map((link) => linkOf(...link.split('->')))
+      return Object.fromEntries(innerAmong(withPage, ['nginx', 'web1', 'web2'], ends))
+    }
+    expect(inner(['nginx', 'web1', 'web2'], 'nginx->web1', 'nginx->web2')).toEqual({ web1: 'nginx', web2: 'nginx' })
+    expect(inner(['web1'], 'nginx->web1')).toEqual({})
+    expect(inner(['web1', 'web2'], 'worker->web1', 'web2->web2')).toEqual({})
+    expect(inner(['nginx', 'web1', 'web2'], 'web1->web2', 'web2->web1')).toEqual({})
+  })
+
+  it.each([
+    ['mailhog/mailhog:v1', null, true],
+    ['docker.elastic.co/elasticsearch/elasticsearch:8.15.0', null, true],
+    [null, ['celery', '--broker=redis://redis', 'flower', '--port=5555'], true],
+    ['flower-shop', ['wait-for', 'elasticsearch', '--', 'node', 'flower.js'], false],
+  ])('know whether %s with the command %j is a tool', (image, command, is) => {
+    expect(isHelper({ image, entrypoint: null, command })).toBe(is)
+  })
+
+  it('are not expected of a tool that depends on the application', () => {
+    const flower = { image: 'mher/flower', ports: published(5555), depends_on: dependsOn('web') }
+    const { description } = read('', { ...SHOP, flower })
+    expect(description.client.requests.map(({ to }) => to)).toEqual(['web'])
+  })
+
+  it('have no session id', () => {
+    expect(storablePath(new URL('http://localhost/shop;v=1/login;jsessionid=A1?token=b'))).toBe('/shop/login')
   })
 })
 
@@ -97,6 +184,15 @@ describe('a survey', () => {
     expect(writtenVersionOf(after)).not.toBe(writtenVersionOf(before))
     expect(writtenVersionOf(withSurvey(before, SURVEY))).toBe(writtenVersionOf(before))
   })
+
+  it('is not current without the version of its description, as after a failed request', () => {
+    vi.stubEnv('FAULTLINE_DATA', newFolder())
+    onTestFinished(() => void vi.unstubAllEnvs())
+    const home = newFolder()
+    saveSurvey(unlinked, home, { ...SURVEY, written: undefined })
+    expect(currentSurvey(unlinked, home)).toBeNull()
+    expect(readSurvey(unlinked, home).services).toEqual(SURVEY.services)
+  })
 })
 
 describe('the steps of a survey', () => {
@@ -106,11 +202,51 @@ describe('the steps of a survey', () => {
     db: { listening: [5432] },
     migrate: { isStep: true },
   }
-  const stepsOf = (links, atStart) => {
-    const findings = { description: unlinked, links, atStart, sent: [{ to: 'web' }], direct: [] }
-    const all = { ...findings, services: surveyWith(seen, { links, atStart }) }
-    return [...linkSteps(all), ...unseenSteps(all)].map(({ request, node, answer }) => `${request ?? node}: ${answer}`)
+  const wholeStepsOf = (links, atStart, sent = [{ to: 'web' }]) => {
+    const all = {
+      description: unlinked,
+      links,
+      atStart,
+      sent,
+      direct: [],
+      services: surveyWith(seen, { links, atStart }),
+    }
+    return [...linkSteps(all), ...unseenSteps(all)]
   }
+  const stepsOf = (...given) =>
+    wholeStepsOf(...given).map(({ request, node, answer }) => `${request ?? node}: ${answer}`)
+
+  it("don't take a health check for a request", () => {
+    const linksAfter = (...lines) => {
+      let links
+      vi.useFakeTimers()
+      const { sent } = new Seen((report) => ({ links } = report)).connected({ from: 'web', to: 'my_api', port: 3000 })
+      for (const line of lines) sent(Buffer.from(`${line} HTTP/1.1\r\n\r\n`))
+      vi.runAllTimers()
+      vi.useRealTimers()
+      return links
+    }
+    const atStart = linksAfter('GET /config')
+    expect(stepsOf(linksAfter('GET /config', 'GET /health?full'), atStart)[0]).toContain('only health checks')
+    expect(stepsOf(linksAfter('GET /config', 'GET /health', 'GET /config'), atStart)[0]).toContain('1 connection')
+  })
+
+  it('warn of depends_on without a connection only if a variable names the other service', () => {
+    const warnings = wholeStepsOf([], []).flatMap(({ request, warning }) => (request ? [[request, warning]] : []))
+    expect(Object.fromEntries(warnings)).toEqual({ 'web->my_api': false, 'my_api->db': true })
+  })
+
+  it('add no warning to the one that the project has no requests', () => {
+    const links = [linkOf('my_api', 'db', 5432)]
+    expect(stepsOf(links, links, [])).toEqual(['my_api->db: 1 connection to port 5432'])
+  })
+
+  it('show the whole key that leaves a service out', () => {
+    const { description } = read('', SHOP, '{ files: ["a, b.yaml"], without: [jobs] }')
+    expect(composeWithout(description, byName(description).my_api)).toBe(
+      'compose: { files: ["a, b.yaml"], without: [jobs, my-api] }',
+    )
+  })
 
   it('tell a pooled connection that requests use from one that only the start has used', () => {
     const atStart = [linkOf('web', 'my_api', 3000), linkOf('my_api', 'db', 5432), linkOf('jobs', 'db', 5432)]

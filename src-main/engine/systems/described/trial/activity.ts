@@ -1,4 +1,7 @@
 /** Tells a container that is still starting from one that has started, by what it does. */
+import { DEBUG_PORTS } from '@shared/system/compose/services'
+import type { Service } from '@shared/system/description'
+import type { Sockets } from '../containers/sockets'
 
 /** A program that waits for requests or polls a queue stays far below this share of a core. */
 const BUSY_SHARE = 0.15
@@ -67,4 +70,14 @@ export function patienceMs({ listens, isExpected, hasCalled, isDeclared }: Hints
   if (listens && !isExpected) return 1_500
   if (listens || hasCalled) return isDeclared ? 10_000 : 2_500
   return isExpected ? 30_000 : 15_000 // it has done nothing that others could notice
+}
+
+/**
+ * Returns the ports that the compose file publishes or exposes, as long as a container has opened none of them. The
+ * user has stated these, so silence doesn't make it a worker. A debugger listens only on request.
+ */
+export function missingPorts({ composed }: Service, sockets: Pick<Sockets, 'ports' | 'loopbackPorts'>): number[] {
+  const { expected, written } = composed!
+  const stated = written.kind === null ? expected.ports.filter((port) => !DEBUG_PORTS.includes(port)) : []
+  return [...sockets.ports, ...sockets.loopbackPorts].some((port) => stated.includes(port)) ? [] : stated
 }

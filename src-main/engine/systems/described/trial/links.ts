@@ -5,11 +5,12 @@ import { isNamedAsCheck } from '@shared/run/figures/health-checks'
 import { endsOf } from '@shared/run/figures/impact'
 import type { Service, ServiceCall } from '@shared/system/description'
 import { originOf, originText, takesVariables } from '@shared/system/sections/origins'
+import type { Use } from '../../../cluster/link-use'
 import { howToLink } from '../links/bypasses'
 import { certificateHint } from '../third-parties/findings'
 import { isSpare, standInLinks } from '../third-parties/unused-stand-ins'
 import type { RunningTrial } from './running'
-import { ASK_EVERY_MS } from './steps'
+import { ASK_EVERY_MS, type SentTo } from './steps'
 
 const say = message.services.trial
 const ofWorkers = message.workers.trial
@@ -29,9 +30,10 @@ interface WrittenLink {
 export async function checkLinks(trial: RunningTrial, callers: readonly Service[]): Promise<void> {
   const { services } = trial.options.description
   const links = linksOf(callers)
+  const isUsed = (link: string): boolean => isUsedByRequests(trial.use.of(link), trial.sent)
   const sinceMs = performance.now()
   const isAwaited = ({ service, link }: WrittenLink): boolean =>
-    !isUsedByRequests(trial, link) &&
+    !isUsed(link) &&
     performance.now() - sinceMs < (service.kind === 'worker' ? USED_BY_WORKER_WITHIN_MS : USED_WITHIN_MS)
   while (links.some(isAwaited) && !trial.isAborted()) await delay(ASK_EVERY_MS)
   await trial.cluster.relay.finish()
@@ -46,14 +48,14 @@ export async function checkLinks(trial: RunningTrial, callers: readonly Service[
       service.kind === 'worker'
         ? [ofWorkers.idleLink(service.name), ofWorkers.ifJobNeedsIt]
         : [say.unused, say.ifItShould]
-    if (isUsedByRequests(trial, link))
+    if (isUsed(link))
       trial.report({
         ...step,
         answer: say.used(calls, connections, bytes),
         ok: true,
         remedy: certificateHint(service, called, call) ?? note,
       })
-    else if (!isSpare(link, toStandIns, (other) => isUsedByRequests(trial, other)))
+    else if (!isSpare(link, toStandIns, isUsed))
       trial.report({
         ...step,
         answer: calls > 0 ? say.onlyChecks : unused,
@@ -88,8 +90,7 @@ const linksOf = (callers: readonly Service[]): WrittenLink[] =>
   callers.flatMap((service) => service.calls.map((call) => ({ service, call, link: `${service.name}->${call.to}` })))
 
 /** Health checks don't count, unless a request asks for that route itself. */
-function isUsedByRequests({ use, sent }: RunningTrial, link: string): boolean {
-  const { routes, bytes } = use.of(link)
+export function isUsedByRequests({ routes, bytes }: Pick<Use, 'routes' | 'bytes'>, sent: readonly SentTo[]): boolean {
   const isSent = (route: string): boolean => sent.some((one) => one.route === route)
   return routes.size === 0 ? bytes > 0 : [...routes].some((route) => !isNamedAsCheck(route) || isSent(route))
 }

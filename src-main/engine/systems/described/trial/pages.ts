@@ -1,13 +1,17 @@
-/** Finds a page of each published service that answers well. These are the requests of a project that has none. */
+/** Finds a page that returns 2xx at each service that users reach. These are the requests of a project that has none. */
 import { get } from 'node:http'
 import { setTimeout as delay } from 'node:timers/promises'
 import { messageOf } from '@shared/failure'
 import { message } from '@shared/languages/message'
 import type { Text } from '@shared/languages/text'
-import { projectOf } from '@shared/system/compose/project'
+import { isHelper } from '@shared/system/compose/helpers'
+import { type Container, projectOf } from '@shared/system/compose/project'
 import { sceneOf } from '@shared/system/texts/scenes'
+import type { SeenLink } from '../containers/links'
 import { userProjectOf } from '../containers/user-project'
+import type { Repeating } from './requests'
 import type { RunningTrial } from './running'
+import type { GivenStep } from './steps'
 import type { ProjectWatch, Watched } from './watch'
 
 const say = message.surveys.pages
@@ -28,71 +32,135 @@ export interface Page {
 /** `status` null = no HTTP answer. `isLate`: the port has accepted the request, and not answered in time */
 type Answer = { path: string } & ({ status: number } | { status: null; why: Text; isLate: boolean })
 
+interface Candidate {
+  one: Watched
+  isHelper: boolean
+  /** those that users can reach, as containers know them */
+  ports: number[]
+  paths: string[]
+}
+
+/** @param hostPort at which the trial reaches it */
+type Asked = { one: Watched; port: number; hostPort: number; answer: Answer }
+
 /** Asks each service that may serve users, and reports its answer. @returns the pages by service */
-export async function findPages(trial: RunningTrial, watch: ProjectWatch): Promise<Map<string, Page>> {
+export async function findPages(
+  trial: RunningTrial,
+  watch: ProjectWatch,
+  repeating: Required<Repeating>,
+): Promise<Map<string, Page>> {
+  const candidates = candidatesIn(trial, watch)
+  const helpers = candidates.filter((candidate) => candidate.isHelper)
+  const own = candidates.filter((candidate) => !candidate.isHelper)
+  const ask = async (some: Candidate[]): Promise<Asked[]> =>
+    (await Promise.all(some.map((candidate) => bestAnswerOf(trial, candidate, repeating)))).flatMap((one) => one ?? [])
+  const asked = await ask(own)
+  const leftOut = asked.some(isGood) ? helpers : []
+  if (!asked.some(isGood)) asked.push(...(await ask(helpers)))
+  const good = asked.filter(isGood)
+  await repeating.repeat(good.map((page) => () => followed(page.hostPort, page.answer.path)))
+  if (trial.isOver()) return new Map()
+
+  const servers = watch.all.filter(
+    (one) => listens(one) && !helpers.some((helper) => nameOf(helper) === one.service.name),
+  )
+  const inner = innerAmong(
+    good.map(nameOf),
+    servers.map(({ service }) => service.name),
+    trial.system.containers!.links.seen(),
+  )
+  for (const one of asked) trial.report(stepOf(trial, one, inner.get(nameOf(one)), good.length > 0))
+  for (const helper of leftOut)
+    trial.report({ step: 'request', node: helper.one.node.id, ok: true, remedy: say.ofHelper(nameOf(helper)) })
+  const outer = good.filter((page) => !inner.has(nameOf(page)))
+  return new Map(outer.map((page) => [nameOf(page), { port: page.port, path: page.answer.path }]))
+}
+
+/**
+ * Users reach a service behind a proxy or a front end through that one, even if its port is published.
+ * @returns by each service whose page is left out: a server that calls it. One page always stays
+ */
+export function innerAmong(
+  withPage: readonly string[],
+  servers: readonly string[],
+  links: readonly Pick<SeenLink, 'from' | 'to'>[],
+): Map<string, string> {
+  const calls = (from: string, to: string): boolean => links.some((link) => link.from === from && link.to === to)
+  const inner = withPage.flatMap((name): [string, string][] => {
+    const caller = servers.find((other) => calls(other, name) && !calls(name, other))
+    return caller === undefined ? [] : [[name, caller]]
+  })
+  return new Map(inner.length < withPage.length ? inner : [])
+}
+
+const nameOf = ({ one }: { one: Watched }): string => one.service.name
+const isGood = ({ answer: { status } }: Asked): boolean => status !== null && status < 300
+const listens = ({ service, sockets }: Watched): boolean =>
+  sockets ? sockets.ports.length > 0 : service.kind === 'server'
+
+function candidatesIn(trial: RunningTrial, watch: ProjectWatch): Candidate[] {
   const read = projectOf(userProjectOf(trial.options).project)
-  const containers = 'project' in read ? read.project : []
-  const asked = watch.all.filter(
+  const containers: Container[] = 'project' in read ? read.project : []
+  const servers = watch.all.filter(
     ({ node, service, isStep }) =>
       !isStep && service.kind === 'server' && service.description.nodes[0] === node.id && !service.canned,
   )
-  const found = asked.map(async (one): Promise<[string, Page][]> => {
-    const { key, expected, ports, isContainer } = one.service.composed!
-    const { ports: declared = [], healthcheck = [] } = containers.find(({ name }) => name === key) ?? {}
+  return servers.flatMap((one) => {
+    const { key, expected, ports: all, isContainer } = one.service.composed!
+    const container = containers.find(({ name }) => name === key)
+    const { ports: declared = [], healthcheck = [] } = container ?? {}
     const isEntry = (port: number): boolean =>
-      (expected.page !== null && port === Object.values(ports)[0]) ||
+      (expected.page !== null && port === Object.values(all)[0]) ||
       declared.some(({ target, published }) => target === port && published !== null)
-    const listening = Object.values(ports).filter((port) => !isContainer || one.sockets?.ports.includes(port))
-    const paths = new Set(['/', LOCAL_URL.exec(healthcheck.join(' '))?.[1] ?? '/'])
-    const page = expected.speaks === 'http' && (await pageOf(trial, watch, one, listening.filter(isEntry), [...paths]))
-    return page ? [[one.service.name, page]] : []
+    const ports = Object.values(all).filter(
+      (port) => isEntry(port) && (!isContainer || one.sockets?.ports.includes(port)),
+    )
+    const paths = [...new Set(['/', LOCAL_URL.exec(healthcheck.join(' '))?.[1] ?? '/'])]
+    if (expected.speaks !== 'http' || ports.length === 0) return []
+    return { one, isHelper: container !== undefined && isHelper(container), ports, paths }
   })
-  return new Map((await Promise.all(found)).flat())
 }
 
-/** Says nothing of a service that speaks no HTTP, such as a database. */
-async function pageOf(
-  trial: RunningTrial,
-  watch: ProjectWatch,
-  { node: { id: node }, service }: Watched,
-  ports: readonly number[],
-  paths: readonly string[],
-): Promise<Page | null> {
-  const place = sceneOf(trial.system.scenes, node).places.find(({ id }) => id === node)!
-  const names = new Map(Object.entries(service.composed!.ports).map(([name, number]) => [number, name]))
-  const stepOf = ({ path }: Answer) => ({ step: 'request', node, request: `${service.name}: GET ${path}` }) as const
-  let first: Answer | null = null
+/** Returns the first answer with 2xx, or else the first one; null = the service speaks no HTTP, as a database. */
+async function bestAnswerOf(trial: RunningTrial, candidate: Candidate, repeating: Repeating): Promise<Asked | null> {
+  const { one, ports, paths } = candidate
+  const place = sceneOf(trial.system.scenes, one.node.id).places.find(({ id }) => id === one.node.id)!
+  const names = new Map(Object.entries(one.service.composed!.ports).map(([name, number]) => [number, name]))
+  let first: Asked | null = null
   for (const port of ports)
     for (const path of paths) {
-      const answer = await lastAnswer(place.ports[names.get(port)!]!.own, path, watch)
+      const hostPort = place.ports[names.get(port)!]!.own
+      const answer = await lastAnswer(hostPort, path, repeating)
       if (answer.status === null && !answer.isLate) break
-      first ??= answer
-      if (answer.status === null || answer.status >= 300) continue
-      trial.report({ ...stepOf(answer), answer: `${answer.status}`, ok: true })
-      return { port, path: answer.path }
+      const asked = { one, port, hostPort, answer }
+      if (isGood(asked)) return asked
+      first ??= asked
     }
-  if (first === null || trial.isOver()) return null
-  const remedy = (first.status ?? 500) >= 500 ? say.fails(node, trial.outputOf(node)) : say.noPage(service.name)
-  trial.report({
-    ...stepOf(first),
-    answer: first.status === null ? first.why : `${first.status}`,
-    warning: true,
-    remedy,
-  })
-  return null
+  return first
+}
+
+/** @param hasPages false = another step warns that the project has no requests */
+function stepOf(trial: RunningTrial, asked: Asked, caller: string | undefined, hasPages: boolean): GivenStep {
+  const { answer } = asked
+  const [node, name] = [asked.one.node.id, nameOf(asked)]
+  const said = answer.status === null ? answer.why : `${answer.status}`
+  const step = { step: 'request', node, request: `GET ${answer.path}`, answer: said } as const
+  if (isGood(asked)) return { ...step, ok: true, remedy: caller === undefined ? null : say.behind(name, caller) }
+  if ((answer.status ?? 500) >= 500) return { ...step, warning: true, remedy: say.fails(node, trial.outputOf(node)) }
+  return { ...step, ok: !hasPages, warning: hasPages, remedy: say.noPage(name) }
 }
 
 /** Repeats a request while the service fails, and the project may still be starting. */
-async function lastAnswer(port: number, path: string, watch: ProjectWatch): Promise<Answer> {
+async function lastAnswer(port: number, path: string, repeating: Repeating): Promise<Answer> {
   for (const sinceMs = performance.now(); ; await delay(ASK_EVERY_MS)) {
     const answer = await followed(port, path)
     const isFailing =
       answer.status === null ? answer.isLate && performance.now() - sinceMs < SILENT_FOR_MS : answer.status >= 500
-    if (!isFailing || !watch.mayRecover(sinceMs)) return answer
+    if (!isFailing || !repeating.mayRecover(sinceMs)) return answer
   }
 }
 
-/** Follows redirects to the same host. It drops their queries, which may have a token that a survey must not store. */
+/** Follows redirects to the same host. */
 async function followed(port: number, path: string, redirects = REDIRECTS_MAX): Promise<Answer> {
   const url = new URL(`http://127.0.0.1:${port}${path}`)
   const signal = AbortSignal.timeout(ANSWER_WITHIN_MS)
@@ -109,5 +177,8 @@ async function followed(port: number, path: string, redirects = REDIRECTS_MAX): 
   const next = isRedirect && location && URL.canParse(location, url.href) ? new URL(location, url) : null
   // A server behind a published port often names its own port, or none.
   const isHere = next?.protocol === 'http:' && ['127.0.0.1', 'localhost'].includes(next.hostname)
-  return isHere && redirects > 0 ? followed(port, next.pathname, redirects - 1) : answer
+  return isHere && redirects > 0 ? followed(port, storablePath(next), redirects - 1) : answer
 }
+
+/** A survey must store no token. One may be in the query, or in a parameter of the path, such as `;jsessionid=`. */
+export const storablePath = ({ pathname }: URL): string => pathname.replace(/;[^/]*/g, '')

@@ -1,4 +1,5 @@
 /** The steps in which the trial of a compose project says what it has found, and what it has not seen. */
+import { stringify } from 'yaml'
 import { message } from '@shared/languages/message'
 import { endsOf } from '@shared/run/figures/impact'
 import type { Survey } from '@shared/system/compose/survey'
@@ -11,10 +12,14 @@ import {
 } from '@shared/system/description'
 import type { SeenLink } from '../containers/bridge/messages'
 import type { DirectTraffic } from '../containers/sockets'
+import { missingPorts } from './activity'
+import { isUsedByRequests } from './links'
 import type { GivenStep, SentTo } from './steps'
 import type { ProjectWatch, Watched } from './watch'
 
 const say = message.surveys
+
+const ON_ONE_LINE = { collectionStyle: 'flow', flowCollectionPadding: false, lineWidth: 0 } as const
 
 /** Returns what each container listens on when the project has started. */
 export const portSteps = (watch: ProjectWatch, services: Survey['services']): GivenStep[] =>
@@ -33,11 +38,11 @@ export const restartSteps = ({ all, upMs }: ProjectWatch): GivenStep[] =>
     ]
   })
 
-function socketSteps({ node, service, sockets }: Watched, found: ServiceSurvey, exposed: number[]): GivenStep[] {
+export function socketSteps({ node, service, sockets }: Watched, found: ServiceSurvey, exposed: number[]): GivenStep[] {
   if (sockets === null) return []
   const { name, composed } = service
   const step = { step: 'ports', node: node.id } as const
-  const [declared] = composed!.expected.ports
+  const missing = missingPorts(service, sockets)
   const unreachable = sockets.loopbackPorts.filter((port) =>
     [...composed!.expected.ports, ...(found.mainPort === null ? exposed : [])].includes(port),
   )
@@ -45,13 +50,14 @@ function socketSteps({ node, service, sockets }: Watched, found: ServiceSurvey, 
   if (unreachable.length > 0)
     steps.push({ ...step, answer: say.ports.loopback(unreachable), warning: true, remedy: say.ports.listenOnAll(name) })
   if (found.mainPort !== null) steps.push({ ...step, answer: say.ports.listens(found.ports), ok: true })
-  else if (unreachable.length === 0)
-    steps.push({
-      ...step,
-      answer: say.ports.worker,
-      ok: true,
-      remedy: declared ? say.ports.ifSlow(name, declared) : null,
-    })
+  if (missing.length > 0) {
+    const answer = say.ports.notOpened(missing, service.description.readyWithinMs)
+    const remedy = found.mainPort === null ? say.ports.slowOrWorker(name) : say.ports.slowOrOther(name, found.mainPort)
+    steps.push({ ...step, answer, warning: true, remedy })
+  } else if (found.mainPort === null && unreachable.length === 0) {
+    const remedy = composed!.written.kind === null ? say.ports.ifOnce(name) : null
+    steps.push({ ...step, answer: say.ports.worker, ok: true, remedy })
+  }
   if (sockets.udpPorts.length > 0)
     steps.push({ ...step, answer: say.ports.udp(sockets.udpPorts), warning: true, remedy: say.ports.udpIsLost(name) })
   return steps
@@ -82,27 +88,33 @@ export function linkSteps(findings: Findings): GivenStep[] {
   ]
 }
 
-function linkStep({ services, links, atStart }: Findings, from: string, to: string): GivenStep {
+function linkStep({ services, links, atStart, sent }: Findings, from: string, to: string): GivenStep {
   const [now, before] = [useOf(links, from, to), useOf(atStart, from, to)]
   const step = { step: 'link', request: `${from}->${to}` } as const
   if (now.connections === 0) return { ...step, answer: say.links.seenEarlier, ok: true }
+  const routes = new Set([...now.calls.keys()].filter((route) => now.calls.get(route) !== before.calls.get(route)))
   // A step has ended before the requests, and a worker may wait for jobs on a connection on which it sends nothing.
-  const isUsed = services[from]!.mainPort === null || now.connections > before.connections || now.bytes > before.bytes
-  return isUsed
-    ? { ...step, answer: say.links.used(now.connections, now.ports), ok: true }
-    : { ...step, answer: say.links.onlyAtStart, warning: true, unused: true, remedy: say.links.addRequest }
+  const isExcused = services[from]!.mainPort === null || sent.length === 0
+  if (isExcused || isUsedByRequests({ routes, bytes: now.bytes - before.bytes }, sent))
+    return { ...step, answer: say.links.used(now.connections, now.ports), ok: true }
+  const answer = routes.size > 0 ? message.services.trial.onlyChecks : say.links.onlyAtStart
+  return { ...step, answer, warning: true, unused: true, remedy: say.links.addRequest }
 }
 
-type Use = Pick<SeenLink, 'connections' | 'bytes'> & { ports: number[] }
+type Use = Pick<SeenLink, 'connections' | 'bytes'> & { ports: number[]; calls: Map<string, number> }
 
 function useOf(links: readonly SeenLink[], from: string, to: string): Use {
   const own = links.filter((link) => link.from === from && link.to === to)
   const sum = (key: 'connections' | 'bytes'): number => own.reduce((all, link) => all + link[key], 0)
-  return { connections: sum('connections'), bytes: sum('bytes'), ports: own.map(({ port }) => port) }
+  const calls = new Map<string, number>()
+  for (const [route, count] of own.flatMap((link) => Object.entries(link.calls)))
+    calls.set(route, (calls.get(route) ?? 0) + count)
+  return { connections: sum('connections'), bytes: sum('bytes'), ports: own.map(({ port }) => port), calls }
 }
 
-/** Warns of the links that `depends_on` suggests in vain, and of the services that have none. */
+/** Names the links that `depends_on` suggests in vain, and the services that have none. */
 export function unseenSteps({ description, services, sent, direct }: Findings): GivenStep[] {
+  if (sent.length === 0) return [] // another step has named that cause
   const links = servicesAndSteps(description).flatMap(({ name, calls }) =>
     [...services[name]!.calls, ...calls.map(({ to }) => to)].map((to) => `${name}->${to}`),
   )
@@ -112,32 +124,47 @@ export function unseenSteps({ description, services, sent, direct }: Findings): 
     composed!.isContainer ? services[name]!.mainPort === null : kind === 'worker'
   const unconnected = lasting
     .filter(isContainer)
-    .flatMap(({ name: from, after }) =>
+    .flatMap(({ name: from, after, composed }) =>
       lasting
         .filter((to) => after.includes(to.name) && !isWorker(to) && !links.includes(`${from}->${to.name}`))
-        .map(({ name: to }) => ({ from, to })),
+        .map(({ name: to }) => ({ from, to, isNamed: composed!.named.includes(to) })),
     )
   const isAlone = (service: Service): boolean =>
-    ![...sent, ...unconnected].some(({ to }) => to === service.name) &&
+    ![...sent, ...unconnected.filter(({ isNamed }) => isNamed)].some(({ to }) => to === service.name) &&
     !links.some((link) => endsOf(link)[isWorker(service) ? 0 : 1] === service.name)
   return [
-    ...unconnected.map(({ from, to }) => unconnectedStep(from, to)),
-    ...lasting.filter(isAlone).map((service) => aloneStep(service, isWorker(service))),
+    ...unconnected.map(unconnectedStep),
+    ...lasting.filter(isAlone).map((service) => aloneStep(description, service, isWorker(service))),
   ]
 }
 
-const unconnectedStep = (from: string, to: string): GivenStep => ({
+/** `depends_on` often only orders the start. A variable that names the other service suggests a call. */
+const unconnectedStep = ({ from, to, isNamed }: { from: string; to: string; isNamed: boolean }): GivenStep => ({
   step: 'link',
   request: `${from}->${to}`,
   answer: say.links.notConnected(from, to),
-  warning: true,
+  ok: !isNamed,
+  warning: isNamed,
   remedy: say.links.ifItCalls(from, to),
 })
 
-const aloneStep = ({ name, description, composed }: Service, isWorker: boolean): GivenStep => ({
-  step: 'link',
-  node: description.nodes[0]!,
-  answer: isWorker ? say.links.idle(name) : say.links.uncalled(name),
-  warning: true,
-  remedy: composed!.isContainer ? say.links.requestOrWithout(name, composed!.key!) : null,
-})
+function aloneStep(whole: Description, service: Service, isWorker: boolean): GivenStep {
+  const { name, description } = service
+  return {
+    step: 'link',
+    node: description.nodes[0]!,
+    answer: isWorker ? say.links.idle(name) : say.links.uncalled(name),
+    warning: true,
+    remedy: isContainer(service) ? say.links.requestOrWithout(name, composeWithout(whole, service)) : null,
+  }
+}
+
+/** Returns the whole key `compose` of a description that also leaves out this container. */
+export function composeWithout({ compose }: Description, { composed }: Service): string {
+  const { files, profiles, without, empty } = compose!
+  const lists = Object.entries({ files, profiles, without: [...without, composed!.key], empty })
+  const parts = lists
+    .filter(([, list]) => list.length > 0)
+    .map(([key, list]) => `${key}: ${stringify(list, ON_ONE_LINE).trim()}`)
+  return `compose: { ${parts.join(', ')} }`
+}

@@ -13,6 +13,8 @@ import { readSurvey, writtenVersionOf, saveSurvey } from '../loading/surveys'
 import { checkLinks } from './links'
 import { findPages, type Page } from './pages'
 import { linkSteps, portSteps, restartSteps, unseenSteps } from './project-steps'
+import type { Repeating } from './requests'
+import { repeatWhileLinksAppear } from './rounds'
 import { type RunningTrial, withServices } from './running'
 import { ASK_EVERY_MS, openPortSteps, stepOf, type TrialOptions } from './steps'
 import { type Observed, surveyOf } from './survey'
@@ -72,14 +74,23 @@ async function survey(trial: RunningTrial, watch: ProjectWatch, earlier: Survey[
   const seen = (): SeenLink[] => trial.system.containers!.links.seen()
   const serviceSurveys = (pages: ReadonlyMap<string, Page>, atStart: readonly SeenLink[]): Survey['services'] =>
     surveyOf(observedBy(trial, watch, pages), { links: seen(), atStart }, earlier)
+  const repeating: Required<Repeating> = {
+    mayRecover: (sinceMs) => watch.mayRecover(sinceMs),
+    repeat: (sends) =>
+      repeatWhileLinksAppear(
+        sends,
+        () => seen().length,
+        () => trial.isAborted(),
+      ),
+  }
 
   if (watch.all.every(({ isStep }) => isStep)) return trial.report({ step: 'ready', remedy: say.start.allEnded })
   await trial.beginUse()
   const atStart = seen()
   for (const step of portSteps(watch, serviceSurveys(new Map(), atStart))) trial.report(step)
-  const pages = hasOwnRequests ? new Map<string, Page>() : await findPages(trial, watch)
+  const pages = hasOwnRequests ? new Map<string, Page>() : await findPages(trial, watch, repeating)
   if (trial.isOver()) return
-  if (hasOwnRequests || sendRequests) await trial.sendRequests((sinceMs) => watch.mayRecover(sinceMs))
+  if (hasOwnRequests || sendRequests) await trial.sendRequests(repeating)
   else if (pages.size === 0)
     trial.report({ step: 'request', answer: say.pages.noRequests, warning: true, remedy: say.pages.record })
   trial.sent.push(...Array.from(pages, ([to, { path }]) => ({ to, route: `GET ${path}` })))
@@ -88,9 +99,10 @@ async function survey(trial: RunningTrial, watch: ProjectWatch, earlier: Survey[
   if (trial.isAborted()) return
 
   const services = serviceSurveys(pages, atStart)
-  // A request that fails leaves a survey, since a run can use the others. Without a service, links may be missing.
+  const written = trial.hasFailed ? undefined : writtenVersionOf(description)
+  // A service that has exited would be stored as one without ports.
   if (watch.all.every(({ node, isStep }) => isStep || node.state !== 'down'))
-    saveSurvey(description, home, { version, written: writtenVersionOf(description), services })
+    saveSurvey(description, home, { version, written, services })
   const findings = {
     description,
     services,

@@ -13,6 +13,7 @@ import {
   successOf,
 } from '@shared/system/named/request'
 import { NamedSender, type SentRequest } from '../../../../workload/named/sender'
+import type { Send } from './rounds'
 import { ASK_EVERY_MS, type TrialSteps } from './steps'
 
 const say = message.services.trial
@@ -21,15 +22,21 @@ const ANSWER_WITHIN_MS = 5_000
 /** A service that has just become ready may still be connecting to its dependencies. */
 const REPEATED_FOR_MS = 1_500
 
-/** @param sinceMs of `performance.now()` */
-export type MayRecover = (sinceMs: number) => boolean
+/** Says when requests are sent more than once. */
+export interface Repeating {
+  /** Whether a request that fails since this time of `performance.now()` is sent again. */
+  mayRecover(sinceMs: number): boolean
+  /** Gets the requests that have worked, and that can be repeated without harm. */
+  repeat?(sends: readonly Send[]): Promise<void>
+}
+
+const BRIEFLY: Repeating = { mayRecover: (sinceMs) => performance.now() - sinceMs <= REPEATED_FOR_MS }
 
 /**
  * Sends each request to each replica, in an order in which it has the values that it needs. Those with the
  * weight 0 are not sent.
  *
  * @param nodes the port on which clients reach each node
- * @param mayRecover says whether a request that fails since a time is repeated
  * @returns whether all answers were good
  */
 export async function checkNamedRequests(
@@ -37,7 +44,7 @@ export async function checkNamedRequests(
   workload: NamedWorkload,
   nodes: readonly { id: string; port: number }[],
   afterEach?: () => Promise<void>,
-  mayRecover: MayRecover = (sinceMs) => performance.now() - sinceMs <= REPEATED_FOR_MS,
+  repeating = BRIEFLY,
 ): Promise<boolean> {
   let broken: Message | null = null
   const sender = new NamedSender(workload, nodes, (what) => (broken = what), steps.lab.hide)
@@ -65,7 +72,7 @@ export async function checkNamedRequests(
       for (const node of request.forget.length > 0 ? replicas.slice(0, 1) : replicas) {
         if (steps.isAborted()) return false
         if (!isGood || !nodes.some(({ id }) => id === node)) continue
-        const sent = await send(sender, request, node, mayRecover)
+        const sent = await send(sender, request, node, repeating)
         isGood = sent.outcome === 'ok'
         const remedy = isGood ? null : (broken ?? remedyFor(sent, node, steps.outputOf(node)))
         steps.report({
@@ -80,6 +87,8 @@ export async function checkNamedRequests(
       }
       if (isGood) good.push(request)
     }
+    const repeatable = good.filter(({ isIdempotent, forget }) => isIdempotent && forget.length === 0)
+    await repeating.repeat?.(repeatable.map((request) => () => sender.send(request.name, ANSWER_WITHIN_MS)))
   } finally {
     sender.close()
   }
@@ -91,7 +100,7 @@ async function send(
   sender: NamedSender,
   { name, isIdempotent }: NamedRequest,
   node: string,
-  mayRecover: MayRecover,
+  repeating: Repeating,
 ): Promise<SentRequest> {
   for (const sinceMs = performance.now(); ; await delay(ASK_EVERY_MS)) {
     let sent = await sender.send(name, ANSWER_WITHIN_MS, node)
@@ -99,7 +108,7 @@ async function send(
     for (let keepers = 0; sent.name !== name && sent.outcome === 'ok' && keepers < KEYS_MAX; keepers++)
       sent = await sender.send(name, ANSWER_WITHIN_MS, node)
     const mayPass = sent.outcome !== 'ok' && (sent.status ?? 500) >= 500
-    if (!mayPass || !isIdempotent || !mayRecover(sinceMs)) return sent
+    if (!mayPass || !isIdempotent || !repeating.mayRecover(sinceMs)) return sent
   }
 }
 

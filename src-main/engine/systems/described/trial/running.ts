@@ -27,15 +27,24 @@ import { askedText } from '../nodes/ask'
 import { commandsOf, findPrograms } from '../nodes/commands'
 import { type Described, describedSystem } from '../system'
 import { unansweredCalls } from '../third-parties/findings'
-import { checkNamedRequests, type MayRecover } from './requests'
-import { inLab, LOG_LINES, type SentTo, startStep, stepOf, stopStep, type TrialOptions, type TrialSteps } from './steps'
+import { composeWithout } from './project-steps'
+import { checkNamedRequests, type Repeating } from './requests'
+import {
+  inLab,
+  LOG_LINES,
+  REPORTED_WITHIN_MS,
+  type SentTo,
+  startStep,
+  stepOf,
+  stopStep,
+  type TrialOptions,
+  type TrialSteps,
+} from './steps'
 import { usualPortRemedies } from './usual-ports'
 
 const say = message.services.trial
 const ofWorkers = message.workers.trial
 
-/** Links report several times a second. */
-const REPORTED_WITHIN_MS = 300
 const BYPASSES_EVERY_MS = 500
 const GROUP = 'client'
 
@@ -153,8 +162,8 @@ export class RunningTrial {
   }
 
   /** Sends the requests of the description, or lets the user send theirs. */
-  async sendRequests(mayRecover?: MayRecover): Promise<void> {
-    this.sent = await this.send(mayRecover)
+  async sendRequests(repeating?: Repeating): Promise<void> {
+    this.sent = await this.send(repeating)
   }
 
   /** Fails the trial for a node that has exited by itself. */
@@ -233,7 +242,7 @@ export class RunningTrial {
   private withCauses(node: string, remedy: Message): Message {
     const { service } = sceneOf(this.system.scenes, node)
     if (isContainer(service)) {
-      const without = message.surveys.start.without(service!.name, service!.composed!.key!)
+      const without = message.surveys.start.without(service!.name, composeWithout(this.options.description, service!))
       return message.grammar.lines([remedy, this.cluster.runnerOf(node).startRemedy ?? [], without].flat())
     }
     const output = isApplication(service) ? logEnd(this.lab.logFile(node)) : ''
@@ -241,7 +250,7 @@ export class RunningTrial {
     return causes.length === 0 ? remedy : message.grammar.sentences([...causes, remedy])
   }
 
-  private async send(mayRecover?: MayRecover): Promise<SentTo[]> {
+  private async send(repeating?: Repeating): Promise<SentTo[]> {
     const { cluster, options, plan } = this
     if (options.sendRequests) {
       const portOf = (service: string): number =>
@@ -254,7 +263,7 @@ export class RunningTrial {
       this.system.clients.described as NamedWorkload,
       entries,
       () => this.lookForBypasses(),
-      mayRecover,
+      repeating,
     )
     return sendable(namedRequestsOf(options.description)).map(({ to, http }) => ({
       to,

@@ -16,6 +16,8 @@ import type { NodeProcesses } from '../nodes/node-processes'
 
 export const ANSWER_WITHIN_MS = 2_000
 export const ASK_EVERY_MS = 100
+/** Links report several times a second. */
+export const REPORTED_WITHIN_MS = 300
 export const VALUES = { key: 'faultline', value: 'tried1' }
 export const LOG_LINES = 8
 const LOGS_EVERY_MS = 500

@@ -15,6 +15,7 @@ export interface Observed {
   /** of its image */
   exposed: readonly number[]
   isStep: boolean
+  /** only one that is part of the load */
   page: Page | null
   /** the steps that had ended before a start that worked, after one that had not */
   awaitedSteps: readonly string[]

@@ -15,7 +15,7 @@ import { endingOf } from '../../../processes/processes'
 import type { Containers } from '../containers/containers'
 import type { RunningContainer } from '../containers/running-container'
 import { type DirectTraffic, directTrafficOf, keyOf, type Sockets } from '../containers/sockets'
-import { Activity, patienceMs } from './activity'
+import { Activity, missingPorts, patienceMs } from './activity'
 import type { RunningTrial } from './running'
 
 const say = message.surveys
@@ -126,7 +126,7 @@ export class ProjectWatch {
       isLast = this.ending.signal.aborted
       await this.look()
       if (this.trial.isOver()) return
-      this.trial.cluster.startDue((id) => this.hasStarted(this.of(id)))
+      this.trial.cluster.startDue((id) => this.hasSettled(this.of(id)))
       this.judgeExits(isLast)
       for (const one of this.all.filter(({ node }) => node.state !== 'down')) this.judgeStart(one)
     }
@@ -168,8 +168,13 @@ export class ProjectWatch {
     return one.exits.length > 0 || (event.kind === 'node-ready' && isContainer(one.service))
   }
 
-  /** Whether those that wait for a node can start. */
   private hasStarted(one: Watched): boolean {
+    const lacksPort = one.sockets !== null && missingPorts(one.service, one.sockets).length > 0
+    return this.hasSettled(one) && (!lacksPort || isLate(one))
+  }
+
+  /** Whether those that wait for a node can start. If its port is still missing, it may be waiting for one of them. */
+  private hasSettled(one: Watched): boolean {
     const { node, service, sockets, activity } = one
     if (one.isStep || !isContainer(service)) return one.isStep || node.state === 'running'
     if (node.state === 'down' || sockets === null) return false
@@ -207,7 +212,7 @@ export class ProjectWatch {
   private judgeExits(isLast: boolean): void {
     const { cluster, runningSteps } = this.trial
     const down = this.down()
-    const isOthersTurn = this.unstarted().length > 0 || runningSteps.size > 0
+    const isOthersTurn = this.unstarted().some((one) => !this.hasSettled(one)) || runningSteps.size > 0
     const hasTime = (one: Watched): boolean => !isLast && !isLate(one)
     if (isOthersTurn && down.every(hasTime)) return
     const early = down.filter((one) => hasTime(one) && this.upMs === Infinity && one.lastStartMs < this.newsFor(one))
@@ -220,7 +225,9 @@ export class ProjectWatch {
     const steps = down.filter(mayBeStep)
     for (const one of steps) this.endAsStep(one)
     if (steps.length > 0 && !isLast) return
-    for (const one of this.down()) this.showExit(one)
+    const mayAwaitPort = (one: Watched): boolean =>
+      hasTime(one) && this.unstarted().some(({ service }) => !service.after.includes(one.service.name))
+    for (const one of this.down()) if (!mayAwaitPort(one)) this.showExit(one)
   }
 
   /** Returns when another node has last opened a port, or a step has ended. */

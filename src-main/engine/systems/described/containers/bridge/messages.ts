@@ -66,6 +66,8 @@ export interface SeenLink {
   connections: number
   /** those that the caller has sent past the taps */
   bytes: number
+  /** the HTTP calls among these, by route, such as `GET /items`. Further routes than the first hundred count as `*` */
+  calls: Record<string, number>
 }
 
 export type BridgeReport =

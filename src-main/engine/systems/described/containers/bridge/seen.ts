@@ -6,8 +6,15 @@ const REPORT_AFTER_MS = 50
 /** The request line may be longer than the first piece of data. */
 const HTTP1 = /^[A-Z]{3,16} (?:\/|\*|https?:)\S*(?: HTTP\/1\.|$)/
 const LOOKED_AT_BYTES = 1_024
+const ROUTES_MAX = 100
 
 export const beginsHttp1 = (first: Buffer): boolean => HTTP1.test(first.toString('latin1', 0, LOOKED_AT_BYTES))
+
+function countCall(calls: SeenLink['calls'], first: Buffer): void {
+  const [asked] = /^\S+ [^\s?]*/.exec(first.toString('latin1', 0, LOOKED_AT_BYTES))!
+  const route = asked in calls || Object.keys(calls).length < ROUTES_MAX ? asked : '*'
+  calls[route] = (calls[route] ?? 0) + 1
+}
 
 export class Seen {
   private readonly links = new Map<string, SeenLink>()
@@ -18,19 +25,23 @@ export class Seen {
   constructor(private readonly report: (report: BridgeReport) => void) {}
 
   /** @returns functions that say that the connection has begun with an HTTP/1 request, and that bytes have passed no tap */
-  connected(way: Omit<SeenLink, 'isHttp' | 'connections' | 'bytes'>): {
+  connected(way: Omit<SeenLink, 'isHttp' | 'connections' | 'bytes' | 'calls'>): {
     speaksHttp(): void
-    sent(bytes: number): void
+    sent(chunk: Buffer): void
   } {
     const name = `${way.from} ${way.to} ${way.port}`
-    const link = this.links.get(name) ?? { ...way, isHttp: false, connections: 0, bytes: 0 }
+    const link = this.links.get(name) ?? { ...way, isHttp: false, connections: 0, bytes: 0, calls: {} }
     this.links.set(name, link)
     const change = (values: Partial<SeenLink>): void => {
       this.changed.add(Object.assign(link, values))
       this.reportSoon()
     }
     change({ connections: link.connections + 1 })
-    return { speaksHttp: () => change({ isHttp: true }), sent: (bytes) => change({ bytes: link.bytes + bytes }) }
+    const sent = (chunk: Buffer): void => {
+      if (beginsHttp1(chunk)) countCall(link.calls, chunk)
+      change({ bytes: link.bytes + chunk.length })
+    }
+    return { speaksHttp: () => change({ isHttp: true }), sent }
   }
 
   accepted(link: string, reason: ClosingReason): void {

@@ -51,7 +51,7 @@ export class ServicePort {
     const { speaksHttp, sent } = seen.connected(way)
     void isHttp.then((is) => is && speaksHttp())
     this.hasUnlinkedCaller ||= !link
-    if (!link) return this.passUnchanged(channel.on('data', (chunk) => sent(chunk.length)))
+    if (!link) return this.passUnchanged(channel.on('data', sent))
 
     const name = `${way.from}->${way.to}`
     const isDropped = this.stateFor(link.from) === 'dropping'
