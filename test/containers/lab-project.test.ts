@@ -19,6 +19,8 @@ import { z } from 'zod'
 import { findEngine } from '../../src-main/containers/engine'
 import { framesOf } from '../../src-main/containers/streams'
 import { COPIED_BYTES_MAX } from '../../src-main/engine/systems/described/containers/copies'
+import { Container } from '../../src-main/engine/systems/described/containers/container'
+import { runHooks } from '../../src-main/engine/systems/described/containers/hooks'
 import { forgetImages, provideImages } from '../../src-main/engine/systems/described/containers/images'
 import { LabProject } from '../../src-main/engine/systems/described/containers/lab-project'
 import { descriptionFor } from '../../src-main/engine/systems/described/loading/located'
@@ -165,8 +167,13 @@ secrets: { filed: { file: ./secret.txt }, token: { environment: TOKEN } }
   expect(project.networksOf('broker')).toMatchObject([{ aliases: ['broker', `${written.name}-broker-1`, 'queue'] }])
   expect(project.specOf('hooked')).toMatchObject({ restart: 'on-failure:2', stopSignal: 'SIGINT', stopGraceMs: 3000 })
   await engine.call('POST', `/containers/${project.containerOf('hooked')}/start`)
-  await project.runHooks('hooked', 'post_start')
-  await expect(project.runHooks('hooked', 'pre_stop')).rejects.toThrow(
+  const container = new Container(
+    { engine, signal: new AbortController().signal } as never,
+    project.containerOf('hooked'),
+  )
+  const { hooks } = project.specOf('hooked')
+  await runHooks(container, 'hooked', 'post_start', hooks.post_start)
+  await expect(runHooks(container, 'hooked', 'pre_stop', hooks.pre_stop)).rejects.toThrow(
     'A pre_stop hook of hooked failed with exit code 7.',
   )
 })

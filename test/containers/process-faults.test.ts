@@ -170,6 +170,67 @@ timeline:
   })
 })
 
+describe('with hooks', () => {
+  const runOf = (name: string, services: Record<string, object>, timeline: string[]) => {
+    const web = { environment: { PORT: 8080 } }
+    const description = {
+      services: { web: { port: 8080, speaks: 'http' } },
+      requests: { home: { to: 'web', http: 'GET /' } },
+    }
+    const plan = `faultline: 1
+title: t
+cluster: { system: ${describeProject(name, { web, ...services }, description)} }
+load: { rate: 10/s }
+phases: { warmup: 1s, baseline: 1s, faults: 5s, recovery: 1s, hold: 1s }
+timeline: [${timeline.join()}]
+`
+    return sandbox.run('run', sandbox.file(`${name}.plan.yaml`, plan), '--trust', '--json')
+  }
+
+  it('pre_stop is part of a planned stop, but not of its grace period; a child without memory is no kill', async () => {
+    const stops = { environment: { STOPS_ON: 'SIGTERM' }, stop_grace_period: '2s' }
+    const { stdout, stderr } = await runOf(
+      'hooks',
+      {
+        slow: { ...stops, pre_stop: [{ command: ['sleep', '2.5'] }] },
+        quits: { ...stops, pre_stop: [{ command: ['sh', '-c', 'kill 1; sleep 60'] }] },
+        parent: {
+          command: ['sh', '-c', 'test -f /tmp/lives || exec node /heartbeat.mjs; GROWS=1 node /heartbeat.mjs; exit 4'],
+          mem_limit: '100m',
+          memswap_limit: '100m',
+        },
+      },
+      [
+        '{ at: 0s, for: 4s, fault: restart, target: slow, down: 100ms }',
+        '{ at: 0s, for: 4s, fault: restart, target: quits, down: 100ms }',
+        '{ at: 0s, for: 500ms, fault: crash, target: parent }',
+      ],
+    )
+    expect(stdout, stderr).toContain('"COMPLETED"')
+    const report = JSON.parse(stdout) as Report
+    const exits = report.service_facts!.flatMap(({ facts }) => facts).filter((fact) => fact.kind === 'exited')
+    expect(report.forced_stops).toBeUndefined()
+    for (const name of ['slow', 'quits'])
+      expect(exits.find(({ node }) => node === name)).toMatchObject({ code: 0, by_lab: true })
+    expect(exits.filter(({ node }) => node === 'parent')).toContainEqual(
+      expect.objectContaining({ code: 4, by_lab: false }),
+    )
+    expect(stdout).not.toContain('out_of_memory')
+  })
+
+  it('a start that the engine refuses breaks the run, and is no exit of the service', async () => {
+    const removesItsUser = {
+      user: 'node',
+      post_start: [{ command: ['sed', '-i', '/^node:/d', '/etc/passwd'], user: 'root' }],
+    }
+    const { stdout, stderr } = await runOf('refused', { once: removesItsUser }, [
+      '{ at: 0s, for: 1s, fault: crash, target: once }',
+    ])
+    expect(stdout + stderr).toMatch(/failed to carry out \\?"start\\?" for once/)
+    expect(stdout).not.toMatch(/"COMPLETED"|"code": ?125/)
+  })
+})
+
 it('up serves a local process beside a container, takes signals in any state, and leaves nothing', async () => {
   const before = await namesWith(engine)
   sandbox.file(

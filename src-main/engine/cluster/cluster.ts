@@ -70,6 +70,7 @@ export class Cluster implements ClusterContext {
   )
   readonly gracePeriods = new GracePeriods()
   readonly restarts = new Restarts((id) => this.startNode(id))
+  isUp = false
   private readonly runners = new Map<string, Runner>()
   private planned: Mesh | null = null
   private startup: Startup | null = null
@@ -276,7 +277,8 @@ export class Cluster implements ClusterContext {
   private exited(node: NodeProcess, { exit }: Running, end: Omit<NodeExit, 'kind' | 'expected'>): void {
     const { id } = node
     const staysDown = this.stopping || this.expectedExits.delete(id) || areFatal(node.failpoints) || this.hasLeft(id)
-    const expected = staysDown && (exit?.wasSignalled ?? true)
+    // A runner kills a container whose hook has failed. During the first start, that is reported as a failed start.
+    const expected = exit ? exit.wasSignalled && (staysDown || this.isUp) : staysDown
     const restartMs = staysDown ? null : (this.runnerOf(id).restartsAfterMs?.() ?? null)
     if (restartMs !== null) this.restarts.plan(id, restartMs)
     Object.assign(node, { child: null, pid: null, state: 'down' })
@@ -355,13 +357,16 @@ export class Cluster implements ClusterContext {
     this.restarts.cancel(id)
     if (!child) return null
     this.expectedExits.add(id)
-    const isPaused = node.state === 'paused'
     const runner = this.runnerOf(id)
+    if (runner.beforeShutDown && node.state !== 'paused') await this.gracePeriods.after(runner.beforeShutDown(child))
+    const isPaused = node.state === 'paused'
     if (!isPaused) runner.shutDown(child)
     const { endsWithinMs: commandMs, stopSignal } = runner
     const kill = commandMs !== null ? null : isPaused ? SUSPENDED : await grace((ms) => exited(child, ms))
-    if (await ended(child, commandMs ?? 0, runner.killedWithinMs))
-      return kill && { ...kill, ...(stopSignal && { stopSignal }) }
+    if (await ended(child, commandMs ?? 0, runner.killedWithinMs)) {
+      const hadExited = child.exit && child.signalCode !== 'SIGKILL' // in time, but its engine reported that later
+      return kill && !hadExited ? { ...kill, ...(stopSignal && { stopSignal }) } : null
+    }
     this.expectedExits.delete(id)
     throw new FaultlineError('instrument', say.notStopped(id, commandMs ?? kill!.afterMs))
   }
@@ -384,8 +389,9 @@ export class Cluster implements ClusterContext {
   }
 
   /** Starts the remaining nodes, and resolves when the load can start. @throws FaultlineError `missing` if it can't */
-  ready(isAborted: () => boolean): Promise<void> {
-    return this.startup!.finish(isAborted)
+  async ready(isAborted: () => boolean): Promise<void> {
+    await this.startup!.finish(isAborted)
+    this.isUp = true
   }
 
   /** In place of `ready`, for a caller that knows better when a node has started: starts those that wait for no other. */
@@ -405,7 +411,7 @@ export class Cluster implements ClusterContext {
         const runner = this.runnerOf(id)
         if (!child || runner.atEnd === 'leave') return
         if (state === 'paused') this.signal(id, 'SIGCONT')
-        if (runner.atEnd === 'kill' || (this.system.isSlowToShutDown && !this.lab.keepsData)) child.kill('SIGKILL')
+        if (this.system.isSlowToShutDown && !this.lab.keepsData) child.kill('SIGKILL')
         else runner.shutDown(child)
         if (!(await ended(child, STOP_GRACE_MS, runner.killedWithinMs))) left.push(id)
       }),

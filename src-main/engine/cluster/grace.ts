@@ -28,6 +28,12 @@ export class GracePeriods {
     this.endRun()
   }
 
+  /** Waits for what precedes a grace period, but not beyond the end of the run. */
+  async after(preparation: Promise<void>): Promise<void> {
+    this.running++
+    await Promise.race([preparation, this.runEnd]).finally(() => this.running--)
+  }
+
   of(graceMs: number): GracePeriod {
     return async (exitsWithin) => {
       const sinceMs = performance.now()

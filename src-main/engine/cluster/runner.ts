@@ -31,7 +31,7 @@ export interface Runner<R extends Running = Running> {
   // The rest is absent for processes that the lab has started itself.
 
   /** what happens to a running node at the end of the run; absent = it is shut down */
-  readonly atEnd?: 'kill' | 'leave'
+  readonly atEnd?: 'leave'
   /** what may help if it doesn't start */
   readonly startRemedy?: Message | null
   /** the signal that `shutDown` sends */
@@ -40,10 +40,15 @@ export interface Runner<R extends Running = Running> {
   readonly graceMs?: number
   /** how long it may take until the exit of a killed node is reported */
   readonly killedWithinMs?: number
+  /** Does what has to precede `shutDown`. Its time is not part of the grace period. */
+  beforeShutDown?(running: R): Promise<void>
   /** Whether the program that runs the node has confirmed that it is suspended. */
   isSuspended?(): boolean
-  /** Resolves when the start and all signals so far have acted, with the time at which the last one did. */
-  lastEffect?(): Promise<number>
+  /**
+   * Resolves when the start and all signals so far have acted, with the time at which the last one did.
+   * @throws FaultlineError `instrument` if one has been refused since that time
+   */
+  lastEffect?(sinceNs: number): Promise<number>
   /** Returns when a node that has just exited by itself is started again; null = it stays down. */
   restartsAfterMs?(): number | null
 }

@@ -27,8 +27,8 @@ interface StartingCluster extends ClusterContext {
 
 export class Startup {
   private readonly states = new Map<string, StepState>()
-  /** the last time at which a step was running, or a node was in its first start */
-  private progressNs = 0
+  /** the last time at which a step was running */
+  private inStepNs = 0
 
   /** @param nodes those that run from the beginning, without the spare ones */
   constructor(
@@ -69,8 +69,7 @@ export class Startup {
       const isInStep = [...this.states.values()].some(({ is }) => is === 'running')
       if (this.startDue() || isInStep) deadlineMs = Date.now() + readiness.withinMs
       const missing = await missingCondition(this.nodes, readiness, this.cluster.hasRole)
-      if (isInStep || this.nodes.some(({ state, lives }) => state === 'starting' && lives.list.length === 1))
-        this.progressNs = this.cluster.clock.nowNs()
+      if (isInStep) this.inStepNs = this.cluster.clock.nowNs()
       this.throwFailure(Date.now() > deadlineMs)
       if (missing === null && this.steps.every(({ name }) => this.isReady(name))) return
       if (missing !== null && Date.now() > deadlineMs) throw new FaultlineError('missing', say.notReady(missing))
@@ -109,9 +108,8 @@ export class Startup {
     const { lab, restarts } = this.cluster
     const [failure] = this.nodes.flatMap(({ id }) => this.cluster.runnerOf(id).startFailure() ?? [])
     if (failure) throw failure
-    const mayReturn = ({ id, lives }: NodeProcess): boolean =>
-      restarts.isPlanned(id) && !isLate && lives.endsSince(this.progressNs).length < EXITS_MAX
-    const down = this.nodes.find((node) => node.state === 'down' && node.lives.list.length > 0 && !mayReturn(node))
+    const isStuck = isLate || !this.mayProgress()
+    const down = this.nodes.find((node) => hasExited(node) && (isStuck || !restarts.isPlanned(node.id)))
     if (down) {
       const exited = say.exitedAtStart(down.id, logTail(lab.logFile(down.id)))
       const { startRemedy } = this.cluster.runnerOf(down.id) // a run records only the text of an error
@@ -119,4 +117,15 @@ export class Startup {
     }
     for (const state of this.states.values()) if (state.is === 'failed') throw state.error
   }
+
+  /** Whether a node is starting, or has attempts left since the last step ran or another node first became ready. */
+  private mayProgress(): boolean {
+    const readyNs = this.nodes.map(({ lives }) => lives.list.find((life) => life.readyNs !== null)?.readyNs ?? 0)
+    const progressNs = Math.max(this.inStepNs, ...readyNs)
+    return this.nodes.some(
+      (node) => node.state === 'starting' || (hasExited(node) && node.lives.endsSince(progressNs).length < EXITS_MAX),
+    )
+  }
 }
+
+const hasExited = ({ state, lives }: NodeProcess): boolean => state === 'down' && lives.list.length > 0

@@ -177,6 +177,8 @@ export type SystemFactory = (cluster: ClusterContext) => System
 
 /** The cluster that a system belongs to. */
 export interface ClusterContext {
+  /** whether the first start is over, so that the load can run */
+  readonly isUp: boolean
   readonly lab: Lab
   readonly clock: RunClock
   readonly settings: ClusterSettings

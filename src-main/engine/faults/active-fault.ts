@@ -52,7 +52,7 @@ export class ActiveFault {
   private size: FaultSize | null = null
   private sizedNs = -Infinity
   private undo: Call[] = []
-  private applying: Promise<unknown> = Promise.resolve()
+  private applying: Promise<{ failure: Text | null }> = Promise.resolve({ failure: null })
   private undoing: Promise<boolean> | null = null
   private ending: Promise<boolean> | null = null
   private requestedNs = 0
@@ -107,10 +107,7 @@ export class ActiveFault {
       (call) => (call.after_ms ?? 0) > 0 || call.gap_ms !== undefined || SLOW_METHODS.includes(call.method),
     )
     const atOnce = later < 0 ? calls : calls.slice(0, later)
-    const applying = this.performAtOnce(atOnce).then(async (failure) => ({
-      failure,
-      actedNs: await this.calls.effectOf(atOnce, this.requestedNs),
-    }))
+    const applying = this.performAtOnce(atOnce)
     this.applying = applying
     const { failure, actedNs } = await applying
     if (failure !== null) {
@@ -161,14 +158,14 @@ export class ActiveFault {
     return way ? !platform.canHangConnections || !closesAddress(way, this.ways) : !(proxy in this.cluster.mesh.relayed)
   }
 
-  /** Performs the first calls until the undo begins. Resolves with the error of the first one that fails, or null. */
-  private async performAtOnce(calls: readonly Call[]): Promise<Text | null> {
+  /** Performs the first calls until the undo begins. Resolves with the error of the first that fails, or when they acted. */
+  private async performAtOnce(calls: readonly Call[]): Promise<{ failure: Text | null; actedNs: number | null }> {
     try {
       for (const call of calls) if (!this.undoing) await this.make(call)
-      return null
+      return { failure: null, actedNs: await this.calls.effectOf(calls, this.requestedNs) }
     } catch (error) {
       this.isDeclined = error instanceof Declined
-      return errorText(error)
+      return { failure: errorText(error), actedNs: null }
     }
   }
 
@@ -239,11 +236,10 @@ export class ActiveFault {
 
   private async undoAll(): Promise<boolean> {
     if (!this.drawn) return true
-    const failedBefore = this.state === 'failed'
     this.measure()
     this.state = 'undoing'
     if (this.undo.length > 0) this.emit('undo-requested')
-    await this.applying
+    const failedBefore = (await this.applying).failure !== null
     await this.script
     const beganNs = this.cluster.clock.nowNs()
     const failures: Text[] = []
@@ -254,6 +250,10 @@ export class ActiveFault {
         failures.push(errorText(error))
       }
     }
+    const actedNs = await this.calls.effectOf(this.undo, beganNs).catch((error: unknown) => {
+      failures.push(errorText(error))
+      return null
+    })
     const kills = this.calls.kills.length > 0 ? { kills: this.calls.kills } : {}
     if (failures.length > 0) {
       this.state = 'failed'
@@ -267,7 +267,7 @@ export class ActiveFault {
       ...kills,
       ...(this.stops.size > 0 && this.failure === null && { notStopped: Array.from(this.stops, ({ path }) => path) }),
     }
-    const undoneNs = this.emit('undone', facts, await this.calls.effectOf(this.undo, beganNs))
+    const undoneNs = this.emit('undone', facts, actedNs)
     this.cluster.lab.faultUndone(this.spec.id)
     this.isUndone = true
     this.goneNs = undoneNs

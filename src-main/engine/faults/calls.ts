@@ -95,10 +95,13 @@ export class CallPerformer {
   /**
    * Waits for calls that were performed, but act only later, as those on containers do.
    * @returns when the last of them acted; null = there is no such call, or none has changed anything since `sinceNs`
+   * @throws FaultlineError `instrument` if one was refused
    */
   async effectOf(calls: readonly Call[], sinceNs: number): Promise<number | null> {
     const onNodes = calls.filter(({ method }) => method === 'SIGNAL' || method === 'START' || method === 'STOP')
-    const timesNs = await Promise.all(onNodes.map(async ({ path }) => this.cluster.runnerOf(path).lastEffect?.()))
+    const timesNs = await Promise.all(
+      onNodes.map(async ({ path }) => this.cluster.runnerOf(path).lastEffect?.(sinceNs)),
+    )
     const lastNs = Math.max(...timesNs.map((atNs) => atNs ?? -Infinity))
     return lastNs >= sinceNs ? lastNs : null
   }

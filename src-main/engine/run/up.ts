@@ -146,8 +146,6 @@ export class UpSession {
   }
 }
 
-const NODE_READY_WITHIN_MS = 10_000
-
 /**
  * Acts on the nodes for requests on 127.0.0.1 with the session's token. `POST /nodes/{id}/start` restarts a dead node.
  * `POST /nodes/{id}/calls/{name}` makes a call of a schedule, as a run does, and `GET /leader` names the leader.
@@ -183,15 +181,17 @@ async function answer(
   if (call !== undefined && call !== 'START') {
     if (node.state === 'down' && (call === 'SIGKILL' || call === 'SIGSTOP'))
       throw new FaultlineError('usage', asMessage(`${id}: ${node.state}`))
+    const sinceNs = cluster.clock.nowNs()
     if (call === 'STOP') await cluster.stopNode(id)
     else cluster.signal(id, call)
+    await cluster.runnerOf(id).lastEffect?.(sinceNs)
     return { status: 200, body: { id } }
   }
-  const deadline = Date.now() + NODE_READY_WITHIN_MS
-  while (cluster.isEnding(id) && Date.now() < deadline) await delay(10)
+  const deadline = Date.now() + cluster.system.readiness.withinMs
+  while (cluster.isEnding(id) && Date.now() < deadline) await delay(10, null, { ref: false })
   if (call === 'START' && node.state === 'paused') return { status: 200, body: { id, pid: node.pid } }
   if (call === undefined || node.state === 'down') cluster.startNode(id)
-  while (node.state === 'starting' && Date.now() < deadline) await delay(10)
+  while (node.state === 'starting' && Date.now() < deadline) await delay(10, null, { ref: false })
   return node.state === 'running'
     ? { status: 200, body: { id, pid: node.pid } }
     : { status: 503, body: { error: `${id} did not start; it is ${node.state}.` } }

@@ -13,6 +13,7 @@ export const containerNodes = {
   paused: (who: string) => `${who} paused, as the container engine confirms`,
   ignoredStop: (fault: string, nodes: readonly string[], signal: string, afterMs: number) =>
     `During ${fault}, Faultline killed ${listed(nodes)} with SIGKILL, because the grace period of ${duration(afterMs)} after ${signal} had passed. The first process of a container ignores a signal that it has no handler for, and a shell doesn't pass it on. Check that the application gets and handles ${signal}.`,
+  hookLate: (hook: string, node: string, ms: number) => `A ${hook} hook of ${node} did not end within ${duration(ms)}.`,
   allowStepMore: (name: string) =>
     `Allow more time with readyWithin. If ${name} is meant to keep running, write once: false.`,
 

@@ -2,13 +2,13 @@
 import { listed, plural } from './grammar'
 import { duration } from './numbers'
 
-type Killed = (fault: string, nodes: readonly string[], afterMs: number) => string
+type Killed = (fault: string, nodes: readonly string[], afterMs: number, signal: string) => string
 
 const killed: Record<'grace' | 'run-end' | 'suspended', Killed> = {
   grace: (fault, nodes, afterMs) =>
     `During ${fault}, Faultline killed ${listed(nodes)} with SIGKILL, because the grace period of ${duration(afterMs)} after SIGTERM had passed.`,
-  'run-end': (fault, nodes, afterMs) =>
-    `The run ended during ${fault}, so Faultline killed ${listed(nodes)} with SIGKILL, ${duration(afterMs)} after SIGTERM. A longer run or a shorter grace avoids that.`,
+  'run-end': (fault, nodes, afterMs, signal) =>
+    `The run ended during ${fault}, so Faultline killed ${listed(nodes)} with SIGKILL, ${duration(afterMs)} after ${signal}. A longer run or a shorter grace avoids that.`,
   suspended: (fault, nodes) =>
     `During ${fault}, Faultline killed ${listed(nodes)} with SIGKILL, because a suspended process can't shut down.`,
 }

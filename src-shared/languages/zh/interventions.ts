@@ -7,8 +7,8 @@ export const interventions: typeof en.interventions = {
   killed: {
     grace: (fault, nodes, afterMs) =>
       `${fault} 期间，${listed(nodes)} 收到 SIGTERM 后没有在 ${duration(afterMs)} 的宽限期内退出，Faultline 已用 SIGKILL 将其杀掉。`,
-    'run-end': (fault, nodes, afterMs) =>
-      `${fault} 尚未完成，运行就结束了，因此 Faultline 在发出 SIGTERM ${duration(afterMs)} 后用 SIGKILL 杀掉了 ${listed(nodes)}。延长运行时间或缩短 grace 可以避免。`,
+    'run-end': (fault, nodes, afterMs, signal) =>
+      `${fault} 尚未完成，运行就结束了，因此 Faultline 在发出 ${signal} ${duration(afterMs)} 后用 SIGKILL 杀掉了 ${listed(nodes)}。延长运行时间或缩短 grace 可以避免。`,
     suspended: (fault, nodes) =>
       `${fault} 期间，${listed(nodes)} 处于挂起状态，无法正常退出，Faultline 已用 SIGKILL 将其杀掉。`,
   },

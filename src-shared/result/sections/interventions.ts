@@ -12,7 +12,7 @@ export function interventionBlocks(report: Interventions): Block[] {
     const { fault, reason, after_ms: afterMs, stop_signal: signal } = own[0]!
     const nodes = [...new Set(own.map(({ node }) => node))]
     if (signal && reason === 'grace') return texts.containerNodes.ignoredStop(fault, nodes, signal, afterMs)
-    return say.killed[reason](fault, nodes, afterMs)
+    return say.killed[reason](fault, nodes, afterMs, signal ?? 'SIGTERM')
   })
   const closings = closingReasons.flatMap((reason) => {
     const own = closed.filter((one) => one.reason === reason)

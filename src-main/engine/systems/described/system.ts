@@ -182,7 +182,7 @@ export class Described implements System<WatchedNode> {
 
   createRunner(node: NodeProcess): Runner<WatchedNode> {
     const scene = sceneOf(this.scenes, node.id)
-    if (isContainer(scene.service)) return this.containers!.createRunner(node)
+    if (isContainer(scene.service)) return this.containers!.createRunner(node, scene)
     if (scene.service?.at) return new AddressRunner(this.cluster, node, scene, () => this.readiness.waitsFor(node.id))
     const seed = scene.places[0]!.id === node.id ? seedFilesOf(scene.service!, this.configured.home) : []
     return new CommandRunner(this.cluster, node, scene, this.nodeProcesses, this.router, seed)

@@ -36,7 +36,7 @@ export class ContainerRunner implements Runner<RunningContainer> {
 
   /** An engine that has failed reports no exit. */
   get killedWithinMs(): number {
-    return this.signal.aborted ? 0 : KILLED_WITHIN_MS
+    return this.running?.canExit === false ? 0 : KILLED_WITHIN_MS
   }
 
   private get signal(): AbortSignal {
@@ -52,6 +52,10 @@ export class ContainerRunner implements Runner<RunningContainer> {
   startFailure(): FaultlineError | null {
     const explanation = this.running?.explanation ?? this.setting.container.watch.failure
     return explanation ? new FaultlineError('missing', message.grammar.verbatim(explanation)) : null
+  }
+
+  beforeShutDown(running: RunningContainer): Promise<void> {
+    return running.runStopHooks()
   }
 
   shutDown(running: RunningContainer): void {
@@ -71,8 +75,8 @@ export class ContainerRunner implements Runner<RunningContainer> {
     return !this.signal.aborted && (this.running?.isPaused ?? false)
   }
 
-  async lastEffect(): Promise<number> {
-    return (await this.running?.lastEffect()) ?? -Infinity
+  async lastEffect(sinceNs: number): Promise<number> {
+    return (await this.running?.lastEffect(sinceNs)) ?? -Infinity
   }
 
   /** No policy applies to a container that could not be started. */
@@ -100,10 +104,10 @@ export class ContainerRunner implements Runner<RunningContainer> {
     }
   }
 
-  /** Kills the container. Resolves when its last output is in its log. */
+  /** Kills the container. Resolves when its last output is in its log, or when that takes too long. */
   async end(): Promise<void> {
     this.isEnded = true
     this.running?.kill('SIGKILL')
-    await this.running?.untilEnded()
+    await Promise.race([this.running?.untilEnded(), delay(KILLED_WITHIN_MS, null, { ref: false })])
   }
 }

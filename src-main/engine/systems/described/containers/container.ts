@@ -32,7 +32,15 @@ const inspection = z.object({
     Tty: z.boolean().default(false),
     Shell: z.array(z.string()).nullish(),
     /** with what the image says; times are in ns */
-    Healthcheck: z.object({ Test: z.array(z.string()).nullish(), Timeout: setting, StartPeriod: setting }).nullish(),
+    Healthcheck: z
+      .object({
+        Test: z.array(z.string()).nullish(),
+        Timeout: setting,
+        Interval: setting,
+        Retries: setting,
+        StartPeriod: setting,
+      })
+      .nullish(),
   }),
 })
 
@@ -100,16 +108,23 @@ export class Container {
     }
   }
 
-  /** Runs a command in the container. Resolves with its exit code and the end of its output; null = it is late. */
-  async run(command: readonly string[], withinMs: number): Promise<{ code: number; output: string } | null> {
+  /**
+   * Runs a command in the container. Resolves with its exit code and the end of its output; null = it is late.
+   * @param settings further fields of the engine's `exec`, such as `User`
+   */
+  async run(
+    command: readonly string[],
+    withinMs: number,
+    settings: object = {},
+  ): Promise<{ code: number; output: string } | null> {
     const { engine } = this.watch
     const late = AbortSignal.timeout(withinMs)
     const signal = AbortSignal.any([this.watch.signal, late])
     try {
-      const body = { Cmd: command, AttachStdout: true, AttachStderr: true }
+      const body = { ...settings, Cmd: command, AttachStdout: true, AttachStderr: true }
       const created = z.object({ Id: z.string() })
       const { Id } = await engine.call('POST', `${this.path}/exec`, { body, schema: created, signal })
-      const stream = await engine.stream('POST', `/exec/${Id}/start`, { body: { Detach: false }, signal })
+      const stream = await engine.stream('POST', `/exec/${Id}/start`, { body: { Detach: false }, withinMs, signal })
       let output = ''
       for await (const { data } of framesOf(stream)) output = (output + data.toString()).slice(-OUTPUT_CHARS_MAX)
       const schema = z.object({ Running: z.boolean(), ExitCode: z.number().nullable() })

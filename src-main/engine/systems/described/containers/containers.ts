@@ -57,8 +57,8 @@ export class Containers {
     opened.links = await ContainerLinks.start(cluster, opened.project, scenes, this.configured)
   }
 
-  createRunner(node: NodeProcess): ContainerRunner {
-    return this.runnerOf(node.id, () => this.cluster.clientPortChanged(node, false))
+  createRunner(node: NodeProcess, { description }: Scene): ContainerRunner {
+    return this.runnerOf(node.id, description, () => this.cluster.clientPortChanged(node, false))
   }
 
   /**
@@ -71,7 +71,7 @@ export class Containers {
   }
 
   runStep({ service, description }: Scene): Promise<void> {
-    return this.runnerOf(service!.name).runOnce(description.readyWithinMs)
+    return this.runnerOf(service!.name, description).runOnce(description.readyWithinMs)
   }
 
   /** Passes on an order to the taps, for the ports that containers dial. */
@@ -97,7 +97,7 @@ export class Containers {
   }
 
   /** @param onDead is called as soon as it is dead, which is before its exit is reported */
-  private runnerOf(node: string, onDead?: () => void): ContainerRunner {
+  private runnerOf(node: string, { readyWithinMs }: Scene['description'], onDead?: () => void): ContainerRunner {
     const { cluster, project, links } = this
     const spec = project.specOf(node)
     const container = new Container(this.opened.watch!, project.containerOf(node))
@@ -105,13 +105,13 @@ export class Containers {
     const runner = new ContainerRunner({
       node,
       container,
-      health: new HealthCheck(container, spec.mustBeHealthy, (failure) =>
+      health: new HealthCheck(container, { isRequired: spec.mustBeHealthy, readyWithinMs }, (failure) =>
         cluster.note('error', say.health.givenUp(node, failure)),
       ),
       logFile: cluster.lab.logFile(node),
       spec,
-      runHooks: (when) => project.runHooks(node, when).then(() => null, errorText),
       nowNs: () => cluster.clock.nowNs(),
+      isSystemUp: () => cluster.isUp,
       onStarted: () => links.nodeStarted(node).catch(failed),
       onFailure: (why) => cluster.note('error', why),
       onDead: () => {

@@ -3,6 +3,7 @@
  * its clock relates to the run's. The engine may run in a virtual machine, whose clock is another one and can jump.
  */
 import { setMaxListeners } from 'node:events'
+import type { Readable } from 'node:stream'
 import { setTimeout as delay } from 'node:timers/promises'
 import { errorText } from '@shared/failure'
 import { message } from '@shared/languages/message'
@@ -11,10 +12,12 @@ import { z } from 'zod'
 import { type Engine, EngineError } from '../../../../containers/engine'
 import { jsonLinesOf } from '../../../../containers/streams'
 import type { ClusterContext } from '../../../cluster/system'
+import { withoutSecrets } from '../../../processes/logs'
 
 const say = message.containerNodes.engine
 
 const PING_EVERY_MS = 2_000
+const REOPEN_AFTER_MS = 1_000
 const PING_WITHIN_MS = 15_000
 /** The clocks are compared by the events of this time before the newest one. */
 const COMPARED_FOR_MS = 5_000
@@ -55,10 +58,10 @@ export class EngineWatch {
   async start(labels: Record<string, string>): Promise<void> {
     this.ping().catch((error: unknown) => this.failed(error))
     const filters = { type: ['container'], label: Object.entries(labels).map((label) => label.join('=')) }
-    const events = await this.engine
-      .stream('GET', '/events', { query: { filters }, signal: this.signal })
-      .catch(() => null)
-    if (events) this.follow(jsonLinesOf(events, reported)).catch(() => undefined)
+    const open = (): Promise<Readable> =>
+      this.engine.stream('GET', '/events', { query: { filters }, signal: this.signal })
+    const [events] = await Promise.all([open().catch(() => null), this.readClock().catch(() => null)])
+    if (events) this.followAll(events, open).catch(() => undefined) // it ends with the signal
   }
 
   /** Replaces the listener to the events of a container. */
@@ -79,15 +82,21 @@ export class EngineWatch {
     return Math.round(Math.max(earliestNs, atNs))
   }
 
-  /** Breaks the run. @param refusal says what the engine has refused, if it has answered at all */
-  failed(error: unknown, refusal?: (reason: Text) => Text): void {
-    if (this.signal.aborted) return
+  /**
+   * Breaks the run.
+   * @param refusal says what the engine has refused, if it has answered at all
+   * @returns why; null = the watch had ended before
+   */
+  failed(error: unknown, refusal?: (reason: Text) => Text): Text | null {
+    if (this.signal.aborted) return null
     const reason =
-      error instanceof EngineError ? error.reason : ((error as NodeJS.ErrnoException).code ?? errorText(error))
-    if (refusal && isRefusal(error)) return this.cluster.broken(refusal(reason))
-    this.failure = say.gone(this.engine.name, reason)
-    this.close()
-    this.cluster.broken(this.failure)
+      error instanceof EngineError
+        ? withoutSecrets(error.reason)
+        : ((error as NodeJS.ErrnoException).code ?? errorText(error))
+    const why = refusal && isRefusal(error) ? refusal(reason) : (this.failure = say.gone(this.engine.name, reason))
+    if (this.failure) this.close()
+    this.cluster.broken(why)
+    return why
   }
 
   close(): void {
@@ -101,14 +110,30 @@ export class EngineWatch {
     }
   }
 
+  /** Compares the clocks before the first event, and for an engine that has none. */
+  private async readClock(): Promise<void> {
+    const schema = z.object({ SystemTime: z.string().transform(Date.parse).pipe(z.number()) })
+    this.arrived((await this.engine.call('GET', '/info', { schema, signal: this.signal })).SystemTime)
+  }
+
+  /** A proxy in front of the engine may end a stream that is idle. `ping` notices if the engine itself is gone. */
+  private async followAll(first: Readable, open: () => Promise<Readable>): Promise<never> {
+    for (let events: Readable | null = first; ; events = await open().catch(() => null)) {
+      if (events) await this.follow(jsonLinesOf(events, reported)).catch(() => undefined)
+      await delay(REOPEN_AFTER_MS, null, { signal: this.signal })
+    }
+  }
+
   private async follow(events: AsyncIterable<ContainerEvent>): Promise<void> {
     for await (const event of events) {
-      const { engineMs } = event
-      const atNs = this.cluster.clock.nowNs()
-      this.arrivals = this.arrivals.filter((one) => Math.abs(engineMs - one.engineMs) < COMPARED_FOR_MS)
-      this.arrivals.push({ engineMs, atNs })
+      this.arrived(event.engineMs)
       this.listeners.get(event.container)?.(event)
     }
+  }
+
+  private arrived(engineMs: number): void {
+    this.arrivals = this.arrivals.filter((one) => Math.abs(engineMs - one.engineMs) < COMPARED_FOR_MS)
+    this.arrivals.push({ engineMs, atNs: this.cluster.clock.nowNs() })
   }
 }
 

@@ -3,12 +3,11 @@
  * All of it is new and has the lab's label, so it can run beside the user's own.
  */
 import { join, relative } from 'node:path'
-import { FaultlineError } from '@shared/failure'
 import { message } from '@shared/languages/message'
 import type { Message } from '@shared/languages/text'
 import { contains, type Mounts } from '@shared/system/compose/mounts'
 import { hostNamesOf, networkKeysOf } from '@shared/system/compose/networks'
-import type { ResolvedService } from '@shared/system/compose/resolved'
+import type { Hook, ResolvedService } from '@shared/system/compose/resolved'
 import { changedVariablesOf } from '@shared/system/compose/variables'
 import { isContainer, type Service, servicesAndSteps } from '@shared/system/description'
 import type { Scene } from '@shared/system/texts/placeholders'
@@ -19,6 +18,7 @@ import { labelsOf, removeLabelled } from '../../../../containers/labels'
 import type { Lab } from '../../../lab'
 import { type CreatedVolume, makeCopies } from './copies'
 import { generatedProject, type LabNode, NODE_LABEL } from './generated-project'
+import type { HookTime } from './hooks'
 import { provideImages } from './images'
 import { inlineFilesOf, variablesFor, writeInlineFiles } from './inline-files'
 import { type Composing, lookAt, mountsOf, type UserProject, userProjectOf } from './user-project'
@@ -33,6 +33,7 @@ export interface ContainerSpec {
   restart: string
   stopSignal: string
   stopGraceMs: number
+  hooks: Record<HookTime, Hook[]>
   /** the TCP ports in the image's `EXPOSE` and in `expose` */
   imagePorts: number[]
   /** what may help if it doesn't start */
@@ -53,7 +54,6 @@ const SIGNALS: Record<string, string> = {
   15: 'SIGTERM',
   28: 'SIGWINCH',
 }
-const HOOK_WITHIN_MS = 10 * 60_000
 const MTU = 'com.docker.network.driver.mtu'
 
 const created = z.object({ Id: z.string() })
@@ -135,6 +135,7 @@ export class LabProject {
 
   specOf(node: string): ContainerSpec {
     const { StopSignal, StopTimeout, ExposedPorts } = this.containers.get(node)!.Config
+    const { post_start = [], pre_stop = [] } = this.writtenFor(node)
     return {
       mustBeHealthy: this.nodes.some(
         ({ id }) => this.writtenFor(id).depends_on?.[this.keyOf(node)]?.condition === 'service_healthy',
@@ -143,26 +144,10 @@ export class LabProject {
       startRemedy: this.remedyForCopies(node),
       stopSignal: SIGNALS[StopSignal ?? ''] ?? String(StopSignal || 'SIGTERM'),
       stopGraceMs: (StopTimeout ?? STOP_GRACE_S) * 1000,
+      hooks: { post_start, pre_stop },
       imagePorts: Object.keys(ExposedPorts ?? {}).flatMap((port) =>
         /^\d+(?:\/tcp)?$/.test(port) ? parseInt(port) : [],
       ),
-    }
-  }
-
-  /** Runs the hooks of a running container, as Compose does when it starts or stops one. @throws FaultlineError */
-  async runHooks(node: string, when: 'post_start' | 'pre_stop'): Promise<void> {
-    for (const { command, user, privileged, working_dir, environment = {} } of this.writtenFor(node)[when] ?? []) {
-      const Env = Object.entries(environment).map(([name, value]) => (value === null ? name : `${name}=${value}`))
-      const settings = { Cmd: command, User: user, Privileged: privileged, WorkingDir: working_dir, Env }
-      const body = { ...settings, AttachStdout: true, AttachStderr: true }
-      const { Id } = await this.engine.call('POST', `/containers/${this.containerOf(node)}/exec`, {
-        body,
-        schema: created,
-      })
-      await this.engine.call('POST', `/exec/${Id}/start`, { body: {}, withinMs: HOOK_WITHIN_MS })
-      const schema = z.object({ ExitCode: z.number() })
-      const { ExitCode } = await this.engine.call('GET', `/exec/${Id}/json`, { schema })
-      if (ExitCode !== 0) throw new FaultlineError('usage', say.hookFailed(when, node, ExitCode))
     }
   }
 

@@ -4,6 +4,7 @@
  */
 import { EventEmitter } from 'node:events'
 import { setTimeout as delay } from 'node:timers/promises'
+import { errorText, FaultlineError } from '@shared/failure'
 import { message } from '@shared/languages/message'
 import type { Message, Text } from '@shared/languages/text'
 import { EngineError } from '../../../../containers/engine'
@@ -13,6 +14,7 @@ import type { Usage, WatchedNode } from '../nodes/roles'
 import type { Container, Inspection } from './container'
 import { type ContainerEvent, isRefusal } from './engine-watch'
 import type { HealthCheck } from './health-check'
+import { type HookTime, runHooks } from './hooks'
 import type { ContainerSpec } from './lab-project'
 
 const say = message.containerNodes
@@ -23,6 +25,8 @@ const KILLED = 137
 const NOT_STARTED = 125
 /** The last lines arrive before the exit is reported, or just after it. */
 const OUTPUT_WITHIN_MS = 1_000
+/** A hook ends with its container, whose exit the engine reports later. */
+const EXIT_AFTER_HOOK_MS = 1_000
 const SHORT_ID_CHARS = 12
 
 type Exit = NonNullable<WatchedNode['exit']>
@@ -33,12 +37,12 @@ export interface ContainerSetting {
   health: HealthCheck
   logFile: string
   spec: ContainerSpec
-  /** Runs `post_start` or `pre_stop`. Resolves with why one has failed; null = none has. */
-  runHooks(when: 'post_start' | 'pre_stop'): Promise<Text | null>
   nowNs(): number
+  /** Whether the first start of the whole system is over. */
+  isSystemUp(): boolean
   /** It runs now. The next command waits for this. */
   onStarted(): Promise<void>
-  /** It could not be started, or `post_start` has failed. */
+  /** It could not be started, or a hook has failed. */
   onFailure(why: Text): void
   /** It is dead. The engine reports that a few hundred milliseconds before it has cleaned up and `exit` follows. */
   onDead(): void
@@ -63,11 +67,14 @@ export class RunningContainer extends EventEmitter implements WatchedNode {
   private ended: Promise<void> = Promise.resolve()
   private hooks: Promise<void> = Promise.resolve()
   private effectNs = -Infinity
-  /** when the first signal was sent that should end it */
-  private signalledNs: number | null = null
+  /** the last command that the engine has not carried out */
+  private refusal: { atNs: number; why: Text } | null = null
+  /** when `pre_stop` began, or the stop signal was sent */
+  private stoppedNs = Infinity
+  /** when SIGKILL was sent */
+  private killedNs: number | null = null
   /** when its health check was first run */
   private checkedNs: number | null = null
-  private wasKilled = false
   private isDead = false
   /** as it was just after the start */
   private started: Inspection | null = null
@@ -93,19 +100,37 @@ export class RunningContainer extends EventEmitter implements WatchedNode {
     return this.isDead || this.setting.container.watch.signal.aborted
   }
 
+  /** Whether an exit is still to be expected of it. */
+  get canExit(): boolean {
+    return !this.setting.container.watch.signal.aborted && !(this.isDead && this.started === null)
+  }
+
   kill(signal: NodeJS.Signals | number = 'SIGTERM'): boolean {
     if (this.isEnding) return false
     if (signal === 'SIGSTOP') this.enqueue('pause', () => this.setPaused(true))
     else if (signal === 'SIGCONT') this.enqueue('unpause', () => this.setPaused(false))
-    else if (signal === 'SIGTERM') void this.shutDown()
-    else this.enqueue('kill', () => this.signal(String(signal)))
+    else this.enqueue('kill', () => this.signal(signal === 'SIGTERM' ? this.setting.spec.stopSignal : String(signal)))
     return true
   }
 
-  /** Resolves when the commands so far have acted, with the time of the last effect. */
-  async lastEffect(): Promise<number> {
+  /** Runs `pre_stop`. A hook may stop the container itself. */
+  async runStopHooks(): Promise<void> {
     await this.commands
-    if (this.wasKilled || this.isDead) await this.ended
+    if (this.isEnding) return
+    this.stoppedNs = Math.min(this.stoppedNs, this.setting.nowNs())
+    const failure = await this.failureOfHooks('pre_stop')
+    if (failure !== null) this.setting.onFailure(failure)
+  }
+
+  /**
+   * Resolves when the commands so far have acted, with the time of the last effect.
+   * @throws FaultlineError `instrument` if the engine has not carried out a command since that time
+   */
+  async lastEffect(sinceNs: number): Promise<number> {
+    await this.commands
+    if (this.refusal && this.refusal.atNs >= sinceNs)
+      throw new FaultlineError('instrument', message.grammar.verbatim(this.refusal.why))
+    if ((this.killedNs !== null && !this.refusal) || this.isDead) await this.ended
     return this.effectNs
   }
 
@@ -120,7 +145,8 @@ export class RunningContainer extends EventEmitter implements WatchedNode {
     if (this.started === null || this.isEnding) return null
     const { health, nowNs } = this.setting
     this.checkedNs ??= nowNs()
-    return health.failure(this.started.Config, (nowNs() - this.checkedNs) / 1e6)
+    const [runningMs, failingMs] = [(nowNs() - this.startedNs) / 1e6, (nowNs() - this.checkedNs) / 1e6]
+    return health.failure(this.started.Config, { runningMs, failingMs })
   }
 
   takeUsage(): Usage | null {
@@ -136,8 +162,10 @@ export class RunningContainer extends EventEmitter implements WatchedNode {
   }
 
   private failed(action: string, error: unknown): void {
-    const { watch } = this.setting.container
-    watch.failed(error, (reason) => say.engine.refused(watch.engine.name, action, this.setting.node, reason))
+    const { container, node, nowNs } = this.setting
+    const { watch } = container
+    const why = watch.failed(error, (reason) => say.engine.refused(watch.engine.name, action, node, reason))
+    if (why !== null) this.refusal = { atNs: nowNs(), why }
   }
 
   private async start(): Promise<void> {
@@ -148,7 +176,9 @@ export class RunningContainer extends EventEmitter implements WatchedNode {
       await container.command('start')
     } catch (error) {
       end()
-      if (!isRefusal(error)) throw error
+      this.isDead = true
+      // Later in the run, an exit would count against the system, though it is the engine that has failed.
+      if (!isRefusal(error) || this.setting.isSystemUp()) throw error
       this.explanation = say.notStarted(node, withoutSecrets(error.reason))
       this.begin(nowNs())
       return this.end(NOT_STARTED, { atNs: nowNs(), wasSignalled: false, isOutOfMemory: false })
@@ -165,19 +195,19 @@ export class RunningContainer extends EventEmitter implements WatchedNode {
 
   /** Hooks are not among the commands, since a kill must not wait for them. */
   private async runStartHooks(): Promise<void> {
-    const failure = await this.setting.runHooks('post_start')
-    if (failure === null || this.isEnding || this.signalledNs !== null) return
+    const failure = await this.failureOfHooks('post_start')
+    if (failure === null || this.stoppedNs < Infinity) return
     this.explanation = failure
     this.kill('SIGKILL')
-    await this.lastEffect() // or it would count as ready meanwhile
+    await this.untilEnded() // or it would count as ready meanwhile
   }
 
-  /** The stop signal follows even if `pre_stop` fails. */
-  private async shutDown(): Promise<void> {
-    const { runHooks, spec } = this.setting
-    await this.commands
-    await runHooks('pre_stop')
-    this.enqueue('kill', () => this.signal(spec.stopSignal))
+  /** Resolves with why a hook has failed; null = none has, or it was cut short by the end of the container. */
+  private async failureOfHooks(when: HookTime): Promise<Text | null> {
+    const { container, node, spec } = this.setting
+    const failure = await runHooks(container, node, when, spec.hooks[when]).then(() => null, errorText)
+    if (failure !== null) await Promise.race([this.ended, delay(EXIT_AFTER_HOOK_MS)])
+    return this.isEnding || this.killedNs !== null ? null : failure
   }
 
   private begin(atNs: number): void {
@@ -194,11 +224,13 @@ export class RunningContainer extends EventEmitter implements WatchedNode {
     this.noticeDeath()
     const { State } = await container.inspect()
     await Promise.race([copied, delay(OUTPUT_WITHIN_MS, null, { ref: false })])
-    const wasOurs = this.wasKilled && State.ExitCode === KILLED
-    const atNs = container.watch.toRunNs(State.FinishedAt, wasOurs ? this.signalledNs! : this.startedNs)
+    const killedNs = State.ExitCode === KILLED ? this.killedNs : null
+    const atNs = container.watch.toRunNs(State.FinishedAt, killedNs ?? this.startedNs)
     // The flag stays set if the kernel has killed only a child, and the container went on.
-    const isOutOfMemory = State.OOMKilled && State.ExitCode !== 0 && !wasOurs
-    this.end(State.ExitCode, { atNs, wasSignalled: this.signalledNs !== null, isOutOfMemory })
+    const isOutOfMemory = State.OOMKilled && State.ExitCode === KILLED && killedNs === null
+    // A signal may have been sent to a container whose own exit was not reported yet.
+    const wasSignalled = killedNs !== null || atNs >= this.stoppedNs
+    this.end(State.ExitCode, { atNs, wasSignalled, isOutOfMemory })
   }
 
   private end(code: number, exit: Exit): void {
@@ -206,7 +238,7 @@ export class RunningContainer extends EventEmitter implements WatchedNode {
     this.isPaused = false
     this.exit = exit
     this.effectNs = exit.atNs
-    if (code === KILLED && (this.wasKilled || exit.isOutOfMemory)) this.signalCode = 'SIGKILL'
+    if (code === KILLED && (this.killedNs !== null || exit.isOutOfMemory)) this.signalCode = 'SIGKILL'
     else this.exitCode = code
     this.emit('exit', this.exitCode, this.signalCode)
     if (this.explanation) this.setting.onFailure(this.explanation)
@@ -218,8 +250,8 @@ export class RunningContainer extends EventEmitter implements WatchedNode {
 
   private async signal(signal: string): Promise<void> {
     const { container, nowNs } = this.setting
-    this.signalledNs ??= nowNs()
-    this.wasKilled ||= signal === 'SIGKILL'
+    if (signal === 'SIGKILL') this.killedNs ??= nowNs()
+    else this.stoppedNs = Math.min(this.stoppedNs, nowNs())
     // Docker kills a paused container as it is. Podman may refuse that, or leave it frozen.
     if (container.watch.engine.name === 'Podman') await this.setPaused(false)
     await container.command('kill', { signal }).catch((error: unknown) => this.excuse(error))
