@@ -19,7 +19,15 @@ export const isAbout = (
   id: Id<
     Pick<
       typeof english,
-      'containerNodes' | 'planSyntax' | 'processes' | 'recovering' | 'systems' | 'services' | 'warming' | 'workers'
+      | 'containerLinks'
+      | 'containerNodes'
+      | 'planSyntax'
+      | 'processes'
+      | 'recovering'
+      | 'systems'
+      | 'services'
+      | 'warming'
+      | 'workers'
     >
   >,
 ): boolean => isMessage(text) && text.$message === id

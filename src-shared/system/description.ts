@@ -93,6 +93,8 @@ export interface ComposeChoice {
 export interface Composed {
   /** its key in the compose file; null = only the description has it */
   key: string | null
+  /** the names that the compose file gives it */
+  hostNames: string[]
   /** false = the description says how it runs, and containers reach it through a stand-in */
   isContainer: boolean
   /** by the names in `description.ports`: the numbers at which containers reach it. Empty for workers and steps */

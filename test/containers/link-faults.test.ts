@@ -18,7 +18,7 @@ faultline: 1
 title: Links of containers
 cluster: { system: ${JSON.stringify(SYSTEM)} }
 seed: 1
-load: { rate: 64/s, arrivals: constant, client: { readTimeout: 5s } }
+load: { rate: 72/s, arrivals: constant, client: { readTimeout: 5s } }
 phases: { warmup: 1s, baseline: 2s, faults: 20s, recovery: 5s }
 blastRadius: { nodes: 8 }
 timeline:
@@ -37,6 +37,7 @@ timeline:
 
   - { id: local-refused, at: 0s, for: 1s, fault: partition, mode: refuse, target: web<->local }
   - { id: local-crash, at: 2s, for: 1s, fault: crash, target: local }
+  - { id: local-names, at: 4500ms, for: 3500ms, fault: unresolvable, target: local }
   - { id: from-local, at: 12s, for: 1500ms, fault: partition, mode: refuse, target: front<->api }
 
   - { id: death, at: 16s, for: 4s, fault: crash, target: vault }
@@ -117,7 +118,10 @@ describe('the only container that calls a service', () => {
     expect(during('dead', 'api')).toEqual(['ok'])
   })
 
-  it('reaches the other replica when one refuses', () => expect(during('replica', 'api')).toEqual(['ok']))
+  it('reaches the other replica when one refuses, and the result says that the lab has chosen it', () => {
+    expect(during('replica', 'api')).toEqual(['ok'])
+    expect(run.report.lab_failovers).toEqual([{ fault: 'replica', link: 'web->api' }])
+  })
 })
 
 describe('one of two containers that call a service', () => {
@@ -159,11 +163,22 @@ describe('unresolvable', () => {
     expect(run.within('names', 'node-exited')).toEqual([])
   })
 
+  it('cuts a local process off from containers only', () => {
+    expect(seen('local', ['local-names', 'observed'], ['local-names', 'undo-requested'])).toEqual(['no name'])
+    expect(during('local-names', 'direct')).toEqual(['ok'])
+  })
+
   it('works together with a crash', () => {
     expect(seen('vault', ['death-names', 'observed'], ['death-names', 'undo-requested'])).toEqual(['no name'])
     expect(String(run.event('death-names', 'observed-gone').detail)).toBe('vault resolves again, to the same address')
     expect(between('vault', ['death', 'observed-gone'], null).at(-1)?.outcome).toBe('ok')
   })
+})
+
+it('the overhead says that the way of containers was not measured', () => {
+  expect(run.report.calibration!.missing.map(String)).toContainEqual(
+    expect.stringContaining('stand-ins and the bridge'),
+  )
 })
 
 it('a stand-in that stalls makes the run invalid', () => {

@@ -45,7 +45,8 @@ describe('the shop', () => {
 
   it('has exactly the links of its code, and no traffic that passes none', async () => {
     const { ok, steps } = await tried(sandbox, inRoot('test', 'services', 'compose', 'compose.yaml'))
-    expect({ ok, warnings: warningsIn(steps) }).toEqual({ ok: true, warnings: [] })
+    const ofReplicas = expect.stringContaining('all names of pay have one address')
+    expect({ ok, warnings: warningsIn(steps) }).toEqual({ ok: true, warnings: [ofReplicas] })
     expect(surveyIn(sandbox)).toMatchObject({
       web: { ports: [8080], speaks: 'http', calls: ['api', 'redis'], page: '/' },
       api: { ports: [8080], speaks: 'http', calls: ['pay', 'redis'], page: null },

@@ -1,6 +1,9 @@
-/** Collects the connections that the lab has closed, and the graceful stops that did not go as planned. */
+/** Collects the connections that the lab has closed, the graceful stops that did not go as planned, and the lab's failovers. */
+import { faultOf } from '@shared/plan/faults'
+import type { Plan } from '@shared/plan/plan'
 import type { Interventions } from '@shared/run/figures/interventions'
 import type { EventDetails } from '@shared/run/records/event'
+import type { FaultResult } from '@shared/run/report'
 
 export function interventionsOf(events: readonly EventDetails[]): Interventions {
   const closings = events.filter((event) => event.kind === 'connections-closed')
@@ -25,4 +28,26 @@ export function interventionsOf(events: readonly EventDetails[]): Interventions 
     ...(forced.length > 0 && { forced_stops: forced }),
     ...(skipped.length > 0 && { skipped_stops: skipped }),
   }
+}
+
+/** A container sees one address for all replicas of a service. Without the lab, it would have to choose among them. */
+export function failoversOf(
+  { cluster, timeline }: Plan,
+  faults: readonly Pick<FaultResult, 'id' | 'fault' | 'targets'>[],
+): Interventions {
+  const { services, nodes } = cluster
+  const links = services.flatMap((caller) =>
+    services.flatMap((called) => (caller.isContainer && caller.calls.includes(called.name) ? { caller, called } : [])),
+  )
+  const failovers = faults.flatMap(({ id, fault, targets }) =>
+    links.flatMap(({ caller, called }) => {
+      const replicas = called.nodes.filter((node) => !nodes.some((one) => one.id === node && one.spare))
+      const namesOf = (to: string) => [to, ...caller.nodes.flatMap((from) => [`${from}->${to}`, `${to}->${from}`])]
+      const hit = replicas.filter((node) => namesOf(node).some((name) => targets.includes(name))).length
+      const values = timeline.find((spec) => spec.id === id)?.values ?? {}
+      const leavesSome = hit > 0 && Math.min(hit, faultOf(fault).outAtOnce(values)) < replicas.length
+      return leavesSome ? { fault: id, link: `${caller.name}->${called.name}` } : []
+    }),
+  )
+  return failovers.length > 0 ? { lab_failovers: failovers } : {}
 }

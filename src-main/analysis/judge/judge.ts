@@ -29,7 +29,7 @@ import { judgeGroups, serviceOf } from './groups'
 import { judgeImpact, judgeRequests, periodsOf } from './impact'
 import { hitsOf } from './in-flight'
 import { clip, type Interval, lengthMs, roundToUs, totalAndLongest } from './intervals'
-import { interventionsOf } from './interventions'
+import { failoversOf, interventionsOf } from './interventions'
 import {
   countElections,
   dualClaims,
@@ -144,6 +144,7 @@ export function judge(records: LongRecords, written: Plan, options: JudgeOptions
     }),
     faults: faultResults,
     ...interventionsOf(events),
+    ...failoversOf(plan, faultResults),
     ...baseline,
     ...(warmUp && { warm_up: warmUp }),
     ...recoveryPhaseOf(plan, run),

@@ -40,6 +40,8 @@ export async function calibrate(
   const hops = has(plan, 'services')
     ? [await attempt(say.tapHop, () => tapHop(cluster))]
     : [await attempt(say.clientHop, () => clientHop(cluster)), await attempt(say.peerHop, () => peerHop(cluster, plan))]
+  if (plan.cluster.services.some(({ isContainer }) => isContainer))
+    missing.push(message.containerLinks.overhead.notMeasured)
   const fsyncsMs = has(plan, 'quorum') ? await attempt(say.fsync, () => logWritesMs(logsDir, WITHIN_MS)) : null
   return {
     hops: hops.filter((hop) => hop !== null),

@@ -24,9 +24,9 @@ export const interventions = {
     fault: (connections: number, links: readonly string[]) =>
       `During a fault, Faultline closed or reset ${plural(connections, 'connection')} on ${listed(links)}.`,
     'not-refused': (connections: number, links: readonly string[]) =>
-      `On ${listed(links)}, Faultline accepted and then reset ${plural(connections, 'connection')} that a network would have refused, so callers saw ECONNRESET instead of ECONNREFUSED. That happens while other containers can still use the same port, and at the moment when a port closes.`,
+      `On ${listed(links)}, Faultline accepted and then reset ${plural(connections, 'connection')} that a network would have refused, so callers saw ECONNRESET instead of ECONNREFUSED. That happens while another container, or the service itself, can still use the same port, and at the moment when a port closes.`,
     'not-dropped': (connections: number, links: readonly string[]) =>
-      `On ${listed(links)}, Faultline accepted ${plural(connections, 'connection')} during a drop and stayed silent, so callers waited for an answer instead of a connection. That happens while other containers can still use the same port, and at the moment when a drop begins.`,
+      `On ${listed(links)}, Faultline accepted ${plural(connections, 'connection')} during a drop and stayed silent, so callers waited for an answer instead of a connection. That happens while another container, or the service itself, can still use the same port, and at the moment when a drop begins.`,
   },
   partitionCaution:
     'Faultline closes open connections when refuse begins, and when drop ends, so callers know that they have to reconnect. Between services, dead-connections gives no such signal',

@@ -20,9 +20,9 @@ export const interventions: typeof en.interventions = {
       `Leader 切换时，Faultline 像代理那样关闭了 ${listed(links)} 上 ${connections} 个指向原 Leader 的连接。要测试没有这个信号的故障切换，请在切换之前加入 dead-connections 故障。`,
     fault: (connections, links) => `故障期间，Faultline 关闭或重置了 ${listed(links)} 上的 ${connections} 个连接。`,
     'not-refused': (connections, links) =>
-      `${listed(links)} 上有 ${connections} 个连接本应被拒绝，Faultline 却先接受再重置，因此调用方看到的是 ECONNRESET 而不是 ECONNREFUSED。其他容器仍可使用同一端口时，或端口刚关闭的瞬间，会出现这种情况。`,
+      `${listed(links)} 上有 ${connections} 个连接本应被拒绝，Faultline 却先接受再重置，因此调用方看到的是 ECONNRESET 而不是 ECONNREFUSED。其他容器或该服务自己仍可使用同一端口时，或端口刚关闭的瞬间，会出现这种情况。`,
     'not-dropped': (connections, links) =>
-      `drop 期间，Faultline 接受了 ${listed(links)} 上的 ${connections} 个连接但不作响应，因此调用方等待的是响应，而不是连接建立。其他容器仍可使用同一端口时，或 drop 刚开始的瞬间，会出现这种情况。`,
+      `drop 期间，Faultline 接受了 ${listed(links)} 上的 ${connections} 个连接但不作响应，因此调用方等待的是响应，而不是连接建立。其他容器或该服务自己仍可使用同一端口时，或 drop 刚开始的瞬间，会出现这种情况。`,
   },
   partitionCaution:
     'refuse 开始时和 drop 结束时，Faultline 会关闭已有连接，调用方因此知道需要重连。在服务之间，dead-connections 不会给出这样的信号',

@@ -5,7 +5,7 @@
 import type { Message } from '../../languages/text'
 import type { Cause } from '../../run/figures/diagnosis'
 import type { Capability } from '../capabilities'
-import type { FaultValues, PlanNode } from '../plan'
+import type { FaultValues, PlanNode, PlanService } from '../plan'
 import type { Field } from '../reading/field'
 import type { Call, DrawnTarget } from '../schedule'
 import type { CallHook } from './call-hook'
@@ -38,6 +38,8 @@ interface RequiredParts<V> {
 interface OptionalParts<V> {
   /** what the target can be. `groups`: client groups, all of them by default; `none`: the whole cluster */
   targets: 'nodes' | 'nodes or links' | 'groups' | 'none'
+  /** returns the services of which the target must name one; null = `targets` applies */
+  wholeServices(system: Targeted): { among: readonly PlanService[]; help: Message } | null
   /** what is out of service while the fault lasts: the nodes, the links that it touches, or nothing */
   takesOut(values: V): 'nodes' | 'links' | 'nothing'
   /** a limitation or side effect that the user has to know before choosing this fault; null = none */
@@ -71,6 +73,11 @@ interface OptionalParts<V> {
   misfit(values: V, nodes: readonly PlanNode[], capabilities: readonly Capability[]): Conflict | null
   /** @param nodes the target. @returns how it changes the membership; null = not at all */
   membersChange(values: V, nodes: readonly string[]): MembersChange | null
+}
+
+interface Targeted {
+  capabilities: readonly Capability[]
+  services: readonly PlanService[]
 }
 
 export interface FaultCalls {
@@ -116,6 +123,7 @@ export interface Conflict {
 
 const defaults: OptionalParts<unknown> = {
   targets: 'nodes',
+  wholeServices: () => null,
   takesOut: () => 'nothing',
   caution: null,
   cause: null,

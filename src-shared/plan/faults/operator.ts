@@ -212,6 +212,10 @@ export const operatorFaults = {
       to: integer({ help: message.faultHelp.scale.to, min: 2, max: REPLICAS_MAX }),
     },
     targets: 'none',
+    wholeServices({ capabilities, services }) {
+      const among = services.filter(({ control, hasPeers }) => control === 'signals' && !hasPeers)
+      return capabilities.includes('services') ? { among, help: message.services.plan.scaled } : null
+    },
     misfit({ to }, nodes) {
       const replicas = nodes.filter(({ support }) => !support)
       const running = replicas.filter(({ spare }) => !spare).length

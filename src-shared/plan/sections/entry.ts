@@ -2,7 +2,7 @@
 import { isScalar, isSeq, Scalar } from 'yaml'
 import { message } from '../../languages/message'
 import type { Message } from '../../languages/text'
-import { calledByContainers, type Capability } from '../capabilities'
+import type { Capability } from '../capabilities'
 import { type Fault, faultCalled, faultKinds, faultMeantBy } from '../faults'
 import { replicasAmong } from '../faults/operator'
 import { shapeConflict } from '../faults/shapes'
@@ -111,15 +111,9 @@ function faultOfItem(plan: PlanMap, item: Item): Fault | null {
 }
 
 function readTarget(map: PlanMap, fault: Fault | null, parts: Parts): Target | null {
-  const { capabilities, nodes, services, groups, named } = parts
-  if (fault?.kind === 'scale' && capabilities.includes('services')) {
-    const scalable = services.filter(({ control, hasPeers }) => control === 'signals' && !hasPeers)
-    return readService(map, scalable, message.services.plan.scaled)
-  }
-  if (fault?.kind === 'unresolvable' && capabilities.includes('container-links')) {
-    const called = services.filter(({ name }) => calledByContainers({ services }).includes(name))
-    return readService(map, called, message.containerLinks.unresolvable.target)
-  }
+  const { nodes, services, groups, named } = parts
+  const whole = fault?.wholeServices(parts)
+  if (whole) return readService(map, whole.among, whole.help)
   if (fault?.targets === 'none' && !map.has('target')) return NO_TARGET
   if (fault?.targets === 'groups' && !map.has('target')) return groupTarget('all', groups)
   const written = map.read('target', entryTarget)

@@ -1,6 +1,7 @@
 /** Checks that the faults of a plan can act on its services and their links. */
 import { message } from '../../languages/message'
 import type { Message } from '../../languages/text'
+import { mayResolveOutside } from '../../system/compose/networks'
 import type { Description } from '../../system/description'
 import { settingsOfPart } from '../../system/sections/parts'
 import { candidatesOf } from '../../system/sections/processes'
@@ -38,6 +39,7 @@ export function checkServices(
     const refusal =
       refusalOfControl(plan, spec, [...calls, ...undo]) ??
       refusalOfScale(spec, description) ??
+      refusalOfNames(plan, calls, description) ??
       (calls.length === 0 ? refusalOfLinks(plan, spec) : null)
     if (!refusal || reported.has(spec.entry)) continue
     const path = entryPaths.get(spec.entry) ?? MONKEY
@@ -92,6 +94,16 @@ function refusalOfScale({ fault, target }: FaultSpec, description: Description |
   if (!service || (!service.part && service.port === null && service.calls.every(({ port }) => port === null)))
     return null
   return { key: 'target', why: say.cannotScale(service.name), suggestion: null }
+}
+
+/** The engine passes a name that it doesn't know on to the DNS outside. */
+function refusalOfNames({ cluster }: Plan, calls: readonly Call[], description: Description | null): Refusal | null {
+  const node = calls.find(({ method }) => method === 'NAMES')?.path
+  const service = node && description?.services.find(({ name }) => name === serviceOf(cluster, node)?.name)
+  const outside = service && service.composed?.hostNames.find(mayResolveOutside)
+  if (!outside) return null
+  const why = message.containerLinks.unresolvable.resolvesOutside(service.name, outside)
+  return { key: 'fault', why, suggestion: 'partition' }
 }
 
 /** Says why a fault on the network has nothing to act on. */

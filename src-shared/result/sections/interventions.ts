@@ -20,7 +20,12 @@ export function interventionBlocks(report: Interventions): Block[] {
     const links = own.map(({ link }) => link.replace('->', '→'))
     return total === 0 ? [] : [say.closed[reason](total, links)]
   })
+  const { lab_failovers: failovers = [] } = report
+  const [faults, links] = (['fault', 'link'] as const).map((key) => [
+    ...new Set(failovers.map((one) => one[key].replace('->', '→'))),
+  ])
   return [
+    ...(failovers.length > 0 ? [warning(texts.containerLinks.replicas.failedOver(faults!, links!))] : []),
     ...[...kills, ...skipped.map(({ fault, nodes }) => say.skipped(fault, nodes))].map((text) => warning(text)),
     ...closings.map((text) => paragraph(text)),
   ]

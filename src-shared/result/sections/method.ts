@@ -1,5 +1,6 @@
 /** How reliable the result is, and how to repeat the run. */
 import { texts, words } from '../../languages'
+import { isAbout } from '../../languages/message'
 import { translated } from '../../languages/translated'
 import type { Gate } from '../../run/figures/fidelity'
 import { had, ranElsewhere, type Report, type ReportModel } from '../../run/report'
@@ -47,6 +48,8 @@ export function overhead({ report }: ReportModel): Section | null {
   const { calibration, cpu } = report
   const say = words.overhead
   const hop = calibration?.hops.find(({ path }) => path === 'client') ?? calibration?.hops[0]
+  const hasContainers = calibration?.missing.some((what) => isAbout(what, 'containerLinks.overhead.notMeasured'))
+  const summary = hasContainers ? texts.containerLinks.overhead.tapOnly : say.summary
   const use = cpu.map((one) => [one.process, one.cores_mean, one.rss_bytes_max])
   return section(
     'overhead',
@@ -61,7 +64,7 @@ export function overhead({ report }: ReportModel): Section | null {
           say.processes,
         ),
     ],
-    { summary: hop ? say.summary(duration(hop.added_ms), hop.path) : words.outcome.notMeasured },
+    { summary: hop ? summary(duration(hop.added_ms), hop.path) : words.outcome.notMeasured },
   )
 }
 

@@ -36,4 +36,6 @@ export interface Interventions {
   forced_stops?: { fault: string; node: string; reason: Kill['reason']; after_ms: number; stop_signal?: string }[]
   /** nodes whose turn had not come when their fault ended */
   skipped_stops?: { fault: string; nodes: string[] }[]
+  /** faults on some replicas of a service that a container calls: the lab has chosen among them, not the caller */
+  lab_failovers?: { fault: string; link: string }[]
 }

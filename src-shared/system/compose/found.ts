@@ -5,7 +5,7 @@
 import type { Message } from '../../languages/text'
 import type { ComposeChoice } from '../description'
 import { isHelper } from './helpers'
-import { networkKeysOf } from './networks'
+import { hostNamesOf, networkKeysOf } from './networks'
 import { type Demands, demandsOf } from './obstacles'
 import { type Container, projectOf } from './project'
 import type { ResolvedProject } from './resolved'
@@ -35,6 +35,8 @@ export interface ProjectService extends Pick<
   /** those without a secret */
   variables: Record<string, string>
   secretVariables: string[]
+  /** under which other containers reach it */
+  hostNames: string[]
   /** keys of the services with which it has a network in common */
   neighbours: string[]
   /** the services whose host names are in its variables and commands, with the port after the name */
@@ -74,6 +76,7 @@ export function servicesIn(resolved: ResolvedProject, secrets: ProjectSecrets): 
       startPeriodMs,
       variables: Object.fromEntries(variables.filter(([name]) => !secretVariables.includes(name))),
       secretVariables,
+      hostNames: [...new Set(networks.get(key)!.flatMap((network) => hostNamesOf(resolved, key, network)))],
       neighbours: neighbours.map(({ name }) => name),
       named,
       isHelper: isHelper(container),

@@ -32,3 +32,7 @@ export function hostNamesOf(project: ResolvedProject, key: string, network: stri
   ]
   return [...new Set(names)]
 }
+
+/** Whether the DNS behind the engine may know a name, as it does `api.stripe.com`. Some domains are reserved for tests. */
+export const mayResolveOutside = (name: string): boolean =>
+  name.includes('.') && !/\.(?:example|invalid|test)\.?$/i.test(name)

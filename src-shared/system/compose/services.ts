@@ -93,6 +93,7 @@ export class DescribedProject implements Containers {
     const speaks = map.has('run') && !map.has('speaks') ? null : service.speaks
     const composed: Composed = {
       key: own?.key ?? null,
+      hostNames: own?.hostNames ?? [],
       isContainer: false,
       ports,
       changedVariables: [],
@@ -192,6 +193,7 @@ export class DescribedProject implements Containers {
     const isKindWritten = map.has('once') || map.has('port')
     const composed: Composed = {
       key: own.key,
+      hostNames: own.hostNames,
       isContainer: true,
       ports: {},
       changedVariables,

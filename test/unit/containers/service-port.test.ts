@@ -1,7 +1,16 @@
-/** Whether the one port that a stand-in has for all callers accepts, refuses or drops. */
-import { expect, it } from 'vitest'
+/** Whether the one port that a stand-in has for all callers accepts, refuses or drops, and where its connections go. */
+import { once } from 'node:events'
+import { createServer } from 'node:net'
+import { setTimeout as delay } from 'node:timers/promises'
+import { expect, it, onTestFinished } from 'vitest'
+import { listening } from '../../../src-main/engine/processes/ports'
 import type { GateState } from '../../../src-main/engine/relay/gate'
+import { Addresses } from '../../../src-main/engine/systems/described/containers/bridge/addresses'
+import { LocalReplica } from '../../../src-main/engine/systems/described/containers/bridge/replicas'
+import { Seen } from '../../../src-main/engine/systems/described/containers/bridge/seen'
 import { ServicePort } from '../../../src-main/engine/systems/described/containers/bridge/service-port'
+import { Channel } from '../../../src-main/engine/systems/described/containers/bridge/tunnel'
+import { until } from '../../until'
 
 /** @param callers a name that begins with `migrate` is a step @param replicas by node: whether it listens */
 function stateOf(callers: string[], replicas: Record<string, boolean>, faults: Record<string, GateState>): GateState {
@@ -23,4 +32,100 @@ it.each([
   ['ignores a fault on the link of a local process', ['web'], { db: true }, { 'front-db': 'refusing' }, 'open'],
 ])('the port of a stand-in %s', (_, callers, replicas, faults, state) => {
   expect(stateOf(callers, replicas, faults)).toBe(state)
+})
+
+const containerOf = (node: string) => ({ node, service: node, id: node, isStep: node === 'migrate' })
+
+/** The port of `db`, to which only `web` has a link. A caller's address is its name. */
+async function portOfDb({ isLocal = false, fault = 'open' } = {}) {
+  const server = createServer((socket) => socket.on('error', () => undefined).destroy())
+  const address = { node: 'db', host: '127.0.0.1', port: await listening(server) }
+  const replica = isLocal ? new LocalReplica(address, () => undefined) : { address, isListening: true }
+  onTestFinished(() => {
+    replica.end?.()
+    server.close()
+  })
+  await until('it listens', () => replica.isListening)
+  const [reports, routes, changes] = [[], new Map([['web-db', fault]]), []]
+  const addresses = { containerAt: async (name) => (name === 'nobody' ? null : containerOf(name)) }
+  const config = { number: 5432, replicas: [], links: [{ from: 'web', port: address.port, isStep: false }] }
+  const traffic = { routes, addresses, seen: new Seen((report) => reports.push(report)) }
+  const port = new ServicePort('db', config, [replica], traffic, () => changes.push(port.state))
+  return { port, server, reports, routes, changes }
+}
+
+const [DATA, END] = [2, 4]
+function newChannel() {
+  const state = { isOver: false }
+  const channel = new Channel(
+    () => undefined,
+    () => (state.isOver = true),
+    () => false,
+  )
+  return Object.assign(state, { channel })
+}
+
+it.each([
+  ['a container, which it reaches', false],
+  ['a local process, which it doesn’t reach', true],
+])('an unknown caller is reported once at %s', async (_, isLocal) => {
+  const { port, reports } = await portOfDb({ isLocal })
+  const [first, second] = [newChannel(), newChannel()]
+  await port.accept(first.channel, 'nobody')
+  expect(first.isOver).toBe(isLocal)
+  await port.accept(second.channel, 'nobody')
+  expect(reports).toEqual([{ type: 'stranger', address: 'nobody', service: 'db', port: 5432 }])
+})
+
+it('a caller that half-closes during a drop hears nothing until the drop ends', async () => {
+  const { port, routes } = await portOfDb({ fault: 'dropping' })
+  const call = newChannel()
+  const accepted = port.accept(call.channel, 'web')
+  call.channel.receive(END, Buffer.alloc(0))
+  await accepted
+  port.endSilences()
+  expect(call.isOver).toBe(false)
+  routes.clear()
+  port.endSilences()
+  expect(call.isOver).toBe(true)
+})
+
+it('a caller without a link opens the port at once, unless it is a step', async () => {
+  const { port, changes } = await portOfDb({ fault: 'refusing' })
+  await port.accept(newChannel().channel, 'migrate')
+  expect([port.state, changes]).toEqual(['refusing', []])
+  await port.accept(newChannel().channel, 'jobs')
+  expect(changes).toEqual(['open'])
+})
+
+it('bytes that arrive before their caller is known are counted', async () => {
+  const { port, server, reports } = await portOfDb()
+  const { channel } = newChannel()
+  const done = Promise.all([port.accept(channel, 'jobs'), once(server, 'connection')])
+  channel.receive(DATA, Buffer.from('hello'))
+  await done
+  await until('the report', () => reports.length > 0)
+  expect(reports[0].links).toMatchObject([{ from: 'jobs', bytes: 5 }])
+})
+
+it('an address names its latest container, also just after an exit', async () => {
+  const [a, b, brief] = ['a', 'b', 'brief'].map(containerOf)
+  const running = new Map([[a, ['10.0.0.2']]])
+  const addresses = new Addresses(async (one) => running.get(one) ?? [], [a, b, brief])
+  await addresses.started(a)
+  running.clear()
+  running.set(b, ['10.0.0.2'])
+  await addresses.started(b)
+  addresses.exited(a)
+  expect(await addresses.containerAt('10.0.0.2')).toBe(b)
+  running.clear()
+  addresses.exited(b)
+  expect(await addresses.containerAt('10.0.0.2')).toBe(b)
+
+  const fresh = new Addresses(async () => [], [brief])
+  expect(await fresh.containerAt('10.0.0.3')).toBeNull()
+  const caller = fresh.containerAt('10.0.0.3')
+  await delay(0)
+  fresh.exited(brief)
+  expect(await caller).toBe(brief)
 })

@@ -254,11 +254,12 @@ describe('the steps of a survey', () => {
       'web->my_api: 1 connection to port 3000',
       expect.stringMatching(/^my_api->db: it was used at the start, but not by a request/),
       'jobs->db: 1 connection to port 5432',
+      expect.stringMatching(/^my_api: .* have one address.* The name of a single replica leads to any/),
     ])
   })
 
   it('name depends_on without a connection, and a service without any link', () => {
-    expect(stepsOf([linkOf('web', 'my_api', 3000)], []).slice(1)).toEqual([
+    expect(stepsOf([linkOf('web', 'my_api', 3000)], []).slice(2)).toEqual([
       'my_api->db: my_api depends on db, but has not connected to it',
       'jobs: jobs has called no service, and no service can call it',
     ])

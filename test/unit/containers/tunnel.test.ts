@@ -92,6 +92,28 @@ describe('a connection through a tunnel', () => {
     expect(await buffer(stalled!)).toHaveLength(size)
   })
 
+  it('is held back with all others while the tunnel itself is not read', async () => {
+    const ignored = { message: () => undefined, opened: () => undefined, closed: () => undefined }
+    let far: Socket | undefined
+    const socket = dial(await serve((accepted) => (far = accepted)))
+    const tunnel = new Tunnel(socket, 0, ignored)
+    const accepted: Socket[] = []
+    const front = await serve((one) => {
+      accepted.push(one)
+      tunnel.open({}).attach(one)
+    })
+    const [count, bytes] = [60, Buffer.alloc(1 << 20)]
+    sockets.push(socket, ...Array.from({ length: count }, () => dial(front).end(bytes)))
+    await until(
+      'all pause',
+      () => accepted.length === count && accepted.every((one) => one.isPaused() || one.readableEnded),
+    )
+    expect(socket.writableLength).toBeLessThan(16 << 20)
+    await until('the other end', () => far !== undefined)
+    far!.resume()
+    await until('all has arrived', () => far!.bytesRead > count * bytes.length)
+  })
+
   it('works after thousands of others have been reset', async () => {
     const connect = await through((socket) => socket.pipe(socket))
     const reset = async (): Promise<void> => {

@@ -1,8 +1,9 @@
 /** A summary says where the lab has killed a process or closed a connection. */
 import { expect, it } from 'vitest'
 import type { EventDetails } from '@shared/run/records/event'
-import { interventionsOf } from '../../../src-main/analysis/judge/interventions'
+import { failoversOf, interventionsOf } from '../../../src-main/analysis/judge/interventions'
 import { summaryOf } from '../../../src-main/cli/summary'
+import { planOfContainers, planOfShop } from '../plan/faults/shop'
 import { changed } from './model'
 
 const summaryWith = (...events: EventDetails[]): string =>
@@ -31,4 +32,21 @@ it('it names the nodes that were killed, and those that a restart did not reach'
 
 it('it says nothing of them otherwise', () => {
   expect(interventionsOf([{ ...undone, targets: [] }])).toEqual({})
+})
+
+it('it says that the lab has failed over for a container, if a fault leaves some replicas', () => {
+  const failovers = (fault: string, targets: string[], planOf = planOfContainers) =>
+    failoversOf(planOf(`{ id: f, at: 1s, for: 9s, fault: ${fault}, target: payments }`).plan!, [
+      { id: 'f', fault, targets },
+    ])
+  const said = { lab_failovers: [{ fault: 'f', link: 'web->payments' }] }
+  expect(failovers('crash', ['payments1'])).toEqual(said)
+  expect(failovers('rolling-restart', ['payments1', 'payments2'])).toEqual(said)
+  expect(failovers('crash', ['payments1', 'payments2'])).toEqual({})
+  expect(failovers('pause', ['web->payments1'])).toEqual(said)
+  expect(failovers('pause', ['payments1->bank'])).toEqual({})
+  expect(failovers('crash', ['db'])).toEqual({})
+  expect(failovers('crash', ['payments1'], planOfShop)).toEqual({})
+  const model = changed(({ report }) => void Object.assign(report, said))
+  expect(summaryOf(model, 400)).toMatch(/During f, .* on web→payments .* doesn’t show that the callers fail over/)
 })

@@ -4,7 +4,7 @@ import { parsePlan } from '@shared/plan/parse'
 import { outlineOfSystem, outlineText } from '@shared/plan/sections/services'
 import { withSurvey } from '@shared/system/compose/survey'
 import { noDescriptions } from '@shared/system/in-plan'
-import { published, read, SURVEY } from './projects'
+import { published, read, SHOP, SURVEY } from './projects'
 
 const WEB = { image: 'shop', ports: published(80) }
 const WITHOUT = '{ files: [compose.yaml], without: [side-car] }'
@@ -80,6 +80,16 @@ describe('a plan', () => {
     const stored = textOf(fault, `, outline: ${outlineText(outlineOfSystem(description))}`)
     expect(errorsOf(textOf(fault), () => ({ description }))).toEqual([expect.stringContaining(reason)])
     expect(errorsOf(stored, noDescriptions)).toEqual([expect.stringContaining(reason)])
+  })
+
+  test.each([
+    ['api.stripe.com', [expect.stringContaining('db also has the name api.stripe.com')]],
+    ['db.example', []],
+    ['sql', []],
+  ])('takes a name away only if no real host can have it: %s', (alias, errors) => {
+    const services = { ...SHOP, db: { ...SHOP.db, networks: { default: { aliases: [alias] } } } }
+    const description = withSurvey(read('', services).description, SURVEY)
+    expect(errorsOf(textOf('fault: unresolvable, target: db'), () => ({ description }))).toEqual(errors)
   })
 
   test('can cut the power of a part beside containers, and menus offer that only then', () => {

@@ -13,11 +13,11 @@ import { portsOf } from '../../../cluster/mesh'
 import type { ClusterContext } from '../../../cluster/system'
 import { freePorts } from '../../../processes/ports'
 import type { FollowedOrder } from '../../../relay/tap/messages'
-import { readSurvey, saveSurvey } from '../loading/surveys'
 import type { BridgeConfig, BridgeOrder, BridgeReport, PortConfig, SeenLink } from './bridge/messages'
 import type { LabProject } from './lab-project'
 import { ServiceNames } from './names'
 import { type StandIn, startStandIns } from './stand-ins'
+import { leakOf } from './unknown-links'
 
 export type { SeenLink }
 
@@ -136,6 +136,7 @@ export class ContainerLinks {
         node,
         service: service.name,
         id: project.containerOf(node),
+        isStep: service.kind === 'step',
       })),
     }
     const launched = new AbortController()
@@ -202,6 +203,8 @@ export class ContainerLinks {
         return
       case 'looked-up':
         return this.names.lookedUp(report.service, report.resolves)
+      case 'stranger':
+        return cluster.leaked(say.stranger(report.address, report.service, report.port))
       case 'lost-stand-in':
         return void this.standInLost(report.service)
       case 'lost-port':
@@ -209,23 +212,14 @@ export class ContainerLinks {
     }
   }
 
-  /** In a survey all links are unknown. In a run, no fault reaches such a link, but later plans will have it. */
   private note(link: SeenLink): void {
-    const { from, to, port, isKnown } = link
-    const name = `${from} ${to} ${port}`
+    const name = `${link.from} ${link.to} ${link.port}`
     const isNew = !this.links.has(name)
     this.links.set(name, link)
-    const { description, home } = this.configured
-    if (!isNew || isKnown || from === to || !description.compose!.isSurveyed) return
-    const survey = readSurvey(description, home)
-    const [caller, called] = [survey?.services[from], survey?.services[to]]
-    if (survey && caller && called) {
-      if (!caller.calls.includes(to)) caller.calls.push(to)
-      if (!called.ports.includes(port)) called.ports.push(port)
-      saveSurvey(description, home, survey)
-    }
-    const isStep = description.steps.some((step) => step.name === from) // it ends before the first fault
-    if (!isStep) this.cluster.leaked(say.unknownLink(from, to, port))
+    if (!isNew || link.isKnown) return
+    const nodes = this.containers().filter(({ service }) => service.name === link.to)
+    const leak = leakOf(link, this.configured, nodes.length)
+    if (leak) this.cluster.leaked(leak)
   }
 
   private async standInLost(service: string): Promise<void> {

@@ -4,6 +4,7 @@
  */
 import { errorText, FaultlineError } from '@shared/failure'
 import { message } from '@shared/languages/message'
+import { mayResolveOutside } from '@shared/system/compose/networks'
 import type { ClusterContext, Lookup, Names } from '../../../cluster/system'
 import type { BridgeOrder } from './bridge/messages'
 import type { StandIn } from './stand-ins'
@@ -33,6 +34,8 @@ export class ServiceNames implements Names {
     const { standInOf, order, closed } = this.setting
     const standIn = standInOf(service)
     if (!standIn) throw new FaultlineError('usage', say.noPort(service))
+    const outside = standIn.hostNames.find(mayResolveOutside)
+    if (outside) throw new FaultlineError('usage', say.resolvesOutside(service, outside))
     const known = this.taken.get(service)
     if (known) return void known.faults.add(fault)
     const taken = { faults: new Set([fault]), addresses: [] as string[] }
@@ -55,6 +58,8 @@ export class ServiceNames implements Names {
     this.taken.delete(service)
     const standIn = this.setting.standInOf(service)!
     await this.inTurn(async () => {
+      // As at the start of a container. A caller that met a dropping port would try again only after a second.
+      await this.setting.order({ type: 'absence', service, absence: 'refusing' })
       await standIn.rejoin({ isNamed: true })
       if (!this.taken.has(service)) await this.setting.order({ type: 'absence', service, absence: null })
       const hasMoved = (await standIn.addresses()).some((address) => !taken.addresses.includes(address))
@@ -74,9 +79,11 @@ export class ServiceNames implements Names {
     lookup.isConfirmed ||= lookup.resolves === resolves
   }
 
-  private lookUp({ service, hostName: name }: StandIn, expected: Omit<Lookup, 'name'>): Promise<void> {
+  private lookUp({ service, hostName: name, hostNames }: StandIn, expected: Omit<Lookup, 'name'>): Promise<void> {
     this.lookups.set(service, { ...expected, name, isConfirmed: false })
-    return this.setting.order({ type: 'look-up', service, name, resolves: expected.resolves })
+    // Another service may share one of the other names, and be the only answer.
+    const names = expected.resolves ? [name] : hostNames
+    return this.setting.order({ type: 'look-up', service, names, resolves: expected.resolves })
   }
 
   private inTurn(move: () => Promise<void>): Promise<void> {

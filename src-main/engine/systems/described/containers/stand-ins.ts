@@ -63,9 +63,13 @@ export class StandIn {
     private readonly networks: readonly Network[],
   ) {}
 
+  get hostNames(): string[] {
+    return [...new Set(this.networks.flatMap(({ aliases }) => aliases))]
+  }
+
   /** the first of its names */
   get hostName(): string {
-    return this.networks.flatMap(({ aliases }) => aliases)[0] ?? this.service
+    return this.hostNames[0] ?? this.service
   }
 
   addresses(): Promise<string[]> {

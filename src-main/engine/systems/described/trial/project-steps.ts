@@ -84,8 +84,18 @@ export function linkSteps(findings: Findings): GivenStep[] {
   )
   return [
     ...found,
+    ...replicaSteps(findings),
     ...direct.map(({ what, remedy }): GivenStep => ({ step: 'links', answer: what, warning: true, remedy })),
   ]
+}
+
+/** Names the services whose replicas a container reaches at one address. */
+function replicaSteps({ description, services }: Findings): GivenStep[] {
+  const called = description.services.flatMap((one) => (isContainer(one) ? services[one.name]!.calls : []))
+  const { oneAddress, ownServices } = message.containerLinks.replicas
+  return description.services
+    .filter(({ name, description: { nodes } }) => nodes.length > 1 && called.includes(name))
+    .map(({ name }) => ({ step: 'links', node: name, answer: oneAddress(name), warning: true, remedy: ownServices }))
 }
 
 function linkStep({ services, links, atStart, sent }: Findings, from: string, to: string): GivenStep {

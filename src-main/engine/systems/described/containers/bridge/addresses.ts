@@ -1,7 +1,13 @@
 /** Knows the IP addresses of the lab's containers. They change with each start, and the engine gives a free one to the next. */
+import { setTimeout as delay } from 'node:timers/promises'
 import { z } from 'zod'
 import type { Engine } from '../../../../../containers/engine'
 import type { ContainerConfig } from './messages'
+
+/** The time for the start and the exit of a container that has ended at once to be announced. */
+const ANNOUNCED_WITHIN_MS = 250
+/** For this long after its exit, a connection may still come from a container. */
+const LAST_CALL_MS = 2_000
 
 const network = z.object({ IPAddress: z.string().nullish(), GlobalIPv6Address: z.string().nullish() })
 const inspected = z.object({ NetworkSettings: z.object({ Networks: z.record(z.string(), network).nullish() }) })
@@ -18,16 +24,18 @@ export class Addresses {
   private readonly running = new Map<string, Promise<string[]>>()
   /** by address */
   private readonly known = new Map<string, ContainerConfig>()
+  /** the latest first. One without addresses had exited before the engine was asked for them */
+  private gone: { container: ContainerConfig; addresses: string[]; atMs: number }[] = []
   private readonly searches = new Map<string, Promise<ContainerConfig | null>>()
 
   constructor(
-    private readonly engine: Engine,
+    private readonly addressesOf: (container: ContainerConfig) => Promise<string[]>,
     private readonly containers: readonly ContainerConfig[],
   ) {}
 
   /** Resolves with the address at which the container is called; undefined if it has exited meanwhile. */
   async started(container: ContainerConfig): Promise<string | undefined> {
-    const asked = addressesOf(this.engine, container.id)
+    const asked = this.addressesOf(container)
     this.running.set(container.node, asked)
     const addresses = await asked
     if (this.running.get(container.node) !== asked) return undefined
@@ -37,12 +45,14 @@ export class Addresses {
 
   exited(container: ContainerConfig): void {
     this.running.delete(container.node)
-    for (const [address, one] of this.known) if (one === container) this.known.delete(address)
+    const addresses = [...this.known].flatMap(([address, one]) => (one === container ? address : []))
+    for (const address of addresses) this.known.delete(address)
+    this.gone = [{ container, addresses, atMs: performance.now() }, ...this.justGone()]
   }
 
   /**
-   * Resolves with null if no container of the lab has the address. A container may dial before its start is announced.
-   * What a search finds is not kept, since the exit of that container may never be announced.
+   * Resolves with null if no container of the lab has the address. A container may dial before its start is announced,
+   * and its last connection may arrive after its exit. What a search finds is not kept, since the exit of that container may never be announced.
    */
   async containerAt(address: string): Promise<ContainerConfig | null> {
     const known = this.known.get(address)
@@ -52,11 +62,25 @@ export class Addresses {
     return search
   }
 
-  private search(address: string): Promise<ContainerConfig | null> {
+  /** The second attempt also covers an error of the engine. */
+  private async search(address: string): Promise<ContainerConfig | null> {
+    const found =
+      (await this.runningAt(address)) ?? (await delay(ANNOUNCED_WITHIN_MS).then(() => this.runningAt(address)))
+    if (found) return found
+    const gone = this.justGone()
+    const last = gone.find(({ addresses }) => addresses.includes(address))
+    return (last ?? gone.find(({ addresses }) => addresses.length === 0))?.container ?? null
+  }
+
+  private runningAt(address: string): Promise<ContainerConfig | null> {
     const matches = this.containers.map(async (container) => {
-      const addresses = await (this.running.get(container.node) ?? addressesOf(this.engine, container.id))
+      const addresses = await (this.running.get(container.node) ?? this.addressesOf(container))
       return addresses.includes(address) ? container : Promise.reject(new Error('another address'))
     })
     return Promise.any(matches).catch(() => null)
+  }
+
+  private justGone(): typeof this.gone {
+    return this.gone.filter(({ atMs }) => performance.now() - atMs < LAST_CALL_MS)
   }
 }

@@ -11,6 +11,7 @@ const RETRY_AFTER_MS = 50
 export interface ControlListener extends Omit<TunnelListener<FromStandIn>, 'message'> {
   listening(node: string, port: number, isListening: boolean): void
   lookedUp(resolves: boolean): void
+  lostPort(port: number): void
 }
 
 export class Control {
@@ -43,6 +44,7 @@ export class Control {
         this.heardMs = performance.now()
         if (message.type === 'done') this.waiting.shift()!()
         if (message.type === 'looked-up') listener.lookedUp(message.resolves)
+        if (message.type === 'lost-port') listener.lostPort(message.port)
         if (message.type === 'listening') listener.listening(message.node, message.port, message.isListening)
       },
     })

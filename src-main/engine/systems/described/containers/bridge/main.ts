@@ -3,14 +3,14 @@ import { Engine } from '../../../../../containers/engine'
 import type { GateState } from '../../../../relay/gate'
 import { forwarderProcess } from '../../../../relay/protocol'
 import { stateUnder } from '../../../../relay/tap/messages'
-import { Addresses } from './addresses'
+import { Addresses, addressesOf } from './addresses'
 import type { BridgeConfig, BridgeOrder, BridgeReport } from './messages'
 import { Seen } from './seen'
 import { BridgedService } from './service'
 
 const { config, report, onOrder, ready } = forwarderProcess<BridgeConfig, BridgeReport>()
 const engine = await Engine.at(config.engine)
-const addresses = new Addresses(engine, config.containers)
+const addresses = new Addresses(({ id }) => addressesOf(engine, id), config.containers)
 const routes = new Map<string, GateState>()
 const traffic = { addresses, routes, seen: new Seen(report) }
 const services = config.services.map((service) => new BridgedService(service, traffic, report))

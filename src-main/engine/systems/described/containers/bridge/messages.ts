@@ -17,6 +17,7 @@ export interface ContainerConfig {
   node: string
   service: string
   id: string
+  isStep: boolean
 }
 
 /** A service that has a stand-in. */
@@ -44,10 +45,10 @@ export type BridgeOrder =
   | { type: 'absence'; service: string; absence: Absence }
   | (LookUp & { service: string })
 
-/** Looks a name of the stand-in up until it resolves, or until it doesn't. `looked-up` follows if that is seen in time. */
+/** Looks names up until all lead to the stand-in, or until none has any address. `looked-up` follows if that is seen in time. */
 export interface LookUp {
   type: 'look-up'
-  name: string
+  names: string[]
   resolves: boolean
 }
 
@@ -76,6 +77,8 @@ export type BridgeReport =
   /** `links` are those that have changed. `intervened` counts since the last report */
   | { type: 'seen'; links: SeenLink[]; intervened: ClosedConnections[] }
   | { type: 'looked-up'; service: string; resolves: boolean }
+  /** The first connection to a service from an address that no container of the lab has. */
+  | { type: 'stranger'; address: string; service: string; port: number }
   | { type: 'lost-stand-in'; service: string }
   | { type: 'lost-port'; port: number }
 
@@ -106,6 +109,7 @@ export interface FromStandIn {
     | { type: 'alive' }
     | { type: 'done' }
     | { type: 'looked-up'; resolves: boolean }
+    | { type: 'lost-port'; port: number }
     | { type: 'listening'; node: string; port: number; isListening: boolean }
   /** a connection of the caller with this IP address */
   header: { address: string; port: number }

@@ -20,6 +20,7 @@ export class Seen {
   private readonly links = new Map<string, SeenLink>()
   private readonly changed = new Set<SeenLink>()
   private readonly intervened = new Map<string, ClosedConnections>()
+  private readonly strangers = new Set<string>()
   private timer: NodeJS.Timeout | undefined
 
   constructor(private readonly report: (report: BridgeReport) => void) {}
@@ -44,7 +45,15 @@ export class Seen {
     return { speaksHttp: () => change({ isHttp: true }), sent }
   }
 
-  accepted(link: string, reason: ClosingReason): void {
+  /** Reports each address once for a service. */
+  stranger(address: string, service: string, port: number): void {
+    const name = `${address} ${service}`
+    if (!this.strangers.has(name)) this.report({ type: 'stranger', address, service, port })
+    this.strangers.add(name)
+  }
+
+  /** Counts a connection that a network would not have opened. */
+  wronglyAccepted(link: string, reason: ClosingReason): void {
     const name = `${link} ${reason}`
     this.intervened.set(name, { link, reason, connections: (this.intervened.get(name)?.connections ?? 0) + 1 })
     this.reportSoon()

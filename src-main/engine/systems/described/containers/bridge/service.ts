@@ -33,6 +33,7 @@ export class BridgedService {
         void this.setListening(replica as ContainerReplica, isListening && this.nodes.has(node) && !this.absence)
       },
       lookedUp: (resolves) => this.report({ type: 'looked-up', service: this.config.name, resolves }),
+      lostPort: (port) => this.report({ type: 'lost-port', port }),
       closed: () => this.report({ type: 'lost-stand-in', service: this.config.name }),
     })
     await Promise.all(this.config.ports.map((port) => this.addPort(port)))
@@ -40,7 +41,8 @@ export class BridgedService {
 
   addPort(config: PortConfig): Promise<void> {
     const replicas = config.replicas.map((address) => this.replicaAt(address, config.number))
-    this.ports.set(config.number, new ServicePort(this.config.name, config, replicas, this.traffic))
+    const port = new ServicePort(this.config.name, config, replicas, this.traffic, () => void this.update())
+    this.ports.set(config.number, port)
     return this.update()
   }
 
@@ -64,7 +66,7 @@ export class BridgedService {
     return this.update()
   }
 
-  /** Closes all ports and connections as the death of its containers would, or opens the ports again. */
+  /** Closes the ports and connections of its stand-in and its containers as their death would, or opens the ports again. */
   async setAbsence(absence: Absence): Promise<void> {
     const begins = absence !== null && this.absence === null
     this.absence = absence
@@ -78,6 +80,7 @@ export class BridgedService {
 
   /** Resolves when the stand-in's ports are as its nodes and the faults on its links demand. */
   update(): Promise<void> {
+    for (const port of this.ports.values()) port.endSilences()
     const ports = Array.from(this.ports, ([number, port]) => [number, this.absence ?? port.state] as const)
     const order: FromBridge['message'] = {
       type: 'state',

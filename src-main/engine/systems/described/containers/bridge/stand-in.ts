@@ -13,6 +13,7 @@ import { isMainThread } from 'node:worker_threads'
 import { Gate } from '../../../../relay/gate'
 import { Holder, holdPorts } from '../../../../relay/holder'
 import { PortWatch } from '../../../../relay/port-watch'
+import { isConfirmed } from './lookups'
 import { ALIVE_EVERY_MS, type FromBridge, type FromStandIn, type LookUp, STAND_IN_ENV } from './messages'
 import { type Channel, Tunnel } from './tunnel'
 
@@ -129,26 +130,23 @@ async function become({ ports, nodes }: State): Promise<void> {
 function gateAt(port: number): Gate {
   const accept = (socket: Socket): void => {
     const address = (socket.remoteAddress ?? '').replace(/^::ffff:/, '')
-    tunnel.open({ address, port }).attach(socket)
+    if (address === '127.0.0.1')
+      socket.destroy() // the gate's own, from a drop that has just ended
+    else tunnel.open({ address, port }).attach(socket)
   }
   const options = { accept: { allowHalfOpen: true }, isMarked: false, host }
-  const gate = gates.get(port) ?? new Gate(port, { holder, lostPort: () => undefined }, accept, options)
+  const lostPort = (): void => tunnel.send({ type: 'lost-port', port })
+  const gate = gates.get(port) ?? new Gate(port, { holder, lostPort }, accept, options)
   gates.set(port, gate)
   return gate
 }
 
-/**
- * Asks the engine's DNS, as callers do. That passes an unknown name on to other servers, which may never answer. So
- * silence counts as a name that doesn't resolve, but only if the container's own name does.
- */
-async function lookUp({ name, resolves }: LookUp): Promise<void> {
+/** Asks the engine's DNS, as callers do. */
+async function lookUp(order: LookUp): Promise<void> {
   const resolver = new Resolver({ timeout: ANSWER_WITHIN_MS, tries: 1 })
-  const leadsHere = async (asked: string): Promise<boolean> => {
-    const found = await resolver.resolve4(asked).catch((): string[] => [])
-    return ownAddresses().some(({ address }) => found.includes(address))
-  }
   const untilMs = performance.now() + LOOK_UP_FOR_MS
-  for (; performance.now() < untilMs; await delay(LOOK_UP_EVERY_MS))
-    if ((await leadsHere(name)) === resolves && (resolves || (await leadsHere(hostname()))))
-      return tunnel.send({ type: 'looked-up', resolves })
+  for (; performance.now() < untilMs; await delay(LOOK_UP_EVERY_MS)) {
+    const own = { name: hostname(), addresses: ownAddresses().map(({ address }) => address) }
+    if (await isConfirmed(order, resolver, own)) return tunnel.send({ type: 'looked-up', resolves: order.resolves })
+  }
 }

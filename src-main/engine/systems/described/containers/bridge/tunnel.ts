@@ -15,6 +15,8 @@ const HEAD_BYTES = 9
 /** A sender pauses when this much is on its way, or waits for the receiver's socket. */
 const WINDOW_BYTES = 1024 * 1024
 const CREDIT_BYTES = WINDOW_BYTES / 4
+/** All senders pause when this much waits for the tunnel's own connection. */
+const QUEUE_BYTES = 4 * WINDOW_BYTES
 const NOTHING = Buffer.alloc(0)
 
 /** What one end sends: messages, and a header with each channel that it opens. */
@@ -33,6 +35,8 @@ export class Tunnel<Own extends Sent, Other extends Sent> {
   private readonly channels = new Map<number, Channel>()
   /** the start of a frame whose rest has not arrived */
   private unread: Buffer = NOTHING
+  /** resumes the channels that have paused for the queue */
+  private readonly waiting: (() => void)[] = []
 
   /** @param nextId 0 at one end and 1 at the other, so that their channels have different numbers */
   constructor(
@@ -41,6 +45,9 @@ export class Tunnel<Own extends Sent, Other extends Sent> {
     private readonly listener: TunnelListener<Other>,
   ) {
     socket.on('data', (chunk: Buffer) => this.read(chunk)).resume()
+    socket.on('drain', () => {
+      for (const resume of this.waiting.splice(0)) resume()
+    })
     socket.on('error', () => undefined).on('close', () => listener.closed())
   }
 
@@ -64,6 +71,7 @@ export class Tunnel<Own extends Sent, Other extends Sent> {
     const channel = new Channel(
       (kind, payload) => this.write(kind, id, payload),
       () => this.channels.delete(id),
+      (resume) => this.socket.writableLength > QUEUE_BYTES && this.waiting.push(resume) > 0,
     )
     this.channels.set(id, channel)
     return channel
@@ -109,11 +117,14 @@ export class Channel extends EventEmitter<{ data: [Buffer]; end: [] }> {
   private creditBytes = WINDOW_BYTES
   /** written to the socket, and not yet credited to the other end */
   private writtenBytes = 0
+  private isQueueFull = false
   private isOver = false
 
+  /** @param mustWait whether the tunnel's queue is full. It calls `resume` when it is empty */
   constructor(
     private readonly send: (kind: number, payload?: Buffer) => void,
     private readonly onOver: () => void,
+    private readonly mustWait: (resume: () => void) => boolean,
   ) {
     super()
   }
@@ -126,12 +137,21 @@ export class Channel extends EventEmitter<{ data: [Buffer]; end: [] }> {
       if (this.isOver) return
       this.send(DATA, chunk)
       this.creditBytes -= chunk.length
-      if (this.creditBytes <= 0) socket.pause()
+      this.isQueueFull = this.mustWait(() => {
+        this.isQueueFull = false
+        this.regulate(socket)
+      })
+      this.regulate(socket)
     })
     socket.on('end', () => this.isOver || this.send(END))
     socket.on('error', () => undefined)
     socket.on('close', (hadError) => (!hadError && socket.readableEnded ? this.finish() : this.abort()))
     for (const [kind, payload] of this.early.splice(0)) this.deliver(socket, kind, payload)
+  }
+
+  /** Returns the data that waits for the socket. */
+  earlyData(): Buffer[] {
+    return this.early.flatMap(([kind, payload]) => (kind === DATA ? [payload] : []))
   }
 
   /** Closes the socket, and resets the one at the other end. */
@@ -153,11 +173,16 @@ export class Channel extends EventEmitter<{ data: [Buffer]; end: [] }> {
     else if (kind === END) socket.end()
     else if (kind === CREDIT) {
       this.creditBytes += CREDIT_BYTES
-      socket.resume()
+      this.regulate(socket)
     } else {
       this.finish()
       close(socket, 'reset')
     }
+  }
+
+  private regulate(socket: Socket): void {
+    if (this.creditBytes <= 0 || this.isQueueFull) socket.pause()
+    else socket.resume()
   }
 
   private written(bytes: number): void {
