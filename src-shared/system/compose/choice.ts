@@ -1,15 +1,16 @@
-/** Reads the key `compose`: a file, or a map with files, profiles and what to leave out. */
-import { isMap, type Node } from 'yaml'
+/** Reads and writes the key `compose`: a file, or a map with files, profiles and what to leave out. */
+import { isMap, type Node, stringify } from 'yaml'
 import { message } from '../../languages/message'
 import { text } from '../../plan/reading/field'
 import { missing } from '../../plan/reading/format'
 import { PlanMap } from '../../plan/reading/map'
-import type { ComposeChoice } from '../description'
+import type { ComposeChoice, Description, Service } from '../description'
 import { oneOrMore } from '../named/expected'
 
 const { help } = message.composed
 
 const KEYS = ['files', 'profiles', 'without', 'empty']
+const ON_ONE_LINE = { collectionStyle: 'flow', flowCollectionPadding: false, lineWidth: 0 } as const
 
 const item = text({ help: help.files, maxLength: 1_000 })
 
@@ -34,4 +35,14 @@ export function readChoice(root: PlanMap): WrittenChoice {
 export function valuesOfChoice({ files, profiles, without, empty }: WrittenChoice): ComposeChoice {
   const valuesOf = (items: WrittenChoice['files']): string[] => items.map(({ value }) => value)
   return { files: valuesOf(files), profiles: valuesOf(profiles), without: valuesOf(without), empty: valuesOf(empty) }
+}
+
+/** Returns the whole key `compose` of a description that also leaves out this container. */
+export function composeWithout({ compose }: Description, { composed }: Service): string {
+  const { files, profiles, without, empty } = compose!
+  const lists = Object.entries({ files, profiles, without: [...without, composed!.key], empty })
+  const parts = lists
+    .filter(([, list]) => list.length > 0)
+    .map(([key, list]) => `${key}: ${stringify(list, ON_ONE_LINE).trim()}`)
+  return `compose: { ${parts.join(', ')} }`
 }

@@ -1,5 +1,6 @@
 /** What a survey concludes from what it has seen. */
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
+import { composeWithout } from '@shared/system/compose/choice'
 import { isHelper } from '@shared/system/compose/helpers'
 import { withSurvey } from '@shared/system/compose/survey'
 import { Seen } from '../../../src-main/engine/systems/described/containers/bridge/seen'
@@ -12,12 +13,7 @@ import {
 import { Activity, missingPorts } from '../../../src-main/engine/systems/described/trial/activity'
 import { innerAmong, storablePath } from '../../../src-main/engine/systems/described/trial/pages'
 import { repeatWhileLinksAppear } from '../../../src-main/engine/systems/described/trial/rounds'
-import {
-  composeWithout,
-  linkSteps,
-  socketSteps,
-  unseenSteps,
-} from '../../../src-main/engine/systems/described/trial/project-steps'
+import { linkSteps, socketSteps, unseenSteps } from '../../../src-main/engine/systems/described/trial/project-steps'
 import { surveyOf as concluded } from '../../../src-main/engine/systems/described/trial/survey'
 import { newFolder } from '../../folder'
 import { byName, dependsOn, published, read, SHOP, SURVEY, surveyOf } from '../system/compose/projects'

@@ -1,7 +1,7 @@
 /** The steps in which the trial of a compose project says what it has found, and what it has not seen. */
-import { stringify } from 'yaml'
 import { message } from '@shared/languages/message'
 import { endsOf } from '@shared/run/figures/impact'
+import { composeWithout } from '@shared/system/compose/choice'
 import type { Survey } from '@shared/system/compose/survey'
 import {
   type Description,
@@ -18,8 +18,6 @@ import type { GivenStep, SentTo } from './steps'
 import type { ProjectWatch, Watched } from './watch'
 
 const say = message.surveys
-
-const ON_ONE_LINE = { collectionStyle: 'flow', flowCollectionPadding: false, lineWidth: 0 } as const
 
 /** Returns what each container listens on when the project has started. */
 export const portSteps = (watch: ProjectWatch, services: Survey['services']): GivenStep[] =>
@@ -167,14 +165,4 @@ function aloneStep(whole: Description, service: Service, isWorker: boolean): Giv
     warning: true,
     remedy: isContainer(service) ? say.links.requestOrWithout(name, composeWithout(whole, service)) : null,
   }
-}
-
-/** Returns the whole key `compose` of a description that also leaves out this container. */
-export function composeWithout({ compose }: Description, { composed }: Service): string {
-  const { files, profiles, without, empty } = compose!
-  const lists = Object.entries({ files, profiles, without: [...without, composed!.key], empty })
-  const parts = lists
-    .filter(([, list]) => list.length > 0)
-    .map(([key, list]) => `${key}: ${stringify(list, ON_ONE_LINE).trim()}`)
-  return `compose: { ${parts.join(', ')} }`
 }
