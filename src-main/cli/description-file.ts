@@ -5,6 +5,7 @@ import { message } from '@shared/languages/message'
 import { asDescription } from '@shared/system/compose/files'
 import type { Description } from '@shared/system/description'
 import { parseSystem } from '../engine/plans'
+import { requireComposeFor } from '../engine/systems/described/projects/files'
 import { BadPlan } from './output'
 import { readText } from './plan-file'
 
@@ -17,6 +18,7 @@ export function readDescription(file: string, name: string): { text: string; des
   const text = asDescription(basename(file), written)
   const { description, problems } = parseSystem(text, dirname(file))
   if (description) return { text, description }
+  requireComposeFor(file)
   if (text === written) throw new BadPlan(name, problems, 'description')
   const lines = problems.map((one) => message.input.problem(`${name}: `, one.message, one.suggestion || null))
   throw new FaultlineError('usage', message.grammar.lines(lines))

@@ -93,13 +93,9 @@ export function variantNamed<V extends { name: string }>(
 export const systemsOf = (file: string): Systems => systemsFrom(folderOf(file))
 export const folderOf = (file: string): string => resolve(file === '-' ? '.' : dirname(fileNamed(file)))
 
-/** Changes the text of a plan as the options of a verb ask. */
-type Edit = (text: string, systems: Systems) => string
-
 /** Parses a plan. A valid one is independent of its folder, so that its text can be stored. */
-function readPortable(file: string, read: string, edit: Edit = (text) => text): { text: string; parsed: ParsedPlan } {
+function readPortable(file: string, written: string): { text: string; parsed: ParsedPlan } {
   const systems = systemsOf(file)
-  const written = edit(read, systems)
   const parsed = parseTemplate(written, systems)
   const text = parsed.plan ? portable(written, folderOf(file)) : written
   return { text, parsed: text === written ? parsed : parseTemplate(text, systems) }
@@ -109,12 +105,11 @@ function readPortable(file: string, read: string, edit: Edit = (text) => text): 
 export function comparisonPlanIn(
   file: string,
   written: string,
-  edit: Edit,
 ): { text: string; plan: Plan; comparison: PlanComparison } {
   const {
     text,
     parsed: { plan, comparison, problems },
-  } = readPortable(file, written, edit)
+  } = readPortable(file, written)
   if (!plan) throw new BadPlan(file, problems)
   for (const problem of problems.filter(
     ({ path }) => comparison?.kind !== 'trials' || /^(compare|cluster|zones)\b/.test(path),

@@ -8,11 +8,13 @@ import { dataFolder } from '../engine/processes/paths'
 import { systemFileNamed } from '../engine/shipped'
 import { composeFileFor, descriptionBeside } from '../engine/systems/described/projects/files'
 import {
+  keyOf,
+  OWN_USE,
   pagesNote,
   prepareProject,
   type Project,
+  projectIn,
   projectNamed,
-  projectsIn,
   requireRequests,
 } from '../engine/systems/described/projects/prepare'
 import { sweepAll } from '../janitor/sweep'
@@ -26,10 +28,10 @@ import { takeTurn } from './turn'
 
 const say = texts.composeVerbs
 
-/** The values of `--trust` and `--wait`. A verb without `--wait` takes no turn. */
+/** The values of `--trust` and `--wait`. */
 export interface Permissions {
   trust: boolean
-  wait?: boolean
+  wait: boolean
   'allow-concurrent'?: boolean
 }
 
@@ -66,14 +68,14 @@ function shortPath(file: string): string {
  * @param system a result of `systemNamed`
  * @returns null for any other system
  */
-export async function prepareSystem(system: string, permissions: Permissions): Promise<Project | null> {
-  const project = projectNamed(referenceOf(system), resolve('.'))
+export async function prepareSystem(system: string, permissions: Permissions, use = OWN_USE): Promise<Project | null> {
+  const project = projectNamed(referenceOf(system), resolve('.'), use)
   return project && prepare(project, permissions)
 }
 
-/** Prepares the projects that a plan names, before it is parsed. @throws FaultlineError for one without requests */
-export async function prepareProjectsIn(planText: string, folder: string, permissions: Permissions): Promise<void> {
-  for (const project of projectsIn(planText, folder)) checkRequests(await prepare(project, permissions))
+/** Prepares the project of a plan, before that is parsed. @throws FaultlineError for one without requests */
+export async function prepareForLoad(project: Project | null, permissions: Permissions): Promise<void> {
+  if (project) checkRequests(await prepare(project, permissions))
 }
 
 /** Reads a plan as `readPlan` does, once its system is prepared and trusted. */
@@ -82,7 +84,7 @@ export async function readPlanToRun(
   options: Permissions & { set: readonly string[]; variant?: string | undefined },
 ): Promise<ReturnType<typeof planIn>> {
   const written = readPlanText(file, options.set)
-  await prepareProjectsIn(written, folderOf(file), options)
+  await prepareForLoad(projectIn(written, folderOf(file), options.variant), options)
   const read = planIn(file, written, options.variant)
   await trustSystemOf(read.plan, options.trust)
   return read
@@ -96,27 +98,26 @@ export function checkRequests({ file, description }: Project): void {
 }
 
 /** For the verbs that start nothing. */
-export function noteUnknownLinks(projects: readonly Project[]): void {
-  for (const { file, description } of projects)
-    if (!description.compose!.isSurveyed) note(say.notSurveyed(typedPath(file)))
+export function noteUnknownLinks(project: Project | null): void {
+  if (project?.description.compose!.isSurveyed === false) note(say.notSurveyed(typedPath(project.file)))
 }
 
 /** The plans of a gate share their projects. */
 const prepared = new Set<string>()
 
-async function prepare(project: Project, permissions: Permissions): Promise<Project> {
-  const { file, named, description } = project
-  if (prepared.has(file) && description.compose!.isSurveyed) return project
+/** Asks for trust, takes a turn, and provides the images and the survey. @returns the project with its survey */
+export async function prepare(project: Project, permissions: Permissions): Promise<Project> {
+  const { file, named, description, use } = project
+  if (prepared.has(keyOf(project)) && description.compose!.isSurveyed) return project
   if (named !== file) note(say.usesDescription(shortPath(file), shortPath(named)))
-  const { trust, wait } = permissions
-  await trustedDescription(referenceOf(shortPath(file)), trust, { nodes: [], settings: {} })
-  using _turn = wait === undefined ? null : await takeTurn(description.name, { ...permissions, wait })
+  await trustedDescription(referenceOf(shortPath(file)), permissions.trust, use)
+  using _turn = await takeTurn(description.name, permissions)
   const data = dataFolder()
   await sweepAll(data.root)
   const interrupt = new AbortController()
   using _handlers = onInterrupt(() => interrupt.abort())
   using status = new StatusLine()
-  const surveyed = await prepareProject(file, {
+  const surveyed = await prepareProject(project, {
     data,
     shown: typedPath(file),
     signal: interrupt.signal,
@@ -126,6 +127,6 @@ async function prepare(project: Project, permissions: Permissions): Promise<Proj
       note(translated(text))
     },
   })
-  prepared.add(file)
+  prepared.add(keyOf(project))
   return { ...project, description: surveyed }
 }

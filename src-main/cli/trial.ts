@@ -9,9 +9,10 @@ import { dataFolder } from '../engine/processes/paths'
 import type { TrialOptions } from '../engine/systems/described/trial/steps'
 import { sweepAll } from '../janitor/sweep'
 import { onInterrupt } from './interrupt'
-import { repeatable, type ValuesOf } from './options'
+import { repeatable } from './options'
 import type { Output } from './output'
 import { StatusLine } from './progress'
+import type { Permissions } from './projects'
 import { trustedDescription, trustOption } from './trust'
 import { takeTurn, waitOption } from './turn'
 import type { ValueType } from './values'
@@ -33,8 +34,7 @@ export const trialOptions = {
  * Reads a trusted description, waits for its turn if it should, and listens for Ctrl-C until the end of the block.
  * `options` are those of a trial that prints its steps.
  */
-export async function prepareTrial(name: string, given: ValuesOf<typeof trialOptions>, out: Output) {
-  const use = readAssignments(given.set)
+export async function prepareTrial(name: string, use: SystemUse, given: Permissions, out: Output) {
   const { file, text, ...system } = await trustedDescription(name, given.trust, use, (setting) => `--set ${setting}`)
   const data = dataFolder()
   await sweepAll(data.root)
@@ -73,7 +73,7 @@ function stepLines({ step, node, request, answer, pattern, ok, warning, remedy }
 }
 
 /** A name such as `web.PAY_TIMEOUT_MS` is the variable of a service. Any other one is a setting. */
-function readAssignments(assignments: readonly [string, string][]): SystemUse {
+export function readAssignments(assignments: readonly [string, string][]): SystemUse {
   const [settings, env] = [new Map<string, string>(), new Map<string, Record<string, string>>()]
   for (const [name, value] of assignments) {
     const [service, variable] = splitShortPath(name) ?? []

@@ -3,18 +3,14 @@
  */
 import { execFileSync } from 'node:child_process'
 import { mkdirSync } from 'node:fs'
-import { basename } from 'node:path'
 import { FaultlineError, errorText } from '@shared/failure'
 import { message } from '@shared/languages/message'
 import type { Text } from '@shared/languages/text'
 import { megabytes } from '@shared/result/words/numbers'
 import { ascending, quantile } from '@shared/stats/quantiles'
-import { asDescription } from '@shared/system/compose/files'
 import { isContainer, servicesAndSteps } from '@shared/system/description'
 import { SHIPPED_SYSTEMS } from '@shared/system/shipped'
-import { parseDocument } from 'yaml'
 import { otherMeasuringPids } from '../janitor/measuring'
-import { textOrNothing, WRITTEN_BYTES_MAX } from '../output/read'
 import { findElectron } from '../setup/electron.mjs'
 import { canRunEngine, OLDEST_NODE } from '../setup/environment.mjs'
 import { findEtcd } from '../setup/etcd.mjs'
@@ -107,10 +103,6 @@ function checkSystem(name: string): Check {
     throw error
   }
 }
-
-/** Whether a file is a compose file, or a description with one. This works without Compose. */
-export const namesCompose = (file: string): boolean =>
-  parseDocument(asDescription(basename(file), textOrNothing(file, WRITTEN_BYTES_MAX))).has('compose')
 
 /** Finds the programs of the user's description and those of its parts, and names its containers. */
 export function checkDescription(name: string, file: string): Check {

@@ -15,7 +15,7 @@ import type { CheckupSubject } from '@shared/run/studies/checkup'
 import { prepareEnvironment } from '../setup/environment.mjs'
 import { answerRequests, endWith, send } from './answering'
 import { Archive } from './archive'
-import { checkupStudy, examineSystem, subjectOf, usableRemedies } from './checkup/checkups'
+import { checkupPlanText, checkupStudy, examineSystem, subjectOf, usableRemedies } from './checkup/checkups'
 import { Comparisons } from './comparison/comparisons'
 import { type Drill, DrillLibrary, drillOfText } from './drills/library'
 import { ReferenceMeasurement, sessionFor } from './drills/references'
@@ -108,7 +108,7 @@ async function boot(): Promise<void> {
   }
   const checkUp = async (subject: CheckupSubject, continued?: string): Promise<{ checkup: string }> => {
     requireIdle()
-    projects.requireNamed(subject.system)
+    projects.requireIn(checkupPlanText(subject, homedir()))
     const { store, data } = archive
     const checkup = await study.begin('checkup', async () => {
       const examined = await examineSystem(subject, homedir(), data)
@@ -207,19 +207,19 @@ async function boot(): Promise<void> {
     'run:stop': async () => ({ cleanup: await stop(required(current), 'person') }),
     'run:current': () => ({ run: current?.run?.id ?? null, study: study.kind }),
     'comparison:start': async ({ text }) => {
-      projects.requireIn(text)
+      projects.requireComparedIn(text)
       return { comparison: await comparisons.start(text) }
     },
     'comparison:continue': async ({ comparison }) => {
-      projects.requireIn(archive.store.studies.load(comparison)?.planText ?? '')
+      projects.requireComparedIn(archive.store.studies.load(comparison)?.planText ?? '')
       return { comparison: await comparisons.continue(comparison) }
     },
     'checkup:start': (subject) => checkUp(subject),
     'checkup:continue': ({ checkup }) => checkUp(subjectOf(archive.store, checkup), checkup),
     'study:stop': () => study.stop('person'),
-    'project:prepare': ({ file }) => {
+    'project:prepare': ({ file, use }) => {
       requireIdle()
-      return projects.prepare(file)
+      return projects.prepare(file, use)
     },
     'project:progress': () => projects.progress,
     'project:stop': () => projects.stop(),

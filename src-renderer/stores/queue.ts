@@ -93,13 +93,13 @@ export const queue = createStore('queue', () => {
     return entry.isCanceled ? CANCELED : prepared.ok ? whenPrepared(entry, send) : prepared
   }
 
-  async function prepare(entry: QueueEntry, { message: first, file }: Failure): Promise<Result<void>> {
+  async function prepare(entry: QueueEntry, { message: first, file, use }: Failure): Promise<Result<void>> {
     entry.progress = first
     const timer = setInterval(async () => {
       const now = await call('project:progress', {})
       if (now.ok && now.value !== null && entry.progress !== null) entry.progress = now.value
     }, PROGRESS_EVERY_MS)
-    const prepared = await call('project:prepare', { file: file! })
+    const prepared = await call('project:prepare', { file: file!, use })
     clearInterval(timer)
     entry.progress = null
     void systems.refresh() // plans are checked with the links that were found

@@ -164,7 +164,7 @@ export const systemChannels = {
   'project:prepare': {
     by: 'engine',
     withinMs: 3 * 3_600_000,
-    request: z.object({ file: reference }),
+    request: z.object({ file: reference, use: systemUse.optional() }),
     response: z.void(),
   },
   /** what `project:prepare` is doing; null = nothing yet */

@@ -190,6 +190,15 @@ export function outlineOf(
   return { document, source, root, plan: root && readPlan(root, { capacityPerS: Infinity, systems }) }
 }
 
+/** Returns the plan of `outlineOf`, with the values of a variant if one is named; null also if there is no such variant. */
+export function outlinedPlanOf(text: string, systems: Systems, variant?: string): Plan | null {
+  const outline = outlineOf(text, systems)
+  if (!outline?.root || variant === undefined) return outline?.plan ?? null
+  const named = readVariants(outline.root).find(({ name }) => name === variant)
+  const given = { capacityPerS: Infinity, systems }
+  return named ? readWith(named, outline.document.clone(), outline.source, given).plan : null
+}
+
 /** As `outlineOf`, but it also looks for the keys of `variants` and `compare`, which are not values of a run. */
 export function wholeOutlineOf(text: string, systems: Systems): ReturnType<typeof outlineOf> {
   const outline = outlineOf(text, systems)

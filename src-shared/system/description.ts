@@ -101,6 +101,8 @@ export interface Composed {
   ports: Record<string, number>
   /** the variables of a container that the description or a plan has set */
   changedVariables: string[]
+  /** `description.env` without the values of a plan; absent = no plan has been applied */
+  usualEnv?: Description['env']
   /** the variables of a container that contain a secret. `description.env` has all others */
   secretVariables: string[]
   /** the services whose host names are in the variables or the command of a container */

@@ -143,6 +143,7 @@ export function withEnv(description: Description, env: PlanEnv = {}): Descriptio
     const own = { ...service.description.env, ...Object.fromEntries(given.map(([name, text]) => [name, forAll(text)])) }
     const composed = service.composed && {
       ...service.composed,
+      usualEnv: service.composed.usualEnv ?? service.description.env,
       changedVariables: [...service.composed.changedVariables, ...given.map(([name]) => name)],
     }
     return { ...service, ...(composed && { composed }), description: { ...service.description, env: own } }

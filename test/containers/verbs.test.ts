@@ -38,7 +38,7 @@ describe('a project with a page', () => {
   it('gets a verdict from its folder alone, and its folder stays as it was', async () => {
     const { stdout, stderr } = await sandbox.run('checkup', folder, '--only', 'web-dies', '--trust', '--json')
     expect(stderr).toContain('Found 2 services and 1 link (web->pay).')
-    expect(stderr).toMatch(/pages that were found: GET \/ of web\. `faultline record \S*compose\.yaml`/)
+    expect(stderr).toMatch(/pages that were found: GET \/ on web\. `faultline record \S*compose\.yaml`/)
     expect(JSON.parse(stdout)).toMatchObject({
       end: 'COMPLETED',
       rows: [{ id: 'no-fault' }, { id: 'web-dies', plan: expect.stringContaining('op: web') }],

@@ -12,9 +12,16 @@ import type { StudyRun } from '@shared/run/studies/study'
 import type { Examined } from '../../analysis/checkup/design'
 import { countsOf, doubtOf, isClean, isUnexercised, wasNoticed } from '../../analysis/checkup/findings'
 import { Archive } from '../../engine/archive'
-import { checkupStudy, examineSystem, listCheckups, previewOf, usableRemedies } from '../../engine/checkup/checkups'
+import {
+  checkupPlanText,
+  checkupStudy,
+  examineSystem,
+  listCheckups,
+  previewOf,
+  usableRemedies,
+} from '../../engine/checkup/checkups'
 import { dataFolder } from '../../engine/processes/paths'
-import { lacksRequests, type Project, projectsIn } from '../../engine/systems/described/projects/prepare'
+import { lacksRequests, type Project, projectIn } from '../../engine/systems/described/projects/prepare'
 import { requireOutput } from '../../output/write'
 import { renderCheckup } from '../../report/formats'
 import { CHECKUP_FILES, saveCheckup } from '../../report/save-checkup'
@@ -24,7 +31,7 @@ import { aligned, shellWord } from '../layout'
 import { flag, optional, optionalWord, repeatable } from '../options'
 import { answerTo, note, type Output } from '../output'
 import { verboseOption } from '../progress'
-import { checkRequests, noteUnknownLinks, prepareSystem, referenceOf, systemNamed } from '../projects'
+import { checkRequests, noteUnknownLinks, type Permissions, prepare, referenceOf, systemNamed } from '../projects'
 import { recordRequests } from '../recording'
 import { performStudy } from '../studying'
 import { summaryOfDocument } from '../summary'
@@ -53,12 +60,13 @@ export const checkup = verb({
   },
   async run({ argument: name, options, out }) {
     if (name === undefined) return listRecorded(out)
-    const system = referenceOf(options.list ? systemNamed(name) : await readySystem(systemNamed(name), options, out))
+    if (options.out !== undefined && !options.list) requireOutput(options.out, 'result', CHECKUP_FILES)
+    const named = referenceOf(systemNamed(name))
+    const system = options.list ? named : await readySystem(named, options, out)
     const subject = { system, set: options.set, only: [...(options.only ?? [])] }
     const examined = await examineSystem(subject, resolve('.'), dataFolder())
     if (options.list) return listExperiments(examined, out)
     await trustSystemOf(examined.plan, options.trust)
-    if (options.out !== undefined) requireOutput(options.out, 'result', CHECKUP_FILES)
     const exportTo = await exporter(options, repeatFormatNames, renderCheckup, 'result')
     using _turn = await takeTurn(examined.plan.title, options)
     using archive = await Archive.open()
@@ -86,17 +94,23 @@ export const checkup = verb({
  * Prepares a compose project. If it has nothing to request, a user at a terminal can record requests first.
  * @returns the system, or the description that the recording has created for it
  */
-async function readySystem(system: string, options: { trust: boolean; wait: boolean }, out: Output): Promise<string> {
-  const project = await prepareSystem(system, options)
-  if (!project) return system
-  if (lacksRequests(project.description) && (await wantsRecording(project))) {
-    using trial = await prepareTrial(system, { ...options, set: [] }, out)
-    const { saved, ok, isCanceled } = await recordRequests(trial, [], [], out)
-    if (isCanceled) throw new FaultlineError('canceled', message.composeVerbs.canceled)
-    if (ok) return readySystem(saved!.file, options, out) // new requests need a new survey
-  }
+async function readySystem(system: string, options: Permissions & { set: string[] }, out: Output): Promise<string> {
+  const found = projectIn(checkupPlanText({ system, set: options.set }, resolve('.')), resolve('.'))
+  if (!found) return system
+  const project = await prepare(found, options)
+  const isRecorded = lacksRequests(project.description) && (await wantsRecording(project))
+  const recorded = isRecorded ? await recordFor(project, options, out) : null
+  if (recorded !== null) return readySystem(recorded, options, out) // new requests need a new survey
   checkRequests(project)
   return system
+}
+
+/** @returns the description that has got requests, also if a later step has failed; null = none were saved */
+async function recordFor({ file, use }: Project, permissions: Permissions, out: Output): Promise<string | null> {
+  using trial = await prepareTrial(file, use, permissions, out)
+  const { saved, isCanceled } = await recordRequests(trial, [], [], out)
+  if (isCanceled) throw new FaultlineError('canceled', message.composeVerbs.canceled)
+  return saved?.names.length ? saved.file : null
 }
 
 async function wantsRecording({ description }: Project): Promise<boolean> {
@@ -122,7 +136,7 @@ function listExperiments(examined: Examined, out: Output): void {
   const { experiments, durationMs } = previewOf(examined)
   out.line(aligned(experiments.map(({ id, name }) => [id, translated(name)])).join('\n'))
   out.line(`\n${screen.about(experiments.length, duration(durationMs))}`)
-  noteUnknownLinks(projectsIn(examined.text, resolve('.')))
+  noteUnknownLinks(projectIn(examined.text, resolve('.')))
   out.document({ experiments, duration_ms: durationMs })
 }
 

@@ -19,6 +19,7 @@ import { noDescriptions, type Systems } from '@shared/system/in-plan'
 import { Archive } from '../../engine/archive'
 import { comparisonStudy, outcomeOf } from '../../engine/comparison/comparisons'
 import { compareStudies, type StudyView } from '../../engine/stored-studies'
+import { projectsComparedIn } from '../../engine/systems/described/projects/prepare'
 import { requireOutput, writeNew } from '../../output/write'
 import { renderDocument } from '../../report/formats'
 import { htmlOf } from '../../report/html'
@@ -27,9 +28,9 @@ import { EXIT } from '../../setup/exit-codes.mjs'
 import { exporter, exportOptions } from '../export'
 import { flag, optional, repeatable, words } from '../options'
 import { note } from '../output'
-import { comparisonPlanIn, folderOf, planOptions, readPlanText } from '../plan-file'
+import { comparisonPlanIn, folderOf, planOptions, readPlanText, systemsOf } from '../plan-file'
 import { verboseOption } from '../progress'
-import { prepareProjectsIn } from '../projects'
+import { prepareForLoad } from '../projects'
 import { performStudy } from '../studying'
 import { linesOf, plain, summaryOfDocument } from '../summary'
 import { trustOption, trustSystemOf } from '../trust'
@@ -115,13 +116,14 @@ async function compareStored({ argument: ids, options, out }: Request): Promise<
 async function comparePlan({ argument, options, out }: Request): Promise<number> {
   const name = argument[0]!
   const written = readPlanText(name, options.set)
-  await prepareProjectsIn(written, folderOf(name), options)
-  const read = comparisonPlanIn(name, written, (text, systems) => asked(text, options, systems))
+  const dir = options.out ?? null
+  if (dir !== null) requireOutput(dir, 'result', COMPARISON_FILES)
+  const question = asked(written, options, systemsOf(name))
+  for (const project of projectsComparedIn(question, folderOf(name))) await prepareForLoad(project, options)
+  const read = comparisonPlanIn(name, options['add-missing'] ? withMissing(question, systemsOf(name)) : question)
   const { text: planText, plan } = read
   const comparison = { ...read.comparison, trials: options.trials ?? read.comparison.trials }
   for (const { plan: one } of comparison.configurations) await trustSystemOf(one, options.trust)
-  const dir = options.out ?? null
-  if (dir !== null) requireOutput(dir, 'result', COMPARISON_FILES)
   const exportTo = await exporter(options, documentFormatNames, renderDocument, 'result')
   using _turn = await takeTurn(plan.title, options)
   using archive = await Archive.open()
@@ -155,9 +157,12 @@ function asked(text: string, options: Request['options'], systems: Systems): str
   const find = options.find && wholePath(options.find, text, systems)
   const question = withComparison(text, { vary, by, against, find, between, difference })
   const isOfRuns = ['by', 'find'].some((key) => valueAt(question, `compare.${key}`) !== null)
-  const edited = isOfRuns ? withComparison(question, { trials }) : question
-  if (!options['add-missing']) return edited
-  const { text: completed, added } = withSituations(edited, systems)
+  return isOfRuns ? withComparison(question, { trials }) : question
+}
+
+/** What is missing depends on the links, so a project is surveyed first. */
+function withMissing(text: string, systems: Systems): string {
+  const { text: completed, added } = withSituations(text, systems)
   for (const entry of added) note(say.added(entry))
   return completed
 }

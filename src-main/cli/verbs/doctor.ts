@@ -4,10 +4,11 @@ import { texts } from '@shared/languages'
 import { message } from '@shared/languages/message'
 import { translated } from '@shared/languages/translated'
 import { checkContainers } from '../../engine/container-checks'
-import { checkDescription, examine, namesCompose } from '../../engine/doctor'
+import { checkDescription, examine } from '../../engine/doctor'
 import { loggedErrors } from '../../engine/processes/error-log'
 import { dataFolder } from '../../engine/processes/paths'
 import { systemFileNamed } from '../../engine/shipped'
+import { namesCompose } from '../../engine/systems/described/projects/files'
 import { writeNew } from '../../output/write'
 import { appArguments, appEnvironment, startableElectron } from '../../setup/electron.mjs'
 import { withoutNodeSwitches } from '../../setup/environment.mjs'
@@ -18,6 +19,7 @@ import { say } from '../../setup/say.mjs'
 import { bugReport, signOf } from '../bug-report'
 import { aligned } from '../layout'
 import { flag, optionalWord } from '../options'
+import { systemNamed } from '../projects'
 import { temporaryFolder } from '../temporary-folder'
 import { verb } from '../verb'
 
@@ -27,7 +29,7 @@ export const doctor = verb({
   example: 'faultline doctor',
   argument: optionalWord('FILE', texts.help.verbs.doctor.argument),
   options: { smoke: flag(texts.help.verbs.doctor.smoke), report: flag(texts.help.verbs.doctor.report) },
-  async run({ argument: file, options, out }) {
+  async run({ argument: name, options, out }) {
     if (options.smoke) {
       if (options.report) throw new FaultlineError('usage', message.commands.doctor.smokeOrReport)
       const result = await smoke()
@@ -35,6 +37,7 @@ export const doctor = verb({
       return result.ok ? EXIT.held : EXIT.missing
     }
     const data = dataFolder()
+    const file = name && systemNamed(name)
     const path = file && resolve(systemFileNamed(file).file)
     const containers = await checkContainers(path !== undefined && namesCompose(path))
     const own = path && containers.compose.ok ? [checkDescription(file, path)] : [] // only Compose can read its project

@@ -35,6 +35,7 @@ import {
 import { measureReference, saveReference, sessionFor } from '../../engine/drills/references'
 import type { DrillSession } from '../../engine/drills/session'
 import { systemsFrom } from '../../engine/plans'
+import { projectIn } from '../../engine/systems/described/projects/prepare'
 import { EXIT } from '../../setup/exit-codes.mjs'
 import { onInterrupt } from '../interrupt'
 import { aligned, described } from '../layout'
@@ -42,9 +43,9 @@ import { flag, optional, optionalWord } from '../options'
 import { note } from '../output'
 import { planOptions, withValues } from '../plan-file'
 import { stateOf } from '../progress'
-import { prepareProjectsIn } from '../projects'
+import { prepareForLoad } from '../projects'
 import { summaryOf } from '../summary'
-import { trustOption } from '../trust'
+import { trustOption, trustSystemOf } from '../trust'
 import { takeTurn, waitOption } from '../turn'
 import { integer, path, suggesting, usageError } from '../values'
 import { verb } from '../verb'
@@ -88,11 +89,13 @@ export const drill = verb({
     const allowConcurrent = options['allow-concurrent']
     const change: PlanChange = (text, systems) => withValues(text, options.set, systems)
     const { text, folder, taken } = existsSync(name)
-      ? planOfDrillIn(name)
+      ? planOfDrillIn(name, change)
       : { ...findDrill(name, archive, change), folder: '.', taken: [] }
     for (const file of taken) note(say.takesSystem(file))
-    await prepareProjectsIn(text, folder, options)
+    await prepareForLoad(projectIn(text, folder), options)
     const chosen = findDrill(name, archive, change)
+    const { plan } = parsePlan(chosen.text, systemsFrom('.'))
+    if (plan) await trustSystemOf(plan, options.trust) // otherwise, its start says what is missing
     using _turn = await takeTurn('faultline drill', options)
     if (options.measure) {
       out.line(say.measuring(chosen.brief.id, seed ?? 1, duration(2 * chosen.brief.durationMs)))

@@ -57,12 +57,12 @@ export const gate = verb({
   async run({ argument: files, options, out }) {
     const { repeat: count, verbose: isVerbose, out: dir = null } = options
     const tolerance = { worseBy: options['worse-by'], least: options['least-difference'] ?? {} }
+    if (dir !== null) requireOutput(dir, 'gate', GATE_FILES)
     const plans = await readPlans(files, options)
     const all = options.baseline === undefined ? null : readBaselines(options.baseline)
     const baselines: Compared[] = []
     for (const plan of plans)
       baselines.push(all && ((await baselineFor(plan, all, (text) => note(translated(text)))) ?? 'not in baseline'))
-    if (dir !== null) requireOutput(dir, 'gate', GATE_FILES)
     using _turn = await takeTurn(plans[0]!.plan.title, options)
     using archive = await Archive.open()
     const startedMs = performance.now()

@@ -1,4 +1,4 @@
-import { readFileSync } from 'node:fs'
+import { existsSync, readFileSync } from 'node:fs'
 import { basename, dirname, relative, resolve } from 'node:path'
 import { texts } from '@shared/languages'
 import { message } from '@shared/languages/message'
@@ -18,8 +18,9 @@ import { readDescription } from '../description-file'
 import { draftFrom, namedCommand } from '../draft'
 import { shellWord } from '../layout'
 import { optional, optionalWord, repeatable } from '../options'
-import { checkRequests, prepareSystem, systemNamed, typedPath } from '../projects'
+import { checkRequests, type Permissions, prepareSystem, systemNamed, typedPath } from '../projects'
 import { trustOption } from '../trust'
+import { waitOption } from '../turn'
 import { choice, path, usageError } from '../values'
 import { verb } from '../verb'
 
@@ -49,15 +50,16 @@ export const newPlan = verb({
     run: repeatable(namedCommand, help.run),
     system: optional(path('FILE'), texts.services.firstPlan.help),
     ci: optional(choice('KIND', PIPELINES), help.ci),
+    wait: { ...waitOption, needs: 'system' },
     trust: { ...trustOption, needs: 'system' },
   },
-  async run({ argument: name, options: { from, run, system, ci, trust }, out }) {
+  async run({ argument: name, options: { from, run, system, ci, ...permissions }, out }) {
     const isDraft = from.length + run.length > 0
     if (system !== undefined && (ci !== undefined || isDraft)) throw usageError(message.services.firstPlan.alone)
     const created = isDraft
       ? await descriptionFile(from, run, name)
       : ci === undefined
-        ? await planFile(name, system === undefined ? undefined : systemNamed(system), trust)
+        ? await planFile(name, system === undefined ? undefined : systemNamed(system), permissions)
         : pipelineFile(ci, name)
     if (!createFile(created.file, created.text)) throw usageError(exists(created.file), created.remedy)
     for (const remark of created.remarks ?? []) out.line(remark)
@@ -67,11 +69,17 @@ export const newPlan = verb({
 })
 
 /** @param system the description of the system; absent = Faultline's own cluster */
-async function planFile(given: string | undefined, system: string | undefined, trust: boolean): Promise<NewFile> {
+async function planFile(
+  given: string | undefined,
+  system: string | undefined,
+  permissions: Permissions,
+): Promise<NewFile> {
   const name = given ?? (system && `${basename(system).replace(/\.ya?ml$/i, '')}-plan`)
   if (name === undefined) throw usageError(message.usage.missingArgument, nameFile)
   const file = yamlFile(name)
-  const project = system === undefined ? null : await prepareSystem(system, { trust })
+  const remedy = isComposeAt(file) ? message.composeVerbs.planFor(shellWord(file)) : otherName
+  if (existsSync(file)) throw usageError(exists(file), remedy) // before a build, which takes minutes
+  const project = system === undefined ? null : await prepareSystem(system, permissions)
   if (project) checkRequests(project)
   const { text, notes } =
     system !== undefined
@@ -81,7 +89,7 @@ async function planFile(given: string | undefined, system: string | undefined, t
     file,
     text,
     next: [...notes, `faultline plan check ${shellWord(file)}`, `faultline run ${shellWord(file)}`],
-    remedy: isComposeAt(file) ? message.composeVerbs.planFor(shellWord(file)) : otherName,
+    remedy,
   }
 }
 

@@ -12,7 +12,7 @@ import { ruleText } from '@shared/result/words/alert-text'
 import { duration } from '@shared/result/words/numbers'
 import type { Systems } from '@shared/system/in-plan'
 import { capacityPerS } from '../../engine/probes/capacity'
-import { projectsIn } from '../../engine/systems/described/projects/prepare'
+import { projectIn } from '../../engine/systems/described/projects/prepare'
 import { EXIT } from '../../setup/exit-codes.mjs'
 import { problemLine } from '../output'
 import {
@@ -52,7 +52,7 @@ export const plan: Verb = {
 
 async function check({ argument: file, options, out }: Request): Promise<number> {
   const [text, systems] = [readPlanText(file, options.set), systemsOf(file)]
-  noteUnknownLinks(projectsIn(text, folderOf(file)))
+  noteUnknownLinks(projectIn(text, folderOf(file), options.variant))
   const { plan: parsed, problems: found, variants } = await checkedPlan(text, systems)
   if (parsed) seedFor(variantNamed(file, variants, options.variant)?.plan ?? parsed, options.seed)
   const problems = parsed ? inOrder([...found, ...hintsOf(text, systems)]) : found

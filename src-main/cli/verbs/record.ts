@@ -7,7 +7,7 @@ import { repeatable, words } from '../options'
 import { prepareSystem, systemNamed } from '../projects'
 import { recordRequests } from '../recording'
 import { requireProgram } from '../test-command'
-import { prepareTrial, trialOptions } from '../trial'
+import { prepareTrial, readAssignments, trialOptions } from '../trial'
 import { integer, usageError, type ValueType } from '../values'
 import { verb } from '../verb'
 
@@ -30,9 +30,9 @@ export const record = verb({
     if (systemFileNamed(name!).isShipped) throw usageError(message.recording.shipped(name!), message.recording.draftOne)
     const [program] = command
     if (program !== undefined) requireProgram(program)
-    const system = systemNamed(name!)
-    await prepareSystem(system, options) // which services can be recorded depends on the survey
-    using prepared = await prepareTrial(system, options, out)
+    const [system, use] = [systemNamed(name!), readAssignments(options.set)]
+    await prepareSystem(system, options, use) // which services can be recorded depends on the survey
+    using prepared = await prepareTrial(system, use, options, out)
     const { saved, ok, isCanceled } = await recordRequests(prepared, options.to, command, out)
     const { file = prepared.file, count = 0, names = [], leftOut = [] } = saved ?? {}
     out.document({ ok, file, recorded: count, requests: names, leftOut, steps: prepared.steps })

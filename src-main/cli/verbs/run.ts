@@ -47,10 +47,10 @@ export const run = verb({
   argument: planArgument,
   options: declared,
   async run({ argument: file, options, out }) {
-    const { text, plan } = await readPlanToRun(file, options)
-    const seed = seedFor(plan, options.seed)
     const { out: dir, repeat: count } = options
     if (dir !== undefined) requireOutput(dir, 'result', count === undefined ? RUN_FILES : REPEAT_FILES)
+    const { text, plan } = await readPlanToRun(file, options)
+    const seed = seedFor(plan, options.seed)
     if (count !== undefined) return repeatPlan({ text, plan, seed, count }, options, out)
     const save = await exporter(options, reportFormatNames, render, 'result')
     using _turn = await takeTurn(plan.title, options, message.lab.run.allowConcurrent)

@@ -7,13 +7,19 @@ import { addressText } from '@shared/system/sections/addresses'
 import { unusedLinksIn } from '@shared/system/trial'
 import { fixedLinksOf, holdLinks } from '../../engine/systems/described/links/held-links'
 import { rememberUnusedLinks } from '../../engine/systems/described/links/unused-links'
-import { contentsOf, lacksRequests, pagesNote, projectNamed } from '../../engine/systems/described/projects/prepare'
+import {
+  contentsOf,
+  lacksRequests,
+  OWN_USE,
+  pagesNote,
+  projectNamed,
+} from '../../engine/systems/described/projects/prepare'
 import { trySystem } from '../../engine/systems/described/trial/trial'
 import { EXIT } from '../../setup/exit-codes.mjs'
 import { onInterrupt } from '../interrupt'
 import { oneWord } from '../options'
 import { systemNamed, typedPath } from '../projects'
-import { prepareTrial, trialOptions } from '../trial'
+import { prepareTrial, readAssignments, trialOptions } from '../trial'
 import { trustedDescription, trustOption } from '../trust'
 import { form, type Verb } from '../verb'
 
@@ -26,7 +32,7 @@ const trial = form({
   argument: oneWord('NAME|FILE', help.argument),
   options: trialOptions,
   async run({ argument: name, options, out }) {
-    using prepared = await prepareTrial(systemNamed(name), options, out)
+    using prepared = await prepareTrial(systemNamed(name), readAssignments(options.set), options, out)
     const { file, text, steps, interrupt } = prepared
     const { description, data } = prepared.options
     const { name: title, nodes, services } = description
@@ -56,7 +62,7 @@ const links = form({
   argument: oneWord('NAME|FILE', help.argument),
   options: { trust: trustOption },
   async run({ argument: name, options, out }) {
-    const { description } = await trustedDescription(name, options.trust, { nodes: [], settings: {} }, String)
+    const { description } = await trustedDescription(systemNamed(name), options.trust, OWN_USE, String)
     const words = texts.links.fixedPorts
     let end: (failure: unknown) => void
     const ended = new Promise((resolve) => (end = resolve))

@@ -5,24 +5,24 @@ import { asMessage, message } from '@shared/languages/message'
 import { translated } from '@shared/languages/translated'
 import { has } from '@shared/plan/capabilities'
 import { groupNames } from '@shared/plan/load/loads'
-import { parsePlan } from '@shared/plan/parse'
+import { outlinedPlanOf, parsePlan } from '@shared/plan/parse'
 import { type Plan, SYSTEMS } from '@shared/plan/plan'
 import { numberedNodes } from '@shared/plan/sections/nodes'
 import { baseToxics } from '@shared/plan/topology/base-network'
-import { isFileReference } from '@shared/system/in-plan'
 import { systemsFrom } from '../../engine/plans'
 import { dataFolder } from '../../engine/processes/paths'
 import { UpSession } from '../../engine/run/up'
 import { locateSystem } from '../../engine/systems'
-import { requireRequests } from '../../engine/systems/described/projects/prepare'
+import { projectIn } from '../../engine/systems/described/projects/prepare'
 import { sweepAll } from '../../janitor/sweep'
 import { EXIT } from '../../setup/exit-codes.mjs'
 import { onInterrupt } from '../interrupt'
 import { flag, optional } from '../options'
 import { note } from '../output'
-import { planOptions } from '../plan-file'
-import { type Permissions, prepareSystem, readPlanToRun, referenceOf, systemNamed, typedPath } from '../projects'
+import { folderOf, planIn, planOptions, readPlanText } from '../plan-file'
+import { type Permissions, prepare, referenceOf, systemNamed } from '../projects'
 import { trustOption, trustSystemOf } from '../trust'
+import { waitOption } from '../turn'
 import { integer, path, planName, text, usageError } from '../values'
 import { verb } from '../verb'
 
@@ -41,13 +41,13 @@ export const up = verb({
     set: { ...planOptions.set, needs: 'plan' },
     direct: flag(help.direct),
     keep: optional(path('DIR'), help.keep),
+    wait: waitOption,
     trust: trustOption,
   },
   async run({ options }) {
-    const { plan } = await (options.plan === undefined ? defaultPlan(options) : readPlanToRun(options.plan, options))
-    if (options.plan !== undefined && options.system !== undefined && options.system !== plan.cluster.system)
-      throw usageError(say.otherSystem(plan.cluster.system), say.omitSystem)
-    if (options.nodes !== undefined && has(plan, 'services')) throw usageError(message.services.run.noNodesOption)
+    const plan = await (options.plan === undefined ? defaultPlan(options) : namedPlan(options.plan, options))
+    checkOptions(plan, options)
+    await trustSystemOf(plan, options.trust)
     const cluster = options.nodes === undefined ? plan.cluster : withNodes(plan.cluster, options.nodes)
     const system = await locateSystem(cluster)
     const data = dataFolder()
@@ -88,19 +88,44 @@ export const up = verb({
   },
 })
 
+interface Options extends Permissions {
+  system?: string | undefined
+  plan?: string | undefined
+  nodes?: number | undefined
+  set: readonly string[]
+}
+
+function checkOptions(plan: Plan, options: Options): void {
+  if (options.plan !== undefined && options.system !== undefined && options.system !== plan.cluster.system)
+    throw usageError(say.otherSystem(plan.cluster.system), say.omitSystem)
+  if (options.nodes !== undefined && has(plan, 'services')) throw usageError(message.services.run.noNodesOption)
+}
+
+/** Prepares the compose project of a plan, unless the options rule it out. It needs no requests, since it gets no load. */
+async function prepareProjectIn(text: string, folder: string, options: Options): Promise<void> {
+  const project = projectIn(text, folder)
+  if (!project) return
+  checkOptions(outlinedPlanOf(text, systemsFrom(folder))!, options)
+  await prepare(project, options)
+}
+
+async function namedPlan(file: string, options: Options): Promise<Plan> {
+  const written = readPlanText(file, options.set)
+  await prepareProjectIn(written, folderOf(file), options)
+  return planIn(file, written).plan
+}
+
 /** A plan with all defaults. Its load is never sent, but every system without named requests accepts writes. */
-async function defaultPlan(options: Permissions & { system?: string | undefined }): Promise<{ plan: Plan }> {
+async function defaultPlan(options: Options): Promise<Plan> {
   const { system: given = 'faultline' } = options
   const system = existsSync(given) ? referenceOf(systemNamed(given)) : given
-  const project = isFileReference(system) ? await prepareSystem(system, options) : null
-  if (project) requireRequests(project.description, typedPath(project.file))
   const start = `faultline: 1\ntitle: up\ncluster: { system: ${JSON.stringify(system)} }\n`
+  await prepareProjectIn(start, process.cwd(), options)
   const systems = systemsFrom(process.cwd())
   const usual = parsePlan(start, systems)
   const { plan, problems } = usual.plan ? usual : parsePlan(`${start}load: { mix: { put: 100 } }\n`, systems)
   if (!plan) throw usageError(message.grammar.labelled(`--system ${system}`, problems[0]!.message))
-  await trustSystemOf(plan, options.trust)
-  return { plan }
+  return plan
 }
 
 /** Returns a cluster with this many members. It keeps its support nodes. */

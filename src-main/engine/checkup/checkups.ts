@@ -22,6 +22,7 @@ import { portable, readSystem, systemPath, systemsFrom } from '../plans'
 import type { DataFolder } from '../processes/paths'
 import { RunStudy, type RunStudyRequest } from '../study/run-study'
 import { locateSystem } from '../systems'
+import { requireComposeFor } from '../systems/described/projects/files'
 
 const { errors } = message.checkups
 
@@ -37,17 +38,9 @@ const OWN_PATHS = /^(title|phases(?!\.warmup\b)|timeline|expect|blastRadius|monk
  * @throws FaultlineError for a description with errors, a wrong value, or a pattern that selects nothing
  */
 export async function examineSystem(chosen: CheckupSubject, folder: string, data: DataFolder): Promise<Examined> {
-  const system = isFileReference(chosen.system) ? systemPath(chosen.system, folder) : chosen.system
-  const subject = { ...chosen, system }
-  const description = SYSTEMS.some((name) => name === system) ? null : descriptionOf(system, folder)
+  const subject = { ...chosen, system: wholeReference(chosen.system, folder) }
   const systems = systemsFrom(folder)
-  const set = setValues(
-    basePlan(system, description),
-    subject.set.map((one) => asPlanValue(one, description)),
-    systems,
-  )
-  if ('refused' in set) throw mistake(message.input.cannotSet(set.refused), set.suggestion)
-  const text = portable(set.text, folder)
+  const text = portable(checkupPlanText(chosen, folder), folder)
   const { plan, problems } = parsePlan(text, systems)
   const error = problems.find(({ severity }) => severity === 'error')
   if (!plan) throw mistake(message.configurations.errors.inSettings(error!.message), error!.suggestion)
@@ -58,10 +51,24 @@ export async function examineSystem(chosen: CheckupSubject, folder: string, data
   return { subject, text, plan, systems, refusals: refusal === null ? {} : { 'power-cut': refusal } }
 }
 
+/** Returns the plan that the experiments share, before it is checked. @throws as `examineSystem` */
+export function checkupPlanText(subject: Pick<CheckupSubject, 'system' | 'set'>, folder: string): string {
+  const system = wholeReference(subject.system, folder)
+  const description = SYSTEMS.some((name) => name === system) ? null : descriptionOf(system, folder)
+  const values = subject.set.map((one) => asPlanValue(one, description))
+  const set = setValues(basePlan(system, description), values, systemsFrom(folder))
+  if ('refused' in set) throw mistake(message.input.cannotSet(set.refused), set.suggestion)
+  return set.text
+}
+
+const wholeReference = (system: string, folder: string): string =>
+  isFileReference(system) ? systemPath(system, folder) : system
+
 function descriptionOf(system: string, folder: string): Description {
-  const { found } = readSystem(system, folder)
-  if ('problem' in found) throw mistake(found.problem, found.suggestion)
-  return found.description
+  const { file, found } = readSystem(system, folder)
+  if ('description' in found) return found.description
+  requireComposeFor(file)
+  throw mistake(found.problem, found.suggestion)
 }
 
 /** A name without a path is a setting of the description. */

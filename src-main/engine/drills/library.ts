@@ -93,15 +93,20 @@ export type PlanChange = (text: string, systems: Systems) => string
  * @param change is applied to a plan file, but not to a sealed one
  * @throws FaultlineError when it is neither
  */
-export function drillIn(path: string, change: PlanChange = (text) => text): Drill {
-  const [text, folder] = [textIn(path), dirname(resolve(path))]
-  return drillOfText(unsealed(text) === null ? change(text, systemsFrom(folder)) : text, folder)
+export function drillIn(path: string, change?: PlanChange): Drill {
+  const { text, folder } = changedFile(path, change)
+  return drillOfText(text, folder)
 }
 
 /** Returns the plan of such a file without parsing it, and the folder to which its paths are relative. */
-export function planOfDrillIn(path: string): ReturnType<typeof planIn> & { folder: string } {
-  const [text, folder] = [textIn(path), dirname(resolve(path))]
+export function planOfDrillIn(path: string, change?: PlanChange): ReturnType<typeof planIn> & { folder: string } {
+  const { text, folder } = changedFile(path, change)
   return { ...planIn(text, folder), folder }
+}
+
+function changedFile(path: string, change: PlanChange = (text) => text): { text: string; folder: string } {
+  const [text, folder] = [textIn(path), dirname(resolve(path))]
+  return { text: unsealed(text) === null ? change(text, systemsFrom(folder)) : text, folder }
 }
 
 /**

@@ -40,7 +40,7 @@ export const surveys = {
   },
 
   pages: {
-    noPage: (service: string) => `No request goes to ${service}, since it has no page that returns 2xx.`,
+    noPage: (service: string) => `No request goes to ${service}, since none of its pages returned 2xx.`,
     behind: (service: string, caller: string) =>
       `This page is left out of the load, since ${caller} calls ${service}. If users also call it directly, record or write such a request.`,
     ofHelper: (service: string) =>

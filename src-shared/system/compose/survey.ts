@@ -19,6 +19,8 @@ export const surveySchema = z.object({
    * request has failed, so the survey is current for no description
    */
   written: z.string().optional(),
+  /** a hash for each set of settings and variables with which the project was watched, since they may enable links */
+  configurations: z.array(z.string()).optional(),
   /** by our name of the service */
   services: z.record(
     z.string(),

@@ -2,10 +2,13 @@
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { composeWithout } from '@shared/system/compose/choice'
 import { isHelper } from '@shared/system/compose/helpers'
+import { withEnv } from '@shared/system/plan-env'
 import { withSurvey } from '@shared/system/compose/survey'
 import { Seen } from '../../../src-main/engine/systems/described/containers/bridge/seen'
 import {
+  configurationsWith,
   currentSurvey,
+  wasSurveyed,
   readSurvey,
   writtenVersionOf,
   saveSurvey,
@@ -189,6 +192,24 @@ describe('a survey', () => {
     expect(currentSurvey(unlinked, home)).toBeNull()
     expect(readSurvey(unlinked, home).services).toEqual(SURVEY.services)
   })
+})
+
+it('a survey with the values of a plan is current for the description, and counts only for those values', () => {
+  vi.stubEnv('FAULTLINE_DATA', newFolder())
+  onTestFinished(() => void vi.unstubAllEnvs())
+  const usual = { description: read().description, home: newFolder(), settings: {} }
+  const changed = { ...usual, description: withEnv(usual.description, { web: { CACHE: 'on' } }) }
+  const watch = (configured) =>
+    saveSurvey(configured.description, usual.home, {
+      ...SURVEY,
+      written: writtenVersionOf(configured.description),
+      configurations: configurationsWith(configured),
+    })
+  watch(changed)
+  expect(currentSurvey(usual.description, usual.home)).not.toBeNull()
+  expect([usual, changed].map(wasSurveyed)).toEqual([false, true])
+  watch(usual)
+  expect([usual, changed, { ...usual, settings: { cache: 'on' } }].map(wasSurveyed)).toEqual([true, true, false])
 })
 
 describe('the steps of a survey', () => {

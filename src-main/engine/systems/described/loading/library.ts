@@ -8,6 +8,7 @@
  */
 import { cpSync, existsSync, mkdirSync, readFileSync, statSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
+import { z } from 'zod'
 import type { OwnSystem, OwnSystemText, SystemExample, SystemTemplate } from '@shared/api/systems'
 import { FaultlineError, writingTo } from '@shared/failure'
 import { isComposeFile } from '@shared/file-kinds'
@@ -41,6 +42,13 @@ const LISTED_MAX = 50
 /** What the description of each example runs, from its folder. */
 const PROGRAMS: Record<SystemExample, string> = { shop: 'shop', 'http-service': 'http-service.mjs' }
 
+const entry = z.union([
+  z.string().transform((file) => ({ file, isComposeFile: false })), // as earlier versions wrote it
+  z.object({ file: z.string(), isComposeFile: z.boolean() }),
+])
+/** `isComposeFile`: when it was opened. It stays one while it is missing or empty, as during a checkout. */
+type Entry = z.infer<typeof entry>
+
 export class SystemLibrary {
   private readonly folder: string
 
@@ -50,7 +58,7 @@ export class SystemLibrary {
 
   /** Returns the descriptions whose files exist, the last opened first. */
   list(): OwnSystem[] {
-    return this.paths().flatMap((file) => {
+    return this.entries().flatMap(({ file }) => {
       try {
         return describe(file, readTextFile(file))
       } catch {
@@ -95,7 +103,8 @@ export class SystemLibrary {
   open(chosen: string): OwnSystemText {
     const file = descriptionBeside(chosen) ?? chosen
     const opened = withText(file)
-    this.setPaths([file, ...this.paths().filter((other) => other !== file && other !== chosen)])
+    const others = this.entries().filter((other) => other.file !== file && other.file !== chosen)
+    this.setEntries([{ file, isComposeFile: opened.isComposeFile }, ...others])
     return opened
   }
 
@@ -125,8 +134,8 @@ export class SystemLibrary {
    * @throws FaultlineError `busy` when another program has changed the file since
    */
   save(id: string, text: string, expected: string | null): OwnSystemText {
-    const file = this.pathOf(id)
-    if (isComposeAt(file)) {
+    const { file, isComposeFile: wasComposeFile } = this.entryOf(id)
+    if (wasComposeFile || isComposeAt(file)) {
       const created = this.create(dirname(file), text)
       this.forget(id)
       return created
@@ -139,7 +148,12 @@ export class SystemLibrary {
 
   /** Removes a description from the list. Its file stays. */
   forget(id: string): void {
-    this.setPaths(this.paths().filter((file) => idOf(file) !== id))
+    this.setEntries(this.entries().filter(({ file }) => idOf(file) !== id))
+  }
+
+  /** @throws FaultlineError `not-found` for a file that the window may not write */
+  requireListed(file: string): void {
+    this.entryOf(idOf(file))
   }
 
   /** The same draft is written only once. */
@@ -150,9 +164,13 @@ export class SystemLibrary {
   }
 
   private pathOf(id: string): string {
-    const file = this.paths().find((one) => idOf(one) === id)
-    if (file === undefined) throw new FaultlineError('not-found', message.ownSystems.notListed)
-    return file
+    return this.entryOf(id).file
+  }
+
+  private entryOf(id: string): Entry {
+    const found = this.entries().find(({ file }) => idOf(file) === id)
+    if (!found) throw new FaultlineError('not-found', message.ownSystems.notListed)
+    return found
   }
 
   private get listFile(): string {
@@ -160,14 +178,14 @@ export class SystemLibrary {
   }
 
   /** A damaged list counts as empty, which loses no description. */
-  private paths(): string[] {
+  private entries(): Entry[] {
     const read = existsSync(this.listFile) ? jsonOf(readFileSync(this.listFile, 'utf8')) : []
-    return Array.isArray(read) ? read.filter((file) => typeof file === 'string') : []
+    return Array.isArray(read) ? read.flatMap((one) => entry.safeParse(one).data ?? []) : []
   }
 
-  private setPaths(paths: readonly string[]): void {
+  private setEntries(entries: readonly Entry[]): void {
     writingTo(this.folder, () => mkdirSync(this.folder, { recursive: true }))
-    replaceFile(this.listFile, JSON.stringify(paths.slice(0, LISTED_MAX)))
+    replaceFile(this.listFile, JSON.stringify(entries.slice(0, LISTED_MAX)))
   }
 }
 

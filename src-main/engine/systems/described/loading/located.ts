@@ -52,7 +52,7 @@ export async function locateDescribed(
         : [message.systems.untrusted(reference), message.systems.howToTrust(reference)]
     throw new FaultlineError('untrusted', problem, remedy, { file, use: useOf({ described, nodes }) })
   }
-  if (description.client.kind === 'none')
+  if (description.client.kind === 'none' && loads.length > 0)
     throw new FaultlineError('usage', message.services.run.noClient(description.name))
   await provideEtcd(description)
   const images = await provideImages(options)
@@ -87,12 +87,17 @@ export function descriptionFor({
 }
 
 /**
- * Reads a description with its own settings.
+ * Reads a description, with its own settings unless `use` has others.
  * @throws FaultlineError `untrusted` until a person has accepted its commands
  */
-export function trustedAt(file: string, data: DataFolder): Configured & { text: string } {
-  const { reviewed, ...configured } = descriptionFor({ reference: file, settings: {} })
-  if (!mayRun(data, reviewed)) throw new FaultlineError('untrusted', message.systems.untrusted(file), null, { file })
+export function trustedAt(file: string, data: DataFolder, use?: SystemUse): Configured & { text: string } {
+  const { reviewed, ...configured } = descriptionFor({
+    reference: file,
+    settings: use?.settings ?? {},
+    ...(use?.env && { env: use.env }),
+  })
+  if (!mayRun(data, reviewed))
+    throw new FaultlineError('untrusted', message.systems.untrusted(file), null, { file, ...(use && { use }) })
   return configured
 }
 

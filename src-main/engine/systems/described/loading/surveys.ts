@@ -4,6 +4,7 @@ import { existsSync, mkdirSync, readFileSync, realpathSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
 import { type Survey, surveySchema } from '@shared/system/compose/survey'
 import { type Description, isContainer, namedRequestsOf, servicesAndSteps } from '@shared/system/description'
+import type { Configured } from '@shared/system/texts/scenes'
 import { jsonOf } from '@shared/text'
 import { replaceFile } from '../../../../output/write'
 import { dataFolder } from '../../../processes/paths'
@@ -28,10 +29,35 @@ export function currentSurvey(description: Description, home: string): Survey | 
 export function writtenVersionOf(description: Description): string {
   const requests = description.compose!.hasOwnRequests ? namedRequestsOf(description) : []
   const services = servicesAndSteps(description).map(({ name, composed, port, at, cwd, description: { env, run } }) =>
-    JSON.stringify([name, composed!.written.port, composed!.written.kind, port, at, cwd, env, run]),
+    JSON.stringify([
+      name,
+      composed!.written.port,
+      composed!.written.kind,
+      port,
+      at,
+      cwd,
+      composed!.usualEnv ?? env,
+      run,
+    ]),
   )
   return createHash('sha256')
     .update(JSON.stringify([requests, services.toSorted()]))
+    .digest('hex')
+}
+
+/** Whether the current survey has watched the project with these settings and variables. */
+export const wasSurveyed = (configured: Configured): boolean =>
+  currentSurvey(configured.description, configured.home)?.configurations?.includes(configurationOf(configured)) ?? false
+
+/** Returns the `configurations` of a survey that has just watched this one. */
+export const configurationsWith = (configured: Configured): string[] => [
+  ...new Set(currentSurvey(configured.description, configured.home)?.configurations).add(configurationOf(configured)),
+]
+
+function configurationOf({ description, settings }: Configured): string {
+  const variables = servicesAndSteps(description).map((one) => JSON.stringify([one.name, one.description.env]))
+  return createHash('sha256')
+    .update(JSON.stringify([settings, variables.toSorted()]))
     .digest('hex')
 }
 

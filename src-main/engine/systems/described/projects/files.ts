@@ -8,6 +8,7 @@ import { message } from '@shared/languages/message'
 import { readYaml } from '@shared/plan/reading/yaml'
 import { asDescription } from '@shared/system/compose/files'
 import { decodeText, isFields } from '@shared/text'
+import { findCompose } from '../../../../containers/compose'
 import { readRegularFile, WRITTEN_BYTES_MAX } from '../../../../output/read'
 
 export const DESCRIPTION_NAME = 'system.yaml'
@@ -36,6 +37,15 @@ export function descriptionBeside(file: string): string | null {
 }
 
 export const isComposeAt = (file: string): boolean => isComposeFile(textAt(file))
+
+/** Whether a file is a compose file, or a description with one. This works without Compose. */
+export const namesCompose = (file: string): boolean =>
+  composeFilesIn(asDescription(basename(file), textAt(file))).length > 0
+
+/** For a file that can't be used. @throws FaultlineError `missing` if that is because Compose isn't installed */
+export function requireComposeFor(file: string): void {
+  if (namesCompose(file)) findCompose()
+}
 
 /** Returns the text with which the description of a compose file begins. */
 export const starterFor = (file: string): string =>

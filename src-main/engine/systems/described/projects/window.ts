@@ -10,7 +10,16 @@ import { reserveMeasuring } from '../../../../janitor/measuring'
 import type { DataFolder } from '../../../processes/paths'
 import { forgetImages } from '../containers/images'
 import { trustedAt } from '../loading/located'
-import { prepareProject, type Project, projectNamed, projectsIn, requireRequests } from './prepare'
+import {
+  keyOf,
+  OWN_USE,
+  prepareProject,
+  type Project,
+  projectIn,
+  projectNamed,
+  projectsComparedIn,
+  requireRequests,
+} from './prepare'
 
 export class WindowProjects {
   /** null = none is being prepared */
@@ -20,29 +29,35 @@ export class WindowProjects {
 
   constructor(private readonly data: DataFolder) {}
 
-  /** @throws FaultlineError `untrusted`, and then `unprepared`, for a project that the plan names */
+  /** @throws FaultlineError `untrusted`, and then `unprepared`, for the project that the plan runs */
   requireIn(planText: string): void {
-    for (const project of projectsIn(planText, homedir())) this.require(project)
+    this.require(projectIn(planText, homedir()))
+  }
+
+  /** The same for the projects that it compares. */
+  requireComparedIn(planText: string): void {
+    for (const project of projectsComparedIn(planText, homedir())) this.require(project)
   }
 
   /** The same for a system as a plan names it. */
   requireNamed(system: string): void {
-    const project = projectNamed(system, homedir())
-    if (project) this.require(project)
+    this.require(projectNamed(system, homedir()))
   }
 
-  /** @throws FaultlineError as `prepareProject` does, and for a project without requests */
-  async prepare(file: string): Promise<void> {
+  /** @throws FaultlineError as `prepareProject` does, for a project without requests, and for any other system */
+  async prepare(file: string, use = OWN_USE): Promise<void> {
+    if (!trustedAt(file, this.data, use).description.compose)
+      throw new FaultlineError('usage', message.composeVerbs.noProject(file))
     const measuring = reserveMeasuring()
     forgetImages()
     const stopping = new AbortController()
     const show = (text: Text): void => void (this.progress = text)
     const listener = { signal: stopping.signal, onProgress: show, onNote: show }
-    const preparing = prepareProject(file, { data: this.data, shown: file, ...listener })
+    const preparing = prepareProject({ file, use }, { data: this.data, shown: file, ...listener })
     this.current = { stopping, ended: preparing.catch(() => null) }
     try {
       requireRequests(await preparing, file)
-      this.prepared.add(file)
+      this.prepared.add(keyOf({ file, use }))
     } finally {
       measuring.release()
       this.current = this.progress = null
@@ -60,9 +75,10 @@ export class WindowProjects {
     this.prepared.clear()
   }
 
-  private require({ file, description }: Project): void {
-    if (this.prepared.has(file)) return
-    trustedAt(file, this.data)
-    throw new FaultlineError('unprepared', message.composeVerbs.preparing(description.name), null, { file })
+  private require(project: Project | null): void {
+    if (!project || this.prepared.has(keyOf(project))) return
+    const { file, description, use } = project
+    trustedAt(file, this.data, use)
+    throw new FaultlineError('unprepared', message.composeVerbs.preparing(description.name), null, { file, use })
   }
 }

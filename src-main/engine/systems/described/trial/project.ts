@@ -9,7 +9,7 @@ import { type Description, isContainer, servicesAndSteps } from '@shared/system/
 import type { Secrets } from '@shared/system/texts/secrets'
 import { provideImages } from '../containers/images'
 import type { SeenLink } from '../containers/links'
-import { readSurvey, writtenVersionOf, saveSurvey } from '../loading/surveys'
+import { configurationsWith, readSurvey, writtenVersionOf, saveSurvey } from '../loading/surveys'
 import { checkLinks } from './links'
 import { findPages, type Page } from './pages'
 import { linkSteps, portSteps, restartSteps, unseenSteps } from './project-steps'
@@ -102,7 +102,7 @@ async function survey(trial: RunningTrial, watch: ProjectWatch, earlier: Survey[
   const written = trial.hasFailed ? undefined : writtenVersionOf(description)
   // A service that has exited would be stored as one without ports.
   if (watch.all.every(({ node, isStep }) => isStep || node.state !== 'down'))
-    saveSurvey(description, home, { version, written, services })
+    saveSurvey(description, home, { version, written, configurations: configurationsWith(trial.options), services })
   const findings = {
     description,
     services,

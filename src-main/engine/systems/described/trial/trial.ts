@@ -7,7 +7,6 @@ import { brokenRules } from '@shared/system/sections/rules'
 import { valuesOf } from '@shared/system/sections/settings'
 import { Secrets, variablesIn } from '@shared/system/texts/secrets'
 import { hide } from '../../../processes/logs'
-import { currentSurvey } from '../loading/surveys'
 import { provideEtcd } from '../nodes/commands'
 import { tryCluster } from './cluster'
 import { tryProject } from './project'
@@ -26,20 +25,6 @@ export async function trySystem(options: TrialOptions): Promise<boolean> {
   })
   if (unusable[0]) throw new FaultlineError('missing', unusable[0])
   return hasWorked
-}
-
-/**
- * Surveys a compose project, unless a current survey is stored. Other descriptions need none. Afterwards, descriptions and
- * plans have to be parsed again, since parsing applies the stored survey. The caller has asked for trust, and has the turn.
- *
- * @returns whether the description can run now. If not, a step has said why, or `isAborted` has ended the survey
- * @throws FaultlineError as `trySystem` does
- */
-export async function ensureSurveyed(options: Omit<TrialOptions, 'sendRequests'>): Promise<boolean> {
-  const { description, home } = options
-  if (!description.compose || description.compose.isSurveyed) return true
-  await trySystem(options)
-  return !options.isAborted() && currentSurvey(description, home) !== null
 }
 
 async function tryOnce(options: TrialOptions): Promise<boolean> {

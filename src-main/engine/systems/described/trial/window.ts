@@ -6,8 +6,9 @@ import type { RecordingState, TrialState } from '@shared/system/trial'
 import { reserveMeasuring } from '../../../../janitor/measuring'
 import type { DataFolder } from '../../../processes/paths'
 import { forgetImages } from '../containers/images'
+import { SystemLibrary } from '../loading/library'
 import { trustedAt } from '../loading/located'
-import { prepareProject } from '../projects/prepare'
+import { OWN_USE, prepareProject } from '../projects/prepare'
 import { recordSystem } from '../recording/record'
 import { outcomeOf, saveRequests } from '../recording/save'
 import type { TrialOptions } from './steps'
@@ -26,6 +27,7 @@ export class WindowTrial {
    * @throws FaultlineError `untrusted` until a person has accepted the commands, and `busy` during a run
    */
   constructor(file: string, data: DataFolder, isRecording: boolean) {
+    if (isRecording) new SystemLibrary(data).requireListed(file) // a recording writes to it
     const { text, ...configured } = trustedAt(file, data)
     const measuring = reserveMeasuring()
     forgetImages()
@@ -75,7 +77,7 @@ export class WindowTrial {
     const recording: RecordingState = { urls: {}, answers: [], isFull: false, outcome: [] }
     return recordSystem({
       ...options,
-      ...(options.description.compose && { description: await prepareProject(file, preparing) }),
+      ...(options.description.compose && { description: await prepareProject({ file, use: OWN_USE }, preparing) }),
       targets: [],
       onAnswer(service, route, status) {
         recording.answers = [{ service, route, status }, ...recording.answers].slice(0, ANSWERS_SHOWN_MAX)
