@@ -24,6 +24,7 @@ const pay = () => fetch('http://pay:9090/pay', { signal: AbortSignal.timeout(Num
 async function statusOf(url) {
   if (port === 9090) return url === '/pay' ? 200 : 404
   if (url !== '${path}') return 404
+  if (process.env.PAYING === 'off') return 200
   return pay().then(async (answer) => (await answer.text(), answer.status), () => 502)
 }
 

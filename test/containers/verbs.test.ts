@@ -35,6 +35,19 @@ describe('a project with a page', () => {
     expect(sandbox.labFolders()).toEqual([])
   })
 
+  it('is not built for a command that is refused anyway', async () => {
+    const refusals = [
+      await sandbox.run('new', compose, '--system', compose, '--trust', '--wait'),
+      await sandbox.run('up', '--system', folder, '--nodes', '2', '--trust', '--wait'),
+    ]
+    for (const refused of refusals)
+      expect(refused).toMatchObject({ code: 2, stderr: expect.not.stringContaining('find its ports') })
+  })
+
+  it('is found by doctor in its folder', async () => {
+    expect((await sandbox.run('doctor', folder)).stdout).toMatch(/web.*pay|pay.*web/)
+  })
+
   it('gets a verdict from its folder alone, and its folder stays as it was', async () => {
     const { stdout, stderr } = await sandbox.run('checkup', folder, '--only', 'web-dies', '--trust', '--json')
     expect(stderr).toContain('Found 2 services and 1 link (web->pay).')
@@ -90,6 +103,27 @@ describe('a project with a page', () => {
   })
 })
 
+describe('a project with a link that a variable enables', () => {
+  const files = smallProject()
+  const composeText = files['compose.yaml']!.replace('TIMEOUT_MS', 'PAYING: "off", TIMEOUT_MS')
+  const other = 'services: { idle: { image: no-such-image } }\n'
+  const { sandbox, compose, planWith } = projectWith({ ...files, 'compose.yaml': composeText, 'other.yaml': other })
+
+  it('is surveyed again with the value of a plan, and the project of another variant is left alone', async () => {
+    expect((await sandbox.run('system', 'try', compose, '--trust')).stdout).toContain('2 services and no links')
+    const plan = planWith(
+      'paying',
+      PHASES,
+      'timeline: [{ id: slow, at: 0s, for: 1s, fault: latency, latency: 50ms, target: web->pay }]',
+      'expect: [{ metric: availability, is: ">= 50%" }]',
+      'variants: { other: { cluster.system: ./other.yaml, cluster.env: {}, timeline: [] } }',
+    )
+    const { stdout, stderr } = await sandbox.run('run', plan, '--set', 'web.PAYING=on', '--trust', '--json')
+    expect(stderr).toContain('Found 2 services and 1 link (web->pay).')
+    expect(JSON.parse(stdout), stderr).toMatchObject({ end: 'COMPLETED' })
+  })
+})
+
 describe('a project without a page', () => {
   const files = { ...smallProject('/orders'), 'system.yaml': 'of the user\n' }
   const { folder, sandbox, compose, planWith } = projectWith(files)
@@ -100,11 +134,21 @@ describe('a project without a page', () => {
     expect(code).toBe(2)
   })
 
+  it('can be started without load', async () => {
+    const going = sandbox.start(['up', '--system', compose])
+    await until('it is up', () => going.stdout().includes('\n') || going.child.exitCode !== null)
+    going.child.kill('SIGINT')
+    const { code, stdout, stderr } = await going.ended
+    expect(code, stderr).toBe(0)
+    expect(stdout).toContain('"web"')
+  })
+
   it('gets recorded requests in a new file, which later verbs use without another question', async () => {
     const client = ['node', '-e', 'fetch(process.env.BASE_URL + "/orders")']
     const recorded = await sandbox.run('record', compose, '--json', '--', ...client)
     const description = join(folder, 'system-2.yaml')
     expect(JSON.parse(recorded.stdout), recorded.stderr).toMatchObject({ ok: true, requests: ['get_orders'] })
+    expect(recorded.stderr).not.toContain('404')
     expect(readFileSync(description, 'utf8')).toMatch(
       /compose: .*compose\.yaml[^]*^requests:\n {2}get_orders: .*GET \/orders/m,
     )

@@ -259,6 +259,24 @@ it.each([
   expect(await stoppedInQueue(words)).toContain('Nothing was measured')
 })
 
+it('drill asks for the commands of a description, and --trust accepts them', async () => {
+  const plan = `faultline: 1
+title: Theirs
+cluster: { system: ./theirs.yaml }
+slos: [{ name: availability, objective: 99%, good: { within: 1s } }]
+timeline: [{ id: dead, at: 0s, for: 5s, fault: crash, target: web }]
+`
+  sandbox.file(
+    'theirs.yaml',
+    'system: 1\nname: Theirs\nservices: { web: { run: node web.js } }\nrequests: { home: GET / }\n',
+  )
+  sandbox.file('on-theirs.yaml', plan)
+  const refused = await start(['drill', 'on-theirs.yaml']).ended
+  expect(refused).toMatchObject({ code: 2, stderr: expect.stringMatching(/node web\.js[^]*--trust/) })
+  await stoppedInQueue(['drill', 'on-theirs.yaml', '--trust', '--wait'])
+  await stoppedInQueue(['drill', 'on-theirs.yaml', '--wait'])
+})
+
 it('compare --add-missing adds something slow to a comparison of timeouts', async () => {
   const vary = 'load.client.readTimeout=200ms,1s'
   const words = ['plan.yaml', '--set', 'variants={}', '--vary', vary, '--by', 'goodput', '--wait']

@@ -1,12 +1,14 @@
 /** A compose file stands for a description until it has one beside it, and is never written. */
-import { readdirSync, readFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { dirname, join } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { parsePlan } from '@shared/plan/parse'
+import { outlinedPlanOf, parsePlan } from '@shared/plan/parse'
 import { noDescriptions } from '@shared/system/in-plan'
 import type { DataFolder } from '../../../../src-main/engine/processes/paths'
 import { SystemLibrary } from '../../../../src-main/engine/systems/described/loading/library'
 import { composeFileFor, descriptionBeside } from '../../../../src-main/engine/systems/described/projects/files'
+import { WindowProjects } from '../../../../src-main/engine/systems/described/projects/window'
+import { WindowTrial } from '../../../../src-main/engine/systems/described/trial/window'
 import { folderWith, newFolder } from '../../../folder'
 
 const COMPOSE = 'services:\n  web: { image: nginx }\n'
@@ -49,6 +51,36 @@ it('the window opens a compose file without writing, and saves its description b
   expect(readFileSync(join(folder, 'system.yaml'), 'utf8')).toBe('of the user\n')
   expect(library.open(join(folder, 'compose.yaml')).id).toBe(saved.id)
   expect(library.list().map(({ id }) => id)).toEqual([saved.id])
+})
+
+it.each([
+  ['is gone', rmSync],
+  ['is empty', (file) => writeFileSync(file, '')],
+])('the window does not write to a compose file that %s', (_, change) => {
+  const file = join(folderWith({ 'compose.yaml': COMPOSE }), 'compose.yaml')
+  const library = new SystemLibrary({ root: newFolder() } as DataFolder)
+  const { id, text } = library.open(file)
+  change(file)
+  expect(library.save(id, text, null).file).toBe(join(dirname(file), 'system.yaml'))
+  expect(existsSync(file) ? readFileSync(file, 'utf8') : '').toBe('')
+})
+
+it('the window prepares only compose projects, and records only into listed files', async () => {
+  const data = { root: newFolder() } as DataFolder
+  await expect(new WindowProjects(data).prepare('shop')).rejects.toMatchObject({ code: 'usage' })
+  expect(() => new WindowTrial('shop', data, true)).toThrow(expect.objectContaining({ code: 'not-found' }))
+})
+
+it('the system of a plan with errors is known, also that of a variant', () => {
+  const text = `faultline: 1
+cluster: { system: ./a.yaml }
+load: { rate: fast }
+variants: { other: { cluster.system: ./b.yaml, cluster.settings.cache: on } }
+`
+  const describedIn = (variant?: string) => outlinedPlanOf(text, noDescriptions, variant)?.cluster.described
+  expect(describedIn()).toMatchObject({ reference: './a.yaml' })
+  expect(describedIn('other')).toMatchObject({ reference: './b.yaml', settings: { cache: 'on' } })
+  expect(describedIn('unknown')).toBeUndefined()
 })
 
 it('a plan that names a link which was not seen is told how to get it', () => {
