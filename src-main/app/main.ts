@@ -56,7 +56,7 @@ async function boot(): Promise<void> {
       ...changes,
     })
   const measuring = linkTo('engine', {
-    ...(process.env.FAULTLINE_ENGINE && { entry: resolve(process.env.FAULTLINE_ENGINE) }),
+    ...(process.env.FAULTLINE_ENGINE_SCRIPT && { entry: resolve(process.env.FAULTLINE_ENGINE_SCRIPT) }),
     onLive: (frame) => {
       lastFrame = frame
       sendToPage(LIVE_IPC, frame)
