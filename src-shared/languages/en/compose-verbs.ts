@@ -37,7 +37,7 @@ export const composeVerbs = {
   allExperiments:
     'The links of this project are not known yet. The check-up starts it once to find them, and then runs all experiments.',
   unseenLink: (target: string, from: string, to: string, links: readonly string[]) =>
-    `there is no link for "${target}", because ${from} was not seen to call ${to}${links.length === 0 ? '' : ` (the links are ${listed(links)})`}. If it does, record requests that use this link with \`faultline record\`, or write \`calls: [${to}]\` under \`services.${from}\` in the description`,
+    `there is no link for "${target}", because ${from} was not seen to call ${to}${links.length === 0 ? '' : ` (the links are ${listed(links)})`}. If it does, record requests that use this link (see \`faultline record --help\`), or write \`calls: [${to}]\` under \`services.${from}\` in the description`,
 
   page: (route: string, service: string) => `${route} on ${service}`,
   onlyPages: (pages: string[], file: string) =>

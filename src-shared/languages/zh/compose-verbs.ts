@@ -29,7 +29,7 @@ export const composeVerbs: typeof en.composeVerbs = {
     `这个项目的链路尚不清楚，因此假定所有可能的链路都存在。首次运行或 \`faultline system try ${file}\` 会找出它们。`,
   allExperiments: '这个项目的链路尚不清楚。体检会先启动项目一次来找出链路，然后运行全部实验。',
   unseenLink: (target, from, to, links) =>
-    `“${target}”没有对应的链路，因为没有观察到 ${from} 调用 ${to}${links.length === 0 ? '' : `（现有链路：${links.join('、')}）`}。如果确实会调用，请用 \`faultline record\` 录制经过这条链路的请求，或在描述文件的 \`services.${from}\` 下写上 \`calls: [${to}]\``,
+    `“${target}”没有对应的链路，因为没有观察到 ${from} 调用 ${to}${links.length === 0 ? '' : `（现有链路：${links.join('、')}）`}。如果确实会调用，请录制经过这条链路的请求（见 \`faultline record --help\`），或在描述文件的 \`services.${from}\` 下写上 \`calls: [${to}]\``,
 
   page: (route, service) => `${service} 的 ${route}`,
   onlyPages: (pages, file) =>
