@@ -13,13 +13,14 @@ import { findOnPath } from '../setup/run.mjs'
 import { chosenAddress, type EngineAddress, isLocal, podmanMachineAddress, usualAddresses } from './address'
 import { connectionThrough, PIPE_SCRIPT, publishedConnection, publishedPorts } from './dial'
 import { EngineError, EngineHttp, type Method, type Request } from './http'
+import { DEFAULT_STAND_IN_IMAGE } from './stand-in-image.mjs'
 
 export { EngineError, ignoring } from './http'
 
 const say = message.containerEngine
 
 /** The image of the stand-ins. Any image will do that has Node as `node`. */
-export const STAND_IN_IMAGE = process.env['FAULTLINE_STAND_IN_IMAGE'] || 'node:24-alpine'
+export const STAND_IN_IMAGE = process.env['FAULTLINE_STAND_IN_IMAGE'] || DEFAULT_STAND_IN_IMAGE
 
 /** That of Docker 20.10 and Podman 4. Newer engines are asked for it too, unless they have dropped it. */
 const API_VERSION = '1.41'
@@ -53,6 +54,8 @@ export async function findEngine(): Promise<Engine> {
   if (engine) return engine
   throw failures[0] ?? new FaultlineError('missing', say.none, howToStart(null))
 }
+
+export const isEngineInstalled = (): boolean => ['docker', 'podman'].some((program) => findOnPath(program) !== null)
 
 export class Engine {
   readonly endpoint: string

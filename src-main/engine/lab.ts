@@ -18,7 +18,7 @@ import { acquireLock, type Lock } from '../janitor/lock'
 import { logsIn, readLog } from '../janitor/log-limit'
 import { JANITOR_CONFIG_ENV, type JanitorConfig } from '../janitor/protocol'
 import { removeSharedMemory } from '../janitor/shared-memory'
-import { type Failed, removeLab, sweep } from '../janitor/sweep'
+import { containersStay, type Failed, removeLab, sweep } from '../janitor/sweep'
 import { keepOpenFolders, removeOpenFolder } from '../janitor/unprivileged'
 import type { UserCommand } from '../janitor/user-command'
 import { hideForNow, withoutSecrets } from './processes/logs'
@@ -185,7 +185,7 @@ export class Lab {
   async close(areProcessesGone = true): Promise<boolean> {
     if (this.closing) return true
     this.closing = true
-    const areContainersGone = await this.removeContainers() // while the janitor still watches
+    const inEngines = await this.removeContainers() // while the janitor still watches
     if (this.janitor) tell(this.janitor, { type: 'done' })
     const janitorGone = !this.janitor || (await ended(this.janitor, JANITOR_WITHIN_MS))
     this.closed = true
@@ -193,22 +193,24 @@ export class Lab {
     if (this.options.logsDir !== undefined) keepLogs(join(this.dir, 'logs'), this.options.logsDir)
     this.handOverTimedLogs()
     this.stopHiding()
-    if (areProcessesGone && areContainersGone && this.stopped.size === 0) {
+    if (areProcessesGone && inEngines.length === 0 && this.stopped.size === 0) {
       removeSharedMemory(this.nodesDir)
       if (this.options.keepDir !== undefined) keepOpenFolders(this.token, this.options.keepDir)
       removeOpenFolder(this.token)
       removeLab(this.dir, this.lock)
     } else {
       this.lock.release()
-      this.leftOver.push(...(await sweep(this.dir)).failed)
+      this.leftOver.push(...(await sweep(this.dir, inEngines)).failed)
     }
     return janitorGone
   }
 
-  /** @returns false if some may be left; the sweep then tries again, and keeps the folder if it fails too */
-  private async removeContainers(): Promise<boolean> {
-    const removals = [...this.engines.values()].map((engine) => removeLabelled(engine, this.id))
-    return (await Promise.allSettled(removals)).every(({ status }) => status === 'fulfilled')
+  /** @returns the engines in which some may be left; the folder then stays for the next cleanup */
+  private async removeContainers(): Promise<Failed[]> {
+    const failed: Failed[] = []
+    for (const [endpoint, engine] of this.engines)
+      await removeLabelled(engine, this.id).catch((error: unknown) => failed.push(containersStay(endpoint, error)))
+    return failed
   }
 
   private handOverTimedLogs(): void {

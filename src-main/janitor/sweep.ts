@@ -8,7 +8,7 @@ import { setTimeout as delay } from 'node:timers/promises'
 import { errorText, FaultlineError, messageOf } from '@shared/failure'
 import { message } from '@shared/languages/message'
 import type { Text } from '@shared/languages/text'
-import { Engine, findEngine } from '../containers/engine'
+import { Engine, findEngine, isEngineInstalled } from '../containers/engine'
 import { type Labelled, removeBuiltImages, removeLabelled } from '../containers/labels'
 import { pidsWithVariable } from '../platform'
 import { endProcess, identify, isSame, isStopped, sendSignal, TOKEN_ENV, type Identity } from './identity'
@@ -68,14 +68,17 @@ export async function sweepAll(dataDir: string): Promise<Swept> {
   return all
 }
 
-/** Removes the images that Faultline has built, if there is a container engine. A measuring run holds them. */
-export async function sweepImages(): Promise<Swept> {
+/**
+ * Removes the images that Faultline has built, if there is a container engine. A measuring run holds them. An engine that
+ * doesn't answer is no failure, since Faultline may never have used it: `unchecked` then says why.
+ */
+export async function sweepImages(): Promise<Swept & { unchecked?: Text }> {
   const swept: Swept = { undone: [], failed: [], held: false }
   const engine = await findEngine().catch((error: unknown) => {
-    if (error instanceof FaultlineError) return null
+    if (error instanceof FaultlineError) return error
     throw error
   })
-  if (engine === null) return swept
+  if (engine instanceof FaultlineError) return isEngineInstalled() ? { ...swept, unchecked: engine.text } : swept
   if (otherMeasuringPids().length > 0) return { ...swept, held: true }
   try {
     for (const what of await removeBuiltImages(engine)) swept.undone.push({ kind: 'image', what })
@@ -94,10 +97,11 @@ async function labFolders(labs: string): Promise<string[]> {
 /**
  * Cleans up one lab. Its processes take about 4 s at most, however many there are.
  *
+ * @param inEngines what is left of its containers, if the lab itself has just removed them
  * @returns what was undone and what could not be; after a failure the folder stays, so that the next cleanup tries
  *   again
  */
-export async function sweep(labDir: string): Promise<Swept> {
+export async function sweep(labDir: string, inEngines?: readonly Failed[]): Promise<Swept> {
   const swept: Swept = { undone: [], failed: [], held: false }
   const changedMs = statSync(labDir, { throwIfNoEntry: false })?.mtimeMs // read before taking the lock, which changes it
   if (changedMs === undefined) return swept
@@ -113,7 +117,8 @@ export async function sweep(labDir: string): Promise<Swept> {
     await endProcesses([...left.processes, ...unrecorded(left, finder)], swept)
     if (swept.failed.length === 0) await endProcesses(unrecorded(left, finder), swept) // those that were just starting
     await startServices(left, labDir, swept)
-    await removeContainers(left, swept)
+    if (inEngines) swept.failed.push(...inEngines)
+    else await removeContainers(left, swept)
     removeSharedMemory(join(labDir, 'nodes'))
     if (left.token !== null && swept.failed.length === 0) removeOpenFolder(left.token)
     settleFaults(left, swept)
@@ -216,9 +221,13 @@ async function removeContainers({ engines }: Outstanding, swept: Swept): Promise
       while ((await remove('container')) > 0)
       await remove()
     } catch (error) {
-      swept.failed.push({ kind: 'container engine', what: address.endpoint, why: say.containersStay(errorText(error)) })
+      swept.failed.push(containersStay(address.endpoint, error))
     }
   }
+}
+
+export function containersStay(endpoint: string, error: unknown): Failed {
+  return { kind: 'container engine', what: endpoint, why: say.containersStay(errorText(error)) }
 }
 
 /** Toxics live in Toxiproxy, crashes and pauses in the node. Once all processes have ended, no fault is left. */

@@ -6,8 +6,6 @@ import { inRoot } from '../../src-main/setup/places.mjs'
 import { findOnPath } from '../../src-main/setup/run.mjs'
 
 export const BASE_IMAGE = 'faultline-test-base'
-/** The private engine has no registry, so there the base also has this name. */
-export const STAND_IN_IMAGE = 'node:24-alpine'
 
 /** Writes the files of the base from the programs of this computer. @param {string} root @param {string} busybox */
 export function writeBaseFiles(root, busybox) {

@@ -10,18 +10,16 @@ import { constants, machine } from 'node:os'
 import path from 'node:path'
 import { text } from 'node:stream/consumers'
 import { setTimeout as delay } from 'node:timers/promises'
+import { DEFAULT_STAND_IN_IMAGE } from '../../src-main/containers/stand-in-image.mjs'
 import { EXIT } from '../../src-main/setup/exit-codes.mjs'
 import { findOnPath } from '../../src-main/setup/run.mjs'
 import { say } from '../../src-main/setup/say.mjs'
 import { thaw } from './cgroups.mjs'
-import { BASE_IMAGE, STAND_IN_IMAGE, writeBaseFiles } from './images.mjs'
-import { DOCKER_FOLDER } from './private-engine.mjs'
+import { BASE_IMAGE, writeBaseFiles } from './images.mjs'
+import { DOCKER_FOLDER, HIDDEN, HOME } from './private-engine.mjs'
 
-const HOME = '/run/faultline-engine'
 const SOCKET = '/run/docker.sock'
 const READY_WITHIN_MS = 120_000
-/** Docker writes there whatever its options are. Hiding /run also hides the computer's own engine. */
-const HIDDEN = ['/run', '/etc/docker', '/opt/containerd']
 const OF_OTHER_ENGINES = /^(?:DOCKER_|BUILDX_|CONTAINER_HOST$|FAULTLINE_ENGINE$|FAULTLINE_STAND_IN_IMAGE$)/
 
 if (process.ppid !== 1) throw new Error('this script mounts over /run, so only private-engine.mjs may start it')
@@ -82,7 +80,7 @@ async function importBase(folder) {
   const tar = spawn('tar', ['-C', folder, '-c', '.'], { stdio: ['ignore', 'pipe', 'inherit'] })
   const image = new URLSearchParams({ fromSrc: '-', repo: BASE_IMAGE, changes: 'ENV PATH=/usr/local/bin:/bin' })
   await call('POST', `/images/create?${image}`, tar.stdout)
-  const [repo, tag] = STAND_IN_IMAGE.split(':')
+  const [repo, tag] = DEFAULT_STAND_IN_IMAGE.split(':') // there is no registry to pull it from
   await call('POST', `/images/${BASE_IMAGE}/tag?${new URLSearchParams({ repo, tag })}`)
   fs.rmSync(folder, { recursive: true })
 }

@@ -17,6 +17,13 @@ import { cgroupOf, removeCgroup, removeStaleCgroups } from './cgroups.mjs'
 
 /** The packages are only unpacked: installing them would start an engine for the whole computer. */
 export const DOCKER_FOLDER = path.join(cacheFolder(), 'docker-debian')
+/** Docker writes there whatever its options are. Hiding /run also hides the computer's own engine. */
+export const HIDDEN = ['/run', '/etc/docker', '/opt/containerd']
+/** It exists only in the namespaces. */
+export const HOME = '/run/faultline-engine'
+
+/** Whether this process runs beside the private engine, and not beside the user's. */
+export const isPrivateEngine = () => fs.existsSync(HOME)
 
 const NAMESPACES = ['--net', '--mount', '--pid', '--mount-proc', '--fork', '--kill-child']
 /** The command gets this time after SIGTERM, which reaches it through its process group. */
@@ -31,6 +38,7 @@ export async function runBesidePrivateEngine(command) {
   if (missing.length > 0) throw new Error(`not found: ${missing.join(', ')}`)
 
   await removeStaleCgroups()
+  const mountPoints = HIDDEN.filter((folder) => !fs.existsSync(folder)) // `inside.mjs` has to create them
   const cgroup = cgroupOf(process.pid)
   const inside = ['tini-static', '--', process.execPath, path.join(import.meta.dirname, 'inside.mjs'), cgroup]
   const child = spawn('setpriv', ['--pdeathsig', 'KILL', 'unshare', ...NAMESPACES, ...inside, ...command], {
@@ -42,6 +50,7 @@ export async function runBesidePrivateEngine(command) {
     process.on(signal, () => setTimeout(() => child.kill('SIGKILL'), TIDY_MS).unref())
   const [code, signal] = await once(child, 'exit')
   await removeCgroup(cgroup)
+  await Promise.allSettled(mountPoints.map((folder) => fs.promises.rmdir(folder)))
   return code ?? 128 + constants.signals[signal]
 }
 

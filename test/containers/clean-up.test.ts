@@ -11,6 +11,7 @@ import { jsonLinesOf } from '../../src-main/containers/streams'
 import { Lab } from '../../src-main/engine/lab'
 import { dataFolder } from '../../src-main/engine/processes/paths'
 import { BASE_IMAGE } from '../container-engine/images.mjs'
+import { isPrivateEngine } from '../container-engine/private-engine.mjs'
 import { newFolder } from '../folder'
 import { emptySandbox } from '../integration/engine/command-line'
 import { until } from '../until'
@@ -24,6 +25,9 @@ vi.mock('../../src-main/engine/processes/paths', async (original) => ({
 
 const engine = await findEngine()
 const sandbox = emptySandbox()
+
+/** On the user's engine, `clean` would remove the images that Faultline has built for the user. */
+const itCleans = it.runIf(isPrivateEngine())
 
 const NOTHING = { containers: [], networks: [], volumes: [] }
 
@@ -75,7 +79,7 @@ describe('a lab', () => {
     expect(await namesWith(engine)).toEqual(before)
   })
 
-  it('whose container engine is down keeps its folder and says so, and `clean` finishes later', async () => {
+  itCleans('whose container engine is down keeps its folder and says so, and `clean` finishes later', async () => {
     const [folder, lab] = [newFolder(), newLab()]
     const linkSocket = () => symlinkSync(engine.endpoint.replace('unix://', ''), join(folder, 'engine.sock'))
     linkSocket()
@@ -98,7 +102,7 @@ describe('a lab', () => {
     expect(sandbox.labFolders()).toEqual([])
   })
 
-  it('that is in use is not touched by `clean`', async () => {
+  itCleans('that is in use is not touched by `clean`', async () => {
     const lab = newLab()
     lab.usesEngine(engine)
     await startContainer(engine, lab.id, ['sleep', '600'])
@@ -107,30 +111,39 @@ describe('a lab', () => {
   })
 })
 
-it('`clean` removes the images that Faultline has built, except one in use and one with a name of the user', async () => {
-  const labId = newLabId(engine)
-  const names = {
-    built: `${IMAGE_PREFIX}${labId}:built`,
-    used: `${IMAGE_PREFIX}${labId}:used`,
-    users: `localhost/${labId}:mine`,
-    unlabelled: `${IMAGE_PREFIX}${labId}:unlabelled`,
-  }
-  for (const [key, name] of Object.entries(names)) {
-    const [repo, tag] = name.split(':')
-    const Labels = { key, ...labelsOf(labId), ...(key !== 'unlabelled' && IMAGE_LABELS) } // the image inherits them
-    const container = await startContainer(engine, labId, ['true'], { Labels })
-    await engine.call('POST', '/commit', { query: { container, repo, tag }, body: {} })
-  }
-  const user = await startContainer(engine, labId, ['true'], { Image: names.used })
-  onTestFinished(async () => {
-    await engine.call('DELETE', `/containers/${user}`, { query: { force: true } })
-    for (const name of Object.values(names)) await engine.call('DELETE', `/images/${name}`).catch(ignoring(404))
-  })
-
-  expect((await sandbox.run('clean')).stdout).toContain(`cleaned up: image ${names.built}`)
-  const schema = z.array(z.object({ RepoTags: z.array(z.string()).nullish() }))
-  const tags = (await engine.call('GET', '/images/json', { schema })).flatMap(({ RepoTags }) => RepoTags ?? [])
-  expect(tags.filter((tag) => tag.includes(labId)).toSorted()).toEqual(
-    [names.unlabelled, names.used, names.users].toSorted(),
-  )
+it('`clean` says that it could not look for images if the engine does not answer', async () => {
+  const { code, stdout } = await sandbox.start(['clean'], { FAULTLINE_ENGINE: join(newFolder(), 'engine.sock') }).ended
+  expect(code).toBe(0)
+  expect(stdout).toMatch(/can’t be reached \(ENOENT\)\. Any images that Faultline has built are still there\.\n$/)
 })
+
+itCleans(
+  '`clean` removes the images that Faultline has built, except one in use and one with a name of the user',
+  async () => {
+    const labId = newLabId(engine)
+    const names = {
+      built: `${IMAGE_PREFIX}${labId}:built`,
+      used: `${IMAGE_PREFIX}${labId}:used`,
+      users: `localhost/${labId}:mine`,
+      unlabelled: `${IMAGE_PREFIX}${labId}:unlabelled`,
+    }
+    for (const [key, name] of Object.entries(names)) {
+      const [repo, tag] = name.split(':')
+      const Labels = { key, ...labelsOf(labId), ...(key !== 'unlabelled' && IMAGE_LABELS) } // the image inherits them
+      const container = await startContainer(engine, labId, ['true'], { Labels })
+      await engine.call('POST', '/commit', { query: { container, repo, tag }, body: {} })
+    }
+    const user = await startContainer(engine, labId, ['true'], { Image: names.used })
+    onTestFinished(async () => {
+      await engine.call('DELETE', `/containers/${user}`, { query: { force: true } })
+      for (const name of Object.values(names)) await engine.call('DELETE', `/images/${name}`).catch(ignoring(404))
+    })
+
+    expect((await sandbox.run('clean')).stdout).toContain(`cleaned up: image ${names.built}`)
+    const schema = z.array(z.object({ RepoTags: z.array(z.string()).nullish() }))
+    const tags = (await engine.call('GET', '/images/json', { schema })).flatMap(({ RepoTags }) => RepoTags ?? [])
+    expect(tags.filter((tag) => tag.includes(labId)).toSorted()).toEqual(
+      [names.unlabelled, names.used, names.users].toSorted(),
+    )
+  },
+)

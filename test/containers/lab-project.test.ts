@@ -1,5 +1,7 @@
 /** The lab's copy of a compose project, created in a real engine: its data, its files, its names and its images. */
+import { spawn } from 'node:child_process'
 import { randomBytes } from 'node:crypto'
+import { once } from 'node:events'
 import {
   chmodSync,
   chownSync,
@@ -17,6 +19,7 @@ import { scenesOf } from '@shared/system/texts/scenes'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { z } from 'zod'
 import { findEngine } from '../../src-main/containers/engine'
+import { labelsOf } from '../../src-main/containers/labels'
 import { framesOf } from '../../src-main/containers/streams'
 import { COPIED_BYTES_MAX } from '../../src-main/engine/systems/described/containers/copies'
 import { Container } from '../../src-main/engine/systems/described/containers/container'
@@ -26,7 +29,7 @@ import { LabProject } from '../../src-main/engine/systems/described/containers/l
 import { descriptionFor } from '../../src-main/engine/systems/described/loading/located'
 import { BASE_IMAGE } from '../container-engine/images.mjs'
 import { folderWith, newFolder } from '../folder'
-import { namesWith, newLabId, removeImagesOf } from './things'
+import { namesWith, newLabId, removeImagesOf, startContainer } from './things'
 
 const engine = await findEngine()
 
@@ -114,6 +117,22 @@ describe('mounted paths', () => {
     expect(project.specOf('reader').startRemedy).toBeNull()
   })
 
+  it('that are read-only show what another service writes to a part of them, and have no socket of the user', async () => {
+    const written = projectWith(
+      `services:
+  writer: { image: BASE, volumes: ["./www/new:/new"], command: [sh, -c, "echo changed > /new/file"] }
+  reader: { image: BASE, volumes: ["./www:/www:ro", "./run:/s:ro"], command: [sh, -c, "cat /www/page /www/new/file; ls /s"] }
+`,
+      { 'www/page': '', 'www/new/file': 'old', 'run/pid': '' },
+    )
+    const server = createServer().listen(join(written.folder, 'run/db'))
+    onTestFinished(() => void server.close())
+    const project = await create(written)
+    writeFileSync(join(written.folder, 'www/page'), 'not copied\n')
+    await run(project, 'writer')
+    expect(await run(project, 'reader')).toEqual(['not copied', 'changed', 'pid'])
+  })
+
   it('that are too large are refused, and the remedy names the largest part', async () => {
     const written = projectWith('services: { web: { image: BASE, volumes: [".:/app"] } }')
     mkdirSync(join(written.folder, 'dumps'))
@@ -123,6 +142,15 @@ describe('mounted paths', () => {
     expect(refusal.message).toContain('exceed the limit of 2 GB')
     expect(refusal.remedy.english).toContain('empty: [./dumps]')
   })
+})
+
+it('a project with the engine’s socket is refused while the user’s own runs', async () => {
+  const written = projectWith('services: { proxy: { image: BASE, volumes: ["./docker.sock:/s:ro"] } }')
+  const id = newLabId(engine)
+  const Labels = { ...labelsOf(id), 'com.docker.compose.project': written.name }
+  await startContainer(engine, id, ['sleep', '60'], { Labels })
+  const [name] = (await namesWith(engine, id)).containers
+  await expect(create(written)).rejects.toThrow(`can't run beside ${name}.`)
 })
 
 it('a container has its variables, configs and secrets, can bind to its names, and runs its hooks', async () => {
@@ -199,6 +227,34 @@ describe('images', () => {
     expect([await exists(first.ids['web']!), await exists(second.ids['web']!)]).toEqual([false, true])
   })
 
+  it('of another process stay while it runs, and go with the next build after its end', async () => {
+    const files = { Dockerfile: `FROM ${BASE_IMAGE}\nCOPY code /code\n`, code: 'first' }
+    const { folder, configured } = projectWith('services: { web: { build: . } }', files)
+    const first = (await provideImages(configured(), quietly))!.ids['web']!
+    const other = spawn('sleep', ['60'])
+    onTestFinished(() => void other.kill())
+    const { RepoTags } = await engine.call('GET', `/images/${first}/json`, { schema: z.any() })
+    const repo = RepoTags[0].replace(/\d+:web$/, other.pid)
+    await engine.call('POST', `/images/${first}/tag`, { query: { repo, tag: 'web' } })
+    writeFileSync(join(folder, 'code'), 'second')
+    const isLeftByBuild = async () => {
+      forgetImages()
+      await provideImages(configured(), quietly)
+      return exists(first)
+    }
+    expect(await isLeftByBuild()).toBe(true)
+    other.kill()
+    await once(other, 'exit')
+    expect(await isLeftByBuild()).toBe(false)
+  })
+
+  it('that the engine has for another platform are not replaced', async () => {
+    const { configured } = projectWith('services: { web: { image: BASE, platform: linux/s390x } }')
+    const { DriverStatus } = await engine.call('GET', '/info', { schema: z.any() })
+    if (!String(DriverStatus).includes('containerd'))
+      await expect(provideImages(configured(), quietly)).rejects.toThrow('the project asks for s390x')
+  })
+
   it('whose build fails show its last lines, and leave no container; nor does a canceled build', async () => {
     const before = await namesWith(engine)
     const building = (step: string) =>
@@ -208,7 +264,7 @@ describe('images', () => {
       message: expect.stringContaining('no such 42'),
     })
     const cancel = new AbortController()
-    const onProgress = (text: unknown) => `${text}`.includes('at 42') && cancel.abort(new Error('canceled'))
+    const onProgress = (text: unknown) => /^ {2}web: .*at 42/.test(`${text}`) && cancel.abort(new Error('canceled'))
     const canceled = provideImages(building('echo at $((6 * 7)); sleep 600'), { onProgress, signal: cancel.signal })
     await expect(canceled).rejects.toThrow('canceled')
     await expect.poll(() => namesWith(engine), { timeout: 30_000 }).toEqual(before)

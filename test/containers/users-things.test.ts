@@ -177,5 +177,6 @@ for (const [moment, hasCome] of Object.entries(MOMENTS)) {
     going.child.kill('SIGKILL')
     await until('the janitor has ended', () => sandbox.processes().length === 0)
     expect(await usersThings()).toEqual(before)
+    expect(sandbox.leftovers()).toEqual({ processes: [], labs: [] })
   })
 }

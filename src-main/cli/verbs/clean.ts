@@ -17,6 +17,7 @@ export const clean = verb({
     for (const { kind, what, why } of failed)
       out.line(say.failed(texts.janitor.kinds[kind], translated(what), translated(why)))
     if (images.held) out.line(say.imagesStay)
+    else if (images.unchecked) out.line(say.imagesUnchecked(translated(images.unchecked)))
     else if (undone.length === 0 && failed.length === 0) out.line(say.nothing)
     out.document({ undone, failed })
     return failed.length === 0 ? EXIT.held : EXIT.internalError

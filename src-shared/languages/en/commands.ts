@@ -39,6 +39,7 @@ export const commands = {
     undone: (kind: string, what: string) => `cleaned up: ${kind} ${what}`,
     failed: (kind: string, what: string, reason: string) => `failed: ${kind} ${what}: ${reason}`,
     nothing: 'There is nothing to clean up.',
+    imagesUnchecked: (reason: string) => `${reason} Any images that Faultline has built are still there.`,
     imagesStay: 'No images were removed, because a run is in progress.',
   },
   compare: {

@@ -91,7 +91,7 @@ export const composed = {
     writesSystem:
       "a folder of the system, mounted for writing. The lab can't copy it, so it can't protect what is in it",
     engine:
-      "controls your container engine. The lab can't protect your containers, volumes and files from this service",
+      "controls your container engine. The lab can't protect your containers, volumes and files from this service. It refuses to start while your own copy of the project runs, or containers with routes for the same proxy",
     socket: "a socket or a device. The lab can't copy it, so it can't protect what is behind it",
     unconfined: "gives access beyond the container. The lab can't protect your data from this service",
     wider: 'more access to this computer than a container usually has',

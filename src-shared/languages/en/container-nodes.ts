@@ -30,7 +30,5 @@ export const containerNodes = {
     refused: (engine: string, action: string, node: string, reason: string) =>
       `${engine} failed to carry out "${action}" for ${node}: ${reason}`,
     notInState: (state: string) => `its state is ${state}`,
-    noAnswer: 'their engine does not answer',
-    left: (reason: string) => `containers (${reason})`,
   },
 }

@@ -39,6 +39,7 @@ export const commands: typeof en.commands = {
     undone: (kind, what) => `已清理：${kind} ${what}`,
     failed: (kind, what, reason) => `清理失败：${kind} ${what}：${reason}`,
     nothing: '没有需要清理的内容。',
+    imagesUnchecked: (reason) => `${reason}如果 Faultline 构建过镜像，它们仍然存在。`,
     imagesStay: '有运行正在进行，因此没有删除任何镜像。',
   },
   compare: {

@@ -28,7 +28,5 @@ export const containerNodes: typeof en.containerNodes = {
       `容器运行期间，${engine} 不再响应（${reason}）。请重新启动它，然后用 "faultline clean" 清除残留。`,
     refused: (engine, action, node, reason) => `${engine} 未能对 ${node} 执行“${action}”：${reason}`,
     notInState: (state) => `它的状态是 ${state}`,
-    noAnswer: '容器引擎没有响应',
-    left: (reason) => `容器（${reason}）`,
   },
 }

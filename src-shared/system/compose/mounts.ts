@@ -5,15 +5,17 @@
 import { nameOf, pathBelow, pathIn } from '../draft/paths'
 import type { FileUse, ResolvedMount, ResolvedProject, ResolvedService } from './resolved'
 
-/** What is at a path of the host. A socket, a pipe or a device is `special`. */
+/** What is at a path of the host. A socket, a pipe or a device is `special`; `unknown` is in a closed folder. */
 export interface HostPath {
   /** without links */
   path: string
-  kind: 'folder' | 'file' | 'special' | 'missing'
+  kind: 'folder' | 'file' | 'special' | 'missing' | 'unknown'
 }
 
 export interface Host {
   lookAt(path: string): HostPath
+  /** whether a folder has a socket near its top */
+  hasSocket(folder: string): boolean
   /** absolute paths that begin empty instead of as a copy */
   empty: readonly string[]
   /** Faultline's data folder, which is never copied */
@@ -49,6 +51,8 @@ export interface Mounts {
 }
 
 const SYSTEM_PATH = /^\/(?:|(?:var\/)?run|var\/lib\/docker(?:\/volumes)?|(?:proc|sys|dev(?!\/shm\/))(?:\/.*)?)$/
+/** Servers put their sockets there when they start. Disks and shared folders are the exceptions. */
+const OF_SERVERS = /^\/(?:var\/)?run\/(?!(?:media|mnt|desktop)\/)/
 const ENGINE_SOCKET = /^(?:docker|podman)\.sock(?:\.raw)?$/
 
 /** A mounted path that could be copied. */
@@ -60,11 +64,17 @@ interface Bind extends HostPath {
 
 /** @param keys of the services that run as containers */
 export function planMounts(project: ResolvedProject, keys: readonly string[], host: Host): Mounts {
-  const services = keys.map((key) => project.services[key]!)
-  const binds = services.flatMap((service) => bindsOf(service, host))
+  const own = keys.map((key) => project.services[key]!)
   const empty = host.empty.map((path) => host.lookAt(path).path)
-  const changed = [...binds.filter((bind) => wouldChange(bind, host)).map(({ path }) => path), ...empty]
-  const copied = binds.filter((bind) => changed.some((path) => overlap(path, bind.path)))
+  const replaced = replacedPaths(
+    own.flatMap((service) => bindsOf(service, host)),
+    empty,
+    host,
+  )
+  const services = own.map((service) => withReplacedParts(service, replaced, host))
+  const copied = services
+    .flatMap((service) => bindsOf(service, host))
+    .filter((bind) => replaced.some((path) => contains(path, bind.path)))
   const copies = copiesOf(copied, empty, host.lookAt(host.dataFolder).path)
 
   const mountOf = (written: ResolvedMount): Mount => {
@@ -83,6 +93,9 @@ export function planMounts(project: ResolvedProject, keys: readonly string[], ho
 /** Whether a container of the project can control the engine, and with it all that the user has running. */
 export const reachesEngine = ({ services }: Mounts): boolean =>
   Object.values(services).some((mounts) => mounts.some((mount) => mount.kind === 'host' && mount.reason === 'engine'))
+
+/** Whether a copy is a whole volume. What may be a file is an entry of one. */
+export const fillsVolume = ({ kind }: Copy): boolean => kind === 'folder' || kind === 'missing'
 
 /** Returns where a config or a secret appears in its container. */
 export const targetOf = (kind: 'configs' | 'secrets', { source, target = source }: FileUse): string =>
@@ -129,16 +142,43 @@ const wouldChange = ({ written, kind, hidden }: Bind, host: Host): boolean =>
   kind === 'missing' ||
   hidden.some((path) => host.lookAt(path).kind === 'missing')
 
+/** A socket works through a read-only mount, and leads to a server of the user. A copy has no sockets. */
+const leadsToServer = ({ written, path, kind }: Bind, host: Host): boolean =>
+  kind !== 'file' && ([pathIn('/', written.source!), path].some((one) => OF_SERVERS.test(one)) || host.hasSocket(path))
+
+/** Returns the outermost paths that no container may get as they are. */
+function replacedPaths(binds: readonly Bind[], empty: readonly string[], host: Host): string[] {
+  const unsafe = binds.filter((bind) => wouldChange(bind, host) || leadsToServer(bind, host))
+  const paths = outermost([...unsafe.map(({ path }) => path), ...empty])
+  // Nothing can be mounted over a part that doesn't exist.
+  const missing = paths.filter((path) => host.lookAt(path).kind === 'missing')
+  const around = binds.map(({ path }) => path).filter((folder) => missing.some((path) => contains(folder, path)))
+  return outermost([...paths, ...around])
+}
+
+/** A folder that is only read stays the user's, and the copies of its parts are mounted over it. */
+function withReplacedParts(service: ResolvedService, replaced: readonly string[], host: Host): ResolvedService {
+  const parts = bindsOf(service, host).flatMap(({ path, written, hidden }) =>
+    replaced.flatMap((source): ResolvedMount | [] => {
+      const below = pathBelow(path, source)
+      if (below === null || below === '.' || hidden.some((one) => contains(one, source))) return []
+      return { type: 'bind', source, target: pathIn(written.target, below), read_only: true }
+    }),
+  )
+  return { ...service, volumes: [...(service.volumes ?? []), ...parts] }
+}
+
+const outermost = (paths: readonly string[]): string[] =>
+  [...new Set(paths)].filter((path) => !paths.some((other) => other !== path && contains(other, path)))
+
 /** A path inside another one is part of that copy, so services share what they share without the lab. */
 function copiesOf(binds: readonly Bind[], empty: readonly string[], dataFolder: string): Copy[] {
   const isSeen = (path: string): boolean =>
     binds.some((bind) => overlap(bind.path, path) && !bind.hidden.some((hidden) => contains(hidden, path)))
   const unseen = binds.flatMap(({ hidden }) => hidden).filter((path) => !isSeen(path))
   const mounted = binds.map(({ path }) => path)
-  const outermost = binds.filter(
-    ({ path }) => !binds.some((other) => other.path !== path && contains(other.path, path)),
-  )
-  return [...new Map(outermost.map(({ path, kind }) => [path, kind]))].map(([path, kind]) => {
+  return outermost(mounted).map((path) => {
+    const { kind } = binds.find((bind) => bind.path === path)!
     const inside = (paths: readonly string[]): string[] => [
       ...new Set(paths.flatMap((one) => pathBelow(path, one) ?? [])),
     ]

@@ -6,13 +6,20 @@ import type { ResolvedProject, ResolvedService } from '@shared/system/compose/re
 import { describe, expect, it } from 'vitest'
 import { generatedProject } from '../../../src-main/engine/systems/described/containers/generated-project'
 import { planImages } from '../../../src-main/engine/systems/described/containers/image-plan'
+import { neighboursOf } from '../../../src-main/engine/systems/described/containers/neighbours'
+import { folderWith } from '../../folder'
 
 const shop = (services: Record<string, ResolvedService>): ResolvedProject => ({ name: 'shop', services })
 
 /** Returns the lab's services in the order of the user's. Each has one node. */
 function generated(services: Record<string, ResolvedService>): ResolvedService[] {
   const [project, keys] = [shop(services), Object.keys(services)]
-  const host = { lookAt: (path: string) => ({ path, kind: 'folder' as const }), empty: [], dataFolder: '/data' }
+  const host = {
+    lookAt: (path: string) => ({ path, kind: 'folder' as const }),
+    hasSocket: () => false,
+    empty: [],
+    dataFolder: '/data',
+  }
   const nodes = keys.map((key) => ({ id: `${key}1`, key, variables: { SET: 'by the plan' } }))
   const prepared = {
     name: 'lab',
@@ -136,6 +143,21 @@ it('a service has the names on each network that it has there without the lab', 
   expect([networkKeysOf(project, 'side'), hostNamesOf(project, 'side', 'back')]).toEqual([['front', 'back'], []])
 })
 
+it('a project with the engine’s socket mixes with its own containers, and with those of the same proxy', () => {
+  const running = Object.entries({
+    own: { Labels: { 'com.docker.compose.project': 'shop' } },
+    routed: { Labels: { 'traefik.http.routers.blog.rule': 'Host(`blog`)' } },
+    proxy: { Image: 'traefik:v3' },
+    hidden: { Labels: { 'traefik.enable': 'false' } },
+    caddy: { Labels: { caddy: 'blog.example' } },
+    plain: { Labels: null },
+  }).map(([name, keys]) => ({ Names: [`/${name}`], Image: 'x', ...keys }))
+  const beside = (web: ResolvedService) => neighboursOf({ project: shop({ web }), keys: ['web'] }, running)
+  expect(beside({ labels: { 'traefik.enable': 'true' } })).toEqual(['own', 'proxy', 'routed'])
+  expect(beside({ image: 'lucaslorentz/caddy-docker-proxy' })).toEqual(['caddy', 'own'])
+  expect(beside({ image: 'log-viewer' })).toEqual(['own'])
+})
+
 describe('the images', () => {
   const marks = { repository: 'lab', labels: { built: 'by us' } }
 
@@ -144,6 +166,20 @@ describe('the images', () => {
     expect(planImages(shop({ web: { image: 'shop/web', build } }), ['web'], marks).built).toEqual({
       web: { image: 'lab:web', build: { context: '/p', target: 'dev', labels: marks.labels } },
     })
+  })
+
+  it('are built on the lab’s build of another service that their Dockerfile names', () => {
+    const Dockerfile =
+      'ARG BASE=x\nFROM ${BASE}:latest AS tool\nFROM web\nCOPY --from=tool /a /a\nCOPY --from=shop-ui /b /b'
+    const project = shop({
+      web: { image: 'web', build: { context: folderWith({ Dockerfile }), args: { BASE: 'me/base' } } },
+      base: { image: 'me/base', build: {} },
+      ui: { build: {} },
+      tool: { image: 'tool', build: {} },
+    })
+    const { built } = planImages(project, ['web'], marks)
+    expect(built['web']!.build!.additional_contexts).toEqual({ 'me/base': 'service:base', 'shop-ui': 'service:ui' })
+    expect(Object.keys(built)).toEqual(['web', 'base', 'ui'])
   })
 
   it('come from the build of another service that has their name, even if that service doesn’t run', () => {

@@ -26,7 +26,12 @@ const lookAt = (path: string): HostPath => ({
 function plan(services: Record<string, string[]>, { empty = [], volumes = {} } = {}) {
   const entries = Object.entries(services).map(([key, mounts]) => [key, { volumes: mounts.map(mount) }])
   const project: ResolvedProject = { name: 'shop', services: Object.fromEntries(entries), volumes }
-  return planMounts(project, Object.keys(services), { lookAt, empty, dataFolder: '/home/me/.faultline' })
+  return planMounts(project, Object.keys(services), {
+    lookAt,
+    hasSocket: (folder) => folder.endsWith('/sockets'),
+    empty,
+    dataFolder: '/home/me/.faultline',
+  })
 }
 
 const only = (short: string) => plan({ web: [short] }).services['web']![0]
@@ -71,10 +76,32 @@ describe('a mounted path', () => {
     expect(plan({ web: ['/p:/app:ro', '/app/there'] }).copies).toEqual([])
   })
 
+  it.each(['/var/run/postgresql', '/run/mysqld', '/p/sockets'])(
+    '%s is copied even if read-only, for its sockets',
+    (path) => {
+      expect(only(`${path}:/s:ro`)).toMatchObject({ kind: 'copy' })
+    },
+  )
+
+  it.each(['/run/media/me/p', '/run/resolve/resolv.conf'])('%s is not taken for a server’s folder', (path) => {
+    expect(only(`${path}:/s:ro`)).toMatchObject({ kind: 'host', reason: 'read-only' })
+  })
+
+  it('that is read-only stays the user’s own around a part that is written, unless that part is missing', () => {
+    const { copies, services } = plan({ files: ['/home/me:/srv:ro'], db: ['/home/me/p/data:/data'] })
+    expect(copies).toMatchObject([{ path: '/home/me/p/data' }])
+    expect(services['files']).toMatchObject([
+      { kind: 'host' },
+      { kind: 'copy', copy: copies[0], written: { target: '/srv/p/data', read_only: true } },
+    ])
+    expect(plan({ web: ['/p:/app:ro', '/p/data:/app/data'] }).services['web']).toHaveLength(2)
+    expect(plan({ web: ['/p:/app:ro', '/p/absent:/data'] }).copies).toMatchObject([{ path: '/p' }])
+  })
+
   it('shares one copy with the paths around and inside it, also through a link or read-only', () => {
     const { copies, services } = plan({
-      web: ['/p/public/uploads:/u'],
-      cdn: ['/link/public:/www:ro', '/p/public-too:/other:ro'],
+      web: ['/p/public/uploads:/u:ro'],
+      cdn: ['/link/public:/www', '/p/public-too:/other:ro'],
       job: ['/p/public/uploads/absent/new:/n:ro'],
     })
     expect(copies).toEqual([

@@ -48,6 +48,21 @@ export function imageOf(
   return (target === null ? (stage === first ? null : stage) : stages.get(target.toLowerCase()))?.image ?? null
 }
 
+/** Returns the images that its stages are built on, or copy from. */
+export function imagesUsedBy(dockerfile: string, args: Build['args']): string[] {
+  const global = new Stage(args, () => {}, '')
+  const [images, stages] = [[] as string[], new Set<string>()]
+  for (const [keyword, text] of instructionsOf(dockerfile)) {
+    if (keyword === 'ARG' && stages.size === 0) global.apply(keyword, text, global)
+    const copied = keyword === 'COPY' ? /--from=(\S+)/.exec(text)?.[1] : undefined
+    const [image, , name = ''] =
+      keyword === 'FROM' ? global.wordsOf(text).filter((word) => !word.startsWith('--')) : [copied]
+    if (image !== undefined && !stages.has(image.toLowerCase())) images.push(image)
+    if (keyword === 'FROM') stages.add(name.toLowerCase())
+  }
+  return images
+}
+
 /** Joins continued lines, and skips comments and here-documents. */
 function* instructionsOf(dockerfile: string): Generator<[keyword: string, text: string]> {
   const lines = dockerfile.split(/\r?\n/).values()

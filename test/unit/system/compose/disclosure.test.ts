@@ -15,7 +15,12 @@ function shown(services, top = {}, keys = Object.keys(services), more = {}) {
     path: path === '/shop/link' ? '/home/me/.ssh' : path,
     kind: path.endsWith('.sock') ? 'special' : 'folder',
   })
-  const mounts = planMounts(project, keys, { lookAt, empty: ['/shop/pgdata'], dataFolder: '/data' })
+  const mounts = planMounts(project, keys, {
+    lookAt,
+    hasSocket: () => false,
+    empty: ['/shop/pgdata'],
+    dataFolder: '/data',
+  })
   const secrets = new ProjectSecrets(project, [{ DEPLOY_TOKEN: 'd3pl0y3r' }])
   const inputs = { folder: '/shop', shellVariables: [], envFiles: [], ...more }
   const sections = disclosureOfProject({ project, keys, mounts, secrets, lookAt, ...inputs })

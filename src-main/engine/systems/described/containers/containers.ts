@@ -84,16 +84,14 @@ export class Containers {
     return this.opened.links?.processes() ?? {}
   }
 
-  /** Kills the containers, and removes all that the lab has in the engine. Returns what is left. */
+  /** Kills the containers and ends the bridge. Returns what still runs. `Lab.close` removes what is in the engine. */
   async close(): Promise<Text[]> {
-    const { watch, project, links, lookouts } = this.opened
+    const { watch, links, lookouts } = this.opened
     this.isClosing = true
     await lookouts?.close()
     const [left = []] = await Promise.all([links?.close(), ...this.runners.map((runner) => runner.end())])
     watch?.close()
-    // An engine that hangs would hold up the rest of the cleanup.
-    const problem = watch?.failure ? say.engine.noAnswer : await project?.remove().then(() => null, errorText)
-    return problem ? [...left, say.engine.left(problem)] : left
+    return left
   }
 
   /** @param onDead is called as soon as it is dead, which is before its exit is reported */

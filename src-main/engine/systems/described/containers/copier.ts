@@ -7,9 +7,11 @@ import type { Copy } from '@shared/system/compose/mounts'
 
 export interface CopyOrder {
   /** `from` is the user's path, mounted read-only, and `to` is in a new volume */
-  copies: (Pick<Copy, 'empty' | 'mounted'> & { from: string; to: string })[]
+  copies: (Pick<Copy, 'path' | 'empty' | 'mounted'> & { from: string; to: string })[]
   bytesMax: number
   filesMax: number
+  /** the owners of the originals mean nothing, so every user may write what every user may read */
+  isForAnyUser: boolean
 }
 
 /** The last line that it prints. `copy` is an index, and `below` is relative to that copy's path. */
@@ -36,8 +38,10 @@ let bytes = 0
 for (const [copy, { from }] of order.copies.entries()) if (fs.existsSync(from)) list(copy, '.', false)
 for (const entry of entries) attempt(entry, () => create(entry))
 for (const [copy, { mounted }] of order.copies.entries())
-  for (const path of mounted.map((below) => pathOf('to', { copy, below })))
+  for (const path of mounted.map((below) => pathOf('to', { copy, below }))) {
     if (!fs.existsSync(path)) fs.mkdirSync(path, { recursive: true })
+    if (order.isForAnyUser && fs.lstatSync(path).isDirectory()) fs.chmodSync(path, 0o777) // unless it has an original
+  }
 // A folder gets its time after its content.
 for (const entry of entries.toReversed()) attempt(entry, () => keepAttributes(entry))
 end({ outcome: 'copied', files: entries.length, bytes })
@@ -77,8 +81,14 @@ function keepAttributes(entry: Entry): void {
   } catch (error) {
     if (codeOf(error) !== 'EINVAL') throw error // a rootless engine can't name every owner
   }
-  if (!stats.isSymbolicLink()) fs.chmodSync(target, stats.mode)
+  if (!stats.isSymbolicLink()) fs.chmodSync(target, modeOf(entry))
   fs.lutimesSync(target, stats.atimeMs / 1000, stats.mtimeMs / 1000)
+}
+
+/** Programs refuse private files that others can use: PostgreSQL its folder, and many a key. MySQL skips such settings. */
+function modeOf({ copy, below, stats }: Entry): number {
+  const isPublic = (stats.mode & 0o004) !== 0 && !(below === '.' ? order.copies[copy]!.path : below).endsWith('.cnf')
+  return order.isForAnyUser && isPublic && stats.mode & 0o200 ? stats.mode | 0o022 : stats.mode
 }
 
 /** Returns the largest copy, or the entry in it that has more than half of its bytes or files. */

@@ -3,12 +3,13 @@ import { buffer } from 'node:stream/consumers'
 import { join } from 'node:path'
 import { FaultlineError } from '@shared/failure'
 import { message } from '@shared/languages/message'
-import type { Copy } from '@shared/system/compose/mounts'
+import type { Message } from '@shared/languages/text'
+import { type Copy, fillsVolume } from '@shared/system/compose/mounts'
 import { jsonOf } from '@shared/text'
 import { z } from 'zod'
 import { type Engine, STAND_IN_IMAGE } from '../../../../containers/engine'
 import type { CopyOrder, CopyReport } from './copier'
-import type { PlacedCopy } from './generated-project'
+import { KEEP_AWAY, type PlacedCopy } from './generated-project'
 
 /** `copier.ts`, bundled by `mainConstants` */
 declare const COPIER_SCRIPT: string
@@ -33,6 +34,8 @@ export interface CopyOptions {
   createVolume(name: string): Promise<CreatedVolume>
   /** returns how the description names a path */
   written(path: string): string
+  /** returns what helps if this path of a copy can't be copied */
+  remedyFor(path: string, copy: Copy): Message
   signal: AbortSignal | undefined
 }
 
@@ -47,19 +50,21 @@ export async function makeCopies(
   for (const i of copies.keys()) volumes.push(await options.createVolume(`copy-${i + 1}`))
   const report = await runCopier(engine, copies, volumes, options)
   if (report.outcome !== 'copied') {
-    const path = options.written(join(copies[report.copy]!.path, report.below))
+    const copy = copies[report.copy]!
+    const part = join(copy.path, report.below)
+    const path = options.written(part)
     const problem =
       report.outcome === 'failed'
         ? say.notCopied(path, report.code)
         : say.tooLarge(path, COPIED_BYTES_MAX / 1e9, COPIED_FILES_MAX)
-    throw new FaultlineError('usage', problem, say.beginEmpty(path))
+    throw new FaultlineError('usage', problem, options.remedyFor(part, copy))
   }
   return new Map(
     copies.map((copy, i) => [copy, { volume: volumes[i]!.Name, path: placeIn(volumes[i]!.Mountpoint, copy) }]),
   )
 }
 
-const placeIn = (folder: string, { kind }: Copy): string => (kind === 'file' ? folder + FILE : folder)
+const placeIn = (folder: string, copy: Copy): string => (fillsVolume(copy) ? folder : folder + FILE)
 
 async function runCopier(
   engine: Engine,
@@ -71,6 +76,8 @@ async function runCopier(
     copies: copies.map((copy, i) => ({ ...copy, from: `/from/${i}`, to: placeIn(`/to/${i}`, copy) })),
     bytesMax: COPIED_BYTES_MAX,
     filesMax: COPIED_FILES_MAX,
+    // There the engine is in a virtual machine, which shows shared files as those of whoever reads them.
+    isForAnyUser: process.platform === 'darwin',
   }
   const mounts = copies.flatMap(({ path, kind }, i) => [
     ...(kind === 'missing' ? [] : [{ Type: 'bind', Source: path, Target: `/from/${i}`, ReadOnly: true }]),
@@ -82,7 +89,7 @@ async function runCopier(
     Cmd: [],
     User: '0',
     Tty: true, // its output then has no frames
-    Labels: labels,
+    Labels: { ...KEEP_AWAY, ...labels },
     HostConfig: {
       Mounts: mounts,
       NetworkMode: 'none',

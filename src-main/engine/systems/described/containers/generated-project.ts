@@ -3,7 +3,7 @@
  * that `isolation.ts` keeps, so a key that nobody has thought about never reaches the engine.
  */
 import { keysThatAre, ownerOf } from '@shared/system/compose/isolation'
-import { type Copy, type Mount, type Mounts, reachesEngine } from '@shared/system/compose/mounts'
+import { type Copy, fillsVolume, type Mount, type Mounts, reachesEngine } from '@shared/system/compose/mounts'
 import { hostNamesOf, networkKeysOf } from '@shared/system/compose/networks'
 import type { FileUse, ResolvedMount, ResolvedProject, ResolvedService } from '@shared/system/compose/resolved'
 
@@ -100,7 +100,10 @@ function serviceOf(project: ResolvedProject, node: LabNode, nodes: readonly LabN
   return service.network_mode ? service : { ...service, ...networkingOf(project, node.key, prepared) }
 }
 
-/** A project with the engine's socket may need its labels. Otherwise only the user's running programs would read them. */
+/**
+ * A project with the engine's socket may need its labels, and `neighbours.ts` sees to it that it runs alone. Otherwise
+ * only the user's running programs would read them.
+ */
 function userLabelsOf({ labels = {} }: ResolvedService, mounts: Mounts): Record<string, string> {
   if (!reachesEngine(mounts)) return KEEP_AWAY
   return Object.fromEntries(Object.entries(labels).filter(([name]) => !name.startsWith('com.docker.compose.')))
@@ -140,7 +143,7 @@ function volumeOf(mount: Mount, { volumes, copies }: Prepared): ResolvedMount {
     }
     case 'copy': {
       const { volume, path } = copies.get(mount.copy)!
-      if (mount.below === '.' && mount.copy.kind !== 'file')
+      if (mount.below === '.' && fillsVolume(mount.copy))
         return { type: 'volume', source: volume, target, read_only, volume: { nocopy: true } }
       // Engines before Docker 26 can't mount a part of a volume.
       const source = mount.below === '.' ? path : `${path}/${mount.below}`

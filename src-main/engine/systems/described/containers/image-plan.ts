@@ -1,5 +1,8 @@
 /** Decides which image each container of the lab gets. The lab builds under tags of its own, so no tag of the user moves. */
+import { readFileSync, statSync } from 'node:fs'
+import { resolve } from 'node:path'
 import type { ResolvedProject, ResolvedService } from '@shared/system/compose/resolved'
+import { imagesUsedBy } from '@shared/system/draft/compose/dockerfile'
 
 export interface ImagePlan {
   /** the name of an image by the key of a service */
@@ -36,14 +39,15 @@ export function planImages(project: ResolvedProject, keys: readonly string[], ma
     if (Object.hasOwn(plan.built, key)) return image
     const kept = Object.entries(written!).filter(([name]) => BUILD_KEYS.has(name))
     const labels = { ...written!.labels, ...marks.labels }
-    plan.built[key] = { image, build: { ...Object.fromEntries(kept), labels }, ...(platform && { platform }) }
-    for (const context of Object.values(written!.additional_contexts ?? {}))
-      if (context.startsWith('service:')) build(context.slice('service:'.length))
+    const contexts = { ...contextsForBases(project, key), ...written!.additional_contexts }
+    const own = { labels, ...(Object.keys(contexts).length > 0 && { additional_contexts: contexts }) }
+    plan.built[key] = { image, build: { ...Object.fromEntries(kept), ...own }, ...(platform && { platform }) }
+    basesOf(plan.built[key]).forEach(build)
     return image
   }
   for (const key of keys) {
-    const { image, platform, pull_policy } = project.services[key]!
-    const builder = builderOf(project, key)
+    const { image, platform, pull_policy, build: written } = project.services[key]!
+    const builder = written ? key : builderOf(project, image!)
     plan.names[key] = builder === undefined ? image! : build(builder)
     if (builder === undefined)
       plan.pulled[key] = { image: image!, ...(platform && { platform }), ...(pull_policy && { pull_policy }) }
@@ -51,13 +55,44 @@ export function planImages(project: ResolvedProject, keys: readonly string[], ma
   return plan
 }
 
-/** Returns the service that builds a service's image: itself, or one whose `image` has the same name. */
-function builderOf({ name, services }: ResolvedProject, key: string): string | undefined {
-  const { build, image } = services[key]!
-  if (build) return key
-  const imageOf = (other: string): string => fullName(services[other]!.image ?? `${name}-${other}`)
-  return Object.keys(services).find((other) => services[other]!.build && imageOf(other) === fullName(image!))
+/** Returns the keys of the services whose images a planned build needs. */
+export const basesOf = ({ build }: ResolvedService): string[] =>
+  Object.values(build?.additional_contexts ?? {}).flatMap((context) => /^service:(.+)/.exec(context)?.[1] ?? [])
+
+/** A Dockerfile may name the image of another service. That name has to lead to the lab's build, not to the user's tag. */
+function contextsForBases(project: ResolvedProject, key: string): Record<string, string> {
+  const names = imagesNamedBy(project.services[key]!.build!).map(shortName)
+  return Object.fromEntries(
+    names.flatMap((name) => {
+      const builder = name === imageOf(project, key) ? undefined : builderOf(project, name)
+      return builder === undefined ? [] : [[name, `service:${builder}`]]
+    }),
+  )
 }
 
-const fullName = (image: string): string =>
-  image.replace(/^docker\.io\//, '').replace(/^library\//, '') + (/[:@][^/]*$/.test(image) ? '' : ':latest')
+function imagesNamedBy(build: NonNullable<ResolvedService['build']>): string[] {
+  const { context = '', dockerfile = 'Dockerfile', dockerfile_inline: inline } = build as Record<string, string>
+  const file = resolve(context, dockerfile)
+  const args = Object.entries(build['args'] ?? {}).filter(([, value]) => value !== null)
+  try {
+    return imagesUsedBy(inline ?? (statSync(file).isFile() ? readFileSync(file, 'utf8') : ''), Object.fromEntries(args))
+  } catch {
+    return [] // it is in a remote context, or the build will say what is wrong with it
+  }
+}
+
+/** Returns the service that builds the image with this name. */
+const builderOf = (project: ResolvedProject, image: string): string | undefined =>
+  Object.keys(project.services).find(
+    (key) => project.services[key]!.build && imageOf(project, key) === shortName(image),
+  )
+
+const imageOf = ({ name, services }: ResolvedProject, key: string): string =>
+  shortName(services[key]!.image ?? `${name}-${key}`)
+
+/** BuildKit looks for a context under this form of an image's name. */
+const shortName = (image: string): string =>
+  image
+    .replace(/^docker\.io\//, '')
+    .replace(/^library\//, '')
+    .replace(/:latest$/, '')

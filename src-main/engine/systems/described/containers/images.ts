@@ -4,12 +4,13 @@ import { FaultlineError } from '@shared/failure'
 import { message } from '@shared/languages/message'
 import type { Text } from '@shared/languages/text'
 import { translated } from '@shared/languages/translated'
-import type { ResolvedProject } from '@shared/system/compose/resolved'
+import type { ResolvedProject, ResolvedService } from '@shared/system/compose/resolved'
 import { z } from 'zod'
-import { runCompose } from '../../../../containers/compose'
+import { type ComposeOptions, runCompose } from '../../../../containers/compose'
 import { type Engine, findEngine, ignoring, STAND_IN_IMAGE } from '../../../../containers/engine'
 import { IMAGE_LABELS, IMAGE_PREFIX } from '../../../../containers/labels'
-import { type ImagePlan, planImages } from './image-plan'
+import { identify } from '../../../../janitor/identity'
+import { basesOf, type ImagePlan, planImages } from './image-plan'
 import { type Composing, type UserProject, userProjectOf } from './user-project'
 
 const say = message.labProject
@@ -30,9 +31,12 @@ export interface ImageOptions {
 /** Its value tells the builds of one project from those of others. */
 const PROJECT_LABEL = 'dev.faultline.project'
 const LINE_EVERY_MS = 1_000
+const LINE_CHARS_MAX = 76
 const PRUNED_WITHIN_MS = 120_000
+/** Other names that `platform` may have for them. */
+const ARCHITECTURES: Record<string, string> = { x86_64: 'amd64', 'x86-64': 'amd64', aarch64: 'arm64', i386: '386' }
 
-const image = z.object({ Id: z.string(), RootFS: z.unknown(), Config: z.unknown() })
+const image = z.object({ Id: z.string(), RootFS: z.unknown(), Config: z.unknown(), Architecture: z.string() })
 
 /** by the engine and the plan */
 const provided = new Map<string, Images>()
@@ -48,7 +52,8 @@ export async function provideImages(configured: Composing, options: ImageOptions
   if (!configured.description.compose) return null
   const [engine, user] = [await findEngine(), userProjectOf(configured)]
   const id = `${user.project.name.replace(/[^a-z\d]+/g, '-')}-${hashOf(user.files).slice(0, 8)}`.replace('--', '-')
-  const marks = { repository: IMAGE_PREFIX + id, labels: { ...IMAGE_LABELS, [PROJECT_LABEL]: id } }
+  // Each process has tags of its own, which keep the images of its study while another process builds.
+  const marks = { repository: `${IMAGE_PREFIX}${id}/${process.pid}`, labels: { ...IMAGE_LABELS, [PROJECT_LABEL]: id } }
   const plan = planImages(user.project, user.keys, marks)
   const known = hashOf([engine.endpoint, plan])
   if (!provided.has(known)) {
@@ -64,9 +69,11 @@ export const forgetImages = (): void => provided.clear()
 
 /** An image that is there stays as it is, whatever its `pull_policy` says. Compose pulls, since it has the user's logins. */
 async function pullMissing(engine: Engine, { pulled }: ImagePlan, options: ImageOptions): Promise<void> {
-  const missing = new Map<string, ResolvedProject['services'][string]>()
+  const missing = new Map<string, ResolvedService>()
   for (const { pull_policy, ...service } of [...Object.values(pulled), { image: STAND_IN_IMAGE }]) {
-    if (await inspect(engine, service.image!).catch(ignoring(404))) continue
+    const found = await inspect(engine, service.image!).catch(ignoring(404))
+    if (found) await checkPlatform(engine, service, found.Architecture)
+    if (found) continue
     if (pull_policy === 'never') throw new FaultlineError('missing', say.neverPulled(service.image!))
     missing.set(service.image!, service)
   }
@@ -78,28 +85,74 @@ async function pullMissing(engine: Engine, { pulled }: ImagePlan, options: Image
   ).catch(asMissing(remedy))
 }
 
+/** @throws FaultlineError if the engine has the image only for another processor, since a pull would move the user's tag */
+async function checkPlatform(engine: Engine, { image: name, platform }: ResolvedService, found: string): Promise<void> {
+  const wanted = platform?.split('/')[1]
+  if (wanted === undefined || (ARCHITECTURES[wanted] ?? wanted) === found) return
+  // In containerd's store, one tag has several platforms, and we are shown only one of them.
+  const { DriverStatus } = await engine.call('GET', '/info', {
+    schema: z.object({ DriverStatus: z.unknown().optional() }),
+  })
+  if (String(DriverStatus).includes('io.containerd.snapshotter')) return
+  throw new FaultlineError('missing', say.otherPlatform(name!, found, wanted), say.pullPlatform(name!, platform!))
+}
+
+/** Each image gets a Compose of its own, so that its lines have a name. Images that need each other share one. */
 async function build(engine: Engine, user: UserProject, { built }: ImagePlan, id: string, options: ImageOptions) {
-  if (Object.keys(built).length === 0) return
-  const project = { name: 'faultline-build', services: built, secrets: user.project.secrets ?? {} }
-  // Docker's classic builder leaves the container of a failed step behind.
+  const keys = Object.keys(built)
+  if (keys.length === 0) return
+  const bases = [...new Set(Object.values(built).flatMap(basesOf))]
+  const linked = keys.filter((key) => bases.includes(key) || basesOf(built[key]!).length > 0)
+  const groups = Map.groupBy(keys, (key) => (linked.includes(key) ? linked.join(', ') : key))
+  const failed = new AbortController()
+  const signal = AbortSignal.any([failed.signal, ...(options.signal ? [options.signal] : [])])
+  await withProgress(say.building(keys), options, async (show) => {
+    const builds = [...groups].map(([name, group]) => {
+      const services = Object.fromEntries(group.map((key) => [key, built[key]!]))
+      const project = { name: 'faultline-build', services, secrets: user.project.secrets ?? {} }
+      const onLine = (line: string): void => show(line.trim() && `${name}: ${line.trim()}`)
+      return runBuild(engine, project, { onLine, signal, folder: user.folder })
+        .catch(asMissing(group.length > 1 ? say.builtOnOthers(bases) : null))
+        .catch((error: unknown) => failed.abort(error))
+    })
+    await Promise.all(builds)
+  })
+  // After a failure, the older builds are still the cache of the next one.
+  failed.signal.throwIfAborted()
+  await removeOlderBuilds(engine, id)
+}
+
+/** Docker's classic builder leaves the container of a failed step behind, so this removes it. */
+async function runBuild(engine: Engine, project: ResolvedProject, options: ComposeOptions): Promise<void> {
   const unremoved = new Set<string>()
-  const follow = (line: string): void => {
+  const onLine = (line: string): void => {
     const [, verb, container] =
       /^(?: ---> )?(Running in|Remov\w+ intermediate container) ([\da-f]{12})$/.exec(line) ?? []
     if (container) unremoved[verb === 'Running in' ? 'add' : 'delete'](container)
+    options.onLine?.(line)
   }
   try {
-    await withProgress(say.building(Object.keys(built)), options, (show) => {
-      const onLine = (line: string): void => [follow, show].forEach((read) => read(line))
-      return runCompose(engine, project, ['build'], { onLine, signal: options.signal, folder: user.folder })
-    }).catch(asMissing(null))
+    await runCompose(engine, project, ['build'], { ...options, onLine })
   } finally {
     for (const container of unremoved)
-      await engine.call('DELETE', `/containers/${container}`, { query: { v: true } }).catch(ignoring(404, 409))
-    // An older build has lost its tag. The engine keeps it while a container uses it, and prunes for one client at a time.
-    const filters = { dangling: ['true'], label: [`${PROJECT_LABEL}=${id}`] }
-    await engine.call('POST', '/images/prune', { query: { filters }, withinMs: PRUNED_WITHIN_MS }).catch(ignoring(409))
+      await engine
+        .call('DELETE', `/containers/${container}`, { query: { v: true, force: true } })
+        .catch(ignoring(404, 409))
   }
+}
+
+/** Removes the project's builds of ended processes, and those without a tag. The engine keeps what a container uses. */
+async function removeOlderBuilds(engine: Engine, id: string): Promise<void> {
+  const label = [`${PROJECT_LABEL}=${id}`]
+  const schema = z.array(z.object({ RepoTags: z.array(z.string()).nullish() }))
+  const images = await engine.call('GET', '/images/json', { query: { filters: { label } }, schema })
+  const prefix = `${IMAGE_PREFIX}${id}/`
+  for (const tag of images.flatMap(({ RepoTags }) => RepoTags ?? []))
+    if (tag.startsWith(prefix) && identify(parseInt(tag.slice(prefix.length))) === null)
+      await engine.call('DELETE', `/images/${tag}`, { withinMs: PRUNED_WITHIN_MS }).catch(ignoring(404, 409))
+  // The engine prunes for one client at a time.
+  const query = { filters: { dangling: ['true'], label } }
+  await engine.call('POST', '/images/prune', { query, withinMs: PRUNED_WITHIN_MS }).catch(ignoring(409))
 }
 
 async function imagesOf(engine: Engine, { names }: ImagePlan): Promise<Images> {
@@ -122,7 +175,8 @@ async function withProgress(
 ): Promise<void> {
   let latest = ''
   const timer = setInterval(() => {
-    if (latest !== '') onProgress(`  ${latest}`)
+    if (latest !== '')
+      onProgress(`  ${latest.length > LINE_CHARS_MAX ? `${latest.slice(0, LINE_CHARS_MAX - 1)}…` : latest}`)
     latest = ''
   }, LINE_EVERY_MS)
   onProgress(title)

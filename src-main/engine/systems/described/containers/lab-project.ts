@@ -5,7 +5,7 @@
 import { join, relative } from 'node:path'
 import { message } from '@shared/languages/message'
 import type { Message } from '@shared/languages/text'
-import { contains, type Mounts } from '@shared/system/compose/mounts'
+import { contains, type Copy, type Mounts } from '@shared/system/compose/mounts'
 import { hostNamesOf, networkKeysOf } from '@shared/system/compose/networks'
 import type { Hook, ResolvedService } from '@shared/system/compose/resolved'
 import { changedVariablesOf } from '@shared/system/compose/variables'
@@ -14,13 +14,14 @@ import type { Scene } from '@shared/system/texts/placeholders'
 import { z } from 'zod'
 import { runCompose } from '../../../../containers/compose'
 import type { Engine } from '../../../../containers/engine'
-import { labelsOf, removeLabelled } from '../../../../containers/labels'
+import { labelsOf } from '../../../../containers/labels'
 import type { Lab } from '../../../lab'
 import { type CreatedVolume, makeCopies } from './copies'
 import { generatedProject, type LabNode, NODE_LABEL } from './generated-project'
 import type { HookTime } from './hooks'
 import { provideImages } from './images'
 import { inlineFilesOf, variablesFor, writeInlineFiles } from './inline-files'
+import { refuseNeighbours } from './neighbours'
 import { type Composing, lookAt, mountsOf, type UserProject, userProjectOf } from './user-project'
 
 const say = message.labProject
@@ -89,7 +90,7 @@ export class LabProject {
   }
 
   /**
-   * Creates all of it, and starts none of its containers. If that fails, the lab removes what exists when it closes.
+   * Creates all of it, and starts none of its containers. The lab removes what exists when it closes.
    *
    * @param signal ends the copying. Compose is left to finish, so that nothing appears after the cleanup
    */
@@ -151,11 +152,6 @@ export class LabProject {
     }
   }
 
-  /** Removes all that has the lab's label, the stand-ins too. */
-  async remove(): Promise<void> {
-    await removeLabelled(this.engine, this.lab.id)
-  }
-
   private get services(): Service[] {
     return servicesAndSteps(this.configured.description)
   }
@@ -168,15 +164,31 @@ export class LabProject {
     return this.user.project.services[this.keyOf(node)]!
   }
 
-  /** A copy of a database's folder may be torn. A folder with the project itself in it is taken for code. */
+  /** A copy of a database's folder may be torn. */
   private remedyForCopies(node: string): Message | null {
     const folders = this.mounts.services[this.keyOf(node)]!.flatMap((mount) => {
       if (mount.kind !== 'copy' || mount.written.read_only) return []
       const { path, kind } = lookAt(mount.written.source!)
       const isEmpty = mount.copy.empty.some((empty) => contains(empty, mount.below))
-      return kind !== 'folder' || isEmpty || contains(path, lookAt(this.user.folder).path) ? [] : this.asWritten(path)
+      return kind !== 'folder' || isEmpty || this.isCode(path) ? [] : this.asWritten(path)
     })
     return folders.length === 0 ? null : say.mayBeTorn(node, folders)
+  }
+
+  private remedyForPart(path: string, copy: Copy): Message {
+    const isWritten = Object.values(this.mounts.services)
+      .flat()
+      .some((mount) => mount.kind === 'copy' && mount.copy === copy && mount.below === '.' && !mount.written.read_only)
+    const folder = this.asWritten(copy.path)
+    return say.copyLess(
+      this.isCode(path) ? say.emptyParts : say.beginEmpty(this.asWritten(path)),
+      isWritten ? say.mountReadOnly(folder) : say.copiedThoughRead(folder),
+    )
+  }
+
+  /** A folder with the project itself in it is taken for code. */
+  private isCode(path: string): boolean {
+    return contains(path, lookAt(this.user.folder).path)
   }
 
   /** Returns a path as `compose.empty` would list it. */
@@ -187,6 +199,7 @@ export class LabProject {
 
   private async create(signal: AbortSignal | undefined): Promise<void> {
     const { engine, labels, mounts, nodes, user } = this
+    await refuseNeighbours(engine, user, mounts)
     const { ids: images } = (await provideImages(this.configured, { signal }))!
     const inline = new Map(user.keys.map((key) => [key, inlineFilesOf(user.project, key)]))
     const variables = variablesFor([...inline.values()].flat(), user, join(this.lab.dir, 'variables.json'))
@@ -196,6 +209,7 @@ export class LabProject {
       signal,
       createVolume: (name) => this.createVolume(name),
       written: (path) => this.asWritten(path),
+      remedyFor: (path, copy) => this.remedyForPart(path, copy),
     })
     const prepared = { networks: await this.createNetworks(), volumes: await this.createVolumes() }
     signal?.throwIfAborted()

@@ -14,6 +14,7 @@ import { STAND_IN_IMAGE } from '../../../../containers/engine'
 import { framesOf } from '../../../../containers/streams'
 import type { NodeProcess } from '../../../cluster/node-process'
 import type { ClusterContext } from '../../../cluster/system'
+import { KEEP_AWAY } from './generated-project'
 import type { LabProject } from './lab-project'
 import { socketsIn, TABLES, type Tables, type WatchedContainer } from './sockets'
 
@@ -134,7 +135,7 @@ const containerIn = (watched: string, labels: Record<string, string>): object =>
   Image: STAND_IN_IMAGE,
   Entrypoint: ['node'],
   Cmd: ['-e', SCRIPT],
-  Labels: labels,
+  Labels: { ...KEEP_AWAY, ...labels },
   Healthcheck: { Test: ['NONE'] },
   OpenStdin: true,
   StdinOnce: true, // it ends with its connection

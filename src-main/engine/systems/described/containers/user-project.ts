@@ -1,5 +1,5 @@
 /** Reads the compose project of a description, and looks at the paths that it mounts. */
-import { realpathSync, statSync } from 'node:fs'
+import { type Dirent, readdirSync, realpathSync, statSync } from 'node:fs'
 import { basename, dirname, join, resolve } from 'node:path'
 import { FaultlineError } from '@shared/failure'
 import { message } from '@shared/languages/message'
@@ -10,6 +10,8 @@ import { isContainer, servicesAndSteps } from '@shared/system/description'
 import type { Configured } from '@shared/system/texts/scenes'
 import { dataFolder } from '../../../processes/paths'
 import { type OpenProject, openProject } from '../loading/projects'
+
+const SUBFOLDERS_MAX = 200
 
 /** A description with `compose`, and its folder. */
 export type Composing = Pick<Configured, 'description' | 'home'>
@@ -50,7 +52,23 @@ export function userProjectOf({ description, home }: Composing): UserProject {
 export function mountsOf(configured: Composing): Mounts {
   const { project, keys } = userProjectOf(configured)
   const empty = configured.description.compose!.empty.map((path) => resolve(configured.home, path))
-  return planMounts(project, keys, { lookAt, empty, dataFolder: dataFolder().root })
+  return planMounts(project, keys, { lookAt, hasSocket, empty, dataFolder: dataFolder().root })
+}
+
+/** Looks into the folder, and into its first subfolders. */
+export function hasSocket(folder: string): boolean {
+  const isSocket = (entry: Dirent): boolean => entry.isSocket()
+  const entries = entriesOf(folder)
+  const subfolders = entries.filter((entry) => entry.isDirectory()).slice(0, SUBFOLDERS_MAX)
+  return entries.some(isSocket) || subfolders.some(({ name }) => entriesOf(join(folder, name)).some(isSocket))
+}
+
+function entriesOf(folder: string): Dirent[] {
+  try {
+    return readdirSync(folder, { withFileTypes: true })
+  } catch {
+    return [] // it is closed to the user, or no folder
+  }
 }
 
 /** Returns where the mounted paths lead today, and which of them the lab can't protect. A link can change both. */
@@ -75,7 +93,7 @@ export function lookAt(path: string): HostPath {
     }
   } catch (error) {
     // The engine can read what the user can't, such as the inside of a database's folder.
-    const kind = (error as NodeJS.ErrnoException).code === 'EACCES' ? 'folder' : 'missing'
+    const kind = (error as NodeJS.ErrnoException).code === 'EACCES' ? 'unknown' : 'missing'
     const parent = dirname(path)
     return { path: parent === path ? resolve(path) : join(lookAt(parent).path, basename(path)), kind }
   }
