@@ -172,9 +172,10 @@ timeline:
 
 describe('with hooks', () => {
   const runOf = (name: string, services: Record<string, object>, timeline: string[]) => {
+    const workers = Object.keys(services).map((key) => [key, { ready: { logs: '^start ' } }])
     const web = { environment: { PORT: 8080 } }
     const description = {
-      services: { web: { port: 8080, speaks: 'http' } },
+      services: { web: { port: 8080, speaks: 'http' }, ...Object.fromEntries(workers) },
       requests: { home: { to: 'web', http: 'GET /' } },
     }
     const plan = `faultline: 1
@@ -201,9 +202,9 @@ timeline: [${timeline.join()}]
         },
       },
       [
-        '{ at: 0s, for: 4s, fault: restart, target: slow, down: 100ms }',
-        '{ at: 0s, for: 4s, fault: restart, target: quits, down: 100ms }',
-        '{ at: 0s, for: 500ms, fault: crash, target: parent }',
+        '{ id: slow, at: 0s, for: 4s, fault: restart, target: slow, down: 100ms }',
+        '{ id: quits, at: 0s, for: 4s, fault: restart, target: quits, down: 100ms }',
+        '{ id: parent, at: 0s, for: 500ms, fault: crash, target: parent }',
       ],
     )
     expect(stdout, stderr).toContain('"COMPLETED"')
@@ -224,7 +225,7 @@ timeline: [${timeline.join()}]
       post_start: [{ command: ['sed', '-i', '/^node:/d', '/etc/passwd'], user: 'root' }],
     }
     const { stdout, stderr } = await runOf('refused', { once: removesItsUser }, [
-      '{ at: 0s, for: 1s, fault: crash, target: once }',
+      '{ id: once, at: 0s, for: 1s, fault: crash, target: once }',
     ])
     expect(stdout + stderr).toMatch(/failed to carry out \\?"start\\?" for once/)
     expect(stdout).not.toMatch(/"COMPLETED"|"code": ?125/)

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { type ActiveFault, endAfter, endTogether } from '../../../src-main/engine/faults/active-fault'
 
 /** A fake fault that records the steps of its end. */
-function lease(name: string, resumes: boolean, steps: string[], fails = false): ActiveFault {
+function lease(name: string, endsFirst: boolean, steps: string[], fails = false): ActiveFault {
   let released: Promise<boolean> | null = null
   const release = (): Promise<boolean> =>
     (released ??= (async () => {
@@ -12,7 +12,7 @@ function lease(name: string, resumes: boolean, steps: string[], fails = false): 
       steps.push(`${name} is undone`)
       return true
     })())
-  return { resumes, release, end: release } as unknown as ActiveFault
+  return { endsFirst, release, end: release } as unknown as ActiveFault
 }
 
 describe('faults that end at the same time', () => {
