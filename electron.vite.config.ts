@@ -54,7 +54,13 @@ export default defineConfig({
           format: 'es',
           entryFileNames: '[name].js',
           chunkFileNames: 'chunks/[name]-[hash].js',
-          comments: { jsdoc: false },
+          comments: { jsdoc: false, annotation: false },
+          // Only local names are shortened, so a stack trace keeps its functions and has one statement on each line.
+          minify: {
+            compress: false,
+            mangle: { toplevel: false, keepNames: true },
+            codegen: { removeWhitespace: false },
+          },
         },
       },
     },
