@@ -17,7 +17,6 @@ import { inRoot } from '../../src-main/setup/places.mjs'
 
 const FOLDER = inRoot('test/services/callers')
 const CLI = inRoot('out/main/cli.js')
-const WARM_UP_ROUNDS = 1_000
 
 const options = { seconds: { type: 'string', default: '40' }, rate: { type: 'string', default: '100' } }
 const { seconds, rate } = parseArgs({ options }).values
@@ -37,11 +36,12 @@ try {
   )
   const call = ({ ask, connection }) => ask(`/${connection}/shared:80/ok`)
   for (const one of series) while ((await call(one)).status !== 200) await delay(100)
-  for (let round = 0; round < WARM_UP_ROUNDS; round++) for (const one of series) await call(one)
+  // It warms up with as many calls as it measures.
+  for (let calls = 0; calls < seconds * rate; calls++) await call(series[calls % series.length])
 
   const beganMs = performance.now()
   for (let calls = 0; calls < seconds * rate; calls++) {
-    await delay(beganMs + (calls * 1_000) / rate - performance.now())
+    await delay(Math.max(0, beganMs + (calls * 1_000) / rate - performance.now()))
     const one = series[calls % series.length]
     const { status, body, tookMs } = await call(one)
     if (status === 200 && body === 'ok') one.timesMs.push(tookMs)
