@@ -160,7 +160,7 @@ describe('a request that fails', () => {
     expect((await tried(sandbox, described)).ok).toBe(false)
     const { code, stderr } = await sandbox.run('new', '--system', described, '--trust')
     expect(code).not.toBe(0)
-    expect(stderr).toContain('a failed when it was started to find its links')
+    expect(stderr).toContain('The start that finds the links of a has failed.')
   })
 })
 

@@ -280,9 +280,10 @@ describe('the load generator', () => {
     const server = await started(keyValueServer())
     const running = await load({ nodes: nodesOf(server.port), durationMs: 60_000 })
     await running.until('operations', ({ operations }) => operations.length > 20)
-    running.send({ type: 'change', order: 1, group: 'client', id: 'spike', change: { kind: 'rate', ratePerS: 20_000 } })
+    const spike = { kind: 'rate', ratePerS: 100_000 } as const
+    running.send({ type: 'change', order: 1, group: 'client', id: 'spike', change: spike })
     await running.until('a batch during the overload', ({ batches }) =>
-      batches.some(({ groups }) => groups[0]!.intended > 10_000),
+      batches.some(({ groups }) => groups[0]!.intended > spike.ratePerS),
     )
     running.send({ type: 'change', order: 2, group: 'client', id: 'spike', change: null })
     await running.until('the end of the change', ({ changed }) => changed.length === 2)

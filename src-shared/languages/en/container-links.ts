@@ -30,7 +30,7 @@ export const containerLinks = {
     help: 'makes the names of a service stop resolving and closes its connections, as the death of its container does',
     everyday: ['DNS outage', 'host not found', 'name does not resolve'],
     caution:
-      'Only for a service that a container calls. It keeps running and calling others. Nothing reaches a container, not even requests, while any other service is cut off only from containers. The DNS behind the engine decides whether a lookup fails at once or after a wait',
+      'Only for a service that a container calls. It keeps running and calling others. Other containers lose it, and so does the load if it is a container. The DNS behind the engine decides whether a lookup fails at once or after a wait',
     target: 'a service that a container calls',
     needsContainers: (fault: string) =>
       `${fault} acts on the names that containers look up, and no container calls a service in this plan`,

@@ -69,9 +69,12 @@ export async function findPages(
     servers.map(({ service }) => service.name),
     trial.system.containers!.links.seen(),
   )
-  for (const one of asked) trial.report(stepOf(trial, one, inner.get(nameOf(one)), good.length > 0))
-  for (const helper of leftOut)
-    trial.report({ step: 'request', node: helper.one.node.id, ok: true, remedy: say.ofHelper(nameOf(helper)) })
+  // The requests of a recording replace the pages, so what these answer is no news there.
+  if (!trial.options.sendRequests) {
+    for (const one of asked) trial.report(stepOf(trial, one, inner.get(nameOf(one)), good.length > 0))
+    for (const helper of leftOut)
+      trial.report({ step: 'request', node: helper.one.node.id, ok: true, remedy: say.ofHelper(nameOf(helper)) })
+  }
   const outer = good.filter((page) => !inner.has(nameOf(page)))
   return new Map(outer.map((page) => [nameOf(page), { port: page.port, path: page.answer.path }]))
 }
