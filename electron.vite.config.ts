@@ -30,6 +30,7 @@ export default defineConfig({
       target: 'node20.18', // not derived from the declared Electron: the stand-in used where it can't be downloaded is older
       externalizeDeps: true,
       rolldownOptions: {
+        experimental: { attachDebugInfo: 'none' }, // no comments with the paths of modules, which would make the package larger
         input: {
           app: here('src-main/app/start.ts'),
           cli: here('src-main/cli/main.ts'),

@@ -24,12 +24,12 @@ const engineLayers = [
   ['relay'],
   ['cluster'],
   ['systems'],
-  ['faults', 'telemetry'],
+  ['faults', 'telemetry', 'call-by-call'],
   ['run'],
   ['study'],
   ['scenarios', 'comparison', 'elsewhere', 'repeat', 'drills', 'checkup'],
 ]
-const analysisLayers = [['diagnosis', 'comparison', 'checkup'], ['judge']]
+const analysisLayers = [['diagnosis', 'comparison', 'checkup', 'call-by-call'], ['judge']]
 
 /** The only file of the simulator that imports the judge. */
 const simulatorJudge = '^src-main/sim/judge-history\\.ts$'

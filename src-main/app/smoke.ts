@@ -54,7 +54,7 @@ export async function smokeTest(
   const result = await engine.call('run:result', { run: started.value.run })
   if (!result.ok) return { ok: false, screens, run: null, ...versions, problem: String(result.error.message) }
   const { requests, cleanup, faults } = result.value.report
-  const run = { requests: requests.ok, crashed: typeof faults[0]?.effective_ms === 'number', cleanup }
+  const run = { requests: requests?.ok ?? 0, crashed: typeof faults[0]?.effective_ms === 'number', cleanup }
   const problem =
     run.requests === 0
       ? 'no request succeeded'

@@ -4,13 +4,15 @@ import { texts, words } from '@shared/languages'
 import type { Text } from '@shared/languages/text'
 import { translated } from '@shared/languages/translated'
 import type { Plan } from '@shared/plan/plan'
+import { plain } from '@shared/result/document'
+import { findingSentence } from '@shared/result/sections/call-by-call'
 import { lineOf } from '@shared/result/words/events'
 import { duration, share } from '@shared/result/words/numbers'
 import { liveP99Text } from '@shared/result/words/times'
 import { padded } from '@shared/result/words/width'
 import type { EventDetails } from '@shared/run/records/event'
 import type { Report } from '@shared/run/report'
-import type { JournalListener } from '../engine/run/journal'
+import type { AttemptProgress, JournalListener } from '../engine/run/journal'
 import { cut } from './layout'
 import { terminal } from './log-commands'
 import { flag } from './options'
@@ -74,6 +76,8 @@ export class Progress {
   private faultMs = 0
   /** how far the study is that the run belongs to */
   private ofStudy: string[] = []
+  /** ids of the findings that were printed */
+  private readonly told = new Set<string>()
 
   constructor(
     private readonly print: Print,
@@ -90,6 +94,7 @@ export class Progress {
     onEvent: (atMs, event) => this.event(atMs, event),
     onStep: (step) => this.step(step),
     onFrame: (frame) => this.frame(frame),
+    onAttempt: (progress) => this.attempt(progress),
   } satisfies JournalListener
 
   /** Prints a line above the status line. */
@@ -130,6 +135,14 @@ export class Progress {
     if (process.stderr.isTTY && step !== '') this.status.show([...this.ofStudy, `… ${translated(step)}`].join('  '))
   }
 
+  private attempt({ findings }: AttemptProgress): void {
+    if (this.detail === 'none') return
+    for (const finding of findings.filter(({ id }) => !this.told.has(id))) {
+      this.told.add(finding.id)
+      this.line(`${timeOf(null)}  ${texts.callReport.verb.found(plain(findingSentence(finding)))}`)
+    }
+  }
+
   private frame(frame: LiveFrame): void {
     const { nowMs, bins, ended, phase } = frame
     if (this.detail === 'story')
@@ -165,7 +178,12 @@ const roughTimeOf = (atMs: number): string => `~${(atMs / 1000).toFixed(1)} s`.p
 
 function statusOf(frame: LiveFrame): string {
   const { nowMs, totalMs, phase, step, isLed, leader, load } = frame
-  if (phase === 'warmup' && step !== '') return `${`${(nowMs / 1000).toFixed(0)} s`.padStart(8)}  ${translated(step)}`
+  const elapsed = `${(nowMs / 1000).toFixed(0)} s`.padStart(8)
+  if (frame.capabilities.includes('call-by-call')) {
+    const { attempts = 0, faultsHit = 0, findings = [] } = frame.callByCall ?? {}
+    return [elapsed, texts.callReport.progress(attempts, faultsHit, findings.length), translated(step)].join('  ')
+  }
+  if (phase === 'warmup' && step !== '') return `${elapsed}  ${translated(step)}`
   const seconds = `${(nowMs / 1000).toFixed(0)}/${frame.mayEndEarly ? '≤' : ''}${(totalMs / 1000).toFixed(0)} s`
   return [
     seconds.padStart(8),

@@ -1,5 +1,6 @@
 /** Draws the first part of a result for the terminal, and derives the exit code of a run. */
 import { words } from '@shared/languages'
+import { sequenceLines } from '@shared/result/charts/sequence-drawing'
 import { describeRun } from '@shared/result/describe'
 import { type Block, type Document, plainWith, cellText } from '@shared/result/document'
 import { localTime } from '@shared/result/words/numbers'
@@ -55,6 +56,8 @@ export function linesOf(block: Block, width = WIDTH): string[] {
     }
     case 'timeline':
       return timelineText(block.chart, width)
+    case 'sequence':
+      return sequenceLines(block.sequence, width)
     // Only the collapsed parts have these. The report shows them.
     case 'details':
     case 'operations':

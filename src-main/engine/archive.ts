@@ -357,8 +357,7 @@ export function completed({ report, timeline, faults = [], ...rest }: ReportMode
       expectations: report.expectations.map(withoutNegativeTime),
       ...(report.measures && { measures: report.measures.map(withoutNegativeTime) }),
       started: report.started ?? rest.startedAt,
-      groups,
-      fidelity: { ...fidelity, gates: fidelity.gates ?? [] },
+      ...(fidelity && { groups, fidelity: { ...fidelity, gates: fidelity.gates ?? [] } }),
     },
     timeline: {
       ...timeline,

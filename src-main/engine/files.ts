@@ -16,6 +16,7 @@ import { prepareEnvironment } from '../setup/environment.mjs'
 import { forecastOf } from '../sim/forecast'
 import { answerRequests, endWith } from './answering'
 import { Archive } from './archive'
+import { callByCallPlanText } from './system-plan'
 import { examineSystem, listCheckups, previewOf, storedCheckup } from './checkup/checkups'
 import { Comparisons } from './comparison/comparisons'
 import { examine, MEASURED } from './doctor'
@@ -163,6 +164,7 @@ function boot(): void {
         .map(({ name, plan, text }) => ({ id: name, title: plan.title, text })),
     'comparisons:list': () => comparisons.list(),
     'comparison:result': ({ comparison }) => comparisons.result(comparison),
+    'call-by-call:plan': (chosen) => ({ text: callByCallPlanText(chosen, homedir()) }),
     'checkup:preview': async (subject) => previewOf(await examineSystem(subject, homedir(), archive.data)),
     'checkups:list': () => listCheckups(archive.store),
     'checkup:result': ({ checkup }) => {

@@ -2,7 +2,7 @@
 import { message } from '@shared/languages/message'
 import { isText, type Text } from '@shared/languages/text'
 import type { FaultValues } from '@shared/plan/plan'
-import { errorAnswers } from './chaos-mesh-http'
+import { errorAnswers, lostAt } from './chaos-mesh-http'
 import { onLinks } from './chaos-mesh-network'
 import { type ChaosObject, combined, onlyNotes, type ChaosScene, type Translation } from './chaos-mesh-objects'
 
@@ -49,6 +49,8 @@ const translations: Record<string, Translate<any>> = {
     return onLinks(scene, { action: 'partition' }, ...(mode === 'drop' ? [say.retransmitted] : []))
   },
   'http-error': errorAnswers,
+  'lost-call': lostAt('Request'),
+  'lost-answer': lostAt('Response'),
   'dead-connections': () => message.interventions.dead.notExported,
   unresolvable: () => message.containerLinks.unresolvable.notInChaosMesh,
   loss: ({ share }: { share: number }, scene) =>

@@ -1,11 +1,12 @@
 /**
- * Translates `http-error` into `HTTPChaos`, one object for each service that is called.
+ * Translates faults on single calls into `HTTPChaos`, one object for each service that is called.
  *
  * Chaos Mesh puts a proxy in front of one port of the pod. Its rules know the method and the path of a call, but not
  * its caller, and apply to every call that matches. It can replace a status only after the service has answered.
  */
 import { message } from '@shared/languages/message'
 import { isText, type Text } from '@shared/languages/text'
+import { type Selection, selectionOf } from '@shared/plan/faults/call-hook'
 import { parseRoute } from '@shared/plan/faults/route'
 import { linksToCalled } from '@shared/plan/faults/single-calls'
 import { requestsSent } from '@shared/plan/load/workload'
@@ -15,22 +16,45 @@ import type { DeployedService } from './target'
 
 const say = message.exporting.chaosMesh
 
-interface ErrorValues {
+interface ErrorValues extends Partial<Selection> {
   status: number
-  share: number
-  route: string | null
   /** ms */
   retryAfter: number | null
 }
 
-export function errorAnswers({ status, share, route, retryAfter }: ErrorValues, scene: ChaosScene): Translation {
+export function errorAnswers({ status, retryAfter, ...selection }: ErrorValues, scene: ChaosScene): Translation {
+  const headers = retryAfter === null ? {} : { headers: { 'Retry-After': String(retryAfter / 1_000) } }
+  return onCalls('Response', { replace: { code: status, ...headers } }, selection, scene, say.callArrives)
+}
+
+/** Returns the translation of `lost-call` or `lost-answer`. A delay would pass the message on in the end, so it is no silence. */
+export const lostAt =
+  (target: 'Request' | 'Response') =>
+  ({ as, ...selection }: Partial<Selection> & { as: string }, scene: ChaosScene): Translation => {
+    if (as === 'silence') return say.noSilence
+    if (as === 'reset') return onCalls(target, { abort: true }, selection, scene, say.aborts)
+    return onCalls(target, { replace: { code: Number(as) } }, selection, scene, say.keepsBody)
+  }
+
+function onCalls(
+  target: 'Request' | 'Response',
+  action: object,
+  selection: Partial<Selection>,
+  scene: ChaosScene,
+  note: Text,
+): Translation {
+  const { share, route, statement, first, nth } = selectionOf(selection)
   if (share < 1) return say.noShare
+  if (first !== null || nth !== null) return say.noCounting
   const { drawn, pods } = scene
-  const calls = pods.serviceLinks(linksToCalled(drawn)).filter(isHttpCall)
+  const links = pods.serviceLinks(linksToCalled(drawn)).filter(isCall)
+  const calls = links.filter(({ to }) => to.service.speaks === 'http')
+  // Without a route, a lost message also hits the statements on the links of its target.
+  const hitsStatements = 'abort' in action && route === null && calls.length < links.length
+  if (statement !== null || hitsStatements) return say.onlyHttp
   const { method, segments } = parseRoute(route ?? '/*')
   const path = segments.map((segment) => segment ?? '*').join('/')
-  const headers = retryAfter === null ? {} : { headers: { 'Retry-After': String(retryAfter / 1_000) } }
-  const rule = { target: 'Response', ...(method && { method }), path, replace: { code: status, ...headers } }
+  const rule = { target, ...(method && { method }), path, ...action }
   const objects = pods.byService(calls.flatMap(({ to }) => to.nodes)).map(({ service, selected, changed }) => {
     if (isText(selected)) return selected
     if (service.port === null) return say.noPort(service.name)
@@ -44,11 +68,10 @@ export function errorAnswers({ status, share, route, retryAfter }: ErrorValues, 
     ...(segments.includes(null) ? [say.widerPath(path)] : []),
     ...(path.endsWith('*') || path === '/' ? [] : [say.exactPath(path)]),
   ]
-  return combined([onlyNotes([say.callArrives, say.newConnections, ...ofPath]), ...objects])
+  return combined([onlyNotes([note, say.newConnections, ...ofPath]), ...objects])
 }
 
-const isHttpCall = ({ from, to }: ServiceLink): boolean =>
-  to.service.speaks === 'http' && from.service.calls.includes(to.service.name)
+const isCall = ({ from, to }: ServiceLink): boolean => from.service.calls.includes(to.service.name)
 
 /** Says which calls get the error at a service besides the planned ones. */
 function furtherCalls(service: DeployedService, planned: readonly ServiceLink[], { plan, pods }: ChaosScene): Text[] {

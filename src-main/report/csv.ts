@@ -3,7 +3,7 @@
  * raw numbers.
  */
 import { grammar, texts, words } from '@shared/languages'
-import { seriesName } from '@shared/result/charts/link-charts'
+import { seriesName, unitOf } from '@shared/result/charts/link-charts'
 import { lateName } from '@shared/result/charts/timeline'
 import { describeRun } from '@shared/result/describe'
 import { type Block, type Cell, type Column, type Document, plain, type Table } from '@shared/result/document'
@@ -63,6 +63,7 @@ function tablesIn(block: Block, name: string): Named[] {
     case 'list':
     case 'operations':
     case 'plot':
+    case 'sequence':
       return []
   }
 }
@@ -86,7 +87,7 @@ function binsOf({ bins, links = [] }: Timeline, name: string): Named {
     [failed('max'), 'duration', bins.failedMax],
     [lateName(bins), 'count', late],
     ...links.map((link): (typeof series)[number] => [
-      grammar.labelled(texts.impact.links.charts[link.speaks], seriesName(link)),
+      grammar.labelled(texts.impact.links.charts[unitOf(link)], seriesName(link)),
       'factor',
       link.perRequest,
     ]),

@@ -8,6 +8,7 @@ import { language } from '@shared/languages/language'
 import { translated } from '@shared/languages/translated'
 import { Markup, markup } from '@shared/markup'
 import { plotSvg } from '@shared/result/charts/plot-svg'
+import { sequenceSvg } from '@shared/result/charts/sequence-drawing'
 import { type LaneBar, layOut, type Violation } from '@shared/result/charts/violation-lanes'
 import { describeRun } from '@shared/result/describe'
 import {
@@ -162,6 +163,9 @@ ${this.blocks(block.blocks)}
         return markup`<figure class="plot"><h4>${block.plot.title}</h4>
 ${new Markup(plotSvg(block.plot))}
 <figcaption><p>${block.plot.caption}</p></figcaption></figure>`
+      case 'sequence':
+        return markup`<figure><h4>${block.sequence.title}</h4>
+${sequenceSvg(block.sequence)}</figure>`
       case 'operations':
         return markup`<figure>${operationsSvg(block.violation)}</figure>`
     }

@@ -5,7 +5,8 @@
  * GitLab shows only the text of a failure, and Jenkins its message as the headline, so both have the whole sentence.
  * GitLab groups by `classname` and shows only the first of several cases with the same name.
  */
-import { gateWords, repeatWords, words } from '@shared/languages'
+import { gateWords, repeatWords, texts, words } from '@shared/languages'
+import { translated } from '@shared/languages/translated'
 import { markup, type Markup } from '@shared/markup'
 import { plain, cellText } from '@shared/result/document'
 import {
@@ -17,6 +18,7 @@ import {
   reasonOf,
   summaryOf,
 } from '@shared/result/outcome'
+import { findingSentence } from '@shared/result/sections/call-by-call'
 import { noticedOf, resultOf } from '@shared/result/studies/checkup'
 import { omissionsOf, reasonsOf } from '@shared/result/studies/gate'
 import { type RepeatModel, spreadText } from '@shared/result/studies/repeat'
@@ -40,7 +42,7 @@ export function renderJunit({ report, timeline, startedAt }: ReportModel): strin
     {
       title: report.plan.title,
       startedAt,
-      seconds: Math.max(0, timeline.toMs - timeline.fromMs) / 1_000,
+      seconds: (report.effects?.took_ms ?? Math.max(0, timeline.toMs - timeline.fromMs)) / 1_000,
       properties: [
         { name: words.summary.title, value: headlineOf(report) },
         ...keyFigures(report).map(({ name, value, quantity }) => ({ name, value: plain(cellText(value, quantity)) })),
@@ -52,7 +54,7 @@ export function renderJunit({ report, timeline, startedAt }: ReportModel): strin
         { name: words.reproduce.run, value: report.run },
         { name: words.reproduce.seed, value: String(report.plan.seed) },
       ],
-      cases: casesOf(report),
+      cases: [...casesOf(report), ...requestCases(report)],
     },
   ])
 }
@@ -192,6 +194,24 @@ function casesOf(report: Report): Case[] {
     sentence: `${reasonOf(report)} ${whereOf(report)}`,
   }
   return isExplained ? cases : [...cases, verdict]
+}
+
+/** Returns a case for each request of a run that went call by call. It passes only if all its faults were tried. */
+function requestCases(report: Report): Case[] {
+  const { requests = [], findings = [] } = report.effects ?? {}
+  return requests.map(({ name, faults, not_tried }): Case => {
+    const own = findings.filter(({ request }) => request === name)
+    const sentences = own.map((one) => `${plain(findingSentence(one))} ${translated(one.evidence)}`)
+    const isJudged =
+      faults.fine + faults.failed_cleanly + faults.failed_but_done + faults.completed_by_repeat + faults.found > 0
+    const isClean = own.length === 0 && isJudged && not_tried === 0 && report.valid
+    const { caseName, notJudged } = texts.callReport.junit
+    return {
+      name: caseName(name),
+      outcome: own.length > 0 && report.verdict === 'NOT_HELD' ? 'failure' : isClean ? 'passed' : 'skipped',
+      sentence: [...(own.length > 0 ? sentences : [notJudged]), whereOf(report)].join(' '),
+    }
+  })
 }
 
 function repeatCases(result: Repeat): Case[] {

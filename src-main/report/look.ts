@@ -64,6 +64,7 @@ h4 { margin: 20px 0 6px; font-size: 13px }
 .verdict.bad { background: var(--bad-ground) }
 .verdict.open, .verdict.invalid { background: var(--open-ground) }
 .sentence { margin: 16px 0; font-size: 17px }
+.lead { margin-top: 12px; font-size: 16px; overflow-wrap: anywhere }
 .quote { margin: 0 0 16px; padding: 2px 0 2px 14px; border-left: 3px solid var(--line-strong); color: var(--soft); font-size: 15px }
 .warning { max-width: none; padding: 12px 16px; border-radius: 6px; background: var(--warning-ground); color: var(--warning) }
 .figures { display: grid; grid-template-columns: repeat(auto-fit, minmax(200px, 1fr)); gap: 12px; margin: 0 0 16px }
@@ -156,6 +157,9 @@ ${comparedLooks.map((look, i) => `svg .line.${look} { stroke: var(--${RUNS[i]});
 svg .line.availability { stroke: var(--availability); stroke-width: 1.5 }
 svg .placed { fill: var(--follower) }
 svg .misplaced { fill: var(--bad) }
+.sequence { margin-bottom: 12px }
+.sequence text { font-size: 12px; fill: currentColor }
+.sequence .broken { color: var(--bad) }
 figcaption { margin-top: 10px }
 figcaption p { margin: 8px 0 0 }
 .key { display: inline-block; margin-right: 16px; white-space: nowrap }
@@ -194,7 +198,7 @@ const PRINT = `
   summary::before { display: none }
   h1 { font-size: 20px }
   h2, #timeline > h2 { margin: 16px 0 4px; font-size: 15px }
-  h3, .sentence { font-size: 12px }
+  h3, .sentence, .lead { font-size: 12px }
   h4 { margin: 8px 0 2px; font-size: 11px }
   p, ul, pre, dl, .scroll, .figures, .sentence, .quote { margin-top: 0; margin-bottom: 8px }
   h2, h3, h4, summary, p:has(+ pre), p:has(+ ul) { break-after: avoid }

@@ -4,6 +4,7 @@
  */
 import { texts, words } from '@shared/languages'
 import { escapeText } from '@shared/markup'
+import { sequenceLines } from '@shared/result/charts/sequence-drawing'
 import { laneLines } from '@shared/result/charts/violation-lanes'
 import { describeRun } from '@shared/result/describe'
 import { type Block, type Document, type Inline, plain, type Table, type Text, cellText } from '@shared/result/document'
@@ -63,6 +64,8 @@ function block(one: Block): string {
       return fenced(timelineText(one.chart).join('\n'))
     case 'plot':
       return `**${escaped(one.plot.title)}**: ${escaped(one.plot.summary)}`
+    case 'sequence':
+      return fenced(sequenceLines(one.sequence).join('\n'))
     case 'operations':
       return fenced(laneLines(one.violation).join('\n'))
   }

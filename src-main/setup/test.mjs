@@ -7,7 +7,6 @@ import { condaFolders, installFromConda } from './conda.mjs'
 import { findElectron } from './electron.mjs'
 import { prepareEnvironment, withoutNodeSwitches } from './environment.mjs'
 import { findEtcd } from './etcd.mjs'
-import { installKafka, kafkaFolder } from './kafka.mjs'
 import { EXIT } from './exit-codes.mjs'
 import { underRightNode } from './node-version.mjs'
 import { hasDisplay, installPackages, missingPackages, missingPrograms } from './packages.mjs'
@@ -15,6 +14,8 @@ import { inRoot, root } from './places.mjs'
 import { makeReady } from './ready.mjs'
 import { sandboxObstacle } from './sandbox.mjs'
 import { lasted, say } from './say.mjs'
+import { installDrivers } from './test-drivers.mjs'
+import { installKafka, kafkaFolder } from './test-kafka.mjs'
 import { conclusionOf } from './test-results.mjs'
 import { runStages, stagesOf } from './test-stages.mjs'
 
@@ -59,7 +60,7 @@ async function prepare() {
     ]),
     hasServers ? installFromConda(say) : null,
   ])
-  if (hasServers) await installKafka(say) // Maven may be one of the packages
+  if (hasServers) await Promise.all([installKafka(say), installDrivers(say)]) // Maven may be one of the packages
   if (!isReady) problems.unshift('the app could not be built')
   if (!etcd.ok) say(`${etcd.message}\n${etcd.remedy}\nThe tests with real etcd members will be skipped.`)
   say(`set-up finished in ${lasted(sinceMs)}`)

@@ -273,4 +273,20 @@ DROP TABLE comparison;
   body BLOB NOT NULL
 ) STRICT;
 CREATE INDEX log_lines_run ON log_lines (run_id);`,
+  // The attempts of a run that goes call by call, each as compressed JSON.
+  `CREATE TABLE attempt (
+  id INTEGER PRIMARY KEY,
+  run_id INTEGER NOT NULL REFERENCES run (id) ON DELETE CASCADE,
+  body BLOB NOT NULL
+) STRICT;
+CREATE INDEX attempt_run ON attempt (run_id);`,
+  // What was read after the load, for the checks that a description declares.
+  `CREATE TABLE check_reading (
+  id INTEGER PRIMARY KEY,
+  run_id INTEGER NOT NULL REFERENCES run (id) ON DELETE CASCADE,
+  at_ns INTEGER NOT NULL,
+  name TEXT NOT NULL,
+  body TEXT NOT NULL
+) STRICT;
+CREATE INDEX check_reading_run ON check_reading (run_id, at_ns);`,
 ]

@@ -1,7 +1,10 @@
 /** Reads the records of a run, each kind in order of time. */
+import { inflateRawSync } from 'node:zlib'
 import type Database from 'better-sqlite3'
 import { unpacked } from '@shared/languages/text'
+import type { Attempt } from '@shared/run/records/attempt'
 import type { LinkCall, LinkTraffic } from '@shared/run/records/calls'
+import type { CheckReading } from '@shared/run/records/check-reading'
 import type { LabSample, LoadInterval, NodeSample, ProbeReading, QuorumAck, RunEvent } from '@shared/run/records/event'
 import { sortByStart } from '@shared/run/records/history'
 import type { LogRecord } from '@shared/run/records/logs'
@@ -51,6 +54,7 @@ export function recordReader(database: Database.Database) {
     timed<LabSample>('labSamples'),
     timed<ProbeReading>('probes'),
   ]
+  const readings = timed<CheckReading>('readings')
   const batched = <T extends { atNs: number }>(kind: keyof typeof batchTables): ((id: number) => Iterable<T>) => {
     const rows = select<{ body: Buffer }>(`SELECT body FROM ${batchTables[kind]} WHERE run_id = ? ORDER BY id`)
     return (id) => ({
@@ -68,6 +72,12 @@ export function recordReader(database: Database.Database) {
   const operations = select<OperationRow>(SELECT_OPERATIONS)
   const traces = select<{ body: string }>('SELECT body FROM trace WHERE run_id = ? ORDER BY id')
 
+  const attemptRows = select<{ body: Buffer }>('SELECT body FROM attempt WHERE run_id = ? ORDER BY id')
+  const attempts = (id: number): Pick<RunRecords, 'attempts'> => {
+    const all = Array.from(attemptRows.iterate(id), ({ body }) => fromJson<Attempt>(inflateRawSync(body).toString()))
+    return all.length > 0 ? { attempts: all } : {}
+  }
+
   const header = (id: number): Pick<RunRecords, 'header' | 'closing'> => {
     const row = headerRow.get(id)
     if (!row) throw new Error(`run ${id} is no longer in the database`)
@@ -81,8 +91,10 @@ export function recordReader(database: Database.Database) {
     nodeSamples: nodeSamples(id),
     labSamples: labSamples(id),
     probes: probes(id),
+    readings: readings(id),
     traffic: [...traffic(id)],
     intervals: intervals.all(id).map(intervalOf),
+    ...attempts(id),
   })
 
   /**

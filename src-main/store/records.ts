@@ -1,6 +1,8 @@
 /** The records of a run, as the store keeps them. Event times are in ns since the run's origin. */
 import type { Text } from '@shared/languages/text'
+import type { Attempt } from '@shared/run/records/attempt'
 import type { LinkCall, LinkTraffic } from '@shared/run/records/calls'
+import type { CheckReading } from '@shared/run/records/check-reading'
 import type { LabSample, LoadInterval, NodeSample, ProbeReading, QuorumAck, RunEvent } from '@shared/run/records/event'
 import type { LogRecord } from '@shared/run/records/logs'
 import type { OperationRecord, OperationsByKey, RegisterRecord } from '@shared/run/records/operation'
@@ -55,6 +57,10 @@ export interface RunRecords {
   calls: LinkCall[]
   /** ascending atNs; a link has no reading for a time in which it was idle */
   traffic: LinkTraffic[]
+  /** in order; absent unless the run went call by call */
+  attempts?: Attempt[]
+  /** of the checks that a description declares; times in ns since load start */
+  readings?: CheckReading[]
 }
 
 /** The records of a run of any length, as the judge reads them. `RunRecords` fits as well. */
@@ -80,6 +86,8 @@ export interface RunTraces extends Pick<RunRecords, 'header' | 'events'> {
 /** The kinds of records that are appended during a run. */
 export interface Appended extends Omit<RunRecords, 'header' | 'closing'>, Pick<RunTraces, 'traces'> {
   logs: LogRecord[]
+  attempts: Attempt[]
+  readings: CheckReading[]
 }
 
 /** Tables whose rows hold the time of a record, one more column, and the rest as JSON. */
@@ -88,6 +96,7 @@ export const timedTables = {
   nodeSamples: { table: 'node_sample', column: 'node' },
   labSamples: { table: 'lab_sample', column: 'process' },
   probes: { table: 'probe_reading', column: 'node' },
+  readings: { table: 'check_reading', column: 'name' },
 } as const
 
 /** Tables whose rows hold a batch of records. */

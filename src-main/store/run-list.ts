@@ -134,12 +134,14 @@ const RECORDS = [
   'node_sample',
   'lab_sample',
   'probe_reading',
+  'check_reading',
   'load_interval',
   'operation',
   'trace',
   'link_calls',
   'link_traffic',
   'log_lines',
+  'attempt',
 ]
 
 /** Deletes everything that was recorded, and keeps the plan and the result. */

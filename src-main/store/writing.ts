@@ -2,6 +2,8 @@
  * Appends records, one transaction per batch. Fields that are sorted or counted have a column; the JSON body holds the
  * rest.
  */
+import { deflateRawSync } from 'node:zlib'
+import type { Attempt } from '@shared/run/records/attempt'
 import type { LoadInterval, QuorumAck } from '@shared/run/records/event'
 import type { OperationRecord } from '@shared/run/records/operation'
 import type { TraceRecord } from '@shared/run/records/trace'
@@ -51,6 +53,7 @@ export function recordWriter(database: Database.Database): {
     nodeSamples: timed('nodeSamples'),
     labSamples: timed('labSamples'),
     probes: timed('probes'),
+    readings: timed('readings'),
     intervals: batch(
       'INSERT INTO load_interval (run_id, second, intended, ok, fail, unknown, response_histogram, send_lag_histogram) VALUES (?, ?, ?, ?, ?, ?, ?, ?)',
       (id, { second, intended, ok, fail, unknown, ...histograms }: LoadInterval) => [
@@ -68,6 +71,10 @@ export function recordWriter(database: Database.Database): {
     calls: batched('calls'),
     traffic: batched('traffic'),
     logs: batched('logs'),
+    attempts: batch('INSERT INTO attempt (run_id, body) VALUES (?, ?)', (id, attempt: Attempt) => [
+      id,
+      deflateRawSync(toJson(attempt), { level: 1 }),
+    ]),
     traces: batch('INSERT INTO trace (run_id, body) VALUES (?, ?)', (id, record: TraceRecord) => [
       id,
       JSON.stringify(record),

@@ -73,6 +73,7 @@ export class Outbox {
   }
 }
 
-function charsOf({ value, expect, result, prior }: OperationRecord): number {
+function charsOf({ value, expect, result, prior, remembered }: OperationRecord): number {
+  if (remembered) return JSON.stringify(remembered).length
   return (value?.length ?? 0) + (expect?.length ?? 0) + (result?.length ?? 0) + (prior?.length ?? 0)
 }

@@ -1,6 +1,7 @@
 <!-- Draws any block of a document. -->
 <script setup lang="ts">
 import { plotSvg } from '@shared/result/charts/plot-svg'
+import { sequenceSvg } from '@shared/result/charts/sequence-drawing'
 import { type Block, plain, cellText } from '@shared/result/document'
 import KeyFigure from '../parts/KeyFigure.vue'
 import DisclosureBox from './DisclosureBox.vue'
@@ -47,6 +48,11 @@ defineProps<{ block: Block }>()
     <!-- The function escapes all texts. -->
     <div v-html="plotSvg(block.plot)" />
     <p class="soft small">{{ block.plot.caption }}</p>
+  </figure>
+  <figure v-else-if="block.kind === 'sequence'" class="calls">
+    <figcaption>{{ block.sequence.title }}</figcaption>
+    <!-- The function escapes all texts. -->
+    <div v-html="sequenceSvg(block.sequence).text" />
   </figure>
   <OperationsView v-else-if="block.kind === 'operations'" :violation="block.violation" :faults="block.faults" />
   <TableView v-else-if="block.kind === 'table'" :table="block" />
@@ -105,6 +111,15 @@ pre {
   background: var(--warning-ground);
 }
 
+.lead {
+  max-width: none;
+  padding-top: var(--gap-4);
+  border-top: 1px solid var(--line);
+  font-size: 15px;
+  line-height: 22px;
+  overflow-wrap: anywhere;
+}
+
 .quote {
   font-style: italic;
 }
@@ -139,6 +154,16 @@ pre {
   max-width: 700px;
 }
 
+.calls {
+  max-width: 1040px;
+  user-select: text;
+}
+
+.calls :deep(.broken) {
+  color: var(--not-held);
+}
+
+.calls figcaption,
 .plot figcaption {
   font-weight: 600;
 }

@@ -3,6 +3,7 @@ import { words } from '@shared/languages'
 import { linkTitle } from '@shared/result/charts/link-charts'
 import { lateName, leaderIn } from '@shared/result/charts/timeline'
 import { byteCount, count, duration, factor, moment, share } from '@shared/result/words/numbers'
+import { hasCalls } from '@shared/run/figures/impact'
 import type { Timeline } from '@shared/run/report'
 
 const say = words.timeline
@@ -35,9 +36,9 @@ export function readout(timeline: Timeline, atMs: number): { name: string; value
     { name: words.latencies.p99, value: duration(at(bins.p99)) },
     { name: words.latencies.max, value: duration(at(bins.max)) },
     ...(failedMs === null ? [] : [{ name: words.times.series.failed(words.latencies.p50), value: duration(failedMs) }]),
-    ...(timeline.links ?? []).map(({ link, speaks, perRequest }) => ({
-      name: linkTitle(link),
-      value: (speaks === 'http' ? factor : byteCount)(at(perRequest)),
+    ...(timeline.links ?? []).map((series) => ({
+      name: linkTitle(series.link),
+      value: (hasCalls(series) ? factor : byteCount)(at(series.perRequest)),
     })),
     ...(leadership.length === 0
       ? []

@@ -1,6 +1,9 @@
-/** The bad requests round the moment or in the span, grouped by reason. A group opens to show examples. */
-import type { Film } from '@shared/film/film'
-import { badRequestsIn, type Counted, inWholeBins, type Interval } from '@shared/film/view'
+/**
+ * The bad requests round the moment or in the span, grouped by reason, and those that violate a check. A group opens to
+ * show examples.
+ */
+import type { Film, FilmViolations } from '@shared/film/film'
+import { badRequestsIn, type Counted, inWholeBins, type Interval, violationsIn } from '@shared/film/view'
 import { markup, type Markup } from '@shared/markup'
 import { count, duration, seconds } from '@shared/result/words/numbers'
 import type { BadRequest } from '@shared/run/figures/bad-requests'
@@ -33,12 +36,24 @@ export class Errors {
     const key = JSON.stringify(interval)
     if (key === this.shown) return
     this.shown = key
-    const groups = badRequestsIn(film, interval).map((group) => this.group(group))
+    const groups = [
+      ...violationsIn(film, interval).map((one) => this.violations(one)),
+      ...badRequestsIn(film, interval).map((group) => this.group(group)),
+    ]
     const none = markup`<p class="remark">${film.notes.badRequests || film.words.noErrors}</p>`
     fill(
       this.box,
       markup`<p class="heading">${film.words.errors} <span>${intervalText(film, interval)}</span></p>${groups.length > 0 ? groups : none}`,
     )
+  }
+
+  private violations({ check, count: all, examples }: FilmViolations): Markup {
+    const key = `check ${check}`
+    const { words } = this.film
+    return markup`<details class="violated" data-key="${key}" ${this.opened.has(key) ? 'open' : ''}>
+<summary><b>✗</b> <span><b>${check}</b> ${words.violated} <i>${worded(words.inWholeRun, { count: count(all) })}</i></span></summary>
+${examples.map(({ atMs, text }) => markup`<p>${timeButton(atMs, seconds(atMs, 2))} ${text}</p>`)}
+</details>`
   }
 
   private group({ op, outcome, reason, requests, examples }: Counted): Markup {

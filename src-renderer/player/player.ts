@@ -33,7 +33,9 @@ export class Player {
     play: () => this.setPlaying(!this.isPlaying),
     event: (direction) =>
       this.step(
-        this.film.events.map(({ atMs }) => atMs),
+        [...this.film.events, ...this.film.violations.map(({ examples }) => examples[0]!)]
+          .map(({ atMs }) => atMs)
+          .sort((a, b) => a - b),
         direction,
       ),
     fault: (direction) => this.step(faultStarts(this.film.faults), direction),

@@ -87,6 +87,6 @@ export const checkup = createStore('checkup', () => {
 
   return {
     ...{ system, settings, skipped, preview, problem, progress, shown, stored, isMeasuring },
-    ...{ foresee, choose, start, startFor, resume, open, list, save, watchProgress },
+    ...{ subject, foresee, choose, start, startFor, resume, open, list, save, watchProgress },
   }
 })

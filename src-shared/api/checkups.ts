@@ -31,6 +31,8 @@ const entry = z.object({
 
 export const checkupChannels = {
   'checkup:preview': { by: 'files', request: subject, response: preview },
+  /** the plan that breaks each call of this system in turn, for `run:start` */
+  'call-by-call:plan': { by: 'files', request: subject.omit({ only: true }), response: z.object({ text: z.string() }) },
   /** The same check-up that was stopped continues. `study:stop` stops it. */
   'checkup:start': { by: 'engine', request: subject, response: z.object({ checkup: id }) },
   'checkup:continue': { by: 'engine', request: z.object({ checkup: id }), response: z.object({ checkup: id }) },

@@ -7,6 +7,7 @@ import { textSchema } from '../languages/schema'
 import type { Capability } from '../plan/capabilities'
 import { faultFamilies } from '../plan/faults/fault'
 import { faultSize } from '../run/records/event'
+import { SPEAKS } from '../run/records/protocols'
 import { liveDrill } from './drills'
 
 export const LIVE_VERSION = 7
@@ -74,7 +75,7 @@ export const liveFrame = z.object({
     z.object({
       name: z.string(),
       nodes: z.array(z.string()),
-      speaks: z.enum(['http', 'tcp']),
+      speaks: z.enum(SPEAKS),
       calls: z.array(z.string()),
       control: z.enum(['signals', 'commands', 'none']),
       isLed: z.boolean(),
@@ -215,6 +216,14 @@ export const liveFrame = z.object({
    * null = not a drill. In a drill, the frame shows only what an operator can see: no faults, phases or changed links
    */
   drill: liveDrill.nullable(),
+  /** absent unless the run goes call by call and has begun its attempts. `step` says which one is being made */
+  callByCall: z
+    .object({
+      attempts: z.number(),
+      faultsHit: z.number(),
+      findings: z.array(z.object({ id: z.string(), headline: textSchema, condition: textSchema })),
+    })
+    .optional(),
   /** absent unless the run is one of a repeat: the runs that have ended, and the time until all have */
   repeat: z
     .object({

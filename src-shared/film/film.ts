@@ -11,9 +11,11 @@ import { requestsSent } from '../plan/load/workload'
 import { outlineOf } from '../plan/parse'
 import { entryServices } from '../plan/topology/services'
 import type { CallGraph } from '../result/maps/call-layers'
+import { nearFaultText } from '../result/sections/declared-checks'
 import { type LogLine, logLines } from '../result/words/events'
 import { omissionsOf, reasonText, whyNoLogs } from '../result/words/logs'
 import { byteCount, factor } from '../result/words/numbers'
+import { hasCalls } from '../run/figures/impact'
 import type { BadRequests } from '../run/figures/bad-requests'
 import { failedShareOf } from '../run/figures/response'
 import type { ProcessLine } from '../run/records/logs'
@@ -53,11 +55,21 @@ export interface Film extends Pick<Timeline, 'fromMs' | 'toMs' | 'leadership'> {
   events: LogLine[]
   /** with the text of each reason */
   badRequests: (BadRequests & { reason: string })[]
+  /** the declared checks that are violated */
+  violations: FilmViolations[]
   lines: ProcessLine[]
   /** what stands in place of bad requests that were not recorded, and below the lines; '' = nothing */
   notes: { badRequests: string; lines: string }
   stateNames: Record<NodeState, string>
   words: typeof filmWords
+}
+
+export interface FilmViolations {
+  check: string
+  /** in the whole run */
+  count: number
+  /** those that the result names, oldest first */
+  examples: { atMs: number; text: string }[]
 }
 
 export interface FilmServices {
@@ -104,6 +116,16 @@ export function filmOf(model: ReportModel, logs = model.logs): Film {
     ),
     events: logLines(timeline.log).filter(({ atMs }) => atMs >= fromMs && atMs <= toMs),
     badRequests: (badRequests ?? []).map((group) => ({ ...group, reason: reasonText(group) })),
+    violations: (report.checks ?? [])
+      .filter(({ examples }) => examples.length > 0)
+      .map(({ name, violations, examples }) => ({
+        check: name,
+        count: violations,
+        examples: examples.map((one) => ({
+          atMs: one.at_ms,
+          text: [one.request, translated(one.found), nearFaultText(one)].join(' · '),
+        })),
+      })),
     lines: logs?.lines ?? [],
     notes: {
       badRequests: badRequests ? '' : texts.course.noRequests,
@@ -121,12 +143,12 @@ function filmServicesOf({ links, nodes }: Timeline, planText: string): FilmServi
   const { services } = plan.cluster
   return {
     graph: { services, entries: entryServices(services, requestsSent(plan)) },
-    links: links.map(({ link, speaks, perRequest }) => ({
-      link,
-      labels: perRequest.map((value) =>
-        value === null ? null : speaks === 'http' ? `${factor(value)}×` : byteCount(value),
+    links: links.map((series) => ({
+      link: series.link,
+      labels: series.perRequest.map((value) =>
+        value === null ? null : hasCalls(series) ? `${factor(value)}×` : byteCount(value),
       ),
-      calls: speaks === 'http' ? perRequest : [],
+      calls: hasCalls(series) ? series.perRequest : [],
     })),
     users: texts.liveServices.users,
     caption: texts.liveServices.perRequest,

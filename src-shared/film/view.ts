@@ -55,6 +55,15 @@ export function badRequestsIn(film: Film, { fromMs, toMs }: Interval): Counted[]
     .toSorted((a, b) => b.requests - a.requests)
 }
 
+/** Returns the violations of declared checks in an interval. A request may be acknowledged after the end of the film. */
+export const violationsIn = (film: Film, { fromMs, toMs }: Interval): Film['violations'] =>
+  film.violations
+    .map((one) => ({
+      ...one,
+      examples: one.examples.filter(({ atMs }) => atMs >= fromMs && (atMs < toMs || toMs >= film.toMs)),
+    }))
+    .filter(({ examples }) => examples.length > 0)
+
 /** Returns a test for texts that have all words of a search, in any case. A word after `-` must not occur. */
 export function matcherOf(search: string): (text: string) => boolean {
   const words = search.toLowerCase().split(/\s+/).filter(Boolean)

@@ -2,6 +2,7 @@
  * What a system under test has, and what its workload can show. Faults, metrics, sections of a result and diagnosis
  * rules name the capabilities that they need, so that no other code has to ask which kind of system runs.
  */
+import type { Speaks } from '../run/records/protocols'
 import type { Workload } from './load/workload'
 import { namedServices } from './topology/service-names'
 
@@ -44,12 +45,18 @@ export type Capability =
   | 'services'
   /** A service calls another one over HTTP, so that single calls are seen. */
   | 'http-links'
+  /** It does so, or calls a database whose protocol the description names. */
+  | 'counted-links'
   /** A container calls a service by its name. */
   | 'container-links'
   /** The workload reads and writes keys. */
   | 'register'
   /** The workload consists of requests that a description names. */
   | 'named-requests'
+  /** Requests are sent at a rate, through phases with a timeline of faults. */
+  | 'load'
+  /** One request is sent at a time, and its calls are broken in turn. */
+  | 'call-by-call'
 
 /** The parts of a plan that its capabilities follow from. Without `workload`, only those of the system are known. */
 export interface Capable {
@@ -57,7 +64,7 @@ export interface Capable {
     system: keyof typeof OF_SYSTEMS
     services: readonly {
       name: string
-      speaks: 'http' | 'tcp'
+      speaks: Speaks
       calls: readonly string[]
       hasPeers: boolean
       isLed: boolean
@@ -65,6 +72,7 @@ export interface Capable {
     }[]
   }
   workload?: Workload
+  callByCall?: object
 }
 
 const OF_RAFT = ['raft', 'node-reports', 'operators'] as const
@@ -84,7 +92,7 @@ const OF_SYSTEMS = {
   described: ['commands'],
 } satisfies Record<string, Capability[]>
 
-export function capabilitiesOf({ cluster: { system, services }, workload }: Capable): Capability[] {
+export function capabilitiesOf({ cluster: { system, services }, workload, callByCall }: Capable): Capability[] {
   const all: Capability[] = [...OF_SYSTEMS[system]]
   if (namedServices({ services }).length > 0) all.push('services', 'link-addresses')
   else all.push('quorum')
@@ -92,16 +100,24 @@ export function capabilitiesOf({ cluster: { system, services }, workload }: Capa
   if (services.some(({ isLed }) => isLed)) all.push('leader')
   if (services.some(({ isContainer }) => !isContainer)) all.push('node-folders')
   if (httpLinks({ services }).length > 0) all.push('http-links')
+  if (countedLinks({ services }).length > 0) all.push('counted-links')
   if (calledByContainers({ services }).length > 0) all.push('container-links')
-  if (workload) all.push(workload.kind)
+  if (workload) all.push(workload.kind, callByCall ? 'call-by-call' : 'load')
   return all
 }
 
-/** Returns the names of the links on which single calls are seen, such as `web->payments`. */
-export const httpLinks = ({ services }: Pick<Capable['cluster'], 'services'>): string[] =>
+type Services = Pick<Capable['cluster'], 'services'>
+
+/** Returns the names of the links that carry HTTP, such as `web->payments`. */
+export const httpLinks = (cluster: Services): string[] => linksTo(cluster, (speaks) => speaks === 'http')
+
+/** Returns those whose calls are known to be counted: HTTP requests, or statements. */
+export const countedLinks = (cluster: Services): string[] => linksTo(cluster, (speaks) => speaks !== 'tcp')
+
+const linksTo = ({ services }: Services, fits: (speaks: Speaks) => boolean): string[] =>
   services.flatMap(({ name, calls }) =>
     services.flatMap((called) =>
-      calls.includes(called.name) && called.speaks === 'http' ? [`${name}->${called.name}`] : [],
+      calls.includes(called.name) && fits(called.speaks) ? [`${name}->${called.name}`] : [],
     ),
   )
 
@@ -120,6 +136,7 @@ export const USUAL_CAPABILITIES: readonly Capability[] = [
   'leader',
   'node-folders',
   'register',
+  'load',
 ]
 
 export const has = (plan: Capable, capability: Capability): boolean => capabilitiesOf(plan).includes(capability)

@@ -84,6 +84,7 @@ export function prepareFault(spec: FaultSpec, plan: Plan, seed: number, view: Ro
     values: spec.values,
     drawn,
     nodes: plan.cluster.nodes,
+    services: plan.cluster.services,
     clientGroups: groupNames(plan),
     durationMs: faultDurationMs(spec, plan),
     seed,

@@ -13,6 +13,7 @@ import { openMap, type PlanMap } from './reading/map'
 import { Source, writtenText } from './reading/source'
 import { causesOf, inOrder, problemAt, syntaxProblems } from './reading/syntax'
 import { DEPTH_MAX, readYaml } from './reading/yaml'
+import { withCallByCall } from './sections/call-by-call'
 import { readBlastRadius, readCluster } from './sections/cluster'
 import { readDrill } from './sections/drill'
 import { readAlerts, readExpectations, readGuards, readSlos } from './sections/judging'
@@ -59,6 +60,7 @@ const keys = {
     'phases',
     'timeline',
     'monkey',
+    'callByCall',
     'slos',
     'alerts',
     'expect',
@@ -370,7 +372,7 @@ function readPlan(map: PlanMap, given: Given): Plan {
   const timeline = readTimeline(map, parts)
   const monkey = readMonkey(map, parts)
   const slos = readSlos(map)
-  const plan: Plan = {
+  const written: Plan = {
     faultline: VERSION,
     title: title ?? '',
     hypothesis: map.readOptional('hypothesis', fields.hypothesis),
@@ -391,6 +393,7 @@ function readPlan(map: PlanMap, given: Given): Plan {
     traces: readTraces(map),
     drill: readDrill(map, parts),
   }
+  const plan = withCallByCall(written, map)
   const entryPaths = new Map([
     ...timeline.entries.map(({ path, spec }): [string, string] => [spec.id, path]),
     [MONKEY, MONKEY],

@@ -3,6 +3,8 @@
  * from fields, these say in `sections/fields.ts` what each value means.
  */
 import type { RaftSettings } from '../raft'
+import type { Speaks } from '../run/records/protocols'
+import type { CallByCall } from './call-by-call'
 import type { LiveMetric, Metric } from './expectations/metrics'
 import type { ClientSettings } from './load/client'
 import type { Workload } from './load/workload'
@@ -146,6 +148,8 @@ export interface Expectation extends ValuesOf<typeof scopeFields> {
   metric: Metric
   /** name of the objective if the metric is `slo` */
   slo: string | null
+  /** name of the description's check if the metric is `check` */
+  check?: string
   /** as written */
   is: string
   relation: Relation
@@ -193,7 +197,7 @@ export interface PlanService {
   name: string
   /** ids of its replicas */
   nodes: string[]
-  speaks: 'http' | 'tcp'
+  speaks: Speaks
   /** names of the services that it calls */
   calls: string[]
   /** how faults stop and start it: with signals to processes of the lab, with commands of the user, or not at all */
@@ -281,4 +285,6 @@ export interface Plan {
   traces: { sample: number; slowMs: number } | null
   /** null = the plan says nothing about drills; it can be played as one nevertheless */
   drill: DrillSection | null
+  /** present if the run sends one request at a time and breaks its calls. It then has no load, phases or timeline */
+  callByCall?: CallByCall
 }

@@ -7,6 +7,7 @@ import { translated } from '../languages/translated'
 import { had, ranElsewhere, type ReportModel, type ShownCapability } from '../run/report'
 import { code, type Document, partsOf, type Section } from './document'
 import { deletedRecords, judgedAgain } from './sections/afterwards'
+import { background, findings, footprints, intended, notHit, notSeen, tried } from './sections/call-by-call'
 import { diagnosis } from './sections/causes'
 import { events, leadership } from './sections/cluster'
 import { course } from './sections/course'
@@ -17,11 +18,12 @@ import { requests } from './sections/impact'
 import { calls, links } from './sections/links'
 import { limits, overhead, plan, reproduce, terms, validity } from './sections/method'
 import { intervals, objectives, service } from './sections/service'
+import { checkDetails, checkVerdicts } from './sections/declared-checks'
 import { serviceFacts } from './sections/services'
 import { timeline, verdict } from './sections/summary'
 
-/** Returns null if the section doesn't apply to this run. */
-type Describe = (model: ReportModel) => Section | null
+/** Returns a section, or one for each of several things; null if it doesn't apply to this run. */
+type Describe = (model: ReportModel) => Section | Section[] | null
 
 /** Returns a section that only results with this capability have. */
 const needing =
@@ -33,13 +35,30 @@ const parts: readonly (readonly [id: string, question: string | null, sections: 
   [
     'summary',
     null,
-    [debrief, verdict, deletedRecords, judgedAgain, timeline, needing('services', calls), damage, story],
+    [
+      debrief,
+      verdict,
+      checkVerdicts,
+      findings,
+      notSeen,
+      deletedRecords,
+      judgedAgain,
+      needing('load', timeline),
+      needing('services', calls),
+      damage,
+      story,
+    ],
   ],
   [
     'what',
     words.questions.what,
     [
-      faults,
+      tried,
+      footprints,
+      intended,
+      notHit,
+      background,
+      needing('load', faults),
       needing('named-requests', requests),
       needing('services', links),
       objectives,
@@ -47,10 +66,15 @@ const parts: readonly (readonly [id: string, question: string | null, sections: 
       intervals,
       needing('leader', leadership),
       data,
+      checkDetails,
     ],
   ],
   ['why', words.questions.why, [needing('services', serviceFacts), course, diagnosis]],
-  ['trust', words.questions.trust, [validity, overhead, limits, terms]],
+  [
+    'trust',
+    words.questions.trust,
+    [validity, needing('load', overhead), needing('load', limits), needing('load', terms)],
+  ],
   ['repeat', words.questions.repeat, [reproduce, plan]],
   // Long lists come last: a PDF leaves them out, and Markdown those that don't fit.
   ['records', words.questions.records, [faultDetails, events]],
@@ -67,7 +91,7 @@ export function describeRun(model: ReportModel): Document {
       ...(report.host.system === undefined ? [] : [ranElsewhere(report) ? words.facts.elsewhere : report.host.system]),
     ],
     parts: partsOf(
-      parts.map(([id, question, sections]) => [id, question, sections.map((describe) => describe(model))]),
+      parts.map(([id, question, sections]) => [id, question, sections.flatMap((describe) => describe(model))]),
     ),
   }
 }

@@ -6,6 +6,7 @@
  */
 import type { Timeline } from '../run/report'
 import type { Plot } from './charts/plot'
+import type { Sequence } from './charts/sequence'
 import type { TimelineChart } from './charts/timeline'
 import type { Violation } from './charts/violation-lanes'
 import { NONE, type Quantity, quantities, utcTime } from './words/numbers'
@@ -88,7 +89,8 @@ export interface Details {
 
 export type Block =
   | { kind: 'verdict'; tone: Tone; sign: string; headline: string; sentence: string; end: string }
-  | { kind: 'text'; text: Text; look?: 'note' | 'warning' | 'quote' }
+  /** `lead` introduces the blocks that follow it */
+  | { kind: 'text'; text: Text; look?: 'note' | 'warning' | 'quote' | 'lead' }
   | { kind: 'list'; items: readonly Text[] }
   /** text to copy; with a title, it is also part of a table in CSV */
   | { kind: 'code'; text: string; title?: string }
@@ -98,6 +100,8 @@ export type Block =
   | { kind: 'plot'; plot: Plot }
   /** operations on lanes, which show why a history is not linearizable, with the faults of the run */
   | { kind: 'operations'; violation: Violation; faults: Timeline['faults'] }
+  /** the calls of one request */
+  | { kind: 'sequence'; sequence: Sequence }
   | Table
   | Details
 

@@ -13,6 +13,8 @@ import { hasViolation } from '../run/evidence'
 import {
   type ExpectationResult,
   type FaultResult,
+  hadLoad,
+  type LoadReport,
   type Report,
   type RunEnd,
   type RunSummary,
@@ -114,6 +116,9 @@ function decisionOf(report: Report): Message {
     case 'HELD':
       return tell.allMet(all)
     case 'NOT_HELD': {
+      const [first, ...others] = report.effects?.findings ?? []
+      if (first && others.length > 0) return message.callReport.verdict.several(others.length + 1)
+      if (first) return message.callReport.verdict.one(first.headline, first.condition)
       const missed = expectations.filter(({ held }) => held === false).map((one) => missedText(one, report))
       const isLong = missed.length > 2 * NAMED_MAX
       return isLong ? tell.missedMany(all, missed.length, missed.slice(0, NAMED_MAX)) : tell.missed(all, missed)
@@ -126,6 +131,7 @@ function decisionOf(report: Report): Message {
         end === 'ERRORED' && stopped_by ? message.grammar.noted(tell.endedEarly, stopped_by) : tell.endedEarly
       const why = [
         ...(open.length > 0 ? [tell.noValue(open)] : []),
+        ...(report.effects?.inconclusive ? [report.effects.inconclusive] : []),
         ...withoutEffect(faults),
         ...alreadyBad(faults),
         ...(end === 'COMPLETED' ? [] : [ended]),
@@ -172,6 +178,7 @@ type Expected = Omit<ExpectationResult, 'expected' | 'observed' | 'held'>
 /** Returns the name of an expectation, e.g. `recovery of crash-1`. */
 export function expectationName(expectation: Expected): Message {
   const { metric, fault, during, link, op } = expectation
+  if (expectation.check !== undefined) return tell.named(metric, [message.grammar.verbatim(expectation.check)])
   const time = fault === undefined ? [] : [during === 'fault' ? tell.about.during(fault) : tell.about.fault(fault)]
   const about = (...keys: ('phase' | 'op' | 'group' | 'slo')[]): Message[] =>
     keys.flatMap((key) => (expectation[key] ? [tell.about[key](expectation[key])] : []))
@@ -191,7 +198,8 @@ function observedValue(expectation: ExpectationResult, report: Pick<Report, 'goo
   const { metric, fault, observed, held } = expectation
   const own = report.faults.filter(({ id }) => fault === undefined || id === fault || id.startsWith(`${fault}.`))
   if (observed === null) {
-    if (expectation.at_least !== undefined) return tell.atLeast(factor(expectation.at_least))
+    if (expectation.at_least !== undefined)
+      return tell.atLeast((metrics[metric as Metric]?.unit === 'count' ? count : factor)(expectation.at_least))
     if (metric === 'caught_up') return held === false ? tell.notCaughtUp : tell.notMeasured
     const longest = metric.startsWith('recovery') ? longestRecovery({ ...report, faults: own }) : null
     if (longest?.kind !== 'not restored') return tell.notMeasured
@@ -269,8 +277,9 @@ export function atPrecision(ms: number, { goodput }: Pick<Report, 'goodput'>): n
   return Math.ceil(Number((ms / stepMs).toFixed(6))) * stepMs
 }
 
-/** Returns availability, P99 response time and recovery. */
+/** Returns availability, P99 response time and recovery; none for a run without a load. */
 export function keyFigures(report: Report): Figure[] {
+  if (!hadLoad(report)) return []
   const { requests, availability } = report
   const good = report.slos?.[0]?.good ?? requests.ok
   return [
@@ -333,12 +342,12 @@ function isFromEnd(id: string, { faults }: Report): boolean {
   return startOf(fault) !== fault.effective_ms
 }
 
-function noImpactNote({ requests, response_ms: times }: Report): string {
+function noImpactNote({ requests, response_ms: times }: LoadReport): string {
   const slowestMs = times?.ok.max ?? 0
   return slowestMs >= SLOW_MS && requests.ok === requests.total ? say.slow(duration(slowestMs)) : say.continued
 }
 
-function recoveryFigure(report: Report): Pick<Figure, 'value' | 'note'> {
+function recoveryFigure(report: LoadReport): Pick<Figure, 'value' | 'note'> {
   const longest = headlineRecovery(report)
   switch (longest?.kind) {
     case undefined:

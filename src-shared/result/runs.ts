@@ -7,7 +7,7 @@ import { inBoth } from '../languages/shipped'
 import type { Message } from '../languages/text'
 import { translated } from '../languages/translated'
 import { declaredAfterMs } from '../run/drills/drill'
-import type { ReportModel, RunFigures, RunSummary, Verdict } from '../run/report'
+import { hadLoad, type ReportModel, type RunFigures, type RunSummary, type Verdict } from '../run/report'
 import { type Cell, plain, cellText, type Tone } from './document'
 import {
   type Headline,
@@ -28,10 +28,10 @@ const say = words.runs
 export function figuresOf({ report, drill }: Pick<ReportModel, 'report' | 'drill'>): RunFigures {
   const longest = headlineRecovery(report)
   return {
-    availability: report.availability.requests,
-    p99_ms: report.latency_ms.p99,
+    availability: report.availability?.requests ?? null,
+    p99_ms: report.latency_ms?.p99 ?? null,
     response: responseFiguresOf(report),
-    recovery: longest?.kind ?? 'no faults',
+    recovery: longest?.kind ?? (hadLoad(report) ? 'no faults' : 'not measured'),
     recovery_ms:
       longest?.kind === 'restored' ? longest.ms : longest?.kind === 'not restored' ? longest.atLeastMs : null,
     faults: [...new Set(report.faults.map(({ fault }) => fault))],

@@ -7,6 +7,7 @@ import type { Violation } from '../result/charts/violation-lanes'
 import type { Debrief, DrillFigures } from './drills/drill'
 import type { BadRequests } from './figures/bad-requests'
 import type { ScoredDiagnosis } from './figures/diagnosis'
+import type { Effects } from './figures/effects'
 import type { Fidelity } from './figures/fidelity'
 import type { DegradedReads, Goodput, PoolAdvice } from './figures/goodput'
 import type { ErrorCount, ImpactRow, LinkResult, LinkSeries } from './figures/impact'
@@ -50,6 +51,7 @@ export interface ExpectationResult {
   op?: string
   group?: string
   slo?: string
+  check?: string
   link?: string
   /** as written in the plan, e.g. ">= 95%" */
   expected: string
@@ -134,8 +136,23 @@ export interface StrayFailures {
   last_ms: number
 }
 
+/** What every run with a load has. One that goes call by call has none of it. */
+export interface LoadFigures {
+  requests: { total: number; ok: number; fail: number; unknown: number }
+  availability: { requests: number | null; slices: number | null; uptime?: number | null }
+  latency_ms: LatencyMs
+  /** results of each client group, in the plan's order */
+  groups: GroupResult[]
+  fidelity: Fidelity
+}
+
+export type LoadReport = Report & LoadFigures
+
 /** `requests`, `availability`, `latency_ms` and `response_ms` of one client group. */
-export type GroupResult = { name: string } & Pick<Report, 'requests' | 'availability' | 'latency_ms' | 'response_ms'>
+export type GroupResult = { name: string } & Pick<
+  LoadReport,
+  'requests' | 'availability' | 'latency_ms' | 'response_ms'
+>
 
 /** The same of one named request, with the commonest reasons for bad answers. */
 export type RequestResult = GroupResult & { errors: ErrorCount[] }
@@ -144,7 +161,7 @@ export type RequestResult = GroupResult & { errors: ErrorCount[] }
  * The content of `report.json` and the output of `run --json`. Ratios are 0…1. Times of faults are in ms since load
  * start.
  */
-export interface Report extends Interventions, CheckResults {
+export interface Report extends Interventions, CheckResults, Partial<LoadFigures> {
   faultline: 1
   run: string
   /**
@@ -167,8 +184,6 @@ export interface Report extends Interventions, CheckResults {
   expectations: ExpectationResult[]
   /** only in a run of a comparison: the figures that it compares. They decide nothing */
   measures?: ExpectationResult[]
-  requests: { total: number; ok: number; fail: number; unknown: number }
-  availability: { requests: number | null; slices: number | null; uptime?: number | null }
   /**
    * the plan's objectives, and alerts in the order in which they fired; absent in reports of earlier versions, like the
    * optional keys below
@@ -188,11 +203,8 @@ export interface Report extends Interventions, CheckResults {
    */
   stale_leader_ms?: TotalAndLongest
   split_brain_ms?: TotalAndLongest
-  latency_ms: LatencyMs
   /** absent if an earlier version judged a run with failures, and its records are deleted */
   response_ms?: ResponseMs
-  /** results of each client group, in the plan's order */
-  groups: GroupResult[]
   /** for named requests: each one over the whole run, and in the baseline and during each fault */
   by_request?: RequestResult[]
   impact?: ImpactRow[]
@@ -204,6 +216,8 @@ export interface Report extends Interventions, CheckResults {
   unchecked_settings?: Record<string, string>
   /** for services: what each one did after each fault; absent if they ran elsewhere, and in reports of earlier versions */
   service_facts?: ServiceFacts[]
+  /** only for a plan with `callByCall` */
+  effects?: Effects
   faults: FaultResult[]
   /** only if the service was bad after the warm-up, or in the baseline of a plan with faults; the run then can't hold */
   bad_baseline?: true
@@ -218,7 +232,6 @@ export interface Report extends Interventions, CheckResults {
   /** absent, like `elections`, if no node of the system leads */
   leaderless_nominal_ms?: { total: number; longest: number }
   elections?: number
-  fidelity: Fidelity
   /** absent if load never started, and in runs of earlier versions */
   calibration?: Calibration
   cpu: { process: string; cores_mean: number; rss_bytes_max: number }[]
@@ -240,12 +253,16 @@ const SHOWN_BY = {
   register: 'linearizable',
   'named-requests': 'by_request',
   services: 'links',
+  load: 'requests',
+  'call-by-call': 'effects',
 } as const satisfies Partial<Record<Capability, keyof Report>>
 export type ShownCapability = keyof typeof SHOWN_BY
 
 /** Whether the system or the workload of a result had a capability. It also answers for results of earlier versions. */
 export const had = (report: Partial<Report>, capability: ShownCapability): boolean =>
   report[SHOWN_BY[capability]] !== undefined
+
+export const hadLoad = (report: Report): report is LoadReport => had(report, 'load')
 
 /** Whether a check applied to a run, even if it has no result. */
 export const wasChecked = (report: Report, name: CheckName): boolean =>

@@ -4,6 +4,8 @@
  */
 import { type Mixes, sendable } from '../plan/load/workload'
 import { UNNAMED } from '../plan/topology/service-names'
+import type { Speaks } from '../run/records/protocols'
+import type { DeclaredCheck } from './checks/check'
 import type { ClientProgram } from './client/program'
 import type { Body, NamedClient, NamedRequest, Trust } from './named/request'
 import type { KnownAs } from './sections/known-as'
@@ -57,7 +59,11 @@ export interface Description {
   offers: Record<string, Value>
   /** for a part: what other tools call it; null = the key is absent */
   knownAs: KnownAs | null
+  /** of a part: the protocol of its first port */
+  speaks: Speaks
   client: Client
+  /** those that are written, then those that follow from the requests */
+  checks: DeclaredCheck[]
   /** for a check-up */
   promises: Promises
   remedies: Remedy[]
@@ -145,7 +151,7 @@ export interface Service {
   /** how many nodes it has, unless a plan changes the setting `replicasFrom` */
   replicas: number
   replicasFrom: string | null
-  speaks: 'http' | 'tcp'
+  speaks: Speaks
   calls: ServiceCall[]
   /** all services that have to be ready before it starts, and all steps that have to have ended */
   after: string[]
@@ -297,7 +303,7 @@ export const serviceOfNodes = (name: string, description: Description): Service 
   kind: 'nodes',
   replicas: description.nodes.length,
   replicasFrom: null,
-  speaks: 'tcp',
+  speaks: description.speaks,
   calls: [],
   after: [],
   readyLine: null,

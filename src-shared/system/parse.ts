@@ -5,9 +5,10 @@ import type { Problem } from '../plan/plan'
 import { type Format, missing, readFormat } from '../plan/reading/format'
 import type { PlanMap } from '../plan/reading/map'
 import { readYaml } from '../plan/reading/yaml'
+import { readChecks } from './checks/read'
 import { readProject } from './compose/services'
 import { type Description, namedRequestsOf, type Service } from './description'
-import type { Trust } from './named/request'
+import type { NamedClient, Trust } from './named/request'
 import { readKnownAs } from './sections/known-as'
 import { readNamedRequests } from './sections/named-requests'
 import {
@@ -26,14 +27,14 @@ import { readPromises, readRemedies, USUAL_PROMISES } from './sections/promises'
 import { readClient, readReady, readStatus } from './sections/requests'
 import { readRules } from './sections/rules'
 import { readPreparation } from './sections/seed'
-import { MAIN_PORT, readServices } from './sections/services'
+import { MAIN_PORT, readServices, speaksField } from './sections/services'
 import { knownNames } from './texts/placeholders'
 import { type Names, readCommand } from './texts/texts'
 
 /** With `services`, each service has its own. */
 const OF_NODES = [
   ...['nodes', 'support', 'ports', 'values', 'env', 'files', 'run', 'children', 'unprivileged'],
-  ...['ready', 'status', 'offers', 'knownAs', 'setup', 'loaders'],
+  ...['ready', 'status', 'speaks', 'offers', 'knownAs', 'setup', 'loaders'],
 ]
 
 /** Each makes a description one of services. */
@@ -46,7 +47,7 @@ const FORMAT: Format = {
   kind: 'description',
   keys: [
     ...['system', 'name', 'settings', 'rules', 'programs', 'readyWithin', ...OF_NODES],
-    ...['compose', 'services', 'client', 'requests', 'lists', 'promises', 'remedies'],
+    ...['compose', 'services', 'client', 'requests', 'lists', 'checks', 'promises', 'remedies'],
   ],
   bytesMax: 256 * 1024,
 }
@@ -122,7 +123,9 @@ function readCommon(root: PlanMap, ports: string[], usualName?: string): Descrip
     unprivileged: [],
     offers: {},
     knownAs: null,
+    speaks: 'tcp',
     client: { kind: 'none', node: null, port: '' },
+    checks: [],
     promises: USUAL_PROMISES,
     remedies: [],
     services: [],
@@ -161,15 +164,31 @@ function readCluster(root: PlanMap, isPart = root.has('offers')): Description {
     unprivileged,
     offers: readValues(root, { ...names, known: [...names.known, 'address'] }, 'offers'),
     knownAs: root.has('knownAs') ? readKnownAs(root) : null,
-    client: readUse(root, names, ports, isPart),
+    speaks: root.readOptional('speaks', speaksField) ?? 'tcp',
+    ...readUse(root, names, ports, isPart),
   }
 }
 
 /** A part that only serves other services needs no client. */
-function readUse(root: PlanMap, names: Names, ports: string[], isPart: boolean): Description['client'] {
-  if (root.has('requests')) return readNamedRequests(root, names, [], ports)
-  if (isPart && !root.has('client')) return { kind: 'none', node: null, port: ports[0] ?? '' }
-  return readClient(root, names, ports)
+function readUse(root: PlanMap, names: Names, ports: string[], isPart: boolean): Use {
+  if (root.has('requests')) return withChecks(root, readNamedRequests(root, names, [], ports), names, [])
+  if (root.has('checks'))
+    root.source.error('checks', message.declaredChecks.read.needsRequests, null, root.keyNode('checks'))
+  if (isPart && !root.has('client')) return { client: { kind: 'none', node: null, port: ports[0] ?? '' }, checks: [] }
+  return { client: readClient(root, names, ports), checks: [] }
+}
+
+type Use = Pick<Description, 'client' | 'checks'>
+
+/** Without its requests, each check would have a second error. */
+function withChecks(
+  root: PlanMap,
+  { client, reading }: ReturnType<typeof readNamedRequests>,
+  names: Names,
+  services: readonly Service[],
+): Use & { client: NamedClient } {
+  const context = { requests: client.requests, reading, names, services }
+  return { client, checks: root.source.isBroken('requests') ? [] : readChecks(root, context) }
 }
 
 function readSystemOfServices(root: PlanMap, parts: Parts): Description {
@@ -191,9 +210,10 @@ function readSystemOfServices(root: PlanMap, parts: Parts): Description {
     calls: calls.map(({ to }) => to),
     isEntry: entries.includes(name),
   }))
-  const client = readNamedRequests(root, { source, nodes: [], known: knownNames(common) }, targets)
+  const names: Names = { source, nodes: [], known: knownNames(common) }
   const steps = all.filter(({ kind }) => kind === 'step')
   const lasting = all.filter(({ kind }) => kind !== 'step')
+  const { client, checks } = withChecks(root, readNamedRequests(root, names, targets), names, lasting)
   const services = lasting.map((service) => {
     const isAsked = client.requests.some(({ to, http }) => to === service.name && http !== null)
     const isTls = service.at?.isTls || (isAsked && client.isHttps)
@@ -203,7 +223,7 @@ function readSystemOfServices(root: PlanMap, parts: Parts): Description {
     return { ...service, speaks, description } satisfies Service
   })
   const nodes = services.flatMap(({ description }) => description.nodes)
-  const whole = { ...common, nodes, services, steps, client }
+  const whole = { ...common, nodes, services, steps, client, checks }
   return project?.complete(whole) ?? whole
 }
 

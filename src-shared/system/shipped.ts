@@ -6,6 +6,7 @@ export const SHIPPED_SYSTEMS = [
   'postgresql-patroni',
   'shop',
   'shop-valkey-postgresql',
+  'ticket-shop',
   'valkey-sentinel',
 ] as const
 export type ShippedSystem = (typeof SHIPPED_SYSTEMS)[number]

@@ -8,7 +8,7 @@ import { namesIn } from './texts/placeholders'
 export interface TrialStep {
   step:
     | ('start' | 'ready' | 'status' | 'write' | 'read' | 'restart' | 'links' | 'addresses' | 'stop')
-    | ('secrets' | 'running' | 'once' | 'request' | 'link')
+    | ('secrets' | 'running' | 'once' | 'request' | 'link' | 'check')
     | ('image' | 'ports')
   node: string | null
   /** the command or the request */
@@ -74,6 +74,7 @@ export function placeOfFailure(text: string, description: Description, message: 
 function pathsOf({ step, node, request, pattern }: TrialStep, whole: Description): string[] {
   const services = servicesAndSteps(whole)
   if (step === 'request') return ['.http', ''].map((key) => `requests.${request?.split(':')[0]}${key}`)
+  if (step === 'check') return [`checks.${request?.split(':')[0]}`]
   if (step === 'link' && request !== null) {
     const [from = '', to = ''] = request.split('->')
     const env = Object.entries(services.find(({ name }) => name === from)?.description.env ?? {})

@@ -266,7 +266,7 @@ export function servicesFrame(): LiveFrame {
   const links = ['db1', 'db2', 'db3'].map((to) => ({ from: 'catalog', to }))
   return {
     ...{ ...outage, services, links: [], reason: '', leader: { node: 'db2', term: 2 } },
-    capabilities: ['services', 'commands', 'leader', 'http-links', 'named-requests'],
+    capabilities: ['services', 'commands', 'leader', 'http-links', 'counted-links', 'named-requests'],
     nodes: services
       .flatMap(({ nodes }) => nodes)
       .map((id) => ({

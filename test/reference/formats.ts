@@ -73,6 +73,9 @@ const plans: Format = {
     ...entryRemarks('monkey.faults'),
     'monkey.gap': SPAN,
     'monkey.faults.for': SPAN,
+    'callByCall.requests': { initial: 'those of the usual mix' },
+    'callByCall.faults': { initial: 'each call in turn' },
+    'callByCall.faults.as': { initial: '`reset`' },
     alerts: { initial: 'the [standard rules](slos.md)' },
     'slos.alerts': { initial: 'those of the plan' },
     'expect.during': { initial: '`fault-and-after`' },
@@ -97,6 +100,14 @@ const readyRemarks = (path: string): Record<string, Remark> => ({
 })
 
 const DELAY: Remark = { type: ['duration, or a setting', TEXT], initial: '`0s`' }
+
+const questionRemarks = (path: string): Record<string, Remark> => ({
+  [`${path}.to`]: { initial: 'the service that no other one calls' },
+  [`${path}.json`]: { type: ['any value', {}] },
+  [`${path}.has`]: { type: ['a field, a map of fields to values, or a list of these', {}] },
+  [`${path}.ok`]: { initial: '`2xx`, or `3xx` with `redirect`' },
+  [`${path}.is`]: { type: ['number, text or `null`', { type: ['number', 'string', 'boolean', 'null'] }] },
+})
 
 /** The project of the specimens. */
 const resolved = { name: 'a', services: { NAME1: { image: 'a', expose: ['1'] }, NAME2: { image: 'a' } } }
@@ -149,6 +160,8 @@ const descriptions: Format = {
     'requests.NAME.read': { initial: 'by the method' },
     'requests.NAME.idempotent': { initial: '`true` for reads, PUT, DELETE, and with the header Idempotency-Key' },
     'requests.NAME.setup': { initial: '`false`' },
+    ...questionRemarks('checks.NAME.then'),
+    ...questionRemarks('checks.NAME.finally'),
     'remedies.settings': SETTINGS,
   },
 }

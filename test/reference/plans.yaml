@@ -73,3 +73,10 @@ cluster:
   outline: { services: [], requests: [{ name: NAME, isRead: true, to: null }] }
 load: { mix: { NAME: 1 } }
 expect: [{ metric: availability, is: '>= 99%' }]
+---
+faultline: 1
+title: Call by call
+callByCall:
+  requests: [a]
+  faults: [{ link: a->b, call: COMMIT, fault: lost-answer }]
+  budget: {}

@@ -37,7 +37,9 @@ export function schemaOf(title: string, root: Shape): string {
 /** Returns the schema of the values that a field may accept. */
 export function fieldSchema(field: Field<unknown>): Schema {
   const { kind, options, words = [], min, max } = field
-  if (options && !isOpen(field)) return { enum: options }
+  // YAML reads an option such as 504 as a number.
+  if (options && !isOpen(field))
+    return { enum: [...options, ...options.filter((one) => /^\d+$/.test(one)).map(Number)] }
   if (kind === 'flag') return { type: 'boolean' }
   if (kind === 'text' || kind === 'choice') return TEXT
   // A word can go on: `until recovered or 20s`.

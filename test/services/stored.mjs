@@ -13,6 +13,30 @@ const stores = {
     }
   },
 
+  async postgresql() {
+    const pool = new (await import('pg')).Pool({ connectionString: url }).on('error', () => undefined)
+    return {
+      add: (name) => pool.query('INSERT INTO items (name) VALUES ($1)', [name]),
+      list: async () => (await pool.query('SELECT name FROM items ORDER BY id')).rows.map(({ name }) => name),
+    }
+  },
+
+  async redis() {
+    const { Redis } = await import('ioredis')
+    const client = new Redis(url, { maxRetriesPerRequest: 0, retryStrategy: () => 100 }).on('error', () => undefined)
+    return { add: (name) => client.rpush('items', name), list: () => client.lrange('items', 0, -1) }
+  },
+
+  async sqlite() {
+    const { default: Database } = await import('better-sqlite3')
+    const database = new Database(url.slice('sqlite:'.length))
+    database.exec('PRAGMA journal_mode = WAL; CREATE TABLE IF NOT EXISTS items (id INTEGER PRIMARY KEY, name TEXT)')
+    return {
+      add: (name) => database.prepare('INSERT INTO items (name) VALUES (?)').run(name),
+      list: () => database.prepare('SELECT name FROM items ORDER BY id').pluck().all(),
+    }
+  },
+
   async mongodb() {
     const { MongoClient } = await import('mongodb')
     const items = new MongoClient(url, { serverSelectionTimeoutMS: 500 }).db().collection('items')

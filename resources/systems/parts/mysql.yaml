@@ -3,6 +3,7 @@ system: 1
 name: MySQL
 nodes: 1
 ports: [sql]
+speaks: mysql
 programs:                         # or: a program that takes the same arguments
   mysqld: { or: mariadbd, get: "On Debian and Ubuntu: apt install mariadb-server-core mariadb-client-core. On macOS: brew install mysql. Elsewhere: micromamba create -n mysql -c conda-forge mysql-server mysql-client, then add the bin folder of that environment to PATH." }
   mysql: { or: mariadb, for: [.sql, .sh], get: "On Debian and Ubuntu: apt install mariadb-client-core. From conda-forge: mysql-client." }

@@ -3,6 +3,7 @@ system: 1
 name: PostgreSQL
 nodes: 1
 ports: [pg]
+speaks: postgresql
 programs:
   postgres: "On Debian and Ubuntu: apt install postgresql. On macOS: brew install postgresql@17. Elsewhere: micromamba create -n postgresql -c conda-forge postgresql, then add the bin folder of that environment to PATH."
   initdb: "It comes with PostgreSQL's server."
@@ -11,6 +12,7 @@ programs:
 settings:
   maxConnections: 100
   fsync: true
+  synchronousCommit: true         # false: a commit is acknowledged before it is written
 values:
   user: app
   password: faultline             # any other one works too
@@ -28,12 +30,15 @@ files:
         $1 != "${user}" && !users[$1]++ { print "CREATE ROLE \"" $1 "\" LOGIN SUPERUSER" }
         $2 !~ /^(postgres|template[01])$/ && !databases[$2]++ { print "CREATE DATABASE \"" $2 "\"" }
       ' | postgres --single -F -D new postgres
+      [ ${fsync} = true ] || fallocate --dig-holes new/pg_wal/0* 2> /dev/null || true
       mv new data
     fi
+    # A power cut can't take back a write in place. So without fsync, the log is written into holes, not over zeros.
+    [ ${fsync} = true ] || set -- -c wal_init_zero=off -c wal_recycle=off
     rm -f data/postmaster.pid     # a killed server may still be in the process table, as a zombie
     # Shared memory is a file in the data folder, so that none stays behind after a crash.
     exec postgres -D data -p ${pg.port} -c listen_addresses=127.0.0.1 -c unix_socket_directories= \
-      -c dynamic_shared_memory_type=mmap -c max_connections=${maxConnections} -c fsync=${fsync}
+      -c dynamic_shared_memory_type=mmap -c max_connections=${maxConnections} -c fsync=${fsync} -c synchronous_commit=${synchronousCommit} "$@"
 run:
   postgres: sh start.sh
 unprivileged: [postgres]

@@ -3,7 +3,7 @@ import { connect } from 'node:net'
 
 /**
  * Returns a function that sends a request on an idle or a new connection. A connection that fails or times out is
- * closed.
+ * closed. The function's `together(work)` gives `work` a function that sends all its requests on one connection.
  *
  * @param isWhole whether the bytes that have arrived are a whole answer
  * @param greeting is sent first on each connection, and answered like a request
@@ -28,7 +28,8 @@ export function connections(name, { hostname, port }, { timeoutMs, isWhole, gree
         stop()
         reject(new Error(`${name}: ${socket.errored?.code ?? socket.errored?.message ?? 'closed'}`))
       }
-      socket.on('data', read).on('close', lost).write(request)
+      if (socket.destroyed) lost()
+      else socket.on('data', read).on('close', lost).write(request)
     })
 
   async function open() {
@@ -38,11 +39,18 @@ export function connections(name, { hostname, port }, { timeoutMs, isWhole, gree
     return socket
   }
 
-  return async (request) => {
+  async function together(work) {
     const socket = idle.values().next().value ?? (await open())
     idle.delete(socket)
-    const answer = await exchange(socket, request)
-    idle.add(socket)
-    return answer
+    try {
+      const result = await work((request) => exchange(socket, request))
+      if (!socket.destroyed) idle.add(socket)
+      return result
+    } catch (error) {
+      socket.destroy()
+      throw error
+    }
   }
+
+  return Object.assign((request) => together((send) => send(request)), { together })
 }

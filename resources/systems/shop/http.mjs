@@ -7,7 +7,7 @@ export const log = (...words) => console.log(new Date().toISOString(), ...words)
 /** An error with the status that its request is answered with. */
 export const failure = (status, message) => Object.assign(new Error(message), { status })
 
-/** Serves JSON. Routes have names such as `GET /orders`, and get the rest of the path and the body. */
+/** Serves JSON. Routes have names such as `GET /orders`, and get the rest of the path, the body and the headers. */
 export function serve(routes) {
   createServer(async (incoming, response) => {
     const [, first, rest = ''] = incoming.url.split('/')
@@ -16,7 +16,7 @@ export function serve(routes) {
     try {
       const route = routes[`${incoming.method} /${first}`]
       if (!route) throw failure(404, 'no such route')
-      answer(incoming.method === 'POST' ? 201 : 200, await route(rest, await jsonOf(incoming)))
+      answer(incoming.method === 'POST' ? 201 : 200, await route(rest, await jsonOf(incoming), incoming.headers))
     } catch (error) {
       log(incoming.method, incoming.url, 'failed:', error.message)
       answer(error.status ?? 500, { error: error.message })
@@ -32,12 +32,12 @@ const SLOW_CALL_MS = 1000
  */
 export function service(name, url, { timeoutMs, retries = 0, keepAlive = true }) {
   const agent = new Agent({ keepAlive })
-  const once = (method, path, body) =>
+  const once = (method, path, body, headers) =>
     new Promise((resolve, reject) => {
       const signal = timeoutMs > 0 ? AbortSignal.timeout(timeoutMs) : undefined
       const lost = (error) =>
         reject(signal?.aborted ? failure(504, `${name} timed out`) : failure(502, `${name}: ${error.code}`))
-      request(url + path, { method, agent, signal }, (response) => {
+      request(url + path, { method, headers, agent, signal }, (response) => {
         const { statusCode } = response
         const refused = (json) => reject(failure(statusCode, json?.error ?? `${name} answered ${statusCode}`))
         jsonOf(response).then(statusCode < 300 ? resolve : refused, lost)
@@ -45,11 +45,11 @@ export function service(name, url, { timeoutMs, retries = 0, keepAlive = true })
         .on('error', lost)
         .end(body && JSON.stringify(body))
     })
-  return async (method, path, body) => {
+  return async (method, path, body, headers) => {
     for (let left = retries; ; left--) {
       const startMs = performance.now()
       try {
-        const answer = await once(method, path, body)
+        const answer = await once(method, path, body, headers)
         const tookMs = Math.round(performance.now() - startMs)
         if (tookMs >= SLOW_CALL_MS) log('warning:', name, 'answered', method, path, 'only after', tookMs, 'ms')
         return answer

@@ -6,20 +6,34 @@ const PROTOCOL = '\0\x03\0\0'
 
 export const literal = (text) => `'${text.replaceAll("'", "''")}'`
 
-/** Returns a function that runs a query, and resolves with the first value of its result if it has one. */
-export function postgresql(text, size) {
+/**
+ * Returns a function that runs a query, and resolves with the first value of its result if it has one. Its
+ * `transaction(work)` gives `work` such a function. If `work` fails, the connection is closed, and the server rolls back.
+ */
+export function postgresql(text, size, { timeoutMs = 1000 } = {}) {
   const url = new URL(text)
   const withConnection = workers(size)
   const send = connections('database', url, {
-    timeoutMs: 1000,
+    timeoutMs,
     isWhole: (bytes) => messagesIn(bytes).has('Z'),
     greeting: framed('', `${PROTOCOL}user\0${url.username}\0database\0${url.pathname.slice(1)}\0\0`),
   })
-  return async (sql) => {
-    const messages = messagesIn(await withConnection(() => send(framed('Q', `${sql}\0`))))
-    if (messages.has('E')) throw new Error(`database: ${/\0M([^\0]*)/.exec(messages.get('E'))[1]}`)
-    return messages.get('D')?.toString('utf8', 6) // after the number of columns, and the length of the only one
-  }
+  const transaction = (work) =>
+    withConnection(() =>
+      send.together(async (sendInTransaction) => {
+        await run(sendInTransaction, 'BEGIN')
+        const result = await work((sql) => run(sendInTransaction, sql))
+        await run(sendInTransaction, 'COMMIT')
+        return result
+      }),
+    )
+  return Object.assign((sql) => withConnection(() => run(send, sql)), { transaction })
+}
+
+async function run(send, sql) {
+  const messages = messagesIn(await send(framed('Q', `${sql}\0`)))
+  if (messages.has('E')) throw new Error(`database: ${/\0M([^\0]*)/.exec(messages.get('E'))[1]}`)
+  return messages.get('D')?.toString('utf8', 6) // after the number of columns, and the length of the only one
 }
 
 function framed(type, text) {

@@ -47,7 +47,7 @@ import {
   needsAnother,
   shows,
 } from './findings'
-import { type Basis, faultMsFor, lengthOf, planOf, shortestFaultMs } from './plans'
+import { type Basis, expectedChecks, faultMsFor, lengthOf, planOf, shortestFaultMs } from './plans'
 import { type Attempt, conclusionOf, likelyNeeds, rowOf } from './rows'
 
 const say = message.checkups
@@ -144,6 +144,7 @@ export class CheckupDesign implements Design<Checkup> {
     const unused = basis.control?.unused_links ?? []
     const { withinMs, outageMs, waitsMs } = promisesOf(basis.description)
     const checked = progress[0]!.text
+    const checks = expectedChecks(basis)
     return {
       checkup: header.comparison,
       title: header.title,
@@ -159,6 +160,7 @@ export class CheckupDesign implements Design<Checkup> {
         within_ms: basis.plan.slos[0]?.good.withinMs ?? withinMs,
         outage_ms: outageMs,
         ...(has(basis.plan, 'services') && { waits_ms: waitsMs }),
+        ...(checks.length > 0 && { checks }),
       },
       reaction_ms: reactionMs,
       fault_ms: basis.faultMs,

@@ -8,7 +8,7 @@ import { isWrongAnswer } from '@shared/run/figures/wrong-answer'
 import type { ExpectationResult, Report } from '@shared/run/report'
 import { type FindingKind, FINDINGS } from '@shared/run/studies/checkup'
 import type { StudyRun } from '@shared/run/studies/study'
-import { type CheckedMetric, findingOf, strayLimit } from './plans'
+import { type CheckedMetric, checkOf, findingOf, strayLimit } from './plans'
 
 /** A finding gets three runs to show twice. */
 export const CONFIRMATIONS = 2
@@ -16,21 +16,23 @@ export const ROUNDS = 3
 
 /** What one run says about a kind of finding: it is there (true) or not (false); null = the run doesn't tell. */
 export function shows(run: StudyRun, finding: FindingKind): boolean | null {
-  const answers = run.report.expectations.filter((one) => findingOf(one) === finding).map((one) => answerOf(run, one))
+  const answers = run.report.expectations
+    .filter((one) => findingOf(one, run.report) === finding)
+    .map((one) => answerOf(run, one))
   return answers.includes(false) ? true : answers.includes(null) ? null : false
 }
 
 /** Returns the missed expectations that show this finding in a run, unless they follow from a worse one. */
 export const missedFor = (run: StudyRun, finding: FindingKind): ExpectationResult[] =>
   run.report.expectations
-    .filter((one) => findingOf(one) === finding && answerOf(run, one) === false)
+    .filter((one) => findingOf(one, run.report) === finding && answerOf(run, one) === false)
     .filter(
       (one) => !run.report.expectations.some((other) => isCause(other, one, run) && answerOf(run, other) === false),
     )
 
 /** What has happened to one request explains nothing about another, and a few wrong answers explain no outage. */
 function isCause(cause: ExpectationResult, { metric, op }: ExpectationResult, { report }: StudyRun): boolean {
-  if (!CAUSES[metric as CheckedMetric]?.includes(findingOf(cause)) || (cause.op ?? op) !== op) return false
+  if (!CAUSES[metric as CheckedMetric]?.includes(findingOf(cause, report)) || (cause.op ?? op) !== op) return false
   const commonest = duringFault(report).find(({ name }) => name === op)?.error
   return cause.metric !== 'wrong_answers' || (commonest !== undefined && isWrongAnswer(commonest))
 }
@@ -51,10 +53,15 @@ function answerOf(run: StudyRun, expectation: ExpectationResult): boolean | null
   const { report } = run
   if (isProof(expectation) && expectation.held === false) return false
   if (!isUsable(report)) return null
-  const isExcused = isUnseenLink(expectation, report) || isIdleGap(expectation, report)
+  const isExcused =
+    isUnseenLink(expectation, report) || isIdleGap(expectation, report) || isOpenImplied(expectation, report)
   const answer = isExcused ? true : countedAnswer(report, expectation)
   return answer === true && missedNodes(run).length > 0 ? null : answer
 }
+
+/** Nobody has asked for an implied check, so the row is judged without it. Its sentence says that it is unknown. */
+export const isOpenImplied = (expectation: ExpectationResult, report: Report): boolean =>
+  expectation.observed === 'unknown' && checkOf(expectation, report)?.implied === true
 
 /** Attempts on a link to a service that has died of the fault can't be counted. Other findings tell of that. */
 const isUnseenLink = ({ metric, held, link }: ExpectationResult, { links = [] }: Report): boolean =>
@@ -150,6 +157,8 @@ export function doubtOf(run: StudyRun): Text {
   if (fault?.good_before !== undefined) return say.badBefore(fault.good_before)
   const missed = missedNodes(run)
   if (missed.length > 0) return say.notReached(missed)
-  const open = report.expectations.find(({ held }) => held === null)
+  const open = report.expectations.find((one) => one.held === null && !isOpenImplied(one, report))
+  const check = open && checkOf(open, report)
+  if (check) return message.grammar.labelled(check.name, check.summary)
   return open ? say.noValue(expectationName(open)) : reasonOf(report)
 }

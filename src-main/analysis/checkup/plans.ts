@@ -13,6 +13,7 @@ import type { Plan } from '@shared/plan/plan'
 import { formatDuration } from '@shared/plan/reading/units'
 import { votersOf } from '@shared/plan/targets/outage'
 import { holdMsOf } from '@shared/plan/time/phases'
+import { type DeclaredResult, isAboutTwice } from '@shared/run/figures/declared-checks'
 import { endsOf } from '@shared/run/figures/impact'
 import { isWrongAnswer } from '@shared/run/figures/wrong-answer'
 import type { ExpectationResult, Report } from '@shared/run/report'
@@ -109,13 +110,14 @@ export function lengthOf({ demand, lengthMs }: Experiment, { faultMs, descriptio
   }
 }
 
-type Written = Partial<Record<'fault' | 'during' | 'phase' | 'group' | 'op' | 'link', string>> & {
+type Written = Partial<Record<'fault' | 'during' | 'phase' | 'group' | 'op' | 'link' | 'check', string>> & {
   metric: keyof typeof FINDING_OF
   is: string
 }
 
 const FINDING_OF = {
   lost_writes: 'lost-writes',
+  check: 'lost-writes',
   linearizable: 'stale-reads',
   'recovery.from_heal': 'no-recovery',
   wrong_answers: 'wrong-answers',
@@ -129,8 +131,29 @@ const FINDING_OF = {
 export type CheckedMetric = keyof typeof FINDING_OF
 
 /** Returns the finding that this expectation stands for if it is missed. */
-export const findingOf = ({ metric }: Pick<ExpectationResult, 'metric'>): FindingKind =>
-  FINDING_OF[metric as CheckedMetric]
+export function findingOf(expectation: Pick<ExpectationResult, 'metric' | 'check'>, report: Report): FindingKind {
+  const check = checkOf(expectation, report)
+  return check && isAboutTwice(check) ? 'done-twice' : FINDING_OF[expectation.metric as CheckedMetric]
+}
+
+export const checkOf = ({ check }: Pick<ExpectationResult, 'check'>, { checks }: Report): DeclaredResult | undefined =>
+  checks?.find(({ name }) => name === check)
+
+/**
+ * Returns the names of the checks that the experiments expect. One that nobody has written is among them only if writes
+ * have to be kept, and if it was ok without a fault.
+ */
+export function expectedChecks({ plan, description, control }: Basis): string[] {
+  const sent = requestsSent(plan).map(({ name }) => name)
+  const wasOk = (check: string): boolean => control !== null && checkOf({ check }, control)?.verdict === 'ok'
+  return (plan.workload.checks ?? [])
+    .filter(({ name, each, isImplied }) =>
+      isImplied
+        ? promisesOf(description).keepsWrites && wasOk(name)
+        : each === undefined || sent.includes(each) || wasOk(name),
+    )
+    .map(({ name }) => name)
+}
 
 function expectationsOf(experiment: Experiment, basis: Basis, returnMs: number): Written[] {
   const { id: fault, demand } = experiment
@@ -140,6 +163,12 @@ function expectationsOf(experiment: Experiment, basis: Basis, returnMs: number):
   const data: Written[] = [
     ...(isChecked && keepsWrites ? [{ metric: 'lost_writes', is: '== 0' } as const] : []),
     ...(isChecked && freshReads ? [{ metric: 'linearizable', is: 'ok' } as const] : []),
+    // The plan of the run without a fault stays the same once that run is there.
+    ...expectedChecks(demand.kind === 'steady' ? { ...basis, control: null } : basis).map((check): Written => ({
+      metric: 'check',
+      check,
+      is: 'ok',
+    })),
   ]
   const scopes = has(plan, 'named-requests')
     ? requestsSent(plan).map(({ name }) => ({ op: name }))
@@ -231,7 +260,7 @@ export function strayLimit(requests: number, usual: number): number {
 /** Returns the limit for a request that has to go on working. No promise allows it more than stray failures. */
 function leastGood(op: string, faultMs: number, { plan, control }: Basis): string {
   const own = control?.by_request?.find(({ name }) => name === op)
-  const share = own && control ? own.requests.total / control.requests.total : 1 / requestsSent(plan).length
+  const share = own && control?.requests ? own.requests.total / control.requests.total : 1 / requestsSent(plan).length
   const perS = control?.goodput?.asked_per_s ?? totalRatePerS(plan)
   const requests = Math.max(1, (share * perS * faultMs) / 1_000)
   const least = Math.max(0, 1 - strayLimit(requests, own?.availability.requests ?? 1) / requests)

@@ -3,13 +3,14 @@ import { message } from '@shared/languages/message'
 import type { Message } from '@shared/languages/text'
 import { has } from '@shared/plan/capabilities'
 import { realEndSentences } from '@shared/result/words/real-ends'
+import { isAboutTwice } from '@shared/run/figures/declared-checks'
 import { isWrongAnswer } from '@shared/run/figures/wrong-answer'
 import type { ExpectationResult, Report } from '@shared/run/report'
 import type { FindingKind } from '@shared/run/studies/checkup'
 import type { StudyRun } from '@shared/run/studies/study'
 import type { Experiment } from './battery'
-import { duringFault, isIdleGap, missedFor, wasNoticed } from './findings'
-import { type Basis, type CheckedMetric, usualCalls } from './plans'
+import { duringFault, isIdleGap, isOpenImplied, missedFor, wasNoticed } from './findings'
+import { type Basis, type CheckedMetric, checkOf, usualCalls } from './plans'
 
 const say = message.checkups.noticed
 
@@ -43,7 +44,9 @@ function sentenceOf(alike: ExpectationResult[], report: Report, basis: Context):
   const [fault] = report.faults
   switch (alike[0]!.metric as CheckedMetric) {
     case 'lost_writes':
-      return say.lost(values[0]!, report.groups[0]!.requests.ok === report.groups[0]!.requests.total)
+      return say.lost(values[0]!, report.groups![0]!.requests.ok === report.groups![0]!.requests.total)
+    case 'check':
+      return message.grammar.sentences(alike.map((one) => ofCheck(one, report)))
     case 'linearizable':
       return say.stale
     case 'recovery.from_heal': {
@@ -82,6 +85,11 @@ function sentenceOf(alike: ExpectationResult[], report: Report, basis: Context):
   }
 }
 
+function ofCheck(expectation: ExpectationResult, report: Report): Message {
+  const { name, summary } = checkOf(expectation, report)!
+  return message.grammar.labelled(name, summary)
+}
+
 /** @param run one without a finding */
 export function noticedWithout(run: StudyRun, { demand, onlyReplica }: Experiment, basis: Context): Message {
   const { report } = run
@@ -89,9 +97,9 @@ export function noticedWithout(run: StudyRun, { demand, onlyReplica }: Experimen
     faults: [fault],
     onsets_ms: onsets = [],
   } = report
-  if (!fault) return say.works(report.requests.total, report.availability.requests!)
+  if (!fault) return say.works(report.requests!.total, report.availability!.requests!)
   const sentence = ((): Message => {
-    if (!wasNoticed(run)) return report.availability.requests === 1 ? say.nothing : say.almostNothing
+    if (!wasNoticed(run)) return report.availability!.requests === 1 ? say.nothing : say.almostNothing
     const hurt = affected(report)
     if (hurt.length > 0 && (demand.kind === 'dependency' || fault.onset_ms === null))
       return say.during(hurt, unaffected(report))
@@ -106,14 +114,20 @@ export function noticedWithout(run: StudyRun, { demand, onlyReplica }: Experimen
     ...(onlyReplica !== undefined && isGone ? [say.singlePoint(onlyReplica)] : []),
     sentence,
     ...refusedAfterwards(report, basis),
+    ...report.expectations.filter((one) => isOpenImplied(one, report)).map((one) => ofCheck(one, report)),
     ...(fault.fault === 'power-cut' ? limitsOfPowerCut(report, basis) : []),
   ])
 }
 
 /** Says what a power cut without a finding doesn't show. */
-function limitsOfPowerCut({ faults: [fault], expectations }: Report, { plan }: Context): Message[] {
+function limitsOfPowerCut(report: Report, { plan }: Context): Message[] {
+  const {
+    faults: [fault],
+    expectations,
+  } = report
   if (fault!.dropped_bytes === 0) return [message.powerCut.plainCrash(1)]
-  if (!has(plan, 'register')) return [say.lossNotChecked]
+  const isChecked = expectations.some((one) => one.held && one.check && !isAboutTwice(checkOf(one, report)!))
+  if (!has(plan, 'register')) return [isChecked ? say.checksHeld : say.lossNotChecked]
   return expectations.some(({ metric }) => metric === 'lost_writes') ? [say.noLossSeen] : []
 }
 

@@ -34,11 +34,11 @@ export function dependencySeconds(
     () => new Map(links.map((link) => [link, { link, ...nothing, timesMs: [] as number[] }])),
   )
   const secondOf = (ms: number): number => Math.floor(ms / secondMs)
-  for (const { link, atMs, tookMs, isHttp, ending } of calls) {
+  for (const { link, atMs, tookMs, isRead, ending } of calls) {
     const begun = tallies[secondOf(atMs)]?.get(link)
-    if (begun && isHttp) begun.calls++
+    if (begun && isRead) begun.calls++
     // On other links, a wait is known only when it is given up.
-    const untilS = isHttp ? secondOf(atMs + tookMs) : 0
+    const untilS = isRead ? secondOf(atMs + tookMs) : 0
     for (let second = secondOf(atMs) + 1; second < untilS; second++) {
       const waiting = tallies[second]?.get(link)
       if (waiting) waiting.overdue++

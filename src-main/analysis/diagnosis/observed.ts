@@ -134,8 +134,9 @@ export interface Call {
   link: string
   atMs: number
   tookMs: number
-  isHttp: boolean
-  /** `error`: an answer with the status 5xx or 429. `cut`: the other side closed the connection */
+  /** false = a wait that is known only because it was given up */
+  isRead: boolean
+  /** `error`: an answer with the status 5xx or 429, or a database's failure. `cut`: the other side closed the connection */
   ending: 'answer' | 'error' | 'given-up' | 'cut' | 'open'
 }
 

@@ -150,5 +150,7 @@ function causeOf({ fault, parameters }: FaultRecord, isFelt: boolean): Cause | n
   // Adding a voter by force before it runs is the only membership change that can cost the majority.
   if (fault === 'add-node')
     return parameters.some(({ name, value }) => name === 'force' && value === 'true') ? 'membership' : null
-  return faultKinds.find(({ kind }) => kind === fault)?.cause ?? null
+  const known = faultKinds.find(({ kind }) => kind === fault)
+  const written = Object.fromEntries(parameters.map(({ name, value }) => [name, value]))
+  return known?.causeWith(written) ?? known?.cause ?? null
 }

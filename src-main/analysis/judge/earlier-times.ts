@@ -6,7 +6,15 @@ import type { Plan } from '@shared/plan/plan'
 import type { LatencyMs } from '@shared/run/figures/latency'
 import { failedShareOf, type ResponseMs } from '@shared/run/figures/response'
 import type { OperationRecord } from '@shared/run/records/operation'
-import { ranElsewhere, type ExpectationResult, type Report, type ReportModel, type Timeline } from '@shared/run/report'
+import {
+  type ExpectationResult,
+  hadLoad,
+  type LoadReport,
+  ranElsewhere,
+  type Report,
+  type ReportModel,
+  type Timeline,
+} from '@shared/run/report'
 import { chartBins } from './chart-bins'
 import { requestsOf } from './groups'
 import { goodOf, type Request, requestReader, requestsIn, response } from './requests'
@@ -14,6 +22,7 @@ import { goodOf, type Request, requestReader, requestsIn, response } from './req
 /** Computes the times from the run's operations, for the intervals of its result. */
 export function withRecordedTimes(model: ReportModel, plan: Plan, operations: Iterable<OperationRecord>): ReportModel {
   const { report, timeline } = model
+  if (!hadLoad(report)) return model
   const all = Array.from(operations, requestReader(plan, ranElsewhere(report)))
   const measured = requestsIn(all, { fromMs: plan.phases.warmupMs, toMs: timeline.toMs })
   const timed = <Part>(part: Part, requests: readonly Request[]) => ({ ...part, response_ms: response(requests) })
@@ -42,6 +51,7 @@ export function withRecordedTimes(model: ReportModel, plan: Plan, operations: It
  */
 export function withKnownTimes(model: ReportModel, plan: Plan | null): ReportModel {
   const { report, timeline } = model
+  if (!hadLoad(report)) return model
   const timed = <Part extends { latency_ms?: LatencyMs }>(part: Part, requests?: Report['requests']): Part => {
     const { latency_ms: latency } = part
     const hasNoFailure = requests ? requests.ok === requests.total : latency?.unanswered === 0
@@ -79,7 +89,7 @@ function withoutMixedTimes({ bins, availabilityWindowMs }: Timeline): Timeline['
 }
 
 /** A latency fell on a failed request if there were any, and it reaches the time limit at which they counted. */
-function withFailuresMarked({ expectations, requests }: Report, plan: Plan | null): ExpectationResult[] {
+function withFailuresMarked({ expectations, requests }: LoadReport, plan: Plan | null): ExpectationResult[] {
   const limitMs = plan ? Math.min(...plan.loads.map(({ client }) => client.readTimeoutMs)) : 0
   return expectations.map((one) => {
     const { observed, unanswered = 0, fault, phase, op, group } = one

@@ -2,7 +2,8 @@
  * A fault that no request has met is not exercised, and the system has not survived it.
  *
  * A request has met a fault if traffic has met it (`engine/faults/exercise.ts` records that), and if this traffic comes
- * from requests. Health checks don't, and neither does the work of a worker, unless requests show its fault.
+ * from requests. Health checks don't, and neither does the work of a worker, unless requests show its fault, or a
+ * check has read the work that is done later.
  */
 import { message } from '@shared/languages/message'
 import type { Text } from '@shared/languages/text'
@@ -10,6 +11,7 @@ import { has } from '@shared/plan/capabilities'
 import { faultOf } from '@shared/plan/faults'
 import type { Plan } from '@shared/plan/plan'
 import { serviceOf } from '@shared/plan/topology/services'
+import type { DeclaredResult } from '@shared/run/figures/declared-checks'
 import { endsOf } from '@shared/run/figures/impact'
 import { type FaultResult, ranElsewhere } from '@shared/run/report'
 import { ascending, median } from '@shared/stats/quantiles'
@@ -28,10 +30,11 @@ export function withExercise(
   plan: Plan,
   run: TimedRun,
   links: readonly SeenLink[],
+  checks: readonly DeclaredResult[] = [],
 ): FaultFinding[] {
   if (!has(plan, 'services')) return [...faults]
   if (ranElsewhere(run.header)) return withExerciseElsewhere(faults, plan, run)
-  const reach = reachOf(plan, run, links)
+  const reach = reachOf(plan, run, links, isLaterWorkChecked(plan, checks))
   return faults.map((finding) => {
     const why = whyNotExercised(finding, { plan, run, faults, links, reach })
     return why === null ? finding : { ...finding, result: { ...finding.result, not_shown: why, unexercised: true } }
@@ -119,7 +122,13 @@ function mayHaveCalls(link: SeenLink, { fromMs, toMs }: Interval): boolean {
   return wasOpen || countIn(link.callsMs, { fromMs: fromMs - LONG_MS, toMs }) > 0
 }
 
-function reachOf({ workload }: Plan, run: TimedRun, seen: readonly SeenLink[]): Reach {
+const isLaterWorkChecked = ({ workload }: Plan, results: readonly DeclaredResult[]): boolean =>
+  results.some(
+    ({ name, verdict }) => verdict !== 'unknown' && workload.checks?.find((one) => one.name === name)?.isDeferred,
+  )
+
+/** @param hasWorkers whether requests also lead to the workers that have used a link */
+function reachOf({ workload }: Plan, run: TimedRun, seen: readonly SeenLink[], hasWorkers: boolean): Reach {
   const dueMs = [...Map.groupBy(run.requests, ({ op }) => op)].map(
     ([name, own]) => [name, ascending(own.map((request) => request.dueMs))] as const,
   )
@@ -129,6 +138,7 @@ function reachOf({ workload }: Plan, run: TimedRun, seen: readonly SeenLink[]): 
   const mixed = dueMs.filter(([name]) => !workload.requests.find((one) => one.name === name)?.isSetup)
   const used = seen.filter((link) => isUsedIn(link, load) && (link.isHttp || !isHeartbeat(link, mixed, load)))
   const links = new Set<SeenLink>()
+  if (hasWorkers) for (const { caller } of used) if (caller.isWorker) services.add(caller.name)
   // A set is iterated in the order of insertion, including what is added on the way.
   for (const service of services)
     for (const link of used.filter(({ caller }) => caller.name === service)) {

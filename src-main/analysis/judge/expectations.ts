@@ -4,6 +4,7 @@ import { byCheck, type CheckName, type CheckResults } from '@shared/plan/expecta
 import { metrics } from '@shared/plan/expectations/metrics'
 import { requestsMeantBy } from '@shared/plan/load/workload'
 import type { Expectation, Metric, Plan } from '@shared/plan/plan'
+import type { Effects, FindingKind } from '@shared/run/figures/effects'
 import type { Percentile } from '@shared/run/figures/response'
 import type { SloResult } from '@shared/run/figures/slo'
 import { isWrongAnswer } from '@shared/run/figures/wrong-answer'
@@ -39,11 +40,11 @@ export function judgeExpectations(expectations: readonly Expectation[], findings
   return expectations.map((expectation) => {
     const observation = observe(expectation, findings)
     const held = isHeld(observation, expectation)
-    const { metric, slo, fault, during, phase, op, group, link } = expectation
+    const { metric, slo, check = null, fault, during, phase, op, group, link } = expectation
     return withoutNegativeTime({
       metric,
       ...Object.fromEntries(
-        Object.entries({ slo, fault, during, phase, op, group, link }).filter(([, value]) => value !== null),
+        Object.entries({ slo, check, fault, during, phase, op, group, link }).filter(([, value]) => value !== null),
       ),
       expected: expectation.is,
       observed: observation.value,
@@ -52,6 +53,27 @@ export function judgeExpectations(expectations: readonly Expectation[], findings
     })
   })
 }
+
+/** The kind of findings that each metric counts; null = all. */
+const COUNTED = {
+  'effects.findings': null,
+  'effects.lost': 'lost',
+  'effects.half_done': 'half-done',
+  'effects.done_twice': 'done-twice',
+  'effects.wrong_answers': 'wrong-answer',
+} as const satisfies Partial<Record<Metric, FindingKind | null>>
+type FindingMetric = keyof typeof COUNTED
+
+const isAboutFindings = (metric: Metric): metric is FindingMetric => metric in COUNTED
+
+/** The same for a run that goes call by call, which has no load. */
+export const judgeEffectExpectations = (expectations: readonly Expectation[], effects: Effects): ExpectationResult[] =>
+  expectations.map((expectation) => {
+    const { metric, is: expected } = expectation
+    const observation = isAboutFindings(metric) ? countOfFindings(effects, COUNTED[metric]) : NO_VALUE
+    const held = isHeld(observation, expectation)
+    return { metric, expected, observed: observation.value, held, ...observation.coverage }
+  })
 
 /** Whether no request has met any of the faults that an expectation covers. */
 function isAboutUnexercised({ fault, phase }: Expectation, findings: Findings): boolean {
@@ -86,7 +108,9 @@ interface Observation {
 const NO_VALUE: Observation = { value: null, atLeast: null }
 
 function observe(expectation: Expectation, findings: Findings): Observation {
-  const measure: Record<Metric, (scope: Scope) => Observation> = {
+  const { metric } = expectation
+  if (isAboutFindings(metric)) return NO_VALUE
+  const measure: Record<Exclude<Metric, FindingMetric>, (scope: Scope) => Observation> = {
     availability: (scope) => exactly(requestAvailability(scope.requests, findings.good)),
     'availability.slices': ({ requests, intervals }) =>
       exactly(sliceAvailability(requests, findings.good, intervals, findings.plan.slos[0]?.objective ?? null)),
@@ -135,6 +159,7 @@ function observe(expectation: Expectation, findings: Findings): Observation {
       ),
     wrong_answers: ({ requests }) => exactly(requests.length === 0 ? null : requests.filter(isWrongAnswer).length),
     ...byCheck((name) => () => resultOfCheck(name, findings)),
+    check: () => exactly(findings.checks.checks?.find(({ name }) => name === expectation.check)?.verdict ?? null),
     slo: () => metOrMissed(findings.slos.find(({ name }) => name === expectation.slo)?.met ?? null),
   }
   const needsNoScope = !metrics[expectation.metric].narrowedBy.includes('phase')
@@ -142,9 +167,7 @@ function observe(expectation: Expectation, findings: Findings): Observation {
     expectation.fault !== null && findingsOf(expectation.fault, findings).some(({ result }) => result.size?.isWeaker)
   if (hasWeakerFault) return NO_VALUE
   const scope = scopeOf(expectation, findings)
-  return scope === null && !needsNoScope
-    ? NO_VALUE
-    : measure[expectation.metric](scope ?? { intervals: [], requests: [] })
+  return scope === null && !needsNoScope ? NO_VALUE : measure[metric](scope ?? { intervals: [], requests: [] })
 }
 
 /** A count of 0 says nothing about a run without requests. */
@@ -152,6 +175,13 @@ function resultOfCheck(name: CheckName, { checks, run }: Findings): Observation 
   const result = checks[name] ?? null
   if (typeof result === 'number') return run.requests.length === 0 ? NO_VALUE : exactly(result)
   return exactly(result && result.verdict)
+}
+
+/** A run that is not conclusive may have missed findings, so it gives only a lower bound. */
+function countOfFindings(effects: Effects, kind: FindingKind | null): Observation {
+  const count = effects.findings.filter((finding) => (kind ?? finding.kind) === finding.kind).length
+  if (effects.inconclusive === null) return exactly(count)
+  return count === 0 ? NO_VALUE : { value: null, atLeast: count, coverage: { at_least: count } }
 }
 
 /** These metrics relate requests to the time in which they were due, so those in flight when a fault begins stay out. */

@@ -62,17 +62,23 @@ export function judgeFidelity(run: TimedRun, plan: Plan): JudgedFidelity {
     const hasRemedy = broken.slice(0, at).some((earlier) => problems[earlier.gate].remedy === remedy)
     return message.grammar.sentences(hasRemedy ? reason : [...reason, remedy])
   })
+  return { figures: { ...figures, gates }, invalid: [...reasons, ...disturbancesOf(run, plan)] }
+}
+
+/** Returns the reasons against a run that don't depend on its timing: failures of the lab, and traffic beside it. */
+export function disturbancesOf(run: TimedRun, plan: Plan): Text[] {
   const instruments = run.events.filter((event) => event.kind === 'instrument').map((event) => event.what)
   const leaks = hasFaultsOnLinks(plan)
     ? run.events.filter((event) => event.kind === 'leak').map((event) => event.what)
     : []
-  const all = [...reasons, ...instruments, ...leaks, ...(run.closing?.invalid ?? [])]
-  return { figures: { ...figures, gates }, invalid: [...new Map(all.map((text) => [String(text), text])).values()] }
+  const all = [...instruments, ...leaks, ...(run.closing?.invalid ?? [])]
+  return [...new Map(all.map((text) => [String(text), text])).values()]
 }
 
 /** Whether the result depends on links between nodes being slower or cut. */
-function hasFaultsOnLinks({ cluster, timeline }: Plan): boolean {
+function hasFaultsOnLinks({ cluster, timeline, callByCall }: Plan): boolean {
   return (
+    callByCall !== undefined ||
     cluster.network.latencyMs > 0 ||
     timeline.some(({ fault, values }) => faultOf(fault).family === 'network' && values['path'] !== 'client')
   )

@@ -1,7 +1,7 @@
 /** Results of all clients together, and of each client group: an average can hide a group that was not served. */
 import { isOfGroup } from '@shared/plan/load/loads'
 import type { Plan } from '@shared/plan/plan'
-import type { GroupResult, Report } from '@shared/run/report'
+import type { GroupResult, LoadFigures } from '@shared/run/report'
 import { requestAvailability, sliceAvailability, userSegments, userUptime } from './availability'
 import type { Interval } from './intervals'
 import { type Good, latency, type Request, response } from './requests'
@@ -34,7 +34,7 @@ export function requestsOf(group: string, requests: readonly Request[], plan: Pi
   return requests.filter(({ client }) => isOfGroup(client, group, plan))
 }
 
-function countOutcomes(requests: readonly Request[]): Report['requests'] {
+function countOutcomes(requests: readonly Request[]): LoadFigures['requests'] {
   const counts = { total: requests.length, ok: 0, fail: 0, unknown: 0 }
   for (const { outcome } of requests) counts[outcome]++
   return counts

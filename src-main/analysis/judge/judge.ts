@@ -13,7 +13,9 @@ import { verdictOfRun } from '@shared/run/evidence'
 import { ranElsewhere, type Report, type ReportModel } from '@shared/run/report'
 import { byShortPath } from '@shared/system/plan-env'
 import type { LongRecords } from '../../store/records'
+import { aboutModel, countCleanup, isoOf, originOf } from './about-run'
 import { judgeAlerts, silentObjectives } from './alerts'
+import { judgeAttempts } from './attempts'
 import { unavailability, uptimeWindows, userSegments } from './availability'
 import { badRequestsOf } from './bad-requests'
 import { judgeChecks } from './checks'
@@ -59,7 +61,10 @@ export interface JudgeOptions {
 
 const BUDGET_MS = 60_000
 
-export function judge(records: LongRecords, written: Plan, options: JudgeOptions = {}): ReportModel {
+export const judge = (records: LongRecords, plan: Plan, options: JudgeOptions = {}): ReportModel =>
+  has(plan, 'load') ? judgeLoad(records, plan, options) : judgeAttempts(records, plan)
+
+function judgeLoad(records: LongRecords, written: Plan, options: JudgeOptions): ReportModel {
   const plan = planAsRun(records, written)
   const warmUp = warmUpOf(records)
   const run = timedRun(records, plan)
@@ -84,10 +89,11 @@ export function judge(records: LongRecords, written: Plan, options: JudgeOptions
     good,
   )
   const links = seenLinks(plan, run, { faults: applied, records: faultRecords(plan, run, applied), spans, hits })
-  const analysed = withExercise(applied, plan, run, links)
-  const faults = faultRecords(plan, run, analysed)
   const { budgetMs = BUDGET_MS, now = () => performance.now() } = options
-  const { results: checks, violation } = judgeChecks(plan, run, { budgetMs, now })
+  const injected = applied.map(({ result }) => result)
+  const { results: checks, violation } = judgeChecks(plan, run, { budgetMs, now }, injected)
+  const analysed = withExercise(applied, plan, run, links, checks.checks)
+  const faults = faultRecords(plan, run, analysed)
   const faultResults = analysed.map(({ result }) => result)
   const findings: Findings = {
     plan,
@@ -116,9 +122,7 @@ export function judge(records: LongRecords, written: Plan, options: JudgeOptions
     verdict: verdictOfRun({ end, faults: faultResults, ...baseline }, expectations),
     valid: fidelity.invalid.length === 0,
     invalid: fidelity.invalid,
-    stopped_by: closing?.stoppedBy ?? null,
-    plan: { title: plan.title, sha256: header.planSha256, seed: header.seed },
-    host: header.host,
+    ...originOf(run, plan),
     expectations,
     ...(plan.measures && { measures: judgeExpectations(plan.measures, findings) }),
     ...serviceOf(requests, good, measured, plan),
@@ -183,9 +187,7 @@ export function judge(records: LongRecords, written: Plan, options: JudgeOptions
   return {
     report,
     faults,
-    hypothesis: plan.hypothesis,
-    planText: header.planText,
-    startedAt: isoOf(header.startedWallMs),
+    ...aboutModel(run, plan),
     timeline: report.links ? { ...timeline, links: linkSeries(report.links, findings.links, run, timeline) } : timeline,
     ...(violation !== undefined && { violation }),
     diagnosis,
@@ -214,8 +216,6 @@ function uncheckedSettings({ cluster }: Plan, planText: string): Pick<Report, 'u
   return own.length > 0 ? { unchecked_settings: Object.fromEntries(own) } : {}
 }
 
-const isoOf = (wallMs: number): string => new Date(wallMs).toISOString()
-
 function recoveryPhaseOf(plan: Plan, { events, phases }: TimedRun): Pick<Report, 'ended_early' | 'hold_ms'> {
   const { recoveryMs, holdMs } = plan.phases
   const isEarly = events.some(({ kind }) => kind === 'recovered')
@@ -228,11 +228,4 @@ function recoveryPhaseOf(plan: Plan, { events, phases }: TimedRun): Pick<Report,
 function calibrationOf(events: readonly TimedEvent[]): Pick<Report, 'calibration'> {
   const measured = events.find((event) => event.kind === 'calibration')
   return measured ? { calibration: measured.calibration } : {}
-}
-
-/** Counts each clean-up step once, by the result of its last attempt. */
-function countCleanup(events: readonly TimedEvent[]): Report['cleanup'] {
-  const last = new Map<string, boolean>()
-  for (const event of events) if (event.kind === 'cleanup') last.set(String(event.what), event.ok)
-  return { done: [...last.values()].filter(Boolean).length, of: last.size }
 }

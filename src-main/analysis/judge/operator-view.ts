@@ -7,8 +7,8 @@ import type { Plan } from '@shared/plan/plan'
 import { learnersOf, votersOf } from '@shared/plan/targets/outage'
 import { alertMessage } from '@shared/result/words/alert-text'
 import type { AlertResult } from '@shared/run/figures/slo'
+import { isBlocking, isErrorAnswer } from '@shared/run/records/call-outcomes'
 import { type Call, type Observed, type Probe, type Request, type Signal, signals } from '../diagnosis/observed'
-import { isErrorStatus } from './links/seen'
 import type { Good } from './requests'
 import type { TimedProbe, TimedRun } from './timed-run'
 
@@ -68,10 +68,12 @@ function* seenByClients({ requests }: TimedRun, good: Good): Iterable<Request> {
 
 /** An answer that a fault made up looks like any other. */
 function* seenOnLinks({ calls }: TimedRun): Iterable<Call> {
-  for (const { link, atMs, tookMs, ending, request, status } of calls) {
+  for (const call of calls) {
+    const { link, atMs, tookMs, ending, request } = call
+    if (isBlocking(call) && ending === 'answered') continue
     const isAnswer = ending === 'answered' || ending === 'injected'
-    const seen = isAnswer ? (isErrorStatus(status) ? 'error' : 'answer') : ending
-    yield { link, atMs, tookMs, isHttp: request !== undefined, ending: seen }
+    const seen = isAnswer ? (isErrorAnswer(call) ? 'error' : 'answer') : ending
+    yield { link, atMs, tookMs, isRead: request !== undefined, ending: seen }
   }
 }
 

@@ -9,6 +9,7 @@ import type { Plan, PlanPhase } from '@shared/plan/plan'
 import { phaseTimes, planDurationMs } from '@shared/plan/time/phases'
 import { warmedUp } from '@shared/plan/time/until-steady'
 import type { LinkCall, LinkTraffic } from '@shared/run/records/calls'
+import type { CheckReading } from '@shared/run/records/check-reading'
 import type {
   InnerSample,
   LabSample,
@@ -77,6 +78,8 @@ export interface TimedRun {
   /** between services, in the order in which they ended; read again each time, because a long run has millions */
   calls: Iterable<TimedCall>
   traffic: TimedTraffic[]
+  /** as recorded */
+  readings: readonly CheckReading[]
   /** one for each operation, in the same order */
   requests: Request[]
   /** As recorded, in integer nanoseconds since load start: the linearizability search needs exact order. */
@@ -166,6 +169,7 @@ export function timedRun(records: LongRecords, plan: Plan): TimedRun {
       },
     },
     traffic: records.traffic.map((reading) => timed(reading)),
+    readings: records.readings ?? [],
     requests,
     operations: operations.byKey?.() ?? groupedByKey([...operations].filter(isOfRegister)),
   }

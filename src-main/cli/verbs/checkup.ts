@@ -1,7 +1,5 @@
 import { join, resolve } from 'node:path'
-import { FaultlineError } from '@shared/failure'
 import { texts } from '@shared/languages'
-import { message } from '@shared/languages/message'
 import { translated } from '@shared/languages/translated'
 import { repeatFormatNames } from '@shared/result/formats'
 import { describeCheckup, filesOfRow } from '@shared/result/studies/checkup'
@@ -21,7 +19,7 @@ import {
   usableRemedies,
 } from '../../engine/checkup/checkups'
 import { dataFolder } from '../../engine/processes/paths'
-import { lacksRequests, type Project, projectIn } from '../../engine/systems/described/projects/prepare'
+import { projectIn } from '../../engine/systems/described/projects/prepare'
 import { requireOutput } from '../../output/write'
 import { renderCheckup } from '../../report/formats'
 import { CHECKUP_FILES, saveCheckup } from '../../report/save-checkup'
@@ -29,13 +27,12 @@ import { EXIT } from '../../setup/exit-codes.mjs'
 import { exporter, exportOptions } from '../export'
 import { aligned, shellWord } from '../layout'
 import { flag, optional, optionalWord, repeatable } from '../options'
-import { answerTo, note, type Output } from '../output'
+import { note, type Output } from '../output'
 import { verboseOption } from '../progress'
-import { checkRequests, noteUnknownLinks, type Permissions, prepare, referenceOf, systemNamed } from '../projects'
-import { recordRequests } from '../recording'
+import { noteUnknownLinks, referenceOf, systemNamed } from '../projects'
+import { readySystem } from '../ready-system'
 import { performStudy } from '../studying'
 import { summaryOfDocument } from '../summary'
-import { prepareTrial } from '../trial'
 import { trustOption, trustSystemOf } from '../trust'
 import { takeTurn, waitOption } from '../turn'
 import { listOf, path, text as anyText } from '../values'
@@ -62,7 +59,8 @@ export const checkup = verb({
     if (name === undefined) return listRecorded(out)
     if (options.out !== undefined && !options.list) requireOutput(options.out, 'result', CHECKUP_FILES)
     const named = referenceOf(systemNamed(name))
-    const system = options.list ? named : await readySystem(named, options, out)
+    const planTextOf = (system: string): string => checkupPlanText({ system, set: options.set }, resolve('.'))
+    const system = options.list ? named : await readySystem(named, planTextOf, options, out)
     const subject = { system, set: options.set, only: [...(options.only ?? [])] }
     const examined = await examineSystem(subject, resolve('.'), dataFolder())
     if (options.list) return listExperiments(examined, out)
@@ -89,35 +87,6 @@ export const checkup = verb({
     return { passed: EXIT.held, failed: EXIT.notHeld, open: EXIT.inconclusive }[result.answer]
   },
 })
-
-/**
- * Prepares a compose project. If it has nothing to request, a user at a terminal can record requests first.
- * @returns the system, or the description that the recording has created for it
- */
-async function readySystem(system: string, options: Permissions & { set: string[] }, out: Output): Promise<string> {
-  const found = projectIn(checkupPlanText({ system, set: options.set }, resolve('.')), resolve('.'))
-  if (!found) return system
-  const project = await prepare(found, options)
-  const isRecorded = lacksRequests(project.description) && (await wantsRecording(project))
-  const recorded = isRecorded ? await recordFor(project, options, out) : null
-  if (recorded !== null) return readySystem(recorded, options, out) // new requests need a new survey
-  checkRequests(project)
-  return system
-}
-
-/** @returns the description that has got requests, also if a later step has failed; null = none were saved */
-async function recordFor({ file, use }: Project, permissions: Permissions, out: Output): Promise<string | null> {
-  using trial = await prepareTrial(file, use, permissions, out)
-  const { saved, isCanceled } = await recordRequests(trial, [], [], out)
-  if (isCanceled) throw new FaultlineError('canceled', message.composeVerbs.canceled)
-  return saved?.names.length ? saved.file : null
-}
-
-async function wantsRecording({ description }: Project): Promise<boolean> {
-  if (!process.stdin.isTTY || !process.stderr.isTTY) return false
-  note(texts.composeVerbs.noRequests(description.name))
-  return /^(y(es)?)?$/i.test(await answerTo(texts.composeVerbs.offerRecording))
-}
 
 function lineOf(run: StudyRun, number: number, of: number): string {
   return say.ran(number, of, run.variant, inShort(run))

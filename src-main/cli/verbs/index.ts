@@ -26,6 +26,7 @@ const groups = {
     compare: async () => (await import('./compare')).compare,
   },
   ci: {
+    calls: async () => (await import('./calls')).calls,
     gate: async () => (await import('./gate')).gate,
     baseline: async () => (await import('./baseline')).baseline,
   },

@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs'
 import { dirname } from 'node:path'
 import { texts } from '@shared/languages'
 import { message } from '@shared/languages/message'
@@ -10,6 +11,7 @@ import type { AnyOperation } from '@shared/run/records/operation'
 import { Archive } from '../../engine/archive'
 import { type Recorded, spanOfHistory } from '../../engine/elsewhere/history'
 import { judgeRecorded } from '../../engine/elsewhere/judge'
+import { parseReadings, readingsFileOf } from '../../engine/elsewhere/readings'
 import { REPORT_FILES } from '../../engine/run/files'
 import { readJournal } from '../../export/journal'
 import { requireOutput } from '../../output/write'
@@ -40,6 +42,10 @@ export const judge = verb({
     const { text: planText, plan } = readPlan(options.plan, options.set, options.variant)
     const seed = seedFor(plan, options.seed)
     const load = readLoad(options.history, plan)
+    const checked = readingsFileOf(options.history)
+    const hasReadings = plan.workload.checks !== undefined && existsSync(checked)
+    const readings = hasReadings ? parseReadings([...readInPieces(checked)].join(''), checked, load) : []
+    if (readings === null) out.line(texts.declaredChecks.file.ofOtherHistory(checked))
     const faults = readJournal(readText(options.journal, 'journal'), {
       title: plan.title,
       ids: unfold(plan, seed).map(({ id }) => id),
@@ -49,7 +55,7 @@ export const judge = verb({
     if (options.out !== undefined) requireOutput(options.out, 'result', REPORT_FILES)
     const save = await exporter(options, reportFormatNames, render, 'result')
     using archive = await Archive.open()
-    const recorded = { plan, planText, seed, ...load, faults }
+    const recorded = { plan, planText, seed, ...load, faults, readings: readings ?? [] }
     const { model, htmlPath } = await judgeRecorded(recorded, archive.store, archive.data, options.out ?? null)
     out.line(summaryOf(model))
     for (const file of [htmlPath, ...(await save(model, plan.title, model.report.run, dirname(htmlPath)))])

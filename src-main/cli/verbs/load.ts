@@ -1,5 +1,6 @@
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
+import { statSync } from 'node:fs'
 import { dirname, resolve } from 'node:path'
 import { texts } from '@shared/languages'
 import { message } from '@shared/languages/message'
@@ -11,6 +12,7 @@ import type { OperationRecord } from '@shared/run/records/operation'
 import { sendLoad, type SentLoad } from '../../engine/elsewhere/load'
 import { dataFolder } from '../../engine/processes/paths'
 import { sweepAll } from '../../janitor/sweep'
+import { readingLines, readingsFileOf } from '../../engine/elsewhere/readings'
 import { saveRecording } from '../../output/recording'
 import { requireOutput, requireOutputFile } from '../../output/write'
 import { EXIT } from '../../setup/exit-codes.mjs'
@@ -78,6 +80,10 @@ export const load = verb({
     if ('failure' in sent) failures.push(sent.failure)
     const isComplete = !isStopped && failures.length === 0
     const file = saveRecording(wanted, () => historyLines(sent), { isComplete, spareDir: data.root })
+    if (sent.readings?.length && statSync(file).isFile()) {
+      const checked = saveRecording(readingsFileOf(file), () => readingLines(sent), { isComplete, spareDir: data.root })
+      out.line(texts.declaredChecks.file.written(checked))
+    }
     await experiment
     if (failures.length > 0 && !isStopped) {
       out.line(say.savedSoFar(sent.operations.length, file))

@@ -1,27 +1,25 @@
-import { dirname, join } from 'node:path'
+import { join } from 'node:path'
 import { texts } from '@shared/languages'
 import { message } from '@shared/languages/message'
-import { translated } from '@shared/languages/translated'
 import type { Plan } from '@shared/plan/plan'
-import { repeatFormatNames, reportFormatNames } from '@shared/result/formats'
+import { repeatFormatNames } from '@shared/result/formats'
 import { describeRepeat } from '@shared/result/studies/repeat'
 import { type Repeat, REPEATS_MAX } from '@shared/run/studies/repeat'
 import { Archive } from '../../engine/archive'
 import { RUN_FILES } from '../../engine/run/files'
-import { Run } from '../../engine/run/run'
 import { requireOutput } from '../../output/write'
-import { render, renderRepeat } from '../../report/formats'
+import { renderRepeat } from '../../report/formats'
 import { REPEAT_FILES, saveRepeat } from '../../report/save-comparison'
 import { EXIT } from '../../setup/exit-codes.mjs'
-import { exporter, exportOptions } from '../export'
-import { onInterrupt } from '../interrupt'
+import { exporter } from '../export'
 import { flag, optional, type ValuesOf } from '../options'
 import { note, type Output } from '../output'
 import { planArgument, planOptions, seedFor } from '../plan-file'
-import { Progress, verboseOption } from '../progress'
+import { verboseOption } from '../progress'
 import { readPlanToRun } from '../projects'
 import { repeatRuns } from '../repeating'
-import { exitOf, summaryOf, summaryOfDocument } from '../summary'
+import { reportOptions, runOnce } from '../single-run'
+import { summaryOfDocument } from '../summary'
 import { trustOption } from '../trust'
 import { takeTurn, waitOption } from '../turn'
 import { integer, path } from '../values'
@@ -35,7 +33,7 @@ const declared = {
   repeat: optional(integer(1, REPEATS_MAX), help.repeat),
   new: { ...flag(help.new), needs: 'repeat' },
   out: optional(path('DIR'), texts.help.options.runFolder),
-  ...exportOptions(reportFormatNames),
+  ...reportOptions,
   verbose: verboseOption,
   wait: waitOption,
   'allow-concurrent': flag(help.allowConcurrent),
@@ -52,36 +50,7 @@ export const run = verb({
     const { text, plan } = await readPlanToRun(file, options)
     const seed = seedFor(plan, options.seed)
     if (count !== undefined) return repeatPlan({ text, plan, seed, count }, options, out)
-    const save = await exporter(options, reportFormatNames, render, 'result')
-    using _turn = await takeTurn(plan.title, options, message.lab.run.allowConcurrent)
-    using archive = await Archive.open()
-    for (const { kind, what } of archive.swept.undone) note(say.run.swept(texts.janitor.kinds[kind], translated(what)))
-    using progress = new Progress(out.line, plan, options.verbose ? 'log' : 'story')
-    const going = new Run({
-      plan,
-      planText: text,
-      seed,
-      store: archive.store,
-      data: archive.data,
-      ...(dir !== undefined && { dir }),
-      allowConcurrent: options['allow-concurrent'],
-      ...progress.listener,
-    })
-    let interrupted = false
-    using _ = onInterrupt((reason) => {
-      interrupted = true
-      note(`\n${say.run.stopping(reason)}`)
-      going.stop('person')
-    })
-    await going.begin()
-    const { model, htmlPath } = await going.execute()
-    const { report } = model
-    progress.end(report)
-    out.line(summaryOf(model))
-    for (const written of [htmlPath, ...(await save(model, report.plan.title, report.run, dirname(htmlPath)))])
-      out.line(say.report(written))
-    out.document(report)
-    return interrupted && report.end === 'CANCELED' ? EXIT.canceled : exitOf(report)
+    return runOnce({ text, plan, seed }, options, out, message.lab.run.allowConcurrent)
   },
 })
 

@@ -2,14 +2,9 @@
 import type { CheckupPreview } from '@shared/api/checkups'
 import { FaultlineError } from '@shared/failure'
 import { message } from '@shared/languages/message'
-import type { Message, Text } from '@shared/languages/text'
-import { parsePlan } from '@shared/plan/parse'
-import { SYSTEMS } from '@shared/plan/plan'
 import { expectedRunMs, runsMs } from '@shared/plan/time/phases'
-import { setValues } from '@shared/plan/variants/set'
 import { type Checkup, type CheckupEntry, type CheckupSubject, isSelected } from '@shared/run/studies/checkup'
-import type { Description } from '@shared/system/description'
-import { descriptionFor, isFileReference } from '@shared/system/in-plan'
+import { descriptionFor } from '@shared/system/in-plan'
 import type { Remedy } from '@shared/system/sections/promises'
 import { parse } from 'yaml'
 import { basePlan } from '../../analysis/checkup/base-plan'
@@ -18,11 +13,11 @@ import { CheckupDesign, type Examined } from '../../analysis/checkup/design'
 import { ROUNDS } from '../../analysis/checkup/findings'
 import type { Store } from '../../store/store'
 import { powerCutRefusal } from '../faults/power-cut'
-import { portable, readSystem, systemPath, systemsFrom } from '../plans'
+import { systemsFrom } from '../plans'
 import type { DataFolder } from '../processes/paths'
 import { RunStudy, type RunStudyRequest } from '../study/run-study'
+import { checkedPlan, type ChosenSystem, systemPlanText, wholeReference } from '../system-plan'
 import { locateSystem } from '../systems'
-import { requireComposeFor } from '../systems/described/projects/files'
 
 const { errors } = message.checkups
 
@@ -40,10 +35,7 @@ const OWN_PATHS = /^(title|phases(?!\.warmup\b)|timeline|expect|blastRadius|monk
 export async function examineSystem(chosen: CheckupSubject, folder: string, data: DataFolder): Promise<Examined> {
   const subject = { ...chosen, system: wholeReference(chosen.system, folder) }
   const systems = systemsFrom(folder)
-  const text = portable(checkupPlanText(chosen, folder), folder)
-  const { plan, problems } = parsePlan(text, systems)
-  const error = problems.find(({ severity }) => severity === 'error')
-  if (!plan) throw mistake(message.configurations.errors.inSettings(error!.message), error!.suggestion)
+  const { text, plan } = checkedPlan(checkupPlanText(chosen, folder), folder)
   const ids = batteryOf(plan).map(({ id }) => id)
   const idle = subject.only.find((pattern) => !ids.some((id) => isSelected(id, pattern)))
   if (idle !== undefined) throw new FaultlineError('usage', errors.nothingSelected(idle), errors.experiments(ids))
@@ -52,38 +44,13 @@ export async function examineSystem(chosen: CheckupSubject, folder: string, data
 }
 
 /** Returns the plan that the experiments share, before it is checked. @throws as `examineSystem` */
-export function checkupPlanText(subject: Pick<CheckupSubject, 'system' | 'set'>, folder: string): string {
-  const system = wholeReference(subject.system, folder)
-  const description = SYSTEMS.some((name) => name === system) ? null : descriptionOf(system, folder)
-  const values = subject.set.map((one) => asPlanValue(one, description))
-  const set = setValues(basePlan(system, description), values, systemsFrom(folder))
-  if ('refused' in set) throw mistake(message.input.cannotSet(set.refused), set.suggestion)
-  return set.text
-}
+export const checkupPlanText = (subject: ChosenSystem, folder: string): string =>
+  systemPlanText(subject, folder, basePlan, refuseOwnValue)
 
-const wholeReference = (system: string, folder: string): string =>
-  isFileReference(system) ? systemPath(system, folder) : system
-
-function descriptionOf(system: string, folder: string): Description {
-  const { file, found } = readSystem(system, folder)
-  if ('description' in found) return found.description
-  requireComposeFor(file)
-  throw mistake(found.problem, found.suggestion)
-}
-
-/** A name without a path is a setting of the description. */
-function asPlanValue(assignment: string, description: Description | null): string {
+function refuseOwnValue(assignment: string): void {
   const own = OWN_PATHS.exec(assignment)?.[1]
-  const name = assignment.split('=')[0]!.trim()
-  const isSetting = description !== null && Object.hasOwn(description.settings, name)
-  if (own !== undefined && !isSetting) throw new FaultlineError('usage', errors.ownValue(own), errors.otherValues)
-  return isSetting || (description !== null && /^(?!seed$)\w+$/.test(name))
-    ? `cluster.settings.${assignment}`
-    : assignment
+  if (own !== undefined) throw new FaultlineError('usage', errors.ownValue(own), errors.otherValues)
 }
-
-const mistake = (what: Message, suggestion: Text | null): FaultlineError =>
-  new FaultlineError('usage', what, suggestion ? message.usage.didYouMean(suggestion) : null)
 
 /** Returns the remedies of the description, without those that the installed programs are too old for. */
 export async function usableRemedies({ plan, systems }: Examined): Promise<Remedy[]> {

@@ -404,6 +404,7 @@ export class Cluster implements ClusterContext {
     this.stopping = true
     this.prober.stop()
     this.clientPaths?.stop()
+    this.system.data?.close()
     for (const { id } of this.nodes) this.restarts.cancel(id)
     const left = await this.burners.endAll()
     await Promise.all(

@@ -3,7 +3,7 @@ import type { LinkCall, LinkTraffic } from '@shared/run/records/calls'
 
 export interface Use {
   calls: number
-  /** of the first HTTP calls, such as `GET /items` */
+  /** of the first calls, such as `GET /items` */
   routes: Set<string>
   connections: number
   bytes: number
@@ -16,8 +16,8 @@ export class LinkUse {
   private readonly uses = new Map<string, Use>()
 
   add(calls: readonly LinkCall[], traffic: readonly LinkTraffic[]): void {
-    for (const { link, request } of calls) {
-      if (request === undefined) continue
+    for (const { link, request, isLogin } of calls) {
+      if (request === undefined || isLogin) continue
       const use = this.of(link)
       use.calls++
       if (use.routes.size < ROUTES_MAX) use.routes.add(request)

@@ -4,6 +4,7 @@
  */
 import type { Path } from '@shared/plan/faults/proxy-calls'
 import { type Link, linksBetween } from '@shared/plan/faults/shapes'
+import type { Speaks } from '@shared/run/records/protocols'
 import type { RelayedPorts } from '../relay/protocol'
 import type { RoutePorts } from '../relay/tap/messages'
 
@@ -67,7 +68,7 @@ export interface WantedAddress {
   /** the link between the services, such as `web->db`; null = it isn't recorded: a client path, or the link of a step */
   link: string | null
   /** `routed`: the router passes connections to this address, and gets them back at the node's `peer` port */
-  speaks: 'http' | 'tcp' | 'routed'
+  speaks: Speaks | 'routed'
   from: string
   /** the nodes behind it. Connections take turns among those that listen */
   nodes: readonly string[]

@@ -45,6 +45,7 @@ export class Relay {
   private readonly effects = new Map<string, string>()
   private readonly counts = new Map<string, RouteCounts>()
   private readonly uses = new Map<string, number[]>()
+  private readonly listeners = new Set<(report: TapReport) => void>()
 
   constructor(
     private readonly cluster: ClusterContext,
@@ -145,6 +146,18 @@ export class Relay {
     return this.tellAll({ type: 'finish' })
   }
 
+  /** Resolves when all taps have carried out an order, and have reported all that happened before. */
+  async tellAll(order: TapOrder): Promise<void> {
+    const taps = new Set(this.addresses.values())
+    await Promise.all(Array.from(taps, (tap) => tap.order(order)))
+  }
+
+  /** Passes on each report of a tap. @returns a function that ends this */
+  listen(listener: (report: TapReport) => void): () => void {
+    this.listeners.add(listener)
+    return () => void this.listeners.delete(listener)
+  }
+
   /** Returns the addresses that end with the run. */
   ownPorts(): number[] {
     return [...this.addresses].flatMap(([{ port }, tap]) => (tap === this.own ? [port] : []))
@@ -180,16 +193,12 @@ export class Relay {
     return ports
   }
 
-  private async tellAll(order: TapOrder): Promise<void> {
-    const taps = new Set(this.addresses.values())
-    await Promise.all(Array.from(taps, (tap) => tap.order(order)))
-  }
-
   private lostPort(port: number): void {
     this.onEvent({ atNs: this.cluster.clock.nowNs(), kind: 'instrument', what: message.interventions.lostPort(port) })
   }
 
-  private read({ atNs, calls, traffic, counts }: TapReport): void {
+  private read(report: TapReport): void {
+    const { atNs, calls, traffic, counts } = report
     for (const [proxy, now] of Object.entries(counts)) {
       if (now.used > this.countsOf(proxy).used) this.uses.set(proxy, [...this.usesOf(proxy), atNs].slice(-USES_KEPT))
       for (const reason of closingReasons) {
@@ -200,6 +209,7 @@ export class Relay {
       this.counts.set(proxy, now)
     }
     this.onRecords(calls, traffic)
+    for (const listener of this.listeners) listener(report)
   }
 }
 

@@ -19,6 +19,7 @@ import type { RunClock } from '../processes/clock'
 import type { Running } from '../processes/processes'
 import type { LinkState } from '../relay/protocol'
 import type { FollowedOrder } from '../relay/tap/messages'
+import type { Data } from './data'
 import type { LinkUse } from './link-use'
 import type { Mesh, Wiring } from './mesh'
 import type { NodeProcess } from './node-process'
@@ -55,6 +56,8 @@ export interface System<R extends Running = Running> {
   readonly commands?: Commands
   /** with the capability `services` */
   readonly serviceLinks?: ServiceLinks | undefined
+  /** with the capability `services`; it is known once the system is open */
+  readonly data?: Data | undefined
   /** with the capability `container-links`; it is known once the system is open */
   readonly names?: Names | undefined
   /** absent if a node can be told another address for each of its peers, as our own nodes can */

@@ -17,6 +17,7 @@ import { faultTimes } from '@shared/plan/time/phases'
 import { unfold } from '@shared/plan/time/unfold'
 import { UNNAMED } from '@shared/plan/topology/service-names'
 import { serviceOf } from '@shared/plan/topology/services'
+import type { CheckReading } from '@shared/run/records/check-reading'
 import { type AnyOperation, READ_BACK } from '@shared/run/records/operation'
 import { seededRandom } from '@shared/stats/random'
 import { merged } from '../../analysis/judge/intervals'
@@ -34,6 +35,8 @@ export interface Recorded {
   operations: readonly AnyOperation[]
   startedWallMs: number
   faults: readonly FaultMoment[]
+  /** of the declared checks, on the clock of the operations */
+  readings?: CheckReading[] | undefined
 }
 
 type Load = Pick<Recorded, 'operations' | 'startedWallMs'>

@@ -156,6 +156,7 @@ export async function judgeRecorded(
   })
   store.append(run, 'operations', operations)
   store.append(run, 'events', events)
+  store.append(run, 'readings', given.readings ?? [])
   store.closeRun(run, closing)
   const model = await judgeInWorker({ database: data.database, run }, plan)
   store.saveModel(run, model)

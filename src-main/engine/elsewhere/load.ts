@@ -8,6 +8,7 @@ import { message } from '@shared/languages/message'
 import { capabilitiesOf } from '@shared/plan/capabilities'
 import type { Plan } from '@shared/plan/plan'
 import { planDurationMs } from '@shared/plan/time/phases'
+import type { CheckReading } from '@shared/run/records/check-reading'
 import type { OperationRecord } from '@shared/run/records/operation'
 import { requestsOf } from '@shared/system/client/client'
 import { fill } from '@shared/system/texts/placeholders'
@@ -19,7 +20,7 @@ import { Lab } from '../lab'
 import { RunClock } from '../processes/clock'
 import type { DataFolder } from '../processes/paths'
 import { Generator, workloadOf } from '../run/generator'
-import { KeysToRead, readBack } from '../run/read-back'
+import { ReadBack } from '../checks/read-back'
 import { descriptionFor } from '../systems/described/loading/located'
 
 /**
@@ -40,6 +41,8 @@ export interface Target extends Address {
 export interface SentLoad {
   /** ascending `start_ns`; times in ns since `startedWallMs` */
   operations: OperationRecord[]
+  /** of the declared checks; absent = the load broke off */
+  readings?: CheckReading[]
   startedWallMs: number
   /** requests that could not be sent in time */
   notSent: number
@@ -70,10 +73,22 @@ export async function sendLoad(
   const clock = new RunClock()
   const nodes = targets.map(({ id, host, port }) => ({ id, host, port }))
   const config: WorkloadConfig = {
-    ...workloadOf(plan, seed, clock, () => nodes),
-    ...(plan.cluster.system === 'described' && { described: requestsFor(plan, targets) }),
+    ...workloadOf(
+      plan,
+      seed,
+      clock,
+      () => nodes,
+      plan.cluster.system === 'described' ? requestsFor(plan, targets) : undefined,
+    ),
     durationMs: LONGER_MAX * planDurationMs(plan) + EXPERIMENT_START_MS_MAX,
   }
+  // Nodes elsewhere report nothing to the lab.
+  const toRead = new ReadBack(
+    capabilitiesOf(plan).filter((capability) => capability !== 'node-reports'),
+    config,
+  )
+  let isHalted = false
+  void halted.then(() => (isHalted = true))
   const lab = new Lab(data)
   const operations: OperationRecord[] = []
   let generator: Generator | null = null
@@ -82,6 +97,7 @@ export async function sendLoad(
     const broken = new Promise<never>((_resolve, reject) => {
       generator = new Generator(lab, config, {
         batch: (batch) => {
+          toRead.add(batch.operations)
           for (const operation of batch.operations) operations.push(operation)
           settled(batch.operations)
         },
@@ -101,12 +117,17 @@ export async function sendLoad(
     await Promise.race([over, delay(config.durationMs, undefined, { ref: false }), halted, broken])
     const notSent = await running.finish(plan)
     const now = (): number => clock.nowNs() - startNs
-    // Nodes elsewhere report nothing to the lab.
-    const keys = new KeysToRead(capabilitiesOf(plan).filter((capability) => capability !== 'node-reports'))
-    keys.add(operations)
-    const reads = await readBack(config, keys.all(), now, null, () => undefined)
+    const read = await toRead.read({
+      nodes,
+      leader: null,
+      now,
+      isHalted: () => isHalted,
+      onBroken: () => undefined,
+      onCredential: lab.hide,
+    })
     return {
-      operations: [...operations, ...reads].toSorted((a, b) => a.start_ns - b.start_ns),
+      operations: [...operations, ...read.operations].toSorted((a, b) => a.start_ns - b.start_ns),
+      readings: read.readings,
       startedWallMs,
       notSent: notSent ?? 0,
     }
@@ -150,6 +171,7 @@ function requestsFor({ cluster, loads }: Plan, targets: readonly Target[]): Work
       services: Object.fromEntries(services),
       program: null,
       loads,
+      checks: description.checks,
       variables: variablesIn(description),
     },
   )

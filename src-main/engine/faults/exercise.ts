@@ -23,7 +23,9 @@ const PAUSES = 3
 /** With shorter pauses, every report has shown traffic, and the real pauses are unknown. */
 const BUSY_PAUSE_NS = 300e6
 
-type Counter = 'up' | 'down' | 'closes' | 'unread'
+const OTHERS_SHOWN = 8
+
+type Counter = 'used' | 'up' | 'down' | 'closes' | 'unread'
 
 /** Create it just before the fault is applied. */
 export interface Exercise {
@@ -85,14 +87,19 @@ export class LinkExercise implements Exercise {
 
   private whyNoHit({ before }: CallHook, names: string[]): Message | null {
     const proxies = this.ways.map(({ route }) => route.proxy)
-    const { offered, matched, hit } = hookCounts(this.relay, this.spec.id, proxies)
-    const { route } = selectionOf(this.spec.values)
+    const { offered, matched, hit, others = [] } = hookCounts(this.relay, this.spec.id, proxies)
+    const { route, statement, first, nth } = selectionOf(this.spec.values)
+    const pattern = route ?? statement
     if (hit > 0) return null
+    if (matched > 0 && nth !== null) return say.notReached(nth, matched)
+    if (matched > 0 && first !== null) return say.firstUnanswered(first)
     if (matched > 0) return say.noneDrawn(matched)
     if (offered > 0) return say.noneMatched(offered)
-    if (this.hasGrown(() => ['unread'])) return say.notHttp(names)
-    if (before === 'answer') return say.noAnswer(names, route)
-    return route === null ? say.noData(names) : say.noRoute(names, route)
+    if (pattern !== null && others.length > 0) return say.otherCalls(names, pattern, others.slice(0, OTHERS_SHOWN))
+    if (this.hasGrown(() => ['unread'])) return say.unreadable(names)
+    if (before !== 'request') return say.noAnswer(names, pattern)
+    if (pattern !== null) return say.noRoute(names, pattern)
+    return this.hasGrown(() => ['used']) ? say.noCall(names) : say.noData(names)
   }
 
   private hasGrown(countersOf: (way: TappedWay) => Counter[]): boolean {

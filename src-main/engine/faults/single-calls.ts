@@ -14,8 +14,9 @@ export const singleCallObservers = Object.fromEntries(
 /** Returns the counts of a fault on these proxies together. */
 export function hookCounts(relay: Pick<Relay, 'countsOf'>, id: string, proxies: readonly string[]): HookCounts {
   const all = proxies.flatMap((proxy) => relay.countsOf(proxy).hooks[id] ?? [])
-  const sum = (count: keyof HookCounts): number => all.reduce((total, one) => total + one[count], 0)
-  return { offered: sum('offered'), matched: sum('matched'), hit: sum('hit') }
+  const sum = (count: 'offered' | 'matched' | 'hit'): number => all.reduce((total, one) => total + one[count], 0)
+  const others = [...new Set(all.flatMap((one) => one.others ?? []))]
+  return { offered: sum('offered'), matched: sum('matched'), hit: sum('hit'), others }
 }
 
 function hookObserver(hook: CallHook): FaultObserver {
@@ -29,15 +30,20 @@ function hookObserver(hook: CallHook): FaultObserver {
     },
     /** The tap has confirmed the undo, so no further call is hit. A call that was silenced before still waits. */
     isGone: (observation) => message.links.effects.noMoreErrors(linksOf(observation).map(({ name }) => name)),
-    /** A share below the configured one is chance, so it never counts as weaker. */
+    /** A share below the configured one is chance, so it never counts as weaker. `first` and `nth` give a count. */
     size(observation) {
       const { id, cluster, values } = observation
       const proxies = linksOf(observation).map(({ proxy }) => proxy)
       const { matched: n, hit } = hookCounts(cluster.relay, id, proxies)
       if (n === 0) return null
+      const { share: configured, first, nth } = selectionOf(values)
+      if (first !== null || nth !== null) {
+        const links = new Set(proxies.map((proxy) => cluster.relay.routeOf(proxy)?.address.link))
+        return { what: hook.sizeName, asked: (first ?? 1) * links.size, seen: hit, spread: null, n, unit: '' }
+      }
       const share = hit / n
       const spread = n < 2 ? null : 100 * Z95 * Math.sqrt((share * (1 - share)) / n)
-      return { what: hook.sizeName, asked: 100 * selectionOf(values).share, seen: 100 * share, spread, n, unit: '%' }
+      return { what: hook.sizeName, asked: 100 * configured, seen: 100 * share, spread, n, unit: '%' }
     },
   }
 }

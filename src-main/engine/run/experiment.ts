@@ -17,6 +17,7 @@ import type { OperationRecord } from '@shared/run/records/operation'
 import { HELD_BACK } from '../../workload/api'
 import { keepsCredentials } from '../../workload/named/credentials'
 import type { WorkloadConfig } from '../../workload/protocol'
+import { ReadBack } from '../checks/read-back'
 import { Cluster } from '../cluster/cluster'
 import { LinkUse } from '../cluster/link-use'
 import { monitoringOf, type SystemFactory } from '../cluster/system'
@@ -34,7 +35,6 @@ import type { Journal } from './journal'
 import type { LiveSource } from './live'
 import { Alerts } from './live-alerts'
 import { ProcessMonitor } from './process-monitor'
-import { KeysToRead, readBack } from './read-back'
 import type { Recorder } from './recorder'
 import type { Undo } from './steps'
 import { performFault, type PlannedFault, type TimelineContext } from './timeline'
@@ -80,17 +80,13 @@ export interface ExperimentContext {
 export class Experiment {
   readonly cluster: Cluster
   private generator: Generator | null = null
-  /** of the load generator */
-  private config: WorkloadConfig | null = null
+  private toRead: ReadBack | null = null
   notSent = 0
   /** null = the plan has no `traces` section */
   readonly tracing: TraceCollector | null
-  /** whether the load gets credentials from answers */
-  private keepsCredentials = false
-  private readonly linkUse = new LinkUse()
+  readonly linkUse = new LinkUse()
   private readonly leaders = new Leaders()
   private readonly clientLoad: ClientLoad
-  readonly keysToRead: KeysToRead
   private timerLagsMs: number[] = []
   /** requests for which no copy of the client program was free */
   private heldBack = 0
@@ -108,7 +104,6 @@ export class Experiment {
   constructor(private readonly context: ExperimentContext) {
     const { plan, clock, fail, journal, lab, recorder, source, system } = context
     this.clientLoad = new ClientLoad(plan.loads)
-    this.keysToRead = new KeysToRead(capabilitiesOf(plan))
     this.warmUp = plan.phases.steadyWithinMs === undefined ? null : new OpenWarmUp(plan)
     if (!this.warmUp) this.follow(plan)
     this.tracing =
@@ -171,25 +166,34 @@ export class Experiment {
     source.isLed = has(plan, 'leader')
   }
 
+  /** whether requests get credentials from answers */
+  private get keepsCredentials(): boolean {
+    const described = this.cluster.isUp ? this.cluster.system.clients.described : undefined
+    return described?.kind === 'named' && keepsCredentials(described.requests)
+  }
+
   /** Starts the generator's process. It loads while the nodes start, and then waits for `prepareGenerator`. */
   launchGenerator(): void {
     const { cluster } = this
     const { plan, seed, lab, clock, recorder, source, fail } = this.context
     const { described, node: clientNode } = cluster.system.clients
-    this.keepsCredentials = described?.kind === 'named' && keepsCredentials(described.requests)
     const usable = cluster.nodes.filter(({ id }) => id === (clientNode ?? id) && entryNodes(plan).includes(id))
     const config: WorkloadConfig = {
-      ...workloadOf(plan, seed, clock, (group) =>
-        usable.map(({ id, hasVote }) => ({ id, hasVote, port: cluster.clientPort(group, id) })),
+      ...workloadOf(
+        plan,
+        seed,
+        clock,
+        (group) => usable.map(({ id, hasVote }) => ({ id, hasVote, port: cluster.clientPort(group, id) })),
+        described,
       ),
-      ...(described && { described }),
       isEarly: true,
       ...(this.tracing && { traces: this.tracing.runHalf }),
     }
-    this.config = config
+    const toRead = (this.toRead = new ReadBack(capabilitiesOf(plan), config))
     this.generator = new Generator(lab, config, {
       batch: (batch) => {
         const { operations, inFlight, overdue, late, oldestMs, groups, loopLagMsMax, cpuMs, rssBytes } = batch
+        toRead.add(operations)
         this.clientLoad.record(batch, source.loadStartNs!)
         source.load.add(operations, {
           inFlight,
@@ -201,7 +205,6 @@ export class Experiment {
         recorder.add('operations', operations)
         this.context.observer?.operations(operations)
         this.heldBack += operations.filter(({ error }) => error === HELD_BACK.program).length
-        this.keysToRead.add(operations)
         this.settledRequests += operations.length
         this.warmUp?.add(batch)
         this.alerts?.add(batch, source.loadStartNs!)
@@ -320,16 +323,23 @@ export class Experiment {
     return this.loadFinished
   }
 
-  /** Reads the keys that the checks ask for, and adds the reads to the history. */
+  /** Reads what the checks ask for, and records it. */
   async readBack(): Promise<void> {
-    const reads = await readBack(
-      this.config!,
-      this.keysToRead.all(),
-      () => this.sinceLoadMs() * 1e6,
-      this.cluster.leader()?.id ?? null,
-      this.context.fail,
-    )
-    this.context.recorder.add('operations', reads)
+    const { cluster, toRead } = this
+    const { fail, halt, journal, lab, plan, recorder } = this.context
+    if (!toRead?.isNeeded) return
+    journal.step(has(plan, 'register') ? say.steps.readBack : message.declaredChecks.reading)
+    const { operations, readings } = await toRead.read({
+      nodes: cluster.nodes.map(({ id, http }) => ({ id, port: http })),
+      leader: cluster.leader()?.id ?? null,
+      data: cluster.system.data,
+      now: () => this.sinceLoadMs() * 1e6,
+      isHalted: () => halt.reason !== null,
+      onBroken: fail,
+      onCredential: lab.hide,
+    })
+    recorder.add('operations', operations)
+    recorder.add('readings', readings)
   }
 
   /** Undoes all faults and ends the load, at the same time: requests in flight settle sooner without faults. */

@@ -9,6 +9,7 @@ import { longestDurationMs } from '@shared/plan/time/phases'
 import type { LongWait } from '@shared/run/figures/impact'
 import type { RunEvent } from '@shared/run/records/event'
 import type { LoadChange } from '@shared/run/records/load-change'
+import { newRunValue } from '../../workload/named/requests'
 import { WORKLOAD_CONFIG_ENV, type WorkloadConfig, type WorkloadReport } from '../../workload/protocol'
 import type { Lab } from '../lab'
 import type { RunClock } from '../processes/clock'
@@ -37,16 +38,22 @@ export interface GeneratorListener {
   broken(what: Message): void
 }
 
-/** Returns the configuration for the load of a plan. @param nodesOf returns where a client group reaches each node */
+/**
+ * Returns the configuration for the load of a plan.
+ * @param nodesOf returns where a client group reaches each node
+ */
 export function workloadOf(
   plan: Plan,
   seed: number,
   { originNs }: RunClock,
   nodesOf: (group: string) => WorkloadConfig['groups'][number]['nodes'],
+  described?: WorkloadConfig['described'],
 ): WorkloadConfig {
   const { cluster, loads, slos } = plan
   return {
     system: cluster.system,
+    // The checks are read with the same `${run}`.
+    ...(described && { described: described.kind === 'named' ? { ...described, run: newRunValue() } : described }),
     reads: cluster.raft.reads,
     seed,
     groups: loads.map((load) => ({ load, clientPrefix: clientPrefix(load.name, plan), nodes: nodesOf(load.name) })),

@@ -2,6 +2,7 @@
 import type { LiveFrame } from '@shared/api/live'
 import type { Text } from '@shared/languages/text'
 import { sentenceOf } from '@shared/result/words/events'
+import type { EffectFinding } from '@shared/run/figures/effects'
 import type { Phase, RunEvent } from '@shared/run/records/event'
 import type { RunClock } from '../processes/clock'
 import { type LiveSource, LiveView } from './live'
@@ -13,6 +14,15 @@ export interface JournalListener {
   onEvent?: (atMs: number | null, event: RunEvent) => void
   /** what the engine is doing now, e.g. "starting 5 nodes" */
   onStep?: (step: Text) => void
+  /** after each attempt of a run that goes call by call */
+  onAttempt?: (progress: AttemptProgress) => void
+}
+
+export interface AttemptProgress {
+  attempts: number
+  /** These two are updated a few times a second, and after the last attempt. Each finding is confirmed. */
+  faultsHit: number
+  findings: EffectFinding[]
 }
 
 /** Whether an operator could read of the event, in a node's log or from the monitoring. */
@@ -78,6 +88,12 @@ export class Journal {
   step(step: Text): void {
     this.source.step = step
     this.listener.onStep?.(step)
+  }
+
+  progress(progress: AttemptProgress): void {
+    const findings = progress.findings.map(({ id, headline, condition }) => ({ id, headline, condition }))
+    this.source.callByCall = { ...progress, findings }
+    this.listener.onAttempt?.(progress)
   }
 
   frame(ended: LiveFrame['ended']): void {

@@ -5,9 +5,9 @@ import { requestsSent, type WorkloadRequest } from '@shared/plan/load/workload'
 import type { Plan } from '@shared/plan/plan'
 import { linkNames } from '@shared/plan/topology/services'
 import { LATE } from '@shared/run/figures/impact'
+import { isErrorAnswer } from '@shared/run/records/call-outcomes'
 import type { LinkCall, LinkTraffic } from '@shared/run/records/calls'
 import { median } from '@shared/stats/quantiles'
-import { isErrorStatus } from '../../analysis/judge/links/seen'
 import { isOk, type Request } from '../../analysis/judge/requests'
 
 interface Bin {
@@ -69,13 +69,13 @@ export class ServiceWindow {
     const calls = this.links.map((link) => {
       const ended = bins.flatMap((bin) => bin.calls.filter((one) => one.link === link))
       const traffic = bins.flatMap((bin) => bin.traffic.filter((one) => one.link === link))
-      const isHttp = this.readable.has(link)
+      const isRead = this.readable.has(link)
       return {
         link,
-        perS: isHttp ? perS(ended.length) : null,
-        failedPerS: perS(ended.filter(({ ending, status }) => ending === 'cut' || isErrorStatus(status)).length),
+        perS: isRead ? perS(ended.length) : null,
+        failedPerS: perS(ended.filter((call) => call.ending === 'cut' || isErrorAnswer(call)).length),
         givenUpPerS: perS(ended.filter(({ ending }) => ending === 'given-up').length),
-        medianMs: isHttp ? median(ended.map(({ tookMs }) => tookMs)) : null,
+        medianMs: isRead ? median(ended.map(({ tookMs }) => tookMs)) : null,
         bytesPerS: perS(traffic.reduce((sum, { sentBytes, receivedBytes }) => sum + sentBytes + receivedBytes, 0)),
       }
     })

@@ -49,6 +49,7 @@ export interface LiveSource {
   loadStartNs: number | null
   /** a drill: the view shows only what an operator could observe, so neither faults nor phases */
   isDrill: boolean
+  callByCall?: LiveFrame['callByCall']
 }
 
 type State = LiveFrame['state']
@@ -155,6 +156,7 @@ export class LiveView {
       alerts: source.alerts.map((alert) => ({ ...alert })),
       log: this.log.splice(0, LOG_LINES_A_FRAME),
       drill: null,
+      ...(source.callByCall && { callByCall: source.callByCall }),
       ended,
     }
   }

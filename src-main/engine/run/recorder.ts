@@ -2,7 +2,7 @@
  * Records a run in the database. Records are collected in memory and written every 200 ms. An event that must be
  * durable before the run continues, such as the request of a fault, is written at once.
  */
-import type { LinkCall } from '@shared/run/records/calls'
+import { CALL_NAME_CHARS_MAX, type LinkCall } from '@shared/run/records/calls'
 import type { RunEvent } from '@shared/run/records/event'
 import type { Secrets } from '@shared/system/texts/secrets'
 import type { Appended } from '../../store/records'
@@ -10,8 +10,8 @@ import type { Store } from '../../store/store'
 import { withoutSecrets } from '../processes/logs'
 
 const FLUSH_EVERY_MS = 200
-/** of a recorded method with its path */
-const REQUEST_CHARS_MAX = 200
+/** for each link. A program that builds its statements can have any number of shapes */
+const SHAPES_MAX = 5_000
 /** During a login, a service may pass its new token on in a path. The lab learns the token only from the answer. */
 const LOGIN_WITHIN_MS = 10_000
 
@@ -26,11 +26,15 @@ export class Recorder {
     operations: [],
     calls: [],
     traffic: [],
+    readings: [],
     traces: [],
     logs: [],
+    attempts: [],
   }
   /** calls whose paths may still have secrets, oldest first */
   private readonly held: { calls: LinkCall[]; credentials: Secrets; dueMs: number }[] = []
+  /** by link: the names of its statements so far */
+  private readonly shapes = new Map<string, Set<string>>()
   private readonly timer: NodeJS.Timeout
   /**
    * error of the first failed write; no further writes are tried, because each would block until the database times out
@@ -85,12 +89,22 @@ export class Recorder {
     while (this.held.length > 0 && this.held[0]!.dueMs <= nowMs) {
       const { calls, credentials } = this.held.shift()!
       // A path is shortened only afterwards, because half a secret would not be recognized.
-      const stored = (request: string): string => withoutSecrets(credentials.scrub(request)).slice(0, REQUEST_CHARS_MAX)
+      const stored = (request: string): string =>
+        withoutSecrets(credentials.scrub(request)).slice(0, CALL_NAME_CHARS_MAX)
       this.add(
         'calls',
-        calls.map((call) => (call.request ? { ...call, request: stored(call.request) } : call)),
+        calls.map((call) =>
+          call.request ? { ...call, request: call.protocol ? this.shapeOf(call) : stored(call.request) } : call,
+        ),
       )
     }
+  }
+
+  /** Returns the name of a statement, or only its first word once its link has too many different ones. */
+  private shapeOf({ link, request = '' }: LinkCall): string {
+    const known = this.shapes.get(link) ?? this.shapes.set(link, new Set()).get(link)!
+    if (known.size < SHAPES_MAX) known.add(request)
+    return known.has(request) ? request : `${/^[A-Z]*/.exec(request)![0]} …`
   }
 
   /** A batch that can't be written stays. */

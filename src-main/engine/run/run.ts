@@ -35,7 +35,8 @@ import type { DataFolder } from '../processes/paths'
 import { locateToxiproxy } from '../processes/toxiproxy'
 import { locateSystem, type LocatedSystem } from '../systems'
 import { writePrometheus } from '../telemetry/prometheus'
-import { Experiment, type Observer } from './experiment'
+import { attemptsStep } from './attempts'
+import { Experiment, type ExperimentContext, type Observer } from './experiment'
 import { writeRunFiles } from './files'
 import { Halt } from './halt'
 import { hostWith } from './host'
@@ -169,7 +170,7 @@ export class Run {
     try {
       const recorder = new Recorder(store, this.id, (error) => fail(say.run.notWritten(errorText(error))))
       journal.recordTo(recorder)
-      const experiment = new Experiment({
+      const context: ExperimentContext = {
         plan,
         seed,
         lab,
@@ -182,28 +183,18 @@ export class Run {
         system: system.create,
         isPlayground: Boolean(this.request.isOpenEnded) && !this.request.isDrill,
         observer: this.request.observer,
-      })
+      }
+      const experiment = new Experiment(context)
       this.experiment = experiment
       const { cluster } = experiment
+      const ready: Step = {
+        shows: has(plan, 'leader') ? say.steps.awaitLeader : say.steps.awaitNodes,
+        do: () => cluster.ready(isHalted),
+      }
       const steps: Step[] = [
         labStep(lab, source.faults),
         { shows: say.steps.startNodes(plan.cluster.nodes.length), ...clusterStep(cluster, isHalted) },
-        { do: () => experiment.launchGenerator(), undo: () => experiment.endGenerator() },
-        { do: () => writePrometheus(dir, plan, cluster) },
-        {
-          shows: has(plan, 'leader') ? say.steps.awaitLeader : say.steps.awaitNodes,
-          do: () => cluster.ready(isHalted),
-        },
-        ...(cutsPower(plan) || this.request.isOpenEnded ? [{ do: () => this.prepareDisks(cluster.disks) }] : []),
-        { shows: say.steps.startGenerator, do: () => experiment.prepareGenerator() },
-        { shows: say.steps.calibrate, do: () => experiment.calibrate() },
-        {
-          do: () => experiment.startLoad(),
-          undo: () => [{ act: () => experiment.breakOff() }, ...faultChecks(cluster)],
-        },
-        { do: () => experiment.performPhases() },
-        { shows: say.steps.awaitResponses, do: () => experiment.finishLoad() },
-        ...(experiment.keysToRead.isNeeded ? [{ shows: say.steps.readBack, do: () => experiment.readBack() }] : []),
+        ...(has(plan, 'load') ? this.loadSteps(experiment, ready) : [ready, attemptsStep(context, experiment)]),
       ]
       journal.phase('preflight')
       await performSteps(steps, isHalted, (step) => journal.step(step)).catch((error: unknown) =>
@@ -224,6 +215,27 @@ export class Run {
       await lab.close() // still open only if the cluster could not even be created
     }
     return { model, htmlPath: writeRunFiles(model, store, plan, dir, system.described?.text) }
+  }
+
+  /** @param ready waits for the nodes, while the generator loads its code */
+  private loadSteps(experiment: Experiment, ready: Step): Step[] {
+    const { cluster } = experiment
+    const { plan, isOpenEnded } = this.request
+    return [
+      { do: () => experiment.launchGenerator(), undo: () => experiment.endGenerator() },
+      { do: () => writePrometheus(this.dir, plan, cluster) },
+      ready,
+      ...(cutsPower(plan) || isOpenEnded ? [{ do: () => this.prepareDisks(cluster.disks) }] : []),
+      { shows: say.steps.startGenerator, do: () => experiment.prepareGenerator() },
+      { shows: say.steps.calibrate, do: () => experiment.calibrate() },
+      {
+        do: () => experiment.startLoad(),
+        undo: () => [{ act: () => experiment.breakOff() }, ...faultChecks(cluster)],
+      },
+      { do: () => experiment.performPhases() },
+      { shows: say.steps.awaitResponses, do: () => experiment.finishLoad() },
+      { do: () => experiment.readBack() },
+    ]
   }
 
   /** A run that a person controls goes on without power cuts if they can't be simulated. */
@@ -256,7 +268,8 @@ export class Run {
     const firstAllowed = plan.phases.steadyWithinMs === undefined ? 'warmup' : 'baseline'
     const earliest = isOpenEnded && !isDrill ? 'faults' : firstAllowed
     const earliestMs = phaseTimes(plan).find(({ phase }) => phase === earliest)!.fromMs
-    const hasLoad = this.experiment && this.experiment.nowMs >= 0 && (await this.experiment.untilPhase(earliest))
+    const hasLoad =
+      has(plan, 'load') && this.experiment && this.experiment.nowMs >= 0 && (await this.experiment.untilPhase(earliest))
     if (!hasLoad) throw new FaultlineError('busy', say.fault.needsLoad)
     const nowMs = this.inPlan(this.experiment!.nowMs)
     let number = 1

@@ -39,6 +39,10 @@ export class Credentials {
       if (namesIn(text).length === 0) this.hide(name, text)
   }
 
+  has(name: string): boolean {
+    return this.names.has(name)
+  }
+
   /** Hides the value of a placeholder if it is a credential. */
   note(name: string, value: Value): void {
     if (this.names.has(name)) this.hide(name, valueText(value))

@@ -38,6 +38,10 @@ export class KeptValues {
     }
   }
 
+  forget(name: string): void {
+    this.byName.delete(name)
+  }
+
   has(name: string): boolean {
     return this.byName.get(name)?.findLast((cells) => !isGone(cells)) !== undefined
   }

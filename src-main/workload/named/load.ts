@@ -99,10 +99,12 @@ export class NamedLoad implements Workload<NamedCall> {
     return { op, isRead, isIdempotent, prepared, values, cells, turn: replicas.turns++ }
   }
 
-  end(call: NamedCall, settled: Settled, record: Pick<OperationRecord, 'status'>): SessionFate {
+  end(call: NamedCall, settled: Settled, record: Pick<OperationRecord, 'status' | 'remembered'>): SessionFate {
     const { prepared, values, cells } = call
     const { outcome, status, kept, error, isLoggedOut } = settled as Settled & NamedVerdict
     if (status !== undefined) record.status = status
+    const remembered = this.requests.remember(call.op, values, kept)
+    if (remembered) record.remembered = remembered
     for (const cell of cells.values()) cell.users--
     if (isLoggedOut)
       for (const name of prepared.credentials) {
@@ -115,6 +117,11 @@ export class NamedLoad implements Workload<NamedCall> {
       if (!cells.has(name) && !this.requests.isOwnValue(name)) cells.set(name, { value, users: 0, isGone: false })
     this.kept.add(kept, cells)
     return 'kept'
+  }
+
+  /** Drops all values with these names. */
+  forget(names: readonly string[]): void {
+    for (const name of names) this.kept.forget(name)
   }
 
   /** Begins the request that keeps a value, or a still earlier one that it needs. */

@@ -4,6 +4,7 @@ import { FaultlineError } from '@shared/failure'
 import { message } from '@shared/languages/message'
 import { type Mixes, sendable } from '@shared/plan/load/workload'
 import { UNNAMED } from '@shared/plan/topology/service-names'
+import { type DeclaredCheck, placeholdersIn, questionOf } from '@shared/system/checks/check'
 import type { StartableProgram } from '@shared/system/client/program'
 import {
   BUILT_IN,
@@ -32,6 +33,7 @@ export interface Surroundings {
   program: StartableProgram | null
   /** without them, no request with the weight 0 is prepared */
   loads?: Mixes | undefined
+  checks?: readonly DeclaredCheck[]
   /** all secrets of the description, by variable */
   variables?: string[]
   hidden?: NamedWorkload['hidden']
@@ -42,16 +44,26 @@ export interface Surroundings {
 /** @throws FaultlineError if a secret is missing, or a file can't be used */
 export function prepareNamed(
   client: NamedClient,
-  { home, valueOf, services, program, loads, variables = [], hidden = [], onCredential }: Surroundings,
+  {
+    home,
+    valueOf,
+    services,
+    program,
+    loads,
+    checks: declared = [],
+    variables = [],
+    hidden = [],
+    onCredential,
+  }: Surroundings,
 ): NamedWorkload {
   const requests = requestsToSend(client.requests, loads)
   const { lists, node, ca, isHttps, isInsecure } = client
   const isOfRequests = (name: string): boolean =>
     BUILT_IN.some((one) => one === name) || variableOf(name) !== null || Object.hasOwn(lists, name.split('.')[0]!)
-  const own = requests.flatMap((request) => {
-    const kept = keptValuesOf(request, requests)
-    return placeholdersOf(request).filter((name) => !kept.includes(name) && !isOfRequests(name))
-  })
+  const checks = declared.filter((check) => !('each' in check) || requests.some(({ name }) => name === check.each))
+  const own = [...requests.flatMap(placeholdersOf), ...checks.map(questionOf).flatMap(placeholdersIn)].filter(
+    (name) => !client.requests.some(({ keep }) => Object.hasOwn(keep, name)) && !isOfRequests(name),
+  )
   const endpoints = { [UNNAMED]: { nodes: node === null ? null : [node], isHttps, host: null }, ...services }
   const workload: NamedWorkload = {
     kind: 'named',
@@ -68,6 +80,7 @@ export function prepareNamed(
     program,
     variables,
     hidden,
+    ...(checks.length > 0 && { checks }),
   }
   if (Buffer.byteLength(JSON.stringify(workload)) > KILOBYTES_MAX * 1024)
     throw new FaultlineError('usage', message.requests.files.tooMuch(KILOBYTES_MAX), message.requests.files.useFiles)

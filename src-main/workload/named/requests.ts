@@ -3,6 +3,7 @@ import { randomBytes } from 'node:crypto'
 import type { ConnectionOptions } from 'node:tls'
 import { UNNAMED } from '@shared/plan/topology/service-names'
 import { drawIndex, seededRandom } from '@shared/stats/random'
+import { placeholdersIn, questionOf } from '@shared/system/checks/check'
 import {
   type Endpoint,
   inOrderOfNeeds,
@@ -17,6 +18,7 @@ import { jsonOf } from '@shared/text'
 import type { Exchange } from '../attempt'
 import { Credentials } from './credentials'
 import { type Row, rowsOf } from './files'
+import { type Remember, rememberFor } from './remembered'
 import {
   bodyTemplate,
   type Fixed,
@@ -56,6 +58,7 @@ export interface PreparedRequest {
 export class NamedRequests {
   /** each after one that keeps the values that it needs */
   readonly all: PreparedRequest[]
+  readonly remember: Remember
   private readonly credentials: Credentials
   private readonly fixed: Fixed
   private readonly lists = new Map<string, Rows>()
@@ -72,8 +75,10 @@ export class NamedRequests {
     readonly secrets = secretsOf(workload),
   ) {
     this.credentials = new Credentials(workload.requests, secrets)
-    const placeholders = [...new Set(workload.requests.flatMap(placeholdersOf))]
-    this.fixed = fixedValues(placeholders, workload.constants, this.secrets)
+    this.remember = rememberFor(workload)
+    const ofChecks = (workload.checks ?? []).map(questionOf).flatMap(placeholdersIn)
+    const placeholders = [...new Set([...workload.requests.flatMap(placeholdersOf), ...ofChecks])]
+    this.fixed = fixedValues(placeholders, workload.constants, this.secrets, workload.run)
     for (const [name, { value }] of this.fixed) this.credentials.note(name, value)
     for (const [name, list] of Object.entries(workload.lists)) {
       const used = placeholders.filter((one) => listOf(one) === name)
@@ -93,6 +98,15 @@ export class NamedRequests {
   /** Whether each request has its own value, so that a later request can't take it over. */
   isOwnValue(name: string): boolean {
     return Object.hasOwn(this.builtIn, name)
+  }
+
+  isCredential(name: string): boolean {
+    return this.credentials.has(name)
+  }
+
+  /** Returns the value of a placeholder that is the same in all requests, such as a setting. */
+  fixedValueOf(name: string): Value | undefined {
+    return this.fixed.get(name)?.value
   }
 
   private prepare(request: NamedRequest, ordered: readonly NamedRequest[]): PreparedRequest {
@@ -212,6 +226,7 @@ export function fixedValues(
   placeholders: readonly string[],
   constants: NamedWorkload['constants'],
   secrets: Secrets,
+  run = newRunValue(),
 ): Fixed {
   const fixed = new Map<string, { value: Value; isOwn: boolean }>()
   for (const name of placeholders) {
@@ -224,9 +239,11 @@ export function fixedValues(
     fixed.set(name, { value: isTyped ? new Json(text) : text, isOwn: true })
   }
   fixed.set('$', { value: '$', isOwn: false })
-  // The only value that is not seeded: a service that keeps its data has seen the others in an earlier run.
-  return fixed.set('run', { value: `r${randomBytes(4).toString('hex')}`, isOwn: false })
+  return fixed.set('run', { value: run, isOwn: false })
 }
+
+/** `${run}` is the only value that is not seeded: a service that keeps its data has seen the others in an earlier run. */
+export const newRunValue = (): string => `r${randomBytes(4).toString('hex')}`
 
 /** A text that looks like JSON is sent as JSON. */
 export function contentTypeOf(body: NamedRequest['body']): Record<string, string> {

@@ -1,7 +1,8 @@
 /** Sends single named requests for the engine, exactly as the load generator would, and shows what happened. */
 import { randomInt } from 'node:crypto'
 import type { Message } from '@shared/languages/text'
-import type { Outcome } from '@shared/run/records/operation'
+import type { SeenAnswer } from '@shared/run/records/attempt'
+import type { Outcome, SettledRequest } from '@shared/run/records/operation'
 import type { NamedWorkload } from '@shared/system/named/request'
 import type { Secrets } from '@shared/system/texts/secrets'
 import type { ServiceApi } from '../api'
@@ -11,6 +12,7 @@ import { ClientPrograms } from '../client-programs'
 import { Answer } from './answer'
 import { type NamedCall, NamedLoad } from './load'
 import { NamedRequests, secretsOf } from './requests'
+import { shapeOf } from './shape'
 import { type Value, valueText } from './template'
 import { type NamedVerdict, withPlaceholders } from './verdict'
 
@@ -31,10 +33,21 @@ export interface SentRequest {
   node: string | null
 }
 
+/** A request with its values. Each sending has the same bytes, as when a user tries again. */
+export interface HeldRequest {
+  name: string
+  /** Never rejects. The first sending keeps values for later requests. */
+  send(withinMs: number): Promise<SeenAnswer>
+}
+
 export class NamedSender {
   private readonly requests: NamedRequests
   private readonly load: NamedLoad
+  private readonly closing = new AbortController()
   private programs: ClientPrograms | undefined
+  private held = 0
+  /** gets each request of `send`, as the load generator would report it. Its times are those of `performance` */
+  onSettled: ((operation: SettledRequest) => void) | undefined
 
   /**
    * @param onBroken is called with what is wrong with a client program
@@ -56,27 +69,16 @@ export class NamedSender {
    * @param node the replica to ask; without it, they take turns
    */
   async send(name: string, withinMs: number, node?: string): Promise<SentRequest> {
-    const { load, nodes, requests } = this
-    const call = load.begin({ op: name, key: 'k0' })
-    const { program } = this.workload
-    if (program && call.prepared.request.http === null)
-      this.programs ??= new ClientPrograms({ ...program, copies: 1 }, this.onBroken, requests.secrets)
-    let last = null as Attempt | null
-    const api: ServiceApi<NamedCall> = {
-      ...load.api,
-      verdictOf: (op, attempt) => load.api.verdictOf(op, (last = attempt), call),
-      replicasFor(asked) {
-        const replicas = load.api.replicasFor!(asked)
-        const chosen = replicas.filter((index) => nodes[index]!.id === node)
-        return chosen.length > 0 ? chosen : replicas
-      },
+    const call = this.load.begin({ op: name, key: 'k0' })
+    const { settled, last } = await this.execute(call, withinMs, node)
+    const operation: SettledRequest = {
+      op: call.op,
+      outcome: settled.outcome,
+      start_ns: settled.startNs,
+      settled_ns: settled.settledNs,
     }
-    const settings = { connectTimeoutMs: withinMs, readTimeoutMs: withinMs, pool: null }
-    const programs = this.programs && { attempt: this.programs.attempt.bind(this.programs), close: () => undefined }
-    const client = createClient(nodes, settings, () => performance.now() * 1e6, Math.random, api, programs)
-    const settled = await client.execute(call)
-    client.close()
-    load.end(call, settled, {})
+    this.load.end(call, settled, operation)
+    this.onSettled?.(operation)
 
     const shown = (text: string): string =>
       this.shown(text, [...call.values, ...((settled as NamedVerdict).kept ?? [])])
@@ -93,8 +95,63 @@ export class NamedSender {
     }
   }
 
+  /** Fills in the values of a request, or of an earlier one that it needs, and doesn't send it yet. */
+  hold(name: string): HeldRequest {
+    const call = this.load.begin({ op: name, key: `k${this.held++}` })
+    let isEnded = false
+    return {
+      name: call.op,
+      send: async (withinMs) => {
+        const beganMs = performance.now()
+        const { settled, last } = await this.execute(call, withinMs)
+        const tookMs = Math.round((performance.now() - beganMs) * 1e3) / 1e3
+        if (!isEnded) this.load.end(call, settled, {})
+        isEnded = true
+        const { outcome, status, error } = settled
+        const shape = last?.kind === 'answer' && { shape: shapeOf(new Answer(last)) }
+        return { outcome, ...(status !== undefined && { status }), ...(error && { error }), ...shape, tookMs }
+      },
+    }
+  }
+
+  /** Drops the kept values, so that the requests which keep them are sent again. */
+  forget({ keepsSetup }: { keepsSetup: boolean }): void {
+    const kept = this.workload.requests.filter(({ isSetup }) => !(isSetup && keepsSetup))
+    this.load.forget(kept.flatMap(({ keep }) => Object.keys(keep)))
+  }
+
+  /** Also ends a request that waits for its answer. */
   close(): void {
+    this.closing.abort()
     this.programs?.close()
+  }
+
+  /** Sends a request once, on a new connection. */
+  private async execute(call: NamedCall, withinMs: number, node?: string) {
+    const { load, nodes, requests } = this
+    const { program } = this.workload
+    if (program && call.prepared.request.http === null)
+      this.programs ??= new ClientPrograms({ ...program, copies: 1 }, this.onBroken, requests.secrets)
+    let last = null as Attempt | null
+    const api: ServiceApi<NamedCall> = {
+      ...load.api,
+      exchangeOf: ({ prepared, values }) => ({
+        ...prepared.exchangeOf(values, this.closing.signal),
+        keptBytes: Infinity,
+      }),
+      verdictOf: (op, attempt) => load.api.verdictOf(op, (last = attempt), call),
+      replicasFor(asked) {
+        const replicas = load.api.replicasFor!(asked)
+        const chosen = replicas.filter((index) => nodes[index]!.id === node)
+        return chosen.length > 0 ? chosen : replicas
+      },
+    }
+    const settings = { connectTimeoutMs: withinMs, readTimeoutMs: withinMs, pool: null }
+    const programs = this.programs && { attempt: this.programs.attempt.bind(this.programs), close: () => undefined }
+    const client = createClient(nodes, settings, () => performance.now() * 1e6, Math.random, api, programs)
+    const settled = await client.execute(call)
+    client.close()
+    return { settled, last }
   }
 
   private shown(text: string, values: [string, Value][]): string {

@@ -10,6 +10,7 @@ import SystemSelect from '../../parts/SystemSelect.vue'
 import { checkup } from '../../stores/checkup'
 import { live } from '../../stores/live'
 import { systems } from '../../stores/systems'
+import { startCallByCall } from '../plans/start'
 
 const say = texts.checkups.screen
 
@@ -55,6 +56,16 @@ function toggle(id: string): void {
         {{ say.settings }}
         <input v-model.lazy="checkup.settings" class="grow mono" :placeholder="example" spellcheck="false" />
       </label>
+      <button
+        v-if="description?.client.kind === 'named'"
+        type="button"
+        class="action"
+        :disabled="!live.canStart"
+        :title="texts.callReport.screen.hint"
+        @click="startCallByCall(checkup.system, checkup.subject().set)"
+      >
+        {{ texts.callReport.name }}
+      </button>
       <button class="action primary" :disabled="!live.canStart || (chosen < 2 && !areLinksUnknown)">
         {{ say.start }}
       </button>

@@ -4,7 +4,7 @@ import { storeToRefs } from 'pinia'
 import { computed } from 'vue'
 import { texts } from '@shared/languages'
 import { translated } from '@shared/languages/translated'
-import { capabilitiesOf, httpLinks, lacking } from '@shared/plan/capabilities'
+import { capabilitiesOf, countedLinks, lacking } from '@shared/plan/capabilities'
 import { type Metric, metricNames, metrics } from '@shared/plan/expectations/metrics'
 import { outlineOf } from '@shared/plan/parse'
 import { expectedMs, expectedRuns } from '@shared/plan/variants/run-comparison'
@@ -25,7 +25,7 @@ const figures = computed(() => {
   const capabilities = plan.value ? capabilitiesOf(plan.value) : []
   return metricNames.filter((name) => metrics[name].unit !== 'word' && !lacking(capabilities, metrics[name].needs))
 })
-const links = computed(() => (plan.value ? httpLinks(plan.value.cluster) : []))
+const links = computed(() => (plan.value ? countedLinks(plan.value.cluster) : []))
 
 function exampleOf(path: string): string {
   const value = values.value.find((one) => one.path === path)?.value

@@ -14,6 +14,7 @@ import { engine } from '../../stores/engine'
 import { live } from '../../stores/live'
 import { navigation } from '../../stores/navigation'
 import ActiveFaults from './ActiveFaults.vue'
+import CallByCallProgress from './CallByCallProgress.vue'
 import ClusterMap from './ClusterMap.vue'
 import { faultMenu } from './faultMenu'
 import LiveCharts from './LiveCharts.vue'
@@ -53,6 +54,10 @@ const isPreparing = computed(() => live.frame === null || live.frame.phase === '
       <button type="button" class="action primary" @click="navigation.go('plans')">{{ t.app.choosePlan }}</button>
       <PlaygroundStart />
     </EmptyState>
+    <template v-else-if="live.frame?.capabilities.includes('call-by-call')">
+      <RepeatProgress v-if="live.frame.repeat" :repeat="live.frame.repeat" />
+      <CallByCallProgress :frame="live.frame" />
+    </template>
     <template v-else>
       <RepeatProgress v-if="live.frame?.repeat" :repeat="live.frame.repeat" />
       <LiveStrip v-if="live.frame" :frame="live.frame" />

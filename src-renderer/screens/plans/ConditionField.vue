@@ -1,7 +1,7 @@
 <!-- A condition of an expectation, a guard or a fault: a metric, a relation, a number with its unit, and how long it has to hold. -->
 <script setup lang="ts">
 import { computed, reactive, watch } from 'vue'
-import { capabilitiesOf, httpLinks, USUAL_CAPABILITIES } from '@shared/plan/capabilities'
+import { capabilitiesOf, countedLinks, USUAL_CAPABILITIES } from '@shared/plan/capabilities'
 import {
   relationsOf,
   exampleOf,
@@ -58,7 +58,7 @@ function choose(): void {
   const { expectation } = props
   Object.assign(parts, exampleOf(parts.metric, props.subject))
   const fault = planner.selected ?? planner.valid?.plan.timeline.at(-1)?.id ?? null
-  const [link] = planner.valid ? httpLinks(planner.valid.plan.cluster) : []
+  const [link] = planner.valid ? countedLinks(planner.valid.plan.cluster) : []
   store(...(expectation ? setMetric(planner.text, expectation, parts.metric, fault, link) : []))
 }
 

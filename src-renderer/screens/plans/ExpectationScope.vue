@@ -1,6 +1,6 @@
 <!-- Which requests and which time an expectation is about, and what its metric means. -->
 <script setup lang="ts">
-import { has, httpLinks } from '@shared/plan/capabilities'
+import { has, countedLinks } from '@shared/plan/capabilities'
 import { computed } from 'vue'
 import { words } from '@shared/languages'
 import { translated } from '@shared/languages/translated'
@@ -29,7 +29,7 @@ const valueOf = (key: string) =>
       ),
   })
 const [op, link] = [valueOf('op'), valueOf('link')]
-const links = computed(() => (planner.valid ? httpLinks(planner.valid.plan.cluster) : []))
+const links = computed(() => (planner.valid ? countedLinks(planner.valid.plan.cluster) : []))
 
 const named = computed(() => {
   const plan = planner.valid?.plan

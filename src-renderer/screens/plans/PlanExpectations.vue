@@ -12,10 +12,14 @@ const SHOWN_MAX = 6
 const say = texts.intent
 const expectations = computed(() => planner.valid?.plan.expect ?? [])
 const shown = computed(() =>
-  expectations.value.slice(0, SHOWN_MAX).map(({ metric, is, slo, fault, during, phase, op, group, link }) => {
-    const scope = Object.entries({ slo, fault, during, phase, op, group, link }).filter(([, value]) => value !== null)
-    return { name: expectationLabel({ metric, ...Object.fromEntries(scope) }), is }
-  }),
+  expectations.value
+    .slice(0, SHOWN_MAX)
+    .map(({ metric, is, slo, check = null, fault, during, phase, op, group, link }) => {
+      const scope = Object.entries({ slo, check, fault, during, phase, op, group, link }).filter(
+        ([, value]) => value !== null,
+      )
+      return { name: expectationLabel({ metric, ...Object.fromEntries(scope) }), is }
+    }),
 )
 </script>
 

@@ -2,6 +2,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import type { Fault } from '@shared/plan/faults'
+import { defaultsOf, maySpeak, protocolsOf } from '@shared/plan/faults/call-hook'
 import type { Plan } from '@shared/plan/plan'
 import { entryServices } from '@shared/plan/topology/services'
 import { USERS } from '@shared/result/maps/call-layers'
@@ -22,8 +23,8 @@ const moment = computed((): MapMoment => ({
   faults: [],
   flows: {},
 }))
-/** Errors are answers to calls, so they have only one direction. */
-const isOnCalls = computed(() => props.fault.needs.includes('http-links'))
+/** A fault on single calls has only one direction: that of the call. */
+const isOnCalls = computed(() => props.fault.hook !== null)
 
 const serviceOf = (end: string) => graph.value.services.find(({ name, nodes }) => name === end || nodes.includes(end))
 /** The ends of the chosen link, the caller first; null = the target is not a link between services. */
@@ -49,7 +50,9 @@ const choose = (target: string, isOnUsers = false): void => emit('choose', targe
 function isOffered(at: Place): boolean {
   if ('node' in at) return true
   if (at.from === USERS) return 'path' in props.fault.parameters
-  return props.fault.targets === 'nodes or links' && (!isOnCalls.value || serviceOf(at.to)!.speaks === 'http')
+  const { targets, hook } = props.fault
+  const canAct = !hook || maySpeak(serviceOf(at.to)!.speaks, protocolsOf(hook, defaultsOf(props.fault)))
+  return targets === 'nodes or links' && canAct
 }
 
 function isChosen(at: Place): boolean {

@@ -1,10 +1,11 @@
 /** Starts a plan from its text, and says why that isn't possible at the moment. */
 import { computed } from 'vue'
 import { t } from '../../i18n'
-import { engine } from '../../stores/engine'
+import { call, engine } from '../../stores/engine'
 import { doctor } from '../../stores/lists'
 import { live } from '../../stores/live'
 import { navigation } from '../../stores/navigation'
+import { valueOf } from '../../stores/notice'
 
 /** null = a run can start */
 export const reason = computed(() => {
@@ -17,4 +18,10 @@ export async function start(text: string): Promise<boolean> {
   const isStarted = reason.value === null && (await live.start({ text }))
   if (isStarted) navigation.go('live')
   return isStarted
+}
+
+/** Breaks each call of a system in turn. @param set settings, as `NAME=VALUE` */
+export async function startCallByCall(system: string, set: string[] = []): Promise<void> {
+  const plan = valueOf(await call('call-by-call:plan', { system, set }))
+  if (plan) await start(plan.text)
 }

@@ -1,8 +1,11 @@
 <!-- Repeats the run with other values, or turns it, or the interval that is shown, into a new plan. -->
 <script setup lang="ts">
 import { computed, ref } from 'vue'
+import { texts } from '@shared/languages'
+import { translated } from '@shared/languages/translated'
 import { applyEdits, removeValue } from '@shared/plan/editing/edit'
 import { planOfInterval } from '@shared/plan/templates/excerpt'
+import { findingPlan } from '@shared/plan/templates/finding-plan'
 import type { ReportModel } from '@shared/run/report'
 import { t } from '../../i18n'
 import { drillItems } from '../../parts/drillItems'
@@ -16,12 +19,16 @@ const props = defineProps<{ model: ReportModel }>()
 const isRepeating = ref(false)
 
 /** Only the plan of a stored run needs the outline of its description. */
-function openPlan(text: string): void {
-  planner.openCopy(props.model.report.plan.title, applyEdits(text, [(now) => removeValue(now, 'cluster.outline')]))
+function openPlan(text: string, name = props.model.report.plan.title): void {
+  planner.openCopy(name, applyEdits(text, [(now) => removeValue(now, 'cluster.outline')]))
   navigation.go('plans')
 }
 
 const items = computed(() => [
+  ...(props.model.report.effects?.findings ?? []).map((finding, i) => ({
+    text: texts.callReport.screen.openPlan(i + 1, translated(finding.headline)),
+    run: () => openPlan(findingPlan(props.model.planText, finding), finding.id),
+  })),
   { text: t.result.runAgain, run: () => (isRepeating.value = true) },
   { text: t.result.saveAsPlan, run: () => openPlan(props.model.planText) },
   ...(timeView.isZoomed

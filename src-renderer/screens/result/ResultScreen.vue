@@ -4,6 +4,7 @@ import { computed, nextTick, onBeforeUnmount, watch } from 'vue'
 import { filmWords, words } from '@shared/languages'
 import { describeRun } from '@shared/result/describe'
 import { reportFormatNames } from '@shared/result/formats'
+import { had } from '@shared/run/report'
 import DocumentView from '../../document/DocumentView.vue'
 import { t } from '../../i18n'
 import EmptyState from '../../parts/EmptyState.vue'
@@ -75,6 +76,7 @@ async function showStory(): Promise<void> {
         </button>
         <button v-if="hasStory" type="button" class="action" @click="showStory">{{ words.questions.why }}</button>
         <button
+          v-if="had(result.model!.report, 'load')"
           type="button"
           class="action"
           :aria-pressed="timeView.hasPlayer"

@@ -1,6 +1,7 @@
 <!-- What can be done with the open description. Each button saves it first. -->
 <script setup lang="ts">
 import { computed } from 'vue'
+import { texts } from '@shared/languages'
 import { firstPlan } from '@shared/plan/templates/first-plan'
 import type { Description } from '@shared/system/description'
 import { unusedLinksIn } from '@shared/system/trial'
@@ -12,6 +13,7 @@ import { ownSystems } from '../../stores/ownSystems'
 import { planner } from '../../stores/planner'
 import { systems } from '../../stores/systems'
 import { trial } from '../../stores/trial'
+import { startCallByCall } from '../plans/start'
 
 const say = t.ownSystems.next
 
@@ -42,6 +44,15 @@ async function plan(path: string, description: Description): Promise<void> {
   <div class="flexible gap-2" role="group" :aria-label="say.label">
     <button type="button" class="action" :disabled="!canStart" @click="use(play)">{{ say.playground }}</button>
     <button type="button" class="action" :disabled="!canStart" @click="use(checkup.startFor)">{{ say.checkup }}</button>
+    <button
+      type="button"
+      class="action"
+      :disabled="!canStart"
+      :title="texts.callReport.screen.hint"
+      @click="use((path) => startCallByCall(path))"
+    >
+      {{ texts.callReport.name }}
+    </button>
     <button
       type="button"
       class="action"

@@ -12,6 +12,7 @@ const others = (names: string[]): string => (names.length === 0 ? '' : `; ${list
 
 const counted: Record<FindingKind, string> = {
   'lost-writes': 'lost writes',
+  'done-twice': 'work done twice',
   'stale-reads': 'stale reads',
   'no-recovery': 'no recovery',
   'wrong-answers': 'wrong answers',
@@ -111,6 +112,7 @@ export const checkups = {
     during: (affected: [name: string, ratio: number][], unaffected: string[]) =>
       `${listed(affected.map(([name, ratio]) => `${roughShare(ratio)} of the ${name} requests`))} failed or were late during the fault${others(unaffected)}.`,
     noLossSeen: 'No write was lost, which doesn’t prove that none can be.',
+    checksHeld: 'The checks found no loss, which doesn’t prove that there can be none.',
     lossNotChecked: 'Whether writes were lost was not checked.',
   },
 
@@ -169,6 +171,7 @@ export const checkups = {
     incomplete: 'INCOMPLETE',
     findings: {
       'lost-writes': 'Lost writes',
+      'done-twice': 'Done twice',
       'stale-reads': 'Stale reads',
       'no-recovery': 'No recovery',
       'wrong-answers': 'Wrong answers',
@@ -210,8 +213,9 @@ export const checkups = {
     promises: 'Promises',
     keepsWrites: 'No acknowledged write is lost.',
     freshReads: 'Reads return the latest write.',
+    checksHold: (names: string[]) => `These checks hold after each experiment: ${listed(names)}.`,
     dataUnchecked:
-      'The data was not checked: the system promises nothing about it, or its requests can’t read it back.',
+      'The data was not checked: the system promises nothing about it, or its requests can’t read it back. A description can declare checks.',
     within: (time: string) => `A good answer comes within ${time}.`,
     outage: (time: string) =>
       `Requests fail for at most ${time}, unless the description says that they need what is broken.`,

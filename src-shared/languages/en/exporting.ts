@@ -51,7 +51,12 @@ export const exporting = {
     cutsBothWays: 'TCP needs both directions, so no new connection opens while one of them is cut',
     missesService: (service: string) =>
       `calls to ${service} are affected only if they are addressed to its pods, not to a Service with a cluster IP`,
-    noShare: 'HTTPChaos changes the status of every matching call, so share must be 100%',
+    noShare: 'HTTPChaos hits every matching call, so share must be 100%',
+    noCounting: 'HTTPChaos hits every matching call, and has nothing like first or nth',
+    noSilence: 'HTTPChaos can only delay a message, and passes it on in the end: use "as: reset"',
+    onlyHttp: 'HTTPChaos acts only on HTTP calls, not on the statements of a database',
+    aborts: 'HTTPChaos aborts the connection, which the caller may see as a close instead of a reset',
+    keepsBody: 'only the status of the answer is replaced: its headers and body still arrive',
     noPort: (service: string) => `${service} has no port in target.yaml`,
     callArrives: 'the call arrives and the service does its work; only the status of its answer is replaced',
     newConnections: 'HTTPChaos misses calls on connections that were already open, and calls over TLS',

@@ -35,6 +35,8 @@ export const film = {
   errors: 'Bad requests',
   noErrors: 'None was due in this time.',
   outcomes: { ok: '', fail: 'no effect', unknown: 'may have taken effect' },
+  violated: 'is violated',
+  inWholeRun: '{count} in the whole run',
   example: '{client} waited {time}',
   via: 'via {node}',
   attempts: '{count} attempts',

@@ -2,6 +2,7 @@
  * The help of the command line. An option's text leaves out what its declaration says: choices, range and default are
  * added to it.
  */
+import { callReport } from './call-report'
 import { checkups } from './checkups'
 import { recording } from './recording'
 import { listed } from './grammar'
@@ -112,6 +113,7 @@ export const help = {
       argument: 'a fault to describe with its parameters, or everyday words to search for',
     },
     checkup: { summary: checkups.verb.summary },
+    calls: { summary: callReport.verb.summary },
     record: { summary: recording.verb.summary },
     system: {
       summary: 'test the description of your own system, or hold its links',

@@ -45,13 +45,23 @@ export const impact = {
     title: 'Calls between services',
     perRequest: 'Calls for each request of a user',
     calls: (n: string) => `${n} ${n === '1' ? 'call' : 'calls'}`,
+    statements: (n: string) => `${n} ${n === '1' ? 'statement' : 'statements'}`,
     connections: (n: string) => `${n} ${n === '1' ? 'connection' : 'connections'}`,
     /** @param names null = all requests */
     per: (names: readonly string[] | null) => `per ${names === null ? 'request' : listed(names, 'or')}`,
     attributed: 'Calls are divided by the requests that caused them in the baseline.',
     notAttributed: (links: readonly string[]) =>
       `The baseline doesn’t show which requests cause the calls on ${listed(links)}, so these are divided by all requests.`,
-    notHttp: 'Links without readable HTTP show sent bytes and new connections, divided by all requests.',
+    notRead: 'Links whose calls the lab can’t read show sent bytes and new connections, divided by all requests.',
+    /** @param isPart the link also has calls that were read */
+    unread: {
+      tls: (link: string, isPart: boolean) =>
+        isPart ? `Some connections on ${link} use TLS, so their calls are not counted.` : `${link} uses TLS.`,
+      other: (link: string, isPart: boolean) =>
+        isPart
+          ? `Some connections on ${link} use a protocol that the lab can’t read, so their calls are not counted.`
+          : `${link} uses a protocol that the lab can’t read.`,
+    },
     background: (from: string, to: string, routes: readonly string[]) =>
       `${from} also calls ${to} in the background (${routes.join(', ')}); these calls are not counted.`,
     partOf: (fault: string) => `a part of ${fault}`,
@@ -90,10 +100,11 @@ export const impact = {
       sent: 'Bytes sent',
       received: 'Bytes received',
       unseen: 'Unseen attempts',
+      errors: 'Error codes',
     },
     unseenAttempts: { hanging: 'hung', refused: 'refused' },
-    note: 'Failed: the answer had the status 5xx or 429, or the other side closed the connection. Given up: the caller closed it. A timeout is named only if the caller gave up after about the same time again and again, while its own clients were still waiting. Where none is named, the caller may have one that the run didn’t reach.',
-    charts: { http: 'Calls', tcp: 'Bytes sent' },
+    note: 'Failed: the answer had the status 5xx or 429, a database refused a login or could not do its work, or the other side closed the connection. Given up: the caller closed it. A timeout is named only if the caller gave up after about the same time again and again, while its own clients were still waiting. Where none is named, the caller may have one that the run didn’t reach.',
+    charts: { calls: 'Calls', bytes: 'Bytes sent' },
     chartCaption: 'per request',
     seriesPer: (link: string, names: readonly string[]) => `${link} per ${listed(names, 'or')}`,
   },

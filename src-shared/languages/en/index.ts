@@ -1,5 +1,7 @@
 /** All English texts. A text with values is a function of them. */
 import { archive } from './archive'
+import { attempts } from './attempts'
+import { callReport } from './call-report'
 import { causeNames, remedies, remediesAfterwards, remediesWithoutRaft } from './causes'
 import { checkups } from './checkups'
 import { commands } from './commands'
@@ -13,6 +15,7 @@ import { course } from './course'
 import { dataChecks } from './data-checks'
 import { database } from './database'
 import { debriefs } from './debriefs'
+import { declaredChecks } from './declared-checks'
 import { descriptions } from './descriptions'
 import { doctor } from './doctor'
 import { drafts } from './drafts'
@@ -24,6 +27,7 @@ import { exercise } from './exercise'
 import { exporting } from './exporting'
 import { faultHelp } from './fault-help'
 import { film } from './film'
+import { footprints } from './footprints'
 import { gates } from './gates'
 import { grammar } from './grammar'
 import { help } from './help'
@@ -72,6 +76,7 @@ import { services } from './services'
 import { setup } from './setup.mjs'
 import { shell } from './shell'
 import { simulator } from './simulator'
+import { stores } from './stores'
 import { story } from './story'
 import { studies } from './studies'
 import { surveys } from './surveys'
@@ -89,6 +94,8 @@ const shipped: Readonly<Record<string, string>> = {}
 
 export const texts = {
   archive,
+  attempts,
+  callReport,
   causeNames,
   checkups,
   commands,
@@ -102,6 +109,7 @@ export const texts = {
   dataChecks,
   database,
   debriefs,
+  declaredChecks,
   descriptions,
   doctor,
   drafts,
@@ -114,6 +122,7 @@ export const texts = {
   exporting,
   faultHelp,
   film,
+  footprints,
   gates,
   grammar,
   help,
@@ -165,6 +174,7 @@ export const texts = {
   shell,
   shipped,
   simulator,
+  stores,
   story,
   studies,
   surveys,

@@ -48,6 +48,7 @@ export const keyHelp = {
     unprivileged: 'processes of `run` that refuse root; under root, they run as the user nobody',
     offers: 'for a part: the values that its callers can name, such as url',
     knownAs: 'for a part that ships: what other tools call it, so that drafts recognize it',
+    speaks: 'for a part: the protocol on its first port',
     promises: 'what a check-up holds the system to',
     needs: 'for each request, the services without which it may fail',
     remedies: 'settings that a check-up tries after a finding',

@@ -5,11 +5,23 @@ export const links = {
   calls: {
     share: 'probability for each call',
     route: 'only calls of this path, such as /charges or GET /orders/*; default: all',
+    statement: 'only statements that begin like this, such as COMMIT or INSERT INTO orders; default: all',
+    first: 'only the first calls that fit, counted over all replicas of a link',
+    nth: 'only one of the calls that fit: 2 is the second, counted over all replicas of a link',
+    oneOf: (one: string, other: string) => `"${other}" cannot be combined with "${one}". Remove one of them`,
+    notStatement: (written: string) =>
+      `${written} is not a valid statement: write its first words, such as COMMIT or INSERT INTO orders`,
     notRoute: (written: string) =>
       `"${written}" is not a valid route: write a path without a query, optionally after a method`,
-    notHttp: (fault: string, target: string, known: readonly string[]) =>
-      `${fault} acts on HTTP calls, and ${target} carries or receives none. The HTTP links are ${listed(known)}`,
-    notInToxiproxy: 'Toxiproxy passes bytes, and cannot act on a single HTTP call',
+    otherProtocol: (
+      fault: string,
+      reason: string | null,
+      protocols: readonly string[],
+      target: string,
+      known: readonly string[],
+    ) =>
+      `${fault}${reason === null ? '' : ` with "${reason}"`} acts on ${listed(protocols)} calls, and ${target} carries or receives none. ${known.length === 0 ? 'This system has no link with such calls' : `It can act on ${listed(known)}`}`,
+    notInToxiproxy: 'Toxiproxy passes bytes, and cannot act on a single call',
   },
   httpError: {
     help: 'answers calls between services with an HTTP error',
@@ -18,6 +30,50 @@ export const links = {
     status: 'status of the answer, such as 500, 503 or 429',
     retryAfter: 'value of the header Retry-After, in whole seconds; default: no such header',
     wholeSeconds: 'Retry-After counts whole seconds',
+  },
+  lostCall: {
+    help: 'loses calls between services before they arrive',
+    everyday: ['a request gets lost', 'a statement never reaches the database'],
+    caution: 'Later calls on the same connection are lost too. A silent connection stays silent after the fault',
+    as: 'what the caller gets',
+    evidence: (link: string, hit: number, matched: number) => `${link}: ${hit} of ${plural(matched, 'call')} lost`,
+    sizeName: 'calls lost',
+  },
+  lostAnswer: {
+    help: 'lets calls between services arrive and act, and loses their answers',
+    everyday: ['the confirmation never arrives', 'a retry charges twice', 'a commit with an unknown outcome'],
+    caution: 'A silent connection stays silent after the fault. 504 is only for HTTP',
+    onlyHttp: '504 is a status of HTTP, so it cannot answer a statement',
+    as: 'what the caller gets',
+    evidence: (link: string, hit: number, matched: number) => `${link}: ${hit} of ${plural(matched, 'answer')} lost`,
+    sizeName: 'answers lost',
+  },
+  stalledAnswer: {
+    help: 'passes on the head of an answer, and then nothing more',
+    everyday: ['a download hangs', 'the body never arrives'],
+    caution: 'The call has acted. Its connection stays silent after the fault',
+    evidence: (link: string, hit: number, matched: number) => `${link}: ${hit} of ${plural(matched, 'answer')} stalled`,
+    sizeName: 'answers stalled',
+  },
+  cutAnswer: {
+    help: 'passes on the head of an answer, and then closes the connection',
+    everyday: ['an answer is cut off', 'an incomplete response'],
+    caution: 'The call has acted',
+    evidence: (link: string, hit: number, matched: number) => `${link}: ${hit} of ${plural(matched, 'answer')} cut off`,
+    sizeName: 'answers cut off',
+  },
+  databaseError: {
+    help: 'fails statements or logins with an error of PostgreSQL, MySQL or Redis',
+    everyday: [
+      'the database reports a deadlock',
+      'a write reaches a read-only replica',
+      'the database has too many clients',
+    ],
+    caution: 'The database never executes these statements. Not for connections with TLS',
+    error: 'the error; too-many-connections refuses new connections, and the others fail statements',
+    refusesLogins: 'too-many-connections refuses new connections, so it fails no statement. Remove "statement"',
+    evidence: (link: string, hit: number, matched: number, error: string) =>
+      `${link}: ${hit} of ${plural(matched, 'call')} failed with ${error}`,
   },
   effects: {
     answered: (link: string, injected: number, matched: number, status: number) =>
@@ -31,15 +87,23 @@ export const links = {
       `Not exercised: no call used ${listed(names)} while the fault was in force. Check whether the load uses this link, and whether a breaker was open or a pool was waiting`,
     noClose: (names: readonly string[]) =>
       `Not exercised: no connection on ${listed(names)} was closed while the fault was in force`,
-    noRoute: (names: readonly string[], route: string) =>
-      `Not exercised: no call on ${listed(names)} matched the route ${route} while the fault was in force`,
+    noCall: (names: readonly string[]) =>
+      `Not exercised: ${listed(names)} carried data, but no call that this fault can hit began while it was in force`,
+    noRoute: (names: readonly string[], pattern: string) =>
+      `Not exercised: no call on ${listed(names)} matched ${pattern} while the fault was in force`,
+    otherCalls: (names: readonly string[], pattern: string, others: readonly string[]) =>
+      `Not exercised: the fault met no call on ${listed(names)} that matched ${pattern}. These calls did pass: ${others.join('; ')}`,
+    notReached: (nth: number, calls: number) =>
+      `Not exercised: the fault met ${plural(calls, 'matching call')}, but not number ${nth}. Lower nth, or make the fault longer`,
+    firstUnanswered: (first: number) =>
+      `Not exercised: no answer to the first ${first === 1 ? 'call' : `${first} calls`} arrived in time`,
     noneDrawn: (calls: number) =>
       `Not exercised: the draw chose none of ${plural(calls, 'call')}. Raise the share, or make the fault longer`,
     noneMatched: (calls: number) => `Not exercised: none of ${plural(calls, 'call')} met the conditions of the fault`,
-    noAnswer: (names: readonly string[], route: string | null) =>
-      `Not exercised: no call${route === null ? '' : ` of the route ${route}`} on ${listed(names)} was answered in time while the fault was in force`,
-    notHttp: (names: readonly string[]) =>
-      `Not exercised: ${listed(names)} carried TLS, HTTP/2 or another protocol, in which Faultline cannot answer a call`,
+    noAnswer: (names: readonly string[], pattern: string | null) =>
+      `Not exercised: no call${pattern === null ? '' : ` that matches ${pattern}`} on ${listed(names)} was answered in time while the fault was in force`,
+    unreadable: (names: readonly string[]) =>
+      `Not exercised: ${listed(names)} carried TLS, HTTP/2 or another protocol, in which Faultline cannot see single calls`,
   },
   fixedPorts: {
     taken: (port: number, link: string) => `Port ${port} for the link ${link} is in use by another program.`,

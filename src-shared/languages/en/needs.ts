@@ -5,12 +5,14 @@ export const needs = {
   faultOfKeys: (fault: string) => `${fault} changes the values that are written to keys, and named requests have none`,
   noHttpLink: (what: string) =>
     `${what} needs a service that calls another one over HTTP; if one does, write \`speaks: http\` at the called service`,
+  noCountedLink: (metric: string) =>
+    `${metric} needs a service that calls another one over HTTP, or a database; if one does, write \`speaks: http\`, postgresql, mysql or redis at the called service`,
   notOnServices: (fault: string) => `${fault} needs Faultline's own nodes, and this plan runs services`,
   linkMissing: (metric: string, links: readonly string[]) => `${metric} needs a link: ${links.join(', ')}`,
   unknownLink: (link: string, links: readonly string[]) =>
     `there is no link ${link}; calls are counted on ${links.join(', ')}`,
-  notHttp: (link: string, links: readonly string[]) =>
-    `${link} doesn't carry HTTP, so single calls can't be seen on it; they are counted on ${links.join(', ')}`,
+  notCounted: (link: string, links: readonly string[]) =>
+    `the protocol of ${link} is not known, so name it with \`speaks\` at the called service; calls are counted on ${links.join(', ')}`,
   notFactor: (text: string) => `"${text}" is not a number without a unit, such as 1.5`,
   linkOnly: (metric: string) => `link is only valid with metric: calls, but the metric is ${metric}`,
 }

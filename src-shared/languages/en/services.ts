@@ -11,7 +11,7 @@ export const services = {
       use: 'a part that ships with Faultline, or the path of one of your own',
       replicas: 'how many copies of the service run',
       port: 'the port on which the service always listens; none for a worker, which listens on no port',
-      speaks: 'the protocol of the service',
+      speaks: 'the protocol of the service; with tcp, it is recognized on each connection',
       cwd: 'the folder in which its commands run, relative to the description',
       stop: 'the command that stops the service',
       start: 'the command that starts the service again',

@@ -18,6 +18,7 @@ export const systems = {
       once: 'runs once',
       request: 'request',
       link: 'link',
+      check: 'check',
       image: 'images',
       ports: 'ports',
     },

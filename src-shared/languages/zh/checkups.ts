@@ -11,6 +11,7 @@ const others = (names: string[]): string => (names.length === 0 ? '' : `；${lis
 
 const findings: Record<FindingKind, string> = {
   'lost-writes': '写入丢失',
+  'done-twice': '重复执行',
   'stale-reads': '读到旧值',
   'no-recovery': '无法恢复',
   'wrong-answers': '响应错误',
@@ -98,6 +99,7 @@ export const checkups: typeof en.checkups = {
     during: (affected, unaffected) =>
       `故障期间，${listed(affected.map(([name, ratio]) => `${roughShare(ratio)} 的 ${name} 请求`))}失败或过慢${others(unaffected)}。`,
     noLossSeen: '没有写入丢失，但这不能证明不会丢失。',
+    checksHeld: '各项检查没有发现丢失，但这不能证明不会丢失。',
     lossNotChecked: '没有检查写入是否丢失。',
   },
 
@@ -186,7 +188,8 @@ export const checkups: typeof en.checkups = {
     promises: '承诺',
     keepsWrites: '已确认的写入不会丢失。',
     freshReads: '读取返回最新的写入。',
-    dataUnchecked: '没有检查数据：系统对数据没有承诺，或者它的请求无法读回数据。',
+    checksHold: (names) => `每次实验之后，这些检查都成立：${names.join('、')}。`,
+    dataUnchecked: '没有检查数据：系统对数据没有承诺，或者它的请求无法读回数据。可以在系统描述中声明 checks。',
     within: (time) => `合格响应在 ${time} 内到达。`,
     outage: (time) => `请求最多失败 ${time}，除非描述文件写明它离不开出故障的部分。`,
     waits: (time) => `用户最多等 ${time} 就得到错误。`,

@@ -13,5 +13,5 @@ export const exercise: typeof en.exercise = {
   onlyBackground: (link) => `故障未被触发：在 ${link} 上没有看到由请求引起的调用；健康检查和定时调用不算在内`,
   notFelt:
     '客户端没有观察到任何影响，而 Faultline 看不到在别处运行的服务之间的调用；如果你确知调用遇到了它，请把故障写进自己的故障日志',
-  next: '添加一个会用到故障对象的请求，或删除这个故障，然后重新运行计划。',
+  next: '添加一个会用到故障对象的请求，或删除这个故障。对于 worker，请声明一项带 within 的检查。然后重新运行计划。',
 }

@@ -35,6 +35,8 @@ export const film: typeof en.film = {
   errors: '未达标的请求',
   noErrors: '这段时间内没有。',
   outcomes: { ok: '', fail: '未生效', unknown: '可能已生效' },
+  violated: '被违反',
+  inWholeRun: '整次运行共 {count} 次',
   example: '{client} 等待了 {time}',
   via: '经由 {node}',
   attempts: '尝试 {count} 次',

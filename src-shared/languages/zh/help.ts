@@ -1,5 +1,6 @@
 /** The help of the command line. */
 import type * as en from '../en/help'
+import { callReport } from './call-report'
 import { checkups } from './checkups'
 import { recording } from './recording'
 import { listed } from './grammar'
@@ -107,6 +108,7 @@ export const help: typeof en.help = {
       argument: '故障名称，用来查看它的参数；也可以用日常说法搜索',
     },
     checkup: { summary: checkups.verb.summary },
+    calls: { summary: callReport.verb.summary },
     record: { summary: recording.verb.summary },
     system: {
       summary: '验证自己编写的系统描述，或保持它的链路',

@@ -1,6 +1,8 @@
 /** All Chinese texts. */
 import type * as en from '../en'
 import { archive } from './archive'
+import { attempts } from './attempts'
+import { callReport } from './call-report'
 import { causeNames, remedies, remediesAfterwards, remediesWithoutRaft } from './causes'
 import { checkups } from './checkups'
 import { commands } from './commands'
@@ -14,6 +16,7 @@ import { course } from './course'
 import { dataChecks } from './data-checks'
 import { database } from './database'
 import { debriefs } from './debriefs'
+import { declaredChecks } from './declared-checks'
 import { descriptions } from './descriptions'
 import { doctor } from './doctor'
 import { drafts } from './drafts'
@@ -25,6 +28,7 @@ import { exercise } from './exercise'
 import { exporting } from './exporting'
 import { faultHelp } from './fault-help'
 import { film } from './film'
+import { footprints } from './footprints'
 import { gates } from './gates'
 import { grammar } from './grammar'
 import { help } from './help'
@@ -74,6 +78,7 @@ import { setup } from './setup'
 import { shell } from './shell'
 import { shipped } from './shipped'
 import { simulator } from './simulator'
+import { stores } from './stores'
 import { story } from './story'
 import { studies } from './studies'
 import { surveys } from './surveys'
@@ -88,6 +93,8 @@ import { window } from './window'
 
 export const texts: typeof en.texts = {
   archive,
+  attempts,
+  callReport,
   causeNames,
   checkups,
   commands,
@@ -101,6 +108,7 @@ export const texts: typeof en.texts = {
   dataChecks,
   database,
   debriefs,
+  declaredChecks,
   descriptions,
   doctor,
   drafts,
@@ -113,6 +121,7 @@ export const texts: typeof en.texts = {
   exporting,
   faultHelp,
   film,
+  footprints,
   gates,
   grammar,
   help,
@@ -164,6 +173,7 @@ export const texts: typeof en.texts = {
   shell,
   shipped,
   simulator,
+  stores,
   story,
   studies,
   surveys,

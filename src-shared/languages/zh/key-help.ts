@@ -49,6 +49,7 @@ export const keyHelp: typeof en.keyHelp = {
     unprivileged: '`run` 中拒绝以 root 运行的进程；在 root 下，它们以用户 nobody 运行',
     offers: '用于自带的组件：调用方可以引用的值，例如 url',
     knownAs: '用于自带的组件：其他工具对它的称呼，供生成草稿时识别',
+    speaks: '用于组件：其第一个端口使用的协议',
     promises: '体检时用来衡量系统的承诺',
     needs: '每个请求依赖的服务；缺了它们，请求允许失败',
     remedies: '体检发现问题后尝试的设置',

@@ -6,10 +6,15 @@ export const links: typeof en.links = {
   calls: {
     share: '每次调用受影响的概率',
     route: '只影响这个路径的调用，如 /charges 或 GET /orders/*；默认影响全部调用',
+    statement: '只影响以此开头的语句，如 COMMIT 或 INSERT INTO orders；默认影响全部语句',
+    first: '只影响符合条件的前几次调用，按链路的所有副本合并计数',
+    nth: '只影响符合条件的某一次调用：2 表示第二次，按链路的所有副本合并计数',
+    oneOf: (one, other) => `“${other}”不能与“${one}”同时使用，请删除其中一个`,
+    notStatement: (written) => `${written} 不是有效的语句：请写出语句的开头，如 COMMIT 或 INSERT INTO orders`,
     notRoute: (written) => `“${written}”不是有效的路由：请写不带查询参数的路径，前面可以加请求方法`,
-    notHttp: (fault, target, known) =>
-      `${fault} 只作用于 HTTP 调用，而 ${target} 没有这类调用。HTTP 链路有 ${listed(known)}`,
-    notInToxiproxy: 'Toxiproxy 只转发字节，无法作用于单个 HTTP 调用',
+    otherProtocol: (fault, reason, protocols, target, known) =>
+      `${fault}${reason === null ? '' : `（${reason}）`} 只作用于 ${listed(protocols)} 调用，而 ${target} 没有这类调用。${known.length === 0 ? '这个系统的其他链路也没有' : `可用的链路有 ${listed(known)}`}`,
+    notInToxiproxy: 'Toxiproxy 只转发字节，无法作用于单个调用',
   },
   httpError: {
     help: '用 HTTP 错误响应服务之间的调用',
@@ -18,6 +23,45 @@ export const links: typeof en.links = {
     status: '响应的状态码，如 500、503 或 429',
     retryAfter: 'Retry-After 响应头的值，须为整秒；默认不带这个响应头',
     wholeSeconds: 'Retry-After 只能是整秒',
+  },
+  lostCall: {
+    help: '让服务之间的调用在到达之前丢失',
+    everyday: ['请求丢失', '语句没有到达数据库'],
+    caution: '同一连接上的后续调用也会丢失。已静默的连接在故障结束后仍保持静默',
+    as: '调用方看到的现象',
+    evidence: (link, hit, matched) => `${link}：${matched} 次调用中有 ${hit} 次丢失`,
+    sizeName: '丢失的调用',
+  },
+  lostAnswer: {
+    help: '让服务之间的调用到达并生效，但丢弃其响应',
+    everyday: ['确认始终没有到达', '重试导致重复扣款', '提交结果未知'],
+    caution: '已静默的连接在故障结束后仍保持静默。504 仅适用于 HTTP',
+    onlyHttp: '504 是 HTTP 状态码，不能用来响应语句',
+    as: '调用方看到的现象',
+    evidence: (link, hit, matched) => `${link}：${matched} 个响应中有 ${hit} 个丢失`,
+    sizeName: '丢失的响应',
+  },
+  stalledAnswer: {
+    help: '只转发响应的头部，之后不再转发任何数据',
+    everyday: ['下载卡住', '响应体始终没有到达'],
+    caution: '调用已经生效。其连接在故障结束后仍保持静默',
+    evidence: (link, hit, matched) => `${link}：${matched} 个响应中有 ${hit} 个卡住`,
+    sizeName: '卡住的响应',
+  },
+  cutAnswer: {
+    help: '只转发响应的头部，然后关闭连接',
+    everyday: ['响应被截断', '响应不完整'],
+    caution: '调用已经生效',
+    evidence: (link, hit, matched) => `${link}：${matched} 个响应中有 ${hit} 个被截断`,
+    sizeName: '被截断的响应',
+  },
+  databaseError: {
+    help: '让语句或登录以 PostgreSQL、MySQL 或 Redis 自身的错误失败',
+    everyday: ['数据库报告死锁', '写请求到达只读副本', '数据库连接数过多'],
+    caution: '数据库不会执行这些语句。不适用于使用 TLS 的连接',
+    error: '错误的种类；too-many-connections 拒绝新连接，其余的让语句失败',
+    refusesLogins: 'too-many-connections 拒绝的是新连接，不会让语句失败。请删除“statement”',
+    evidence: (link, hit, matched, error) => `${link}：${matched} 次调用中有 ${hit} 次以 ${error} 失败`,
   },
   effects: {
     answered: (link, injected, matched, status) => `${link}：${matched} 次调用中有 ${injected} 次返回 ${status}`,
@@ -29,12 +73,19 @@ export const links: typeof en.links = {
     noData: (names) =>
       `故障未被触发：故障期间没有调用经过 ${listed(names)}。请检查负载是否用到这条链路，以及当时熔断器是否已打开、连接池是否在等待`,
     noClose: (names) => `故障未被触发：故障期间 ${listed(names)} 上没有连接关闭`,
-    noRoute: (names, route) => `故障未被触发：故障期间 ${listed(names)} 上没有调用匹配路由 ${route}`,
+    noCall: (names) => `故障未被触发：${listed(names)} 上有数据传输，但故障期间没有发起这个故障能影响的调用`,
+    noRoute: (names, pattern) => `故障未被触发：故障期间 ${listed(names)} 上没有调用匹配 ${pattern}`,
+    otherCalls: (names, pattern, others) =>
+      `故障未被触发：故障在 ${listed(names)} 上没有遇到匹配 ${pattern} 的调用。实际经过的调用有：${others.join('；')}`,
+    notReached: (nth, calls) =>
+      `故障未被触发：故障遇到了 ${calls} 次匹配的调用，其中没有第 ${nth} 次。请调小 nth 或延长故障`,
+    firstUnanswered: (first) => `故障未被触发：前 ${first} 次调用都没有及时得到响应`,
     noneDrawn: (calls) => `故障未被触发：${calls} 次调用都没有被抽中。请提高 share 或延长故障`,
     noneMatched: (calls) => `故障未被触发：${calls} 次调用都不符合故障的条件`,
-    noAnswer: (names, route) =>
-      `故障未被触发：故障期间 ${listed(names)} 上没有${route === null ? '' : `路由 ${route} 的`}调用及时得到响应`,
-    notHttp: (names) => `故障未被触发：${listed(names)} 传输的是 TLS、HTTP/2 或其他协议，Faultline 无法代为响应`,
+    noAnswer: (names, pattern) =>
+      `故障未被触发：故障期间 ${listed(names)} 上没有${pattern === null ? '' : `匹配 ${pattern} 的`}调用及时得到响应`,
+    unreadable: (names) =>
+      `故障未被触发：${listed(names)} 传输的是 TLS、HTTP/2 或其他协议，Faultline 看不到其中的单次调用`,
   },
   fixedPorts: {
     taken: (port, link) => `链路 ${link} 的端口 ${port} 已被其他程序占用。`,

@@ -12,7 +12,7 @@ export const services: typeof en.services = {
       use: 'Faultline 内置的组件，或自定义组件的路径',
       replicas: '服务的副本数',
       port: '服务固定监听的端口；不监听端口的 worker 写 none',
-      speaks: '服务使用的协议',
+      speaks: '服务使用的协议；写 tcp 时，会对每个连接自动识别',
       cwd: '命令的工作目录，相对于描述文件',
       stop: '停止服务的命令',
       start: '重新启动服务的命令',

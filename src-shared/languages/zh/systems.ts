@@ -19,6 +19,7 @@ export const systems: typeof en.systems = {
       once: '一次性步骤',
       request: '请求',
       link: '链路',
+      check: '检查',
       image: '镜像',
       ports: '端口',
     },

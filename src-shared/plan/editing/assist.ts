@@ -6,7 +6,7 @@ import { type Document, isMap, isScalar, isSeq, type Node } from 'yaml'
 import { message } from '../../languages/message'
 import type { Text } from '../../languages/text'
 import type { Systems } from '../../system/in-plan'
-import { capabilitiesOf, has, httpLinks, lacking, USUAL_CAPABILITIES } from '../capabilities'
+import { capabilitiesOf, has, countedLinks, lacking, USUAL_CAPABILITIES } from '../capabilities'
 import { faultKinds } from '../faults'
 import { wholeOutlineOf } from '../parse'
 import type { Plan } from '../plan'
@@ -108,7 +108,7 @@ function valuesAt(
       ...(path.startsWith('monkey') ? [] : earlierIds(path, document).map((id) => `same as ${id}`)),
     ])
   if (/^expect\[\d+\]\.fault$/.test(path)) return words(timelineIds(document))
-  if (/^expect\[\d+\]\.link$/.test(path)) return words(plan ? httpLinks(plan.cluster) : [])
+  if (/^expect\[\d+\]\.link$/.test(path)) return words(plan ? countedLinks(plan.cluster) : [])
   const field = source.values.get(path)
   if (!field) return []
   if (/^expect\[\d+\]\.metric$/.test(path)) return words(subjectsWith(own, 'expect'), field.help)

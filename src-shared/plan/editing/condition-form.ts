@@ -10,6 +10,7 @@ import {
   metricNames,
   metrics,
   type MetricUnit,
+  needsOfMetric,
   startEventNeeds,
   startEvents,
 } from '../expectations/metrics'
@@ -42,7 +43,7 @@ export type Subject = keyof typeof subjects
 export function subjectsWith(capabilities: readonly Capability[], subject: Subject): string[] {
   const needsOf = (name: string): readonly Capability[] | undefined => {
     if (isEvent(name)) return startEventNeeds
-    return subject === 'expect' ? metrics[name as Metric].needs : liveMetrics[name as LiveMetric].needs
+    return subject === 'expect' ? needsOfMetric(name as Metric) : liveMetrics[name as LiveMetric].needs
   }
   return subjects[subject].filter((name) => lacking(capabilities, needsOf(name)) === null)
 }

@@ -3,10 +3,14 @@
  *
  * Its name is also that of its metric, of its field in `report.json`, and of its texts in `data-checks.ts` of each
  * language. One miss proves a defect (`run/evidence.ts`). `src-main/analysis/judge/checks` has its checker.
+ *
+ * A description may declare further checks (`PlanCheck`). They share the metric `check` and the field `checks`.
  */
 import type { Text } from '../../languages/text'
+import type { DeclaredResult } from '../../run/figures/declared-checks'
 import type { AnyOperation } from '../../run/records/operation'
 import { type Capability, lacking } from '../capabilities'
+import type { CheckVerdict } from './plan-check'
 
 export interface DataCheck {
   /** Every run with these capabilities is checked, whether or not its plan has an expectation about it. */
@@ -42,9 +46,6 @@ export const checksFor = (capabilities: readonly Capability[]): CheckName[] =>
 export const byCheck = <T>(entryOf: (name: CheckName) => T): Record<CheckName, T> =>
   Object.fromEntries(checkNames.map((name) => [name, entryOf(name)])) as Record<CheckName, T>
 
-export const CHECK_VERDICTS = ['ok', 'violated', 'unknown'] as const
-export type CheckVerdict = (typeof CHECK_VERDICTS)[number]
-
 export interface VerdictResult {
   verdict: CheckVerdict
   /** why the verdict is not `ok` */
@@ -65,7 +66,10 @@ interface Results {
 }
 
 /** The fields of a report. One is absent if its check doesn't apply, or if its count is unknown. */
-export type CheckResults = { [Name in CheckName]?: Results[(typeof all)[Name]['finds']] }
+export type CheckResults = { [Name in CheckName]?: Results[(typeof all)[Name]['finds']] } & {
+  /** those of the description, in its order */
+  checks?: DeclaredResult[]
+}
 
 type VerdictCheckName = { [Name in CheckName]: (typeof all)[Name]['finds'] extends 'verdict' ? Name : never }[CheckName]
 

@@ -5,7 +5,8 @@
 import { message } from '../../languages/message'
 import type { Message } from '../../languages/text'
 import type { Capability } from '../capabilities'
-import { byCheck, CHECK_VERDICTS, type CheckName, checks } from './data-checks'
+import { byCheck, type CheckName, checks } from './data-checks'
+import { CHECK_VERDICTS } from './plan-check'
 
 export type MetricUnit = 'ratio' | 'duration' | 'count' | 'factor' | 'rate' | 'word'
 
@@ -37,6 +38,14 @@ function metricOfCheck(name: CheckName): MetricMeaning {
   const meaning = { help: message.dataChecks[name].help, needs, narrowedBy: [], isProof: true } as const
   return finds === 'count' ? { unit: 'count', ...meaning } : { unit: 'word', ...meaning, words: CHECK_VERDICTS }
 }
+
+const ofFindings = (help: Message): MetricMeaning => ({
+  unit: 'count',
+  help,
+  needs: ['call-by-call'],
+  narrowedBy: [],
+  isProof: true,
+})
 
 const all = {
   availability: {
@@ -134,7 +143,7 @@ const all = {
   calls: {
     unit: 'factor',
     help: message.metricHelp.judged.calls,
-    needs: ['http-links'],
+    needs: ['counted-links'],
     narrowedBy: ['fault', 'phase', 'op', 'link'],
     isDiluted: true,
   },
@@ -145,6 +154,19 @@ const all = {
     narrowedBy: ['fault', 'phase', 'op', 'group'],
   },
   ...byCheck(metricOfCheck),
+  'effects.findings': ofFindings(message.footprints.metrics.findings),
+  'effects.lost': ofFindings(message.footprints.metrics.lost),
+  'effects.half_done': ofFindings(message.footprints.metrics.halfDone),
+  'effects.done_twice': ofFindings(message.footprints.metrics.doneTwice),
+  'effects.wrong_answers': ofFindings(message.footprints.metrics.wrongAnswers),
+  check: {
+    unit: 'word',
+    help: message.declaredChecks.help.metric,
+    needs: ['named-requests'],
+    narrowedBy: [],
+    isProof: true,
+    words: CHECK_VERDICTS,
+  },
   slo: { unit: 'word', help: message.metricHelp.judged.slo, narrowedBy: [], words: ['met', 'missed'] },
 } satisfies Record<string, MetricMeaning>
 export type Metric = keyof typeof all
@@ -152,6 +174,12 @@ export type Metric = keyof typeof all
 /** The metrics of expectations. `judge/expectations.ts` measures them. */
 export const metrics: Record<Metric, MetricMeaning> = all
 export const metricNames = Object.keys(metrics) as Metric[]
+
+/** Returns the capabilities that a metric needs. Unless it is about attempts, it is measured on a load. */
+export function needsOfMetric(metric: Metric): readonly Capability[] {
+  const { needs = [] } = metrics[metric]
+  return needs.includes('call-by-call') ? needs : ['load', ...needs]
+}
 
 interface LiveMeaning extends Pick<MetricMeaning, 'help' | 'needs'> {
   unit: Exclude<MetricUnit, 'word' | 'factor'>

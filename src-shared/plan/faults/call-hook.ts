@@ -4,9 +4,17 @@
  */
 import { message } from '../../languages/message'
 import type { Message } from '../../languages/text'
+import {
+  DATABASE_PROTOCOLS,
+  type DatabaseError,
+  type ProtocolName,
+  PROTOCOLS,
+  type Speaks,
+} from '../../run/records/protocols'
 import type { FaultValues } from '../plan'
-import { optional, percentage } from '../reading/field'
+import { type Fields, integer, optional, percentage } from '../reading/field'
 import { routeParameter } from './route'
+import { statementParameter } from './statement'
 
 /** @typeParam V the values of the fault's parameters, by name */
 export interface CallHook<V = FaultValues> {
@@ -14,10 +22,13 @@ export interface CallHook<V = FaultValues> {
    * When the tap offers a call.
    * - `request`: before the request is passed on. If the fault hits, the service never gets the call.
    * - `answer`: before the answer is passed on. If the fault hits, the service has done its work in vain.
+   * - `body`: the same, but the caller gets the head of the answer first. Of an answer without a body it gets half.
    */
-  before: 'request' | 'answer'
+  before: 'request' | 'answer' | 'body'
   /** Returns what the caller gets in place of the service's answer; null = the fault leaves this call alone. */
   act(values: V, call: OfferedCall): CallAction | null
+  /** Returns the protocols in which it can do this; absent = all that the tap reads. */
+  protocols?(values: V): readonly ProtocolName[]
   /** Returns the evidence that the fault acts on a link: it has hit `hit` of the `matched` calls. */
   evidence(link: string, hit: number, matched: number, values: V): Message
   /** the name of its measured size, which is the share of calls that it has hit */
@@ -36,24 +47,58 @@ export type CallAction =
   | ({ kind: 'error' } & CallError)
   /** the connection is reset */
   | { kind: 'reset' }
+  /** the connection is closed */
+  | { kind: 'close' }
   /** nothing arrives on the connection any more, until the caller gives up */
   | { kind: 'silence' }
 
-export interface CallError {
+export type CallError = HttpError | { database: DatabaseError }
+
+export interface HttpError {
   status: number
   /** after how long the caller may try again; absent = the answer doesn't say */
   retryAfterMs?: number | null
 }
 
+const say = message.links.calls
+const COUNT_MAX = 1_000_000
+
 /** The parameters that choose the calls which a fault hits. The tap applies them, so a hook doesn't have to. */
-export const shareAndRoute = {
-  share: percentage({ help: message.links.calls.share, initial: 1, min: 0.001, max: 1 }),
+export const selectors = {
+  share: percentage({ help: say.share, initial: 1, min: 0.001, max: 1 }),
   route: optional(routeParameter),
+  statement: optional(statementParameter),
+  first: optional(integer({ help: say.first, min: 1, max: COUNT_MAX })),
+  nth: optional(integer({ help: say.nth, min: 1, max: COUNT_MAX })),
 }
 
-/** Returns the values of `shareAndRoute`. A fault without these parameters hits every call. */
-export const selectionOf = ({ share = 1, route = null }: FaultValues) =>
-  ({ share, route }) as { share: number; route: string | null }
+/** The values of `selectors`. `first` and `nth` count the requests that fit, on all replicas of a link together. */
+export interface Selection {
+  share: number
+  route: string | null
+  statement: string | null
+  first: number | null
+  nth: number | null
+}
+
+/** Returns the values of `selectors`. A fault without these parameters hits every call. */
+export const selectionOf = ({ share = 1, route = null, statement = null, first = null, nth = null }: FaultValues) =>
+  ({ share, route, statement, first, nth }) as Selection
+
+/** Returns the protocols whose calls a fault with these values can hit. */
+export function protocolsOf(hook: CallHook, values: FaultValues): readonly ProtocolName[] {
+  const { route, statement } = selectionOf(values)
+  const named: readonly ProtocolName[] = route !== null ? ['http'] : statement !== null ? DATABASE_PROTOCOLS : PROTOCOLS
+  return (hook.protocols?.(values) ?? PROTOCOLS).filter((protocol) => named.includes(protocol))
+}
+
+/** Returns the default of each parameter of a fault on calls. None of them is required. */
+export const defaultsOf = ({ parameters }: { parameters: Fields }): FaultValues =>
+  Object.fromEntries(Object.entries(parameters).map(([name, { initial }]) => [name, initial])) as FaultValues
+
+/** Whether the calls to a service can be of one of these protocols. Only a run shows which database `tcp` stands for. */
+export const maySpeak = (speaks: Speaks, protocols: readonly ProtocolName[]): boolean =>
+  speaks === 'tcp' ? protocols.some((protocol) => protocol !== 'http') : protocols.includes(speaks)
 
 /** Tells the tap to use the hook of a fault. */
 export interface HookSetting {
@@ -61,6 +106,10 @@ export interface HookSetting {
   fault: string
   values: FaultValues
   seed: number
+  /** only calls of exactly this name, as `callName` returns it */
+  call?: string
+  /** `first` and `nth` count the answers that are not empty, also those of calls that began before the fault */
+  isPoll?: boolean
 }
 
 /** The body of a `TAP` call. Without `silence` or a `hook`, it ends the fault on single calls that has this id. */

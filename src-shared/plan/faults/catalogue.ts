@@ -2,6 +2,7 @@
 import type { Message } from '../../languages/text'
 import type { Capability } from '../capabilities'
 import type { Field } from '../reading/field'
+import { defaultsOf, protocolsOf } from './call-hook'
 import { faultFamilies, type FaultFamily } from './fault'
 import { type Fault, faultKinds } from './index'
 
@@ -76,7 +77,8 @@ function exampleOf(fault: Fault, parameters: readonly CatalogueParameter[]): str
     .map((parameter) => `, ${parameter.name}: ${valueFor(parameter)}`)
   const change = fault.membersChange({}, ['n6'])
   const target = change?.kind === 'change' && change.joins.includes('n6') ? ', target: n6' : EXAMPLE_TARGET[targets]
-  const ofServices = fault.needs.map((need) => SERVICE_TARGET[need]).find(Boolean)
+  const isOnDatabase = fault.hook !== null && !protocolsOf(fault.hook, defaultsOf(fault)).includes('http')
+  const ofServices = isOnDatabase ? ', target: web->db' : fault.needs.map((need) => SERVICE_TARGET[need]).find(Boolean)
   return `{ id: ${kind}-1, at: 2s, for: 5s, fault: ${kind}${ofServices ?? target}${required.join('')} }`
 }
 

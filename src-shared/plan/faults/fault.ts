@@ -46,6 +46,8 @@ interface OptionalParts<V> {
   caution: Message | null
   /** the cause that a diagnosis should name; null = it has no rule for this fault */
   cause: Cause | null
+  /** returns another cause for these values, which are written as in a plan; null = `cause` applies */
+  causeWith(written: Record<string, string>): Cause | null
   /** what a fault on single calls does to a call; null = it is another kind of fault */
   hook: CallHook<V> | null
   /** what the system or the workload must have */
@@ -100,6 +102,7 @@ export interface Scene<V = FaultValues> {
   drawn: DrawnTarget
   /** all nodes of the plan, including those that don't run yet */
   nodes: readonly PlanNode[]
+  services: readonly PlanService[]
   /** all client groups of the load: each has its own proxy to every node, e.g. `client-n1` */
   clientGroups: readonly string[]
   /** from the start of the fault to its planned end */
@@ -127,6 +130,7 @@ const defaults: OptionalParts<unknown> = {
   takesOut: () => 'nothing',
   caution: null,
   cause: null,
+  causeWith: () => null,
   hook: null,
   needs: [],
   isRemedy: false,

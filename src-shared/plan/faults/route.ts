@@ -21,6 +21,9 @@ export const routeParameter: Field<string> = {
   },
 }
 
+/** Whether a text is a route, unlike a statement such as `GET order:*`. */
+export const isRoute = (written: string): boolean => ROUTE.test(written)
+
 /**
  * Splits a valid route into its method (null = any) and the segments of its path, encoded as in a request. A
  * placeholder such as `:id` or `{id}` is null.

@@ -1,18 +1,41 @@
 /** Faults on single calls between services. Each has a hook, from which the tap and its observer follow. */
 import { message } from '../../languages/message'
-import { duration, integer, optional } from '../reading/field'
+import { DATABASE_ERRORS, DATABASE_PROTOCOLS, ERRORS_OF, PROTOCOLS } from '../../run/records/protocols'
+import { choice, duration, integer, optional } from '../reading/field'
 import type { Call, DrawnTarget } from '../schedule'
-import { type HookSetting, shareAndRoute } from './call-hook'
-import { type FaultCalls, faultsWith, type Scene } from './fault'
+import { serviceOf } from '../topology/services'
+import {
+  type CallAction,
+  type CallHook,
+  type HookSetting,
+  maySpeak,
+  protocolsOf,
+  type Selection,
+  selectionOf,
+  selectors,
+} from './call-hook'
+import { type Conflict, type FaultCalls, faultsWith, type Scene } from './fault'
 import { peerProxy } from './proxy-calls'
 
-const { httpError, effects } = message.links
+const { httpError, lostCall, lostAnswer, stalledAnswer, cutAnswer, databaseError, effects } = message.links
+const { share, route, statement, first, nth } = selectors
+
+const LOSSES = {
+  silence: { kind: 'silence' },
+  reset: { kind: 'reset' },
+  504: { kind: 'error', status: 504 },
+} satisfies Record<string, CallAction>
+const SYNONYMS = { timeout: 'silence', hang: 'silence', drop: 'silence', rst: 'reset', close: 'reset' } as const
+
+/** A caller that is reset or gets a 504 sees an error, where a silence shows only that no answer comes. */
+const causeOfLoss = ({ as = 'silence' }: Record<string, string>) => (as === 'silence' ? null : 'error-answers')
 
 const callFault = faultsWith({
   family: 'network',
   targets: 'nodes or links',
   touches: () => 'links',
-  needs: ['http-links'],
+  needs: ['services'],
+  conflict: conflictOfSelection,
 })
 
 export const singleCallFaults = {
@@ -21,14 +44,18 @@ export const singleCallFaults = {
     everyday: httpError.everyday,
     caution: httpError.caution,
     cause: 'error-answers',
+    needs: ['http-links'],
     alsoCalled: ['http-chaos', 'http-status', 'status-code', 'error-response', '5xx', '503', '500', '429'],
     parameters: {
       status: integer({ help: httpError.status, initial: 503, min: 400, max: 599 }),
-      ...shareAndRoute,
+      share,
+      route,
+      first,
+      nth,
       retryAfter: optional(duration({ help: httpError.retryAfter, min: 0, max: 86_400_000, usual: 's' })),
     },
-    conflict({ retryAfter }) {
-      if (retryAfter === null || retryAfter % 1_000 === 0) return null
+    conflict({ retryAfter, ...selection }) {
+      if (retryAfter === null || retryAfter % 1_000 === 0) return conflictOfSelection(selection)
       const suggestion = `${Math.ceil(retryAfter / 1_000)}s`
       return { parameter: 'retryAfter', message: httpError.wholeSeconds, suggestion }
     },
@@ -36,19 +63,144 @@ export const singleCallFaults = {
     hook: {
       before: 'request',
       act: ({ status, retryAfter }) => ({ kind: 'error', status, retryAfterMs: retryAfter }),
+      protocols: () => ['http'],
       evidence: (link, hit, matched, { status }) => effects.answered(link, hit, matched, status),
       sizeName: effects.errorShare,
     },
   }),
+
+  'lost-call': callFault({
+    help: lostCall.help,
+    everyday: lostCall.everyday,
+    caution: lostCall.caution,
+    cause: 'no-answer',
+    causeWith: causeOfLoss,
+    alsoCalled: ['lost-request', 'drop-request', 'request-timeout', 'abort-request'],
+    parameters: {
+      as: choice({ help: lostCall.as, initial: 'silence', options: ['silence', 'reset'], synonyms: SYNONYMS }),
+      ...selectors,
+    },
+    calls: hookCalls,
+    hook: {
+      before: 'request',
+      act: ({ as }) => LOSSES[as],
+      evidence: (link, hit, matched) => lostCall.evidence(link, hit, matched),
+      sizeName: lostCall.sizeName,
+    },
+  }),
+
+  'lost-answer': callFault({
+    help: lostAnswer.help,
+    everyday: lostAnswer.everyday,
+    caution: lostAnswer.caution,
+    cause: 'no-answer',
+    causeWith: causeOfLoss,
+    alsoCalled: ['lost-response', 'lost-reply', 'drop-response', 'response-timeout', 'abort-response', 'lost-ack'],
+    parameters: {
+      as: choice({ help: lostAnswer.as, initial: 'silence', options: ['silence', 'reset', '504'], synonyms: SYNONYMS }),
+      ...selectors,
+    },
+    conflict: (values) =>
+      values.as === '504' && values.statement !== null
+        ? { parameter: 'as', message: lostAnswer.onlyHttp, suggestion: 'reset' }
+        : conflictOfSelection(values),
+    calls: hookCalls,
+    hook: {
+      before: 'answer',
+      act: ({ as }) => LOSSES[as],
+      protocols: ({ as }) => (as === '504' ? ['http'] : PROTOCOLS),
+      evidence: (link, hit, matched) => lostAnswer.evidence(link, hit, matched),
+      sizeName: lostAnswer.sizeName,
+    },
+  }),
+
+  'stalled-answer': callFault({
+    help: stalledAnswer.help,
+    everyday: stalledAnswer.everyday,
+    caution: stalledAnswer.caution,
+    cause: 'no-answer',
+    alsoCalled: ['stalled-response', 'stalled-body', 'hanging-body', 'read-timeout'],
+    parameters: selectors,
+    calls: hookCalls,
+    hook: {
+      before: 'body',
+      act: () => ({ kind: 'silence' }),
+      evidence: (link, hit, matched) => stalledAnswer.evidence(link, hit, matched),
+      sizeName: stalledAnswer.sizeName,
+    },
+  }),
+
+  'cut-answer': callFault({
+    help: cutAnswer.help,
+    everyday: cutAnswer.everyday,
+    caution: cutAnswer.caution,
+    cause: 'error-answers',
+    alsoCalled: ['cut-response', 'truncated-response', 'partial-response', 'incomplete-read', 'unexpected-eof'],
+    parameters: selectors,
+    calls: hookCalls,
+    hook: {
+      before: 'body',
+      act: () => ({ kind: 'close' }),
+      evidence: (link, hit, matched) => cutAnswer.evidence(link, hit, matched),
+      sizeName: cutAnswer.sizeName,
+    },
+  }),
+
+  'database-error': callFault({
+    help: databaseError.help,
+    everyday: databaseError.everyday,
+    caution: databaseError.caution,
+    cause: 'error-answers',
+    alsoCalled: ['sql-error', 'db-error', 'query-error', 'deadlock', 'serialization-failure', 'too-many-connections'],
+    parameters: {
+      error: choice({
+        help: databaseError.error,
+        initial: 'deadlock',
+        options: DATABASE_ERRORS,
+        synonyms: { readonly: 'read-only', 'statement-timeout': 'timeout', 'too-many-clients': 'too-many-connections' },
+      }),
+      share,
+      statement,
+      first,
+      nth,
+    },
+    conflict: (values) =>
+      values.error === 'too-many-connections' && values.statement !== null
+        ? { parameter: 'statement', message: databaseError.refusesLogins, suggestion: null }
+        : conflictOfSelection(values),
+    calls: hookCalls,
+    hook: {
+      before: 'request',
+      act: ({ error }) => ({ kind: 'error', database: error }),
+      protocols: ({ error }) => DATABASE_PROTOCOLS.filter((protocol) => ERRORS_OF[protocol].includes(error)),
+      evidence: (link, hit, matched, { error }) => databaseError.evidence(link, hit, matched, error),
+      sizeName: effects.errorShare,
+    },
+  }),
+}
+
+/** A fault chooses its calls by one kind of name, and by one of `share`, `first` and `nth`. */
+function conflictOfSelection(values: Partial<Selection>): Conflict | null {
+  const { route, statement, share, first, nth } = selectionOf(values)
+  const given = (all: Record<string, unknown>): string[] => Object.keys(all).filter((key) => all[key] !== null)
+  for (const [one, other] of [given({ route, statement }), given({ share: share < 1 ? share : null, first, nth })])
+    if (other) return { parameter: other, message: message.links.calls.oneOf(one!, other), suggestion: null }
+  return null
 }
 
 /** A service as the target is the one that is called. Its own calls to others are not affected. */
 export const linksToCalled = ({ nodes, links }: DrawnTarget): DrawnTarget['links'] =>
   links.filter(({ to }) => nodes.length === 0 || nodes.includes(to))
 
-/** Returns the calls that set a fault's hook on each link of its target, and those that clear it. */
-function hookCalls({ id, fault, values, seed, drawn }: Scene): FaultCalls {
-  const proxies = linksToCalled(drawn).map(peerProxy)
+/** Returns the calls that set a fault's hook on each link of its target that it can act on, and those that clear it. */
+function hookCalls({ id, fault, values, seed, drawn, services }: Scene): FaultCalls {
+  const hook: CallHook = singleCallFaults[fault as keyof typeof singleCallFaults].hook as never
+  const protocols = protocolsOf(hook, values)
+  const canHit = ({ to }: { to: string }): boolean => {
+    const called = serviceOf({ services }, to)
+    return !called || maySpeak(called.speaks, protocols)
+  }
+  const proxies = linksToCalled(drawn).filter(canHit).map(peerProxy)
   const set = (path: string, hook: HookSetting | null): Call => ({ method: 'TAP', path, body: { id, hook } })
   return {
     calls: proxies.map((proxy) => set(proxy, { fault, values, seed })),

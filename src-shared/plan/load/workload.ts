@@ -1,9 +1,13 @@
-/** A workload names the requests of the load. */
+/** A workload names the requests of the load, and the checks of their effects. */
+import type { PlanCheck } from '../expectations/plan-check'
+import type { Intended } from './intended'
 
 export interface Workload {
   /** the capability that it gives a plan, which decides the checks and metrics that apply */
   kind: 'register' | 'named-requests'
   requests: WorkloadRequest[]
+  /** those of the description; absent = it has none */
+  checks?: PlanCheck[]
 }
 
 export interface WorkloadRequest {
@@ -15,6 +19,8 @@ export interface WorkloadRequest {
   isSetup?: true | undefined
   /** its share of the usual mix; absent = 1 */
   weight?: number | undefined
+  /** findings of call by call that are no bugs */
+  intended?: Intended[] | undefined
 }
 
 /** Reads and writes of keys. */
@@ -24,8 +30,8 @@ export const REGISTER: Workload = {
 }
 
 /** Returns the workload of a description's named requests, or the register if it has none. */
-export const workloadOf = (named: readonly WorkloadRequest[]): Workload =>
-  named.length === 0 ? REGISTER : { kind: 'named-requests', requests: [...named] }
+export const workloadOf = (named: readonly WorkloadRequest[], checks?: PlanCheck[]): Workload =>
+  named.length === 0 ? REGISTER : { kind: 'named-requests', requests: [...named], ...(checks && { checks }) }
 
 /**
  * Returns the names of the requests that `op` of an expectation selects. A request that is called `read` or `write`

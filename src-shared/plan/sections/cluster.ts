@@ -17,7 +17,7 @@ import { writtenText } from '../reading/source'
 import { formatDuration } from '../reading/units'
 import { largestMinority, votersOf } from '../targets/outage'
 import { readRaft } from './raft'
-import { readNamedServices, readOutline, readUnnamedService } from './services'
+import { type Outline, readNamedServices, readOutline, readUnnamedService } from './services'
 
 const fields = {
   system: {
@@ -64,7 +64,7 @@ export function readCluster(plan: PlanMap, systems: Systems): Pick<Plan, 'cluste
   const { system, described, etcd } = readSystem(cluster, systems)
   const raft = readRaft(cluster)
   const description = descriptionFor({ cluster: { described } }, systems)
-  const outline = described ? readOutline(plan, description) : { services: [], requests: [] }
+  const outline: Outline = described ? readOutline(plan, description) : { services: [], requests: [] }
   const { nodes, services } =
     outline.services.length > 0
       ? readNamedServices(plan, cluster, outline, described!.settings)
@@ -79,7 +79,7 @@ export function readCluster(plan: PlanMap, systems: Systems): Pick<Plan, 'cluste
       raft: system === 'etcd' ? etcdRaft(raft, cluster) : raft,
       network,
     },
-    workload: workloadOf(outline.requests),
+    workload: workloadOf(outline.requests, outline.checks),
   }
 }
 

@@ -20,7 +20,9 @@ import { metricMeantBy, translated } from './metric-names'
 const fields = {
   metric: metricField(),
   slo: text({ help: message.planFields.expect.slo, maxLength: 100 }),
+  check: text({ help: message.declaredChecks.help.name, maxLength: 100 }),
   is: quotedText(),
+  word: quotedText(/^[a-z]+$/),
   when: text({ help: message.planFields.guard.when, maxLength: 200 }),
   then: choice({
     help: message.planFields.guard.then,
@@ -46,7 +48,7 @@ export function readExpectations(
   const op = opField(workload === REGISTER ? [] : workload.requests.map(({ name }) => name))
   const isOkGood = slos[0] === undefined || (slos[0].good.withinMs === null && slos[0].good.check === null)
   return plan
-    .maps('expect', ['metric', 'slo', 'is', 'fault', 'during', 'phase', 'op', 'group', 'link'])
+    .maps('expect', ['metric', 'slo', 'check', 'is', 'fault', 'during', 'phase', 'op', 'group', 'link'])
     .flatMap((map): Expectation[] => {
       const [name, written] = [writtenText(map.node('metric')), writtenText(map.node('is'))]
       const meant = name === null || written === null ? null : translated(name, written, isOkGood)
@@ -63,7 +65,7 @@ export function readExpectations(
         return []
       }
       const metric = map.read('metric', fields.metric)
-      const is = map.read('is', fields.is)
+      const is = map.read('is', metric && metrics[metric].words ? fields.word : fields.is)
       const narrowing = map.values({ ...scopeFields, op })
       narrowing.link &&= narrowing.link.replace(/\s*(?:->|→)\s*/, '->')
       if (narrowing.fault !== null && !faultIds.includes(narrowing.fault)) {
@@ -84,6 +86,7 @@ export function readExpectations(
       const slo = metric === 'slo' ? (map.read('slo', fields.slo) ?? null) : null
       if (metric !== 'slo' && map.has('slo'))
         plan.source.error(map.at('slo'), message.planSections.expect.sloOnly(metric))
+      const check = readCheckName(map, metric, workload)
       if (narrowing.link !== null && !metrics[metric].narrowedBy.includes('link'))
         plan.source.error(map.at('link'), message.needs.linkOnly(metric))
       for (const key of ['fault', 'phase', 'op', 'group'] as const) {
@@ -102,8 +105,25 @@ export function readExpectations(
       }
       const condition = is === undefined ? undefined : parseCondition(is, measuredOf(metric))
       if (condition && !condition.ok) plan.source.error(map.at('is'), condition.message, condition.suggestion)
-      return is !== undefined && condition?.ok ? [{ metric, slo, ...narrowing, is, ...condition.value }] : []
+      return is !== undefined && condition?.ok ? [{ metric, slo, ...check, ...narrowing, is, ...condition.value }] : []
     })
+}
+
+function readCheckName(map: PlanMap, metric: Metric, { checks = [] }: Workload): Pick<Expectation, 'check'> {
+  const { source } = map
+  const say = message.declaredChecks.plan
+  const names = checks.map(({ name }) => name)
+  source.values.set(map.at('check'), fields.check)
+  if (metric !== 'check') {
+    if (map.has('check')) source.error(map.at('check'), say.onlyForCheck(metric))
+    return {}
+  }
+  const check = map.read('check', fields.check)
+  if (check === undefined) return {}
+  if (source.isBroken('cluster') || names.includes(check)) return { check }
+  if (names.length === 0) source.error(map.at('metric'), say.none)
+  else source.error(map.at('check'), say.unknown(check, names), nearestWord(check, names) ?? onlyOne(names))
+  return { check }
 }
 
 export function readGuards(plan: PlanMap): Guard[] {
@@ -144,8 +164,11 @@ function metricField(): Field<Metric> {
   }
 }
 
-/** Text that has to be quoted, because YAML would read `>` and `!` as syntax. */
-function quotedText(): Field<string> {
+/**
+ * Text that has to be quoted, because YAML would read `>` and `!` as syntax.
+ * @param unquoted texts that need no quotes
+ */
+function quotedText(unquoted?: RegExp): Field<string> {
   return {
     kind: 'text',
     help: message.planFields.expect.is,
@@ -154,7 +177,7 @@ function quotedText(): Field<string> {
       if (
         isScalar(node) &&
         typeof node.value === 'string' &&
-        (node.type === 'QUOTE_DOUBLE' || node.type === 'QUOTE_SINGLE')
+        (node.type === 'QUOTE_DOUBLE' || node.type === 'QUOTE_SINGLE' || unquoted?.test(node.value))
       ) {
         return { ok: true, value: node.value }
       }

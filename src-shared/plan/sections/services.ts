@@ -6,8 +6,11 @@
 import { isSeq, parseDocument } from 'yaml'
 import { z } from 'zod'
 import { message } from '../../languages/message'
+import { SPEAKS } from '../../run/records/protocols'
 import { type Description, isContainer, namedRequestsOf } from '../../system/description'
 import type { SettingTexts } from '../../system/sections/settings'
+import { planCheck } from '../expectations/plan-check'
+import { intendedSchema } from '../load/intended'
 import type { Plan, PlanNode, PlanService, PlanSystem } from '../plan'
 import { type PlanMap, valuesIn } from '../reading/map'
 import { writtenText } from '../reading/source'
@@ -26,7 +29,7 @@ const outline = z.object({
         replicas: z.number().int().min(1).max(REPLICAS_MAX),
         /** the setting that changes `replicas` */
         replicasFrom: z.string().optional(),
-        speaks: z.enum(['http', 'tcp']),
+        speaks: z.enum(SPEAKS),
         calls: z.array(name),
         control: z.enum(['signals', 'commands', 'none']),
         isLed: z.boolean(),
@@ -43,12 +46,14 @@ const outline = z.object({
         to: z.string().nullable(),
         isSetup: z.literal(true).optional(),
         weight: z.int().min(0).optional(),
+        intended: z.array(intendedSchema).optional(),
       }),
     )
     .max(100),
+  checks: z.array(planCheck).max(200).optional(),
 })
 
-/** What a plan needs to know of a description's services and named requests. */
+/** What a plan needs to know of a description's services, named requests and checks. */
 export type Outline = z.infer<typeof outline>
 
 export function outlineOfSystem(description: Description): Outline {
@@ -70,7 +75,10 @@ export function outlineOfSystem(description: Description): Outline {
       to: request.to,
       ...(request.isSetup && { isSetup: true as const }),
       ...(request.weight !== 1 && { weight: request.weight }),
+      ...(request.intended && { intended: request.intended }),
     })),
+    // Parsing leaves out what a check asks, which only the engine needs.
+    ...(description.checks.length > 0 && { checks: description.checks.map((check) => planCheck.parse(check)) }),
   }
 }
 

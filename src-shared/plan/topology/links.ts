@@ -7,7 +7,6 @@
  * downstream. Between services, only the caller has a proxy, whose downstream carries the answers.
  */
 import { has } from '../capabilities'
-import type { TapBody } from '../faults/call-hook'
 import { clientToxics } from '../faults/proxy-calls'
 import { groupNames } from '../load/loads'
 import type { Plan } from '../plan'
@@ -42,10 +41,9 @@ export function callsOn(plan: Pick<Plan, 'cluster' | 'loads'>, calls: readonly C
   })
 }
 
-/** Whether the proxy of a call exists and has a tap. A fault on single calls also needs a service that speaks HTTP. */
-function fitsTap(cluster: Plan['cluster'], { path, body }: Call): boolean {
+/** Whether the proxy of a call exists and has a tap. */
+function fitsTap(cluster: Plan['cluster'], { path }: Call): boolean {
   const [from = '', to = ''] = path.split('-')
-  const needsHttp = !('silence' in (body as TapBody))
   const [caller, called] = [serviceOf(cluster, from), serviceOf(cluster, to)]
-  return dials(cluster, from, to) && (!called || (called !== caller && (!needsHttp || called.speaks === 'http')))
+  return dials(cluster, from, to) && (!called || called !== caller)
 }

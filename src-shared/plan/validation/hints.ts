@@ -55,6 +55,7 @@ const ABOUT_DATA = /\blos[est]|stale|lineariz|consisten|acknowledged|丢|确认|
 
 /** Whether an expectation measures a time in which a fault of the phase `faults` is active, or the recovery. */
 function covers(expectation: Expectation, fault: FaultSpec, faults: readonly FaultSpec[], plan: Plan): boolean {
+  if (expectation.metric === 'check') return true // without acknowledged requests, it is unknown
   // A cluster that answers nothing passes these checks.
   if (metrics[expectation.metric].isProof) return ABOUT_DATA.test(plan.hypothesis ?? '')
   if (expectation.fault === null) return expectation.phase !== 'warmup' && expectation.phase !== 'baseline'

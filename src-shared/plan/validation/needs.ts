@@ -1,9 +1,9 @@
 /** Reports the faults, metrics and conditions of a plan that need a capability which its system or workload lacks. */
 import { message } from '../../languages/message'
 import type { Message, Text } from '../../languages/text'
-import { capabilitiesOf, type Capability, httpLinks, lacking } from '../capabilities'
+import { capabilitiesOf, type Capability, countedLinks, lacking } from '../capabilities'
 import { inOrder } from '../expand'
-import { liveMetrics, metrics, startEventNeeds } from '../expectations/metrics'
+import { liveMetrics, metrics, needsOfMetric, startEventNeeds } from '../expectations/metrics'
 import { type FaultKind, faultOf } from '../faults'
 import type { Plan, Target } from '../plan'
 import { nearestWord } from '../reading/nearest'
@@ -43,12 +43,14 @@ export function checkNeeds(plan: Plan, entryPaths: EntryPaths, source: Source, n
 
 function checkMetrics({ expect, guards }: Plan, own: readonly Capability[], source: Source, name: string): void {
   const refusal = (metric: string, missing: Capability, instead: string): Refusal => {
+    if (missing === 'load') return [message.attempts.plan.metricOfLoad(metric), 'effects.findings']
+    if (missing === 'call-by-call') return [message.attempts.plan.metricOfAttempts(metric), 'availability']
     if (missing === 'register') return [message.needs.noKeys(metric), 'availability']
-    if (missing === 'http-links') return [message.needs.noHttpLink(metric), 'attempts']
+    if (missing === 'counted-links') return [message.needs.noCountedLink(metric), 'attempts']
     return [missing === 'leader' ? say.noElections(name) : say.noMetric(metric), instead]
   }
   expect.forEach(({ metric }, index) => {
-    const missing = lacking(own, metrics[metric].needs)
+    const missing = lacking(own, needsOfMetric(metric))
     if (missing) source.error(`expect[${index}].metric`, ...refusal(metric, missing, 'unavailability.longest'))
   })
   guards.forEach(({ metric }, index) => {
@@ -57,16 +59,16 @@ function checkMetrics({ expect, guards }: Plan, own: readonly Capability[], sour
   })
 }
 
-/** Calls are counted on links that exist and carry HTTP. */
+/** Calls are counted on links that exist, and whose protocol the description names. */
 function checkLinks(plan: Plan, own: readonly Capability[], source: Source): void {
-  if (!own.includes('http-links')) return
+  if (!own.includes('counted-links')) return
   const links = linkNames(plan.cluster)
-  const counted = httpLinks(plan.cluster)
+  const counted = countedLinks(plan.cluster)
   plan.expect.forEach(({ metric, link }, index) => {
     if (!metrics[metric].narrowedBy.includes('link') || (link !== null && counted.includes(link))) return
     const path = `expect[${index}].link`
     if (link === null) source.error(path, message.needs.linkMissing(metric, counted), `link: ${counted[0]}`)
-    else if (links.includes(link)) source.error(path, message.needs.notHttp(link, counted))
+    else if (links.includes(link)) source.error(path, message.needs.notCounted(link, counted))
     else source.error(path, message.needs.unknownLink(link, counted), nearestWord(link, counted) ?? counted[0]!)
   })
 }

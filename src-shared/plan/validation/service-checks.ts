@@ -1,6 +1,7 @@
 /** Checks that the faults of a plan can act on its services and their links. */
 import { message } from '../../languages/message'
 import type { Message } from '../../languages/text'
+import { PROTOCOL_NAMES } from '../../run/records/protocols'
 import { mayResolveOutside } from '../../system/compose/networks'
 import type { Description } from '../../system/description'
 import { settingsOfPart } from '../../system/sections/parts'
@@ -9,6 +10,7 @@ import { brokenRules } from '../../system/sections/rules'
 import { valuesOf } from '../../system/sections/settings'
 import { inOrder } from '../expand'
 import { faultOf } from '../faults'
+import { type CallHook, maySpeak, protocolsOf } from '../faults/call-hook'
 import type { FaultSpec, Plan } from '../plan'
 import { anyOf } from '../reading/nearest'
 import type { EntryPaths, Source } from '../reading/source'
@@ -107,17 +109,14 @@ function refusalOfNames({ cluster }: Plan, calls: readonly Call[], description: 
 }
 
 /** Says why a fault on the network has nothing to act on. */
-function refusalOfLinks(plan: Plan, { fault, values, target }: FaultSpec): Refusal | null {
+function refusalOfLinks(plan: Plan, spec: FaultSpec): Refusal | null {
+  const { fault, values, target } = spec
   const touched = faultOf(fault).touches(values)
   const entries = [...new Set(entryNodes(plan).map((node) => serviceOf(plan.cluster, node)!.name))]
   const links = linkNames(plan.cluster)
   if (touched === 'nodes') return null
-  if (faultOf(fault).hook) {
-    const known = links.filter((link) =>
-      plan.cluster.services.some(({ name, speaks }) => speaks === 'http' && link.endsWith(`->${name}`)),
-    )
-    return { key: 'target', why: message.links.calls.notHttp(fault, target.text, known), suggestion: anyOf(known) }
-  }
+  const { hook } = faultOf(fault)
+  if (hook) return refusalOfProtocol(plan, spec, hook)
   if (touched === 'clients') return { key: 'target', why: say.noClientPath(target.text), suggestion: anyOf(entries) }
   if (fault === 'dead-connections' && links.length > 0)
     return {
@@ -129,4 +128,20 @@ function refusalOfLinks(plan: Plan, { fault, values, target }: FaultSpec): Refus
     return { key: 'target', why: say.answersNotRefused(target.text), suggestion: target.text.replace('->', '<->') }
   const suggestion = entries.includes(target.text) ? 'path: client' : anyOf(links)
   return { key: 'target', why: say.noLink(target.text, links), suggestion }
+}
+
+/** Says which calls a fault on single calls needs, and which of its values is the reason. */
+function refusalOfProtocol({ cluster }: Plan, { fault, values, target }: FaultSpec, hook: CallHook): Refusal {
+  const protocols = protocolsOf(hook, values)
+  const known = linkNames(cluster).filter((link) =>
+    cluster.services.some(({ name, speaks }) => maySpeak(speaks, protocols) && link.endsWith(`->${name}`)),
+  )
+  const [reason] = Object.entries(faultOf(fault).parameters).flatMap(([name, { options }]) => {
+    const isWiderWith = (other: unknown) =>
+      protocolsOf(hook, { ...values, [name]: other as never }).length > protocols.length
+    return (options ?? [null]).some(isWiderWith) ? [`${name}: ${String(values[name])}`] : []
+  })
+  const names = protocols.map((protocol) => PROTOCOL_NAMES[protocol])
+  const why = message.links.calls.otherProtocol(fault, reason ?? null, names, target.text, known)
+  return { key: 'target', why, suggestion: anyOf(known) }
 }

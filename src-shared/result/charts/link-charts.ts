@@ -1,6 +1,6 @@
-/** The charts of the links between services: calls for each request of a user, or bytes where it isn't HTTP. */
+/** The charts of the links between services: calls for each request of a user, or bytes where calls can't be read. */
 import { texts } from '../../languages'
-import type { LinkSeries } from '../../run/figures/impact'
+import { hasCalls, type LinkSeries } from '../../run/figures/impact'
 import { median } from '../../stats/quantiles'
 import { byteCount } from '../words/numbers'
 import { type Chart, comparedLooks, type Points, rateAxis, type Series } from './chart'
@@ -14,6 +14,8 @@ export const linkTitle = (link: string): string => link.replace('->', '→')
 export const seriesName = ({ link, used_by: usedBy }: LinkSeries): string =>
   usedBy === null ? linkTitle(link) : say.seriesPer(linkTitle(link), usedBy)
 
+export const unitOf = (link: LinkSeries): 'calls' | 'bytes' => (hasCalls(link) ? 'calls' : 'bytes')
+
 /** Of more links than can be told apart, those that changed most are drawn. The tables have all. */
 export function linkCharts(
   all: readonly LinkSeries[],
@@ -21,20 +23,16 @@ export function linkCharts(
 ): Chart[] {
   const chosen = all.toSorted((a, b) => changeOf(b) - changeOf(a)).slice(0, comparedLooks.length)
   const shown = all.filter((link) => chosen.includes(link))
-  return (['http', 'tcp'] as const).flatMap((protocol): Chart[] => {
+  return (['calls', 'bytes'] as const).flatMap((id): Chart[] => {
     const series = shown.flatMap((link, i): Series[] =>
-      link.speaks === protocol
+      unitOf(link) === id
         ? [{ look: comparedLooks[i]!, name: seriesName(link), kind: 'line', points: pointsOf(link.perRequest) }]
         : [],
     )
     if (series.length === 0) return []
     const axis = rateAxis(series.flatMap(({ points }) => points))
-    const named = { title: say.charts[protocol], caption: say.chartCaption, series }
-    return [
-      protocol === 'http'
-        ? { id: 'calls', ...named, axis }
-        : { id: 'bytes', ...named, axis: { ...axis, label: byteCount } },
-    ]
+    const named = { title: say.charts[id], caption: say.chartCaption, series }
+    return [{ id, ...named, axis: id === 'calls' ? axis : { ...axis, label: byteCount } }]
   })
 }
 

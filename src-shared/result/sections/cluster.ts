@@ -15,7 +15,7 @@ export function leadership({ report, timeline }: ReportModel): Section | null {
   const leaderless = leaderlessOf(report)
   if (leaderless === undefined || elections === undefined) return null
   /** Without requests, zero doesn't mean that all was well. */
-  const measured = (text: string): string => (report.requests.total > 0 ? text : words.outcome.notMeasured)
+  const measured = (text: string): string => (report.requests?.total ? text : words.outcome.notMeasured)
   const shown = timeline.leadership
     .slice(0, CHANGES_MAX)
     .map((span) => [span.fromMs, span.toMs, span.toMs - span.fromMs, leaderIn(timeline, span)])

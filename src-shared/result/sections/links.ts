@@ -1,6 +1,6 @@
 /** The calls between services for each request of a user, and the timeouts that the callers really use. */
 import { grammar, texts, words } from '../../languages'
-import { endsOf, type LinkPeriod, type LinkResult, type SeenTimeout } from '../../run/figures/impact'
+import { endsOf, hasCalls, type LinkPeriod, type LinkResult, type SeenTimeout } from '../../run/figures/impact'
 import type { Report, ReportModel } from '../../run/report'
 import { linkTitle } from '../charts/link-charts'
 import {
@@ -34,7 +34,7 @@ export function calls({ report }: ReportModel): Section | null {
     say.title,
     [
       { ...table('calls', columns, rows, say.perRequest), isWide: true },
-      note(grammar.sentences([...denominators(links), ...background(links), ...unseen(links)])),
+      note(grammar.sentences([...denominators(links), ...unread(links), ...background(links), ...unseen(links)])),
     ],
     { isBelow: true },
   )
@@ -49,18 +49,19 @@ const NOTABLE = 1.5
  */
 const chanceOfMix = (before: number, during: number): number => Math.exp(4 * Math.sqrt(1 / before + 1 / during))
 
-function cellOf(period: LinkPeriod, { speaks, used_by: usedBy, periods }: LinkResult): Text {
+function cellOf(period: LinkPeriod, link: LinkResult): Text {
+  const { used_by: usedBy, periods } = link
   const { requests, connections, unseen: why } = period
   if (requests === 0) return NONE
-  const valueOf = (one: LinkPeriod): number => (speaks === 'http' ? one.calls! : one.sent_bytes) / one.requests
+  const valueOf = (one: LinkPeriod): number => (hasCalls(link) ? one.calls! : one.sent_bytes) / one.requests
   const value = valueOf(period)
   const baseline = periods.find(({ fault }) => fault === null) ?? period
   const usual = valueOf(baseline)
   const notable = usedBy ? NOTABLE : Math.max(NOTABLE, chanceOfMix(baseline.requests, requests))
   const mark = value > notable * usual ? '▲' : value < usual / notable && !why ? '▼' : null
-  const text = `${why ? '≥ ' : ''}${speaks === 'http' ? say.calls(factor(value)) : byteCount(value)}`
+  const text = `${why ? '≥ ' : ''}${hasCalls(link) ? (link.protocol ? say.statements : say.calls)(factor(value)) : byteCount(value)}`
   const marked: Inline = mark ? { kind: 'tone', tone: 'weak', text: `${mark} ${text}` } : text
-  if (speaks === 'http') return [marked, aside(say.per(usedBy))]
+  if (hasCalls(link)) return [marked, aside(say.per(usedBy))]
   const opened = factor(connections / requests)
   return opened === '0' ? marked : [marked, ` · ${say.connections(opened)}`]
 }
@@ -68,14 +69,17 @@ function cellOf(period: LinkPeriod, { speaks, used_by: usedBy, periods }: LinkRe
 /** Says which requests the numbers are divided by. */
 function denominators(links: readonly LinkResult[]): string[] {
   const titles = (some: readonly LinkResult[]): string[] => some.map(({ link }) => linkTitle(link))
-  const http = links.filter(({ speaks }) => speaks === 'http')
-  const unclear = http.filter(({ used_by, periods }) => used_by === null && periods.some((period) => period.calls))
+  const read = links.filter(hasCalls)
+  const unclear = read.filter(({ used_by, periods }) => used_by === null && periods.some((period) => period.calls))
   return [
-    ...(http.some(({ used_by }) => used_by !== null) ? [say.attributed] : []),
+    ...(read.some(({ used_by }) => used_by !== null) ? [say.attributed] : []),
     ...(unclear.length > 0 ? [say.notAttributed(titles(unclear))] : []),
-    ...(links.length > http.length ? [say.notHttp] : []),
+    ...(links.length > read.length ? [say.notRead] : []),
   ]
 }
+
+const unread = (links: readonly LinkResult[]): string[] =>
+  links.flatMap((link) => (link.unread ? say.unread[link.unread](linkTitle(link.link), hasCalls(link)) : []))
 
 const ROUTES_SHOWN = 3
 
@@ -109,11 +113,13 @@ export function timeouts(report: Report): Block | null {
 
 /** Returns each of these findings with the name of its fault. */
 export function waitsOf({ links = [] }: Report): { name: string; text: string }[] {
-  return links.flatMap(({ link, speaks, periods }) =>
+  return links.flatMap(({ link, speaks, protocol, periods }) =>
     periods.flatMap(({ fault, timeout, waited_ms: waitedMs, unanswered }) => {
       const [from, to] = endsOf(link)
       const name = fault ?? texts.impact.noFault
-      if (timeout && speaks !== 'http') return [{ name, text: say.gaveUpOnStep(from, to, rough(timeout.ms)) }]
+      const isRepeated = protocol !== undefined && (timeout?.times ?? 1) > 1
+      if (timeout && speaks !== 'http' && !isRepeated)
+        return [{ name, text: say.gaveUpOnStep(from, to, rough(timeout.ms)) }]
       if (timeout) return [{ name, text: gaveUp(from, to, timeout) }]
       return waitedMs === undefined
         ? []
@@ -133,10 +139,19 @@ function rough(ms: number): string {
   return duration(Math.abs(ms - round) <= 0.02 * ms ? round : Math.round(ms))
 }
 
+const errorsOf = ({ errors }: LinkPeriod): string | null =>
+  errors
+    ? Object.entries(errors)
+        .toSorted((a, b) => b[1] - a[1])
+        .map(([code, count]) => `${code} × ${count}`)
+        .join(', ')
+    : null
+
 /** The numbers of each link. */
 export function links({ report, drill }: ReportModel): Section | null {
   const all = report.links ?? []
   if (all.length === 0) return null
+  const hasErrors = all.some(({ periods }) => periods.some(({ errors }) => errors))
   const rows = all.flatMap(({ link, periods }) =>
     periods.map((period): Cell[] => [
       linkTitle(link),
@@ -145,6 +160,7 @@ export function links({ report, drill }: ReportModel): Section | null {
       ...[period.given_up, period.timeout?.ms ?? null, period.connections, period.sent_bytes, period.received_bytes],
       period.unseen ? say.unseenAttempts[period.unseen] : null,
       period.background_calls ?? null,
+      ...(hasErrors ? [errorsOf(period)] : []),
     ]),
   )
   const columns = columnsOf(say.columns, {
@@ -152,11 +168,16 @@ export function links({ report, drill }: ReportModel): Section | null {
     ...({ givenUp: 'count', timeout: 'duration', connections: 'count', sent: 'count', received: 'count' } as const),
     unseen: null,
     background: 'count',
+    errors: null,
   })
   return section(
     'links',
     say.details,
-    [drill && timeouts(report), table('links', columns, rows), note(grammar.sentences([say.note, ...unseen(all)]))],
+    [
+      drill && timeouts(report),
+      table('links', hasErrors ? columns : columns.slice(0, -1), rows),
+      note(grammar.sentences([say.note, ...unseen(all)])),
+    ],
     { summary: say.summary(all.length) },
   )
 }

@@ -3,7 +3,7 @@ import { texts, words } from '../../languages'
 import { isAbout } from '../../languages/message'
 import { translated } from '../../languages/translated'
 import type { Gate } from '../../run/figures/fidelity'
-import { had, ranElsewhere, type Report, type ReportModel } from '../../run/report'
+import { had, hadLoad, ranElsewhere, type Report, type ReportModel } from '../../run/report'
 import type { Deciles } from '../../stats/quantiles'
 import {
   type Block,
@@ -22,8 +22,9 @@ import {
 import { count, duration } from '../words/numbers'
 
 export function validity({ report }: ReportModel): Section | null {
-  if (ranElsewhere(report) && report.valid) return null
+  if ((ranElsewhere(report) || !hadLoad(report)) && report.valid) return null
   const say = words.validity
+  if (!hadLoad(report)) return section('validity', say.title, [list(report.invalid.map(translated))])
   const { gates } = report.fidelity
   const value = ({ unit }: Gate, of: number | null): string => (unit === 'ms' ? duration(of) : count(of))
   const checks = gates.map((gate) => [

@@ -4,7 +4,7 @@ import { translated } from '../../languages/translated'
 import type { EffortInterval } from '../../run/figures/goodput'
 import { failedShareOf, type ResponseMs, type Times } from '../../run/figures/response'
 import { alertsByRule, type SloResult } from '../../run/figures/slo'
-import { had, type Report, type ReportModel, type Timeline } from '../../run/report'
+import { had, hadLoad, type LoadReport, type Report, type ReportModel, type Timeline } from '../../run/report'
 import {
   type Block,
   type Cell,
@@ -24,7 +24,8 @@ import { count, duration, factor, moment, NONE, share } from '../words/numbers'
 import { failuresText, responseFiguresOf } from '../words/times'
 import { endOfWarmUp } from '../words/warm-up'
 
-export function service({ report, timeline }: ReportModel): Section {
+export function service({ report, timeline }: ReportModel): Section | null {
+  if (!hadLoad(report)) return null
   const say = words.service
   const { requests, ended_early: early } = report
   return section(
@@ -44,7 +45,7 @@ export function service({ report, timeline }: ReportModel): Section {
   )
 }
 
-function availability(report: Report, timeline: Timeline): Table {
+function availability(report: LoadReport, timeline: Timeline): Table {
   const say = words.service
   const rows: Cell[][] = [
     [say.ofRequests, report.availability.requests, say.requests(count(report.requests.total))],
@@ -84,7 +85,7 @@ function outages({ unavailability_ms: gaps, onsets_ms: onsets }: Report): Block 
   )
 }
 
-function outcomes(report: Report): Table {
+function outcomes(report: LoadReport): Table {
   const say = words.service
   const { requests } = report
   const meanings = had(report, 'register') ? say.outcomes : texts.impact.outcomes
@@ -103,7 +104,7 @@ function outcomes(report: Report): Table {
   )
 }
 
-function groups(report: Report): Table {
+function groups(report: LoadReport): Table {
   const say = words.service
   const { group, requests, ok, fail, unknown, availability: available } = say.groupColumns
   const times = [

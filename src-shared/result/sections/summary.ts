@@ -2,7 +2,8 @@
 import { texts, words } from '../../languages'
 import { translated } from '../../languages/translated'
 import { verdictsIn } from '../../plan/expectations/data-checks'
-import type { ExpectationResult, Report, ReportModel } from '../../run/report'
+import { isAboutTwice } from '../../run/figures/declared-checks'
+import { type ExpectationResult, hadLoad, type Report, type ReportModel } from '../../run/report'
 import { guardOf } from '../../run/studies/repeat'
 import { timelineChart, type TimelineChart } from '../charts/timeline'
 import {
@@ -27,6 +28,7 @@ import {
   observedText,
   reasonOf,
 } from '../outcome'
+import { findingList } from './call-by-call'
 import { impactBlocks } from './impact'
 import { interventionBlocks } from './interventions'
 import { timeouts } from './links'
@@ -48,24 +50,26 @@ export function verdict({ report, hypothesis, drill }: ReportModel): Section | n
     },
     !report.valid && warning(say.invalid),
     report.end !== 'COMPLETED' && warning(report.end === 'CANCELED' ? say.canceled : say.errored),
+    findingList(report),
     ...interventionBlocks(report),
     ...impactBlocks(report),
     timeouts(report),
     hypothesis !== null && { kind: 'text', look: 'quote', text: translated(hypothesis) },
     report.expectations.length > 0 && expectations(report),
     powerCuts(report),
-    { kind: 'figures', figures: keyFigures(report) },
+    hadLoad(report) && { kind: 'figures', figures: keyFigures(report) },
     paragraph([strong(say.next), ` ${nextAction(report)}`]),
   ])
 }
 
 /** Says what the power cuts have dropped, and what that shows if no write was lost. */
-function powerCuts({ faults, lost_writes }: Report): Block | null {
+function powerCuts({ faults, lost_writes, checks = [] }: Report): Block | null {
   const bytes = faults.flatMap(({ dropped_bytes }) => dropped_bytes ?? [])
   if (bytes.length === 0) return null
   const total = bytes.reduce((sum, one) => sum + one, 0)
   const { plainCrash, summary } = texts.powerCut
-  return paragraph(total === 0 ? plainCrash(bytes.length) : summary(bytes.length, total, Boolean(lost_writes)))
+  const hasLoss = Boolean(lost_writes) || checks.some((one) => one.verdict === 'violated' && !isAboutTwice(one))
+  return paragraph(total === 0 ? plainCrash(bytes.length) : summary(bytes.length, total, hasLoss))
 }
 
 function stoppedBy({ stopped_by: by }: Report): string | null {
@@ -95,8 +99,12 @@ function nextAction(report: Report): string {
   const { actions } = say
   if (report.cleanup.done < report.cleanup.of) return actions.clean
   if (!report.valid) return actions.invalid
+  if (report.effects?.findings.length) return texts.callReport.next.found
+  if (report.effects && report.end === 'COMPLETED')
+    return texts.callReport.next[report.verdict === 'HELD' ? 'none' : 'open']
   const [violated] = verdictsIn(report).find(([, { verdict }]) => verdict === 'violated') ?? []
   if (violated) return texts.dataChecks[violated].next
+  if (report.checks?.some(({ verdict }) => verdict === 'violated')) return texts.declaredChecks.section.next
   if (report.expectations.some(({ held }) => held === false)) return actions.missed
   if (report.end === 'ERRORED') return actions.errored
   if (report.end !== 'COMPLETED') return actions.unfinished

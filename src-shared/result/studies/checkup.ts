@@ -155,7 +155,7 @@ function remedyText(remedy: TriedRemedy): string {
 
 function methodOf({ promises, reaction_ms, fault_ms }: Checkup): Section[] {
   const promised = [
-    promises.keeps_writes ? say.keepsWrites : say.dataUnchecked,
+    promises.keeps_writes ? say.keepsWrites : promises.checks ? say.checksHold(promises.checks) : say.dataUnchecked,
     ...(promises.fresh_reads ? [say.freshReads] : []),
     say.within(duration(promises.within_ms)),
     say.outage(duration(promises.outage_ms)),

@@ -146,7 +146,7 @@ function failedPercentileOf(
   if (failed.length === 0) return {}
   const leastMs = Math.min(...failed.map(({ observed }) => Number(observed)))
   const below = results.map(({ observed }) => Number(observed)).filter((ms) => ms < leastMs)
-  const shares = failed.map(({ failed_share: share, report }) => share ?? failedShareOf(report.requests)!)
+  const shares = failed.map(({ failed_share: share, report }) => share ?? failedShareOf(report.requests!)!)
   return {
     failures: { above_ms: Math.max(0, ...below), least_share: Math.min(...shares), most_share: Math.max(...shares) },
   }

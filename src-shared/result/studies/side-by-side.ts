@@ -60,7 +60,10 @@ interface Compared<Name> {
 type Value = number | Phrase | null
 /** Only scripts get these: a failed request counts at its time limit there, which is no measured time. */
 const LATENCIES = { latency_p50_ms: 'p50', latency_p99_ms: 'p99' } as const
-type MetricName = keyof typeof say.metrics | CheckName
+type FixedName = keyof typeof say.metrics | CheckName
+/** a check that a description declares */
+type DeclaredName = `check.${string}`
+type MetricName = FixedName | DeclaredName
 
 interface Metric {
   /** whether a run has the metric; absent = every run has it */
@@ -92,7 +95,7 @@ const checkMetrics = byCheck((name): Metric => ({
 }))
 
 /** in the order in which a summary names them, which is after the checks */
-const figures: Record<Exclude<MetricName, 'verdict' | CheckName>, Metric> = {
+const figures: Record<Exclude<FixedName, 'verdict' | CheckName>, Metric> = {
   elections: {
     applies: mayHaveLeader,
     value: ({ elections }) => elections ?? null,
@@ -100,7 +103,7 @@ const figures: Record<Exclude<MetricName, 'verdict' | CheckName>, Metric> = {
     isNotable: (a, b) => Math.abs(a - b) >= 2,
   },
   availability: {
-    value: ({ availability }) => availability.requests,
+    value: ({ availability }) => availability?.requests ?? null,
     text: formats.share,
     isNotable: (a, b) => Math.abs(a - b) >= 0.001 && factor(1 - a, 1 - b) >= 1.5,
   },
@@ -119,24 +122,49 @@ const figures: Record<Exclude<MetricName, 'verdict' | CheckName>, Metric> = {
   ok_p50_ms: responseTime('ok', 'p50'),
   ok_p99_ms: responseTime('ok', 'p99'),
   // The summary names the availability instead.
-  failed_share: { value: ({ requests }) => failedShareOf(requests), text: formats.roughShare, isNotable: () => false },
+  failed_share: {
+    value: ({ requests }) => (requests ? failedShareOf(requests) : null),
+    text: formats.roughShare,
+    isNotable: () => false,
+  },
   failed_p50_ms: responseTime('failed', 'p50'),
   failed_max_ms: { ...responseTime('failed', 'max'), isNotable: () => false },
-  requests: { value: ({ requests }) => requests.total, text: count, isNotable: () => false },
+  requests: { value: ({ requests }) => requests?.total ?? null, text: count, isNotable: () => false },
 }
 
-const metrics: Record<MetricName, Metric> = {
+const metrics: Record<FixedName, Metric> = {
   verdict: { value: headlineOf, text: String, isNotable: () => true },
   ...checkMetrics,
   ...figures,
 }
-const metricNames = ['verdict', ...SHOWN_CHECKS, ...Object.keys(figures)] as MetricName[]
+
+function metricNamesOf(reports: readonly Report[]): MetricName[] {
+  const declared = reports.flatMap(({ checks: results = [] }) => results.map(({ name }) => `check.${name}`))
+  return ['verdict', ...SHOWN_CHECKS, ...new Set(declared), ...Object.keys(figures)] as MetricName[]
+}
+
+const isDeclared = (name: MetricName): name is DeclaredName => name.startsWith('check.')
+const declaredIn = (name: DeclaredName): string => name.slice('check.'.length)
+
+function metricOf(name: MetricName): Metric {
+  if (!isDeclared(name)) return metrics[name]
+  const value = ({ checks: results }: Report): Value => {
+    const result = results?.find((one) => one.name === declaredIn(name))
+    return result ? message.declaredChecks.verdicts[result.verdict] : null
+  }
+  return { value, text: String, isNotable: () => true }
+}
 
 const isCheck = (name: MetricName): name is CheckName => name in checks
 
+function titleOf(name: MetricName): string {
+  if (isDeclared(name)) return texts.declaredChecks.section.ofRuns(declaredIn(name))
+  return isCheck(name) ? texts.dataChecks[name].title : say.metrics[name]
+}
+
 function textOfValue(name: MetricName, value: Value): Phrase {
   if (name === 'verdict') return message.results.headlines[value as keyof typeof words.headlines]
-  return typeof value === 'number' ? metrics[name].text(value) : (value ?? NONE)
+  return typeof value === 'number' ? metricOf(name).text(value) : (value ?? NONE)
 }
 
 /** @param runs 2 to COMPARED_MAX */
@@ -149,7 +177,7 @@ export function compareRuns(runs: readonly ReportModel[], systems: Systems): Run
   const metricsOfAll = shownMetrics(reports)
   const latencies = (Object.keys(LATENCIES) as (keyof typeof LATENCIES)[]).map((metric) => ({
     metric,
-    ...named(reports.map(({ latency_ms }) => latency_ms[LATENCIES[metric]])),
+    ...named(reports.map(({ latency_ms }) => latency_ms?.[LATENCIES[metric]] ?? null)),
   }))
   return {
     runs: reports.map(({ run }) => run),
@@ -164,9 +192,9 @@ export function compareRuns(runs: readonly ReportModel[], systems: Systems): Run
 }
 
 const shownMetrics = (reports: readonly Report[]): Compared<MetricName>[] =>
-  metricNames
-    .filter((metric) => reports.some((report) => metrics[metric].applies?.(report) ?? true))
-    .map((metric) => ({ metric, ...named(reports.map((report) => metrics[metric].value(report))) }))
+  metricNamesOf(reports)
+    .filter((metric) => reports.some((report) => metricOf(metric).applies?.(report) ?? true))
+    .map((metric) => ({ metric, ...named(reports.map((report) => metricOf(metric).value(report))) }))
 
 const named = <T>(values: T[]): { a: T; b: T; values: T[] } => ({ a: values[0]!, b: values[1]!, values })
 
@@ -184,7 +212,9 @@ function whatChanged(compared: readonly Compared<MetricName>[]): Message {
   const changes = compared.flatMap(({ metric, values }) => {
     if (metric === 'verdict' || values.includes(null) || areEqual(values)) return [] // the table begins with the verdict
     const [least, most] = [Math.min(...values.map(Number)), Math.max(...values.map(Number))]
-    if (values.every((value) => typeof value === 'number') && !metrics[metric].isNotable(least, most)) return []
+    if (values.every((value) => typeof value === 'number') && !metricOf(metric).isNotable(least, most)) return []
+    if (isDeclared(metric))
+      return [message.declaredChecks.section.change(declaredIn(metric), rangeText(metric, values))]
     const change = isCheck(metric) ? message.dataChecks[metric].change : tell.changes[metric]
     return [change(rangeText(metric, values))]
   })
@@ -235,7 +265,7 @@ export function describeSideBySide(runs: readonly ReportModel[], systems: System
   const compared = shownMetrics(runs.map(({ report }) => report))
   const letters = runs.map((_, i) => letterOf(i))
   const rows = compared.map(({ metric, values }): Cell[] => [
-    isCheck(metric) ? texts.dataChecks[metric].title : say.metrics[metric],
+    titleOf(metric),
     ...values.map((value) => translated(textOfValue(metric, value))),
     differenceText(metric, values),
   ])

@@ -5,7 +5,7 @@ import { message } from '../../languages/message'
 import type { Message } from '../../languages/text'
 import { conditionOf, isMet } from '../../plan/expectations/condition'
 import { failedShareOf, type ResponseFigures } from '../../run/figures/response'
-import type { ExpectationResult, Report } from '../../run/report'
+import type { ExpectationResult, LoadReport, Report } from '../../run/report'
 import type { FailedPercentile } from '../../run/studies/repeat'
 import type { Figure } from '../document'
 import { count, duration, roughShare } from './numbers'
@@ -13,7 +13,7 @@ import { count, duration, roughShare } from './numbers'
 const say = words.times
 
 /** Returns the P99 of all requests. Its note has successes and failures apart. */
-export function responseFigure({ requests, response_ms: times }: Report): Figure {
+export function responseFigure({ requests, response_ms: times }: LoadReport): Figure {
   const failedShare = failedShareOf(requests) ?? 0
   const figure = { name: words.outcome.p99, quantity: 'duration' } as const
   if (times === undefined) return { ...figure, value: null, note: say.notRecorded(roughShare(failedShare)) }

@@ -1,4 +1,5 @@
 /** What the faults of a run did to each named request, and to the calls between services. Ratios are 0…1. */
+import type { LinkCall, UnreadReason } from '../records/calls'
 import type { Times } from './response'
 
 /** How many requests were bad for one reason: the `error` of their operation, or `LATE`. */
@@ -66,8 +67,12 @@ export interface RealEnd extends Pick<LongWait, 'ending' | 'error'> {
 export interface LinkResult {
   /** such as `web->payments` */
   link: string
-  /** `tcp` also for HTTP that the lab can't read, as with TLS */
+  /** `tcp` also for a database, and for HTTP that the lab can't read, as with TLS */
   speaks: 'http' | 'tcp'
+  /** present if its calls are statements */
+  protocol?: LinkCall['protocol']
+  /** why the lab could not read its data, or a part of it if the link has calls */
+  unread?: UnreadReason
   /** the requests that caused its calls in the baseline; null = that is not known, so all requests count */
   used_by: string[] | null
   /** the routes that the caller calls on its own clock, such as `GET /health`; absent = none were found */
@@ -78,13 +83,18 @@ export interface LinkResult {
 export interface LinkPeriod extends Period {
   /** users' requests that were due: those in `used_by`, or all */
   requests: number
-  /** HTTP only: calls for users that began, and those of them that had an error status or were cut off by the other side */
+  /**
+   * Only if the link has calls (`hasCalls`): those for users that began, and those that the called service could not do
+   * or has cut off. Logins count only among the latter.
+   */
   calls?: number
   failed?: number
-  /** HTTP only; null = there were no requests */
+  /** null = there were no requests */
   calls_per_request?: number | null
-  /** HTTP only: calls on the caller's own clock. They count in no other figure but connections and bytes */
+  /** calls on the caller's own clock. They count in no other figure but connections and bytes */
   background_calls?: number
+  /** how many statements and logins got each error code, such as `40P01`; absent = none did */
+  errors?: Record<string, number>
   /** waits that the caller ended by closing the connection, for whatever reason */
   given_up: number
   connections: number
@@ -96,7 +106,7 @@ export interface LinkPeriod extends Period {
   unseen_in_part?: true
   /** absent unless the caller itself gave up after about the same time again and again */
   timeout?: SeenTimeout
-  /** HTTP only: the longest call, if it took a second or more and no timeout was found */
+  /** the longest call, if it took a second or more and no timeout was found */
   waited_ms?: number
   /** that call got no complete answer */
   unanswered?: true
@@ -116,10 +126,14 @@ export interface SeenTimeout {
 }
 
 /** A link in the timeline. The values cover the same sliding window as availability; null = no request was due. */
-export interface LinkSeries extends Pick<LinkResult, 'link' | 'speaks' | 'used_by'> {
+export interface LinkSeries extends Pick<LinkResult, 'link' | 'speaks' | 'protocol' | 'used_by'> {
   /** for each bin: calls for each request, or else bytes from the caller for each request */
   perRequest: (number | null)[]
 }
+
+/** Whether the figures of a link count calls. Otherwise they count bytes. */
+export const hasCalls = ({ speaks, protocol }: Pick<LinkResult, 'speaks' | 'protocol'>): boolean =>
+  speaks === 'http' || protocol !== undefined
 
 /** Returns the caller and the called service of a link. */
 export const endsOf = (link: string): [from: string, to: string] => link.split('->') as [string, string]

@@ -3,6 +3,8 @@
  * such as `web->payments`, and covers all their replicas. Times are ns since the run's origin.
  */
 
+import type { ProtocolName } from './protocols'
+
 /**
  * - `answered`: the answer came from the called service.
  * - `injected`: a fault made up the answer. Under `http-error`, the called service got nothing.
@@ -13,8 +15,8 @@
 export type CallEnding = 'answered' | 'injected' | 'given-up' | 'cut' | 'open'
 
 /**
- * An HTTP request of one service to another. Other protocols don't show where a request ends, so of them only the
- * waits are recorded that the caller has given up.
+ * An HTTP request or a statement of one service to another. Where the tap can't tell where a request ends, it records
+ * only the waits that the caller has given up, and these have no `request`.
  */
 export interface LinkCall {
   link: string
@@ -22,10 +24,30 @@ export interface LinkCall {
   atNs: number
   tookMs: number
   ending: CallEnding
-  /** HTTP only: the method and the path without its query, such as `POST /charges` */
+  /** The method and the path without its query, such as `POST /charges`, or a statement without its values. */
   request?: string
+  /** of a statement; absent = HTTP */
+  protocol?: Exclude<ProtocolName, 'http'>
+  /** HTTP only */
   status?: number
+  /** the code of a statement's error, such as `40P01`, or `SKIPPED` */
+  error?: string
+  /** It asks for a change, as `POST`, `UPDATE` and `COMMIT` do. A `SELECT` that calls a function doesn't count. */
+  isChanging?: true
+  /** HTTP only: a hash of its idempotency key, so that equal keys can be told from different ones */
+  keyHash?: string
+  /** the statement has found or changed nothing: no rows, or a nil */
+  isEmpty?: true
+  /** a login that has failed. Other logins are not recorded, and none counts as a call of a request */
+  isLogin?: true
+  /** the id of the fault on single calls that has hit it */
+  fault?: string
+  /** such a fault has kept it from the called service, or has lost an earlier call of its connection */
+  isWithheld?: true
 }
+
+/** The `error` of a statement that the server has passed over, because an earlier one of its pipeline failed. */
+export const SKIPPED = 'SKIPPED'
 
 /** The traffic on a link since its previous reading, whatever the protocol. */
 export interface LinkTraffic {
@@ -36,4 +58,12 @@ export interface LinkTraffic {
   /** from the caller, and back to it */
   sentBytes: number
   receivedBytes: number
+  /** present if the tap could not read some of the caller's data */
+  unread?: UnreadReason
 }
+
+/** `other`: a protocol that the tap doesn't know, such as HTTP/2 or AMQP */
+export type UnreadReason = 'tls' | 'other'
+
+/** A longer `request` is shortened before it is stored. */
+export const CALL_NAME_CHARS_MAX = 200

@@ -80,7 +80,18 @@ export interface OperationRecord extends AnyOperation {
   attempts: number
   /** trace id, 32 hex digits, if the request is traced; not stored with the operations */
   trace?: string
+  /** what a named request has sent and kept, if a check needs it. It may have credentials, and is never stored */
+  remembered?: RememberedValues
 }
+
+/** By placeholder. A value that is not a string or a plain number is there as its JSON. */
+export type RememberedValues = Record<string, string | number | boolean | { text: string }>
+
+/** What the checks of a description need to know of a request. */
+export type SettledRequest = Pick<
+  OperationRecord,
+  'op' | 'outcome' | 'start_ns' | 'settled_ns' | 'status' | 'remembered'
+>
 
 export type RegisterRecord = OperationRecord & Operation
 

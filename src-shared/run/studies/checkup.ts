@@ -5,7 +5,15 @@ import type { RunEnd } from '../report'
 import type { StudyProgress } from './study'
 
 /** What an experiment can find, the worst first. */
-export const FINDINGS = ['lost-writes', 'stale-reads', 'no-recovery', 'wrong-answers', 'outage', 'degraded'] as const
+export const FINDINGS = [
+  'lost-writes',
+  'done-twice',
+  'stale-reads',
+  'no-recovery',
+  'wrong-answers',
+  'outage',
+  'degraded',
+] as const
 export type FindingKind = (typeof FINDINGS)[number]
 
 /** Whether a finding outlasts its fault. A confirmed one fails the check-up. */
@@ -120,7 +128,15 @@ export interface Checkup {
   answer: CheckupAnswer
   summary: Text
   /** what the system was held to */
-  promises: { keeps_writes: boolean; fresh_reads: boolean; within_ms: number; outage_ms: number; waits_ms?: number }
+  promises: {
+    keeps_writes: boolean
+    fresh_reads: boolean
+    within_ms: number
+    outage_ms: number
+    waits_ms?: number
+    /** the names of the description's checks that the experiments expect; absent = none */
+    checks?: string[]
+  }
   /** how long it took to replace a dead node; null = that was not seen, or it has no spare one */
   reaction_ms: number | null
   /** how long faults on nodes last */

@@ -25,7 +25,18 @@ export interface Baseline {
   planText: string
   expectations: Pick<
     RepeatedExpectation,
-    'metric' | 'fault' | 'during' | 'phase' | 'op' | 'group' | 'slo' | 'link' | 'values' | 'seeds' | 'failures'
+    | 'metric'
+    | 'fault'
+    | 'during'
+    | 'phase'
+    | 'op'
+    | 'group'
+    | 'slo'
+    | 'check'
+    | 'link'
+    | 'values'
+    | 'seeds'
+    | 'failures'
   >[]
 }
 
@@ -225,8 +236,8 @@ const savedIn = (baseline: Baseline | null, one: Measured): Saved | undefined =>
   baseline?.expectations.find((other) => identityOf(other) === identityOf(one))
 
 /** Expectations are the same if they measure the same. Their limits may differ. */
-const identityOf = ({ metric, fault, during, phase, op, group, slo, link }: Measured): string =>
-  JSON.stringify([metric, fault, during, phase, op, group, slo, link].map((part) => part ?? null))
+const identityOf = ({ metric, fault, during, phase, op, group, slo, check, link }: Measured): string =>
+  JSON.stringify([metric, fault, during, phase, op, group, slo, check, link].map((part) => part ?? null))
 
 /** Returns 1 if larger values are worse, −1 if smaller ones are, and 0 if the expectation doesn't say so. */
 function signOf({ metric, expected }: Pick<RepeatedExpectation, 'metric' | 'expected'>): -1 | 0 | 1 {

@@ -70,7 +70,7 @@ export interface RepeatedRun extends Pick<Report, 'run' | 'end' | 'stopped_by' |
  */
 export interface RepeatedExpectation extends Pick<
   ExpectationResult,
-  'metric' | 'fault' | 'during' | 'phase' | 'op' | 'group' | 'slo' | 'link' | 'expected'
+  'metric' | 'fault' | 'during' | 'phase' | 'op' | 'group' | 'slo' | 'check' | 'link' | 'expected'
 > {
   held: number
   missed: number

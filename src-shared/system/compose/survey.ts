@@ -4,6 +4,7 @@
  */
 import { z } from 'zod'
 import { reachedFrom } from '../../plan/topology/services'
+import { SPEAKS } from '../../run/records/protocols'
 import { type Description, type Service, type ServiceCall, servicesAndSteps, type ServiceSurvey } from '../description'
 import type { NamedClient, NamedRequest } from '../named/request'
 import { MAIN_PORT } from '../sections/services'
@@ -27,7 +28,7 @@ export const surveySchema = z.object({
     z.object({
       ports: z.array(port),
       mainPort: port.nullable(),
-      speaks: z.enum(['http', 'tcp']),
+      speaks: z.enum(SPEAKS),
       isStep: z.boolean(),
       calls: z.array(z.string()),
       after: z.array(z.string()).optional(),

@@ -12,17 +12,36 @@ const { answers, host, defaultDelay, ...canned } = message.thirdParties.descript
 
 const { compose, ...choice } = message.composed.help
 const { setup, loaders, seed, password, neededFor } = message.parts.help
+const { checks, metric: _metric, name: _name, ...check } = message.declaredChecks.help
 const { http, headers, body, basicAuth } = request
 const ask = { port, http, headers, body, send: help.send }
-const { children, unprivileged, offers, knownAs, promises, remedies, write, read, elsewhere, program } = help
+const { children, unprivileged, offers, knownAs, speaks, promises, remedies, write, read, elsewhere, program } = help
 
 /** The keys of the maps whose path, without the indexes of lists, matches the pattern. */
 const MAPS: [path: RegExp, keys: Record<string, Text>][] = [
-  [/^$/, { ...top, compose, nodes, children, unprivileged, offers, knownAs, setup, loaders, promises, remedies }],
+  [
+    /^$/,
+    {
+      ...top,
+      compose,
+      nodes,
+      children,
+      unprivileged,
+      offers,
+      knownAs,
+      speaks,
+      setup,
+      loaders,
+      checks,
+      promises,
+      remedies,
+    },
+  ],
   [/^compose$/, choice],
   [/^services\.\w+$/, { ...service, after, password, seed, answers, host, delay: defaultDelay }],
   [/^services\.\w+\.answers\.[^.]+$/, canned],
-  [/^requests\.[\w-]+$/, request],
+  [/^requests\.[\w-]+$/, { ...request, intended: message.footprints.intended.help.intended }],
+  [/^checks\.[\w-]+(\.(then|finally|atMostOnce))?$/, { ...request, ...check }],
   [/^requests\.[\w-]+\.keep\.\w+$/, { ...message.keyHelp.keep }],
   [/^(services\.\w+\.)?ready$|^client\.write$/, { ...ask, ok: help.ok, logs }],
   [/^client\.read$/, { ...ask, ok: help.value, absent: help.absent }],

@@ -1,4 +1,6 @@
 /** The types of named requests: what a description says about them, and what the load generator gets. */
+import type { CheckWith } from '../checks/kinds'
+import type { Intended } from '../../plan/load/intended'
 import type { ClientProgram, StartableProgram } from '../client/program'
 import { namesIn } from '../texts/names'
 
@@ -51,6 +53,8 @@ export interface NamedRequest {
   keep: Record<string, KeptFrom>
   /** kept values that no later request may use, because this one deletes what they name */
   forget: string[]
+  /** findings of call by call that are no bugs; absent = none */
+  intended?: Intended[]
 }
 
 export type Body =
@@ -110,6 +114,10 @@ export interface NamedWorkload extends Pick<NamedClient, 'kind' | 'requests' | '
   variables: string[]
   /** the secrets of a compose project that the generator can't read itself, and hides for the same reason */
   hidden: [name: string, value: string][]
+  /** those whose request can be sent */
+  checks?: CheckWith<NamedRequest>[]
+  /** the value of `${run}`, if the engine needs the same one as the generator; absent = a random one */
+  run?: string
 }
 
 /** How clients address a service. Its connections go to the ports of the client group, whatever the host is. */

@@ -1,5 +1,6 @@
 /** Reads the named requests of a description: `requests`, `lists`, and what `client` says about all of them. */
 import { isMap } from 'yaml'
+import { readIntended } from '../../plan/load/intended'
 import { sendable } from '../../plan/load/workload'
 import { message } from '../../languages/message'
 import { choice, flag, integer, text } from '../../plan/reading/field'
@@ -42,15 +43,18 @@ const { help, read: say } = message.requests
 const CLIENT_KEYS = ['headers', 'basicAuth', 'https', 'ca', 'insecure', 'program', 'copies', 'atOnce']
 const SENT_KEYS = ['to', 'http', 'headers', 'basicAuth', 'body', 'json', 'form']
 const ANSWER_KEYS = ['ok', 'redirect', 'contains', 'has', 'keep', 'forget']
-const REQUEST_KEYS = [...SENT_KEYS, ...ANSWER_KEYS, 'read', 'idempotent', 'setup', 'after', 'weight']
+const REQUEST_KEYS = [...SENT_KEYS, ...ANSWER_KEYS, 'read', 'idempotent', 'setup', 'after', 'weight', 'intended']
+/** of a request that only a check sends */
+export const READER_KEYS = [...SENT_KEYS, 'ok', 'redirect', 'contains', 'has']
 /** They differ between the nodes, and a request is the same for all of them. So `id` is free for a kept value. */
 const OF_NODE = ['id', 'number', 'dir', 'port']
 const REQUEST_NAME = /^[A-Za-z][\w-]{0,39}$/
 const WEIGHT = integer({ help: help.weight, min: 0, max: 1_000 })
 const READS = ['GET', 'HEAD', 'OPTIONS']
 
-interface Context {
+export interface RequestContext {
   names: RequestNames
+  lists: readonly string[]
   /** names that a kept value can't have */
   taken: readonly string[]
   common: Common
@@ -62,13 +66,14 @@ interface Context {
  * @param names the placeholders of the description itself, such as settings
  * @param services empty for a cluster
  * @param ports for a cluster: the names of its ports
+ * @returns also what it takes to read further requests, which checks may have
  */
 export function readNamedRequests(
   root: PlanMap,
   names: Names,
   services: readonly RequestTarget[],
   ports: readonly string[] = [],
-): NamedClient {
+): { client: NamedClient; reading: RequestContext } {
   const { source } = root
   const client = root.map('client', { known: [...CLIENT_KEYS, ...(services.length === 0 ? ['node', 'port'] : [])] })
   const written = root.openMap('requests') ?? new PlanMap(source, 'requests')
@@ -85,8 +90,9 @@ export function readNamedRequests(
     files: Object.keys(lists).filter((name) => 'file' in lists[name]!),
   }
   const program = readProgram(client, names)
-  const context: Context = {
+  const context: RequestContext = {
     names: requestNames,
+    lists: Object.keys(lists),
     taken: [...reserved, ...Object.keys(lists)],
     common: readCommon(client, requestNames),
     services,
@@ -100,7 +106,7 @@ export function readNamedRequests(
   if (requests.length > 0 && !requests.some(isMixed) && !source.isBroken('requests'))
     source.error('requests', requests.every(({ isSetup }) => isSetup) ? say.onlySetup : say.noWeight)
   if (client.has('ca') && client.has('insecure')) source.error(client.at('insecure'), say.caOrInsecure)
-  return {
+  const named: NamedClient = {
     kind: 'named',
     requests: requests.map((request) => ({ ...request, forget: forgottenBy(request, requests, written) })),
     lists,
@@ -111,16 +117,31 @@ export function readNamedRequests(
     ca: client.readOptional('ca', text({ help: help.ca, maxLength: 1_000 })),
     isInsecure: client.readOptional('insecure', flag({ help: help.insecure })) ?? false,
   }
+  return { client: named, reading: context }
+}
+
+/**
+ * Reads a request that is written in a check. It counts as a read, whatever its method is.
+ * @param map its keys; null = it is only a method and a path
+ */
+export function readReader(check: PlanMap, key: string, map: PlanMap | null, context: RequestContext): NamedRequest {
+  const request = requestIn(check, key, map, { ...context, hasProgram: false })
+  return { ...request, name: check.path, isRead: true, isIdempotent: true }
 }
 
 /** `home: GET /` is short for `home: { http: GET / }`. */
-function readRequest(requests: PlanMap, name: string, context: Context): NamedRequest {
+function readRequest(requests: PlanMap, name: string, context: RequestContext): NamedRequest {
   const { source } = requests
-  const { names, hasProgram } = context
   if (!REQUEST_NAME.test(name)) source.error(requests.at(name), say.notName(name), null, requests.keyNode(name))
   const isShort = writtenText(requests.node(name)) !== null
-  const map = isShort ? new PlanMap(source, requests.at(name)) : requests.map(name, { known: REQUEST_KEYS })
-  const line = isShort
+  return requestIn(requests, name, isShort ? null : requests.map(name, { known: REQUEST_KEYS }), context)
+}
+
+function requestIn(requests: PlanMap, name: string, opened: PlanMap | null, context: RequestContext): NamedRequest {
+  const { source } = requests
+  const { names, hasProgram } = context
+  const map = opened ?? new PlanMap(source, requests.at(name))
+  const line = !opened
     ? readLine(map.path, requests.node(name), names)
     : map.has('http')
       ? readLine(map.at('http'), map.node('http'), names)
@@ -136,6 +157,7 @@ function readRequest(requests: PlanMap, name: string, context: Context): NamedRe
     Object.keys(http?.headers ?? {}).some((header) => /^(?:x-)?idempotency-key$/i.test(header))
   const isSetup = map.readOptional('setup', flag({ help: help.setup })) ?? false
   if (isSetup && map.has('weight')) source.error(map.at('weight'), say.weightOfSetup, null, map.keyNode('weight'))
+  const intended = readIntended(map)
   return {
     name,
     to: readService(map, context.services),
@@ -152,6 +174,7 @@ function readRequest(requests: PlanMap, name: string, context: Context): NamedRe
     has: readHas(map, names),
     keep,
     forget: oneOrMore(map, 'forget').map(({ node }) => writtenText(node) ?? ''),
+    ...(intended.length > 0 && { intended }),
   }
 }
 

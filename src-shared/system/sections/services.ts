@@ -8,6 +8,7 @@ import { nearestWord } from '../../plan/reading/nearest'
 import { writtenText } from '../../plan/reading/source'
 import { reservedNames } from '../../plan/targets/targets'
 import { replicaIds, REPLICAS_MAX } from '../../plan/topology/services'
+import { SPEAKS, type Speaks } from '../../run/records/protocols'
 import {
   type ByNode,
   type Description,
@@ -78,9 +79,14 @@ const KINDS = Object.keys(KEYS) as Kind[]
 const OF_CONTAINERS = ['replicas', 'env', 'port', 'calls', 'speaks', 'ready', 'readyWithin', 'once', 'after']
 const ALL_KEYS = [...new Set([...KINDS, ...Object.values(KEYS).flat()])]
 
+export const speaksField = choice<Speaks>({
+  help: say.help.speaks,
+  options: SPEAKS,
+  synonyms: { grpc: 'tcp', postgres: 'postgresql', mariadb: 'mysql', valkey: 'redis' },
+})
+
 const fields = {
   replicas: { ...integer({ help: say.help.replicas, min: 1, max: REPLICAS_MAX }), initial: 1 },
-  speaks: choice<Service['speaks']>({ help: say.help.speaks, options: ['http', 'tcp'], synonyms: { grpc: 'tcp' } }),
   cwd: text({ help: say.help.cwd, maxLength: 1_000 }),
 }
 
@@ -247,7 +253,7 @@ function readOwn(
     kind,
     replicas,
     replicasFrom,
-    speaks: map.readOptional('speaks', fields.speaks) ?? (isHttp ? 'http' : 'tcp'),
+    speaks: map.readOptional('speaks', speaksField) ?? (isHttp ? 'http' : 'tcp'),
     calls: [],
     after: [],
     readyLine,

@@ -18,9 +18,7 @@ export function commandOf(text: string, scene: Scene, node: string): string[] {
       value === '' ? '' : `\0${values.push({ name, value }) - 1}\0`,
     ),
   )
-  const scriptAt = SHELL.test(splitCommand(words).program ?? '')
-    ? words.findIndex((word) => /^-[a-z]*c$/.test(word)) + 1
-    : 0
+  const scriptAt = scriptIn(words)
   return words.map((word, at) =>
     word.replace(MARK, (_, index: string, offset: number) => {
       const { name, value } = values[Number(index)]!
@@ -30,6 +28,16 @@ export function commandOf(text: string, scene: Scene, node: string): string[] {
     }),
   )
 }
+
+/** Whether a placeholder is in the script of `sh -c`, where the shell would interpret its value. */
+export function isInScript(text: string, name: string): boolean {
+  const words = wordsOf(text)
+  return scriptIn(words) > 0 && words[scriptIn(words)]?.includes(`\${${name}}`) === true
+}
+
+/** Returns the place of the script of `sh -c` among the words; 0 = there is none. */
+const scriptIn = (words: readonly string[]): number =>
+  SHELL.test(splitCommand(words).program ?? '') ? words.findIndex((word) => /^-[a-z]*c$/.test(word)) + 1 : 0
 
 /** Returns the program of a command as it is written, with its placeholders. */
 export const programOf = (text: string): string | undefined => splitCommand(wordsOf(text)).program

@@ -91,6 +91,23 @@ export function scenesOf(configured: Configured, shape: Shape = [], layout?: Lay
   return scenes
 }
 
+/**
+ * Returns the scene of a check, in which `${db.url}` and the like lead to a service directly.
+ * @param nodeOf chooses the node of a service that is meant
+ */
+export function directScene(configured: Configured, scenes: readonly Scene[], nodeOf: (scene: Scene) => string): Scene {
+  const given = (word: string): string | undefined => {
+    const [head, form = ''] = word.split('.')
+    const called = scenes.find(({ service }) => service!.name === head)
+    if (!called) return undefined
+    return offered(form, called, ({ node, port } = { node: nodeOf(called), port: called.description.client.port }) => {
+      const { at, ports } = called.places.find(({ id }) => id === node)!
+      return at ?? { host: LOOPBACK, port: ports[port]!.own }
+    })
+  }
+  return { ...wholeScene(configured, scenes), given }
+}
+
 /** Returns the scene of a loader, in which `${file}` is this path. */
 export const withFile = (scene: Scene, path: string): Scene => ({
   ...scene,

@@ -1,9 +1,9 @@
 /**
  * Holds what a result says about links and exits against what the services themselves wrote down: gunicorn, Go, a JVM,
- * Node and nginx. This needs the machine alone, because their timeouts are short.
+ * Node, `pg` and nginx. This needs the machine alone, because their timeouts are short.
  */
 import { execFileSync, spawnSync } from 'node:child_process'
-import { cpSync, readFileSync, writeFileSync } from 'node:fs'
+import { cpSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { afterAll, beforeAll, expect, it } from 'vitest'
@@ -13,6 +13,7 @@ import { unseen, waitsOf } from '@shared/result/sections/links'
 import { endsOf, type LinkPeriod } from '@shared/run/figures/impact'
 import type { Report } from '@shared/run/report'
 import { median } from '@shared/stats/quantiles'
+import { inRoot } from '../../../src-main/setup/places.mjs'
 import { isInstalled, Sandbox } from './command-line'
 
 /** For each caller: the program that it needs, and what the result must say about it. */
@@ -22,6 +23,7 @@ const WITNESSES: Record<string, { needs?: string; says: RegExp[] }> = {
   java: { needs: 'javac', says: [/to store took/] },
   nginx: { needs: 'nginx', says: [/gave up on pair .*called again/] },
   node: { says: [/gave up on queue/, /would be refused/] },
+  sql: { needs: 'postgres', says: [/gave up on db/] },
   patient: { says: [/to ledger took/, /to ledger went unanswered/, /would hang/] },
 }
 
@@ -54,6 +56,12 @@ const PLAN = {
     slow('queue->node', '1s'),
     slow('ledger->patient', '1500ms'),
     ...['python', 'go', 'java'].flatMap((name) => (absent.includes(name) ? [] : slow(`${name}->store`, '1500ms'))),
+    ...(absent.includes('sql')
+      ? []
+      : [
+          { id: 'unanswered', at: '0s', for: '5s', fault: 'lost-answer', target: 'sql->db' },
+          { id: 'deadlock', at: '8s', for: '3s', fault: 'database-error', target: 'sql->db', share: '50%' },
+        ]),
     { id: 'frozen', at: '8s', for: '3s', fault: 'pause', target: 'store' },
     { id: 'cut', at: '14s', for: '3s', fault: 'partition', mode: 'drop', target: 'patient->ledger' },
     { id: 'down', at: '14s', for: '3s', fault: 'crash', target: 'queue' },
@@ -70,6 +78,8 @@ beforeAll(async () => {
   cpSync(fileURLToPath(new URL('../../services/witnesses', import.meta.url)), folder, { recursive: true })
   const system = parseDocument(readFileSync(join(folder, 'system.yaml'), 'utf8'))
   for (const name of absent) for (const key of ['services', 'requests']) system.deleteIn([key, name])
+  if (absent.includes('sql')) system.deleteIn(['services', 'db'])
+  symlinkSync(inRoot('node_modules'), join(folder, 'node_modules'))
   writeFileSync(join(folder, 'system.yaml'), system.toString())
   writeFileSync(join(folder, 'plan.yaml'), stringify(PLAN))
   const env = { ...process.env, CGO_ENABLED: '0' }
@@ -86,6 +96,8 @@ interface Note {
   tookMs: number
   attempt: number
   ending: 'answer' | 'timeout' | 'refused' | 'error'
+  /** of a statement's error */
+  code?: string
   /** when its new connection opened, if the caller writes that down */
   connectedMs?: number
 }
@@ -173,7 +185,7 @@ const CLAIMS: Record<string, [RegExp, (period: LinkPeriod, notes: Note[]) => boo
 
 it('every sentence about links has a check', () => {
   // These word a figure that is compared below, or claim nothing about a service.
-  const others = 'calls connections per notAttributed background during summary seriesPer'.split(' ')
+  const others = 'calls statements connections per notAttributed background during summary seriesPer'.split(' ')
   const sentences = Object.entries({ ...impact.links, ...impact.links.unseen }).flatMap(([name, text]) =>
     typeof text === 'function' ? name : [],
   )
@@ -187,6 +199,8 @@ it.for(Object.entries(WITNESSES))(
     const link = report.links!.find((one) => endsOf(one.link)[0] === caller)!
     const all = notesOf(caller)
     expect.soft(link.background !== undefined, 'background').toBe(all.some(({ attempt }) => attempt === 0))
+    expect.soft(link.protocol, 'protocol').toBe(caller === 'sql' ? 'postgresql' : undefined)
+    expect.soft(link.unread, 'unread').toBe(caller === 'node' ? 'other' : undefined)
     if (link.used_by !== null) expect.soft(link.used_by).toEqual([caller])
 
     const said: string[] = []
@@ -197,6 +211,7 @@ it.for(Object.entries(WITNESSES))(
         ['calls', period.calls ?? notes.length, notes.length],
         ['background calls', period.background_calls ?? 0, own.length - notes.length],
         ['given up', period.given_up, timeoutsIn(notes).length],
+        ['deadlocks', period.errors?.['40P01'] ?? 0, notes.filter(({ code }) => code === '40P01').length],
       ] as const
       for (const [name, seen, written] of figures) {
         const isTrue = isNear(seen, written, 3) || (period.unseen !== undefined && seen < written)

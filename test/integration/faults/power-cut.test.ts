@@ -2,7 +2,9 @@
 import { mkdtempSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { beforeEach, describe, expect, it, onTestFinished } from 'vitest'
+import type { Report } from '@shared/run/report'
 import { powerCutRefusal } from '../../../src-main/engine/faults/power-cut'
+import { programsOf } from '../../../src-main/engine/systems/described/loading/located'
 import { newFolder } from '../../folder'
 import { emptySandbox } from '../engine/command-line'
 import { recordedRun, type RecordedRun } from './run-plan'
@@ -92,3 +94,65 @@ it.runIf(process.platform === 'linux')('on another file system, the run is refus
   const { stdout } = await sandbox.start(['run', plan, '--json'], { FAULTLINE_DATA: data }).ended
   expect(JSON.parse(stdout).error).toMatchObject({ code: 'missing', message: expect.stringContaining('ext4') })
 })
+
+/** Each service keeps the names that it is sent in a store of its own. The last one has it in the user's folder. */
+const STORES = {
+  unsynced: { url: '${lax.url}', query: 'redis: "LPOS items ${uuid}", in: lax, is: ">= 0"' },
+  synced: { url: '${safe.url}', query: 'redis: "LPOS items ${uuid}", in: safe, is: ">= 0"' },
+  nofsync: { url: '${db.url}', query: 'sql: "select 1 from items where name = ${uuid}", in: db' },
+  users: { url: 'sqlite:users.db', query: 'to: users, http: GET /, contains: "${uuid}"' },
+}
+
+const STORING = `system: 1
+name: Stores
+services:
+  lax: { use: valkey, settings: { persistent: yes, appendfsync: no } }
+  safe: { use: valkey, settings: { persistent: yes, appendfsync: always } }
+  db: { use: postgresql, settings: { fsync: false }, seed: items.sql }
+${forStores((name, { url }) => `${name}: { run: 'node "${join(import.meta.dirname, '../../services/stored.mjs')}"', env: { URL: "${url}" } }`)}
+requests:
+${forStores((name) => `${name}: { to: ${name}, http: "POST /\${uuid}" }`)}
+checks:
+${forStores((name, { query }) => `${name}: { each: ${name}, then: { ${query} } }`)}
+`
+
+function forStores(line: (name: string, store: { url: string; query: string }) => string): string {
+  return Object.entries(STORES)
+    .map((entry) => `  ${line(...entry)}`)
+    .join('\n')
+}
+
+it.for([
+  ['crash', 'ok'],
+  ['power-cut', 'violated'],
+])(
+  'after a %s, the check of a part that does not sync is %s, and the user’s files keep all',
+  { timeout: 120_000 },
+  async ([fault, verdict], { skip }) => {
+    skip(refusal !== null, String(refusal))
+    try {
+      for (const part of ['postgresql', 'valkey']) programsOf(part)
+    } catch {
+      skip('PostgreSQL or Redis is not installed')
+    }
+    sandbox.file('items.sql', 'create table items (id serial, name text);')
+    sandbox.file('stores.yaml', STORING)
+    const plan = `faultline: 1
+title: The stores go down
+cluster: { system: ./stores.yaml }
+# PostgreSQL has to fill more than the page of its log that was synced before the load.
+load: { rate: 100/s, mix: { unsynced: 10, synced: 10, nofsync: 70, users: 10 } }
+phases: { warmup: 0s, baseline: 3s, faults: 4s, recovery: 3s }
+timeline:
+${['lax', 'safe', 'db', 'users'].map((node) => `  - { id: ${node}, at: 0s, for: 4s, fault: ${fault}, restart: 100ms, target: ${node} }`).join('\n')}
+expect:
+${forStores((name) => `- { metric: check, check: ${name}, is: ok }`)}
+`
+    const { stdout, stderr } = await sandbox.run('run', sandbox.file('plan.yaml', plan), '--trust', '--json')
+    const { expectations } = JSON.parse(stdout) as Report
+    expect(
+      expectations?.map(({ observed }) => observed),
+      stdout + stderr,
+    ).toEqual([verdict, 'ok', verdict, 'ok'])
+  },
+)

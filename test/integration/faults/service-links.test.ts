@@ -147,7 +147,9 @@ describe('a fault on a link between services', () => {
     expect(run.stages('unused')).toContain('observed')
     expect(notShown('unused')).toMatch(/^Not exercised: no call used web->idle/)
     expect(notShown('lingering')).toMatch(/^Not exercised: no connection on web->idle was closed/)
-    expect(notShown('elsewhere')).toMatch(/^Not exercised: no call on web->e matched the route \/refunds/)
+    expect(notShown('elsewhere')).toMatch(
+      /^Not exercised: .* no call on web->e that matched \/refunds\. .* pass: \w+ \//,
+    )
     expect(run.report.verdict).toBe('INCONCLUSIVE')
   })
 })

@@ -1,4 +1,4 @@
-// Sends a message on a connection of its own, and waits 400 ms for the answer. It exits 1.5 s after it was refused.
+// Sends a message on a connection of its own, and waits 400 ms for any answer. It exits 1.5 s after it was refused.
 import { appendFileSync } from 'node:fs'
 import { createServer } from 'node:http'
 import { connect } from 'node:net'
@@ -18,5 +18,5 @@ createServer((_request, response) => {
   socket.setTimeout(400, () => end('timeout'))
   socket.once('data', () => end('answer'))
   socket.once('error', ({ code }) => end(code === 'ECONNREFUSED' ? 'refused' : 'error'))
-  socket.write('GET / HTTP/1.0\r\n\r\n')
+  socket.write('job 1\r\n')
 }).listen(Number(process.env.PORT), '127.0.0.1')

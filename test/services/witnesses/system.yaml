@@ -18,6 +18,9 @@ services:
   patient:
     run: node patient.mjs
     env: { LEDGER: "http://${ledger}" }
+  sql:
+    run: node sql.mjs
+    env: { DATABASE_URL: "${db.url}" }
   nginx:
     run: sh nginx.sh ${dir} ${port} ${pair.hosts}
   store: { run: node callee.mjs store, speaks: http }
@@ -25,10 +28,12 @@ services:
   spare: { run: node callee.mjs spare }
   pair: { run: node callee.mjs pair, replicas: 2, speaks: http }
   queue: { run: node callee.mjs queue, speaks: tcp }
+  db: { use: postgresql }
 requests:
   python: { to: python, http: GET /item }
   go: { to: go, http: GET /item }
   java: { to: java, http: GET /item }
   node: { to: node, http: GET /item }
   patient: { to: patient, http: GET /item }
+  sql: { to: sql, http: GET /item }
   nginx: { to: nginx, http: GET /item }

@@ -30,7 +30,12 @@ export interface Drawn extends Partial<Pick<Report, 'valid' | 'warm_up' | 'bad_b
 export type Draw = (id: string, round: number, plan: Plan) => Drawn | undefined
 
 const FAULT_AT_MS = 3_000
-const UNNOTICED: Record<string, number | string> = { availability: 1, 'availability.slices': 1, linearizable: 'ok' }
+const UNNOTICED: Record<string, number | string> = {
+  availability: 1,
+  'availability.slices': 1,
+  linearizable: 'ok',
+  check: 'ok',
+}
 
 export const examined = (system: string, more: Partial<CheckupSubject> = {}) =>
   examineSystem({ system, set: [], only: [], ...more }, '.', dataFolder())
@@ -72,9 +77,19 @@ function runOf(variant: string, run: string, seed: number, plan: Plan, drawn: Dr
   const outage = backMs === undefined ? {} : { 'unavailability.longest': backMs }
   const values: Record<string, number | string> = { ...UNNOTICED, ...outage, ...drawn.values }
   const expectations = plan.expect.map((one) => {
-    const observed = values[`${one.metric} ${one.op}`] ?? values[one.metric] ?? 0
-    const scope = { ...(one.op && { op: one.op }), ...(one.link && { link: one.link }) }
-    return { metric: one.metric, ...scope, expected: one.is, observed, held: isMet(one, observed, observed) }
+    const observed = values[`${one.metric} ${one.op ?? one.check}`] ?? values[one.metric] ?? 0
+    const scope = {
+      ...(one.op && { op: one.op }),
+      ...(one.link && { link: one.link }),
+      ...(one.check && { check: one.check }),
+    }
+    return {
+      metric: one.metric,
+      ...scope,
+      expected: one.is,
+      observed,
+      held: observed === 'unknown' ? null : isMet(one, observed, observed),
+    }
   })
   const nodes = plan.cluster.nodes.map(({ id }) => id)
   const faults = plan.timeline.map(({ id, fault, forMs }) => ({

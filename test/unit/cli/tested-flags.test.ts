@@ -10,7 +10,7 @@ import { filesIn } from '../../shown-commands'
 /** What no test can afford, with the reason. */
 const UNTESTED: [RegExp, string][] = [
   [
-    /^(?:checkup|compare|team|judge) --paper$/,
+    /^(?:calls|checkup|compare|team|judge) --paper$/,
     'each PDF starts Electron; `report --paper` tries the code that all share',
   ],
   [/^show --judge-again$/, 'it differs from plain `show` only for a run that takes more than 5 s to judge'],

@@ -35,6 +35,16 @@ const all = (app: string, namespace = 'staging') => ({
 })
 const named = (...pods: string[]) => ({ mode: 'all', selector: { pods: { qa: pods } } })
 
+it.each([
+  ['lost-call, as: reset', { target: 'Request', abort: true }, /aborts the connection/],
+  ['lost-answer, as: reset', { target: 'Response', abort: true }, /aborts the connection/],
+  ['lost-answer, as: 504', { target: 'Response', replace: { code: 504 } }, /body still arrive/],
+])('%s becomes an HTTPChaos', (fault, rule, note) => {
+  const { objects, said } = inChaosMesh(`${fault}, route: POST /charges, target: pay`)
+  expect(objects).toMatchObject([{ ...rule, method: 'POST', path: '/charges' }])
+  expect(said).toMatch(note)
+})
+
 describe('http-error in Chaos Mesh', () => {
   it('replaces the status at the called service, and says that the call still arrives', () => {
     const { objects, said, files } = inChaosMesh('http-error, status: 429, retryAfter: 2s, target: "*->pay"')
@@ -164,6 +174,11 @@ describe('a fault on pods in Chaos Mesh', () => {
 
 it.each<[string, RegExp, string?]>([
   ['http-error, share: 50%, target: pay', /share must be 100%/],
+  ['http-error, first: 2, target: pay', /nothing like first or nth/],
+  ['lost-answer, target: pay', /can only delay/],
+  ['lost-answer, as: reset, statement: COMMIT, target: cache', /only on HTTP calls/],
+  ['lost-call, as: reset, target: cache', /only on HTTP calls/],
+  ['cut-answer, target: pay', /no such fault/],
   ['http-error, target: pay', /pay has no labels/, MIXED_TARGET],
   ['http-error, target: api', /api has no port/, MIXED_TARGET.replace('host: api, port: 80', 'host: api')],
   ['crash, target: pay', /pay has no labels/, MIXED_TARGET],
@@ -228,7 +243,7 @@ describe('the Chaos Toolkit', () => {
   })
 
   it("says that it can't answer calls, and that it doesn't apply the plan's settings", () => {
-    expect(saidOf(exported, 'f3')).toMatch(/^not exported: .*cannot act on a single HTTP call/)
+    expect(saidOf(exported, 'f3')).toMatch(/^not exported: .*cannot act on a single call/)
     expect(saidOf(exported, 'cluster.settings')).toContain('start the services with wait: 2s')
   })
 })

@@ -10,7 +10,7 @@ import type { RunEnd } from '@shared/run/report'
 import { noDescriptions } from '@shared/system/in-plan'
 import { judgeChecks } from '../../../src-main/analysis/judge/checks'
 import type { TimedRun } from '../../../src-main/analysis/judge/timed-run'
-import { KeysToRead } from '../../../src-main/engine/run/read-back'
+import { KeysToRead } from '../../../src-main/engine/checks/keys'
 import { get, put, recorded } from './operations'
 
 const operations = [

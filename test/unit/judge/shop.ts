@@ -44,7 +44,7 @@ export interface Shop {
   plan?: Partial<Plan>
 }
 
-export const service = (name: string, calls: string[] = [], speaks: 'http' | 'tcp' = 'http'): PlanService => ({
+export const service = (name: string, calls: string[] = [], speaks: PlanService['speaks'] = 'http'): PlanService => ({
   ...{ name, nodes: [name], speaks, calls },
   ...{ control: 'signals', hasPeers: false, isLed: false },
 })

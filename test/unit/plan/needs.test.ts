@@ -22,7 +22,7 @@ const ofServices = (...services: PlanService[]) =>
 
 it('services have no quorum, no leader and no consistency checks', () => {
   const own = ofServices(service('web', { speaks: 'http', calls: ['db'] }), service('db'))
-  expect(own.toSorted()).toEqual(['commands', 'link-addresses', 'named-requests', 'node-folders', 'services'])
+  expect(own.toSorted()).toEqual(['commands', 'link-addresses', 'load', 'named-requests', 'node-folders', 'services'])
 })
 
 it('services have a leader or HTTP links only if one of them brings it', () => {
@@ -70,7 +70,7 @@ it.each([
   ['{ metric: lost_writes, is: "== 0" }', /^expect\[0\].metric: lost_writes is checked on keys.* \(availability\)$/],
   ['{ metric: elections, is: "== 0" }', /no node of Shop leads/],
   ['{ metric: calls, is: "<= 1" }', /calls needs a link: web->payments, payments->bank/],
-  ['{ metric: calls, link: web->db, is: "<= 1" }', /web->db doesn't carry HTTP/],
+  ['{ metric: calls, link: web->db, is: "<= 1" }', /the protocol of web->db is not known/],
   ['{ metric: calls, link: web->payment, is: "<= 1" }', /there is no link web->payment.* \(web->payments\)$/],
   ['{ metric: availability, link: web->payments, is: ">= 99%" }', /link is only valid with metric: calls/],
   ['{ metric: availability, op: orders, is: ">= 99%" }', /^expect\[0\].op: .* \(order\)$/],

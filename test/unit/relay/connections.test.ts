@@ -217,7 +217,7 @@ describe.each(['tcp', 'http'] as const)('a half-closed %s connection dies too', 
     // Its close has to count as prompt, however busy the machine is.
     const clock = vi.spyOn(process.hrtime, 'bigint').mockReturnValue(process.hrtime.bigint())
     onTestFinished(() => clock.mockRestore())
-    socket.end('GET / HTTP/1.1\r\n\r\n')
+    socket.end(speaks === 'http' ? 'GET / HTTP/1.1\r\n\r\n' : 'query')
     await until('the end of the request', () => atService !== undefined)
     clock.mockRestore()
     if (isAnswered) {

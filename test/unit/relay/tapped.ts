@@ -4,7 +4,7 @@ import { connect, type Server, type Socket } from 'node:net'
 import { onTestFinished } from 'vitest'
 import type { LinkCall, LinkTraffic } from '@shared/run/records/calls'
 import { freePorts, listening } from '../../../src-main/engine/processes/ports'
-import type { RouteCounts, TapAddress, TapOrder } from '../../../src-main/engine/relay/tap/messages'
+import type { RouteCounts, TapAddress, TapOrder, TapReport } from '../../../src-main/engine/relay/tap/messages'
 import { Tap } from '../../../src-main/engine/relay/tap/tap'
 import { until } from '../../until'
 
@@ -48,6 +48,11 @@ export async function tapped(
   const [calls, traffic]: [LinkCall[], LinkTraffic[]] = [[], []]
   const counts: Record<string, RouteCounts> = {}
   const lostPorts: number[] = []
+  const listeners = new Set<(report: TapReport) => void>()
+  const listen = (listener: (report: TapReport) => void) => {
+    listeners.add(listener)
+    return () => void listeners.delete(listener)
+  }
   const tap = new Tap(
     null,
     {
@@ -55,6 +60,7 @@ export async function tapped(
         calls.push(...report.calls)
         traffic.push(...report.traffic)
         Object.assign(counts, report.counts)
+        for (const listener of listeners) listener(report)
       },
       lostPort: (port) => lostPorts.push(port),
     },
@@ -74,7 +80,7 @@ export async function tapped(
     )
     return calls.map(({ ending, request, status }) => [ending, request, status].filter(Boolean).join(' '))
   }
-  return { tap, port, calls, traffic, counts, lostPorts, order, recorded }
+  return { tap, port, calls, traffic, counts, lostPorts, listen, order, recorded }
 }
 
 /** A caller's connection that keeps what it reads, and how it ended. */

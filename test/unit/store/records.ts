@@ -173,4 +173,5 @@ export const records = (run: string): RunRecords => ({
     { link: 'web->cache', atNs: 25, tookMs: 2000, ending: 'given-up' },
   ],
   traffic: [{ link: 'web->cache', atNs: 50, connections: 0, sentBytes: 31, receivedBytes: 5 }],
+  readings: [{ name: 'books-balance', atNs: 90, waitedMs: 1000, found: 'fails', why: '404', missedNs: 70 }],
 })

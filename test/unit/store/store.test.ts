@@ -33,6 +33,7 @@ function appendAll(run: string): void {
   store.append(run, 'probes', all.probes)
   store.append(run, 'calls', all.calls)
   store.append(run, 'traffic', all.traffic)
+  store.append(run, 'readings', all.readings!)
   store.append(run, 'intervals', all.intervals.toReversed())
   store.append(run, 'operations', all.operations.toReversed())
 }

@@ -50,13 +50,13 @@ function commandOfWeb(services: string) {
 }
 
 describe('a description', () => {
-  it('has a link wherever a service names another one, and knows which ones speak HTTP', () => {
+  it('has a link wherever a service names another one, and knows what each speaks', () => {
     const { services, nodes } = described(SHOP)
     expect(nodes).toEqual(['web1', 'web2', 'pay', 'db', 'mail', 'old'])
     expect(services.map(({ name, speaks, calls }) => `${name} ${speaks} ${calls.map(({ to }) => to).join()}`)).toEqual([
       'web http pay,db,mail,old',
       'pay http ',
-      'db tcp ',
+      'db postgresql ',
       'mail tcp ',
       'old tcp ',
     ])

@@ -27,7 +27,8 @@ export function read(text: string, services: RequestTarget[] = [{ name: 'web', c
     `system: 1\n${text.replaceAll(/^ {4}/gm, '')}`,
     { key: 'system', version: 1, what: message.descriptions.what, kind: 'description', keys, bytesMax: 2 ** 20 },
     (root) =>
-      readNamedRequests(root, { source: root.source, nodes: [], known: ['id', ...Object.keys(SETTINGS)] }, services),
+      readNamedRequests(root, { source: root.source, nodes: [], known: ['id', ...Object.keys(SETTINGS)] }, services)
+        .client,
   )
 }
 

@@ -54,7 +54,9 @@ export function troubleOf(second: DependencySecond, baseline: Baseline): Trouble
     return trouble('latency', say.answerTime(link), answerMs, usualMs, 'ms')
   if (answered === 0 && isMany(overdue, usual('overdue')))
     return trouble('no-answer', say.overdueCalls(link), overdue, usual('overdue'), '')
-  const isSilent = usualMs === null && usualBytes > 0 && sentBytes > 0 && receivedBytes === 0
+  // A caller of a database can wait without a call, for a login or for a statement to be prepared.
+  const isSilent =
+    (usualMs === null || second.calls + answered === 0) && usualBytes > 0 && sentBytes > 0 && receivedBytes === 0
   return isSilent ? trouble('no-answer', say.receivedBytes(link), 0, usualBytes, '/s') : null
 }
 

@@ -1,13 +1,16 @@
 /** The part of a check that judges the history. `src-shared/plan/expectations/data-checks.ts` declares the checks. */
 import type { Plan } from '@shared/plan/plan'
 import type { Violation } from '@shared/result/charts/violation-lanes'
+import type { DeclaredResult } from '@shared/run/figures/declared-checks'
 import type { RegisterRecord } from '@shared/run/records/operation'
+import type { FaultResult } from '@shared/run/report'
 import type { CheckOptions } from '../linearizability/check'
 import type { TimedRun } from '../timed-run'
 
 export interface History {
   plan: Plan
   run: TimedRun
+  faults: readonly Pick<FaultResult, 'id' | 'requested_ms' | 'undone_ms'>[]
   /**
    * No operation is missing up to this time, in ns since load start; Infinity = none is missing at all. If the
    * generator or the engine died, the operations in flight were not recorded, and a value that one of them wrote seems
@@ -34,3 +37,7 @@ export interface CheckOutcome<Result> {
   /** a few operations that show a violation */
   violation?: Violation
 }
+
+/** What a kind of declared check concludes. */
+export type Conclusion = Pick<DeclaredResult, 'verdict' | 'summary' | 'of'> &
+  Partial<Pick<DeclaredResult, 'violations' | 'unread' | 'excused' | 'calls' | 'around' | 'examples'>>

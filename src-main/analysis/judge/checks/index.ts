@@ -6,6 +6,7 @@ import type { Plan } from '@shared/plan/plan'
 import type { Violation } from '@shared/result/charts/violation-lanes'
 import type { TimedRun } from '../timed-run'
 import type { Checker, History } from './checker'
+import { declared } from './declared'
 import { linearizable } from './linearizable'
 import { lostWrites } from './lost-writes'
 
@@ -19,14 +20,19 @@ export function judgeChecks(
   plan: Plan,
   run: TimedRun,
   limit: History['limit'],
+  faults: History['faults'] = [],
 ): { results: CheckResults; violation: Violation | undefined } {
-  const history: History = { plan, run, completeUntilNs: completeUntil(run, plan), limit }
+  const history: History = { plan, run, faults, completeUntilNs: completeUntil(run, plan), limit }
   const folds = checksFor(capabilitiesOf(plan)).map((name) => ({ name, fold: checkers[name](history) }))
   if (folds.some(({ fold }) => fold.add))
     for (const [key, operations] of run.operations) for (const { fold } of folds) fold.add?.(key, operations)
   const findings = folds.map(({ name, fold }) => ({ name, ...fold.finish() }))
+  const checks = plan.workload.checks?.map((check) => declared(check)(history).finish().result!)
   return {
-    results: Object.fromEntries(findings.flatMap(({ name, result }) => (result === null ? [] : [[name, result]]))),
+    results: {
+      ...Object.fromEntries(findings.flatMap(({ name, result }) => (result === null ? [] : [[name, result]]))),
+      ...(checks && { checks }),
+    },
     violation: findings.find(({ violation }) => violation)?.violation,
   }
 }

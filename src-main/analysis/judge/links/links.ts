@@ -24,7 +24,7 @@ export function judgeLinks(
   const flights = baseline && flightsIn(run.requests, baseline)
   const names = namesSent(plan, run)
   const used = links.map((seen) => {
-    const found = flights && seen.isHttp ? usersOf(seen.callsMs, flights, baseline) : null
+    const found = flights && seen.protocol ? usersOf(seen.callsMs, flights, baseline) : null
     const usedBy = found && names.filter((name) => found.includes(name))
     return { seen, usedBy, requests: requestsNamed(usedBy, run), areKnown: usedBy !== null }
   })
@@ -42,6 +42,8 @@ export function judgeLinks(
     return {
       link: seen.link,
       speaks: seen.isHttp ? 'http' : 'tcp',
+      ...(seen.protocol && seen.protocol !== 'http' && { protocol: seen.protocol }),
+      ...(seen.unread && { unread: seen.unread }),
       used_by: usedBy,
       ...(seen.background.routes.length > 0 && { background: seen.background.routes }),
       periods: periods.map((period) => {
@@ -70,22 +72,26 @@ function linkIn(period: TimedPeriod, { seen, ...users }: UsedLink, timeout: Seen
   const calls = countIn(seen.callsMs, period)
   const unusual = seen.unusual.filter(({ countedMs }) => isIn(countedMs))
   const unseen = unseenIn(seen, [period])
+  const errors = [...seen.errorsMs]
+    .map(([code, timesMs]) => [code, countIn(timesMs, period)] as const)
+    .filter(([, count]) => count > 0)
   return {
     ...periodOf(period),
     requests,
-    ...(seen.isHttp && {
+    ...(seen.protocol && {
       calls,
       failed: countIn(seen.failedMs, period),
       calls_per_request: perRequest(calls, requests),
       background_calls: countIn(seen.background.callsMs, period),
     }),
+    ...(errors.length > 0 && { errors: Object.fromEntries(errors) }),
     given_up: unusual.filter(({ ending }) => ending === 'given-up').length,
     connections: total('connections'),
     sent_bytes: total('sentBytes'),
     received_bytes: total('receivedBytes'),
     ...(unseen && { unseen }),
     ...(unseen && blindShare(seen, unseen, [period]) < THROUGHOUT_SHARE_MIN && { unseen_in_part: true }),
-    ...(timeout ? { timeout } : seen.isHttp && longestOf(unusual)),
+    ...(timeout ? { timeout } : seen.protocol && longestOf(unusual)),
   }
 }
 
@@ -108,8 +114,8 @@ export function linkSeries(
     const toMs = startMs + bins.widthMs
     return { fromMs: Math.max(0, toMs - availabilityWindowMs), toMs }
   })
-  return results.map(({ link, speaks, used_by: usedBy }, index) => {
-    const { isHttp, callsMs, traffic } = links[index]!
+  return results.map(({ link, speaks, protocol, used_by: usedBy }, index) => {
+    const { protocol: read, callsMs, traffic } = links[index]!
     const dueMs = ascending(requestsNamed(usedBy, run).map((request) => request.dueMs))
     const readMs = Float64Array.from(traffic, ({ atMs }) => atMs)
     const bytesIn = ({ fromMs, toMs }: Interval): number =>
@@ -117,8 +123,8 @@ export function linkSeries(
         .slice(countIn(readMs, { fromMs: -Infinity, toMs: fromMs }), countIn(readMs, { fromMs: -Infinity, toMs }))
         .reduce((sum, { sentBytes }) => sum + sentBytes, 0)
     const values = windows.map((window) =>
-      perRequest(isHttp ? countIn(callsMs, window) : bytesIn(window), countIn(dueMs, window)),
+      perRequest(read ? countIn(callsMs, window) : bytesIn(window), countIn(dueMs, window)),
     )
-    return { link, speaks, used_by: usedBy, perRequest: values }
+    return { link, speaks, ...(protocol && { protocol }), used_by: usedBy, perRequest: values }
   })
 }

@@ -43,6 +43,7 @@ export function attemptsOf(
   const repeats = requestsIn(link.requests, period).filter(({ attempts }) => attempts > 1).length
   const upstream = all.filter(({ seen }) => endsOf(seen.link)[1] === caller)
   if (repeats > UNEXPLAINED_MAX * givenUp || upstream.some((one) => hasMore(one, period))) return {}
+  // A statement that fails changes which others follow, so their number doesn't show a retry.
   if ((counted.times ?? 0) > 1 || !link.seen.isHttp) return counted
 
   const extra = extraCalls(link, period, baseline)

@@ -2,6 +2,9 @@
 import { linksOfCalls } from '@shared/film/film'
 import type { Plan, PlanService } from '@shared/plan/plan'
 import type { LinkPeriod } from '@shared/run/figures/impact'
+import { isBlocking, isErrorAnswer } from '@shared/run/records/call-outcomes'
+import { SKIPPED, type UnreadReason } from '@shared/run/records/calls'
+import type { ProtocolName } from '@shared/run/records/protocols'
 import { type FaultRecord, ranElsewhere } from '@shared/run/report'
 import { ascending } from '@shared/stats/quantiles'
 import { firstIndex } from '@shared/stats/search'
@@ -15,12 +18,18 @@ import { backgroundTest, clocksOf, LEARNING_MS, presenceOf } from './background'
 export interface SeenLink {
   link: string
   caller: PlanService
-  /** false: only connections, bytes and waits that were given up are seen */
+  /** of its calls; null = only connections, bytes and waits that were given up are seen */
+  protocol: ProtocolName | null
+  /** All that the caller sends is a call. With a database, it also logs in, prepares statements and pings. */
   isHttp: boolean
-  /** when each HTTP call for a user began; ascending */
+  /** why some or all of the caller's data could not be read */
+  unread: UnreadReason | null
+  /** when each call for a user began; ascending */
   callsMs: Float64Array
   /** when each of them that failed counts (see `countedAt`); ascending */
   failedMs: Float64Array
+  /** the same for the statements and logins that got an error, by its code */
+  errorsMs: Map<string, Float64Array>
   /** the calls that the caller makes on its own clock, such as health checks. No other field but `traffic` has them */
   background: { routes: string[]; callsMs: Float64Array }
   /** calls that got no complete answer, or took `LONG_MS` or more */
@@ -31,9 +40,6 @@ export interface SeenLink {
 }
 
 export const LONG_MS = 1_000
-
-/** Whether the status says that the called service could not do its work. Others, such as 404, are its answer. */
-export const isErrorStatus = (status = 0): boolean => status >= 500 || status === 429
 
 export interface Surroundings {
   faults: readonly FaultFinding[]
@@ -57,39 +63,48 @@ export function seenLinks({ cluster: { services } }: Plan, run: TimedRun, around
     links.map(({ link }) => {
       const clocks = clocksOf(routes.get(link) ?? new Map(), presence)
       const times = { all: [] as number[], failed: [] as number[], background: [] as number[] }
-      return [
-        link,
-        { ...times, unusual: [] as SeenLink['unusual'], clocks, isBackground: backgroundTest(clocks, presence) },
-      ]
+      const others = {
+        unusual: [] as SeenLink['unusual'],
+        errors: new Map<string, number[]>(),
+        protocols: new Set<ProtocolName>(),
+      }
+      return [link, { ...times, ...others, clocks, isBackground: backgroundTest(clocks, presence) }]
     }),
   )
   for (const call of run.calls) {
     const own = found.get(call.link)
     if (own === undefined) continue
-    const { atMs, tookMs, ending, request, status } = call
+    const { atMs, tookMs, ending, request, error } = call
+    if (request !== undefined) own.protocols.add(call.protocol ?? 'http')
     if (own.isBackground(call)) {
       own.background.push(atMs)
       continue
     }
-    if (request !== undefined) own.all.push(atMs)
-    const isFailure = request !== undefined && (ending === 'cut' || isErrorStatus(status))
-    const isUnusual = ending === 'given-up' || ending === 'cut' || tookMs >= LONG_MS
-    if (!isFailure && !isUnusual) continue
+    if (request !== undefined && !call.isLogin) own.all.push(atMs)
+    const isFailure = request !== undefined && (ending === 'cut' || isErrorAnswer(call))
+    const isUnusual = ending === 'given-up' || ending === 'cut' || (tookMs >= LONG_MS && !isBlocking(call))
+    const isError = error !== undefined && error !== SKIPPED
+    if (!isFailure && !isUnusual && !isError) continue
     const countedMs = countedAt({ fromMs: atMs, toMs: atMs + tookMs }, isFailure || ending === 'given-up', around.hits)
     if (isFailure) own.failed.push(countedMs)
+    if (isError) (own.errors.get(error) ?? own.errors.set(error, []).get(error)!).push(countedMs)
     if (isUnusual) own.unusual.push({ ...call, countedMs })
   }
   return links.map(({ link, caller, called }) => {
-    const { all, failed, background, clocks, unusual } = found.get(link)!
+    const { all, failed, background, clocks, unusual, errors, protocols } = found.get(link)!
     const traffic = run.traffic.filter((reading) => reading.link === link)
-    const isUnreadable = all.length + background.length === 0 && traffic.some(({ sentBytes }) => sentBytes > 0)
+    const protocol = protocolOf(called, [...protocols], traffic)
+    const counted = (timesMs: number[]): Float64Array => ascending(protocol ? timesMs : [])
     return {
       link,
       caller,
-      isHttp: called.speaks === 'http' && !isUnreadable,
-      callsMs: ascending(all),
-      failedMs: ascending(failed),
-      background: { routes: [...clocks.keys()].sort(), callsMs: ascending(background) },
+      protocol,
+      isHttp: protocol === 'http',
+      unread: traffic.find(({ unread }) => unread)?.unread ?? null,
+      callsMs: counted(all),
+      failedMs: counted(failed),
+      errorsMs: new Map([...errors].map(([code, timesMs]) => [code, counted(timesMs)])),
+      background: { routes: protocol ? [...clocks.keys()].sort() : [], callsMs: counted(background) },
       unusual,
       traffic,
       blind: [
@@ -100,12 +115,27 @@ export function seenLinks({ cluster: { services } }: Plan, run: TimedRun, around
   })
 }
 
+/**
+ * Returns the protocol whose calls stand for a link. Where the description names none, that needs all of its data to be
+ * read: the calls to a broker's HTTP API say nothing about its messages.
+ *
+ * @param seen the protocols of the recorded calls
+ */
+function protocolOf(
+  { speaks }: PlanService,
+  seen: readonly ProtocolName[],
+  traffic: readonly TimedTraffic[],
+): ProtocolName | null {
+  if (speaks === 'tcp') return seen.length === 1 && !traffic.some(({ unread }) => unread) ? seen[0]! : null
+  return seen.length > 0 || !traffic.some(({ sentBytes }) => sentBytes > 0) ? speaks : null
+}
+
 /** Returns when the calls of each route on each link began, in the first part of the run. */
 function earlyRoutes({ calls }: TimedRun): Map<string, Map<string, number[]>> {
   const links = new Map<string, Map<string, number[]>>()
-  for (const { link, request, atMs } of calls) {
+  for (const { link, request, atMs, isLogin } of calls) {
     if (atMs >= LEARNING_MS) break
-    if (request === undefined) continue
+    if (request === undefined || isLogin) continue
     const routes = links.get(link) ?? links.set(link, new Map()).get(link)!
     const timesMs = routes.get(request) ?? routes.set(request, []).get(request)!
     timesMs.push(atMs)

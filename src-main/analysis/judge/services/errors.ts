@@ -35,14 +35,18 @@ export const answersToCallers = (scene: Scene): ServiceFact[] =>
     return commonest({ service, caller }, answers, scene)
   })
 
-/** Returns when `http-error` answered users in place of a service, and with which status. */
+/** By fault: the parameter that can hold the status of its answers. */
+const STATUS_KEYS: Record<string, string> = { 'http-error': 'status', 'lost-answer': 'as' }
+
+/** Returns when a fault answered users in place of a service, and with which status. */
 function madeUpAnswers({ plan, run, results, faults }: Scene): (Interval & { status: number })[] {
   const names = plan.cluster.services.flatMap(({ name, nodes }) => [name, ...nodes])
   const isBetweenServices = (target: string): boolean => target.includes('->') && names.includes(endsOf(target)[0])
   return results.flatMap(({ id, fault, targets, requested_ms: fromMs, undone_ms: toMs }) => {
-    if (fault !== 'http-error' || fromMs === null || targets.every(isBetweenServices)) return []
-    const status = faults.find((one) => one.id === id)?.parameters.find(({ name }) => name === 'status')?.value
-    return [{ fromMs, toMs: toMs ?? run.horizonMs, status: Number(status) }]
+    const key = STATUS_KEYS[fault]
+    if (key === undefined || fromMs === null || targets.every(isBetweenServices)) return []
+    const status = Number(faults.find((one) => one.id === id)?.parameters.find(({ name }) => name === key)?.value)
+    return Number.isNaN(status) ? [] : [{ fromMs, toMs: toMs ?? run.horizonMs, status }]
   })
 }
 

@@ -110,7 +110,10 @@ const calledOf = ({ link }: SeenLink, { plan }: Scene): PlanService =>
 
 const endOf = ({ toMs }: Interval, { run }: Scene): number | null => (toMs < run.horizonMs ? toMs : null)
 
-const readingsWith = (field: keyof Omit<TimedTraffic, 'link' | 'atMs'>, { traffic }: SeenLink): Float64Array =>
+const readingsWith = (
+  field: keyof Omit<TimedTraffic, 'link' | 'atMs' | 'unread'>,
+  { traffic }: SeenLink,
+): Float64Array =>
   Float64Array.from(
     traffic.filter((reading) => reading[field] > 0),
     ({ atMs }) => atMs,

@@ -62,7 +62,9 @@ export class Address {
   }
 
   private passOn(socket: Socket, { route, target }: Replica): void {
-    const connection = route.accept(socket, target, this.config.speaks, this.recording)
+    const { link, speaks } = this.config
+    const isOfInterest = link !== null || speaks === 'http'
+    const connection = route.accept(socket, target, isOfInterest ? speaks : null, this.recording)
     if (!this.config.followsLeader) return
     this.toLeader.add(connection)
     socket.on('close', () => this.toLeader.delete(connection))

@@ -2,38 +2,35 @@
  * Follows the calls on a connection whose protocol the tap can read. It records each call, and offers it to the faults
  * before its request is passed on and before its answer is. It changes no byte of a call that no fault hits.
  *
+ * A fault leaves only states that a real connection can have. Calls ahead of the one that it hits get their answers.
+ * After a request that is lost, no later one arrives: a `COMMIT` can't overtake a lost `INSERT`.
+ *
  * If the connection turns out to carry something else, a `ByteFilter` takes over.
  */
-import type { CallAction, CallHook, OfferedCall } from '@shared/plan/faults/call-hook'
-import type { CallEnding } from '@shared/run/records/calls'
+import type { CallAction, CallHook } from '@shared/plan/faults/call-hook'
+import { type CallEnding, SKIPPED, type UnreadReason } from '@shared/run/records/calls'
 import type { Ending } from '../../processes/sockets'
-import { ByteFilter, type Filter, type FilterOutput, monotonicNs, msSince, type SeenCall } from './filter'
-import type { Answer, MessageReader, Protocol, Request } from './protocols/protocol'
+import {
+  ByteFilter,
+  type Filter,
+  type FilterOutput,
+  monotonicNs,
+  msSince,
+  type SeenCall,
+  type WaitingCall,
+} from './filter'
+import type { ActiveHooks, Candidate, Hit } from './hooks'
+import { MessageValve } from './message-valve'
+import { OpenCall } from './open-call'
+import type { Answer, Conversation, Outcome, Protocol, Request } from './protocols/protocol'
 
 export interface CallContext {
   record(call: SeenCall): void
   /** whether a fault may hit a call at this point now */
   mayHit(before: CallHook['before']): boolean
-  /** Returns what a fault does to this call; null = it passes. */
-  offer(before: CallHook['before'], call: OfferedCall): CallAction | null
-  /** data from the caller was not of the protocol */
-  unread(): void
-}
-
-interface OpenCall {
-  atNs: number
-  request: Request
-  /** the whole request has arrived */
-  isSent: boolean
-  /** what a fault does in place of the answer */
-  action: CallAction | null
-  /** the answer of the service that a fault has taken away */
-  lostAnswer: Answer | null
-  /** the fault waits for the rest of that answer */
-  isDraining: boolean
-  /** of the answer that the caller gets */
-  status: number | null
-  isRecorded: boolean
+  hooks: Pick<ActiveHooks, 'offerRequest' | 'offerAnswer'>
+  /** a piece of data was not of the protocol */
+  unread(reason: UnreadReason): void
 }
 
 /** A caller that pipelines more requests than this is no longer followed. */
@@ -48,10 +45,13 @@ const HALF_CLOSE_WITHIN_MS = 10
  */
 const DRAIN_WITHIN_MS = 200
 
+const NOTHING = Buffer.alloc(0)
+
 export class CallFilter implements Filter {
   isSilenced = false
   /** in the order of their requests, and so of their answers */
   private readonly calls: OpenCall[] = []
+  private readonly conversation: Conversation
   private readonly requests: MessageValve
   private readonly answers: MessageValve
   /** the call whose request is being read, once its head is complete */
@@ -61,48 +61,66 @@ export class CallFilter implements Filter {
   /** passes on the service's close, which a fault is holding back */
   private heldClose: (() => void) | null = null
   private other: ByteFilter | null = null
-  private isUnread = false
-  /** a fault has reset the connection, so the rest of its data is not read */
-  private isReset = false
+  /** why the connection can't be read; null = it can, or both sides have agreed on another protocol */
+  private unreadAs: UnreadReason | null = null
+  /** a fault has hit a request after which the connection carries nothing to the service */
+  private isWithholding = false
+  /** a fault has ended the connection, so the rest of its data is not read */
+  private isEnded = false
+  /** a fault may stop this answer after its head, so the tap has to find where the head ends */
+  private isSeekingBody = false
 
   constructor(
     private readonly protocol: Protocol,
     private readonly output: FilterOutput,
     private readonly context: CallContext,
   ) {
-    const { requests, answers } = protocol.open({
+    this.conversation = protocol.open({
       requestBegan: (request) => this.requestBegan(request),
       requestEnded: () => (this.current!.isSent = true),
       answerBegan: (answer) => this.answerBegan(answer),
-      answerEnded: () => this.calls[0]?.action === null && this.settle(this.calls.shift()!, 'answered'),
-      awaited: () => this.calls[0]?.request,
+      answerEnded: (outcome) => this.answerEnded(outcome),
+      skipped: () => this.skipped(),
+      awaited: () => this.awaited?.request,
     })
-    this.requests = new MessageValve(requests, output.toService)
-    this.answers = new MessageValve(answers, output.toCaller)
+    this.requests = new MessageValve(
+      this.conversation.requests,
+      (piece) => this.isWithholding || output.toService(piece),
+    )
+    this.answers = new MessageValve(this.conversation.answers, output.toCaller)
   }
 
   get isWaiting(): boolean {
     return this.other ? this.other.isWaiting : this.calls.some(({ isRecorded }) => !isRecorded)
   }
 
+  waiting(): WaitingCall[] {
+    if (this.other) return this.other.waiting()
+    return this.calls.flatMap(({ atNs, request, isRecorded }) => (isRecorded ? [] : [{ atNs, request: request.name }]))
+  }
+
   fromCaller(chunk: Buffer): void {
     const { reader } = this.requests
+    const isReadable = (): boolean =>
+      reader.state !== 'broken' && reader.state !== 'encrypted' && this.calls.length <= OPEN_CALLS_MAX
     this.lastSentNs = monotonicNs()
     let at = 0
-    while (at < chunk.length && !this.other && !this.isReset) {
+    while (at < chunk.length && !this.other && !this.isEnded && (!this.isWithholding || isReadable())) {
       if (reader.state === 'idle') this.beginRequest()
       const end = reader.read(chunk, at)
-      if (reader.state === 'broken' || this.calls.length > OPEN_CALLS_MAX) {
-        this.isUnread = true
-        this.stopReading(!this.protocol.isMultiplexed(chunk.subarray(at)))
-      } else {
+      if (isReadable()) {
         this.requests.pass(chunk.subarray(at, end))
-        this.actInTurn()
         at = end
+        if (!this.isWithholding) this.actInTurn()
+      } else if (!this.isWithholding) {
+        this.unreadAs = reader.state === 'encrypted' ? 'tls' : 'other'
+        this.stopReading(!this.protocol.isMultiplexed?.(chunk.subarray(at)))
       }
     }
-    if (at === chunk.length || this.isReset) return
-    if (this.isUnread) this.context.unread()
+    // The calls that were sent together with a lost one are read first, so that they are recorded too.
+    if (this.isWithholding) return this.actInTurn()
+    if (at === chunk.length || this.isEnded) return
+    if (this.unreadAs) this.context.unread(this.unreadAs)
     this.other!.fromCaller(chunk.subarray(at))
   }
 
@@ -110,12 +128,17 @@ export class CallFilter implements Filter {
     const { reader } = this.answers
     let at = 0
     while (at < chunk.length && !this.other && this.isAnswering) {
-      if (reader.state === 'idle') this.answers.begin(this.context.mayHit('answer'))
-      const end = reader.read(chunk, at)
+      if (reader.state === 'idle') this.beginAnswer()
+      const isStepping = this.isSeekingBody && this.answers.isHolding
+      const end = reader.read(isStepping ? chunk.subarray(0, at + 1) : chunk, at)
       this.answers.pass(chunk.subarray(at, end))
       at = end
       this.actInTurn()
-      if ((reader.state === 'tunnel' || reader.state === 'broken') && this.isAnswering) this.stopReading(false)
+      const { state } = reader
+      if ((state === 'tunnel' || state === 'encrypted' || state === 'broken') && this.isAnswering) {
+        if (state !== 'tunnel') this.context.unread((this.unreadAs = state === 'encrypted' ? 'tls' : 'other'))
+        this.stopReading(state === 'encrypted')
+      }
     }
     if (at < chunk.length && this.isAnswering) this.other!.toCaller(chunk.subarray(at))
   }
@@ -133,12 +156,13 @@ export class CallFilter implements Filter {
 
   serviceClosed(passOn: () => void): void {
     if (this.other) return this.other.serviceClosed(passOn)
-    this.answers.reader.close()
+    if (this.isAnswering) this.answers.reader.close()
     this.answers.release()
-    if (this.calls[0]?.lostAnswer) this.stopDraining(this.calls[0])
+    if (this.calls[0]?.taken) this.stopDraining(this.calls[0])
     const [first] = this.calls
     // The service may close this connection as idle, because it has answered, or the tap has withheld the request.
-    if (first?.action && !first.isRecorded && (this.isSilenced || !first.isSent)) this.heldClose = passOn
+    if (first?.hit && !first.isRecorded && (this.isSilenced || !(first.isSent || first.isSubstituted)))
+      this.heldClose = passOn
     else {
       this.cut()
       passOn()
@@ -156,48 +180,91 @@ export class CallFilter implements Filter {
 
   /** Whether anything from the service may still reach the caller. */
   private get isAnswering(): boolean {
-    return !this.isSilenced && !this.isReset
+    return !this.isSilenced && !this.isEnded
+  }
+
+  /** The call that the service answers next. An answered call is first in line only until its fault has acted. */
+  private get awaited(): OpenCall | undefined {
+    const call = this.calls[this.calls[0]?.isAnswered ? 1 : 0]
+    return call?.isWithheld && !call.isSubstituted ? undefined : call
   }
 
   private beginRequest(): void {
     this.current = null
     this.beganNs = this.lastSentNs
-    this.requests.begin(this.context.mayHit('request'))
+    const mayChange = this.context.mayHit('request') || this.conversation.mayMend?.() === true
+    this.requests.begin(!this.isWithholding && mayChange)
+  }
+
+  private beginAnswer(): void {
+    this.isSeekingBody = this.context.mayHit('body')
+    const hasSubstitute = this.calls[0]?.isSubstituted === true
+    this.answers.begin(this.isSeekingBody || hasSubstitute || this.context.mayHit('answer'))
   }
 
   private requestBegan(request: Request): void {
-    const action = this.requests.isHolding ? this.context.offer('request', { name: request.name, status: null }) : null
-    const atNs = this.beganNs
-    this.current = {
-      atNs,
-      request,
-      isSent: false,
-      action,
-      lostAnswer: null,
-      isDraining: false,
-      status: null,
-      isRecorded: false,
-    }
-    this.calls.push(this.current)
-    if (!action) return
+    const call = (this.current = new OpenCall(this.beganNs, request))
+    this.calls.push(call)
+    const { hit, turns } = this.context.hooks.offerRequest(this.candidate(call, null), this.requests.isHolding)
+    call.turns = turns
+    call.isWithheld = hit !== null || this.isWithholding
+    if (!hit) return request.mend && this.requests.mendWith(request.mend)
+    this.assign(call, hit)
     this.requests.discard()
+    const substitute = call.failure?.substitute?.()
+    if (substitute) this.output.toService(substitute)
     // The rest of the request has to come, or the connection could not carry another call.
     if (request.goAhead && this.calls.length === 1) this.output.answer(request.goAhead, false)
+    this.isWithholding = !call.failure || call.failure.isLast === true || request.isLast === true
+    const { flush } = this.conversation
+    if (flush && this.isWithholding && (substitute || this.calls.length > 1)) this.output.toService(flush)
   }
 
   private answerBegan(answer: Answer): void {
-    const [call] = this.calls
-    if (!call || call.action) return
-    const { status } = answer
+    const call = this.awaited
+    if (!call) return
     // A fault can't take an answer from a caller that has given up.
-    if (this.answers.isHolding && !call.isRecorded)
-      call.action = this.context.offer('answer', { name: call.request.name, status })
-    if (call.action) {
-      call.lostAnswer = answer
-      call.isDraining = true
-      this.answers.discard()
-      setTimeout(() => this.stopDraining(call), DRAIN_WITHIN_MS)
-    } else call.status = status
+    if (!call.hit && this.answers.isHolding && !call.isRecorded)
+      this.assign(call, this.context.hooks.offerAnswer(this.candidate(call, answer), call.turns))
+    if (!call.hit) return void (call.outcome = answer)
+    const needsBytes = call.isSubstituted || call.hit.before === 'body'
+    if (!needsBytes) this.answers.discard()
+    call.taken = { answer, pieces: needsBytes ? this.answers.take() : [] }
+    call.isDraining = call.hit.before !== 'body'
+    if (call.hit.before === 'answer') setTimeout(() => this.stopDraining(call), DRAIN_WITHIN_MS)
+  }
+
+  private answerEnded(outcome: Outcome | undefined): void {
+    const call = this.awaited
+    if (!call) return
+    call.isAnswered = true
+    if (call.hit) return
+    if (outcome) call.outcome = { ...call.outcome, ...outcome }
+    this.conclude(call, 'answered')
+  }
+
+  private skipped(): void {
+    const call = this.awaited
+    if (!call) return
+    call.outcome = { error: SKIPPED }
+    this.conclude(call, 'answered')
+  }
+
+  /** @param answer null = the request is offered */
+  private candidate({ request }: OpenCall, answer: Answer | null): Candidate {
+    const allows = (action: CallAction): boolean => {
+      if (action.kind !== 'error') return !request.isLogin
+      const failure = this.conversation.failure(request, action)
+      return failure !== null && (answer === null || !failure.substitute)
+    }
+    const { name, isLogin = false } = request
+    const call = { name, status: answer?.status ?? null }
+    return { call, protocol: this.protocol.name, isLogin, isEmpty: answer?.isEmpty === true, allows }
+  }
+
+  private assign(call: OpenCall, hit: Hit | null): void {
+    call.hit = hit
+    if (hit?.action.kind === 'error') call.failure = this.conversation.failure(call.request, hit.action)
   }
 
   private stopDraining(call: OpenCall): void {
@@ -207,88 +274,64 @@ export class CallFilter implements Filter {
 
   /** Carries out the actions whose turn has come: earlier calls are answered, and the message that was hit is over. */
   private actInTurn(): void {
-    for (let call = this.calls[0]; call?.action && !this.isSilenced; call = this.calls[0]) {
+    for (let call = this.calls[0]; call?.hit && this.isAnswering; call = this.calls[0]) {
       const { state } = this.answers.reader
-      const isDue = call.lostAnswer ? state !== 'body' || !call.isDraining : call.isSent && state === 'idle'
+      const isDue = call.taken
+        ? call.isAnswered || !call.isDraining || state !== 'body'
+        : !call.isSubstituted && call.isSent && state === 'idle'
       if (!isDue) return
-      this.act(call, call.action)
+      this.act(call, call.hit)
     }
   }
 
-  private act(call: OpenCall, action: CallAction): void {
+  private act(call: OpenCall, { action, before, carriedOut }: Hit): void {
+    const taken = call.taken ? Buffer.concat(call.taken.pieces) : NOTHING
+    if (before === 'body') {
+      if (!call.isAnswered) call.outcome = call.taken!.answer
+      this.output.toCaller(call.isAnswered ? taken.subarray(0, taken.length >> 1) : taken)
+    }
     switch (action.kind) {
       case 'error': {
-        const isEnding = call.lostAnswer?.isLast || this.answers.reader.state !== 'idle' || this.heldClose !== null
-        const isLast = call.request.isLast || isEnding
-        call.status = action.status
-        this.settle(this.calls.shift()!, 'injected')
-        return this.output.answer(this.protocol.errorAnswer(call.request, action, isLast), isLast)
+        const failure = call.failure!
+        const isEnding = call.taken?.answer.isLast || this.answers.reader.state !== 'idle' || this.heldClose !== null
+        const isLast = (this.isEnded = call.request.isLast || failure.isLast || isEnding)
+        call.outcome = 'status' in action ? { status: action.status } : { error: failure.code! }
+        this.conclude(call, 'injected')
+        return this.output.answer(failure.answer(taken, isLast), isLast)
       }
       case 'reset':
-        this.isReset = true
+      case 'close':
+        this.isEnded = true
         this.cut()
-        return this.output.reset()
+        return action.kind === 'reset' ? this.output.reset() : this.output.answer(NOTHING, true)
       case 'silence':
         this.isSilenced = true
+        return carriedOut()
     }
   }
 
   /** @param showsGiveUps false where data without an answer is normal: HTTP/2, WebSocket */
   private stopReading(showsGiveUps: boolean): void {
-    const owesAnswer = this.calls.some(({ action }) => action !== null)
+    const owesAnswer = this.calls.some(({ hit }) => hit !== null)
     this.requests.release()
     this.answers.release()
     this.other = new ByteFilter(this.output, showsGiveUps ? (call) => this.context.record(call) : () => undefined)
-    if (owesAnswer) this.output.answer(Buffer.alloc(0), true)
+    if (owesAnswer) this.output.answer(NOTHING, true)
     this.calls.length = 0
+  }
+
+  /** Records a call that has its answer, and takes it out of the line. */
+  private conclude(call: OpenCall, ending: CallEnding): void {
+    if (call === this.calls[0]) this.calls.shift()
+    else this.calls.splice(1, 1)
+    this.settle(call, ending)
   }
 
   private settle(call: OpenCall, ending: CallEnding): void {
     if (call.isRecorded) return
     call.isRecorded = true
-    const { atNs, request, status } = call
-    const tookMs = msSince(atNs)
-    this.context.record({ atNs, tookMs, ending, request: request.name, ...(status !== null && { status }) })
-  }
-}
-
-/** Passes on the messages of one direction. If a fault may hit a message, its head waits for the fault's decision. */
-class MessageValve {
-  /** the pieces of the head; null = they pass at once */
-  private held: Buffer[] | null = null
-  private isDiscarding = false
-
-  constructor(
-    readonly reader: MessageReader,
-    private readonly send: (piece: Buffer) => void,
-  ) {}
-
-  /** Whether the receiver has got nothing of this message, so that a fault can take it. */
-  get isHolding(): boolean {
-    return this.held !== null
-  }
-
-  begin(mayBeHit: boolean): void {
-    this.held = mayBeHit ? [] : null
-    this.isDiscarding = false
-  }
-
-  /** @param piece has just been read */
-  pass(piece: Buffer): void {
-    if (this.isDiscarding) return
-    if (this.held && this.reader.state === 'head') return void this.held.push(piece)
-    this.release()
-    this.send(piece)
-  }
-
-  release(): void {
-    if (this.held) for (const piece of this.held) this.send(piece)
-    this.held = null
-  }
-
-  /** Drops the message, with the pieces that are still to come. */
-  discard(): void {
-    this.held = null
-    this.isDiscarding = true
+    const record = call.recordOf(this.protocol.name, ending)
+    if (record) this.context.record(record)
+    call.hit?.carriedOut()
   }
 }

@@ -8,6 +8,8 @@ export interface Filter {
   readonly isWaiting: boolean
   /** a fault on a call keeps everything from the caller, for as long as the connection lasts */
   readonly isSilenced: boolean
+  /** Returns the calls that wait for an answer. */
+  waiting(): WaitingCall[]
   fromCaller(chunk: Buffer): void
   toCaller(chunk: Buffer): void
   callerClosed(ending: Ending): void
@@ -31,6 +33,8 @@ export interface FilterOutput {
 /** A call whose `atNs` is on CLOCK_MONOTONIC. */
 export type SeenCall = Omit<LinkCall, 'link'>
 
+export type WaitingCall = Pick<SeenCall, 'atNs' | 'request'>
+
 export const monotonicNs = (): number => Number(process.hrtime.bigint())
 
 /** Returns the ms since a moment, to the microsecond. */
@@ -45,11 +49,9 @@ export class ByteFilter implements Filter {
   /** when the first data arrived that has had no answer; null = there is none */
   private askedNs: number | null = null
 
-  /** @param isInFirstLine the connection begins with a line that is not the caller's */
   constructor(
     private readonly output: FilterOutput,
     private readonly record: (call: SeenCall) => void,
-    private isInFirstLine = false,
   ) {}
 
   /** A caller that has half-closed does not count, because its last data may have been a goodbye. */
@@ -57,10 +59,12 @@ export class ByteFilter implements Filter {
     return this.askedNs !== null
   }
 
+  waiting(): WaitingCall[] {
+    return this.askedNs === null ? [] : [{ atNs: this.askedNs }]
+  }
+
   fromCaller(chunk: Buffer): void {
-    const lineEnd = this.isInFirstLine ? chunk.indexOf('\n') : -1
-    if (lineEnd >= 0) this.isInFirstLine = false
-    if (!this.isInFirstLine && lineEnd < chunk.length - 1) this.askedNs ??= monotonicNs()
+    this.askedNs ??= monotonicNs()
     this.output.toService(chunk)
   }
 

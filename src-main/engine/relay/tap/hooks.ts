@@ -1,4 +1,4 @@
-/** The faults on single calls that are in force on one route. They are offered its calls, and draw those that they hit. */
+/** The faults on single calls that are in force on one route. They are offered its calls, and choose those that they hit. */
 import {
   type CallAction,
   type CallHook,
@@ -7,19 +7,65 @@ import {
   selectionOf,
 } from '@shared/plan/faults/call-hook'
 import { routeMatcher } from '@shared/plan/faults/route'
+import { statementMatcher } from '@shared/plan/faults/statement'
 import type { FaultValues } from '@shared/plan/plan'
+import { callName } from '@shared/run/records/call-name'
+import type { ProtocolName } from '@shared/run/records/protocols'
 import { seededRandom } from '@shared/stats/random'
 import type { HookCounts } from './messages'
 
-interface ActiveHook {
+/** A request or an answer that a fault could hit. */
+export interface Candidate {
+  call: OfferedCall
+  protocol: ProtocolName
+  isLogin: boolean
+  /** the answer has nothing in it */
+  isEmpty: boolean
+  /** whether the protocol can do this to the call */
+  allows(action: CallAction): boolean
+}
+
+export interface Hit {
+  /** of the fault */
+  id: string
+  before: CallHook['before']
+  action: CallAction
+  /** Says that the action is done, or that the call has ended. Only the first time counts. */
+  carriedOut(this: void): void
+}
+
+/** The faults with `first` or `nth` that have chosen a call by its request, and wait for its answer; null = none. */
+export type Turns = object[] | null
+
+/** What the routes of one link share about a fault. */
+export interface Tally {
+  /** the calls that `first` and `nth` have counted */
+  calls: number
+}
+
+export interface HookOptions {
+  tally: Tally
+  /** is called when the action on a call has been carried out */
+  onHit?(): void
+}
+
+interface ActiveHook extends HookOptions {
   id: string
   hook: CallHook
   values: FaultValues
   counts: HookCounts
-  /** whether the name of a call fits the fault's parameter `route` */
-  fitsPattern(name: string): boolean
+  isPoll: boolean
+  fits(candidate: Candidate): boolean
+  /** whether the call with this number is hit; null = the fault doesn't count, and draws its calls */
+  isTurn: ((count: number) => boolean) | null
   isDrawn(): boolean
 }
+
+/** A fault remembers this many names of calls that did not fit, and this much of each. */
+const OTHERS_MAX = 8
+const OTHER_CHARS_MAX = 80
+
+const UNTOUCHED = { hit: null, turns: null }
 
 export class ActiveHooks {
   /** in the order in which their faults began */
@@ -28,12 +74,23 @@ export class ActiveHooks {
   constructor(private readonly proxy: string) {}
 
   /** @returns the counts of this fault, which grow until it is removed */
-  add(id: string, hook: CallHook, { fault: kind, values, seed }: HookSetting): HookCounts {
-    const { share, route: pattern } = selectionOf(values)
+  add(id: string, hook: CallHook, setting: HookSetting, options: HookOptions): HookCounts {
+    const { fault: kind, values, seed, isPoll = false } = setting
+    const { share, first, nth } = selectionOf(values)
     const random = seededRandom(seed, `${kind}/${id}/${this.proxy}`)
     const counts = { offered: 0, matched: 0, hit: 0 }
     this.remove(id)
-    this.active.push({ id, hook, values, counts, fitsPattern: routeMatcher(pattern), isDrawn: () => random() < share })
+    this.active.push({
+      ...options,
+      id,
+      hook,
+      values,
+      counts,
+      isPoll: isPoll && hook.before !== 'request',
+      fits: matcherOf(setting),
+      isTurn: nth !== null ? (count) => count === nth : first !== null ? (count) => count <= first : null,
+      isDrawn: () => random() < share,
+    })
     return counts
   }
 
@@ -49,18 +106,81 @@ export class ActiveHooks {
     return this.active.some(({ hook }) => hook.before === before)
   }
 
-  /** Returns what is done to a call; null = it passes. Each fault is offered the calls that the earlier ones let pass. */
-  offer(before: CallHook['before'], call: OfferedCall): CallAction | null {
-    for (const { hook, values, counts, fitsPattern, isDrawn } of this.active) {
-      if (hook.before !== before || !fitsPattern(call.name)) continue
-      counts.offered++
-      const action = hook.act(values, call)
-      if (action === null) continue
-      counts.matched++
-      if (!isDrawn()) continue
-      counts.hit++
-      return action
-    }
-    return null
+  tallyOf(id: string): Tally | undefined {
+    return this.active.find((one) => one.id === id)?.tally
   }
+
+  /**
+   * Offers a request. Each fault can hit the calls that the earlier ones let pass, but `first` and `nth` count all, so
+   * that "the second call" is the same for every fault.
+   *
+   * @param isHeld the service has got nothing of it, so a fault can still take it
+   */
+  offerRequest(candidate: Candidate, isHeld: boolean): { hit: Hit | null; turns: Turns } {
+    if (this.active.length === 0) return UNTOUCHED
+    let [hit, turns]: [Hit | null, Turns] = [null, null]
+    for (const one of this.active) {
+      if (!one.fits(candidate)) noteOther(one.counts, candidate)
+      else if (one.hook.before !== 'request') {
+        if (!candidate.isLogin && !one.isPoll && one.isTurn?.(++one.tally.calls)) (turns ??= []).push(one)
+      } else if (isHeld) {
+        const action = actionOf(one, candidate)
+        const isTurn = action !== null && one.isTurn?.(++one.tally.calls) === true
+        hit ??= decide(one, candidate, action, isTurn)
+      }
+    }
+    return { hit, turns }
+  }
+
+  /** Offers an answer of which the caller has got nothing. @param turns what the offer of its request has returned */
+  offerAnswer(candidate: Candidate, turns: Turns): Hit | null {
+    let hit: Hit | null = null
+    for (const one of this.active) {
+      if (one.hook.before === 'request' || candidate.isLogin || !one.fits(candidate)) continue
+      if (one.isPoll && candidate.isEmpty) continue
+      const isTurn = one.isPoll ? one.isTurn?.(++one.tally.calls) : turns?.includes(one)
+      hit ??= decide(one, candidate, actionOf(one, candidate), isTurn === true)
+    }
+    return hit
+  }
+}
+
+/** Returns a test for the calls that a fault names. A route fits only HTTP calls, and a statement only others. */
+function matcherOf({ values, call: exact }: HookSetting): ActiveHook['fits'] {
+  const { route, statement } = selectionOf(values)
+  if (exact !== undefined) return ({ call }) => callName(call.name) === exact
+  if (route === null && statement === null) return () => true
+  const fitsName = statement === null ? routeMatcher(route) : statementMatcher(statement)
+  return ({ call, protocol }) => (protocol === 'http') === (statement === null) && fitsName(call.name)
+}
+
+function actionOf({ hook, values }: ActiveHook, { call, allows }: Candidate): CallAction | null {
+  const action = hook.act(values, call)
+  return action && allows(action) ? action : null
+}
+
+/** Counts a call that fits a fault, and returns the hit if the fault chooses it. */
+function decide(one: ActiveHook, { isLogin }: Candidate, action: CallAction | null, isTurn: boolean): Hit | null {
+  const { id, hook, counts } = one
+  if (action === null && isLogin) return null
+  if (counts.offered++ === 0) delete counts.others
+  if (action === null) return null
+  counts.matched++
+  if (!(one.isTurn ? isTurn : one.isDrawn())) return null
+  counts.hit++
+  let { onHit } = one
+  const carriedOut = (): void => {
+    const tell = onHit
+    onHit = undefined
+    tell?.()
+  }
+  return { id, before: hook.before, action, carriedOut }
+}
+
+/** Remembers a call that did not fit, as a hint for a fault that hits nothing. */
+function noteOther(counts: HookCounts, { call, isLogin }: Candidate): void {
+  if (isLogin || counts.offered > 0 || counts.others?.length === OTHERS_MAX) return
+  const whole = callName(call.name)
+  const name = whole.length > OTHER_CHARS_MAX ? `${whole.slice(0, OTHER_CHARS_MAX)}…` : whole
+  if (!counts.others?.includes(name)) (counts.others ??= []).push(name)
 }

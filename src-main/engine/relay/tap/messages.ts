@@ -2,6 +2,7 @@
 import type { HookSetting } from '@shared/plan/faults/call-hook'
 import type { ClosingReason } from '@shared/run/figures/interventions'
 import type { LinkCall, LinkTraffic } from '@shared/run/records/calls'
+import type { Speaks } from '@shared/run/records/protocols'
 import type { GateState } from '../gate'
 
 export interface TapConfig {
@@ -18,7 +19,7 @@ export interface TapAddress {
   /** such as `web->payments`; null = a client path, whose requests the load generator records */
   link: string | null
   /** `routed`: the router sends a line of its own before the caller's data (`../../systems/links`) */
-  speaks: 'http' | 'tcp' | 'routed'
+  speaks: Speaks | 'routed'
   /** only the node that leads gets connections, and those to a former leader are closed */
   followsLeader?: boolean
   /** one for each replica. Addresses for different ports of a replica have the same proxy */
@@ -83,6 +84,12 @@ export type TapOrder =
   | { type: 'effects'; proxy: string; effects: Effects }
   /** begins a fault on single calls; `hook` null ends it */
   | { type: 'hook'; proxy: string; id: string; hook: HookSetting | null }
+  /** begins faults on the calls of whole links, whose hits are reported at once */
+  | { type: 'arm'; hooks: ArmedHook[] }
+  /** ends the armed faults, and resets the connections that are silent */
+  | { type: 'disarm' }
+  /** the report before its confirmation lists the calls that wait */
+  | { type: 'waiting' }
   /** the connections that are open now stay silent for the rest of the run */
   | { type: 'dead'; proxy: string; fault: string }
   /** the process of a node has exited or started */
@@ -90,6 +97,12 @@ export type TapOrder =
   | { type: 'leader'; node: string }
   /** records the calls that still wait, and nothing after them */
   | { type: 'finish' }
+
+export interface ArmedHook {
+  id: string
+  link: string
+  hook: HookSetting
+}
 
 /** The orders that decide whether an address accepts connections. */
 export type FollowedOrder = Extract<TapOrder, { type: 'effects' | 'node' }>
@@ -103,7 +116,7 @@ export interface RouteCounts {
   down: number
   /** ends of connections that met the effect `lingering` */
   closes: number
-  /** pieces of data from the caller that were not of the protocol that the link should speak */
+  /** pieces of data from the caller that the tap could not read */
   unread: number
   /** both by the id of the fault */
   hooks: Record<string, HookCounts>
@@ -114,12 +127,14 @@ export interface RouteCounts {
 
 /** What one fault on single calls has done. Each count is a part of the one before it. */
 export interface HookCounts {
-  /** calls that fit its parameter `route`, and that its hook has seen */
+  /** calls that fit its `route` or `statement`, and that its hook has seen */
   offered: number
   /** those for which the hook had an action */
   matched: number
-  /** those that were drawn, so that the action was carried out */
+  /** those that were chosen, so that the action was carried out */
   hit: number
+  /** the names of some calls that did not fit, for as long as none has */
+  others?: string[]
 }
 
 /** What has happened to the connections that one fault has made dead. */
@@ -150,4 +165,10 @@ export interface TapReport {
   traffic: LinkTraffic[]
   /** by proxy; only those that have changed */
   counts: Record<string, RouteCounts>
+  /** an armed fault has just hit a call on this route */
+  hits?: { id: string; proxy: string }[]
+  /** only after the order `waiting` */
+  waiting?: WaitingOnLink[]
 }
+
+export type WaitingOnLink = Pick<LinkCall, 'link' | 'atNs' | 'request'>

@@ -1,14 +1,15 @@
 /** The way from one caller to one replica, with one proxy: its connections, its faults, and the port for its probes. */
 import { createServer, type Server, type Socket } from 'node:net'
 import type { CallHook, HookSetting } from '@shared/plan/faults/call-hook'
+import type { UnreadReason } from '@shared/run/records/calls'
 import { listening } from '../../processes/ports'
 import { dial } from '../../processes/sockets'
 import { Gate, type GateSetting, type GateState } from '../gate'
 import { ProxyLoops } from '../proxy-loops'
-import { type CallContext, CallFilter } from './call-filter'
+import type { CallContext } from './call-filter'
 import { type ConnectionListener, type Destination, type RouteState, TappedConnection } from './connection'
-import { ByteFilter, type Filter, type FilterOutput, type SeenCall } from './filter'
-import { ActiveHooks } from './hooks'
+import { ByteFilter, type Filter, type FilterOutput, type SeenCall, type WaitingCall } from './filter'
+import { ActiveHooks, type HookOptions, type Tally } from './hooks'
 import {
   type Effects,
   NO_COUNTS,
@@ -22,13 +23,20 @@ import {
 import { answerProbes } from './probe-responder'
 import { protocols } from './protocols'
 import { http1 } from './protocols/http1'
+import { RecognizingFilter } from './recognizing-filter'
 import type { Target } from './target'
 
 /** Receives what passes an address. */
 export interface Recording {
   call(call: SeenCall): void
   carried(way: Way, bytes: number): void
+  unread(reason: UnreadReason): void
 }
+
+/** The wait for a caller's first data has an end, because a real server sees idle connections too. */
+const SILENT_AFTER_MS = 100
+
+const NO_HOOKS = new ActiveHooks('')
 
 const ignore = (): void => undefined
 
@@ -84,8 +92,22 @@ export class Route implements RouteState {
     for (const connection of this.connections) connection.follow()
   }
 
-  addHook(id: string, hook: CallHook, setting: HookSetting): void {
-    this.counts.hooks[id] = this.hooks.add(id, hook, setting)
+  addHook(id: string, hook: CallHook, setting: HookSetting, options: HookOptions): void {
+    this.counts.hooks[id] = this.hooks.add(id, hook, setting, options)
+  }
+
+  /** Returns what a fault that is in force here has counted on the whole link. */
+  tallyOf(id: string): Tally | undefined {
+    return this.hooks.tallyOf(id)
+  }
+
+  /** Resets the connections that a fault on a call has left silent. */
+  endSilences(): void {
+    for (const connection of this.connections) if (connection.filter.isSilenced) connection.cut(undefined, 'reset')
+  }
+
+  waiting(): WaitingCall[] {
+    return [...this.connections].flatMap((one) => (this.probes.has(one) ? [] : one.filter.waiting()))
   }
 
   removeHook(id: string): void {
@@ -102,26 +124,29 @@ export class Route implements RouteState {
     for (const connection of this.connections) if (!this.probes.has(connection)) connection.serviceExited()
   }
 
-  accept(caller: Socket, target: Target, speaks: TapAddress['speaks'], recording: Recording): TappedConnection {
+  /** @param speaks null = its calls are of no interest */
+  accept(caller: Socket, target: Target, speaks: TapAddress['speaks'] | null, recording: Recording): TappedConnection {
     this.counts.used++
     const context: CallContext = {
       record: recording.call,
       mayHit: (before) => this.hooks.has(before) && this.state === 'open' && !connection.isDead,
-      offer: (before, call) => this.hooks.offer(before, call),
-      unread: () => this.counts.unread++,
+      hooks: this.hooks,
+      unread: (reason) => {
+        this.counts.unread++
+        recording.unread(reason)
+      },
     }
-    const protocol = protocols[speaks]
+    const protocol = protocols.find(({ name }) => name === speaks)
+    const expected = { protocols: protocol ? [protocol] : protocols, hasFirstLine: speaks === 'routed' }
     const connection: TappedConnection = this.open(
       caller,
       {
         connect: () => target.connect(),
-        silentAfterMs: protocol?.silentAfterMs ?? 0,
+        silentAfterMs: protocol?.opener === 'caller' ? SILENT_AFTER_MS : 0,
         mayBeAnswered: protocol !== undefined && this.hooks.has('request'),
       },
       (output) =>
-        protocol
-          ? new CallFilter(protocol, output, context)
-          : new ByteFilter(output, recording.call, speaks === 'routed'),
+        speaks === null ? new ByteFilter(output, recording.call) : new RecognizingFilter(expected, output, context),
       {
         counts: () => this.counts,
         carried: recording.carried,
@@ -140,14 +165,19 @@ export class Route implements RouteState {
   /** A probe takes the same way as a call, and costs as much, but leaves no record. */
   private acceptProbe(probe: Socket, { end }: RoutePorts): void {
     const counts = noCounts()
-    const context = { record: ignore, mayHit: () => false, offer: () => null, unread: ignore }
-    const responder = { connect: () => dial(end, true), silentAfterMs: http1.silentAfterMs, mayBeAnswered: false }
-    const connection = this.open(probe, responder, (output) => new CallFilter(http1, output, context), {
-      counts: () => counts,
-      carried: ignore,
-      refused: ignore,
-      abandoned: ignore,
-    })
+    const context = { record: ignore, mayHit: () => false, hooks: NO_HOOKS, unread: ignore }
+    const responder = { connect: () => dial(end, true), silentAfterMs: SILENT_AFTER_MS, mayBeAnswered: false }
+    const connection = this.open(
+      probe,
+      responder,
+      (output) => new RecognizingFilter({ protocols: [http1] }, output, context),
+      {
+        counts: () => counts,
+        carried: ignore,
+        refused: ignore,
+        abandoned: ignore,
+      },
+    )
     this.probes.add(connection)
   }
 

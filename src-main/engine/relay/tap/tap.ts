@@ -7,6 +7,7 @@ import type { Holder } from '../holder'
 import { Address, type Replica } from './address'
 import { monotonicNs } from './filter'
 import {
+  type ArmedHook,
   type Effects,
   NO_EFFECTS,
   type TapAddress,
@@ -15,6 +16,7 @@ import {
   type TapReport,
   type TapRoute,
   together,
+  type WaitingOnLink,
 } from './messages'
 import { Route } from './route'
 import { Target } from './target'
@@ -43,6 +45,8 @@ export class Tap {
   private readonly traffic = new Map<string, LinkTraffic>()
   /** by proxy: its counts in the last report, as JSON */
   private readonly reported = new Map<string, string>()
+  /** the ids of the armed faults */
+  private armed: string[] = []
   private timer: NodeJS.Timeout | undefined
   private readonly gates: GateSetting
 
@@ -69,6 +73,7 @@ export class Tap {
     this.originNs = originNs === null ? null : Number(originNs)
     this.least = isAlwaysProxied ? PROXIED : NO_EFFECTS
     this.calls = []
+    this.armed = []
     this.traffic.clear()
     this.reported.clear()
     const routes = new Map(addresses.flatMap((address) => address.routes.map(({ proxy, ports }) => [proxy, ports])))
@@ -99,7 +104,7 @@ export class Tap {
   /** Resolves when the order is in force, and all that happened before has been reported. */
   async carryOut(order: TapOrder): Promise<void> {
     await this.apply(order)
-    this.report()
+    this.report(order.type === 'waiting' ? { waiting: this.waiting() } : {})
     if (order.type === 'finish') this.originNs = null
   }
 
@@ -112,8 +117,19 @@ export class Tap {
       case 'hook': {
         const { proxy, id, hook } = order
         const route = this.routes.get(proxy)
-        return hook ? route?.addHook(id, this.faults[hook.fault]!.hook!, hook) : route?.removeHook(id)
+        if (!hook || !route) return route?.removeHook(id)
+        const { link } = addresses.find(({ replicas }) => replicas.some((one) => one.route === route))!.config
+        const others = this.routesOf(link).filter((other) => other !== route)
+        const tally = others.map((other) => other.tallyOf(id)).find(Boolean) ?? { calls: 0 }
+        return route.addHook(id, this.faults[hook.fault]!.hook!, hook, { tally })
       }
+      case 'arm':
+        return order.hooks.forEach((hook) => this.arm(hook))
+      case 'disarm':
+        for (const id of this.armed.splice(0)) for (const route of this.routes.values()) route.removeHook(id)
+        return this.routes.forEach((route) => route.endSilences())
+      case 'waiting':
+        return
       case 'dead':
         return this.routes.get(order.proxy)?.makeDead(order.fault)
       case 'node': {
@@ -128,6 +144,32 @@ export class Tap {
       case 'finish':
         return this.routes.forEach((route) => route.finish())
     }
+  }
+
+  private arm({ id, link, hook }: ArmedHook): void {
+    const tally = { calls: 0 }
+    this.armed.push(id)
+    for (const route of this.routesOf(link)) {
+      const onHit = (): void => this.report({ hits: [{ id, proxy: route.proxy }] })
+      route.addHook(id, this.faults[hook.fault]!.hook!, hook, { tally, onHit })
+    }
+  }
+
+  /** Returns the routes between all replicas of a link. @param link null = those of all clients */
+  private routesOf(link: string | null): Route[] {
+    const addresses = [...this.addresses.values()].filter(({ config }) => config.link === link)
+    return [...new Set(addresses.flatMap(({ replicas }) => replicas.map(({ route }) => route)))]
+  }
+
+  private waiting(): WaitingOnLink[] {
+    const links = new Set(Array.from(this.addresses.values(), ({ config }) => config.link))
+    return [...links].flatMap((link) =>
+      link === null
+        ? []
+        : this.routesOf(link)
+            .flatMap((route) => route.waiting())
+            .map((call) => ({ link, ...call, atNs: call.atNs - this.originNs! })),
+    )
   }
 
   private replicas(): Replica[] {
@@ -166,6 +208,10 @@ export class Tap {
       new Address(config, this.gates, {
         connected: () => this.count(address, 'connections', 1),
         carried: (way, bytes) => this.count(address, way === 'up' ? 'sentBytes' : 'receivedBytes', bytes),
+        unread: (reason) => {
+          const reading = this.readingOf(address)
+          if (reading) reading.unread = reason
+        },
         call: (call) => {
           const { link } = address.config
           if (link !== null && this.originNs !== null)
@@ -188,18 +234,20 @@ export class Tap {
       if (address.replicas.some((replica) => replica.target === target)) void address.update()
   }
 
-  private count(
-    { config: { link } }: Address,
-    what: 'connections' | 'sentBytes' | 'receivedBytes',
-    more: number,
-  ): void {
-    if (link === null || this.originNs === null) return
+  /** Returns the reading that the traffic of an address adds to; null = it is not recorded. */
+  private readingOf({ config: { link } }: Address): LinkTraffic | null {
+    if (link === null || this.originNs === null) return null
     let traffic = this.traffic.get(link)
     if (!traffic) this.traffic.set(link, (traffic = { link, atNs: 0, connections: 0, sentBytes: 0, receivedBytes: 0 }))
-    traffic[what] += more
+    return traffic
   }
 
-  private report(): void {
+  private count(address: Address, what: 'connections' | 'sentBytes' | 'receivedBytes', more: number): void {
+    const reading = this.readingOf(address)
+    if (reading) reading[what] += more
+  }
+
+  private report(more: Pick<TapReport, 'hits' | 'waiting'> = {}): void {
     if (this.originNs === null) return
     const atNs = monotonicNs() - this.originNs
     const counts: TapReport['counts'] = {}
@@ -210,6 +258,6 @@ export class Tap {
     }
     const traffic = Array.from(this.traffic.values(), (reading) => ({ ...reading, atNs }))
     this.traffic.clear()
-    this.listener.report({ type: 'tapped', atNs, calls: this.calls.splice(0), traffic, counts })
+    this.listener.report({ type: 'tapped', atNs, calls: this.calls.splice(0), traffic, counts, ...more })
   }
 }

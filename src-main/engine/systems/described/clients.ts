@@ -133,6 +133,7 @@ export function namedWorkloadOf(
     valueOf: (name) => fill(`\${${name}}`, withPlaceholders, scene.places[0]!.id),
     services: Object.fromEntries(endpoints),
     loads,
+    checks: scene.description.checks,
     variables: variablesIn(scene.description),
     hidden: ofProject.filter(([, value]) => value.length <= HANDED_CHARS_MAX),
     onCredential: lab.hide,

@@ -35,6 +35,7 @@ import { LinkProcess } from '../links/link-process'
 import { Clients } from './clients'
 import { Containers } from './containers/containers'
 import { directTrafficOf } from './containers/sockets'
+import { SystemData } from './data/system-data'
 import { type Bypass, findBypasses, howToLink } from './links/bypasses'
 import type { RoutedNode } from './links/router'
 import { routedAddress, wiringOf } from './links/wiring'
@@ -78,6 +79,7 @@ export class Described implements System<WatchedNode> {
   /** one for each group of nodes; known once the system is open */
   scenes: Scene[] = []
   startOrder: StartOrder | undefined
+  data: SystemData | undefined
   private opened: Clients | null = null
   private hasWarnedOfStandIns = false
   private readonly router: LinkProcess
@@ -156,6 +158,7 @@ export class Described implements System<WatchedNode> {
     this.opened = new Clients(this.cluster, wholeScene(this.configured, this.scenes), this.loads)
     await this.httpsProxy.start(this.configured.description, this.scenes)
     await this.containers?.open(this.scenes, signal)
+    if (this.serviceLinks) this.data = new SystemData(this.cluster, this.configured, this.scenes, this.containers)
     const members = mesh.nodes.filter(({ id }) => this.isMember(id))
     if (settings.direct || members.length === 0) return
     const nodes = members.map(({ id, peer }): RoutedNode => ({

@@ -441,4 +441,55 @@ export const scenarios: Readonly<Record<string, string>> = {
     '让健康检查只反映自己的进程。依赖用指标来监控。',
   'health checks include dependencies': '健康检查包含依赖',
   'health checks cover only the process': '健康检查只针对进程本身',
+  'A retry charges the card twice': '重试导致重复扣款',
+  'Customers of Akash Console were charged two or three times for one purchase. They repeated a slow charge that had succeeded, and it had no idempotency key.':
+    'Akash Console 的客户为一次购买被扣款两到三次。他们重试了一笔缓慢但已成功的扣款，而这笔扣款没有幂等键。',
+  'Here a service repeats the charge, not a person: orders tries again after 500 ms without an answer.':
+    '这里重试扣款的是服务而不是人：orders 等待 500 ms 没有响应后就会重试。',
+  'Orders keep succeeding in both variants. Only the check charged-once shows the second charges.':
+    '两个变体中下单都一直成功。只有检查 charged-once 能看出重复扣款。',
+  'Send the same idempotency key with each try, and store it under a unique constraint together with the charge.':
+    '每次重试都带同一个幂等键，并把它和扣款一起存储，加上唯一约束。',
+  'no idempotency key': '没有幂等键',
+  'an idempotency key': '有幂等键',
+  'No order is charged twice when answers of payments are lost.': 'payments 的响应丢失时，没有订单被重复扣款。',
+  'An order without its ticket': '订单缺少门票',
+  'A shop on nopCommerce had an order that lacked some of its items. A database error had interrupted the code that stores them, which used no transaction.':
+    '一家使用 nopCommerce 的商店出现了缺少部分商品的订单。数据库错误打断了保存商品的代码，而这段代码没有使用事务。',
+  'There, a login to SQL Server failed. Here PostgreSQL reports a deadlock for some of the tickets.':
+    '当时是登录 SQL Server 失败。这里是 PostgreSQL 对一部分门票报告死锁。',
+  'Some orders fail in both variants. Without a transaction, their rows stay in the database.':
+    '两个变体中都有部分订单失败。没有事务时，它们的行会留在数据库里。',
+  'Store all rows that belong together in one transaction.': '把属于同一整体的所有行放在一个事务里保存。',
+  'no transaction': '没有事务',
+  'one transaction': '一个事务',
+  'No order is stored without its ticket when a statement fails.': '语句失败时，不会留下没有门票的订单。',
+  'The order is stored, and its message is lost': '订单已保存，消息却丢了',
+  'Lago committed an event, and only then queued its job in Redis. With Redis down, the event was stored and its job never ran.':
+    'Lago 先提交事件，然后才把它的任务放入 Redis 队列。Redis 不可用时，事件已保存，任务却永远不会执行。',
+  'The source describes a bug, not an outage. Lago now removes the event if its job can’t be queued; this shop uses an outbox.':
+    '来源描述的是缺陷，而不是一次故障。Lago 现在会在任务无法入队时删除事件；这个商店使用的是 outbox。',
+  'Orders keep succeeding in both variants. Without an outbox, some are never mailed.':
+    '两个变体中下单都一直成功。没有 outbox 时，部分订单永远收不到邮件。',
+  'Write the message to an outbox table in the transaction of the order, and send it from there until that succeeds.':
+    '在订单的事务里把消息写入 outbox 表，再从那里反复发送，直到成功。',
+  'A message can then arrive twice, so its consumer has to recognize a repetition.':
+    '这样消息可能到达两次，所以消费者必须能识别重复。',
+  'no outbox': '没有 outbox',
+  'an outbox': '有 outbox',
+  'Every confirmed order gets its mail, even if messages to the queue are lost.':
+    '即使发往队列的消息丢失，每个已确认的订单也都会收到邮件。',
+  'A job dies with its worker': '任务随 worker 一起消失',
+  'A user of Sidekiq lost jobs whenever a deploy killed a worker, or a worker crashed. Sidekiq takes a job from Redis with BRPOP before it does the work.':
+    '一位 Sidekiq 用户发现，每当部署杀死 worker 或 worker 崩溃时，任务就会丢失。Sidekiq 在执行任务之前就用 BRPOP 把它从 Redis 中取走了。',
+  'The mailer is a small Node program. It is a little slower than the orders arrive, so each crash meets a job.':
+    'mailer 是一个小型 Node 程序。它的处理速度略低于订单到达的速度，所以每次崩溃都会碰上一个任务。',
+  'No request fails because of the crashes. The jobs that wait in the queue survive them, and the one in progress does not.':
+    '崩溃不会导致任何请求失败。在队列中等待的任务不受影响，正在处理的那个则会丢失。',
+  'Keep a job in the queue until it is done, with BLMOVE or the acknowledgements of your broker. Make the job safe to repeat.':
+    '用 BLMOVE 或消息代理的确认机制，让任务在完成之前一直留在队列里。同时保证任务可以安全地重复执行。',
+  'jobs leave the queue at once': '任务立即离开队列',
+  'jobs are acknowledged when done': '任务完成后才确认',
+  'Every confirmed order gets its mail, even if the mailer crashes.':
+    '即使 mailer 崩溃，每个已确认的订单也都会收到邮件。',
 }

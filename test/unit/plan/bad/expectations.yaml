@@ -1,8 +1,8 @@
 # Expectations
 timeline: [{ id: crash-1, at: 1s, for: 1s, fault: crash, target: leader }]
 expect:
-  - { metric: linearizable, is: ok }
-#                               ^ error: ok is not quoted → "ok"
+  - { metric: linearizable, is: okk }
+#                               ^ error: "okk" is not one of ok, violated, unknown → "ok"
   - { metric: elections, is: 1 }
 #                            ^ error: 1 is not quoted → "1"
   - { metric: availability, is: "95%" }

@@ -34,7 +34,7 @@ export function planOfContainers(entry: string): ReturnType<typeof parsePlan> {
     service('web', ['payments', 'db']),
     service('payments', ['bank'], { replicas: 2 }),
     service('bank', []),
-    service('db', []),
+    service('db', [], { isContainer: true, speaks: 'tcp' }),
   ]
   const outline = { services, requests: [{ name: 'order', isRead: false, to: 'web' }] }
   const cluster = JSON.stringify({ system: './compose.yaml', outline })

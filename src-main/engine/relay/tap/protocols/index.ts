@@ -1,7 +1,8 @@
-/** The protocols whose calls the tap reads. On other links it sees only bytes. */
-import type { TapAddress } from '../messages'
+/** The protocols whose calls the tap reads. On other connections it sees only bytes. */
 import { http1 } from './http1'
+import { mysql } from './mysql/mysql'
+import { postgresql } from './postgresql/postgresql'
 import type { Protocol } from './protocol'
+import { redis } from './redis/redis'
 
-/** by what a service `speaks` */
-export const protocols: Partial<Record<TapAddress['speaks'], Protocol>> = { http: http1 }
+export const protocols: readonly Protocol[] = [http1, postgresql, mysql, redis]

@@ -3,17 +3,60 @@
  * like. A protocol only reads. `../call-filter.ts` pairs requests with answers in their order, records, and applies faults.
  */
 import type { CallError } from '@shared/plan/faults/call-hook'
+import type { ProtocolName } from '@shared/run/records/protocols'
 
 /** @typeParam R may carry what the protocol has to remember about a request */
 export interface Protocol<R extends Request = Request> {
-  /** how long the caller's first data is worth waiting for; 0 if the service speaks first */
-  silentAfterMs: number
-  /** Returns the readers of one connection. */
-  open(listener: CallListener<R>): { requests: MessageReader; answers: MessageReader }
-  /** Returns the answer that reports an error. @param isLast the connection is closed after it */
-  errorAnswer(request: R, error: CallError, isLast: boolean): Buffer
+  name: ProtocolName
+  /** who sends the first bytes of a connection */
+  opener: 'caller' | 'service'
+  /**
+   * Returns whether a connection of this protocol can begin with these bytes of the opener; null = they are too few to
+   * tell. A few hundred bytes have to be enough.
+   */
+  recognizes(start: Buffer): boolean | null
+  /** Begins to follow one connection. */
+  open(listener: CallListener<R>): Conversation<R>
   /** Whether bytes that can't be read begin a protocol in which data without an answer is normal. */
-  isMultiplexed(bytes: Buffer): boolean
+  isMultiplexed?(bytes: Buffer): boolean
+}
+
+export interface Conversation<R extends Request = Request> {
+  requests: MessageReader
+  answers: MessageReader
+  /**
+   * Returns how a request fails with an error; null = the protocol has no such error for this request. It changes no
+   * state, so the tap may also call it only to ask.
+   */
+  failure(request: R, error: CallError): Failure | null
+  /**
+   * What the service gets in place of a request that is lost, if earlier ones still wait. It makes the service send the
+   * answers that it has buffered, and is not answered itself.
+   */
+  flush?: Buffer
+  /** Whether the next request may have `mend`, so that the tap has to hold its head back. */
+  mayMend?(): boolean
+}
+
+/** An error that leaves the caller and the service in the state which the real error would leave. */
+export interface Failure {
+  /**
+   * Returns what the service gets in place of the request, such as a statement that aborts the transaction. The tap calls
+   * it once, within `requestBegan`. The reader then reports the service's reply as the answer to the request.
+   * Absent = the service gets nothing.
+   */
+  substitute?(): Buffer
+  /**
+   * Returns what the caller gets.
+   *
+   * @param reply all bytes of the service's reply to the substitute; empty without one
+   * @param isLast the connection is closed after it
+   */
+  answer(reply: Buffer, isLast: boolean): Buffer
+  /** is recorded as the call's `error`, such as `40P01`; absent for HTTP, whose errors have a status */
+  code?: string
+  /** a real service closes the connection after this error */
+  isLast?: boolean
 }
 
 /** Finds the messages in one direction of a connection, however their bytes are split. */
@@ -21,38 +64,67 @@ export interface MessageReader {
   /**
    * - `idle`: between two messages.
    * - `head`: the listener has not been told of the message yet, so the tap may hold its bytes back. Keep this bounded.
-   * - `body`: the rest of the message.
+   * - `body`: the rest of the message. An answer may consist of many packets, such as rows; it is one message here.
    * - `tunnel`: both sides have agreed on another protocol.
+   * - `encrypted`: they have agreed on TLS.
    * - `broken`: the bytes are not of this protocol.
    */
-  readonly state: 'idle' | 'head' | 'body' | 'tunnel' | 'broken'
+  readonly state: 'idle' | 'head' | 'body' | 'tunnel' | 'encrypted' | 'broken'
   /** Reads up to the end of the current message. Returns the position after it, or else the end of the bytes. */
   read(bytes: Buffer, from: number): number
   /** The sender has closed the connection, which may end a message. */
   close(): void
 }
 
-/** A protocol reports requests and their answers here, but no other message. */
+/**
+ * A protocol reports requests and their answers here. It reads all other messages without a word, and they pass: a
+ * greeting, the preparation of a statement, a goodbye, a notification. Many requests may wait at once.
+ */
 export interface CallListener<R extends Request = Request> {
   requestBegan(request: R): void
   requestEnded(): void
   answerBegan(answer: Answer): void
-  answerEnded(): void
+  /** @param outcome what only the end of the answer shows, such as an error after the first rows */
+  answerEnded(outcome?: Outcome): void
+  /** The service has passed over the awaited request without an answer, because an earlier one of its pipeline failed. */
+  skipped(): void
   /** Returns the request that the next answer belongs to. */
   awaited(): R | undefined
 }
 
 export interface Request {
-  /** is recorded, so it holds no values: `POST /charges` */
+  /** is recorded, so it holds no values: `POST /charges`, `DELETE FROM jobs WHERE id = ?` */
   name: string
+  /** it asks the service to change something: `POST`, `UPDATE`, `COMMIT`, `LPUSH` */
+  isChanging: boolean
+  /** HTTP: a hash of its idempotency key */
+  keyHash?: string
+  /** It opens a session, and is named `LOGIN`. It is recorded only if it fails, and is hit only by faults on logins. */
+  isLogin?: boolean
   /** the caller wants the connection closed after the answer */
-  isLast: boolean
-  /** what the caller waits for before it sends the rest of the request; null = nothing */
-  goAhead: Buffer | null
+  isLast?: boolean
+  /** what the caller waits for before it sends the rest of the request */
+  goAhead?: Buffer
+  /**
+   * Returns what the service gets in place of the first bytes of the request, which include its head. It adds what the
+   * service has missed because a fault took an earlier request, such as the types of a prepared statement.
+   */
+  mend?(this: void, start: Buffer): Buffer
 }
 
-export interface Answer {
-  status: number
+export const LOGIN: Request = { name: 'LOGIN', isChanging: false, isLogin: true }
+
+export interface Outcome {
+  /** the code of a statement's error, such as `40P01`, `1213` or `READONLY`; never its text, which may hold values */
+  error?: string
+  /** it has found or changed nothing: no rows, or a nil */
+  isEmpty?: boolean
+}
+
+/** What the head of an answer shows. */
+export interface Answer extends Outcome {
+  /** HTTP only */
+  status?: number
   /** the service closes the connection after it */
-  isLast: boolean
+  isLast?: boolean
 }

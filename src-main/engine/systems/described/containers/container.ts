@@ -30,6 +30,10 @@ const inspection = z.object({
   }),
   Config: z.object({
     Tty: z.boolean().default(false),
+    /** these three are completed by the image, and may contain secrets */
+    Env: z.array(z.string()).nullish(),
+    Entrypoint: z.union([z.array(z.string()), z.string()]).nullish(),
+    Cmd: z.array(z.string()).nullish(),
     Shell: z.array(z.string()).nullish(),
     /** with what the image says; times are in ns */
     Healthcheck: z

@@ -70,6 +70,10 @@ export class Containers {
     return kind !== 'server' || isAccepting(node.http)
   }
 
+  containerOf(node: string): Container {
+    return new Container(this.opened.watch!, this.project.containerOf(node))
+  }
+
   runStep({ service, description }: Scene): Promise<void> {
     return this.runnerOf(service!.name, description).runOnce(description.readyWithinMs)
   }
@@ -98,7 +102,7 @@ export class Containers {
   private runnerOf(node: string, { readyWithinMs }: Scene['description'], onDead?: () => void): ContainerRunner {
     const { cluster, project, links } = this
     const spec = project.specOf(node)
-    const container = new Container(this.opened.watch!, project.containerOf(node))
+    const container = this.containerOf(node)
     const failed = (error: unknown): void => void (this.isClosing || cluster.broken(errorText(error)))
     const runner = new ContainerRunner({
       node,

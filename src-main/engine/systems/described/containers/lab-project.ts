@@ -134,6 +134,11 @@ export class LabProject {
     }))
   }
 
+  /** Returns the image that the user's project names for a node; null = it is only built. */
+  imageOf(node: string): string | null {
+    return this.writtenFor(node).image ?? null
+  }
+
   specOf(node: string): ContainerSpec {
     const { StopSignal, StopTimeout, ExposedPorts } = this.containers.get(node)!.Config
     const { post_start = [], pre_stop = [] } = this.writtenFor(node)

@@ -2,6 +2,7 @@
 import { pathToFileURL } from 'node:url'
 import { FaultlineError } from '@shared/failure'
 import { message } from '@shared/languages/message'
+import type { Speaks } from '@shared/run/records/protocols'
 import { type Address, type Description, servicesAndSteps } from '@shared/system/description'
 import { platform } from '../../../../platform'
 import { linkName } from '../../../cluster/mesh'
@@ -14,7 +15,7 @@ export interface FixedLink {
   from: string
   to: string
   port: number
-  speaks: 'http' | 'tcp'
+  speaks: Speaks
   /** where the called service runs; null = only runs start it */
   at: Address | null
 }

@@ -26,14 +26,14 @@ export function wiringOf(description: Description, services: readonly PlanServic
     const { nodes, isLed, speaks } = planned(to)
     const link = caller.kind === 'step' ? null : `${caller.name}->${to}`
     const common = { link, speaks, from, followsLeader: false, port: null }
-    const { description: called, composed } = description.services.find(({ name }) => name === to)!
+    const { description: called, composed, part } = description.services.find(({ name }) => name === to)!
     const own = portFor(from, called)
     const leadingTo = (portName: string): string => (portName === called.client.port ? (own ?? portName) : portName)
-    // Only the main port of a container is known to speak its protocol.
+    // Only the main port of a container or a part is known to speak its protocol.
     const toPort = (portName: string) => ({
       ...common,
       portName: leadingTo(portName),
-      speaks: composed?.isContainer && portName !== called.client.port ? ('tcp' as const) : speaks,
+      speaks: (composed?.isContainer || part) && portName !== called.client.port ? ('tcp' as const) : speaks,
     })
     const further = isContainer(caller)
       ? Object.keys(composed!.ports).filter((name) => name !== called.client.port)

@@ -11,6 +11,7 @@ import { message } from '@shared/languages/message'
 import type { Message } from '@shared/languages/text'
 import type { PlanEnv } from '@shared/plan/plan'
 import { UNNAMED } from '@shared/plan/topology/service-names'
+import { questionOf } from '@shared/system/checks/check'
 import {
   type Ask,
   type ByNode,
@@ -18,9 +19,11 @@ import {
   type Description,
   forAll,
   isContainer,
+  namedRequestsOf,
   type Service,
   textFor,
 } from '@shared/system/description'
+import type { NamedRequest } from '@shared/system/named/request'
 import { entriesOf } from '@shared/system/plan-env'
 import { addressText } from '@shared/system/sections/addresses'
 import { getsHttpsProxy, originText } from '@shared/system/sections/origins'
@@ -68,6 +71,7 @@ export function disclosureOf(given: Configured, nodes: readonly string[] = [], e
     ...sectionsOf(withNeeded(whole)).map((one) =>
       one.section === 'requests' && compose?.hasOwnRequests === false ? { ...one, items: [pages] } : one,
     ),
+    ...sectionsOfChecks(whole),
     ...reached, // last, so that it stands next to the question
   ]
   const names = [...new Set(all.map(({ section }) => section))]
@@ -302,19 +306,49 @@ function requestsOf({ ready, status, client }: Description): Record<string, ByNo
 /** Returns the named requests as they are written, and the files whose content they can send. */
 function namedRequestsIn({ client }: Description): { name: string; value: string }[] {
   if (client.kind !== 'named') return []
-  const requests = client.requests.map(({ name, to, http, body }) => {
-    const headers = Object.entries(http?.headers ?? {}).map((header) => header.join(': '))
-    const sent =
-      body?.kind === 'json'
-        ? body.parts.map((part, index) => (index % 2 === 0 ? part : `"${part}"`)).join('')
-        : body?.kind === 'form'
-          ? body.fields.map((field) => field.join('=')).join('&')
-          : body?.text
-    const parts = [http?.method, http?.path, ...headers, http?.basicAuth, sent]
-    return { name: to === null ? name : `${name} (${to})`, value: parts.filter(Boolean).join(' ') }
-  })
+  const requests = client.requests.map((request) => ({
+    name: request.to === null ? request.name : `${request.name} (${request.to})`,
+    value: writtenRequest(request),
+  }))
   const files = Object.entries(client.lists).flatMap(([name, list]) =>
     'file' in list ? { name: `\${${name}}`, value: list.file } : [],
   )
   return [...requests, ...files]
+}
+
+function writtenRequest({ http, body }: NamedRequest): string {
+  const headers = Object.entries(http?.headers ?? {}).map((header) => header.join(': '))
+  const sent =
+    body?.kind === 'json'
+      ? body.parts.map((part, index) => (index % 2 === 0 ? part : `"${part}"`)).join('')
+      : body?.kind === 'form'
+        ? body.fields.map((field) => field.join('=')).join('&')
+        : body?.text
+  return [http?.method, http?.path, ...headers, http?.basicAuth, sent].filter(Boolean).join(' ')
+}
+
+/** The statement of a check counts as a command: it runs with all rights, and SQL can call functions that write files. */
+function sectionsOfChecks(whole: Scene): Disclosure {
+  const { description, home, places } = whole
+  const isService = (word: string): boolean => description.services.some(({ name }) => name === word.split('.')[0])
+  const scene: Scene = { ...whole, given: (word) => (isService(word) ? `\${${word}}` : undefined) }
+  return description.checks.flatMap((check): Disclosure => {
+    const [name, asked] = [`checks.${visible(check.name)}`, questionOf(check)]
+    if (asked === null) return []
+    if (asked.kind === 'request') {
+      const isListed = namedRequestsOf(description).some((request) => request.name === asked.request.name)
+      const text = visible(writtenRequest(asked.request))
+      return isListed || 'isImplied' in check ? [] : [{ section: 'requests', items: [{ name, text }] }]
+    }
+    if (asked.kind === 'query') {
+      const note = message.stores.disclosed(asked.store)
+      return [{ section: 'commands', items: [{ name, text: visible(asked.text.trim()), note }] }]
+    }
+    const { program, ...shown } = commandIn(asked.text, scene, places[0]!.id)
+    const note = message.services.disclosure.runsIn(visible(home))
+    return [
+      { section: 'commands', items: [{ name, note, ...shown }] },
+      { section: 'programs', items: programItem(program, scene) },
+    ]
+  })
 }

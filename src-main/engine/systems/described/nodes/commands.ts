@@ -4,6 +4,7 @@ import { basename, delimiter, dirname, resolve } from 'node:path'
 import { quote } from 'shlex'
 import { FaultlineError } from '@shared/failure'
 import { message } from '@shared/languages/message'
+import { questionOf } from '@shared/system/checks/check'
 import type { StartableProgram } from '@shared/system/client/client'
 import {
   type ByNode,
@@ -115,7 +116,7 @@ export function givenPorts(scene: Scene, node: string): number[] {
 export const ownPorts = ({ ports }: Place): number[] => Object.values(ports).map(({ own }) => own)
 
 /**
- * Finds the programs of all nodes and of the client, so that nothing starts if one is missing.
+ * Finds the programs of all nodes, of the client and of the checks, so that nothing starts if one is missing.
  *
  * @returns their paths, by their names in the description
  * @throws FaultlineError `missing` that says how to get the first one that is not installed, or names a missing seed
@@ -123,7 +124,10 @@ export const ownPorts = ({ ports }: Place): number[] => Object.values(ports).map
 export function findPrograms(configured: Configured, shape?: Shape): Map<string, string> {
   const scenes = scenesOf(configured, shape)
   const client = clientProgramOf(configured.description)
-  const ofClient = client ? programsIn(wholeScene(configured, scenes), [client.command]) : []
+  const ofChecks = configured.description.checks
+    .map(questionOf)
+    .flatMap((asked) => (asked?.kind === 'command' ? asked.text : []))
+  const ofClient = programsIn(wholeScene(configured, scenes), [...(client ? [client.command] : []), ...ofChecks])
   return new Map([...scenes.flatMap((scene) => programsIn(scene, commandsIn(scene, configured.home))), ...ofClient])
 }
 
@@ -198,12 +202,18 @@ const CLIENT = 'client'
 
 /** Finds the client program on this computer. @throws FaultlineError `missing` */
 export function startable({ kind, command, copies, atOnce }: ClientProgram, scene: Scene, lab: Lab): StartableProgram {
+  return { kind, copies, atOnce, ...clientCommand(command, scene, lab) }
+}
+
+/** Fills in a command that belongs to no node, such as that of a check. @throws FaultlineError `missing` */
+export function clientCommand(
+  command: string,
+  scene: Scene,
+  lab: Lab,
+): Pick<Command, 'program' | 'args' | 'env' | 'dir'> {
   const { env: before, program: word = '', args } = splitCommand(commandOf(command, scene, scene.places[0]!.id))
   const { program, env } = locate(word, scene)
   return {
-    kind,
-    copies,
-    atOnce,
     program,
     args,
     env: { ...env, ...before, [TOKEN_ENV]: lab.token, [NODE_ENV]: CLIENT },

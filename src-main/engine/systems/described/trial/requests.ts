@@ -12,7 +12,11 @@ import {
   type NamedWorkload,
   successOf,
 } from '@shared/system/named/request'
+import { newRunValue } from '../../../../workload/named/requests'
 import { NamedSender, type SentRequest } from '../../../../workload/named/sender'
+import type { ReadingContext } from '../../../checks/readings'
+import { Subjects } from '../../../checks/subjects'
+import { tryChecks } from './checks'
 import type { Send } from './rounds'
 import { ASK_EVERY_MS, type TrialSteps } from './steps'
 
@@ -34,21 +38,34 @@ const BRIEFLY: Repeating = { mayRecover: (sinceMs) => performance.now() - sinceM
 
 /**
  * Sends each request to each replica, in an order in which it has the values that it needs. Those with the
- * weight 0 are not sent.
+ * weight 0 are not sent. Each check is read once, before a request deletes what it is about.
  *
  * @param nodes the port on which clients reach each node
+ * @param checked where checks are read, if they need more than these nodes
  * @returns whether all answers were good
  */
 export async function checkNamedRequests(
   steps: Pick<TrialSteps, 'report' | 'outputOf' | 'isAborted' | 'lab'>,
-  workload: NamedWorkload,
+  prepared: NamedWorkload,
   nodes: readonly { id: string; port: number }[],
   afterEach?: () => Promise<void>,
   repeating = BRIEFLY,
+  checked: Pick<ReadingContext, 'nodes' | 'data'> = { nodes },
 ): Promise<boolean> {
+  const workload = { ...prepared, run: newRunValue() }
   let broken: Message | null = null
   const sender = new NamedSender(workload, nodes, (what) => (broken = what), steps.lab.hide)
   const good: NamedRequest[] = []
+  const subjects = new Subjects(workload)
+  sender.onSettled = (operation) => subjects.add(operation)
+  let open = workload.checks ?? []
+  let areChecksGood = true
+  /** A check whose request has failed would only repeat that. */
+  const readOpenChecks = async (): Promise<void> => {
+    const due = open.filter((check) => !('each' in check) || good.some(({ name }) => name === check.each))
+    open = open.filter((check) => !due.includes(check))
+    if (!(await tryChecks(steps, due, subjects, checked))) areChecksGood = false
+  }
   const ordered = inOrderOfNeeds(sendable(workload.requests))
   // A request that deletes what others need comes last, unless they need what it keeps.
   const needed = ordered.flatMap((request) => keptValuesOf(request, ordered))
@@ -57,6 +74,7 @@ export async function checkNamedRequests(
   try {
     for (const request of ordered.toSorted((a, b) => Number(isLast(a)) - Number(isLast(b)))) {
       const { name, to } = request
+      if (isLast(request)) await readOpenChecks()
       const lacking = keptValuesOf(request, ordered).find((value) => !good.some(({ keep }) => value in keep))
       if (lacking !== undefined) {
         const before = request.after.find((other) => successOf(other) === lacking)
@@ -87,12 +105,13 @@ export async function checkNamedRequests(
       }
       if (isGood) good.push(request)
     }
+    await readOpenChecks()
     const repeatable = good.filter(({ isIdempotent, forget }) => isIdempotent && forget.length === 0)
     await repeating.repeat?.(repeatable.map((request) => () => sender.send(request.name, ANSWER_WITHIN_MS)))
   } finally {
     sender.close()
   }
-  return good.length === ordered.length
+  return good.length === ordered.length && areChecksGood
 }
 
 /** Only a request that can be repeated without harm is sent again. */

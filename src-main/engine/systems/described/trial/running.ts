@@ -264,6 +264,7 @@ export class RunningTrial {
       entries,
       () => this.lookForBypasses(),
       repeating,
+      { nodes: cluster.nodes.map(({ id, http }) => ({ id, port: http })), data: this.system.data },
     )
     return sendable(namedRequestsOf(options.description)).map(({ to, http }) => ({
       to,

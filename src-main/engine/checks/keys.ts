@@ -55,7 +55,7 @@ export class KeysToRead {
  * @param onBroken is called with what is wrong with a client program
  * @returns the reads that were answered
  */
-export async function readBack(
+export async function readKeys(
   config: WorkloadConfig,
   keys: readonly string[],
   now: () => number,

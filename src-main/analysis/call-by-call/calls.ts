@@ -1,0 +1,72 @@
+/** Says what a recorded call is: whether it arrived, whether a transaction surrounds it, and which table it writes. */
+import type { CallName } from '@shared/plan/call-by-call'
+import type { SeenCall } from '@shared/run/records/attempt'
+
+const BEGIN = /^(BEGIN|START TRANSACTION|MULTI)\b/i
+const COMMIT = /^(COMMIT|END|EXEC)\b/i
+const ROLLBACK = /^(ROLLBACK(?! TO)|ABORT|DISCARD)\b/i
+const WRITTEN_TABLE = /^(?:UPDATE(?: ONLY)?|(?:INSERT|REPLACE)(?: IGNORE)? INTO|DELETE FROM) ([^\s(]+)/i
+const ASSIGNMENTS = /^UPDATE .*?\bSET (.*?)(?: WHERE .*| RETURNING .*)?$/is
+const BRIEF_MAX = 60
+
+export const nameKey = ({ link, call }: CallName): string => `${link} ${call}`
+
+/** Identifies one call of a request. */
+export const callKey = (call: CallName & { nth?: number | undefined }): string => `${call.nth} ${nameKey(call)}`
+
+export const isHttp = ({ protocol }: SeenCall): boolean => protocol === undefined
+
+/** Whether the called service got it, and was not seen to refuse it. */
+export const wasAccepted = ({ isWithheld, status = 0, error }: SeenCall): boolean =>
+  !isWithheld && status < 400 && error === undefined
+
+export const isCommit = ({ call }: CallName): boolean => COMMIT.test(call)
+
+/** Whether the next statement on its link that begins or ends a transaction is a `COMMIT`. Some drivers send no `BEGIN`. */
+export function isInTransaction(call: SeenCall, calls: readonly SeenCall[]): boolean {
+  const next = laterOnLink(call, calls).find((one) => BEGIN.test(one.call) || endsTransaction(one))
+  return !isHttp(call) && !isCommit(call) && next !== undefined && isCommit(next)
+}
+
+/** Whether a `COMMIT` was accepted after a statement, before anything else ended the transaction or the connection. */
+export function wasCommitted(call: SeenCall, calls: readonly SeenCall[]): boolean {
+  const end = [call, ...laterOnLink(call, calls)].find(
+    (one) => BEGIN.test(one.call) || endsTransaction(one) || one.ending !== 'answered' || one.error !== undefined,
+  )
+  return end !== undefined && isCommit(end) && wasAccepted(end)
+}
+
+const endsTransaction = (call: SeenCall): boolean => isCommit(call) || ROLLBACK.test(call.call)
+
+const laterOnLink = (call: SeenCall, calls: readonly SeenCall[]): SeenCall[] =>
+  calls.slice(calls.indexOf(call) + 1).filter(({ link }) => link === call.link)
+
+/** Whether a statement writes to a table, whose name may have a schema. */
+export const writesTo = (statement: string, table: string): boolean =>
+  bare(WRITTEN_TABLE.exec(statement)?.[1] ?? '') === bare(table)
+
+/** Returns the columns that an `UPDATE` sets, each with its expression. Empty for other statements. */
+export function assignmentsOf(statement: string): { column: string; value: string }[] {
+  const list = ASSIGNMENTS.exec(statement)?.[1] ?? ''
+  return list.split(',').flatMap((one) => {
+    const at = one.indexOf('=')
+    return at < 0 ? [] : [{ column: bare(one.slice(0, at)), value: one.slice(at + 1) }]
+  })
+}
+
+/** Whether a statement adds to a column or subtracts from it, so that it has another result when it runs twice. */
+export const isIncrement = (statement: string): boolean =>
+  assignmentsOf(statement).some(({ column, value }) => {
+    const [first, ...others] = value.replace(/[()]/g, '').split(/[+-]/)
+    return others.length > 0 && bare(first!) === column
+  })
+
+/** Returns an identifier without its quotes and qualifiers. */
+const bare = (name: string): string => name.replace(/["`]/g, '').trim().split('.').at(-1)!.toLowerCase()
+
+/** Shortens the name of a call for a sentence: `INSERT INTO orders`, `SELECT … FROM users`. */
+export function briefName(call: string): string {
+  const read = /^SELECT .*?\bFROM ([^\s(),]+)/is.exec(call)?.[1]
+  const brief = read === undefined ? WRITTEN_TABLE.exec(call)?.[0] : `SELECT … FROM ${read}`
+  return brief?.replace(/["`]/g, '') ?? (call.length > BRIEF_MAX ? `${call.slice(0, BRIEF_MAX)}…` : call)
+}

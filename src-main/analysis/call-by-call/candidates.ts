@@ -1,0 +1,94 @@
+/** Chooses the faults to try on a request: on each of its calls, and then on those that only a fault brings about. */
+import {
+  callerOf,
+  canKillCaller,
+  type CallByCall,
+  type CallFaultKind,
+  type FaultOnCall,
+} from '@shared/plan/call-by-call'
+import type { Plan } from '@shared/plan/plan'
+import type { SeenCall } from '@shared/run/records/attempt'
+import { type Background, hasFoundWork, ownCalls } from './background'
+import { callKey, isInTransaction, nameKey, wasAccepted } from './calls'
+import type { Footprint } from './footprint'
+import { faultsKey, type Trial } from './trial'
+
+export interface Choosing {
+  section: CallByCall
+  footprint: Footprint
+  background: Background
+  cluster: Plan['cluster']
+}
+
+const HARMLESS = ['fine', 'failed_cleanly', 'failed_but_done', 'completed_by_repeat']
+
+/** Returns all sets of faults that the trials so far call for, tried or not. Single faults come before pairs. */
+export function candidatesOf(trials: readonly Trial[], choosing: Choosing): FaultOnCall[][] {
+  const { faults: given, orSimilar } = choosing.section
+  const singles = faultsOn(choosing.footprint.calls, choosing.footprint.calls, choosing).map((fault) => [fault])
+  if (given === null) return [...singles, ...pairsOf(trials, choosing)]
+  if (!orSimilar || trials[0]?.state !== 'not_hit') return [given]
+  const isSimilar = ({ link, fault }: FaultOnCall): boolean =>
+    fault === given[0]!.fault && callerOf(link) === callerOf(given[0]!.link)
+  const similar = singles.filter(([one]) => isSimilar(one!) && faultsKey([one!]) !== faultsKey(given))
+  return [given, ...similar.map(([one]) => [{ ...given[0]!, ...one! }])]
+}
+
+/**
+ * A kill costs a restart, so it is tried only where work may be left behind: after a call that changes something for
+ * good, or that hands a job to a worker. Inside a transaction, a kill does what a lost connection does.
+ */
+function faultsOn(calls: readonly SeenCall[], among: readonly SeenCall[], choosing: Choosing): FaultOnCall[] {
+  const { section, footprint, background, cluster } = choosing
+  const on = (fault: CallFaultKind, chosen: readonly SeenCall[]): FaultOnCall[] =>
+    chosen.map(({ link, call, nth }) => ({
+      link,
+      call,
+      nth: nth!,
+      fault,
+      ...(section.as !== 'reset' && fault !== 'kill-caller' && { as: section.as }),
+    }))
+  const isPoll = (call: SeenCall): boolean => hasFoundWork(call, background)
+  const killMatters = (call: SeenCall): boolean =>
+    footprint.effects.length > 0 &&
+    canKillCaller(cluster, call.link) &&
+    (isPoll(call) || (call.isChanging === true && wasAccepted(call) && !isInTransaction(call, among)))
+  return [
+    // Before its answer, a poll that will find something can't be told from the others.
+    ...on(
+      'lost-call',
+      calls.filter((call) => !isPoll(call)),
+    ),
+    ...on('lost-answer', calls),
+    ...on('kill-caller', calls.filter(killMatters)),
+  ]
+}
+
+/**
+ * Adds a second fault to each harmless one after which new calls were made, such as a retry or a fallback. So a pair
+ * has the fewest faults: its first one alone shows nothing, and without it the second call is not made.
+ */
+function pairsOf(trials: readonly Trial[], choosing: Choosing): FaultOnCall[][] {
+  const pairs = new Map<string, FaultOnCall[]>()
+  const usual = new Set(choosing.footprint.calls.map(callKey))
+  for (const { faults, attempts, state } of trials) {
+    const [first] = faults
+    // After a kill, the new calls are those of the start.
+    if (faults.length > 1 || first!.fault === 'kill-caller' || !HARMLESS.includes(state)) continue
+    const calls = ownCalls(attempts.at(-1)!.first!, choosing.background)
+    const hit = calls.find(({ hitBy }) => hitBy !== undefined)
+    const later = hit ? calls.slice(calls.indexOf(hit) + 1) : []
+    const isRetry = (call: SeenCall): boolean => nameKey(call) === nameKey(first!)
+    const isMore = later.some((call) => isRetry(call) && !usual.has(callKey(call)))
+    const retry = isMore ? later.find(isRetry) : undefined
+    const added = later.filter((call) => call === retry || (!isRetry(call) && !usual.has(callKey(call))))
+    for (const second of faultsOn(added, calls, choosing)) {
+      const isChanging = added.some((call) => callKey(call) === callKey(second) && call.isChanging)
+      if (!isChanging && second.fault !== 'lost-call') continue
+      // What a second fault does depends on the first one only if that has changed something.
+      const key = `${isChanging && hit!.isChanging ? first!.fault : ''} ${faultsKey([second])}`
+      if (!pairs.has(key)) pairs.set(key, [first!, second])
+    }
+  }
+  return [...pairs.values()]
+}

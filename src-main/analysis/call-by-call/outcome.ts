@@ -1,0 +1,164 @@
+/**
+ * Judges one attempt: compares what the request has answered and left with its footprint.
+ *
+ * | the user got | left             | outcome                                                        |
+ * |--------------|------------------|----------------------------------------------------------------|
+ * | anything     | more than whole  | done twice                                                     |
+ * | success      | less than whole  | lost                                                           |
+ * | success      | whole            | fine, or a wrong answer if content is missing                  |
+ * | an error     | a part           | half done, unless the user's repeat makes it exactly whole     |
+ * | an error     | nothing or whole | a wrong answer if it blames the user; else the repeat decides  |
+ */
+import { calleeOf, callerOf, type FaultOnCall } from '@shared/plan/call-by-call'
+import type { Intended } from '@shared/plan/load/intended'
+import type { Effect, EffectDifference, FindingKind } from '@shared/run/figures/effects'
+import type { RequestAttempt, SeenAnswer, Try } from '@shared/run/records/attempt'
+import type { Footprint } from './footprint'
+import { canDouble, canLack, effectKey, effectsOf, netCount } from './leavings'
+import { lackingIn } from './shapes'
+
+export type Harmless = 'fine' | 'failed_cleanly' | 'failed_but_done' | 'completed_by_repeat'
+
+export type Outcome = { kind: Harmless | 'not_hit' | 'unknown' } | Suspicion
+
+/** A finding that is not confirmed yet. */
+export interface Suspicion {
+  kind: FindingKind
+  /** those that hit their calls */
+  faults: FaultOnCall[]
+  /** it shows only when the user has sent the request again */
+  isByRepeat: boolean
+  /** the effects that it is about: those that are doubled, lost, or left by half */
+  subjects: EffectDifference[]
+  /** all effects whose count is not that of the footprint */
+  differences: EffectDifference[]
+  /** of a successful answer: the paths that have no value */
+  lacking: string[]
+  /** the description's reason, if it declares this as intended */
+  intended?: string
+}
+
+/** These ask the user to come back later, so they blame nobody. */
+const TRY_LATER = [408, 423, 424, 425, 429, 499]
+const ACCEPTED = 202
+
+export const isSuspicion = (outcome: Outcome): outcome is Suspicion => 'differences' in outcome
+
+/** Judges an attempt with faults. What the description declares as intended is left out first. */
+export function outcomeOf(attempt: RequestAttempt, footprint: Footprint, intended: readonly Intended[]): Outcome {
+  if (attempt.first === null) return { kind: 'unknown' }
+  if (!attempt.faults.some(({ isHit }) => isHit)) return { kind: 'not_hit' }
+  const outcome = compare(attempt, footprint)
+  if (!isSuspicion(outcome)) return outcome
+  const left = effectsOf([attempt.first], footprint.inTransactions)
+  const applying = intended.filter(
+    ({ finding, call, undoneBy }) =>
+      (finding === undefined || finding === outcome.kind) &&
+      (call === undefined || outcome.faults.some((fault) => matches(call, fault.call))) &&
+      (undoneBy === undefined || left.some(({ name }) => matches(undoneBy, name))),
+  )
+  const excuseOf = ({ name }: Effect) => applying.find(({ effect }) => effect !== undefined && matches(effect, name))
+  const whole = applying.find(({ effect }) => effect === undefined)
+  if (whole) return { ...outcome, intended: whole.because }
+  const excuse = outcome.subjects.map(excuseOf).find(Boolean) ?? outcome.differences.map(excuseOf).find(Boolean)
+  if (!excuse) return outcome
+  const rest = compare(attempt, { ...footprint, effects: footprint.effects.filter((effect) => !excuseOf(effect)) })
+  return isSuspicion(rest) ? rest : { ...outcome, intended: excuse.because }
+}
+
+/** Whether a sending without faults has answered and left what the footprint has. */
+export const isUsual = (sent: Try | null, footprint: Footprint): boolean =>
+  sent?.answer.outcome === 'ok' &&
+  isReadable(sent, footprint) &&
+  lackingIn(sent.answer.shape ?? '', footprint.content).length === 0 &&
+  extentOf([sent], footprint).differences.length === 0
+
+/** Findings with the same cause have the same key. It names the service that has mishandled the fault. */
+export function causeOf({ kind, faults, isByRepeat, subjects, lacking, intended }: Suspicion, sent: Try): string {
+  const where = isByRepeat ? 'repeat' : callerOf(faults.at(-1)!.link)
+  const what = {
+    'done-twice': isByRepeat ? [] : subjects.map(effectKey),
+    lost: subjects.map(effectKey),
+    'half-done': [],
+    'wrong-answer': [sent.answer.status, lacking.length > 0],
+  }[kind]
+  return JSON.stringify([kind, where, what, intended])
+}
+
+function compare({ first, again, faults: tried }: RequestAttempt, footprint: Footprint): Outcome {
+  const { answer, isQuiet } = first!
+  if (!isReadable(first!, footprint)) return { kind: 'unknown' }
+  const faults = tried.filter(({ isHit }) => isHit).map(({ isHit: _isHit, killed: _killed, ...fault }) => fault)
+  const once = extentOf([first!], footprint)
+  const suspect = (kind: FindingKind, subjects: EffectDifference[], extent = once): Suspicion => ({
+    kind,
+    faults,
+    isByRepeat: extent !== once,
+    subjects,
+    differences: extent.differences,
+    lacking: [],
+  })
+  if (once.doubled.length > 0) return suspect('done-twice', once.doubled)
+  // Work that is still going on may yet complete the footprint.
+  if (!isQuiet && once.missing.length > 0) return { kind: 'unknown' }
+  if (isSuccess(answer)) {
+    if (once.missing.length > 0) return suspect('lost', once.missing)
+    const isUsualStatus = answer.status === footprint.example.answer.status
+    const lacking = isUsualStatus ? lackingIn(answer.shape ?? '', footprint.content) : []
+    return lacking.length > 0 ? { ...suspect('wrong-answer', []), lacking } : { kind: 'fine' }
+  }
+
+  const both = again && isReadable(again, footprint) ? extentOf([first!, again], footprint) : null
+  const isPart = once.missing.length > 0 && once.present.length > 0
+  if (isPart && (both === null || both.differences.length > 0)) return suspect('half-done', once.present)
+  if (isMisleading(answer)) return suspect('wrong-answer', [])
+  if (both && both.doubled.length > 0) return suspect('done-twice', both.doubled, both)
+  if (both && both.missing.length > 0 && isSuccess(again!.answer))
+    return again!.isQuiet ? suspect('lost', both.missing, both) : { kind: 'unknown' }
+  return { kind: isPart ? 'completed_by_repeat' : once.present.length > 0 ? 'failed_but_done' : 'failed_cleanly' }
+}
+
+type Extent = Record<'doubled' | 'missing' | 'present' | 'differences', EffectDifference[]>
+
+/** Compares one sending, or a sending and its repeat together, with the footprint. */
+export function extentOf(tries: readonly Try[], footprint: Footprint): Extent {
+  const left = effectsOf(tries, footprint.inTransactions)
+  const usual = [...footprint.effects, ...footprint.ignored.map(({ effect }) => effect)]
+  const all = footprint.effects.map((one) => ({ ...one, expected: one.count, count: netCount(one, left, usual) }))
+  const doubled = all.filter((one) => canDouble(one) && one.count > one.expected)
+  const missing = all.filter((one) => canLack(one) && one.count < one.expected)
+  const present = all.filter((one) => canLack(one) && one.count > 0)
+  return { doubled, missing, present, differences: [...doubled, ...missing] }
+}
+
+/** Whether the records of a sending would show each effect of the footprint. */
+function isReadable({ stores, unseen, leftOut }: Try, { effects }: Footprint): boolean {
+  return effects.every(({ kind, at, name }) => {
+    if (kind === 'calls') return leftOut === undefined
+    if (kind === 'increments') return leftOut === undefined && stores.includes(calleeOf(at))
+    const isHidden = unseen.some(
+      ({ store, table, extent }) => store === at && (table ?? name) === name && (extent === 'all' || kind !== 'added'),
+    )
+    return stores.includes(at) && !isHidden
+  })
+}
+
+/** 202 promises that the work will be done, even where the request expects another status. */
+const isSuccess = ({ outcome, status }: SeenAnswer): boolean => outcome === 'ok' || status === ACCEPTED
+
+/** Whether an answer that is not good claims success, or blames the user. */
+export const isMisleading = ({ status = 0 }: SeenAnswer): boolean =>
+  (status >= 200 && status < 300) || (status >= 400 && status < 500 && !TRY_LATER.includes(status))
+
+/** In a pattern, `*` stands for any text. */
+function matches(pattern: string, name: string): boolean {
+  const parts = pattern.split('*')
+  if (parts.length === 1) return pattern === name
+  let at = parts[0]!.length
+  for (const part of parts.slice(1, -1)) {
+    const found = name.indexOf(part, at)
+    if (found < 0) return false
+    at = found + part.length
+  }
+  return name.startsWith(parts[0]!) && name.slice(at).endsWith(parts.at(-1)!)
+}

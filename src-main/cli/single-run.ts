@@ -1,0 +1,82 @@
+/** Makes one run in the terminal: its progress, its result, its files and its exit code. */
+import { dirname } from 'node:path'
+import { texts } from '@shared/languages'
+import type { Message } from '@shared/languages/text'
+import { translated } from '@shared/languages/translated'
+import type { Plan } from '@shared/plan/plan'
+import { findingPlan } from '@shared/plan/templates/finding-plan'
+import { reportFormatNames } from '@shared/result/formats'
+import { planFileOf } from '@shared/result/sections/call-by-call'
+import type { ReportModel } from '@shared/run/report'
+import { Archive } from '../engine/archive'
+import { Run } from '../engine/run/run'
+import { writeFiles } from '../output/write'
+import { render } from '../report/formats'
+import { EXIT } from '../setup/exit-codes.mjs'
+import { exporter, exportOptions } from './export'
+import { onInterrupt } from './interrupt'
+import type { ValuesOf } from './options'
+import { note, type Output } from './output'
+import { Progress } from './progress'
+import { type Permissions, typedPath } from './projects'
+import { exitOf, summaryOf } from './summary'
+import { takeTurn } from './turn'
+
+const say = texts.commands
+
+export const reportOptions = exportOptions(reportFormatNames)
+
+type Options = Permissions & ValuesOf<typeof reportOptions> & { out: string | undefined; verbose: boolean }
+
+/**
+ * Runs a plan whose system is prepared and trusted, and returns the exit code.
+ * @param ifBusy what else the user can do if another run has the computer
+ */
+export async function runOnce(
+  { text, plan, seed }: { text: string; plan: Plan; seed: number },
+  options: Options,
+  out: Output,
+  ifBusy?: Message,
+): Promise<number> {
+  const save = await exporter(options, reportFormatNames, render, 'result')
+  using _turn = await takeTurn(plan.title, options, ifBusy)
+  using archive = await Archive.open()
+  for (const { kind, what } of archive.swept.undone) note(say.run.swept(texts.janitor.kinds[kind], translated(what)))
+  using progress = new Progress(out.line, plan, options.verbose ? 'log' : 'story')
+  const going = new Run({
+    plan,
+    planText: text,
+    seed,
+    store: archive.store,
+    data: archive.data,
+    ...(options.out !== undefined && { dir: options.out }),
+    allowConcurrent: options['allow-concurrent'] ?? false,
+    ...progress.listener,
+  })
+  let interrupted = false
+  using _ = onInterrupt((reason) => {
+    interrupted = true
+    note(`\n${say.run.stopping(reason)}`)
+    going.stop('person')
+  })
+  await going.begin()
+  const { model, htmlPath } = await going.execute()
+  const { report } = model
+  progress.end(report)
+  out.line(summaryOf(model))
+  // A plan that names its faults already repeats its finding.
+  if (plan.callByCall?.faults === null) savePlansOfFindings(model, dirname(htmlPath), out)
+  for (const written of [htmlPath, ...(await save(model, report.plan.title, report.run, dirname(htmlPath)))])
+    out.line(say.report(written))
+  out.document(report)
+  return interrupted && report.end === 'CANCELED' ? EXIT.canceled : exitOf(report)
+}
+
+function savePlansOfFindings({ report, planText }: ReportModel, dir: string, out: Output): void {
+  const findings = report.effects?.findings ?? []
+  if (findings.length === 0) return
+  const plans = findings.map((finding) => [planFileOf(finding), findingPlan(planText, finding)] as const)
+  out.line(texts.callReport.verb.reproduce)
+  for (const file of writeFiles(dir, 'result', Object.fromEntries(plans)))
+    out.line(`  faultline run ${typedPath(file)}`)
+}

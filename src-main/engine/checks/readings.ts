@@ -1,0 +1,188 @@
+/**
+ * Reads the declared checks after the load. What is missing is read again until the check's `within` has passed since
+ * the end of the load, and once more then. So the last reading of a violation always begins after that time.
+ */
+import { setTimeout as delay } from 'node:timers/promises'
+import { message } from '@shared/languages/message'
+import type { Message } from '@shared/languages/text'
+import { EXPIRY_MARGIN_MS } from '@shared/plan/expectations/plan-check'
+import type { CheckReading } from '@shared/run/records/check-reading'
+import { addressOf, type DeclaredCheck, placeholdersIn } from '@shared/system/checks/check'
+import type { Secrets } from '@shared/system/texts/secrets'
+import type { ClientNode } from '../../workload/client'
+import { type Finding, NamedReader } from '../../workload/named/reader'
+import { valueText } from '../../workload/named/template'
+import type { Data } from '../cluster/data'
+import { withoutSecrets } from '../processes/logs'
+import { Questions } from './questions'
+import type { RequestCheck, Subject, Subjects } from './subjects'
+
+const say = message.declaredChecks.found
+
+const AT_ONCE = 8
+const PAUSE_MS = 250
+/** A service may still be starting, so what is unreadable is tried for this much longer. */
+const PATIENCE_MS = 2_000
+/** After that, so many unreadable answers in a row end a check. */
+const UNREADABLE_MAX = 16
+/** No reading begins later than this after `within`. */
+const READING_MS_MAX = 30_000
+/** how long a check that nobody has written may wait to tell a loss from an expiry */
+const AGEING_MS_MAX = 15_000
+const LABEL_CHARS = 80
+
+export interface ReadingContext {
+  /** where the requests of checks go */
+  nodes: readonly ClientNode[]
+  /** absent = the system runs elsewhere, or has no services */
+  data?: Data | undefined
+  /** ns since load start */
+  now(): number
+  isHalted(): boolean
+  onBroken(what: Message): void
+  onCredential?: Secrets['onHide']
+}
+
+/** All checks are read at the same time, so that none waits for the `within` of another. Calls need no reading. */
+export async function readChecks(
+  subjects: Subjects,
+  context: ReadingContext,
+  checks: readonly DeclaredCheck[] = subjects.workload.checks ?? [],
+): Promise<CheckReading[]> {
+  const endNs = context.now()
+  const reader = new NamedReader(subjects.workload, context.nodes, context.onBroken, context.onCredential)
+  try {
+    const readers = checks.flatMap((check) =>
+      check.kind === 'one-call' ? [] : new CheckReader(check, subjects, reader, context, endNs),
+    )
+    return (await Promise.all(readers.map((one) => one.readAll()))).flat()
+  } finally {
+    reader.close()
+  }
+}
+
+/** One thing to ask about. `finally` has one without a subject. */
+interface Item {
+  subject: Subject | null
+  /** null = it was not asked yet */
+  last: CheckReading | null
+}
+
+class CheckReader {
+  private readonly questions: Questions
+  private readonly items: Item[]
+  private readonly isDoubtful: boolean
+  private unreadableInRow = 0
+
+  constructor(
+    private readonly check: Exclude<DeclaredCheck, { kind: 'one-call' }>,
+    subjects: Subjects,
+    private readonly reader: NamedReader,
+    private readonly context: ReadingContext,
+    private readonly endNs: number,
+  ) {
+    this.questions = new Questions(reader, context.data)
+    this.items = (check.kind === 'finally' ? [null] : subjects.of(check)).map((subject) => ({ subject, last: null }))
+    this.isDoubtful = check.kind === 'effect' && subjects.isDoubtful(check)
+  }
+
+  async readAll(): Promise<CheckReading[]> {
+    const { check, items } = this
+    // A second row may come late, so there is no point in looking earlier.
+    if (check.kind === 'one-row' && items.length > 0) await this.until(check.withinMs)
+    for (let open = items; open.length > 0 && !this.isOver();) {
+      const beganMs = this.waitedMs()
+      const left = open.toReversed()
+      const work = async (): Promise<void> => {
+        for (let item = left.pop(); item && !this.isOver(); item = left.pop()) await this.read(item)
+      }
+      await Promise.all(Array.from({ length: AT_ONCE }, work))
+      open = open.filter((item) => !this.isSettled(item))
+      // The system gets at least half of the time for the work that is missing.
+      const nextMs = this.waitedMs() + Math.max(PAUSE_MS, this.waitedMs() - beganMs)
+      if (open.length > 0) await this.until(beganMs < check.withinMs ? Math.min(nextMs, check.withinMs) : nextMs)
+    }
+    if (check.kind === 'effect' && check.isImplied) await this.age()
+    return items.flatMap(({ last }) => last ?? [])
+  }
+
+  private isSettled({ last }: Item): boolean {
+    if (last?.found === 'fails') return last.waitedMs >= this.check.withinMs
+    return last !== null && (last.found !== 'unreadable' || last.waitedMs >= this.check.withinMs + PATIENCE_MS)
+  }
+
+  private isOver(): boolean {
+    const lateMs = this.waitedMs() - this.check.withinMs
+    const isUnreadable = lateMs > PATIENCE_MS && this.unreadableInRow >= UNREADABLE_MAX
+    return this.context.isHalted() || lateMs > READING_MS_MAX || isUnreadable
+  }
+
+  private async read(item: Item): Promise<void> {
+    const { check, context } = this
+    const { subject, last } = item
+    const [atNs, waitedMs] = [Math.round(context.now()), this.waitedMs()]
+    const { found, why, rows } = await this.find(subject)
+    this.unreadableInRow = found === 'unreadable' ? this.unreadableInRow + 1 : 0
+    const missedNs = last?.missedNs ?? (found === 'fails' ? atNs : undefined)
+    item.last = {
+      name: check.name,
+      atNs,
+      waitedMs,
+      found,
+      ...(why !== undefined && { why: typeof why === 'string' ? withoutSecrets(why) : why }),
+      ...(subject && { request: last?.request ?? this.requestOf(subject) }),
+      ...(missedNs !== undefined && { missedNs }),
+      ...(rows !== undefined && { rows }),
+      ...(subject?.reissuedNs !== undefined && { reissuedNs: subject.reissuedNs }),
+    }
+  }
+
+  private async find(subject: Subject | null): Promise<Pick<CheckReading, 'found' | 'why' | 'rows'>> {
+    const { check, questions } = this
+    const values = subject?.values ?? new Map()
+    if (check.kind === 'one-row')
+      return subject!.isReplaced ? { found: 'unreadable', why: say.sharedValues } : questions.count(check.asks, values)
+    if (subject?.isDeleted) return { found: 'excused' }
+    const finding: Finding = await questions.ask(check.asks, values)
+    if (finding.found !== 'fails' || check.kind !== 'effect') return finding
+    if (subject!.isReplaced && !finding.isGone) return { found: 'excused' }
+    if (this.isDoubtful) return { found: 'unreadable', why: say.tooMany }
+    // Nobody has said that the content stays as it is.
+    return check.isImplied && !finding.isGone ? { ...finding, found: 'unreadable' } : finding
+  }
+
+  /**
+   * If only the oldest things are gone, they may have expired. So the oldest one that is left is read again when it has
+   * the age of the youngest one that is gone.
+   */
+  private async age(): Promise<void> {
+    const gone = this.items.find(({ last }) => last?.found === 'fails')
+    const left = this.items.findLast(({ last }) => last?.found === 'holds')
+    if (!gone || !left) return
+    const ageNs = gone.last!.missedNs! - gone.subject!.settledNs + EXPIRY_MARGIN_MS * 1e6
+    const dueNs = left.subject!.settledNs + ageNs
+    if (dueNs <= left.last!.atNs || dueNs - this.context.now() > AGEING_MS_MAX * 1e6) return
+    await this.until((dueNs - this.endNs) / 1e6 + 1)
+    if (!this.context.isHalted()) await this.read(left)
+  }
+
+  private requestOf({ values, outcome, startNs, settledNs }: Subject): NonNullable<CheckReading['request']> {
+    const { asks } = this.check as RequestCheck
+    const { requests } = this.reader
+    const telling = (names: string[]): string[] => names.filter((one) => values.has(one) && !requests.isCredential(one))
+    const [names = []] = [addressOf(asks), placeholdersIn(asks)].map(telling).filter((some) => some.length > 0)
+    const text = names.map((name) => `${name}=${valueText(values.get(name)!)}`).join(', ')
+    // It is shortened only afterwards, because half a secret would not be recognized.
+    const label = withoutSecrets(requests.secrets.scrub(text)).replace(/\p{Cc}+/gu, ' ')
+    return { label: label.slice(0, LABEL_CHARS), outcome, startNs, settledNs }
+  }
+
+  private waitedMs(): number {
+    return Math.floor((this.context.now() - this.endNs) / 1e6)
+  }
+
+  /** @param ms since the end of the load */
+  private async until(ms: number): Promise<void> {
+    while (this.waitedMs() < ms && !this.context.isHalted()) await delay(Math.min(PAUSE_MS, ms - this.waitedMs()))
+  }
+}

@@ -1,0 +1,72 @@
+/** Passes on the messages of one direction. If a fault may hit a message, its head waits for the fault's decision. */
+import type { MessageReader } from './protocols/protocol'
+
+/** Of a message that a fault takes, this much is kept. The reply to a substitute is far shorter. */
+const KEPT_BYTES_MAX = 65_536
+
+export class MessageValve {
+  /** the pieces of the head; null = they pass at once */
+  private held: Buffer[] | null = null
+  /** the pieces of a message that a fault has taken; null = the message passes */
+  private taken: Buffer[] | null = null
+  private bytesToKeep = 0
+  private mend: ((start: Buffer) => Buffer) | null = null
+
+  constructor(
+    readonly reader: MessageReader,
+    private readonly send: (piece: Buffer) => void,
+  ) {}
+
+  /** Whether the receiver has got nothing of this message, so that a fault can take it. */
+  get isHolding(): boolean {
+    return this.held !== null
+  }
+
+  begin(mayBeHit: boolean): void {
+    this.held = mayBeHit ? [] : null
+    this.taken = null
+    this.mend = null
+  }
+
+  /** Changes the start of a message that is held, with the piece that completes its head. */
+  mendWith(mend: (start: Buffer) => Buffer): void {
+    if (this.held) this.mend = mend
+  }
+
+  /** @param piece has just been read */
+  pass(piece: Buffer): void {
+    if (this.taken) return this.keep(piece)
+    if (this.held && this.reader.state === 'head') return void this.held.push(piece)
+    const start = this.held && this.mend?.(Buffer.concat([...this.held.splice(0), piece]))
+    this.release()
+    this.send(start ?? piece)
+  }
+
+  release(): void {
+    const { held } = this
+    this.held = null
+    if (held?.length) this.send(held.length === 1 ? held[0]! : Buffer.concat(held))
+  }
+
+  /** Drops the message, with the pieces that are still to come. */
+  discard(): void {
+    this.held = null
+    this.taken = []
+    this.bytesToKeep = 0
+  }
+
+  /** Keeps the message from its receiver. @returns its pieces, to which those are added that are still to come */
+  take(): Buffer[] {
+    const held = this.held ?? []
+    this.discard()
+    this.taken = held
+    this.bytesToKeep = KEPT_BYTES_MAX
+    return held
+  }
+
+  private keep(piece: Buffer): void {
+    if (this.bytesToKeep <= 0) return
+    this.bytesToKeep -= piece.length
+    this.taken!.push(piece)
+  }
+}

@@ -1,0 +1,54 @@
+/** What the tap knows about one call until it ends, and the record that it makes of it. */
+import type { CallEnding } from '@shared/run/records/calls'
+import type { ProtocolName } from '@shared/run/records/protocols'
+import { msSince, type SeenCall } from './filter'
+import type { Hit, Turns } from './hooks'
+import type { Answer, Failure, Request } from './protocols/protocol'
+
+export class OpenCall {
+  /** the whole request has come from the caller */
+  isSent = false
+  /** a fault on calls has kept the request from the service */
+  isWithheld = false
+  /** the service's answer is complete */
+  isAnswered = false
+  isRecorded = false
+  turns: Turns = null
+  hit: Hit | null = null
+  /** the error of the hit, in the form of the protocol */
+  failure: Failure | null = null
+  /** the service's answer, which the fault has taken, and the pieces of it that the fault needs */
+  taken: { answer: Answer; pieces: Buffer[] } | null = null
+  /** the fault waits for the rest of that answer */
+  isDraining = false
+  /** what the caller gets */
+  outcome: Omit<Answer, 'isLast'> = {}
+
+  constructor(
+    readonly atNs: number,
+    readonly request: Request,
+  ) {}
+
+  /** Whether the service has got another request in place of this one. */
+  get isSubstituted(): boolean {
+    return this.isWithheld && this.failure?.substitute !== undefined
+  }
+
+  /** Returns its record; null for a login that has not failed. */
+  recordOf(protocol: ProtocolName, ending: CallEnding): SeenCall | null {
+    const { atNs, hit, request } = this
+    const { status, error, isEmpty } = this.outcome
+    if (request.isLogin && (ending === 'open' || (ending === 'answered' && error === undefined))) return null
+    const call: SeenCall = { atNs, tookMs: msSince(atNs), ending, request: request.name }
+    if (protocol !== 'http') call.protocol = protocol
+    if (status !== undefined) call.status = status
+    if (error !== undefined) call.error = error
+    if (request.isChanging) call.isChanging = true
+    if (request.keyHash !== undefined) call.keyHash = request.keyHash
+    if (isEmpty) call.isEmpty = true
+    if (request.isLogin) call.isLogin = true
+    if (hit) call.fault = hit.id
+    if (this.isWithheld) call.isWithheld = true
+    return call
+  }
+}

@@ -1,0 +1,32 @@
+/**
+ * PostgreSQL's protocol 3 without TLS, which PgBouncer speaks too. A call is named by the shape of its statement.
+ * https://www.postgresql.org/docs/current/protocol-flow.html
+ */
+import type { Protocol } from '../protocol'
+import { AnswerReader } from './answers'
+import { failureOf } from './failures'
+import { packet } from './packets'
+import { openingOf, RequestReader } from './requests'
+import { type PostgresRequest, Session } from './session'
+
+const FLUSH = packet('H')
+
+export const postgresql: Protocol<PostgresRequest> = {
+  name: 'postgresql',
+  opener: 'caller',
+
+  recognizes(start) {
+    if (start.length >= 8) return openingOf(start.readUInt32BE(0), start.readUInt32BE(4)) !== null
+    return start.subarray(0, 2).some((byte) => byte !== 0) ? false : null
+  },
+
+  open(listener) {
+    const session = new Session()
+    return {
+      requests: new RequestReader(session, listener),
+      answers: new AnswerReader(session, listener),
+      failure: (request, error) => ('database' in error ? failureOf(session, request, error.database) : null),
+      flush: FLUSH,
+    }
+  },
+}

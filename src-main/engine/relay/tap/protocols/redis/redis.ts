@@ -1,0 +1,58 @@
+/** The protocol of Redis and Valkey without TLS, and their errors. */
+import type { DatabaseError } from '@shared/run/records/protocols'
+import type { Failure, Protocol } from '../protocol'
+import { AnswerReader } from './answers'
+import { isKnown } from './commands'
+import { type RedisRequest, RequestReader } from './requests'
+
+const ARRAY_START = /^\*[1-9]\d{0,6}\r\n\$\d{1,2}\r\n[A-Za-z]/
+const PART_OF_ARRAY_START = /^(?:\*(?:[1-9]\d{0,6}(?:\r(?:\n(?:\$(?:\d{1,2}(?:\r\n?)?)?)?)?)?)?)?$/
+/** Only in capitals, because memcached has `get` and `set` too. */
+const INLINE_START = /^([A-Z]{3,20})[ \r\n]/
+const HTTP_GET = /^GET (?:\/|https?:\/)/
+const PART_OF_INLINE_START = /^(?:[A-Z]{1,20}|GET (?:h|ht|htt|https?:?)?)$/
+
+export const redis: Protocol<RedisRequest> = {
+  name: 'redis',
+  opener: 'caller',
+
+  recognizes(start) {
+    const text = start.toString('latin1', 0, 32)
+    if (PART_OF_ARRAY_START.test(text) || PART_OF_INLINE_START.test(text)) return null
+    return ARRAY_START.test(text) || (isKnown(INLINE_START.exec(text)?.[1] ?? '') && !HTTP_GET.test(text))
+  },
+
+  open: (listener) => ({
+    requests: new RequestReader(listener),
+    answers: new AnswerReader(listener),
+    failure: (request, error) => ('database' in error ? failureOf(request, error.database) : null),
+  }),
+}
+
+/** The texts are those of Redis' own source, because drivers match them. A server that has restarted is `LOADING`. */
+const ERRORS: Partial<Record<DatabaseError, { text: string; kinds: RedisRequest['kind'][] }>> = {
+  'read-only': { text: "READONLY You can't write against a read only replica.", kinds: ['write'] },
+  'disk-full': { text: 'MISCONF Errors writing to the AOF file: No space left on device', kinds: ['write'] },
+  shutdown: { text: 'LOADING Redis is loading the dataset in memory', kinds: ['read', 'write'] },
+}
+const TOO_MANY = Buffer.from('-ERR max number of clients reached\r\n')
+
+/** The server refuses this command. After a MULTI it therefore refuses the EXEC too, as it does after the real error. */
+const UNKNOWN_COMMAND = Buffer.from('*1\r\n$21\r\ninjected-by-Faultline\r\n')
+const DISCARD = Buffer.from('*1\r\n$7\r\nDISCARD\r\n')
+
+function failureOf(request: RedisRequest, error: DatabaseError): Failure | null {
+  // Redis has no login. It sends this error to a new connection, whose caller reads it as its first answer.
+  if (error === 'too-many-connections')
+    return request.isFirst ? { code: 'ERR', isLast: true, answer: () => TOO_MANY } : null
+  const isExec = request.verb === 'EXEC' && request.isInTransaction
+  const kind = isExec ? (request.isChanging ? 'write' : 'read') : request.kind
+  const real = ERRORS[error]
+  if (!real?.kinds.includes(kind)) return null
+  const text = isExec ? `EXECABORT Transaction discarded because of: ${real.text}` : real.text
+  return {
+    code: text.slice(0, text.indexOf(' ')),
+    substitute: () => (isExec ? DISCARD : UNKNOWN_COMMAND),
+    answer: () => Buffer.from(`-${text}\r\n`),
+  }
+}

@@ -1,0 +1,206 @@
+/**
+ * Names a SQL statement by its shape: `insert into t values (1, 'a'), (2, 'b')` becomes `INSERT INTO t VALUES (?, ?)`.
+ * A shape has no value and no comment, and doesn't depend on the length of a list.
+ */
+import { hash } from 'node:crypto'
+import { CALL_NAME_CHARS_MAX } from '@shared/run/records/calls'
+import type { DatabaseError } from '@shared/run/records/protocols'
+import type { Request } from '../protocol'
+import { type Dialect, isKeyword, MORE, tokensOf, VALUE } from './tokens'
+
+export interface Statement extends Request {
+  /** `control` works only on the session or the transaction, as `BEGIN`, `ROLLBACK` and `SET` do */
+  kind: 'read' | 'write' | 'commit' | 'control'
+}
+
+/** A reader keeps this much of a statement's text. */
+export const STATEMENT_BYTES_MAX = 64 * 1024
+
+/** A prepared statement whose text the reader has not seen, or has forgotten. */
+export const UNKNOWN_STATEMENT: Statement = { name: `EXECUTE ${VALUE}`, kind: 'write', isChanging: true }
+
+/**
+ * Returns the shape of a text, which may have several statements. Its `kind` is that of the first one that is more than
+ * `control`.
+ *
+ * @param isCut the text is only the beginning of what was sent
+ */
+export function statementOf(text: string, dialect: Dialect, isCut = false): Statement {
+  const statements = split(tokensOf(text, dialect, isCut)).map((tokens) => withoutRepeats(withoutBareValues(tokens)))
+  const kinds = statements.map(kindOf)
+  const tokens = statements
+    .filter((one, index) => !isSame(one, statements[index - 1] ?? []))
+    .flatMap((one, index) => (index === 0 ? one : [';', ...one]))
+  if (isCut) tokens.push(MORE)
+  return {
+    name: tokens.length === 0 ? ';' : shortened(tokens),
+    kind: kinds.find((kind) => kind !== 'control') ?? 'control',
+    isChanging: kinds.includes('write') || kinds.includes('commit'),
+  }
+}
+
+/** Whether a real server can answer such a statement with this error. `ROLLBACK` never meets a deadlock. */
+export function canFail({ kind }: Statement, error: DatabaseError): boolean {
+  switch (error) {
+    case 'too-many-connections':
+      return false
+    case 'shutdown':
+      return true
+    case 'read-only':
+      return kind === 'write'
+    case 'disk-full':
+      return kind === 'write' || kind === 'commit'
+    default:
+      return kind !== 'control'
+  }
+}
+
+const wordsOf = (list: string): Set<string> => new Set(list.split(' '))
+const CHANGES = wordsOf('INSERT UPDATE DELETE MERGE')
+/** What a procedure or a prepared statement does can't be seen, so it counts as a write. */
+const WRITES = wordsOf(
+  'REPLACE TRUNCATE CREATE ALTER DROP RENAME GRANT REVOKE COMMENT REFRESH LOAD IMPORT NOTIFY CALL DO EXECUTE',
+)
+const CONTROLS = wordsOf(
+  'BEGIN START ROLLBACK ABORT SAVEPOINT RELEASE SET RESET SHOW USE DISCARD DEALLOCATE PREPARE CLOSE LISTEN UNLISTEN UNLOCK XA',
+)
+/** Drivers number their savepoints, cursors and prepared statements. */
+const BEFORE_MADE_UP_NAME = wordsOf('SAVEPOINT RELEASE DEALLOCATE PREPARE DECLARE CLOSE FETCH MOVE ROLLBACK')
+const FETCH_WORDS = /^(?:FORWARD|BACKWARD|NEXT|PRIOR|FIRST|LAST|ABSOLUTE|RELATIVE|WORK|PREPARED|NO|CHAIN|\W)$/i
+const ACCOUNTS = /^(?:USER|ROLE|GROUP|SERVER|SUBSCRIPTION)$/i
+
+function split(tokens: readonly string[]): string[][] {
+  const statements: string[][] = [[]]
+  for (const token of tokens)
+    if (token === ';') statements.push([])
+    else statements.at(-1)!.push(token)
+  return statements.filter((one) => one.length > 0)
+}
+
+function kindOf(tokens: readonly string[]): Statement['kind'] {
+  const [verb, second] = [tokens[0]!.toUpperCase(), tokens[1]]
+  if (verb === 'COMMIT' || verb === 'END' || (verb === 'XA' && second === 'COMMIT')) return 'commit'
+  if (verb === 'PREPARE' && second === 'TRANSACTION') return 'commit'
+  if (CHANGES.has(verb) || WRITES.has(verb)) return 'write'
+  if (verb === 'COPY') return tokens.includes('TO') ? 'read' : 'write'
+  // In `FOR UPDATE`, no parenthesis stands before the word.
+  const isChange = (token: string, at: number): boolean => CHANGES.has(token) && /^[()]$/.test(tokens[at - 1]!)
+  if (verb === 'WITH' && tokens.some(isChange)) return 'write'
+  return CONTROLS.has(verb) ? 'control' : 'read'
+}
+
+/** Removes the values that are written as names: of a setting, of a password, and of what a driver has numbered. */
+function withoutBareValues(tokens: string[]): string[] {
+  const verb = tokens[0]!.toUpperCase()
+  const upTo = (at: number): string[] => (at < 0 ? tokens : [...tokens.slice(0, at + 1), VALUE])
+  const isAccount = (verb === 'CREATE' || verb === 'ALTER' || verb === 'DROP') && ACCOUNTS.test(tokens[1] ?? '')
+  if (isAccount) return upTo(1)
+  if (verb === 'GRANT') return upTo(tokens.indexOf('TO'))
+  if (verb === 'SET' || (verb === 'ALTER' && /^(?:SYSTEM|DATABASE)$/i.test(tokens[1] ?? '')))
+    return upTo(tokens.findIndex((token) => /^(?:=|:=|TO|ROLE|AUTHORIZATION|PASSWORD|ZONE)$/i.test(token)))
+  if (!BEFORE_MADE_UP_NAME.has(verb)) return tokens
+  const at = tokens.findIndex((token, index) => index > 0 && !isKeyword(token) && !FETCH_WORDS.test(token))
+  return at < 0 ? tokens : tokens.with(at, VALUE)
+}
+
+/** What is known about one open parenthesis. The positions are those in the result. */
+interface Group {
+  /** equal neighbours count once, as in `IN (?, ?)` */
+  isList: boolean
+  /** where its previous element and its current one begin */
+  previous: number
+  current: number
+  /** it is a row after `VALUES` */
+  isRow: boolean
+}
+
+/** Keeps one of the equal elements of `IN (…)` and `ARRAY[…]`, and the first row of `VALUES`. */
+function withoutRepeats(tokens: readonly string[]): string[] {
+  const kept: string[] = []
+  const groups: Group[] = []
+  const endElement = (group: Group): void => {
+    const { previous, current } = group
+    const isRepeat =
+      previous >= 0 &&
+      kept.length - current === current - 1 - previous &&
+      isSame(kept.slice(current), kept.slice(previous, current - 1))
+    if (isRepeat) kept.length = current - 1
+    else group.previous = current
+    group.current = kept.length + 1
+  }
+  for (let at = 0; at < tokens.length; at++) {
+    const token = tokens[at]!
+    const isClosing = token === ')' || token === ']'
+    const group = isClosing ? groups.pop() : groups.at(-1)
+    if (group?.isList && (isClosing || token === ',')) endElement(group)
+    if (token === '(' || token === '[') {
+      const before = kept.at(-1)
+      // After `=`, MySQL's `VALUES(column)` is a function.
+      const isRow = before === 'VALUES' && kept.at(-2) !== '='
+      groups.push({ isList: before === 'IN' || before === 'ARRAY', previous: -1, current: kept.length + 1, isRow })
+    }
+    kept.push(token)
+    if (isClosing && group?.isRow)
+      while (tokens[at + 1] === ',' && (tokens[at + 2] ?? '(') === '(') at = endOfGroup(tokens, at + 2)
+  }
+  // A text that was cut ends within some element.
+  const open = groups.find(({ isList, previous }) => isList && previous >= 0)
+  if (open) kept.length = open.current - 1
+  return kept
+}
+
+/** Returns the position of the parenthesis that closes this one, or else of the end. */
+function endOfGroup(tokens: readonly string[], from: number): number {
+  let depth = 0
+  for (let at = from; at < tokens.length; at++)
+    if (tokens[at] === '(') depth++
+    else if (tokens[at] === ')' && --depth === 0) return at
+  return tokens.length
+}
+
+const isSame = (a: readonly string[], b: readonly string[]): boolean =>
+  a.length === b.length && a.every((token, at) => token === b[at])
+
+const NO_SPACE_BEFORE = wordsOf(', ; ) ] [ . ::')
+const NO_SPACE_AFTER = wordsOf('( [ . :: @ @@')
+
+function joined(tokens: readonly string[]): string {
+  const parts: string[] = []
+  for (let at = 0; at < tokens.length; at++) {
+    const [token, before] = [tokens[at]!, tokens[at - 1]]
+    const isCall = token === '(' && /^\w/.test(before ?? '') && !isKeyword(before) && !isTable(tokens, at - 1)
+    if (before !== undefined && !isCall && !NO_SPACE_BEFORE.has(token) && !NO_SPACE_AFTER.has(before)) parts.push(' ')
+    parts.push(token)
+  }
+  return parts.join('')
+}
+
+const isTable = (tokens: readonly string[], at: number): boolean =>
+  /^(?:INTO|TABLE|COPY|EXISTS)$/.test(tokens[tokens[at - 1] === '.' ? at - 3 : at - 1] ?? '')
+
+/**
+ * Returns the shape as text. A long one loses the rest of each list first, because the table and the condition say more
+ * than an ORM's columns. It then ends with a hash of the whole shape, so that different shapes keep different names.
+ */
+function shortened(tokens: readonly string[]): string {
+  const whole = joined(tokens)
+  if (whole.length <= CALL_NAME_CHARS_MAX) return whole
+  const mark = ` #${hash('sha1', whole).slice(0, 6)}`
+  const text = joined(withShortLists(tokens))
+  const room = CALL_NAME_CHARS_MAX - mark.length
+  return (text.length <= room ? text : text.slice(0, room - 1).replace(/[\ud800-\udbff]$/, '') + MORE) + mark
+}
+
+const AFTER_LIST = wordsOf(') ; FROM WHERE RETURNING ORDER GROUP HAVING LIMIT FOR UNION SELECT INSERT UPDATE DELETE')
+
+function withShortLists(tokens: readonly string[]): string[] {
+  const kept: string[] = []
+  for (let at = 0; at < tokens.length; at++) {
+    kept.push(tokens[at]!)
+    if (tokens[at] !== ',') continue
+    kept.push(MORE)
+    while (at + 1 < tokens.length && !AFTER_LIST.has(tokens[at + 1]!))
+      at = tokens[at + 1] === '(' ? endOfGroup(tokens, at + 1) : at + 1
+  }
+  return kept
+}

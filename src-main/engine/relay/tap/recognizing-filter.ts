@@ -1,0 +1,154 @@
+/**
+ * Finds out from the first bytes of a connection what it carries, and hands it to a `CallFilter` if the tap can read that.
+ * No byte waits for this. If the first bytes are too few to tell, they pass, and the reader gets a copy of them later.
+ *
+ * A caller of a database also waits where no call is open: for a greeting, or for a statement to be prepared. These waits
+ * are recorded as on a connection that can't be read.
+ */
+import type { UnreadReason } from '@shared/run/records/calls'
+import type { Ending } from '../../processes/sockets'
+import { type CallContext, CallFilter } from './call-filter'
+import { ByteFilter, type Filter, type FilterOutput, type SeenCall, type WaitingCall } from './filter'
+import { http1 } from './protocols/http1'
+import type { Protocol } from './protocols/protocol'
+
+/** A protocol that can't tell by then is not the one. */
+const START_BYTES_MAX = 1_024
+/** the first byte of a TLS handshake (RFC 8446 §5.1) */
+const TLS_HANDSHAKE = 0x16
+
+const ignore = (): void => undefined
+const NOWHERE: FilterOutput = { toService: ignore, toCaller: ignore, answer: ignore, reset: ignore }
+
+export interface Expected {
+  /** the protocols that the connection may have. A single one is taken for granted, unless TLS begins */
+  protocols: readonly Protocol[]
+  /** the connection begins with a line that is not the caller's */
+  hasFirstLine?: boolean
+}
+
+export class RecognizingFilter implements Filter {
+  private calls: CallFilter | null = null
+  /** sees all data, but passes none on; null = every wait is a call, as with HTTP */
+  private waits: ByteFilter | null
+  private unreadAs: UnreadReason | null = null
+  /** who has spoken first, and what, for as long as that decides nothing */
+  private start: { opener: Protocol['opener']; bytes: Buffer } | null = null
+  private isInFirstLine: boolean
+  /** the reader gets bytes that have passed already */
+  private isCatchingUp = false
+
+  constructor(
+    private readonly expected: Expected,
+    private readonly output: FilterOutput,
+    private readonly context: CallContext,
+  ) {
+    this.isInFirstLine = expected.hasFirstLine === true
+    this.waits = new ByteFilter(NOWHERE, context.record)
+  }
+
+  get isWaiting(): boolean {
+    return this.calls?.isWaiting === true || this.waits?.isWaiting === true
+  }
+
+  get isSilenced(): boolean {
+    return this.calls?.isSilenced === true
+  }
+
+  waiting(): WaitingCall[] {
+    return (this.calls ?? this.waits!).waiting()
+  }
+
+  fromCaller(chunk: Buffer): void {
+    if (this.isInFirstLine) return this.passFirstLine(chunk)
+    this.waits?.fromCaller(chunk)
+    if (!this.calls && !this.unreadAs) this.recognize('caller', chunk)
+    if (this.calls) return this.calls.fromCaller(chunk)
+    if (this.unreadAs) this.context.unread(this.unreadAs)
+    this.output.toService(chunk)
+  }
+
+  toCaller(chunk: Buffer): void {
+    if (!this.calls && !this.unreadAs) this.recognize('service', chunk)
+    if (this.calls) return this.calls.toCaller(chunk)
+    this.waits!.toCaller(chunk)
+    this.output.toCaller(chunk)
+  }
+
+  callerClosed(ending: Ending): void {
+    const isInCall = this.calls?.isWaiting === true || this.isSilenced
+    this.calls?.callerClosed(ending)
+    if (isInCall) this.waits?.cut()
+    else this.waits?.callerClosed()
+  }
+
+  serviceClosed(passOn: () => void): void {
+    this.waits?.cut()
+    if (this.calls) this.calls.serviceClosed(passOn)
+    else passOn()
+  }
+
+  cut(): void {
+    this.waits?.cut()
+    this.calls?.cut()
+  }
+
+  finish(): void {
+    this.calls?.finish()
+  }
+
+  private passFirstLine(chunk: Buffer): void {
+    const end = chunk.indexOf('\n') + 1
+    this.isInFirstLine = end === 0
+    this.output.toService(end === 0 ? chunk : chunk.subarray(0, end))
+    if (end > 0 && end < chunk.length) this.fromCaller(chunk.subarray(end))
+  }
+
+  private recognize(sender: Protocol['opener'], chunk: Buffer): void {
+    const { protocols } = this.expected
+    const { start } = this
+    this.start = null
+    if (start === null && sender === 'caller' && chunk[0] === TLS_HANDSHAKE) return void (this.unreadAs = 'tls')
+    if (protocols.length === 1) return void this.read(protocols[0]!)
+    if (start !== null && start.opener !== sender) return void (this.unreadAs = 'other')
+
+    const bytes = start === null ? chunk : Buffer.concat([start.bytes, chunk])
+    const verdicts = protocols.map((protocol) => protocol.opener === sender && protocol.recognizes(bytes))
+    const found = protocols[verdicts.indexOf(true)]
+    if (found) {
+      const calls = this.read(found)
+      this.isCatchingUp = true
+      if (start) calls[sender === 'caller' ? 'fromCaller' : 'toCaller'](start.bytes)
+      this.isCatchingUp = false
+    } else if (verdicts.includes(null) && bytes.length < START_BYTES_MAX) this.start = { opener: sender, bytes }
+    else this.unreadAs = 'other'
+  }
+
+  private read(protocol: Protocol): CallFilter {
+    const { output, context } = this
+    if (protocol === http1) this.waits = null
+    const toCaller = (chunk: Buffer, send: () => void): void => {
+      this.waits?.toCaller(chunk)
+      if (!this.isCatchingUp) send()
+    }
+    return (this.calls = new CallFilter(
+      protocol,
+      {
+        toService: (chunk) => this.isCatchingUp || output.toService(chunk),
+        toCaller: (chunk) => toCaller(chunk, () => output.toCaller(chunk)),
+        answer: (chunk, isLast) => toCaller(chunk, () => output.answer(chunk, isLast)),
+        reset: output.reset,
+      },
+      {
+        ...context,
+        record: (call) => this.isDeclinedLogin(call) || context.record(call),
+        mayHit: (before) => !this.isCatchingUp && context.mayHit(before),
+      },
+    ))
+  }
+
+  /** A caller that leaves when it is asked for a password, as `psql` does at first, has not given up on the server. */
+  private isDeclinedLogin({ isLogin, ending }: SeenCall): boolean {
+    return isLogin === true && ending === 'given-up' && this.waits?.isWaiting === false
+  }
+}

@@ -1,0 +1,151 @@
+/** Reads MySQL and MariaDB: all databases of a server that the account may see, over one connection. */
+import type { Connection, QueryError } from 'mysql2'
+import { message } from '@shared/languages/message'
+import { MYSQL_QUOTING, withParameters } from './parameters'
+import {
+  ANSWER_ROWS_MAX,
+  type Login,
+  type Reader,
+  type Rows,
+  type Session,
+  STATEMENT_WITHIN_MS,
+  Unreadable,
+} from './reader'
+import { type SqlTable, SqlTables } from './sql-tables'
+
+const say = message.stores
+
+/** access denied, for the database or for the user; an unknown database; a host that may not connect */
+const REFUSALS = [1044, 1045, 1698, 1049, 1130]
+/** an error in the syntax, an unknown table or column, and the like: their messages quote no values */
+const STATEMENT_CLASSES = /^(?:42|25|3D|70)/
+/** These engines fetch their rows from another server. */
+const REMOTE = /^(?:federated|connect|spider|s3|sphinx)$/i
+
+const OF_APPLICATIONS = `table_schema not in ('mysql', 'sys', 'information_schema', 'performance_schema')`
+const TABLES = `select table_schema, table_name, engine, data_length from information_schema.tables
+  where ${OF_APPLICATIONS} and table_type in ('BASE TABLE', 'SYSTEM VERSIONED') order by 1, 2`
+const COLUMNS = `select table_schema, table_name, column_name, column_key, extra from information_schema.columns
+  where ${OF_APPLICATIONS} order by ordinal_position`
+/** The two lists take long, so they are read again only when one of these counters has changed. */
+const DEFINITIONS = `show global status where variable_name in
+  ('Com_create_table', 'Com_alter_table', 'Com_drop_table', 'Com_rename_table', 'Com_drop_db')`
+/** A counter rises when its statement begins, so the lists are read again for as long as one may be running. */
+const RUNNING_DEFINITIONS = `select count(*) from information_schema.processlist
+  where info regexp '^[[:space:]]*(create|alter|drop|rename|CREATE|ALTER|DROP|RENAME)'`
+
+export class MysqlReader implements Reader {
+  private readonly tables = new SqlTables()
+
+  async connect(port: number, { user, password, database }: Login, signal: AbortSignal): Promise<Session> {
+    const { default: driver } = await import('mysql2')
+    signal.throwIfAborted()
+    const connection = driver.createConnection({
+      host: '127.0.0.1',
+      port,
+      user,
+      password,
+      database,
+      flags: ['-LOCAL_FILES'],
+      rowsAsArray: true,
+      supportBigNumbers: true,
+      bigNumberStrings: true,
+      dateStrings: true,
+      jsonStrings: true,
+      maxPreparedStatements: 20,
+    })
+    connection.on('error', () => undefined) // the next statement fails with it
+    signal.addEventListener('abort', () => connection.end(() => undefined))
+    const select = async (sql: string): Promise<Rows> => {
+      const [rows] = await connection.promise().query(sql)
+      return Array.isArray(rows) ? (rows as unknown[][]).map(textsOf) : []
+    }
+    const [[version]] = (await select('select version()')) as [[string]]
+    const timeLimit = version.includes('MariaDB')
+      ? `max_statement_time = ${STATEMENT_WITHIN_MS / 1_000}`
+      : `max_execution_time = ${STATEMENT_WITHIN_MS}`
+    await select(`set session ${timeLimit}, lock_wait_timeout = 1, innodb_lock_wait_timeout = 1, autocommit = 1`)
+    await select('set session transaction isolation level repeatable read, read only')
+
+    let listed: { definitions: string | null; tables: SqlTable[] } = { definitions: null, tables: [] }
+    return {
+      tables: async () => {
+        const definitions = (await select(DEFINITIONS)).join()
+        if (definitions !== listed.definitions) {
+          const isSettled = (await select(RUNNING_DEFINITIONS)).join() === '0'
+          const tables = tablesOf(await select(TABLES), await select(COLUMNS), database)
+          listed = { definitions: isSettled ? definitions : null, tables }
+        }
+        await select('start transaction read only')
+        const tables = await this.tables.read(listed.tables, select)
+        await select('rollback')
+        return tables
+      },
+      async query(statement, valueOf) {
+        const { text, values } = withParameters(statement, MYSQL_QUOTING, valueOf)
+        await select('start transaction read only')
+        const rows = await execute(connection, text, values)
+        await select('rollback')
+        return rows
+      },
+    }
+  }
+
+  isRefusal(error: unknown): boolean {
+    return REFUSALS.includes((error as QueryError).errno ?? 0)
+  }
+}
+
+function execute(connection: Connection, sql: string, values: string[]): Promise<Rows> {
+  const rows: Rows = []
+  return new Promise((resolve, reject) => {
+    // Without a callback, the driver reports a lost connection only there.
+    connection.once('error', reject)
+    connection
+      .execute({ sql, values })
+      .on('result', (row) => Array.isArray(row) && rows.length < ANSWER_ROWS_MAX && rows.push(textsOf(row)))
+      .on('error', (error) => reject(failureOf(error)))
+      .on('end', () => {
+        connection.off('error', reject)
+        resolve(rows)
+      })
+  })
+}
+
+function failureOf(error: QueryError): Error {
+  if (error.fatal || error.sqlState === undefined) return error
+  const reason = STATEMENT_CLASSES.test(error.sqlState) ? error.message : error.message.replace(/'.*'/s, "'…'")
+  return new Unreadable(say.query.failed(reason))
+}
+
+const textsOf = (row: readonly unknown[]): Rows[number] => row.map((value) => (value === null ? null : String(value)))
+
+const quoted = (name: string): string => `\`${name.replaceAll('`', '``')}\``
+
+/** Each value is preceded by its length, so that NULL, an empty text and a comma in a value stay apart. */
+function bytesOf(columns: readonly Rows[number][]): string {
+  const values = columns.map(([, , name]) => `cast(t.${quoted(name!)} as binary)`)
+  return `concat_ws(',', ${values.map((value) => `ifnull(length(${value}), -1), ${value}`).join(', ')})`
+}
+
+const hashOf = (columns: readonly Rows[number][]): string => `left(sha2(${bytesOf(columns)}, 256), 15)`
+
+function tablesOf(tables: Rows, allColumns: Rows, main: string): SqlTable[] {
+  const columnsOf = Map.groupBy(allColumns, ([database, table]) => `${quoted(database!)}.${quoted(table!)}`)
+  return tables.map(([database, table, engine, bytes]) => {
+    const from = `${quoted(database!)}.${quoted(table!)}`
+    const columns = columnsOf.get(from) ?? []
+    const key = columns.filter(([, , , kind]) => kind === 'PRI')
+    const serial = columns.find(([, , , , extra]) => extra?.includes('auto_increment'))?.[2]
+    return {
+      name: database === main ? table! : `${database}.${table}`,
+      from,
+      identity: key.length > 0 ? hashOf(key) : `''`,
+      content: hashOf(columns),
+      version: `cast(conv(${hashOf(columns)}, 16, 10) as unsigned)`,
+      bytes: String(Number(bytes)),
+      serial: serial ? quoted(serial) : null,
+      obstacle: REMOTE.test(engine ?? '') ? say.table.remote : columns.length === 0 ? say.table.forbidden : null,
+    }
+  })
+}

@@ -1,0 +1,39 @@
+/** What each kind of store implements. `store.ts` adds the time limit, and connects again after a failure. */
+import type { Message } from '@shared/languages/text'
+import type { Tables } from '@shared/run/data/snapshot'
+
+/** The server ends a statement after this time. */
+export const STATEMENT_WITHIN_MS = 5_000
+export const ANSWER_ROWS_MAX = 10_000
+
+/** There is one for each store, for the whole run. It loads its driver when it first connects. */
+export interface Reader {
+  /** @param signal ends all connections of the session, also those that are still being opened */
+  connect(port: number, login: Login, signal: AbortSignal): Promise<Session>
+  /** Whether an error of `connect` means that another account may work. */
+  isRefusal(error: unknown): boolean
+}
+
+/** It gets one call at a time, and none after it has thrown. */
+export interface Session {
+  tables(): Promise<Tables>
+  /** @param valueOf returns the value of a placeholder in the statement */
+  query(statement: string, valueOf: (name: string) => string): Promise<Rows>
+}
+
+export type Rows = (string | null)[][]
+
+/** An empty text stands for none. */
+export interface Login {
+  user: string
+  password: string
+  /** where the statements of checks run. Its tables are named without it */
+  database: string
+}
+
+/** The server works, but can't give what was asked. */
+export class Unreadable extends Error {
+  constructor(readonly text: Message) {
+    super(text.english)
+  }
+}

@@ -1,0 +1,41 @@
+/** Installs the database drivers of Python, Java and Go for the programs in test/services/drivers. */
+import { hash } from 'node:crypto'
+import fs from 'node:fs'
+import path from 'node:path'
+import { cacheFolder, inRoot } from './places.mjs'
+import { installOnce, withMaven } from './test-libraries.mjs'
+
+const WHEELS = ['psycopg[binary]==3.3.11', 'asyncpg==0.32.0', 'PyMySQL==1.2.4', 'redis==8.2.1']
+const JARS = [
+  'org.postgresql:postgresql:42.7.8',
+  'com.mysql:mysql-connector-j:9.4.0',
+  'org.mariadb.jdbc:mariadb-java-client:3.5.6',
+]
+const GO_FILES = ['go.mod', 'go.sum', 'drivers.go']
+
+/** @typedef {'python' | 'java' | 'go'} Language */
+
+/** Returns the folder that has `libs`, or for Go `bin/drivers`, once they are installed. @param {Language} language */
+export const driversFolder = (language) => installationOf(language).folder
+
+/** @param {(line: string) => void} log */
+export async function installDrivers(log) {
+  const languages = /** @type {Language[]} */ (['python', 'java', 'go'])
+  await Promise.all(languages.map((language) => installOnce(installationOf(language), log)))
+}
+
+/** Another version or source gets another folder. @param {Language} language */
+function installationOf(language) {
+  const steps = stepsOf(language)
+  const folder = path.join(cacheFolder(), `drivers-${language}-${hash('sha256', JSON.stringify(steps)).slice(0, 8)}`)
+  return { name: `the set of database drivers for ${language}`, folder, ...steps }
+}
+
+/** @param {Language} language */
+function stepsOf(language) {
+  if (language === 'java') return withMaven(JARS)
+  if (language === 'python')
+    return { command: ['python3', '-m', 'pip', 'install', '--quiet', '--target=libs', ...WHEELS] }
+  const sources = GO_FILES.map((file) => [file, fs.readFileSync(inRoot('test/services/drivers', file), 'utf8')])
+  return { command: ['go', 'build', '-buildvcs=false', '-o', 'bin/drivers', '.'], files: Object.fromEntries(sources) }
+}

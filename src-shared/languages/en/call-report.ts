@@ -1,0 +1,124 @@
+/** What users see of a run that goes call by call: its result, its verb and its screen. */
+import { plural } from './grammar'
+
+export const callReport = {
+  name: 'Call by call',
+  title: (system: string) => `${system}, call by call`,
+  /** between the headline of a finding and its condition */
+  beforeCondition: ' ',
+
+  verdict: {
+    one: (headline: string, condition: string) => `${headline} ${condition}`,
+    several: (findings: number) => `Breaking single calls has led to ${plural(findings, 'confirmed finding')}.`,
+  },
+
+  finding: {
+    title: (number: number) => `Finding ${number}`,
+    calls: 'Calls under the fault',
+    changes: 'Changes, compared with the footprint',
+    columns: { effect: 'What the request left', expected: 'Without a fault', found: 'With the fault' },
+    remedy: 'Usual remedy:',
+    also: 'Other faults',
+    alsoSummary: (faults: number) => `${faults} more with the same result`,
+    plan: 'Plan',
+    planNote: (attempts: number) =>
+      `The finding showed in ${plural(attempts, 'attempt')}. This plan repeats it, and holds once the bug is mended.`,
+  },
+
+  sequence: {
+    user: 'user',
+    service: 'service',
+    repeat: 'The user tries again',
+    success: (status: number | null) => (status === null ? 'success' : `success (${status})`),
+    failure: (status: number | null) => (status === null ? 'no good answer' : `no good answer (${status})`),
+    neverArrives: (call: string) => `${call} never arrives`,
+    answerLost: 'the answer is lost',
+    killed: (service: string) => `${service} is killed before it gets the answer`,
+    unanswered: (call: string) => `${call} (no answer)`,
+    folded: (calls: number) => `… ${plural(calls, 'more call')}`,
+  },
+
+  effects: {
+    added: (name: string, at: string) => `New in ${name} (${at})`,
+    removed: (name: string, at: string) => `Deleted from ${name} (${at})`,
+    updated: (name: string, at: string) => `Updated in ${name} (${at})`,
+    increments: (name: string, at: string) => `Applied: ${name} (${at})`,
+    calls: (name: string, at: string) => `Accepted: ${name} (${at})`,
+  },
+
+  tried: {
+    title: 'Faults tried',
+    summary: (faults: number, attempts: number, time: string) =>
+      `${plural(faults, 'fault')} hit in ${plural(attempts, 'attempt')}, in ${time}`,
+    columns: {
+      request: 'Request',
+      fine: 'Fine',
+      failedCleanly: 'Failed cleanly',
+      failedButDone: 'Failed but done',
+      completedByRepeat: 'Completed by a repeat',
+      found: 'Finding',
+      unconfirmed: 'Unconfirmed',
+      unknown: 'Unknown',
+      notHit: 'Not hit',
+      notTried: 'Not tried',
+    },
+    legend:
+      'Fine: a success, and the whole footprint. Failed cleanly: an error, and nothing left. Failed but done: an error, although the work was done. Completed by a repeat: an error and a part of the footprint, until the user tried again. Unconfirmed: it looked like a finding, but not again. Unknown: the result could not be read. Not tried: the run ended first.',
+  },
+
+  footprints: {
+    title: 'Footprints',
+    summary: 'What each request does without a fault',
+    calls: (request: string) => `Calls of ${request}`,
+    of: (request: string) => `Footprint of ${request}`,
+    nothing: (request: string) => `No change was seen that ${request} makes every time.`,
+    columns: { effect: 'What the request leaves', count: 'Count' },
+  },
+
+  intended: {
+    title: 'Intended',
+    text: 'The description declares these as intended, so they are not findings.',
+    why: (reason: string) => `Reason: ${reason}`,
+  },
+  notHit: { title: 'Not hit', text: 'The call was not made while its fault was armed, so these faults show nothing.' },
+  background: { title: 'Background calls', text: 'These calls are also made without a request.' },
+  notSeen: { title: 'Limits of this result', text: 'What could not be seen or judged:' },
+
+  next: {
+    found: 'Mend a finding, and run its plan: it holds once the bug is gone.',
+    open: 'Read what could not be seen or was not hit, correct that, and run again.',
+    none: 'Add the requests that the description lacks, and keep this run in CI.',
+  },
+
+  junit: {
+    caseName: (request: string) => `${request}, call by call`,
+    notJudged: 'Not all faults on this request were tried and judged.',
+  },
+
+  progress: (attempts: number, faults: number, findings: number) =>
+    `${plural(attempts, 'attempt')}, ${plural(faults, 'fault')} hit, ${plural(findings, 'finding')}`,
+
+  verb: {
+    summary: 'break each call of each request, and find what is lost or done twice',
+    notes:
+      'It really sends each request many times. Exit codes: 99 for a finding; 98 if the run could not tell. See `faultline handbook call-by-call`.',
+    argument: 'the name of a built-in description, a description file, a compose file, or a folder that has one',
+    set: 'change a setting of the system, or a plan value, e.g. outbox=true or callByCall.settle=10s',
+    only: 'only these requests',
+    budget: 'begin no attempt after this time, e.g. 90s (default: 10m)',
+    out: 'write report.json, an HTML report, and the plan of each finding to DIR',
+    found: (sentence: string) => `Found: ${sentence}`,
+    reproduce: 'Each finding has a plan that repeats it:',
+  },
+
+  screen: {
+    hint: 'Breaks each call of each request in turn, and finds what is lost or done twice',
+    findings: 'Findings',
+    time: 'Time',
+    none: 'No finding.',
+    noneYet: 'No finding so far. Each appears here once it is confirmed.',
+    attempts: 'Attempts',
+    faultsHit: 'Faults hit',
+    openPlan: (number: number, headline: string) => `Plan of finding ${number}: ${headline}`,
+  },
+}

@@ -1,0 +1,177 @@
+/** The findings of a run that goes call by call, and what it could not see. */
+import type { FindingKind } from '../../run/figures/effects'
+import { listed, plural } from './grammar'
+import { duration } from './numbers'
+
+const ORDINALS = { one: 'st', two: 'nd', few: 'rd' } as Record<string, string>
+const ordinal = (n: number): string =>
+  `${n}${ORDINALS[new Intl.PluralRules('en', { type: 'ordinal' }).select(n)] ?? 'th'}`
+const times = (n: number): string => (n === 1 ? 'once' : n === 2 ? 'twice' : `${n} times`)
+const KEYS = {
+  none: ', without an idempotency key',
+  same: ', with the same idempotency key',
+  other: ', with another idempotency key',
+}
+const SEEMED = {
+  'done-twice': 'to be done twice',
+  lost: 'to lose an effect',
+  'half-done': 'to be left half done',
+  'wrong-answer': 'to get a wrong answer',
+}
+
+export const footprints = {
+  /** With its condition, a headline is one sentence. */
+  headlines: {
+    'done-twice': (request: string, isRisk: boolean) => `${request} ${isRisk ? 'may be' : 'is'} done twice`,
+    lost: (request: string, isRisk: boolean) => `${request} succeeds but ${isRisk ? 'may lose' : 'loses'} an effect`,
+    'half-done': (request: string, isRisk: boolean) => `${request} ${isRisk ? 'may be' : 'is'} left half done`,
+    'wrong-answer': (request: string, isRisk: boolean) => `${request} ${isRisk ? 'may get' : 'gets'} a wrong answer`,
+  },
+  condition: (clauses: readonly string[]) => `if ${listed(clauses)}.`,
+  call: (name: string, nth: number) => (nth === 1 ? name : `the ${ordinal(nth)} ${name}`),
+  faults: {
+    'lost-call': (call: string, caller: string, callee: string) => `${call} from ${caller} never reaches ${callee}`,
+    'lost-answer': (call: string, _caller: string, _callee: string) => `the answer to ${call} is lost`,
+    'kill-caller': (call: string, caller: string, _callee: string) => `${caller} is killed just after ${call}`,
+    repeated: 'the user tries again',
+  },
+  answers: {
+    status: (status: number) => `${status}`,
+    ok: 'a good answer',
+    fail: 'an error',
+    unknown: 'no answer',
+  },
+  effects: {
+    data: (
+      kind: 'added' | 'removed' | 'updated',
+      store: string,
+      table: string,
+      count: number,
+      expected: number,
+      isRedis: boolean,
+    ) => {
+      const adjective = { added: 'new', removed: 'deleted', updated: 'updated' }[kind]
+      const [one, many] = isRedis ? ['entry', 'entries'] : ['row', 'rows']
+      if (count === 0) return `${store} has no ${adjective} ${one} in ${table}`
+      const rows = plural(count, `${adjective} ${one}`, `${adjective} ${many}`)
+      return `${store} has ${rows} in ${table}${count === expected ? '' : ` instead of ${expected}`}`
+    },
+    calls: (callee: string, call: string, count: number, expected: number) =>
+      count === 0
+        ? `${callee} has accepted no ${call}`
+        : `${callee} has got ${call}${count === expected ? '' : ` ${times(count)} instead of ${times(expected)}`}`,
+    increments: (store: string, statement: string, count: number, expected: number) =>
+      `${store} has applied ${statement}, which adds to a column or subtracts from it, ${times(count)} instead of ${times(expected)}`,
+    more: (count: number) => `likewise for ${plural(count, 'other effect')}`,
+  },
+  evidence: {
+    sentAgain: (caller: string, call: string, afterMs: number, key: 'none' | 'same' | 'other' | null) =>
+      `${caller} sent ${call} again after ${duration(afterMs)}${key === null ? '' : KEYS[key]}.`,
+    got: (answer: string) => `The user got ${answer}.`,
+    gotTwo: (answer: string, second: string) => `The user got ${answer}, and then ${second} for the same request.`,
+    doubled: (effects: readonly string[]) => `Now ${listed(effects)}.`,
+    alwaysTwice: 'Sending the request twice without a fault does the same.',
+    stillLacking: (watchedMs: number, effects: readonly string[]) =>
+      `After ${duration(watchedMs)}, ${listed(effects)}.`,
+    half: (answer: string, present: readonly string[], absent: readonly string[]) =>
+      `The user got ${answer}. Now ${listed(present)}${absent.length === 0 ? '' : `, but ${listed(absent)}`}.`,
+    afterRepeat: (answer: string, effects: readonly string[]) =>
+      `The user tried again and got ${answer}, after which ${listed(effects)}.`,
+    blamed: (answer: string, usual: string) =>
+      `The user got ${answer}, which blames the request. Without the fault, it gets ${usual}.`,
+    wasDone: (effects: readonly string[]) => `Yet the work was done: ${listed(effects)}.`,
+    badContent: (error: string) => `The status claims success, but the answer is not a good one: ${error}.`,
+    lacking: (answer: string, paths: readonly string[]) =>
+      `The user got ${answer}, but nothing in ${listed(paths.map((path) => path || 'the body'))}. Without the fault, each answer had a value there.`,
+    unread: (services: readonly string[]) =>
+      `Faultline can’t read the data of ${listed(services)}, so it has seen only the calls.`,
+  },
+  remedies: {
+    keyOnCall: (call: string, callee: string) =>
+      `Send the same Idempotency-Key with each try of ${call}, and let ${callee} act only once for each key.`,
+    keyFromUser:
+      'Let the user send an Idempotency-Key. Store it in the same transaction as the work, and answer a repeat with the first result.',
+    idempotent: (service: string) =>
+      `Make the work of ${service} safe to repeat: give it an id before the first try, and store that id under a unique constraint.`,
+    keyWithWork: 'Mark a request as done only together with its work, so that a repeat finishes what is missing.',
+    acknowledge: (worker: string) =>
+      `Keep a job in the queue until ${worker} has finished it, and deliver it again if that takes too long.`,
+    outbox: (service: string) =>
+      `Let ${service} keep a record of the pending work, such as a row in an outbox, and retry until it is done.`,
+    transaction: 'Make these changes in one transaction.',
+    resume: 'Undo the first steps when a later one fails, or give each step a key so that a repeat finishes the work.',
+    unavailable: 'Answer 503 when a dependency fails, so that clients know that they can try again.',
+    noSilentFallback:
+      'Answer 503 instead of leaving content out. If the fallback is on purpose, declare it as intended.',
+  },
+  /** Each is a clause of the reason for a verdict. */
+  inconclusive: {
+    failing: (requests: readonly string[]) => `${listed(requests)} failed without any fault`,
+    broken: 'the system did not work again after a fault',
+    notLearned: (requests: readonly string[]) => `the run ended before the calls of ${listed(requests)} were known`,
+    notTried: (faults: number) => `the run ended with ${plural(faults, 'fault')} left to try`,
+    noCalls: 'no request made a call that Faultline can read',
+    nothingHit: 'no fault met its call',
+    unclear: (faults: number) => `the result of ${plural(faults, 'fault')} could not be read or did not repeat`,
+    nothingVisible: (requests: readonly string[]) => `no effect of ${listed(requests)} can be seen`,
+  },
+  notSeen: {
+    failing: (request: string, error: string) =>
+      `${request} failed without a fault (${error}), so its calls were not broken. It has to succeed each time: use \${counter} or \${uuid} for values that must be unique.`,
+    unprepared: (request: string, needed: string, error: string) =>
+      `${request} could not be sent, because it needs ${needed}, which failed (${error}).`,
+    noCalls: (request: string) => `${request} made no call that Faultline can read and that came each time.`,
+    noEffects: (request: string) => `No effect of ${request} can be seen, so only its answers were judged.`,
+    gone: (call: string, caller: string, others: number) =>
+      `${caller} did not make the call ${call}, so the same fault was tried on ${plural(others, 'other call')} of ${caller}.`,
+    unconfirmed: (request: string, kind: FindingKind, faults: readonly string[]) =>
+      `Not confirmed: ${request} seemed ${SEEMED[kind]} if ${listed(faults)}. That did not repeat, or a request without faults differed too.`,
+    unknown: (request: string, faults: number) =>
+      `The result of ${plural(faults, 'fault')} on ${request} is unknown: data could not be read, or the system was still at work.`,
+    repeatRefused: (request: string, faults: number, status: number) =>
+      `After ${plural(faults, 'fault')}, ${request} had left nothing that can be seen, but the user’s repeat failed with a status such as ${status}. Something may be left in a lock, in memory or in a file.`,
+    unreadLinks: (links: readonly string[]) =>
+      `The calls on ${listed(links)} can’t be read, so they were neither broken nor counted.`,
+    unreadStores: (stores: readonly string[]) =>
+      `Requests write to ${listed(stores)}, whose data was not read. Faultline reads only databases that it has started.`,
+    onlyCalls: (services: readonly string[]) =>
+      `Of ${listed(services)}, only the arriving calls were seen. Calls with the same idempotency key count once.`,
+    unseen: (store: string, table: string | null, why: string) =>
+      `Not all changes in ${table === null ? store : `${table} (${store})`} can be seen: ${why}`,
+    ignored: {
+      moving: (names: readonly string[]) => `Not judged, because it also happens without a request: ${listed(names)}.`,
+      read: (names: readonly string[]) => `Not judged, because a request that only reads causes it: ${listed(names)}.`,
+      expiring: (names: readonly string[]) => `Not judged, because the keys expire: ${listed(names)}.`,
+      named: (names: readonly string[]) =>
+        `Not judged, because the name suggests a cache, a session, a lock or a log: ${listed(names)}.`,
+      touched: (names: readonly string[]) => `Not judged, because only a time of use is updated: ${listed(names)}.`,
+      unsteady: (names: readonly string[]) =>
+        `Not judged, because it differs between requests without a fault: ${listed(names)}.`,
+    },
+    crashed: (nodes: readonly string[]) =>
+      `${listed(nodes)} exited during an attempt, although no fault had killed it, and was started again.`,
+  },
+  metrics: {
+    findings: 'confirmed findings of a run that goes call by call, without intended ones',
+    lost: 'those in which a request succeeds, but one of its effects is missing',
+    halfDone: 'those in which a request fails, and leaves a part of its effects',
+    doneTwice: 'those in which an effect happens more often than without a fault',
+    wrongAnswers: 'those in which an answer lacks content, or blames the user for a fault of the system',
+  },
+  plan: {
+    title: (headline: string) => `Call by call: ${headline}`,
+    hypothesis: (request: string) => `${request} is done once or not at all, and its answer is true.`,
+    orSimilar: 'if the call of the first fault is no longer made, tries that fault on all other calls of its caller',
+  },
+  intended: {
+    help: {
+      intended: 'findings of call by call that are no bugs, each with its reason',
+      finding: 'the kind of finding that is intended; without it, any kind',
+      effect: 'the table, key pattern or call that may differ, as the finding names it; * stands for any text',
+      call: 'only if a fault has hit this call; * stands for any text',
+      undoneBy: 'only if the request has also made this call or written to this table, such as a refund',
+      because: 'why this is no bug; the result shows it',
+    },
+    tooWide: 'This entry would hide every finding of the request. Add finding, effect or call.',
+  },
+}

@@ -1,0 +1,49 @@
+/** Why the engine could not read the data of a service, or only a part of it. Each text follows the name of what is meant. */
+import { plural } from './grammar'
+import { duration } from './numbers'
+
+export const stores = {
+  store: {
+    notOurs: 'Faultline didn’t start this service, so it doesn’t read its data',
+    otherKind: (product: string) => `Faultline can’t read the data of ${product}`,
+    unknownKind: 'Faultline doesn’t recognize this service as PostgreSQL, MySQL or Redis',
+    replicas: 'it has several replicas, and none of them is known to have all data',
+    noLeader: 'none of its nodes is the primary',
+    notRunning: (node: string) => `${node} is not running`,
+    late: (ms: number) => `it didn’t answer within ${duration(ms)}`,
+    failed: (reason: string) => `it could not be read: ${reason}`,
+    refusedLogin: 'it has refused each account that its variables and its command name',
+    manyDatabases: (most: number) => `it has more than ${plural(most, 'database')}`,
+    manyTables: (most: number) => `it has more than ${plural(most, 'table')}`,
+    manyKeys: (most: number) => `it has more than ${plural(most, 'key')}`,
+    closed: 'the run has ended',
+  },
+  table: {
+    newest: 'it is large, so only its newest rows are compared',
+    counted: 'it is large, so its rows are only counted',
+    tooLarge: 'it is too large to be counted, and has no auto-increment key',
+    locked: 'another session has locked it',
+    forbidden: 'Faultline’s account may not read all of its rows',
+    remote: 'its rows are on another server',
+  },
+  sqlite: {
+    elsewhere: 'its SQLite database is not in the folder that Faultline gives it as ${dir}, so it is not read',
+    tooLarge: (megabytes: number) => `its SQLite database has more than ${megabytes} MB`,
+    busy: 'its SQLite database was being written during each attempt to copy it',
+    noQueries: 'statements run only in PostgreSQL, MySQL and Redis. For other data, use a request or a command',
+  },
+  /** beside the statement of a check, in the question about trust */
+  disclosed: (store: string) => `runs in the database ${store}`,
+  query: {
+    noStore: (name: string) => `${name} is not a database of this system`,
+    failed: (reason: string) => `the statement has failed: ${reason}`,
+    writes: (command: string) => `${command} is not a command of Redis that only reads`,
+  },
+  command: {
+    late: (ms: number) => `the command didn’t end within ${duration(ms)}`,
+    killed: (signal: string) => `the command was ended by ${signal}`,
+    failed: (reason: string) => `the command could not be started: ${reason}`,
+    inScript: (name: string) =>
+      `the value of \${${name}} has characters that the shell would interpret. Pass it as an argument: sh -c '… "$0"' \${${name}}`,
+  },
+}

@@ -1,0 +1,134 @@
+/** The findings of a run that goes call by call, and what it could not see. */
+import type * as en from '../en/footprints'
+import { listed } from './grammar'
+import { duration } from './numbers'
+
+const KEYS = { none: '，没有带幂等键', same: '，带的是同一个幂等键', other: '，带的是另一个幂等键' }
+const SEEMED = {
+  'done-twice': '被执行了两次',
+  lost: '丢失了一项效果',
+  'half-done': '只完成了一半',
+  'wrong-answer': '得到了错误的响应',
+}
+
+export const footprints: typeof en.footprints = {
+  headlines: {
+    'done-twice': (request, isRisk) => `${request} ${isRisk ? '可能' : '会'}被执行两次`,
+    lost: (request, isRisk) => `${request} 返回成功，却${isRisk ? '可能' : '会'}丢失一项效果`,
+    'half-done': (request, isRisk) => `${request} ${isRisk ? '可能' : '会'}只完成一半`,
+    'wrong-answer': (request, isRisk) => `${request} ${isRisk ? '可能' : '会'}得到错误的响应`,
+  },
+  condition: (clauses) => `（触发条件：${clauses.join('；')}）。`,
+  call: (name, nth) => (nth === 1 ? name : `第 ${nth} 次 ${name}`),
+  faults: {
+    'lost-call': (call, caller, callee) => `${caller} 发出的 ${call} 没有到达 ${callee}`,
+    'lost-answer': (call) => `${call} 的响应丢失`,
+    'kill-caller': (call, caller) => `${caller} 刚发出 ${call} 就被杀死`,
+    repeated: '用户再试一次',
+  },
+  answers: { status: (status) => `状态码 ${status}`, ok: '正常响应', fail: '错误', unknown: '无响应' },
+  effects: {
+    data: (kind, store, table, count, expected, isRedis) => {
+      const verb = { added: '新增', removed: '删除', updated: '更新' }[kind]
+      const unit = isRedis ? '项' : '行'
+      if (count === 0) return `${store} 的 ${table} 没有${verb}任何${unit}`
+      return `${store} 的 ${table} ${verb}了 ${count} ${unit}${count === expected ? '' : `（应为 ${expected} ${unit}）`}`
+    },
+    calls: (callee, call, count, expected) =>
+      count === 0
+        ? `${callee} 没有接受过 ${call}`
+        : `${callee} 收到了 ${count} 次 ${call}${count === expected ? '' : `（应为 ${expected} 次）`}`,
+    increments: (store, statement, count, expected) =>
+      `${store} 执行了 ${count} 次对列做加减的 ${statement}（应为 ${expected} 次）`,
+    more: (count) => `另有 ${count} 项效果也是如此`,
+  },
+  evidence: {
+    sentAgain: (caller, call, afterMs, key) =>
+      `${caller} 在 ${duration(afterMs)} 后重发了 ${call}${key === null ? '' : KEYS[key]}。`,
+    got: (answer) => `用户得到的结果是${answer}。`,
+    gotTwo: (answer, second) => `用户得到的结果是${answer}，重发同一请求后是${second}。`,
+    doubled: (effects) => `最终 ${effects.join('，')}。`,
+    alwaysTwice: '没有故障时把请求发送两次，结果也一样。',
+    stillLacking: (watchedMs, effects) => `等待 ${duration(watchedMs)} 后，${effects.join('，')}。`,
+    half: (answer, present, absent) =>
+      `用户得到的结果是${answer}。此时 ${present.join('，')}${absent.length === 0 ? '' : `，但 ${absent.join('，')}`}。`,
+    afterRepeat: (answer, effects) => `用户重试的结果是${answer}，此后 ${effects.join('，')}。`,
+    blamed: (answer, usual) => `用户得到${answer}，这把错误归咎于请求本身；没有故障时得到的是${usual}。`,
+    wasDone: (effects) => `而操作其实已经完成：${effects.join('，')}。`,
+    badContent: (error) => `状态码表示成功，但响应不符合要求：${error}。`,
+    lacking: (answer, paths) =>
+      `用户得到${answer}，但这些位置没有内容：${listed(paths.map((path) => path || '响应体'))}。没有故障时，每个响应在这些位置都有值。`,
+    unread: (services) => `Faultline 读不到 ${listed(services)} 的数据，因此只看到了调用。`,
+  },
+  remedies: {
+    keyOnCall: (call, callee) => `每次尝试 ${call} 都带上同一个 Idempotency-Key，并让 ${callee} 对每个键只执行一次。`,
+    keyFromUser: '让用户发送 Idempotency-Key，把它和业务数据写入同一个事务，遇到重复请求时返回第一次的结果。',
+    idempotent: (service) => `让 ${service} 的操作可以安全地重复：在第一次尝试之前生成 id，并用唯一约束保存它。`,
+    keyWithWork: '只在工作完成的同时才把请求标记为已完成，这样重试才能补上缺失的部分。',
+    acknowledge: (worker) => `在 ${worker} 处理完之前把任务留在队列里，超时后重新投递。`,
+    outbox: (service) => `让 ${service} 把待办的工作记录下来（例如写入发件箱表），并一直重试到完成为止。`,
+    transaction: '把这些修改放进同一个事务。',
+    resume: '后面的步骤失败时撤销前面的步骤，或者给每一步一个幂等键，让重试能把工作做完。',
+    unavailable: '依赖出故障时返回 503，让客户端知道可以重试。',
+    noSilentFallback: '返回 503，而不是悄悄省略内容。如果这是有意的降级，请在 intended 中声明。',
+  },
+  inconclusive: {
+    failing: (requests) => `${listed(requests)} 在没有故障时就失败了`,
+    broken: '系统在一次故障之后没有恢复正常',
+    notLearned: (requests) => `运行结束时还没有摸清 ${listed(requests)} 的调用`,
+    notTried: (faults) => `运行结束时还有 ${faults} 个故障没有尝试`,
+    noCalls: '没有请求发出 Faultline 能解析的调用',
+    nothingHit: '没有故障命中它的调用',
+    unclear: (faults) => `${faults} 个故障的结果无法读取或无法重现`,
+    nothingVisible: (requests) => `看不到 ${listed(requests)} 的任何效果`,
+  },
+  notSeen: {
+    failing: (request, error) =>
+      `${request} 在没有故障时就失败了（${error}），因此没有破坏它的调用。它必须每次都成功：需要唯一的值请用 \${counter} 或 \${uuid}。`,
+    unprepared: (request, needed, error) => `无法发送 ${request}：它依赖的 ${needed} 失败了（${error}）。`,
+    noCalls: (request) => `${request} 没有发出每次都出现、且 Faultline 能解析的调用。`,
+    noEffects: (request) => `看不到 ${request} 的任何效果，因此只评判了它的响应。`,
+    gone: (call, caller, others) => `${caller} 没有发出 ${call}，因此改为对它的另外 ${others} 个调用注入同样的故障。`,
+    unconfirmed: (request, kind, faults) =>
+      `未确认：${request} 似乎${SEEMED[kind]}（触发条件：${faults.join('，')}）。这一现象没有重现，或者没有故障的请求也出现了偏差。`,
+    unknown: (request, faults) => `${request} 有 ${faults} 个故障的结果未知：数据无法读取，或系统仍在处理。`,
+    repeatRefused: (request, faults, status) =>
+      `在 ${faults} 个故障之后，${request} 没有留下可见的效果，但用户的重试失败了（如状态码 ${status}）。锁、内存或文件中可能有残留。`,
+    unreadLinks: (links) => `${listed(links)} 上的调用无法解析，因此既没有被破坏，也没有被计数。`,
+    unreadStores: (stores) => `请求会写入 ${listed(stores)}，但它的数据没有被读取。Faultline 只读取自己启动的数据库。`,
+    onlyCalls: (services) => `对于 ${listed(services)}，只看到了到达的调用。幂等键相同的调用只算一次。`,
+    unseen: (store, table, why) => `${table === null ? store : `${store} 的 ${table}`} 中有些变化看不到：${why}`,
+    ignored: {
+      moving: (names) => `没有请求时也会发生，因此不作评判：${listed(names)}。`,
+      read: (names) => `只读请求也会引起，因此不作评判：${listed(names)}。`,
+      expiring: (names) => `这些键会过期，因此不作评判：${listed(names)}。`,
+      named: (names) => `从名称看是缓存、会话、锁或日志，因此不作评判：${listed(names)}。`,
+      touched: (names) => `只更新了使用时间，因此不作评判：${listed(names)}。`,
+      unsteady: (names) => `没有故障时各次请求也不一致，因此不作评判：${listed(names)}。`,
+    },
+    crashed: (nodes) => `${listed(nodes)} 在一次尝试中自行退出（并非被故障杀死），已重新启动。`,
+  },
+  metrics: {
+    findings: '逐个调用的运行中已确认的发现，不含声明为有意的',
+    lost: '其中请求成功、但缺少某项效果的发现',
+    halfDone: '其中请求失败、却留下部分效果的发现',
+    doneTwice: '其中某项效果比没有故障时发生得更多的发现',
+    wrongAnswers: '其中响应缺少内容，或把系统故障归咎于用户的发现',
+  },
+  plan: {
+    title: (headline) => `逐个调用：${headline}`,
+    hypothesis: (request) => `${request} 要么恰好执行一次，要么完全不执行，并且响应属实。`,
+    orSimilar: '如果第一个故障的调用已不再发出，就对该调用方的所有其他调用注入这种故障',
+  },
+  intended: {
+    help: {
+      intended: '逐个调用时不算缺陷的发现，每项都要写明原因',
+      finding: '属于有意行为的发现类型；不写则为任何类型',
+      effect: '允许出现偏差的表、键模式或调用，写法与发现中相同；* 代表任意文本',
+      call: '仅当故障命中这个调用时适用；* 代表任意文本',
+      undoneBy: '仅当请求还发出了这个调用或写入了这张表（例如退款）时适用',
+      because: '为什么这不是缺陷；结果中会显示',
+    },
+    tooWide: '这一项会隐藏该请求的所有发现。请加上 finding、effect 或 call。',
+  },
+}

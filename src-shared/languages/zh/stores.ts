@@ -1,0 +1,47 @@
+/** Why the engine could not read the data of a service, or only a part of it. */
+import type * as en from '../en/stores'
+import { duration } from './numbers'
+
+export const stores: typeof en.stores = {
+  store: {
+    notOurs: '该服务不是 Faultline 启动的，因此不读取它的数据',
+    otherKind: (product) => `Faultline 无法读取 ${product} 的数据`,
+    unknownKind: 'Faultline 未能将该服务识别为 PostgreSQL、MySQL 或 Redis',
+    replicas: '它有多个副本，无法确定哪一个拥有全部数据',
+    noLeader: '它的节点中没有主节点',
+    notRunning: (node) => `${node} 未在运行`,
+    late: (ms) => `它在 ${duration(ms)} 内没有响应`,
+    failed: (reason) => `读取失败：${reason}`,
+    refusedLogin: '它的环境变量和命令中给出的账号都被拒绝登录',
+    manyDatabases: (most) => `它的数据库超过 ${most.toLocaleString('zh')} 个`,
+    manyTables: (most) => `它的表超过 ${most.toLocaleString('zh')} 张`,
+    manyKeys: (most) => `它的键超过 ${most.toLocaleString('zh')} 个`,
+    closed: '运行已结束',
+  },
+  table: {
+    newest: '表很大，因此只比较最新的行',
+    counted: '表很大，因此只统计行数',
+    tooLarge: '表太大，无法统计行数，也没有自增主键',
+    locked: '它被另一个会话锁住了',
+    forbidden: 'Faultline 使用的账号无权读取它的全部行',
+    remote: '它的行在另一台服务器上',
+  },
+  sqlite: {
+    elsewhere: '它的 SQLite 数据库不在 Faultline 提供的 ${dir} 目录中，因此不读取',
+    tooLarge: (megabytes) => `它的 SQLite 数据库超过 ${megabytes} MB`,
+    busy: '每次复制时，它的 SQLite 数据库都正在被写入',
+    noQueries: '语句只能在 PostgreSQL、MySQL 和 Redis 中执行。其他数据请用请求或命令检查',
+  },
+  disclosed: (store) => `在数据库 ${store} 中执行`,
+  query: {
+    noStore: (name) => `${name} 不是该系统的数据库`,
+    failed: (reason) => `语句执行失败：${reason}`,
+    writes: (command) => `${command} 不是 Redis 的只读命令`,
+  },
+  command: {
+    late: (ms) => `命令在 ${duration(ms)} 内没有结束`,
+    killed: (signal) => `命令被 ${signal} 终止`,
+    failed: (reason) => `命令无法启动：${reason}`,
+    inScript: (name) => `\${${name}} 的值含有会被 shell 解释的字符。请把它作为参数传入：sh -c '… "$0"' \${${name}}`,
+  },
+}

@@ -1,0 +1,36 @@
+/** Makes the plan of a finding: only its request and its faults, and the expectation that nothing is found. */
+import { message } from '../../languages/message'
+import { translated } from '../../languages/translated'
+import type { EffectFinding } from '../../run/figures/effects'
+import type { FaultOnCall } from '../call-by-call'
+import { addItem, applyEdits, removeValue, setBelow, setValue, valueAt } from '../editing/edit'
+
+const say = message.footprints.plan
+
+/** These say how the system is watched, so the finding needs the same values. */
+const KEPT = ['timeout', 'settle']
+
+/**
+ * Returns a plan that doesn't hold while the bug is there, and holds once it is mended.
+ *
+ * @param text the plan of the run that has made the finding. Its `cluster` stays, without the outline of a stored plan
+ */
+export function findingPlan(text: string, finding: Pick<EffectFinding, 'request' | 'faults' | 'headline'>): string {
+  const { request, faults, headline } = finding
+  const kept = KEPT.flatMap((key) => {
+    const value = valueAt(text, `callByCall.${key}`)
+    return value === null ? [] : [`  ${key}: ${value}`]
+  })
+  const section = [`  requests: [${request}]`, '  faults:', ...faults.map(faultLine), '  orSimilar: true', ...kept]
+  const removed = ['cluster.outline', 'title', 'hypothesis', 'callByCall', 'expect', 'variants']
+  return applyEdits(text, [
+    ...removed.map((path) => (now: string) => removeValue(now, path)),
+    (now) => setBelow(now, 'title', JSON.stringify(translated(say.title(headline))), 'faultline'),
+    (now) => setBelow(now, 'hypothesis', JSON.stringify(translated(say.hypothesis(request))), 'title'),
+    (now) => setValue(now, 'callByCall', `\n${section.join('\n')}`),
+    (now) => addItem(now, 'expect', '{ metric: effects.findings, is: "== 0" }'),
+  ])
+}
+
+const faultLine = ({ link, call, nth, fault, as }: FaultOnCall): string =>
+  `    - { link: ${link}, call: ${JSON.stringify(call)}, nth: ${nth}, fault: ${fault}${as ? `, as: ${as}` : ''} }`

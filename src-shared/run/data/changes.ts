@@ -1,0 +1,109 @@
+/** Compares two snapshots: the rows that each table has gained, lost and changed, and what could not be seen. */
+import type { Text } from '../../languages/text'
+import type { RowHash, Snapshot, StoreSnapshot, TableSnapshot } from './snapshot'
+
+export interface DataChanges {
+  /** only those with a change, ordered by store and table */
+  tables: TableChange[]
+  unseen: UnseenData[]
+}
+
+/** Of a table that was only counted, `gained` or `lost` is the difference of the counts. */
+export interface TableChange {
+  store: string
+  table: string
+  gained: number
+  lost: number
+  /** rows that have the same primary key as before, and other values */
+  changed: number
+  /** Redis: each key of this pattern has a time to live, as in a cache */
+  expires?: true
+}
+
+/** Data of which a comparison can't say that it is unchanged. */
+export interface UnseenData {
+  store: string
+  /** null = all of the store */
+  table: string | null
+  /** `updates`: new rows are seen, but not each change of the others. `all`: nothing is known */
+  extent: 'updates' | 'all'
+  why: Text
+}
+
+type Readable = Exclude<TableSnapshot, { kind: 'unread' }>
+type Counts = Pick<TableChange, 'gained' | 'lost' | 'changed'>
+
+const EMPTY: Readable = { kind: 'hashed', rows: [] }
+const NO_TABLES: StoreSnapshot = { kind: 'read', tables: {} }
+
+export function changesBetween(before: Snapshot, after: Snapshot): DataChanges {
+  const changes: DataChanges = { tables: [], unseen: [] }
+  for (const [store, earlier, later] of paired(before, after, NO_TABLES)) {
+    if (later.kind === 'unread') changes.unseen.push({ store, table: null, extent: 'all', why: later.why })
+    else if (earlier.kind === 'unread') changes.unseen.push({ store, table: null, extent: 'all', why: earlier.why })
+    else for (const tables of paired(earlier.tables, later.tables, EMPTY)) addTable(changes, store, ...tables)
+  }
+  return changes
+}
+
+/** Returns what a snapshot leaves out. */
+export const unseenIn = (snapshot: Snapshot): UnseenData[] => changesBetween(snapshot, snapshot).unseen
+
+function addTable(changes: DataChanges, store: string, table: string, earlier: TableSnapshot, later: TableSnapshot) {
+  if (later.kind === 'unread') return void changes.unseen.push({ store, table, extent: 'all', why: later.why })
+  if (earlier.kind === 'unread') return void changes.unseen.push({ store, table, extent: 'all', why: earlier.why })
+  const why = later.why ?? earlier.why
+  // The newest rows of a table can only be compared with those from the same key on.
+  const isComparable = firstKeyOf(earlier) === firstKeyOf(later)
+  if (why !== undefined) changes.unseen.push({ store, table, extent: isComparable ? 'updates' : 'all', why })
+  if (!isComparable) return
+  const counts =
+    earlier.kind === 'hashed' && later.kind === 'hashed'
+      ? rowChanges(earlier.rows, later.rows)
+      : countChanges(countOf(later) - countOf(earlier))
+  if (counts.gained + counts.lost + counts.changed === 0) return
+  const expires = [earlier, later].every((one) => one === EMPTY || one.expires)
+  changes.tables.push({ store, table, ...counts, ...(expires && { expires }) })
+}
+
+const firstKeyOf = (table: Readable): string | undefined => (table.kind === 'hashed' ? table.from : undefined)
+
+const countOf = (table: Readable): number => (table.kind === 'hashed' ? table.rows.length : table.count)
+
+const countChanges = (growth: number): Counts => ({
+  gained: Math.max(growth, 0),
+  lost: Math.max(-growth, 0),
+  changed: 0,
+})
+
+/** A row that has gone and a row that has come are one changed row if they have the same identity. */
+function rowChanges(earlier: readonly RowHash[], later: readonly RowHash[]): Counts {
+  const counts = { gained: 0, lost: 0, changed: 0 }
+  if (earlier === later) return counts
+  const growth = new Map<string, Map<string, number>>()
+  const add = ([identity, content]: RowHash, step: number): void => {
+    const contents = growth.get(identity) ?? new Map<string, number>()
+    growth.set(identity, contents.set(content, (contents.get(content) ?? 0) + step))
+  }
+  for (const row of earlier) add(row, -1)
+  for (const row of later) add(row, 1)
+  for (const contents of growth.values()) {
+    let [come, gone] = [0, 0]
+    for (const step of contents.values())
+      if (step > 0) come += step
+      else gone -= step
+    const changed = Math.min(come, gone)
+    counts.gained += come - changed
+    counts.lost += gone - changed
+    counts.changed += changed
+  }
+  return counts
+}
+
+/** Returns the names of both records in order, each with its two entries. */
+function paired<T>(a: Readonly<Record<string, T>>, b: Readonly<Record<string, T>>, absent: T): [string, T, T][] {
+  const entry = (record: Readonly<Record<string, T>>, name: string): T =>
+    Object.hasOwn(record, name) ? record[name]! : absent
+  const names = new Set([...Object.keys(a), ...Object.keys(b)])
+  return [...names].sort().map((name) => [name, entry(a, name), entry(b, name)])
+}

@@ -1,0 +1,27 @@
+/** What the record of a call says about the service that was called. */
+import type { LinkCall } from './calls'
+
+/**
+ * The errors with which a database says that it could not do its work. Others, such as a duplicate key or a syntax
+ * error, are its answer.
+ */
+const FAILURES: Record<NonNullable<LinkCall['protocol']>, RegExp> = {
+  // the classes of connections, rollbacks, resources, operators, the system and internal errors; read-only; a lock
+  postgresql: /^(?:08|40|53|57|58|XX)|^(?:25006|55P03)$/,
+  // disk, memory and connections; shutdown; locks; read-only; interrupted or timed out
+  mysql: /^(?:1021|1030|1037|1040|1041|1114|1203|1226|1053|1927|1020|1205|1213|3572|1290|1792|1836|1317|1969|3024)$/,
+  redis: /^(?:READONLY|OOM|MISCONF|LOADING|BUSY|MASTERDOWN|CLUSTERDOWN|TRYAGAIN|NOREPLICAS)$/,
+}
+
+/** Whether the answer says that the called service could not do its work. Others, such as 404, are its answer. */
+export function isErrorAnswer(call: Omit<LinkCall, 'atNs'>): boolean {
+  const { protocol, status = 0, error, ending, isLogin } = call
+  if (protocol === undefined) return status >= 500 || status === 429
+  return error !== undefined && (ending === 'injected' || isLogin === true || FAILURES[protocol].test(error))
+}
+
+const BLOCKING = /^(?:BLPOP|BRPOP|BRPOPLPUSH|BLMOVE|BLMPOP|BZPOPMIN|BZPOPMAX|BZMPOP|XREAD|XREADGROUP)\b/
+
+/** Whether a call is a Redis command that waits for work, so that its duration says nothing about the server. */
+export const isBlocking = ({ protocol, request = '' }: Pick<LinkCall, 'protocol' | 'request'>): boolean =>
+  protocol === 'redis' && BLOCKING.test(request)

@@ -1,0 +1,212 @@
+/** From real requests to the verdict: what the engine remembers, what it reads from a server afterwards, and the judge. */
+import { expect, it } from 'vitest'
+import type { SettledRequest } from '@shared/run/records/operation'
+import type { NamedClient } from '@shared/system/named/request'
+import { parseDescription } from '@shared/system/parse'
+import { readChecks } from '../../../src-main/engine/checks/readings'
+import { Subjects } from '../../../src-main/engine/checks/subjects'
+import { parseReadings, readingLines } from '../../../src-main/engine/elsewhere/readings'
+import { prepareNamed } from '../../../src-main/workload/named/prepare'
+import { NamedSender } from '../../../src-main/workload/named/sender'
+import { type Reply, serviceOf } from '../workload/named-setup'
+import { judged } from './judged'
+
+/** Returns the steps of a run against a server of the test. */
+async function runOf(text: string, reply: Reply) {
+  const { description, problems } = parseDescription(`system: 1\nname: T\nservices: { web: { run: web } }\n${text}`)
+  if (!description) throw new Error(problems.map(({ message }) => message).join('\n'))
+  const { checks, client } = description
+  const surroundings = { home: '.', valueOf: () => '', services: {}, program: null, checks }
+  const workload = { ...prepareNamed(client as NamedClient, surroundings), run: 'r1' }
+  const service = await serviceOf(reply)
+  const nodes = [{ id: 'web', port: service.port }]
+  const [sender, subjects] = [new NamedSender(workload, nodes), new Subjects(workload)]
+  const operations: SettledRequest[] = []
+  sender.onSettled = (operation) => {
+    subjects.add(operation)
+    operations.push(operation)
+  }
+  return {
+    service,
+    async send(...names: string[]) {
+      for (const name of names) await sender.send(name, 20_000)
+    },
+    async check(isHalted = () => false) {
+      const now = () => performance.now() * 1e6
+      const readings = await readChecks(subjects, { nodes, now, isHalted, onBroken: () => undefined })
+      const requests = operations.map(({ op, outcome }) => ({ op, outcome }))
+      return { readings, ...judged(checks[0]!, { readings, requests }) }
+    },
+  }
+}
+
+const ORDERS = `requests:
+  order: { http: POST /orders, keep: id }
+  view: "GET /orders/\${id}"
+  remove: "DELETE /orders/\${id}"
+checks:
+  stays: { each: order, then: view, within: 100ms }`
+
+/** @param answers replace the usual one for a path */
+function orders(answers: Record<string, number> = {}) {
+  const stored = new Set<string>()
+  let count = 0
+  const reply: Reply = ({ method, url }) => {
+    if (method === 'POST') return stored.add(`/orders/${++count}`) && [201, { id: count }]
+    if (method === 'DELETE') return stored.delete(url) ? [204] : [404]
+    return [answers[url] ?? (stored.has(url) ? 200 : 404)]
+  }
+  return { stored, reply }
+}
+
+it('names the acknowledged request whose effect is gone, and no other', async () => {
+  const { stored, reply } = orders()
+  const run = await runOf(ORDERS, reply)
+  await run.send('order', 'order', 'order')
+  expect(await run.check()).toMatchObject({ verdict: 'ok', of: 3 })
+  stored.delete('/orders/2')
+  const { readings, ...result } = await run.check()
+  expect(result).toMatchObject({ verdict: 'violated', violations: 1, examples: [{ request: 'id=2' }] })
+  expect(readings.find(({ found }) => found === 'fails')!.waitedMs).toBeGreaterThanOrEqual(100)
+})
+
+it('waits for an effect that comes late, and asks with the values that the request has sent', async () => {
+  const asked: string[] = []
+  const run = await runOf(
+    `requests: { submit: "POST /jobs/\${run}-\${uuid}" }
+checks: { done: { each: submit, then: { http: "GET /jobs/\${run}-\${uuid}", has: { done: true } }, within: 1m } }`,
+    ({ url }) => [200, { done: asked.push(url) > 3 }],
+  )
+  await run.send('submit')
+  const { verdict, summary } = await run.check()
+  expect([verdict, String(summary)]).toEqual(['ok', expect.stringContaining('after the load')])
+  expect([asked.length, new Set(asked).size]).toEqual([4, 1])
+})
+
+it('is unknown if the run is stopped before `within` has passed', async () => {
+  const { stored, reply } = orders()
+  const run = await runOf(ORDERS.replace('100ms', '1m'), reply)
+  await run.send('order')
+  stored.clear()
+  const { readings, verdict } = await run.check(() => run.service.calls.length > 1)
+  expect([readings[0]!.found, verdict]).toEqual(['fails', 'unknown'])
+})
+
+it('is unknown, not violated, if a reading gets an error of the server', async () => {
+  const run = await runOf(ORDERS, orders({ '/orders/1': 500 }).reply)
+  await run.send('order', 'order')
+  const { verdict, unread, summary } = await run.check()
+  expect([verdict, unread, String(summary)]).toEqual(['unknown', 1, expect.stringContaining('500')])
+})
+
+it('leaves out what another request has deleted', async () => {
+  const run = await runOf(ORDERS, orders().reply)
+  await run.send('order', 'order', 'order', 'remove')
+  expect(await run.check()).toMatchObject({ verdict: 'ok', of: 3, excused: 1 })
+})
+
+it('leaves out what another request may have deleted, if nobody has written the check', async () => {
+  let isCanceled = false
+  const run = await runOf(
+    `requests: { order: { http: POST /orders, keep: id }, view: "GET /orders/\${id}", cancel: "POST /orders/\${id}/cancel" }`,
+    ({ method, url }) => {
+      isCanceled ||= url.endsWith('cancel')
+      return method === 'GET' && isCanceled ? [404] : [200, { id: 1 }]
+    },
+  )
+  await run.send('order', 'cancel')
+  expect(await run.check()).toMatchObject({ name: 'order-stays', verdict: 'unknown', violations: 0, excused: 1 })
+})
+
+it('does not ask about a request whose outcome is unknown', async () => {
+  let count = 0
+  const run = await runOf(
+    `requests: { submit: "POST /jobs/\${counter}" }\nchecks: { done: { each: submit, then: "GET /jobs/\${counter}" } }`,
+    ({ method, url }) => (method === 'POST' ? [++count === 1 ? 504 : 200] : [url === '/jobs/1' ? 404 : 200]),
+  )
+  await run.send('submit', 'submit')
+  expect(await run.check()).toMatchObject({ verdict: 'ok', of: 1 })
+})
+
+it('holds only the last PUT of a key to its content', async () => {
+  let stored = ''
+  const run = await runOf(
+    `requests: { set: { http: "PUT /keys/\${key}", body: "\${uuid}" } }
+checks: { kept: { each: set, then: { http: "GET /keys/\${key}", contains: "\${uuid}" }, within: 0s } }`,
+    ({ method, body }) => [200, method === 'PUT' ? (stored = body) : stored],
+  )
+  await run.send('set', 'set', 'set')
+  expect(await run.check()).toMatchObject({ verdict: 'ok', excused: 2 })
+  stored = 'an older one'
+  expect(await run.check()).toMatchObject({ verdict: 'violated', violations: 1 })
+})
+
+const WITH_LOGIN = `lists: { user: [ann, bob] }
+requests:
+  login: { http: POST /login, json: { name: "\${user}" }, keep: token, setup: true }
+  order: { http: POST /orders, headers: { Authorization: "Bearer \${token}" }, keep: id }
+checks:
+  stays: { each: order, then: { http: "GET /orders/\${id}", headers: { Authorization: "Bearer \${token}" } }, within: 0s }`
+
+/** Each user sees only the own orders. */
+function accounts(userOf = (body: string) => body) {
+  const [sessions, owners] = [new Map<string, string>(), new Map<string, string>()]
+  let count = 0
+  const reply: Reply = ({ method, url, headers, body }) => {
+    if (url === '/login') {
+      const token = `secret-token-${++count}`
+      sessions.set(`Bearer ${token}`, userOf(body))
+      return [200, { token }]
+    }
+    const user = sessions.get(headers.authorization!)
+    if (user === undefined) return [401, { error: `unknown ${headers.authorization}` }]
+    if (method === 'POST') return owners.set(`/orders/${owners.size + 1}`, user) && [201, { id: owners.size }]
+    return [owners.get(url) === user ? 200 : 404]
+  }
+  return { sessions, owners, reply }
+}
+
+it('logs in again as the same user if the service has forgotten its sessions, and stores no token', async () => {
+  const { sessions, owners, reply } = accounts()
+  const run = await runOf(WITH_LOGIN, reply)
+  await run.send('login', 'order', 'order', 'order')
+  sessions.clear()
+  owners.delete('/orders/3')
+  const result = await run.check()
+  expect(result).toMatchObject({ verdict: 'violated', violations: 1, unread: 0, examples: [{ request: 'id=3' }] })
+  expect(JSON.stringify(result)).not.toContain('secret-token')
+})
+
+it('does not accuse if the new login is that of another user', async () => {
+  let guests = 0
+  const { sessions, reply } = accounts(() => `guest ${++guests}`)
+  const run = await runOf(WITH_LOGIN, reply)
+  await run.send('login', 'order', 'order')
+  sessions.clear()
+  expect(await run.check()).toMatchObject({ verdict: 'unknown', violations: 0, unread: 2 })
+})
+
+it('reads `finally` with a login of its own', async () => {
+  const { reply } = accounts()
+  const audit =
+    '  audit: { finally: { http: GET /orders/1, headers: { Authorization: "Bearer ${token}" } }, within: 0s }'
+  const run = await runOf(
+    WITH_LOGIN.replace(/ {2}stays:.*/, () => audit),
+    reply,
+  )
+  expect(await run.check()).toMatchObject({ verdict: 'violated' })
+})
+
+it('passes its readings from `load` to `judge`, unless the history is another one', async () => {
+  const { stored, reply } = orders()
+  const run = await runOf(ORDERS, reply)
+  await run.send('order', 'order')
+  stored.delete('/orders/1')
+  const { readings } = await run.check()
+  const load = { operations: [], startedWallMs: 5_000 }
+  const text = readingLines({ ...load, readings }).join('')
+  const later = parseReadings(text, 'f', { ...load, startedWallMs: 5_020 })!
+  expect(later.map(({ found, atNs }) => [found, atNs + 20e6])).toEqual(readings.map(({ found, atNs }) => [found, atNs]))
+  expect(parseReadings(text, 'f', { ...load, startedWallMs: 9e9 })).toBeNull()
+  expect(() => parseReadings(`${text}{}`, 'f', load)).toThrow(/4/)
+})

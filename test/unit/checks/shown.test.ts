@@ -1,0 +1,76 @@
+/** Where the result of a declared check appears: in a check-up, a report, the player, and runs side by side. */
+import { writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { describe, expect, it } from 'vitest'
+import { filmOf } from '@shared/film/film'
+import { violationsIn } from '@shared/film/view'
+import { describeRun } from '@shared/result/describe'
+import { compareRuns } from '@shared/result/studies/side-by-side'
+import type { DeclaredResult } from '@shared/run/figures/declared-checks'
+import { noDescriptions } from '@shared/system/in-plan'
+import { markdownOf } from '../../../src-main/report/markdown'
+import { newFolder } from '../../folder'
+import { checkedUp } from '../checkup/drawn'
+import { model } from '../report/model'
+
+const resultOf = (name: string, more: Partial<DeclaredResult> = {}): DeclaredResult => ({
+  ...{ name, kind: 'effect', verdict: 'ok', summary: `About ${name}.`, of: 9, violations: 0, unread: 0, excused: 0 },
+  ...{ around: [], examples: [], ...more },
+})
+
+describe('a check-up', () => {
+  const file = join(newFolder(), 'ours.yaml')
+  writeFileSync(
+    file,
+    `system: 1
+name: Ours
+services: { web: { run: node web.mjs, env: { BANK: "\${bank}" } }, bank: { run: node bank.mjs } }
+requests: { order: { http: POST /orders, keep: id }, view: "GET /orders/\${id}" }
+checks:
+  mailed: { each: order, then: "GET /mails/\${id}" }
+  once: { each: order, atMostOnce: { link: web->bank, call: POST /charges } }
+`,
+  )
+
+  it.each([
+    ['mailed', 'violated', 'found', 'lost-writes'],
+    ['once', 'violated', 'found', 'done-twice'],
+    ['order-stays', 'violated', 'found', 'lost-writes'],
+    ['mailed', 'unknown', 'unknown', null],
+    ['order-stays', 'unknown', 'survived', null],
+  ] as const)('calls an experiment in which %s is %s: %s, %s', async (name, verdict, state, finding) => {
+    const usual = [
+      resultOf('mailed'),
+      resultOf('once', { kind: 'one-call' }),
+      resultOf('order-stays', { implied: true }),
+    ]
+    const draw = (id: string) => {
+      const checks = usual.map((one) => (one.name === name && id !== 'no-fault' ? { ...one, verdict } : one))
+      return { values: Object.fromEntries(checks.map((one) => [`check ${one.name}`, one.verdict])), more: { checks } }
+    }
+    const { row, result } = await checkedUp(file, draw, { only: ['web-dies'] })
+    expect(row('web-dies')).toMatchObject({ state, finding })
+    expect(String(row('web-dies').sentence)).toContain(`About ${name}.`)
+    expect(result.answer === 'failed').toBe(verdict === 'violated')
+  })
+})
+
+describe('a violation', () => {
+  const example = { request: 'id=17', at_ms: 2_500, faults: ['crash-1'], when: 'before' as const, found: '404' }
+  const withCheck = (check: DeclaredResult) => ({ ...model, report: { ...model.report, checks: [check] } })
+  const violated = withCheck(resultOf('mailed', { verdict: 'violated', violations: 1, examples: [example] }))
+
+  it('is in the report with its request, its time and the nearest fault', () => {
+    expect(markdownOf(describeRun(violated))).toMatch(/id=17.*2\.50.s.*before crash-1.*404/)
+  })
+
+  it('is in the player at its time', () => {
+    const at = (fromMs: number) => violationsIn(filmOf(violated), { fromMs, toMs: fromMs + 1_000 })
+    expect([at(1_000), at(2_000)]).toMatchObject([[], [{ check: 'mailed', examples: [{ atMs: 2_500 }] }]])
+  })
+
+  it('is a difference between two runs', () => {
+    const { summary } = compareRuns([withCheck(resultOf('mailed')), violated], noDescriptions)
+    expect(String(summary)).toContain('check mailed ok → violated')
+  })
+})

@@ -1,0 +1,117 @@
+/** The shapes of SQL statements. */
+import fc from 'fast-check'
+import { describe, expect, it } from 'vitest'
+import { CALL_NAME_CHARS_MAX } from '@shared/run/records/calls'
+import { canFail, STATEMENT_BYTES_MAX, statementOf } from '../../../src-main/engine/relay/tap/protocols/sql/statement'
+import type { Dialect } from '../../../src-main/engine/relay/tap/protocols/sql/tokens'
+import '../../seed'
+
+const POSTGRES: Dialect = { name: 'postgresql', hasBackslashEscapes: false }
+const MYSQL: Dialect = { name: 'mysql', hasBackslashEscapes: true }
+const shape = (text: string, dialect = POSTGRES): string => statementOf(text, dialect).name
+
+describe('the shape of a statement', () => {
+  it.each([
+    ['insert into orders(id,total)\n values ($1, 9.5e-3);', 'INSERT INTO orders (id, total) VALUES (?, ?)'],
+    [
+      "INSERT INTO t VALUES (1, 'a', NULL), (2, now(), DEFAULT) RETURNING id",
+      'INSERT INTO t VALUES (?, ?, ?) RETURNING id',
+    ],
+    [
+      'select count(*) from t where a in (1,2,-3) and b is not null',
+      'SELECT count(*) FROM t WHERE a IN (?) AND b IS NOT NULL',
+    ],
+    ["SELECT 1 WHERE (a, b) IN ((1, 'x'), (2, 'y'))", 'SELECT ? WHERE (a, b) IN ((?, ?))'],
+    ["SELECT ARRAY['a'::uuid, 'b'::uuid], t.end - 1, true", 'SELECT ARRAY[?::uuid], t.end - ?, ?'],
+    ["SELECT E'it\\'s', 'c:\\', $a$ $$ ' $a$, U&'d\\0061', X'1F', 0x1F, .5", 'SELECT ?, ?, ?, ?, ?, ?, ?'],
+    ["SELECT E'a'\n'b\\' secret', c", 'SELECT ?, c'],
+    ['SELECT /* a /* b */ secret */ "x""y" -- secret\nFROM t', 'SELECT "x""y" FROM t'],
+    ["CREATE USER alice WITH PASSWORD 'secret'", 'CREATE USER ?'],
+    ['SET LOCAL app.tenant = acme', 'SET LOCAL app.tenant = ?'],
+    ['SET ROLE "alice"', 'SET ROLE ?'],
+    ['SAVEPOINT "s1_x3"; ROLLBACK TO SAVEPOINT sa_1; RELEASE sa_2', 'SAVEPOINT ?; ROLLBACK TO SAVEPOINT ?; RELEASE ?'],
+    ['FETCH FORWARD 100 FROM "_django_curs_1"', 'FETCH FORWARD ? FROM ?'],
+    ['SELECT * FROM events_20240131, md5sums', 'SELECT * FROM events_?, md5sums'],
+    ['BEGIN; DELETE FROM t WHERE a = 1; DELETE FROM t WHERE a = 2; COMMIT', 'BEGIN; DELETE FROM t WHERE a = ?; COMMIT'],
+    ['-- ping', ';'],
+  ])('of %j is %j in PostgreSQL', (text, name) => expect(shape(text)).toBe(name))
+
+  it.each([
+    ['SELECT `a``b` FROM t WHERE c = "it\\"s" # secret', 'SELECT `a``b` FROM t WHERE c = ?'],
+    ["SELECT _utf8mb4'a', 5--3, @@version /* a /* b */", 'SELECT ?, ? - ?, @@version'],
+    ['/*!40101 SET NAMES utf8 */', 'SET NAMES utf8'],
+    [
+      'INSERT INTO t (a) VALUES (1), (2) ON DUPLICATE KEY UPDATE a = VALUES(a), b = 2',
+      'INSERT INTO t (a) VALUES (?) ON DUPLICATE KEY UPDATE a = VALUES (a), b = ?',
+    ],
+    ["GRANT ALL ON db.* TO bob IDENTIFIED BY 'secret'", 'GRANT ALL ON db.* TO ?'],
+  ])('of %j is %j in MySQL', (text, name) => expect(shape(text, MYSQL)).toBe(name))
+
+  const quotings: [string, Dialect, (value: string) => string][] = [
+    ['a standard string', POSTGRES, (value) => `'${value.replaceAll("'", "''")}'`],
+    ['an escape string', POSTGRES, (value) => `E'${value.replace(/['\\]/g, '\\$&')}'`],
+    ['dollar quotes', POSTGRES, (value) => `$tag$${value}$tag$`],
+    ['a string of MySQL', MYSQL, (value) => `'${value.replace(/['"\\]/g, '\\$&')}'`],
+    ['double quotes of MySQL', MYSQL, (value) => `"${value.replace(/['"\\]/g, '\\$&')}"`],
+  ]
+  const pieces = ["'", '"', '`', '\\', '$$', '--', '/*', '*/', '#', '\n', ';', '(', ')', ',', ' ', 'secret', '密']
+  const values = fc.array(fc.string({ unit: fc.constantFrom(...pieces) }), { minLength: 1 })
+
+  it.each(quotings)('is the same for any values in %s, and shows none if it is cut', (_name, dialect, quoted) => {
+    fc.assert(
+      fc.property(values, fc.nat(), (some, cut) => {
+        const text = `UPDATE t SET a = ${quoted(some[0]!)} WHERE b IN (${some.map(quoted).join()})`
+        expect(shape(text, dialect)).toBe('UPDATE t SET a = ? WHERE b IN (?)')
+        expect(statementOf(text.slice(0, cut % text.length), dialect, true).name).not.toMatch(/sec|密/)
+      }),
+      { numRuns: 300 },
+    )
+  })
+
+  it('ends before the first string if the quotes do not add up', () => {
+    expect(shape("UPDATE t SET a = 'it\\'s secret' WHERE b = 1")).toBe('UPDATE t SET a = …')
+  })
+
+  it('keeps the table of a long statement, and differs from that of another', () => {
+    const columns = Array.from({ length: 60 }, (_, index) => `u.column${index}`)
+    const [one, other] = [columns, columns.slice(0, -1)].map((some) => shape(`SELECT ${some} FROM u WHERE id = 1`))
+    expect(one).toMatch(/^SELECT u.column0, … FROM u WHERE id = \? #[\da-f]{6}$/)
+    expect(other).not.toBe(one)
+  })
+
+  it('is the same wherever a long list is cut', () => {
+    for (const [start, element, name] of [
+      ['INSERT INTO t VALUES ', "(1, 'ab'), ", 'INSERT INTO t VALUES (?, ?) …'],
+      ['SELECT a IN (', "'ab'::text, ", 'SELECT a IN (?::text …'],
+    ] as const)
+      for (let length = 100; length < 130; length++)
+        expect(statementOf((start + element.repeat(20)).slice(0, length), POSTGRES, true).name).toBe(name)
+  })
+
+  it('is short for any text of the greatest length', () => {
+    for (const unit of [...pieces, 'IN (', 'VALUES (', '$a', '$a ', '1e', 'a1', "E'", 'a,', 'a;b;', '-'])
+      for (const dialect of [POSTGRES, MYSQL])
+        expect(shape(unit.repeat(STATEMENT_BYTES_MAX / unit.length), dialect).length).toBeLessThanOrEqual(
+          CALL_NAME_CHARS_MAX,
+        )
+  })
+})
+
+it.each([
+  ['SELECT * FROM t FOR UPDATE', 'read', false],
+  ['WITH a AS (SELECT 1 FOR UPDATE) SELECT * FROM a', 'read', false],
+  ['WITH a AS (DELETE FROM t RETURNING *) SELECT * FROM a', 'write', true],
+  ['COPY t FROM STDIN', 'write', true],
+  ['COPY (SELECT * FROM t) TO STDOUT', 'read', false],
+  ['start transaction', 'control', false],
+  ['BEGIN; SELECT 1; UPDATE t SET a = 1', 'read', true],
+  ['end', 'commit', true],
+])('%j is a %s', (text, kind, isChanging) => expect(statementOf(text, POSTGRES)).toMatchObject({ kind, isChanging }))
+
+it('a statement fails only with errors that a server has for it', () => {
+  const failing = (error: Parameters<typeof canFail>[1]): string[] =>
+    ['ROLLBACK', 'SELECT 1', 'DELETE FROM t', 'COMMIT'].filter((text) => canFail(statementOf(text, POSTGRES), error))
+  expect(failing('deadlock')).toEqual(['SELECT 1', 'DELETE FROM t', 'COMMIT'])
+  expect(failing('read-only')).toEqual(['DELETE FROM t'])
+  expect(failing('too-many-connections')).toEqual([])
+})

@@ -1,0 +1,56 @@
+import { describe, expect, test } from 'vitest'
+import { changesBetween, unseenIn } from '@shared/run/data/changes'
+import type { RowHash, Snapshot, TableSnapshot } from '@shared/run/data/snapshot'
+
+/** `1=a` is the row with the key 1 and the content a. */
+const hashed = (...rows: string[]): TableSnapshot => ({
+  kind: 'hashed',
+  rows: rows.map((row) => row.split('=') as unknown as RowHash),
+})
+const newest = (...rows: string[]) => ({ ...hashed(...rows), from: '8', why: 'large' })
+const counted = (count: number): TableSnapshot => ({ kind: 'counted', count, why: 'large' })
+const of = (orders?: TableSnapshot): Snapshot => ({ db: { kind: 'read', tables: orders ? { orders } : {} } })
+const ORDERS = { store: 'db', table: 'orders' }
+
+describe('the comparison of two snapshots', () => {
+  test.each([
+    ['a new row', hashed('1=a'), hashed('1=a', '2=a'), [1, 0, 0]],
+    ['an update', hashed('1=a'), hashed('1=b'), [0, 0, 1]],
+    ['a new row beside an update', hashed('1=a'), hashed('1=b', '2=a'), [1, 0, 1]],
+    ['a row that has replaced another', hashed('1=a'), hashed('2=a'), [1, 1, 0]],
+    ['a duplicate without a primary key', hashed('=a'), hashed('=a', '=a'), [1, 0, 0]],
+    ['an update without a primary key', hashed('=a', '=a'), hashed('=a', '=b'), [0, 0, 1]],
+    ['a new table', undefined, hashed('1=a'), [1, 0, 0]],
+    ['a table that has gone', hashed('1=a', '2=b'), undefined, [0, 2, 0]],
+  ])('sees %s', (_, before, after, [gained, lost, changed]) => {
+    expect(changesBetween(of(before), of(after))).toEqual({
+      tables: [{ ...ORDERS, gained, lost, changed }],
+      unseen: [],
+    })
+  })
+
+  test('ignores the order of rows', () => {
+    expect(changesBetween(of(hashed('1=a', '2=b')), of(hashed('2=b', '1=a')))).toEqual({ tables: [], unseen: [] })
+  })
+
+  test('says that it misses updates in a table that was counted, or of which it has only the newest rows', () => {
+    const expected = {
+      tables: [{ ...ORDERS, gained: 1, lost: 0, changed: 0 }],
+      unseen: [{ ...ORDERS, extent: 'updates', why: 'large' }],
+    }
+    expect(changesBetween(of(hashed('1=a')), of(counted(2)))).toEqual(expected)
+    expect(changesBetween(of(newest('8=a')), of(newest('8=a', '9=a')))).toEqual(expected)
+  })
+
+  test('reports no change where one side is unknown', () => {
+    const unread = { kind: 'unread', why: 'large' } as const
+    const unknown = (table: string | null) => ({
+      tables: [],
+      unseen: [{ store: 'db', table, extent: 'all', why: 'large' }],
+    })
+    expect(changesBetween(of(hashed('1=a')), of(unread))).toEqual(unknown('orders'))
+    expect(changesBetween(of(hashed('1=a', '2=a')), of(newest('2=a')))).toEqual(unknown('orders'))
+    expect(changesBetween({ db: unread }, of(hashed('1=a')))).toEqual(unknown(null))
+    expect(unseenIn({ db: unread })).toEqual(unknown(null).unseen)
+  })
+})
