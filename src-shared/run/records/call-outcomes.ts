@@ -1,5 +1,5 @@
 /** What the record of a call says about the service that was called. */
-import type { LinkCall } from './calls'
+import type { CallAnswer, LinkCall } from './calls'
 
 /**
  * The errors with which a database says that it could not do its work. Others, such as a duplicate key or a syntax
@@ -18,6 +18,16 @@ export function isErrorAnswer(call: Omit<LinkCall, 'atNs'>): boolean {
   const { protocol, status = 0, error, ending, isLogin } = call
   if (protocol === undefined) return status >= 500 || status === 429
   return error !== undefined && (ending === 'injected' || isLogin === true || FAILURES[protocol].test(error))
+}
+
+/**
+ * Returns what the called service has answered, whether or not the caller got it. Null = no answer was seen, so a call
+ * that has arrived may or may not have acted.
+ */
+export function serviceAnswerOf(call: Pick<LinkCall, 'ending' | 'lostAnswer' | keyof CallAnswer>): CallAnswer | null {
+  // The head of an HTTP answer has its status, but a statement can still fail after its first rows.
+  const isSeen = call.ending === 'answered' || (call.ending !== 'injected' && (call.status ?? call.error) !== undefined)
+  return call.lostAnswer ?? (isSeen ? call : null)
 }
 
 const BLOCKING = /^(?:BLPOP|BRPOP|BRPOPLPUSH|BLMOVE|BLMPOP|BZPOPMIN|BZPOPMAX|BZMPOP|XREAD|XREADGROUP)\b/

@@ -18,7 +18,7 @@ export type CallEnding = 'answered' | 'injected' | 'given-up' | 'cut' | 'open'
  * An HTTP request or a statement of one service to another. Where the tap can't tell where a request ends, it records
  * only the waits that the caller has given up, and these have no `request`.
  */
-export interface LinkCall {
+export interface LinkCall extends CallAnswer {
   link: string
   /** when its first byte arrived from the caller */
   atNs: number
@@ -28,22 +28,28 @@ export interface LinkCall {
   request?: string
   /** of a statement; absent = HTTP */
   protocol?: Exclude<ProtocolName, 'http'>
-  /** HTTP only */
-  status?: number
-  /** the code of a statement's error, such as `40P01`, or `SKIPPED` */
-  error?: string
   /** It asks for a change, as `POST`, `UPDATE` and `COMMIT` do. A `SELECT` that calls a function doesn't count. */
   isChanging?: true
   /** HTTP only: a hash of its idempotency key, so that equal keys can be told from different ones */
   keyHash?: string
-  /** the statement has found or changed nothing: no rows, or a nil */
-  isEmpty?: true
   /** a login that has failed. Other logins are not recorded, and none counts as a call of a request */
   isLogin?: true
   /** the id of the fault on single calls that has hit it */
   fault?: string
   /** such a fault has kept it from the called service, or has lost an earlier call of its connection */
   isWithheld?: true
+  /** what the called service has answered, if such a fault has kept all or a part of that from the caller */
+  lostAnswer?: CallAnswer
+}
+
+/** What an answer says. In a `LinkCall`, it is the answer that the caller got. A statement that succeeded may have none of these. */
+export interface CallAnswer {
+  /** HTTP only */
+  status?: number
+  /** the code of a statement's error, such as `40P01`, or `SKIPPED` */
+  error?: string
+  /** the statement has found or changed nothing: no rows, or a nil */
+  isEmpty?: true
 }
 
 /** The `error` of a statement that the server has passed over, because an earlier one of its pipeline failed. */

@@ -2,13 +2,14 @@
 import { createServer } from 'node:http'
 import { describe, expect, it } from 'vitest'
 import type { FaultValues } from '@shared/plan/plan'
+import { serviceAnswerOf } from '@shared/run/records/call-outcomes'
 import { type ArmedFault, type ArmedHit, CallWatch } from '../../../src-main/engine/cluster/call-watch'
 import { until } from '../../until'
 import { addressOf, caller, served, tapped } from './tapped'
 
 const post = (path: string): string => `POST ${path} HTTP/1.1\r\nHost: pay\r\nContent-Length: 0\r\n\r\n`
 
-/** Starts a tap in front of replicas that note each call. They answer `/empty` without a body, and `/slow` on request. */
+/** Starts a tap in front of replicas that note each call. They refuse `/taken`, and answer `/empty` without a body and `/slow` on request. */
 async function payments(replicas = 1) {
   const arrived: string[] = []
   const slow: (() => void)[] = []
@@ -16,6 +17,7 @@ async function payments(replicas = 1) {
     createServer(({ url }, response) => {
       arrived.push(url!)
       if (url === '/slow') slow.push(() => response.end())
+      else if (url === '/taken') response.writeHead(409).end('taken')
       else if (url === '/empty') response.writeHead(204).end()
       else response.writeHead(201, { 'content-length': url!.length + 2 }).end(`<${url}>`)
     })
@@ -127,6 +129,30 @@ describe('an answer that is stopped after its head', () => {
     expect([await ends(), seen.text, arrived]).toEqual(['end', expect.stringMatching(text), ['/other', path]])
     expect(await recorded(2)).toEqual(['answered POST /other 201', call])
   })
+})
+
+it.each([
+  ['lost-answer', { as: 'reset' }, undefined],
+  ['lost-answer', { as: 'silence' }, undefined],
+  ['lost-answer', { as: '504' }, 504],
+  ['stalled-answer', {}, 409],
+  ['cut-answer', {}, 409],
+])('%s %j records what the service has answered, beside what the caller got', async (fault, values, status) => {
+  const { port, begin, recorded, calls, counts } = await payments()
+  await begin(fault, values)
+  const { socket } = await caller(port)
+  socket.write(post('/taken'))
+  await until('the hit', () => counts['web-pay1']?.hooks['f']?.hit === 1)
+  socket.resetAndDestroy()
+  await recorded(1)
+  expect([calls[0]!.status, serviceAnswerOf(calls[0]!)]).toEqual([status, { status: 409 }])
+})
+
+it('a call that never arrives has no answer of the service', async () => {
+  const { begin, sendAll, recorded, calls } = await payments()
+  await begin('http-error', { status: 409 })
+  await sendAll('/charges')
+  expect([await recorded(1), serviceAnswerOf(calls[0]!)]).toEqual([['injected POST /charges 409'], null])
 })
 
 describe('on a link with two replicas', () => {

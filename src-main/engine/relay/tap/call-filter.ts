@@ -41,7 +41,7 @@ const HALF_CLOSE_WITHIN_MS = 10
 
 /**
  * How long a fault waits for the body of an answer that it has taken. The service can finish an ordinary answer in this
- * time, and the connection can carry another call. A stream may never end.
+ * time, so its outcome is known, and the connection can carry another call. A stream may never end.
  */
 const DRAIN_WITHIN_MS = 200
 
@@ -229,15 +229,18 @@ export class CallFilter implements Filter {
     if (!call.hit) return void (call.outcome = answer)
     const needsBytes = call.isSubstituted || call.hit.before === 'body'
     if (!needsBytes) this.answers.discard()
-    call.taken = { answer, pieces: needsBytes ? this.answers.take() : [] }
-    call.isDraining = call.hit.before !== 'body'
-    if (call.hit.before === 'answer') setTimeout(() => this.stopDraining(call), DRAIN_WITHIN_MS)
+    const pieces = needsBytes ? this.answers.take() : []
+    // The byte that has completed the head is still to be added.
+    call.taken = { answer, pieces, headBytes: pieces.reduce((sum, { length }) => sum + length, 1) }
+    call.isDraining = true
+    if (!call.isSubstituted) setTimeout(() => this.stopDraining(call), DRAIN_WITHIN_MS)
   }
 
   private answerEnded(outcome: Outcome | undefined): void {
     const call = this.awaited
     if (!call) return
     call.isAnswered = true
+    if (call.taken) call.taken.answer = { ...call.taken.answer, ...outcome }
     if (call.hit) return
     if (outcome) call.outcome = { ...call.outcome, ...outcome }
     this.conclude(call, 'answered')
@@ -287,8 +290,10 @@ export class CallFilter implements Filter {
   private act(call: OpenCall, { action, before, carriedOut }: Hit): void {
     const taken = call.taken ? Buffer.concat(call.taken.pieces) : NOTHING
     if (before === 'body') {
-      if (!call.isAnswered) call.outcome = call.taken!.answer
-      this.output.toCaller(call.isAnswered ? taken.subarray(0, taken.length >> 1) : taken)
+      const { answer, headBytes } = call.taken!
+      const hasBody = !call.isAnswered || taken.length > headBytes
+      if (hasBody && answer.status !== undefined) call.outcome = { status: answer.status }
+      this.output.toCaller(taken.subarray(0, hasBody ? headBytes : taken.length >> 1))
     }
     switch (action.kind) {
       case 'error': {

@@ -1,5 +1,5 @@
 /** What the tap knows about one call until it ends, and the record that it makes of it. */
-import type { CallEnding } from '@shared/run/records/calls'
+import type { CallAnswer, CallEnding } from '@shared/run/records/calls'
 import type { ProtocolName } from '@shared/run/records/protocols'
 import { msSince, type SeenCall } from './filter'
 import type { Hit, Turns } from './hooks'
@@ -18,7 +18,7 @@ export class OpenCall {
   /** the error of the hit, in the form of the protocol */
   failure: Failure | null = null
   /** the service's answer, which the fault has taken, and the pieces of it that the fault needs */
-  taken: { answer: Answer; pieces: Buffer[] } | null = null
+  taken: { answer: Answer; pieces: Buffer[]; headBytes: number } | null = null
   /** the fault waits for the rest of that answer */
   isDraining = false
   /** what the caller gets */
@@ -36,19 +36,29 @@ export class OpenCall {
 
   /** Returns its record; null for a login that has not failed. */
   recordOf(protocol: ProtocolName, ending: CallEnding): SeenCall | null {
-    const { atNs, hit, request } = this
-    const { status, error, isEmpty } = this.outcome
-    if (request.isLogin && (ending === 'open' || (ending === 'answered' && error === undefined))) return null
+    const { atNs, hit, request, outcome, lostAnswer } = this
+    if (request.isLogin && (ending === 'open' || (ending === 'answered' && outcome.error === undefined))) return null
     const call: SeenCall = { atNs, tookMs: msSince(atNs), ending, request: request.name }
     if (protocol !== 'http') call.protocol = protocol
-    if (status !== undefined) call.status = status
-    if (error !== undefined) call.error = error
+    addAnswer(call, outcome)
     if (request.isChanging) call.isChanging = true
     if (request.keyHash !== undefined) call.keyHash = request.keyHash
-    if (isEmpty) call.isEmpty = true
     if (request.isLogin) call.isLogin = true
     if (hit) call.fault = hit.id
     if (this.isWithheld) call.isWithheld = true
+    if (lostAnswer) addAnswer((call.lostAnswer = {}), lostAnswer)
     return call
   }
+
+  /** The service's own answer, if a fault has taken it. That a statement has succeeded shows only at its end. */
+  private get lostAnswer(): Answer | null {
+    const answer = this.isWithheld ? undefined : this.taken?.answer
+    return answer && (this.isAnswered || (answer.status ?? answer.error) !== undefined) ? answer : null
+  }
+}
+
+function addAnswer(record: CallAnswer, { status, error, isEmpty }: Answer): void {
+  if (status !== undefined) record.status = status
+  if (error !== undefined) record.error = error
+  if (isEmpty) record.isEmpty = true
 }
