@@ -13,11 +13,6 @@ import type { RowHash, Tables, TableSnapshot } from '@shared/run/data/snapshot'
 export function hashedTablesIn(path: string, most: { rows: number; rowsOfAll: number }): Tables {
   const database = new Database(path).defaultSafeIntegers()
   const all = (sql: string, ...values: string[]) => database.prepare(sql).raw().all(values) as unknown[][]
-  const hashOf = (values: readonly unknown[]): string =>
-    hash(
-      'sha256',
-      JSON.stringify(values, (_, value) => (typeof value === 'bigint' ? `${value}n` : value)),
-    ).slice(0, 16)
   let rowsLeft = most.rowsOfAll
   const tableOf = (name: string): TableSnapshot => {
     const from = `"${name.replaceAll('"', '""')}"`
@@ -37,4 +32,10 @@ export function hashedTablesIn(path: string, most: { rows: number; rowsOfAll: nu
   } finally {
     database.close()
   }
+}
+
+/** Each value is preceded by its type, so that 1, 1.0 and '1' stay apart. */
+function hashOf(values: readonly unknown[]): string {
+  const texts = values.map((value) => `${typeof value} ${Buffer.isBuffer(value) ? hash('sha256', value) : value}`)
+  return hash('sha256', JSON.stringify(texts)).slice(0, 16)
 }

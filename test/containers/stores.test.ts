@@ -16,11 +16,20 @@ const sandbox = emptySandbox()
 const PASSWORD = 'open "sesame" 7'
 
 it('reads the servers of a compose project with their own passwords, and says which it cannot', async () => {
-  sandbox.file('redis.conf', `# requirepass old\nrequirepass '${PASSWORD}'\n`)
+  sandbox.file('redis.conf', `# requirepass old\nrequirepass '${PASSWORD}'\n${'# a long comment\n'.repeat(1_000)}`)
   const services = {
     argument: { command: ['redis-server', '--requirepass', PASSWORD] },
     variable: { command: ['sh', '-c', 'exec redis-server --requirepass "$$KEY"'], environment: { KEY: PASSWORD } },
     file: { command: 'redis-server /redis.conf', volumes: ['./redis.conf:/redis.conf:ro'] },
+    // as in the official images, whose entry point puts the server in front of options
+    derived: {
+      image: undefined,
+      build: {
+        context: '.',
+        dockerfile_inline: `FROM ${BASE_IMAGE}\nENTRYPOINT ["env", "/usr/local/bin/redis-server"]\nCMD ["redis-server"]`,
+      },
+      command: ['--requirepass', PASSWORD],
+    },
     hidden: { command: ['sh', '-c', 'exec redis-server --requirepass "$$(hostname)"'] },
     other: { command: ['node', '-e', 'net.createServer().listen(6379)'] },
   }
@@ -36,7 +45,7 @@ it('reads the servers of a compose project with their own passwords, and says wh
     requests: { view: { to: 'web', http: 'GET /' } },
   }
   await withStores(sandbox.dir, JSON.stringify(description), async ({ cluster, data, changesOf }) => {
-    for (const name of names.slice(0, 3)) {
+    for (const name of names.slice(0, 4)) {
       const app = new Redis(cluster.node(name).http, '127.0.0.1', { password: PASSWORD })
       expect(await changesOf(() => app.rpush('jobs', 'a'))).toEqual([`${name} jobs +1 -0 ~0`])
       expect(await data.query(name, 'LLEN jobs')).toEqual({ kind: 'rows', rows: [['1']] })

@@ -8,6 +8,7 @@ export const stores = {
     otherKind: (product: string) => `Faultline can’t read the data of ${product}`,
     unknownKind: 'Faultline doesn’t recognize this service as PostgreSQL, MySQL or Redis',
     replicas: 'it has several replicas, and none of them is known to have all data',
+    replica: 'it is a replica, which may lag behind its primary',
     noLeader: 'none of its nodes is the primary',
     notRunning: (node: string) => `${node} is not running`,
     late: (ms: number) => `it didn’t answer within ${duration(ms)}`,
@@ -24,6 +25,8 @@ export const stores = {
     tooLarge: 'it is too large to be counted, and has no auto-increment key',
     locked: 'another session has locked it',
     forbidden: 'Faultline’s account may not read all of its rows',
+    otherDatabases:
+      'Faultline’s account sees only its own databases, since the root password is unknown or was refused',
     remote: 'its rows are on another server',
   },
   sqlite: {
@@ -37,6 +40,7 @@ export const stores = {
   query: {
     noStore: (name: string) => `${name} is not a database of this system`,
     failed: (reason: string) => `the statement has failed: ${reason}`,
+    notSelect: 'the statement of a check has to begin with SELECT, WITH or SHOW',
     writes: (command: string) => `${command} is not a command of Redis that only reads`,
   },
   command: {

@@ -8,6 +8,7 @@ export const stores: typeof en.stores = {
     otherKind: (product) => `Faultline 无法读取 ${product} 的数据`,
     unknownKind: 'Faultline 未能将该服务识别为 PostgreSQL、MySQL 或 Redis',
     replicas: '它有多个副本，无法确定哪一个拥有全部数据',
+    replica: '它是从库，数据可能落后于主库',
     noLeader: '它的节点中没有主节点',
     notRunning: (node) => `${node} 未在运行`,
     late: (ms) => `它在 ${duration(ms)} 内没有响应`,
@@ -24,6 +25,7 @@ export const stores: typeof en.stores = {
     tooLarge: '表太大，无法统计行数，也没有自增主键',
     locked: '它被另一个会话锁住了',
     forbidden: 'Faultline 使用的账号无权读取它的全部行',
+    otherDatabases: 'root 密码未知或被拒绝，Faultline 使用的账号只能看到自己的数据库',
     remote: '它的行在另一台服务器上',
   },
   sqlite: {
@@ -36,6 +38,7 @@ export const stores: typeof en.stores = {
   query: {
     noStore: (name) => `${name} 不是该系统的数据库`,
     failed: (reason) => `语句执行失败：${reason}`,
+    notSelect: '检查中的语句必须以 SELECT、WITH 或 SHOW 开头',
     writes: (command) => `${command} 不是 Redis 的只读命令`,
   },
   command: {

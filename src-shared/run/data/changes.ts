@@ -41,13 +41,23 @@ export function changesBetween(before: Snapshot, after: Snapshot): DataChanges {
   for (const [store, earlier, later] of paired(before, after, NO_TABLES)) {
     if (later.kind === 'unread') changes.unseen.push({ store, table: null, extent: 'all', why: later.why })
     else if (earlier.kind === 'unread') changes.unseen.push({ store, table: null, extent: 'all', why: earlier.why })
-    else for (const tables of paired(earlier.tables, later.tables, EMPTY)) addTable(changes, store, ...tables)
+    else
+      for (const [table, old, now] of paired(earlier.tables, later.tables, EMPTY))
+        addTable(changes, store, table, withoutExpired(old, now, later.atMs ?? 0), now)
   }
   return changes
 }
 
 /** Returns what a snapshot leaves out. */
 export const unseenIn = (snapshot: Snapshot): UnseenData[] => changesBetween(snapshot, snapshot).unseen
+
+/** A row that has gone because its time to live has ended was not removed by a request. */
+function withoutExpired(earlier: TableSnapshot, later: TableSnapshot, nowMs: number): TableSnapshot {
+  const isDue = ([, , expiresMs = Infinity]: RowHash): boolean => expiresMs <= nowMs
+  if (earlier.kind !== 'hashed' || later.kind !== 'hashed' || !earlier.rows.some(isDue)) return earlier
+  const kept = new Set(later.rows.map(([identity]) => identity))
+  return { ...earlier, rows: earlier.rows.filter((row) => !isDue(row) || kept.has(row[0])) }
+}
 
 function addTable(changes: DataChanges, store: string, table: string, earlier: TableSnapshot, later: TableSnapshot) {
   if (later.kind === 'unread') return void changes.unseen.push({ store, table, extent: 'all', why: later.why })

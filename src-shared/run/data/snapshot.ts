@@ -7,7 +7,8 @@ import type { Text } from '../../languages/text'
 /** By the name of the service that is the store. */
 export type Snapshot = Readonly<Record<string, StoreSnapshot>>
 
-export type StoreSnapshot = { kind: 'read'; tables: Tables } | Unread
+/** `atMs` is the end of the reading, on the engine's monotonic clock. A store whose rows never expire may lack it. */
+export type StoreSnapshot = { kind: 'read'; tables: Tables; atMs?: number } | Unread
 
 /** By the name of a table, or for Redis by a pattern of keys, such as `order:*`. An absent table has no rows. */
 export type Tables = Readonly<Record<string, TableSnapshot>>
@@ -32,5 +33,8 @@ export interface Unread {
   why: Text
 }
 
-/** Hashes of what identifies a row, and of all that it holds. Rows without a primary key share one identity. */
-export type RowHash = readonly [identity: string, content: string]
+/**
+ * Hashes of what identifies a row, and of all that it holds. Rows without a primary key share one identity.
+ * `expiresMs` is the earliest time at which the server removes the row by itself, on the clock of `atMs`.
+ */
+export type RowHash = readonly [identity: string, content: string, expiresMs?: number]

@@ -83,6 +83,8 @@ const ofMysql = {
   connect: mysqlOrMariadb,
   lock: ['lock tables orders write', 'unlock tables'],
   other: 'billing.invoices',
+  partitioned: 'create table visits (id int primary key) partition by hash (id) partitions 2',
+  changesServer: 'set global max_connections = 17',
 }
 const SQL_SERVERS = [
   {
@@ -91,6 +93,9 @@ const SQL_SERVERS = [
     connect: postgresql,
     lock: ['begin; lock table orders', 'rollback'],
     other: 'billing.public.invoices',
+    partitioned: `create table visits (id int primary key) partition by hash (id);
+      ${[0, 1].map((n) => `create table visits_${n} partition of visits for values with (modulus 2, remainder ${n})`).join(';')}`,
+    changesServer: 'alter system set max_connections = 17',
     program: null,
   },
   { ...ofMysql, name: 'MariaDB', program: ['mariadbd', '/usr/sbin'] },
@@ -127,6 +132,9 @@ it.for(SQL_SERVERS)('$name shows each committed change, and no other', TIME, asy
       await changesOf(() => billing.run('create table invoices (n int); insert into invoices values (1)')),
     ).toEqual([`db ${server.other} +1 -0 ~0`])
     await billing.end()
+    await app.run(`${server.partitioned}; create view notes as select note from orders`)
+    expect(await after('insert into visits values (1), (2), (3), (4)')).toEqual(['db visits +4 -0 ~0'])
+    expect(await after(`begin; insert into orders (note) values ('d'); rollback`)).toEqual([])
     expect(await unseen(data)).toEqual([])
 
     // statements of checks
@@ -137,7 +145,9 @@ it.for(SQL_SERVERS)('$name shows each committed change, and no other', TIME, asy
     expect(await first(data, `select 'it''s \${a}, \${b}' -- \${c}`, { a: HOSTILE, b: '茶' })).toEqual([
       `it's ${HOSTILE}, 茶`,
     ])
-    for (const write of ['delete from log', 'commit; delete from log', 'drop table log'])
+    for (const write of ['delete from log', 'commit; delete from log', 'drop table log', server.changesServer])
+      expect(await first(data, write)).toMatch(/^the statement (has failed|of a check has to begin with SELECT)/)
+    for (const write of ['select 1; delete from log', 'with one as (select 1) delete from log'])
       expect(await first(data, write)).toMatch(/^the statement has failed/)
     expect(await first(data, 'select count(*) from log')).toEqual(['2'])
     expect(await first(data, 'select 1 from nothing')).toMatch(/^the statement has failed: .*nothing/)
@@ -196,6 +206,14 @@ it('Redis shows the members of its keys by pattern, and takes only commands that
     ).toEqual(['db due +0 -0 ~1', 'db events +1 -0 ~0', 'db jobs +1 -1 ~0', 'db stock +0 -0 ~1'])
     expect(await after('select 3', 'set order:1 a', 'select 0')).toEqual(['db order:* (db 3) +1 -0 ~0'])
 
+    const expiring = async (): Promise<void> => {
+      await until('the key has expired', async () => (await app.exists('order:19')) === 0)
+    }
+    await app.set('order:19', 'a', 'PX', 300)
+    expect(await changesOf(expiring)).toEqual([])
+    await app.set('order:20', 'a', 'EX', 600)
+    expect(await after('del order:20')).toEqual(['db order:* +0 -1 ~0'])
+
     expect(await first(data, 'GET order:${id}', { id: '17' })).toEqual(['b'])
     expect(await first(data, 'EXISTS order:${id}', { id: '0 order:17' })).toEqual(['0'])
     expect(await first(data, 'GET nothing')).toEqual([null])
@@ -207,10 +225,12 @@ it('Redis shows the members of its keys by pattern, and takes only commands that
     expect(await after('lpop jobs')).toEqual(['db jobs +0 -1 ~0'])
     await app.mset(...Array.from({ length: 20_000 }, (_, at) => [`key:${at}`, '']).flat())
     expect(await unseen(data)).toEqual(['db null all: it has more than 20,000 keys'])
+    await app.replicaof('127.0.0.1', cluster.node('web').http)
+    expect(await unseen(data)).toEqual([expect.stringMatching(/^db null all: it is a replica/)])
     app.disconnect()
 
     await crash(cluster, data, 'db')
-    expect(await data.snapshot()).toEqual({ db: { kind: 'read', tables: {} } })
+    expect(await data.snapshot()).toEqual({ db: { kind: 'read', tables: {}, atMs: expect.any(Number) } })
   })
 })
 

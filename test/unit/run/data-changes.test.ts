@@ -33,6 +33,16 @@ describe('the comparison of two snapshots', () => {
     expect(changesBetween(of(hashed('1=a', '2=b')), of(hashed('2=b', '1=a')))).toEqual({ tables: [], unseen: [] })
   })
 
+  test('counts a key as lost only if it has gone before its time to live has ended', () => {
+    const at = (atMs: number, ...rows: RowHash[]): Snapshot => ({
+      db: { kind: 'read', atMs, tables: { orders: { kind: 'hashed', rows } } },
+    })
+    const before = at(0, ['1', 'a'], ['2', 'a', 100])
+    expect(changesBetween(before, at(100, ['1', 'a'])).tables).toEqual([])
+    expect(changesBetween(before, at(100, ['1', 'a'], ['2', 'a', 900])).tables).toEqual([])
+    expect(changesBetween(before, at(99, ['1', 'a'])).tables).toEqual([{ ...ORDERS, gained: 0, lost: 1, changed: 0 }])
+  })
+
   test('says that it misses updates in a table that was counted, or of which it has only the newest rows', () => {
     const expected = {
       tables: [{ ...ORDERS, gained: 1, lost: 0, changed: 0 }],

@@ -19,6 +19,7 @@ const time = z.string().transform(Date.parse)
 const setting = z.number().default(0)
 
 const inspection = z.object({
+  Image: z.string(),
   State: z.object({
     Status: z.string(),
     Paused: z.boolean(),
@@ -68,6 +69,13 @@ export class Container {
   inspect(): Promise<Inspection> {
     const { engine, signal } = this.watch
     return engine.call('GET', `${this.path}/json`, { schema: inspection, signal })
+  }
+
+  /** Returns the command that an image has for containers without their own. */
+  async commandOfImage(image: string): Promise<string[]> {
+    const { engine, signal } = this.watch
+    const schema = z.object({ Config: inspection.shape.Config.pick({ Cmd: true }) })
+    return (await engine.call('GET', `/images/${image}/json`, { schema, signal })).Config.Cmd ?? []
   }
 
   command(action: 'start' | 'kill' | 'pause' | 'unpause', query: { signal?: string } = {}): Promise<void> {

@@ -28,6 +28,13 @@ const KINDS: Record<string, { reader(): Reader; logins(start: Start): Promise<Lo
   valkey: { reader: () => new RedisReader(), logins: redisLogins },
 }
 
+interface Launch extends Start {
+  /** null = it is no container, or its image is built */
+  image: string | null
+  /** the first word of its command, and for a container also that of its entry point */
+  programs: readonly string[]
+}
+
 export interface Surroundings {
   cluster: Pick<ClusterContext, 'lab' | 'nodes'>
   containers: Containers | null
@@ -61,36 +68,41 @@ export async function storeOf(scene: Scene, { cluster, containers, sinceMs }: Su
 }
 
 /** A part is known by the URL that it offers, and another service by its image or its program. */
-function partOf({ description }: Scene, start: (Start & { image?: string }) | null): KnownPart | null {
+function partOf({ description }: Scene, start: Launch | null): KnownPart | null {
   const parts = knownPartsOf(shippedParts)
   if (start === null) {
     const url = description.offers['url']
     return partKnownAs(parts, 'schemes', (url?.kind === 'by-node' && textFor(url, '')?.split(':')[0]) || '')
   }
-  // A script names the server as a word of its own, but so may an option: `--user postgres`.
-  const commands = start.words.flatMap((word, at) => (start.words[at - 1] === '-c' ? word.split(/[;&\n]+/) : []))
-  const [first = '', second = ''] = start.words
-  const programs = [first, second, ...commands.map((text) => /^\s*(?:exec\s+)?(\S*)/.exec(text)![1]!)]
-  const [byProgram = null] = programs.flatMap((word) => partKnownAs(parts, 'programs', basename(word)) ?? [])
-  return partKnownAs(parts, 'images', imageName(start.image ?? null)) ?? byProgram
+  const [byProgram = null] = programsOf(start).flatMap((word) => partKnownAs(parts, 'programs', basename(word)) ?? [])
+  return partKnownAs(parts, 'images', imageName(start.image)) ?? byProgram
 }
 
-async function startOf(scene: Scene, containers: Containers | null): Promise<Start & { image?: string }> {
+/** An argument is not a program: `ssh postgres -L …` leads to a server that the lab has not started. */
+function programsOf({ programs, words }: Launch): string[] {
+  const commands = words.flatMap((word, at) => (/^-[a-z]*c$/.test(words[at - 1] ?? '') ? word.split(/[;&\n]+/) : []))
+  return [...programs, ...commands.map((text) => /^\s*(?:exec\s+)?(?:\S*entrypoint\S*\s+)?(\S*)/.exec(text)![1]!)]
+}
+
+async function startOf(scene: Scene, containers: Containers | null): Promise<Launch> {
   const node = scene.places[0]!.id
   if (!isContainer(scene.service)) {
     const [command] = commandsOf(scene, node)
     const words = command ? [command.program, ...command.args] : []
-    return { variables: command?.env ?? {}, words, fileAt: async () => null }
+    return { variables: command?.env ?? {}, words, programs: words.slice(0, 1), image: null, linesOf: async () => null }
   }
   const container = containers!.containerOf(node)
-  const { Env, Entrypoint, Cmd } = (await container.inspect()).Config
-  const image = containers!.project.imageOf(node)
+  const { Image, Config } = await container.inspect()
+  const { Env, Entrypoint, Cmd } = Config
+  // The entry points of the usual images put the server in front of a command that has only options.
+  const command = Cmd?.[0]?.startsWith('-') ? await container.commandOfImage(Image) : Cmd
   return {
-    ...(image && { image }),
+    image: containers!.project.imageOf(node),
+    programs: [[Entrypoint ?? []].flat()[0] ?? [], command?.[0] ?? []].flat(),
     variables: Object.fromEntries((Env ?? []).map((pair) => pair.split(/=(.*)/s, 2))),
     words: [Entrypoint ?? [], Cmd ?? []].flat(),
-    async fileAt(path) {
-      const ended = await container.run(['cat', '--', path], FILE_WITHIN_MS)
+    async linesOf(path, word = '') {
+      const ended = await container.run(['grep', '-e', word, '--', path], FILE_WITHIN_MS)
       return ended?.code === 0 ? ended.output : null
     },
   }

@@ -6,8 +6,8 @@ export interface Start {
   variables: Readonly<Record<string, string>>
   /** its program and arguments */
   words: readonly string[]
-  /** Returns the text of a file that the server can read; null = there is none. */
-  fileAt(path: string): Promise<string | null>
+  /** Returns the lines of one of its files, or only those with this word; null = there are none. */
+  linesOf(path: string, word?: string): Promise<string | null>
 }
 
 export async function postgresqlLogins(start: Start): Promise<Login[]> {
@@ -27,13 +27,19 @@ export async function mysqlLogins(start: Start): Promise<Login[]> {
   const of = (key: string) => firstOf(start, ['MARIADB', 'MYSQL'], [key])
   const [user, database] = [await of('USER'), await of('DATABASE')]
   const root = { user: 'root', password: await of('ROOT_PASSWORD'), database }
-  return [root, ...(user ? [{ user, password: await of('PASSWORD'), database }] : [])]
+  const isRandom = (await of('RANDOM_ROOT_PASSWORD')) !== ''
+  return [...(isRandom ? [] : [root]), ...(user ? [{ user, password: await of('PASSWORD'), database }] : [])]
 }
 
 export async function redisLogins(start: Start): Promise<Login[]> {
-  const { variables, words, fileAt } = start
-  const command = [...words, variables['REDIS_ARGS'], variables['VALKEY_EXTRA_FLAGS']].join(' ')
-  const configs = await Promise.all((command.match(/[^\s'"]+\.conf\b/g) ?? []).slice(0, 3).map(fileAt))
+  const { variables, words, linesOf } = start
+  const command = [
+    ...words,
+    ...['REDIS_ARGS', 'REDIS_EXTRA_FLAGS', 'VALKEY_EXTRA_FLAGS'].map((name) => variables[name]),
+  ].join(' ')
+  const configs = await Promise.all(
+    (command.match(/[^\s'"]+\.conf\b/g) ?? []).slice(0, 3).map((path) => linesOf(path, 'requirepass')),
+  )
   const texts = [command, ...configs.map((text) => text?.replace(/^\s*#.*/gm, '') ?? '')]
   const named = [...texts.join('\n').matchAll(/requirepass\s+(?:"([^"]*)"|'([^']*)'|(\S+))/g)].map((found) =>
     (found[1] ?? found[2] ?? found[3]!).replace(/^\$\{?(\w+)\}?$/, (whole, name: string) => variables[name] ?? whole),
@@ -44,10 +50,10 @@ export async function redisLogins(start: Start): Promise<Login[]> {
 }
 
 /** Returns the first variable that is set, or else the file that its twin with `_FILE` names; '' = there is none. */
-async function firstOf({ variables, fileAt }: Start, prefixes: string[], keys: string[]): Promise<string> {
+async function firstOf({ variables, linesOf }: Start, prefixes: string[], keys: string[]): Promise<string> {
   for (const name of prefixes.flatMap((prefix) => keys.map((key) => `${prefix}_${key}`))) {
     const path = variables[`${name}_FILE`]
-    const value = variables[name] || (path && (await fileAt(path))?.replace(/[\r\n]+$/, ''))
+    const value = variables[name] || (path && (await linesOf(path))?.replace(/[\r\n]+$/, ''))
     if (value) return value
   }
   return ''

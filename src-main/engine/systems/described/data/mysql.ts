@@ -1,9 +1,11 @@
 /** Reads MySQL and MariaDB: all databases of a server that the account may see, over one connection. */
+import { connect } from 'node:net'
 import type { Connection, QueryError } from 'mysql2'
 import { message } from '@shared/languages/message'
 import { MYSQL_QUOTING, withParameters } from './parameters'
 import {
   ANSWER_ROWS_MAX,
+  failedStatement,
   type Login,
   type Reader,
   type Rows,
@@ -11,14 +13,17 @@ import {
   STATEMENT_WITHIN_MS,
   Unreadable,
 } from './reader'
-import { type SqlTable, SqlTables } from './sql-tables'
+import { type Select, type SqlTable, SqlTables } from './sql-tables'
 
 const say = message.stores
 
+const GOODBYE_MS = 500
 /** access denied, for the database or for the user; an unknown database; a host that may not connect */
 const REFUSALS = [1044, 1045, 1698, 1049, 1130]
-/** an error in the syntax, an unknown table or column, and the like: their messages quote no values */
-const STATEMENT_CLASSES = /^(?:42|25|3D|70)/
+/** A read-only transaction would still allow `SET GLOBAL`, `KILL` and the like. */
+const READING = /^(?:\s|\(|\/\*(?!M?!)[^]*?\*\/|(?:--\s|#).*\n)*(?:select|with|show|table|values)\b/i
+/** stands for the tables of the databases that the account can't see */
+const OTHER_DATABASES = '*.*'
 /** These engines fetch their rows from another server. */
 const REMOTE = /^(?:federated|connect|spider|s3|sphinx)$/i
 
@@ -40,9 +45,9 @@ export class MysqlReader implements Reader {
   async connect(port: number, { user, password, database }: Login, signal: AbortSignal): Promise<Session> {
     const { default: driver } = await import('mysql2')
     signal.throwIfAborted()
+    const socket = connect({ host: '127.0.0.1', port, noDelay: true })
     const connection = driver.createConnection({
-      host: '127.0.0.1',
-      port,
+      stream: socket,
       user,
       password,
       database,
@@ -55,7 +60,11 @@ export class MysqlReader implements Reader {
       maxPreparedStatements: 20,
     })
     connection.on('error', () => undefined) // the next statement fails with it
-    signal.addEventListener('abort', () => connection.end(() => undefined))
+    signal.addEventListener('abort', () => {
+      // The server logs a warning unless it gets a goodbye. A frozen one would keep the socket open.
+      connection.end(() => undefined)
+      setTimeout(() => socket.destroy(), GOODBYE_MS).unref()
+    })
     const select = async (sql: string): Promise<Rows> => {
       const [rows] = await connection.promise().query(sql)
       return Array.isArray(rows) ? (rows as unknown[][]).map(textsOf) : []
@@ -66,10 +75,12 @@ export class MysqlReader implements Reader {
       : `max_execution_time = ${STATEMENT_WITHIN_MS}`
     await select(`set session ${timeLimit}, lock_wait_timeout = 1, innodb_lock_wait_timeout = 1, autocommit = 1`)
     await select('set session transaction isolation level repeatable read, read only')
+    const [isCopy, seesAll] = [await isReplica(select), await seesAllDatabases(select)]
 
     let listed: { definitions: string | null; tables: SqlTable[] } = { definitions: null, tables: [] }
     return {
       tables: async () => {
+        if (isCopy) throw new Unreadable(say.store.replica)
         const definitions = (await select(DEFINITIONS)).join()
         if (definitions !== listed.definitions) {
           const isSettled = (await select(RUNNING_DEFINITIONS)).join() === '0'
@@ -79,9 +90,10 @@ export class MysqlReader implements Reader {
         await select('start transaction read only')
         const tables = await this.tables.read(listed.tables, select)
         await select('rollback')
-        return tables
+        return seesAll ? tables : { ...tables, [OTHER_DATABASES]: { kind: 'unread', why: say.table.otherDatabases } }
       },
       async query(statement, valueOf) {
+        if (!READING.test(statement)) throw new Unreadable(say.query.notSelect)
         const { text, values } = withParameters(statement, MYSQL_QUOTING, valueOf)
         await select('start transaction read only')
         const rows = await execute(connection, text, values)
@@ -112,10 +124,19 @@ function execute(connection: Connection, sql: string, values: string[]): Promise
   })
 }
 
-function failureOf(error: QueryError): Error {
-  if (error.fatal || error.sqlState === undefined) return error
-  const reason = STATEMENT_CLASSES.test(error.sqlState) ? error.message : error.message.replace(/'.*'/s, "'…'")
-  return new Unreadable(say.query.failed(reason))
+const failureOf = (error: QueryError): Error =>
+  error.fatal || error.sqlState === undefined ? error : failedStatement(error.message, error.sqlState)
+
+/** MySQL 8.4 knows only the first statement, and older servers only the second. Both need a privilege. */
+async function isReplica(select: Select): Promise<boolean> {
+  const rows = await select('show replica status')
+    .catch(() => select('show slave status'))
+    .catch(() => [])
+  return rows.length > 0
+}
+
+async function seesAllDatabases(select: Select): Promise<boolean> {
+  return (await select('show grants')).some(([grant]) => /^GRANT (?:ALL|SELECT)\b.* ON \*\.\* /.test(grant!))
 }
 
 const textsOf = (row: readonly unknown[]): Rows[number] => row.map((value) => (value === null ? null : String(value)))

@@ -5,6 +5,7 @@ import type { Tables } from '@shared/run/data/snapshot'
 import { POSTGRESQL_QUOTING, withParameters } from './parameters'
 import {
   ANSWER_ROWS_MAX,
+  failedStatement,
   type Login,
   type Reader,
   type Rows,
@@ -17,6 +18,8 @@ import { type SqlTable, SqlTables } from './sql-tables'
 const say = message.stores
 
 const DATABASES_MAX = 16
+const PREPARED_MAX = 20
+/** the id of that type */
 const BOOLEAN = 16
 const BEGIN = 'begin isolation level repeatable read read only'
 /** A commit of the application waits for no reader, but its `ALTER TABLE` does, so no lock is awaited for long. */
@@ -26,15 +29,25 @@ const SETTINGS = {
   lock_timeout: 500,
 }
 
-/** The first column changes whenever a transaction that has written ends, in any database. */
-const DATABASES = `select txid_current_snapshot(), datname from pg_database
-  where datallowconn and not datistemplate and has_database_privilege(oid, 'connect') order by 2`
+/** The second column changes whenever a transaction that has written ends, in any database. */
+const DATABASES = `select datname, txid_current_snapshot(), pg_is_in_recovery() from pg_database
+  where datallowconn and not datistemplate and has_database_privilege(oid, 'connect') order by 1`
 
-/** Foreign tables are among them, but are never read. Of a partitioned table, the partitions are. */
-const TABLES = `select c.oid, n.nspname, c.relname, format('%I.%I', n.nspname, c.relname),
-    case when c.relkind = 'f' then 'remote'
-      when c.oid in (select relation from pg_locks l join pg_database d on d.oid = l.database
-        where mode = 'AccessExclusiveLock' and datname = current_database()) then 'locked'
+/**
+ * Foreign tables are among them, but are never read. A partitioned table is one table, so that it doesn't matter which
+ * partition a row falls into. `family` pairs each table with itself and with its partitions, without taking a lock.
+ */
+const TABLES = `with recursive family (root, member, kind) as (
+    select c.oid, c.oid, c.relkind from pg_class c join pg_namespace n on n.oid = c.relnamespace
+    where c.relkind in ('r', 'p', 'f') and not c.relispartition and n.nspname !~ '^pg_' and n.nspname <> 'information_schema'
+    union all select root, c.oid, c.relkind
+    from family join pg_inherits on inhparent = member and kind = 'p' join pg_class c on c.oid = inhrelid),
+  tables as (select root, string_agg(member::text, ',') as members, bool_or(kind = 'f') as is_remote,
+      bool_or(member in (select relation from pg_locks l join pg_database d on d.oid = l.database
+        where mode = 'AccessExclusiveLock' and datname = current_database())) as is_locked
+    from family group by root)
+  select members, n.nspname, c.relname, case c.relkind when 'p' then '' else 'only ' end || format('%I.%I', n.nspname, c.relname),
+    case when is_remote then 'remote' when is_locked then 'locked'
       when not has_schema_privilege(n.oid, 'usage') or not has_table_privilege(c.oid, 'select')
         or row_security_active(c.oid) then 'forbidden' end,
     (select string_agg('t.' || quote_ident(attname), ', ' order by attnum) from pg_attribute
@@ -43,8 +56,9 @@ const TABLES = `select c.oid, n.nspname, c.relname, format('%I.%I', n.nspname, c
       where attrelid = c.oid and attnum = i.indkey[0] and atttypid in (20, 21, 23) and exists (select from pg_depend
         where refclassid = 'pg_class'::regclass and refobjid = c.oid and refobjsubid = attnum
           and classid = 'pg_class'::regclass and (select relkind from pg_class where oid = objid) = 'S'))
-  from pg_class c join pg_namespace n on n.oid = c.relnamespace left join pg_index i on i.indrelid = c.oid and i.indisprimary
-  where c.relkind in ('r', 'f') and n.nspname !~ '^pg_' and n.nspname <> 'information_schema' order by 2, 3`
+  from tables join pg_class c on c.oid = root join pg_namespace n on n.oid = c.relnamespace
+    left join pg_index i on i.indrelid = c.oid and i.indisprimary
+  order by 2, 3`
 
 export class PostgresqlReader implements Reader {
   /** by database */
@@ -72,9 +86,10 @@ export class PostgresqlReader implements Reader {
       async tables() {
         const rows = await main.select(DATABASES, true)
         if (rows.length > DATABASES_MAX) throw new Unreadable(say.store.manyDatabases(DATABASES_MAX))
+        if (rows.some(([, , isReplica]) => isReplica === 'true')) throw new Unreadable(say.store.replica)
         const version = rows.join()
         if (last?.version === version) return last.tables
-        const all = await Promise.all(rows.map(([, database]) => readDatabase(database!)))
+        const all = await Promise.all(rows.map(([database]) => readDatabase(database!)))
         const tables = Object.fromEntries(all.flatMap((some) => Object.entries(some)))
         // A lock can end without a write.
         const isLocked = Object.values(tables).some((table) => table.kind === 'unread' && table.why === LOCKED)
@@ -94,16 +109,16 @@ export class PostgresqlReader implements Reader {
 const LOCKED = say.table.locked
 const OBSTACLES = { locked: LOCKED, remote: say.table.remote, forbidden: say.table.forbidden }
 
-function tableOf([oid, schema, name, quoted, obstacle, key, serial]: Rows[number], database: string, main: string) {
+function tableOf([members, schema, name, from, obstacle, key, serial]: Rows[number], database: string, main: string) {
   const prefix = database !== main ? `${database}.${schema}.` : schema === 'public' ? '' : `${schema}.`
   const hashOf = (columns: string): string => `left(md5(row(${columns})::text), 16)`
   return {
     name: prefix + name,
-    from: `only ${quoted}`,
+    from: from!,
     identity: key ? hashOf(key) : `''::text`,
     content: hashOf('t.*'),
-    version: `hashtext(t.xmin::text || t.ctid::text)`,
-    bytes: `pg_table_size(${oid})`,
+    version: `hashtext(t.xmin::text || t.ctid::text) # t.tableoid::int`,
+    bytes: `(select sum(pg_table_size(id)) from unnest('{${members}}'::oid[]) id)`,
     serial: serial ?? null,
     obstacle: obstacle ? OBSTACLES[obstacle as keyof typeof OBSTACLES] : null,
   } satisfies SqlTable
@@ -166,12 +181,8 @@ class Connection {
     return rows
   }
 
-  /** Errors of class 22 quote the value that is wrong, which must not be stored. */
   private failureOf(error: Error): Error {
     if (!(error instanceof this.driver.DatabaseError) || error.severity === 'FATAL') return error
-    const reason = error.code?.startsWith('22') ? error.message.replace(/".*"/s, '"…"') : error.message
-    return new Unreadable(say.query.failed(reason))
+    return failedStatement(error.message, error.code ?? '')
   }
 }
-
-const PREPARED_MAX = 20

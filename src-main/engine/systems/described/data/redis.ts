@@ -15,9 +15,11 @@ const PATTERNS_MAX = 200
 /** Larger keys are counted. The server does nothing else while it hashes, so all keys together have a bound too. */
 const HASHED = { members: 10_000, bytes: 1e6, membersOfAll: 50_000 }
 const HASH_CHARS = 16
+/** The server counts whole milliseconds. */
+const ROUNDING_MS = 2
 
 /**
- * Returns four values for each key of a database: its name, whether it expires, the number of its members, and their
+ * Returns four values for each key of a database: its name, its time to live in ms or -1, the number of its members, and their
  * hashes as one text, or false if it has too many. A script sees one moment, and its values stay in the server.
  */
 const READ = `
@@ -42,11 +44,11 @@ for _, key in ipairs(redis.call('KEYS', '*')) do
     for at = 1, #all, 2 do add(all[at], all[at + 1]) end
   else add('', redis.call('DUMP', key) or '') end
   left = left - #rows
-  found[#found + 1] = { key, redis.call('PTTL', key) >= 0 and 1 or 0, count, not isLarge and table.concat(rows) }
+  found[#found + 1] = { key, redis.call('PTTL', key), count, not isLarge and table.concat(rows) }
 end
 return found`
 
-type Key = [name: string, expires: 0 | 1, count: number, hashes: string | null]
+type Key = [name: string, ttlMs: number, count: number, hashes: string | null]
 
 /** If these lines of INFO are the same as before, so is the data. */
 const VERSION =
@@ -82,6 +84,7 @@ export class RedisReader implements Reader {
     return {
       tables: async () => {
         const info = await client.info()
+        if (/^role:slave/m.test(info)) throw new Unreadable(say.store.replica)
         const version = info.match(VERSION)?.join() ?? ''
         if (last?.version !== version || !version.includes('rdb_changes'))
           last = { version, tables: await this.read(client, info) }
@@ -101,9 +104,10 @@ export class RedisReader implements Reader {
       throw new Unreadable(say.store.manyKeys(KEYS_MAX))
     const tables = new Map<string, TableSnapshot>()
     for (const [, number] of databases) {
+      const askedMs = performance.now()
       const keys = (await client.eval(READ, 0, number!)) as Key[]
       for (const [name, some] of Map.groupBy(keys, ([key]) => this.patternOf(key)))
-        tables.set(number === '0' ? name : `${name} (db ${number})`, tableOf(some))
+        tables.set(number === '0' ? name : `${name} (db ${number})`, tableOf(some, askedMs))
     }
     return Object.fromEntries(tables)
   }
@@ -115,14 +119,16 @@ export class RedisReader implements Reader {
   }
 }
 
-function tableOf(keys: readonly Key[]): TableSnapshot {
-  const expiry = keys.every(([, expires]) => expires) && { expires: true as const }
+function tableOf(keys: readonly Key[], askedMs: number): TableSnapshot {
+  const expiry = keys.every(([, ttlMs]) => ttlMs >= 0) && { expires: true as const }
   if (keys.some(([, , , hashes]) => hashes === null))
     return { kind: 'counted', count: keys.reduce((sum, key) => sum + key[2], 0), why: say.table.counted, ...expiry }
   const rows: RowHash[] = []
-  for (const [, , , hashes] of keys)
-    for (let at = 0; at < hashes!.length; at += 2 * HASH_CHARS)
-      rows.push([hashes!.slice(at, at + HASH_CHARS), hashes!.slice(at + HASH_CHARS, at + 2 * HASH_CHARS)])
+  for (const [, ttlMs, , hashes] of keys) {
+    const hashAt = (at: number): string => hashes!.slice(at * HASH_CHARS, (at + 1) * HASH_CHARS)
+    for (let at = 0; at * HASH_CHARS < hashes!.length; at += 2)
+      rows.push(ttlMs < 0 ? [hashAt(at), hashAt(at + 1)] : [hashAt(at), hashAt(at + 1), askedMs + ttlMs - ROUNDING_MS])
+  }
   return { kind: 'hashed', rows, ...expiry }
 }
 

@@ -2,8 +2,19 @@
  * Reads the SQLite files that a service keeps in the folders of its nodes. It opens a copy, because a reader's lock could
  * make a write of the service fail. Files elsewhere are the user's, and are only named.
  */
-import { closeSync, copyFileSync, mkdtempSync, openSync, readdirSync, readSync, rmSync, statSync } from 'node:fs'
-import { join, relative } from 'node:path'
+import {
+  closeSync,
+  copyFileSync,
+  type Dirent,
+  existsSync,
+  mkdtempSync,
+  openSync,
+  readdirSync,
+  readSync,
+  rmSync,
+  statSync,
+} from 'node:fs'
+import { join, relative, sep } from 'node:path'
 import { messageOf } from '@shared/failure'
 import { message } from '@shared/languages/message'
 import type { Message } from '@shared/languages/text'
@@ -52,7 +63,7 @@ export class SqliteStore implements Store {
     const { places } = this.files
     try {
       const own = places.flatMap(({ id, dir }) =>
-        databasesIn(dir, DEPTH_MAX).map((path) => ({
+        this.pathsIn(dir).map((path) => ({
           path,
           name: join(places.length > 1 ? id : '', relative(dir, path)),
         })),
@@ -76,6 +87,12 @@ export class SqliteStore implements Store {
   }
 
   close(): void {}
+
+  /** The search ends after some folders, so it may not reach a file again that it has found before. */
+  private pathsIn(dir: string): string[] {
+    const found = [...this.known.keys()].filter((path) => path.startsWith(dir + sep) && existsSync(path))
+    return [...new Set([...found, ...databasesIn(dir, DEPTH_MAX)])]
+  }
 
   /** Whether the service names an SQLite database outside the lab, or one in its folder has been written since the start. */
   private isElsewhere(): boolean {
@@ -126,15 +143,25 @@ const statsOf = (path: string) =>
 /** Returns the SQLite files in a folder, up to this depth. It follows no links. */
 function databasesIn(root: string, depthMax: number): string[] {
   const found: string[] = []
-  const folders = statSync(root, { throwIfNoEntry: false }) ? [{ folder: root, depth: 1 }] : []
+  const folders = [{ folder: root, depth: 1 }]
   for (const { folder, depth } of folders)
-    for (const entry of readdirSync(folder, { withFileTypes: true })) {
+    for (const entry of entriesOf(folder)) {
       const path = join(folder, entry.name)
       if (entry.isFile() && NAME.test(entry.name) && headerOf(path) === HEADER) found.push(path)
       if (entry.isDirectory() && depth < depthMax && folders.length < FOLDERS_MAX)
         folders.push({ folder: path, depth: depth + 1 })
     }
   return found
+}
+
+/** The service may remove a temporary folder at any time. */
+function entriesOf(folder: string): Dirent[] {
+  try {
+    return readdirSync(folder, { withFileTypes: true })
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code === 'ENOENT') return []
+    throw error
+  }
 }
 
 function headerOf(path: string): string {

@@ -41,7 +41,7 @@ export class ServerStore implements Store {
 
   snapshot(): Promise<StoreSnapshot> {
     return this.use((session) => session.tables()).then(
-      (tables) => ({ kind: 'read', tables }),
+      (tables) => ({ kind: 'read', tables, atMs: performance.now() }),
       (error) => ({ kind: 'unread', why: whyOf(error) }),
     )
   }
@@ -95,12 +95,17 @@ export class ServerStore implements Store {
 
   private async logIn(port: number, signal: AbortSignal): Promise<Session> {
     const { reader, logins } = this.server
-    for (const login of await logins())
+    for (const login of await logins()) {
+      const end = new AbortController()
+      signal.addEventListener('abort', () => end.abort())
+      signal.throwIfAborted()
       try {
-        return await reader.connect(port, login, signal)
+        return await reader.connect(port, login, end.signal)
       } catch (error) {
         if (!reader.isRefusal(error)) throw error
+        end.abort()
       }
+    }
     throw new Unreadable(say.refusedLogin)
   }
 
