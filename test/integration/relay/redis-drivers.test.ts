@@ -79,7 +79,7 @@ describe.for(DRIVERS)('$name', ({ name, language, errors }) => {
 
     await tap.once('database-error', { error: 'too-many-connections' })
     expect(await order('connect', name, tap.port)).toMatch(/^error/)
-    expect((await tap.taken()).filter((call) => call.endsWith(': ERR'))).not.toEqual([])
+    expect((await tap.taken()).filter((call) => call.endsWith(': MAXCLIENTS'))).not.toEqual([])
     expect(await order('connect', name, tap.port)).toBe('ok')
   })
 

@@ -50,6 +50,13 @@ describe('a link to a database', () => {
     expect(JSON.stringify(linksSection(model))).toContain('40P01 × 80')
   })
 
+  it('counts a full Redis as failed, but not the HELLO that an old one refuses', () => {
+    const failedWith = (error: string) =>
+      linkOf(judged({ calls: [statement('LOGIN', { protocol: 'redis', error, isLogin: true })] }, 'redis')).periods[1]!
+        .failed
+    expect([failedWith('MAXCLIENTS'), failedWith('ERR')]).toEqual([80, 0])
+  })
+
   it('has the timeout of its caller, and takes no ROLLBACK for a retry', () => {
     const calls = [statement('BEGIN', { ending: 'given-up', tookMs: 300 }), ...ORDER, statement('ROLLBACK')]
     const model = judged({ tookMs: 310, calls })

@@ -1,10 +1,10 @@
 /** The readers of MySQL and Redis on seeded conversations. test/integration/relay has them with real drivers. */
 import fc from 'fast-check'
-import { describe } from 'vitest'
+import { describe, expect, it } from 'vitest'
 import { mysql } from '../../../src-main/engine/relay/tap/protocols/mysql/mysql'
 import { frame } from '../../../src-main/engine/relay/tap/protocols/mysql/packets'
 import { redis } from '../../../src-main/engine/relay/tap/protocols/redis/redis'
-import { itReads, type Script, type Turn } from './reader-properties'
+import { itReads, play, type Script, type Turn } from './reader-properties'
 
 /** a request, the reply to it, and the call that they make */
 type Exchange = [request: Buffer, reply: Buffer, call: string]
@@ -35,13 +35,18 @@ describe('Redis', () => {
   const PUSH = '>3\r\n$7\r\nmessage\r\n$4\r\nnews\r\n$1\r\n1\r\n'
   itReads(redis, {
     scripts: scriptsOf(
-      [],
+      [
+        ['caller', command('HELLO', '3')],
+        ['service', bytes('%0\r\n')],
+      ],
       [
         [command('set', 'order:17', '\r\n*1\r\n'), bytes('+OK\r\n'), 'SET order:*'],
         [command('GET', 'order:17'), bytes(`${PUSH}$-1\r\n`), 'GET order:* → empty'],
         [command('HGETALL', 'user:1'), bytes('%1\r\n$0\r\n\r\n*2\r\n:1\r\n_\r\n'), 'HGETALL user:*'],
         [command('XREAD', 'COUNT', '1', 'STREAMS', 'mails', '$'), bytes('*-1\r\n'), 'XREAD mails → empty'],
         [command('AUTH', 'secret'), bytes('-WRONGPASS invalid\r\n'), 'LOGIN → WRONGPASS'],
+        [bytes('secret\r\n'), bytes("-ERR unknown command 'secret'\r\n"), '? → ERR'],
+        [command('PING'), bytes('-ERR max number of clients reached\r\n'), 'PING → MAXCLIENTS'],
         [bytes('LPUSH jobs "two words"\r\n'), bytes('-READONLY no\r\n'), 'LPUSH jobs → READONLY'],
       ],
     ),
@@ -83,5 +88,25 @@ describe('MySQL', () => {
       },
       'preparations without answers': () => repeated(LOGIN, ['caller', packets(0, '\x16select 1')], 200_000),
     },
+  })
+
+  it.each([1, 7, Infinity])('adds the types that a fault took to the next execution, in pieces of %d bytes', (size) => {
+    const execution = (types: string): Buffer => packets(0, `\x17\x07\0\0\0\0\x01\0\0\0\0${types}\x06secret`)
+    const [typed, untyped] = [execution('\x01\xfd\0'), execution('\0')]
+    const turns: Turn[] = [
+      ...LOGIN,
+      ['caller', packets(0, '\x16delete from t where a = ?')],
+      ['service', packets(1, '\0\x07\0\0\0\0\0\x01\0\0\0\0', COLUMN, EOF)],
+      ...[typed, untyped, untyped].flatMap((request): Turn[] => [
+        ['caller', request],
+        ['service', packets(1, OK)],
+      ]),
+    ]
+    const fault = { fault: 'database-error', values: { error: 'deadlock', first: 1 } }
+    const { calls, sent } = play([mysql], turns, { sizes: [size], fault })
+    const name = 'DELETE FROM t WHERE a = ?'
+    expect(calls).toEqual([`${name} → 1213`, name, name])
+    const afterSubstitute = sent().caller.toString('latin1').split('*/')[1]
+    expect(afterSubstitute).toBe(Buffer.concat([typed, untyped]).toString('latin1'))
   })
 })

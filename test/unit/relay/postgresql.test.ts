@@ -1,6 +1,6 @@
 /** The reader of PostgreSQL's protocol, on written conversations. `integration/faults/postgresql` has real ones. */
 import fc from 'fast-check'
-import { describe, expect, it } from 'vitest'
+import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { protocols } from '../../../src-main/engine/relay/tap/protocols'
 import { packet } from '../../../src-main/engine/relay/tap/protocols/postgresql/packets'
 import { postgresql } from '../../../src-main/engine/relay/tap/protocols/postgresql/postgresql'
@@ -129,8 +129,20 @@ describe('PostgreSQL', () => {
       'a huge row': () => flood(100, [up(query('TABLE t')), down(hex('4430000000'))], () => [['service', megabyte()]]),
       'statements that are never closed': () =>
         flood(200_000, [], (index) => [up(parse('TABLE t', `statement ${index}`))]),
+      'long statements that are never closed': () =>
+        flood(600, [], (index) => [up(parse(`TABLE ${`${'a'.repeat(60)} `.repeat(1_000)}`, `statement ${index}`))]),
+      'statements that all differ': () =>
+        flood(20_000, [], (index) => [up(parse(`SELECT '${'a'.repeat(2_000)}${index}'`))]),
       'Syncs that are never answered': () => flood(1_000, [], () => [['caller', Buffer.alloc(5_000, SYNC)]]),
     },
+  })
+
+  it('passes on in one write what has arrived together', () => {
+    const turns = [...LOGIN, up(extended('TABLE t'), SYNC), down(PARSED, BOUND, COLUMNS, ROW, done('SELECT 1'), READY)]
+    for (const isHolding of [false, true]) {
+      const { passed } = play(protocols, turns, { isHolding })
+      expect([passed.caller.length, passed.service.length]).toEqual([2, 2])
+    }
   })
 
   it('records a login only if it fails', () => {
@@ -159,6 +171,8 @@ describe('a connection of unknown protocol', () => {
     ['HTTP/2', [up(text('PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n'))], ['other']],
     ['AMQP', [up(text('AMQP\0\0\x09\x01'))], ['other']],
     ['Kafka', [up(hex('000000230012000300000001'))], ['other']],
+    ['Kafka without a request for versions', [up(hex('000000230003000100000001'))], ['other']],
+    ['lines that look like commands of Redis', [up(text('GET key\n')), down(text('value\n'))], ['other']],
     ['a mail server', [down(text('220 ready\r\n')), up(text('EHLO a\r\n'))], ['other']],
   ])('passes each byte at once, and has no calls, with %s', (_name, turns, unread) => {
     for (const size of [1, Infinity]) {
@@ -168,6 +182,18 @@ describe('a connection of unknown protocol', () => {
         Buffer.concat(turns.flatMap(([from, bytes]) => (from === 'caller' ? [bytes] : []))),
       )
     }
+  })
+
+  it.each<[string, Turn[]]>([
+    ['an upgrade to WebSocket', [up(text('GET / HTTP/1.1\r\n\r\n')), down(text('HTTP/1.1 101 Switching\r\n\r\n'))]],
+    ['an answer that is not HTTP', [up(text('GET / HTTP/1.1\r\n\r\n')), down(text('value\n'))]],
+    ['an answer that is not of PostgreSQL', [up(STARTUP), down(text('value\n'))]],
+  ])('counts as unread after %s, and shows a wait that is given up', (_name, turns) => {
+    const { filter, unread, waits } = play(protocols, [...turns, up(text('question'))])
+    const clock = vi.spyOn(process.hrtime, 'bigint').mockReturnValue(process.hrtime.bigint() + 10n ** 9n)
+    onTestFinished(() => clock.mockRestore())
+    filter.callerClosed('end')
+    expect({ unread, waits }).toMatchObject({ unread: ['other'], waits: [{ ending: 'given-up' }] })
   })
 
   it('is recognized as HTTP, however its first line is split', () => {

@@ -3,6 +3,8 @@ import { setFlagsFromString } from 'node:v8'
 import { runInNewContext } from 'node:vm'
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
+import { faultOf } from '@shared/plan/faults'
+import type { HookSetting } from '@shared/plan/faults/call-hook'
 import type { UnreadReason } from '@shared/run/records/calls'
 import type { SeenCall } from '../../../src-main/engine/relay/tap/filter'
 import { ActiveHooks } from '../../../src-main/engine/relay/tap/hooks'
@@ -33,33 +35,42 @@ export function summaryOf({ request, ending, error, status, isEmpty }: SeenCall)
   return outcome === undefined ? `${request}` : `${request} → ${outcome}`
 }
 
-/**
- * Passes a conversation through the filters of one connection.
- *
- * @param options.sizes of the pieces, taken in turn
- * @param options.isHolding a fault may hit any call, so heads wait for it, but it hits none
- * @param options.isKept false = neither the bytes nor the calls are kept
- */
+interface Playing {
+  /** of the pieces, taken in turn */
+  sizes?: number[]
+  /** a fault may hit any call, so heads wait for it, but it hits none */
+  isHolding?: boolean
+  /** false = neither the bytes nor the calls are kept */
+  isKept?: boolean
+  /** is in force until it has answered a call */
+  fault?: Omit<HookSetting, 'seed'>
+}
+
+/** Passes a conversation through the filters of one connection. */
 export function play(
   expected: readonly Protocol[],
   turns: Iterable<Turn>,
-  { sizes = [Infinity], isHolding = false, isKept = true } = {},
+  { sizes = [Infinity], isHolding = false, isKept = true, fault }: Playing = {},
 ) {
   const passed = { caller: [] as Buffer[], service: [] as Buffer[] }
   const calls: string[] = []
+  /** the waits that were given up, and belong to no call */
+  const waits: SeenCall[] = []
   const unread = new Set<UnreadReason>()
+  const hooks = new ActiveHooks('web-db')
+  if (fault) hooks.add('f', faultOf(fault.fault).hook!, { ...fault, seed: 1 }, { tally: { calls: 0 } })
   const filter = new RecognizingFilter(
     { protocols: expected },
     {
       toService: (chunk) => isKept && passed.caller.push(chunk),
       toCaller: (chunk) => isKept && passed.service.push(chunk),
-      answer: () => expect.unreachable('an answer of the tap'),
+      answer: () => (fault ? hooks.clear() : expect.unreachable('an answer of the tap')),
       reset: () => expect.unreachable('a reset'),
     },
     {
-      record: (call) => isKept && call.request !== undefined && calls.push(summaryOf(call)),
-      mayHit: () => isHolding,
-      hooks: new ActiveHooks('web-db'),
+      record: (call) => isKept && (call.request === undefined ? waits.push(call) : calls.push(summaryOf(call))),
+      mayHit: (before) => isHolding || hooks.has(before),
+      hooks,
       unread: (reason) => unread.add(reason),
     },
   )
@@ -70,7 +81,7 @@ export function play(
         bytes.subarray(at, (at += sizes[piece++ % sizes.length]!)),
       )
   const sent = () => ({ caller: Buffer.concat(passed.caller), service: Buffer.concat(passed.service) })
-  return { filter, calls, unread: [...unread], sent }
+  return { filter, calls, waits, passed, unread: [...unread], sent }
 }
 
 const RETAINED_BYTES_MAX = 16 * 2 ** 20

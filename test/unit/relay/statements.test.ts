@@ -34,6 +34,14 @@ describe('the shape of a statement', () => {
     ['SELECT * FROM events_20240131, md5sums', 'SELECT * FROM events_?, md5sums'],
     ['BEGIN; DELETE FROM t WHERE a = 1; DELETE FROM t WHERE a = 2; COMMIT', 'BEGIN; DELETE FROM t WHERE a = ?; COMMIT'],
     ['-- ping', ';'],
+    [
+      'insert into t (show, locked, transaction) values (1, 2, 3)',
+      'INSERT INTO t (show, locked, transaction) VALUES (?, ?, ?)',
+    ],
+    ['select copy from t for update skip locked', 'SELECT copy FROM t FOR UPDATE SKIP LOCKED'],
+    ['insert into t values (1) on conflict do nothing', 'INSERT INTO t VALUES (?) ON CONFLICT DO NOTHING'],
+    ['show timezone; start transaction', 'SHOW timezone; START TRANSACTION'],
+    ['REVOKE ALL ON t FROM alice', 'REVOKE ALL ON t FROM ?'],
   ])('of %j is %j in PostgreSQL', (text, name) => expect(shape(text)).toBe(name))
 
   it.each([
@@ -44,6 +52,10 @@ describe('the shape of a statement', () => {
       'INSERT INTO t (a) VALUES (1), (2) ON DUPLICATE KEY UPDATE a = VALUES(a), b = 2',
       'INSERT INTO t (a) VALUES (?) ON DUPLICATE KEY UPDATE a = VALUES (a), b = ?',
     ],
+    ['SELECT 1 # a\rsecret\nFROM t', 'SELECT ? FROM t'],
+    ['SELECT /*!40001 SQL_NO_CACHE */ */* secret */ FROM t', 'SELECT SQL_NO_CACHE * FROM t'],
+    ['CREATE OR REPLACE USER alice', 'CREATE OR REPLACE USER ?'],
+    ['SET STATEMENT max_statement_time=5 FOR delete from t', 'DELETE FROM t'],
     ["GRANT ALL ON db.* TO bob IDENTIFIED BY 'secret'", 'GRANT ALL ON db.* TO ?'],
   ])('of %j is %j in MySQL', (text, name) => expect(shape(text, MYSQL)).toBe(name))
 
@@ -70,6 +82,19 @@ describe('the shape of a statement', () => {
 
   it('ends before the first string if the quotes do not add up', () => {
     expect(shape("UPDATE t SET a = 'it\\'s secret' WHERE b = 1")).toBe('UPDATE t SET a = …')
+  })
+
+  it('ends there too if they add up by chance', () => {
+    expect(shape("SELECT 'O'Secret', 'D'Secret'")).toBe('SELECT …')
+    // In GBK, the second byte of a character can be that of a backslash.
+    for (const value of ['secret', ' secret']) {
+      const sent = Buffer.from(`SELECT '\x95\\', '${value}', '\x95\\'`, 'latin1').toString()
+      expect([shape(sent, MYSQL), statementOf(sent, MYSQL, true).name]).toEqual(['SELECT …', 'SELECT …'])
+    }
+  })
+
+  it('follows the dialect, also for a text that it has seen before', () => {
+    expect([shape('SELECT "a"'), shape('SELECT "a"', MYSQL)]).toEqual(['SELECT "a"', 'SELECT ?'])
   })
 
   it('keeps the table of a long statement, and differs from that of another', () => {

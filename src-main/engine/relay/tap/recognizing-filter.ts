@@ -3,12 +3,14 @@
  * No byte waits for this. If the first bytes are too few to tell, they pass, and the reader gets a copy of them later.
  *
  * A caller of a database also waits where no call is open: for a greeting, or for a statement to be prepared. These waits
- * are recorded as on a connection that can't be read.
+ * are recorded as on a connection that can't be read. So are all waits once the reader has given up, or after an upgrade
+ * to WebSocket.
  */
 import type { UnreadReason } from '@shared/run/records/calls'
 import type { Ending } from '../../processes/sockets'
 import { type CallContext, CallFilter } from './call-filter'
 import { ByteFilter, type Filter, type FilterOutput, type SeenCall, type WaitingCall } from './filter'
+import { JoinedOutput } from './joined-output'
 import { http1 } from './protocols/http1'
 import type { Protocol } from './protocols/protocol'
 
@@ -16,6 +18,7 @@ import type { Protocol } from './protocols/protocol'
 const START_BYTES_MAX = 1_024
 /** the first byte of a TLS handshake (RFC 8446 §5.1) */
 const TLS_HANDSHAKE = 0x16
+const SWITCHING_PROTOCOLS = 101
 
 const ignore = (): void => undefined
 const NOWHERE: FilterOutput = { toService: ignore, toCaller: ignore, answer: ignore, reset: ignore }
@@ -29,8 +32,11 @@ export interface Expected {
 
 export class RecognizingFilter implements Filter {
   private calls: CallFilter | null = null
-  /** sees all data, but passes none on; null = every wait is a call, as with HTTP */
-  private waits: ByteFilter | null
+  private protocol: Protocol | null = null
+  private readonly output: JoinedOutput
+  /** sees all data, but passes none on */
+  private readonly bytes: ByteFilter
+  /** why the connection can't be read, from its start or from some point on */
   private unreadAs: UnreadReason | null = null
   /** who has spoken first, and what, for as long as that decides nothing */
   private start: { opener: Protocol['opener']; bytes: Buffer } | null = null
@@ -40,14 +46,16 @@ export class RecognizingFilter implements Filter {
 
   constructor(
     private readonly expected: Expected,
-    private readonly output: FilterOutput,
+    output: FilterOutput,
     private readonly context: CallContext,
   ) {
     this.isInFirstLine = expected.hasFirstLine === true
-    this.waits = new ByteFilter(NOWHERE, context.record)
+    this.output = new JoinedOutput(output)
+    this.bytes = new ByteFilter(NOWHERE, context.record)
   }
 
   get isWaiting(): boolean {
+    if (this.unreadAs) return this.bytes.isWaiting
     return this.calls?.isWaiting === true || this.waits?.isWaiting === true
   }
 
@@ -56,45 +64,51 @@ export class RecognizingFilter implements Filter {
   }
 
   waiting(): WaitingCall[] {
-    return (this.calls ?? this.waits!).waiting()
+    return (this.calls && !this.unreadAs ? this.calls : this.bytes).waiting()
   }
 
   fromCaller(chunk: Buffer): void {
     if (this.isInFirstLine) return this.passFirstLine(chunk)
-    this.waits?.fromCaller(chunk)
+    this.bytes.fromCaller(chunk)
     if (!this.calls && !this.unreadAs) this.recognize('caller', chunk)
-    if (this.calls) return this.calls.fromCaller(chunk)
+    if (this.calls && !this.unreadAs) return this.output.during(() => this.calls!.fromCaller(chunk))
     if (this.unreadAs) this.context.unread(this.unreadAs)
     this.output.toService(chunk)
   }
 
   toCaller(chunk: Buffer): void {
     if (!this.calls && !this.unreadAs) this.recognize('service', chunk)
-    if (this.calls) return this.calls.toCaller(chunk)
-    this.waits!.toCaller(chunk)
+    if (this.calls && !this.unreadAs) return this.output.during(() => this.calls!.toCaller(chunk))
+    this.bytes.toCaller(chunk)
     this.output.toCaller(chunk)
   }
 
   callerClosed(ending: Ending): void {
+    if (this.unreadAs) return this.bytes.callerClosed()
     const isInCall = this.calls?.isWaiting === true || this.isSilenced
     this.calls?.callerClosed(ending)
-    if (isInCall) this.waits?.cut()
+    if (isInCall) this.bytes.cut()
     else this.waits?.callerClosed()
   }
 
   serviceClosed(passOn: () => void): void {
-    this.waits?.cut()
+    this.bytes.cut()
     if (this.calls) this.calls.serviceClosed(passOn)
     else passOn()
   }
 
   cut(): void {
-    this.waits?.cut()
+    this.bytes.cut()
     this.calls?.cut()
   }
 
   finish(): void {
     this.calls?.finish()
+  }
+
+  /** What records the waits outside of calls; null = there are none, as with HTTP. */
+  private get waits(): ByteFilter | null {
+    return this.protocol === http1 ? null : this.bytes
   }
 
   private passFirstLine(chunk: Buffer): void {
@@ -126,9 +140,13 @@ export class RecognizingFilter implements Filter {
 
   private read(protocol: Protocol): CallFilter {
     const { output, context } = this
-    if (protocol === http1) this.waits = null
+    this.protocol = protocol
+    // On a link that is declared as HTTP, `CallFilter` knows which other protocols show a wait.
+    const leave = (reason: UnreadReason): void => {
+      if (protocol !== http1 || this.expected.protocols.length > 1) this.unreadAs = reason
+    }
     const toCaller = (chunk: Buffer, send: () => void): void => {
-      this.waits?.toCaller(chunk)
+      this.bytes.toCaller(chunk)
       if (!this.isCatchingUp) send()
     }
     return (this.calls = new CallFilter(
@@ -141,7 +159,14 @@ export class RecognizingFilter implements Filter {
       },
       {
         ...context,
-        record: (call) => this.isDeclinedLogin(call) || context.record(call),
+        record: (call) => {
+          if (call.status === SWITCHING_PROTOCOLS && call.ending === 'answered') leave('other')
+          if (!this.isDeclinedLogin(call)) context.record(call)
+        },
+        unread: (reason) => {
+          leave(reason)
+          context.unread(reason)
+        },
         mayHit: (before) => !this.isCatchingUp && context.mayHit(before),
       },
     ))
@@ -149,6 +174,6 @@ export class RecognizingFilter implements Filter {
 
   /** A caller that leaves when it is asked for a password, as `psql` does at first, has not given up on the server. */
   private isDeclinedLogin({ isLogin, ending }: SeenCall): boolean {
-    return isLogin === true && ending === 'given-up' && this.waits?.isWaiting === false
+    return isLogin === true && ending === 'given-up' && !this.bytes.isWaiting
   }
 }

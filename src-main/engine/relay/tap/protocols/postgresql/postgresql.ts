@@ -16,8 +16,11 @@ export const postgresql: Protocol<PostgresRequest> = {
   opener: 'caller',
 
   recognizes(start) {
-    if (start.length >= 8) return openingOf(start.readUInt32BE(0), start.readUInt32BE(4)) !== null
-    return start.subarray(0, 2).some((byte) => byte !== 0) ? false : null
+    if (start.length < 8) return start.subarray(0, 2).some((byte) => byte !== 0) ? false : null
+    const opening = openingOf(start.readUInt32BE(0), start.readUInt32BE(4))
+    if (opening !== 'login') return opening !== null
+    // Kafka's request for metadata begins with the same eight bytes. In a login, the name of a parameter follows.
+    return start.length === 8 ? null : /\w/.test(start.toString('latin1', 8, 9))
   },
 
   open(listener) {

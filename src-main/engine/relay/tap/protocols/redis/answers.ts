@@ -15,6 +15,8 @@ const TYPES = new Set(Buffer.from(SIMPLE + STRINGS + Object.keys(WIDTHS).join(''
 const NOTHING = /^(?:_|[$*]-1|[*~%]0)$/
 /** A script can make up an error, whose first word may then be a value. */
 const ERROR_CODE = /^[A-Z]{2,20}(?= |$)/
+/** A full server says `ERR`, as it does for a mistake of its caller. The records tell the two apart. */
+export const MAX_CLIENTS = 'MAXCLIENTS'
 /** longer than the first word of any push */
 const PUSH_WORD_BYTES_MAX = 32
 
@@ -141,7 +143,9 @@ export class AnswerReader implements MessageReader, RespListener {
   }
 }
 
-const errorIn = (text: string): Outcome => ({ error: ERROR_CODE.exec(text)?.[0] ?? 'ERR' })
+const errorIn = (text: string): Outcome => ({
+  error: text.startsWith('ERR max number of clients') ? MAX_CLIENTS : (ERROR_CODE.exec(text)?.[0] ?? 'ERR'),
+})
 
 const familyOf = (verb: string): Family =>
   verb.startsWith('P') ? 'patterns' : /^S(?:UN)?SUB/.test(verb) ? 'shards' : 'channels'

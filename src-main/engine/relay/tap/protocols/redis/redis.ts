@@ -1,16 +1,12 @@
 /** The protocol of Redis and Valkey without TLS, and their errors. */
 import type { DatabaseError } from '@shared/run/records/protocols'
 import type { Failure, Protocol } from '../protocol'
-import { AnswerReader } from './answers'
-import { isKnown } from './commands'
+import { AnswerReader, MAX_CLIENTS } from './answers'
 import { type RedisRequest, RequestReader } from './requests'
 
+/** Drivers send arrays. An inline command, such as `GET key`, could be of any text protocol. */
 const ARRAY_START = /^\*[1-9]\d{0,6}\r\n\$\d{1,2}\r\n[A-Za-z]/
 const PART_OF_ARRAY_START = /^(?:\*(?:[1-9]\d{0,6}(?:\r(?:\n(?:\$(?:\d{1,2}(?:\r\n?)?)?)?)?)?)?)?$/
-/** Only in capitals, because memcached has `get` and `set` too. */
-const INLINE_START = /^([A-Z]{3,20})[ \r\n]/
-const HTTP_GET = /^GET (?:\/|https?:\/)/
-const PART_OF_INLINE_START = /^(?:[A-Z]{1,20}|GET (?:h|ht|htt|https?:?)?)$/
 
 export const redis: Protocol<RedisRequest> = {
   name: 'redis',
@@ -18,8 +14,7 @@ export const redis: Protocol<RedisRequest> = {
 
   recognizes(start) {
     const text = start.toString('latin1', 0, 32)
-    if (PART_OF_ARRAY_START.test(text) || PART_OF_INLINE_START.test(text)) return null
-    return ARRAY_START.test(text) || (isKnown(INLINE_START.exec(text)?.[1] ?? '') && !HTTP_GET.test(text))
+    return PART_OF_ARRAY_START.test(text) ? null : ARRAY_START.test(text)
   },
 
   open: (listener) => ({
@@ -44,7 +39,7 @@ const DISCARD = Buffer.from('*1\r\n$7\r\nDISCARD\r\n')
 function failureOf(request: RedisRequest, error: DatabaseError): Failure | null {
   // Redis has no login. It sends this error to a new connection, whose caller reads it as its first answer.
   if (error === 'too-many-connections')
-    return request.isFirst ? { code: 'ERR', isLast: true, answer: () => TOO_MANY } : null
+    return request.isFirst ? { code: MAX_CLIENTS, isLast: true, answer: () => TOO_MANY } : null
   const isExec = request.verb === 'EXEC' && request.isInTransaction
   const kind = isExec ? (request.isChanging ? 'write' : 'read') : request.kind
   const real = ERRORS[error]

@@ -1,6 +1,6 @@
 /** Reads what a caller sends to Redis: arrays of strings, or inline commands. Each command that gets an answer is a call. */
 import { type CallListener, LOGIN, type MessageReader, type Request } from '../protocol'
-import { type Command, commandOf, WORDS_MAX } from './commands'
+import { type Command, commandOf, isKnown, WORDS_MAX } from './commands'
 import { type RespListener, RespReader, sizeIn, STRING_BYTES_KEPT } from './resp'
 
 export interface RedisRequest extends Request, Command {
@@ -79,7 +79,9 @@ export class RequestReader implements MessageReader, RespListener {
     const words = [...text.matchAll(INLINE_WORD)].map(([whole, double, single]) => double ?? single ?? whole)
     if (words.length === 0) return null
     this.count = words.length
-    this.words = words.slice(0, WORDS_MAX).map((word) => word.slice(0, STRING_BYTES_KEPT))
+    // A line that begins with no command may be the rest of a value that had a line break.
+    const named = isKnown(words[0]!.toUpperCase()) ? words.slice(0, WORDS_MAX) : []
+    this.words = named.map((word) => word.slice(0, STRING_BYTES_KEPT))
     this.name(true)
     this.end()
     return null

@@ -6,7 +6,7 @@ import { hash } from 'node:crypto'
 import { CALL_NAME_CHARS_MAX } from '@shared/run/records/calls'
 import type { DatabaseError } from '@shared/run/records/protocols'
 import type { Request } from '../protocol'
-import { type Dialect, isKeyword, MORE, tokensOf, VALUE } from './tokens'
+import { type Dialect, isKeyword, MORE, tokensOf, VALUE, wordsOf } from './tokens'
 
 export interface Statement extends Request {
   /** `control` works only on the session or the transaction, as `BEGIN`, `ROLLBACK` and `SET` do */
@@ -26,14 +26,34 @@ export const UNKNOWN_STATEMENT: Statement = { name: `EXECUTE ${VALUE}`, kind: 'w
  * @param isCut the text is only the beginning of what was sent
  */
 export function statementOf(text: string, dialect: Dialect, isCut = false): Statement {
-  const statements = split(tokensOf(text, dialect, isCut)).map((tokens) => withoutRepeats(withoutBareValues(tokens)))
+  if (isCut || text.length > REMEMBERED_CHARS_MAX) return shapeOf(text, dialect, isCut)
+  const known = remembered[dialect.name][Number(dialect.hasBackslashEscapes)]!
+  let statement = known.get(text)
+  if (statement) return statement
+  if (known.size === REMEMBERED_MAX) known.clear()
+  known.set(text, (statement = shapeOf(text, dialect, false)))
+  return statement
+}
+
+/** Most drivers send the same few texts again and again. This keeps their shapes, for each dialect. */
+const remembered: Record<Dialect['name'], Map<string, Statement>[]> = {
+  postgresql: [new Map(), new Map()],
+  mysql: [new Map(), new Map()],
+}
+const [REMEMBERED_MAX, REMEMBERED_CHARS_MAX] = [1_000, 4_096]
+
+function shapeOf(text: string, dialect: Dialect, isCut: boolean): Statement {
+  const statements = split(tokensOf(text, dialect, isCut)).map((tokens) =>
+    withoutRepeats(withoutBareValues(withoutSettings(tokens))),
+  )
   const kinds = statements.map(kindOf)
   const tokens = statements
     .filter((one, index) => !isSame(one, statements[index - 1] ?? []))
     .flatMap((one, index) => (index === 0 ? one : [';', ...one]))
-  if (isCut) tokens.push(MORE)
+  if (isCut && tokens.at(-1) !== MORE) tokens.push(MORE)
   return {
-    name: tokens.length === 0 ? ';' : shortened(tokens),
+    // A slice of a string keeps the whole string in memory, and a copy doesn't.
+    name: tokens.length === 0 ? ';' : Buffer.from(shortened(tokens)).toString(),
     kind: kinds.find((kind) => kind !== 'control') ?? 'control',
     isChanging: kinds.includes('write') || kinds.includes('commit'),
   }
@@ -55,7 +75,6 @@ export function canFail({ kind }: Statement, error: DatabaseError): boolean {
   }
 }
 
-const wordsOf = (list: string): Set<string> => new Set(list.split(' '))
 const CHANGES = wordsOf('INSERT UPDATE DELETE MERGE')
 /** What a procedure or a prepared statement does can't be seen, so it counts as a write. */
 const WRITES = wordsOf(
@@ -67,6 +86,7 @@ const CONTROLS = wordsOf(
 /** Drivers number their savepoints, cursors and prepared statements. */
 const BEFORE_MADE_UP_NAME = wordsOf('SAVEPOINT RELEASE DEALLOCATE PREPARE DECLARE CLOSE FETCH MOVE ROLLBACK')
 const FETCH_WORDS = /^(?:FORWARD|BACKWARD|NEXT|PRIOR|FIRST|LAST|ABSOLUTE|RELATIVE|WORK|PREPARED|NO|CHAIN|\W)$/i
+const DEFINITIONS = wordsOf('CREATE ALTER DROP RENAME')
 const ACCOUNTS = /^(?:USER|ROLE|GROUP|SERVER|SUBSCRIPTION)$/i
 
 function split(tokens: readonly string[]): string[][] {
@@ -78,7 +98,7 @@ function split(tokens: readonly string[]): string[][] {
 }
 
 function kindOf(tokens: readonly string[]): Statement['kind'] {
-  const [verb, second] = [tokens[0]!.toUpperCase(), tokens[1]]
+  const [verb, second] = tokens as [string, string?]
   if (verb === 'COMMIT' || verb === 'END' || (verb === 'XA' && second === 'COMMIT')) return 'commit'
   if (verb === 'PREPARE' && second === 'TRANSACTION') return 'commit'
   if (CHANGES.has(verb) || WRITES.has(verb)) return 'write'
@@ -89,13 +109,20 @@ function kindOf(tokens: readonly string[]): Statement['kind'] {
   return CONTROLS.has(verb) ? 'control' : 'read'
 }
 
+/** MariaDB's drivers give a statement its timeout with `SET STATEMENT max_statement_time = 5 FOR …`. */
+function withoutSettings(tokens: string[]): string[] {
+  const at = tokens[0] === 'SET' && tokens[1]?.toUpperCase() === 'STATEMENT' ? tokens.indexOf('FOR') + 1 : 0
+  return at === 0 || at === tokens.length ? tokens : [tokens[at]!.toUpperCase(), ...tokens.slice(at + 1)]
+}
+
 /** Removes the values that are written as names: of a setting, of a password, and of what a driver has numbered. */
 function withoutBareValues(tokens: string[]): string[] {
-  const verb = tokens[0]!.toUpperCase()
+  const verb = tokens[0]!
   const upTo = (at: number): string[] => (at < 0 ? tokens : [...tokens.slice(0, at + 1), VALUE])
-  const isAccount = (verb === 'CREATE' || verb === 'ALTER' || verb === 'DROP') && ACCOUNTS.test(tokens[1] ?? '')
-  if (isAccount) return upTo(1)
-  if (verb === 'GRANT') return upTo(tokens.indexOf('TO'))
+  const objectAt = tokens[2] === 'REPLACE' ? 3 : 1
+  const isAccount = DEFINITIONS.has(verb) && ACCOUNTS.test(tokens[objectAt] ?? '')
+  if (isAccount) return upTo(objectAt)
+  if (verb === 'GRANT' || verb === 'REVOKE') return upTo(tokens.indexOf(verb === 'GRANT' ? 'TO' : 'FROM'))
   if (verb === 'SET' || (verb === 'ALTER' && /^(?:SYSTEM|DATABASE)$/i.test(tokens[1] ?? '')))
     return upTo(tokens.findIndex((token) => /^(?:=|:=|TO|ROLE|AUTHORIZATION|PASSWORD|ZONE)$/i.test(token)))
   if (!BEFORE_MADE_UP_NAME.has(verb)) return tokens

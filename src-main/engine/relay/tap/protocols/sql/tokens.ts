@@ -11,26 +11,33 @@ export const VALUE = '?'
 /** stands for text that is left out */
 export const MORE = '…'
 
-/** These are shown in capitals. Words that often name a column, such as `key`, are not among them. */
-const KEYWORDS = new Set(
-  `ABORT ALL ALTER ANALYZE AND ANY ARRAY AS ASC BEGIN BETWEEN BY CALL CASE CLOSE COMMIT CONFLICT COPY CREATE CROSS
-  DEALLOCATE DECLARE DEFAULT DELETE DESC DISCARD DISTINCT DO DROP DUPLICATE ELSE END EXCEPT EXECUTE EXISTS EXPLAIN FETCH
-  FOR FROM FULL GRANT GROUP HAVING IDENTIFIED IF IGNORE ILIKE IN INNER INSERT INTERSECT INTO IS ISOLATION JOIN LEFT LIKE
-  LIMIT LISTEN LOCK LOCKED MERGE NOT NOTHING NOTIFY NOWAIT NULL OFFSET ON OR ORDER OUTER PREPARE RELEASE REPLACE
-  RETURNING REVOKE RIGHT ROLLBACK SAVEPOINT SELECT SET SHOW SKIP STDIN STDOUT TABLE THEN TO TRANSACTION TRUNCATE UNION
-  UPDATE USING VALUES WHEN WHERE WITH`.split(/\s+/),
-)
+export const wordsOf = (list: string): Set<string> => new Set(list.split(/\s+/))
 
-export const isKeyword = (token: string | undefined): boolean => KEYWORDS.has(token!)
+/** These are shown in capitals wherever they stand. So is the first word of a statement. */
+const RESERVED = wordsOf(
+  `ALL ALTER ANALYZE AND ANY ARRAY AS ASC BETWEEN BY CASE CREATE CROSS DEFAULT DELETE DESC DISTINCT DO DROP ELSE END EXCEPT
+  EXISTS FETCH FOR FROM FULL GRANT GROUP HAVING IF IGNORE ILIKE IN INNER INSERT INTERSECT INTO IS JOIN LEFT LIKE LIMIT NOT
+  NOWAIT NULL OFFSET ON OR ORDER OUTER RETURNING RIGHT SELECT SET TABLE THEN TO UNION UPDATE USING VALUES WHEN WHERE WITH`,
+)
+/** Words such as `locked` and `transaction` can name a column, so they are keywords only in these pairs. */
+const PHRASES = new Set(
+  `ON CONFLICT, DO NOTHING, ON DUPLICATE, SKIP LOCKED, FROM STDIN, TO STDOUT, OR REPLACE, TO SAVEPOINT, RELEASE SAVEPOINT,
+  BEGIN TRANSACTION, START TRANSACTION, SET TRANSACTION, PREPARE TRANSACTION, COMMIT TRANSACTION, ROLLBACK TRANSACTION,
+  ISOLATION LEVEL, DEALLOCATE PREPARE, XA COMMIT, XA ROLLBACK`.split(/,\s+/),
+)
+const IN_PHRASES = wordsOf([...PHRASES].join(' '))
+
+export const isKeyword = (token = ''): boolean => RESERVED.has(token) || IN_PHRASES.has(token)
 
 const WORD = /[A-Za-z_\u0080-\uffff][\w$\u0080-\uffff]*/y
+const IN_WORD = /[\w\u0080-\uffff]/
 /** also `0x1F`, `1_000`, `1e-5` and `$1` */
 const NUMBER = /[$.]?\d[\w.]*(?:(?<=[eE])[+-]\d+)?/y
 const DOLLAR_QUOTE = /\$(?:[A-Za-z_\u0080-\uffff][\w\u0080-\uffff]*)?\$/y
 const OPERATOR = /<=>|->>|#>>|::|:=|<>|<=|>=|!=|\|\||->|#>|@>|<@|&&|@@|=>|!?~\*?/y
 /** what can stand directly before a string, as in `E'…'`, `X'…'` and `_utf8mb4'…'` */
 const STRING_PREFIX = /^(?:[EBXN]|_\w+)$/i
-const LINE = /[^\r\n]*/y
+const LINE = { postgresql: /[^\r\n]*/y, mysql: /[^\n]*/y }
 const COMMENT_EDGE = /\/\*|\*\//g
 /** MySQL runs what stands in such a comment */
 const VERSIONED_COMMENT = /\/\*M?!\d*/y
@@ -57,27 +64,41 @@ export function tokensOf(text: string, dialect: Dialect, isCut: boolean): string
     if (!pattern.test(text)) return undefined
     return text.slice(at, (at = pattern.lastIndex))
   }
+  /**
+   * A quote that stays open, or a name that touches a string, shows that the quotes were misread: a value was not escaped,
+   * or the character set hides backslashes in its characters, as GBK does. So what looked like names may be values.
+   */
+  const untilQuotes = (): string[] => [...tokens.slice(0, beforeQuotes), MORE]
   const addValue = (): void => {
     const isSigned = (tokens.at(-1) === '-' || tokens.at(-1) === '+') && !isOperand(tokens.at(-2))
     if (isSigned) tokens.pop()
     if (tokens.at(-1) !== VALUE) tokens.push(VALUE)
   }
+  const addWord = (word: string): void => {
+    const before = tokens.at(-1) ?? ';'
+    const upper = before === '.' ? '' : word.toUpperCase()
+    if (upper === 'TRUE' || upper === 'FALSE' || (upper === 'NULL' && before !== 'IS' && before !== 'NOT')) addValue()
+    else if (IN_PHRASES.has(upper) && PHRASES.has(`${before.toUpperCase()} ${upper}`))
+      tokens.splice(-1, 1, before.toUpperCase(), upper)
+    else tokens.push(RESERVED.has(upper) ? upper : nameOf(before === ';' ? upper : word))
+  }
 
   while (at < text.length) {
     const [sign, next] = [text[at]!, text[at + 1]]
     if (sign <= ' ') at++
-    else if (sign === '-' && next === '-' && (!isMysql || (text[at + 2] ?? ' ') <= ' ')) take(LINE)
-    else if (sign === '#' && isMysql) take(LINE)
+    else if (sign === '-' && next === '-' && (!isMysql || (text[at + 2] ?? ' ') <= ' ')) take(LINE[dialect.name])
+    else if (sign === '#' && isMysql) take(LINE.mysql)
     else if (sign === '/' && next === '*') {
       if (isMysql && take(VERSIONED_COMMENT)) isInVersionedComment = true
       else at = endOfComment(text, at, !isMysql)
-    } else if (sign === '*' && next === '/' && isInVersionedComment) at += 2
-    else if (sign === "'" || sign === '"' || (sign === '`' && isMysql)) {
+    } else if (sign === '*' && next === '/' && isInVersionedComment) {
+      isInVersionedComment = false
+      at += 2
+    } else if (sign === "'" || sign === '"' || (sign === '`' && isMysql)) {
       if (beforeQuotes < 0) beforeQuotes = tokens.length
       const isName = sign === (isMysql ? '`' : '"')
       const end = endOfQuoted(text, at, !isName && (dialect.hasBackslashEscapes || isEscapeString))
-      // The server would not accept this, or reads its quotes in another way. So what looked like words may be values.
-      if (end < 0 && !isCut) return [...tokens.slice(0, beforeQuotes), MORE]
+      if (end < 0 ? !isCut : !isName && IN_WORD.test(text[end] ?? '')) return untilQuotes()
       if (isName && end >= 0) tokens.push(nameOf(text.slice(at, end).replace(/\p{Cc}/gu, ' ')))
       else addValue()
       at = end < 0 ? text.length : end
@@ -94,19 +115,15 @@ export function tokensOf(text: string, dialect: Dialect, isCut: boolean): string
         else tokens.push(take(OPERATOR) ?? text[at++]!)
       } else if (text[at] === "'" && STRING_PREFIX.test(word)) isEscapeString = word === 'E' || word === 'e'
       else if ((word === 'U' || word === 'u') && text[at] === '&' && /['"]/.test(text[at + 1] ?? '')) at++
-      else {
-        const upper = tokens.at(-1) === '.' ? '' : word.toUpperCase()
-        const isNull = upper === 'NULL' && tokens.at(-1) !== 'IS' && tokens.at(-1) !== 'NOT'
-        if (isNull || upper === 'TRUE' || upper === 'FALSE') addValue()
-        else tokens.push(KEYWORDS.has(upper) ? upper : nameOf(word))
-      }
+      else if (text[at] === "'" && beforeQuotes >= 0 && !RESERVED.has(word.toUpperCase())) return untilQuotes()
+      else addWord(word)
     }
   }
   return tokens
 }
 
 /** Whether a minus after this token subtracts. */
-const isOperand = (token = ','): boolean => /^[\w"`?)\]\u0080-\uffff]/.test(token) && !KEYWORDS.has(token)
+const isOperand = (token = ','): boolean => /^[\w"`?)\]\u0080-\uffff]/.test(token) && !RESERVED.has(token)
 
 function nameOf(written: string): string {
   const name = written.length > NAME_CHARS_MAX ? written.slice(0, NAME_CHARS_MAX) + MORE : written
