@@ -38,7 +38,7 @@ export function candidatesOf(trials: readonly Trial[], choosing: Choosing): Faul
  * A kill costs a restart, so it is tried only where work may be left behind: after a call that changes something for
  * good, or that hands a job to a worker. Inside a transaction, a kill does what a lost connection does.
  */
-function faultsOn(calls: readonly SeenCall[], among: readonly SeenCall[], choosing: Choosing): FaultOnCall[] {
+function faultsOn(made: readonly SeenCall[], among: readonly SeenCall[], choosing: Choosing): FaultOnCall[] {
   const { section, footprint, background, cluster } = choosing
   const on = (fault: CallFaultKind, chosen: readonly SeenCall[]): FaultOnCall[] =>
     chosen.map(({ link, call, nth }) => ({
@@ -48,6 +48,8 @@ function faultsOn(calls: readonly SeenCall[], among: readonly SeenCall[], choosi
       fault,
       ...(section.as !== 'reset' && fault !== 'kill-caller' && { as: section.as }),
     }))
+  // A caller that is starting makes these for itself, and not for the request.
+  const calls = made.filter(({ isOfStart }) => !isOfStart)
   const isPoll = (call: SeenCall): boolean => hasFoundWork(call, background)
   const killMatters = (call: SeenCall): boolean =>
     footprint.effects.length > 0 &&

@@ -144,7 +144,7 @@ function isReadable({ stores, unseen, leftOut }: Try, { effects }: Footprint): b
 }
 
 /** 202 promises that the work will be done, even where the request expects another status. */
-const isSuccess = ({ outcome, status }: SeenAnswer): boolean => outcome === 'ok' || status === ACCEPTED
+export const isSuccess = ({ outcome, status }: SeenAnswer): boolean => outcome === 'ok' || status === ACCEPTED
 
 /** Whether an answer that is not good claims success, or blames the user. */
 export const isMisleading = ({ status = 0 }: SeenAnswer): boolean =>

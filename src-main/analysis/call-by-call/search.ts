@@ -28,7 +28,7 @@ export function nextAttempt(plan: Plan, attempts: readonly Attempt[]): AttemptOr
   // Some background work begins only when there is data.
   if (section.faults === null && attempts.filter(({ kind }) => kind === 'idle').length < 2) return idle
   const { request, faults } = next
-  return { kind: 'request', request: request.name, faults, repeat: 'after-error', until: request.footprint!.until }
+  return { kind: 'request', request: request.name, faults, repeat: 'after-error', until: 'quiet' }
 }
 
 const costOf = (faults: readonly FaultOnCall[]): number =>

@@ -58,7 +58,7 @@ function conclude(faults: FaultOnCall[], all: readonly RequestAttempt[], setting
   if (start < 0) {
     if (all.length >= BLANKS_MAX)
       return { state: all.some((one) => judge(one).kind === 'unknown') ? 'unknown' : 'not_hit' }
-    const until = all.some((one) => judge(one).kind === 'unknown') ? 'settled' : footprint.until
+    const until = all.some((one) => judge(one).kind === 'unknown') ? 'settled' : 'quiet'
     return { state: 'open', next: { faults, repeat: 'after-error', until } }
   }
   const attempts = all.slice(start)
@@ -76,8 +76,7 @@ function conclude(faults: FaultOnCall[], all: readonly RequestAttempt[], setting
     return control && isUsual(control.first, footprint) ? control : undefined
   }
   if (isSuspicion(latest) && cause !== null) {
-    if (known.has(cause) && (latest.kind !== 'lost' || last.until === 'settled'))
-      return { state: 'same', cause, suspicion: latest }
+    if (known.has(cause)) return { state: 'same', cause, suspicion: latest }
     const control = shownBy.length > 1 && controlOf(attempts.at(-2)!)
     if (control) return { state: 'confirmed', cause, suspicion: latest, shownBy, control }
   }
@@ -85,10 +84,8 @@ function conclude(faults: FaultOnCall[], all: readonly RequestAttempt[], setting
   if (attempts.length >= SHOWINGS_MAX) return { state: 'unconfirmed', suspicion }
   if (controlOf(last)) return { state: 'open', next: { faults, repeat: 'after-error', until: 'settled' } }
   if (controlsAfter(last).length >= CONTROLS_MAX) return { state: 'unconfirmed', suspicion }
-  // Work that the attempt has left undone may still arrive, and must not count for the next one.
-  const mayBeLate = last.until === 'quiet' && suspicion.differences.some(({ count, expected }) => count < expected)
   const repeat = suspicion.isByRepeat ? 'always' : 'never'
-  return { state: 'open', next: { faults: [], repeat, until: mayBeLate ? 'settled' : footprint.until } }
+  return { state: 'open', next: { faults: [], repeat, until: 'quiet' } }
 }
 
 /** Whether the longer watch has seen work after the time at which the short one had ended, such as a delayed retry. */

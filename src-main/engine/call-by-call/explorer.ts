@@ -7,12 +7,14 @@ import type { Plan } from '@shared/plan/plan'
 import { entryNodes } from '@shared/plan/topology/services'
 import type { Attempt, AttemptOrder, RequestAttempt, RequestOrder, Try } from '@shared/run/records/attempt'
 import type { NamedWorkload } from '@shared/system/named/request'
+import { isAtRest } from '../../analysis/call-by-call/rest'
 import { nextAttempt } from '../../analysis/call-by-call/search'
 import { faultClause } from '../../analysis/call-by-call/sentences'
+import { type Survey, surveyOf } from '../../analysis/call-by-call/survey'
 import { type HeldRequest, NamedSender } from '../../workload/named/sender'
 import type { Cluster } from '../cluster/cluster'
 import { Nodes, type Waiting } from './nodes'
-import { Observer } from './observer'
+import { Observer, type TryOrder } from './observer'
 import { usualLinks } from './pace'
 import { rounded } from './seen-calls'
 
@@ -38,6 +40,8 @@ export class Explorer {
   private readonly nodes: Nodes
   private readonly observer: Observer
   private readonly sender: NamedSender
+  /** has the footprints, which don't change after the first fault */
+  private learned: Survey | undefined
 
   /** @param cluster is ready */
   constructor(
@@ -108,10 +112,26 @@ export class Explorer {
       const missed = faults.map((fault) => ({ ...fault, isHit: false }))
       return { faults: missed, first: null, again: null, unprepared: request }
     }
-    const { sent: first, faults: tried } = await observer.try(request, { faults, until, role: 'first' })
+    if (faults.length > 0) this.learned ??= surveyOf(this.plan, this.attempts)
+    const { sent: first, faults: tried } = await observer.try(request, {
+      faults,
+      until,
+      role: 'first',
+      isAtRest: this.restTest(name, []),
+    })
     const isRepeated = repeat === 'always' || (repeat === 'after-error' && first.answer.outcome !== 'ok')
-    const again = isRepeated && !halt.reason ? await observer.try(request, { until, role: 'repeat' }) : null
+    const again =
+      isRepeated && !halt.reason
+        ? await observer.try(request, { until, role: 'repeat', isAtRest: this.restTest(name, [first]) })
+        : null
     return { faults: tried, first, again: again?.sent ?? null }
+  }
+
+  /** Returns nothing while the footprints are being learned. @param earlier the tries of the attempt so far */
+  private restTest(request: string, earlier: readonly Try[]): TryOrder['isAtRest'] {
+    const { learned } = this
+    const footprint = learned?.requests.find(({ name }) => name === request)?.footprint
+    return footprint ? (sent) => isAtRest([...earlier, sent], footprint, learned.background) : undefined
   }
 
   /** Sends all that a request needs, so that it works on things of its own. Only logins are used again. */

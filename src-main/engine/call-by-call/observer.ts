@@ -2,18 +2,16 @@
 import type { CallByCall, FaultOnCall } from '@shared/plan/call-by-call'
 import { linkNames } from '@shared/plan/topology/services'
 import type { Snapshot } from '@shared/run/data/snapshot'
-import type { IdleAttempt, Observation, RequestOrder, SeenCall, TriedFault, Try } from '@shared/run/records/attempt'
+import type { IdleAttempt, Observation, RequestOrder, TriedFault, Try } from '@shared/run/records/attempt'
 import { backgroundOf } from '../../analysis/call-by-call/background'
 import type { HeldRequest } from '../../workload/named/sender'
 import type { Cluster } from '../cluster/cluster'
 import { withoutSecrets } from '../processes/logs'
 import type { Nodes, Waiting } from './nodes'
-import { type Knowledge, learnedPace, type Pace, quietFromMs, UNKNOWN_PACE } from './pace'
+import { type Knowledge, learnedPace, type Moment, type Pace, quietFromMs, UNKNOWN_PACE, withAbandoned } from './pace'
+import { readWhenQuiet, type Watching } from './quiet-reading'
 import { CallNames } from './seen-calls'
 import { TimeWindow } from './time-window'
-
-/** The taps are asked this often while a call waits, and at least so often during a longer silence. */
-const [ASK_EVERY_MS, ASK_WITHIN_MS] = [5, 50]
 
 export interface TryOrder {
   /** absent = none */
@@ -21,6 +19,8 @@ export interface TryOrder {
   until: RequestOrder['until']
   /** `repeat`: the same bytes were sent before. `aside`: it prepares or checks an attempt, so the data isn't read */
   role: 'first' | 'repeat' | 'aside'
+  /** Whether the data shows that the work is over. Until then the try is watched on, for at most `settleMs` */
+  isAtRest?: ((sent: Try) => boolean) | undefined
 }
 
 export class Observer {
@@ -64,57 +64,61 @@ export class Observer {
   /** Sends a request once, and resolves when its work is over, all faults are disarmed and all nodes run. */
   async try(request: HeldRequest, order: TryOrder): Promise<{ sent: Try; faults: TriedFault[] }> {
     const { halt, nodes, section } = this
-    const { faults = [], until, role } = order
+    const { faults = [], until, role, isAtRest } = order
     if (await nodes.bringBack()) this.snapshot = null
     const read = async (): Promise<Snapshot> => (role === 'aside' ? {} : this.read())
     const before = (role !== 'aside' && this.snapshot) || (await read())
     this.snapshot = null
     using window = await this.open(faults)
-    let restartedMs: number | null = null
     const answer = await request.send(section.timeoutMs)
-    const answeredMs = window.nowMs()
-    const isPlain = answer.outcome === 'ok' && faults.length === 0 && role !== 'repeat'
+    const isOk = answer.outcome === 'ok'
+    const isPlain = isOk && faults.length === 0 && role !== 'repeat'
     const knowledge = this.knowledgeOf(request.name)
-    let calls: SeenCall[] = []
-    const look = async (): Promise<number> => {
-      if (await nodes.bringBack()) restartedMs = window.nowMs()
-      const nowMs = window.nowMs()
-      calls = await window.look()
-      for (const { link } of calls) this.explained.add(link)
-      const unread = [...window.trafficMs].flatMap(([link, atMs]) => (this.explained.has(link) ? [] : atMs))
-      const moment = { nowMs, answeredMs, calls, unreadMs: Math.max(0, ...unread), restartedMs, isPlain }
-      const settledMs = until === 'settled' ? Math.max(answeredMs, restartedMs ?? 0) + section.settleMs : 0
-      return Math.max(quietFromMs(moment, knowledge), settledMs) - nowMs
+    const answeredMs = window.nowMs()
+    let moment: Moment = { nowMs: answeredMs, answeredMs, isOk, isPlain, calls: [], unreadMs: 0, restartedMs: null }
+    const sentWith = (after: Snapshot, isQuiet: boolean): Try => ({
+      ...window.observation([...moment.calls], before, after),
+      answer,
+      isQuiet,
+    })
+    const settledMs = (): number => Math.max(answeredMs, moment.restartedMs ?? 0) + section.settleMs
+    const watching: Watching<Snapshot> = {
+      nowMs: () => window.nowMs(),
+      wait: (ms) => halt.orAfter(ms),
+      look: async () => {
+        moment = await this.look(window, moment)
+        return Math.max(quietFromMs(moment, knowledge), until === 'settled' ? settledMs() : 0)
+      },
+      read,
+      isFinal: (after, readMs) => isAtRest === undefined || readMs >= settledMs() || isAtRest(sentWith(after, true)),
+      readsEarly: isAtRest !== undefined,
     }
-    /** The data is read while the links are quiet, which a last look confirms. */
-    const untilQuiet = async (sinceMs: number): Promise<Snapshot | null> => {
-      const isOver = (): boolean =>
-        halt.reason !== null || window.nowMs() > Math.max(sinceMs, restartedMs ?? 0) + this.limitMs
-      while (!isOver()) {
-        const leftMs = await look()
-        if (leftMs > 0) await halt.orAfter(leftMs === Infinity ? ASK_EVERY_MS : Math.min(leftMs, ASK_WITHIN_MS))
-        else {
-          const after = await read()
-          if (role === 'aside' || (await look()) <= 0) return after
-        }
-      }
-      return null
-    }
-    let after = await untilQuiet(answeredMs)
+    // A silent call has to outlast its caller's timeout.
+    const limitMs = section.timeoutMs + section.settleMs
+    const watchFrom = (sinceMs: number): Promise<Snapshot | null> =>
+      readWhenQuiet(
+        watching,
+        () => halt.reason !== null || window.nowMs() > Math.max(sinceMs, moment.restartedMs ?? 0) + limitMs,
+      )
+    let after = await watchFrom(answeredMs)
     const hits = await window.disarm()
     // The end of a silence resets its connection, and the caller may act on that.
-    if (hits.some(({ isHit, as }) => isHit && as === 'silence')) after = await untilQuiet(window.nowMs())
-    else if (hits.some(({ killed }) => killed)) await look() // only now has the tap recorded the held call
-    const seen = window.observation(calls, before, after ?? (await read()))
-    const sent = { ...seen, answer, isQuiet: after !== null }
-    if (isPlain && after) this.paces.set(request.name, learnedPace(sent, knowledge))
+    if (hits.some(({ isHit, as }) => isHit && as === 'silence')) after = await watchFrom(window.nowMs())
+    else if (hits.some(({ killed }) => killed)) await watching.look() // only now has the tap recorded the held call
+    const sent = sentWith(after ?? (await read()), after !== null)
+    if (after) this.paces.set(request.name, isPlain ? learnedPace(sent, knowledge) : withAbandoned(moment, knowledge))
     if (role !== 'aside') this.snapshot = after
     return { sent, faults: hits }
   }
 
-  /** how long the engine waits for quiet. A silent call has to outlast its caller's timeout */
-  private get limitMs(): number {
-    return this.section.timeoutMs + this.section.settleMs
+  /** Brings back the nodes that are down, and asks the taps. */
+  private async look(window: TimeWindow, last: Moment): Promise<Moment> {
+    const restartedMs = (await this.nodes.bringBack()) ? window.nowMs() : last.restartedMs
+    const nowMs = window.nowMs()
+    const calls = await window.look()
+    for (const { link } of calls) this.explained.add(link)
+    const unread = [...window.trafficMs].flatMap(([link, atMs]) => (this.explained.has(link) ? [] : atMs))
+    return { ...last, nowMs, calls, unreadMs: Math.max(0, ...unread), restartedMs }
   }
 
   private knowledgeOf(request: string): Knowledge {

@@ -3,16 +3,9 @@
  * notes what happens until the links are quiet. No record has a value of a statement, a row or an answer.
  */
 import type { CallName, FaultOnCall } from '../../plan/call-by-call'
-import type { Plan } from '../../plan/plan'
 import type { TableChange, UnseenData } from '../data/changes'
 import type { LinkCall } from './calls'
 import type { Outcome } from './operation'
-
-/**
- * Says which attempt comes next; null = none is left. It is pure, and is asked again after each attempt. The engine
- * keeps to the budget.
- */
-export type Search = (plan: Plan, attempts: readonly Attempt[]) => AttemptOrder | null
 
 export type AttemptOrder = IdleOrder | RequestOrder
 
@@ -30,8 +23,8 @@ export interface RequestOrder {
   /** when the user sends the same bytes again: after an answer that was not ok, or in any case, as a control */
   repeat: 'never' | 'after-error' | 'always'
   /**
-   * `quiet`: each try is watched until the links are quiet. `settled`: for the section's whole `settleMs`, which is
-   * needed before an effect can be called lost.
+   * `quiet`: each try is watched until the links are quiet and, once its footprint is known, until its data is at rest
+   * or the section's `settleMs` are over. `settled`: for the whole `settleMs`, whatever the data shows.
    */
   until: 'quiet' | 'settled'
 }

@@ -50,7 +50,7 @@ function after(knowledge: Knowledge, calls: SeenCall[]): Knowledge {
 
 const quietFrom = (knowledge: Knowledge, calls: SeenCall[], more: Partial<Moment> = {}): number =>
   quietFromMs(
-    { nowMs: 20, answeredMs: ANSWERED_MS, calls, unreadMs: 0, restartedMs: null, isPlain: false, ...more },
+    { nowMs: 20, answeredMs: ANSWERED_MS, calls, unreadMs: 0, restartedMs: null, isOk: true, isPlain: false, ...more },
     knowledge,
   )
 
