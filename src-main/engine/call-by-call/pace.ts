@@ -4,7 +4,7 @@
  */
 import type { SeenCall, Try } from '@shared/run/records/attempt'
 import { type Background, hasFoundWork } from '../../analysis/call-by-call/background'
-import { callKey, isHttp, nameKey } from '../../analysis/call-by-call/calls'
+import { isHttp, nameKey } from '../../analysis/call-by-call/calls'
 
 /** The silence that ends a try in which nothing more is expected. Calls in a row follow each other much faster. */
 export const QUIET_MS = 30
@@ -107,13 +107,17 @@ export function quietFromMs(moment: Moment, knowledge: Knowledge): number {
 function pendingRetries(moment: Moment, { pace, background, ofWorkers }: Knowledge) {
   const { answeredMs, restartedMs, isOk } = moment
   const work = workIn(moment.calls, background)
+  // A worker may find its job again with another poll, such as one on the list of jobs in progress.
+  const isSame = (call: SeenCall, hit: SeenCall): boolean =>
+    nameKey(call) === nameKey(hit) ||
+    (call.link === hit.link && [call, hit].every((one) => hasFoundWork(one, background)))
   const isRedone = (hit: SeenCall): boolean =>
-    work.some((call) => call.atMs > hit.atMs && call.hitBy === undefined && nameKey(call) === nameKey(hit))
+    work.some((call) => call.atMs > hit.atMs && call.hitBy === undefined && isSame(call, hit))
   return work.flatMap((call) => {
     const isDetached = ofWorkers.has(call.link) || call.atMs > answeredMs
     if (call.hitBy === undefined || isRedone(call) || !(isDetached || call.isChanging)) return []
     // Statements whose failure is passed on to the user are many, and are handled alike.
-    const what = isDetached || isOk || isHttp(call) ? callKey(call) : call.link
+    const what = isDetached || isOk || isHttp(call) ? nameKey(call) : call.link
     const key = `${what} ${restartedMs === null ? 'lost' : 'restarted'}`
     return pace.abandoned.has(key) ? [] : { key, sinceMs: Math.max(endOf(call), answeredMs, restartedMs ?? 0) }
   })

@@ -31,7 +31,8 @@ export async function readWhenQuiet<Data>(watching: Watching<Data>, isOver: () =
       continue
     }
     const data = await watching.read()
-    await watching.wait(quietMs - watching.nowMs())
+    // A timer can fire a little early.
+    while (watching.nowMs() < quietMs && !isOver()) await watching.wait(quietMs - watching.nowMs())
     if ((await watching.look()) > quietMs) continue
     if (watching.isFinal(data, readMs)) return data
     await watching.wait(READ_EVERY_MS)
