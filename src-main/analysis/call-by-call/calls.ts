@@ -45,6 +45,9 @@ const laterOnLink = (call: SeenCall, calls: readonly SeenCall[]): SeenCall[] =>
 export const writesTo = (statement: string, table: string): boolean =>
   bare(WRITTEN_TABLE.exec(statement)?.[1] ?? '') === bare(table)
 
+/** Whether a statement can change a row that exists. A plain `INSERT` or a `DELETE` can't. */
+export const mayUpdate = (statement: string): boolean => /^REPLACE\b|\bUPDATE\b/i.test(statement)
+
 /** Returns the columns that an `UPDATE` sets, each with its expression. Empty for other statements. */
 export function assignmentsOf(statement: string): { column: string; value: string }[] {
   const list = ASSIGNMENTS.exec(statement)?.[1] ?? ''

@@ -3,7 +3,7 @@ import { calleeOf } from '@shared/plan/call-by-call'
 import type { Effect } from '@shared/run/figures/effects'
 import type { Try } from '@shared/run/records/attempt'
 import type { Background } from './background'
-import { assignmentsOf, nameKey, writesTo } from './calls'
+import { assignmentsOf, mayUpdate, nameKey, writesTo } from './calls'
 import { effectKey } from './leavings'
 
 /**
@@ -17,7 +17,7 @@ import { effectKey } from './leavings'
 export type Incidental = 'moving' | 'read' | 'expiring' | 'named' | 'touched' | 'unsteady'
 
 /** The last word of a table decides, so that `session_bookings` is judged. Of a key pattern, any word does. */
-const PASSING = String.raw`caches?|cached|sess|sessions?|logs?|audits?|metrics|locks?|rate_?limits?|throttles?`
+const PASSING = String.raw`caches?|cached|sess|sessions?|logs?|audits?|metrics|locks?|rate_?limits?|throttles?|seq|sequences?`
 const PASSING_TABLE = new RegExp(`(^|[^a-z])(${PASSING})(_?(entry|entries|items?|trail|store))?$`, 'i')
 const PASSING_KEYS = new RegExp(`(^|[^a-z])(${PASSING})([^a-z]|$)`, 'i')
 const TIME_OF_USE =
@@ -40,7 +40,8 @@ export function whyIncidental(effect: Effect, sent: Try, { background, ofReads }
   const calls = sent.calls.filter(({ link }) => calleeOf(link) === at)
   const isRedis = calls.some(({ protocol }) => protocol === 'redis')
   if ((isRedis ? PASSING_KEYS : PASSING_TABLE).test(name.replace(/([a-z])([A-Z])/g, '$1_$2'))) return 'named'
-  const writes = calls.filter(({ call }) => writesTo(call, name)).map(({ call }) => assignmentsOf(call))
+  const updates = calls.filter(({ call }) => writesTo(call, name) && mayUpdate(call))
+  const writes = updates.map(({ call }) => assignmentsOf(call))
   const onlyNotesTime = writes.every((set) => set.length > 0 && set.every(({ column }) => TIME_OF_USE.test(column)))
   return kind === 'updated' && writes.length > 0 && onlyNotesTime ? 'touched' : null
 }
