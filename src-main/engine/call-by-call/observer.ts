@@ -7,10 +7,10 @@ import { backgroundOf } from '../../analysis/call-by-call/background'
 import type { HeldRequest } from '../../workload/named/sender'
 import type { Cluster } from '../cluster/cluster'
 import { withoutSecrets } from '../processes/logs'
+import { CallNames } from './call-names'
 import type { Nodes, Waiting } from './nodes'
 import { type Knowledge, learnedPace, type Moment, type Pace, quietFromMs, UNKNOWN_PACE, withAbandoned } from './pace'
 import { readWhenQuiet, type Watching } from './quiet-reading'
-import { CallNames } from './seen-calls'
 import { TimeWindow } from './time-window'
 
 export interface TryOrder {
@@ -69,6 +69,7 @@ export class Observer {
     const read = async (): Promise<Snapshot> => (role === 'aside' ? {} : this.read())
     const before = (role !== 'aside' && this.snapshot) || (await read())
     this.snapshot = null
+    this.names.learn(request.values)
     using window = await this.open(faults)
     const answer = await request.send(section.timeoutMs)
     const isOk = answer.outcome === 'ok'

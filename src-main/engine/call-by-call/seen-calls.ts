@@ -1,36 +1,13 @@
 /** Turns what the taps report into the calls of an attempt: named without values, numbered, and on its time axis. */
 import type { SeenCall, TriedFault } from '@shared/run/records/attempt'
-import { callName } from '@shared/run/records/call-name'
 import type { LinkCall } from '@shared/run/records/calls'
 import type { Background } from '../../analysis/call-by-call/background'
 import { nameKey } from '../../analysis/call-by-call/calls'
 import type { WatchedCalls } from '../cluster/call-watch'
+import type { CallNames } from './call-names'
 
 /** limits the size of a record */
 const CALLS_MAX = 2_000
-const NAMES_MAX = 10_000
-
-/** Hides secrets in the names of calls, and remembers under which name the taps know each one. */
-export class CallNames {
-  private readonly shown = new Map<string, string>()
-  private readonly tapped = new Map<string, string>()
-
-  constructor(private readonly hide: (text: string) => string) {}
-
-  of(request: string): string {
-    const name = callName(request)
-    const shown = this.shown.get(name) ?? this.hide(name)
-    if (this.shown.size < NAMES_MAX) {
-      this.shown.set(name, shown)
-      this.tapped.set(shown, name)
-    }
-    return shown
-  }
-
-  inTap(shown: string): string {
-    return this.tapped.get(shown) ?? shown
-  }
-}
 
 export interface Viewpoint {
   /** when the request was sent, and when the taps were asked */

@@ -7,8 +7,9 @@ import type { Background } from '../../analysis/call-by-call/background'
 import { nameKey } from '../../analysis/call-by-call/calls'
 import { type ArmedFault, type ArmedHit, CallWatch } from '../cluster/call-watch'
 import type { Cluster } from '../cluster/cluster'
+import type { CallNames } from './call-names'
 import type { Nodes } from './nodes'
-import { type CallNames, keptCalls, rounded, seenCalls, withKilledCallers } from './seen-calls'
+import { keptCalls, rounded, seenCalls, withKilledCallers } from './seen-calls'
 
 interface Setting {
   cluster: Cluster
@@ -80,7 +81,8 @@ export class TimeWindow implements Disposable {
   }
 
   observation(calls: SeenCall[], before: Snapshot, after: Snapshot): Observation {
-    const { tables: changes, unseen } = changesBetween(before, after)
+    const { tables, unseen } = changesBetween(before, after)
+    const changes = this.setting.names.ofChanges(tables)
     const kept = keptCalls(calls)
     const leftOut = this.isTruncated && { leftOut: kept.leftOut ?? 1 }
     return { ...kept, ...leftOut, changes, unseen, stores: Object.keys(after), watchedMs: this.nowMs() }
@@ -100,6 +102,7 @@ function armedFault(wanted: FaultOnCall, index: number, { names, background }: S
     id: String(index),
     link,
     call: names.inTap(call),
+    words: [...names.words],
     nth,
     fault: fault === 'lost-call' ? fault : 'lost-answer',
     values: { as: fault === 'kill-caller' ? 'silence' : as },

@@ -17,6 +17,8 @@ export interface ArmedFault {
   link: string
   /** as `callName` returns it */
   call: string
+  /** the words that `callName` takes for ids */
+  words?: readonly string[]
   /** 1 = the first request of this name since arming. Calls that other faults hit count too */
   nth: number
   fault: keyof typeof singleCallFaults
@@ -116,7 +118,7 @@ export class CallWatch {
   }
 }
 
-function hookOf({ id, link, call, nth, fault, values, isPoll = false }: ArmedFault): ArmedHook {
+function hookOf({ id, link, call, words = [], nth, fault, values, isPoll = false }: ArmedFault): ArmedHook {
   const all = { ...defaultsOf(faultOf(fault)), ...values, nth }
-  return { id, link, hook: { fault, values: all, seed: 0, call, isPoll } }
+  return { id, link, hook: { fault, values: all, seed: 0, call, words, isPoll } }
 }

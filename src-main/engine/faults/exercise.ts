@@ -87,13 +87,14 @@ export class LinkExercise implements Exercise {
 
   private whyNoHit({ before }: CallHook, names: string[]): Message | null {
     const proxies = this.ways.map(({ route }) => route.proxy)
-    const { offered, matched, hit, others = [] } = hookCounts(this.relay, this.spec.id, proxies)
+    const { offered, matched, hit, lastNumber, others } = hookCounts(this.relay, this.spec.id, proxies)
     const { route, statement, first, nth } = selectionOf(this.spec.values)
     const pattern = route ?? statement
     if (hit > 0) return null
-    if (matched > 0 && nth !== null) return say.notReached(nth, matched)
-    if (matched > 0 && first !== null) return say.firstUnanswered(first)
-    if (matched > 0) return say.noneDrawn(matched)
+    if (lastNumber > 0 && nth !== null)
+      return lastNumber < nth ? say.notReached(nth, lastNumber) : say.nthUnanswered(nth)
+    if (lastNumber > 0 && first !== null) return say.firstUnanswered(first)
+    if (matched > 0) return (first ?? nth) === null ? say.noneDrawn(matched) : say.noCall(names)
     if (offered > 0) return say.noneMatched(offered)
     if (pattern !== null && others.length > 0) return say.otherCalls(names, pattern, others.slice(0, OTHERS_SHOWN))
     if (this.hasGrown(() => ['unread'])) return say.unreadable(names)

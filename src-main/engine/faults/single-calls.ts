@@ -12,11 +12,16 @@ export const singleCallObservers = Object.fromEntries(
 ) as Record<keyof typeof singleCallFaults, FaultObserver> satisfies ObserversOf<typeof singleCallFaults>
 
 /** Returns the counts of a fault on these proxies together. */
-export function hookCounts(relay: Pick<Relay, 'countsOf'>, id: string, proxies: readonly string[]): HookCounts {
+export function hookCounts(
+  relay: Pick<Relay, 'countsOf'>,
+  id: string,
+  proxies: readonly string[],
+): Required<HookCounts> {
   const all = proxies.flatMap((proxy) => relay.countsOf(proxy).hooks[id] ?? [])
   const sum = (count: 'offered' | 'matched' | 'hit'): number => all.reduce((total, one) => total + one[count], 0)
   const others = [...new Set(all.flatMap((one) => one.others ?? []))]
-  return { offered: sum('offered'), matched: sum('matched'), hit: sum('hit'), others }
+  const lastNumber = Math.max(0, ...all.map((one) => one.lastNumber ?? 0))
+  return { offered: sum('offered'), matched: sum('matched'), hit: sum('hit'), lastNumber, others }
 }
 
 function hookObserver(hook: CallHook): FaultObserver {

@@ -36,6 +36,8 @@ export interface SentRequest {
 /** A request with its values. Each sending has the same bytes, as when a user tries again. */
 export interface HeldRequest {
   name: string
+  /** what its placeholders stand for, except credentials */
+  values: string[]
   /** Never rejects. The first sending keeps values for later requests. */
   send(withinMs: number): Promise<SeenAnswer>
 }
@@ -101,6 +103,9 @@ export class NamedSender {
     let isEnded = false
     return {
       name: call.op,
+      values: [...call.values].flatMap(([placeholder, value]) =>
+        this.isCredential(placeholder) ? [] : valueText(value),
+      ),
       send: async (withinMs) => {
         const beganMs = performance.now()
         const { settled, last } = await this.execute(call, withinMs)
@@ -154,11 +159,15 @@ export class NamedSender {
     return { settled, last }
   }
 
+  private isCredential(placeholder: string): boolean {
+    return this.requests.all.some(({ credentials }) => credentials.includes(placeholder))
+  }
+
   private shown(text: string, values: [string, Value][]): string {
-    const { all, secrets } = this.requests
+    const { secrets } = this.requests
     // A user's id such as 1 would replace every other 1.
     const long = values.filter(([, value]) => valueText(value).length >= 4)
-    const hidden = long.filter(([name]) => all.some(({ credentials }) => credentials.includes(name)))
+    const hidden = long.filter(([name]) => this.isCredential(name))
     const safe = withPlaceholders(secrets.scrub(text), new Map(hidden)).trim()
     return safe.length > SHOWN_CHARS ? `${safe.slice(0, SHOWN_CHARS)}…` : safe
   }

@@ -95,6 +95,7 @@ export const links = {
       `Not exercised: the fault met no call on ${listed(names)} that matched ${pattern}. These calls did pass: ${others.join('; ')}`,
     notReached: (nth: number, calls: number) =>
       `Not exercised: the fault met ${plural(calls, 'matching call')}, but not number ${nth}. Lower nth, or make the fault longer`,
+    nthUnanswered: (nth: number) => `Not exercised: no answer to call number ${nth} arrived in time`,
     firstUnanswered: (first: number) =>
       `Not exercised: no answer to the first ${first === 1 ? 'call' : `${first} calls`} arrived in time`,
     noneDrawn: (calls: number) =>

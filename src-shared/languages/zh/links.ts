@@ -79,6 +79,7 @@ export const links: typeof en.links = {
       `故障未被触发：故障在 ${listed(names)} 上没有遇到匹配 ${pattern} 的调用。实际经过的调用有：${others.join('；')}`,
     notReached: (nth, calls) =>
       `故障未被触发：故障遇到了 ${calls} 次匹配的调用，其中没有第 ${nth} 次。请调小 nth 或延长故障`,
+    nthUnanswered: (nth) => `故障未被触发：第 ${nth} 次调用没有及时得到响应`,
     firstUnanswered: (first) => `故障未被触发：前 ${first} 次调用都没有及时得到响应`,
     noneDrawn: (calls) => `故障未被触发：${calls} 次调用都没有被抽中。请提高 share 或延长故障`,
     noneMatched: (calls) => `故障未被触发：${calls} 次调用都不符合故障的条件`,

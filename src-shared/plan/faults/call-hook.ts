@@ -108,6 +108,8 @@ export interface HookSetting {
   seed: number
   /** only calls of exactly this name, as `callName` returns it */
   call?: string
+  /** the words that `callName` takes for ids */
+  words?: readonly string[]
   /** `first` and `nth` count the answers that are not empty, also those of calls that began before the fault */
   isPoll?: boolean
 }

@@ -1,4 +1,4 @@
-/** Gives the calls of different requests the same name, although their paths contain different ids. */
+/** Gives the calls of different requests the same name, although their paths or keys contain different ids. */
 
 /** Segments with a digit that are part of an API: versions, and a few well-known words. */
 const FIXED = /^(?:v\d(?:\.\d+)?(?:(?:alpha|beta)\d*)?|oauth[12]|2fa|s3|ec2|i18n|k8s)$/i
@@ -6,17 +6,33 @@ const FIXED = /^(?:v\d(?:\.\d+)?(?:(?:alpha|beta)\d*)?|oauth[12]|2fa|s3|ec2|i18n
 const ID = /[\d@%]|^[a-f-]{8,}$|^(?=.*[a-z])(?=(?:.*[A-Z]){5})[\w-]{16,}$/
 const HTTP_CALL = /^([A-Z-]+) (\/.*)$/
 const SEGMENT_CHARS_MAX = 100
+/** a command of Redis with the pattern of its key, such as `HGET user:alice` */
+const REDIS_CALL = /^[A-Z.]+(?: [A-Z]+)? [^\s?()]+(?: #\w+)?$/
+
+const NO_WORDS: ReadonlySet<string> = new Set()
 
 /**
  * Returns the name of a recorded call without ids: `GET /orders/7/items` becomes `GET /orders/{id}/items`. The name of
- * a statement has no values, and stays as it is. So does a name that this function has returned.
+ * an SQL statement has no values, and stays as it is. So does a name that this function has returned.
  *
- * An id that is a plain word, as in `/users/alice`, can't be told from the rest of the path.
+ * @param words ids that look like any other word, in lower case: with `alice`, `GET /users/alice` becomes
+ *   `GET /users/{id}`, and `GET user:alice` becomes `GET user:*`. The first segment is never taken for one of them
  */
-export function callName(request: string): string {
+export function callName(request: string, words = NO_WORDS): string {
   const [, method, path] = HTTP_CALL.exec(request) ?? []
-  if (path === undefined) return request
-  const isId = (segment: string): boolean =>
-    segment.length > SEGMENT_CHARS_MAX || (ID.test(segment) && !FIXED.test(segment))
-  return `${method} ${path.replace(/[^/]+/g, (segment) => (isId(segment) ? '{id}' : segment))}`
+  if (path === undefined) return words.size > 0 && REDIS_CALL.test(request) ? withoutWords(request, words) : request
+  const named = (segment: string, at: number): string =>
+    looksLikeId(segment) || (at > 1 && words.has(segment.toLowerCase())) ? '{id}' : segment
+  return `${method} ${path.replace(/[^/]+/g, named)}`
 }
+
+/** Replaces these words in the pattern of a Redis key, as `keyPattern` does with other values. */
+export const withoutWords = (pattern: string, words: ReadonlySet<string>): string =>
+  pattern
+    .replace(/(?<=[:/|])[^:/| ]+/g, (segment) =>
+      words.has(segment.replace(/[{}]/g, '').toLowerCase()) ? '*' : segment,
+    )
+    .replace(/\*(?:[:/|]\*)+/g, '*')
+
+export const looksLikeId = (segment: string): boolean =>
+  segment.length > SEGMENT_CHARS_MAX || (ID.test(segment) && !FIXED.test(segment))

@@ -1,11 +1,13 @@
 /** A fault on a link counts only if the service has met it. */
 import { expect, it } from 'vitest'
+import type { FaultValues } from '@shared/plan/plan'
 import { exerciseOfNodes, LinkExercise } from '../../../src-main/engine/faults/exercise'
 import type { TappedWay } from '../../../src-main/engine/faults/tapped'
 import { NO_COUNTS, type RouteCounts } from '../../../src-main/engine/relay/tap/messages'
 
 interface Case {
   fault?: string
+  values?: FaultValues
   way?: Partial<TappedWay>
   /** what the tap counts during the fault, which lasts from 20 s to 25 s */
   counts?: Partial<RouteCounts>
@@ -14,14 +16,14 @@ interface Case {
   replicas?: number
 }
 
-function whyNot({ fault = 'latency', way, counts, usedS = [], replicas = 1 }: Case): string | null {
+function whyNot({ fault = 'latency', values = {}, way, counts, usedS = [], replicas = 1 }: Case): string | null {
   const routes = Array.from({ length: replicas }, () => ({ proxy: 'web-db' }))
   const ways = [
     { name: 'web->db', stream: 'up', turnsAway: false, address: { routes }, route: routes[0], ...way } as TappedWay,
   ]
   let now = NO_COUNTS
   const relay = { countsOf: () => now, usesOf: () => usedS.map((seconds) => seconds * 1e9) }
-  const exercise = new LinkExercise(relay, { id: 'f', fault, values: {} }, ways, 20e9)
+  const exercise = new LinkExercise(relay, { id: 'f', fault, values }, ways, 20e9)
   now = { ...NO_COUNTS, ...counts }
   return exercise.whyNot(25e9)?.toString() ?? null
 }
@@ -29,6 +31,10 @@ function whyNot({ fault = 'latency', way, counts, usedS = [], replicas = 1 }: Ca
 const BUSY = [19.3, 19.5, 19.7, 19.9]
 const refusal = { fault: 'partition', way: { turnsAway: true } }
 const errors = (matched: number, hit: number, offered = matched) => ({ hooks: { f: { offered, matched, hit } } })
+const counted = (values: FaultValues, matched: number, lastNumber: number): Case => ({
+  ...{ fault: 'lost-answer', values },
+  counts: { hooks: { f: { offered: matched, matched, hit: 0, lastNumber } } },
+})
 
 it.each<[string, Case]>([
   ['data has met it', { counts: { up: 1 } }],
@@ -48,6 +54,11 @@ it.each<[string, Case, RegExp]>([
   ['no call was drawn', { fault: 'http-error', counts: errors(3, 0) }, /none of 3 calls/],
   ['its hook left all calls alone', { fault: 'http-error', counts: errors(0, 0, 5) }, /none of 5 calls met/],
   ['the link carries TLS', { fault: 'http-error', counts: { ...errors(0, 0), unread: 4 } }, /TLS, HTTP\/2/],
+  ['its statements use TLS', { fault: 'lost-call', values: { statement: 'COMMIT' }, counts: { unread: 4 } }, /TLS/],
+  ['too few calls began during it', counted({ nth: 5 }, 7, 4), /met 4 matching calls, but not number 5/],
+  ['its call was given up before the answer', counted({ nth: 5 }, 39, 40), /no answer to call number 5 /],
+  ['none of its first calls was answered', counted({ first: 2 }, 0, 2), /no answer to the first 2 calls/],
+  ['it met only answers to earlier calls', counted({ first: 2 }, 1, 0), /no call that this fault can hit began/],
 ])('a fault was not exercised if %s', (_, one, why) => expect(whyNot(one)).toMatch(why))
 
 /** @param usedS when each replica was called before its crash at 20 s */

@@ -11,7 +11,8 @@ import {
   quietFromMs,
   UNKNOWN_PACE,
 } from '../../../src-main/engine/call-by-call/pace'
-import { CallNames, keptCalls, seenCalls } from '../../../src-main/engine/call-by-call/seen-calls'
+import { CallNames } from '../../../src-main/engine/call-by-call/call-names'
+import { keptCalls, seenCalls } from '../../../src-main/engine/call-by-call/seen-calls'
 
 const SETTLE_MS = 3_000
 const ANSWERED_MS = 10

@@ -155,6 +155,19 @@ it('a call that never arrives has no answer of the service', async () => {
   expect([await recorded(1), serviceAnswerOf(calls[0]!)]).toEqual([['injected POST /charges 409'], null])
 })
 
+it('a connection stays silent although its caller sends more calls than the tap follows', async () => {
+  const { port, begin, counts, order, traffic } = await payments()
+  await begin('lost-answer', { as: 'silence', first: 1 })
+  const { socket, seen } = await caller(port)
+  socket.write(post('/charges'))
+  await until('the hit', () => counts['web-pay1']?.hooks['f']?.hit === 1)
+  const more = post('/slow').repeat(10_010)
+  socket.write(more)
+  await until('all data', () => traffic.reduce((sum, { sentBytes }) => sum + sentBytes, 0) > more.length)
+  await order({ type: 'waiting' })
+  expect([seen, counts['web-pay1']!.unread]).toEqual([{ text: '', ending: null }, 0])
+})
+
 describe('on a link with two replicas', () => {
   const CALLS = ['/charges', '/other', '/other', '/charges', '/charges', '/charges']
 
@@ -200,6 +213,12 @@ describe('armed faults', () => {
       'c web pay2',
     ])
     expect([seen.hits, seen.open]).toEqual([hits, []])
+  })
+
+  it('hit a call whose id is a word that the request has sent', async () => {
+    const { arm, sendAll } = await payments()
+    await arm({ id: 'f', call, words: ['alice'], nth: 1, fault: 'http-error' })
+    expect(await sendAll('/orders/open', '/orders/alice')).toEqual(['201', '503'])
   })
 
   it('hold an answer after the call has acted, and reset its connection when they are disarmed', async () => {

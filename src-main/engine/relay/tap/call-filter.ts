@@ -204,7 +204,8 @@ export class CallFilter implements Filter {
 
   private requestBegan(request: Request): void {
     const call = (this.current = new OpenCall(this.beganNs, request))
-    this.calls.push(call)
+    // A caller that never gives up goes on sending into a silence. The connection has to stay silent all the same.
+    if (this.calls.push(call) > OPEN_CALLS_MAX && this.isSilenced) this.isWithholding = true
     const { hit, turns } = this.context.hooks.offerRequest(this.candidate(call, null), this.requests.isHolding)
     call.turns = turns
     call.isWithheld = hit !== null || this.isWithholding

@@ -122,10 +122,10 @@ export class ActiveHooks {
     for (const one of this.active) {
       if (!one.fits(candidate)) noteOther(one.counts, candidate)
       else if (one.hook.before !== 'request') {
-        if (!candidate.isLogin && !one.isPoll && one.isTurn?.(++one.tally.calls)) (turns ??= []).push(one)
+        if (!candidate.isLogin && !one.isPoll && takesTurn(one)) (turns ??= []).push(one)
       } else if (isHeld) {
         const action = actionOf(one, candidate)
-        const isTurn = action !== null && one.isTurn?.(++one.tally.calls) === true
+        const isTurn = action !== null && takesTurn(one)
         hit ??= decide(one, candidate, action, isTurn)
       }
     }
@@ -138,7 +138,7 @@ export class ActiveHooks {
     for (const one of this.active) {
       if (one.hook.before === 'request' || candidate.isLogin || !one.fits(candidate)) continue
       if (one.isPoll && candidate.isEmpty) continue
-      const isTurn = one.isPoll ? one.isTurn?.(++one.tally.calls) : turns?.includes(one)
+      const isTurn = one.isPoll ? takesTurn(one) : turns?.includes(one)
       hit ??= decide(one, candidate, actionOf(one, candidate), isTurn === true)
     }
     return hit
@@ -146,13 +146,18 @@ export class ActiveHooks {
 }
 
 /** Returns a test for the calls that a fault names. A route fits only HTTP calls, and a statement only others. */
-function matcherOf({ values, call: exact }: HookSetting): ActiveHook['fits'] {
+function matcherOf({ values, call: exact, words }: HookSetting): ActiveHook['fits'] {
   const { route, statement } = selectionOf(values)
-  if (exact !== undefined) return ({ call }) => callName(call.name) === exact
+  const ids = new Set(words)
+  if (exact !== undefined) return ({ call }) => callName(call.name, ids) === exact
   if (route === null && statement === null) return () => true
   const fitsName = statement === null ? routeMatcher(route) : statementMatcher(statement)
   return ({ call, protocol }) => (protocol === 'http') === (statement === null) && fitsName(call.name)
 }
+
+/** Counts a call for `first` or `nth`, and returns whether it is one of those that they choose. */
+const takesTurn = ({ isTurn, counts, tally }: ActiveHook): boolean =>
+  isTurn !== null && isTurn((counts.lastNumber = ++tally.calls))
 
 function actionOf({ hook, values }: ActiveHook, { call, allows }: Candidate): CallAction | null {
   const action = hook.act(values, call)

@@ -133,6 +133,8 @@ export interface HookCounts {
   matched: number
   /** those that were chosen, so that the action was carried out */
   hit: number
+  /** under `first` and `nth`: the number of the route's latest call among those of its link */
+  lastNumber?: number
   /** the names of some calls that did not fit, for as long as none has */
   others?: string[]
 }
