@@ -144,7 +144,7 @@ function label(span: LaneSpan, all: readonly LaneSpan[], top: number, x: X): Mar
         : null
     return markup`${plate}<text class="in ${span.look}" x="${at(from + 5)}" y="${y}">${inside}</text>`
   }
-  if (span.look !== 'fault' && span.look !== 'page' && span.look !== 'ticket') return null
+  if (!['fault', 'page', 'ticket', 'violation'].includes(span.look)) return null
   const room = Math.min(RIGHT, ...all.map(({ fromMs }) => x(fromMs)).filter((start) => start > from)) - to
   const beside = texts.find((text) => text.length * CHAR + 12 <= room)
   return beside === undefined ? null : markup`<text class="beside" x="${at(to + 6)}" y="${y}">${beside}</text>`

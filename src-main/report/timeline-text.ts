@@ -12,7 +12,7 @@ const NAME_WIDTH_MAX = 28
 const RANGE_WIDTH = 17
 const PLANNED = '░'
 const SIGNS: Record<Look, string> = {
-  ...{ phase: ' ', fault: '▓', page: '!', ticket: '!', led: '─', none: '×' },
+  ...{ phase: ' ', fault: '▓', page: '!', ticket: '!', violation: '✗', led: '─', none: '×' },
   ...{
     leader: '█',
     follower: '─',

@@ -324,6 +324,8 @@ export interface Timeline {
   nodes: { id: string; spans: Span<NodeState>[] }[]
   /** intervals in which alerts fired; absent in models of earlier versions */
   alerts?: (Pick<AlertResult, 'slo' | 'rule' | 'severity'> & { objective?: number; fromMs: number; toMs: number })[]
+  /** when the requests or calls that violate a declared check have ended; absent = none does */
+  violations?: { check: string; count: number; fromMs: number; toMs: number }[]
   /** whether there was a leader acknowledged by a quorum; empty if no node of the system leads */
   leadership: Span<'led' | 'none'>[]
   bins: {

@@ -133,6 +133,7 @@ export type CheckedMetric = keyof typeof FINDING_OF
 /** Returns the finding that this expectation stands for if it is missed. */
 export function findingOf(expectation: Pick<ExpectationResult, 'metric' | 'check'>, report: Report): FindingKind {
   const check = checkOf(expectation, report)
+  if (check?.kind === 'finally') return 'half-done' // it doesn't show that an acknowledged request is lost
   return check && isAboutTwice(check) ? 'done-twice' : FINDING_OF[expectation.metric as CheckedMetric]
 }
 

@@ -3,7 +3,7 @@
  *
  * A request has met a fault if traffic has met it (`engine/faults/exercise.ts` records that), and if this traffic comes
  * from requests. Health checks don't, and neither does the work of a worker, unless requests show its fault, or a
- * check has read the work that is done later.
+ * check has read the work of that worker.
  */
 import { message } from '@shared/languages/message'
 import type { Text } from '@shared/languages/text'
@@ -34,7 +34,7 @@ export function withExercise(
 ): FaultFinding[] {
   if (!has(plan, 'services')) return [...faults]
   if (ranElsewhere(run.header)) return withExerciseElsewhere(faults, plan, run)
-  const reach = reachOf(plan, run, links, isLaterWorkChecked(plan, checks))
+  const reach = reachOf(plan, run, links, checks)
   return faults.map((finding) => {
     const why = whyNotExercised(finding, { plan, run, faults, links, reach })
     return why === null ? finding : { ...finding, result: { ...finding.result, not_shown: why, unexercised: true } }
@@ -122,23 +122,38 @@ function mayHaveCalls(link: SeenLink, { fromMs, toMs }: Interval): boolean {
   return wasOpen || countIn(link.callsMs, { fromMs: fromMs - LONG_MS, toMs }) > 0
 }
 
-const isLaterWorkChecked = ({ workload }: Plan, results: readonly DeclaredResult[]): boolean =>
-  results.some(
-    ({ name, verdict }) => verdict !== 'unknown' && workload.checks?.find((one) => one.name === name)?.isDeferred,
-  )
-
-/** @param hasWorkers whether requests also lead to the workers that have used a link */
-function reachOf({ workload }: Plan, run: TimedRun, seen: readonly SeenLink[], hasWorkers: boolean): Reach {
+function reachOf(plan: Plan, run: TimedRun, seen: readonly SeenLink[], checks: readonly DeclaredResult[]): Reach {
+  const { workload } = plan
   const dueMs = [...Map.groupBy(run.requests, ({ op }) => op)].map(
     ([name, own]) => [name, ascending(own.map((request) => request.dueMs))] as const,
   )
   const sent = dueMs.map(([name]) => name)
-  const services = new Set(workload.requests.flatMap(({ name, to }) => (to !== null && sent.includes(name) ? to : [])))
+  const entries = workload.requests.flatMap(({ name, to }) => (to !== null && sent.includes(name) ? to : []))
   const load = { fromMs: 0, toMs: run.horizonMs }
   const mixed = dueMs.filter(([name]) => !workload.requests.find((one) => one.name === name)?.isSetup)
   const used = seen.filter((link) => isUsedIn(link, load) && (link.isHttp || !isHeartbeat(link, mixed, load)))
-  const links = new Set<SeenLink>()
-  if (hasWorkers) for (const { caller } of used) if (caller.isWorker) services.add(caller.name)
+  const workers = checks.flatMap((result) => workersShownBy(result, plan, used))
+  return reachFrom([...entries, ...workers], used)
+}
+
+/**
+ * Returns the workers whose work a check has read. Without `by`, that is the worker whose calls lead to where the check
+ * reads. If several do, a check that is ok says nothing about any one of them.
+ */
+function workersShownBy({ name, verdict }: DeclaredResult, { workload }: Plan, used: readonly SeenLink[]): string[] {
+  const later = workload.checks?.find((one) => one.name === name)?.later
+  if (!later || verdict === 'unknown') return []
+  const workers = [...new Set(used.flatMap(({ caller }) => (caller.isWorker ? caller.name : [])))]
+  if (later.by !== undefined) return workers.filter((worker) => worker === later.by)
+  const read = later.readIn === undefined ? null : reachFrom([later.readIn], used).services
+  const possible = workers.filter((worker) =>
+    [...reachFrom([worker], used).services].some((one) => read?.has(one) ?? true),
+  )
+  return possible.length === 1 ? possible : []
+}
+
+function reachFrom(first: readonly string[], used: readonly SeenLink[]): Reach {
+  const [services, links] = [new Set(first), new Set<SeenLink>()]
   // A set is iterated in the order of insertion, including what is added on the way.
   for (const service of services)
     for (const link of used.filter(({ caller }) => caller.name === service)) {

@@ -176,6 +176,7 @@ function judgeLoad(records: LongRecords, written: Plan, options: JudgeOptions): 
     good,
     faults: analysed,
     alerts,
+    checks: checks.checks,
     nodeSpans: spans,
     leaderless: isLed ? leaderless : null,
   })

@@ -3,6 +3,7 @@ import { message } from '@shared/languages/message'
 import { faultOf } from '@shared/plan/faults'
 import type { Plan } from '@shared/plan/plan'
 import { sentenceOf } from '@shared/result/words/events'
+import type { DeclaredResult } from '@shared/run/figures/declared-checks'
 import type { AlertResult } from '@shared/run/figures/slo'
 import type { Phase, RunEventKind } from '@shared/run/records/event'
 import { ranElsewhere, type LogEntry, type Span, type Timeline } from '@shared/run/report'
@@ -23,6 +24,7 @@ export interface TimelineSource {
   good: Good
   faults: readonly FaultFinding[]
   alerts: readonly AlertResult[]
+  checks?: readonly DeclaredResult[] | undefined
   nodeSpans: readonly NodeSpan[]
   /** time without an effective leader in `shown`; null = no node of the system leads */
   leaderless: readonly Interval[] | null
@@ -35,9 +37,19 @@ export function buildTimeline({
   good,
   faults,
   alerts,
+  checks = [],
   nodeSpans,
   leaderless,
 }: TimelineSource): Timeline {
+  // A request may be acknowledged after the end of the load.
+  const violations = checks.flatMap(({ name, around }) =>
+    around.map(({ violations: count, first_ms, last_ms }) => ({
+      check: name,
+      count,
+      fromMs: Math.min(first_ms, shown.toMs),
+      toMs: Math.min(last_ms, shown.toMs),
+    })),
+  )
   return {
     fromMs: shown.fromMs,
     toMs: shown.toMs,
@@ -65,6 +77,7 @@ export function buildTimeline({
       fromMs: fired_ms,
       toMs: resolved_ms ?? shown.toMs,
     })),
+    ...(violations.length > 0 && { violations }),
     leadership: leaderless === null ? [] : leadershipSpans(leaderless, shown),
     ...chartBins(run.requests, good, shown),
     log: logOf(withEffects(run.events, faults)),

@@ -2,9 +2,10 @@
 import { message } from '@shared/languages/message'
 import { isMet } from '@shared/plan/expectations/condition'
 import {
+  answerKindOf,
   type Command,
   type ExpectedValue,
-  isCounting,
+  isYesOrNo,
   placeholdersIn,
   type Query,
   type Question,
@@ -28,9 +29,13 @@ export class Questions {
     private readonly data: Data | undefined,
   ) {}
 
-  /** Never rejects. @param values those of the request that it is about */
-  async ask(question: Question, values: Values): Promise<Finding> {
-    if (question.kind === 'request') return this.reader.read(question, values)
+  /**
+   * Never rejects.
+   * @param values those of the request that it is about
+   * @param turn chooses the replica for a request
+   */
+  async ask(question: Question, values: Values, turn: number): Promise<Finding> {
+    if (question.kind === 'request') return this.reader.read(question, values, turn)
     const texts = this.textsFor(question, values)
     if (question.kind === 'command') return this.run(question, texts)
     const answer = await this.query(question, texts)
@@ -75,16 +80,22 @@ export class Questions {
 
 const ELSEWHERE: NoAnswer = { kind: 'unknown', why: say.elsewhere }
 
-/** Redis answers a missing key with one nil, which is no row. */
+/** A missing key of Redis is one nil, and the `sum` of no rows is one NULL. Neither is a row. */
 function countOf(query: Query, rows: readonly (string | null)[][]): number {
-  if (isCounting(query)) return Number(rows[0]?.[0] ?? 0)
-  return query.language === 'redis' ? rows.filter(([value]) => value !== null).length : rows.length
+  const first = rows[0]?.[0] ?? null
+  if (isYesOrNo(query)) return first === 'true' || first === '1' ? 1 : 0
+  const kind = answerKindOf(query)
+  if (kind === 'count') return Number(first)
+  return kind === 'one' || query.language === 'redis' ? rows.filter(([value]) => value !== null).length : rows.length
 }
 
-/** MySQL has 1 and 0 for true and false. */
+/** MySQL has 1 and 0 for true and false. A decimal column pads its values, so 9.5 is also `9.50`. */
 function isExpected(value: string | null, is: ExpectedValue, texts: Texts): boolean {
   if (is.kind === 'nothing' || value === null) return is.kind === 'nothing' && value === null
   if (is.kind === 'number') return value.trim() !== '' && !Number.isNaN(+value) && isMet(is, +value) === true
   const expected = is.text.replace(PLACEHOLDER, (_, name: string) => texts[name] ?? '')
-  return value === expected || (expected === 'true' && value === '1') || (expected === 'false' && value === '0')
+  if (expected === 'true' || expected === 'false') return value === expected || value === String(+(expected === 'true'))
+  return unpadded(value) === unpadded(expected)
 }
+
+const unpadded = (text: string): string => (/^-?\d+\.\d+$/.test(text) ? text.replace(/\.?0+$/, '') : text)

@@ -21,6 +21,7 @@ const say = message.declaredChecks.found
 
 const AT_ONCE = 8
 const PAUSE_MS = 250
+const THROTTLED_PAUSE_MS = 1_000
 /** A service may still be starting, so what is unreadable is tried for this much longer. */
 const PATIENCE_MS = 2_000
 /** After that, so many unreadable answers in a row end a check. */
@@ -66,6 +67,10 @@ interface Item {
   subject: Subject | null
   /** null = it was not asked yet */
   last: CheckReading | null
+  /** Each of its readings goes to the next replica, since one of them may lack what another one has. */
+  turn: number
+  /** its last reading got a 429 */
+  isThrottled: boolean
 }
 
 class CheckReader {
@@ -82,7 +87,12 @@ class CheckReader {
     private readonly endNs: number,
   ) {
     this.questions = new Questions(reader, context.data)
-    this.items = (check.kind === 'finally' ? [null] : subjects.of(check)).map((subject) => ({ subject, last: null }))
+    this.items = (check.kind === 'finally' ? [null] : subjects.of(check)).map((subject, turn) => ({
+      subject,
+      last: null,
+      turn,
+      isThrottled: false,
+    }))
     this.isDoubtful = check.kind === 'effect' && subjects.isDoubtful(check)
   }
 
@@ -106,7 +116,8 @@ class CheckReader {
     return items.flatMap(({ last }) => last ?? [])
   }
 
-  private isSettled({ last }: Item): boolean {
+  private isSettled({ last, isThrottled }: Item): boolean {
+    if (isThrottled) return false
     if (last?.found === 'fails') return last.waitedMs >= this.check.withinMs
     return last !== null && (last.found !== 'unreadable' || last.waitedMs >= this.check.withinMs + PATIENCE_MS)
   }
@@ -121,8 +132,10 @@ class CheckReader {
     const { check, context } = this
     const { subject, last } = item
     const [atNs, waitedMs] = [Math.round(context.now()), this.waitedMs()]
-    const { found, why, rows } = await this.find(subject)
-    this.unreadableInRow = found === 'unreadable' ? this.unreadableInRow + 1 : 0
+    const { found, why, rows, isThrottled = false } = await this.find(subject, item.turn++)
+    item.isThrottled = isThrottled
+    if (isThrottled) await delay(THROTTLED_PAUSE_MS)
+    else this.unreadableInRow = found === 'unreadable' ? this.unreadableInRow + 1 : 0
     const missedNs = last?.missedNs ?? (found === 'fails' ? atNs : undefined)
     item.last = {
       name: check.name,
@@ -137,18 +150,21 @@ class CheckReader {
     }
   }
 
-  private async find(subject: Subject | null): Promise<Pick<CheckReading, 'found' | 'why' | 'rows'>> {
+  private async find(
+    subject: Subject | null,
+    turn: number,
+  ): Promise<Pick<CheckReading, 'found' | 'why' | 'rows'> & Pick<Finding, 'isThrottled'>> {
     const { check, questions } = this
     const values = subject?.values ?? new Map()
     if (check.kind === 'one-row')
       return subject!.isReplaced ? { found: 'unreadable', why: say.sharedValues } : questions.count(check.asks, values)
     if (subject?.isDeleted) return { found: 'excused' }
-    const finding: Finding = await questions.ask(check.asks, values)
+    const finding: Finding = await questions.ask(check.asks, values, turn)
     if (finding.found !== 'fails' || check.kind !== 'effect') return finding
     if (subject!.isReplaced && !finding.isGone) return { found: 'excused' }
     if (this.isDoubtful) return { found: 'unreadable', why: say.tooMany }
     // Nobody has said that the content stays as it is.
-    return check.isImplied && !finding.isGone ? { ...finding, found: 'unreadable' } : finding
+    return check.isImplied && !finding.isGone ? { found: 'excused' } : finding
   }
 
   /**

@@ -103,15 +103,14 @@ export class Subjects {
 
   /**
    * Returns the values that each other request uses up. For a check that nobody has written, every request that changes
-   * a thing may delete it, as `POST /orders/17/cancel` may.
+   * a thing may delete it, as `POST /orders/17/cancel` may, and also what belongs to that thing.
    */
   private deleters(check: RequestCheck): Map<string, string[]> {
     const { requests } = this.workload
     const isImplied = check.kind === 'effect' && check.isImplied
-    const issued = Object.keys(this.requestOf(check).keep)
     const usedUpBy = (one: NamedRequest): string[] => [
       ...one.forget,
-      ...(isImplied && !one.isRead ? keptValuesOf(one, requests).filter((name) => issued.includes(name)) : []),
+      ...(isImplied && !one.isRead ? keptValuesOf(one, requests).filter((name) => !isOfSetup(name, requests)) : []),
     ]
     const others = requests.filter(({ name }) => name !== check.each)
     return new Map(others.map((one) => [one.name, usedUpBy(one)] as const).filter(([, names]) => names.length > 0))

@@ -27,6 +27,8 @@ export interface Finding {
   why?: Text
   /** the system has answered that there is no such thing, as opposed to one with other content */
   isGone?: boolean
+  /** the system has asked for fewer requests */
+  isThrottled?: boolean
 }
 
 /** The values from a login of the reader, or why it has failed. */
@@ -43,7 +45,8 @@ export class NamedReader {
   private readonly client: Client<NamedCall>
   /** by the request and the credentials that they replace */
   private readonly logins = new Map<string, Login>()
-  private turn = 0
+  /** the keys of `logins` whose earlier credentials have got a good answer */
+  private readonly alive = new Set<string>()
 
   /** @throws FaultlineError if a secret is missing, or a file can't be used */
   constructor(
@@ -68,30 +71,37 @@ export class NamedReader {
     )
   }
 
-  /** Logs in if the values have no credentials, or if a fault has made the service forget them. Never rejects. */
-  async read(question: AskedRequest, values: Values): Promise<Finding> {
+  /**
+   * Logs in if the values have no credentials, or if the service may have forgotten them. Some services answer 404 then,
+   * to hide what is private. Never rejects.
+   *
+   * @param turn chooses the replica
+   */
+  async read(question: AskedRequest, values: Values, turn: number): Promise<Finding> {
     const prepared = this.requests.all.find(({ request }) => request.name === question.request.name)
     if (!prepared) return { found: 'unreadable', why: say.neverSendable }
     const hasAll = prepared.needs.every((name) => values.has(name))
-    const first = hasAll ? await this.send(prepared, values) : null
+    const first = hasAll ? await this.send(prepared, values, turn) : null
     const address = addressOf(question)
     const renewed = prepared.needs.filter(
       (name) => isOfSetup(name, this.workload.requests) && !(values.has(name) && address.includes(name)),
     )
-    if (first && !(first.isLoggedOut && renewed.length > 0)) return findingOf(first)
-
     const key = JSON.stringify([prepared.request.name, renewed.map((name) => values.get(name) ?? null)])
+    if (first?.outcome === 'ok') this.alive.add(key)
+    const mayBeHidden = first !== null && findingOf(first).isGone === true && !this.alive.has(key)
+    if (first && !((first.isLoggedOut || mayBeHidden) && renewed.length > 0)) return findingOf(first)
+
     const login = this.loginFor(key, renewed, values)
     const fresh = await login.values
     if (typeof fresh === 'string') {
       this.logins.delete(key)
       return { found: 'unreadable', why: fresh }
     }
-    const answer = await this.send(prepared, new Map([...values, ...fresh]))
+    const answer = await this.send(prepared, new Map([...values, ...fresh]), turn)
     if (answer.isLoggedOut) this.logins.delete(key)
     const finding = findingOf(answer)
     login.isSameUser ||= finding.found === 'holds' || values.size === 0
-    const isDoubtful = finding.found === 'fails' && !login.isSameUser
+    const isDoubtful = finding.found === 'fails' && !login.isSameUser && !mayBeHidden
     return isDoubtful ? { found: 'unreadable', why: say.afterNewLogin(finding.why!) } : finding
   }
 
@@ -126,7 +136,7 @@ export class NamedReader {
     return null
   }
 
-  private async send(prepared: PreparedRequest, given: Values): Promise<Answered> {
+  private async send(prepared: PreparedRequest, given: Values, turn = 0): Promise<Answered> {
     const { request, endpoint } = prepared
     if (!this.nodes.some(({ id }) => endpoint.nodes?.includes(id) ?? true))
       return { outcome: 'fail', error: `${request.to} has no address` } as Answered
@@ -134,7 +144,7 @@ export class NamedReader {
     prepared.draw(values, 'k0')
     for (const [name, value] of given) if (!request.isSetup || !this.requests.isOwnValue(name)) values.set(name, value)
     const { name: op, isRead, isIdempotent } = request
-    return this.client.execute({ op, isRead, isIdempotent, prepared, values, cells: new Map(), turn: this.turn++ })
+    return this.client.execute({ op, isRead, isIdempotent, prepared, values, cells: new Map(), turn })
   }
 }
 
@@ -147,5 +157,5 @@ function findingOf({ outcome, status, error = outcome }: Answered): Finding {
   if (outcome === 'ok') return { found: 'holds' }
   const isGone = GONE.includes(status ?? 0)
   const isOther = status === 409 || isWrongAnswer({ status, error })
-  return { found: isGone || isOther ? 'fails' : 'unreadable', why: error, isGone }
+  return { found: isGone || isOther ? 'fails' : 'unreadable', why: error, isGone, isThrottled: status === 429 }
 }

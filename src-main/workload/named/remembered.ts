@@ -17,7 +17,8 @@ export function rememberFor({ checks = [], requests }: Pick<NamedWorkload, 'chec
   const ops = new Set([...asking.map(({ each }) => each), ...changing.map(({ name }) => name)])
   const wanted = new Set([
     ...asking.flatMap((check) => placeholdersIn(questionOf(check))),
-    ...requests.flatMap((one) => (one.isSetup ? placeholdersOf(one) : one.forget)), // for a new login as the same user
+    ...changing.flatMap((one) => [...one.forget, ...keptValuesOf(one, requests)]),
+    ...requests.filter(({ isSetup }) => isSetup).flatMap(placeholdersOf), // for a new login as the same user
   ])
   return (op, ...all) => {
     if (!ops.has(op)) return undefined

@@ -13,6 +13,7 @@ const others = (names: string[]): string => (names.length === 0 ? '' : `; ${list
 const counted: Record<FindingKind, string> = {
   'lost-writes': 'lost writes',
   'done-twice': 'work done twice',
+  'half-done': 'work half done',
   'stale-reads': 'stale reads',
   'no-recovery': 'no recovery',
   'wrong-answers': 'wrong answers',
@@ -172,6 +173,7 @@ export const checkups = {
     findings: {
       'lost-writes': 'Lost writes',
       'done-twice': 'Done twice',
+      'half-done': 'Half done',
       'stale-reads': 'Stale reads',
       'no-recovery': 'No recovery',
       'wrong-answers': 'Wrong answers',

@@ -14,6 +14,7 @@ export const declaredChecks = {
     each: 'the request whose effect is checked',
     then: 'what has to hold for each acknowledged request: the name of a request, a request, or a query',
     within: 'how long after the end of the load the system may still work on it',
+    by: 'the worker whose work this checks; a fault on it then counts as exercised',
     finally: 'what has to hold after the load: the name of a request, a request, a query or a command',
     atMostOnce: 'a call or a row that no request may cause twice',
     link: 'the link of the call, such as orders->payments',
@@ -42,6 +43,8 @@ export const declaredChecks = {
     commandForEach: 'a command runs only once, under finally. For each request, use a request or a query',
     callsOfLoad:
       'calls are counted only while the load runs, so within has no effect; lengthen phases.recovery instead',
+    oneValue: 'this query returns a single value, so it can’t show a second row. Let it list the rows, or count them',
+    notWorker: (name: string) => `${name} is not a worker, which is a service with port: none`,
     notLeft: (value: string, request: string) => `${request} neither sends nor keeps \${${value}}`,
     ofNoRequest: (value: string) => `\${${value}} belongs to a single request; use each and then instead of finally`,
     sameForAll: (request: string) =>
@@ -71,7 +74,8 @@ export const declaredChecks = {
     notHeld: (waitedMs: number, found: string) => `It did not hold ${duration(waitedMs)} after the load: ${found}.`,
     notRead: (why: string) => `It could not be read: ${why}.`,
     all: (requests: number, each: string, lateMs: number | null) =>
-      `${requests === 1 ? `The one acknowledged ${each} request had its` : `All ${count(requests)} acknowledged ${each} requests had their`} effect${lateMs === null ? '' : `, the last one ${duration(lateMs)} after the load`}.`,
+      `${requests === 1 ? `The one acknowledged ${each} request had its` : `All ${count(requests)} acknowledged ${each} requests had their`} effect ${lateMs === null ? 'when read' : duration(lateMs)} after the load.`,
+    notTimed: 'The time that each one took was not measured.',
     missing: (missing: number, of: number, each: string, waitedMs: number, found: string) =>
       `${count(missing)} of ${plural(of, `acknowledged ${each} request`)} still lacked ${missing === 1 ? 'its' : 'their'} effect ${duration(waitedMs)} after the load (${found}).`,
     mayExpire: (missing: number, of: number, each: string) =>
@@ -82,7 +86,7 @@ export const declaredChecks = {
     reissued: (requests: number) =>
       `${plural(requests, 'id was', 'ids were')} given again to a later request, which never happened before the fault. The earlier effect may be lost.`,
     excused: (requests: number) =>
-      `${plural(requests, 'request is', 'requests are')} left out, because another one may have deleted or replaced the effect.`,
+      `${plural(requests, 'request is', 'requests are')} left out, because the effect may have been deleted or changed on purpose.`,
     stopped: 'the run ended early',
     noReadings: 'the records have no reading',
     noTime: 'the limits of time or memory for reading were reached',
@@ -95,7 +99,7 @@ export const declaredChecks = {
       `${plural(requests, 'request')} with an unknown outcome could not be looked up, because the query needs a value from the answer.`,
 
     calls: (calls: number, call: string, link: string, requests: number, each: string) =>
-      `${call} arrived ${plural(calls, 'time')} on ${link}, for ${plural(requests, `${each} request`)}.`,
+      `${call} was accepted ${plural(calls, 'time')} on ${link}, for ${plural(requests, `${each} request`)}.`,
     tooMany: (calls: number) => `At least ${plural(calls, 'call was a repeat', 'calls were repeats')}.`,
     oneTooMany: 'more calls than requests so far',
     moreWithoutFault:
@@ -103,7 +107,10 @@ export const declaredChecks = {
     unanswered: (calls: number) =>
       `${plural(calls, 'more call')} got no answer or an error. If they took effect, there were repeats; a check of the rows can tell.`,
     someMadeNone: 'Some requests made no call, which can hide a repeat of another one; a check of the rows can tell.',
-    noCalls: (call: string, link: string) => `No ${call} was seen to arrive on ${link}.`,
+    withoutRequest: (calls: number, firstMs: number) =>
+      `${plural(calls, 'call')} came when no open request lacked one, first ${times(firstMs, firstMs)}. That may be a repeat or a late call; a check of the rows can tell.`,
+    onlyTotals: 'The calls come after the answers, so only the totals were compared. A lost call could hide a repeat.',
+    noCalls: (call: string, link: string) => `No ${call} was seen to be accepted on ${link}.`,
     callsElsewhere: 'Calls between services are seen only on a system that Faultline has started.',
 
     acknowledged: (requests: number, firstMs: number, lastMs: number, place: string) =>
@@ -145,6 +152,7 @@ export const declaredChecks = {
       'A check such as order-stays follows from an id that one request keeps and another one reads. It affects the verdict only if the plan expects it.',
     counted:
       'Calls are counted, not matched with their requests. Calls with the same idempotency key count once, and the times are those at which the surplus grew.',
+    inLane: (violations: number) => plural(violations, 'violation'),
     ofRuns: (check: string) => `Check ${check}`,
     change: (check: string, values: string) => `check ${check} ${values}`,
     next: 'Open “Effects of requests” first: something was lost or done twice.',

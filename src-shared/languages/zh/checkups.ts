@@ -12,6 +12,7 @@ const others = (names: string[]): string => (names.length === 0 ? '' : `；${lis
 const findings: Record<FindingKind, string> = {
   'lost-writes': '写入丢失',
   'done-twice': '重复执行',
+  'half-done': '只完成一半',
   'stale-reads': '读到旧值',
   'no-recovery': '无法恢复',
   'wrong-answers': '响应错误',

@@ -14,6 +14,7 @@ export const declaredChecks: typeof en.declaredChecks = {
     each: '要检查其效果的请求',
     then: '每个已确认的请求必须满足的条件：请求名称、请求或查询',
     within: '负载结束后，系统还可以继续处理多久',
+    by: '这项检查针对哪个 worker 的工作；该 worker 上的故障因此算作已触发',
     finally: '负载结束后必须成立的条件：请求名称、请求、查询或命令',
     atMostOnce: '每个请求最多只能产生一次的调用或数据行',
     link: '调用所在的链路，例如 orders->payments',
@@ -39,6 +40,8 @@ export const declaredChecks: typeof en.declaredChecks = {
     noSuchLink: (link) => `没有 ${link} 这条链路`,
     commandForEach: '命令只能在 finally 下运行。要检查每个请求，请使用请求或查询',
     callsOfLoad: '调用只在负载期间计数，所以 within 不起作用；请改为延长 phases.recovery',
+    oneValue: '这个查询只返回一个值，看不出是否有第二行。请让它列出数据行，或者对它们计数',
+    notWorker: (name) => `${name} 不是 worker（即写了 port: none 的服务）`,
     notLeft: (value, request) => `${request} 既不发送也不保存 \${${value}}`,
     ofNoRequest: (value) => `\${${value}} 属于单个请求；请用 each 和 then 代替 finally`,
     sameForAll: (request) =>
@@ -67,7 +70,8 @@ export const declaredChecks: typeof en.declaredChecks = {
     notHeld: (waitedMs, found) => `负载结束 ${duration(waitedMs)} 后条件仍不成立：${found}。`,
     notRead: (why) => `无法读取：${why}。`,
     all: (requests, each, lateMs) =>
-      `${count(requests)} 个已确认的 ${each} 请求全部生效${lateMs === null ? '' : `，最后一个在负载结束 ${duration(lateMs)} 后生效`}。`,
+      `${count(requests)} 个已确认的 ${each} 请求在负载结束${lateMs === null ? '' : ` ${duration(lateMs)} `}后读取时已全部生效。`,
+    notTimed: '没有测量每个请求各用了多久。',
     missing: (missing, of, each, waitedMs, found) =>
       `${count(of)} 个已确认的 ${each} 请求中，有 ${count(missing)} 个在负载结束 ${duration(waitedMs)} 后仍未生效（${found}）。`,
     mayExpire: (missing, of, each) =>
@@ -75,7 +79,7 @@ export const declaredChecks: typeof en.declaredChecks = {
     noneAcknowledged: (each) => `没有 ${each} 请求得到确认，因此没有可检查的内容。`,
     unread: (unread, of, why) => `${count(of)} 个请求中有 ${count(unread)} 个无法检查：${why}。`,
     reissued: (requests) => `有 ${count(requests)} 个 id 又分配给了后来的请求，故障前从未如此。先前的写入可能已丢失。`,
-    excused: (requests) => `有 ${count(requests)} 个请求未计入，因为其他请求可能已删除或覆盖了它们的结果。`,
+    excused: (requests) => `有 ${count(requests)} 个请求未计入，因为它们的结果可能已被有意删除或修改。`,
     stopped: '运行提前结束',
     noReadings: '记录中没有读取结果',
     noTime: '读取达到了时间或内存上限',
@@ -86,14 +90,17 @@ export const declaredChecks: typeof en.declaredChecks = {
     withoutId: (requests) => `有 ${count(requests)} 个结果未知的请求无法查找，因为查询需要响应中的值。`,
 
     calls: (calls, call, link, requests, each) =>
-      `${count(requests)} 个 ${each} 请求在 ${link} 上共送达了 ${count(calls)} 次 ${call}。`,
+      `${count(requests)} 个 ${each} 请求在 ${link} 上共有 ${count(calls)} 次 ${call} 被接受。`,
     tooMany: (calls) => `其中至少 ${count(calls)} 次是重复调用。`,
     oneTooMany: '至此调用数多于请求数',
     moreWithoutFault: '即使没有故障，调用数也多于请求数，可能还有其他来源发起这个调用。',
     unanswered: (calls) =>
       `另有 ${count(calls)} 次调用没有响应或返回错误。如果它们已生效，就存在重复；检查数据行可以确定。`,
     someMadeNone: '有些请求没有发起调用，这可能掩盖其他请求的重复调用；检查数据行可以确定。',
-    noCalls: (call, link) => `没有观察到 ${link} 上有 ${call} 送达。`,
+    withoutRequest: (calls, firstMs) =>
+      `有 ${count(calls)} 次调用找不到对应的未完成请求，最早一次在 ${times(firstMs, firstMs)}。它们可能是重复调用，也可能只是来晚了；检查数据行可以确定。`,
+    onlyTotals: '这些调用发生在响应之后，因此只比较了总数。丢失一次调用就可能掩盖一次重复。',
+    noCalls: (call, link) => `没有观察到 ${link} 上有 ${call} 被接受。`,
     callsElsewhere: '只有在由 Faultline 启动的系统上才能观察到服务之间的调用。',
 
     acknowledged: (requests, firstMs, lastMs, place) =>
@@ -131,6 +138,7 @@ export const declaredChecks: typeof en.declaredChecks = {
       `违反 ${check} 的记录${shown < all ? `（${count(all)} 条中的 ${count(shown)} 条）` : ''}`,
     implied: 'order-stays 这类检查由一个请求保存、另一个请求读取的 id 自动得出。只有计划对它有预期时，它才影响结论。',
     counted: '调用只计数，不与请求一一对应。幂等键相同的调用只计一次，所列时间是多出的调用数增加的时刻。',
+    inLane: (violations) => `${count(violations)} 次违反`,
     ofRuns: (check) => `检查 ${check}`,
     change: (check, values) => `检查 ${check} ${values}`,
     next: '请先打开“请求的效果”：有数据丢失或被重复处理。',

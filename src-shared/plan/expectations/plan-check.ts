@@ -7,7 +7,7 @@ export const planCheck = z.object({
   kind: z.enum(['effect', 'finally', 'one-row', 'one-call']),
   each: z.string().optional(),
   withinMs: z.number().min(0),
-  isDeferred: z.literal(true).optional(),
+  later: z.object({ readIn: z.string().optional(), by: z.string().optional() }).optional(),
   isImplied: z.literal(true).optional(),
   link: z.string().optional(),
   call: z.string().optional(),

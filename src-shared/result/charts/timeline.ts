@@ -16,7 +16,7 @@ import { linkCharts } from './link-charts'
 
 const say = words.timeline
 
-export type Look = NodeState | 'led' | 'none' | 'phase' | 'fault' | 'page' | 'ticket'
+export type Look = NodeState | 'led' | 'none' | 'phase' | 'fault' | 'page' | 'ticket' | 'violation'
 
 /** An interval with one state. `look` determines its colour and pattern. */
 export interface LaneSpan {
@@ -43,7 +43,7 @@ export interface Lane {
   id: string
   /** '' = it continues the lane above */
   title: string
-  group: 'phases' | 'faults' | 'alerts' | 'leader' | 'nodes' | 'trainee'
+  group: 'phases' | 'faults' | 'checks' | 'alerts' | 'leader' | 'nodes' | 'trainee'
   spans: readonly LaneSpan[]
   outlines: readonly LaneOutline[]
 }
@@ -112,6 +112,7 @@ export function lanesOf(timeline: Timeline, faultLanesMax = FAULT_LANES_MAX): La
     ...faultLanes(timeline.faults, faultLanesMax).map(({ spans, outlines }, i) =>
       lane('faults', `faults-${i}`, i === 0 ? say.lanes.faults : '', spans, outlines),
     ),
+    ...checkLanes(timeline).map(([check, spans]) => lane('checks', `check-${check}`, check, spans)),
     ...alertLanes(timeline).map((spans, i) =>
       lane('alerts', `alerts-${i}`, i === 0 ? words.objectives.alerts : '', spans),
     ),
@@ -226,6 +227,21 @@ export function faultLanes(faults: Timeline['faults'], lanesMax = FAULT_LANES_MA
     }
   }
   return lanes
+}
+
+/** Returns a lane for each check that is violated. A bar reaches from the first to the last violation near a fault. */
+function checkLanes({ violations = [] }: Timeline): [check: string, spans: LaneSpan[]][] {
+  return [...Map.groupBy(violations, ({ check }) => check)].map(([name, groups]) => [
+    name,
+    groups.map(({ count, fromMs, toMs }, i) => ({
+      key: String(i),
+      fromMs,
+      toMs,
+      look: 'violation',
+      shortLabel: String(count),
+      ...described(texts.declaredChecks.section.inLane(count), { fromMs, toMs }),
+    })),
+  ])
 }
 
 /** Returns a lane for each alert rule that fired. */

@@ -8,6 +8,7 @@ import type { StudyProgress } from './study'
 export const FINDINGS = [
   'lost-writes',
   'done-twice',
+  'half-done',
   'stale-reads',
   'no-recovery',
   'wrong-answers',

@@ -27,9 +27,34 @@ export function addressOf(question: Question): string[] {
   return placeholdersOf({ ...request, http, contains: [], has: [], keep: {}, after: [] })
 }
 
-/** Whether the first value of a query's answer is a number of rows. */
-export const isCounting = ({ language, text }: Query): boolean =>
-  (language === 'sql'
-    ? /^\s*select\s+count\s*\(/i
-    : /^\s*(?:exists|hexists|sismember|[hlx]len|[sz]card|zcount|dbsize)\b/i
-  ).test(text)
+/**
+ * How a query says what it has found.
+ * - `count`: its first value is a number of rows.
+ * - `one`: it has at most one value, however many rows there are, as `select exists(…)` and `GET` have.
+ * - `rows`: each row of the answer is one that it has found.
+ */
+export function answerKindOf({ language, text }: Query): 'count' | 'one' | 'rows' {
+  const [count, one] = ANSWER_KINDS[language].map((form) => form.test(language === 'sql' ? outermost(text) : text))
+  return count ? 'count' : one ? 'one' : 'rows'
+}
+
+/** Whether the first value of a query's answer says if there is a row at all. */
+export const isYesOrNo = ({ language, text }: Query): boolean =>
+  language === 'sql'
+    ? /\bselect\s+(?:not\s+)?exists\b/i.test(outermost(text))
+    : /^\s*(?:hexists|sismember)\b/i.test(text)
+
+const ANSWER_KINDS = {
+  sql: [/\bselect\s+count\s*#/i, /\bselect\s+(?:(?:not\s+)?exists|sum|min|max|avg)\s*#/i],
+  redis: [
+    /^\s*(?:exists|[hlx]len|[sz]card|zcount|dbsize)\b/i,
+    /^\s*(?:h?get|hexists|sismember|zscore|zrank|lindex|strlen|p?ttl|type)\s/i,
+  ],
+}
+
+/** Returns a statement without its comments and strings, and with `#` for each pair of parentheses. */
+function outermost(statement: string): string {
+  let text = statement.replace(/--.*|\/\*[^]*?\*\/|'[^']*'/g, ' ')
+  while (/\([^()]*\)/.test(text)) text = text.replace(/\([^()]*\)/g, '#')
+  return text
+}

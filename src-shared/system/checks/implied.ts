@@ -7,14 +7,12 @@ import { isOfSetup, valuesLeftBy } from './values'
 
 /** Such things are meant to expire, or to be used only once. */
 const SHORT_LIVED = /token|session|login|logout|sign_?in|auth|csrf|nonce|otp|captcha|cursor|lock|lease|\bsid\b/i
+/** A replica or a cache may lag behind after a fault, and nobody has said for how long. */
+const WITHIN_MS = 10_000
 const OF_IDS: readonly KeptFrom['kind'][] = ['field', 'header', 'location', 'link', 'sent']
 
 /** Returns at most one check for each request, named as in `order-stays`. One that is written takes its place. */
-export function impliedChecks(
-  requests: readonly NamedRequest[],
-  written: readonly DeclaredCheck[],
-  withinMs: number,
-): DeclaredCheck[] {
+export function impliedChecks(requests: readonly NamedRequest[], written: readonly DeclaredCheck[]): DeclaredCheck[] {
   const sent = requests.filter(({ weight, isSetup, http }) => weight > 0 && !isSetup && http !== null)
   return sent.flatMap((writer): DeclaredCheck[] => {
     const name = `${writer.name}-stays`
@@ -29,7 +27,7 @@ export function impliedChecks(
     )
     if (!reader || isWritten) return []
     const asks = { kind: 'request', request: reader } as const
-    return [{ name, kind: 'effect', each: writer.name, asks, withinMs, isImplied: true }]
+    return [{ name, kind: 'effect', each: writer.name, asks, withinMs: WITHIN_MS, isImplied: true }]
   })
 }
 

@@ -5,8 +5,13 @@ export type CheckWith<Request> = {
   name: string
   /** how long after the end of the load the system may still work on what the check looks for */
   withinMs: number
-  /** present if `within` is written, which says that the check is about work that is done later */
-  isDeferred?: true
+  /** present if the check is about work that is done later */
+  later?: {
+    /** the service that it asks; absent for a command */
+    readIn?: string
+    /** the worker that does this work, if the description names it */
+    by?: string
+  }
 } & (
   | {
       /** every acknowledged request has its effect */

@@ -6,7 +6,7 @@ import { missing } from '../../plan/reading/format'
 import type { PlanMap } from '../../plan/reading/map'
 import { nearestWord } from '../../plan/reading/nearest'
 import type { NamedRequest } from '../named/request'
-import { addressOf, type DeclaredCheck, placeholdersIn, type Question } from './check'
+import { addressOf, answerKindOf, type DeclaredCheck, placeholdersIn, type Question } from './check'
 import { impliedChecks } from './implied'
 import { type CheckContext, QUERY_KEYS, readQuery, readQuestion } from './questions'
 import { headOf, isOfSetup, OWN_VALUES, valuesLeftBy } from './values'
@@ -23,20 +23,16 @@ export function readChecks(root: PlanMap, context: CheckContext): DeclaredCheck[
   const written = (all?.keys ?? []).flatMap((name) => {
     if (!CHECK_NAME.test(name))
       root.source.error(all!.at(name), message.requests.read.notName(name), null, all!.keyNode(name))
-    return readCheck(all!.map(name, { known: ['each', ...KINDS, 'within'] }), name, context) ?? []
+    return readCheck(all!.map(name, { known: ['each', ...KINDS, 'within', 'by'] }), name, context) ?? []
   })
-  return [...written, ...impliedChecks(context.requests, written, WITHIN.initial)]
+  return [...written, ...impliedChecks(context.requests, written)]
 }
 
 /** Returns null after reporting a problem. */
 function readCheck(map: PlanMap, name: string, context: CheckContext): DeclaredCheck | null {
   const { source } = map
   const [kind, ...others] = KINDS.filter((key) => map.has(key))
-  const common = {
-    name,
-    withinMs: map.readOr('within', WITHIN),
-    ...(map.has('within') && { isDeferred: true as const }),
-  }
+  const common = { name, withinMs: map.readOr('within', WITHIN) }
   for (const other of others) source.error(map.at(other), say.notBeside(other, kind!), null, map.keyNode(other))
   if (kind === undefined) {
     if (!source.isBroken(map.path)) source.error(map.path, say.noKind, '{ each: order, then: view }')
@@ -46,7 +42,7 @@ function readCheck(map: PlanMap, name: string, context: CheckContext): DeclaredC
     if (map.has('each')) source.error(map.at('each'), say.notBeside('each', kind), null, map.keyNode('each'))
     const asks = readQuestion(map, kind, context)
     if (asks) checkValues(map.at(kind), asks, null, map, context)
-    return asks && { ...common, kind, asks }
+    return asks && { ...common, kind, asks, ...readLaterWork(map, asks, context) }
   }
   const each = readEach(map, context)
   if (kind === 'then') {
@@ -54,7 +50,7 @@ function readCheck(map: PlanMap, name: string, context: CheckContext): DeclaredC
     if (asks?.kind === 'command') source.error(map.at(kind), say.commandForEach)
     if (!each || !asks || asks.kind === 'command') return null
     checkValues(map.at(kind), asks, each, map, context)
-    return { ...common, kind: 'effect', each: each.name, asks }
+    return { ...common, kind: 'effect', each: each.name, asks, ...readLaterWork(map, asks, context) }
   }
   const once = map.map(kind, { known: [...CALL_KEYS, ...QUERY_KEYS] })
   const [language] = ['sql', 'redis'].filter((key) => once.has(key))
@@ -62,13 +58,28 @@ function readCheck(map: PlanMap, name: string, context: CheckContext): DeclaredC
     source.error(once.at(other), say.notBeside(other, language ?? 'link'), null, once.keyNode(other))
   if (language === undefined) {
     if (map.has('within')) source.error(map.at('within'), say.callsOfLoad, null, map.keyNode('within'))
+    if (map.has('by')) source.error(map.at('by'), say.notBeside('by', 'link'), null, map.keyNode('by'))
     const call = source.isBroken(once.path) ? null : readCall(once, context)
     return each && call && { ...common, kind: 'one-call', each: each.name, ...call }
   }
   const asks = readQuery(once, context)
   if (!each || !asks) return null
+  if (answerKindOf(asks) === 'one') source.error(once.at(language), say.oneValue)
   checkValues(once.path, asks, each, map, context)
-  return { ...common, kind: 'one-row', each: each.name, asks }
+  return { ...common, kind: 'one-row', each: each.name, asks, ...readLaterWork(map, asks, context) }
+}
+
+/** `within` or `by` says that a check is about work that is done later. */
+function readLaterWork(map: PlanMap, asks: Question, { services }: CheckContext): Pick<DeclaredCheck, 'later'> {
+  if (!map.has('within') && !map.has('by')) return {}
+  const workers = services.filter(({ kind }) => kind === 'worker').map(({ name }) => name)
+  const by = map.readOptional('by', text({ help: help.by, maxLength: 100 }))
+  // The workers of a compose project are known only after it was surveyed.
+  const isWorker = services.some(({ name, kind, composed }) => name === by && (kind === 'worker' || composed))
+  if (by !== null && !isWorker)
+    map.source.error(map.at('by'), say.notWorker(by), nearestWord(by, workers) ?? workers[0] ?? null)
+  const readIn = asks.kind === 'request' ? asks.request.to : asks.kind === 'query' ? asks.store : null
+  return { later: { ...(readIn !== null && { readIn }), ...(by !== null && { by }) } }
 }
 
 function readEach(map: PlanMap, { requests }: CheckContext): NamedRequest | null {

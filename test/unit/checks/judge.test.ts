@@ -7,7 +7,13 @@ import { judged } from './judged'
 
 const TIMES = Array.from({ length: 200 }, (_, index) => 100 * index)
 const CRASH = [{ id: 'crash', requested_ms: 8_000, undone_ms: 11_000 }]
-const requests = TIMES.map((dueMs) => ({ op: 'order', outcome: 'ok' as const, dueMs, attempts: 1 }))
+const requests = TIMES.map((dueMs) => ({
+  op: 'order',
+  outcome: 'ok' as const,
+  dueMs,
+  settledMs: dueMs + 20,
+  attempts: 1,
+}))
 const STAYS: PlanCheck = { name: 'c', kind: 'effect', each: 'order', withinMs: 1_000 }
 
 function readingsOf(isGone: (ms: number) => boolean, more: (ms: number) => Partial<CheckReading> = () => ({})) {
@@ -48,6 +54,16 @@ describe('each … then', () => {
     expect(judged(STAYS, { requests: [] })).toMatchObject({ verdict: 'unknown', of: 0 })
   })
 
+  it('says when late effects were seen, and that `within` is no limit for each request', () => {
+    const readings = readingsOf(
+      () => false,
+      (ms) => (ms > 19_000 ? { missedNs: 20e9, waitedMs: 800 } : {}),
+    )
+    expect(String(judged({ ...STAYS, later: {} }, { requests, readings }).summary)).toBe(
+      'All 200 acknowledged order requests had their effect 800 ms after the load. The time that each one took was not measured.',
+    )
+  })
+
   it('is not ok if ids were given a second time after the fault, and never before it', () => {
     const again = (afterMs: number) =>
       readingsOf(
@@ -75,9 +91,14 @@ describe('a check that nobody has written', () => {
   ])('when %s, is %s', (_, verdict, isGone) => expect(verdictOf(readingsOf(isGone))).toBe(verdict))
 
   it('is violated by the loss of all earlier things, once a later one has outlived them', () => {
-    const aged = (ms: number) => (ms === 11_000 ? { atNs: 24e9 } : {})
-    const isGone = (ms: number) => ms < 11_000
+    const aged = (ms: number) => (ms === 8_000 ? { atNs: 24e9 } : {})
+    const isGone = (ms: number) => ms < 8_000
     expect([verdictOf(readingsOf(isGone)), verdictOf(readingsOf(isGone, aged))]).toEqual(['unknown', 'violated'])
+  })
+
+  it('is not violated by a store that keeps only its newest things, even if the oldest of them is from the fault', () => {
+    const aged = (ms: number) => (ms === 9_500 ? { atNs: 24e9 } : {})
+    expect(verdictOf(readingsOf((ms) => ms < 9_500, aged))).toBe('unknown')
   })
 
   it('is never violated without a fault', () => {
@@ -107,13 +128,16 @@ describe('at most one call', () => {
     ...{ link: 'a->b', request: 'POST /charges', atMs: ms + 1, tookMs: 1, ending: 'answered', status: 201 },
     ...more,
   })
+  const LOST = { ending: 'injected', status: 504, fault: 'lost' } as const
   const oneEach = TIMES.map((ms) => callAt(ms, { keyHash: `k${ms}` }))
   const resultOf = (calls: TimedCall[]) => judged(ONCE, { requests, calls }, CRASH)
 
   it.each<[string, string, Partial<TimedCall>]>([
     ['is answered', 'violated', {}],
     ['has a new idempotency key', 'violated', { keyHash: 'new' }],
-    ['loses its answer', 'violated', { ending: 'cut', status: undefined, fault: 'lost' }],
+    ['loses its answer', 'violated', { ...LOST, lostAnswer: { status: 201 } }],
+    ['is refused, and loses that answer', 'ok', { ...LOST, lostAnswer: { status: 409 } }],
+    ['has found its row already there', 'ok', { status: undefined, isChanging: true, isEmpty: true }],
     ['has the same idempotency key', 'ok', { keyHash: 'k9000' }],
     ['never arrives', 'ok', { ending: 'injected', status: 500, fault: 'error', isWithheld: true }],
     ['is refused', 'ok', { status: 409 }],
@@ -123,9 +147,18 @@ describe('at most one call', () => {
     expect(resultOf([...oneEach, callAt(9_010, more)]).verdict).toBe(verdict)
   })
 
-  it('does not count a lost answer as a repeat if the service is seen to refuse repeats', () => {
-    const lost = callAt(9_010, { ending: 'cut', status: undefined, fault: 'lost' })
-    expect(resultOf([...oneEach, lost, callAt(9_020, { status: 409 })]).verdict).toBe('unknown')
+  it('is not ok if one request has made two calls and an earlier one none', () => {
+    const { verdict, summary } = resultOf([...oneEach.toSpliced(85, 1), callAt(9_010)])
+    expect([verdict, String(summary)]).toEqual(['unknown', expect.stringContaining('first at 9.01 s')])
+  })
+
+  it('is ok if requests without a call were open at other times than the calls', () => {
+    expect(resultOf(oneEach.toSpliced(85, 20)).verdict).toBe('ok')
+  })
+
+  it('says that it has only compared totals if a worker makes the calls', () => {
+    const { verdict, summary } = resultOf(TIMES.map((ms) => callAt(ms + 50)))
+    expect([verdict, String(summary)]).toEqual(['ok', expect.stringContaining('only the totals')])
   })
 
   it('does not blame the request for calls that come without a fault too', () => {
@@ -133,6 +166,8 @@ describe('at most one call', () => {
   })
 
   it('is unknown if no such call was seen, or if requests without one could hide a repeat', () => {
-    expect([resultOf([]).verdict, resultOf(oneEach.slice(50)).verdict]).toEqual(['unknown', 'unknown'])
+    const overlapping = requests.map((one) => ({ ...one, settledMs: one.dueMs + 150 }))
+    const some = judged(ONCE, { requests: overlapping, calls: oneEach.slice(50) }, CRASH)
+    expect([resultOf([]).verdict, some.verdict]).toEqual(['unknown', 'unknown'])
   })
 })

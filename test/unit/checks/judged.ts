@@ -1,7 +1,7 @@
 /** Judges one declared check on the few records that it needs. */
 import type { PlanCheck } from '@shared/plan/expectations/plan-check'
 import type { History } from '../../../src-main/analysis/judge/checks/checker'
-import { declared } from '../../../src-main/analysis/judge/checks/declared'
+import { judgeDeclared } from '../../../src-main/analysis/judge/checks/declared'
 import type { Request } from '../../../src-main/analysis/judge/requests'
 import type { TimedRun } from '../../../src-main/analysis/judge/timed-run'
 
@@ -9,5 +9,5 @@ type Records = Partial<Pick<TimedRun, 'readings' | 'calls' | 'closing'>> & { req
 
 export function judged(check: PlanCheck, records: Records, faults: History['faults'] = []) {
   const run = { header: { host: {} }, closing: { end: 'COMPLETED' }, readings: [], calls: [], ...records }
-  return declared(check)({ run, faults, completeUntilNs: Infinity } as unknown as History).finish().result!
+  return judgeDeclared(check, { run, faults, completeUntilNs: Infinity } as unknown as History)
 }

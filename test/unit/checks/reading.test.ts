@@ -1,12 +1,16 @@
 /** From real requests to the verdict: what the engine remembers, what it reads from a server afterwards, and the judge. */
 import { expect, it } from 'vitest'
 import type { SettledRequest } from '@shared/run/records/operation'
+import type { Query } from '@shared/system/checks/check'
 import type { NamedClient } from '@shared/system/named/request'
 import { parseDescription } from '@shared/system/parse'
+import { Questions } from '../../../src-main/engine/checks/questions'
 import { readChecks } from '../../../src-main/engine/checks/readings'
 import { Subjects } from '../../../src-main/engine/checks/subjects'
+import type { Data } from '../../../src-main/engine/cluster/data'
 import { parseReadings, readingLines } from '../../../src-main/engine/elsewhere/readings'
 import { prepareNamed } from '../../../src-main/workload/named/prepare'
+import type { NamedReader } from '../../../src-main/workload/named/reader'
 import { NamedSender } from '../../../src-main/workload/named/sender'
 import { type Reply, serviceOf } from '../workload/named-setup'
 import { judged } from './judged'
@@ -118,6 +122,44 @@ it('leaves out what another request may have deleted, if nobody has written the 
   expect(await run.check()).toMatchObject({ name: 'order-stays', verdict: 'unknown', violations: 0, excused: 1 })
 })
 
+it.each([
+  ['another value of the same thing', 'POST /archive/${slug}'],
+  ['the thing that it belongs to', 'POST /posts/${post}/archive'],
+])('leaves out a thing after a request has changed %s, if nobody has written the check', async (_, archive) => {
+  const run = await runOf(
+    `requests:
+  post: { http: POST /posts, keep: post }
+  comment: { http: "POST /posts/\${post}/comments", keep: [id, slug] }
+  view: "GET /comments/\${id}"
+  archive: "${archive}"`,
+    ({ method }) => (method === 'GET' ? [404] : [200, { post: 1, id: 2, slug: 'a' }]),
+  )
+  await run.send('post', 'comment', 'archive')
+  expect(await run.check()).toMatchObject({ name: 'comment-stays', excused: 1 })
+})
+
+it('reads on more slowly after a 429', async () => {
+  const { reply } = orders()
+  let refusals = 3
+  const run = await runOf(ORDERS, (call) => (call.method === 'GET' && refusals-- > 0 ? [429] : reply(call)))
+  await run.send('order')
+  expect(await run.check()).toMatchObject({ verdict: 'ok' })
+})
+
+it.each<[string, string | null, string, string?]>([
+  ['select exists(select 1 from mails)', 'false', 'fails'],
+  ['select exists(select 1 from mails)', '1', 'holds'],
+  ['select max(id) from mails', null, 'fails'],
+  ['with m as (select id from mails) /* all */ select count(*) from m', '0', 'fails'],
+  ['select retries from mails where id in (select count(*) from others)', '0', 'holds'],
+  ['select price from orders', '9.50', 'holds', '9.5'],
+  ['select price from orders', '100', 'fails', '1'],
+])('reads the answer to %s, %s, as one that %s', async (text, value, found, is) => {
+  const data = { query: async () => ({ kind: 'rows', rows: [[value]] }) } as unknown as Data
+  const query: Query = { kind: 'query', language: 'sql', store: 'db', text, is: is ? { kind: 'text', text: is } : null }
+  expect(await new Questions({} as NamedReader, data).ask(query, new Map(), 0)).toMatchObject({ found })
+})
+
 it('does not ask about a request whose outcome is unknown', async () => {
   let count = 0
   const run = await runOf(
@@ -149,7 +191,7 @@ checks:
   stays: { each: order, then: { http: "GET /orders/\${id}", headers: { Authorization: "Bearer \${token}" } }, within: 0s }`
 
 /** Each user sees only the own orders. */
-function accounts(userOf = (body: string) => body) {
+function accounts(userOf = (body: string) => body, withoutSession = 401) {
   const [sessions, owners] = [new Map<string, string>(), new Map<string, string>()]
   let count = 0
   const reply: Reply = ({ method, url, headers, body }) => {
@@ -159,7 +201,7 @@ function accounts(userOf = (body: string) => body) {
       return [200, { token }]
     }
     const user = sessions.get(headers.authorization!)
-    if (user === undefined) return [401, { error: `unknown ${headers.authorization}` }]
+    if (user === undefined) return [withoutSession, { error: `unknown ${headers.authorization}` }]
     if (method === 'POST') return owners.set(`/orders/${owners.size + 1}`, user) && [201, { id: owners.size }]
     return [owners.get(url) === user ? 200 : 404]
   }
@@ -175,6 +217,16 @@ it('logs in again as the same user if the service has forgotten its sessions, an
   const result = await run.check()
   expect(result).toMatchObject({ verdict: 'violated', violations: 1, unread: 0, examples: [{ request: 'id=3' }] })
   expect(JSON.stringify(result)).not.toContain('secret-token')
+})
+
+it('does not take a thing for lost that the service hides from an expired session', async () => {
+  const { sessions, owners, reply } = accounts(undefined, 404)
+  const run = await runOf(WITH_LOGIN, reply)
+  await run.send('login', 'order', 'order')
+  sessions.clear()
+  expect(await run.check()).toMatchObject({ verdict: 'ok' })
+  owners.clear()
+  expect(await run.check()).toMatchObject({ verdict: 'violated', violations: 2 })
 })
 
 it('does not accuse if the new login is that of another user', async () => {

@@ -4,6 +4,8 @@ import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { filmOf } from '@shared/film/film'
 import { violationsIn } from '@shared/film/view'
+import { workloadOf } from '@shared/plan/load/workload'
+import { inBrief, timelineChart } from '@shared/result/charts/timeline'
 import { describeRun } from '@shared/result/describe'
 import { compareRuns } from '@shared/result/studies/side-by-side'
 import type { DeclaredResult } from '@shared/run/figures/declared-checks'
@@ -11,6 +13,7 @@ import { noDescriptions } from '@shared/system/in-plan'
 import { markdownOf } from '../../../src-main/report/markdown'
 import { newFolder } from '../../folder'
 import { checkedUp } from '../checkup/drawn'
+import { judgeShop } from '../judge/shop'
 import { model } from '../report/model'
 
 const resultOf = (name: string, more: Partial<DeclaredResult> = {}): DeclaredResult => ({
@@ -28,6 +31,7 @@ services: { web: { run: node web.mjs, env: { BANK: "\${bank}" } }, bank: { run: 
 requests: { order: { http: POST /orders, keep: id }, view: "GET /orders/\${id}" }
 checks:
   mailed: { each: order, then: "GET /mails/\${id}" }
+  whole: { finally: GET /audit }
   once: { each: order, atMostOnce: { link: web->bank, call: POST /charges } }
 `,
   )
@@ -35,12 +39,14 @@ checks:
   it.each([
     ['mailed', 'violated', 'found', 'lost-writes'],
     ['once', 'violated', 'found', 'done-twice'],
+    ['whole', 'violated', 'found', 'half-done'],
     ['order-stays', 'violated', 'found', 'lost-writes'],
     ['mailed', 'unknown', 'unknown', null],
     ['order-stays', 'unknown', 'survived', null],
   ] as const)('calls an experiment in which %s is %s: %s, %s', async (name, verdict, state, finding) => {
     const usual = [
       resultOf('mailed'),
+      resultOf('whole', { kind: 'finally' }),
       resultOf('once', { kind: 'one-call' }),
       resultOf('order-stays', { implied: true }),
     ]
@@ -56,6 +62,7 @@ checks:
 })
 
 describe('a violation', () => {
+  const STAYS = { name: 'stays', kind: 'effect', each: 'order', withinMs: 0 } as const
   const example = { request: 'id=17', at_ms: 2_500, faults: ['crash-1'], when: 'before' as const, found: '404' }
   const withCheck = (check: DeclaredResult) => ({ ...model, report: { ...model.report, checks: [check] } })
   const violated = withCheck(resultOf('mailed', { verdict: 'violated', violations: 1, examples: [example] }))
@@ -67,6 +74,20 @@ describe('a violation', () => {
   it('is in the player at its time', () => {
     const at = (fromMs: number) => violationsIn(filmOf(violated), { fromMs, toMs: fromMs + 1_000 })
     expect([at(1_000), at(2_000)]).toMatchObject([[], [{ check: 'mailed', examples: [{ atMs: 2_500 }] }]])
+  })
+
+  it('is on the time axis of the player, in a lane of its check', () => {
+    const { timeline } = judgeShop({
+      plan: { workload: workloadOf([{ name: 'order', isRead: false, to: 'web' }], [STAYS]) },
+      readings: [16_900, 18_000, 19_000].map((ms) => ({
+        ...{ name: 'stays', found: 'fails', why: '404', atNs: 99e9, waitedMs: 0 },
+        request: { label: `id=${ms}`, outcome: 'ok', startNs: ms * 1e6, settledNs: ms * 1e6 },
+      })),
+    })
+    expect(inBrief(timelineChart(timeline)!).lanes.find(({ title }) => title === 'stays')!.spans).toMatchObject([
+      { fromMs: 16_900, toMs: 16_900, label: '1 violation' },
+      { fromMs: 18_000, toMs: 19_000, label: '2 violations' },
+    ])
   })
 
   it('is a difference between two runs', () => {

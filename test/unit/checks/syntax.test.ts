@@ -58,6 +58,9 @@ it.each([
   ['{ finally: { sql: select 1, in: old } }', /old runs elsewhere/],
   ['{ finally: { sql: select 1, in: db, has: id } }', /has can't be used together with sql/],
   ['{ finally: { sql: select 1, in: db, is: "> many" } }', /many/],
+  ['{ each: order, atMostOnce: { redis: "GET charges:${id}", in: db } }', /returns a single value/],
+  ['{ each: order, atMostOnce: { sql: "select exists(select 1 from c where id = ${id})", in: db } }', /single value/],
+  ['{ each: order, then: view, by: db }', /db is not a worker/],
   ['{ each: order, atMostOnce: { link: db->web, call: POST /a } }', /no link db->web/],
   ['{ each: order, atMostOnce: { link: web->db } }', /call is missing/],
   ['{ each: order, atMostOnce: { link: web->db, call: POST charges } }', /POST charges/],
@@ -115,7 +118,7 @@ describe('the metric check', () => {
     const { plan } = parsePlan(planWith('{ metric: check, check: mailed, is: ok }', outline), noDescriptions)
     expect(plan!.workload.checks).toEqual([
       { name: 'mailed', kind: 'effect', each: 'order', withinMs: 1_000 },
-      { name: 'order-stays', kind: 'effect', each: 'order', withinMs: 1_000, isImplied: true },
+      { name: 'order-stays', kind: 'effect', each: 'order', withinMs: 10_000, isImplied: true },
     ])
   })
 })

@@ -1,5 +1,7 @@
 /** A fault that no request has met is not exercised, whatever kind of fault it is. */
 import { describe, expect, it } from 'vitest'
+import type { PlanCheck } from '@shared/plan/expectations/plan-check'
+import { workloadOf } from '@shared/plan/load/workload'
 import { describeRun } from '@shared/result/describe'
 import type { LinkTraffic } from '@shared/run/records/calls'
 import { markdownOf } from '../../../src-main/report/markdown'
@@ -79,6 +81,25 @@ describe('a fault on a worker without a port', () => {
       expect(`${faultIn(shop).not_shown}`).toMatch(/worker sent data on worker->payments .* whether its jobs got done/)
     },
   )
+
+  it.each<[string, boolean, PlanCheck['later'], number]>([
+    ['reads where the only worker writes', true, { readIn: 'web' }, 1],
+    ['names it', true, { readIn: 'web', by: 'worker' }, 2],
+    ['is not about later work', false, undefined, 1],
+    ['reads where the worker does not write', false, { readIn: 'cache' }, 1],
+    ['may be about another worker', false, { readIn: 'web' }, 2],
+    ['names another worker', false, { readIn: 'web', by: 'other' }, 2],
+  ])('with a check that %s, is exercised: %s', (_, isExercised, later, workers) => {
+    const requests = ['order', 'search'].map((name) => ({ name, isRead: false, to: 'web' }))
+    const { unexercised } = faultIn({
+      ...crash('worker'),
+      services: [...services, { ...service('other', ['payments']), isWorker: true }],
+      moreCalls: [...ownWork, ...(workers > 1 ? ownWork.map((call) => ({ ...call, link: 'other->payments' })) : [])],
+      plan: { workload: workloadOf(requests, [{ name: 'done', kind: 'finally', withinMs: 0, later }]) },
+      readings: [{ name: 'done', found: 'holds', atNs: 99e9, waitedMs: 0 }],
+    })
+    expect(unexercised !== true).toBe(isExercised)
+  })
 
   it('is said to have sent data if the worker only polls', () => {
     const polls = every(700).map((ms) => callAt(ms, { link: 'worker->payments', request: 'GET /health' }))

@@ -6,6 +6,7 @@
 import { workloadOf } from '@shared/plan/load/workload'
 import type { Plan, PlanService, TimelineEntry } from '@shared/plan/plan'
 import type { LinkCall, LinkTraffic } from '@shared/run/records/calls'
+import type { CheckReading } from '@shared/run/records/check-reading'
 import type { NodeSample, RunEvent } from '@shared/run/records/event'
 import type { LogRecord } from '@shared/run/records/logs'
 import type { OperationRecord } from '@shared/run/records/operation'
@@ -39,6 +40,7 @@ export interface Shop {
   moreTraffic?: LinkTraffic[]
   events?: RunEvent[]
   logs?: LogRecord[]
+  readings?: CheckReading[]
   nodeSamples?: NodeSample[]
   services?: PlanService[]
   plan?: Partial<Plan>
@@ -82,7 +84,12 @@ export function judgeShop(shop: Shop = {}): ReportModel {
     ...(shop.events ?? []),
   ].sort((a, b) => a.atNs - b.atNs) as RunEvent[]
   return judge(
-    { ...records({ acks: [], nodeSamples: shop.nodeSamples ?? [], ...traffic(shop) }), events, logs: shop.logs },
+    {
+      ...records({ acks: [], nodeSamples: shop.nodeSamples ?? [], ...traffic(shop) }),
+      events,
+      logs: shop.logs,
+      readings: shop.readings,
+    },
     ofShop,
   )
 }

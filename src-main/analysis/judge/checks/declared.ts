@@ -4,7 +4,7 @@ import type { Message, Text } from '@shared/languages/text'
 import type { PlanCheck } from '@shared/plan/expectations/plan-check'
 import type { DeclaredResult } from '@shared/run/figures/declared-checks'
 import type { CheckReading } from '@shared/run/records/check-reading'
-import type { Checker, Conclusion, History } from './checker'
+import type { Conclusion, History } from './checker'
 import { isLossByFault } from './implied-loss'
 import { faultSpans, placed, type Seen } from './near-faults'
 import { judgeCalls } from './one-call'
@@ -19,16 +19,12 @@ const JUDGES: Record<PlanCheck['kind'], (check: PlanCheck, history: History) => 
   'one-call': judgeCalls,
 }
 
-export const declared =
-  (check: PlanCheck): Checker<DeclaredResult> =>
-  (history) => ({
-    finish() {
-      const { name, kind, each, isImplied } = check
-      const about = { name, kind, ...(each !== undefined && { each }), ...(isImplied && { implied: isImplied }) }
-      const none = { violations: 0, unread: 0, excused: 0, around: [], examples: [] }
-      return { result: { ...about, ...none, ...JUDGES[kind](check, history) } }
-    },
-  })
+export function judgeDeclared(check: PlanCheck, history: History): DeclaredResult {
+  const { name, kind, each, isImplied } = check
+  const about = { name, kind, ...(each !== undefined && { each }), ...(isImplied && { implied: isImplied }) }
+  const none = { violations: 0, unread: 0, excused: 0, around: [], examples: [] }
+  return { ...about, ...none, ...JUDGES[kind](check, history) }
+}
 
 const readingsOf = ({ name }: PlanCheck, { run }: History): CheckReading[] =>
   run.readings.filter((reading) => reading.name === name)
@@ -77,7 +73,8 @@ function judgeEffects(check: PlanCheck, history: History): Conclusion {
   }
   if (of === 0) return { ...counts, verdict: 'unknown', summary: say.noneAcknowledged(each) }
   if (counts.unread > 0 || holding.length === 0) return { ...counts, verdict: 'unknown', summary: sentences(rest) }
-  return { ...counts, verdict: 'ok', summary: sentences([say.all(holding.length, each, lateMsOf(holding)), ...rest]) }
+  const all = [say.all(holding.length, each, lateMsOf(holding)), ...(check.later ? [say.notTimed] : [])]
+  return { ...counts, verdict: 'ok', summary: sentences([...all, ...rest]) }
 }
 
 function judgeRows(check: PlanCheck, history: History): Conclusion {

@@ -15,6 +15,7 @@ const acknowledgedMs = ({ request }: CheckReading): number => request!.settledNs
  * Whether all of this is true:
  * 1. Nothing is gone that was written after the last fault.
  * 2. A fault has taken all that was written from some moment until it began, or things that were written during it.
+ *    If it has taken all older things too, the loss ends at its start. Otherwise the store may just keep the newest ones.
  * 3. Something was still there at a greater age than one of those had when it was first missed.
  */
 export function isLossByFault(
@@ -32,6 +33,13 @@ export function isLossByFault(
     const hasGaps = left.some(
       (one) => acknowledgedMs(one) > firstMs + SLACK_MS && acknowledgedMs(one) < fromMs - SLACK_MS,
     )
-    return !hasGaps && own.some((one) => one.missedNs! / 1e6 - acknowledgedMs(one) + EXPIRY_MARGIN_MS <= oldestMs)
+    const isOlderLeft = left.some((one) => acknowledgedMs(one) < firstMs - SLACK_MS)
+    const endsAtFault =
+      own.every((one) => acknowledgedMs(one) <= fromMs + SLACK_MS) && left.every((one) => acknowledgedMs(one) >= fromMs)
+    return (
+      !hasGaps &&
+      (isOlderLeft || endsAtFault) &&
+      own.some((one) => one.missedNs! / 1e6 - acknowledgedMs(one) + EXPIRY_MARGIN_MS <= oldestMs)
+    )
   })
 }

@@ -6,7 +6,7 @@ import type { Plan } from '@shared/plan/plan'
 import type { Violation } from '@shared/result/charts/violation-lanes'
 import type { TimedRun } from '../timed-run'
 import type { Checker, History } from './checker'
-import { declared } from './declared'
+import { judgeDeclared } from './declared'
 import { linearizable } from './linearizable'
 import { lostWrites } from './lost-writes'
 
@@ -27,7 +27,7 @@ export function judgeChecks(
   if (folds.some(({ fold }) => fold.add))
     for (const [key, operations] of run.operations) for (const { fold } of folds) fold.add?.(key, operations)
   const findings = folds.map(({ name, fold }) => ({ name, ...fold.finish() }))
-  const checks = plan.workload.checks?.map((check) => declared(check)(history).finish().result!)
+  const checks = plan.workload.checks?.map((check) => judgeDeclared(check, history))
   return {
     results: {
       ...Object.fromEntries(findings.flatMap(({ name, result }) => (result === null ? [] : [[name, result]]))),

@@ -1,12 +1,17 @@
 /**
  * Judges "at most one call for each request". Under load, nothing says which request a call belongs to, so calls are
  * counted: if at some moment there have been more calls than requests, one request has caused two.
+ * Calls that are made while their requests are open are also counted for each busy period, so that a missing call can
+ * hide a repeat only in the same period.
  */
 import { message } from '@shared/languages/message'
 import type { PlanCheck } from '@shared/plan/expectations/plan-check'
 import { isRoute, routeMatcher } from '@shared/plan/faults/route'
 import { statementMatcher } from '@shared/plan/faults/statement'
+import { serviceAnswerOf } from '@shared/run/records/call-outcomes'
 import { ranElsewhere } from '@shared/run/report'
+import type { Interval } from '../intervals'
+import type { Request } from '../requests'
 import type { TimedCall } from '../timed-run'
 import type { Conclusion, History } from './checker'
 import { faultSpans, placed } from './near-faults'
@@ -27,9 +32,7 @@ export function judgeCalls(check: PlanCheck, history: History): Conclusion {
     if (isCounted && call.request !== undefined && matches(call.request)) all.push(call)
   }
   all.sort((a, b) => a.atMs - b.atMs)
-  // If the service refuses such calls at times, an answer that a fault has taken may have been a refusal too.
-  const mayRefuse = all.some((call) => call.fault === undefined && !call.isWithheld && isRefused(call))
-  const done = onceForEachKey(all.filter((call) => isAnswered(call) && !(mayRefuse && call.fault !== undefined)))
+  const done = onceForEachKey(all.filter(isAccepted))
   const possible = onceForEachKey(all.filter((call) => !isRefused(call)))
   const sentMs = requests.map((one) => one.dueMs).sort((a, b) => a - b)
   const spans = faultSpans(history)
@@ -50,27 +53,78 @@ export function judgeCalls(check: PlanCheck, history: History): Conclusion {
   if (done.length === 0) return unknown(say.noCalls(name, link))
   if (beyond(possible, sentMs).length > 0)
     return unknown(sentences([counted, say.unanswered(possible.length - done.length)]))
-  // The second call of one request is hidden if another one has made none.
-  const acknowledged = requests.filter(({ outcome }) => outcome === 'ok').length
-  const isOneEach = [possible, onceForEachKey(all)].some(({ length }) => length === of)
-  const isOneEachAcknowledged = possible.length <= acknowledged && possible.length >= acknowledged - lastOf(sentMs)
-  if (isOneEach || isOneEachAcknowledged) return { ...counts, verdict: 'ok', summary: counted }
-  return unknown(sentences([counted, say.someMadeNone]))
+  const periods = busyPeriods(requests)
+  const periodOf = ({ atMs }: TimedCall): BusyPeriod | undefined => periodAt(periods, atMs)
+  const usual = all.filter(({ atMs }) => atMs < (spans[0]?.fromMs ?? Infinity))
+  const keyed = onceForEachKey(all)
+  if (usual.length === 0 || !usual.every(periodOf))
+    return isOneEach(requests, possible, keyed, lastOf(sentMs))
+      ? { ...counts, verdict: 'ok', summary: sentences([counted, say.onlyTotals]) }
+      : unknown(sentences([counted, say.someMadeNone]))
+
+  const [possibleIn, keyedIn] = [Map.groupBy(possible, periodOf), Map.groupBy(keyed, periodOf)]
+  const surplus = [...possibleIn].flatMap(([period, calls]) => calls.slice(period?.requests.length ?? 0))
+  if (surplus.length > 0) return unknown(sentences([counted, say.withoutRequest(surplus.length, surplus[0]!.atMs)]))
+  const mayHide = [...possibleIn].some(
+    ([period, calls]) => calls.length > 1 && !isOneEach(period!.requests, calls, keyedIn.get(period) ?? [], 0),
+  )
+  return mayHide ? unknown(sentences([counted, say.someMadeNone])) : { ...counts, verdict: 'ok', summary: counted }
+}
+
+/**
+ * Whether there are as many calls as requests, or as acknowledged requests.
+ *
+ * @param keyed the calls including those that were refused
+ * @param pending how many calls may still be missing
+ */
+function isOneEach(requests: readonly Request[], possible: TimedCall[], keyed: TimedCall[], pending: number): boolean {
+  const missing = requests.filter(({ outcome }) => outcome === 'ok').length - possible.length
+  return [possible, keyed].some(({ length }) => length === requests.length) || (missing >= 0 && missing <= pending)
 }
 
 /** The load ends before a worker has made the calls for the requests of its last moments. */
 const lastOf = (sentMs: readonly number[]): number => sentMs.filter((ms) => ms > sentMs.at(-1)! - 1_000).length
 
-/** Whether the called service has got it, and has answered without refusing it. A fault may have taken that answer. */
-const isAnswered = (call: TimedCall): boolean =>
-  !isRefused(call) && (call.ending === 'answered' ? (call.status ?? 0) < 500 : call.fault !== undefined)
+/** A time in which some request was always open. */
+interface BusyPeriod extends Interval {
+  requests: Request[]
+}
 
-/** Whether it certainly had no effect. */
-function isRefused({ isWithheld, ending, status = 0, error }: TimedCall): boolean {
-  if (isWithheld) return true
-  return (
-    ending === 'answered' && (error !== undefined || (status >= 400 && status < 500) || [501, 503].includes(status))
-  )
+function busyPeriods(requests: readonly Request[]): BusyPeriod[] {
+  const periods: BusyPeriod[] = []
+  for (const request of requests.toSorted((a, b) => a.dueMs - b.dueMs)) {
+    if (request.dueMs > (periods.at(-1)?.toMs ?? -Infinity))
+      periods.push({ fromMs: request.dueMs, toMs: request.settledMs, requests: [] })
+    const period = periods.at(-1)!
+    period.toMs = Math.max(period.toMs, request.settledMs)
+    period.requests.push(request)
+  }
+  return periods
+}
+
+/** @param periods in order */
+function periodAt(periods: readonly BusyPeriod[], atMs: number): BusyPeriod | undefined {
+  let [low, high] = [0, periods.length]
+  while (low < high) {
+    const middle = (low + high) >> 1
+    if (periods[middle]!.toMs < atMs) low = middle + 1
+    else high = middle
+  }
+  return periods[low] && periods[low]!.fromMs <= atMs ? periods[low] : undefined
+}
+
+/** Whether the called service has answered without refusing it, even if a fault has taken that answer. */
+function isAccepted(call: TimedCall): boolean {
+  const answer = serviceAnswerOf(call)
+  return answer !== null && !isRefused(call) && (answer.status ?? 0) < 500
+}
+
+/** Whether it certainly had no effect, as an INSERT that has met a conflict and done nothing. */
+function isRefused(call: TimedCall): boolean {
+  if (call.isWithheld) return true
+  const { status = 0, error, isEmpty } = serviceAnswerOf(call) ?? {}
+  const isRefusal = error !== undefined || (status >= 400 && status < 500) || [501, 503].includes(status)
+  return isRefusal || (isEmpty === true && call.isChanging === true)
 }
 
 /** A call that is repeated with the same idempotency key counts once. */
