@@ -55,7 +55,7 @@ checks:
   NAME3: { each: NAME3, then: { to: NAME2, http: 'GET /${b}', form: { NAME1: a, NAME2: [a] } } }
   NAME4: { each: NAME3, then: { sql: 'a ${b}', in: NAME2, is: a } }
   NAME5: { each: NAME3, then: { redis: 'a ${b}', in: NAME2 } }
-  NAME6: { each: NAME3, then: 'GET /${b}' }
+  NAME6: { each: NAME3, then: 'GET /${b}', by: a }
   NAME7: { finally: { to: NAME2, http: GET /, headers: { NAME: a }, basicAuth: a, body: a, ok: 200, contains: a, has: a } }
   NAME8: { finally: { to: NAME2, http: GET /, json: a, ok: [200], contains: [a] } }
   NAME9: { finally: { to: NAME2, http: GET /, form: { NAME1: a, NAME2: [a] } } }

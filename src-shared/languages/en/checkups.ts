@@ -256,7 +256,7 @@ export const checkups = {
   verb: {
     summary: 'try what usually goes wrong, and say what a system survives',
     notes:
-      'Without SYSTEM, it lists the recorded check-ups. `faultline compare ID ID` shows what changed between two. Exit codes: 99 for a confirmed lost write, stale read or missing recovery; 98 if something could not be judged.',
+      'Without SYSTEM, it lists the recorded check-ups. `faultline compare ID ID` shows what changed between two. Exit codes: 99 for a confirmed lost write, violated check, stale read or missing recovery; 98 if something could not be judged.',
     argument:
       'faultline, etcd, the name of a built-in description, a description file, a compose file, or a folder that has one',
     set: 'change a setting of the system, or a plan value of all experiments, e.g. downAfter=1s or cluster.nodes=5',

@@ -31,6 +31,8 @@ export const gates = {
   mostHeld: 'All expectations were met in more than half of the runs.',
   missed: (name: string, times: string, expected: string, median: string) =>
     `${name} missed its limit in ${times} runs (expected ${expected}, median ${median}).`,
+  missedVerdict: (name: string, times: string, expected: string, verdict: string) =>
+    `${name} was ${verdict} in ${times} runs (expected ${expected}).`,
   missedByFailures: (name: string, times: string, expected: string, failures: string) =>
     `In ${times} runs, ${name} ${expected} was ${failures}.`,
   undecided: (name: string, held: number, missed: number, planned: number) =>

@@ -226,7 +226,7 @@ export const checkups: typeof en.checkups = {
   verb: {
     summary: '尝试常见故障，告诉你系统能经受住哪些',
     notes:
-      '不写 SYSTEM 时，列出已记录的体检。`faultline compare ID ID` 显示两次体检之间的变化。退出码：确认写入丢失、读到旧值或无法恢复时为 99；有无法判定的项目时为 98。',
+      '不写 SYSTEM 时，列出已记录的体检。`faultline compare ID ID` 显示两次体检之间的变化。退出码：确认写入丢失、违反检查、读到旧值或无法恢复时为 99；有无法判定的项目时为 98。',
     argument: 'faultline、etcd、内置描述的名称、描述文件、compose 文件，或含有 compose 文件的目录',
     set: '修改系统的设置，或所有实验的计划取值，例如 downAfter=1s 或 cluster.nodes=5',
     only: '只运行 id 含有该词的实验，例如 leader 或 power-cut；* 代表任意文本',

@@ -34,6 +34,7 @@ export const gates: typeof en.gates = {
   allMet: '所有期望均已达标。',
   mostHeld: '超过一半的运行中，所有期望均已达标。',
   missed: (name, times, expected, median) => `${name} 有 ${times} 次运行未达标（期望 ${expected}，中位数 ${median}）。`,
+  missedVerdict: (name, times, expected, verdict) => `${name} 有 ${times} 次运行为 ${verdict}（期望 ${expected}）。`,
   missedByFailures: (name, times, expected, failures) => `${name} ${expected} 有 ${times} 次运行${failures}。`,
   undecided: (name, held, missed, planned) =>
     `${name} 在 ${planned} 次运行中 ${held} 次达标、${missed} 次未达标，都没有过半，无法判定。`,

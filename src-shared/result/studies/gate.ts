@@ -77,11 +77,14 @@ function reasonsFor(one: GatedExpectation, { usable, planned }: GatedPlan): stri
   const [now, before, range] = [valueText(one, median, one.failures), baselineText(one)!, rangeText(one)]
   const isOnFailure = median !== null && failedPercentileText(one, one.failures, median) !== null
   const sayMissed = isOnFailure ? say.missedByFailures : say.missed
+  const times = repeatWords.heldIn(missed, of)
+  const miss =
+    typeof one.worst === 'string'
+      ? say.missedVerdict(name, times, expected, one.worst)
+      : sayMissed(name, times, expected, median === null ? String(one.worst ?? now) : now)
   const hasEnough = isMost(usable, planned) // otherwise, the reason for the whole plan explains what is open
   return [
-    ...(one.limit === 'failed'
-      ? [sayMissed(name, repeatWords.heldIn(missed, of), expected, median === null ? String(one.worst ?? now) : now)]
-      : []),
+    ...(one.limit === 'failed' ? [miss] : []),
     ...(one.limit === 'open' && hasEnough ? [say.undecided(name, held, missed, planned)] : []),
     ...(baseline?.answer === 'worse' ? [say.worse(name, now, before, range)] : []),
     ...(baseline?.answer === 'unclear' && hasEnough ? [say.unclear(name, now, before, baseline.runs_needed)] : []),

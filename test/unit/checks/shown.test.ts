@@ -7,14 +7,17 @@ import { violationsIn } from '@shared/film/view'
 import { workloadOf } from '@shared/plan/load/workload'
 import { inBrief, timelineChart } from '@shared/result/charts/timeline'
 import { describeRun } from '@shared/result/describe'
+import { reasonsOf } from '@shared/result/studies/gate'
 import { compareRuns } from '@shared/result/studies/side-by-side'
 import type { DeclaredResult } from '@shared/run/figures/declared-checks'
+import { gatePlan } from '@shared/run/studies/gate'
 import { noDescriptions } from '@shared/system/in-plan'
 import { markdownOf } from '../../../src-main/report/markdown'
 import { newFolder } from '../../folder'
 import { checkedUp } from '../checkup/drawn'
 import { judgeShop } from '../judge/shop'
 import { model } from '../report/model'
+import { repeated, runOf } from '../report/repeated'
 
 const resultOf = (name: string, more: Partial<DeclaredResult> = {}): DeclaredResult => ({
   ...{ name, kind: 'effect', verdict: 'ok', summary: `About ${name}.`, of: 9, violations: 0, unread: 0, excused: 0 },
@@ -94,4 +97,19 @@ describe('a violation', () => {
     const { summary } = compareRuns([withCheck(resultOf('mailed')), violated], noDescriptions)
     expect(String(summary)).toContain('check mailed ok → violated')
   })
+})
+
+it('a gate fails for one violation in three runs, and tells two checks apart', () => {
+  const runs = [true, false, true].map((held, index) => {
+    const expectations = [
+      { metric: 'check', check: 'mailed', expected: 'ok', observed: held ? 'ok' : 'violated', held },
+      { metric: 'check', check: 'once', expected: 'ok', observed: 'ok', held: true },
+    ]
+    return runOf(index + 1, 0, { verdict: held ? 'HELD' : 'NOT_HELD', expectations })
+  })
+  const gated = gatePlan('plan.yaml', repeated(runs).result, null)
+  expect([gated.answer, ...reasonsOf(gated).map(({ text }) => text)]).toEqual([
+    'failed',
+    'check mailed was violated in 1 of 3 runs (expected ok).',
+  ])
 })
