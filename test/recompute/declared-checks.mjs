@@ -4,7 +4,7 @@
  * - A request violates `then` if its last reading failed, and began at least `within` after the load. The check is ok if
  *   every acknowledged request was found or excused, and at least one was found.
  * - A request violates `atMostOnce` if it has more than one row. For calls, the violations are the largest lead that
- *   answered calls ever had over the requests that were due. An answer that a fault has taken counts,
+ *   answered calls ever had over the requests that were due. A good answer that a fault has taken counts,
  *   and calls with one idempotency key count once.
  *
  * The rules that make a check unknown although something is missing or repeated are not recomputed.
@@ -54,21 +54,13 @@ function ofCalls({ link, call }, requests, all) {
 
 /** A row has one list for each field, and each time as the step from the one before. */
 function callsIn(body, loadStartNs) {
-  const {
-    atNs,
-    link,
-    request = [],
-    status = [],
-    fault = [],
-    isWithheld = [],
-    keyHash = [],
-  } = JSON.parse(inflateRawSync(body))
+  const { atNs, link, request = [], status = [], lostAnswer = [], keyHash = [] } = JSON.parse(inflateRawSync(body))
   let ns = -loadStartNs
   return atNs.map((step, at) => ({
     ns: (ns += step),
     link: link[at],
     request: request[at],
     key: keyHash[at],
-    isAnswered: fault[at] ? !isWithheld[at] : (status[at] ?? NaN) < 400,
+    isAnswered: (lostAnswer[at]?.status ?? status[at] ?? NaN) < 400,
   }))
 }
