@@ -1,6 +1,7 @@
 /** Says what a recorded call is: whether it arrived, whether a transaction surrounds it, and which table it writes. */
-import type { CallName } from '@shared/plan/call-by-call'
+import { calleeOf, type CallName } from '@shared/plan/call-by-call'
 import type { SeenCall } from '@shared/run/records/attempt'
+import { serviceAnswerOf } from '@shared/run/records/call-outcomes'
 
 const BEGIN = /^(BEGIN|START TRANSACTION|MULTI)\b/i
 const COMMIT = /^(COMMIT|END|EXEC)\b/i
@@ -16,9 +17,14 @@ export const callKey = (call: CallName & { nth?: number | undefined }): string =
 
 export const isHttp = ({ protocol }: SeenCall): boolean => protocol === undefined
 
-/** Whether the called service got it, and was not seen to refuse it. */
-export const wasAccepted = ({ isWithheld, status = 0, error }: SeenCall): boolean =>
-  !isWithheld && status < 400 && error === undefined
+export const isRedis = (store: string, calls: readonly SeenCall[]): boolean =>
+  calls.some(({ link, protocol }) => protocol === 'redis' && calleeOf(link) === store)
+
+/** Whether the called service got it, and was not seen to refuse it. Its own answer counts, also if that was lost. */
+export function wasAccepted(call: SeenCall): boolean {
+  const { status = 0, error } = serviceAnswerOf(call) ?? {}
+  return !call.isWithheld && status < 400 && error === undefined
+}
 
 export const isCommit = ({ call }: CallName): boolean => COMMIT.test(call)
 
@@ -41,9 +47,11 @@ const endsTransaction = (call: SeenCall): boolean => isCommit(call) || ROLLBACK.
 const laterOnLink = (call: SeenCall, calls: readonly SeenCall[]): SeenCall[] =>
   calls.slice(calls.indexOf(call) + 1).filter(({ link }) => link === call.link)
 
+/** Returns the table that a statement writes to, without its schema; '' = none. */
+export const writtenTable = (statement: string): string => bare(WRITTEN_TABLE.exec(statement)?.[1] ?? '')
+
 /** Whether a statement writes to a table, whose name may have a schema. */
-export const writesTo = (statement: string, table: string): boolean =>
-  bare(WRITTEN_TABLE.exec(statement)?.[1] ?? '') === bare(table)
+export const writesTo = (statement: string, table: string): boolean => writtenTable(statement) === bare(table)
 
 /** Whether a statement can change a row that exists. A plain `INSERT` or a `DELETE` can't. */
 export const mayUpdate = (statement: string): boolean => /^REPLACE\b|\bUPDATE\b/i.test(statement)

@@ -1,21 +1,11 @@
 /** Turns the attempts of a run into `effects` of its report. It also works on those of a run that is still going on. */
 import { message } from '@shared/languages/message'
 import type { Text } from '@shared/languages/text'
-import type { FaultOnCall } from '@shared/plan/call-by-call'
 import type { Plan } from '@shared/plan/plan'
-import {
-  type EffectFinding,
-  type Effects,
-  type FaultTally,
-  FINDING_KINDS,
-  type ShownSending,
-} from '@shared/run/figures/effects'
-import type { Attempt, Try } from '@shared/run/records/attempt'
-import { type Background, ownCalls } from './background'
-import type { Footprint } from './footprint'
-import { effectKey, effectsOf } from './leavings'
+import type { Effects, FaultTally } from '@shared/run/figures/effects'
+import type { Attempt } from '@shared/run/records/attempt'
+import { findingsOf, shownSending } from './findings'
 import { notSeenIn } from './not-seen'
-import { sentencesOf } from './sentences'
 import { type RequestSurvey, type Survey, surveyOf } from './survey'
 import type { Trial } from './trial'
 
@@ -24,9 +14,7 @@ const say = message.footprints.inconclusive
 /** @param unreadLinks those that have carried data in which the tap could find no calls */
 export function judgeEffects(plan: Plan, attempts: readonly Attempt[], unreadLinks: readonly string[] = []): Effects {
   const survey = surveyOf(plan, attempts)
-  const all = survey.requests
-    .flatMap((request) => findingsOf(request, survey.background))
-    .sort((a, b) => FINDING_KINDS.indexOf(a.kind) - FINDING_KINDS.indexOf(b.kind))
+  const all = findingsOf(survey)
   const [first, last] = [attempts[0], attempts.at(-1)]
   return {
     findings: all.filter(({ intended }) => intended === undefined),
@@ -35,7 +23,7 @@ export function judgeEffects(plan: Plan, attempts: readonly Attempt[], unreadLin
     requests: survey.requests.map((request) => ({
       name: request.name,
       footprint: request.footprint && {
-        ...shown(request.footprint.example, [], request.footprint, survey.background),
+        ...shownSending(request.footprint.example, [], request.footprint, survey.background),
         effects: request.footprint.effects,
       },
       faults: tallyOf(request.trials),
@@ -94,64 +82,3 @@ function whyInconclusive(plan: Plan, { requests }: Survey, attempts: readonly At
   const isBlind = writes.length > 0 && writes.every(({ footprint }) => footprint!.effects.length === 0)
   return isBlind ? say.nothingVisible(namesOf(writes)) : null
 }
-
-function findingsOf({ name, footprint, trials }: RequestSurvey, background: Background): EffectFinding[] {
-  const confirmed = trials.filter((trial) => trial.state === 'confirmed')
-  return confirmed.map((trial, index) => {
-    const { suspicion, shownBy, control, cause } = trial
-    const { kind, faults, subjects, differences, intended } = suspicion
-    const attempt = shownBy.at(-1)!
-    const earlier = confirmed.slice(0, index).filter((other) => other.suspicion.kind === kind).length
-    const isOnlyCalls =
-      subjects.length > 0 && subjects.every((one) => one.kind === 'calls' || one.kind === 'increments')
-    const certainty = isOnlyCalls && kind !== 'lost' ? 'risk' : 'fact'
-    return {
-      id: [name, kind, ...(earlier > 0 ? [earlier + 1] : [])].join('-'),
-      kind,
-      request: name,
-      certainty,
-      ...sentencesOf(trial, certainty, footprint!),
-      faults,
-      also: trials.flatMap((other) =>
-        other.state === 'same' && other.cause === cause ? [other.suspicion.faults] : [],
-      ),
-      differences,
-      attempts: shownBy.map(({ number }) => number),
-      control: control.number,
-      sending: shown(attempt.first!, attempt.faults, footprint!, background),
-      ...(attempt.again && { repeat: shown(attempt.again, [], footprint!, background) }),
-      ...(intended !== undefined && { intended }),
-    }
-  })
-}
-
-function shown(sent: Try, faults: readonly FaultOnCall[], footprint: Footprint, background: Background): ShownSending {
-  const own = new Set(ownCalls(sent, background))
-  const ignored = new Set(footprint.ignored.map(({ effect }) => effectKey(effect)))
-  const judged = new Set(footprint.effects.map(effectKey))
-  return {
-    calls: sent.calls
-      .filter((call) => own.has(call) || call.hitBy !== undefined)
-      .map(({ link, call, nth = 1, atMs, tookMs, isWithheld, ending, status, error = status, hitBy }) => ({
-        link,
-        call,
-        nth,
-        at_ms: rounded(atMs),
-        took_ms: rounded(tookMs),
-        arrived: !isWithheld,
-        answered: ending === 'answered',
-        ...(error !== undefined && { status: error }),
-        ...(hitBy !== undefined && faults[hitBy] && { fault: faults[hitBy].fault }),
-      })),
-    outcome: sent.answer.outcome,
-    status: sent.answer.status ?? null,
-    took_ms: rounded(sent.answer.tookMs),
-    effects: effectsOf([sent], footprint.inTransactions).filter((effect) => {
-      const key = effectKey(effect)
-      const isData = effect.kind !== 'calls' && effect.kind !== 'increments'
-      return judged.has(key) || (isData && !ignored.has(key) && !background.moving.has(key))
-    }),
-  }
-}
-
-const rounded = (ms: number): number => Math.round(ms * 100) / 100

@@ -5,10 +5,10 @@
 import { calleeOf, callerOf } from '@shared/plan/call-by-call'
 import type { Effect } from '@shared/run/figures/effects'
 import type { RequestAttempt, RequestOrder, SeenCall, Try } from '@shared/run/records/attempt'
-import { ownCalls } from './background'
+import { type Background, ownCalls } from './background'
 import { callKey, isHttp, isInTransaction, nameKey, writesTo } from './calls'
 import { type Incidental, type Surroundings, whyIncidental } from './incidental'
-import { countIn, effectKey, effectsOf } from './leavings'
+import { countIn, dataEffects, effectKey, effectsOf } from './leavings'
 import { pathsOf } from './shapes'
 
 export type Watch = RequestOrder['until']
@@ -88,6 +88,12 @@ export function footprintOf(tries: readonly Try[], until: Watch, surroundings: S
     inTransactions,
     until,
   }
+}
+
+/** Returns the changes of the data that neither the request without a fault nor the idle system makes. */
+export function otherEffects(sent: Try, { effects, ignored }: Footprint, { moving }: Background): Effect[] {
+  const usual = new Set([...effects, ...ignored.map(({ effect }) => effect)].map(effectKey))
+  return dataEffects(sent).filter((effect) => !usual.has(effectKey(effect)) && !moving.has(effectKey(effect)))
 }
 
 /**

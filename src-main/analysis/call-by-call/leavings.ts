@@ -2,6 +2,7 @@
 import { calleeOf } from '@shared/plan/call-by-call'
 import type { Effect } from '@shared/run/figures/effects'
 import type { Observation, SeenCall } from '@shared/run/records/attempt'
+import { serviceAnswerOf } from '@shared/run/records/call-outcomes'
 import { isHttp, isIncrement, nameKey, wasAccepted, wasCommitted, writesTo } from './calls'
 
 /** A second call with one of these methods leaves the same state (RFC 9110, 9.2.2). */
@@ -49,7 +50,7 @@ function increments({ calls, changes }: Observation, inTransactions: ReadonlySet
   const hasChanged = ({ link, call }: SeenCall): boolean =>
     changes.some(({ store, table, changed }) => changed > 0 && store === calleeOf(link) && writesTo(call, table))
   return calls
-    .filter((call) => call.isChanging && !call.isEmpty && wasAccepted(call) && isIncrement(call.call))
+    .filter((call) => call.isChanging && !serviceAnswerOf(call)?.isEmpty && wasAccepted(call) && isIncrement(call.call))
     .filter((call) => hasChanged(call) && (!inTransactions.has(nameKey(call)) || wasCommitted(call, calls)))
     .map(({ link, call }) => ({ kind: 'increments', at: link, name: call, count: 1 }))
 }

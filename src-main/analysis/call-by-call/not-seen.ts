@@ -67,7 +67,8 @@ function ofRequest({ name, isRead, learning, footprint, trials }: RequestSurvey,
     ...(gone ? [say.gone(briefName(gone.call), callerOf(gone.link), similar.length)] : []),
     ...unconfirmed
       .slice(0, NAMED_MAX)
-      .map(({ suspicion: { kind, faults } }) => say.unconfirmed(name, kind, faults.map(faultClause))),
+      .map(({ suspicion: { kind, faults }, isLate }) =>
+ isLate ? say.late(name, faults.map(faultClause)) : say.unconfirmed(name, kind, faults.map(faultClause))),
     ...(unknown.length > 0 ? [say.unknown(name, unknown.length)] : []),
     ...(refused.length > 0 ? [say.repeatRefused(name, refused.length, refused[0]!.status!)] : []),
   ]

@@ -6,20 +6,24 @@
  * | anything     | more than whole  | done twice                                                     |
  * | success      | less than whole  | lost                                                           |
  * | success      | whole            | fine, or a wrong answer if content is missing                  |
- * | an error     | a part           | half done, unless the user's repeat makes it exactly whole     |
+ * | an error     | a part           | half done, unless it is idempotent and its repeat completes it |
  * | an error     | nothing or whole | a wrong answer if it blames the user; else the repeat decides  |
  */
-import { calleeOf, callerOf, type FaultOnCall } from '@shared/plan/call-by-call'
-import type { Intended } from '@shared/plan/load/intended'
+import { calleeOf, type FaultOnCall } from '@shared/plan/call-by-call'
+import type { WorkloadRequest } from '@shared/plan/load/workload'
 import type { Effect, EffectDifference, FindingKind } from '@shared/run/figures/effects'
 import type { RequestAttempt, SeenAnswer, Try } from '@shared/run/records/attempt'
+import { briefName, wasAccepted } from './calls'
 import type { Footprint } from './footprint'
-import { canDouble, canLack, effectKey, effectsOf, netCount } from './leavings'
+import { canDouble, canLack, effectsOf, netCount } from './leavings'
 import { lackingIn } from './shapes'
 
 export type Harmless = 'fine' | 'failed_cleanly' | 'failed_but_done' | 'completed_by_repeat'
 
 export type Outcome = { kind: Harmless | 'not_hit' | 'unknown' } | Suspicion
+
+/** What the description says about a request. */
+type Declared = Pick<WorkloadRequest, 'intended' | 'isIdempotent'>
 
 /** A finding that is not confirmed yet. */
 export interface Suspicion {
@@ -45,24 +49,30 @@ const ACCEPTED = 202
 export const isSuspicion = (outcome: Outcome): outcome is Suspicion => 'differences' in outcome
 
 /** Judges an attempt with faults. What the description declares as intended is left out first. */
-export function outcomeOf(attempt: RequestAttempt, footprint: Footprint, intended: readonly Intended[]): Outcome {
+export function outcomeOf(attempt: RequestAttempt, footprint: Footprint, request: Declared): Outcome {
+  const { intended = [], isIdempotent = false } = request
   if (attempt.first === null) return { kind: 'unknown' }
   if (!attempt.faults.some(({ isHit }) => isHit)) return { kind: 'not_hit' }
-  const outcome = compare(attempt, footprint)
+  const outcome = compare(attempt, footprint, isIdempotent)
   if (!isSuspicion(outcome)) return outcome
-  const left = effectsOf([attempt.first], footprint.inTransactions)
+  const done = [
+    ...effectsOf([attempt.first], footprint.inTransactions).map(({ name }) => name),
+    ...attempt.first.calls.filter(wasAccepted).flatMap(({ call }) => [call, briefName(call)]),
+  ]
   const applying = intended.filter(
-    ({ finding, call, undoneBy }) =>
+    ({ finding, call, undoneBy, byRepeat }) =>
+      (byRepeat === undefined || byRepeat === outcome.isByRepeat) &&
       (finding === undefined || finding === outcome.kind) &&
-      (call === undefined || outcome.faults.some((fault) => matches(call, fault.call))) &&
-      (undoneBy === undefined || left.some(({ name }) => matches(undoneBy, name))),
+      (call === undefined || outcome.faults.some((fault) => matches(call, fault.call) || matches(call, briefName(fault.call)))) &&
+      (undoneBy === undefined || done.some((name) => matches(undoneBy, name))),
   )
   const excuseOf = ({ name }: Effect) => applying.find(({ effect }) => effect !== undefined && matches(effect, name))
   const whole = applying.find(({ effect }) => effect === undefined)
   if (whole) return { ...outcome, intended: whole.because }
   const excuse = outcome.subjects.map(excuseOf).find(Boolean) ?? outcome.differences.map(excuseOf).find(Boolean)
   if (!excuse) return outcome
-  const rest = compare(attempt, { ...footprint, effects: footprint.effects.filter((effect) => !excuseOf(effect)) })
+  const effects = footprint.effects.filter((effect) => !excuseOf(effect))
+  const rest = compare(attempt, { ...footprint, effects }, isIdempotent)
   return isSuspicion(rest) ? rest : { ...outcome, intended: excuse.because }
 }
 
@@ -73,19 +83,7 @@ export const isUsual = (sent: Try | null, footprint: Footprint): boolean =>
   lackingIn(sent.answer.shape ?? '', footprint.content).length === 0 &&
   extentOf([sent], footprint).differences.length === 0
 
-/** Findings with the same cause have the same key. It names the service that has mishandled the fault. */
-export function causeOf({ kind, faults, isByRepeat, subjects, lacking, intended }: Suspicion, sent: Try): string {
-  const where = isByRepeat ? 'repeat' : callerOf(faults.at(-1)!.link)
-  const what = {
-    'done-twice': isByRepeat ? [] : subjects.map(effectKey),
-    lost: subjects.map(effectKey),
-    'half-done': [],
-    'wrong-answer': [sent.answer.status, lacking.length > 0],
-  }[kind]
-  return JSON.stringify([kind, where, what, intended])
-}
-
-function compare({ first, again, faults: tried }: RequestAttempt, footprint: Footprint): Outcome {
+function compare({ first, again, faults: tried }: RequestAttempt, footprint: Footprint, isIdempotent: boolean): Outcome {
   const { answer, isQuiet } = first!
   if (!isReadable(first!, footprint)) return { kind: 'unknown' }
   const faults = tried.filter(({ isHit }) => isHit).map(({ isHit: _isHit, killed: _killed, ...fault }) => fault)
@@ -110,7 +108,8 @@ function compare({ first, again, faults: tried }: RequestAttempt, footprint: Foo
 
   const both = again && isReadable(again, footprint) ? extentOf([first!, again], footprint) : null
   const isPart = once.missing.length > 0 && once.present.length > 0
-  if (isPart && (both === null || both.differences.length > 0)) return suspect('half-done', once.present)
+  // The client of an idempotent request is meant to repeat it. Any other user may give up, and leave the part for good.
+  if (isPart && !(isIdempotent && both?.differences.length === 0)) return suspect('half-done', once.present)
   if (isMisleading(answer)) return suspect('wrong-answer', [])
   if (both && both.doubled.length > 0) return suspect('done-twice', both.doubled, both)
   if (both && both.missing.length > 0 && isSuccess(again!.answer))
@@ -132,7 +131,7 @@ export function extentOf(tries: readonly Try[], footprint: Footprint): Extent {
 }
 
 /** Whether the records of a sending would show each effect of the footprint. */
-function isReadable({ stores, unseen, leftOut }: Try, { effects }: Footprint): boolean {
+export function isReadable({ stores, unseen, leftOut }: Try, { effects }: Footprint): boolean {
   return effects.every(({ kind, at, name }) => {
     if (kind === 'calls') return leftOut === undefined
     if (kind === 'increments') return leftOut === undefined && stores.includes(calleeOf(at))

@@ -4,8 +4,7 @@
  */
 import type { Try } from '@shared/run/records/attempt'
 import type { Background } from './background'
-import type { Footprint } from './footprint'
-import { dataEffects, effectKey } from './leavings'
+import { type Footprint, otherEffects } from './footprint'
 import { extentOf, isSuccess } from './outcome'
 
 /**
@@ -22,7 +21,5 @@ export function isAtRest(tries: readonly Try[], footprint: Footprint, background
 }
 
 /** Whether there are new rows that the request doesn't leave otherwise, such as a waiting job or a row of an outbox. */
-function hasLeftOver(sent: Try, { effects, ignored }: Footprint, { moving }: Background): boolean {
-  const usual = new Set([...moving, ...[...effects, ...ignored.map(({ effect }) => effect)].map(effectKey)])
-  return dataEffects(sent).some((effect) => effect.kind === 'added' && !usual.has(effectKey(effect)))
-}
+const hasLeftOver = (sent: Try, footprint: Footprint, background: Background): boolean =>
+  otherEffects(sent, footprint, background).some(({ kind }) => kind === 'added')

@@ -3,10 +3,11 @@ import { message } from '@shared/languages/message'
 import type { Message, Text } from '@shared/languages/text'
 import { calleeOf, callerOf, type FaultOnCall } from '@shared/plan/call-by-call'
 import type { EffectDifference, EffectFinding } from '@shared/run/figures/effects'
-import type { RequestAttempt, SeenAnswer, Try } from '@shared/run/records/attempt'
-import { briefName, isHttp, nameKey } from './calls'
+import type { SeenAnswer, Try } from '@shared/run/records/attempt'
+import { briefName, isHttp, isRedis } from './calls'
+import { resentCalls } from './causes'
 import type { Footprint } from './footprint'
-import { extentOf, type Suspicion } from './outcome'
+import { extentOf, isReadable } from './outcome'
 import type { Confirmed } from './trial'
 
 const say = message.footprints
@@ -15,38 +16,62 @@ const { grammar } = message
 /** A request may write to dozens of tables. */
 const NAMED_MAX = 4
 
+const TAKES_JOB = /^(\w*POP\w*|XREAD\w*) |\bSKIP LOCKED\b/
+
 type Sentences = Pick<EffectFinding, 'headline' | 'condition' | 'evidence' | 'remedy'>
 
-export function sentencesOf(trial: Confirmed, certainty: EffectFinding['certainty'], footprint: Footprint): Sentences {
-  const { suspicion, shownBy } = trial
-  const { kind, faults, isByRepeat } = suspicion
-  const attempt = shownBy.at(-1)!
-  const unread = [...new Set(suspicion.subjects.filter((one) => one.kind === 'calls').map(({ at }) => calleeOf(at)))]
+interface Found {
+  /** the confirmed results of one bug; the first one is shown in full */
+  results: readonly Confirmed[]
+  doubts: readonly Text[]
+  /** other requests that have the same finding */
+  alsoIn: readonly string[]
+}
+
+export function sentencesOf({ results, doubts, alsoIn }: Found, footprint: Footprint): Sentences {
+  const shown = results[0]!
+  const { request, first } = shown.shownBy.at(-1)!
   return {
-    headline: say.headlines[kind](attempt.request, certainty === 'risk'),
-    condition: say.condition([...faults.map(faultClause), ...(isByRepeat ? [say.faults.repeated] : [])]),
+    headline: say.headlines[shown.suspicion.kind](request, doubts.length > 0),
+    condition: say.condition(conditionsOf(shown)),
     evidence: grammar.sentences([
-      ...retriesIn(attempt),
-      ...evidenceOf(trial, footprint),
-      ...(certainty === 'risk' && unread.length > 0 ? [say.evidence.unread(unread)] : []),
+      ...retryIn(first!, footprint),
+      ...evidenceOf(shown, footprint),
+      ...doubts,
+      ...otherResults(results, footprint),
+      ...(alsoIn.length > 0 ? [say.evidence.alsoIn(alsoIn)] : []),
     ]),
-    remedy: remedyOf(suspicion, attempt),
+    remedy: remedyOf(shown),
   }
 }
 
 export const faultClause = ({ link, call, nth, fault }: FaultOnCall): Message =>
   say.faults[fault](say.call(briefName(call), nth), callerOf(link), calleeOf(link))
 
-/** Names each broken call that its caller has sent again. */
-function retriesIn({ first, faults }: RequestAttempt): Message[] {
-  const { calls } = first!
-  return calls.flatMap((hit, index) => {
-    const retry = calls.slice(index + 1).find((call) => nameKey(call) === nameKey(hit))
-    const fault = hit.hitBy === undefined ? undefined : faults[hit.hitBy]
-    if (!fault || !retry || !hit.isChanging || hit.atMs < 0 || hit.isEmpty || retry.isEmpty) return []
-    const key = retry.keyHash === undefined ? 'none' : retry.keyHash === hit.keyHash ? 'same' : 'other'
-    const afterMs = Math.round(retry.atMs - hit.atMs)
-    return [say.evidence.sentAgain(callerOf(hit.link), briefName(hit.call), afterMs, isHttp(hit) ? key : null)]
+const conditionsOf = ({ suspicion: { faults, isByRepeat } }: Confirmed): Text[] => [
+  ...faults.map(faultClause),
+  ...(isByRepeat ? [say.faults.repeated] : []),
+]
+
+/** Names the outermost call that was sent again. The calls that it has led to were not their callers' retries. */
+function retryIn(sent: Try, footprint: Footprint): Message[] {
+  return resentCalls(sent, footprint)
+    .slice(0, 1)
+    .map(({ call, retry }) => {
+      const key = retry.keyHash === undefined ? 'none' : retry.keyHash === call.keyHash ? 'same' : 'other'
+      const afterMs = Math.round(retry.atMs - call.atMs)
+      return say.evidence.sentAgain(callerOf(call.link), briefName(call.call), afterMs, isHttp(call) ? key : null)
+    })
+}
+
+/** Names each further way in which the bug shows, so that joining results hides none. */
+function otherResults(results: readonly Confirmed[], { example }: Footprint): Message[] {
+  const distinct = Map.groupBy(results, ({ suspicion, cause }) => JSON.stringify([suspicion.kind, cause.missing]))
+  return [...distinct.values()].slice(1).map(([result]) => {
+    const { differences, isByRepeat } = result!.suspicion
+    const { first, again } = result!.shownBy.at(-1)!
+    const answer = answerOf((isByRepeat ? again! : first!).answer)
+    return say.evidence.otherResult(conditionsOf(result!), answer, effectClauses(differences, example))
   })
 }
 
@@ -68,18 +93,23 @@ function evidenceOf({ suspicion, shownBy, control }: Confirmed, footprint: Footp
   }
   if (kind === 'half-done') {
     const absent = differences.filter(({ count }) => count === 0)
-    const both = again && extentOf([first!, again], footprint)
-    const afterwards = both && (both.doubled.length > 0 ? both.doubled : both.missing)
-    return [
-      evidence.half(got, clauses(subjects), clauses(absent)),
-      ...(afterwards?.length ? [evidence.afterRepeat(answerOf(again!.answer), clauses(afterwards))] : []),
-    ]
+    const half = evidence.half(got, clauses(subjects), clauses(absent))
+    if (!again?.isQuiet || !isReadable(again, footprint)) return [half]
+    const afterwards = extentOf([first!, again], footprint).differences
+    const second = answerOf(again.answer)
+    return [half, afterwards.length > 0 ? evidence.afterRepeat(second, clauses(afterwards)) : evidence.completed(second)]
   }
   const watchedMs = Math.floor((isByRepeat ? again! : first!).watchedMs / 100) * 100
   const answers = isByRepeat ? evidence.gotTwo(got, answerOf(again!.answer)) : evidence.got(got)
   if (kind === 'lost') return [answers, evidence.stillLacking(watchedMs, clauses(subjects))]
+  if (!isByRepeat) return [answers, evidence.doubled(clauses(subjects))]
+  const wasDone = extentOf([first!], footprint).missing.length === 0
   const isAlwaysSo = control.again !== null && extentOf([control.first!, control.again], footprint).doubled.length > 0
-  return [answers, evidence.doubled(clauses(subjects)), ...(isByRepeat && isAlwaysSo ? [evidence.alwaysTwice] : [])]
+  return [
+    wasDone ? evidence.failedButDone(got, answerOf(again!.answer)) : answers,
+    evidence.doubled(clauses(subjects)),
+    ...(isAlwaysSo ? [evidence.alwaysTwice] : []),
+  ]
 }
 
 /** Returns one clause for each effect, such as "db has 2 new rows in charges instead of 1". */
@@ -87,8 +117,7 @@ function effectClauses(effects: readonly EffectDifference[], example: Try): Text
   const clauses = effects.slice(0, NAMED_MAX).map(({ kind, at, name, count, expected }) => {
     if (kind === 'calls' || kind === 'increments')
       return say.effects[kind](calleeOf(at), briefName(name), count, expected)
-    const isRedis = example.calls.some(({ link, protocol }) => calleeOf(link) === at && protocol === 'redis')
-    return say.effects.data(kind, at, name, count, expected, isRedis)
+    return say.effects.data(kind, at, name, count, expected, isRedis(at, example.calls))
   })
   return effects.length > NAMED_MAX ? [...clauses, say.effects.more(effects.length - NAMED_MAX)] : clauses
 }
@@ -96,27 +125,25 @@ function effectClauses(effects: readonly EffectDifference[], example: Try): Text
 const answerOf = ({ status, outcome }: SeenAnswer): Text =>
   status === undefined ? say.answers[outcome] : say.answers.status(status)
 
-function remedyOf(
-  { kind, faults, isByRepeat, subjects, differences, lacking }: Suspicion,
-  attempt: RequestAttempt,
-): Text {
+function remedyOf({ suspicion, cause, shownBy }: Confirmed): Text {
   const { remedies } = say
-  const { link, call, fault } = faults.at(-1)!
-  const hit = attempt.first!.calls.findLast(({ hitBy }) => hitBy !== undefined)
+  const { kind, isByRepeat, lacking } = suspicion
+  const { service, resent, tornIn } = cause
   switch (kind) {
     case 'done-twice':
       if (isByRepeat) return remedies.keyFromUser
-      if (hit && isHttp(hit) && hit.isChanging) return remedies.keyOnCall(briefName(call), calleeOf(link))
-      return remedies.idempotent(callerOf(link))
+      if (resent && isHttp(resent)) return remedies.keyOnCall(briefName(resent.call), calleeOf(resent.link))
+      return remedies.idempotent(resent ? callerOf(resent.link) : service)
     case 'lost': {
       if (isByRepeat) return remedies.keyWithWork
-      const hasTakenJob = fault !== 'lost-call' && hit !== undefined && /POP\b|^X?READ|^DELETE /i.test(hit.call)
-      return hasTakenJob ? remedies.acknowledge(callerOf(link)) : remedies.outbox(callerOf(link))
+      const { calls } = shownBy.at(-1)!.first!
+      const hasTakenJob = calls.some(
+        ({ link, call, nth, isWithheld }) => callerOf(link) === service && nth && !isWithheld && TAKES_JOB.test(call),
+      )
+      return hasTakenJob ? remedies.acknowledge(service) : remedies.outbox(service)
     }
-    case 'half-done': {
-      const places = new Set([...subjects, ...differences].map(({ at }) => at))
-      return places.size === 1 && !subjects.some((one) => one.kind === 'calls') ? remedies.transaction : remedies.resume
-    }
+    case 'half-done':
+      return tornIn === null ? remedies.resume : remedies.transaction(tornIn)
     case 'wrong-answer':
       return lacking.length > 0 ? remedies.noSilentFallback : remedies.unavailable
   }

@@ -91,9 +91,9 @@ function trialsOf(
   { plan, background, outcomes }: Basis,
 ): Pick<RequestSurvey, 'trials' | 'untried'> {
   if (footprint === null) return { trials: [], untried: [] }
-  const { intended = [] } = plan.workload.requests.find((one) => one.name === name) ?? {}
+  const declared = plan.workload.requests.find((one) => one.name === name) ?? {}
   const judge = (attempt: RequestAttempt): Outcome => {
-    if (!outcomes.has(attempt)) outcomes.set(attempt, outcomeOf(attempt, footprint, intended))
+    if (!outcomes.has(attempt)) outcomes.set(attempt, outcomeOf(attempt, footprint, declared))
     return outcomes.get(attempt)!
   }
   const controlsAfter = (attempt: RequestAttempt): RequestAttempt[] => {
@@ -106,7 +106,7 @@ function trialsOf(
   const trials = [...byFaults.values()].map((same) => {
     const faults = same[0]!.faults.map(({ isHit: _isHit, killed: _killed, ...fault }) => fault)
     const trial = trialOf(faults, same, { footprint, background, judge, controlsAfter, known })
-    if (trial.state === 'confirmed') known.add(trial.cause)
+    if (trial.state === 'confirmed') known.add(trial.key)
     return trial
   })
   const candidates = candidatesOf(trials, { section: plan.callByCall!, footprint, background, cluster: plan.cluster })

@@ -6,22 +6,27 @@ import type { FaultOnCall } from '@shared/plan/call-by-call'
 import type { RequestAttempt, RequestOrder } from '@shared/run/records/attempt'
 import { type Background, ownCalls } from './background'
 import { callKey } from './calls'
+import { type Cause, causeOf, resultKey } from './causes'
 import type { Footprint } from './footprint'
-import { causeOf, type Harmless, isSuspicion, isUsual, type Outcome, type Suspicion } from './outcome'
+import { effectKey } from './leavings'
+import { extentOf, type Harmless, isSuspicion, isUsual, type Outcome, type Suspicion } from './outcome'
 
 export type Trial = { faults: FaultOnCall[]; attempts: RequestAttempt[] } & Conclusion
 
 type Conclusion =
   | { state: 'open'; next: Pick<RequestOrder, 'faults' | 'repeat' | 'until'> }
   | { state: Harmless | 'not_hit' | 'unknown' }
-  | { state: 'unconfirmed'; suspicion: Suspicion }
+  /** `isLate`: what was missing has arrived after the time to settle */
+  | { state: 'unconfirmed'; suspicion: Suspicion; isLate?: true }
   | Confirmed
   /** it had the same result as a confirmed one */
-  | { state: 'same'; cause: string; suspicion: Suspicion }
+  | { state: 'same'; key: string; suspicion: Suspicion }
 
 export interface Confirmed {
   state: 'confirmed'
-  cause: string
+  /** see `resultKey` */
+  key: string
+  cause: Cause
   suspicion: Suspicion
   /** the attempts that showed it; the suspicion is that of the last one */
   shownBy: RequestAttempt[]
@@ -34,7 +39,7 @@ export interface Setting {
   judge: (attempt: RequestAttempt) => Outcome
   /** returns the attempts without faults that came directly after an attempt */
   controlsAfter: (attempt: RequestAttempt) => RequestAttempt[]
-  /** the causes that earlier trials have confirmed */
+  /** the keys of the results that earlier trials have confirmed */
   known: ReadonlySet<string>
 }
 
@@ -65,20 +70,25 @@ function conclude(faults: FaultOnCall[], all: readonly RequestAttempt[], setting
   const [first, last] = [attempts[0]!, attempts.at(-1)!]
   const suspicion = judge(first)
   if (!isSuspicion(suspicion)) return { state: suspicion.kind }
-  const causeIn = (attempt: RequestAttempt): string | null => {
+  const resultOf = (attempt: RequestAttempt) => {
     const outcome = judge(attempt)
-    return isSuspicion(outcome) ? causeOf(outcome, attempt.first!) : null
+    if (!isSuspicion(outcome)) return null
+    const result = { suspicion: outcome, cause: causeOf(outcome, attempt.first!, footprint) }
+    return { ...result, key: resultKey(result, attempt.first!) }
   }
-  const [latest, cause] = [judge(last), causeIn(last)]
-  const shownBy = attempts.filter((attempt) => causeIn(attempt) === cause)
+  const [latest, result] = [judge(last), resultOf(last)]
+  const shownBy = attempts.filter((attempt) => resultOf(attempt)?.key === result?.key)
   const controlOf = (attempt: RequestAttempt) => {
     const control = controlsAfter(attempt).at(-1)
     return control && isUsual(control.first, footprint) ? control : undefined
   }
-  if (isSuspicion(latest) && cause !== null) {
-    if (known.has(cause)) return { state: 'same', cause, suspicion: latest }
+  if (result) {
+    const { key, cause } = result
+    if (known.has(key)) return { state: 'same', key, suspicion: result.suspicion }
+    if (shownBy.some((one) => hasArrivedIn(controlsAfter(one), cause.missing, footprint)))
+      return { state: 'unconfirmed', suspicion: result.suspicion, isLate: true }
     const control = shownBy.length > 1 && controlOf(attempts.at(-2)!)
-    if (control) return { state: 'confirmed', cause, suspicion: latest, shownBy, control }
+    if (control) return { state: 'confirmed', ...result, shownBy, control }
   }
   if (!isSuspicion(latest) && wasOnlyLate(first, last, setting)) return { state: latest.kind }
   if (attempts.length >= SHOWINGS_MAX) return { state: 'unconfirmed', suspicion }
@@ -86,6 +96,12 @@ function conclude(faults: FaultOnCall[], all: readonly RequestAttempt[], setting
   if (controlsAfter(last).length >= CONTROLS_MAX) return { state: 'unconfirmed', suspicion }
   const repeat = suspicion.isByRepeat ? 'always' : 'never'
   return { state: 'open', next: { faults: [], repeat, until: 'quiet' } }
+}
+
+/** Whether the controls after an attempt have left, beside their own footprint, all that the attempt lacked. */
+function hasArrivedIn(controls: readonly RequestAttempt[], missing: readonly string[], footprint: Footprint): boolean {
+  const surplus = controls.flatMap(({ first }) => (first ? extentOf([first], footprint).doubled.map(effectKey) : []))
+  return missing.length > 0 && missing.every((key) => surplus.includes(key))
 }
 
 /** Whether the longer watch has seen work after the time at which the short one had ended, such as a delayed retry. */

@@ -179,7 +179,7 @@ function resultOfCheck(name: CheckName, { checks, run }: Findings): Observation 
 
 /** A run that is not conclusive may have missed findings, so it gives only a lower bound. */
 function countOfFindings(effects: Effects, kind: FindingKind | null): Observation {
-  const count = effects.findings.filter((finding) => (kind ?? finding.kind) === finding.kind).length
+  const count = effects.findings.filter((one) => !kind || one.kind === kind || one.also_kinds?.includes(kind)).length
   if (effects.inconclusive === null) return exactly(count)
   return count === 0 ? NO_VALUE : { value: null, atLeast: count, coverage: { at_least: count } }
 }

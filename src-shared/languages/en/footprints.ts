@@ -30,7 +30,7 @@ export const footprints = {
   condition: (clauses: readonly string[]) => `if ${listed(clauses)}.`,
   call: (name: string, nth: number) => (nth === 1 ? name : `the ${ordinal(nth)} ${name}`),
   faults: {
-    'lost-call': (call: string, caller: string, callee: string) => `${call} from ${caller} never reaches ${callee}`,
+    'lost-call': (call: string, caller: string, callee: string) => `${call} is lost on its way from ${caller} to ${callee}`,
     'lost-answer': (call: string, _caller: string, _callee: string) => `the answer to ${call} is lost`,
     'kill-caller': (call: string, caller: string, _callee: string) => `${caller} is killed just after ${call}`,
     repeated: 'the user tries again',
@@ -59,7 +59,7 @@ export const footprints = {
     calls: (callee: string, call: string, count: number, expected: number) =>
       count === 0
         ? `${callee} has accepted no ${call}`
-        : `${callee} has got ${call}${count === expected ? '' : ` ${times(count)} instead of ${times(expected)}`}`,
+        : `${callee} has accepted ${call}${count === expected ? '' : ` ${times(count)} instead of ${times(expected)}`}`,
     increments: (store: string, statement: string, count: number, expected: number) =>
       `${store} has applied ${statement}, which adds to a column or subtracts from it, ${times(count)} instead of ${times(expected)}`,
     more: (count: number) => `likewise for ${plural(count, 'other effect')}`,
@@ -70,21 +70,36 @@ export const footprints = {
     got: (answer: string) => `The user got ${answer}.`,
     gotTwo: (answer: string, second: string) => `The user got ${answer}, and then ${second} for the same request.`,
     doubled: (effects: readonly string[]) => `Now ${listed(effects)}.`,
-    alwaysTwice: 'Sending the request twice without a fault does the same.',
+    failedButDone: (answer: string, second: string) =>
+      `The user got ${answer} although the work was done, and then ${second} for the same request.`,
+    alwaysTwice: 'Any repeat does that, also without a fault. If that is acceptable, declare it as intended with byRepeat.',
     stillLacking: (watchedMs: number, effects: readonly string[]) =>
       `After ${duration(watchedMs)}, ${listed(effects)}.`,
     half: (answer: string, present: readonly string[], absent: readonly string[]) =>
       `The user got ${answer}. Now ${listed(present)}${absent.length === 0 ? '' : `, but ${listed(absent)}`}.`,
     afterRepeat: (answer: string, effects: readonly string[]) =>
       `The user tried again and got ${answer}, after which ${listed(effects)}.`,
+    completed: (answer: string) =>
+      `The user tried again and got ${answer}, which completed the work. A user who gives up leaves it half done.`,
+    otherResult: (conditions: readonly string[], answer: string, effects: readonly string[]) =>
+      `Likewise, if ${listed(conditions)}, the user gets ${answer}, and ${listed(effects)}.`,
+    alsoIn: (requests: readonly string[]) => `The same happens to ${listed(requests)}.`,
     blamed: (answer: string, usual: string) =>
       `The user got ${answer}, which blames the request. Without the fault, it gets ${usual}.`,
     wasDone: (effects: readonly string[]) => `Yet the work was done: ${listed(effects)}.`,
     badContent: (error: string) => `The status claims success, but the answer is not a good one: ${error}.`,
     lacking: (answer: string, paths: readonly string[]) =>
       `The user got ${answer}, but nothing in ${listed(paths.map((path) => path || 'the body'))}. Without the fault, each answer had a value there.`,
-    unread: (services: readonly string[]) =>
-      `Faultline can’t read the data of ${listed(services)}, so it has seen only the calls.`,
+  },
+  /** Each says why a finding is only a risk. */
+  doubts: {
+    onlyCalls: (services: readonly string[]) =>
+      `Faultline has seen these calls arrive at ${listed(services)}, but not what they did there.`,
+    atStart: (service: string, call: string) => `${service} sent ${call} while it was starting, and may do so at each start.`,
+    otherCalls: (calls: readonly string[]) =>
+      `The fault also led to ${listed(calls)}. If that makes up for it, declare it as intended with undoneBy.`,
+    waiting: (tables: readonly string[]) =>
+      `Something is left in ${listed(tables)}. If that is work for later, raise callByCall.settle.`,
   },
   remedies: {
     keyOnCall: (call: string, callee: string) =>
@@ -97,9 +112,9 @@ export const footprints = {
     acknowledge: (worker: string) =>
       `Keep a job in the queue until ${worker} has finished it, and deliver it again if that takes too long.`,
     outbox: (service: string) =>
-      `Let ${service} keep a record of the pending work, such as a row in an outbox, and retry until it is done.`,
-    transaction: 'Make these changes in one transaction.',
-    resume: 'Undo the first steps when a later one fails, or give each step a key so that a repeat finishes the work.',
+      `Let ${service} keep a record of the pending work, such as a row in an outbox, and retry until it is done. Each step must then be safe to repeat.`,
+    transaction: (store: string) => `Make the changes in ${store} in one transaction.`,
+    resume: 'Undo the first steps when a later one fails, or record the pending work and retry until it is done.',
     unavailable: 'Answer 503 when a dependency fails, so that clients know that they can try again.',
     noSilentFallback:
       'Answer 503 instead of leaving content out. If the fallback is on purpose, declare it as intended.',
@@ -126,6 +141,8 @@ export const footprints = {
       `${caller} did not make the call ${call}, so the same fault was tried on ${plural(others, 'other call')} of ${caller}.`,
     unconfirmed: (request: string, kind: FindingKind, faults: readonly string[]) =>
       `Not confirmed: ${request} seemed ${SEEMED[kind]} if ${listed(faults)}. That did not repeat, or a request without faults differed too.`,
+    late: (request: string, faults: readonly string[]) =>
+      `If ${listed(faults)}, work of ${request} seems to be done only after the time to settle. Raise callByCall.settle to judge it.`,
     unknown: (request: string, faults: number) =>
       `The result of ${plural(faults, 'fault')} on ${request} is unknown: data could not be read, or the system was still at work.`,
     repeatRefused: (request: string, faults: number, status: number) =>
@@ -143,7 +160,7 @@ export const footprints = {
       read: (names: readonly string[]) => `Not judged, because a request that only reads causes it: ${listed(names)}.`,
       expiring: (names: readonly string[]) => `Not judged, because the keys expire: ${listed(names)}.`,
       named: (names: readonly string[]) =>
-        `Not judged, because the name suggests a cache, a session, a lock or a log: ${listed(names)}.`,
+        `Not judged, because the name suggests a cache, a session, a lock, a log, a sequence or a query: ${listed(names)}.`,
       touched: (names: readonly string[]) => `Not judged, because only a time of use is updated: ${listed(names)}.`,
       unsteady: (names: readonly string[]) =>
         `Not judged, because it differs between requests without a fault: ${listed(names)}.`,
@@ -170,6 +187,7 @@ export const footprints = {
       effect: 'the table, key pattern or call that may differ, as the finding names it; * stands for any text',
       call: 'only if a fault has hit this call; * stands for any text',
       undoneBy: 'only if the request has also made this call or written to this table, such as a refund',
+      byRepeat: 'true: only if the finding needs the user’s repeat, as for a POST that creates something each time',
       because: 'why this is no bug; the result shows it',
     },
     tooWide: 'This entry would hide every finding of the request. Add finding, effect or call.',

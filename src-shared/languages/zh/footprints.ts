@@ -37,7 +37,7 @@ export const footprints: typeof en.footprints = {
     calls: (callee, call, count, expected) =>
       count === 0
         ? `${callee} 没有接受过 ${call}`
-        : `${callee} 收到了 ${count} 次 ${call}${count === expected ? '' : `（应为 ${expected} 次）`}`,
+        : `${callee} 接受了 ${count} 次 ${call}${count === expected ? '' : `（应为 ${expected} 次）`}`,
     increments: (store, statement, count, expected) =>
       `${store} 执行了 ${count} 次对列做加减的 ${statement}（应为 ${expected} 次）`,
     more: (count) => `另有 ${count} 项效果也是如此`,
@@ -48,17 +48,27 @@ export const footprints: typeof en.footprints = {
     got: (answer) => `用户得到的结果是${answer}。`,
     gotTwo: (answer, second) => `用户得到的结果是${answer}，重发同一请求后是${second}。`,
     doubled: (effects) => `最终 ${effects.join('，')}。`,
-    alwaysTwice: '没有故障时把请求发送两次，结果也一样。',
+    failedButDone: (answer, second) => `操作已经完成，用户得到的结果却是${answer}；重发同一请求后是${second}。`,
+    alwaysTwice: '即使没有故障，重发请求也会如此。如果这可以接受，请在 intended 中用 byRepeat 声明。',
     stillLacking: (watchedMs, effects) => `等待 ${duration(watchedMs)} 后，${effects.join('，')}。`,
     half: (answer, present, absent) =>
       `用户得到的结果是${answer}。此时 ${present.join('，')}${absent.length === 0 ? '' : `，但 ${absent.join('，')}`}。`,
     afterRepeat: (answer, effects) => `用户重试的结果是${answer}，此后 ${effects.join('，')}。`,
+    completed: (answer) => `用户重试的结果是${answer}，操作由此完成；如果用户就此放弃，它就一直只完成一半。`,
+    otherResult: (conditions, answer, effects) =>
+      `同样，如果 ${conditions.join('，且 ')}，用户得到的结果是${answer}，而 ${effects.join('，')}。`,
+    alsoIn: (requests) => `${listed(requests)} 也是如此。`,
     blamed: (answer, usual) => `用户得到${answer}，这把错误归咎于请求本身；没有故障时得到的是${usual}。`,
     wasDone: (effects) => `而操作其实已经完成：${effects.join('，')}。`,
     badContent: (error) => `状态码表示成功，但响应不符合要求：${error}。`,
     lacking: (answer, paths) =>
       `用户得到${answer}，但这些位置没有内容：${listed(paths.map((path) => path || '响应体'))}。没有故障时，每个响应在这些位置都有值。`,
-    unread: (services) => `Faultline 读不到 ${listed(services)} 的数据，因此只看到了调用。`,
+  },
+  doubts: {
+    onlyCalls: (services) => `Faultline 只看到这些调用到达了 ${listed(services)}，看不到它们在那里做了什么。`,
+    atStart: (service, call) => `${service} 是在启动过程中发出 ${call} 的，也可能每次启动都会这样做。`,
+    otherCalls: (calls) => `这个故障还引发了 ${listed(calls)}。如果这已经弥补了问题，请在 intended 中用 undoneBy 声明。`,
+    waiting: (tables) => `${listed(tables)} 中还有残留。如果那是稍后才处理的工作，请调大 callByCall.settle。`,
   },
   remedies: {
     keyOnCall: (call, callee) => `每次尝试 ${call} 都带上同一个 Idempotency-Key，并让 ${callee} 对每个键只执行一次。`,
@@ -66,9 +76,9 @@ export const footprints: typeof en.footprints = {
     idempotent: (service) => `让 ${service} 的操作可以安全地重复：在第一次尝试之前生成 id，并用唯一约束保存它。`,
     keyWithWork: '只在工作完成的同时才把请求标记为已完成，这样重试才能补上缺失的部分。',
     acknowledge: (worker) => `在 ${worker} 处理完之前把任务留在队列里，超时后重新投递。`,
-    outbox: (service) => `让 ${service} 把待办的工作记录下来（例如写入发件箱表），并一直重试到完成为止。`,
-    transaction: '把这些修改放进同一个事务。',
-    resume: '后面的步骤失败时撤销前面的步骤，或者给每一步一个幂等键，让重试能把工作做完。',
+    outbox: (service) => `让 ${service} 把待办的工作记录下来（例如写入发件箱表），并一直重试到完成为止。此时每一步都必须可以安全地重复。`,
+    transaction: (store) => `把对 ${store} 的这些修改放进同一个事务。`,
+    resume: '后面的步骤失败时撤销前面的步骤，或者把待办的工作记录下来，并一直重试到完成为止。',
     unavailable: '依赖出故障时返回 503，让客户端知道可以重试。',
     noSilentFallback: '返回 503，而不是悄悄省略内容。如果这是有意的降级，请在 intended 中声明。',
   },
@@ -91,6 +101,8 @@ export const footprints: typeof en.footprints = {
     gone: (call, caller, others) => `${caller} 没有发出 ${call}，因此改为对它的另外 ${others} 个调用注入同样的故障。`,
     unconfirmed: (request, kind, faults) =>
       `未确认：${request} 似乎${SEEMED[kind]}（触发条件：${faults.join('，')}）。这一现象没有重现，或者没有故障的请求也出现了偏差。`,
+    late: (request, faults) =>
+      `如果 ${faults.join('，且 ')}，${request} 的工作似乎在等待时间结束之后才完成。请调大 callByCall.settle 再作评判。`,
     unknown: (request, faults) => `${request} 有 ${faults} 个故障的结果未知：数据无法读取，或系统仍在处理。`,
     repeatRefused: (request, faults, status) =>
       `在 ${faults} 个故障之后，${request} 没有留下可见的效果，但用户的重试失败了（如状态码 ${status}）。锁、内存或文件中可能有残留。`,
@@ -102,7 +114,7 @@ export const footprints: typeof en.footprints = {
       moving: (names) => `没有请求时也会发生，因此不作评判：${listed(names)}。`,
       read: (names) => `只读请求也会引起，因此不作评判：${listed(names)}。`,
       expiring: (names) => `这些键会过期，因此不作评判：${listed(names)}。`,
-      named: (names) => `从名称看是缓存、会话、锁或日志，因此不作评判：${listed(names)}。`,
+      named: (names) => `从名称看是缓存、会话、锁、日志、序列或查询，因此不作评判：${listed(names)}。`,
       touched: (names) => `只更新了使用时间，因此不作评判：${listed(names)}。`,
       unsteady: (names) => `没有故障时各次请求也不一致，因此不作评判：${listed(names)}。`,
     },
@@ -127,6 +139,7 @@ export const footprints: typeof en.footprints = {
       effect: '允许出现偏差的表、键模式或调用，写法与发现中相同；* 代表任意文本',
       call: '仅当故障命中这个调用时适用；* 代表任意文本',
       undoneBy: '仅当请求还发出了这个调用或写入了这张表（例如退款）时适用',
+      byRepeat: 'true：仅当用户重发请求才出现这项发现时适用，例如每次都会新建数据的 POST',
       because: '为什么这不是缺陷；结果中会显示',
     },
     tooWide: '这一项会隐藏该请求的所有发现。请加上 finding、effect 或 call。',

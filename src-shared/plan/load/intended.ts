@@ -2,7 +2,7 @@
 import { z } from 'zod'
 import { message } from '../../languages/message'
 import { FINDING_KINDS } from '../../run/figures/effects'
-import { choice, text } from '../reading/field'
+import { choice, flag, text } from '../reading/field'
 import type { PlanMap } from '../reading/map'
 
 const { help, tooWide } = message.footprints.intended
@@ -13,6 +13,8 @@ export const intendedSchema = z.object({
   effect: z.string().optional(),
   call: z.string().optional(),
   undoneBy: z.string().optional(),
+  /** whether it shows only when the user sends the request again */
+  byRepeat: z.boolean().optional(),
   because: z.string(),
 })
 
@@ -22,8 +24,8 @@ export type Intended = z.infer<typeof intendedSchema>
 const PATTERNS = ['effect', 'call', 'undoneBy'] as const
 
 export function readIntended(request: PlanMap): Intended[] {
-  return request.maps('intended', ['finding', ...PATTERNS, 'because']).map((map) => {
-    if (!['finding', 'effect', 'call'].some((key) => map.has(key)) && !map.source.isBroken(map.path))
+  return request.maps('intended', ['finding', ...PATTERNS, 'byRepeat', 'because']).map((map) => {
+    if (!['finding', ...PATTERNS, 'byRepeat'].some((key) => map.has(key)) && !map.source.isBroken(map.path))
       map.source.error(map.path, tooWide, 'effect: POST /events')
     const finding = map.readOptional('finding', choice({ help: help.finding, options: FINDING_KINDS }))
     const entry: Intended = { because: map.read('because', text({ help: help.because, maxLength: 500 })) ?? '' }
@@ -31,6 +33,8 @@ export function readIntended(request: PlanMap): Intended[] {
       const pattern = map.readOptional(key, text({ help: help[key], maxLength: 500 }))
       if (pattern !== null) entry[key] = pattern
     }
+    const byRepeat = map.readOptional('byRepeat', flag({ help: help.byRepeat }))
+    if (byRepeat !== null) entry.byRepeat = byRepeat
     return finding === null ? entry : { finding, ...entry }
   })
 }

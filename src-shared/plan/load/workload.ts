@@ -17,6 +17,8 @@ export interface WorkloadRequest {
   to: string | null
   /** such as a login: it is not in the usual mix, and is sent when another request needs it */
   isSetup?: true | undefined
+  /** it changes something, and is safe to repeat */
+  isIdempotent?: true | undefined
   /** its share of the usual mix; absent = 1 */
   weight?: number | undefined
   /** findings of call by call that are no bugs */

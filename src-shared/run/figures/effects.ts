@@ -65,7 +65,7 @@ export interface EffectFinding {
   id: string
   kind: FindingKind
   request: string
-  /** `fact`: seen in the data or in the answer. `risk`: seen only in calls, to a service whose data can't be read */
+  /** `fact`: seen in the data or in the answer. `risk`: it may be harmless, and `evidence` says why */
   certainty: 'fact' | 'risk'
   /** the first words of the sentence, shown in bold: "order is done twice" */
   headline: Text
@@ -77,8 +77,12 @@ export interface EffectFinding {
   remedy: Text
   /** the fewest faults that show it */
   faults: BrokenCall[]
-  /** other faults that had the same result */
+  /** other faults that show the same bug */
   also: BrokenCall[][]
+  /** the other kinds as which the bug shows under those faults; `evidence` names each result */
+  also_kinds?: FindingKind[]
+  /** other requests that get the same wrong answer under the same faults */
+  also_in?: string[]
   differences: EffectDifference[]
   /** the numbers of the attempts that showed it, and of the one without a fault that was made between them */
   attempts: number[]
@@ -98,7 +102,7 @@ export interface FaultTally {
   failed_cleanly: number
   /** an error, and the whole footprint */
   failed_but_done: number
-  /** an error and a part of the footprint, which the user's repeat has made exactly whole */
+  /** an error and a part of the footprint of an idempotent request, which the user's repeat has made exactly whole */
   completed_by_repeat: number
   /** a confirmed finding, also an intended one */
   found: number
