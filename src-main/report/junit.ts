@@ -200,7 +200,7 @@ function casesOf(report: Report): Case[] {
 function requestCases(report: Report): Case[] {
   const { requests = [], findings = [] } = report.effects ?? {}
   return requests.map(({ name, faults, not_tried }): Case => {
-    const own = findings.filter(({ request }) => request === name)
+    const own = findings.filter(({ request, also_in }) => request === name || also_in?.includes(name))
     const sentences = own.map((one) => `${plain(findingSentence(one))} ${translated(one.evidence)}`)
     const isJudged =
       faults.fine + faults.failed_cleanly + faults.failed_but_done + faults.completed_by_repeat + faults.found > 0

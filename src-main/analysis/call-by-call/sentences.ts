@@ -2,7 +2,7 @@
 import { message } from '@shared/languages/message'
 import type { Message, Text } from '@shared/languages/text'
 import { calleeOf, callerOf, type FaultOnCall } from '@shared/plan/call-by-call'
-import type { EffectDifference, EffectFinding } from '@shared/run/figures/effects'
+import type { Effect, EffectDifference, EffectFinding } from '@shared/run/figures/effects'
 import type { SeenAnswer, Try } from '@shared/run/records/attempt'
 import { briefName, isHttp, isRedis } from './calls'
 import { resentCalls } from './causes'
@@ -93,8 +93,9 @@ function evidenceOf({ suspicion, shownBy, control }: Confirmed, footprint: Footp
   }
   if (kind === 'half-done') {
     const absent = differences.filter(({ count }) => count === 0)
-    const half = evidence.half(got, clauses(subjects), clauses(absent))
+    const half = evidence.half(got, clauses(subjects), effectClauses(absent, footprint.example, subjects))
     if (!again?.isQuiet || !isReadable(again, footprint)) return [half]
+    if (extentOf([again], footprint).present.length === 0) return [half, evidence.unchanged(answerOf(again.answer))]
     const afterwards = extentOf([first!, again], footprint).differences
     const second = answerOf(again.answer)
     return [half, afterwards.length > 0 ? evidence.afterRepeat(second, clauses(afterwards)) : evidence.completed(second)]
@@ -112,12 +113,18 @@ function evidenceOf({ suspicion, shownBy, control }: Confirmed, footprint: Footp
   ]
 }
 
-/** Returns one clause for each effect, such as "db has 2 new rows in charges instead of 1". */
-function effectClauses(effects: readonly EffectDifference[], example: Try): Text[] {
-  const clauses = effects.slice(0, NAMED_MAX).map(({ kind, at, name, count, expected }) => {
+/**
+ * Returns one clause for each effect, such as "db has 2 new rows in charges instead of 1". A store is named only once
+ * in a row.
+ *
+ * @param before the effects that the sentence has named so far
+ */
+function effectClauses(effects: readonly EffectDifference[], example: Try, before: readonly Effect[] = []): Text[] {
+  const clauses = effects.slice(0, NAMED_MAX).map(({ kind, at, name, count, expected }, index) => {
     if (kind === 'calls' || kind === 'increments')
       return say.effects[kind](calleeOf(at), briefName(name), count, expected)
-    return say.effects.data(kind, at, name, count, expected, isRedis(at, example.calls))
+    const previous = effects[index - 1] ?? (before.length > NAMED_MAX ? undefined : before.at(-1))
+    return say.effects.data(kind, previous?.at === at ? null : at, name, count, expected, isRedis(at, example.calls))
   })
   return effects.length > NAMED_MAX ? [...clauses, say.effects.more(effects.length - NAMED_MAX)] : clauses
 }

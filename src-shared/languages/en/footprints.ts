@@ -44,7 +44,7 @@ export const footprints = {
   effects: {
     data: (
       kind: 'added' | 'removed' | 'updated',
-      store: string,
+      store: string | null,
       table: string,
       count: number,
       expected: number,
@@ -52,9 +52,10 @@ export const footprints = {
     ) => {
       const adjective = { added: 'new', removed: 'deleted', updated: 'updated' }[kind]
       const [one, many] = isRedis ? ['entry', 'entries'] : ['row', 'rows']
-      if (count === 0) return `${store} has no ${adjective} ${one} in ${table}`
+      const has = store === null ? '' : `${store} has `
+      if (count === 0) return `${has}no ${adjective} ${one} in ${table}`
       const rows = plural(count, `${adjective} ${one}`, `${adjective} ${many}`)
-      return `${store} has ${rows} in ${table}${count === expected ? '' : ` instead of ${expected}`}`
+      return `${has}${rows} in ${table}${count === expected ? '' : ` instead of ${expected}`}`
     },
     calls: (callee: string, call: string, count: number, expected: number) =>
       count === 0
@@ -79,6 +80,7 @@ export const footprints = {
       `The user got ${answer}. Now ${listed(present)}${absent.length === 0 ? '' : `, but ${listed(absent)}`}.`,
     afterRepeat: (answer: string, effects: readonly string[]) =>
       `The user tried again and got ${answer}, after which ${listed(effects)}.`,
+    unchanged: (answer: string) => `The user tried again and got ${answer}, but the rest was not done.`,
     completed: (answer: string) =>
       `The user tried again and got ${answer}, which completed the work. A user who gives up leaves it half done.`,
     otherResult: (conditions: readonly string[], answer: string, effects: readonly string[]) =>

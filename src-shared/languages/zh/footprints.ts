@@ -31,8 +31,9 @@ export const footprints: typeof en.footprints = {
     data: (kind, store, table, count, expected, isRedis) => {
       const verb = { added: '新增', removed: '删除', updated: '更新' }[kind]
       const unit = isRedis ? '项' : '行'
-      if (count === 0) return `${store} 的 ${table} 没有${verb}任何${unit}`
-      return `${store} 的 ${table} ${verb}了 ${count} ${unit}${count === expected ? '' : `（应为 ${expected} ${unit}）`}`
+      const place = store === null ? table : `${store} 的 ${table}`
+      if (count === 0) return `${place} 没有${verb}任何${unit}`
+      return `${place} ${verb}了 ${count} ${unit}${count === expected ? '' : `（应为 ${expected} ${unit}）`}`
     },
     calls: (callee, call, count, expected) =>
       count === 0
@@ -54,6 +55,7 @@ export const footprints: typeof en.footprints = {
     half: (answer, present, absent) =>
       `用户得到的结果是${answer}。此时 ${present.join('，')}${absent.length === 0 ? '' : `，但 ${absent.join('，')}`}。`,
     afterRepeat: (answer, effects) => `用户重试的结果是${answer}，此后 ${effects.join('，')}。`,
+    unchanged: (answer) => `用户重试的结果是${answer}，但其余部分仍未完成。`,
     completed: (answer) => `用户重试的结果是${answer}，操作由此完成；如果用户就此放弃，它就一直只完成一半。`,
     otherResult: (conditions, answer, effects) =>
       `同样，如果 ${conditions.join('，且 ')}，用户得到的结果是${answer}，而 ${effects.join('，')}。`,

@@ -1,0 +1,74 @@
+/** What belongs to the footprint of a request, and how the result says what was left out. */
+import { expect, it } from 'vitest'
+import { call, lostCall, Run, sent } from './recorded-attempts'
+
+const order = call('app->db INSERT INTO orders')
+const namesIn = (run: Run): string[] =>
+  run.judged().requests[0]!.footprint!.effects.map(({ kind, name }) => `${kind} ${name}`)
+
+it('a count that differs between requests without a fault is not judged', () => {
+  const sendings = [1, 2, 3, 4, 5, 6, 7, 8].map((events) => sent(201, [order], { orders: 1, events }))
+  const run = new Run().learns('order', sendings)
+  expect(namesIn(run)).toEqual(['added orders'])
+  expect(run.judged().notSeen).toContain('it differs between requests without a fault: events (db)')
+})
+
+it('a table that moves by itself is not judged', () => {
+  const run = new Run(sent(200, [], { beats: 3 })).learns('order', sent(201, [order], { orders: 1, beats: 1 }))
+  expect(namesIn(run)).toEqual(['added orders'])
+  expect(run.judged().notSeen).toContain('it also happens without a request: beats (db)')
+})
+
+it('a table that a read changes too is not judged', () => {
+  const run = new Run().learns('order', sent(201, [order], { orders: 1, visits: 1 }))
+  run.learns('view', sent(200, [], { visits: 1 }), { isRead: true })
+  expect(namesIn(run)).toEqual(['added orders'])
+})
+
+it.each(['sessions', 'AuditLog', 'hibernate_sequence', 'idempotency_keys'])('%s is left out by its name', (table) => {
+  const run = new Run().learns('order', sent(201, [order], { orders: 1, [table]: 1 }))
+  expect(namesIn(run)).toEqual(['added orders'])
+  expect(run.judged().notSeen).toContain(`${table} (db)`)
+})
+
+it.each(['session_bookings', 'blogs', 'catalog', 'blocks'])('%s is judged', (table) => {
+  expect(namesIn(new Run().learns('order', sent(201, [order], { [table]: 1 })))).toEqual([`added ${table}`])
+})
+
+it('a time of use is not judged, also in a table that gains a row', () => {
+  const left = (update: string) =>
+    namesIn(
+      new Run().learns(
+        'add',
+        sent(201, [call(`app->db ${update}`), call('app->db INSERT INTO users')], { users: { gained: 1, changed: 1 } }),
+      ),
+    )
+  expect(left('UPDATE users SET last_login_at = now() WHERE id = ?')).toEqual(['added users'])
+  expect(left('UPDATE users SET plan = ? WHERE id = ?')).toEqual(['added users', 'updated users'])
+})
+
+it('background calls are listed, and are no calls of the request', () => {
+  const beat = call('worker->bank POST /heartbeats')
+  const { background, requests } = new Run(sent(200, [beat]))
+    .learns('order', sent(201, [beat, order], { orders: 1 }))
+    .judged()
+  expect(background).toEqual([{ link: 'worker->bank', call: 'POST /heartbeats' }])
+  expect(requests[0]!.footprint).toMatchObject({ calls: [{ call: order.call }], effects: [{ name: 'orders' }] })
+})
+
+it('a request that fails without a fault is not judged', () => {
+  const judged = new Run().learns('order', [sent(201, [order], { orders: 1 }), sent(409, [])]).judged()
+  expect(judged).toMatchObject({ requests: [{ footprint: null }], whyInconclusive: 'order failed without any fault' })
+})
+
+it('a run that sees no effect of a write is inconclusive, and names the store and the links that it could not read', () => {
+  const unread = { stores: [] }
+  const fault = { link: order.link, call: order.call, nth: 1, fault: 'lost-call' }
+  const { whyInconclusive, notSeen } = new Run()
+    .learns('order', sent(201, [order], {}, unread))
+    .tries(sent(201, [lostCall(order)], {}, unread))
+    .judged({ faults: [fault] }, ['app->broker'])
+  expect(whyInconclusive).toBe('no effect of order can be seen')
+  expect(notSeen).toContain('Requests write to db, whose data was not read')
+  expect(notSeen).toContain('The calls on app->broker can’t be read')
+})
