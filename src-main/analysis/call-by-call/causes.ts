@@ -116,7 +116,9 @@ export function resentCalls({ calls }: Try, footprint: Footprint): { call: SeenC
 function outermostFailure(failed: SeenCall, calls: readonly SeenCall[]): SeenCall {
   const outer = calls
     .slice(0, calls.indexOf(failed))
-    .findLast((one) => isHttp(one) && calleeOf(one.link) === callerOf(failed.link) && one.atMs + one.tookMs >= failed.atMs)
+    .findLast(
+      (one) => isHttp(one) && calleeOf(one.link) === callerOf(failed.link) && one.atMs + one.tookMs >= failed.atMs,
+    )
   const hasFailed = outer !== undefined && (outer.ending !== 'answered' || (outer.status ?? 0) >= 400)
   return hasFailed ? outermostFailure(outer, calls) : failed
 }

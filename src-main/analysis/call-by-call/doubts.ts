@@ -27,7 +27,8 @@ export function doubtsAbout(suspicion: Suspicion, sent: Try, footprint: Footprin
   const isUnread = kind !== 'lost' && subjects.every((one) => one.kind === 'calls' || one.kind === 'increments')
   const doubts: Text[] = []
   if (isUnread) doubts.push(say.onlyCalls(few(subjects.map(({ at }) => calleeOf(at)))))
-  if (kind === 'done-twice' && starting[0]) doubts.push(say.atStart(callerOf(starting[0].link), briefName(starting[0].call)))
+  if (kind === 'done-twice' && starting[0])
+    doubts.push(say.atStart(callerOf(starting[0].link), briefName(starting[0].call)))
   if (unusual.length > 0) doubts.push(say.otherCalls(few(unusual.map(({ call }) => briefName(call)))))
   if (kind !== 'done-twice' && waiting.length > 0) doubts.push(say.waiting(few(waiting.map(({ name }) => name))))
   return doubts

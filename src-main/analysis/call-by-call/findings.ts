@@ -56,7 +56,9 @@ function findingOf(id: string, { request, results }: Bug, alsoIn: string[], back
     certainty: doubts.length > 0 ? 'risk' : 'fact',
     ...sentencesOf({ results, doubts, alsoIn }, footprint),
     faults,
-    also: request.trials.flatMap((one) => (one !== shown && 'key' in one && keys.has(one.key) ? [one.suspicion.faults] : [])),
+    also: request.trials.flatMap((one) =>
+      one !== shown && 'key' in one && keys.has(one.key) ? [one.suspicion.faults] : [],
+    ),
     ...(alsoKinds.length > 0 && { also_kinds: alsoKinds }),
     ...(alsoIn.length > 0 && { also_in: alsoIn }),
     differences,

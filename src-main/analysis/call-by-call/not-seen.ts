@@ -68,7 +68,8 @@ function ofRequest({ name, isRead, learning, footprint, trials }: RequestSurvey,
     ...unconfirmed
       .slice(0, NAMED_MAX)
       .map(({ suspicion: { kind, faults }, isLate }) =>
- isLate ? say.late(name, faults.map(faultClause)) : say.unconfirmed(name, kind, faults.map(faultClause))),
+        isLate ? say.late(name, faults.map(faultClause)) : say.unconfirmed(name, kind, faults.map(faultClause)),
+      ),
     ...(unknown.length > 0 ? [say.unknown(name, unknown.length)] : []),
     ...(refused.length > 0 ? [say.repeatRefused(name, refused.length, refused[0]!.status!)] : []),
   ]

@@ -63,7 +63,8 @@ export function outcomeOf(attempt: RequestAttempt, footprint: Footprint, request
     ({ finding, call, undoneBy, byRepeat }) =>
       (byRepeat === undefined || byRepeat === outcome.isByRepeat) &&
       (finding === undefined || finding === outcome.kind) &&
-      (call === undefined || outcome.faults.some((fault) => matches(call, fault.call) || matches(call, briefName(fault.call)))) &&
+      (call === undefined ||
+        outcome.faults.some((fault) => matches(call, fault.call) || matches(call, briefName(fault.call)))) &&
       (undoneBy === undefined || done.some((name) => matches(undoneBy, name))),
   )
   const excuseOf = ({ name }: Effect) => applying.find(({ effect }) => effect !== undefined && matches(effect, name))
@@ -83,7 +84,11 @@ export const isUsual = (sent: Try | null, footprint: Footprint): boolean =>
   lackingIn(sent.answer.shape ?? '', footprint.content).length === 0 &&
   extentOf([sent], footprint).differences.length === 0
 
-function compare({ first, again, faults: tried }: RequestAttempt, footprint: Footprint, isIdempotent: boolean): Outcome {
+function compare(
+  { first, again, faults: tried }: RequestAttempt,
+  footprint: Footprint,
+  isIdempotent: boolean,
+): Outcome {
   const { answer, isQuiet } = first!
   if (!isReadable(first!, footprint)) return { kind: 'unknown' }
   const faults = tried.filter(({ isHit }) => isHit).map(({ isHit: _isHit, killed: _killed, ...fault }) => fault)

@@ -98,7 +98,10 @@ function evidenceOf({ suspicion, shownBy, control }: Confirmed, footprint: Footp
     if (extentOf([again], footprint).present.length === 0) return [half, evidence.unchanged(answerOf(again.answer))]
     const afterwards = extentOf([first!, again], footprint).differences
     const second = answerOf(again.answer)
-    return [half, afterwards.length > 0 ? evidence.afterRepeat(second, clauses(afterwards)) : evidence.completed(second)]
+    return [
+      half,
+      afterwards.length > 0 ? evidence.afterRepeat(second, clauses(afterwards)) : evidence.completed(second),
+    ]
   }
   const watchedMs = Math.floor((isByRepeat ? again! : first!).watchedMs / 100) * 100
   const answers = isByRepeat ? evidence.gotTwo(got, answerOf(again!.answer)) : evidence.got(got)

@@ -20,6 +20,7 @@ export function pathsOf(shape: string): string[] {
 /** Returns the outermost of the usual paths that an answer lacks: `items`, not each field of an item. '' = the body. */
 export function lackingIn(shape: string, usual: readonly string[]): string[] {
   const present = new Set(pathsOf(shape).flatMap(stepsTo))
+  if (/^\{[^}]/.test(shape)) present.add('') // an object with keys is a body, also if none has a value
   const lacking = usual.flatMap((path) => stepsTo(path).find((step) => !present.has(step)) ?? [])
   return [...new Set(lacking)]
 }

@@ -30,7 +30,8 @@ export const footprints = {
   condition: (clauses: readonly string[]) => `if ${listed(clauses)}.`,
   call: (name: string, nth: number) => (nth === 1 ? name : `the ${ordinal(nth)} ${name}`),
   faults: {
-    'lost-call': (call: string, caller: string, callee: string) => `${call} is lost on its way from ${caller} to ${callee}`,
+    'lost-call': (call: string, caller: string, callee: string) =>
+      `${call} is lost on its way from ${caller} to ${callee}`,
     'lost-answer': (call: string, _caller: string, _callee: string) => `the answer to ${call} is lost`,
     'kill-caller': (call: string, caller: string, _callee: string) => `${caller} is killed just after ${call}`,
     repeated: 'the user tries again',
@@ -73,7 +74,8 @@ export const footprints = {
     doubled: (effects: readonly string[]) => `Now ${listed(effects)}.`,
     failedButDone: (answer: string, second: string) =>
       `The user got ${answer} although the work was done, and then ${second} for the same request.`,
-    alwaysTwice: 'Any repeat does that, also without a fault. If that is acceptable, declare it as intended with byRepeat.',
+    alwaysTwice:
+      'Any repeat does that, also without a fault. If that is acceptable, declare it as intended with byRepeat.',
     stillLacking: (watchedMs: number, effects: readonly string[]) =>
       `After ${duration(watchedMs)}, ${listed(effects)}.`,
     half: (answer: string, present: readonly string[], absent: readonly string[]) =>
@@ -97,7 +99,8 @@ export const footprints = {
   doubts: {
     onlyCalls: (services: readonly string[]) =>
       `Faultline has seen these calls arrive at ${listed(services)}, but not what they did there.`,
-    atStart: (service: string, call: string) => `${service} sent ${call} while it was starting, and may do so at each start.`,
+    atStart: (service: string, call: string) =>
+      `${service} sent ${call} while it was starting, and may do so at each start.`,
     otherCalls: (calls: readonly string[]) =>
       `The fault also led to ${listed(calls)}. If that makes up for it, declare it as intended with undoneBy.`,
     waiting: (tables: readonly string[]) =>

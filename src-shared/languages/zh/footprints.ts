@@ -69,7 +69,8 @@ export const footprints: typeof en.footprints = {
   doubts: {
     onlyCalls: (services) => `Faultline 只看到这些调用到达了 ${listed(services)}，看不到它们在那里做了什么。`,
     atStart: (service, call) => `${service} 是在启动过程中发出 ${call} 的，也可能每次启动都会这样做。`,
-    otherCalls: (calls) => `这个故障还引发了 ${listed(calls)}。如果这已经弥补了问题，请在 intended 中用 undoneBy 声明。`,
+    otherCalls: (calls) =>
+      `这个故障还引发了 ${listed(calls)}。如果这已经弥补了问题，请在 intended 中用 undoneBy 声明。`,
     waiting: (tables) => `${listed(tables)} 中还有残留。如果那是稍后才处理的工作，请调大 callByCall.settle。`,
   },
   remedies: {
@@ -78,7 +79,8 @@ export const footprints: typeof en.footprints = {
     idempotent: (service) => `让 ${service} 的操作可以安全地重复：在第一次尝试之前生成 id，并用唯一约束保存它。`,
     keyWithWork: '只在工作完成的同时才把请求标记为已完成，这样重试才能补上缺失的部分。',
     acknowledge: (worker) => `在 ${worker} 处理完之前把任务留在队列里，超时后重新投递。`,
-    outbox: (service) => `让 ${service} 把待办的工作记录下来（例如写入发件箱表），并一直重试到完成为止。此时每一步都必须可以安全地重复。`,
+    outbox: (service) =>
+      `让 ${service} 把待办的工作记录下来（例如写入发件箱表），并一直重试到完成为止。此时每一步都必须可以安全地重复。`,
     transaction: (store) => `把对 ${store} 的这些修改放进同一个事务。`,
     resume: '后面的步骤失败时撤销前面的步骤，或者把待办的工作记录下来，并一直重试到完成为止。',
     unavailable: '依赖出故障时返回 503，让客户端知道可以重试。',

@@ -1,7 +1,7 @@
 /** One bug gives one finding, and a second bug is never hidden in the first. */
 import { expect, it } from 'vitest'
 import { translated } from '@shared/languages/translated'
-import type { Expectation } from '@shared/plan/expectations/expectation'
+import type { Expectation } from '@shared/plan/plan'
 import { judgeEffectExpectations } from '../../../src-main/analysis/judge/expectations'
 import { call, killedAfter, lostAnswer, lostCall, Run, sent } from './recorded-attempts'
 

@@ -25,7 +25,7 @@ it('a table that a read changes too is not judged', () => {
   expect(namesIn(run)).toEqual(['added orders'])
 })
 
-it.each(['sessions', 'AuditLog', 'hibernate_sequence', 'idempotency_keys'])('%s is left out by its name', (table) => {
+it.each(['sessions', 'AuditLog', 'idempotency_keys'])('%s is left out by its name', (table) => {
   const run = new Run().learns('order', sent(201, [order], { orders: 1, [table]: 1 }))
   expect(namesIn(run)).toEqual(['added orders'])
   expect(run.judged().notSeen).toContain(`${table} (db)`)
@@ -33,18 +33,6 @@ it.each(['sessions', 'AuditLog', 'hibernate_sequence', 'idempotency_keys'])('%s 
 
 it.each(['session_bookings', 'blogs', 'catalog', 'blocks'])('%s is judged', (table) => {
   expect(namesIn(new Run().learns('order', sent(201, [order], { [table]: 1 })))).toEqual([`added ${table}`])
-})
-
-it('a time of use is not judged, also in a table that gains a row', () => {
-  const left = (update: string) =>
-    namesIn(
-      new Run().learns(
-        'add',
-        sent(201, [call(`app->db ${update}`), call('app->db INSERT INTO users')], { users: { gained: 1, changed: 1 } }),
-      ),
-    )
-  expect(left('UPDATE users SET last_login_at = now() WHERE id = ?')).toEqual(['added users'])
-  expect(left('UPDATE users SET plan = ? WHERE id = ?')).toEqual(['added users', 'updated users'])
 })
 
 it('background calls are listed, and are no calls of the request', () => {

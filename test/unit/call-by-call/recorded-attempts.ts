@@ -71,7 +71,7 @@ export class Run {
     this.requests.push({ name, isRead: false, to: null, ...declared })
     this.usual.set(name, all.at(-1)!)
     this.of(name)
-    for (const [index, one] of all.entries()) this.tries(one, undefined, index % 4 === index && index ? 'quiet' : 'settled')
+    for (const [index, one] of all.entries()) this.tries(one, undefined, index >= 1 && index <= 3 ? 'quiet' : 'settled')
     return this
   }
 
@@ -112,4 +112,5 @@ export class Run {
   }
 }
 
-const sentenceOf = ({ headline, condition }: EffectFinding): string => `${translated(headline)} ${translated(condition)}`
+const sentenceOf = ({ headline, condition }: EffectFinding): string =>
+  `${translated(headline)} ${translated(condition)}`
