@@ -119,7 +119,7 @@ describe('an answer that is stopped after its head', () => {
     ['/charges', HEAD, 'cut POST /charges 201'],
     ['/empty', /^HTTP\/1.1 204 (?![^]*\r\n\r\n)/, 'cut POST /empty'],
   ])('of %s is never complete when it is cut off', async (path, text, call) => {
-    const { port, begin, recorded, arrived } = await payments()
+    const { port, begin, recorded, arrived, counts } = await payments()
     await begin('cut-answer', { route: path })
     const { socket, seen, ends, reads } = await caller(port)
     socket.write(post('/other'))
@@ -128,6 +128,7 @@ describe('an answer that is stopped after its head', () => {
     socket.write(post(path))
     expect([await ends(), seen.text, arrived]).toEqual(['end', expect.stringMatching(text), ['/other', path]])
     expect(await recorded(2)).toEqual(['answered POST /other 201', call])
+    expect(counts['web-pay1']!.closedFor).toEqual({ fault: 1 })
   })
 })
 

@@ -65,7 +65,7 @@ export function play(
       toService: (chunk) => isKept && passed.caller.push(chunk),
       toCaller: (chunk) => isKept && passed.service.push(chunk),
       answer: () => (fault ? hooks.clear() : expect.unreachable('an answer of the tap')),
-      reset: () => expect.unreachable('a reset'),
+      cut: () => expect.unreachable('a cut'),
     },
     {
       record: (call) => isKept && (call.request === undefined ? waits.push(call) : calls.push(summaryOf(call))),

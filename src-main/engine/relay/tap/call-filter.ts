@@ -309,7 +309,7 @@ export class CallFilter implements Filter {
       case 'close':
         this.isEnded = true
         this.cut()
-        return action.kind === 'reset' ? this.output.reset() : this.output.answer(NOTHING, true)
+        return this.output.cut(action.kind === 'reset' ? 'reset' : 'end')
       case 'silence':
         this.isSilenced = true
         return carriedOut()

@@ -83,7 +83,7 @@ export class TappedConnection {
       toService: (chunk) => this.send('up', chunk, caller),
       toCaller: (chunk) => this.toCaller(chunk, this.downSource),
       answer: (chunk, isLast) => this.answer(chunk, isLast),
-      reset: () => this.dead || this.cut('fault', 'reset'),
+      cut: (ending) => this.dead || this.cut('fault', ending),
     })
     this.readCaller()
     const { silentAfterMs, mayBeAnswered } = destination

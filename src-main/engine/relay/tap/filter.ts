@@ -26,8 +26,8 @@ export interface FilterOutput {
   toCaller(chunk: Buffer): void
   /** Sends the caller an answer that the filter has made up. @param isLast closes the connection after it */
   answer(chunk: Buffer, isLast: boolean): void
-  /** Resets the caller's connection. */
-  reset(): void
+  /** Ends the connection for a fault. @param ending what the caller sees */
+  cut(ending: Ending): void
 }
 
 /** A call whose `atNs` is on CLOCK_MONOTONIC. */

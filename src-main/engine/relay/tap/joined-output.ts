@@ -27,9 +27,9 @@ export class JoinedOutput implements FilterOutput {
     this.output.answer(chunk, isLast)
   }
 
-  readonly reset = (): void => {
+  readonly cut: FilterOutput['cut'] = (ending) => {
     this.flush()
-    this.output.reset()
+    this.output.cut(ending)
   }
 
   private add(pieces: Buffer[], chunk: Buffer): void {

@@ -21,7 +21,7 @@ const TLS_HANDSHAKE = 0x16
 const SWITCHING_PROTOCOLS = 101
 
 const ignore = (): void => undefined
-const NOWHERE: FilterOutput = { toService: ignore, toCaller: ignore, answer: ignore, reset: ignore }
+const NOWHERE: FilterOutput = { toService: ignore, toCaller: ignore, answer: ignore, cut: ignore }
 
 export interface Expected {
   /** the protocols that the connection may have. A single one is taken for granted, unless TLS begins */
@@ -155,7 +155,7 @@ export class RecognizingFilter implements Filter {
         toService: (chunk) => this.isCatchingUp || output.toService(chunk),
         toCaller: (chunk) => toCaller(chunk, () => output.toCaller(chunk)),
         answer: (chunk, isLast) => toCaller(chunk, () => output.answer(chunk, isLast)),
-        reset: output.reset,
+        cut: output.cut,
       },
       {
         ...context,
