@@ -78,8 +78,8 @@ export const impact = {
     gaveUpOften: (from: string, to: string, time: string, times: number, isAtLeast: boolean) =>
       `${from} gave up on ${to} after ${time}, ${isAtLeast ? 'at least ' : ''}${TIMES[times - 2] ?? `${times} times`} for one request`,
     /** Without HTTP, only the last exchange is timed. A timeout may cover several, such as those of a login. */
-    gaveUpOnStep: (from: string, to: string, time: string) =>
-      `${from} gave up on ${to} after ${time} without an answer; its timeout is longer if it includes earlier steps, such as a login`,
+    gaveUpOnStep: (from: string, to: string, time: string, isRetried: boolean) =>
+      `${from} gave up on ${to} after ${time} without an answer${isRetried ? ', and sent the statement again' : ''}; its timeout is longer if it includes earlier steps, such as a login`,
     took: (from: string, to: string, time: string) => `Calls from ${from} to ${to} took up to ${time}`,
     unanswered: (from: string, to: string, time: string) =>
       `Calls from ${from} to ${to} went unanswered for up to ${time}`,

@@ -64,8 +64,8 @@ export const impact: typeof en.impact = {
       `${from} 等待 ${to} ${time} 后放弃${isRetried === null ? '' : isRetried ? '，随后再次调用' : '，没有重试'}`,
     gaveUpOften: (from, to, time, times, isAtLeast) =>
       `${from} 等待 ${to} ${time} 后放弃，每个请求${isAtLeast ? '至少' : ''} ${times} 次`,
-    gaveUpOnStep: (from, to, time) =>
-      `${from} 等待 ${to} 的响应 ${time} 后放弃；如果它的超时还包含登录等更早的步骤，实际超时会更长`,
+    gaveUpOnStep: (from, to, time, isRetried) =>
+      `${from} 等待 ${to} 的响应 ${time} 后放弃${isRetried ? '，随后再次发送该语句' : ''}；如果它的超时还包含登录等更早的步骤，实际超时会更长`,
     took: (from, to, time) => `${from} 对 ${to} 的调用最长耗时 ${time}`,
     unanswered: (from, to, time) => `${from} 对 ${to} 的调用最长 ${time} 没有得到响应`,
     during: (finding, faults) => `${finding}（${joined(faults)} 期间）。`,

@@ -119,7 +119,7 @@ export function waitsOf({ links = [] }: Report): { name: string; text: string }[
       const name = fault ?? texts.impact.noFault
       const isRepeated = protocol !== undefined && (timeout?.times ?? 1) > 1
       if (timeout && speaks !== 'http' && !isRepeated)
-        return [{ name, text: say.gaveUpOnStep(from, to, rough(timeout.ms)) }]
+        return [{ name, text: say.gaveUpOnStep(from, to, rough(timeout.ms), timeout.retried === true) }]
       if (timeout) return [{ name, text: gaveUp(from, to, timeout) }]
       return waitedMs === undefined
         ? []

@@ -9,17 +9,23 @@ import { Secrets } from '@shared/system/texts/secrets'
 import { Recorder } from '../../../src-main/engine/run/recorder'
 import type { Store } from '../../../src-main/store/store'
 import { atNs } from './run'
-import { type Call, callAt, type Course, isInFault, judgeShop, service } from './shop'
+import { type Call, callAt, type Course, isInFault, judgeShop, service, type Shop } from './shop'
 
 const statement = (request: string, more: Call = {}): Call =>
   ({ link: 'web->db', protocol: 'postgresql', request, status: undefined, tookMs: 0.5, ...more }) as Call
 const ORDER = ['BEGIN', 'INSERT INTO orders VALUES (?)', 'COMMIT'].map((request) => statement(request))
+const GIVEN_UP = { ending: 'given-up', tookMs: 300 } as const
 
 /** Judges a shop whose orders make three statements, and under the fault what `underFault` says. */
-const judged = (underFault: Course, speaks: Speaks = 'postgresql', moreTraffic: LinkTraffic[] = []): ReportModel =>
+const judged = (
+  underFault: Course,
+  speaks: Speaks = 'postgresql',
+  moreTraffic: LinkTraffic[] = [],
+  fault: Shop['fault'] = {},
+): ReportModel =>
   judgeShop({
     services: [service('web', ['db']), service('db', [], speaks)],
-    fault: { link: 'web->db' },
+    fault: { ...fault, link: 'web->db' },
     course: (op, ms) => (op !== 'order' ? undefined : isInFault(ms) ? underFault : { calls: ORDER }),
     moreTraffic,
   })
@@ -58,10 +64,47 @@ describe('a link to a database', () => {
   })
 
   it('has the timeout of its caller, and takes no ROLLBACK for a retry', () => {
-    const calls = [statement('BEGIN', { ending: 'given-up', tookMs: 300 }), ...ORDER, statement('ROLLBACK')]
+    const calls = [
+      statement('BEGIN', GIVEN_UP),
+      ...['ROLLBACK', 'DISCARD ALL', 'SELECT ?', 'SELECT ?'].map((name) => statement(name)),
+    ]
     const model = judged({ tookMs: 310, calls })
     expect(linkOf(model).periods[1]!.timeout).toEqual({ ms: 300, calls: 80, times: 1 })
     expect(waitsOf(model.report)[0]!.text).toMatch(/^web gave up on db after 300\sms without an answer/)
+  })
+
+  it('has a retry if the statement that was given up is sent more often than in the baseline', () => {
+    const again = ORDER.map((call) => ({ ...call, afterMs: 302 }))
+    const model = judged({ tookMs: 310, calls: [...ORDER.slice(0, 2), statement('COMMIT', GIVEN_UP), ...again] })
+    expect(linkOf(model).periods[1]!.timeout).toMatchObject({ ms: 300, retried: true })
+    expect(waitsOf(model.report)[0]!.text).toMatch(/^web gave up on db after 300\sms.*, and sent the statement again;/)
+  })
+
+  it('has no retry because a ROLLBACK is given up too', () => {
+    const rollback = statement('ROLLBACK', GIVEN_UP)
+    const model = judged({ tookMs: 310, calls: [rollback, rollback, statement('BEGIN', GIVEN_UP)] })
+    expect(linkOf(model).periods[1]!.timeout).toMatchObject({ ms: 300 })
+    expect(linkOf(model).periods[1]!.timeout).not.toHaveProperty('retried')
+  })
+
+  it.each([
+    ['database-error', { error: 'deadlock' }, { ending: 'injected', error: '40P01' }, 'error-answers'],
+    [
+      'database-error',
+      { error: 'too-many-connections' },
+      { ending: 'injected', error: '53300', isLogin: true },
+      'error-answers',
+    ],
+    ['lost-call', { as: 'reset' }, { ending: 'cut' }, 'error-answers'],
+    ['lost-call', { as: 'silence' }, GIVEN_UP, 'no-answer'],
+    ['lost-answer', { as: 'reset' }, { ending: 'cut' }, 'error-answers'],
+    ['lost-answer', { as: 'silence' }, GIVEN_UP, 'no-answer'],
+    ['stalled-answer', {}, GIVEN_UP, 'no-answer'],
+    ['cut-answer', {}, { ending: 'cut' }, 'error-answers'],
+  ] as const)('under %s %j with calls like %j is diagnosed as %s, which is right', (kind, values, call, cause) => {
+    const underFault = { tookMs: 310, failure: { status: 500, error: '500' }, calls: [statement('BEGIN', call)] }
+    const { diagnosis } = judged(underFault, 'postgresql', [], { kind, values })
+    expect(diagnosis!.truth).toMatchObject([{ cause, said: { cause, isRight: true } }])
   })
 
   it('has no long wait because of a command that waits for work', () => {

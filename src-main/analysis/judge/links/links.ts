@@ -8,7 +8,7 @@ import { namesSent, periodOf, type TimedPeriod } from '../impact'
 import { type Interval, roundToUs } from '../intervals'
 import { type Request, requestsIn } from '../requests'
 import type { TimedCall, TimedRun } from '../timed-run'
-import { attemptsOf } from './retries'
+import { attemptsOf, onlyStatement } from './retries'
 import { blindShare, countIn, LONG_MS, type SeenLink, unseenIn } from './seen'
 import { isIdleClose, ownGiveUps, timeoutOf, timesOf } from './timeouts'
 import { flightsIn, type UsedLink, usersOf } from './users'
@@ -23,18 +23,22 @@ export function judgeLinks(
   const baseline = periods.find(({ fault }) => fault === null)
   const flights = baseline && flightsIn(run.requests, baseline)
   const names = namesSent(plan, run)
-  const used = links.map((seen) => {
+  const withUsers = (seen: SeenLink) => {
     const found = flights && seen.protocol ? usersOf(seen.callsMs, flights, baseline) : null
     const usedBy = found && names.filter((name) => found.includes(name))
     return { seen, usedBy, requests: requestsNamed(usedBy, run), areKnown: usedBy !== null }
-  })
+  }
+  const used = links.map(withUsers)
   const timeoutIn = (period: TimedPeriod, link: UsedLink, givenUp: readonly TimedCall[]): SeenTimeout | null => {
     const timeout = timeoutOf(givenUp)
     if (timeout === null || isIdleClose(timeout, link.seen, plan, requestsIn(run.requests, period))) return null
     if (baseline === undefined || unseenIn(link.seen, [period])) return timeout
     const nextMs = Math.min(run.horizonMs, ...periods.flatMap(({ fromMs }) => (fromMs >= period.toMs ? fromMs : [])))
     const compared = { baseline, period, after: { fromMs: period.toMs, toMs: nextMs } }
-    return { ...timeout, ...attemptsOf(timesOf(timeout.ms, link, period), givenUp.length, link, used, compared) }
+    const statement = onlyStatement(givenUp, link.seen, baseline)
+    const repeated = link.seen.isHttp ? link : statement && withUsers(statement)
+    const counted = timesOf(timeout.ms, link, period)
+    return { ...timeout, ...attemptsOf(counted, givenUp.length, { link, repeated }, used, compared) }
   }
   return used.map((link) => {
     const { seen, usedBy } = link

@@ -2,12 +2,14 @@
  * Finds whether a service calls again after it has given up on a call.
  *
  * The calls that were given up don't tell, because a retry may succeed at once on another replica. So all calls are
- * counted, and compared with those that the same requests cause in the baseline.
+ * counted, and compared with those that the same requests cause in the baseline. A statement that fails changes which
+ * others follow, as a `ROLLBACK` does. So on a link to a database, only the statement that was given up is counted.
  */
 import { endsOf, type SeenTimeout } from '@shared/run/figures/impact'
 import type { Interval } from '../intervals'
 import { requestsIn } from '../requests'
-import { countIn } from './seen'
+import type { TimedCall } from '../timed-run'
+import { countIn, type SeenLink } from './seen'
 import type { UsedLink } from './users'
 
 export interface Compared {
@@ -28,11 +30,12 @@ const SIGMAS = 2
  *
  * @param counted how often calls were given up for one request of a user
  * @param givenUp the number of calls that the caller gave up in the period
+ * @param repeated the link with only the calls that a retry adds to; null = they aren't known
  */
 export function attemptsOf(
   counted: Pick<SeenTimeout, 'times' | 'at_least'>,
   givenUp: number,
-  link: UsedLink,
+  { link, repeated }: { link: UsedLink; repeated: UsedLink | null },
   all: readonly UsedLink[],
   { baseline, period, after }: Compared,
 ): Pick<SeenTimeout, 'times' | 'at_least' | 'retried'> {
@@ -43,15 +46,16 @@ export function attemptsOf(
   const repeats = requestsIn(link.requests, period).filter(({ attempts }) => attempts > 1).length
   const upstream = all.filter(({ seen }) => endsOf(seen.link)[1] === caller)
   if (repeats > UNEXPLAINED_MAX * givenUp || upstream.some((one) => hasMore(one, period))) return {}
-  // A statement that fails changes which others follow, so their number doesn't show a retry.
-  if ((counted.times ?? 0) > 1 || !link.seen.isHttp) return counted
+  if ((counted.times ?? 0) > 1 || repeated === null) return counted
 
-  const extra = extraCalls(link, period, baseline)
-  const calls = countIn(link.seen.callsMs, period)
+  const extra = extraCalls(repeated, period, baseline)
+  const calls = countIn(repeated.seen.callsMs, period)
   // A cache that no longer fills causes more calls too, but no more than one for each request.
-  const beyondOne = calls - requestsIn(link.requests, period).length
+  const beyondOne = calls - requestsIn(repeated.requests, period).length
   const isUpstreamRead = upstream.every(({ seen }) => seen.isHttp)
   if (isUpstreamRead && Math.min(extra.least, beyondOne) >= RETRIED_MIN * givenUp) return { ...counted, retried: true }
+  // A retry may have waited for a login, or have used another statement.
+  if (!link.seen.isHttp) return counted
 
   const isExplained =
     calls - givenUp <= UNEXPLAINED_MAX * givenUp || Math.max(extra.most, -extra.least) <= UNEXPLAINED_MAX * givenUp
@@ -59,6 +63,13 @@ export function attemptsOf(
   const isElsewhere = hasMore(link, after) || others.some((one) => hasMore(one, period))
   const isOnce = counted.times === 1 && !counted.at_least && isExplained && !isElsewhere
   return { ...counted, ...(isOnce && { retried: false }) }
+}
+
+/** Returns the link with only the statement that was given up most often; null = the baseline doesn't have it. */
+export function onlyStatement(givenUp: readonly TimedCall[], seen: SeenLink, baseline: Interval): SeenLink | null {
+  const [name] = [...Map.groupBy(givenUp, ({ request }) => request)].sort((a, b) => b[1].length - a[1].length)[0] ?? []
+  const callsMs = name === undefined ? undefined : seen.statementsMs.get(name)
+  return callsMs && countIn(callsMs, baseline) > 0 ? { ...seen, callsMs } : null
 }
 
 /** Returns the bounds for how many more calls began in the interval than its requests cause in the baseline. */

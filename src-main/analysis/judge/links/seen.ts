@@ -26,7 +26,9 @@ export interface SeenLink {
   unread: UnreadReason | null
   /** when each call for a user began; ascending */
   callsMs: Float64Array
-  /** when each of them that failed counts (see `countedAt`); ascending */
+  /** the same for each statement, by its name; empty for HTTP */
+  statementsMs: Map<string, Float64Array>
+  /** when each call that failed counts (see `countedAt`); ascending */
   failedMs: Float64Array
   /** the same for the statements and logins that got an error, by its code */
   errorsMs: Map<string, Float64Array>
@@ -66,6 +68,7 @@ export function seenLinks({ cluster: { services } }: Plan, run: TimedRun, around
       const others = {
         unusual: [] as SeenLink['unusual'],
         errors: new Map<string, number[]>(),
+        statements: new Map<string, number[]>(),
         protocols: new Set<ProtocolName>(),
       }
       return [link, { ...times, ...others, clocks, isBackground: backgroundTest(clocks, presence) }]
@@ -80,18 +83,21 @@ export function seenLinks({ cluster: { services } }: Plan, run: TimedRun, around
       own.background.push(atMs)
       continue
     }
-    if (request !== undefined && !call.isLogin) own.all.push(atMs)
+    if (request !== undefined && !call.isLogin) {
+      own.all.push(atMs)
+      if (call.protocol) addTo(own.statements, request, atMs)
+    }
     const isFailure = request !== undefined && (ending === 'cut' || isErrorAnswer(call))
     const isUnusual = ending === 'given-up' || ending === 'cut' || (tookMs >= LONG_MS && !isBlocking(call))
     const isError = error !== undefined && error !== SKIPPED
     if (!isFailure && !isUnusual && !isError) continue
     const countedMs = countedAt({ fromMs: atMs, toMs: atMs + tookMs }, isFailure || ending === 'given-up', around.hits)
     if (isFailure) own.failed.push(countedMs)
-    if (isError) (own.errors.get(error) ?? own.errors.set(error, []).get(error)!).push(countedMs)
+    if (isError) addTo(own.errors, error, countedMs)
     if (isUnusual) own.unusual.push({ ...call, countedMs })
   }
   return links.map(({ link, caller, called }) => {
-    const { all, failed, background, clocks, unusual, errors, protocols } = found.get(link)!
+    const { all, failed, background, clocks, unusual, errors, statements, protocols } = found.get(link)!
     const traffic = run.traffic.filter((reading) => reading.link === link)
     const protocol = protocolOf(called, [...protocols], traffic)
     const counted = (timesMs: number[]): Float64Array => ascending(protocol ? timesMs : [])
@@ -102,6 +108,7 @@ export function seenLinks({ cluster: { services } }: Plan, run: TimedRun, around
       isHttp: protocol === 'http',
       unread: traffic.find(({ unread }) => unread)?.unread ?? null,
       callsMs: counted(all),
+      statementsMs: new Map([...statements].map(([name, timesMs]) => [name, counted(timesMs)])),
       failedMs: counted(failed),
       errorsMs: new Map([...errors].map(([code, timesMs]) => [code, counted(timesMs)])),
       background: { routes: protocol ? [...clocks.keys()].sort() : [], callsMs: counted(background) },
@@ -113,6 +120,10 @@ export function seenLinks({ cluster: { services } }: Plan, run: TimedRun, around
       ],
     }
   })
+}
+
+function addTo(timesMs: Map<string, number[]>, key: string, ms: number): void {
+  if (!timesMs.get(key)?.push(ms)) timesMs.set(key, [ms])
 }
 
 /**
