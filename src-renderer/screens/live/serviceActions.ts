@@ -49,14 +49,22 @@ const onLink = (from: string, to: string, called: Service): Action[] => [
   ...errors(`${from}->${to}`, called),
 ]
 
-const errors = (target: string, { speaks }: Service): Action[] =>
-  speaks === 'http'
-    ? [
-        { label: 'allErrors', fault: 'http-error', target, values: { status: '503' } },
-        { label: 'someErrors', fault: 'http-error', target, values: { status: '500', share: '20%' } },
-        { label: 'throttle', fault: 'http-error', target, values: { status: '429', retryAfter: '2s' } },
-      ]
-    : []
+/** Returns the faults on single calls. There are none for a service whose protocol isn't declared. */
+function errors(target: string, { speaks }: Service): Action[] {
+  if (speaks === 'tcp') return []
+  const ofProtocol: Action[] =
+    speaks === 'http'
+      ? [
+          { label: 'allErrors', fault: 'http-error', target, values: { status: '503' } },
+          { label: 'someErrors', fault: 'http-error', target, values: { status: '500', share: '20%' } },
+          { label: 'throttle', fault: 'http-error', target, values: { status: '429', retryAfter: '2s' } },
+        ]
+      : [
+          { label: 'readOnly', fault: 'database-error', target, values: { error: 'read-only', share: '20%' } },
+          { label: 'refuseLogins', fault: 'database-error', target, values: { error: 'too-many-connections' } },
+        ]
+  return [...ofProtocol, { label: 'resetAnswers', fault: 'lost-answer', target, values: { as: 'reset', share: '20%' } }]
+}
 
 const onUsers = (target: string): Action[] => [
   { label: 'slowUsers', fault: 'latency', target, values: { latency: '300ms', path: 'client' } },

@@ -165,7 +165,7 @@ export const drills = {
         remedy: 'Isolate it if it has other replicas. Otherwise shed load.',
       },
       'error-answers': {
-        signs: 'Calls on a link fail with 5xx or 429, while the links behind it are well.',
+        signs: 'Calls on a link fail with 5xx, 429, a database error or a reset, while the links behind it are well.',
         remedy: 'Read the log of the called service. Isolate a bad replica, and stop retries.',
       },
       'no-answer': {
@@ -224,7 +224,8 @@ export const drills = {
       bandwidth: 'Round trips grow only on links that carry the log, and followers lag.',
       jitter: 'Round trips of a link vary widely. The slowest take more than twice the median.',
       latency: 'Round trips of a link are longer, all by the same time.',
-      'error-answers': 'A service answers its callers with 5xx or 429, while all that it calls is well.',
+      'error-answers':
+        'A service answers its callers with 5xx, 429, a database error or a reset, while all that it calls is well.',
       'no-answer': 'A caller gives up on a service that runs, or the link to it falls quiet.',
       membership: 'The list of voters has changed, and too few of them run.',
       'stuck-clients': 'Another node leads, but the writes still go to the former leader.',

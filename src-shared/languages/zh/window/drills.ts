@@ -158,7 +158,7 @@ export const drills: typeof en.drills = {
       },
       cpu: { signs: '服务响应慢，连查状态也慢，而它对下游的调用很快。', remedy: '有其他副本就隔离它，否则先限流。' },
       'error-answers': {
-        signs: '某条链路上的调用返回 5xx 或 429，而它后面的链路都正常。',
+        signs: '某条链路上的调用返回 5xx、429、数据库错误或被重置，而它后面的链路都正常。',
         remedy: '查看被调服务的日志。隔离异常副本，并关闭重试。',
       },
       'no-answer': {
@@ -201,7 +201,7 @@ export const drills: typeof en.drills = {
       bandwidth: '只有传日志的链路往返时间变长，follower 落后。',
       jitter: '某条链路的往返时间忽长忽短，最慢的超过中位数的两倍。',
       latency: '某条链路的往返时间整体变长，增量基本一致。',
-      'error-answers': '某个服务向调用方返回 5xx 或 429，而它自己的依赖都正常。',
+      'error-answers': '某个服务向调用方返回 5xx、429、数据库错误或重置连接，而它自己的依赖都正常。',
       'no-answer': '被调用的服务还在运行，调用方却等不到响应，或者这条链路没有了流量。',
       membership: '投票成员列表变了，而在运行的成员不够多数派。',
       'stuck-clients': '新的 leader 已经产生，写请求却仍然发往旧 leader。',
