@@ -11,6 +11,9 @@ import { inflateRawSync } from 'node:zlib'
 import Database from 'better-sqlite3'
 import { inRoot } from '../../src-main/setup/places.mjs'
 
+/** A sending that is watched for longer has waited for a timer of the service, or for `settle`. */
+const TIMER_MS = 900
+
 const [given, ...pairs] = process.argv.slice(2)
 const cluster = given
   ? {
@@ -34,9 +37,11 @@ try {
   const bodies = database.prepare('SELECT body FROM attempt').pluck().all()
   database.close()
   const attempts = bodies.map((body) => JSON.parse(inflateRawSync(body)))
+  const left = effects.requests.reduce((sum, request) => sum + request.not_tried, 0)
   const lines = [
     ...[...Map.groupBy(attempts, kindOf)].map(([kind, all]) => `${kind}: ${JSON.stringify(figuresOf(all))}`),
     `${end}: ${effects.faults_hit} faults in ${(effects.took_ms / 1_000).toFixed(1)} s, ${effects.findings.length} findings`,
+    `whole run: ${(effects.faults_hit / (effects.took_ms / 1_000)).toFixed(1)} faults per second, ${left} not tried`,
     `load average ${loadavg()[0].toFixed(1)}`,
   ]
   process.stdout.write(`${lines.join('\n')}\n`)
@@ -44,10 +49,14 @@ try {
   rmSync(dir, { recursive: true, force: true })
 }
 
-function kindOf({ kind, faults, until }) {
-  if (kind === 'idle') return 'idle'
-  const what = faults.length === 0 ? 'no fault' : faults.some(({ killed }) => killed) ? 'kill' : 'lost call or answer'
-  return `${what}, until ${until}`
+function kindOf({ kind, faults, until, first, again, crashed, recovery }) {
+  if (kind === 'idle') return 'idle system'
+  if (faults.length === 0) return 'learning and controls'
+  if (until === 'settled') return 'confirming'
+  if (faults.some(({ killed }) => killed) || crashed.length > 0 || recovery?.restarted.length > 0)
+    return 'fault with a restart'
+  const hasWaited = [first, again].some((sent) => sent && sent.watchedMs >= TIMER_MS)
+  return hasWaited ? 'fault with a wait for a timer' : 'other fault'
 }
 
 function figuresOf(attempts) {

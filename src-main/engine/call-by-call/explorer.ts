@@ -5,7 +5,7 @@ import type { Text } from '@shared/languages/text'
 import type { CallByCall } from '@shared/plan/call-by-call'
 import type { Plan } from '@shared/plan/plan'
 import { entryNodes } from '@shared/plan/topology/services'
-import type { Attempt, AttemptOrder, RequestAttempt, RequestOrder, Try } from '@shared/run/records/attempt'
+import type { Attempt, AttemptOrder, IdleAttempt, RequestAttempt, RequestOrder, Try } from '@shared/run/records/attempt'
 import type { NamedWorkload } from '@shared/system/named/request'
 import { isAtRest } from '../../analysis/call-by-call/rest'
 import { nextAttempt } from '../../analysis/call-by-call/search'
@@ -31,6 +31,7 @@ export interface ExplorerListener {
   note(text: Text): void
 }
 
+type Unnumbered<One extends Attempt> = Omit<One, 'number' | 'atNs' | 'tookMs'>
 type Unprepared = NonNullable<RequestAttempt['unprepared']>
 type Tries = Pick<RequestAttempt, 'faults' | 'first' | 'again' | 'unprepared'>
 
@@ -73,8 +74,7 @@ export class Explorer {
       const atNs = clock.nowNs()
       if (atNs > endNs || attempts.length >= budget.attempts) return listener.note(say.budgetUsed(attempts.length))
       listener.step(stepOf(order))
-      const made =
-        order.kind === 'idle' ? { ...order, seen: await this.observer.idle(order.forMs) } : await this.make(order)
+      const made = await this.carryOut(order)
       if (halt.reason) return
       const attempt: Attempt = { ...made, number: attempts.length + 1, atNs, tookMs: rounded(clock.nowNs() - atNs) }
       attempts.push(attempt)
@@ -90,7 +90,18 @@ export class Explorer {
     this.sender.close()
   }
 
-  private async make(order: RequestOrder): Promise<Omit<RequestAttempt, 'number' | 'atNs' | 'tookMs'>> {
+  private async carryOut(order: AttemptOrder): Promise<Unnumbered<IdleAttempt> | Unnumbered<RequestAttempt>> {
+    if (order.kind === 'idle') return { ...order, seen: await this.observer.idle(order.forMs) }
+    try {
+      return await this.make(order)
+    } catch (error) {
+      // Such an attempt has no record, so only the error can name its faults.
+      if (!(error instanceof FaultlineError) || order.faults.length === 0) throw error
+      throw new FaultlineError(error.code, say.during(stepOf(order), error.text), error.remedy)
+    }
+  }
+
+  private async make(order: RequestOrder): Promise<Unnumbered<RequestAttempt>> {
     const tries = await this.send(order)
     const crashed = this.nodes.takeCrashed()
     const broken = tries.faults.flatMap(({ isHit, link }) => (isHit ? link : []))

@@ -61,7 +61,8 @@ export function learnedPace(sent: Try, { pace, background, settleMs }: Knowledge
   const usual = isWhole ? new Map(common.filter(([, count]) => count > 0)) : pace.usual
   // One stray call, such as a retry from an earlier attempt, would otherwise slow down all further tries.
   const expected = [...Map.groupBy(work, nameKey)].flatMap(([key, same]) => same.slice(0, usual?.get(key) ?? 0))
-  const late = expected.filter((call) => endOf(call) > sent.answer.tookMs)
+  // The tap may note the end of a request's last call just after the user has the answer.
+  const late = expected.filter((call) => call.atMs > sent.answer.tookMs || endOf(call) > sent.answer.tookMs + QUIET_MS)
   const endsMs = [sent.answer.tookMs, ...late.map(endOf).sort((a, b) => a - b)]
   const pausesMs = endsMs.slice(1).map((endMs, index) => endMs - endsMs[index]!)
   return {

@@ -45,6 +45,7 @@ export const attempts = {
     restarting: (nodes: readonly string[], request: string) =>
       `${request} didn't work as before after a fault. Restarting ${listed(nodes)}.`,
     notBack: (node: string, why: string) => `${node} didn't become ready again, so no further call was broken: ${why}`,
+    during: (attempt: string, what: string) => `While trying ${attempt}: ${what}`,
     notHealthy: (request: string, faults: readonly string[]) =>
       `${request} keeps failing if ${listed(faults)}, even without further faults, so no further call was broken. The logs of the run may show why. To go on without it, name the other requests in callByCall.requests.`,
   },

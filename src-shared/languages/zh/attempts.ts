@@ -42,6 +42,7 @@ export const attempts: typeof en.attempts = {
     budgetUsed: (count) => `${count} 次尝试后预算已用完。要尝试其余的故障，请提高 callByCall.budget。`,
     restarting: (nodes, request) => `故障之后 ${request} 没有恢复原样。正在重启 ${listed(nodes)}。`,
     notBack: (node, why) => `${node} 没有重新就绪，因此没有继续破坏其他调用：${why}`,
+    during: (attempt, what) => `尝试“${attempt}”时：${what}`,
     notHealthy: (request, faults) =>
       `${listed(faults)}之后，即使不再注入故障，${request} 也一直失败，因此没有继续破坏其他调用。运行的日志可能会说明原因。要跳过它，请在 callByCall.requests 中只列出其他请求。`,
   },

@@ -1,16 +1,21 @@
 /**
  * Notes in PostgreSQL, with known answers for runs that go call by call. A note has a tag, and both are written in one
  * transaction only with ATOMIC. Sessions are in memory, so a kill ends them. `GET /ranking` asks another service, and has
- * a breaker that never closes. With FRAGILE, the process exits when a statement fails.
+ * a breaker that never closes. With FRAGILE, the process exits when a statement fails. With STRICT, it doesn't
+ * start while a note lacks its tag.
  */
 import { randomUUID } from 'node:crypto'
 import { createServer } from 'node:http'
 import pg from 'pg'
 
-const { ATOMIC, DATABASE_URL, FRAGILE, PORT, RANKING_URL } = process.env
+const { ATOMIC, DATABASE_URL, FRAGILE, HOST = '127.0.0.1', PORT, RANKING_URL, STRICT } = process.env
 const pool = new pg.Pool({ connectionString: DATABASE_URL, query_timeout: 300 })
 pool.on('error', () => undefined).on('connect', (client) => client.on('error', () => undefined))
 await pool.query('CREATE TABLE IF NOT EXISTS notes (id text PRIMARY KEY); CREATE TABLE IF NOT EXISTS tags (note text)')
+if (STRICT === 'true' && (await pool.query('SELECT id FROM notes EXCEPT SELECT note FROM tags')).rowCount > 0) {
+  process.stderr.write('a note lacks its tag\n')
+  process.exit(1)
+}
 
 const sessions = new Set()
 let isBreakerOpen = false
@@ -68,4 +73,4 @@ async function answer({ method, url, headers }) {
 createServer(async (request, response) => {
   const [status, body] = await answer(request).catch(() => (FRAGILE === 'true' ? process.exit(1) : [500, {}]))
   response.writeHead(status, { 'content-type': 'application/json' }).end(JSON.stringify(body))
-}).listen(Number(PORT), '127.0.0.1')
+}).listen(Number(PORT), HOST)

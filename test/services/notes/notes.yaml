@@ -1,6 +1,6 @@
 system: 1
 name: Notes
-settings: { atomic: false, fragile: false }
+settings: { atomic: false, fragile: false, strict: false }
 services:
   notes:
     run: node notes.mjs
@@ -9,6 +9,7 @@ services:
       RANKING_URL: ${ranking.url}
       ATOMIC: ${atomic}
       FRAGILE: ${fragile}
+      STRICT: ${strict}
     ready: GET /health
   ranking: { run: node ../service.mjs, ready: GET /health }
   db: { use: postgresql }

@@ -10,6 +10,7 @@ import {
   QUIET_MS,
   quietFromMs,
   UNKNOWN_PACE,
+  withAbandoned,
 } from '../../../src-main/engine/call-by-call/pace'
 import { CallNames } from '../../../src-main/engine/call-by-call/call-names'
 import { keptCalls, seenCalls } from '../../../src-main/engine/call-by-call/seen-calls'
@@ -49,11 +50,19 @@ function after(knowledge: Knowledge, calls: SeenCall[]): Knowledge {
   return { ...knowledge, pace: learnedPace(sent, knowledge) }
 }
 
+const momentOf = (calls: SeenCall[], more: Partial<Moment>): Moment => ({
+  nowMs: 20,
+  answeredMs: ANSWERED_MS,
+  calls,
+  unreadMs: 0,
+  restartedMs: null,
+  isOk: true,
+  isPlain: false,
+  ...more,
+})
+
 const quietFrom = (knowledge: Knowledge, calls: SeenCall[], more: Partial<Moment> = {}): number =>
-  quietFromMs(
-    { nowMs: 20, answeredMs: ANSWERED_MS, calls, unreadMs: 0, restartedMs: null, isOk: true, isPlain: false, ...more },
-    knowledge,
-  )
+  quietFromMs(momentOf(calls, more), knowledge)
 
 describe('a try', () => {
   /** The worker finds the job 200 ms after the answer. */
@@ -88,6 +97,24 @@ describe('a try', () => {
     const broken = [push, poll(50, {}), mail(59, { hitBy: 0, ending: 'cut' })]
     expect(quietFrom(withWorker, broken)).toBe(60 + SETTLE_MS)
     expect(quietFrom(withWorker, [...broken, mail(999)])).toBe(1_000 + QUIET_MS)
+  })
+
+  it('waits for the repeat of a change only until its caller was seen to give up', () => {
+    const broken = [{ ...push, isChanging: true, hitBy: 0, ending: 'cut' } as const]
+    const seenUntil = (nowMs: number, calls: SeenCall[]): Knowledge => ({
+      ...direct,
+      pace: withAbandoned(momentOf(calls, { nowMs }), direct),
+    })
+    const settledMs = ANSWERED_MS + SETTLE_MS
+    expect(quietFrom(direct, broken)).toBe(settledMs)
+    expect(quietFrom(seenUntil(settledMs, broken), broken)).toBe(ANSWERED_MS + QUIET_MS)
+    expect(quietFrom(seenUntil(settledMs - 1, broken), broken)).toBe(settledMs)
+    expect(quietFrom(seenUntil(settledMs, [...broken, mail(1_000)]), broken)).toBe(settledMs)
+  })
+
+  it('does not learn a long pause from a stray call', () => {
+    const strayed = after(withWorker, [push, poll(209, {}), mail(215), mail(2_000)])
+    expect(strayed.pace).toEqual(withWorker.pace)
   })
 
   it('counts bytes on a link whose calls are unknown', () => {
