@@ -43,6 +43,8 @@ export class Explorer {
   private readonly sender: NamedSender
   /** has the footprints, which don't change after the first fault */
   private learned: Survey | undefined
+  /** by request: the `startCount` of the nodes when it was last known to work */
+  private readonly workedAt = new Map<string, number>()
 
   /** @param cluster is ready */
   constructor(
@@ -102,17 +104,22 @@ export class Explorer {
   }
 
   private async make(order: RequestOrder): Promise<Unnumbered<RequestAttempt>> {
+    const { nodes, workedAt } = this
+    // A restart during another request may have ended the session of this one.
+    if ((workedAt.get(order.request) ?? Infinity) < nodes.startCount) await this.probe(order.request, [], BY_ITSELF_MS)
+    workedAt.set(order.request, nodes.startCount)
     const tries = await this.send(order)
-    const crashed = this.nodes.takeCrashed()
+    const crashed = nodes.takeCrashed()
     const broken = tries.faults.flatMap(({ isHit, link }) => (isHit ? link : []))
     const last = tries.again ?? tries.first
     const wasKilled = tries.faults.some(({ killed }) => killed)
     // Only a request that was sent after a restart shows that its session has survived.
     const isRecent = crashed.length === 0 && (!wasKilled || tries.again !== null)
-    if (broken.length === 0 || (isRecent && this.showsHealth(order.request, last!, broken)))
-      return { ...order, ...tries, crashed }
-    const recovery = await this.recover(order.request, broken)
-    return { ...order, ...tries, crashed: [...new Set([...crashed, ...this.nodes.takeCrashed()])], recovery }
+    if (broken.length === 0) return { ...order, ...tries, crashed }
+    const isHealthy = isRecent && this.showsHealth(order.request, last!, broken)
+    const checked = !isHealthy && { recovery: await this.recover(order.request, broken) }
+    workedAt.set(order.request, nodes.startCount)
+    return { ...order, ...tries, ...checked, crashed: [...new Set([...crashed, ...nodes.takeCrashed()])] }
   }
 
   private async send({ request: name, faults, repeat, until }: RequestOrder): Promise<Tries> {

@@ -38,6 +38,11 @@ export class Nodes {
     return nodes.filter(({ id, lives }) => lives.list.length > 0 && serviceOf(settings, id)!.control === 'signals')
   }
 
+  /** grows with each start of a node */
+  get startCount(): number {
+    return this.own.reduce((sum, { lives }) => sum + lives.list.length, 0)
+  }
+
   /** Returns the nodes at which these links begin, if the lab may kill them. */
   callersOf(links: readonly string[]): string[] {
     const callers = links.map(callerOf)

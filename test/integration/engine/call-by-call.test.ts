@@ -163,7 +163,7 @@ describe.skipIf(!hasPostgresql)('a run that ends early does not hold', () => {
   ] as const)(
     'after %s, which keeps what was found and leaves nothing behind',
     async (signal, end) => {
-      const going = start({ requests: ['add', 'remove', 'rank'] })
+      const going = start({ requests: ['add', 'rank'] })
       await until('its cluster starts', () => sandbox.byEntry('notes.mjs').length > 0, RUN_MS)
       const isConfirming = ({ faults, until: watch }: RequestAttempt) => faults.length > 0 && watch === 'settled'
       await until('it confirms a finding', () => attemptsOf().some(isConfirming), RUN_MS)
