@@ -1,5 +1,5 @@
 /**
- * Measures what the tap costs for a statement: `node test/bench/statements.mjs --port 5432 [--user app] [--rounds 9]`,
+ * Measures what the tap costs for a statement: `node test/bench/statements.mjs --port 5432 [--user app] [--rounds 15]`,
  * with a PostgreSQL server of your own on 127.0.0.1. The statements only compute, and touch no table.
  *
  * The driver `pg` sends one statement at a time on three connections: directly, through a tap that only passes bytes, and
@@ -14,11 +14,17 @@ import pg from 'pg'
 import { runnerImport } from 'vite'
 import { inRoot } from '../../src-main/setup/places.mjs'
 
-const STATEMENTS_PER_TURN = 1_000
-const TEXT = `SELECT o.id, o.total, o.state FROM (VALUES ($1::int, 9.5, 'paid')) o (id, total, state) WHERE o.id IN (1, 2, 3)`
+const STATEMENTS_PER_TURN = 300
+const WARM_UP_ROUNDS = 5
+const WAYS = ['direct', 'tap, bytes only', 'tap, reading']
+const selectWith = (total) =>
+  `SELECT o.id, o.total, o.state FROM (VALUES ($1::int, ${total}, 'paid')) o (id, total, state) WHERE o.id IN (1, 2, 3)`
+let count = 0
+/** The tap remembers the shape of a text that it has seen. */
+const TEXTS = { 'the same': () => selectWith(9.5), 'always new': () => selectWith(`${count++}.5`) }
 
 const text = { type: 'string' }
-const options = { port: text, user: text, rounds: { ...text, default: '9' } }
+const options = { port: text, user: text, rounds: { ...text, default: '15' } }
 const { port, user, rounds } = parseArgs({ options }).values
 const load = async (path) =>
   (await runnerImport(inRoot(path), { resolve: { alias: { '@shared': inRoot('src-shared') } } })).module
@@ -59,36 +65,39 @@ async function measure() {
   const tap = fork(import.meta.filename, process.argv.slice(2))
   const [ports] = await once(tap, 'message')
   const ask = async (question) => (tap.send(question), (await once(tap, 'message'))[0])
-  const ways = ['direct', 'tap, bytes only', 'tap, reading'].map((name, index) => ({
-    ...{ name, timesUs: [], cpuUs: [] },
-    client: new pg.Client({ host: '127.0.0.1', port: [Number(port), ...ports][index], user }),
-  }))
-  for (const { client } of ways) await client.connect()
-  // The first three rounds warm up.
-  for (let round = -3; round < rounds; round++)
-    for (const { client, timesUs, cpuUs } of ways) {
-      const [before, tookUs] = [await ask('cpu'), []]
-      while (tookUs.length < STATEMENTS_PER_TURN) {
-        const sentMs = performance.now()
-        await client.query(TEXT, [1])
-        tookUs.push(1_000 * (performance.now() - sentMs))
+  const clients = [Number(port), ...ports].map((one) => new pg.Client({ host: '127.0.0.1', port: one, user }))
+  for (const client of clients) await client.connect()
+  print('| text | way | µs for a statement | ratio to direct | processor time of the tap, µs |\n|---|---|---|---|---|')
+  for (const [kind, textOf] of Object.entries(TEXTS)) {
+    const ways = WAYS.map((name, index) => ({ name, client: clients[index], timesUs: [], cpuUs: [] }))
+    for (let round = -WARM_UP_ROUNDS; round < rounds; round++)
+      for (const { client, timesUs, cpuUs } of ways) {
+        const [before, tookUs] = [await ask('cpu'), await turnOf(client, textOf)]
+        if (round < 0) continue
+        timesUs.push(tookUs)
+        cpuUs.push(((await ask('cpu')) - before) / STATEMENTS_PER_TURN)
       }
-      if (round < 0) continue
-      timesUs.push(median(tookUs))
-      cpuUs.push(((await ask('cpu')) - before) / STATEMENTS_PER_TURN)
+    for (const { name, timesUs, cpuUs } of ways) {
+      const ratios = timesUs.map((us, round) => us / ways[0].timesUs[round])
+      print(`| ${kind} | ${name} | ${spread(timesUs, 0)} | ${spread(ratios, 2)} | ${spread(cpuUs, 0)} |`)
     }
-  const { calls, bytes } = await ask('records')
-  print(
-    '| way | µs for a statement | ratio to direct in the same round | processor time of the tap, µs |\n|---|---|---|---|',
-  )
-  for (const { name, timesUs, cpuUs } of ways) {
-    const ratios = timesUs.map((us, round) => us / ways[0].timesUs[round])
-    print(`| ${name} | ${spread(timesUs, 0)} | ${spread(ratios, 2)} | ${spread(cpuUs, 0)} |`)
   }
+  const { calls, bytes } = await ask('records')
   print(`${calls} statements recorded, ${(bytes / calls).toFixed(1)} bytes each`)
   print(`${cpus().length} cores (${cpus()[0].model}), Node ${process.versions.node}, load ${loadavg()[0].toFixed(1)}`)
-  for (const { client } of ways) await client.end()
+  for (const client of clients) await client.end()
   tap.disconnect()
+}
+
+/** Resolves with the median time of a statement, in µs. */
+async function turnOf(client, textOf) {
+  const tookUs = []
+  while (tookUs.length < STATEMENTS_PER_TURN) {
+    const sentMs = performance.now()
+    await client.query(textOf(), [1])
+    tookUs.push(1_000 * (performance.now() - sentMs))
+  }
+  return median(tookUs)
 }
 
 function median(values) {
