@@ -34,6 +34,8 @@ export interface LinkCall extends CallAnswer {
   keyHash?: string
   /** a login that has failed. Other logins are not recorded, and none counts as a call of a request */
   isLogin?: true
+  /** a statement that was given up behind an earlier one of its connection. Only that one shows the caller's timeout */
+  isBehind?: true
   /** the id of the fault on single calls that has hit it */
   fault?: string
   /** such a fault has kept it from the called service, or has lost an earlier call of its connection */

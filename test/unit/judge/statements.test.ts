@@ -107,6 +107,12 @@ describe('a link to a database', () => {
     expect(diagnosis!.truth).toMatchObject([{ cause, said: { cause, isRight: true } }])
   })
 
+  it('has that timeout too if other statements waited behind the one that reached it', () => {
+    const behind = [200, 100].map((tookMs) => statement('BEGIN', { ending: 'given-up', tookMs, isBehind: true }))
+    const calls = [statement('BEGIN', { ending: 'given-up', tookMs: 300 }), ...behind]
+    expect(linkOf(judged({ tookMs: 310, calls })).periods[1]).toMatchObject({ given_up: 80, timeout: { ms: 300 } })
+  })
+
   it('has no long wait because of a command that waits for work', () => {
     const waitOf = (request: string) =>
       linkOf(judged({ calls: [statement(request, { protocol: 'redis', tookMs: 2_000 })] }, 'redis')).periods[1]!

@@ -1,6 +1,6 @@
 /** The readers of MySQL and Redis on seeded conversations. test/integration/relay has them with real drivers. */
 import fc from 'fast-check'
-import { describe, expect, it } from 'vitest'
+import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { mysql } from '../../../src-main/engine/relay/tap/protocols/mysql/mysql'
 import { frame } from '../../../src-main/engine/relay/tap/protocols/mysql/packets'
 import { redis } from '../../../src-main/engine/relay/tap/protocols/redis/redis'
@@ -56,6 +56,15 @@ describe('Redis', () => {
       'a line without an end': () => repeated([], ['caller', MEGABYTE], 200),
       'commands without answers': () => repeated([], ['caller', command('PING')], 200_000),
     },
+  })
+
+  it('has given up its oldest command if it closes a shared connection, even just after a new one', () => {
+    const { filter, calls } = play([redis], [['caller', command('GET', 'first')]])
+    const clock = vi.spyOn(process.hrtime, 'bigint').mockReturnValue(process.hrtime.bigint() + 10n ** 9n)
+    onTestFinished(() => clock.mockRestore())
+    filter.fromCaller(command('GET', 'second'))
+    filter.callerClosed('end')
+    expect(calls).toEqual(['GET first → given-up', 'GET second → given-up behind'])
   })
 })
 

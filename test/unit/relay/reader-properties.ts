@@ -30,9 +30,9 @@ export interface Specimens {
 }
 
 /** Returns `UPDATE t SET a = ? → empty`, or the call's error, status or unusual ending after the arrow. */
-export function summaryOf({ request, ending, error, status, isEmpty }: SeenCall): string {
+export function summaryOf({ request, ending, error, status, isEmpty, isBehind }: SeenCall): string {
   const outcome = error ?? status ?? (ending !== 'answered' ? ending : isEmpty ? 'empty' : undefined)
-  return outcome === undefined ? `${request}` : `${request} → ${outcome}`
+  return outcome === undefined ? `${request}` : `${request} → ${outcome}${isBehind ? ' behind' : ''}`
 }
 
 interface Playing {

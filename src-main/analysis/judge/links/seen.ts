@@ -34,7 +34,7 @@ export interface SeenLink {
   errorsMs: Map<string, Float64Array>
   /** the calls that the caller makes on its own clock, such as health checks. No other field but `traffic` has them */
   background: { routes: string[]; callsMs: Float64Array }
-  /** calls that got no complete answer, or took `LONG_MS` or more */
+  /** calls that got no complete answer, or took `LONG_MS` or more. Of statements that were given up together, the first */
   unusual: (TimedCall & { countedMs: number })[]
   traffic: TimedTraffic[]
   /** times in which attempts to connect never reached the lab */
@@ -94,7 +94,7 @@ export function seenLinks({ cluster: { services } }: Plan, run: TimedRun, around
     const countedMs = countedAt({ fromMs: atMs, toMs: atMs + tookMs }, isFailure || ending === 'given-up', around.hits)
     if (isFailure) own.failed.push(countedMs)
     if (isError) addTo(own.errors, error, countedMs)
-    if (isUnusual) own.unusual.push({ ...call, countedMs })
+    if (isUnusual && !call.isBehind) own.unusual.push({ ...call, countedMs })
   }
   return links.map(({ link, caller, called }) => {
     const { all, failed, background, clocks, unusual, errors, statements, protocols } = found.get(link)!

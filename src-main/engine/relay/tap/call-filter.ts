@@ -14,6 +14,7 @@ import {
   ByteFilter,
   type Filter,
   type FilterOutput,
+  GOODBYE_WITHIN_MS,
   monotonicNs,
   msSince,
   type SeenCall,
@@ -146,7 +147,10 @@ export class CallFilter implements Filter {
   callerClosed(ending: Ending): void {
     if (this.other) return this.other.callerClosed()
     this.requests.release()
-    const isStillWaiting = this.current?.isSent && ending === 'end' && msSince(this.lastSentNs) < HALF_CLOSE_WITHIN_MS
+    // A caller that shares one connection among its requests goes on sending until its oldest call times out.
+    const isOverdue = this.calls.length > 1 && msSince(this.calls[0]!.atNs) >= GOODBYE_WITHIN_MS
+    const isStillWaiting =
+      !isOverdue && this.current?.isSent && ending === 'end' && msSince(this.lastSentNs) < HALF_CLOSE_WITHIN_MS
     // No later close can be seen after a half-close, so this silence lasts until the run ends.
     if (isStillWaiting && this.isSilenced) return
     if (!isStillWaiting) for (const call of this.calls) this.settle(call, 'given-up')

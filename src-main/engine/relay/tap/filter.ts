@@ -41,7 +41,7 @@ export const monotonicNs = (): number => Number(process.hrtime.bigint())
 export const msSince = (atNs: number): number => Math.round((monotonicNs() - atNs) / 1e3) / 1e3
 
 /** Other protocols end with a goodbye that gets no answer, as PostgreSQL's does. A busy caller closes some time later. */
-const GOODBYE_WITHIN_MS = 50
+export const GOODBYE_WITHIN_MS = 50
 
 /** Records a call as given up if the caller closes the connection while its last data has had no answer. */
 export class ByteFilter implements Filter {

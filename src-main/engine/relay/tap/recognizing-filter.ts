@@ -41,6 +41,8 @@ export class RecognizingFilter implements Filter {
   /** who has spoken first, and what, for as long as that decides nothing */
   private start: { opener: Protocol['opener']; bytes: Buffer } | null = null
   private isInFirstLine: boolean
+  /** the statements that still waited when the caller closed the connection */
+  private givenUp = 0
   /** the reader gets bytes that have passed already */
   private isCatchingUp = false
 
@@ -161,7 +163,9 @@ export class RecognizingFilter implements Filter {
         ...context,
         record: (call) => {
           if (call.status === SWITCHING_PROTOCOLS && call.ending === 'answered') leave('other')
-          if (!this.isDeclinedLogin(call)) context.record(call)
+          if (this.isDeclinedLogin(call)) return
+          if (call.ending === 'given-up' && call.protocol && this.givenUp++ > 0) call.isBehind = true
+          context.record(call)
         },
         unread: (reason) => {
           leave(reason)
