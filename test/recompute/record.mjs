@@ -1,6 +1,7 @@
 /**
  * Records the runs for this test: runs each plan of `plans/` with the built application and saves its database,
- * compressed, as `runs/<plan>.db.br`. Usage: `node test/recompute/record.mjs [NAME…]`; without names, it records all of
+ * compressed, as `runs/<plan>.db.br`. A run that goes call by call stays beside its plan, in `calls/`.
+ * Usage: `node test/recompute/record.mjs [NAME…]`; without names, it records all of
  * them, half a minute each. Repeat this when the records contain new kinds of data.
  */
 import { spawn } from 'node:child_process'
@@ -14,18 +15,20 @@ import Database from 'better-sqlite3'
 const here = (path) => fileURLToPath(new URL(path, import.meta.url))
 const CLI = here('../../out/main/cli.js')
 
-const all = readdirSync(here('plans')).map((file) => file.replace('.yaml', ''))
+const plansIn = (folder) => readdirSync(here(folder)).flatMap((file) => /^(.*)\.yaml$/.exec(file)?.[1] ?? [])
+const all = [...plansIn('plans'), ...plansIn('calls')]
 const asked = process.argv.slice(2)
 const strange = asked.filter((name) => !all.includes(name))
 if (strange.length > 0) throw new Error(`no such plan: ${strange.join(', ')}; there are: ${all.join(', ')}`)
 for (const name of asked.length > 0 ? asked : all) await record(name)
 
 async function record(name) {
+  const [plans, runs] = plansIn('calls').includes(name) ? ['calls', 'calls'] : ['plans', 'runs']
   const data = mkdtempSync(join(tmpdir(), 'faultline-recompute-'))
   try {
-    const report = await perform(here(`plans/${name}.yaml`), data)
+    const report = await perform(here(`${plans}/${name}.yaml`), data)
     const compact = compacted(join(data, 'faultline.db'), join(data, 'compact.db'))
-    writeFileSync(here(`runs/${name}.db.br`), compact)
+    writeFileSync(here(`${runs}/${name}.db.br`), compact)
     const size = `${(compact.length / 1000).toFixed(0)} KB`
     process.stdout.write(
       `${name}: ${report.end}, ${report.verdict}, ${report.valid ? 'valid' : `invalid: ${report.invalid.join('; ')}`}, ${size}\n`,

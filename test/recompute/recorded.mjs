@@ -4,14 +4,14 @@ import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { brotliDecompressSync } from 'node:zlib'
 
-const folder = fileURLToPath(new URL('runs', import.meta.url))
+const here = (path) => fileURLToPath(new URL(path, import.meta.url))
 
 /** names as in `plans/` */
-export const recorded = readdirSync(folder).map((file) => file.replace('.db.br', ''))
+export const recorded = readdirSync(here('runs')).map((file) => file.replace('.db.br', ''))
 
 /** Writes the `faultline.db` with this run into `directory` and returns its path. */
-export function unpack(name, directory) {
+export function unpack(name, directory, folder = 'runs') {
   const path = join(directory, `${name}.db`)
-  writeFileSync(path, brotliDecompressSync(readFileSync(join(folder, `${name}.db.br`))))
+  writeFileSync(path, brotliDecompressSync(readFileSync(here(`${folder}/${name}.db.br`))))
   return path
 }

@@ -7,7 +7,7 @@ import type { Attempt } from '@shared/run/records/attempt'
 import { findingsOf, shownSending } from './findings'
 import { notSeenIn } from './not-seen'
 import { type RequestSurvey, type Survey, surveyOf } from './survey'
-import type { Trial } from './trial'
+import { isLate, type Trial } from './trial'
 
 const say = message.footprints.inconclusive
 
@@ -72,6 +72,8 @@ function whyInconclusive(plan: Plan, { requests }: Survey, attempts: readonly At
   if (unlearned.length > 0) return say.notLearned(namesOf(unlearned))
   const left = requests.reduce((sum, request) => sum + notTried(request), 0)
   if (left > 0) return say.notTried(left)
+  const late = requests.filter((request) => request.trials.some(isLate))
+  if (late.length > 0) return say.late(namesOf(late))
   const trials = requests.flatMap((request) => request.trials)
   const hit = trials.filter((trial) => (orSimilar ? trial.state !== 'not_hit' : wasHit(trial)))
   if (trials.length === 0) return say.noCalls

@@ -97,6 +97,21 @@ export function otherEffects(sent: Try, { effects, ignored }: Footprint, { movin
 }
 
 /**
+ * Returns the `effectKey` of the effects that have turned out to be work in progress, such as a job in its queue: a
+ * later sending without faults lacks them, and has left other new rows instead.
+ */
+export function inProgress(controls: readonly Try[], footprint: Footprint): Set<string> {
+  const usual = [...footprint.effects, ...footprint.ignored.map(({ effect }) => effect)]
+  const isNew = (effect: Effect): boolean => effect.kind === 'added' && countIn(usual, effect) === 0
+  const further = controls.filter((sent) => sent.answer.outcome === 'ok' && dataEffects(sent).some(isNew))
+  const lacking = further.flatMap((sent) => {
+    const left = dataEffects(sent)
+    return footprint.effects.filter((effect) => effect.kind === 'added' && countIn(left, effect) === 0)
+  })
+  return new Set(lacking.map(effectKey))
+}
+
+/**
  * A call counts only where nothing better is known. If the called service goes on to change a store or another service,
  * that shows what the call has done. An increment counts only in a table whose updates do.
  */

@@ -6,8 +6,9 @@ import type { Plan } from '@shared/plan/plan'
 import type { Attempt } from '@shared/run/records/attempt'
 import { briefName, isHttp } from './calls'
 import { isMisleading } from './outcome'
-import { faultClause } from './sentences'
+import { conditionsOf } from './sentences'
 import type { RequestSurvey, Survey } from './survey'
+import { isLate } from './trial'
 
 const say = message.footprints.notSeen
 
@@ -53,7 +54,8 @@ function ofRequest({ name, isRead, learning, footprint, trials }: RequestSurvey,
     return [say.failing(name, first?.answer.error ?? String(first?.answer.status))]
   }
   if (footprint === null) return []
-  const unconfirmed = trials.filter((trial) => trial.state === 'unconfirmed')
+  const unconfirmed = trials.flatMap((trial) => (trial.state === 'unconfirmed' && !trial.isLate ? trial : []))
+  const late = trials.filter(isLate)
   const unknown = trials.filter(({ state }) => state === 'unknown')
   const refused = trials.flatMap(({ state, attempts }) => {
     const answer = attempts.at(-1)!.again?.answer
@@ -67,9 +69,8 @@ function ofRequest({ name, isRead, learning, footprint, trials }: RequestSurvey,
     ...(gone ? [say.gone(briefName(gone.call), callerOf(gone.link), similar.length)] : []),
     ...unconfirmed
       .slice(0, NAMED_MAX)
-      .map(({ suspicion: { kind, faults }, isLate }) =>
-        isLate ? say.late(name, faults.map(faultClause)) : say.unconfirmed(name, kind, faults.map(faultClause)),
-      ),
+      .map(({ suspicion: { kind, faults } }) => say.unconfirmed(name, kind, conditionsOf(faults))),
+    ...(late.length > 0 ? [say.late(name, late.length)] : []),
     ...(unknown.length > 0 ? [say.unknown(name, unknown.length)] : []),
     ...(refused.length > 0 ? [say.repeatRefused(name, refused.length, refused[0]!.status!)] : []),
   ]

@@ -11,9 +11,10 @@
  */
 import { calleeOf, type FaultOnCall } from '@shared/plan/call-by-call'
 import type { WorkloadRequest } from '@shared/plan/load/workload'
+import type { TableChange } from '@shared/run/data/changes'
 import type { Effect, EffectDifference, FindingKind } from '@shared/run/figures/effects'
 import type { RequestAttempt, SeenAnswer, Try } from '@shared/run/records/attempt'
-import { briefName, wasAccepted } from './calls'
+import { briefName, mayUpdate, nameKey, wasAccepted, writesTo } from './calls'
 import type { Footprint } from './footprint'
 import { canDouble, canLack, effectsOf, netCount } from './leavings'
 import { lackingIn } from './shapes'
@@ -126,13 +127,34 @@ type Extent = Record<'doubled' | 'missing' | 'present' | 'differences', EffectDi
 
 /** Compares one sending, or a sending and its repeat together, with the footprint. */
 export function extentOf(tries: readonly Try[], footprint: Footprint): Extent {
-  const left = effectsOf(tries, footprint.inTransactions)
+  const left = effectsOf(
+    tries.map((one) => withoutSetBack(one, footprint)),
+    footprint.inTransactions,
+  )
   const usual = [...footprint.effects, ...footprint.ignored.map(({ effect }) => effect)]
   const all = footprint.effects.map((one) => ({ ...one, expected: one.count, count: netCount(one, left, usual) }))
   const doubled = all.filter((one) => canDouble(one) && one.count > one.expected)
   const missing = all.filter((one) => canLack(one) && one.count < one.expected)
   const present = all.filter((one) => canLack(one) && one.count > 0)
   return { doubled, missing, present, differences: [...doubled, ...missing] }
+}
+
+/**
+ * Leaves out the updates of a table that a failing request has last updated with a statement that it doesn't send
+ * otherwise. A counter that is set back leaves a row with another time of change, and so with another hash.
+ */
+function withoutSetBack(sent: Try, { example }: Footprint): Try {
+  if (isSuccess(sent.answer)) return sent
+  const wasSetBack = ({ store, table }: TableChange): boolean => {
+    const last = sent.calls.findLast(
+      ({ link, call, isEmpty }) => calleeOf(link) === store && writesTo(call, table) && mayUpdate(call) && !isEmpty,
+    )
+    return last !== undefined && wasAccepted(last) && !example.calls.some((one) => nameKey(one) === nameKey(last))
+  }
+  return {
+    ...sent,
+    changes: sent.changes.map((one) => (one.changed && wasSetBack(one) ? { ...one, changed: 0 } : one)),
+  }
 }
 
 /** Whether the records of a sending would show each effect of the footprint. */

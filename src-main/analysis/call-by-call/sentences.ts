@@ -4,7 +4,7 @@ import type { Message, Text } from '@shared/languages/text'
 import { calleeOf, callerOf, type FaultOnCall } from '@shared/plan/call-by-call'
 import type { Effect, EffectDifference, EffectFinding } from '@shared/run/figures/effects'
 import type { SeenAnswer, Try } from '@shared/run/records/attempt'
-import { briefName, isHttp, isRedis } from './calls'
+import { briefName, isHttp, isRedis, nameKey } from './calls'
 import { resentCalls } from './causes'
 import type { Footprint } from './footprint'
 import { extentOf, isReadable } from './outcome'
@@ -33,7 +33,7 @@ export function sentencesOf({ results, doubts, alsoIn }: Found, footprint: Footp
   const { request, first } = shown.shownBy.at(-1)!
   return {
     headline: say.headlines[shown.suspicion.kind](request, doubts.length > 0),
-    condition: say.condition(conditionsOf(shown)),
+    condition: say.condition(conditionsOf(shown.suspicion.faults, shown.suspicion.isByRepeat)),
     evidence: grammar.sentences([
       ...retryIn(first!, footprint),
       ...evidenceOf(shown, footprint),
@@ -48,10 +48,17 @@ export function sentencesOf({ results, doubts, alsoIn }: Found, footprint: Footp
 export const faultClause = ({ link, call, nth, fault }: FaultOnCall): Message =>
   say.faults[fault](say.call(briefName(call), nth), callerOf(link), calleeOf(link))
 
-const conditionsOf = ({ suspicion: { faults, isByRepeat } }: Confirmed): Text[] => [
-  ...faults.map(faultClause),
-  ...(isByRepeat ? [say.faults.repeated] : []),
-]
+/** Returns a clause for each fault. The same fault on a call and on its retry is one clause. */
+export function conditionsOf(faults: readonly FaultOnCall[], isByRepeat = false): Text[] {
+  const [first, second] = faults
+  const isTwice =
+    faults.length === 2 &&
+    first!.fault === second!.fault &&
+    nameKey(first!) === nameKey(second!) &&
+    second!.nth === first!.nth + 1
+  const clauses = isTwice ? [say.faults.twice(faultClause(first!))] : faults.map(faultClause)
+  return isByRepeat ? [...clauses, say.faults.repeated] : clauses
+}
 
 /** Names the outermost call that was sent again. The calls that it has led to were not their callers' retries. */
 function retryIn(sent: Try, footprint: Footprint): Message[] {
@@ -68,10 +75,10 @@ function retryIn(sent: Try, footprint: Footprint): Message[] {
 function otherResults(results: readonly Confirmed[], { example }: Footprint): Message[] {
   const distinct = Map.groupBy(results, ({ suspicion, cause }) => JSON.stringify([suspicion.kind, cause.missing]))
   return [...distinct.values()].slice(1).map(([result]) => {
-    const { differences, isByRepeat } = result!.suspicion
+    const { faults, differences, isByRepeat } = result!.suspicion
     const { first, again } = result!.shownBy.at(-1)!
     const answer = answerOf((isByRepeat ? again! : first!).answer)
-    return say.evidence.otherResult(conditionsOf(result!), answer, effectClauses(differences, example))
+    return say.evidence.otherResult(conditionsOf(faults, isByRepeat), answer, effectClauses(differences, example))
   })
 }
 

@@ -4,7 +4,7 @@ import type { Plan } from '@shared/plan/plan'
 import type { Attempt, RequestAttempt } from '@shared/run/records/attempt'
 import { type Background, backgroundOf } from './background'
 import { candidatesOf } from './candidates'
-import { type Footprint, footprintOf, type Learning, learningOf } from './footprint'
+import { type Footprint, footprintOf, inProgress, type Learning, learningOf } from './footprint'
 import type { Surroundings } from './incidental'
 import { effectKey, effectsOf } from './leavings'
 import { type Outcome, outcomeOf } from './outcome'
@@ -102,10 +102,12 @@ function trialsOf(
     return end < 0 ? later : later.slice(0, end)
   }
   const known = new Set<string>()
+  const controls = attempts.flatMap((attempt) => (hasFaults(attempt) ? [] : (attempt.first ?? [])))
+  const passing = inProgress(controls, footprint)
   const byFaults = Map.groupBy(attempts.filter(hasFaults), ({ faults }) => faultsKey(faults))
   const trials = [...byFaults.values()].map((same) => {
     const faults = same[0]!.faults.map(({ isHit: _isHit, killed: _killed, ...fault }) => fault)
-    const trial = trialOf(faults, same, { footprint, background, judge, controlsAfter, known })
+    const trial = trialOf(faults, same, { footprint, background, judge, controlsAfter, known, passing })
     if (trial.state === 'confirmed') known.add(trial.key)
     return trial
   })

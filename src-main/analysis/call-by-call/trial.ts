@@ -16,7 +16,7 @@ export type Trial = { faults: FaultOnCall[]; attempts: RequestAttempt[] } & Conc
 type Conclusion =
   | { state: 'open'; next: Pick<RequestOrder, 'faults' | 'repeat' | 'until'> }
   | { state: Harmless | 'not_hit' | 'unknown' }
-  /** `isLate`: what was missing has arrived after the time to settle */
+  /** `isLate`: the difference comes from work that outlasts the time to settle */
   | { state: 'unconfirmed'; suspicion: Suspicion; isLate?: true }
   | Confirmed
   /** it had the same result as a confirmed one */
@@ -41,6 +41,8 @@ export interface Setting {
   controlsAfter: (attempt: RequestAttempt) => RequestAttempt[]
   /** the keys of the results that earlier trials have confirmed */
   known: ReadonlySet<string>
+  /** the `effectKey` of what the footprint has only because the work was still in progress */
+  passing: ReadonlySet<string>
 }
 
 /** A fault that has missed, or whose result couldn't be read, is tried once more. */
@@ -51,6 +53,8 @@ const CONTROLS_MAX = 3
 export const faultsKey = (faults: readonly FaultOnCall[]): string =>
   faults.map((fault) => `${fault.fault} ${callKey(fault)}`).join('\n')
 
+export const isLate = (trial: Trial): boolean => trial.state === 'unconfirmed' && trial.isLate === true
+
 export const trialOf = (faults: FaultOnCall[], attempts: RequestAttempt[], setting: Setting): Trial => ({
   faults,
   attempts,
@@ -58,7 +62,7 @@ export const trialOf = (faults: FaultOnCall[], attempts: RequestAttempt[], setti
 })
 
 function conclude(faults: FaultOnCall[], all: readonly RequestAttempt[], setting: Setting): Conclusion {
-  const { footprint, judge, controlsAfter, known } = setting
+  const { footprint, judge, controlsAfter, known, passing } = setting
   const start = all.findIndex((attempt) => !['not_hit', 'unknown'].includes(judge(attempt).kind))
   if (start < 0) {
     if (all.length >= BLANKS_MAX)
@@ -84,9 +88,11 @@ function conclude(faults: FaultOnCall[], all: readonly RequestAttempt[], setting
   }
   if (result) {
     const { key, cause } = result
+    const late = { state: 'unconfirmed', suspicion: result.suspicion, isLate: true } as const
+    const { differences } = result.suspicion
+    if (differences.length > 0 && differences.every((one) => passing.has(effectKey(one)))) return late
     if (known.has(key)) return { state: 'same', key, suspicion: result.suspicion }
-    if (shownBy.some((one) => hasArrivedIn(controlsAfter(one), cause.missing, footprint)))
-      return { state: 'unconfirmed', suspicion: result.suspicion, isLate: true }
+    if (shownBy.some((one) => hasArrivedIn(controlsAfter(one), cause.missing, footprint))) return late
     const control = shownBy.length > 1 && controlOf(attempts.at(-2)!)
     if (control) return { state: 'confirmed', ...result, shownBy, control }
   }

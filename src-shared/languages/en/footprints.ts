@@ -34,6 +34,7 @@ export const footprints = {
       `${call} is lost on its way from ${caller} to ${callee}`,
     'lost-answer': (call: string, _caller: string, _callee: string) => `the answer to ${call} is lost`,
     'kill-caller': (call: string, caller: string, _callee: string) => `${caller} is killed just after ${call}`,
+    twice: (clause: string) => `${clause} twice in a row`,
     repeated: 'the user tries again',
   },
   answers: {
@@ -93,7 +94,7 @@ export const footprints = {
     wasDone: (effects: readonly string[]) => `Yet the work was done: ${listed(effects)}.`,
     badContent: (error: string) => `The status claims success, but the answer is not a good one: ${error}.`,
     lacking: (answer: string, paths: readonly string[]) =>
-      `The user got ${answer}, but nothing in ${listed(paths.map((path) => path || 'the body'))}. Without the fault, each answer had a value there.`,
+      `The user got ${answer}, but the answer has no value in ${listed(paths.map((path) => path || 'its body'))}. Without the fault, each answer had one.`,
   },
   /** Each says why a finding is only a risk. */
   doubts: {
@@ -130,6 +131,7 @@ export const footprints = {
     broken: 'the system did not work again after a fault',
     notLearned: (requests: readonly string[]) => `the run ended before the calls of ${listed(requests)} were known`,
     notTried: (faults: number) => `the run ended with ${plural(faults, 'fault')} left to try`,
+    late: (requests: readonly string[]) => `the work of ${listed(requests)} takes longer than callByCall.settle`,
     noCalls: 'no request made a call that Faultline can read',
     nothingHit: 'no fault met its call',
     unclear: (faults: number) => `the result of ${plural(faults, 'fault')} could not be read or did not repeat`,
@@ -146,8 +148,8 @@ export const footprints = {
       `${caller} did not make the call ${call}, so the same fault was tried on ${plural(others, 'other call')} of ${caller}.`,
     unconfirmed: (request: string, kind: FindingKind, faults: readonly string[]) =>
       `Not confirmed: ${request} seemed ${SEEMED[kind]} if ${listed(faults)}. That did not repeat, or a request without faults differed too.`,
-    late: (request: string, faults: readonly string[]) =>
-      `If ${listed(faults)}, work of ${request} seems to be done only after the time to settle. Raise callByCall.settle to judge it.`,
+    late: (request: string, faults: number) =>
+      `The result of ${plural(faults, 'fault')} on ${request} is unknown, because work went on after the time to settle. Raise callByCall.settle.`,
     unknown: (request: string, faults: number) =>
       `The result of ${plural(faults, 'fault')} on ${request} is unknown: data could not be read, or the system was still at work.`,
     repeatRefused: (request: string, faults: number, status: number) =>

@@ -24,6 +24,7 @@ export const footprints: typeof en.footprints = {
     'lost-call': (call, caller, callee) => `${caller} 发出的 ${call} 没有到达 ${callee}`,
     'lost-answer': (call) => `${call} 的响应丢失`,
     'kill-caller': (call, caller) => `${caller} 刚发出 ${call} 就被杀死`,
+    twice: (clause) => `${clause}（连续两次）`,
     repeated: '用户再试一次',
   },
   answers: { status: (status) => `状态码 ${status}`, ok: '正常响应', fail: '错误', unknown: '无响应' },
@@ -91,6 +92,7 @@ export const footprints: typeof en.footprints = {
     broken: '系统在一次故障之后没有恢复正常',
     notLearned: (requests) => `运行结束时还没有摸清 ${listed(requests)} 的调用`,
     notTried: (faults) => `运行结束时还有 ${faults} 个故障没有尝试`,
+    late: (requests) => `${listed(requests)} 的工作所需的时间超过了 callByCall.settle`,
     noCalls: '没有请求发出 Faultline 能解析的调用',
     nothingHit: '没有故障命中它的调用',
     unclear: (faults) => `${faults} 个故障的结果无法读取或无法重现`,
@@ -106,7 +108,7 @@ export const footprints: typeof en.footprints = {
     unconfirmed: (request, kind, faults) =>
       `未确认：${request} 似乎${SEEMED[kind]}（触发条件：${faults.join('，')}）。这一现象没有重现，或者没有故障的请求也出现了偏差。`,
     late: (request, faults) =>
-      `如果 ${faults.join('，且 ')}，${request} 的工作似乎在等待时间结束之后才完成。请调大 callByCall.settle 再作评判。`,
+      `${request} 有 ${faults} 个故障的结果未知：等待时间结束后工作仍在进行。请调大 callByCall.settle。`,
     unknown: (request, faults) => `${request} 有 ${faults} 个故障的结果未知：数据无法读取，或系统仍在处理。`,
     repeatRefused: (request, faults, status) =>
       `在 ${faults} 个故障之后，${request} 没有留下可见的效果，但用户的重试失败了（如状态码 ${status}）。锁、内存或文件中可能有残留。`,

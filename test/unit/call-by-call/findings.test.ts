@@ -57,7 +57,9 @@ it('unfinished steps of one service are one finding with the fewest faults, whic
     .confirms(sent(201, [...paid, lostCall(push)], unmailed))
     .judged()
   expect(effects.findings).toMatchObject([{ kind: 'lost', faults: [{ call: push.call }], also_kinds: ['half-done'] }])
-  expect(effects.evidence).toContain('the user gets 201, and db has no new row in charges and no new row in mails.')
+  expect(effects.evidence).toContain(
+    'from orders to payments twice in a row, the user gets 201, and db has no new row in charges and no new row in mails.',
+  )
   expect(effects.evidence).toContain('if orders is killed just after POST /charges, the user gets 502')
   const none = (metric: string) => ({ metric, is: '== 0', relation: '==', value: 0 }) as Expectation
   const metrics = ['effects.findings', 'effects.lost', 'effects.half_done', 'effects.done_twice']

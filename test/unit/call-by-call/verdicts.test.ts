@@ -82,7 +82,7 @@ describe('the answer and the footprint decide', () => {
   it('success with an empty list is a wrong answer', () => {
     const run = new Run().learns('list', sent(200, [user], {}, { shape: '{items:[{id:number}]}' }), { isRead: true })
     run.confirms(sent(200, [lostCall(user)], {}, { shape: '{items:[]}' }))
-    expect(run.judged().evidence).toContain('The user got 200, but nothing in items')
+    expect(run.judged().evidence).toContain('The user got 200, but the answer has no value in items')
   })
 
   it('a row that is added and removed again has left nothing', () => {
@@ -145,6 +145,28 @@ describe('a suspicion is no finding', () => {
     const withLateWork = sent(201, [user, order, ticket, ticket], { orders: 1, tickets: 2 })
     const run = shop().tries(forgotten).tries(withLateWork).tries(usual).tries(forgotten)
     expect(run.judged()).toMatchObject({ findings: [], notSeen: expect.stringContaining('Raise callByCall.settle') })
+  })
+
+  it('if the footprint was learned while a job was still in its queue', () => {
+    const run = new Run().learns('order', sent(201, [user, order], { jobs: 1 }))
+    run.confirms(sent(201, [lostCall(user), order], { mails: 1 }))
+    expect(run.judged().findings).toHaveLength(1)
+    const judged = run.tries(sent(201, [user, order], { mails: 1 })).judged()
+    expect(judged.findings).toEqual([])
+    expect(judged.notSeen).toContain('work went on after the time to settle')
+  })
+
+  it('if a counter was set back, although its row differs', () => {
+    const [up, down] = ['+', '-'].map((sign) => call(`app->db UPDATE users SET orders = orders ${sign} ?`))
+    const counted = { users: { changed: 1 } }
+    const counting = sent(201, [up!, order], { ...counted, orders: 1 })
+    const judged = (...last: (typeof order)[]) =>
+      new Run()
+        .learns('order', counting)
+        .confirms(sent(500, [up!, lostCall(order), ...last], counted), counting)
+        .judged()
+    expect(judged(down!).tally).toEqual({ failed_cleanly: 1 })
+    expect(judged().findings).toMatchObject([{ kind: 'half-done' }])
   })
 
   it('if the data could not be read, or the system was still at work', () => {
