@@ -4,13 +4,9 @@ import { texts } from '@shared/languages'
 import type { Message } from '@shared/languages/text'
 import { translated } from '@shared/languages/translated'
 import type { Plan } from '@shared/plan/plan'
-import { findingPlan } from '@shared/plan/templates/finding-plan'
 import { reportFormatNames } from '@shared/result/formats'
-import { planFileOf } from '@shared/result/sections/call-by-call'
-import type { ReportModel } from '@shared/run/report'
 import { Archive } from '../engine/archive'
 import { Run } from '../engine/run/run'
-import { writeFiles } from '../output/write'
 import { render } from '../report/formats'
 import { EXIT } from '../setup/exit-codes.mjs'
 import { exporter, exportOptions } from './export'
@@ -60,23 +56,13 @@ export async function runOnce(
     going.stop('person')
   })
   await going.begin()
-  const { model, htmlPath } = await going.execute()
+  const { model, htmlPath, planPaths } = await going.execute()
   const { report } = model
   progress.end(report)
-  out.line(summaryOf(model))
-  // A plan that names its faults already repeats its finding.
-  if (plan.callByCall?.faults === null) savePlansOfFindings(model, dirname(htmlPath), out)
+  const typed = Object.fromEntries(Object.entries(planPaths).map(([id, path]) => [id, typedPath(path)]))
+  out.line(summaryOf({ ...model, planPaths: typed }))
   for (const written of [htmlPath, ...(await save(model, report.plan.title, report.run, dirname(htmlPath)))])
     out.line(say.report(written))
   out.document(report)
   return interrupted && report.end === 'CANCELED' ? EXIT.canceled : exitOf(report)
-}
-
-function savePlansOfFindings({ report, planText }: ReportModel, dir: string, out: Output): void {
-  const findings = report.effects?.findings ?? []
-  if (findings.length === 0) return
-  const plans = findings.map((finding) => [planFileOf(finding), findingPlan(planText, finding)] as const)
-  out.line(texts.callReport.verb.reproduce)
-  for (const file of writeFiles(dir, 'result', Object.fromEntries(plans)))
-    out.line(`  faultline run ${typedPath(file)}`)
 }

@@ -2,10 +2,11 @@
 import { words } from '@shared/languages'
 import { sequenceLines } from '@shared/result/charts/sequence-drawing'
 import { describeRun } from '@shared/result/describe'
-import { type Block, type Document, plainWith, cellText } from '@shared/result/document'
+import { type Block, type Document, markOf, plainWith, cellText, type Section } from '@shared/result/document'
+import type { ShownModel } from '@shared/result/sections/call-by-call'
 import { localTime } from '@shared/result/words/numbers'
 import { widthOf, wrapped } from '@shared/result/words/width'
-import type { Report, ReportModel } from '@shared/run/report'
+import type { Report } from '@shared/run/report'
 import { timelineText } from '../report/timeline-text'
 import { EXIT } from '../setup/exit-codes.mjs'
 import { aligned, WIDTH } from './layout'
@@ -21,14 +22,18 @@ export function exitOf(report: Report): number {
 export const plain = plainWith(localTime)
 
 /** @param width number of characters in a line */
-export const summaryOf = (model: ReportModel, width?: number): string => summaryOfDocument(describeRun(model), width)
+export const summaryOf = (model: ShownModel, width?: number): string => summaryOfDocument(describeRun(model), width)
 
 export function summaryOfDocument({ title, facts, parts }: Document, width = WIDTH): string {
-  const [first, ...blocks] = parts[0]!.sections.flatMap((section) => section.blocks)
-  const head = [...linesOf(first!, width), [title, ...facts.map(plain)].join(' · ')]
-  const rest = blocks.map((block) => linesOf(block, width)).filter((lines) => lines.length > 0)
-  return ['', ...head, ...rest.flatMap((lines) => ['', ...lines]), ''].join('\n')
+  const [first, ...rest] = parts[0]!.sections.flatMap((section) => paragraphsOf(section, width))
+  const head = [...first!, [title, ...facts.map(plain)].join(' · ')]
+  return ['', ...head, ...rest.flatMap((lines) => (lines.length === 0 ? [] : ['', ...lines])), ''].join('\n')
 }
+
+const paragraphsOf = ({ title, isTitled, blocks }: Section, width: number): string[][] => [
+  ...(isTitled ? [['─'.repeat(width), ...wrapped(title, width)]] : []),
+  ...blocks.map((block) => linesOf(block, width)),
+]
 
 export function linesOf(block: Block, width = WIDTH): string[] {
   switch (block.kind) {
@@ -37,7 +42,7 @@ export function linesOf(block: Block, width = WIDTH): string[] {
     case 'text':
       return wrapped(plain(block.text), width)
     case 'list':
-      return block.items.flatMap((item) => wrapped(`- ${plain(item)}`, width))
+      return block.items.flatMap((item, i) => wrapped(`${markOf(block, i)} ${plain(item)}`, width))
     case 'code':
       return [...(block.title === undefined ? [] : [block.title]), ...block.text.split('\n')]
     case 'figures':

@@ -136,7 +136,7 @@ export class PlanLibrary {
         id,
         name,
         title: plan?.title ?? null,
-        durationMs: plan && planDurationMs(plan),
+        durationMs: plan && !plan.callByCall ? planDurationMs(plan) : null,
         errors,
         changedMs: statSync(file).mtimeMs,
         outside,

@@ -8,7 +8,7 @@ import { language } from '@shared/languages/language'
 import { translated } from '@shared/languages/translated'
 import { Markup, markup } from '@shared/markup'
 import { plotSvg } from '@shared/result/charts/plot-svg'
-import { sequenceSvg } from '@shared/result/charts/sequence-drawing'
+import { sequenceHtml } from '@shared/result/charts/sequence-drawing'
 import { type LaneBar, layOut, type Violation } from '@shared/result/charts/violation-lanes'
 import { describeRun } from '@shared/result/describe'
 import {
@@ -108,8 +108,8 @@ ${sections.map((section) => this.section(section))}
 </section>`
   }
 
-  private openSection({ id, title, blocks }: Section): Markup {
-    return markup`<section id="${id}">
+  private openSection({ id, title, isTitled, blocks }: Section): Markup {
+    return markup`<section id="${id}"${isTitled ? markup` class="titled"` : null}>
 <h2>${title}</h2>
 ${this.blocks(blocks)}
 </section>`
@@ -137,8 +137,10 @@ ${this.blocks(blocks)}
 <p class="sentence">${block.sentence}</p>`
       case 'text':
         return markup`<p class="${block.look ?? 'text'}">${this.text(block.text)}</p>`
-      case 'list':
-        return markup`<ul>${block.items.map((item) => markup`<li>${this.text(item)}</li>`)}</ul>`
+      case 'list': {
+        const items = block.items.map((item) => markup`<li>${this.text(item)}</li>`)
+        return block.isNumbered ? markup`<ol>${items}</ol>` : markup`<ul>${items}</ul>`
+      }
       case 'code':
         return markup`${block.title === undefined ? null : markup`<h4>${block.title}</h4>`}<pre>${block.text}</pre>`
       case 'figures':
@@ -164,8 +166,7 @@ ${this.blocks(block.blocks)}
 ${new Markup(plotSvg(block.plot))}
 <figcaption><p>${block.plot.caption}</p></figcaption></figure>`
       case 'sequence':
-        return markup`<figure><h4>${block.sequence.title}</h4>
-${sequenceSvg(block.sequence)}</figure>`
+        return markup`<div class="scroll">${sequenceHtml(block.sequence)}</div>`
       case 'operations':
         return markup`<figure>${operationsSvg(block.violation)}</figure>`
     }

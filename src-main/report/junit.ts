@@ -24,7 +24,7 @@ import { omissionsOf, reasonsOf } from '@shared/result/studies/gate'
 import { type RepeatModel, spreadText } from '@shared/result/studies/repeat'
 import { NONE } from '@shared/result/words/numbers'
 import { failuresText, responseFiguresOf } from '@shared/result/words/times'
-import type { ExpectationResult, Report, ReportModel } from '@shared/run/report'
+import { type ExpectationResult, hadLoad, type Report, type ReportModel } from '@shared/run/report'
 import { type Checkup, type CheckupRow, isJudged, isSevere, isWeakness } from '@shared/run/studies/checkup'
 import type { GateAnswer, GatedPlan } from '@shared/run/studies/gate'
 import type { Repeat } from '@shared/run/studies/repeat'
@@ -46,7 +46,9 @@ export function renderJunit({ report, timeline, startedAt }: ReportModel): strin
       properties: [
         { name: words.summary.title, value: headlineOf(report) },
         ...keyFigures(report).map(({ name, value, quantity }) => ({ name, value: plain(cellText(value, quantity)) })),
-        { name: words.times.failed, value: failuresText(responseFiguresOf(report)) ?? NONE },
+        ...(hadLoad(report)
+          ? [{ name: words.times.failed, value: failuresText(responseFiguresOf(report)) ?? NONE }]
+          : []),
         ...missedObjectives(report).map((value) => ({
           name: words.objectives.columns.objective,
           value: String(value),
@@ -54,7 +56,7 @@ export function renderJunit({ report, timeline, startedAt }: ReportModel): strin
         { name: words.reproduce.run, value: report.run },
         { name: words.reproduce.seed, value: String(report.plan.seed) },
       ],
-      cases: [...casesOf(report), ...requestCases(report)],
+      cases: [...casesOf(report), ...searchCases(report)],
     },
   ])
 }
@@ -196,22 +198,32 @@ function casesOf(report: Report): Case[] {
   return isExplained ? cases : [...cases, verdict]
 }
 
-/** Returns a case for each request of a run that went call by call. It passes only if all its faults were tried. */
-function requestCases(report: Report): Case[] {
+/**
+ * Returns a case for each finding of a run that went call by call, and one for each other request. That one passes only
+ * if all its faults were tried and judged.
+ */
+function searchCases(report: Report): Case[] {
   const { requests = [], findings = [] } = report.effects ?? {}
-  return requests.map(({ name, faults, not_tried }): Case => {
-    const own = findings.filter(({ request, also_in }) => request === name || also_in?.includes(name))
-    const sentences = own.map((one) => `${plain(findingSentence(one))} ${translated(one.evidence)}`)
-    const isJudged =
-      faults.fine + faults.failed_cleanly + faults.failed_but_done + faults.completed_by_repeat + faults.found > 0
-    const isClean = own.length === 0 && isJudged && not_tried === 0 && report.valid
-    const { caseName, notJudged } = texts.callReport.junit
+  const { caseName, notJudged } = texts.callReport.junit
+  const found = findings.map((one): Case => ({
+    name: one.id,
+    outcome: report.verdict === 'NOT_HELD' ? 'failure' : 'skipped',
+    sentence: [plain(findingSentence(one)), ...[one.evidence, one.remedy].map(translated), whereOf(report)].join(' '),
+  }))
+  const others = requests.filter(
+    ({ name }) => !findings.some(({ request, also_in }) => request === name || also_in?.includes(name)),
+  )
+  const clean = others.map(({ name, faults, not_tried }): Case => {
+    const judged =
+      faults.fine + faults.failed_cleanly + faults.failed_but_done + faults.completed_by_repeat + faults.found
+    const isClean = judged > 0 && faults.unknown + faults.unconfirmed + not_tried === 0 && report.valid
     return {
       name: caseName(name),
-      outcome: own.length > 0 && report.verdict === 'NOT_HELD' ? 'failure' : isClean ? 'passed' : 'skipped',
-      sentence: [...(own.length > 0 ? sentences : [notJudged]), whereOf(report)].join(' '),
+      outcome: isClean ? 'passed' : 'skipped',
+      sentence: `${notJudged} ${whereOf(report)}`,
     }
   })
+  return [...found, ...clean]
 }
 
 function repeatCases(result: Repeat): Case[] {

@@ -39,7 +39,7 @@ small, .note, figcaption { color: var(--soft) }
 .note, figcaption { font-size: 13px }
 code, pre { font: 12px/1.5 ui-monospace, 'SF Mono', 'Cascadia Mono', 'DejaVu Sans Mono', 'Liberation Mono', 'Noto Sans SC Variable', monospace; white-space: pre-wrap; overflow-wrap: anywhere }
 pre { margin: 0 0 12px; padding: 12px 14px; background: var(--panel); border: 1px solid var(--line); border-radius: 6px; white-space: pre-wrap }
-ul { margin: 0 0 12px; padding-left: 20px }
+ul, ol { margin: 0 0 12px; padding-left: 20px }
 .good { color: var(--good) }
 .bad { color: var(--bad); font-weight: 600 }
 .weak { color: var(--warning); font-weight: 600 }
@@ -55,6 +55,7 @@ h3 { display: inline; margin: 0; font-size: 15px }
 h4 { margin: 20px 0 6px; font-size: 13px }
 #verdict > h2 { position: absolute; width: 1px; height: 1px; overflow: hidden; clip-path: inset(50%) }
 #timeline > h2 { margin: 36px 0 12px }
+.titled > h2 { margin-bottom: 8px; font-size: 17px; overflow-wrap: anywhere }
 
 .verdict { display: flex; flex-wrap: wrap; align-items: center; gap: 4px 14px; margin: 24px 0 0; padding: 16px 20px; border-radius: 8px }
 .verdict strong { font-size: 26px; line-height: 1.2 }
@@ -64,7 +65,6 @@ h4 { margin: 20px 0 6px; font-size: 13px }
 .verdict.bad { background: var(--bad-ground) }
 .verdict.open, .verdict.invalid { background: var(--open-ground) }
 .sentence { margin: 16px 0; font-size: 17px }
-.lead { margin-top: 12px; font-size: 16px; overflow-wrap: anywhere }
 .quote { margin: 0 0 16px; padding: 2px 0 2px 14px; border-left: 3px solid var(--line-strong); color: var(--soft); font-size: 15px }
 .warning { max-width: none; padding: 12px 16px; border-radius: 6px; background: var(--warning-ground); color: var(--warning) }
 .figures { display: grid; grid-template-columns: repeat(auto-fit, minmax(200px, 1fr)); gap: 12px; margin: 0 0 16px }
@@ -82,8 +82,9 @@ summary:hover { background: var(--panel) }
 .section > summary span { color: var(--soft) }
 .section > summary h3 { flex: 0 0 300px }
 details details { margin-left: 22px }
-details details summary span { flex: 1 1 0; color: var(--soft) }
-details details summary span:first-of-type { flex: 0 0 90px }
+details details summary span, .titled summary span { flex: 1 1 0; color: var(--soft) }
+details details summary span:first-of-type, .titled summary span:first-of-type { flex: 0 0 90px }
+.titled summary { padding: 4px 0 }
 details > :not(summary, details) { margin-left: 22px }
 details > :last-child { margin-bottom: 20px }
 :target > summary { background: var(--panel) }
@@ -158,9 +159,17 @@ ${comparedLooks.map((look, i) => `svg .line.${look} { stroke: var(--${RUNS[i]});
 svg .line.availability { stroke: var(--availability); stroke-width: 1.5 }
 svg .placed { fill: var(--follower) }
 svg .misplaced { fill: var(--bad) }
-.sequence { margin-bottom: 12px }
-.sequence text { font-size: 12px; fill: currentColor }
-.sequence .broken { color: var(--bad) }
+.sequence { width: 100%; font-size: 13px; line-height: 22px }
+.sequence caption { padding-bottom: 4px; font-weight: 600; text-align: left }
+.sequence th, .sequence td { padding: 0 6px; border: 0; vertical-align: top }
+.sequence .at { width: 1%; color: var(--soft); text-align: right; white-space: nowrap }
+.sequence svg { width: auto; min-width: 0; height: 22px; fill: currentColor }
+.sequence svg text { font-size: 12px }
+.sequence .lanes { position: relative; width: 1% }
+.sequence .lanes svg { position: absolute; top: 0; width: calc(100% - 12px); height: 100% }
+.sequence .broken { background: var(--bad-ground); color: var(--bad); font-weight: 600 }
+.sequence .heading { background: var(--open-ground); font-weight: 600 }
+.sequence .folded { color: var(--soft) }
 figcaption { margin-top: 10px }
 figcaption p { margin: 8px 0 0 }
 .key { display: inline-block; margin-right: 16px; white-space: nowrap }
@@ -199,9 +208,11 @@ const PRINT = `
   summary::before { display: none }
   h1 { font-size: 20px }
   h2, #timeline > h2 { margin: 16px 0 4px; font-size: 15px }
-  h3, .sentence, .lead { font-size: 12px }
+  .titled > h2 { font-size: 13px }
+  .sequence { font-size: 10px }
+  h3, .sentence { font-size: 12px }
   h4 { margin: 8px 0 2px; font-size: 11px }
-  p, ul, pre, dl, .scroll, .figures, .sentence, .quote { margin-top: 0; margin-bottom: 8px }
+  p, ul, ol, pre, dl, .scroll, .figures, .sentence, .quote { margin-top: 0; margin-bottom: 8px }
   h2, h3, h4, summary, p:has(+ pre), p:has(+ ul) { break-after: avoid }
   tr, svg, pre, .figures, .verdict, dl div { break-inside: avoid }
   .verdict { margin: 12px 0 8px; padding: 8px 14px }

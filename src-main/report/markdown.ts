@@ -7,7 +7,7 @@ import { escapeText } from '@shared/markup'
 import { sequenceLines } from '@shared/result/charts/sequence-drawing'
 import { laneLines } from '@shared/result/charts/violation-lanes'
 import { describeRun } from '@shared/result/describe'
-import { type Block, type Document, type Inline, plain, type Table, type Text, cellText } from '@shared/result/document'
+import { type Block, type Document, type Inline, markOf, plain, type Table, type Text, cellText } from '@shared/result/document'
 import type { ReportModel } from '@shared/run/report'
 import { timelineText } from './timeline-text'
 
@@ -22,8 +22,9 @@ export function markdownOf({ title, facts, parts }: Document): string {
   let bytes = 0
   for (const { question, sections } of parts) {
     let heading = question === null ? '' : `## ${question}\n\n`
-    for (const { title: name, summary = '', blocks } of sections) {
-      const page = `${heading}${question === null ? drawn(blocks) : folded([{ kind: 'strong', text: name }, summary], blocks)}`
+    for (const { title: name, summary = '', isTitled, blocks } of sections) {
+      const open = (): string => `${isTitled ? `### ${escaped(name)}\n\n` : ''}${drawn(blocks)}`
+      const page = `${heading}${question === null ? open() : folded([{ kind: 'strong', text: name }, summary], blocks)}`
       if (bytes + Buffer.byteLength(page) > BYTES_MAX) leftOut.push(name)
       else {
         pages.push(page)
@@ -44,7 +45,7 @@ function block(one: Block): string {
     case 'text':
       return one.look === 'quote' || one.look === 'warning' ? `> ${text(one.text)}` : text(one.text)
     case 'list':
-      return one.items.map((item) => `- ${text(item)}`).join('\n')
+      return one.items.map((item, i) => `${markOf(one, i)} ${text(item)}`).join('\n')
     case 'code':
       return one.title === undefined ? fenced(one.text) : `**${escaped(one.title)}**\n\n${fenced(one.text)}`
     case 'figures':

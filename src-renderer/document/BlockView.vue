@@ -1,11 +1,11 @@
 <!-- Draws any block of a document. -->
 <script setup lang="ts">
 import { plotSvg } from '@shared/result/charts/plot-svg'
-import { sequenceSvg } from '@shared/result/charts/sequence-drawing'
 import { type Block, plain, cellText } from '@shared/result/document'
 import KeyFigure from '../parts/KeyFigure.vue'
 import DisclosureBox from './DisclosureBox.vue'
 import OperationsView from './OperationsView.vue'
+import SequenceView from './SequenceView.vue'
 import TableView from './TableView.vue'
 import TextView from './TextView.vue'
 import TimelineView from './TimelineView.vue'
@@ -20,9 +20,9 @@ defineProps<{ block: Block }>()
     <span class="end soft small">{{ block.end }}</span>
   </p>
   <p v-else-if="block.kind === 'text'" class="text" :class="block.look"><TextView :text="block.text" /></p>
-  <ul v-else-if="block.kind === 'list'" class="list bullets">
+  <component :is="block.isNumbered ? 'ol' : 'ul'" v-else-if="block.kind === 'list'" class="list bullets">
     <li v-for="(item, i) in block.items" :key="i"><TextView :text="item" /></li>
-  </ul>
+  </component>
   <div v-else-if="block.kind === 'code'">
     <h4 v-if="block.title">{{ block.title }}</h4>
     <pre tabindex="0">{{ block.text }}</pre>
@@ -49,11 +49,7 @@ defineProps<{ block: Block }>()
     <div v-html="plotSvg(block.plot)" />
     <p class="soft small">{{ block.plot.caption }}</p>
   </figure>
-  <figure v-else-if="block.kind === 'sequence'" class="calls">
-    <figcaption>{{ block.sequence.title }}</figcaption>
-    <!-- The function escapes all texts. -->
-    <div v-html="sequenceSvg(block.sequence).text" />
-  </figure>
+  <SequenceView v-else-if="block.kind === 'sequence'" :sequence="block.sequence" />
   <OperationsView v-else-if="block.kind === 'operations'" :violation="block.violation" :faults="block.faults" />
   <TableView v-else-if="block.kind === 'table'" :table="block" />
   <DisclosureBox v-else :id="block.id" class="details">
@@ -111,15 +107,6 @@ pre {
   background: var(--warning-ground);
 }
 
-.lead {
-  max-width: none;
-  padding-top: var(--gap-4);
-  border-top: 1px solid var(--line);
-  font-size: 15px;
-  line-height: 22px;
-  overflow-wrap: anywhere;
-}
-
 .quote {
   font-style: italic;
 }
@@ -154,16 +141,6 @@ pre {
   max-width: 700px;
 }
 
-.calls {
-  max-width: 1040px;
-  user-select: text;
-}
-
-.calls :deep(.broken) {
-  color: var(--not-held);
-}
-
-.calls figcaption,
 .plot figcaption {
   font-weight: 600;
 }

@@ -31,9 +31,10 @@ function placeOf(block: Block): Place {
   return block.kind === 'figures' || (block.kind === 'text' && block.look === undefined) ? 'right' : 'left'
 }
 const placed = (place: Place): Block[] =>
-  first.value.flatMap(({ blocks, isBelow }) =>
-    blocks.filter((block) => (isBelow ? 'bottom' : placeOf(block)) === place),
+  first.value.flatMap(({ blocks, isBelow, isTitled }) =>
+    isTitled ? [] : blocks.filter((block) => (isBelow ? 'bottom' : placeOf(block)) === place),
   )
+const titled = computed(() => first.value.filter(({ isTitled }) => isTitled))
 
 const opened = ref<Details | null>(null)
 
@@ -73,6 +74,10 @@ provide(LINKS, {
         </div>
       </div>
       <BlockView v-for="(block, i) in placed('bottom')" :key="i" :block="block" />
+      <section v-for="section in titled" :id="section.id" :key="section.id" class="titled in-column gap-3 rigid">
+        <h2>{{ section.title }}</h2>
+        <BlockView v-for="(block, i) in section.blocks" :key="i" :block="block" />
+      </section>
     </div>
     <section v-for="(part, i) in questions" :key="part.id" :aria-label="part.question ?? undefined">
       <header class="in-line gap-3 rigid">
@@ -158,7 +163,14 @@ h2 {
   line-height: 24px;
 }
 
-.section {
+.section,
+.titled {
   border-top: 1px solid var(--line);
+}
+
+.titled h2 {
+  padding-top: var(--gap-3);
+  overflow-wrap: anywhere;
+  user-select: text;
 }
 </style>

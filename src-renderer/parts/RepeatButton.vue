@@ -8,7 +8,7 @@ import { t } from '../i18n'
 import { live } from '../stores/live'
 import { navigation } from '../stores/navigation'
 
-/** `durationMs`: of the plan */
+/** `durationMs`: of the plan; 0 = it has no phases, so its time is unknown */
 const props = defineProps<{ text: string; durationMs: number; disabled: boolean }>()
 const emit = defineEmits<{ started: [] }>()
 const count = ref<number | ''>(10)
@@ -28,7 +28,7 @@ async function start(): Promise<void> {
 
 <template>
   <span class="repeat" :title="t.repeat.hint">
-    <span class="soft small">{{
+    <span v-if="runs === null || durationMs > 0" class="soft small">{{
       runs === null ? `2–${REPEATS_MAX}` : t.repeat.estimate(duration(runsMs(durationMs, runs)))
     }}</span>
     <input

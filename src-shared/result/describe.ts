@@ -4,10 +4,10 @@
  */
 import { words } from '../languages'
 import { translated } from '../languages/translated'
-import { had, ranElsewhere, type ReportModel, type ShownCapability } from '../run/report'
+import { had, ranElsewhere, type ShownCapability } from '../run/report'
 import { code, type Document, partsOf, type Section } from './document'
 import { deletedRecords, judgedAgain } from './sections/afterwards'
-import { background, findings, footprints, intended, notHit, notSeen, tried } from './sections/call-by-call'
+import { background, findings, footprints, intended, notHit, notSeen, type ShownModel, tried } from './sections/call-by-call'
 import { diagnosis } from './sections/causes'
 import { events, leadership } from './sections/cluster'
 import { course } from './sections/course'
@@ -23,7 +23,7 @@ import { serviceFacts } from './sections/services'
 import { timeline, verdict } from './sections/summary'
 
 /** Returns a section, or one for each of several things; null if it doesn't apply to this run. */
-type Describe = (model: ReportModel) => Section | Section[] | null
+type Describe = (model: ShownModel) => Section | Section[] | null
 
 /** Returns a section that only results with this capability have. */
 const needing =
@@ -63,7 +63,7 @@ const parts: readonly (readonly [id: string, question: string | null, sections: 
       needing('services', links),
       objectives,
       service,
-      intervals,
+      needing('load', intervals),
       needing('leader', leadership),
       data,
       checkDetails,
@@ -80,7 +80,7 @@ const parts: readonly (readonly [id: string, question: string | null, sections: 
   ['records', words.questions.records, [faultDetails, events]],
 ]
 
-export function describeRun(model: ReportModel): Document {
+export function describeRun(model: ShownModel): Document {
   const { report, startedAt } = model
   return {
     title: translated(report.plan.title),

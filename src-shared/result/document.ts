@@ -89,9 +89,8 @@ export interface Details {
 
 export type Block =
   | { kind: 'verdict'; tone: Tone; sign: string; headline: string; sentence: string; end: string }
-  /** `lead` introduces the blocks that follow it */
-  | { kind: 'text'; text: Text; look?: 'note' | 'warning' | 'quote' | 'lead' }
-  | { kind: 'list'; items: readonly Text[] }
+  | { kind: 'text'; text: Text; look?: 'note' | 'warning' | 'quote' }
+  | { kind: 'list'; items: readonly Text[]; isNumbered?: true }
   /** text to copy; with a title, it is also part of a table in CSV */
   | { kind: 'code'; text: string; title?: string }
   | { kind: 'figures'; figures: readonly Figure[] }
@@ -113,6 +112,8 @@ export interface Section {
   summary?: Text
   /** in the first part: below the timeline and as wide as the window, not beside other blocks */
   isBelow?: true
+  /** in the first part: its blocks need its title, so the window, the terminal and Markdown show that too */
+  isTitled?: true
   blocks: readonly Block[]
 }
 
@@ -141,7 +142,7 @@ export const section = (
   id: string,
   title: string,
   blocks: readonly Optional<Block>[],
-  more: Pick<Section, 'summary' | 'isBelow'> = {},
+  more: Pick<Section, 'summary' | 'isBelow' | 'isTitled'> = {},
 ): Section => ({ id, title, ...more, blocks: present(blocks) })
 /** Leaves out sections without blocks, and parts without sections. */
 export const partsOf = (
@@ -185,6 +186,8 @@ export const paragraph = (text: Text): Block => ({ kind: 'text', text })
 export const note = (text: Text): Block => ({ kind: 'text', look: 'note', text })
 export const warning = (text: Text): Block => ({ kind: 'text', look: 'warning', text })
 export const list = (items: readonly Text[]): Block => ({ kind: 'list', items })
+/** Returns the mark before an item of a list, in outputs that have only text. */
+export const markOf = ({ isNumbered }: { isNumbered?: true }, index: number): string => (isNumbered ? `${index + 1}.` : '-')
 export const code = (text: string): { kind: 'code'; text: string } => ({ kind: 'code', text })
 export const strong = (text: string): Inline => ({ kind: 'strong', text })
 

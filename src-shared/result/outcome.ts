@@ -22,6 +22,7 @@ import {
 } from '../run/report'
 import { type Figure, type Tone, toneSigns } from './document'
 import { faultName } from './words/fault-name'
+import { searchFigures } from './sections/call-by-call'
 import { count, duration, factor, rate } from './words/numbers'
 import { observedTime, responseFigure } from './words/times'
 import { endOfWarmUp, loweredLoad } from './words/warm-up'
@@ -114,7 +115,7 @@ function decisionOf(report: Report): Message {
   const all = expectations.length
   switch (verdict) {
     case 'HELD':
-      return tell.allMet(all)
+      return report.effects?.findings.length === 0 ? message.callReport.verdict.none(report.effects.faults_hit) : tell.allMet(all)
     case 'NOT_HELD': {
       const [first, ...others] = report.effects?.findings ?? []
       if (first && others.length > 0) return message.callReport.verdict.several(others.length + 1)
@@ -277,9 +278,9 @@ export function atPrecision(ms: number, { goodput }: Pick<Report, 'goodput'>): n
   return Math.ceil(Number((ms / stepMs).toFixed(6))) * stepMs
 }
 
-/** Returns availability, P99 response time and recovery; none for a run without a load. */
+/** Returns availability, P99 response time and recovery. A run that went call by call has the figures of its search. */
 export function keyFigures(report: Report): Figure[] {
-  if (!hadLoad(report)) return []
+  if (!hadLoad(report)) return report.effects ? searchFigures(report.effects) : []
   const { requests, availability } = report
   const good = report.slos?.[0]?.good ?? requests.ok
   return [

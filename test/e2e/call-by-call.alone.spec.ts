@@ -14,10 +14,8 @@ test('call by call shows a finding of the ticket shop with its diagram, and open
   )
   test.setTimeout(2 * RUN_MS)
   const { page } = lab
-  await page.getByRole('navigation').getByRole('button', { name: 'Check-up' }).click()
-  await page.getByLabel('System').selectOption('ticket-shop')
-  await page.getByLabel('Settings').fill('callByCall.requests=[order], callByCall.settle=1s')
-  await page.getByLabel('Settings').blur()
+  await page.getByRole('navigation').getByRole('button', { name: 'Systems' }).click()
+  @@OPEN
   await page.getByRole('button', { name: 'Call by call' }).click()
 
   await expect(page.getByRole('listitem').filter({ hasText: /^order .* if / })).not.toHaveCount(0, { timeout: RUN_MS })
@@ -26,7 +24,10 @@ test('call by call shows a finding of the ticket shop with its diagram, and open
   await page.getByRole('button', { name: 'Stop', exact: true }).click()
   await page.getByRole('button', { name: 'Open the result' }).click({ timeout: RUN_MS })
 
-  await expect(page.getByRole('img', { name: /Calls under the fault.*user → orders: order/ }).first()).toBeVisible()
+  const diagram = page.getByRole('table', { name: 'Calls under the fault' }).first()
+  await expect(diagram.getByRole('img', { name: 'user → orders' }).first()).toBeVisible()
+  await expect(diagram).toContainText(/never arrives|the answer is lost|is killed/)
+  await expect(page.getByText(/^faultline run order-.*\.yaml$/).first()).toBeVisible()
   await expect(page.getByText('Usual remedy:').first()).toBeVisible()
   await expect(page.getByText('Availability')).toHaveCount(0)
   await expectAccessible(page)
@@ -35,5 +36,8 @@ test('call by call shows a finding of the ticket shop with its diagram, and open
   await page.getByRole('main').getByRole('button', { name: 'Plan', exact: true }).click()
   await page.getByRole('menuitem', { name: /^Plan of finding 1/ }).click()
   await expect(page.getByText('orSimilar')).toBeVisible()
+  await expect(page.getByRole('tab')).toHaveText(['Call by call', 'Services', 'Expectations'])
+  await expect(page.getByRole('button', { name: 'Add fault' })).toHaveCount(0)
+  await expectAccessible(page)
   await expectToFit(lab, 'call-by-call-plan')
 })

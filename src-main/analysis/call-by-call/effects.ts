@@ -22,6 +22,7 @@ export function judgeEffects(plan: Plan, attempts: readonly Attempt[], unreadLin
     inconclusive: whyInconclusive(plan, survey, attempts),
     requests: survey.requests.map((request) => ({
       name: request.name,
+      to: plan.workload.requests.find(({ name }) => name === request.name)!.to!,
       footprint: request.footprint && {
         ...shownSending(request.footprint.example, [], request.footprint, survey.background),
         effects: request.footprint.effects,

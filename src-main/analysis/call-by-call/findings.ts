@@ -83,7 +83,7 @@ export function shownSending(
   return {
     calls: sent.calls
       .filter((call) => own.has(call) || call.hitBy !== undefined)
-      .map(({ link, call, nth = 1, atMs, tookMs, isWithheld, ending, status, error = status, hitBy }) => ({
+      .map(({ link, call, nth = 1, atMs, tookMs, isWithheld, ending, status, error = status, hitBy, isChanging }) => ({
         link,
         call,
         nth,
@@ -91,6 +91,7 @@ export function shownSending(
         took_ms: rounded(tookMs),
         arrived: !isWithheld,
         answered: ending === 'answered',
+        ...(isChanging && { changing: true }),
         ...(error !== undefined && { status: error }),
         ...(hitBy !== undefined && faults[hitBy] && { fault: faults[hitBy].fault }),
       })),

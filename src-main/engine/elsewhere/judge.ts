@@ -160,7 +160,7 @@ export async function judgeRecorded(
   store.closeRun(run, closing)
   const model = await judgeInWorker({ database: data.database, run }, plan)
   store.saveModel(run, model)
-  return { model, htmlPath: writeRunFiles(model, store, { traces: null }, dir ?? join(data.runs, run)) }
+  return { model, ...writeRunFiles(model, store, { traces: null }, dir ?? join(data.runs, run)) }
 }
 
 /** A request without an answer counts at its client's time limit, as in a run. */

@@ -37,7 +37,7 @@ import { locateSystem, type LocatedSystem } from '../systems'
 import { writePrometheus } from '../telemetry/prometheus'
 import { attemptsStep } from './attempts'
 import { Experiment, type ExperimentContext, type Observer } from './experiment'
-import { writeRunFiles } from './files'
+import { type RunFiles, writeRunFiles } from './files'
 import { Halt } from './halt'
 import { hostWith } from './host'
 import { Journal, type JournalListener } from './journal'
@@ -79,10 +79,8 @@ export interface RunRequest extends JournalListener {
   observer?: Observer
 }
 
-export interface RunResult {
+export interface RunResult extends RunFiles {
   model: ReportModel
-  /** path of the HTML report */
-  htmlPath: string
 }
 
 export class Run {
@@ -214,7 +212,7 @@ export class Run {
       measuring.release()
       await lab.close() // still open only if the cluster could not even be created
     }
-    return { model, htmlPath: writeRunFiles(model, store, plan, dir, system.described?.text) }
+    return { model, ...writeRunFiles(model, store, plan, dir, system.described?.text) }
   }
 
   /** @param ready waits for the nodes, while the generator loads its code */

@@ -31,7 +31,7 @@ const progress = computed(() => props.frame.callByCall)
     <p v-else class="step cut-off" :title="translated(frame.step)">{{ translated(frame.step) }}</p>
     <dl v-if="progress" class="figures">
       <KeyFigure :name="say.attempts" :value="count(progress.attempts)" note="" />
-      <KeyFigure :name="say.faultsHit" :value="count(progress.faultsHit)" note="" />
+      <KeyFigure :name="texts.callReport.figures.hit" :value="count(progress.faultsHit)" note="" />
       <KeyFigure :name="say.findings" :value="count(progress.findings.length)" note="" />
       <KeyFigure :name="say.time" :value="clock(Math.max(0, frame.nowMs))" note="" />
     </dl>

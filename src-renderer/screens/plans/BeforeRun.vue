@@ -8,6 +8,7 @@ import type { Problem } from '@shared/plan/plan'
 import { scheduleLines } from '@shared/plan/schedule'
 import { hintsOf } from '@shared/plan/validation/hints'
 import type { Details } from '@shared/result/document'
+import { faultsText } from '@shared/result/sections/call-by-call'
 import { ruleText } from '@shared/result/words/alert-text'
 import { clock, duration, moment, NONE } from '@shared/result/words/numbers'
 import DetailsDialog from '../../document/DetailsDialog.vue'
@@ -27,6 +28,17 @@ const problems = computed(() => [
   ...(planner.isValid ? hintsOf(planner.checkedText, descriptions.value) : []),
 ])
 const preview = computed(() => planner.valid?.preview ?? null)
+/** What a plan that goes call by call will do; null = it is another plan. */
+const search = computed(() => {
+  const section = planner.valid?.plan.callByCall
+  if (!section) return null
+  const say = texts.callReport.preview
+  return [
+    [say.requests, texts.grammar.and(section.requests)],
+    [say.faults, section.faults ? faultsText(section.faults) : say.everyCall],
+    [say.budget, duration(section.budget.timeMs)],
+  ] as const
+})
 /** Services have no quorum, so their outages are not counted. */
 const hasOutage = computed(() => planner.valid !== null && (has(planner.valid.plan, 'quorum') || preview.value?.worst))
 const outage = computed(() => {
@@ -99,7 +111,13 @@ const blocked = computed(() => (planner.isValid ? reason.value : t.plans.preview
 
 <template>
   <section class="before panel rigid" :aria-label="t.plans.preview.title">
-    <dl v-if="preview" class="flexible wrap">
+    <dl v-if="search" class="flexible wrap">
+      <div v-for="[name, value] in search" :key="name" class="flexible gap-2">
+        <dt class="soft">{{ name }}</dt>
+        <dd>{{ value }}</dd>
+      </div>
+    </dl>
+    <dl v-else-if="preview" class="flexible wrap">
       <div class="flexible gap-2">
         <dt class="soft">{{ t.plans.preview.duration }}</dt>
         <dd>

@@ -1,7 +1,7 @@
 <!-- The common settings of a plan as forms. Everything else is in the text. -->
 <script setup lang="ts">
 import { TabsContent, TabsList, TabsRoot, TabsTrigger } from 'reka-ui'
-import { computed, useTemplateRef } from 'vue'
+import { computed, useTemplateRef, watchEffect } from 'vue'
 import { has } from '@shared/plan/capabilities'
 import { addItem, removeValue, valueAt } from '@shared/plan/editing/edit'
 import { fieldName, t } from '../../i18n'
@@ -24,6 +24,7 @@ const GROUPS = {
     'load.client.readTimeout',
   ],
   phases: ['phases.warmup', 'phases.baseline', 'phases.faults', 'phases.recovery', 'phases.hold', 'seed'],
+  calls: ['callByCall.settle', 'callByCall.timeout', 'callByCall.as', 'callByCall.budget.time'],
 } as const
 
 /** Values that are given as a list have no single field. */
@@ -39,8 +40,18 @@ const shownIn = (group: keyof typeof GROUPS): string[] =>
 const expectations = computed(() => planner.valid?.plan.expect.map((_, i) => `expect[${i}]`) ?? [])
 const guards = computed(() => planner.valid?.plan.guards.map((_, i) => `guards[${i}]`) ?? [])
 const slos = computed(() => planner.valid?.plan.slos.map((_, i) => `slos[${i}]`) ?? [])
-const TABS = ['fault', 'cluster', 'load', 'phases', 'verdict'] as const
-const tabName = (name: (typeof TABS)[number]): string =>
+/** A plan that goes call by call has no timeline, load or phases, and so no guards and objectives. */
+const hasLoad = computed(() => !plan.value?.callByCall)
+const tabNames = computed(() =>
+  hasLoad.value ? (['fault', 'cluster', 'load', 'phases', 'verdict'] as const) : (['calls', 'cluster', 'verdict'] as const),
+)
+watchEffect(() => {
+  if (!tabNames.value.some((name) => name === tab.value)) tab.value = tabNames.value[0]
+})
+const newExpectation = computed(() =>
+  hasLoad.value ? '{ metric: availability, is: ">= 99%" }' : '{ metric: effects.findings, is: "== 0" }',
+)
+const tabName = (name: (typeof tabNames.value)[number]): string =>
   t.plans.tabs[name === 'cluster' && plan.value && has(plan.value, 'services') ? 'services' : name]
 const newSlo = computed(
   () =>
@@ -58,12 +69,12 @@ defineExpose({
 <template>
   <TabsRoot v-model="tab" class="tabs in-column">
     <TabsList ref="tabs" class="tab-list" :aria-label="t.plans.settings">
-      <TabsTrigger v-for="name in TABS" :key="name" :value="name" class="tab">{{ tabName(name) }}</TabsTrigger>
+      <TabsTrigger v-for="name in tabNames" :key="name" :value="name" class="tab">{{ tabName(name) }}</TabsTrigger>
     </TabsList>
     <TabsContent value="fault" class="content"><FaultForm ref="faults" /></TabsContent>
     <TabsContent value="cluster" class="content fields in-column gap-2"><ClusterForm :fields="fields" /></TabsContent>
     <TabsContent
-      v-for="group in ['load', 'phases'] as const"
+      v-for="group in ['load', 'phases', 'calls'] as const"
       :key="group"
       :value="group"
       class="content fields in-column gap-2"
@@ -97,10 +108,11 @@ defineExpose({
       <button
         type="button"
         class="action"
-        @click="planner.edit((text) => addItem(text, 'expect', '{ metric: availability, is: &quot;>= 99%&quot; }'))"
+        @click="planner.edit((text) => addItem(text, 'expect', newExpectation))"
       >
         {{ t.plans.addExpectation }}
       </button>
+      <template v-if="hasLoad">
       <h2>{{ t.plans.guards }}</h2>
       <ul>
         <li v-for="path in guards" :key="path" class="flexible gap-2">
@@ -139,6 +151,7 @@ defineExpose({
       <button type="button" class="action" @click="planner.edit((text) => addItem(text, 'slos', newSlo))">
         {{ t.plans.addSlo }}
       </button>
+</template>
     </TabsContent>
   </TabsRoot>
 </template>

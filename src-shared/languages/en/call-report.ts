@@ -9,33 +9,45 @@ export const callReport = {
 
   verdict: {
     one: (headline: string, condition: string) => `${headline} ${condition}`,
-    several: (findings: number) => `Breaking single calls has led to ${plural(findings, 'confirmed finding')}.`,
+    several: (findings: number) => `Breaking single calls showed ${plural(findings, 'finding')}.`,
+    none: (faults: number) => `No finding: Faultline broke calls in ${plural(faults, 'way')}, and saw nothing lost, half done or done twice.`,
+  },
+
+  figures: {
+    hit: 'Faults hit',
+    hitNote: (attempts: number, time: string) => `${plural(attempts, 'attempt')} in ${time}`,
+    notHitNote: 'their call was not made',
+    notTriedNote: 'the run ended first',
   },
 
   finding: {
-    title: (number: number) => `Finding ${number}`,
+    /** @param number null = it is the only one */
+    title: (number: number | null, sentence: string) => `Finding${number === null ? '' : ` ${number}`}: ${sentence}`,
     calls: 'Calls under the fault',
-    changes: 'Changes, compared with the footprint',
-    columns: { effect: 'What the request left', expected: 'Without a fault', found: 'With the fault' },
     remedy: 'Usual remedy:',
+    repeat: 'Repeat it:',
+    data: 'Data',
+    dataSummary: 'what the request left, with and without the fault',
+    columns: { effect: 'What the request left', expected: 'Without a fault', found: 'With the fault' },
     also: 'Other faults',
     alsoSummary: (faults: number) => `${faults} more with the same result`,
     plan: 'Plan',
-    planNote: (attempts: number) =>
-      `The finding showed in ${plural(attempts, 'attempt')}. This plan repeats it, and holds once the bug is mended.`,
+    planNote: 'This plan fails while the bug is there, and holds once it is fixed. The run has saved it beside its report.json.',
   },
 
   sequence: {
+    columns: { at: 'Time', call: 'Call' },
     user: 'user',
-    service: 'service',
     repeat: 'The user tries again',
     success: (status: number | null) => (status === null ? 'success' : `success (${status})`),
-    failure: (status: number | null) => (status === null ? 'no good answer' : `no good answer (${status})`),
-    neverArrives: (call: string) => `${call} never arrives`,
+    error: (status: number | null) => (status === null ? 'error' : `error (${status})`),
+    unexpected: (status: number) => `unexpected answer (${status})`,
+    noAnswer: 'no answer',
+    neverArrives: 'never arrives',
     answerLost: 'the answer is lost',
     killed: (service: string) => `${service} is killed before it gets the answer`,
-    unanswered: (call: string) => `${call} (no answer)`,
-    folded: (calls: number) => `… ${plural(calls, 'more call')}`,
+    unanswered: '(no answer)',
+    folded: (calls: number, changing: number) => `… ${calls} calls${changing === 0 ? '' : `, ${changing} of them with a change`}`,
   },
 
   effects: {
@@ -82,10 +94,11 @@ export const callReport = {
   },
   notHit: { title: 'Not hit', text: 'The call was not made while its fault was armed, so these faults show nothing.' },
   background: { title: 'Background calls', text: 'These calls are also made without a request.' },
-  notSeen: { title: 'Limits of this result', text: 'What could not be seen or judged:' },
+  notSeen: 'What could not be seen or judged',
+  reproduceNote: 'Save the run’s plan as plan.yaml. To repeat only one finding, run the plan of that finding.',
 
   next: {
-    found: 'Mend a finding, and run its plan: it holds once the bug is gone.',
+    found: 'Fix the cause of a finding, and run its plan again: it holds once the bug is gone.',
     open: 'Read what could not be seen or was not hit, correct that, and run again.',
     none: 'Add the requests that the description lacks, and keep this run in CI.',
   },
@@ -108,8 +121,9 @@ export const callReport = {
     budget: 'begin no attempt after this time, e.g. 90s (default: 10m)',
     out: 'write report.json, an HTML report, and the plan of each finding to DIR',
     found: (sentence: string) => `Found: ${sentence}`,
-    reproduce: 'Each finding has a plan that repeats it:',
   },
+
+  preview: { requests: 'Requests', faults: 'Faults', everyCall: 'each call in turn', budget: 'Budget' },
 
   screen: {
     hint: 'Breaks each call of each request in turn, and finds what is lost or done twice',
@@ -118,7 +132,6 @@ export const callReport = {
     none: 'No finding.',
     noneYet: 'No finding so far. Each appears here once it is confirmed.',
     attempts: 'Attempts',
-    faultsHit: 'Faults hit',
     openPlan: (number: number, headline: string) => `Plan of finding ${number}: ${headline}`,
   },
 }

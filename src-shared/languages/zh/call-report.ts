@@ -9,31 +9,43 @@ export const callReport: typeof en.callReport = {
   verdict: {
     one: (headline, condition) => `${headline}${condition}`,
     several: (findings) => `逐个破坏调用后，确认了 ${findings} 个问题。`,
+    none: (faults) => `未发现问题：Faultline 以 ${faults} 种方式破坏了调用，没有观察到丢失、只完成一半或重复执行。`,
+  },
+
+  figures: {
+    hit: '命中的故障',
+    hitNote: (attempts, time) => `${attempts} 次尝试，用时 ${time}`,
+    notHitNote: '相应的调用没有发生',
+    notTriedNote: '运行已先行结束',
   },
 
   finding: {
-    title: (number) => `问题 ${number}`,
+    title: (number, sentence) => `问题${number === null ? '' : ` ${number}`}：${sentence}`,
     calls: '故障下的调用',
-    changes: '与足迹相比的变化',
-    columns: { effect: '请求留下的结果', expected: '无故障时', found: '有故障时' },
     remedy: '常见对策：',
+    repeat: '复现：',
+    data: '数据',
+    dataSummary: '有故障和无故障时，请求各留下了什么',
+    columns: { effect: '请求留下的结果', expected: '无故障时', found: '有故障时' },
     also: '其他故障',
     alsoSummary: (faults) => `另有 ${faults} 个故障导致同样的结果`,
     plan: '计划',
-    planNote: (attempts) => `该问题在 ${attempts} 次尝试中出现。此计划可以复现它，缺陷修复后计划即成立。`,
+    planNote: '缺陷存在时此计划不成立，修复后即成立。运行已把它保存在 report.json 所在的文件夹中。',
   },
 
   sequence: {
+    columns: { at: '时间', call: '调用' },
     user: '用户',
-    service: '服务',
     repeat: '用户重试',
     success: (status) => (status === null ? '成功' : `成功（${status}）`),
-    failure: (status) => (status === null ? '没有得到正常响应' : `没有得到正常响应（${status}）`),
-    neverArrives: (call) => `${call} 未送达`,
+    error: (status) => (status === null ? '出错' : `出错（${status}）`),
+    unexpected: (status) => `响应不符合预期（${status}）`,
+    noAnswer: '无响应',
+    neverArrives: '未送达',
     answerLost: '响应丢失',
     killed: (service) => `${service} 在收到响应前被杀死`,
-    unanswered: (call) => `${call}（无响应）`,
-    folded: (calls) => `… 另有 ${calls} 次调用`,
+    unanswered: '（无响应）',
+    folded: (calls, changing) => `… ${calls} 次调用${changing === 0 ? '' : `，其中 ${changing} 次是写操作`}`,
   },
 
   effects: {
@@ -79,7 +91,8 @@ export const callReport: typeof en.callReport = {
   },
   notHit: { title: '未命中', text: '故障就绪期间没有发生相应的调用，因此这些故障不能说明任何问题。' },
   background: { title: '后台调用', text: '没有请求时也会发生这些调用。' },
-  notSeen: { title: '此结果的局限', text: '无法观察或无法判定的内容：' },
+  notSeen: '无法观察或无法判定的内容',
+  reproduceNote: '把这次运行的计划保存为 plan.yaml。若只想复现某一个问题，请运行该问题的计划。',
 
   next: {
     found: '修复一个问题，然后运行它的计划：缺陷消除后计划即成立。',
@@ -104,8 +117,9 @@ export const callReport: typeof en.callReport = {
     budget: '超过这段时间后不再开始新的尝试，例如 90s（默认：10m）',
     out: '把 report.json、HTML 报告和每个问题的计划写入 DIR',
     found: (sentence) => `发现：${sentence}`,
-    reproduce: '每个问题都有一个可以复现它的计划：',
   },
+
+  preview: { requests: '请求', faults: '故障', everyCall: '依次破坏每次调用', budget: '预算' },
 
   screen: {
     hint: '逐个破坏每个请求的每次调用，找出丢失或重复执行的操作',
@@ -114,7 +128,6 @@ export const callReport: typeof en.callReport = {
     none: '未发现问题。',
     noneYet: '暂未发现问题。问题一经确认就会显示在这里。',
     attempts: '尝试次数',
-    faultsHit: '命中的故障',
     openPlan: (number, headline) => `问题 ${number} 的计划：${headline}`,
   },
 }

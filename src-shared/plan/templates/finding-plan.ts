@@ -10,6 +10,11 @@ const say = message.footprints.plan
 /** These say how the system is watched, so the finding needs the same values. */
 const KEPT = ['timeout', 'settle']
 
+export const planFileOf = ({ id }: Pick<EffectFinding, 'id'>): string => `${id}.yaml`
+
+/** Whether a plan tries only given faults. Its findings need no further plan, because it repeats them itself. */
+export const namesItsFaults = (text: string): boolean => valueAt(text, 'callByCall.faults') !== null
+
 /**
  * Returns a plan that doesn't hold while the bug is there, and holds once it is mended.
  *

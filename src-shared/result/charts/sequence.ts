@@ -5,10 +5,8 @@ import type { ShownCall, ShownSending } from '../../run/figures/effects'
 
 const say = texts.callReport.sequence
 
-/** A shorter run of calls on one link is shown whole. */
-const FOLD_FROM = 5
-/** A sending with more rows also folds calls on different links. */
-const ROWS_MAX = 30
+/** A folded row stands for at least this many calls. */
+const FOLDED_MIN = 3
 
 export interface Sequence {
   title: string
@@ -20,7 +18,10 @@ export interface Sequence {
 export interface SequenceRow {
   /** since the request was sent; null = the row is a heading, or stands for several calls */
   atMs: number | null
-  text: string
+  /** the name of the request or call, which may be very long; empty = the row has only a remark */
+  name: string
+  /** what became of it; may be empty */
+  remark: string
   /** null = the row has only its text */
   arrow: Arrow | null
   /** `broken`: the fault acts here. `folded`: it stands for several calls */
@@ -36,32 +37,36 @@ export interface Arrow {
   end: 'arrived' | 'lost' | 'killed'
 }
 
+export interface Sent {
+  request: string
+  /** the service that gets the request */
+  to: string
+  first: ShownSending
+  /** the user's second try, after an error */
+  repeat?: ShownSending | undefined
+}
+
 interface Step extends Omit<SequenceRow, 'arrow'> {
   arrow: (Omit<Arrow, 'from' | 'to'> & { from: string; to: string }) | null
-  /** It may be folded. */
-  isPlain?: boolean
+  /** only for a call that went well and is not like a broken one; these may be folded */
+  routine?: 'read' | 'change'
 }
 
 /** No service can have this name. */
 const USER = ''
 
-/** @param repeat the user's second try, after an error */
-export function sequenceOf(title: string, request: string, first: ShownSending, repeat?: ShownSending): Sequence {
-  const calls = [...first.calls, ...(repeat?.calls ?? [])]
-  const broken = new Set(calls.filter(({ fault }) => fault).map(nameOf))
-  // A worker's blocking call can begin before the request. The first later call is made by the service that got it.
-  const firstCall = calls.find(({ at_ms }) => at_ms >= 0)
-  const entry = firstCall ? callerOf(firstCall.link) : say.service
-  const steps: Step[] = [
-    ...stepsOf(request, entry, first, broken),
-    ...(repeat ? [{ atMs: null, text: say.repeat, arrow: null, look: 'heading' } as const] : []),
-    ...(repeat ? stepsOf(request, entry, repeat, broken) : []),
-  ]
+/** @param rowsMax a sending with more rows has its reads folded, and then also its changes */
+export function sequenceOf(title: string, sent: Sent, rowsMax: number): Sequence {
+  const { first, repeat } = sent
+  const broken = new Set(first.calls.filter(({ fault }) => fault).map(nameOf))
+  const rowsOf = (sending: ShownSending): Step[] => within(rowsMax, stepsOf(sent, sending, broken))
+  const heading: Step = { atMs: null, name: '', remark: say.repeat, arrow: null, look: 'heading' }
+  const steps = [...rowsOf(first), ...(repeat ? [heading, ...rowsOf(repeat)] : [])]
   const lanes = [...new Set(steps.flatMap(({ arrow }) => (arrow ? [arrow.from, arrow.to] : [])))]
   return {
     title,
     lanes: lanes.map((lane) => (lane === USER ? say.user : lane)),
-    rows: steps.map(({ arrow, isPlain: _, ...row }) => ({
+    rows: steps.map(({ arrow, routine: _, ...row }) => ({
       ...row,
       arrow: arrow && { ...arrow, from: lanes.indexOf(arrow.from), to: lanes.indexOf(arrow.to) },
     })),
@@ -70,56 +75,69 @@ export function sequenceOf(title: string, request: string, first: ShownSending, 
 
 const nameOf = ({ link, call }: ShownCall): string => `${link} ${call}`
 
-function stepsOf(request: string, entry: string, sending: ShownSending, broken: ReadonlySet<string>): Step[] {
+function stepsOf({ request, to }: Sent, sending: ShownSending, broken: ReadonlySet<string>): Step[] {
   const { calls, status, outcome, took_ms } = sending
   const isAnswered = status !== null || outcome === 'ok'
-  const sent: Step = { atMs: 0, text: request, arrow: { from: USER, to: entry, isAnswer: false, end: 'arrived' } }
+  const arrow = { from: USER, to, isAnswer: false, end: 'arrived' } as const
   const answer: Step = {
     atMs: took_ms,
-    text: outcome === 'ok' ? say.success(status) : say.failure(status),
-    arrow: { from: entry, to: USER, isAnswer: true, end: isAnswered ? 'arrived' : 'lost' },
+    name: '',
+    remark: answerText(sending),
+    arrow: { from: to, to: USER, isAnswer: true, end: isAnswered ? 'arrived' : 'lost' },
   }
   const later = [...calls.flatMap((call) => stepsOfCall(call, broken.has(nameOf(call)))), answer]
-  const steps = [sent, ...later.toSorted((a, b) => a.atMs! - b.atMs!)]
-  const byLink = folded(steps, ({ arrow }) => `${arrow!.from}->${arrow!.to}`)
-  return byLink.length <= ROWS_MAX ? byLink : folded(steps, () => '')
+  return [{ atMs: 0, name: request, remark: '', arrow }, ...later.toSorted((a, b) => a.atMs! - b.atMs!)]
+}
+
+function answerText({ outcome, status }: ShownSending): string {
+  if (outcome === 'ok') return say.success(status)
+  if (status === null) return outcome === 'fail' ? say.error(null) : say.noAnswer
+  return status >= 400 ? say.error(status) : say.unexpected(status)
 }
 
 /** Only an answer that a fault has hit gets a row of its own. */
 function stepsOfCall(call: ShownCall, isLikeBroken: boolean): Step[] {
-  const { fault, status, arrived, answered, at_ms, took_ms } = call
+  const { call: name, fault, status, arrived, answered, at_ms, took_ms } = call
   const [from, to] = [callerOf(call.link), calleeOf(call.link)]
   // A blocking call takes part from the moment at which it is answered.
   const endMs = Math.max(0, at_ms + took_ms)
   const atMs = at_ms < 0 ? endMs : at_ms
   const arrow = { from, to, isAnswer: false, end: arrived ? 'arrived' : 'lost' } as const
-  if (fault === 'lost-call') return [{ atMs, text: say.neverArrives(call.call), arrow, look: 'broken' }]
+  if (fault === 'lost-call') return [{ atMs, name, remark: say.neverArrives, arrow, look: 'broken' }]
   if (fault) {
     const isKill = fault === 'kill-caller'
     const back = { from: to, to: from, isAnswer: true, end: isKill ? 'killed' : 'lost' } as const
     return [
-      { atMs, text: call.call, arrow },
-      { atMs: endMs, text: isKill ? say.killed(from) : say.answerLost, arrow: back, look: 'broken' },
+      { atMs, name, remark: '', arrow },
+      { atMs: endMs, name: '', remark: isKill ? say.killed(from) : say.answerLost, arrow: back, look: 'broken' },
     ]
   }
-  const isFailure = typeof status === 'string' || (status ?? 0) >= 400
-  const text = answered ? (status === undefined ? call.call : `${call.call} → ${status}`) : say.unanswered(call.call)
-  return [{ atMs, text, arrow, isPlain: answered && !isFailure && !isLikeBroken }]
+  const remark = answered ? (status === undefined ? '' : `→ ${status}`) : say.unanswered
+  const isFailure = !answered || typeof status === 'string' || (status ?? 0) >= 400
+  if (isFailure || isLikeBroken) return [{ atMs, name, remark, arrow }]
+  return [{ atMs, name, remark, arrow, routine: call.changing ? 'change' : 'read' }]
 }
 
-/** Keeps the first and the last call of each long run of plain calls with the same key, and counts the others. */
-function folded(steps: readonly Step[], keyOf: (step: Step) => string): Step[] {
+/** Changes explain a finding, so they are folded last. */
+function within(rowsMax: number, steps: Step[]): Step[] {
+  if (steps.length <= rowsMax) return steps
+  const withoutReads = folded(steps, ({ routine }) => routine === 'read')
+  return withoutReads.length <= 2 * rowsMax ? withoutReads : folded(steps, ({ routine }) => routine !== undefined)
+}
+
+/** Replaces each long run of calls by a row that counts them. */
+function folded(steps: readonly Step[], mayFold: (step: Step) => boolean): Step[] {
   const runs: Step[][] = []
   for (const step of steps) {
-    const last = runs.at(-1)?.[0]
-    if (last?.isPlain && step.isPlain && keyOf(last) === keyOf(step)) runs.at(-1)!.push(step)
+    const run = runs.at(-1)
+    if (run && mayFold(run[0]!) && mayFold(step)) run.push(step)
     else runs.push([step])
   }
-  return runs.flatMap((run) => {
-    if (run.length < FOLD_FROM) return run
-    const [first, last] = [run[0]!, run.at(-1)!]
-    const isOneLink = run.every(({ arrow }) => arrow!.from === first.arrow!.from && arrow!.to === first.arrow!.to)
-    const text = say.folded(run.length - 2)
-    return [first, { atMs: null, text, arrow: isOneLink ? first.arrow : null, look: 'folded' }, last]
+  return runs.flatMap((run): Step[] => {
+    if (run.length < FOLDED_MIN) return run
+    const { arrow } = run[0]!
+    const isOneLink = run.every((step) => step.arrow!.from === arrow!.from && step.arrow!.to === arrow!.to)
+    const remark = say.folded(run.length, run.filter(({ routine }) => routine === 'change').length)
+    return [{ atMs: null, name: '', remark, arrow: isOneLink ? arrow : null, look: 'folded' }]
   })
 }

@@ -2,8 +2,8 @@
 import { grammar, texts } from '../../languages'
 import { translated } from '../../languages/translated'
 import { calleeOf, callerOf } from '../../plan/call-by-call'
-import { findingPlan } from '../../plan/templates/finding-plan'
-import type { BrokenCall, Effect, EffectFinding, RequestEffects } from '../../run/figures/effects'
+import { findingPlan, namesItsFaults, planFileOf } from '../../plan/templates/finding-plan'
+import type { BrokenCall, Effect, EffectFinding, Effects, RequestEffects } from '../../run/figures/effects'
 import type { Report, ReportModel } from '../../run/report'
 import { sequenceOf } from '../charts/sequence'
 import {
@@ -11,19 +11,31 @@ import {
   type Cell,
   code,
   columnsOf,
+  type Figure,
   type Inline,
   list,
   note,
   paragraph,
+  plain,
   present,
   type Section,
   section,
   strong,
   table,
+  type Text,
 } from '../document'
 import { count, duration } from '../words/numbers'
 
 const say = texts.callReport
+
+/** Longer diagrams are folded. That of a footprint is the place to look a call up. */
+const ROWS_OF_FINDING = 20
+const ROWS_OF_FOOTPRINT = 200
+
+export interface ShownModel extends ReportModel {
+  /** where the plan of each finding was saved, by its id, as a word of a command; absent = beside the report */
+  planPaths?: Readonly<Record<string, string>>
+}
 
 /** Returns a finding in one sentence, with its headline in bold. */
 export const findingSentence = ({ headline, condition }: Pick<EffectFinding, 'headline' | 'condition'>): Inline[] => [
@@ -32,53 +44,64 @@ export const findingSentence = ({ headline, condition }: Pick<EffectFinding, 'he
   translated(condition),
 ]
 
-export const planFileOf = ({ id }: EffectFinding): string => `${id}.yaml`
-
 /** Lists several findings, before each is shown in full. */
 export function findingList({ effects }: Report): Block | null {
   const findings = effects?.findings ?? []
-  return findings.length > 1 ? list(findings.map(findingSentence)) : null
+  return findings.length > 1 ? { kind: 'list', items: findings.map(findingSentence), isNumbered: true } : null
 }
 
-export const findings = (model: ReportModel): Section[] =>
-  (model.report.effects?.findings ?? []).map((finding, i) =>
-    section(`finding-${finding.id}`, say.finding.title(i + 1), blocksOf(finding, model), { isBelow: true }),
-  )
+/** Returns how much of the search was done: the verdict is only about the faults that hit. */
+export function searchFigures({ requests, faults_hit, attempts, took_ms }: Effects): Figure[] {
+  const words = say.figures
+  const sum = (of: (request: RequestEffects) => number): number => requests.reduce((all, one) => all + of(one), 0)
+  const [missed, left] = [sum(({ faults }) => faults.not_hit), sum(({ not_tried }) => not_tried)]
+  return [
+    { name: words.hit, quantity: 'count', value: faults_hit, note: words.hitNote(attempts, duration(took_ms)) },
+    { name: say.tried.columns.notHit, quantity: 'count', value: missed, note: missed > 0 ? words.notHitNote : '' },
+    { name: say.tried.columns.notTried, quantity: 'count', value: left, note: left > 0 ? words.notTriedNote : '' },
+  ]
+}
 
-function blocksOf(finding: EffectFinding, { planText }: ReportModel): Block[] {
-  const { id, request, sending, repeat, also, attempts } = finding
+export const findings = (model: ShownModel): Section[] =>
+  (model.report.effects?.findings ?? []).map((finding, i, all) => {
+    const title = say.finding.title(all.length > 1 ? i + 1 : null, plain(findingSentence(finding)))
+    return section(`finding-${finding.id}`, title, blocksOf(finding, model), { isBelow: true, isTitled: true })
+  })
+
+function blocksOf(finding: EffectFinding, { report, planText, planPaths }: ShownModel): Block[] {
+  const { id, request, sending, repeat, also } = finding
   const words = say.finding
+  const { to } = report.effects!.requests.find(({ name }) => name === request)!
+  const hasPlan = !namesItsFaults(planText)
   return present<Block>([
-    { kind: 'text', look: 'lead', text: findingSentence(finding) },
     paragraph(translated(finding.evidence)),
-    { kind: 'sequence', sequence: sequenceOf(words.calls, request, sending, repeat) },
-    finding.differences.length > 0 && differences(finding),
+    { kind: 'sequence', sequence: sequenceOf(words.calls, { request, to, first: sending, repeat }, ROWS_OF_FINDING) },
     paragraph([strong(words.remedy), ` ${translated(finding.remedy)}`]),
-    also.length > 0 && {
-      kind: 'details',
-      id: `also-${id}`,
-      summary: [words.also, words.alsoSummary(also.length)],
-      blocks: [list(also.map(faultsText))],
-    },
-    {
-      kind: 'details',
-      id: `plan-${id}`,
-      summary: [words.plan, code(planFileOf(finding))],
-      blocks: [note(words.planNote(attempts.length)), code(findingPlan(planText, finding).trimEnd())],
-    },
+    hasPlan && paragraph([strong(words.repeat), ' ', code(`faultline run ${planPaths?.[id] ?? planFileOf(finding)}`)]),
+    finding.differences.length > 0 &&
+      details(`data-${id}`, [words.data, words.dataSummary], [differences(finding)]),
+    also.length > 0 && details(`also-${id}`, [words.also, words.alsoSummary(also.length)], [list(also.map(faultsText))]),
+    hasPlan &&
+      details(
+        `plan-${id}`,
+        [words.plan, planFileOf(finding)],
+        [note(words.planNote), code(findingPlan(planText, finding).trimEnd())],
+      ),
   ])
 }
+
+const details = (id: string, summary: Text[], blocks: Block[]): Block => ({ kind: 'details', id, summary, blocks })
 
 const effectName = ({ kind, at, name }: Effect): string => say.effects[kind](name, at)
 
 function differences({ id, differences: all }: EffectFinding): Block {
   const rows = all.map((one): Cell[] => [effectName(one), one.expected, one.count])
   const columns = columnsOf(say.finding.columns, { effect: null, expected: 'count', found: 'count' })
-  return table(`changes-${id}`, columns, rows, say.finding.changes)
+  return table(`changes-${id}`, columns, rows)
 }
 
 /** Unlike the sentence of a finding, it has the whole name of each call. */
-function faultsText(faults: readonly BrokenCall[]): string {
+export function faultsText(faults: readonly BrokenCall[]): string {
   const words = texts.footprints
   const clause = ({ fault, call, nth, link }: BrokenCall): string =>
     words.faults[fault](words.call(call, nth), callerOf(link), calleeOf(link))
@@ -107,11 +130,11 @@ export function footprints({ report: { effects } }: ReportModel): Section | null
   return section('footprints', say.footprints.title, known.flatMap(footprintOf), { summary: say.footprints.summary })
 }
 
-function footprintOf({ name, footprint }: RequestEffects): Block[] {
+function footprintOf({ name, to, footprint }: RequestEffects): Block[] {
   const words = say.footprints
   const rows = footprint!.effects.map((one): Cell[] => [effectName(one), one.count])
   return [
-    { kind: 'sequence', sequence: sequenceOf(words.calls(name), name, footprint!) },
+    { kind: 'sequence', sequence: sequenceOf(words.calls(name), { request: name, to, first: footprint! }, ROWS_OF_FOOTPRINT) },
     rows.length === 0
       ? note(words.nothing(name))
       : table(`footprint-${name}`, columnsOf(words.columns, { effect: null, count: 'count' }), rows, words.of(name)),
@@ -136,11 +159,7 @@ export function background({ report: { effects } }: ReportModel): Section | null
 /** It is in the first part, because it limits what the verdict means. */
 export function notSeen({ report: { effects } }: ReportModel): Section | null {
   if (!effects?.not_seen.length) return null
-  const blocks: Block[] = [
-    { kind: 'text', look: 'lead', text: say.notSeen.text },
-    list(effects.not_seen.map(translated)),
-  ]
-  return section('not-seen', say.notSeen.title, blocks, { isBelow: true })
+  return section('not-seen', say.notSeen, [list(effects.not_seen.map(translated))], { isBelow: true, isTitled: true })
 }
 
 function listed(id: string, words: { title: string; text: string }, items: (Inline | Inline[])[]): Section | null {

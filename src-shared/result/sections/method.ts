@@ -118,7 +118,7 @@ export function reproduce({ report, startedAt }: ReportModel): Section | null {
     say.title,
     [
       code(`faultline run plan.yaml --seed ${plan.seed}`),
-      note(had(report, 'services') && !had(report, 'leader') ? texts.impact.reproduceNote : say.note),
+      note(reproduceNote(report)),
       facts([
         [say.run, code(report.run)],
         [say.started, { kind: 'time', iso: startedAt }],
@@ -133,6 +133,11 @@ export function reproduce({ report, startedAt }: ReportModel): Section | null {
     ],
     { summary: say.summary(plan.seed) },
   )
+}
+
+function reproduceNote(report: Report): string {
+  if (!hadLoad(report)) return texts.callReport.reproduceNote
+  return had(report, 'services') && !had(report, 'leader') ? texts.impact.reproduceNote : words.reproduce.note
 }
 
 export function plan({ planText }: ReportModel): Section {

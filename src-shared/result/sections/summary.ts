@@ -3,7 +3,7 @@ import { texts, words } from '../../languages'
 import { translated } from '../../languages/translated'
 import { verdictsIn } from '../../plan/expectations/data-checks'
 import { isAboutTwice } from '../../run/figures/declared-checks'
-import { type ExpectationResult, hadLoad, type Report, type ReportModel } from '../../run/report'
+import { type ExpectationResult, type Report, type ReportModel } from '../../run/report'
 import { guardOf } from '../../run/studies/repeat'
 import { timelineChart, type TimelineChart } from '../charts/timeline'
 import {
@@ -57,7 +57,7 @@ export function verdict({ report, hypothesis, drill }: ReportModel): Section | n
     hypothesis !== null && { kind: 'text', look: 'quote', text: translated(hypothesis) },
     report.expectations.length > 0 && expectations(report),
     powerCuts(report),
-    hadLoad(report) && { kind: 'figures', figures: keyFigures(report) },
+    { kind: 'figures', figures: keyFigures(report) },
     paragraph([strong(say.next), ` ${nextAction(report)}`]),
   ])
 }

@@ -4,6 +4,7 @@
  */
 import { configurationWords, grammar, repeatWords as say, words } from '../../languages'
 import { translated } from '../../languages/translated'
+import { valueAt } from '../../plan/editing/edit'
 import { metrics, type MetricUnit } from '../../plan/expectations/metrics'
 import type { Metric } from '../../plan/plan'
 import type { ReportModel } from '../../run/report'
@@ -83,7 +84,7 @@ export function describeRepeat({ result, planText, tracks }: RepeatModel): Docum
             [expectations.length > 0 && expectationTable(result), ...certainty(result).map(note)],
             { isBelow: true },
           ),
-          section('runs', sections.runs, [runTable(runs), chart && { kind: 'plot', plot: chart }], { isBelow: true }),
+          section('runs', sections.runs, [runTable(runs, valueAt(planText, 'callByCall') === null), chart && { kind: 'plot', plot: chart }], { isBelow: true }),
         ],
       ],
       ['sure', questions.sure, [section('method', sections.method, [list(say.method)])]],
@@ -180,7 +181,7 @@ function rangeText(one: RepeatedExpectation): string | null {
   return to === null ? say.from(from) : from === to ? from : configurationWords.between(from, to)
 }
 
-function runTable(runs: readonly RepeatedRun[]): Table {
+function runTable(runs: readonly RepeatedRun[], hasLoad: boolean): Table {
   const { verdict: outcome, run: runName, seed: seedName, reason: why } = say.runColumns
   const figureColumns = (['availability', 'p99', 'failed', 'recovery'] as const).map((id): Column => {
     const { name, quantity }: RunColumn = runColumns[id]
@@ -188,7 +189,7 @@ function runTable(runs: readonly RepeatedRun[]): Table {
   })
   return table(
     'runs',
-    [outcome, runName, seedName, ...figureColumns, why],
+    [outcome, runName, seedName, ...(hasLoad ? figureColumns : []), why],
     runs.map((run): Cell[] => {
       const headline = headlineOf(run)
       const { run: id, seed, figures, counts } = run
@@ -204,10 +205,7 @@ function runTable(runs: readonly RepeatedRun[]): Table {
         { kind: 'tone', tone: headlineTones[headline], text: words.headlines[headline] },
         { kind: 'run', id },
         String(seed),
-        figures.availability,
-        figures.response?.p99_ms ?? null,
-        failuresText(figures.response),
-        recoveryCell(figures),
+        ...(hasLoad ? [figures.availability, figures.response?.p99_ms ?? null, failuresText(figures.response), recoveryCell(figures)] : []),
         reason,
       ]
     }),

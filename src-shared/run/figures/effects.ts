@@ -45,6 +45,8 @@ export interface ShownCall extends NamedCall {
   arrived: boolean
   /** whether the caller got an answer */
   answered: boolean
+  /** it asks for a change, as `POST`, `UPDATE` and `COMMIT` do */
+  changing?: true
   /** the HTTP status or the error code of a statement */
   status?: number | string
   fault?: BrokenCall['fault']
@@ -115,6 +117,8 @@ export interface FaultTally {
 
 export interface RequestEffects {
   name: string
+  /** the service that gets it */
+  to: string
   /** without a fault; null = it failed, as `not_seen` says, or the run ended before it was known */
   footprint: ShownSending | null
   faults: FaultTally

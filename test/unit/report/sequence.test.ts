@@ -1,7 +1,7 @@
 /** The sequence diagram of a request. */
 import { expect, it } from 'vitest'
-import { sequenceOf } from '@shared/result/charts/sequence'
-import { sequenceLines, sequenceSvg } from '@shared/result/charts/sequence-drawing'
+import { type Sequence, sequenceOf } from '@shared/result/charts/sequence'
+import { sequenceHtml, sequenceLines } from '@shared/result/charts/sequence-drawing'
 import type { ShownCall, ShownSending } from '@shared/run/figures/effects'
 
 const call = (at_ms: number, link: string, name: string, more: Partial<ShownCall> = {}): ShownCall => ({
@@ -12,7 +12,10 @@ const sending = (calls: ShownCall[], more: Partial<ShownSending> = {}): ShownSen
   ...{ calls, outcome: 'ok', status: 201, took_ms: 500, effects: [] },
   ...more,
 })
-const textsOf = (calls: ShownCall[]): string[] => sequenceOf('', 'order', sending(calls)).rows.map(({ text }) => text)
+const diagramOf = (first: ShownSending, repeat?: ShownSending): Sequence =>
+  sequenceOf('Calls', { request: 'order', to: 'web', first, repeat }, 20)
+const textsOf = (calls: ShownCall[]): string[] =>
+  diagramOf(sending(calls)).rows.map(({ name, remark }) => `${name} ${remark}`.trim())
 
 it('shows a lost answer after the calls that it has caused, and a worker’s call when it is answered', () => {
   const calls = [
@@ -21,7 +24,7 @@ it('shows a lost answer after the calls that it has caused, and a worker’s cal
     call(20, 'pay->db', 'INSERT'),
     call(40, 'web->pay', 'POST /charges', { status: 201 }),
   ]
-  expect(sequenceLines(sequenceOf('Calls', 'order', sending(calls)))).toEqual([
+  expect(sequenceLines(diagramOf(sending(calls)))).toEqual([
     'Calls',
     '        user web  pay  db   mailer queue',
     '  0 ms  ├───>│    │    │    │      │  order',
@@ -37,36 +40,57 @@ it('shows a lost answer after the calls that it has caused, and a worker’s cal
 it('shows a kill, the missing answer, and the user’s repeat', () => {
   const killed = [call(10, 'web->db', 'COMMIT', { took_ms: 10, answered: false, fault: 'kill-caller' })]
   const first = sending(killed, { outcome: 'unknown', status: null, took_ms: 30 })
-  expect(sequenceLines(sequenceOf('', 'order', first, sending([], { took_ms: 10 }))).slice(3)).toEqual([
+  expect(sequenceLines(diagramOf(first, sending([], { took_ms: 10 }))).slice(3)).toEqual([
     '10 ms  │    ├───>│  COMMIT',
     '20 ms  │    ✕╌╌╌╌┤  web is killed before it gets the answer',
-    '30 ms  │ ✕╌╌┤    │  no good answer',
+    '30 ms  │ ✕╌╌┤    │  no answer',
     '       ═══════════  The user tries again',
     ' 0 ms  ├───>│    │  order',
     '10 ms  │<╌╌╌┤    │  success (201)',
   ])
 })
 
-it('folds long runs of statements, but neither the broken call, its repetition, nor an error', () => {
+it('sends the request to its service, even if another one makes the first call that can be read', () => {
+  expect(diagramOf(sending([call(1, 'pay->db', 'COMMIT')])).lanes).toEqual(['user', 'web', 'pay', 'db'])
+})
+
+it('folds long runs of reads, but no change, broken call, repetition of it, or error', () => {
   const reads = (from: number): ShownCall[] => [0, 1, 2, 3, 4, 5].map((i) => call(from + i, 'web->db', `S${from + i}`))
-  const broken = call(20, 'web->db', 'UPDATE', { arrived: false, answered: false, fault: 'lost-call' })
-  const others = [call(32.5, 'web->db', 'UPDATE'), call(42.5, 'web->db', 'COMMIT', { status: '40001' })]
-  expect(textsOf([...reads(10), broken, ...reads(30), ...reads(40), ...others])).toEqual([
-    ...['order', 'S10', '… 4 more calls', 'S15', 'UPDATE never arrives', 'S30', 'S31', 'S32', 'UPDATE'],
-    ...['S33', '… 4 more calls', 'S42', 'COMMIT → 40001', 'S43', 'S44', 'S45', 'success (201)'],
+  const others = [
+    call(13.5, 'web->db', 'INSERT', { changing: true }),
+    call(20, 'web->db', 'SELECT', { arrived: false, answered: false, fault: 'lost-call' }),
+    call(32.5, 'web->db', 'SELECT'),
+    call(42.5, 'web->db', 'COMMIT', { status: '40001' }),
+  ]
+  expect(textsOf([...reads(10), ...reads(30), ...reads(40), ...others])).toEqual([
+    ...['order', '… 4 calls', 'INSERT', 'S14', 'S15', 'SELECT never arrives', '… 3 calls', 'SELECT'],
+    ...['… 6 calls', 'COMMIT → 40001', '… 3 calls', 'success (201)'],
   ])
+  expect(textsOf(reads(10))).toHaveLength(8)
 })
 
-it('folds hundreds of calls that alternate between links', () => {
-  const calls = Array.from({ length: 300 }, (_, i) => call(i, i % 2 ? 'web->db' : 'web->cache', `C${i}`))
-  expect(textsOf(calls)).toEqual(['order', 'C0', '… 298 more calls', 'C299', 'success (201)'])
+it('folds hundreds of calls that alternate between links, and counts their changes', () => {
+  const calls = Array.from({ length: 300 }, (_, i) =>
+    i % 2 ? call(i, 'web->db', `C${i}`, { changing: true }) : call(i, 'web->cache', `C${i}`),
+  )
+  expect(textsOf(calls)).toEqual(['order', '… 300 calls, 150 of them with a change', 'success (201)'])
 })
 
-it('keeps the name of a call as text, and within the line', () => {
-  const name = `SELECT <script>" ${'column, '.repeat(200)}FROM t`
-  const sequence = sequenceOf('', 'order', sending([call(1, 'web->db', name)]))
-  expect(sequenceSvg(sequence).text).not.toContain('<script>')
-  const [, , , line] = sequenceLines(sequence, 80)
-  expect(line).toMatch(/SELECT.*….*FROM t$/)
-  expect(line!.length).toBeLessThanOrEqual(80)
+const COLUMNS = `${'name, '.repeat(200)}id`
+
+it.each([
+  [`SELECT ${COLUMNS} FROM users WHERE id = ?`, 'SELECT … FROM users WHERE id = ?'],
+  [`INSERT INTO users (${COLUMNS}) VALUES (${'?, '.repeat(200)}?)`, 'INSERT INTO users (…) VALUES (…)'],
+  [`UPDATE users SET ${'name = ?, '.repeat(99)}age = ? WHERE id = ?`, 'UPDATE users SET … WHERE id = ?'],
+  [`GET /${'a'.repeat(200)}`, `GET /${'a'.repeat(41)}…`],
+])('keeps the table and the fault of a long call within the line (%#)', (name, short) => {
+  const lost = call(1, 'web->db', name, { arrived: false, answered: false, fault: 'lost-call' })
+  const [, , , line] = sequenceLines(diagramOf(sending([lost])), 82)
+  expect(line).toBe(`  1 ms  │    ├──✕ │  ${short} never arrives`)
+})
+
+it('keeps the names of calls and services as text', () => {
+  const { text } = sequenceHtml(diagramOf(sending([call(1, 'web-><b>"', `SELECT <script>" ${'x'.repeat(200)}`)])))
+  expect(text).not.toMatch(/<script>|<b>/)
+  expect(text).toContain('title="SELECT &lt;script&gt;&quot; x')
 })

@@ -67,6 +67,7 @@ export const plans = {
     services: 'Services',
     load: 'Load',
     phases: 'Phases',
+    calls: 'Call by call',
     verdict: 'Expectations',
   },
   conflict: 'The file has changed',
@@ -140,6 +141,10 @@ export const plans = {
     phases_recovery: 'Recovery',
     phases_hold: 'Hold',
     seed: 'Seed',
+    callByCall_settle: 'Time to settle',
+    callByCall_timeout: 'User’s timeout',
+    callByCall_as: 'Loss shows as',
+    callByCall_budget_time: 'Time budget',
   },
   preview: {
     title: 'Before the run',
