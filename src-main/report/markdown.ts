@@ -7,7 +7,16 @@ import { escapeText } from '@shared/markup'
 import { sequenceLines } from '@shared/result/charts/sequence-drawing'
 import { laneLines } from '@shared/result/charts/violation-lanes'
 import { describeRun } from '@shared/result/describe'
-import { type Block, type Document, type Inline, markOf, plain, type Table, type Text, cellText } from '@shared/result/document'
+import {
+  type Block,
+  type Document,
+  type Inline,
+  markOf,
+  plain,
+  type Table,
+  type Text,
+  cellText,
+} from '@shared/result/document'
 import type { ReportModel } from '@shared/run/report'
 import { timelineText } from './timeline-text'
 

@@ -91,7 +91,7 @@ export type OwnSystemText = z.infer<typeof ownSystemText>
 export const SYSTEM_TEMPLATES = ['service', 'running'] as const
 export type SystemTemplate = (typeof SYSTEM_TEMPLATES)[number]
 /** Descriptions that ship and need nothing installed, so a copy works at once. */
-export const SYSTEM_EXAMPLES = ['shop', 'http-service'] as const
+export const SYSTEM_EXAMPLES = ['shop', 'ticket-shop', 'http-service'] as const
 export type SystemExample = (typeof SYSTEM_EXAMPLES)[number]
 
 const id = z.string().min(1).max(120)

@@ -7,7 +7,16 @@ import { translated } from '../languages/translated'
 import { had, ranElsewhere, type ShownCapability } from '../run/report'
 import { code, type Document, partsOf, type Section } from './document'
 import { deletedRecords, judgedAgain } from './sections/afterwards'
-import { background, findings, footprints, intended, notHit, notSeen, type ShownModel, tried } from './sections/call-by-call'
+import {
+  background,
+  findings,
+  footprints,
+  intended,
+  notHit,
+  notSeen,
+  type ShownModel,
+  tried,
+} from './sections/call-by-call'
 import { diagnosis } from './sections/causes'
 import { events, leadership } from './sections/cluster'
 import { course } from './sections/course'

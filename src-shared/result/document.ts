@@ -187,7 +187,8 @@ export const note = (text: Text): Block => ({ kind: 'text', look: 'note', text }
 export const warning = (text: Text): Block => ({ kind: 'text', look: 'warning', text })
 export const list = (items: readonly Text[]): Block => ({ kind: 'list', items })
 /** Returns the mark before an item of a list, in outputs that have only text. */
-export const markOf = ({ isNumbered }: { isNumbered?: true }, index: number): string => (isNumbered ? `${index + 1}.` : '-')
+export const markOf = ({ isNumbered }: { isNumbered?: true }, index: number): string =>
+  isNumbered ? `${index + 1}.` : '-'
 export const code = (text: string): { kind: 'code'; text: string } => ({ kind: 'code', text })
 export const strong = (text: string): Inline => ({ kind: 'strong', text })
 

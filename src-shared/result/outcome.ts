@@ -115,7 +115,9 @@ function decisionOf(report: Report): Message {
   const all = expectations.length
   switch (verdict) {
     case 'HELD':
-      return report.effects?.findings.length === 0 ? message.callReport.verdict.none(report.effects.faults_hit) : tell.allMet(all)
+      return report.effects?.findings.length === 0
+        ? message.callReport.verdict.none(report.effects.faults_hit)
+        : tell.allMet(all)
     case 'NOT_HELD': {
       const [first, ...others] = report.effects?.findings ?? []
       if (first && others.length > 0) return message.callReport.verdict.several(others.length + 1)

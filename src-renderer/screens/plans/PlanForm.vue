@@ -43,7 +43,9 @@ const slos = computed(() => planner.valid?.plan.slos.map((_, i) => `slos[${i}]`)
 /** A plan that goes call by call has no timeline, load or phases, and so no guards and objectives. */
 const hasLoad = computed(() => !plan.value?.callByCall)
 const tabNames = computed(() =>
-  hasLoad.value ? (['fault', 'cluster', 'load', 'phases', 'verdict'] as const) : (['calls', 'cluster', 'verdict'] as const),
+  hasLoad.value
+    ? (['fault', 'cluster', 'load', 'phases', 'verdict'] as const)
+    : (['calls', 'cluster', 'verdict'] as const),
 )
 watchEffect(() => {
   if (!tabNames.value.some((name) => name === tab.value)) tab.value = tabNames.value[0]
@@ -105,53 +107,55 @@ defineExpose({
           </button>
         </li>
       </ul>
-      <button
-        type="button"
-        class="action"
-        @click="planner.edit((text) => addItem(text, 'expect', newExpectation))"
-      >
+      <button type="button" class="action" @click="planner.edit((text) => addItem(text, 'expect', newExpectation))">
         {{ t.plans.addExpectation }}
       </button>
       <template v-if="hasLoad">
-      <h2>{{ t.plans.guards }}</h2>
-      <ul>
-        <li v-for="path in guards" :key="path" class="flexible gap-2">
-          <ConditionField subject="guard" :path="`${path}.when`" />
-          <button
-            type="button"
-            class="action"
-            :aria-label="t.plans.removeGuard"
-            @click="planner.edit((text) => removeValue(text, path))"
-          >
-            ✕
-          </button>
-        </li>
-      </ul>
-      <button
-        type="button"
-        class="action"
-        @click="
-          planner.edit((text) => addItem(text, 'guards', '{ when: &quot;availability < 20% for 5s&quot;, then: stop }'))
-        "
-      >
-        {{ t.plans.addGuard }}
-      </button>
-      <h2>{{ t.plans.slos }}</h2>
-      <ul>
-        <li v-for="path in slos" :key="path" class="flexible gap-2">
-          <PlanField :path="`${path}.name`" :label="t.plans.name" :field="fields?.get(`${path}.name`)" />
-          <PlanField :path="`${path}.objective`" :label="t.plans.objective" :field="fields?.get(`${path}.objective`)" />
-          <PlanField
-            :path="`${path}.good.within`"
-            :label="t.plans.within"
-            :field="fields?.get(`${path}.good.within`)"
-          />
-        </li>
-      </ul>
-      <button type="button" class="action" @click="planner.edit((text) => addItem(text, 'slos', newSlo))">
-        {{ t.plans.addSlo }}
-      </button>
-</template>
+        <h2>{{ t.plans.guards }}</h2>
+        <ul>
+          <li v-for="path in guards" :key="path" class="flexible gap-2">
+            <ConditionField subject="guard" :path="`${path}.when`" />
+            <button
+              type="button"
+              class="action"
+              :aria-label="t.plans.removeGuard"
+              @click="planner.edit((text) => removeValue(text, path))"
+            >
+              ✕
+            </button>
+          </li>
+        </ul>
+        <button
+          type="button"
+          class="action"
+          @click="
+            planner.edit((text) =>
+              addItem(text, 'guards', '{ when: &quot;availability < 20% for 5s&quot;, then: stop }'),
+            )
+          "
+        >
+          {{ t.plans.addGuard }}
+        </button>
+        <h2>{{ t.plans.slos }}</h2>
+        <ul>
+          <li v-for="path in slos" :key="path" class="flexible gap-2">
+            <PlanField :path="`${path}.name`" :label="t.plans.name" :field="fields?.get(`${path}.name`)" />
+            <PlanField
+              :path="`${path}.objective`"
+              :label="t.plans.objective"
+              :field="fields?.get(`${path}.objective`)"
+            />
+            <PlanField
+              :path="`${path}.good.within`"
+              :label="t.plans.within"
+              :field="fields?.get(`${path}.good.within`)"
+            />
+          </li>
+        </ul>
+        <button type="button" class="action" @click="planner.edit((text) => addItem(text, 'slos', newSlo))">
+          {{ t.plans.addSlo }}
+        </button>
+      </template>
     </TabsContent>
   </TabsRoot>
 </template>

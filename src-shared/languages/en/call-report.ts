@@ -10,7 +10,8 @@ export const callReport = {
   verdict: {
     one: (headline: string, condition: string) => `${headline} ${condition}`,
     several: (findings: number) => `Breaking single calls showed ${plural(findings, 'finding')}.`,
-    none: (faults: number) => `No finding: Faultline broke calls in ${plural(faults, 'way')}, and saw nothing lost, half done or done twice.`,
+    none: (faults: number) =>
+      `No finding: Faultline broke calls in ${plural(faults, 'way')}, and saw nothing lost, half done or done twice.`,
   },
 
   figures: {
@@ -32,7 +33,8 @@ export const callReport = {
     also: 'Other faults',
     alsoSummary: (faults: number) => `${faults} more with the same result`,
     plan: 'Plan',
-    planNote: 'This plan fails while the bug is there, and holds once it is fixed. The run has saved it beside its report.json.',
+    planNote:
+      'This plan fails while the bug is there, and holds once it is fixed. The run has saved it beside its report.json.',
   },
 
   sequence: {
@@ -47,7 +49,8 @@ export const callReport = {
     answerLost: 'the answer is lost',
     killed: (service: string) => `${service} is killed before it gets the answer`,
     unanswered: '(no answer)',
-    folded: (calls: number, changing: number) => `… ${calls} calls${changing === 0 ? '' : `, ${changing} of them with a change`}`,
+    folded: (calls: number, changing: number) =>
+      `… ${calls} calls${changing === 0 ? '' : `, ${changing} of them with a change`}`,
   },
 
   effects: {

@@ -28,7 +28,11 @@ function fitted(name: string, columns: number): string {
 }
 
 const cut = (text: string, columns: number): string =>
-  widthOf(text) > columns ? `${columnsOf(text).slice(0, columns - 1).join('')}…` : text
+  widthOf(text) > columns
+    ? `${columnsOf(text)
+        .slice(0, columns - 1)
+        .join('')}…`
+    : text
 
 const timeOf = ({ atMs }: SequenceRow): string => (atMs === null ? '' : duration(Math.round(atMs)))
 

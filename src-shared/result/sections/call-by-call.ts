@@ -78,9 +78,9 @@ function blocksOf(finding: EffectFinding, { report, planText, planPaths }: Shown
     { kind: 'sequence', sequence: sequenceOf(words.calls, { request, to, first: sending, repeat }, ROWS_OF_FINDING) },
     paragraph([strong(words.remedy), ` ${translated(finding.remedy)}`]),
     hasPlan && paragraph([strong(words.repeat), ' ', code(`faultline run ${planPaths?.[id] ?? planFileOf(finding)}`)]),
-    finding.differences.length > 0 &&
-      details(`data-${id}`, [words.data, words.dataSummary], [differences(finding)]),
-    also.length > 0 && details(`also-${id}`, [words.also, words.alsoSummary(also.length)], [list(also.map(faultsText))]),
+    finding.differences.length > 0 && details(`data-${id}`, [words.data, words.dataSummary], [differences(finding)]),
+    also.length > 0 &&
+      details(`also-${id}`, [words.also, words.alsoSummary(also.length)], [list(also.map(faultsText))]),
     hasPlan &&
       details(
         `plan-${id}`,
@@ -134,7 +134,10 @@ function footprintOf({ name, to, footprint }: RequestEffects): Block[] {
   const words = say.footprints
   const rows = footprint!.effects.map((one): Cell[] => [effectName(one), one.count])
   return [
-    { kind: 'sequence', sequence: sequenceOf(words.calls(name), { request: name, to, first: footprint! }, ROWS_OF_FOOTPRINT) },
+    {
+      kind: 'sequence',
+      sequence: sequenceOf(words.calls(name), { request: name, to, first: footprint! }, ROWS_OF_FOOTPRINT),
+    },
     rows.length === 0
       ? note(words.nothing(name))
       : table(`footprint-${name}`, columnsOf(words.columns, { effect: null, count: 'count' }), rows, words.of(name)),

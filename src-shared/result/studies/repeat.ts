@@ -84,7 +84,12 @@ export function describeRepeat({ result, planText, tracks }: RepeatModel): Docum
             [expectations.length > 0 && expectationTable(result), ...certainty(result).map(note)],
             { isBelow: true },
           ),
-          section('runs', sections.runs, [runTable(runs, valueAt(planText, 'callByCall') === null), chart && { kind: 'plot', plot: chart }], { isBelow: true }),
+          section(
+            'runs',
+            sections.runs,
+            [runTable(runs, valueAt(planText, 'callByCall') === null), chart && { kind: 'plot', plot: chart }],
+            { isBelow: true },
+          ),
         ],
       ],
       ['sure', questions.sure, [section('method', sections.method, [list(say.method)])]],
@@ -205,7 +210,14 @@ function runTable(runs: readonly RepeatedRun[], hasLoad: boolean): Table {
         { kind: 'tone', tone: headlineTones[headline], text: words.headlines[headline] },
         { kind: 'run', id },
         String(seed),
-        ...(hasLoad ? [figures.availability, figures.response?.p99_ms ?? null, failuresText(figures.response), recoveryCell(figures)] : []),
+        ...(hasLoad
+          ? [
+              figures.availability,
+              figures.response?.p99_ms ?? null,
+              failuresText(figures.response),
+              recoveryCell(figures),
+            ]
+          : []),
         reason,
       ]
     }),

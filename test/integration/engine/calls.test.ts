@@ -40,7 +40,11 @@ it.skipIf(!hasServers)(
     expect(stdout).toContain(`faultline run ${plan}`)
     const report = JSON.parse(readFileSync(join(dir, 'report.json'), 'utf8')) as Report
     expect(new Set(report.effects!.findings.map(({ kind }) => kind))).toEqual(new Set(['done-twice']))
-    expect((await sandbox.run('run', plan)).code).toBe(99)
+    const again = await sandbox.run('run', plan, '--json')
+    expect(again.code).toBe(99)
+    expect((JSON.parse(again.stdout) as Report).effects!.findings).toHaveLength(1)
+    expect(again.stderr).toContain('Finding: order is done twice if')
+    expect(again.stderr).not.toContain('Repeat it:')
     expect((await sandbox.run('run', plan, '--set', 'cluster.settings.idempotencyKey=true')).code).toBe(0)
   },
   RUN_MS,

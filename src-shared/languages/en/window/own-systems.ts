@@ -24,8 +24,9 @@ export const ownSystems = {
     },
     example: {
       title: 'From an example',
-      text: 'You get a copy to change and to try. It runs with nothing installed.',
+      text: 'You get a copy to change and to try. Only the ticket shop needs PostgreSQL and Redis.',
       shop: 'A shop of five services',
+      'ticket-shop': 'A ticket shop with four bugs',
       'http-service': 'A cluster with a leader',
     },
   },
