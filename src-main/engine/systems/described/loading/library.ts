@@ -40,7 +40,11 @@ import { readSurvey } from './surveys'
 
 const LISTED_MAX = 50
 /** What the description of each example runs, from its folder. */
-const PROGRAMS: Record<SystemExample, string[]> = { shop: ['shop'], 'ticket-shop': ['ticket-shop', 'shop'], 'http-service': ['http-service.mjs'] }
+const PROGRAMS: Record<SystemExample, string[]> = {
+  shop: ['shop'],
+  'ticket-shop': ['ticket-shop', 'shop'],
+  'http-service': ['http-service.mjs'],
+}
 
 const entry = z.union([
   z.string().transform((file) => ({ file, isComposeFile: false })), // as earlier versions wrote it
@@ -125,7 +129,7 @@ export class SystemLibrary {
   fromExample(example: SystemExample): OwnSystemText {
     const [shipped, folder] = [systemPath(example, ''), unusedPath(join(this.folder, example))]
     for (const program of PROGRAMS[example])
-    writingTo(folder, () => cpSync(join(dirname(shipped), program), join(folder, program), { recursive: true }))
+      writingTo(folder, () => cpSync(join(dirname(shipped), program), join(folder, program), { recursive: true }))
     return this.create(folder, readTextFile(shipped))
   }
 
