@@ -42,7 +42,7 @@ export function linesOf(block: Block, width = WIDTH): string[] {
     case 'text':
       return wrapped(plain(block.text), width)
     case 'list':
-      return block.items.flatMap((item, i) => wrapped(`${markOf(block, i)} ${plain(item)}`, width))
+      return block.items.flatMap((item, i) => hanging(`${markOf(block, i)} `, plain(item), width, block.isNumbered))
     case 'code':
       return [...(block.title === undefined ? [] : [block.title]), ...block.text.split('\n')]
     case 'figures':
@@ -69,6 +69,12 @@ export function linesOf(block: Block, width = WIDTH): string[] {
     case 'plot':
       return []
   }
+}
+
+/** @param isIndented whether further lines begin below the text, so that the marks stand out */
+function hanging(mark: string, text: string, width: number, isIndented = false): string[] {
+  if (!isIndented) return wrapped(mark + text, width)
+  return wrapped(text, width - mark.length).map((line, i) => (i === 0 ? mark : ' '.repeat(mark.length)) + line)
 }
 
 /** Writes the last cell of each row below the others, where it has room. */

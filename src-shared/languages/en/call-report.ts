@@ -18,7 +18,7 @@ export const callReport = {
     hit: 'Faults hit',
     hitNote: (attempts: number, time: string) => `${plural(attempts, 'attempt')} in ${time}`,
     notHitNote: 'their call was not made',
-    notTriedNote: 'the run ended first',
+    notTriedNote: 'out of budget, or stopped',
   },
 
   finding: {
@@ -50,7 +50,7 @@ export const callReport = {
     killed: (service: string) => `${service} is killed before it gets the answer`,
     unanswered: '(no answer)',
     folded: (calls: number, changing: number) =>
-      `… ${calls} calls${changing === 0 ? '' : `, ${changing} of them with a change`}`,
+      `… ${calls} other calls${changing === 0 ? '' : `, ${changing} of them with a change`}`,
   },
 
   effects: {

@@ -16,7 +16,7 @@ export const callReport: typeof en.callReport = {
     hit: '命中的故障',
     hitNote: (attempts, time) => `${attempts} 次尝试，用时 ${time}`,
     notHitNote: '相应的调用没有发生',
-    notTriedNote: '运行已先行结束',
+    notTriedNote: '预算用尽或运行被停止',
   },
 
   finding: {
@@ -45,7 +45,7 @@ export const callReport: typeof en.callReport = {
     answerLost: '响应丢失',
     killed: (service) => `${service} 在收到响应前被杀死`,
     unanswered: '（无响应）',
-    folded: (calls, changing) => `… ${calls} 次调用${changing === 0 ? '' : `，其中 ${changing} 次是写操作`}`,
+    folded: (calls, changing) => `… 另有 ${calls} 次调用${changing === 0 ? '' : `，其中 ${changing} 次是写操作`}`,
   },
 
   effects: {

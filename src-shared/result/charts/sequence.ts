@@ -7,6 +7,8 @@ const say = texts.callReport.sequence
 
 /** A folded row stands for at least this many calls. */
 const FOLDED_MIN = 3
+/** These change nothing themselves, but say which changes belong together. */
+const OF_TRANSACTION = /^(BEGIN|START TRANSACTION|ROLLBACK|MULTI|DISCARD)\b/i
 
 export interface Sequence {
   title: string
@@ -49,7 +51,7 @@ export interface Sent {
 interface Step extends Omit<SequenceRow, 'arrow'> {
   arrow: (Omit<Arrow, 'from' | 'to'> & { from: string; to: string }) | null
   /** only for a call that went well and is not like a broken one; these may be folded */
-  routine?: 'read' | 'change'
+  routine?: 'read' | 'change' | 'transaction'
 }
 
 /** No service can have this name. */
@@ -95,7 +97,7 @@ function answerText({ outcome, status }: ShownSending): string {
   return status >= 400 ? say.error(status) : say.unexpected(status)
 }
 
-/** Only an answer that a fault has hit gets a row of its own. */
+/** An answer gets a row of its own if a fault has hit it, or if it is an HTTP error, which follows its causes. */
 function stepsOfCall(call: ShownCall, isLikeBroken: boolean): Step[] {
   const { call: name, fault, status, arrived, answered, at_ms, took_ms } = call
   const [from, to] = [callerOf(call.link), calleeOf(call.link)]
@@ -104,18 +106,31 @@ function stepsOfCall(call: ShownCall, isLikeBroken: boolean): Step[] {
   const atMs = at_ms < 0 ? endMs : at_ms
   const arrow = { from, to, isAnswer: false, end: arrived ? 'arrived' : 'lost' } as const
   if (fault === 'lost-call') return [{ atMs, name, remark: say.neverArrives, arrow, look: 'broken' }]
-  if (fault) {
-    const isKill = fault === 'kill-caller'
-    const back = { from: to, to: from, isAnswer: true, end: isKill ? 'killed' : 'lost' } as const
-    return [
-      { atMs, name, remark: '', arrow },
-      { atMs: endMs, name: '', remark: isKill ? say.killed(from) : say.answerLost, arrow: back, look: 'broken' },
-    ]
-  }
+  const withAnswer = (remark: string, end: Arrow['end']): Step[] => [
+    { atMs, name, remark: '', arrow },
+    {
+      atMs: endMs,
+      name: '',
+      remark,
+      arrow: { from: to, to: from, isAnswer: true, end },
+      ...(fault && { look: 'broken' }),
+    },
+  ]
+  if (fault)
+    return fault === 'kill-caller' ? withAnswer(say.killed(from), 'killed') : withAnswer(say.answerLost, 'lost')
+  if (answered && typeof status === 'number' && status >= 400) return withAnswer(say.error(status), 'arrived')
   const remark = answered ? (status === undefined ? '' : `→ ${status}`) : say.unanswered
-  const isFailure = !answered || typeof status === 'string' || (status ?? 0) >= 400
+  const isFailure = !answered || typeof status === 'string'
   if (isFailure || isLikeBroken) return [{ atMs, name, remark, arrow }]
-  return [{ atMs, name, remark, arrow, routine: call.changing ? 'change' : 'read' }]
+  return [
+    {
+      atMs,
+      name,
+      remark,
+      arrow,
+      routine: call.changing ? 'change' : OF_TRANSACTION.test(name) ? 'transaction' : 'read',
+    },
+  ]
 }
 
 /** Changes explain a finding, so they are folded last. */

@@ -50,6 +50,14 @@ it('shows a kill, the missing answer, and the user’s repeat', () => {
   ])
 })
 
+it('shows the error of a service after the call that has caused it', () => {
+  const calls = [
+    call(1, 'web->pay', 'POST /charges', { took_ms: 5, status: 500 }),
+    call(2, 'pay->db', 'COMMIT', { status: '40001' }),
+  ]
+  expect(textsOf(calls)).toEqual(['order', 'POST /charges', 'COMMIT → 40001', 'error (500)', 'success (201)'])
+})
+
 it('sends the request to its service, even if another one makes the first call that can be read', () => {
   expect(diagramOf(sending([call(1, 'pay->db', 'COMMIT')])).lanes).toEqual(['user', 'web', 'pay', 'db'])
 })
@@ -57,14 +65,25 @@ it('sends the request to its service, even if another one makes the first call t
 it('folds long runs of reads, but no change, broken call, repetition of it, or error', () => {
   const reads = (from: number): ShownCall[] => [0, 1, 2, 3, 4, 5].map((i) => call(from + i, 'web->db', `S${from + i}`))
   const others = [
+    call(5, 'web->db', 'BEGIN'),
     call(13.5, 'web->db', 'INSERT', { changing: true }),
     call(20, 'web->db', 'SELECT', { arrived: false, answered: false, fault: 'lost-call' }),
     call(32.5, 'web->db', 'SELECT'),
     call(42.5, 'web->db', 'COMMIT', { status: '40001' }),
   ]
   expect(textsOf([...reads(10), ...reads(30), ...reads(40), ...others])).toEqual([
-    ...['order', '… 4 calls', 'INSERT', 'S14', 'S15', 'SELECT never arrives', '… 3 calls', 'SELECT'],
-    ...['… 6 calls', 'COMMIT → 40001', '… 3 calls', 'success (201)'],
+    ...[
+      'order',
+      'BEGIN',
+      '… 4 other calls',
+      'INSERT',
+      'S14',
+      'S15',
+      'SELECT never arrives',
+      '… 3 other calls',
+      'SELECT',
+    ],
+    ...['… 6 other calls', 'COMMIT → 40001', '… 3 other calls', 'success (201)'],
   ])
   expect(textsOf(reads(10))).toHaveLength(8)
 })
@@ -73,7 +92,7 @@ it('folds hundreds of calls that alternate between links, and counts their chang
   const calls = Array.from({ length: 300 }, (_, i) =>
     i % 2 ? call(i, 'web->db', `C${i}`, { changing: true }) : call(i, 'web->cache', `C${i}`),
   )
-  expect(textsOf(calls)).toEqual(['order', '… 300 calls, 150 of them with a change', 'success (201)'])
+  expect(textsOf(calls)).toEqual(['order', '… 300 other calls, 150 of them with a change', 'success (201)'])
 })
 
 const COLUMNS = `${'name, '.repeat(200)}id`
