@@ -1,8 +1,6 @@
 # An example shop for tickets, on real PostgreSQL and Valkey. It answers well, and has four bugs that lose or repeat work.
 # Each setting below is the remedy for one of them. `faultline calls ticket-shop` finds all four.
-#   orders → payments → db
-#      ├──────────────→ db ←───┐
-#      └→ queue ←─────────── mailer
+# orders calls payments and queues a job for the mailer. All three write to db.
 system: 1
 name: Ticket shop
 settings:

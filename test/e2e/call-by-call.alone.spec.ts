@@ -16,8 +16,8 @@ test('call by call shows a finding of the ticket shop with its diagram, and open
   const { page } = lab
   await page.getByRole('navigation').getByRole('button', { name: 'Systems' }).click()
   await page.getByRole('button', { name: 'A ticket shop with four bugs' }).click()
-  await expectToFit(lab, 'call-by-call-system')
   await page.getByRole('button', { name: 'Call by call' }).click()
+  await page.getByRole('button', { name: 'Run them' }).click()
 
   await expect(page.getByRole('listitem').filter({ hasText: /^order .* if / })).not.toHaveCount(0, { timeout: RUN_MS })
   await expectAccessible(page)

@@ -26,9 +26,9 @@ export const ownSystems: typeof en.ownSystems = {
     },
     example: {
       title: '从示例开始',
-      text: '得到一份可以随意修改和试运行的副本。只有售票商店需要 PostgreSQL 和 Redis。',
+      text: '得到一份可以随意修改和试运行的副本。只有票务商店需要 PostgreSQL 和 Redis。',
       shop: '由五个服务组成的商店',
-      'ticket-shop': '有四个缺陷的售票商店',
+      'ticket-shop': '有四个缺陷的票务商店',
       'http-service': '有 leader 的集群',
     },
   },
