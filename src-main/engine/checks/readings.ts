@@ -77,7 +77,12 @@ class CheckReader {
   private readonly questions: Questions
   private readonly items: Item[]
   private readonly isDoubtful: boolean
+  /** Nobody has asked for an implied check, so it gives up sooner, and at the first 429. */
+  private readonly isImplied: boolean
+  /** until when, after the load, what is unreadable is tried again */
+  private readonly patienceMs: number
   private unreadableInRow = 0
+  private wasThrottled = false
 
   constructor(
     private readonly check: Exclude<DeclaredCheck, { kind: 'one-call' }>,
@@ -93,6 +98,8 @@ class CheckReader {
       turn,
       isThrottled: false,
     }))
+    this.isImplied = check.kind === 'effect' && check.isImplied === true
+    this.patienceMs = (this.isImplied ? 0 : check.withinMs) + PATIENCE_MS
     this.isDoubtful = check.kind === 'effect' && subjects.isDoubtful(check)
   }
 
@@ -112,20 +119,20 @@ class CheckReader {
       const nextMs = this.waitedMs() + Math.max(PAUSE_MS, this.waitedMs() - beganMs)
       if (open.length > 0) await this.until(beganMs < check.withinMs ? Math.min(nextMs, check.withinMs) : nextMs)
     }
-    if (check.kind === 'effect' && check.isImplied) await this.age()
+    if (this.isImplied && !this.wasThrottled) await this.age()
     return items.flatMap(({ last }) => last ?? [])
   }
 
   private isSettled({ last, isThrottled }: Item): boolean {
     if (isThrottled) return false
     if (last?.found === 'fails') return last.waitedMs >= this.check.withinMs
-    return last !== null && (last.found !== 'unreadable' || last.waitedMs >= this.check.withinMs + PATIENCE_MS)
+    return last !== null && (last.found !== 'unreadable' || last.waitedMs >= this.patienceMs)
   }
 
   private isOver(): boolean {
     const lateMs = this.waitedMs() - this.check.withinMs
-    const isUnreadable = lateMs > PATIENCE_MS && this.unreadableInRow >= UNREADABLE_MAX
-    return this.context.isHalted() || lateMs > READING_MS_MAX || isUnreadable
+    const isUnreadable = this.waitedMs() > this.patienceMs && this.unreadableInRow >= UNREADABLE_MAX
+    return this.context.isHalted() || lateMs > READING_MS_MAX || isUnreadable || (this.isImplied && this.wasThrottled)
   }
 
   private async read(item: Item): Promise<void> {
@@ -134,6 +141,7 @@ class CheckReader {
     const [atNs, waitedMs] = [Math.round(context.now()), this.waitedMs()]
     const { found, why, rows, isThrottled = false } = await this.find(subject, item.turn++)
     item.isThrottled = isThrottled
+    this.wasThrottled ||= isThrottled
     if (isThrottled) await delay(THROTTLED_PAUSE_MS)
     else this.unreadableInRow = found === 'unreadable' ? this.unreadableInRow + 1 : 0
     const missedNs = last?.missedNs ?? (found === 'fails' ? atNs : undefined)
@@ -164,7 +172,7 @@ class CheckReader {
     if (subject!.isReplaced && !finding.isGone) return { found: 'excused' }
     if (this.isDoubtful) return { found: 'unreadable', why: say.tooMany }
     // Nobody has said that the content stays as it is.
-    return check.isImplied && !finding.isGone ? { found: 'excused' } : finding
+    return this.isImplied && !finding.isGone ? { found: 'excused' } : finding
   }
 
   /**

@@ -32,6 +32,7 @@ async function runOf(text: string, reply: Reply) {
   }
   return {
     service,
+    nodes,
     async send(...names: string[]) {
       for (const name of names) await sender.send(name, 20_000)
     },
@@ -87,6 +88,15 @@ checks: { done: { each: submit, then: { http: "GET /jobs/\${run}-\${uuid}", has:
   expect([asked.length, new Set(asked).size]).toEqual([4, 1])
 })
 
+it('asks the next replica for a thing that one of them lacks', async () => {
+  const [{ reply }, empty] = [orders(), await serviceOf(() => [404])]
+  const run = await runOf(ORDERS.replace('100ms', '1s'), reply)
+  await run.send('order', 'order', 'order', 'order')
+  run.nodes.push({ id: 'lagging', port: empty.port })
+  expect(await run.check()).toMatchObject({ verdict: 'ok' })
+  expect(empty.calls).toHaveLength(2)
+})
+
 it('is unknown if the run is stopped before `within` has passed', async () => {
   const { stored, reply } = orders()
   const run = await runOf(ORDERS.replace('100ms', '1m'), reply)
@@ -136,6 +146,13 @@ it.each([
   )
   await run.send('post', 'comment', 'archive')
   expect(await run.check()).toMatchObject({ name: 'comment-stays', excused: 1 })
+})
+
+it('stops at a 429 if nobody has written the check, which is unknown then', async () => {
+  const run = await runOf(ORDERS.replace(/checks:[^]*/, ''), orders({ '/orders/1': 429 }).reply)
+  await run.send('order')
+  expect(await run.check()).toMatchObject({ name: 'order-stays', verdict: 'unknown' })
+  expect(run.service.calls).toHaveLength(2)
 })
 
 it('reads on more slowly after a 429', async () => {
