@@ -127,7 +127,7 @@ svg .planned { fill: none; stroke-dasharray: 3 2 }${FAMILIES}
 svg .band { opacity: .09 }
 svg rect.page { fill: var(--warning); stroke: var(--warning) }
 svg rect.ticket { fill: var(--warning-ground); stroke: var(--warning) }
-svg rect.violation { fill: var(--down); fill-opacity: .25; stroke: var(--down); stroke-width: 2 }
+svg rect.violation { fill: var(--fail); fill-opacity: .25; stroke: var(--fail); stroke-width: 2 }
 svg rect.led, svg rect.leader { fill: var(--leader) }
 svg rect.none { fill: var(--text) }
 svg rect.follower, svg rect.running { fill: var(--follower) }

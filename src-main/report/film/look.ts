@@ -11,6 +11,7 @@ const [FROM, BEHIND] = [percent(TIME_AXIS.from), percent(1 - TIME_AXIS.to)]
 const TOKENS = [
   '--text-soft: var(--soft)',
   '--mono: ui-monospace, monospace',
+  '--series-fail: var(--fail)',
   ...['leader', 'follower', 'candidate', 'learner', 'paused', 'down'].map((role) => `--role-${role}: var(--${role})`),
   ...faultFamilies.map((family) => `--fault-${family}: var(--${family})`),
 ]

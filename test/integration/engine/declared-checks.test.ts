@@ -75,6 +75,7 @@ it('finds the job that died with its worker and the order that was charged twice
   })
   expect(report.verdict).toBe('NOT_HELD')
   expect(report.checks![2]).toMatchObject({ violations: 1, examples: [{ faults: ['lost'], found: '2 rows' }] })
+  expect(report.faults.filter(({ unexercised }) => unexercised)).toEqual([])
   const { stdout } = await sandbox.run('show', report.run)
   expect(stdout).toContain(report.checks![0]!.examples[0]!.request)
 })
