@@ -2,6 +2,7 @@
 import { Readable } from 'node:stream'
 import mysql, { type ConnectionOptions } from 'mysql2/promise'
 import { expect, it, onTestFinished, type TestContext } from 'vitest'
+import { isErrorAnswer } from '@shared/run/records/call-outcomes'
 import { until } from '../../until'
 import { tapBefore } from './drivers'
 
@@ -94,6 +95,34 @@ export function mysqlWires(portOf: (context: TestContext) => number): void {
       await rows('COMMIT')
     }
     expect(await direct.rows('SELECT note FROM items ORDER BY id')).toEqual([['other'], ['timeout']])
+  })
+
+  it('counts the real errors of a lock, a read-only transaction, a timeout and a kill as failures', async (context) => {
+    const { tap, rows, direct } = await through(context)
+    const isMariadb = String(await rows('SELECT version()')).includes('MariaDB')
+    await direct.rows("INSERT INTO items VALUES (1, 'a')")
+    await direct.rows('BEGIN')
+    await direct.rows('SELECT id FROM items FOR UPDATE')
+    for (const sql of [
+      'SELECT id FROM absent',
+      'SELECT id FROM items FOR UPDATE NOWAIT',
+      ...['START TRANSACTION READ ONLY', 'DELETE FROM items', 'ROLLBACK'],
+      isMariadb ? 'SET max_statement_time = 0.2' : 'SET max_execution_time = 200',
+      'SELECT id FROM items FOR UPDATE',
+      'KILL CONNECTION_ID()',
+    ])
+      await rows(sql).catch(() => undefined)
+    await tap.order({ type: 'waiting' })
+    expect(tap.calls.filter(isErrorAnswer).map(({ error }) => error)).toEqual(
+      isMariadb ? ['1205', '1792', '1969', '1927'] : ['3572', '1792', '3024', '1317'],
+    )
+  })
+
+  it('passes the error of a preparation, which is no call', async (context) => {
+    const { tap, client, rows } = await through(context)
+    await expect(client.execute('SELECT id FROM absent WHERE id = ?', [1])).rejects.toMatchObject({ errno: 1146 })
+    await rows('SELECT 1')
+    expect(await tap.taken()).toEqual(['SELECT ?'])
   })
 
   it.for([

@@ -180,6 +180,16 @@ describe('with inline commands', () => {
     expect((await sent(context, ['AUTH app secret', 'HELLO 2'])).calls).toEqual(['LOGIN: WRONGPASS'])
   })
 
+  it('reads the real errors of a server that is full, or lacks replicas', async (context) => {
+    const limited = (setting: string, usual: string) => [
+      `CONFIG SET ${setting} 1`,
+      'INCR stock',
+      `CONFIG SET ${setting} ${usual}`,
+    ]
+    const { calls } = await sent(context, [...limited('maxmemory', '256mb'), ...limited('min-replicas-to-write', '0')])
+    expect(calls.filter((call) => call !== 'CONFIG SET')).toEqual(['INCR stock: OOM', 'INCR stock: NOREPLICAS'])
+  })
+
   it('passes on what MONITOR streams', async (context) => {
     const tap = await tapBefore(portOf(context), 'redis')
     const monitor = await caller(tap.port)
