@@ -22,6 +22,7 @@ import { findOnPath } from '../../../src-main/setup/run.mjs'
 import { driversFolder } from '../../../src-main/setup/test-drivers.mjs'
 import { newFolder } from '../../folder'
 import { tapped } from '../../unit/relay/tapped'
+import { until } from '../../until'
 import { withStores } from '../engine/stores'
 
 export type Language = 'node' | 'python' | 'java' | 'go'
@@ -103,6 +104,7 @@ function isInstalled(part: string): boolean {
 /** Starts a tap in front of a server. */
 export async function tapBefore(port: number, speaks: Speaks) {
   const tap = await tapped([port], speaks)
+  const hitCalls = () => tap.calls.filter(({ fault }) => fault !== undefined)
   return {
     ...tap,
     /** Hits the next call that fits, in place of the fault before. */
@@ -121,6 +123,15 @@ export async function tapBefore(port: number, speaks: Speaks) {
         return [request, outcome].filter(Boolean).join(': ')
       })
     },
+    /** Waits until the fault has left a connection silent, and resets it. */
+    async endSilence(): Promise<void> {
+      const before = hitCalls().length
+      await until('the silence', async () => {
+        await tap.order({ type: 'disarm' })
+        return hitCalls().length > before
+      })
+    },
+    lostAnswers: () => hitCalls().map(({ lostAnswer }) => lostAnswer),
     unread: () => tap.counts['web-pay1']?.unread ?? 0,
   }
 }

@@ -102,6 +102,18 @@ describe.for(DRIVERS)('$name', ({ name, language, errors }) => {
       }
     expect(await jobs()).toBe('ok cut-answer,cut-answer,lost-answer,lost-answer')
   })
+
+  it('waits for a stalled answer although the job is pushed, and the tap knows what the server has answered', async (context) => {
+    const { tap, order, jobs } = await connected(context)
+    for (const command of ['RPUSH jobs a', 'INCR jobs']) {
+      await tap.once('stalled-answer', { statement: command.split(' ')[0]! })
+      const answered = order('run', command)
+      await tap.endSilence()
+      expect(await answered).toMatch(/^error/)
+      await order('connect', name, tap.port)
+    }
+    expect([tap.lostAnswers(), await jobs()]).toEqual([[{}, { error: 'WRONGTYPE' }], 'ok a'])
+  })
 })
 
 describe('with inline commands', () => {

@@ -194,5 +194,19 @@ describe.for(SERVERS)('$title', ({ speaks, build, drivers, codes, duplicate, shu
       await order('connect', name, direct)
       expect(await ids()).toBe('ok cut-answer COMMIT;cut-answer INSERT;lost-answer COMMIT;lost-answer INSERT')
     })
+
+    it('waits for a stalled answer although the row is written, and the tap knows what the server has answered', async (context) => {
+      const { tap, direct, order, run, ids } = await connected(context)
+      for (const fault of ['stalled-answer', 'lost-answer']) {
+        await tap.once(fault, { as: 'silence', statement: 'INSERT' })
+        const inserted = run(INSERT, 'a', 'new')
+        await tap.endSilence()
+        expect(await inserted).toMatch(/^error/)
+        await order('connect', name, tap.port)
+      }
+      expect(tap.lostAnswers()).toEqual([{}, { error: duplicate }])
+      await order('connect', name, direct)
+      expect(await ids()).toBe('ok a')
+    })
   })
 })
