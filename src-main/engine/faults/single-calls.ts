@@ -5,7 +5,7 @@ import { singleCallFaults } from '@shared/plan/faults/single-calls'
 import { Z95 } from '@shared/stats/quantiles'
 import type { Relay } from '../cluster/relay'
 import type { HookCounts } from '../relay/tap/messages'
-import type { FaultObserver, Observation, ObserversOf } from './fault'
+import { compared, type FaultObserver, type Observation, type ObserversOf } from './fault'
 
 export const singleCallObservers = Object.fromEntries(
   Object.entries(singleCallFaults).map(([kind, { hook }]) => [kind, hookObserver(hook!)]),
@@ -35,7 +35,10 @@ function hookObserver(hook: CallHook): FaultObserver {
     },
     /** The tap has confirmed the undo, so no further call is hit. A call that was silenced before still waits. */
     isGone: (observation) => message.links.effects.noMoreErrors(linksOf(observation).map(({ name }) => name)),
-    /** A share below the configured one is chance, so it never counts as weaker. `first` and `nth` give a count. */
+    /**
+     * A share below the configured one is chance, so it never counts as weaker. `first` and `nth` give a count for each
+     * link on which they have hit a call. A fault that has hit none is not exercised instead.
+     */
     size(observation) {
       const { id, cluster, values } = observation
       const proxies = linksOf(observation).map(({ proxy }) => proxy)
@@ -43,8 +46,10 @@ function hookObserver(hook: CallHook): FaultObserver {
       if (n === 0) return null
       const { share: configured, first, nth } = selectionOf(values)
       if (first !== null || nth !== null) {
-        const links = new Set(proxies.map((proxy) => cluster.relay.routeOf(proxy)?.address.link))
-        return { what: hook.sizeName, asked: (first ?? 1) * links.size, seen: hit, spread: null, n, unit: '' }
+        const used = linksOf(observation).filter((link) => link.hit > 0)
+        const links = new Set(used.map(({ proxy }) => cluster.relay.routeOf(proxy)?.address.link))
+        const asked = (first ?? 1) * Math.max(1, links.size)
+        return compared({ what: hook.sizeName, asked, seen: hit, spread: null, n, unit: '' }, hit > 0 ? 0 : undefined)
       }
       const share = hit / n
       const spread = n < 2 ? null : 100 * Z95 * Math.sqrt((share * (1 - share)) / n)
