@@ -10,7 +10,7 @@ import { translated } from '../../languages/translated'
 import { byCheck, type CheckName, checks } from '../../plan/expectations/data-checks'
 import { planDifferences, type PlanDifference, shortNames } from '../../plan/variants/difference'
 import { failedShareOf, type Percentile, type ResponseMs } from '../../run/figures/response'
-import { had, leaderlessOf, type Report, type ReportModel, wasChecked } from '../../run/report'
+import { had, hadLoad, leaderlessOf, type Report, type ReportModel, wasChecked } from '../../run/report'
 import type { Systems } from '../../system/in-plan'
 import { letterOf, sharedTimeline } from '../charts/shared-timeline'
 import {
@@ -66,7 +66,7 @@ type DeclaredName = `check.${string}`
 type MetricName = FixedName | DeclaredName
 
 interface Metric {
-  /** whether a run has the metric; absent = every run has it */
+  /** whether a run has the metric; absent = every run with a load has it */
   applies?(report: Report): boolean
   value(report: Report): Value
   text(value: number): Phrase
@@ -85,7 +85,10 @@ const responseTime = (of: keyof ResponseMs, percentile: Percentile): Metric => (
 })
 
 /** Runs of the register always list the metrics of a leader. */
-const mayHaveLeader = (report: Report): boolean => had(report, 'leader') || !had(report, 'named-requests')
+const mayHaveLeader = (report: Report): boolean =>
+  hadLoad(report) && (had(report, 'leader') || !had(report, 'named-requests'))
+
+const wentCallByCall = (report: Report): boolean => had(report, 'call-by-call')
 
 const checkMetrics = byCheck((name): Metric => ({
   applies: (report) => wasChecked(report, name),
@@ -96,6 +99,18 @@ const checkMetrics = byCheck((name): Metric => ({
 
 /** in the order in which a summary names them, which is after the checks */
 const figures: Record<Exclude<FixedName, 'verdict' | CheckName>, Metric> = {
+  findings: {
+    applies: wentCallByCall,
+    value: ({ effects }) => effects?.findings.length ?? null,
+    text: count,
+    isNotable: (a, b) => a !== b,
+  },
+  faults_hit: {
+    applies: wentCallByCall,
+    value: ({ effects }) => effects?.faults_hit ?? null,
+    text: count,
+    isNotable: () => false,
+  },
   elections: {
     applies: mayHaveLeader,
     value: ({ elections }) => elections ?? null,
@@ -133,7 +148,7 @@ const figures: Record<Exclude<FixedName, 'verdict' | CheckName>, Metric> = {
 }
 
 const metrics: Record<FixedName, Metric> = {
-  verdict: { value: headlineOf, text: String, isNotable: () => true },
+  verdict: { applies: () => true, value: headlineOf, text: String, isNotable: () => true },
   ...checkMetrics,
   ...figures,
 }
@@ -193,7 +208,7 @@ export function compareRuns(runs: readonly ReportModel[], systems: Systems): Run
 
 const shownMetrics = (reports: readonly Report[]): Compared<MetricName>[] =>
   metricNamesOf(reports)
-    .filter((metric) => reports.some((report) => metricOf(metric).applies?.(report) ?? true))
+    .filter((metric) => reports.some((report) => metricOf(metric).applies?.(report) ?? hadLoad(report)))
     .map((metric) => ({ metric, ...named(reports.map((report) => metricOf(metric).value(report))) }))
 
 const named = <T>(values: T[]): { a: T; b: T; values: T[] } => ({ a: values[0]!, b: values[1]!, values })
@@ -280,6 +295,7 @@ export function describeSideBySide(runs: readonly ReportModel[], systems: System
     differences.length > 0 && differencesTable(differences, letters),
     note(say.oneRunEach),
   ])
+  const haveLoad = runs.every(({ report }) => hadLoad(report))
   const facts = runs.map(({ report, startedAt }, i) =>
     comparedFact(letterOf(i), translated(report.plan.title), startedAt, report.run),
   )
@@ -290,7 +306,10 @@ export function describeSideBySide(runs: readonly ReportModel[], systems: System
       {
         id: 'summary',
         question: null,
-        sections: [comparison, timelineSection(sharedTimeline(runs.map(({ timeline }) => timeline)))],
+        sections: [
+          comparison,
+          ...(haveLoad ? [timelineSection(sharedTimeline(runs.map(({ timeline }) => timeline)))] : []),
+        ],
       },
     ],
   }

@@ -45,7 +45,12 @@ it.skipIf(!hasServers)(
     expect((JSON.parse(again.stdout) as Report).effects!.findings).toHaveLength(1)
     expect(again.stderr).toContain('Finding: order is done twice if')
     expect(again.stderr).not.toContain('Repeat it:')
-    expect((await sandbox.run('run', plan, '--set', 'cluster.settings.idempotencyKey=true')).code).toBe(0)
+    const fixed = await sandbox.run('run', plan, '--set', 'cluster.settings.idempotencyKey=true', '--json')
+    expect(fixed.code).toBe(0)
+    const runs = [again, fixed].map((one) => (JSON.parse(one.stdout) as Report).run)
+    const compared = (await sandbox.run('compare', ...runs)).stdout
+    expect(compared).toContain('findings 1 → 0')
+    expect(compared).not.toContain('Availability')
   },
   RUN_MS,
 )
