@@ -24,7 +24,7 @@ title: t
 cluster: { system: ./shop.yaml }
 load: { rate: 4/s }
 phases: { warmup: 0s, baseline: 1s, faults: 2s, recovery: 1s }
-timeline: [{ at: 0s, for: 1s, fault: crash, target: worker }]
+timeline: [{ id: killed, at: 0s, for: 1s, fault: crash, target: worker }]
 expect: [{ metric: check, check: drained, is: ok }]
 `
   const { stdout, stderr } = await sandbox.run('run', sandbox.file('plan.yaml', plan), '--trust', '--json')
