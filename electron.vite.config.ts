@@ -56,10 +56,10 @@ export default defineConfig({
           entryFileNames: '[name].js',
           chunkFileNames: 'chunks/[name]-[hash].js',
           comments: { jsdoc: false, annotation: false },
-          // Only local names are shortened, so a stack trace keeps its functions and has one statement on each line.
+          // Functions and classes keep their names, and each statement its line, so that a stack trace stays readable.
           minify: {
             compress: false,
-            mangle: { toplevel: false, keepNames: true },
+            mangle: { toplevel: true, keepNames: true },
             codegen: { removeWhitespace: false },
           },
         },

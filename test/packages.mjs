@@ -14,12 +14,12 @@ import { fileURLToPath } from 'node:url'
 import { parseArgs } from 'node:util'
 import { getCurrentFuseWire, FuseState, FuseV1Options } from '@electron/fuses'
 import { underRightNode } from '../src-main/setup/node-version.mjs'
+import { PACKAGE_MB_MAX } from './package-sizes.mjs'
 
 await underRightNode() // the newest npm refuses older ones
 
 const { values: options } = parseArgs({ options: { keep: { type: 'boolean' }, only: { type: 'string', default: '' } } })
 const npmVersions = ['10', 'latest']
-const megabytesMax = { tgz: 3, 'tar.gz': 200, deb: 200 }
 const root = fileURLToPath(new URL('..', import.meta.url))
 const isRoot = process.getuid?.() === 0
 const place = fs.mkdtempSync(path.join(os.tmpdir(), 'faultline-packages-'))
@@ -28,7 +28,7 @@ const count = { passed: 0, failed: 0 }
 
 if (!options.keep) execFileSync('npm', ['run', '-s', 'package'], { cwd: root, stdio: 'inherit' })
 const made = path.join(root, 'out', 'packages')
-const [npmPackage, archive, deb] = Object.keys(megabytesMax).map((end) =>
+const [npmPackage, archive, deb] = Object.keys(PACKAGE_MB_MAX).map((end) =>
   path.join(
     made,
     (fs.existsSync(made) ? fs.readdirSync(made) : []).find((name) => name.endsWith(`.${end}`)) ?? `no .${end}`,
@@ -36,9 +36,9 @@ const [npmPackage, archive, deb] = Object.keys(megabytesMax).map((end) =>
 )
 
 for (const [file, most] of [
-  [npmPackage, megabytesMax.tgz],
-  [archive, megabytesMax['tar.gz']],
-  [deb, megabytesMax.deb],
+  [npmPackage, PACKAGE_MB_MAX.tgz],
+  [archive, PACKAGE_MB_MAX['tar.gz']],
+  [deb, PACKAGE_MB_MAX.deb],
 ]) {
   await check(`${path.basename(file)} has at most ${most} MB`, () => fs.statSync(file).size <= most * 1e6)
 }
@@ -85,6 +85,14 @@ await check('the fuses are set', async () => {
     [RunAsNode, OnlyLoadAppFromAsar, EnableCookieEncryption].every(isOn) &&
     ![EnableNodeOptionsEnvironmentVariable, EnableNodeCliInspectArguments].some(isOn)
   )
+})
+await check('the archive: it has the libraries that the engine loads on first use', () => {
+  const { dependencies } = JSON.parse(fs.readFileSync(path.join(root, 'package.json'), 'utf8'))
+  // reflect-metadata has to precede @peculiar/x509.
+  const imports = ['reflect-metadata', ...Object.keys(dependencies)].map((name) => `await import('${name}')`)
+  const unpacked = path.join(app, 'resources', 'app.asar.unpacked')
+  shell(`${process.execPath} --input-type=module -e "${imports.join('; ')}"`, unpacked)
+  return true
 })
 await check('the archive: its app runs', () => proves(path.join(app, 'faultline')))
 if (isRoot) {

@@ -7,14 +7,31 @@ import { mkdirSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import type { TrialStep } from '@shared/system/trial'
 import { verbNames } from '../../../src-main/cli/verbs'
+import { programsOf } from '../../../src-main/engine/systems/described/loading/located'
 import { canRunEngine, OLDEST_NODE } from '../../../src-main/setup/environment.mjs'
 import { installedPackage } from '../../../src-main/setup/npm-package.mjs'
+import { PACKAGE_MB_MAX } from '../../package-sizes.mjs'
 import { Sandbox } from './command-line'
 
 const CHECKOUT = fileURLToPath(new URL('../../..', import.meta.url))
-/** the largest size of the npm package; the Chinese font takes 4.7 MB, and the parsers for drafts and certificates 0.3 MB */
-const PACKAGE_MB_MAX = 8
+
+/** The stand-in for an HTTPS host needs certificates. */
+const STORES = `system: 1
+name: Stores
+services:
+  web: { run: "node -e 'http.createServer((_, r) => r.end()).listen(process.env.PORT, \\"127.0.0.1\\")'", calls: [pay] }
+  pay: { host: api.provider.example, answers: { GET /: 200 } }
+  pg: { use: postgresql }
+  my: { use: mysql }
+  kv: { use: valkey }
+requests: { view: { to: web, http: GET / } }
+checks:
+  pg: { finally: { sql: select 7, in: pg, is: 7 } }
+  my: { finally: { sql: select 7, in: my, is: 7 } }
+  kv: { finally: { redis: DBSIZE, in: kv, is: 0 } }
+`
 
 const sandbox = new Sandbox()
 let packed: { size: number; filename: string; files: { path: string }[] }
@@ -34,7 +51,7 @@ const faultline = (...args: string[]) => sandbox.launch(join(home, 'node_modules
 
 describe('the npm package', () => {
   it('is small, and holds only what runs', () => {
-    expect(packed.size / 1e6).toBeLessThan(PACKAGE_MB_MAX)
+    expect(packed.size / 1e6).toBeLessThan(PACKAGE_MB_MAX.tgz)
     const folders = new Set(packed.files.map(({ path }) => path.split('/').slice(0, 2).join('/')))
     expect(
       [...folders].filter(
@@ -94,6 +111,17 @@ describe(`under Node ${OLDEST_NODE}, the oldest that it accepts`, () => {
     })
     const formats = 'html,md,csv,junit,json,film'
     expect(await oldest('report', report.run, '--format', formats, '--out', 'reports')).toMatchObject({ code: 0 })
+  })
+
+  it('the drivers of the databases and the maker of certificates work', { timeout: 120_000 }, async ({ skip }) => {
+    try {
+      for (const part of ['postgresql', 'mysql', 'valkey']) programsOf(part)
+    } catch {
+      skip('PostgreSQL, MySQL or Redis is not installed')
+    }
+    const { stdout, code } = await oldest('system', 'try', sandbox.file('stores.yaml', STORES), '--trust', '--json')
+    const checks = (JSON.parse(stdout).steps as TrialStep[]).filter(({ step }) => step === 'check')
+    expect([code, ...checks.map(({ answer }) => answer)], stdout).toEqual([0, 'ok', 'ok', 'ok'])
   })
 
   it('the simulator runs', async () => {
