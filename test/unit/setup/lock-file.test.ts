@@ -6,7 +6,16 @@ import { readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
 import { inRoot } from '../../../src-main/setup/places.mjs'
 
-type Packages = Record<string, { optionalDependencies?: Record<string, string>; resolved?: string }>
+interface Entry {
+  dependencies?: Record<string, string>
+  optionalDependencies?: Record<string, string>
+  peerDependencies?: Record<string, string>
+  peerDependenciesMeta?: Record<string, { optional?: boolean }>
+  resolved?: string
+  dev?: boolean
+  devOptional?: boolean
+}
+type Packages = Record<string, Entry>
 
 /** Returns one line per problem. */
 function lockProblems({ packages }: { packages: Packages }): string[] {
@@ -32,6 +41,18 @@ function isFound(packages: Packages, from: string, name: string): boolean {
 
 it('has no problem now', () => {
   expect(lockProblems(JSON.parse(readFileSync(inRoot('package-lock.json'), 'utf8')))).toEqual([])
+})
+
+it('the project names the peers of its libraries, since electron-builder leaves other peers out of the desktop app', () => {
+  const { packages } = JSON.parse(readFileSync(inRoot('package-lock.json'), 'utf8')) as { packages: Packages }
+  const peers = Object.values(packages)
+    .filter(({ dev, devOptional }) => !dev && !devOptional)
+    .flatMap(({ peerDependencies = {}, peerDependenciesMeta = {} }) =>
+      Object.keys(peerDependencies).filter(
+        (name) => !name.startsWith('@types/') && !peerDependenciesMeta[name]?.optional,
+      ),
+    )
+  expect(peers.filter((name) => !(name in packages['']!.dependencies!))).toEqual([])
 })
 
 it('finds an optional package in any node_modules folder that Node searches', () => {
