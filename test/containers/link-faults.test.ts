@@ -1,9 +1,11 @@
 /** Faults on the links of containers, as their callers see them. One run has all of them; `services/callers` is the project. */
+import { join } from 'node:path'
 import { setTimeout as delay } from 'node:timers/promises'
 import { fileURLToPath } from 'node:url'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import type { FaultStage } from '@shared/run/records/event'
 import { findEngine } from '../../src-main/containers/engine'
+import { openStore } from '../../src-main/store/store'
 import { Sandbox } from '../integration/engine/command-line'
 import { expectNothingLeft, type RecordedRun, recordedRun } from '../integration/faults/run-plan'
 import { FAILURES } from '../services/callers/caller.mjs'
@@ -29,6 +31,7 @@ timeline:
   - { id: drop, at: 6500ms, for: 2s, fault: partition, mode: drop, target: web->api }
   - { id: dead, at: 10s, for: 1s, fault: dead-connections, target: web->api }
   - { id: replica, at: 12s, for: 1500ms, fault: partition, mode: refuse, target: web<->api1 }
+  - { id: unconfirmed, at: 14500ms, for: 1s, fault: lost-answer, as: 504, route: /ok, target: web->api }
 
   - { id: one-refused, at: 0s, for: 1s, fault: partition, mode: refuse, target: web<->shared }
   - { id: one-dropped, at: 1500ms, for: 2s, fault: partition, mode: drop, target: web->shared }
@@ -111,6 +114,16 @@ describe('the only container that calls a service', () => {
       ['503'],
       ['ok'],
     ])
+  })
+
+  it('gets a 504 in place of the answer that the service has sent', () => {
+    expect(['api', 'kept', 'half'].map((request) => during('unconfirmed', request))).toEqual([['504'], ['504'], ['ok']])
+    const store = openStore(join(sandbox.data, 'faultline.db'))
+    const hit = store.loadRecords(run.report.run).calls.filter(({ fault }) => fault === 'unconfirmed')
+    store.close()
+    expect(new Set(hit.map(({ link, lostAnswer }) => `${link} ${lostAnswer?.status}`))).toEqual(
+      new Set(['web->api 200']),
+    )
   })
 
   it('waits on a dead connection, while new ones work', () => {
