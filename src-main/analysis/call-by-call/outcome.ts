@@ -74,7 +74,8 @@ export function outcomeOf(attempt: RequestAttempt, footprint: Footprint, request
   const excuse = outcome.subjects.map(excuseOf).find(Boolean) ?? outcome.differences.map(excuseOf).find(Boolean)
   if (!excuse) return outcome
   const effects = footprint.effects.filter((effect) => !excuseOf(effect))
-  const rest = compare(attempt, { ...footprint, effects }, isIdempotent)
+  // Without these effects the attempt may show something else, to which other entries apply.
+  const rest = outcomeOf(attempt, { ...footprint, effects }, request)
   return isSuspicion(rest) ? rest : { ...outcome, intended: excuse.because }
 }
 

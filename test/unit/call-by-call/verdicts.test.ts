@@ -216,6 +216,18 @@ describe('what the description declares as intended', () => {
     expect(run.judged().findings).toMatchObject([{ differences: [{ name: 'orders' }] }])
   })
 
+  it('also excuses what shows only after an excused effect is left out', () => {
+    const event = call('app->stats POST /events')
+    const tracked = sent(201, [order, event], { orders: 1 })
+    const judged = (...more: NonNullable<WorkloadRequest['intended']>) =>
+      new Run()
+        .learns('order', tracked, { intended: [{ effect: 'POST /events', because: 'it may be dropped' }, ...more] })
+        .confirms(sent(500, [lostAnswer(order)], { orders: 1 }), tracked, tracked)
+        .judged()
+    expect(judged().findings).toMatchObject([{ kind: 'done-twice' }])
+    expect(judged({ byRepeat: true, because })).toMatchObject({ findings: [], intended: [{ intended: because }] })
+  })
+
   it('applies with undoneBy only if that call was accepted', () => {
     const judged = (status: number) =>
       paying(charge, { intended: [{ undoneBy: 'POST /refunds', because }] })
