@@ -197,6 +197,7 @@ export const footprints = {
       byRepeat: 'true: only if the finding needs the user’s repeat, as for a POST that creates something each time',
       because: 'why this is no bug; the result shows it',
     },
-    tooWide: 'This entry would hide every finding of the request. Add finding, effect or call.',
+    tooWide:
+      'This entry would hide findings of any kind and cause. Add finding, effect, call, undoneBy or byRepeat: true.',
   },
 }

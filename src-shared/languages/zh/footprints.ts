@@ -148,6 +148,6 @@ export const footprints: typeof en.footprints = {
       byRepeat: 'true：仅当用户重发请求才出现这项发现时适用，例如每次都会新建数据的 POST',
       because: '为什么这不是缺陷；结果中会显示',
     },
-    tooWide: '这一项会隐藏该请求的所有发现。请加上 finding、effect 或 call。',
+    tooWide: '这一项会隐藏任何类型、任何原因的发现。请加上 finding、effect、call、undoneBy 或 byRepeat: true。',
   },
 }

@@ -25,15 +25,15 @@ const PATTERNS = ['effect', 'call', 'undoneBy'] as const
 
 export function readIntended(request: PlanMap): Intended[] {
   return request.maps('intended', ['finding', ...PATTERNS, 'byRepeat', 'because']).map((map) => {
-    if (!['finding', ...PATTERNS, 'byRepeat'].some((key) => map.has(key)) && !map.source.isBroken(map.path))
-      map.source.error(map.path, tooWide, 'effect: POST /events')
+    const byRepeat = map.readOptional('byRepeat', flag({ help: help.byRepeat }))
+    const isNarrow = byRepeat === true || ['finding', ...PATTERNS].some((key) => map.has(key))
+    if (!isNarrow && !map.source.isBroken(map.path)) map.source.error(map.path, tooWide, 'effect: POST /events')
     const finding = map.readOptional('finding', choice({ help: help.finding, options: FINDING_KINDS }))
     const entry: Intended = { because: map.read('because', text({ help: help.because, maxLength: 500 })) ?? '' }
     for (const key of PATTERNS) {
       const pattern = map.readOptional(key, text({ help: help[key], maxLength: 500 }))
       if (pattern !== null) entry[key] = pattern
     }
-    const byRepeat = map.readOptional('byRepeat', flag({ help: help.byRepeat }))
     if (byRepeat !== null) entry.byRepeat = byRepeat
     return finding === null ? entry : { finding, ...entry }
   })

@@ -2,6 +2,7 @@
 import { expect, it } from 'vitest'
 import { parsePlan } from '@shared/plan/parse'
 import { noDescriptions } from '@shared/system/in-plan'
+import { parseDescription } from '@shared/system/parse'
 import { parsedWith, planWith } from './model-service'
 
 const errorsOf = ({ problems }: ReturnType<typeof parsePlan>): string[] =>
@@ -54,4 +55,20 @@ it.each([
 it('needs a description with services', () => {
   const parsed = parsePlan('faultline: 1\ntitle: T\ncallByCall: {}\n', noDescriptions)
   expect(errorsOf(parsed)).toEqual([expect.stringMatching(/needs a description with `services`/)])
+})
+
+it.each([
+  ['', false],
+  ['byRepeat: false,', false],
+  ['byRepeat: true,', true],
+  ['byRepeat: false, finding: lost,', true],
+  ['undoneBy: POST /refunds,', true],
+])('an entry of intended with "%s" is narrow enough: %s', (keys, isValid) => {
+  const { problems } = parseDescription(`system: 1
+name: Model
+services: { web: { run: web } }
+requests:
+  order: { http: POST /orders, intended: [{ ${keys} because: it is on purpose }] }
+`)
+  expect(problems.map(({ message }) => message)).toEqual(isValid ? [] : [expect.stringContaining('would hide')])
 })
