@@ -9,6 +9,7 @@ import { translated } from '../languages/translated'
 import { type Metric, metrics } from '../plan/expectations/metrics'
 import { faultKinds } from '../plan/faults'
 import { PLAYGROUND_TITLE } from '../plan/templates/playground'
+import type { Effects } from '../run/figures/effects'
 import { hasViolation } from '../run/evidence'
 import {
   type ExpectationResult,
@@ -115,9 +116,7 @@ function decisionOf(report: Report): Message {
   const all = expectations.length
   switch (verdict) {
     case 'HELD':
-      return report.effects?.findings.length === 0
-        ? message.callReport.verdict.none(report.effects.faults_hit)
-        : tell.allMet(all)
+      return report.effects?.findings.length === 0 ? withoutFinding(report.effects) : tell.allMet(all)
     case 'NOT_HELD': {
       const [first, ...others] = report.effects?.findings ?? []
       if (first && others.length > 0) return message.callReport.verdict.several(others.length + 1)
@@ -142,6 +141,11 @@ function decisionOf(report: Report): Message {
       return tell.inconclusive(met, all, why)
     }
   }
+}
+
+function withoutFinding({ faults_hit, intended, requests }: Effects): Message {
+  const sawSomething = intended.length > 0 || requests.some(({ faults }) => faults.unconfirmed > 0)
+  return message.callReport.verdict[sawSomething ? 'noneCounted' : 'none'](faults_hit)
 }
 
 /** A playground goes on, because a person ends it. */

@@ -12,6 +12,8 @@ export const callReport = {
     several: (findings: number) => `Breaking single calls showed ${plural(findings, 'finding')}.`,
     none: (faults: number) =>
       `No finding: Faultline broke calls in ${plural(faults, 'way')}, and saw nothing lost, half done or done twice.`,
+    noneCounted: (faults: number) =>
+      `No finding: Faultline broke calls in ${plural(faults, 'way')}. The differences that it saw were intended or not confirmed.`,
   },
 
   figures: {
@@ -31,7 +33,7 @@ export const callReport = {
     dataSummary: 'what the request left, with and without the fault',
     columns: { effect: 'What the request left', expected: 'Without a fault', found: 'With the fault' },
     also: 'Other faults',
-    alsoSummary: (faults: number) => `${faults} more with the same result`,
+    alsoSummary: (faults: number) => `${faults} more with the same cause`,
     plan: 'Plan',
     planNote:
       'This plan fails while the bug is there, and holds once it is fixed. The run has saved it beside its report.json.',

@@ -10,6 +10,8 @@ export const callReport: typeof en.callReport = {
     one: (headline, condition) => `${headline}${condition}`,
     several: (findings) => `逐个破坏调用后，确认了 ${findings} 个问题。`,
     none: (faults) => `未发现问题：Faultline 以 ${faults} 种方式破坏了调用，没有观察到丢失、只完成一半或重复执行。`,
+    noneCounted: (faults) =>
+      `未发现问题：Faultline 以 ${faults} 种方式破坏了调用，观察到的偏差或是有意为之，或未得到确认。`,
   },
 
   figures: {
@@ -28,7 +30,7 @@ export const callReport: typeof en.callReport = {
     dataSummary: '有故障和无故障时，请求各留下了什么',
     columns: { effect: '请求留下的结果', expected: '无故障时', found: '有故障时' },
     also: '其他故障',
-    alsoSummary: (faults) => `另有 ${faults} 个故障导致同样的结果`,
+    alsoSummary: (faults) => `另有 ${faults} 个故障暴露了同一个缺陷`,
     plan: '计划',
     planNote: '缺陷存在时此计划不成立，修复后即成立。运行已把它保存在 report.json 所在的文件夹中。',
   },

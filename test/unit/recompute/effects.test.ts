@@ -1,6 +1,7 @@
 /** Compares the judge's result for a recorded run of the ticket shop, call by call, with `test/recompute/effects.mjs`. */
 import { parsePlan } from '@shared/plan/parse'
 import { findingPlan } from '@shared/plan/templates/finding-plan'
+import { reasonOf } from '@shared/result/outcome'
 import { noDescriptions } from '@shared/system/in-plan'
 import { expect, it } from 'vitest'
 import { judge } from '../../../src-main/analysis/judge/judge'
@@ -76,4 +77,13 @@ it.each(effects.findings)('the plan of $id has its faults, the same time to sett
     callByCall: { requests: ['order'], faults: finding.faults, orSimilar: true, settle: '1s' },
     expect: [{ metric: 'effects.findings', is: '== 0' }],
   })
+})
+
+it('a run without a finding says that it saw nothing only if nothing was intended or unconfirmed', () => {
+  const reasonWith = (more: Partial<typeof effects>) =>
+    reasonOf({ ...report, valid: true, verdict: 'HELD', effects: { ...effects, findings: [], ...more } })
+  const requests = effects.requests.map((one) => ({ ...one, faults: { ...one.faults, unconfirmed: 1 } }))
+  expect(reasonWith({})).toMatch(/saw nothing lost/)
+  expect(reasonWith({ intended: effects.findings })).toMatch(/^No finding: .* intended or not confirmed\.$/)
+  expect(reasonWith({ requests })).toMatch(/^No finding: .* intended or not confirmed\.$/)
 })
