@@ -97,7 +97,7 @@ const byClarity = (a: Caused, b: Caused): number =>
   Number(b.cause.isKilled) - Number(a.cause.isKilled)
 
 /**
- * Returns the changing calls that began before the last fault and were sent again after it, outermost first. A call
+ * Returns the changing calls that began before the first fault and were sent again after it, outermost first. A call
  * that the request makes several times anyway counts only if it was made more often than that.
  */
 export function resentCalls({ calls }: Try, footprint: Footprint): { call: SeenCall; retry: SeenCall }[] {
