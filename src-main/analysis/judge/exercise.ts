@@ -163,8 +163,15 @@ function reachFrom(first: readonly string[], used: readonly SeenLink[]): Reach {
   return { services, links }
 }
 
-const isUsedIn = (link: SeenLink, interval: Interval): boolean =>
-  link.isHttp ? countIn(link.callsMs, interval) > 0 : sendingMs(link, interval).length > 0
+/** On an HTTP link, data alone may be health checks. It counts only while an upload from an earlier time is open. */
+function isUsedIn(link: SeenLink, interval: Interval): boolean {
+  if (link.isHttp && countIn(link.callsMs, interval) > 0) return true
+  const { fromMs } = interval
+  const hasUpload = link.unusual.some(
+    ({ atMs, tookMs, isChanging }) => isChanging && atMs < fromMs && atMs + tookMs > fromMs,
+  )
+  return (!link.isHttp || hasUpload) && sendingMs(link, interval).length > 0
+}
 
 /** Returns the times of the readings that show data from the caller. */
 const sendingMs = ({ traffic }: SeenLink, { fromMs, toMs }: Interval): number[] =>

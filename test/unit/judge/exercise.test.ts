@@ -163,6 +163,13 @@ it('a link is unused if it carries nothing, or only health checks', () => {
   expect(report.unused_links).toEqual(['web->spare', 'web->db'])
 })
 
+it('a link is used by one upload that began before the load and still sends', () => {
+  const upload = callAt(-500, { link: 'web->db', request: 'PUT /stream', isChanging: true, tookMs: TOTAL_MS + 500 })
+  const shop = { moreCalls: [upload], moreTraffic: sentToDb(every(200)) }
+  expect(judged({ ...shop, fault: null, plan: {} }).report.unused_links).not.toContain('web->db')
+  expect(judged({ ...shop, fault: { link: 'web->db' } }).report.faults[0]).not.toHaveProperty('unexercised')
+})
+
 it('an answer is wrong if it claims success, and an error or a late answer is not', () => {
   const wrong = { ...expectation('wrong_answers', '== 0', 0), fault: 'f' }
   const observed = (course: Shop['course']) =>
