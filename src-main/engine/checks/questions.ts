@@ -45,7 +45,7 @@ export class Questions {
     const isFound = question.is ? isExpected(value, question.is, texts) : countOf(question, rows) > 0
     if (isFound) return { found: 'holds' }
     const isGone = value === null || countOf(question, rows) === 0
-    return { found: 'fails', why: isGone ? say.noRow : say.otherValue, isGone }
+    return { found: 'fails', why: isGone && !isYesOrNo(question) ? say.noRow : say.otherValue, isGone }
   }
 
   /** Counts the rows that a query finds, of which there may be one. */
@@ -80,10 +80,14 @@ export class Questions {
 
 const ELSEWHERE: NoAnswer = { kind: 'unknown', why: say.elsewhere }
 
+/** What the commands of Redis that never answer with nil say about a missing key. */
+const MISSING_KEY: Record<string, string> = { STRLEN: '0', TTL: '-2', PTTL: '-2', TYPE: 'none' }
+
 /** A missing key of Redis is one nil, and the `sum` of no rows is one NULL. Neither is a row. */
 function countOf(query: Query, rows: readonly (string | null)[][]): number {
   const first = rows[0]?.[0] ?? null
   if (isYesOrNo(query)) return first === 'true' || first === '1' ? 1 : 0
+  if (query.language === 'redis' && first === MISSING_KEY[query.text.trim().split(/\s/)[0]!.toUpperCase()]) return 0
   const kind = answerKindOf(query)
   if (kind === 'count') return Number(first)
   return kind === 'one' || query.language === 'redis' ? rows.filter(([value]) => value !== null).length : rows.length

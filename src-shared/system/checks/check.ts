@@ -38,14 +38,14 @@ export function answerKindOf({ language, text }: Query): 'count' | 'one' | 'rows
   return count ? 'count' : one ? 'one' : 'rows'
 }
 
-/** Whether the first value of a query's answer says if there is a row at all. */
+/** Whether the first value of a query's answer is true or false, as for `exists(…)` and `count(*) = 0`. */
 export const isYesOrNo = ({ language, text }: Query): boolean =>
   language === 'sql'
-    ? /\bselect\s+(?:not\s+)?exists\b/i.test(outermost(text))
+    ? /\bselect\s+(?:(?:not\s+)?exists\b|(?:count|sum|min|max|avg)\s*#\s*[<>=!])/i.test(outermost(text))
     : /^\s*(?:hexists|sismember)\b/i.test(text)
 
 const ANSWER_KINDS = {
-  sql: [/\bselect\s+count\s*#/i, /\bselect\s+(?:(?:not\s+)?exists|sum|min|max|avg)\s*#/i],
+  sql: [/\bselect\s+count\s*#(?!\s*[<>=!])/i, /\bselect\s+(?:(?:not\s+)?exists|count|sum|min|max|avg)\s*#/i],
   redis: [
     /^\s*(?:exists|[hlx]len|[sz]card|zcount|dbsize)\b/i,
     /^\s*(?:h?get|hexists|sismember|zscore|zrank|lindex|strlen|p?ttl|type)\s/i,

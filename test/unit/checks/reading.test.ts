@@ -167,13 +167,21 @@ it.each<[string, string | null, string, string?]>([
   ['select exists(select 1 from mails)', 'false', 'fails'],
   ['select exists(select 1 from mails)', '1', 'holds'],
   ['select max(id) from mails', null, 'fails'],
+  ['select count(*) = 0 from mails', 'true', 'holds'],
+  ['select sum(amount) = 0 from ledger', 'false', 'fails'],
+  ['TYPE order:1', 'none', 'fails'],
+  ['TTL order:1', '-2', 'fails'],
+  ['TTL order:1', '-1', 'holds'],
+  ['STRLEN order:1', '0', 'fails'],
+  ['GET order:1', '0', 'holds'],
   ['with m as (select id from mails) /* all */ select count(*) from m', '0', 'fails'],
   ['select retries from mails where id in (select count(*) from others)', '0', 'holds'],
   ['select price from orders', '9.50', 'holds', '9.5'],
   ['select price from orders', '100', 'fails', '1'],
 ])('reads the answer to %s, %s, as one that %s', async (text, value, found, is) => {
   const data = { query: async () => ({ kind: 'rows', rows: [[value]] }) } as unknown as Data
-  const query: Query = { kind: 'query', language: 'sql', store: 'db', text, is: is ? { kind: 'text', text: is } : null }
+  const language = /^[A-Z]/.test(text) ? 'redis' : 'sql'
+  const query: Query = { kind: 'query', language, store: 'db', text, is: is ? { kind: 'text', text: is } : null }
   expect(await new Questions({} as NamedReader, data).ask(query, new Map(), 0)).toMatchObject({ found })
 })
 
