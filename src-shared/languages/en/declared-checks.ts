@@ -109,7 +109,8 @@ export const declaredChecks = {
     someMadeNone: 'Some requests made no call, which can hide a repeat of another one; a check of the rows can tell.',
     withoutRequest: (calls: number, firstMs: number) =>
       `${plural(calls, 'call')} came when no open request lacked one, first ${times(firstMs, firstMs)}. That may be a repeat or a late call; a check of the rows can tell.`,
-    onlyTotals: 'The calls come after the answers, so only the totals were compared. A lost call could hide a repeat.',
+    onlyTotals:
+      'The calls could not be matched with open requests, so only the totals were compared. A lost call could hide a repeat.',
     noCalls: (call: string, link: string) => `No ${call} was seen to be accepted on ${link}.`,
     callsElsewhere: 'Calls between services are seen only on a system that Faultline has started.',
 

@@ -99,7 +99,7 @@ export const declaredChecks: typeof en.declaredChecks = {
     someMadeNone: '有些请求没有发起调用，这可能掩盖其他请求的重复调用；检查数据行可以确定。',
     withoutRequest: (calls, firstMs) =>
       `有 ${count(calls)} 次调用找不到对应的未完成请求，最早一次在 ${times(firstMs, firstMs)}。它们可能是重复调用，也可能只是来晚了；检查数据行可以确定。`,
-    onlyTotals: '这些调用发生在响应之后，因此只比较了总数。丢失一次调用就可能掩盖一次重复。',
+    onlyTotals: '这些调用无法与进行中的请求对应，因此只比较了总数。丢失一次调用就可能掩盖一次重复。',
     noCalls: (call, link) => `没有观察到 ${link} 上有 ${call} 被接受。`,
     callsElsewhere: '只有在由 Faultline 启动的系统上才能观察到服务之间的调用。',
 

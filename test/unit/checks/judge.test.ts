@@ -147,6 +147,18 @@ describe('at most one call', () => {
     expect(resultOf([...oneEach, callAt(9_010, more)]).verdict).toBe(verdict)
   })
 
+  it('counts a script of Redis that returns nil, since it may have written', () => {
+    const script = {
+      request: 'EVALSHA jobs',
+      protocol: 'redis',
+      status: undefined,
+      isChanging: true,
+      isEmpty: true,
+    } as const
+    const calls = [...TIMES, 9_010].map((ms) => callAt(ms, script))
+    expect(judged({ ...ONCE, call: 'EVALSHA' }, { requests, calls }, CRASH).verdict).toBe('violated')
+  })
+
   it('is not ok if one request has made two calls and an earlier one none', () => {
     const { verdict, summary } = resultOf([...oneEach.toSpliced(85, 1), callAt(9_010)])
     expect([verdict, String(summary)]).toEqual(['unknown', expect.stringContaining('first at 9.01 s')])

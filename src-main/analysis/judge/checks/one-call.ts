@@ -119,12 +119,15 @@ function isAccepted(call: TimedCall): boolean {
   return answer !== null && !isRefused(call) && (answer.status ?? 0) < 500
 }
 
+/** These can write and still return nothing: scripts and procedures, and `GETSET` for a new key. */
+const WRITES_UNSEEN = /^(?:EVAL|EVALSHA|FCALL|GETSET|CALL)\b/
+
 /** Whether it certainly had no effect, as an INSERT that has met a conflict and done nothing. */
 function isRefused(call: TimedCall): boolean {
   if (call.isWithheld) return true
   const { status = 0, error, isEmpty } = serviceAnswerOf(call) ?? {}
   const isRefusal = error !== undefined || (status >= 400 && status < 500) || [501, 503].includes(status)
-  return isRefusal || (isEmpty === true && call.isChanging === true)
+  return isRefusal || (isEmpty === true && call.isChanging === true && !WRITES_UNSEEN.test(call.request!))
 }
 
 /** A call that is repeated with the same idempotency key counts once. */
