@@ -126,6 +126,7 @@ it.each([
   ['SELECT * FROM t FOR UPDATE', 'read', false],
   ['WITH a AS (SELECT 1 FOR UPDATE) SELECT * FROM a', 'read', false],
   ['WITH a AS (DELETE FROM t RETURNING *) SELECT * FROM a', 'write', true],
+  ['with a as (select 1) merge into t using a on true when matched then delete', 'write', true],
   ['COPY t FROM STDIN', 'write', true],
   ['COPY (SELECT * FROM t) TO STDOUT', 'read', false],
   ['start transaction', 'control', false],
