@@ -90,7 +90,7 @@ export type OwnSystemText = z.infer<typeof ownSystemText>
 
 export const SYSTEM_TEMPLATES = ['service', 'running'] as const
 export type SystemTemplate = (typeof SYSTEM_TEMPLATES)[number]
-/** Descriptions that ship and need nothing installed, so a copy works at once. */
+/** Descriptions that ship and can be copied. Only the ticket shop needs anything installed: PostgreSQL and Redis. */
 export const SYSTEM_EXAMPLES = ['shop', 'ticket-shop', 'http-service'] as const
 export type SystemExample = (typeof SYSTEM_EXAMPLES)[number]
 
