@@ -2,10 +2,8 @@
 import { calleeOf, type CallName } from '@shared/plan/call-by-call'
 import type { SeenCall } from '@shared/run/records/attempt'
 import { serviceAnswerOf } from '@shared/run/records/call-outcomes'
+import { transactionStepOf } from '@shared/run/records/transactions'
 
-const BEGIN = /^(BEGIN|START TRANSACTION|MULTI)\b/i
-const COMMIT = /^(COMMIT|END|EXEC)\b/i
-const ROLLBACK = /^(ROLLBACK(?! TO)|ABORT|DISCARD)\b/i
 const WRITTEN_TABLE = /^(?:UPDATE(?: ONLY)?|(?:INSERT|REPLACE)(?: IGNORE)? INTO|DELETE FROM) ([^\s(]+)/i
 const ASSIGNMENTS = /^UPDATE .*?\bSET (.*?)(?: WHERE .*| RETURNING .*)?$/is
 const BRIEF_MAX = 60
@@ -26,23 +24,23 @@ export function wasAccepted(call: SeenCall): boolean {
   return !call.isWithheld && status < 400 && error === undefined
 }
 
-export const isCommit = ({ call }: CallName): boolean => COMMIT.test(call)
+export const isCommit = ({ call }: CallName): boolean => transactionStepOf(call) === 'commit'
 
 /** Whether the next statement on its link that begins or ends a transaction is a `COMMIT`. Some drivers send no `BEGIN`. */
 export function isInTransaction(call: SeenCall, calls: readonly SeenCall[]): boolean {
-  const next = laterOnLink(call, calls).find((one) => BEGIN.test(one.call) || endsTransaction(one))
+  const next = laterOnLink(call, calls).find(boundsTransaction)
   return !isHttp(call) && !isCommit(call) && next !== undefined && isCommit(next)
 }
 
 /** Whether a `COMMIT` was accepted after a statement, before anything else ended the transaction or the connection. */
 export function wasCommitted(call: SeenCall, calls: readonly SeenCall[]): boolean {
   const end = [call, ...laterOnLink(call, calls)].find(
-    (one) => BEGIN.test(one.call) || endsTransaction(one) || one.ending !== 'answered' || one.error !== undefined,
+    (one) => boundsTransaction(one) || one.ending !== 'answered' || one.error !== undefined,
   )
   return end !== undefined && isCommit(end) && wasAccepted(end)
 }
 
-const endsTransaction = (call: SeenCall): boolean => isCommit(call) || ROLLBACK.test(call.call)
+const boundsTransaction = ({ call }: SeenCall): boolean => transactionStepOf(call) !== null
 
 const laterOnLink = (call: SeenCall, calls: readonly SeenCall[]): SeenCall[] =>
   calls.slice(calls.indexOf(call) + 1).filter(({ link }) => link === call.link)

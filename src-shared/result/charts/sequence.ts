@@ -2,13 +2,12 @@
 import { texts } from '../../languages'
 import { calleeOf, callerOf } from '../../plan/call-by-call'
 import type { ShownCall, ShownSending } from '../../run/figures/effects'
+import { transactionStepOf } from '../../run/records/transactions'
 
 const say = texts.callReport.sequence
 
 /** A folded row stands for at least this many calls. */
 const FOLDED_MIN = 3
-/** These change nothing themselves, but say which changes belong together. */
-const OF_TRANSACTION = /^(BEGIN|START TRANSACTION|ROLLBACK|MULTI|DISCARD)\b/i
 
 export interface Sequence {
   title: string
@@ -128,7 +127,7 @@ function stepsOfCall(call: ShownCall, isLikeBroken: boolean): Step[] {
       name,
       remark,
       arrow,
-      routine: call.changing ? 'change' : OF_TRANSACTION.test(name) ? 'transaction' : 'read',
+      routine: call.changing ? 'change' : transactionStepOf(name) ? 'transaction' : 'read',
     },
   ]
 }

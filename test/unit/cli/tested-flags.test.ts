@@ -13,7 +13,6 @@ const UNTESTED: [RegExp, string][] = [
     /^(?:calls|checkup|compare|team|judge) --paper$/,
     'each PDF starts Electron; `report --paper` tries the code that all share',
   ],
-  [/^show --judge-again$/, 'it differs from plain `show` only for a run that takes more than 5 s to judge'],
   [/^gate --(?:worse-by|least-difference)$/, 'they need a baseline and many valid runs; unit tests cover the rules'],
   [/^drill --(?:seed|name|measure|out|allow-concurrent)$/, 'they show after whole drills, which take minutes'],
   [/^scenarios (?:run|recovery) --update$/, 'it rewrites the handbook'],
