@@ -111,8 +111,10 @@ export class Nodes {
     if (performance.now() > deadlineMs) throw this.notBack(id)
   }
 
+  /** The log explains a node that has exited; the check of readiness explains one that still runs. */
   private notBack(id: string): FaultlineError {
     const { lab, system } = this.cluster
-    return new FaultlineError('missing', say.notBack(id, system.readiness.waitsFor(id) ?? logTail(lab.logFile(id))))
+    const waitsFor = this.cluster.node(id).state === 'down' ? null : system.readiness.waitsFor(id)
+    return new FaultlineError('missing', say.notBack(id, waitsFor ?? logTail(lab.logFile(id))))
   }
 }
