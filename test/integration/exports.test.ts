@@ -9,8 +9,8 @@ import { join } from 'node:path'
 import { expect, it, vi } from 'vitest'
 import { parsePlan } from '@shared/plan/parse'
 import type { Plan } from '@shared/plan/plan'
-import { noDescriptions, type Systems } from '@shared/system/in-plan'
-import { parseDescription } from '@shared/system/parse'
+import { noDescriptions } from '@shared/system/in-plan'
+import { systemsFrom } from '../../src-main/engine/plans'
 import { chaosMeshWorkflow } from '../../src-main/export/chaos-mesh'
 import { chaosToolkitExperiment } from '../../src-main/export/chaos-toolkit'
 import type { Exported } from '../../src-main/export/exported'
@@ -30,9 +30,7 @@ vi.setConfig({ testTimeout: 900_000 })
 
 const place = newFolder()
 
-const systems: Systems = (name) => ({
-  description: parseDescription(readFileSync(inRoot(`resources/systems/${name}.yaml`), 'utf8')).description!,
-})
+const systems = systemsFrom(inRoot('resources'))
 
 const ODD = 'a\rb: 1\u2028c: 2\u0085d: 3\u2029\u001b[0m\u007f\u009f \ufffe 数据 😀'
 /** Its ids are the same in Kubernetes, or those of other templates. */
