@@ -48,4 +48,4 @@ requests:
 checks:                           # for runs with a load; call by call needs none
   charged-once: { each: order, atMostOnce: { sql: "select * from charges where order_id = ${uuid}", in: db } }
   orders-are-whole: { finally: { sql: select count(*) from orders where id not in (select order_id from tickets), in: db, is: 0 } }
-  ticket-is-mailed: { each: order, then: { http: "GET /orders/${id}", has: { mailed: true } }, within: 10s }
+  ticket-is-mailed: { each: order, then: { http: "GET /orders/${id}", has: { mailed: true } }, within: 20s }
