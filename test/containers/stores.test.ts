@@ -17,6 +17,10 @@ const PASSWORD = 'open "sesame" 7'
 
 it('reads the servers of a compose project with their own passwords, and says which it cannot', async () => {
   sandbox.file('redis.conf', `# requirepass old\nrequirepass '${PASSWORD}'\n${'# a long comment\n'.repeat(1_000)}`)
+  sandbox.file(
+    'Dockerfile',
+    `FROM ${BASE_IMAGE}\nENTRYPOINT ["env", "/usr/local/bin/redis-server"]\nCMD ["redis-server"]`,
+  )
   const services = {
     argument: { command: ['redis-server', '--requirepass', PASSWORD] },
     variable: { command: ['sh', '-c', 'exec redis-server --requirepass "$$KEY"'], environment: { KEY: PASSWORD } },
@@ -24,10 +28,7 @@ it('reads the servers of a compose project with their own passwords, and says wh
     // as in the official images, whose entry point puts the server in front of options
     derived: {
       image: undefined,
-      build: {
-        context: '.',
-        dockerfile_inline: `FROM ${BASE_IMAGE}\nENTRYPOINT ["env", "/usr/local/bin/redis-server"]\nCMD ["redis-server"]`,
-      },
+      build: '.',
       command: ['--requirepass', PASSWORD],
     },
     hidden: { command: ['sh', '-c', 'exec redis-server --requirepass "$$(hostname)"'] },
