@@ -111,7 +111,7 @@ export const footprints = {
     keyOnCall: (call: string, callee: string) =>
       `Send the same Idempotency-Key with each try of ${call}, and let ${callee} act only once for each key.`,
     keyFromUser:
-      'Let the user send an Idempotency-Key. Store it in the same transaction as the work, and answer a repeat with the first result.',
+      'Recognize a repeat by the user’s Idempotency-Key, and answer it with the first result. Store the key in the same transaction as the work, and pass it on to the services that you call.',
     idempotent: (service: string) =>
       `Make the work of ${service} safe to repeat: give it an id before the first try, and store that id under a unique constraint.`,
     keyWithWork: 'Mark a request as done only together with its work, so that a repeat finishes what is missing.',

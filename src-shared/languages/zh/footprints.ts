@@ -76,7 +76,8 @@ export const footprints: typeof en.footprints = {
   },
   remedies: {
     keyOnCall: (call, callee) => `每次尝试 ${call} 都带上同一个 Idempotency-Key，并让 ${callee} 对每个键只执行一次。`,
-    keyFromUser: '让用户发送 Idempotency-Key，把它和业务数据写入同一个事务，遇到重复请求时返回第一次的结果。',
+    keyFromUser:
+      '用用户的 Idempotency-Key 识别重复请求，并返回第一次的结果。把这个键和业务数据写入同一个事务，并传给被调用的服务。',
     idempotent: (service) => `让 ${service} 的操作可以安全地重复：在第一次尝试之前生成 id，并用唯一约束保存它。`,
     keyWithWork: '只在工作完成的同时才把请求标记为已完成，这样重试才能补上缺失的部分。',
     acknowledge: (worker) => `在 ${worker} 处理完之前把任务留在队列里，超时后重新投递。`,
