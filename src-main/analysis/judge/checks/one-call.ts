@@ -10,6 +10,7 @@ import { isRoute, routeMatcher } from '@shared/plan/faults/route'
 import { statementMatcher } from '@shared/plan/faults/statement'
 import { serviceAnswerOf } from '@shared/run/records/call-outcomes'
 import { ranElsewhere } from '@shared/run/report'
+import { firstIndex } from '@shared/stats/search'
 import type { Interval } from '../intervals'
 import type { Request } from '../requests'
 import type { TimedCall } from '../timed-run'
@@ -104,13 +105,8 @@ function busyPeriods(requests: readonly Request[]): BusyPeriod[] {
 
 /** @param periods in order */
 function periodAt(periods: readonly BusyPeriod[], atMs: number): BusyPeriod | undefined {
-  let [low, high] = [0, periods.length]
-  while (low < high) {
-    const middle = (low + high) >> 1
-    if (periods[middle]!.toMs < atMs) low = middle + 1
-    else high = middle
-  }
-  return periods[low] && periods[low]!.fromMs <= atMs ? periods[low] : undefined
+  const period = periods[firstIndex(periods.length, (index) => periods[index]!.toMs >= atMs)]
+  return period && period.fromMs <= atMs ? period : undefined
 }
 
 /** Whether the called service has answered without refusing it, even if a fault has taken that answer. */
