@@ -3,6 +3,7 @@ import type { Text } from '../../languages/text'
 import type { WarmUp } from '../records/warm-up'
 import type { RunEnd } from '../report'
 import type { StudyProgress } from './study'
+import type { Matrix, NotExamined, Weakness } from './weaknesses'
 
 /** What an experiment can find, the worst first. */
 export const FINDINGS = [
@@ -148,6 +149,11 @@ export interface Checkup {
   unused_links?: string[]
   /** for each request, the services without which it failed quickly: what `promises.needs` may list; absent = none */
   likely_needs?: Record<string, string[]>
+  /** the worst first; absent in the results of earlier versions */
+  weaknesses?: Weakness[]
+  /** absent = the system has no named requests or no dependencies */
+  matrix?: Matrix
+  not_examined?: NotExamined[]
   /** in the order of the battery */
   rows: CheckupRow[]
 }

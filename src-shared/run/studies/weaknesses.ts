@@ -1,0 +1,89 @@
+/** What a check-up concludes from its rows: the weaknesses, what each request needs, and what was not examined. */
+import type { Text } from '../../languages/text'
+import type { FindingKind } from './checkup'
+
+/** The causes that a check-up can name. The ids of weaknesses begin with them, so they never change. */
+export const CAUSES = [
+  'died',
+  'no-start',
+  'never-calls-again',
+  'dead-connections',
+  'lasting-overload',
+  'stampede',
+  'stuck-worker',
+  'lost-jobs',
+  'retry-storm',
+  'retry-after-ignored',
+  'no-timeout',
+  'long-timeout',
+  'head-only-timeout',
+  'inner-timeout',
+  'unprotected-fallback',
+  'spreads',
+  'hard-dependency',
+  'new-dependency',
+  'drops-in-deployment',
+  'bad-replica-used',
+  'slow-failover',
+  'single-point',
+] as const
+export type CauseKind = (typeof CAUSES)[number]
+
+/** A weakness whose cause the runs don't show is named by its symptom. */
+export type WeaknessKind = CauseKind | FindingKind
+
+/** One thing to mend. Several rows can show it, and one row can show several. */
+export interface Weakness {
+  /** its kind and its place, such as `no-timeout:orders->payments`. It is the same in the next check-up */
+  id: string
+  kind: WeaknessKind
+  /** what is wrong, in a few words */
+  title: Text
+  /** what was seen: the requests, their error, and how the link behaved */
+  sentence: Text
+  /** what usually mends it. This is general advice, which no run has tested; absent = there is none */
+  advice?: Text
+  /** its worst symptom; null = no promise was broken, as with a single point of failure */
+  finding: FindingKind | null
+  /** whether a row has confirmed that symptom */
+  confirmed: boolean
+  /** the findings that it explains, the worst first. Each finding of a row belongs to at least one weakness */
+  shown_by: { row: string; finding: FindingKind | null }[]
+  /** the run that the sentence describes */
+  run: string
+  /** the names of the requests that suffered */
+  requests: string[]
+  /** their commonest error; absent = they had none */
+  error?: string
+  /** the link that is blamed; absent = none is */
+  link?: string
+  /** the service or node that has to change; absent = the runs don't show which */
+  service?: string
+}
+
+/**
+ * How a request fared without a service.
+ *
+ * - `wrong-answers`: an answer claimed success, but was not what the request expects.
+ * - `hangs`: its users waited longer than promised.
+ * - `needed`: it failed, in time.
+ * - `optional`: it went on working while calls to the service failed. It may not use the service at all.
+ * - `not-seen`: no judged run tells.
+ */
+export type Reliance = 'wrong-answers' | 'hangs' | 'needed' | 'optional' | 'not-seen'
+
+/** Requests × dependencies, as observed. */
+export interface Matrix {
+  services: string[]
+  /** `cells` has one entry for each of `services` */
+  requests: { name: string; cells: Reliance[] }[]
+}
+
+/** Something that a check-up says nothing about. */
+export interface NotExamined {
+  kind: 'experiments' | 'links' | 'requests' | 'data' | 'faults'
+  /** the ids of the experiments, or the names of the links, requests or services; empty for `faults` */
+  names: string[]
+  /** names them, and says why */
+  sentence: Text
+}
