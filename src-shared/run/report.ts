@@ -174,6 +174,8 @@ export interface Report extends Interventions, CheckResults, Partial<LoadFigures
    */
   started?: string
   load_start?: string | null
+  /** the id of the run before it on the same system; absent = the system was started for this run */
+  continues?: string
   end: RunEnd
   verdict: Verdict
   valid: boolean

@@ -36,6 +36,8 @@ export interface StudyRecord extends RunLabels {
 export interface Slot {
   variant: string
   round: number
+  /** It may run on the system of the run before it, if that is still fit. Absent = it gets a fresh system */
+  isWarm?: boolean
 }
 
 /** Where a study stands. It follows from the measurements so far, so a study that continues needs no other state. */
