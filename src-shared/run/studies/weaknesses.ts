@@ -14,8 +14,7 @@ export const CAUSES = [
   'lost-jobs',
   'retry-storm',
   'retry-after-ignored',
-  'no-timeout',
-  'long-timeout',
+  'long-wait',
   'head-only-timeout',
   'inner-timeout',
   'unprotected-fallback',
@@ -34,7 +33,7 @@ export type WeaknessKind = CauseKind | FindingKind
 
 /** One thing to mend. Several rows can show it, and one row can show several. */
 export interface Weakness {
-  /** its kind and its place, such as `no-timeout:orders->payments`. It is the same in the next check-up */
+  /** its kind and its place, such as `long-wait:orders->payments`. It is the same in the next check-up */
   id: string
   kind: WeaknessKind
   /** what is wrong, in a few words */
@@ -66,11 +65,12 @@ export interface Weakness {
  *
  * - `wrong-answers`: an answer claimed success, but was not what the request expects.
  * - `hangs`: its users waited longer than promised.
+ * - `needless`: it failed, although it doesn't call the service, or got by without it in another fault.
  * - `needed`: it failed, in time.
  * - `optional`: it went on working while calls to the service failed. It may not use the service at all.
  * - `not-seen`: no judged run tells.
  */
-export type Reliance = 'wrong-answers' | 'hangs' | 'needed' | 'optional' | 'not-seen'
+export type Reliance = 'wrong-answers' | 'hangs' | 'needless' | 'needed' | 'optional' | 'not-seen'
 
 /** Requests × dependencies, as observed. */
 export interface Matrix {
