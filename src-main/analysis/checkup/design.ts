@@ -35,7 +35,11 @@ import {
 import { descriptionFor, type Systems } from '@shared/system/in-plan'
 import type { Remedy } from '@shared/system/sections/promises'
 import { promisesOf } from './base-plan'
-import { batteryOf, CONTROL, type Experiment, probeOf } from './battery'
+import { batteryOf, probeOf } from './battery'
+import { CONTROL } from './experiments/control'
+import { expectedChecks } from './experiments/expectations'
+import { type Basis, type Experiment } from './experiments/experiment'
+import { faultMsFor, shortestFaultMs } from './experiments/lengths'
 import {
   CONFIRMATIONS,
   type Count,
@@ -47,7 +51,8 @@ import {
   needsAnother,
   shows,
 } from './findings'
-import { type Basis, expectedChecks, faultMsFor, lengthOf, planOf, shortestFaultMs } from './plans'
+import { judgedFault } from './judged'
+import { planOf } from './plans'
 import { type Attempt, conclusionOf, likelyNeeds, rowOf } from './rows'
 
 const say = message.checkups
@@ -196,7 +201,7 @@ export class CheckupDesign implements Design<Checkup> {
    * were too short but had a severe finding, because a longer fault may not show it.
    */
   private progressOf(experiment: Experiment, basis: Basis, soFar: StudyRuns, isRetry = false): RowProgress[] {
-    const ms = lengthOf(experiment, basis)
+    const ms = experiment.lengthMs(basis)
     const variant = isRetry ? `${experiment.id} for ${formatDuration(ms)}` : experiment.id
     const text = this.planTextOf(experiment, basis)
     const runs = runsOf(variant, soFar)
@@ -224,14 +229,14 @@ export class CheckupDesign implements Design<Checkup> {
     const variant = `${experiment.id} for ${formatDuration(LONG_FAULT_MS)}`
     return {
       variant,
-      text: this.planTextOf({ ...experiment, lengthMs: LONG_FAULT_MS }, basis),
+      text: this.planTextOf({ ...experiment, lengthMs: () => LONG_FAULT_MS }, basis),
       runs: runsOf(variant, soFar),
     }
   }
 
-  private whySkipped({ entry, links }: Experiment, { control }: Basis, text: string): Attempt['skipped'] {
+  private whySkipped({ entries, links }: Experiment, { control }: Basis, text: string): Attempt['skipped'] {
     const { plan, problems } = this.parse(text)
-    const refusal = entry && this.examined.refusals[entry.fault]
+    const refusal = entries.map(({ keys }) => this.examined.refusals[keys.fault]).find(Boolean)
     if (refusal) return notTried(refusal)
     if (!plan) return notTried(say.rows.impossible(problems.find(({ severity }) => severity === 'error')!.message))
     if (links === undefined || !control?.unused_links) return null
@@ -268,7 +273,7 @@ export class CheckupDesign implements Design<Checkup> {
   }
 
   private planTextOf(experiment: Experiment, basis: Basis, settings: Record<string, string> = {}): string {
-    const key = JSON.stringify([experiment.id, experiment.lengthMs, basis.faultMs, basis.control?.run, settings])
+    const key = JSON.stringify([experiment.id, experiment.lengthMs(basis), basis.faultMs, basis.control?.run, settings])
     const text = this.written.get(key) ?? planOf(experiment, basis, settings)
     this.written.set(key, text)
     return text
@@ -294,14 +299,14 @@ function runsOf(variant: string, soFar: StudyRuns): StudyRun[] {
 }
 
 /** Only a dependency that stays silent shows how long its callers are willing to wait. */
-const needsLongRun = ({ experiment: { entry, demand }, runs }: RowProgress): boolean =>
-  demand.kind === 'dependency' && entry!['mode'] === 'drop' && runs.filter(hasEndlessWaits).length >= CONFIRMATIONS
+const needsLongRun = ({ experiment, runs }: RowProgress): boolean =>
+  experiment.kind === 'silent' && runs.filter(hasEndlessWaits).length >= CONFIRMATIONS
 
 const hasLength = ({ report }: StudyRun): boolean => isUsable(report)
 
 /** Returns how long the system took to serve again while the node was still dead; null = it didn't. */
 function reactionIn({ report }: StudyRun): number | null {
-  const { effective_ms, undone_ms, onset_ms, restored_ms, elected_ms } = report.faults[0]!
+  const { effective_ms, undone_ms, onset_ms, restored_ms, elected_ms } = judgedFault(report)!
   const reactedMs = Math.max(elected_ms ?? 0, onset_ms === null ? effective_ms! : (restored_ms ?? Infinity))
   // Requests also succeed again when the node is back, and those due just before that get their answer then.
   return reactedMs < undone_ms! - RESTART_MS ? reactedMs - effective_ms! : null

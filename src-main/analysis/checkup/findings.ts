@@ -8,7 +8,8 @@ import { isWrongAnswer } from '@shared/run/figures/wrong-answer'
 import type { ExpectationResult, Report } from '@shared/run/report'
 import { type FindingKind, FINDINGS } from '@shared/run/studies/checkup'
 import type { StudyRun } from '@shared/run/studies/study'
-import { type CheckedMetric, checkOf, findingOf, strayLimit } from './plans'
+import { type CheckedMetric, checkOf, findingOf, strayLimit } from './experiments/expectations'
+import { duringFault, judgedFault } from './judged'
 
 /** A finding gets three runs to show twice. */
 export const CONFIRMATIONS = 2
@@ -36,9 +37,6 @@ function isCause(cause: ExpectationResult, { metric, op }: ExpectationResult, { 
   const commonest = duringFault(report).find(({ name }) => name === op)?.error
   return cause.metric !== 'wrong_answers' || (commonest !== undefined && isWrongAnswer(commonest))
 }
-
-export const duringFault = ({ impact = [] }: Report): RequestImpact[] =>
-  impact.find(({ fault }) => fault !== null)?.requests ?? []
 
 /** A lost write makes reads stale, and an outage also lowers the availability. */
 const CAUSES: Partial<Record<CheckedMetric, FindingKind[]>> = {
@@ -119,14 +117,14 @@ export const isClean = (run: StudyRun): boolean => FINDINGS.every((finding) => s
 
 /** Whether the run was valid, but no request has met its fault. */
 export const isUnexercised = ({ report }: StudyRun): boolean =>
-  !isDisturbed(report) && report.faults.some(({ unexercised }) => unexercised)
+  !isDisturbed(report) && judgedFault(report)?.unexercised === true
 
 /** Whether more than a single request of a name was bad during the fault, or it caused an outage. */
-export function wasNoticed({ report: { faults, impact = [] } }: StudyRun): boolean {
-  const [usual, during] = [impact.find(({ fault }) => fault === null), impact.find(({ fault }) => fault !== null)]
+export function wasNoticed({ report }: StudyRun): boolean {
+  const usual = report.impact?.find(({ fault }) => fault === null)
   const isHurt = ({ name, good, total }: RequestImpact): boolean =>
     total - good > strayLimit(total, usual?.requests.find((one) => one.name === name)?.availability ?? 1)
-  return faults.some(({ onset_ms }) => onset_ms !== null) || (during?.requests.some(isHurt) ?? false)
+  return (judgedFault(report)?.onset_ms ?? null) !== null || duringFault(report).some(isHurt)
 }
 
 /** Whether users hung, and those who stayed had no answer when the fault ended. */
@@ -152,7 +150,7 @@ export function doubtOf(run: StudyRun): Text {
   const { sentence } = message.systems
   if (!report.valid) return message.results.outcome.asSentences(report.invalid.slice(0, 1))
   if (report.end !== 'COMPLETED' || report.warm_up?.end === 'bad') return reasonOf(report)
-  const [fault] = report.faults
+  const fault = judgedFault(report)
   if (fault?.not_shown !== undefined) return (fault.unexercised ? sentence : say.notShown)(fault.not_shown)
   if (fault?.good_before !== undefined) return say.badBefore(fault.good_before)
   const missed = missedNodes(run)

@@ -14,9 +14,9 @@ import {
   type TriedRemedy,
 } from '@shared/run/studies/checkup'
 import type { StudyRun } from '@shared/run/studies/study'
-import type { Experiment } from './battery'
-import { countsOf, doubtOf, duringFault, isClean, isConfirmed, isUnexercised, missedFor, wasNoticed } from './findings'
-import type { Basis } from './plans'
+import { type Basis, type Experiment, judgedKeys } from './experiments/experiment'
+import { countsOf, doubtOf, isClean, isConfirmed, isUnexercised, missedFor, wasNoticed } from './findings'
+import { duringFault } from './judged'
 import { noticedIn, noticedWithout } from './sentences'
 
 const say = message.checkups
@@ -37,7 +37,7 @@ export interface Attempt extends Pick<Experiment, 'id' | 'name'> {
 /** @param remediesOf returns the remedies that were tried for a finding */
 export function rowOf(attempt: Attempt, remediesOf: (finding: FindingKind) => TriedRemedy[]): CheckupRow {
   const { id, name, experiment, basis, text, runs, longRun } = attempt
-  const { entry } = experiment
+  const entry = judgedKeys(experiment)
   const counts = countsOf(runs)
   const findings = counts.map((count): Finding => {
     const { finding, seen, of } = count
@@ -79,10 +79,10 @@ function withoutFinding({ experiment, basis, runs, skipped }: Attempt): [RowStat
 }
 
 /** A system has survived only what its users didn't notice. @param run one without a finding */
-function stateOf(run: StudyRun, { demand, entry }: Experiment): RowState {
+function stateOf(run: StudyRun, { demand, kind }: Experiment): RowState {
   if (!wasNoticed(run)) return 'survived'
   if (demand.kind !== 'return') return 'promised'
-  return entry!.fault === 'power-cut' ? 'unavoidable' : 'single-point'
+  return kind === 'power-cut' ? 'unavoidable' : 'single-point'
 }
 
 /** Only the plan of a stored run needs the outline of its description. */

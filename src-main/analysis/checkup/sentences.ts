@@ -8,9 +8,10 @@ import { isWrongAnswer } from '@shared/run/figures/wrong-answer'
 import type { ExpectationResult, Report } from '@shared/run/report'
 import type { FindingKind } from '@shared/run/studies/checkup'
 import type { StudyRun } from '@shared/run/studies/study'
-import type { Experiment } from './battery'
-import { duringFault, isIdleGap, isOpenImplied, missedFor, wasNoticed } from './findings'
-import { type Basis, type CheckedMetric, checkOf, usualCalls } from './plans'
+import { type CheckedMetric, checkOf, usualCalls } from './experiments/expectations'
+import type { Basis, Experiment } from './experiments/experiment'
+import { isIdleGap, isOpenImplied, missedFor, wasNoticed } from './findings'
+import { duringFault, judgedFault } from './judged'
 
 const say = message.checkups.noticed
 
@@ -41,7 +42,7 @@ export function noticedIn(
 function sentenceOf(alike: ExpectationResult[], report: Report, basis: Context): Message {
   const requests = alike.flatMap(({ op }) => op ?? [])
   const values = alike.map(numberOf)
-  const [fault] = report.faults
+  const fault = judgedFault(report)
   switch (alike[0]!.metric as CheckedMetric) {
     case 'lost_writes':
       return say.lost(values[0]!, report.groups![0]!.requests.ok === report.groups![0]!.requests.total)
@@ -93,10 +94,8 @@ function ofCheck(expectation: ExpectationResult, report: Report): Message {
 /** @param run one without a finding */
 export function noticedWithout(run: StudyRun, { demand, onlyReplica }: Experiment, basis: Context): Message {
   const { report } = run
-  const {
-    faults: [fault],
-    onsets_ms: onsets = [],
-  } = report
+  const { onsets_ms: onsets = [] } = report
+  const fault = judgedFault(report)
   if (!fault) return say.works(report.requests!.total, report.availability!.requests!)
   const sentence = ((): Message => {
     if (!wasNoticed(run)) return report.availability!.requests === 1 ? say.nothing : say.almostNothing
@@ -121,11 +120,8 @@ export function noticedWithout(run: StudyRun, { demand, onlyReplica }: Experimen
 
 /** Says what a power cut without a finding doesn't show. */
 function limitsOfPowerCut(report: Report, { plan }: Context): Message[] {
-  const {
-    faults: [fault],
-    expectations,
-  } = report
-  if (fault!.dropped_bytes === 0) return [message.powerCut.plainCrash(1)]
+  const { expectations } = report
+  if (judgedFault(report)!.dropped_bytes === 0) return [message.powerCut.plainCrash(1)]
   const isChecked = expectations.some((one) => one.held && one.check && !isAboutTwice(checkOf(one, report)!))
   if (!has(plan, 'register')) return [isChecked ? say.checksHeld : say.lossNotChecked]
   return expectations.some(({ metric }) => metric === 'lost_writes') ? [say.noLossSeen] : []
@@ -160,8 +156,8 @@ function longestOutageMs(report: Report): number {
 }
 
 /** Whether an outage of this length reaches the end of the fault, even if it began with the first failure. */
-function lastsUntilHealed({ faults: [fault] }: Report, ms: number): boolean {
-  const { onset_ms, restored_ms, undone_ms, fault: kind } = fault!
+function lastsUntilHealed(report: Report, ms: number): boolean {
+  const { onset_ms, restored_ms, undone_ms, fault: kind } = judgedFault(report)!
   if (kind === 'rolling-restart' || onset_ms === null || undone_ms === null) return false
   return Math.min(onset_ms + ms + HEALING_MS, restored_ms ?? Infinity) >= undone_ms - HEALING_MS
 }

@@ -10,6 +10,7 @@ import { parse } from 'yaml'
 import { basePlan } from '../../analysis/checkup/base-plan'
 import { batteryOf } from '../../analysis/checkup/battery'
 import { CheckupDesign, type Examined } from '../../analysis/checkup/design'
+import { judgedKeys } from '../../analysis/checkup/experiments/experiment'
 import { ROUNDS } from '../../analysis/checkup/findings'
 import type { Store } from '../../store/store'
 import { powerCutRefusal } from '../faults/power-cut'
@@ -84,11 +85,11 @@ export function checkupStudy(examined: Examined, remedies: Remedy[], request: Ch
 export function previewOf(examined: Examined): CheckupPreview {
   const { experiments } = new CheckupDesign(examined)
   return {
-    experiments: experiments.map(({ id, name, entry }) => ({
-      id,
-      name,
-      fault: entry?.fault ?? null,
-      target: entry?.target ?? null,
+    experiments: experiments.map((one) => ({
+      id: one.id,
+      name: one.name,
+      fault: judgedKeys(one)?.fault ?? null,
+      target: judgedKeys(one)?.target ?? null,
     })),
     durationMs: runsMs(expectedRunMs(examined.plan), experiments.length),
   }

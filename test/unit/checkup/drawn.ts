@@ -51,7 +51,7 @@ export async function checkedUp(
   const plans: Plan[] = []
   for (let { next } = design.agenda(soFar); next && soFar.runs.length < stopAfter; { next } = design.agenda(soFar)) {
     const { plan } = design.variant(next.variant, soFar)
-    const drawn = draw(plan.timeline[0]?.id ?? 'no-fault', next.round, plan) ?? {}
+    const drawn = draw(judgedId(plan) ?? 'no-fault', next.round, plan) ?? {}
     plans.push(plan)
     soFar.runs.push(runOf(next.variant, `run-${soFar.runs.length}`, soFar.seeds[next.round]!, plan, drawn))
   }
@@ -61,6 +61,8 @@ export async function checkedUp(
   const row = (id: string) => result.rows.find((one) => one.id === id)!
   return { result, row, plans, variants: soFar.runs.map(({ variant }) => variant) }
 }
+
+const judgedId = ({ expect }: Plan) => expect.find(({ fault }) => fault)?.fault
 
 const impactOf = (requests: NonNullable<Drawn['requests']>) =>
   Object.entries(requests).map(([name, { good = 45, ...more }]) => ({
@@ -79,6 +81,7 @@ function runOf(variant: string, run: string, seed: number, plan: Plan, drawn: Dr
   const expectations = plan.expect.map((one) => {
     const observed = values[`${one.metric} ${one.op ?? one.check}`] ?? values[one.metric] ?? 0
     const scope = {
+      ...(one.fault && { fault: one.fault }),
       ...(one.op && { op: one.op }),
       ...(one.link && { link: one.link }),
       ...(one.check && { check: one.check }),
@@ -117,7 +120,9 @@ function runOf(variant: string, run: string, seed: number, plan: Plan, drawn: Dr
       ...(drawn.warm_up && { warm_up: drawn.warm_up, bad_baseline: drawn.bad_baseline }),
       availability: { requests: 1, slices: 1 },
       plan: { ...model.report.plan, seed },
-      ...(drawn.requests && { impact: [{ fault: 'f', from_ms: 0, to_ms: 1, requests: impactOf(drawn.requests) }] }),
+      ...(drawn.requests && {
+        impact: [{ fault: judgedId(plan) ?? null, from_ms: 0, to_ms: 1, requests: impactOf(drawn.requests) }],
+      }),
       ...drawn.more,
     },
     timeline: { ...model.timeline, nodes: nodes.map((id) => ({ id, spans: spansOf(id) })) },
