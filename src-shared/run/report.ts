@@ -10,7 +10,7 @@ import type { ScoredDiagnosis } from './figures/diagnosis'
 import type { Effects } from './figures/effects'
 import type { Fidelity } from './figures/fidelity'
 import type { DegradedReads, Goodput, PoolAdvice } from './figures/goodput'
-import type { ErrorCount, ImpactRow, LinkResult, LinkSeries } from './figures/impact'
+import type { Aftermath, ErrorCount, ImpactRow, LinkResult, LinkSeries } from './figures/impact'
 import type { Interventions } from './figures/interventions'
 import type { LatencyMs } from './figures/latency'
 import type { ResponseFigures, ResponseMs } from './figures/response'
@@ -210,6 +210,8 @@ export interface Report extends Interventions, CheckResults, Partial<LoadFigures
   /** for named requests: each one over the whole run, and in the baseline and during each fault */
   by_request?: RequestResult[]
   impact?: ImpactRow[]
+  /** the same, with the links, after each fault whose damage outlasted it by a second; absent = none did */
+  aftermath?: Aftermath[]
   /** for services; empty if they ran elsewhere */
   links?: LinkResult[]
   /** those of them that carried no data in the measured time, or only calls that no request had caused */

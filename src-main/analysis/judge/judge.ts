@@ -14,6 +14,7 @@ import { ranElsewhere, type Report, type ReportModel } from '@shared/run/report'
 import { byShortPath } from '@shared/system/plan-env'
 import type { LongRecords } from '../../store/records'
 import { aboutModel, countCleanup, isoOf, originOf } from './about-run'
+import { aftermathOf } from './aftermath'
 import { judgeAlerts, silentObjectives } from './alerts'
 import { judgeAttempts } from './attempts'
 import { unavailability, uptimeWindows, userSegments } from './availability'
@@ -130,6 +131,7 @@ function judgeLoad(records: LongRecords, written: Plan, options: JudgeOptions): 
     ...(has(plan, 'named-requests') && {
       by_request: judgeRequests(plan, run, good),
       impact: judgeImpact(plan, run, good, hits, periods),
+      ...aftermathOf(plan, run, good, links, analysed, periods),
     }),
     ...(has(plan, 'services') && {
       links: judgeLinks(plan, run, links, analysed, periods),
