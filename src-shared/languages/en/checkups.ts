@@ -1,5 +1,5 @@
 /** The texts of the check-up: its experiments, what users would notice, its page, its verb and its screen. */
-import type { CheckupAnswer, FindingKind, RowState } from '../../run/studies/checkup'
+import type { FindingKind, RowState } from '../../run/studies/checkup'
 import { listed, plural } from './grammar'
 import { duration, roughShare, share } from './numbers'
 
@@ -164,10 +164,7 @@ export const checkups = {
   },
 
   page: {
-    headlines: { passed: 'WEAKNESSES FOUND', failed: 'SEVERE FINDINGS', open: 'INCONCLUSIVE' } as Record<
-      CheckupAnswer,
-      string
-    >,
+    headlines: { failed: 'SEVERE FINDINGS', open: 'INCONCLUSIVE' },
     noFindings: 'NO FINDINGS',
     incomplete: 'INCOMPLETE',
     findings: {
@@ -200,8 +197,6 @@ export const checkups = {
     works: 'Works',
     unused: (links: string[]) =>
       `No request used ${listed(links)}. Add a request that does, or check its address in the description.`,
-    likelyNeeds: (yaml: string) =>
-      `Some requests failed quickly while a service was broken. If they can’t work without it, say so in the description: ${yaml}`,
     limit: (time: string) => `An answer is late, or not in time, after ${time}.`,
     film: 'Film',
     run: 'Result and film: ',
@@ -268,7 +263,6 @@ export const checkups = {
       `Run ${number} of about ${of}, ${variant}: ${result}`,
     disturbed: 'disturbed',
     noticed: 'Requests failed, but no promise was broken',
-    reproduce: (file: string) => `Reproduce the worst finding: faultline run ${file}`,
     continue: 'The same command continues this check-up.',
   },
 

@@ -3,6 +3,7 @@ import { archive } from './archive'
 import { attempts } from './attempts'
 import { callReport } from './call-report'
 import { causeNames, remedies, remediesAfterwards, remediesWithoutRaft } from './causes'
+import { checkupReport } from './checkup-report'
 import { checkups } from './checkups'
 import { commands } from './commands'
 import { composed } from './composed'
@@ -97,6 +98,7 @@ export const texts = {
   attempts,
   callReport,
   causeNames,
+  checkupReport,
   checkups,
   commands,
   composed,

@@ -151,7 +151,7 @@ export const checkups: typeof en.checkups = {
   },
 
   page: {
-    headlines: { passed: '发现弱点', failed: '发现严重问题', open: '无法判定' },
+    headlines: { failed: '发现严重问题', open: '无法判定' },
     noFindings: '未发现问题',
     incomplete: '未完成',
     findings,
@@ -174,8 +174,6 @@ export const checkups: typeof en.checkups = {
     unconfirmed: (seen, of) => `未确认：${of} 次运行中出现 ${seen} 次。`,
     works: '正常',
     unused: (links) => `没有请求用到 ${listed(links)}。请添加会用到它的请求，或检查描述文件中的地址。`,
-    likelyNeeds: (yaml) =>
-      `某个服务出故障时，有些请求很快就失败了。如果它们确实离不开这个服务，请在描述文件中写明：${yaml}`,
     limit: (time) => `超过 ${time} 的响应算作过慢。`,
     film: '回放',
     run: '结果和回放：',
@@ -236,7 +234,6 @@ export const checkups: typeof en.checkups = {
     ran: (number, of, variant, result) => `第 ${number} 次运行（约 ${of} 次），${variant}：${result}`,
     noticed: '有请求失败，但没有违反承诺',
     disturbed: '受到干扰',
-    reproduce: (file) => `复现最严重的问题：faultline run ${file}`,
     continue: '再次执行同一条命令即可继续这次体检。',
   },
 

@@ -2,6 +2,7 @@
 import type { Text } from '../../languages/text'
 import type { WarmUp } from '../records/warm-up'
 import type { RunEnd } from '../report'
+import type { AppliedAcceptance } from './accepted'
 import type { StudyProgress } from './study'
 import type { Matrix, NotExamined, Weakness } from './weaknesses'
 
@@ -44,6 +45,8 @@ export interface Finding {
   run: string
   /** the remedies of the description that were tried for it */
   remedies: TriedRemedy[]
+  /** present if the description accepts it, so that it doesn't fail the check-up */
+  accepted?: true
 }
 
 export interface TriedRemedy {
@@ -154,6 +157,10 @@ export interface Checkup {
   /** absent = the system has no named requests or no dependencies */
   matrix?: Matrix
   not_examined?: NotExamined[]
+  /** the entries of the description's `accepted`; absent = it has none */
+  accepted?: AppliedAcceptance[]
+  /** present if every confirmed weakness fails it, unless that is accepted */
+  strict?: true
   /** in the order of the battery */
   rows: CheckupRow[]
 }

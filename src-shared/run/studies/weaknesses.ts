@@ -58,6 +58,8 @@ export interface Weakness {
   link?: string
   /** the service or node that has to change; absent = the runs don't show which */
   service?: string
+  /** why the description accepts it; absent = it doesn't */
+  accepted?: string
 }
 
 /**

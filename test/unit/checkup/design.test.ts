@@ -172,7 +172,7 @@ describe('a finding', () => {
     expect(markdownOf(describeCheckup(result))).toMatch(
       /lose power.*56 acknowledged writes.*\n.*freezes.*2\.90 s.*\n.*No fault/,
     )
-    expect(htmlOf(describeCheckup(result, { hasFiles: true }))).toContain('<a href="power-cut-film.html">')
+    expect(htmlOf(describeCheckup(result, (file) => file))).toContain('<a href="power-cut-film.html">')
     expect(renderCheckupJunit(result)).toMatch(/<testsuite .*skipped="1" tests="17" failures="1" errors="0"/)
   })
 })
