@@ -46,7 +46,14 @@ export const checkupReport: typeof en.checkupReport = {
   matrix: {
     title: '强弱依赖',
     request: '请求',
-    cells: { 'wrong-answers': '响应错误', hangs: '卡住', needless: '不必要地失败', needed: '强依赖', optional: '弱依赖', 'not-seen': '未观察到' },
+    cells: {
+      'wrong-answers': '响应错误',
+      hangs: '卡住',
+      needless: '不必要地失败',
+      needed: '强依赖',
+      optional: '弱依赖',
+      'not-seen': '未观察到',
+    },
     legend: '强依赖出故障时，请求及时失败。弱依赖出故障时，请求照常工作；它也可能根本不用这个服务。',
     paste: '如果这些强依赖符合预期，请写入描述文件。之后的体检会允许这些失败，并报告新出现的强依赖。',
   },
