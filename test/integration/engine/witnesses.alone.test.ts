@@ -126,8 +126,11 @@ const timeoutsIn = (notes: Note[]): Note[] => notes.filter(({ ending }) => endin
 const attemptsIn = (notes: Note[]): number => Math.max(...notes.map(({ attempt }) => attempt))
 const hasTimeout = ({ timeout }: LinkPeriod, notes: Note[]): boolean =>
   isNear(timeout!.ms, median(timeoutsIn(notes).map(({ tookMs }) => tookMs)) ?? 0, 30)
-const hasWaited = ({ waited_ms: ms }: LinkPeriod, notes: Note[]): boolean =>
-  notes.some(({ tookMs }) => isNear(ms!, tookMs, 30))
+/** The longest call is often the first of its period, and its caller has noted the time before the lab saw it. */
+const hasWaited = (period: LinkPeriod, all: Note[], isAnswered: boolean): boolean =>
+  within(period, all, -30).some(
+    ({ tookMs, ending }) => (ending === 'answer') === isAnswered && isNear(period.waited_ms!, tookMs, 30),
+  )
 
 /** It takes a moment to apply or undo a fault. */
 const EDGE_MS = 300
@@ -136,7 +139,7 @@ const within = ({ from_ms, to_ms }: LinkPeriod, notes: Note[], edgeMs = 0): Note
 const isAll = (notes: Note[], test: (note: Note) => boolean): boolean => notes.length > 0 && notes.every(test)
 
 /** For each sentence about calls: how to recognize it, and when it is true. */
-const CLAIMS: Record<string, [RegExp, (period: LinkPeriod, notes: Note[]) => boolean]> = {
+const CLAIMS: Record<string, [RegExp, (period: LinkPeriod, notes: Note[], all: Note[]) => boolean]> = {
   gaveUpOnce: [
     /gave up on \w+ after [\d.]+\sm?s( and called again|, without a retry)?$/,
     (period, notes) => hasTimeout(period, notes) && period.timeout!.retried !== (attemptsIn(notes) === 1),
@@ -146,22 +149,8 @@ const CLAIMS: Record<string, [RegExp, (period: LinkPeriod, notes: Note[]) => boo
     (period, notes) => hasTimeout(period, notes) && period.timeout!.times === attemptsIn(timeoutsIn(notes)),
   ],
   gaveUpOnStep: [/without an answer;/, hasTimeout],
-  took: [
-    /took up to/,
-    (period, notes) =>
-      hasWaited(
-        period,
-        notes.filter(({ ending }) => ending === 'answer'),
-      ),
-  ],
-  unanswered: [
-    /went unanswered/,
-    (period, notes) =>
-      hasWaited(
-        period,
-        notes.filter(({ ending }) => ending !== 'answer'),
-      ),
-  ],
+  took: [/took up to/, (period, _notes, all) => hasWaited(period, all, true)],
+  unanswered: [/went unanswered/, (period, _notes, all) => hasWaited(period, all, false)],
   partOf: [
     /^During a part of/,
     (period, notes) =>
@@ -220,7 +209,7 @@ it.for(Object.entries(WITNESSES))(
       const links = [{ ...link, periods: [period] }]
       for (const text of [...waitsOf({ ...report, links }).map((wait) => wait.text), ...unseen(links)]) {
         const claim = Object.values(CLAIMS).find(([pattern]) => pattern.test(text))
-        expect.soft(claim?.[1](period, notes), `${period.fault}: ${text}`).toBe(true)
+        expect.soft(claim?.[1](period, notes, all), `${period.fault}: ${text}`).toBe(true)
         said.push(text)
       }
     }
