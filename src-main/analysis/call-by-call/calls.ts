@@ -26,11 +26,13 @@ export function wasAccepted(call: SeenCall): boolean {
 
 export const isCommit = ({ call }: CallName): boolean => transactionStepOf(call) === 'commit'
 
-/** Whether the next statement on its link that begins or ends a transaction is a `COMMIT`. Some drivers send no `BEGIN`. */
-export function isInTransaction(call: SeenCall, calls: readonly SeenCall[]): boolean {
+/** Returns the `COMMIT` that ends the transaction of a statement; null = none surrounds it. Some drivers send no `BEGIN`. */
+export function commitOf(call: SeenCall, calls: readonly SeenCall[]): SeenCall | null {
   const next = laterOnLink(call, calls).find(boundsTransaction)
-  return !isHttp(call) && !isCommit(call) && next !== undefined && isCommit(next)
+  return !isHttp(call) && !isCommit(call) && next !== undefined && isCommit(next) ? next : null
 }
+
+export const isInTransaction = (call: SeenCall, calls: readonly SeenCall[]): boolean => commitOf(call, calls) !== null
 
 /** Whether a `COMMIT` was accepted after a statement, before anything else ended the transaction or the connection. */
 export function wasCommitted(call: SeenCall, calls: readonly SeenCall[]): boolean {

@@ -9,7 +9,7 @@ import {
 import type { Plan } from '@shared/plan/plan'
 import type { SeenCall } from '@shared/run/records/attempt'
 import { type Background, hasFoundWork, ownCalls } from './background'
-import { callKey, isInTransaction, nameKey, wasAccepted } from './calls'
+import { callKey, commitOf, isInTransaction, nameKey, wasAccepted } from './calls'
 import type { Footprint } from './footprint'
 import { faultsKey, type Trial } from './trial'
 
@@ -83,7 +83,9 @@ function pairsOf(trials: readonly Trial[], choosing: Choosing): FaultOnCall[][] 
     const isRetry = (call: SeenCall): boolean => nameKey(call) === nameKey(first!)
     const isMore = later.some((call) => isRetry(call) && !usual.has(callKey(call)))
     const retry = isMore ? later.find(isRetry) : undefined
-    const added = later.filter((call) => call === retry || (!isRetry(call) && !usual.has(callKey(call))))
+    const unusual = later.filter((call) => !isRetry(call) && !usual.has(callKey(call)))
+    const chosen = new Set([retry, ...oneForEachTransaction(unusual, calls)])
+    const added = later.filter((call) => chosen.has(call))
     for (const second of faultsOn(added, calls, choosing)) {
       const isChanging = added.some((call) => callKey(call) === callKey(second) && call.isChanging)
       if (!isChanging && second.fault !== 'lost-call') continue
@@ -93,4 +95,14 @@ function pairsOf(trials: readonly Trial[], choosing: Choosing): FaultOnCall[][] 
     }
   }
   return [...pairs.values()]
+}
+
+/** A transaction fails as a whole, so its first write stands for its other statements. A clean-up can have dozens. */
+function oneForEachTransaction(some: readonly SeenCall[], among: readonly SeenCall[]): SeenCall[] {
+  const transactions = Map.groupBy(some, (call) => commitOf(call, among) ?? call)
+  return [...transactions].flatMap(([last, all]) => {
+    const statements = all.filter((call) => call !== last)
+    const first = statements.find(({ isChanging }) => isChanging) ?? statements[0]
+    return all.filter((call) => call === first || call === last)
+  })
 }

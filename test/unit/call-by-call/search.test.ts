@@ -170,6 +170,18 @@ describe('a call that only a fault brings about', () => {
     expect(judgeEffects(plan, attempts).findings.map((one) => [one.kind, nameOf(one)])).toEqual([['lost', both]])
   })
 
+  it('is broken at the first write and at the COMMIT if it is a transaction', () => {
+    const names = tried((web) =>
+      orElse(
+        () => web.get('pay'),
+        () => web.transaction('errors', 'alerts', 'tickets'),
+      ),
+    )
+    expect(new Set(pairs(names).map((name) => name.split(' db ')[1]))).toEqual(
+      new Set(['INSERT INTO errors', 'COMMIT']),
+    )
+  })
+
   it('is left alone if the first fault already shows a bug', () => {
     const names = tried((web) =>
       orElse(
