@@ -7,7 +7,7 @@ import { wrongKindOf } from '../file-kinds'
 import { message } from '../languages/message'
 import { descriptionFor, type Systems } from '../system/in-plan'
 import { capabilitiesOf } from './capabilities'
-import type { Plan, Problem } from './plan'
+import { type Plan, type Problem, TITLE_LENGTH_MAX } from './plan'
 import { described, integer, text } from './reading/field'
 import { openMap, type PlanMap } from './reading/map'
 import { Source, writtenText } from './reading/source'
@@ -75,7 +75,7 @@ const keys = {
 }
 
 const fields = {
-  title: text({ help: message.planFields.top.title, maxLength: 200 }),
+  title: text({ help: message.planFields.top.title, maxLength: TITLE_LENGTH_MAX }),
   hypothesis: text({ help: message.planFields.top.hypothesis, maxLength: 2000 }),
   seed: {
     ...integer({ help: message.planFields.top.seed, min: 0, max: Number.MAX_SAFE_INTEGER }),

@@ -288,3 +288,5 @@ export interface Plan {
   /** present if the run sends one request at a time and breaks its calls. It then has no load, phases or timeline */
   callByCall?: CallByCall
 }
+
+export const TITLE_LENGTH_MAX = 200

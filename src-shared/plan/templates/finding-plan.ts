@@ -4,6 +4,7 @@ import { translated } from '../../languages/translated'
 import type { EffectFinding } from '../../run/figures/effects'
 import type { FaultOnCall } from '../call-by-call'
 import { addItem, applyEdits, removeValue, setBelow, setValue, valueAt } from '../editing/edit'
+import { TITLE_LENGTH_MAX } from '../plan'
 
 const say = message.footprints.plan
 
@@ -20,8 +21,12 @@ export const namesItsFaults = (text: string): boolean => valueAt(text, 'callByCa
  *
  * @param text the plan of the run that has made the finding. Its `cluster` stays, without the outline of a stored plan
  */
-export function findingPlan(text: string, finding: Pick<EffectFinding, 'request' | 'faults' | 'headline'>): string {
-  const { request, faults, headline } = finding
+export function findingPlan(
+  text: string,
+  { request, faults, headline, condition }: Pick<EffectFinding, 'request' | 'faults' | 'headline' | 'condition'>,
+): string {
+  const sentence = translated(message.callReport.verdict.one(headline, condition))
+  const title = sentence.length <= TITLE_LENGTH_MAX ? sentence : translated(say.title(headline))
   const kept = KEPT.flatMap((key) => {
     const value = valueAt(text, `callByCall.${key}`)
     return value === null ? [] : [`  ${key}: ${value}`]
@@ -30,7 +35,7 @@ export function findingPlan(text: string, finding: Pick<EffectFinding, 'request'
   const removed = ['cluster.outline', 'title', 'hypothesis', 'callByCall', 'expect', 'variants']
   return applyEdits(text, [
     ...removed.map((path) => (now: string) => removeValue(now, path)),
-    (now) => setBelow(now, 'title', JSON.stringify(translated(say.title(headline))), 'faultline'),
+    (now) => setBelow(now, 'title', JSON.stringify(title), 'faultline'),
     (now) => setBelow(now, 'hypothesis', JSON.stringify(translated(say.hypothesis(request))), 'title'),
     (now) => setValue(now, 'callByCall', `\n${section.join('\n')}`),
     (now) => addItem(now, 'expect', '{ metric: effects.findings, is: "== 0" }'),

@@ -79,6 +79,11 @@ it.each(effects.findings)('the plan of $id has its faults, the same time to sett
   })
 })
 
+it('the title of a plan names the fault, since findings can have the same headline', () => {
+  const titles = effects.findings.map((finding) => (parse(findingPlan(planText, finding)) as { title: string }).title)
+  expect(titles).toEqual(titles.map(() => expect.stringMatching(/^order .* if .*\.$/)))
+})
+
 it('a run without a finding says that it saw nothing only if nothing was intended or unconfirmed', () => {
   const reasonWith = (more: Partial<typeof effects>) =>
     reasonOf({ ...report, valid: true, verdict: 'HELD', effects: { ...effects, findings: [], ...more } })
