@@ -91,6 +91,7 @@ interface Tried extends VariantRuns {
 
 export class CheckupDesign implements Design<Checkup> {
   readonly kind = 'checkup'
+  readonly keepsSystems = true
   readonly plans: readonly Plan[]
   readonly experiments: readonly Experiment[]
   private readonly probe: Experiment | undefined

@@ -119,6 +119,7 @@ function judgeLoad(records: LongRecords, written: Plan, options: JudgeOptions): 
     summary: '', // set below, from the finished report
     started: isoOf(header.startedWallMs),
     load_start: run.loadStartWallMs === null ? null : isoOf(run.loadStartWallMs),
+    ...earlierRunOf(events),
     end,
     verdict: verdictOfRun({ end, faults: faultResults, ...baseline }, expectations),
     valid: fidelity.invalid.length === 0,
@@ -226,6 +227,11 @@ function recoveryPhaseOf(plan: Plan, { events, phases }: TimedRun): Pick<Report,
     ...(isEarly && { ended_early: { recovery_ms: roundToUs(lengthMs(phases.recovery)), limit_ms: recoveryMs } }),
     ...(holdMs !== undefined && { hold_ms: holdMsOf(plan) }),
   }
+}
+
+function earlierRunOf(events: readonly TimedEvent[]): Pick<Report, 'continues'> {
+  const continued = events.find((event) => event.kind === 'continued')
+  return continued ? { continues: continued.run } : {}
 }
 
 function calibrationOf(events: readonly TimedEvent[]): Pick<Report, 'calibration'> {

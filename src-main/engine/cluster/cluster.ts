@@ -68,7 +68,7 @@ export class Cluster implements ClusterContext {
     (calls, traffic) => this.listener.linkRecords?.(calls, traffic),
     (event) => this.listener.event(event),
   )
-  readonly gracePeriods = new GracePeriods()
+  gracePeriods = new GracePeriods()
   readonly restarts = new Restarts((id) => this.startNode(id))
   isUp = false
   private readonly runners = new Map<string, Runner>()
@@ -152,6 +152,18 @@ export class Cluster implements ClusterContext {
     const first = this.nodes.filter((node) => !isSpare(node))
     this.startup = new Startup(this, first, (name, state) => this.listener.step?.(name, state))
     this.startup.startDue()
+    this.startControlProbes()
+  }
+
+  /** Prepares for another run. Its faults are measured against what came before them, which must be its own baseline. */
+  resume(): Promise<void> {
+    this.gracePeriods = new GracePeriods()
+    for (const node of this.nodes) node.history = []
+    this.startControlProbes()
+    return this.relay.resume()
+  }
+
+  private startControlProbes(): void {
     this.prober.start(CONTROL, controlProbes(this.nodes, this.system.clients.healthRequest), (reading) =>
       this.listener.probe?.(controlReading(reading, (id) => this.node(id).pid)),
     )
@@ -448,7 +460,7 @@ export class Cluster implements ClusterContext {
     this.listener.event({ atNs: this.clock.nowNs(), kind: 'leak', what })
   }
 
-  note(level: 'info' | 'error', text: Text): void {
+  note(level: 'info' | 'warning' | 'error', text: Text): void {
     this.listener.event({ atNs: this.clock.nowNs(), kind: 'note', level, text })
   }
 

@@ -110,6 +110,8 @@ export interface Design<Result> {
   plans: readonly Plan[]
   /** A run that fails twice ends it, because the others would probably fail too. */
   endsOnFailure?: true
+  /** Some of its slots are warm, so each run leaves its system running if that is fit for another one. */
+  keepsSystems?: true
   variant(name: string, soFar: StudyRuns): { plan: Plan; text: string }
   agenda(soFar: StudyRuns): Agenda
   combine(soFar: StudyRuns, header: StudyHeader): Result
