@@ -37,10 +37,10 @@ import {
   currentLeader,
   freshNode,
   type NodeProcess,
-  raftWith,
   remember,
   roleOf,
   type StartChange,
+  startedTimeout,
 } from './node-process'
 import { Proxies } from './proxies'
 import { Relay } from './relay'
@@ -281,7 +281,7 @@ export class Cluster implements ClusterContext {
     }
     if (child.container) child.once('start', started)
     else started(this.clock.nowNs())
-    this.reportTimeouts(node)
+    for (const event of startedTimeout(node, this.settings.raft, this.clock.nowNs())) this.listener.event(event)
     this.clientPortChanged(node, true)
     child.on('exit', (code, signal) => node.child === child && this.exited(node, child, { ...process, code, signal }))
   }
@@ -317,21 +317,6 @@ export class Cluster implements ClusterContext {
   /** A removed member stops by itself. Only an operator can remove one. */
   private hasLeft(id: string): boolean {
     return this.system.operators !== undefined && !this.members.has(id)
-  }
-
-  /** Every start resets what the records know of the node's election timeout. */
-  private reportTimeouts(node: NodeProcess): void {
-    if (node.timeouts === 1) return
-    const { raft } = this.settings
-    node.timeoutMs = raftWith(raft, node.timeouts).electionTimeoutMs[0]
-    this.listener.event({
-      atNs: this.clock.nowNs(),
-      kind: 'timeout-changed',
-      node: node.id,
-      fromMs: raft.electionTimeoutMs[0],
-      toMs: node.timeoutMs,
-      reason: say.byOperator,
-    })
   }
 
   private readonly expectedExits = new Set<string>()

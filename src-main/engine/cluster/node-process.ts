@@ -1,6 +1,7 @@
 /** The engine's view of one node: its process, its newest reports, and the history of its processes. */
+import { message } from '@shared/languages/message'
 import type { RaftSettings } from '@shared/raft'
-import type { NodeSample, Role } from '@shared/run/records/event'
+import type { NodeSample, Role, RunEvent } from '@shared/run/records/event'
 import type { Failpoint, FailpointKind } from '@shared/run/records/failpoint'
 import type { ForcedMembers } from '../../node/protocol'
 import type { Running } from '../processes/processes'
@@ -68,6 +69,14 @@ export function raftWith(raft: RaftSettings, timeouts: number): RaftSettings {
         ? { ...timers, floorMs: longer(timers.floorMs), ceilingMs: longer(timers.ceilingMs) }
         : timers,
   }
+}
+
+/** Notes the election timeout that an operator has given a starting node. Every start resets what the records know of it. */
+export function startedTimeout(node: NodeProcess, raft: RaftSettings, atNs: number): RunEvent[] {
+  if (node.timeouts === 1) return []
+  const [fromMs, toMs] = [raft.electionTimeoutMs[0], raftWith(raft, node.timeouts).electionTimeoutMs[0]]
+  node.timeoutMs = toMs
+  return [{ atNs, kind: 'timeout-changed', node: node.id, fromMs, toMs, reason: message.lab.cluster.byOperator }]
 }
 
 const HISTORY_NS = 120e9

@@ -8,18 +8,16 @@ import { FaultlineError, errorText } from '@shared/failure'
 import { message } from '@shared/languages/message'
 import type { Text } from '@shared/languages/text'
 import { has } from '@shared/plan/capabilities'
-import { faultKinds } from '@shared/plan/faults'
 import { longestSettlingMs } from '@shared/plan/load/loads'
 import { parsePlan } from '@shared/plan/parse'
 import type { Plan } from '@shared/plan/plan'
-import { byRole, endedAt, type ManualFault, withFault } from '@shared/plan/templates/playground'
+import type { ManualFault } from '@shared/plan/templates/playground'
 import { phaseTimes } from '@shared/plan/time/phases'
 import { reasonOf } from '@shared/result/outcome'
 import type { DrillEntry } from '@shared/run/drills/drill'
 import type { Calibration } from '@shared/run/records/event'
 import type { LogRecord } from '@shared/run/records/logs'
 import type { Report, ReportModel } from '@shared/run/report'
-import { noDescriptions } from '@shared/system/in-plan'
 import { VERSION } from '@shared/version'
 import { JudgeThread } from '../../analysis/judge/judge-in-worker'
 import { type Measuring, reserveMeasuring } from '../../janitor/measuring'
@@ -42,19 +40,17 @@ import { hostWith } from './host'
 import { Journal, type JournalListener } from './journal'
 import type { LiveSource } from './live'
 import { BIN_MS, LoadWindow } from './live-load'
+import { type ControlledRun, ManualFaults } from './manual-faults'
 import { Recorder } from './recorder'
 import { type CleanupItem, faultChecks, faultItems, performSteps, type Step, UNDO_WITHIN_MS, undoSteps } from './steps'
 import { Testbed } from './testbed'
-import type { PlannedFault } from './timeline'
 
 const say = message.lab
 
 /** why runs are invalid that measured side by side */
 export const CONCURRENT = say.run.concurrent
 
-export interface RunRequest extends JournalListener {
-  plan: Plan
-  planText: string
+export interface RunRequest extends ControlledRun, JournalListener {
   seed: number
   store: Store
   data: DataFolder
@@ -63,10 +59,6 @@ export interface RunRequest extends JournalListener {
   allowConcurrent?: boolean
   /** the reservation of this computer, if the caller already has one */
   measuring?: Measuring
-  /** a person ends the run; it then counts as complete */
-  isOpenEnded?: boolean
-  /** the live view and the log show only what an operator could observe */
-  isDrill?: boolean
   observer?: Observer
   /** the system of the run before, which `canRun` this plan. The run owns it from `execute` on; absent = a fresh one */
   testbed?: Testbed | undefined
@@ -97,11 +89,8 @@ export class Run {
   private readonly journal: Journal
   private ended: LiveFrame['ended'] = null
   private begun: { measuring: Measuring; testbed: Testbed } | null = null
-  /** finds the description as it was when the run began */
-  private systems = noDescriptions
   private experiment: Experiment | null = null
-  /** faults that a person injected, by id */
-  private readonly manual = new Map<string, { fault: ManualFault; planned: PlannedFault }>()
+  private readonly manual: ManualFaults
   /** the lines of each node, from the cleanup until they are stored */
   private readonly logs: LogRecord[][] = []
 
@@ -126,6 +115,7 @@ export class Run {
       loadStartNs: null,
       isDrill: request.isDrill ?? false,
     }
+    this.manual = new ManualFaults(request, this.source)
     this.journal = new Journal(this.clock, this.source, request)
   }
 
@@ -143,7 +133,7 @@ export class Run {
     await expectPowerCuts(plan, [data.labs, ...(system.otherFolders ?? [])])
     this.source.system = system.name
     const description = system.described?.description
-    if (description) this.systems = () => ({ description })
+    if (description) this.manual.systems = () => ({ description })
     const measuring =
       this.request.measuring ?? reserveMeasuring({ allowConcurrent, alternative: say.run.allowConcurrent })
     let testbed = kept
@@ -290,47 +280,8 @@ export class Run {
    * @returns its id
    * @throws FaultlineError when it doesn't fit the cluster or the faults that are active
    */
-  async inject(fault: ManualFault, prefix = ''): Promise<string> {
-    const { plan, isOpenEnded, isDrill } = this.request
-    const firstAllowed = plan.phases.steadyWithinMs === undefined ? 'warmup' : 'baseline'
-    const earliest = isOpenEnded && !isDrill ? 'faults' : firstAllowed
-    const earliestMs = phaseTimes(plan).find(({ phase }) => phase === earliest)!.fromMs
-    const hasLoad =
-      has(plan, 'load') && this.experiment && this.experiment.nowMs >= 0 && (await this.experiment.untilPhase(earliest))
-    if (!hasLoad) throw new FaultlineError('busy', say.fault.needsLoad)
-    const nowMs = this.inPlan(this.experiment!.nowMs)
-    let number = 1
-    while (this.source.faults.some(({ active }) => active.spec.id === `${prefix}${fault.fault}-${number}`)) number++
-    const id = `${prefix}${fault.fault}-${number}`
-    this.expectRunning(fault)
-    const { refusal } = this.experiment!.cluster.disks
-    if (fault.fault === 'power-cut' && refusal) throw new FaultlineError('missing', refusal)
-    const added = withFault(this.planText(nowMs), fault, id, Math.max(earliestMs, nowMs), this.openEnd, this.systems) // a timer can end a moment early
-    if ('refused' in added)
-      throw new FaultlineError('usage', message.grammar.labelled(`${fault.fault} ${fault.target}`, added.refused))
-    this.manual.set(id, { fault, planned: this.experiment!.inject(added.entry)! })
-    return id
-  }
-
-  /**
-   * The end of a fault that was injected by hand, as in a plan: with its phase, or with the run in a drill, whose
-   * trainee knows no phases.
-   */
-  private get openEnd(): 'end' | null {
-    return this.request.isDrill ? 'end' : null
-  }
-
-  /**
-   * Of a stopped node, only links can have faults, and an operator can start or remove it. Other calls would fail,
-   * which ends the run.
-   */
-  private expectRunning({ fault, target, values }: ManualFault): void {
-    const family = faultKinds.find(({ kind }) => kind === fault)?.family
-    if (family === undefined || family === 'network' || family === 'operator' || fault === 'restart') return
-    const stopped = this.source.nodes.find(
-      ({ id, state }) => state === 'down' && (id === target || id === values['to']),
-    )
-    if (stopped) throw new FaultlineError('usage', say.fault.nodeDown(stopped.id), say.fault.endItsFault)
+  inject(fault: ManualFault, prefix = ''): Promise<string> {
+    return this.manual.inject(this.experiment, fault, prefix)
   }
 
   /** Adds an entry to the record of a drill. */
@@ -354,67 +305,23 @@ export class Run {
   }
 
   /** Ends an injected fault before its phase ends. */
-  async endFault(id: string): Promise<void> {
-    const found = this.manual.get(id)
-    if (!found) throw new FaultlineError('not-found', say.fault.notManual(id))
-    found.planned.toMs = Math.min(found.planned.toMs, this.experiment!.nowMs)
-    await found.planned.active.end()
+  endFault(id: string): Promise<void> {
+    return this.manual.end(id, this.experiment?.nowMs ?? 0)
   }
 
   /**
    * Returns why a fault that was injected by hand could not be applied; null = it could, or it has not been tried yet.
    */
   refusalOf(id: string): Text | null {
-    return this.manual.get(id)?.planned.active.failure ?? null
-  }
-
-  /** Converts a time since load start to the times of the plan's text, in which the system is steady at once. */
-  private inPlan(ms: number): number {
-    return ms - (this.source.plan.phases.warmupMs - this.request.plan.phases.warmupMs)
-  }
-
-  /**
-   * Returns the plan's text with all faults that were injected by hand, at their actual times.
-   *
-   * @param isForRepeating the targets are roles where possible, instead of the nodes that were hit
-   */
-  private planText(nowMs: number, isForRepeating = false): string {
-    return [...this.manual].reduce(
-      (
-        text,
-        [
-          id,
-          {
-            fault,
-            planned: { fromMs, toMs, roles },
-          },
-        ],
-      ) => {
-        const add = (one: ManualFault): string | null => {
-          const added = withFault(
-            text,
-            one,
-            id,
-            this.inPlan(fromMs),
-            this.inPlan(toMs) <= nowMs ? toMs - fromMs : this.openEnd,
-            this.systems,
-          )
-          return 'refused' in added ? null : added.text
-        }
-        return (isForRepeating && roles ? add(byRole(fault, roles)) : null) ?? add(fault) ?? text
-      },
-      this.request.planText,
-    )
+    return this.manual.refusalOf(id)
   }
 
   /** Stores the plan that a run with faults injected by hand has followed, and returns it. */
   private followedPlan(): Plan {
-    const { plan, isOpenEnded, isDrill, store } = this.request
-    if (this.manual.size === 0 && !isOpenEnded) return plan
-    const endMs = Math.max(0, this.inPlan(this.experiment?.nowMs ?? 0))
-    const followed = this.planText(endMs, !isDrill) // a trainee's actions are not repeated
-    const text = isOpenEnded ? endedAt(followed, endMs, this.systems) : followed
-    const parsed = parsePlan(text, this.systems)
+    const { plan, store } = this.request
+    const text = this.manual.followedText(this.experiment?.nowMs ?? 0)
+    if (text === null) return plan
+    const parsed = parsePlan(text, this.manual.systems)
     if (!parsed.plan) return plan
     store.revisePlan(this.id, text, sha256Of(text))
     return parsed.plan
