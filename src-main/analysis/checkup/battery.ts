@@ -3,6 +3,7 @@ import { sendable } from '@shared/plan/load/workload'
 import type { Plan, PlanService } from '@shared/plan/plan'
 import { entryServices, linkNames } from '@shared/plan/topology/services'
 import { endsOf } from '@shared/run/figures/impact'
+import { withBadAnswers } from './experiments/bad-answers'
 import { onMembers } from './experiments/clusters'
 import { CONTROL } from './experiments/control'
 import { asDependency } from './experiments/dependencies'
@@ -14,10 +15,13 @@ import {
   type Seen,
   type Subject,
 } from './experiments/experiment'
+import { withoutFallback } from './experiments/fallbacks'
+import { underLoad } from './experiments/overload'
 import { onReplicas } from './experiments/replicas'
+import { aroundTimeouts } from './experiments/timeouts'
 
 /** In the order of their rows for each service. */
-const FAMILIES: Family[] = [asDependency, onReplicas, onMembers]
+const FAMILIES: Family[] = [asDependency, withBadAnswers, aroundTimeouts, withoutFallback, onReplicas, onMembers]
 
 /** Returns the experiments in the order of their rows. The first has no fault. */
 export const batteryOf = (plan: Plan, seen: Seen = NOTHING_SEEN): Experiment[] => [
@@ -25,6 +29,7 @@ export const batteryOf = (plan: Plan, seen: Seen = NOTHING_SEEN): Experiment[] =
   ...plan.cluster.services
     .map((service) => subjectOf(service, plan))
     .flatMap((subject) => FAMILIES.flatMap((family) => family(subject, seen))),
+  ...underLoad(plan, seen),
 ]
 
 /** Returns the experiment that shows how long the system needs to replace a dead node; undefined = it has no spare. */

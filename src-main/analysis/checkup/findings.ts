@@ -63,7 +63,7 @@ export const isOpenImplied = (expectation: ExpectationResult, report: Report): b
 
 /** Attempts on a link to a service that has died of the fault can't be counted. Other findings tell of that. */
 const isUnseenLink = ({ metric, held, link }: ExpectationResult, { links = [] }: Report): boolean =>
-  metric === 'calls' &&
+  (metric === 'calls' || metric === 'connections') &&
   held === null &&
   links.some((one) => one.link === link && one.periods.some(({ unseen }) => unseen !== undefined))
 

@@ -71,6 +71,9 @@ export function rowOf(attempt: Attempt, remediesOf: (finding: FindingKind) => Tr
 
 function withoutFinding({ experiment, basis, runs, skipped }: Attempt): [RowState, Text] {
   const clean = runs.find(isClean)
+  const shown = clean ?? runs.at(-1)
+  const unmet = shown && experiment.whyUnmet?.(shown.report)
+  if (unmet) return ['not-exercised', unmet]
   if (clean) return [stateOf(clean, experiment), noticedWithout(clean, experiment, basis)]
   if (skipped !== null) return [skipped.state, skipped.why]
   const last = runs.at(-1)

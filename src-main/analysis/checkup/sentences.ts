@@ -4,16 +4,19 @@ import type { Message } from '@shared/languages/text'
 import { has } from '@shared/plan/capabilities'
 import { realEndSentences } from '@shared/result/words/real-ends'
 import { isAboutTwice } from '@shared/run/figures/declared-checks'
+import { endsOf } from '@shared/run/figures/impact'
 import { isWrongAnswer } from '@shared/run/figures/wrong-answer'
 import type { ExpectationResult, Report } from '@shared/run/report'
 import type { FindingKind } from '@shared/run/studies/checkup'
 import type { StudyRun } from '@shared/run/studies/study'
-import { type CheckedMetric, checkOf, usualCalls } from './experiments/expectations'
+import { usualCalls } from './experiments/call-limits'
+import { type CheckedMetric, checkOf } from './experiments/expectations'
 import type { Basis, Experiment } from './experiments/experiment'
 import { isIdleGap, isOpenImplied, missedFor, wasNoticed } from './findings'
 import { duringFault, judgedFault } from './judged'
 
 const say = message.checkups.noticed
+const ofLinks = message.linkExperiments
 
 type Context = Pick<Basis, 'plan' | 'control'>
 
@@ -83,8 +86,17 @@ function sentenceOf(alike: ExpectationResult[], report: Report, basis: Context):
       const [{ link, factor }] = factors.toSorted((a, b) => b.factor - a.factor) as [(typeof factors)[number]]
       return say.storm(link, Math.floor(factor))
     }
+    case 'connections':
+      return forEachLink(alike, (link, each) => ofLinks.reconnects(link, Math.floor(each)))
+    case 'early_retries':
+      return forEachLink(alike, ofLinks.earlyRetries)
+    case 'abandoned_calls':
+      return forEachLink(alike, (link, calls) => ofLinks.abandoned(link, endsOf(link)[0], calls))
   }
 }
+
+const forEachLink = (alike: ExpectationResult[], sentence: (link: string, value: number) => Message): Message =>
+  message.grammar.sentences(alike.map((one) => sentence(one.link!, numberOf(one))))
 
 function ofCheck(expectation: ExpectationResult, report: Report): Message {
   const { name, summary } = checkOf(expectation, report)!
@@ -92,7 +104,7 @@ function ofCheck(expectation: ExpectationResult, report: Report): Message {
 }
 
 /** @param run one without a finding */
-export function noticedWithout(run: StudyRun, { demand, onlyReplica }: Experiment, basis: Context): Message {
+export function noticedWithout(run: StudyRun, { demand, onlyReplica, remark }: Experiment, basis: Context): Message {
   const { report } = run
   const { onsets_ms: onsets = [] } = report
   const fault = judgedFault(report)
@@ -103,6 +115,11 @@ export function noticedWithout(run: StudyRun, { demand, onlyReplica }: Experimen
     if (hurt.length > 0 && (demand.kind === 'dependency' || fault.onset_ms === null))
       return say.during(hurt, unaffected(report))
     const restoredMs = fault.restored_ms!
+    if (demand.kind === 'recovery')
+      return message.grammar.sentences([
+        ...(hurt.length > 0 ? [say.during(hurt, unaffected(report))] : []),
+        ...(restoredMs > fault.undone_ms! ? [ofLinks.recovered(restoredMs - fault.undone_ms!)] : []),
+      ])
     if (demand.kind === 'return' && restoredMs >= fault.undone_ms!)
       return say.away(restoredMs - fault.onset_ms!, restoredMs - fault.undone_ms!)
     const isOneOutage = demand.kind !== 'rolling' && restoredMs < fault.undone_ms! && onsets.length <= 1
@@ -115,6 +132,7 @@ export function noticedWithout(run: StudyRun, { demand, onlyReplica }: Experimen
     ...refusedAfterwards(report, basis),
     ...report.expectations.filter((one) => isOpenImplied(one, report)).map((one) => ofCheck(one, report)),
     ...(fault.fault === 'power-cut' ? limitsOfPowerCut(report, basis) : []),
+    ...(remark ? [remark] : []),
   ])
 }
 

@@ -18,6 +18,7 @@ import { type Hit, requestsCountedIn } from './in-flight'
 import { clip, type Interval, lengthMs, merged, roundToUs, totalAndLongest } from './intervals'
 import { countElections, hasLeaders } from './leadership'
 import { perRequest } from './links/links'
+import { abandonedCalls, earlyRetries } from './links/needless'
 import { countIn, type SeenLink, unseenIn } from './links/seen'
 import { type Good, isFailed, isOk, latency, percentileOf, type Request, requestsIn, responsesMs } from './requests'
 import type { TimedRun } from './timed-run'
@@ -110,6 +111,8 @@ const NO_VALUE: Observation = { value: null, atLeast: null }
 function observe(expectation: Expectation, findings: Findings): Observation {
   const { metric } = expectation
   if (isAboutFindings(metric)) return NO_VALUE
+  // A link that has carried nothing has no value: the caller may have reached the service in another way.
+  const seen = findings.links.find((one) => one.link === expectation.link && hasCarried(one, metric))
   const measure: Record<Exclude<Metric, FindingMetric>, (scope: Scope) => Observation> = {
     availability: (scope) => exactly(requestAvailability(scope.requests, findings.good)),
     'availability.slices': ({ requests, intervals }) =>
@@ -152,11 +155,10 @@ function observe(expectation: Expectation, findings: Findings): Observation {
     goodput: ({ intervals, requests }) =>
       exactly(effortOf(requests, findings.good, sum(intervals.map(lengthMs))).good_per_s),
     attempts: ({ requests }) => exactly(attemptsPerOperation(requests)),
-    calls: (scope) =>
-      callsOn(
-        findings.links.find(({ link }) => link === expectation.link),
-        scope,
-      ),
+    calls: (scope) => perRequestOn(seen, scope, (link, interval) => countIn(link.callsMs, interval)),
+    connections: (scope) => perRequestOn(seen, scope, connectionsIn),
+    early_retries: ({ intervals }) => exactly(seen ? earlyRetries(seen.link, intervals, findings) : null),
+    abandoned_calls: ({ intervals }) => exactly(seen ? abandonedCalls(seen.link, intervals, findings) : null),
     wrong_answers: ({ requests }) => exactly(requests.length === 0 ? null : requests.filter(isWrongAnswer).length),
     ...byCheck((name) => () => resultOfCheck(name, findings)),
     check: () => exactly(findings.checks.checks?.find(({ name }) => name === expectation.check)?.verdict ?? null),
@@ -185,7 +187,13 @@ function countOfFindings(effects: Effects, kind: FindingKind | null): Observatio
 }
 
 /** These metrics relate requests to the time in which they were due, so those in flight when a fault begins stay out. */
-const BY_START: readonly Metric[] = ['availability.slices', 'availability.uptime', 'unavailability.longest', 'calls']
+const BY_START: readonly Metric[] = [
+  'availability.slices',
+  'availability.uptime',
+  'unavailability.longest',
+  'calls',
+  'connections',
+]
 
 /** The part of the run that an expectation is about. */
 interface Scope {
@@ -225,10 +233,19 @@ function timesOf(fault: string, during: Expectation['during'], findings: Finding
   )
 }
 
-/** A link on which no call was ever seen has no value: the caller may have reached the service in another way. */
-function callsOn(link: SeenLink | undefined, { intervals, requests }: Scope): Observation {
-  if (link === undefined || link.callsMs.length + link.background.callsMs.length === 0) return NO_VALUE
-  const value = perRequest(sum(intervals.map((interval) => countIn(link.callsMs, interval))), requests.length)
+const hasCarried = ({ callsMs, background, traffic }: SeenLink, metric: Metric): boolean =>
+  (metric === 'connections' ? traffic.length : callsMs.length + background.callsMs.length) > 0
+
+const connectionsIn = ({ traffic }: SeenLink, { fromMs, toMs }: Interval): number =>
+  sum(traffic.map(({ atMs, connections }) => (atMs >= fromMs && atMs < toMs ? connections : 0)))
+
+function perRequestOn(
+  link: SeenLink | undefined,
+  { intervals, requests }: Scope,
+  count: (link: SeenLink, interval: Interval) => number,
+): Observation {
+  if (link === undefined) return NO_VALUE
+  const value = perRequest(sum(intervals.map((interval) => count(link, interval))), requests.length)
   if (value === null || unseenIn(link, intervals) === undefined) return exactly(value)
   return { value: null, atLeast: value, coverage: { at_least: value } }
 }

@@ -43,6 +43,7 @@ import { keyHelp } from './key-help'
 import { judging } from './judging'
 import { lab } from './lab'
 import { labProject } from './lab-project'
+import { linkExperiments } from './link-experiments'
 import { links } from './links'
 import { liveServices } from './live-services'
 import { metricHelp } from './metric-help'
@@ -139,6 +140,7 @@ export const texts = {
   judging,
   lab,
   labProject,
+  linkExperiments,
   links,
   liveServices,
   metricHelp,

@@ -44,6 +44,7 @@ import { keyHelp } from './key-help'
 import { judging } from './judging'
 import { lab } from './lab'
 import { labProject } from './lab-project'
+import { linkExperiments } from './link-experiments'
 import { links } from './links'
 import { liveServices } from './live-services'
 import { metricHelp } from './metric-help'
@@ -138,6 +139,7 @@ export const texts: typeof en.texts = {
   judging,
   lab,
   labProject,
+  linkExperiments,
   links,
   liveServices,
   metricHelp,

@@ -147,6 +147,25 @@ const all = {
     narrowedBy: ['fault', 'phase', 'op', 'link'],
     isDiluted: true,
   },
+  connections: {
+    unit: 'factor',
+    help: message.metricHelp.judged.connections,
+    needs: ['counted-links'],
+    narrowedBy: ['fault', 'phase', 'op', 'link'],
+    isDiluted: true,
+  },
+  early_retries: {
+    unit: 'count',
+    help: message.metricHelp.judged.earlyRetries,
+    needs: ['counted-links'],
+    narrowedBy: ['fault', 'phase', 'link'],
+  },
+  abandoned_calls: {
+    unit: 'count',
+    help: message.metricHelp.judged.abandonedCalls,
+    needs: ['counted-links'],
+    narrowedBy: ['fault', 'phase', 'link'],
+  },
   wrong_answers: {
     unit: 'count',
     help: message.metricHelp.judged.wrongAnswers,

@@ -43,6 +43,8 @@ it('each dependency is down, silent, slow and failing, and each replica dies', a
   expect(ids.filter((id) => /^(payments|gateway)/.test(id))).toEqual([
     'gateway-dies',
     ...['down', 'silent', 'slow', 'failing'].map((what) => `payments-${what}`),
+    ...['dead-connections', 'throttled', 'stalled', 'cut-short'].map((what) => `payments-${what}`),
+    ...['just-in-time', 'too-late', 'fallback'].map((what) => `payments-${what}`),
     'payments1-dies',
     'payments2-dies',
   ])
@@ -63,8 +65,8 @@ it.each([
 ])('the plan of %s limits only the calls that a run can count', async (id, links) => {
   const { text, plan, systems } = await examined('shop')
   const control = {
-    impact: [{ requests: [{ total: 100 }] }],
-    links: ['gateway->orders', 'orders->payments'].map((link) => ({ link, periods: [{ calls: 50 }] })),
+    impact: [{ fault: null, requests: [{ total: 100 }] }],
+    links: ['gateway->orders', 'orders->payments'].map((link) => ({ link, periods: [{ fault: null, calls: 50 }] })),
   }
   const basis = { text, plan, description: descriptionFor(plan, systems), faultMs: 3_000, control }
   const written = planOf(
@@ -156,7 +158,10 @@ requests: { order: POST /orders }
       'no-fault',
       'web-dies',
       ...['down', 'silent', 'slow', 'failing'].map((what) => `cache-${what}`),
+      ...['dead-connections', 'just-in-time', 'too-late'].map((what) => `cache-${what}`),
       ...expected,
+      'spike',
+      'spike-with-delays',
     ])
   })
 

@@ -95,7 +95,9 @@ describe('`needs` is advised', () => {
 
 it('an unused link is named, and gets no run', async () => {
   const draw = (id: string) => (id === 'no-fault' ? { more: { unused_links: ['orders->payments'] } } : undefined)
-  const { result, variants } = await checkedUp('shop', draw, { only: ['payments', 'stock-slow'] })
+  const { result, variants } = await checkedUp('shop', draw, {
+    only: [...['down', 'silent', 'slow', 'failing'].map((what) => `payments-${what}`), 'stock-slow'],
+  })
   expect(variants).toEqual(['no-fault', 'stock-slow'])
   expect(result.rows.filter(({ id }) => id.startsWith('payments')).map(({ state }) => state)).toEqual(
     Array(4).fill('not-exercised'),

@@ -1,23 +1,28 @@
 /** The experiments that break a service as a whole for those that call it. */
 import { message } from '@shared/languages/message'
 import { httpLinks } from '@shared/plan/capabilities'
-import { endsOf } from '@shared/run/figures/impact'
 import { promisesOf } from '../base-plan'
+import { noStorms } from './call-limits'
 import type { Terms } from './demands'
-import { always, atMost, leastGood, shortOutages, usualCalls, type Written } from './expectations'
-import { type Experiment, type Family, single, type Trial } from './experiment'
+import { always, atMost, leastGood, shortOutages, type Written } from './expectations'
+import { type Experiment, type Family, single, type Subject, type Trial } from './experiment'
 import { shortestFaultMs, wholeSeconds } from './lengths'
 
 const say = message.checkups.experiments
 
 /** On the calls of a service. It stays below the common timeout of 1 s, so that calls pile up instead of failing. */
-const SLOW_CALL_MS = 800
-/** Three retries are common. More calls than that, relative to the run without a fault, are a retry storm. */
-const CALLS_FACTOR_MAX = 5
+export const SLOW_CALL_MS = 800
 
-export const asDependency: Family = ({ service: { name, control }, nodes, inbound, ofNodes, plan }) => {
+export const asDependency: Family = (subject) => {
+  const {
+    service: { name, control },
+    nodes,
+    inbound,
+    ofNodes,
+    plan,
+  } = subject
   if (inbound.length === 0) return []
-  const target = inbound.length === 1 ? inbound[0]! : `*->${name}`
+  const target = callsTo(subject)
   const speaksHttp = httpLinks(plan.cluster).some((link) => inbound.includes(link))
   const faults = {
     down: control === 'signals' ? { fault: 'crash', target: name } : { fault: 'partition', target, mode: 'refuse' },
@@ -42,6 +47,10 @@ export const asDependency: Family = ({ service: { name, control }, nodes, inboun
   })
 }
 
+/** Returns the target for the calls of all callers to a service. */
+export const callsTo = ({ service, inbound }: Subject): string =>
+  inbound.length === 1 ? inbound[0]! : `*->${service.name}`
+
 /** Returns the terms for a system that has to do without a service. @param isCut no call reaches the service */
 export const without = (service: string, isCut: boolean): Terms => ({
   demand: { kind: 'dependency', service, isCut },
@@ -60,15 +69,10 @@ function ofDependency(service: string, isCut: boolean, trial: Trial): Written[] 
   const mayFail = ({ op = '' }: Written): boolean => Object.hasOwn(needs, op) && needs[op]!.includes(service)
   const during = { fault, during: 'fault' }
   const kept = outages.filter((one) => !mayFail(one))
-  // Attempts on a link that is cut can't be counted, so a plan with a limit for them could never hold.
-  const counted = usualCalls(trial).filter(([link]) => !isCut || endsOf(link)[1] !== service)
   return [
     ...kept,
     ...outages.map(({ op }): Written => ({ metric: 'response.p90', ...during, op, is: atMost(waitsMs) })),
-    ...counted.map(([link, calls]): Written => {
-      const most = Number((CALLS_FACTOR_MAX * calls).toPrecision(2))
-      return { metric: 'calls', ...during, link, is: `<= ${most}` }
-    }),
+    ...noStorms(service, isCut, trial),
     ...kept.map(({ op }): Written => ({ metric: 'availability', ...during, op, is: leastGood(op!, lengthMs, trial) })),
   ]
 }

@@ -1,5 +1,5 @@
 /** The expectations that experiments share. Each stands for one kind of finding. */
-import { has, httpLinks } from '@shared/plan/capabilities'
+import { has } from '@shared/plan/capabilities'
 import { totalRatePerS } from '@shared/plan/load/loads'
 import { requestsSent } from '@shared/plan/load/workload'
 import { formatDuration } from '@shared/plan/reading/units'
@@ -26,6 +26,9 @@ const FINDING_OF = {
   availability: 'degraded',
   'response.p90': 'degraded',
   calls: 'degraded',
+  connections: 'degraded',
+  early_retries: 'degraded',
+  abandoned_calls: 'degraded',
 } as const satisfies Record<string, FindingKind>
 
 export type CheckedMetric = keyof typeof FINDING_OF
@@ -118,15 +121,6 @@ export function leastGood(op: string, faultMs: number, { plan, control }: Basis)
   const requests = Math.max(1, (share * perS * faultMs) / 1_000)
   const least = Math.max(0, 1 - strayLimit(requests, own?.availability.requests ?? 1) / requests)
   return `>= ${Math.floor(least * 1_000) / 10}%`
-}
-
-/** Returns the calls for each request of any user on the links that were in regular use without a fault. */
-export function usualCalls({ plan, control }: Pick<Basis, 'plan' | 'control'>): [link: string, calls: number][] {
-  const requests = control?.impact?.[0]?.requests.reduce((sum, { total }) => sum + total, 0) ?? 0
-  return httpLinks(plan.cluster).flatMap((link) => {
-    const calls = control?.links?.find((one) => one.link === link)?.periods[0]?.calls ?? 0
-    return calls >= 10 && requests > 0 ? [[link, calls / requests] as [string, number]] : []
-  })
 }
 
 export const atMost = (ms: number): string => `<= ${formatDuration(ms)}`

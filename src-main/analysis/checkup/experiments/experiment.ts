@@ -13,6 +13,18 @@ export const RANKS = {
   down: 20,
   slow: 30,
   failing: 40,
+  'dead-connections': 32,
+  stalled: 42,
+  errors: 43,
+  'cut-short': 46,
+  throttled: 47,
+  fallback: 48,
+  'just-in-time': 52,
+  'too-late': 53,
+  // More load than usual.
+  spike: 56,
+  'spike-with-errors': 57,
+  'spike-with-delays': 58,
   // The processes of a service.
   'replica-dies': 45,
   // The members of a cluster.
@@ -37,6 +49,8 @@ export type Demand =
   | { kind: 'dependency'; service: string; isCut: boolean }
   /** nothing, because nothing is left that could serve */
   | { kind: 'return' }
+  /** nothing, because the fault asks too much, as an overload does. Only the recovery counts */
+  | { kind: 'recovery' }
 
 /** The keys of a fault in a timeline, without its id and its times. */
 export type FaultKeys = { fault: string; target: string } & Partial<Record<string, string>>
@@ -73,6 +87,10 @@ export interface Experiment {
   expect(trial: Trial): Written[]
   /** Returns values that its plan has instead of the usual ones, by their paths. */
   values?(trial: Trial): Record<string, string>
+  /** Returns why a run without a finding has not put the system to the test; null = it has. */
+  whyUnmet?(report: Report): Message | null
+  /** ends the sentence of a row without a finding */
+  remark?: Message
   /** the service or node that the fault takes away, if it has no other replica */
   onlyReplica?: string
   /** the links without which no request can meet the fault; absent = that doesn't depend on links */
