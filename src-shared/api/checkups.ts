@@ -18,6 +18,8 @@ const preview = z.object({
   ),
   /** without confirmations, and for a system that starts and reacts at once */
   durationMs: z.number(),
+  /** with the confirmations that a system usually needs */
+  expectedMs: z.number(),
 })
 export type CheckupPreview = z.infer<typeof preview>
 

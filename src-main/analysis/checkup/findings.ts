@@ -11,9 +11,11 @@ import type { StudyRun } from '@shared/run/studies/study'
 import { type CheckedMetric, checkOf, findingOf, strayLimit } from './experiments/expectations'
 import { duringFault, judgedFault } from './judged'
 
-/** A finding gets three runs to show twice. */
+/** This many runs have to show a finding that chance can cause. */
 export const CONFIRMATIONS = 2
-export const ROUNDS = 3
+
+/** Whether the system was started for this run. Otherwise it was warm, and earlier faults may have left their mark. */
+export const isFresh = ({ report }: StudyRun): boolean => report.continues === undefined
 
 /** What one run says about a kind of finding: it is there (true) or not (false); null = the run doesn't tell. */
 export function shows(run: StudyRun, finding: FindingKind): boolean | null {
@@ -90,7 +92,7 @@ export function missedNodes({ report, timeline }: StudyRun): string[] {
 
 export interface Count {
   finding: FindingKind
-  /** the runs that showed it */
+  /** the runs that showed it; the first is the best one to quote */
   seen: StudyRun[]
   /** the number of runs that could have */
   of: number
@@ -99,18 +101,23 @@ export interface Count {
 /** Returns the findings of any run, the worst first. One that always follows from a worse one is left out. */
 export function countsOf(runs: readonly StudyRun[]): Count[] {
   return FINDINGS.flatMap((finding) => {
-    const own = runs.filter((run) => missedFor(run, finding).length > 0)
+    const own = runs
+      .filter((run) => missedFor(run, finding).length > 0)
+      .toSorted((a, b) => Number(isFresh(b)) - Number(isFresh(a)))
     const seen = [...own, ...runs.filter((run) => !own.includes(run) && shows(run, finding))]
     return own.length === 0 ? [] : { finding, seen, of: runs.filter((run) => shows(run, finding) !== null).length }
   })
 }
 
-/** Whether the finding has come again. Only then does its absence say something about a remedy. */
-export const isRepeated = ({ seen }: Count): boolean => seen.length >= CONFIRMATIONS
+/** Whether no fresh system has shown the finding, so that an earlier fault may be its cause. */
+export const isOnlyWarm = ({ seen }: Count): boolean => !seen.some(isFresh)
 
-/** One run is enough for what chance can't cause, such as a lost write. */
+/** Whether the finding has come again. Only then does its absence say something about a remedy. */
+export const isRepeated = (count: Count): boolean => count.seen.length >= CONFIRMATIONS && !isOnlyWarm(count)
+
+/** One run on a fresh system is enough for what chance can't cause, such as a lost write. */
 export const isConfirmed = (count: Count): boolean =>
-  isRepeated(count) || count.seen.some((run) => missedFor(run, count.finding).some(isProof))
+  isRepeated(count) || count.seen.some((run) => isFresh(run) && missedFor(run, count.finding).some(isProof))
 
 /** Whether a run shows that there is no finding of any kind. */
 export const isClean = (run: StudyRun): boolean => FINDINGS.every((finding) => shows(run, finding) === false)
@@ -133,15 +140,6 @@ export const hasEndlessWaits = (run: StudyRun): boolean =>
   (run.report.impact ?? []).some(({ requests }) =>
     requests.some(({ real_ends }) => real_ends?.some(({ ending }) => ending === 'waiting')),
   )
-
-/** Whether an experiment needs another run: to repeat a finding, or because its first run told nothing. */
-export function needsAnother(runs: readonly StudyRun[]): boolean {
-  const counts = countsOf(runs)
-  if (counts.length > 0) return runs.length < ROUNDS && !counts.every(isRepeated)
-  // A system that was bad for a whole warm-up would only use up another one.
-  const hasStayedBad = runs.some(({ report }) => report.valid && report.warm_up?.end === 'bad')
-  return runs.length < CONFIRMATIONS && !runs.some((run) => isClean(run) || isUnexercised(run)) && !hasStayedBad
-}
 
 /** Says in one sentence why a run allows no conclusion: the first cause, not what has followed from it. */
 export function doubtOf(run: StudyRun): Text {

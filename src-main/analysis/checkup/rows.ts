@@ -1,7 +1,6 @@
 /** Turns the runs of each experiment into its row, and the rows into the answer of the check-up. */
 import { message } from '@shared/languages/message'
 import type { Text } from '@shared/languages/text'
-import { applyEdits, removeValue, setValue } from '@shared/plan/editing/edit'
 import { LATE } from '@shared/run/figures/impact'
 import {
   type Checkup,
@@ -15,7 +14,18 @@ import {
 } from '@shared/run/studies/checkup'
 import type { StudyRun } from '@shared/run/studies/study'
 import { type Basis, type Experiment, judgedKeys } from './experiments/experiment'
-import { countsOf, doubtOf, isClean, isConfirmed, isUnexercised, missedFor, wasNoticed } from './findings'
+import {
+  type Count,
+  countsOf,
+  doubtOf,
+  isClean,
+  isConfirmed,
+  isFresh,
+  isOnlyWarm,
+  isUnexercised,
+  missedFor,
+  wasNoticed,
+} from './findings'
 import { duringFault } from './judged'
 import { noticedIn, noticedWithout } from './sentences'
 
@@ -30,28 +40,44 @@ export interface Attempt extends Pick<Experiment, 'id' | 'name'> {
   runs: StudyRun[]
   /** the run that shows how hanging requests end; absent = there is none */
   longRun?: StudyRun | undefined
+  /** the run among `runs` whose plan has earlier faults, without which a finding doesn't show; absent = there is none */
+  sequence?: { run: StudyRun; text: string; earlier: Pick<Experiment, 'id' | 'name'>[] }
   /** why it doesn't run; null = it does */
   skipped: { state: 'not-tried' | 'not-exercised'; why: Text } | null
 }
 
-/** @param remediesOf returns the remedies that were tried for a finding */
-export function rowOf(attempt: Attempt, remediesOf: (finding: FindingKind) => TriedRemedy[]): CheckupRow {
-  const { id, name, experiment, basis, text, runs, longRun } = attempt
+/**
+ * @param forPeople returns the text of a plan as people get it
+ * @param remediesOf returns the remedies that were tried for a finding
+ */
+export function rowOf(
+  attempt: Attempt,
+  forPeople: (text: string, seed: number) => string,
+  remediesOf: (finding: FindingKind) => TriedRemedy[],
+): CheckupRow {
+  const { id, name, experiment, basis, runs, longRun } = attempt
   const entry = judgedKeys(experiment)
   const counts = countsOf(runs)
   const findings = counts.map((count): Finding => {
     const { finding, seen, of } = count
+    const earlier = sequenceFor(count, attempt)?.earlier
+    const noticed = noticedIn(seen[0]!, finding, experiment, basis, longRun)
+    const { needsEarlier, onlyWarm } = message.checkupAgenda
+    const caveat = earlier ? needsEarlier(earlier.map((one) => one.name)) : isOnlyWarm(count) ? onlyWarm : null
     return {
       finding,
       seen: seen.length,
       of,
       confirmed: isConfirmed(count),
-      sentence: noticedIn(seen[0]!, finding, experiment, basis, longRun),
+      ...(earlier && { after: earlier.map((one) => one.id) }),
+      ...(isOnlyWarm(count) && { only_warm: true }),
+      sentence: caveat ? message.grammar.sentences([noticed, caveat]) : noticed,
       run: seen[0]!.report.run,
       remedies: remediesOf(finding),
     }
   })
   const [worst] = findings
+  const { text } = (counts[0] && sequenceFor(counts[0], attempt)) ?? attempt
   const [state, sentence] = worst ? ['found' as const, worst.sentence] : withoutFinding(attempt)
   return {
     id,
@@ -67,6 +93,12 @@ export function rowOf(attempt: Attempt, remediesOf: (finding: FindingKind) => Tr
     ...(longRun && { long_run: longRun.report.run }),
     plan: state === 'not-tried' ? null : forPeople(text, counts[0]?.seen[0]!.report.plan.seed ?? basis.plan.seed),
   }
+}
+
+/** Returns the plan with earlier faults, if no other run on a fresh system has shown the finding. */
+function sequenceFor({ seen }: Count, { sequence }: Attempt): Attempt['sequence'] {
+  const fresh = seen.filter(isFresh)
+  return fresh.length === 1 && fresh[0] === sequence?.run ? sequence : undefined
 }
 
 function withoutFinding({ experiment, basis, runs, skipped }: Attempt): [RowState, Text] {
@@ -87,10 +119,6 @@ function stateOf(run: StudyRun, { demand, kind }: Experiment): RowState {
   if (demand.kind !== 'return') return 'promised'
   return kind === 'power-cut' ? 'unavoidable' : 'single-point'
 }
-
-/** Only the plan of a stored run needs the outline of its description. */
-const forPeople = (text: string, seed: number): string =>
-  applyEdits(text, [(now) => removeValue(now, 'cluster.outline'), (now) => setValue(now, 'seed', String(seed))])
 
 /**
  * Returns, for each request, the services without which it has failed quickly. `promises.needs` would excuse just that,
@@ -118,19 +146,25 @@ export function likelyNeeds(attempts: readonly Attempt[]): Record<string, string
 const hasErrors = ({ report }: StudyRun, op: string): boolean =>
   duringFault(report).some(({ name, error }) => name === op && error !== undefined && error.error !== LATE)
 
-/** @param rows the first one has no fault */
+/**
+ * @param rows the first one has no fault
+ * @param cut the budget that has ended the check-up, and the ids of the rows that it left out; null = none has
+ */
 export function conclusionOf(
   rows: readonly CheckupRow[],
   isControlBroken: boolean,
   isComplete: boolean,
+  cut: { budgetMs: number; leftOut: readonly string[] } | null,
 ): Pick<Checkup, 'answer' | 'summary'> {
-  const [control, ...faults] = rows as [CheckupRow, ...CheckupRow[]]
+  const [control, ...faults] = rows.filter(({ id }) => !cut?.leftOut.includes(id)) as [CheckupRow, ...CheckupRow[]]
+  const cutShort = cut && message.checkupAgenda.cutShort(cut.budgetMs, cut.leftOut.length)
   const severe = rows.flatMap(({ findings }) => findings.filter(({ finding }) => isSevere(finding)))
   const hasFailed = severe.some(({ confirmed }) => confirmed)
   if (isControlBroken) {
     const summary = control.state === 'found' ? say.summary.failsAlone : say.summary.broken
     return { answer: hasFailed ? 'failed' : 'open', summary: summary(control.sentence) }
   }
+  if (faults.length === 0 && cutShort) return { answer: 'open', summary: cutShort }
   if (faults.length === 0)
     return isComplete
       ? { answer: 'passed', summary: say.summary.onlyControl(control.sentence) }
@@ -141,13 +175,14 @@ export function conclusionOf(
     faults.filter(({ confirmed }) => confirmed),
     ({ finding }) => finding!,
   )
+  const tally = say.summary.tally({
+    faults: faults.length,
+    states: Object.fromEntries(faults.map(({ state }) => [state, inState(state)])),
+    found: Object.fromEntries([...found].map(([finding, own]) => [finding, own.length])),
+    unconfirmed: faults.filter(({ finding, confirmed }) => finding !== null && !confirmed).length,
+  })
   return {
     answer: hasFailed ? 'failed' : isOpen ? 'open' : 'passed',
-    summary: say.summary.tally({
-      faults: faults.length,
-      states: Object.fromEntries(faults.map(({ state }) => [state, inState(state)])),
-      found: Object.fromEntries([...found].map(([finding, own]) => [finding, own.length])),
-      unconfirmed: faults.filter(({ finding, confirmed }) => finding !== null && !confirmed).length,
-    }),
+    summary: cutShort ? message.grammar.sentences([tally, cutShort]) : tally,
   }
 }

@@ -5,6 +5,7 @@ import { attempts } from './attempts'
 import { callReport } from './call-report'
 import { causeNames, remedies, remediesAfterwards, remediesWithoutRaft } from './causes'
 import { checkupReport } from './checkup-report'
+import { checkupAgenda } from './checkup-agenda'
 import { checkups } from './checkups'
 import { commands } from './commands'
 import { composed } from './composed'
@@ -99,6 +100,7 @@ export const texts: typeof en.texts = {
   callReport,
   causeNames,
   checkupReport,
+  checkupAgenda,
   checkups,
   commands,
   composed,

@@ -30,6 +30,8 @@ export interface CheckupSubject {
   set: string[]
   /** patterns for the ids of experiments; empty = all */
   only: string[]
+  /** the time for the whole check-up; absent = it takes as long as it needs */
+  budgetMs?: number | undefined
 }
 
 export interface Finding {
@@ -37,11 +39,15 @@ export interface Finding {
   /** the runs that showed it, and those that could have */
   seen: number
   of: number
-  /** it was seen twice, or once if chance can't cause it */
+  /** it was seen twice, or once if chance can't cause it, and a fresh system has shown it */
   confirmed: boolean
+  /** the ids of the experiments whose faults have to come before this one's; absent = it needs none */
+  after?: string[]
+  /** it was seen only on a system that earlier experiments had used */
+  only_warm?: true
   /** what users would notice */
   sentence: Text
-  /** the first run that showed it */
+  /** the first run that showed it on a fresh system, or else on a warm one */
   run: string
   /** the remedies of the description that were tried for it */
   remedies: TriedRemedy[]
@@ -68,7 +74,7 @@ export interface TriedRemedy {
  * - `survived`: requests met the fault, and users didn't notice it.
  * - `not-exercised`: no request has met the fault.
  * - `waiting`: it has not run yet.
- * - `not-tried`: it can't run here, or the run without a fault didn't pass.
+ * - `not-tried`: it can't run here, the run without a fault didn't pass, or the time budget left it out.
  */
 const STATES = [
   'found',
@@ -132,6 +138,8 @@ export interface Checkup {
   seconds: number
   answer: CheckupAnswer
   summary: Text
+  /** the ids of the experiments that the time budget left out; absent = the budget didn't end the check-up */
+  left_out?: string[]
   /** what the system was held to */
   promises: {
     keeps_writes: boolean
@@ -179,6 +187,10 @@ export function isSelected(id: string, pattern: string): boolean {
   for (const part of rest) from = id.includes(part, from) ? id.indexOf(part, from) + part.length : Infinity
   return id.endsWith(last) && from <= id.length - last.length
 }
+
+/** No patterns select every experiment. */
+export const isAmong = (id: string, patterns: readonly string[]): boolean =>
+  patterns.length === 0 || patterns.some((pattern) => isSelected(id, pattern))
 
 /** Returns the rows with findings first, the worst at the top. Equal ones keep their order. */
 export function worstFirst(rows: readonly CheckupRow[]): CheckupRow[] {

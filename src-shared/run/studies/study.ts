@@ -48,6 +48,8 @@ export interface Agenda {
   done: number
   /** an estimate if results decide what follows */
   left: number
+  /** an estimate of their time; absent = each takes as long as the others */
+  leftMs?: number
 }
 
 /** The state of a study in progress, sent after every measurement. */

@@ -9,11 +9,11 @@ import { checkedUp, type Draw, type Drawn } from './drawn'
 
 const LOSS = { values: { lost_writes: 56, linearizable: 'violated' } }
 
-/** Draws this in some rounds of one experiment. */
+/** Draws this in some rounds of one experiment, unless its plan has earlier faults. */
 const only =
   (id: string, drawn: Drawn, rounds = [0, 1, 2]): Draw =>
-  (own, round) =>
-    own === id && rounds.includes(round) ? drawn : undefined
+  (own, round, { timeline }) =>
+    own === id && (timeline[0]?.id ?? id) === id && rounds.includes(round) ? drawn : undefined
 
 it('a system that survives everything gets one run for each experiment', async () => {
   const { result, variants } = await checkedUp('etcd')
@@ -130,12 +130,11 @@ describe('a finding', () => {
   it.each([
     [[0, 1, 2], { seen: 2, of: 2, confirmed: true }, 'failed'],
     [[0, 2], { seen: 2, of: 3, confirmed: true }, 'failed'],
-    [[0], { seen: 1, of: 3, confirmed: true }, 'failed'],
+    [[0], { seen: 1, of: 3, confirmed: false, only_warm: true }, 'open'],
   ])('in rounds %j counts as %j', async (rounds, count, answer) => {
-    const { result, row, variants } = await checkedUp('etcd', only('slow-leader', LOSS, rounds))
+    const { result, row } = await checkedUp('etcd', only('slow-leader', LOSS, rounds), { only: ['slow-leader'] })
     expect(row('slow-leader').findings).toMatchObject([{ finding: 'lost-writes', ...count }])
     expect(result.answer).toBe(answer)
-    expect(variants.lastIndexOf('slow-leader')).toBeGreaterThan(variants.indexOf('power-cut'))
     expect(markdownOf(describeCheckup(result))).toContain(`${count.seen} of ${count.of}`)
   })
 
