@@ -12,7 +12,7 @@ import { readConfig, validated } from './config'
 import { ClientGroups, loadWorkload, type WorkloadOf } from './groups'
 import { LongWaits } from './long-waits'
 import { LoopLag } from './loop-lag'
-import { secretsOf } from './named/requests'
+import { newDraws, secretsOf } from './named/requests'
 import { Outbox } from './outbox'
 import { createTimer, measureTimerLagsMs, type Timer } from './timer'
 
@@ -28,23 +28,24 @@ async function run(): Promise<void> {
   const first = readConfig(process.env)
   const { described } = first
   const secrets = described?.kind === 'named' ? secretsOf(described, reportCredential) : undefined
-  const workloadOf = loadWorkload(first, secrets)
+  const draws = newDraws(first.seed)
+  const workloadOf = loadWorkload(first, secrets, draws)
   let onWake = (): void => undefined
   const setOnWake = (wake: () => void): void => void (onWake = wake)
   const timer = await createTimer(() => onWake())
   if (first.isEarly) await toldToPrepare()
   const timerLagsMs = await measureTimerLagsMs(timer, setOnWake)
-  const lasting: Lasting = { workloadOf, secrets, timer, setOnWake, timerLagsMs }
-  let carryOut = prepareLoad(first, lasting)
+  const lasting: Lasting = { secrets, timer, setOnWake, timerLagsMs }
+  let carryOut = prepareLoad(first, workloadOf, lasting)
   process.on('message', (command: WorkloadCommand) => {
-    if (command.type === 'next') carryOut = prepareLoad(validated(command.config), lasting)
-    else carryOut(command)
+    if (command.type !== 'next') return carryOut(command)
+    const config = validated(command.config)
+    carryOut = prepareLoad(config, loadWorkload(config, secrets, draws), lasting)
   })
 }
 
 /** What all loads of the process share. */
 interface Lasting {
-  workloadOf: WorkloadOf
   secrets: Secrets | undefined
   timer: Timer
   setOnWake(wake: () => void): void
@@ -52,8 +53,12 @@ interface Lasting {
 }
 
 /** Reports that a load is ready to start. @returns the function that carries out the commands for it */
-function prepareLoad(config: WorkloadConfig, lasting: Lasting): (command: WorkloadCommand) => void {
-  const { workloadOf, secrets, timer, setOnWake, timerLagsMs } = lasting
+function prepareLoad(
+  config: WorkloadConfig,
+  workloadOf: WorkloadOf,
+  lasting: Lasting,
+): (command: WorkloadCommand) => void {
+  const { secrets, timer, setOnWake, timerLagsMs } = lasting
   const { described } = config
   const loopLag = new LoopLag()
   let groups: ClientGroups | null = null

@@ -57,7 +57,7 @@ describe('the load generator', () => {
     await running.until('done', ({ done }) => done !== null)
     const earlier = running.operations.splice(0)
     Object.assign(running, { done: null, isReady: false })
-    running.send({ type: 'next', config: followingLoad(first, first, 2) })
+    running.send({ type: 'next', config: followingLoad(first, 2) })
     await running.until('ready again', ({ isReady }) => isReady)
     running.send({ type: 'start', atNs: nowNs() + 20e6 })
     await running.until('done again', ({ done }) => done !== null)

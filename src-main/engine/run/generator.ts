@@ -69,16 +69,16 @@ export const markOf = (turn: number): string => `r${turn}`
 /**
  * Returns the configuration of a later load on the same system. Its register has keys of its own, so that its history
  * begins with none of them written. Its clients have new ids, because nodes remember the last write of each. Named
- * requests go on as in the first load: with the same `${run}`, and with the next counters, UUIDs and rows.
+ * requests keep their keys, which may name a seed's rows. The generator gives them the next counters, UUIDs and rows.
  */
-export function followingLoad(config: WorkloadConfig, { described }: WorkloadConfig, turn: number): WorkloadConfig {
+export function followingLoad(config: WorkloadConfig, turn: number): WorkloadConfig {
   const mark = markOf(turn)
   const groups = config.groups.map(({ load, clientPrefix: prefix, nodes }) => ({
-    load: described?.kind === 'named' ? load : { ...load, keyPrefix: mark + load.keyPrefix },
+    load: config.described?.kind === 'named' ? load : { ...load, keyPrefix: mark + load.keyPrefix },
     clientPrefix: prefix + mark,
     nodes,
   }))
-  return { ...config, ...(described && { described }), groups }
+  return { ...config, groups }
 }
 
 export class Generator {

@@ -10,8 +10,8 @@ import { baseToxics } from '@shared/plan/topology/base-network'
 import { pathsThatHang, pathsWithOwnAddresses } from '@shared/plan/topology/drops'
 import type { Report } from '@shared/run/report'
 import { addressOf } from '@shared/system/checks/check'
+import type { DescribedClient } from '@shared/system/client/client'
 import type { NamedWorkload } from '@shared/system/named/request'
-import type { WorkloadConfig } from '../../workload/protocol'
 import { shortestValueBytesOf } from '../../workload/schedule'
 import { type ClusterSettings, monitoringOf } from '../cluster/system'
 import { markOf } from './generator'
@@ -21,8 +21,8 @@ export const DIRECT_ENV = 'FAULTLINE_DIRECT'
 
 /** The others change members, clocks, disks or memory, which their undo doesn't restore. */
 const PASSING: readonly FaultFamily[] = ['network', 'process', 'traffic']
-/** The generator never gives one of these values twice, not even in a later run. */
-const UNIQUE = ['uuid', 'counter']
+/** No later run on a system gets one of these values again. */
+const UNIQUE = ['uuid', 'counter', 'run']
 
 /** @param isPlayground any fault may come, so all links that can hang get a relay */
 export function clusterSettingsOf(plan: Plan, isPlayground = false): Omit<ClusterSettings, 'system'> {
@@ -61,10 +61,8 @@ export function canShareSystem(plan: Plan): boolean {
 /**
  * Whether a run of `next` can be told from the earlier runs on its system: by the ids of its faults, which name toxics
  * and counts, and by the data that it writes.
- *
- * @param load the generator's configuration in the first run
  */
-export function repeatsNothing(earlier: readonly Plan[], next: Plan, { described }: WorkloadConfig): boolean {
+export function repeatsNothing(earlier: readonly Plan[], next: Plan, described?: DescribedClient): boolean {
   const usedIds = new Set(earlier.flatMap(({ timeline }) => timeline.map(({ id }) => id)))
   if (next.timeline.some(({ id }) => usedIds.has(id))) return false
   if (described?.kind === 'named') return countsOwnRows(described)

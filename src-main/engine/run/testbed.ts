@@ -53,7 +53,7 @@ export class Testbed {
   /** the runs so far, oldest first */
   private readonly runs: Pick<TestbedUser, 'id' | 'plan'>[] = []
   private user: TestbedUser | null = null
-  private generator: { process: Generator; first: WorkloadConfig } | null = null
+  private generator: Generator | null = null
   /** something has gone wrong between two runs, which neither of them has recorded */
   private isDamaged = false
 
@@ -105,14 +105,18 @@ export class Testbed {
     const { nodes, relay, settings } = this.cluster
     const isAsStarted = ({ id, state }: (typeof nodes)[number]): boolean =>
       state === (settings.nodes.some((node) => node.id === id && node.spare) ? 'down' : 'running')
-    const hasGenerator = this.generator?.process.hasExited === false
+    const hasGenerator = this.generator?.hasExited === false
     return !this.isDamaged && hasGenerator && !relay.hasSilentConnections && nodes.every(isAsStarted)
   }
 
   /** Whether a run of this plan can follow the runs so far. */
   canRun(plan: Plan): boolean {
     const plans = this.runs.map((run) => run.plan)
-    return this.isIntact && isSameSystem(plans[0]!, plan) && repeatsNothing(plans, plan, this.generator!.first)
+    return (
+      this.isIntact &&
+      isSameSystem(plans[0]!, plan) &&
+      repeatsNothing(plans, plan, this.cluster.system.clients.described)
+    )
   }
 
   /** Gives the system to a run. One that continues an earlier run first learns the state in which it finds the system. */
@@ -163,17 +167,14 @@ export class Testbed {
     wanted: WorkloadConfig,
     listener: GeneratorListener,
   ): { generator: Generator; /** as the generator has got it */ config: WorkloadConfig } {
-    if (this.generator === null) {
-      this.generator = { process: new Generator(this.lab, wanted, listener), first: wanted }
-      return { generator: this.generator.process, config: wanted }
-    }
-    const config = followingLoad(wanted, this.generator.first, this.runs.length)
-    this.generator.process.next(config, listener)
-    return { generator: this.generator.process, config }
+    const config = this.generator ? followingLoad(wanted, this.runs.length) : wanted
+    this.generator?.next(config, listener)
+    this.generator ??= new Generator(this.lab, config, listener)
+    return { generator: this.generator, config }
   }
 
   private endGenerator(): Undo[] {
-    const generator = this.generator?.process
+    const generator = this.generator
     if (!generator) return []
     const act = async () => ((await generator.end()) ? null : say.cleanup.running([`pid ${generator.pid}`]))
     return [{ what: say.cleanup.generator, act }]

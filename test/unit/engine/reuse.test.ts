@@ -10,11 +10,12 @@ import { canShareSystem, isSameSystem, leavesSystemFit, repeatsNothing } from '.
 import { SystemFacts } from '../../../src-main/engine/run/system-facts'
 import { isFalseStart } from '../../../src-main/engine/study/shared-by-runs'
 import type { Store } from '../../../src-main/store/store'
+import { NamedRequests, newDraws } from '../../../src-main/workload/named/requests'
 import { validPlan } from '../plan/valid-plan'
-import { workloadOf as namedWorkloadOf } from '../workload/named-setup'
+import { folderWith, workloadOf as namedWorkloadOf } from '../workload/named-setup'
 
 const CRASH = '{ id: a, at: 0s, for: 1s, fault: crash, target: n1 }'
-const DROP = '{ id: b, at: 0s, for: 1s, fault: isolate, target: n1, mode: drop }'
+const DROP = '{ id: b, at: 0s, for: 1s, fault: partition, target: n1, mode: drop }'
 
 function planWith(parts: Record<string, string> = {}): Plan {
   const all = {
@@ -46,7 +47,7 @@ describe('a plan gets the system of another one', () => {
   it('only if it watches the system at both ends, and its faults leave nothing behind', () => {
     const others = [
       { phases: '{ warmup: 1s, baseline: 1s, faults: 2s, recovery: until recovered or 10s }' },
-      { phases: '{ warmup: until steady, baseline: 1s, faults: 2s, recovery: 5s }' },
+      { phases: '{ warmup: until steady, baseline: 1s, faults: 2s, recovery: 9s }' },
       { timeline: '[{ id: a, at: 0s, for: 1s, fault: disk-full, target: n1 }]' },
     ]
     expect([{}, ...others].map((parts) => canShareSystem(planWith(parts)))).toEqual([true, false, false, false])
@@ -54,8 +55,8 @@ describe('a plan gets the system of another one', () => {
 
   it('only if its faults have new ids', () => {
     const first = planWith()
-    expect(repeatsNothing([first], planWith({ timeline: `[${DROP}]` }), loadOf(first))).toBe(true)
-    expect(repeatsNothing([planWith({ timeline: `[${DROP}]` }), first], first, loadOf(first))).toBe(false)
+    expect(repeatsNothing([first], planWith({ timeline: `[${DROP}]` }))).toBe(true)
+    expect(repeatsNothing([planWith({ timeline: `[${DROP}]` }), first], first)).toBe(false)
   })
 
   it.each([
@@ -68,7 +69,7 @@ describe('a plan gets the system of another one', () => {
     const asks = { kind: 'query', text: `select * from charges where ref = ${value}` }
     const checks = [{ name: 'once', kind: 'one-row', each: 'order', asks }]
     const described = { ...namedWorkloadOf(`requests: { order: ${order}, view: "GET /orders/\${id}" }`), checks }
-    expect(repeatsNothing([], planWith(), { ...loadOf(planWith()), described })).toBe(expected)
+    expect(repeatsNothing([], planWith(), described)).toBe(expected)
   })
 })
 
@@ -116,10 +117,23 @@ describe('a system stays', () => {
 describe('a later run on a system', () => {
   it('has keys and client ids of its own, within those of its groups', () => {
     const first = loadOf(planWith({ load: '[{ name: a, rate: 5/s }, { name: b, rate: 5/s, keyPrefix: x }]' }))
-    expect(followingLoad(first, first, 3).groups).toMatchObject([
+    expect(followingLoad(first, 3).groups).toMatchObject([
       { clientPrefix: 'a/r3', load: { keyPrefix: 'r3' } },
       { clientPrefix: 'b/r3', load: { keyPrefix: 'r3x' } },
     ])
+  })
+
+  it('goes on with the counters, UUIDs and rows of the run before, although its seed is the same', () => {
+    const home = folderWith({ 'users.csv': 'name\nann\nbob\n' })
+    const request = 'add: "POST /${counter}/${uuid}/${users.name}"'
+    const workload = namedWorkloadOf(`lists: { users: users.csv }\nrequests: { ${request} }`, { home })
+    const draws = newDraws(1)
+    const [first, second] = [1, 2].map(() => {
+      const values = new Map()
+      new NamedRequests(workload, 1, undefined, draws).all[0]!.draw(values, 'k0')
+      return [...values.values()]
+    })
+    expect(new Set([...first!, ...second!]).size).toBe(6)
   })
 
   it('learns the start and the role of each process that still runs, and each leak', () => {
