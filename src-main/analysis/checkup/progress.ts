@@ -42,6 +42,8 @@ export interface Examined {
   systems: Systems
   /** the kinds of fault that can't be injected on this computer, with the reason */
   refusals: Readonly<Record<string, Text>>
+  /** every confirmed weakness fails the check-up, unless it is accepted */
+  isStrict?: boolean
 }
 
 export interface Progress {

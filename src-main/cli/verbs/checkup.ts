@@ -2,8 +2,8 @@ import { join, resolve } from 'node:path'
 import { texts } from '@shared/languages'
 import { translated } from '@shared/languages/translated'
 import { repeatFormatNames } from '@shared/result/formats'
-import { describeCheckup } from '@shared/result/studies/checkup'
-import { duration, localTime } from '@shared/result/words/numbers'
+import { describeCheckup, roughTime } from '@shared/result/studies/checkup'
+import { localTime } from '@shared/result/words/numbers'
 import { isDisturbed } from '@shared/run/evidence'
 import type { Checkup } from '@shared/run/studies/checkup'
 import type { StudyRun } from '@shared/run/studies/study'
@@ -35,7 +35,7 @@ import { type News, performStudy } from '../studying'
 import { summaryOfDocument } from '../summary'
 import { trustOption, trustSystemOf } from '../trust'
 import { takeTurn, waitOption } from '../turn'
-import { listOf, path, text as anyText } from '../values'
+import { listOf, path, text as anyText, timeLimit } from '../values'
 import { verb } from '../verb'
 
 const { verb: say, page, screen } = texts.checkups
@@ -48,6 +48,8 @@ export const checkup = verb({
   options: {
     set: repeatable(anyText('NAME=VALUE'), say.set),
     only: optional(listOf(anyText('PATTERN')), say.only),
+    budget: optional(timeLimit, help.budget),
+    strict: flag(help.strict),
     list: flag(say.list),
     new: flag(texts.help.verbs.compare.new),
     out: optional(path('DIR'), say.out),
@@ -62,7 +64,7 @@ export const checkup = verb({
     const named = referenceOf(systemNamed(name))
     const planTextOf = (system: string): string => checkupPlanText({ system, set: options.set }, resolve('.'))
     const system = options.list ? named : await readySystem(named, planTextOf, options, out)
-    const subject = { system, set: options.set, only: [...(options.only ?? [])] }
+    const subject = { system, set: options.set, only: [...(options.only ?? [])], budgetMs: options.budget }
     const examined = await examineSystem(subject, resolve('.'), dataFolder())
     if (options.list) return listExperiments(examined, out)
     await trustSystemOf(examined.plan, options.trust)
@@ -72,7 +74,13 @@ export const checkup = verb({
     const { store, data } = archive
     const remedies = await usableRemedies(examined)
     const { id, result } = await performStudy<Checkup>(
-      (listener) => checkupStudy(examined, remedies, { ...listener, store, data, isNew: options.new }),
+      (listener) =>
+        checkupStudy({ ...examined, isStrict: options.strict }, remedies, {
+          ...listener,
+          store,
+          data,
+          isNew: options.new,
+        }),
       { plan: examined.plan, print: note, isVerbose: options.verbose, ended: lineOf, detail: soFar, news: newsOf },
     )
     const dir = options.out ?? join(data.runs, id)
@@ -81,6 +89,7 @@ export const checkup = verb({
     const exported = await exportTo(result, result.title, id, dir)
     for (const file of [...saved.slice(0, CHECKUP_FILES.length), ...exported]) out.line(file)
     if (result.end === 'CANCELED') note(say.continue)
+    if (result.left_out) note(help.largerBudget)
     out.document(result)
     if (result.end === 'CANCELED') return EXIT.canceled
     return { passed: EXIT.held, failed: EXIT.notHeld, open: EXIT.inconclusive }[result.answer]
@@ -115,14 +124,14 @@ function inShort(run: StudyRun): string {
 }
 
 function listExperiments(examined: Examined, out: Output): void {
-  const { experiments, durationMs } = previewOf(examined)
+  const { experiments, durationMs, expectedMs } = previewOf(examined)
   out.line(aligned(experiments.map(({ id, name }) => [id, translated(name)])).join('\n'))
-  out.line(`\n${screen.about(experiments.length, duration(durationMs))}`)
+  out.line(`\n${screen.about(experiments.length, roughTime(expectedMs))}`)
   out.line(help.order)
   const project = projectIn(examined.text, resolve('.'))
   noteUnknownLinks(project)
   if (project?.description.compose!.isSurveyed === false) note(help.guessed)
-  out.document({ experiments, duration_ms: durationMs })
+  out.document({ experiments, duration_ms: durationMs, expected_ms: expectedMs })
 }
 
 async function listRecorded(out: Output): Promise<void> {

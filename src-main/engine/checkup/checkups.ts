@@ -131,4 +131,5 @@ export const listCheckups = (store: Store): CheckupEntry[] =>
     started,
     end,
     summary: (result as Checkup | null)?.summary ?? null,
+    left_out: (result as Checkup | null)?.left_out,
   }))

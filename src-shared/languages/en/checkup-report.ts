@@ -19,6 +19,7 @@ export const checkupReport = {
     title: 'Summary',
     headline: (count: number) => weaknesses(count).toUpperCase(),
     unconfirmedOnly: 'NOTHING CONFIRMED',
+    soFar: 'NOTHING NEW SO FAR',
     onlyAccepted: 'NO NEW WEAKNESSES',
     worst: (title: string, count: number) => `${count > 1 ? 'The worst: ' : ''}${title.replace(/\.$/, '')}.`,
     unconfirmed: (count: number) => `${count} more ${count === 1 ? 'is' : 'are'} not confirmed.`,
@@ -96,9 +97,12 @@ export const checkupReport = {
 
   options: {
     strict: 'exit with 99 for every confirmed weakness that the description doesn’t accept, not only for severe ones',
-    budget: 'start no experiment that would end after this time, e.g. 3m; the result lists what was left out',
+    budget: 'the time for the whole check-up, e.g. 3m; the result lists what was left out',
     budgetField: 'Time budget',
-    noBudget: 'none, or e.g. 3m',
+    noBudget: 'none',
+    budgetHint: 'For example 3m. The result lists what was left out.',
+    notBudget: (typed: string) => `“${typed}” is not a valid time budget. Write it like 90s or 3m.`,
+    largerBudget: 'The same command with a larger --budget, or without one, continues this check-up.',
     order:
       'They run in this order, the likeliest findings first. What the runs show can add experiments, and makes others unnecessary.',
     guessed: 'This list assumes every possible link. Experiments on links that don’t exist will be left out.',

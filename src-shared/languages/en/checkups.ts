@@ -223,7 +223,7 @@ export const checkups = {
       `The system needed ${reaction} to replace a dead node, so faults on nodes last ${fault}.`,
     noReaction: (fault: string) => `No failover was measured, so faults last ${fault}.`,
     fresh:
-      'Each run has a fresh system. An experiment with a finding runs until two runs have shown it, and at most three times.',
+      'A finding is confirmed when two runs have shown it, and one of them had a fresh system. A proof, such as a lost write, needs only the fresh one.',
     limits: 'An experiment without a finding ran once. That doesn’t prove that the system always survives its fault.',
   },
 
@@ -251,7 +251,7 @@ export const checkups = {
   verb: {
     summary: 'try what usually goes wrong, and say what a system survives',
     notes:
-      'Without SYSTEM, it lists the recorded check-ups. `faultline compare ID ID` shows what changed between two. Exit codes: 99 for a confirmed lost write, violated check, stale read or missing recovery; 98 if something could not be judged.',
+      'Without SYSTEM, it lists the recorded check-ups. `faultline compare ID ID` shows what changed between two. Exit codes: 99 for a confirmed lost write, violated check, stale read or missing recovery that the description doesn’t accept; 98 if something could not be judged.',
     argument:
       'faultline, etcd, the name of a built-in description, a description file, a compose file, or a folder that has one',
     set: 'change a setting of the system, or a plan value of all experiments, e.g. downAfter=1s or cluster.nodes=5',
@@ -267,14 +267,14 @@ export const checkups = {
   },
 
   screen: {
-    intro: 'Tries what usually goes wrong, each time on a fresh system, and says what your system survives.',
+    intro: 'Tries what usually goes wrong, and names the weaknesses of your system.',
     settings: 'Settings',
     experiments: 'Experiments',
     selectAll: 'Select all',
     selectNone: 'Select none',
     start: 'Start check-up',
     about: (experiments: number, time: string) =>
-      `${plural(experiments, 'experiment')}, at least ${time}. Confirming findings takes longer.`,
+      `${plural(experiments, 'experiment')}, about ${time}. Many findings take longer.`,
     stored: 'Recorded check-ups',
     cutOff: 'Cut off',
     compare: 'Compare',

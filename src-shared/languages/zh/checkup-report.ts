@@ -17,6 +17,7 @@ export const checkupReport: typeof en.checkupReport = {
     title: '概要',
     headline: (count) => `${count} 个弱点`,
     unconfirmedOnly: '没有已确认的弱点',
+    soFar: '暂无新发现',
     onlyAccepted: '没有新的弱点',
     worst: (title, count) => `${count > 1 ? '最严重的是：' : ''}${title.replace(/。$/, '')}。`,
     unconfirmed: (count) => `另有 ${count} 个未确认。`,
@@ -90,9 +91,12 @@ export const checkupReport: typeof en.checkupReport = {
 
   options: {
     strict: '只要有已确认且未被描述文件接受的弱点，就以 99 退出，而不限于严重的弱点',
-    budget: '不再开始会超出这个时间的实验，例如 3m；结果会列出略过的内容',
+    budget: '整个体检的时间，例如 3m；结果会列出略过的内容',
     budgetField: '时间预算',
-    noBudget: '不限，或如 3m',
+    noBudget: '不限',
+    budgetHint: '例如 3m。结果会列出略过的内容。',
+    notBudget: (typed) => `“${typed}”不是有效的时间预算。请写成 90s 或 3m 这样。`,
+    largerBudget: '加大或去掉 --budget 后再次执行同一条命令，即可继续这次体检。',
     order: '实验按此顺序运行，最可能发现问题的在前。运行结果可能带来新的实验，也可能让某些实验不再必要。',
     guessed: '这个列表假定所有可能的链路都存在。不存在的链路上的实验会被略去。',
   },

@@ -196,7 +196,8 @@ export const checkups: typeof en.checkups = {
     lengths: '故障和运行',
     reaction: (reaction, fault) => `系统替换一个宕机节点用了 ${reaction}，所以节点故障持续 ${fault}。`,
     noReaction: (fault) => `没有测到故障切换，所以故障持续 ${fault}。`,
-    fresh: '每次运行都使用全新的系统。有发现的实验会重复到两次出现为止，最多运行三次。',
+    fresh:
+      '问题在两次运行中出现，且其中一次使用全新的系统，才算确认。写入丢失这类确凿的证据，只需在全新的系统上出现一次。',
     limits: '没有发现问题的实验只运行了一次，不能证明系统总能经受住这种故障。',
   },
 
@@ -224,7 +225,7 @@ export const checkups: typeof en.checkups = {
   verb: {
     summary: '尝试常见故障，告诉你系统能经受住哪些',
     notes:
-      '不写 SYSTEM 时，列出已记录的体检。`faultline compare ID ID` 显示两次体检之间的变化。退出码：确认写入丢失、违反检查、读到旧值或无法恢复时为 99；有无法判定的项目时为 98。',
+      '不写 SYSTEM 时，列出已记录的体检。`faultline compare ID ID` 显示两次体检之间的变化。退出码：确认写入丢失、违反检查、读到旧值或无法恢复，且描述文件未接受时为 99；有无法判定的项目时为 98。',
     argument: 'faultline、etcd、内置描述的名称、描述文件、compose 文件，或含有 compose 文件的目录',
     set: '修改系统的设置，或所有实验的计划取值，例如 downAfter=1s 或 cluster.nodes=5',
     only: '只运行 id 含有该词的实验，例如 leader 或 power-cut；* 代表任意文本',
@@ -238,13 +239,13 @@ export const checkups: typeof en.checkups = {
   },
 
   screen: {
-    intro: '逐一尝试常见故障，每次都用全新的系统，告诉你系统能经受住哪些。',
+    intro: '逐一尝试常见故障，指出系统的弱点。',
     settings: '设置',
     experiments: '实验',
     selectAll: '全选',
     selectNone: '全不选',
     start: '开始体检',
-    about: (experiments, time) => `${experiments} 个实验，至少 ${time}。确认问题还需要更多时间。`,
+    about: (experiments, time) => `${experiments} 个实验，约 ${time}。发现的问题多时会更久。`,
     stored: '体检记录',
     cutOff: '已中断',
     compare: '比较',

@@ -63,6 +63,7 @@ export function verdictOf(checkup: Checkup): Block {
   if (answer === 'open')
     return verdictBlock('open', end === 'COMPLETED' ? page.headlines.open : page.incomplete, sentence)
   if (unconfirmed > 0) return verdictBlock('weak', say.summary.unconfirmedOnly, sentence)
+  if (checkup.left_out) return verdictBlock('open', say.summary.soFar, sentence)
   return verdictBlock('good', accepted > 0 ? say.summary.onlyAccepted : page.noFindings, sentence)
 }
 

@@ -83,6 +83,9 @@ export function describeCheckup(checkup: Checkup, pathOf: ((file: string) => str
   }
 }
 
+/** Returns an estimate, rounded up to ten seconds. */
+export const roughTime = (ms: number): string => duration(Math.ceil(ms / 10_000) * 10_000)
+
 const remedyRuns = ({ remedies }: Finding): string[] => remedies.flatMap(({ runs }) => runs)
 
 const TONES: Partial<Record<Reliance, Tone>> = { 'wrong-answers': 'bad', hangs: 'bad', needless: 'weak' }

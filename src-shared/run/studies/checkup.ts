@@ -176,7 +176,11 @@ export interface Checkup {
 export type CheckupProgress = StudyProgress & { kind: 'checkup'; result: Checkup }
 
 /** An entry in the list of stored check-ups. Without a result, it is in progress or was cut off. */
-export type CheckupEntry = Pick<Checkup, 'checkup' | 'title' | 'started'> & { end: RunEnd | null; summary: Text | null }
+export type CheckupEntry = Pick<Checkup, 'checkup' | 'title' | 'started'> & {
+  end: RunEnd | null
+  summary: Text | null
+  left_out?: string[] | undefined
+}
 
 /** Whether an id matches a pattern in which `*` stands for any text. A pattern without one may be any part of the id. */
 export function isSelected(id: string, pattern: string): boolean {
