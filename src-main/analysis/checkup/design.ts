@@ -12,9 +12,10 @@ import { type Wanted, wantedBy } from './order'
 import { type Pace, paceOf } from './pace'
 import { type Examined, hasLength, notTried, type Progress, progressOf } from './progress'
 import { remedyOf } from './remedies'
-import { type Attempt, conclusionOf, likelyNeeds, rowOf } from './rows'
+import { type Attempt, conclusionOf, rowOf } from './rows'
 import { isExperiment, type Schedule, scheduleOf } from './schedule'
 import { PlanWriter, type RowProgress, runsOf } from './variants'
+import { diagnosisOf } from './weaknesses/weaknesses'
 
 export type { Examined }
 
@@ -81,7 +82,6 @@ export class CheckupDesign implements Design<Checkup> {
           .map(remedyOf),
       ),
     )
-    const needs = likelyNeeds(attempts)
     const unused = basis.control?.unused_links ?? []
     return {
       checkup: header.comparison,
@@ -98,7 +98,7 @@ export class CheckupDesign implements Design<Checkup> {
       fault_ms: basis.faultMs,
       warm_up: basis.control?.warm_up,
       ...(unused.length > 0 && { unused_links: unused }),
-      ...(Object.keys(needs).length > 0 && { likely_needs: needs }),
+      ...diagnosisOf(attempts, rows, basis),
       rows,
     }
   }

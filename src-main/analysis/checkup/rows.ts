@@ -1,7 +1,6 @@
 /** Turns the runs of each experiment into its row, and the rows into the answer of the check-up. */
 import { message } from '@shared/languages/message'
 import type { Text } from '@shared/languages/text'
-import { LATE } from '@shared/run/figures/impact'
 import {
   type Checkup,
   type CheckupRow,
@@ -23,10 +22,8 @@ import {
   isFresh,
   isOnlyWarm,
   isUnexercised,
-  missedFor,
   wasNoticed,
 } from './findings'
-import { duringFault } from './judged'
 import { noticedIn, noticedWithout } from './sentences'
 
 const say = message.checkups
@@ -61,9 +58,8 @@ export function rowOf(
   const findings = counts.map((count): Finding => {
     const { finding, seen, of } = count
     const earlier = sequenceFor(count, attempt)?.earlier
-    const noticed = noticedIn(seen[0]!, finding, experiment, basis, longRun)
-    const { needsEarlier, onlyWarm } = message.checkupAgenda
-    const caveat = earlier ? needsEarlier(earlier.map((one) => one.name)) : isOnlyWarm(count) ? onlyWarm : null
+    const noticed = noticedIn(seen[0]!, finding, basis, longRun)
+    const caveat = caveatOf(count, attempt)
     return {
       finding,
       seen: seen.length,
@@ -95,6 +91,13 @@ export function rowOf(
   }
 }
 
+/** Says that a finding needs earlier faults, or may need them; null = a fresh system has shown it alone. */
+export function caveatOf(count: Count, attempt: Attempt): Text | null {
+  const { needsEarlier, onlyWarm } = message.checkupAgenda
+  const earlier = sequenceFor(count, attempt)?.earlier
+  return earlier ? needsEarlier(earlier.map((one) => one.name)) : isOnlyWarm(count) ? onlyWarm : null
+}
+
 /** Returns the plan with earlier faults, if no other run on a fresh system has shown the finding. */
 function sequenceFor({ seen }: Count, { sequence }: Attempt): Attempt['sequence'] {
   const fresh = seen.filter(isFresh)
@@ -119,32 +122,6 @@ function stateOf(run: StudyRun, { demand, kind }: Experiment): RowState {
   if (demand.kind !== 'return') return 'promised'
   return kind === 'power-cut' ? 'unavoidable' : 'single-point'
 }
-
-/**
- * Returns, for each request, the services without which it has failed quickly. `promises.needs` would excuse just that,
- * so a service is left out if any of its faults has made the request hang or has given it a wrong answer.
- */
-export function likelyNeeds(attempts: readonly Attempt[]): Record<string, string[]> {
-  const missed = attempts.flatMap(({ experiment: { demand }, runs }) =>
-    demand.kind !== 'dependency'
-      ? []
-      : runs.flatMap((run) =>
-          (['wrong-answers', 'outage', 'degraded'] as const)
-            .flatMap((finding) => missedFor(run, finding))
-            .flatMap(({ metric, op }) => (op === undefined ? [] : { metric, op, service: demand.service, run })),
-        ),
-  )
-  const needed = [...Map.groupBy(missed, ({ op, service }) => `${op} ${service}`).values()].filter(
-    (all) =>
-      all.every(({ metric }) => metric !== 'response.p90' && metric !== 'wrong_answers') &&
-      all.some(({ metric, op, run }) => metric === 'unavailability.longest' && hasErrors(run, op)),
-  )
-  const byRequest = Map.groupBy(needed, (all) => all[0]!.op)
-  return Object.fromEntries([...byRequest].map(([op, own]) => [op, own.map((all) => all[0]!.service)]))
-}
-
-const hasErrors = ({ report }: StudyRun, op: string): boolean =>
-  duringFault(report).some(({ name, error }) => name === op && error !== undefined && error.error !== LATE)
 
 /**
  * @param rows the first one has no fault

@@ -87,8 +87,11 @@ export const checkups = {
     stale: 'Clients read values that were outdated, or that no order of the writes explains.',
     notBack: (ms: number) => `Requests still failed ${duration(ms)} after the fault had ended.`,
     backLate: (ms: number) => `Requests failed for another ${duration(ms)} after the fault had ended.`,
-    outage: (names: string[], ms: number, isUntilHealed: boolean, unaffected: string[]) =>
-      `For ${duration(ms)}, no ${requestsOf(names)} succeeded in time${isUntilHealed ? ', and service returned only when the fault had ended' : ''}${others(unaffected)}.`,
+    /** @param mostMs null = about as long for each name. `beyondMs` is since the end of the fault; null = it ended earlier */
+    outageOf: (names: string[], ms: number, mostMs: number | null, beyondMs: number | null, unaffected: string[]) => {
+      const end = beyondMs ? `${duration(beyondMs)} after` : 'when'
+      return `For ${duration(ms)}${mostMs === null ? '' : ` to ${duration(mostMs)}`}, no ${requestsOf(names)} succeeded in time${beyondMs === null ? '' : `, and service returned only ${end} the fault had ended`}${others(unaffected)}.`
+    },
     outageAfter: (names: string[], ms: number) =>
       `Service went on during the fault. When it had ended, no ${requestsOf(names)} succeeded in time for ${duration(ms)}.`,
     badSeconds: (names: string[], ratio: number) =>
@@ -100,6 +103,8 @@ export const checkups = {
       `${link} carried ${factor.toLocaleString('en')} times as many calls as usual.`,
     works: (requests: number, ratio: number) => `${share(ratio)} of ${plural(requests, 'request')} were good.`,
     nothing: 'Every request was good.',
+    slower: (name: string, ms: number, usualMs: number) =>
+      `${name} stayed good, but typically took ${duration(ms)} instead of ${duration(usualMs)}.`,
     almostNothing: 'Only single requests failed or were late.',
     back: (ms: number) => `Service was back after ${duration(ms)}.`,
     away: (ms: number, afterMs: number) =>

@@ -89,6 +89,7 @@ import { training } from './training'
 import { usage } from './usage'
 import { versions } from './versions'
 import { warming } from './warming'
+import { weaknesses } from './weaknesses'
 import { workers } from './workers'
 import { window } from './window'
 
@@ -190,6 +191,7 @@ export const texts = {
   usage,
   versions,
   warming,
+  weaknesses,
   workers,
   window,
 }

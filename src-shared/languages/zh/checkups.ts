@@ -77,8 +77,8 @@ export const checkups: typeof en.checkups = {
     stale: '客户端读到了旧值，或任何写入顺序都解释不了的值。',
     notBack: (ms) => `故障结束 ${duration(ms)} 后，请求仍然失败。`,
     backLate: (ms) => `故障结束后，请求又失败了 ${duration(ms)}。`,
-    outage: (names, ms, isUntilHealed, unaffected) =>
-      `所有${requestsOf(names)}失败或过慢，持续 ${duration(ms)}${isUntilHealed ? '，故障结束后服务才恢复' : ''}${others(unaffected)}。`,
+    outageOf: (names, ms, mostMs, beyondMs, unaffected) =>
+      `所有${requestsOf(names)}失败或过慢，持续 ${duration(ms)}${mostMs === null ? '' : ` 到 ${duration(mostMs)}`}${beyondMs === null ? '' : `，故障结束${beyondMs ? ` ${duration(beyondMs)} ` : ''}后服务才恢复`}${others(unaffected)}。`,
     outageAfter: (names, ms) =>
       `故障期间服务正常，但故障结束后，所有${requestsOf(names)}失败或过慢，持续 ${duration(ms)}。`,
     badSeconds: (names, ratio) =>
@@ -88,6 +88,7 @@ export const checkups: typeof en.checkups = {
     storm: (link, factor) => `${link} 的调用量是平时的 ${factor} 倍。`,
     works: (requests, ratio) => `${requests} 个请求中 ${share(ratio)} 合格。`,
     nothing: '所有请求都合格。',
+    slower: (name, ms, usualMs) => `${name} 仍然合格，但耗时中位数从 ${duration(usualMs)} 升到了 ${duration(ms)}。`,
     almostNothing: '只有个别请求失败或过慢。',
     back: (ms) => `服务在 ${duration(ms)} 后恢复。`,
     away: (ms, afterMs) => `请求失败了 ${duration(ms)}，直到重启后 ${duration(afterMs)} 才恢复。`,

@@ -91,6 +91,7 @@ import { training } from './training'
 import { usage } from './usage'
 import { versions } from './versions'
 import { warming } from './warming'
+import { weaknesses } from './weaknesses'
 import { workers } from './workers'
 import { window } from './window'
 
@@ -189,6 +190,7 @@ export const texts: typeof en.texts = {
   usage,
   versions,
   warming,
+  weaknesses,
   workers,
   window,
 }

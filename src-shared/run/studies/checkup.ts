@@ -158,7 +158,7 @@ export interface Checkup {
   warm_up?: WarmUp | undefined
   /** the links that no request used in the run without a fault; absent = none */
   unused_links?: string[]
-  /** for each request, the services without which it failed quickly: what `promises.needs` may list; absent = none */
+  /** `promises.needs` as declared, with the services that `matrix` shows as needed; absent = it lacks none */
   likely_needs?: Record<string, string[]>
   /** the worst first; absent in the results of earlier versions */
   weaknesses?: Weakness[]

@@ -129,6 +129,7 @@ const impactOf = (requests: NonNullable<Drawn['requests']>) =>
     total: 45,
     good,
     availability: good / 45,
+    response_ms: { p50: 3, p99: 5, max: 5 },
     ...more,
   }))
 

@@ -77,7 +77,7 @@ it.each([
 
 describe('`needs` is advised', () => {
   it('for a quick error', async () =>
-    expect((await rowOf('payments-down', viewsFail())).page).toContain('view: [payments]'))
+    expect((await rowOf('payments-down', viewsFail())).page).toContain('view: [orders, payments]'))
 
   it.each([
     ['a hang', viewsFail({ 'response.p90 view': 2_500 }), {}],
