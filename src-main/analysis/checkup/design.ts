@@ -42,13 +42,16 @@ export class CheckupDesign implements Design<Checkup> {
     this.writer = new PlanWriter(examined.systems)
   }
 
-  /** Returns the experiments before any run, and their time in ms: if nothing is found, and with the usual findings. */
+  /** Returns the experiments in the order in which they would run, their least time, and the time to expect, in ms. */
   preview(): { experiments: Experiment[]; durationMs: number; expectedMs: number } {
     const { rows, wanted, pace, schedule } = this.stateOf({ seeds: [], runs: [] })
-    const untroubled = { ...pace, slackMs: 0, warmShare: 1, moreRuns: 0 }
+    const untroubled = { ...pace, slackMs: 0, warmShare: 1, moreRuns: 0, keptShare: 0 }
     const { leftMs } = scheduleOf(wanted, untroubled, this.examined.subject.budgetMs)
+    const turns = [...wanted.map(({ row }) => row), ...rows.map(({ id }) => id)]
     return {
-      experiments: rows.map(({ experiment }) => experiment),
+      experiments: rows
+        .toSorted((a, b) => turns.indexOf(a.id) - turns.indexOf(b.id))
+        .map(({ experiment }) => experiment),
       durationMs: Math.min(leftMs, schedule.leftMs),
       expectedMs: schedule.leftMs,
     }
@@ -109,7 +112,7 @@ export class CheckupDesign implements Design<Checkup> {
     if (latest?.runs.length === runs.length && latest.runs.every((run, at) => run === runs[at])) return latest.state
     const progress = progressOf({ examined, remedies, writer, soFar })
     const wanted = wantedBy(progress, soFar)
-    const pace = paceOf(examined.plan, progress.rows, soFar)
+    const pace = paceOf(examined.plan, progress, soFar)
     const state = { ...progress, wanted, pace, schedule: scheduleOf(wanted, pace, examined.subject.budgetMs) }
     this.latest = { runs: [...runs], state }
     return state

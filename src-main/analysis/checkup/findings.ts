@@ -17,6 +17,9 @@ export const CONFIRMATIONS = 2
 /** Whether the system was started for this run. Otherwise it was warm, and earlier faults may have left their mark. */
 export const isFresh = ({ report }: StudyRun): boolean => report.continues === undefined
 
+export const freshFirst = (runs: readonly StudyRun[]): StudyRun[] =>
+  runs.toSorted((a, b) => Number(isFresh(b)) - Number(isFresh(a)))
+
 /** What one run says about a kind of finding: it is there (true) or not (false); null = the run doesn't tell. */
 export function shows(run: StudyRun, finding: FindingKind): boolean | null {
   const answers = run.report.expectations
@@ -101,9 +104,7 @@ export interface Count {
 /** Returns the findings of any run, the worst first. One that always follows from a worse one is left out. */
 export function countsOf(runs: readonly StudyRun[]): Count[] {
   return FINDINGS.flatMap((finding) => {
-    const own = runs
-      .filter((run) => missedFor(run, finding).length > 0)
-      .toSorted((a, b) => Number(isFresh(b)) - Number(isFresh(a)))
+    const own = freshFirst(runs.filter((run) => missedFor(run, finding).length > 0))
     const seen = [...own, ...runs.filter((run) => !own.includes(run) && shows(run, finding))]
     return own.length === 0 ? [] : { finding, seen, of: runs.filter((run) => shows(run, finding) !== null).length }
   })

@@ -29,18 +29,21 @@ export interface Wanted {
   row: string
   /** its plan follows from runs that are yet to come */
   isWaiting: boolean
+  /** those runs may also make it pointless */
+  isDraft: boolean
 }
 
 export function wantedBy({ rows, sequels, long, remedies, probe }: Progress, soFar: StudyRuns): Wanted[] {
   const ran = new Set(soFar.runs.filter(({ report }) => report.end !== 'CANCELED').map(({ variant }) => variant))
-  const wanted = (of: Variant, purpose: Purpose, row: string, isWaiting = false): Wanted => {
+  const wanted = (of: Variant, purpose: Purpose, row: string): Wanted => {
     const isWarm = (purpose === 'first' || purpose === 'probe') && !ran.has(of.variant)
     return {
       slot: { variant: of.variant, round: of.runs.length, ...(isWarm && { isWarm }) },
       of,
       purpose,
       row,
-      isWaiting,
+      isWaiting: false,
+      isDraft: false,
     }
   }
   const purposeOf = ({ experiment, need }: RowProgress, index: number): Purpose | null =>
@@ -50,7 +53,9 @@ export function wantedBy({ rows, sequels, long, remedies, probe }: Progress, soF
   const all = [
     ...likeliestFirst(rows).flatMap((row) => {
       const purpose = purposes.get(row)!
-      return purpose === null ? [] : wanted(row, purpose, row.id, purpose === 'first' && (row.isDraft || isProbing))
+      if (purpose === null) return []
+      const { isDraft } = row
+      return { ...wanted(row, purpose, row.id), isDraft, isWaiting: purpose === 'first' && (isDraft || isProbing) }
     }),
     ...[...sequels].map(([row, of]) => wanted(of, 'follow-up', row)),
     ...remedies.filter(isUndecided).map((tried) => wanted(tried, 'remedy', tried.row)),

@@ -7,7 +7,7 @@ import { expectedDurationMs, expectedRunMs, runsMs } from '@shared/plan/time/pha
 import type { StudyRun, StudyRuns } from '@shared/run/studies/study'
 import { median } from '@shared/stats/quantiles'
 import { isFresh } from './findings'
-import type { RowProgress } from './variants'
+import type { Progress } from './progress'
 
 export interface Pace {
   /** the time that the stored runs have taken */
@@ -20,17 +20,19 @@ export interface Pace {
   warmShare: number
   /** the further runs that an experiment needs on average, mostly to confirm its finding */
   moreRuns: number
+  /** the ratio of the experiments that follow from earlier runs, and that those runs leave worth trying, 0…1 */
+  keptShare: number
 }
 
 /** The guesses for a system that has not run yet. */
-const USUAL = { warmAroundMs: 1_000, slackMs: 1_000, warmShare: 0.8, moreRuns: 0.3 }
+const USUAL = { warmAroundMs: 1_000, slackMs: 1_000, warmShare: 0.8, moreRuns: 0.3, keptShare: 0.6 }
 /** A guess about the experiments counts as much as this many of them. */
 const GUESS_WEIGHT = 4
 /** A longer time between two runs is a pause of the check-up. */
 const BETWEEN_MS_MAX = 60_000
 
 /** @param base the plan that all experiments share */
-export function paceOf(base: Plan, rows: readonly RowProgress[], { runs }: StudyRuns): Pace {
+export function paceOf(base: Plan, { rows, gone }: Progress, { runs }: StudyRuns): Pace {
   const timed = timesOf(runs)
   const aroundOf = (isOfFresh: boolean, guessMs: number): number => {
     const own = timed.filter(({ run }) => isFresh(run) === isOfFresh && run.report.end === 'COMPLETED')
@@ -42,7 +44,9 @@ export function paceOf(base: Plan, rows: readonly RowProgress[], { runs }: Study
   }
   const begun = rows.slice(1).filter((row) => row.plan !== null && row.runs.length > 0)
   const slacksMs = begun.flatMap((row) => measuredMs(row.runs[0]!) - plannedMs(row.plan!))
+  const kept = rows.filter(({ experiment, isDraft }) => experiment.after?.length && !isDraft)
   return {
+    keptShare: meanOf([...kept.map(() => 1), ...gone.map(() => 0)], USUAL.keptShare),
     spentMs: timed.reduce((sum, { tookMs }) => sum + tookMs, 0),
     aroundMs: {
       fresh: aroundOf(true, runsMs(expectedRunMs(base), 1) - plannedMs(base)),

@@ -15,7 +15,7 @@ import { needOf } from './confirmation'
 import { CONTROL } from './experiments/control'
 import type { Basis, Experiment, Seen } from './experiments/experiment'
 import { faultMsFor, shortestFaultMs } from './experiments/lengths'
-import { countsOf, isClean, isRepeated, missedNodes } from './findings'
+import { CONFIRMATIONS, countsOf, freshFirst, isClean, isFresh, isRepeated, missedNodes } from './findings'
 import { judgedFault } from './judged'
 import { longRunsOf } from './long-runs'
 import { remediesAgainst, type Tried, triedFor } from './remedies'
@@ -49,6 +49,8 @@ export interface Examined {
 export interface Progress {
   /** the first one has no fault */
   rows: RowProgress[]
+  /** the experiments that were announced, but that earlier runs have made pointless */
+  gone: Experiment[]
   /** the plans that have to run to explain a finding that only a warm system has shown, by the id of its row */
   sequels: Map<string, Variant>
   /** the plans that show how the waits of hanging users end, by the id of their row */
@@ -90,7 +92,7 @@ export function progressOf(sources: Sources): Progress {
   }
 }
 
-type Battery = Pick<Progress, 'rows' | 'basis' | 'probe' | 'reactionMs'>
+type Battery = Pick<Progress, 'rows' | 'gone' | 'basis' | 'probe' | 'reactionMs'>
 
 /** Returns the rows, once the battery knows all experiments that are over without a usable run. */
 function settled(sources: Sources): Battery {
@@ -98,8 +100,9 @@ function settled(sources: Sources): Battery {
   const control = runsOf(CONTROL.id, soFar).find(isClean)?.report ?? null
   const runs = new Map<string, readonly Report[]>()
   for (const variant of new Set(soFar.runs.map((run) => run.variant))) {
-    const usable = runsOf(variant, soFar).filter(hasLength)
-    if (usable.length > 0)
+    const usable = freshFirst(runsOf(variant, soFar).filter(hasLength))
+    // Nothing follows from a finding before a fresh system has been tried, so the first report never changes later.
+    if (usable.some((run) => isFresh(run) || countsOf([run]).length === 0))
       runs.set(
         variant,
         usable.map(({ report }) => report),
@@ -118,7 +121,7 @@ function settled(sources: Sources): Battery {
 
 function rowsOf(seen: Seen, sources: Sources): Battery {
   const { text, plan, systems, subject } = sources.examined
-  const { experiments, probe, pointless } = selectionOf(plan, subject.only, seen)
+  const { experiments, probe, gone, asked } = selectionOf(plan, subject.only, seen)
   const description = descriptionFor(plan, systems)
   const promises = promisesOf(description)
   const shortest = { text, plan, description, control: seen.control, faultMs: shortestFaultMs(promises) }
@@ -129,9 +132,9 @@ function rowsOf(seen: Seen, sources: Sources): Battery {
   const basis = { ...shortest, faultMs: faultMsFor(reactionMs ?? 0, promises) }
   const rows = [
     ...experiments.flatMap((one) => (one.id === probe ? probes : attemptsAt(one, basis, context))),
-    ...pointless.map((one) => skipping(attemptsAt(one, basis, context)[0]!, notTried(message.checkupAgenda.pointless))),
+    ...asked.map((one) => skipping(attemptsAt(one, basis, context)[0]!, notTried(message.checkupAgenda.pointless))),
   ]
-  return { rows, basis, probe, reactionMs }
+  return { rows, gone, basis, probe, reactionMs }
 }
 
 type Context = Sources & { seen: Seen; probe: string | undefined }
@@ -147,7 +150,7 @@ function attemptsAt(experiment: Experiment, basis: Basis, context: Context, isRe
   const isDraft = after.some((source) => !seen.runs.has(source))
   const own = writer.variantOf(isRetry ? `${id} for ${formatDuration(ms)}` : id, experiment, basis, soFar, { isDraft })
   const need = needOf(own.runs, (finding) => remediesAgainst(finding, experiment, remedies).length > 0)
-  const planned = { ...own, id, name, experiment, basis, isDraft, need, skipped: null }
+  const planned = unlessFutile({ ...own, id, name, experiment, basis, isDraft, need, skipped: null }, soFar)
   const row = skipping(planned, whySkipped(planned, context))
   const faultMs = basis.faultMs * LONGER_FACTOR
   const run = own.runs.find(hasLength)
@@ -157,6 +160,14 @@ function attemptsAt(experiment: Experiment, basis: Basis, context: Context, isRe
   const longer = attemptsAt(experiment, { ...basis, faultMs }, context, true)
   if (!countsOf(own.runs).some(({ finding }) => isSevere(finding))) return longer
   return [{ ...row, id: `${id}-${formatDuration(ms)}`, name: say.experiments.briefly(name, ms) }, ...longer]
+}
+
+/** Ends an experiment that has twice failed to put the system to its test, as with a load that this computer can't send. */
+function unlessFutile(row: RowProgress, soFar: StudyRuns): RowProgress {
+  const { experiment, variant, need, runs } = row
+  const unmet = soFar.runs.filter((run) => run.variant === variant && experiment.whyUnmet?.(run.report))
+  const isFutile = need !== null && unmet.length >= CONFIRMATIONS && countsOf(runs).length === 0
+  return isFutile ? { ...row, runs: unmet.slice(-1), need: null } : row
 }
 
 function whySkipped({ experiment, basis, text }: RowProgress, { examined, writer }: Sources): Attempt['skipped'] {

@@ -24,8 +24,9 @@ export function scheduleOf(wanted: readonly Wanted[], pace: Pace, budgetMs = Inf
   for (const one of wanted) {
     if (one !== next && !fits(one, leftMs)) continue
     const more = isExperiment(one) ? pace.moreRuns : reserveOf(one)
-    left += 1 + more
-    leftMs += ownMs(one, pace) + more * freshMs(one, pace)
+    const chance = one.isDraft ? pace.keptShare : 1
+    left += chance * (1 + more)
+    leftMs += chance * (ownMs(one, pace) + more * freshMs(one, pace))
   }
   return { next: next.slot, left: Math.round(left), leftMs: Math.round(leftMs) }
 }

@@ -181,6 +181,15 @@ describe('an experiment whose runs tell nothing', () => {
     expect([row(EARLIER).state, row(EARLIER).runs.length, result.answer]).toEqual(['unknown', 2, 'open'])
   })
 
+  it('ends after two runs if this computer can’t send its load, which leaves the answer as it is', async () => {
+    const tooSlow = { valid: false, more: { fidelity: { gates: [{ passed: false }] } } } as Drawn
+    const { variants, row, result } = await checkedUp('shop', (id) => (id === 'spike' ? tooSlow : {}), {
+      only: ['*spike', LATER],
+    })
+    expect(variants.filter((one) => one === 'spike')).toHaveLength(2)
+    expect([row('spike').state, result.answer]).toEqual(['not-exercised', 'passed'])
+  })
+
   it('does not use up the three chances of a finding', async () => {
     const { row } = await ofEarlier((round) => [OUTAGE, BAD_BEFORE, {}, OUTAGE][round]!)
     expect(row(EARLIER).findings).toMatchObject([{ confirmed: true, seen: 2, of: 3 }])

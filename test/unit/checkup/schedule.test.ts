@@ -13,6 +13,11 @@ describe('the order', () => {
     expect(kinds).toEqual(['silent', 'down', 'failing'].flatMap((kind) => Array(3).fill(kind)))
   })
 
+  it('is that of the preview', async () => {
+    const { variants } = await checkedUp('etcd')
+    expect(previewOf(await examined('etcd')).experiments.map(({ id }) => id)).toEqual(variants)
+  })
+
   it('lets the services take turns within a rank', async () => {
     const set = ['payReplicas=3']
     const { variants } = await checkedUp('shop', undefined, { only: ['dies'], set })
@@ -32,6 +37,36 @@ describe('the order', () => {
       id === 'payments1-dies' ? { backMs: Number(plan.timeline[0]!.forMs) + 300 } : {}
     const { variants } = await checkedUp('shop', never, { only: ['payments1-dies'], set: ['payReplicas=2'] })
     expect([...new Set(variants)]).toEqual(['no-fault', 'payments1-dies', 'payments1-dies for 12s'])
+  })
+})
+
+describe('an experiment that follows from earlier runs', () => {
+  it('can be selected alone, and comes after those that it needs', async () => {
+    const { variants } = await checkedUp('shop', undefined, { only: ['payments-cut-short'] })
+    expect(variants).toEqual(['no-fault', 'payments-failing', 'payments-cut-short'])
+  })
+
+  it('still runs if those have told nothing', async () => {
+    const draw: Draw = (id) => (id === 'payments-failing' ? { notShown: 'it was weaker' } : undefined)
+    const { row } = await checkedUp('shop', draw, { only: ['payments-cut-short'] })
+    expect([row('payments-failing').state, row('payments-cut-short').state]).toEqual(['unknown', 'survived'])
+  })
+
+  it('is not sized by what only a warm system has shown', async () => {
+    const hang: Drawn = { requests: { order: { good: 0 } }, values: { 'response.p90 order': 2_500 } }
+    const limitsAfter = async (isShown: (used?: string[]) => boolean) => {
+      const draw: Draw = (id, _, __, used) => (id === 'payments-failing' && isShown(used) ? hang : undefined)
+      return (await checkedUp('shop', draw, { only: ['payments-cut-short'] })).plans.at(-1)!.expect.length
+    }
+    expect(await limitsAfter((used) => used !== undefined)).toBe(await limitsAfter(() => false))
+    expect(await limitsAfter(() => true)).toBe((await limitsAfter(() => false)) - 1)
+  })
+
+  it('that they make pointless has a row only if a pattern has selected nothing else', async () => {
+    const { row, variants } = await checkedUp('shop', undefined, { only: ['payments-fallback'] })
+    expect(variants).toEqual(['no-fault', 'payments-down'])
+    expect(`${row('payments-fallback').sentence}`).toContain('would tell nothing new')
+    expect((await checkedUp('shop', undefined, { only: ['payments'] })).row('payments-fallback')).toBeUndefined()
   })
 })
 

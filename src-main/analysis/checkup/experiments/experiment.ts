@@ -121,7 +121,7 @@ export interface Trial extends Basis {
 export interface Seen {
   /** the run without a fault; null = there is none yet */
   control: Report | null
-  /** the usable runs by the id of their experiment, the oldest first */
+  /** the usable runs by the id of their experiment: those on fresh systems first, and then the oldest */
   runs: ReadonlyMap<string, readonly Report[]>
 }
 
