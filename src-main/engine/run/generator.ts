@@ -22,6 +22,8 @@ const NAME = 'generator'
 const READY_WITHIN_MS = 30_000
 /** The load starts after this time, so that the generator can prepare. A warm-up serves the same purpose. */
 const [LEAD_MS, LEAD_MS_MIN] = [250, 100]
+/** A process that has sent a load before needs only the time for the order to arrive. */
+const LATER_LEAD_MS = 10
 /** added to the client's own deadline, for batching and delivery to the engine */
 const SETTLE_MARGIN_MS = 2_000
 
@@ -90,6 +92,7 @@ export class Generator {
   /** requests that could not be sent in time; null = the load is not over */
   private notSent: number | null = null
   private stopping = false
+  private isFirstLoad = true
 
   constructor(
     lab: Lab,
@@ -133,6 +136,7 @@ export class Generator {
     this.listener = listener
     this.notSent = null
     this.stopping = false
+    this.isFirstLoad = false
     this.ready = this.nextReady()
     tell(this.child, { type: 'next', config })
   }
@@ -166,7 +170,8 @@ export class Generator {
 
   /** Starts the load in a moment. @returns when that is, in ns since the origin */
   start(clock: RunClock, warmupMs = 0): number {
-    const atNs = Math.round(clock.nowNs() + Math.max(LEAD_MS_MIN, LEAD_MS - warmupMs) * 1e6)
+    const leadMs = this.isFirstLoad ? Math.max(LEAD_MS_MIN, LEAD_MS - warmupMs) : LATER_LEAD_MS
+    const atNs = Math.round(clock.nowNs() + leadMs * 1e6)
     tell(this.child, { type: 'start', atNs })
     return atNs
   }
