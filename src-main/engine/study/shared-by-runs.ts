@@ -2,6 +2,7 @@
 import { message } from '@shared/languages/message'
 import type { Message } from '@shared/languages/text'
 import type { Plan } from '@shared/plan/plan'
+import { WARM_UP_MS_MIN } from '@shared/plan/time/until-steady'
 import type { Calibration } from '@shared/run/records/event'
 import type { Report } from '@shared/run/report'
 import { JudgeThread } from '../../analysis/judge/judge-in-worker'
@@ -36,7 +37,9 @@ export class SharedByRuns {
     const testbed = this.testbed ?? undefined
     this.testbed = null
     this.judge ??= new JudgeThread()
-    return { judge: this.judge, calibration: this.calibrationOf(plan), testbed, keepsSystem }
+    // Calibrating also warms the proxies. Without a warm-up, a run that skips it would differ from the first one.
+    const calibration = plan.phases.warmupMs >= WARM_UP_MS_MIN ? this.calibrationOf(plan) : undefined
+    return { judge: this.judge, calibration, testbed, keepsSystem }
   }
 
   /** Takes over what a run has left. */

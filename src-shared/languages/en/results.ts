@@ -589,7 +589,7 @@ export const results = {
     range: (from: string, to: string) => ` (${from} to ${to})`,
     fsync: 'An fsync of a log record',
     timer: 'Delay of the load generator’s timers',
-    note: 'Medians with the 10th to 90th percentile, measured on the idle system before its first load. A study measures them once.',
+    note: 'Medians with the 10th to 90th percentile, measured on the idle system before its first load. Runs of one study can share them.',
     missing: (what: string[]) => `Not measured: ${what.join('; ')}.`,
     processes: 'Processes',
     processColumns: { process: 'Process', cores: 'CPU cores, mean', memory: 'Memory, max' },

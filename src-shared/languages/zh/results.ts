@@ -561,7 +561,7 @@ export const results: typeof en.results = {
     range: (from, to) => `（${from}～${to}）`,
     fsync: '一条日志的 fsync',
     timer: '压测端定时器的延迟',
-    note: '中位数及 P10～P90，在首次施加负载前的空闲系统上测得。同一组运行只测一次。',
+    note: '中位数及 P10～P90，在首次施加负载前的空闲系统上测得。同一组运行可能共用这些数值。',
     missing: (what) => `未测量：${what.join('；')}。`,
     processes: '进程',
     processColumns: { process: '进程', cores: 'CPU 核数（平均）', memory: '内存（峰值）' },
