@@ -2,6 +2,7 @@
 import { message } from '@shared/languages/message'
 import { has } from '@shared/plan/capabilities'
 import type { Plan } from '@shared/plan/plan'
+import { withAccepted } from '@shared/run/studies/accepted'
 import type { Checkup } from '@shared/run/studies/checkup'
 import type { Agenda, Design, StudyHeader, StudyRuns } from '@shared/run/studies/study'
 import type { Remedy } from '@shared/system/sections/promises'
@@ -85,6 +86,11 @@ export class CheckupDesign implements Design<Checkup> {
           .map(remedyOf),
       ),
     )
+    const diagnosis = diagnosisOf(attempts, rows, basis)
+    const judged = {
+      ...withAccepted(rows, diagnosis.weaknesses ?? [], basis.description?.accepted ?? []),
+      ...(this.examined.isStrict && { strict: true as const }),
+    }
     const unused = basis.control?.unused_links ?? []
     return {
       checkup: header.comparison,
@@ -94,15 +100,15 @@ export class CheckupDesign implements Design<Checkup> {
       started: header.started,
       end: header.end,
       seconds: header.seconds,
-      ...conclusionOf(rows, isBroken, isOver, isCutShort ? { budgetMs, leftOut } : null),
+      ...conclusionOf(judged, isBroken, isOver, isCutShort ? { budgetMs, leftOut } : null),
       ...(isCutShort && { left_out: rows.map(({ id }) => id).filter((id) => leftOut.includes(id)) }),
       promises: promisesIn(progress[0]!, basis),
       reaction_ms: reactionMs,
       fault_ms: basis.faultMs,
       warm_up: basis.control?.warm_up,
       ...(unused.length > 0 && { unused_links: unused }),
-      ...diagnosisOf(attempts, rows, basis),
-      rows,
+      ...diagnosis,
+      ...judged,
     }
   }
 

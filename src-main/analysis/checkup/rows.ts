@@ -1,6 +1,7 @@
 /** Turns the runs of each experiment into its row, and the rows into the answer of the check-up. */
 import { message } from '@shared/languages/message'
 import type { Text } from '@shared/languages/text'
+import { isFailing } from '@shared/run/studies/accepted'
 import {
   type Checkup,
   type CheckupRow,
@@ -128,15 +129,17 @@ function stateOf(run: StudyRun, { demand, kind }: Experiment): RowState {
  * @param cut the budget that has ended the check-up, and the ids of the rows that it left out; null = none has
  */
 export function conclusionOf(
-  rows: readonly CheckupRow[],
+  { rows, ...terms }: Pick<Checkup, 'rows' | 'weaknesses' | 'strict'>,
   isControlBroken: boolean,
   isComplete: boolean,
   cut: { budgetMs: number; leftOut: readonly string[] } | null,
 ): Pick<Checkup, 'answer' | 'summary'> {
   const [control, ...faults] = rows.filter(({ id }) => !cut?.leftOut.includes(id)) as [CheckupRow, ...CheckupRow[]]
   const cutShort = cut && message.checkupAgenda.cutShort(cut.budgetMs, cut.leftOut.length)
-  const severe = rows.flatMap(({ findings }) => findings.filter(({ finding }) => isSevere(finding)))
-  const hasFailed = severe.some(({ confirmed }) => confirmed)
+  const severe = rows.flatMap(({ findings }) =>
+    findings.filter(({ finding, accepted }) => isSevere(finding) && !accepted),
+  )
+  const hasFailed = rows.some((row) => isFailing(row, terms))
   if (isControlBroken) {
     const summary = control.state === 'found' ? say.summary.failsAlone : say.summary.broken
     return { answer: hasFailed ? 'failed' : 'open', summary: summary(control.sentence) }

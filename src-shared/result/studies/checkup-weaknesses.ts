@@ -108,7 +108,10 @@ export function weaknessSections(checkup: Checkup, pathOf: ((file: string) => st
       const row = checkup.rows.find((one) => one.id === rowId)!
       return { row, found: row.findings.find((one) => one.finding === finding) }
     })
-    const { row, found } = shown[0]!
+    const worst = shown.filter(
+      ({ found }) => found?.finding === weakness.finding && found.confirmed === weakness.confirmed,
+    )
+    const { row, found } = worst.find((one) => one.row.runs.includes(weakness.run)) ?? worst[0] ?? shown[0]!
     const [noticed, evidence] = [translated(found?.sentence ?? row.sentence), translated(weakness.sentence)]
     const remedies = new Set(shown.flatMap((one) => (one.found ? preventedBy(one.found) : [])))
     const experiments = [...Map.groupBy(shown, (one) => one.row.id)].map(([rowId, [first]]) =>

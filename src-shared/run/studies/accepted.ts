@@ -19,7 +19,8 @@ export type AppliedAcceptance = Acceptance & { state: 'applied' | 'exceeded' | '
  * accepted with a symptom at least as bad.
  */
 export function withAccepted(
-  { rows, weaknesses }: { rows: readonly CheckupRow[]; weaknesses: readonly Weakness[] },
+  rows: readonly CheckupRow[],
+  weaknesses: readonly Weakness[],
   entries: readonly Acceptance[],
 ): Required<Pick<Checkup, 'rows' | 'weaknesses'>> & Pick<Checkup, 'accepted'> {
   const entryFor = ({ id, kind }: Weakness, symptom: FindingKind | null): Acceptance | undefined =>

@@ -122,7 +122,7 @@ export interface CheckupRow {
   plan: string | null
 }
 
-/** passed: no severe finding. failed: a confirmed one. open: the evidence for either is missing. */
+/** failed: a row `isFailing`. passed: no severe finding but accepted ones. open: the evidence for either is missing. */
 export type CheckupAnswer = 'passed' | 'failed' | 'open'
 
 export interface Checkup {

@@ -40,6 +40,7 @@ it(
       'checkup',
       file,
       '--trust',
+      '--strict',
       '--out',
       out,
       '--format',
@@ -48,6 +49,8 @@ it(
     )
     const result = JSON.parse(stdout) as Checkup
     expect(code, stderr).toBe(99)
+    expect(result.strict).toBe(true)
+    expect(stderr).toMatch(/Found: Acknowledged writes are lost.*\n(.*\n)*Run \d+ /)
     expect(result.rows).toMatchObject([
       { id: 'no-fault', state: 'survived' },
       { id: 'crash-n1', finding: null },

@@ -50,6 +50,7 @@ export const examined = (system: string, more: Partial<CheckupSubject> = {}) =>
 
 interface Options extends Partial<CheckupSubject> {
   refusals?: Record<string, string>
+  isStrict?: boolean
   stopAfter?: number
   /** the runs of a check-up that continues */
   stored?: StudyRun[]
@@ -67,13 +68,14 @@ export async function checkedUp(
     set = [],
     budgetMs,
     refusals = {},
+    isStrict = false,
     stopAfter = 500,
     stored = [],
     keepsSystems = true,
     startMs,
   }: Options = {},
 ) {
-  const found = { ...(await examined(system, { only, set, budgetMs })), refusals }
+  const found = { ...(await examined(system, { only, set, budgetMs })), refusals, isStrict }
   const design = new CheckupDesign(found, descriptionFor(found.plan, found.systems)?.remedies)
   const soFar = { seeds: Array.from({ length: ROUNDS }, (_, round) => round + 1), runs: [...stored] }
   const plans: Plan[] = []
