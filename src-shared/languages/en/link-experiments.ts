@@ -3,6 +3,7 @@ import { listed, plural } from './grammar'
 import { duration } from './numbers'
 
 const load = (factor: number): string => `${factor} times the load`
+const later = (ms: number | null): string => (ms === null ? '' : ` (${duration(ms)} later)`)
 
 export const linkExperiments = {
   names: {
@@ -12,8 +13,8 @@ export const linkExperiments = {
     cutShort: (service: string) => `${service} cuts its answers short`,
     deadlocks: (service: string) => `${service} reports deadlocks`,
     loading: (service: string) => `${service} answers LOADING`,
-    justInTime: (service: string, ms: number) => `${service} answers just before the timeout (${duration(ms)} later)`,
-    tooLate: (service: string, ms: number) => `${service} answers after the timeout (${duration(ms)} later)`,
+    justInTime: (service: string, ms: number | null) => `${service} answers just before the timeout${later(ms)}`,
+    tooLate: (service: string, ms: number | null) => `${service} answers after the timeout${later(ms)}`,
     fallback: (service: string, links: string[]) =>
       `${service} is down, and its fallback ${links.length > 0 ? `(${listed(links)}) ` : ''}doesn’t answer`,
     spike: (factor: number) => load(factor),

@@ -4,6 +4,7 @@ import { listed } from './grammar'
 import { duration } from './numbers'
 
 const load = (factor: number): string => `负载增至 ${factor} 倍`
+const later = (ms: number | null): string => (ms === null ? '' : `（慢 ${duration(ms)}）`)
 
 export const linkExperiments: typeof en.linkExperiments = {
   names: {
@@ -13,8 +14,8 @@ export const linkExperiments: typeof en.linkExperiments = {
     cutShort: (service) => `${service} 的响应被截断`,
     deadlocks: (service) => `${service} 报死锁`,
     loading: (service) => `${service} 返回 LOADING`,
-    justInTime: (service, ms) => `${service} 在即将超时前才响应（慢 ${duration(ms)}）`,
-    tooLate: (service, ms) => `${service} 在超时之后才响应（慢 ${duration(ms)}）`,
+    justInTime: (service, ms) => `${service} 在即将超时前才响应${later(ms)}`,
+    tooLate: (service, ms) => `${service} 在超时之后才响应${later(ms)}`,
     fallback: (service, links) => `${service} 宕机，且备用链路${links.length > 0 ? `（${listed(links)}）` : ''}无响应`,
     spike: (factor) => load(factor),
     spikeWithDelays: (factor, services) => `${load(factor)}，同时 ${listed(services)} 变慢`,

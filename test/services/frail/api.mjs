@@ -5,7 +5,7 @@ import pg from 'pg'
 import { attempts, call, failure, has, serve } from './http.mjs'
 
 const { env } = process
-const PAY_TIMEOUT_MS = has('retried-charge') ? 850 : 1400
+const PAY_TIMEOUT_MS = 1400
 const PERMITS = 100
 const RENDER_MS = 28
 
@@ -26,8 +26,8 @@ function limited(size, queueMax) {
   }
 }
 
-const withWorker = limited(has('retried-charge') ? Infinity : 12, 12)
-const withPayments = limited(has('no-bulkhead') || has('retried-charge') ? Infinity : 6, 0)
+const withWorker = limited(12, 12)
+const withPayments = limited(has('no-bulkhead') ? Infinity : 6, 0)
 const withDatabase = limited(4, 2)
 /** It manages about 35 pages a second. */
 const withRenderer = limited(1, has('endless-queue') ? Infinity : 8)
@@ -53,13 +53,10 @@ async function charge() {
   if (permits === 0) throw failure(500, 'no permit')
   permits--
   const options = { isHeadOnly: has('head-timeout'), takesPart: has('partial-body') }
-  const mayRepeat = ({ status }) =>
-    ({ 429: has('early-retry'), 503: has('layered-retries'), 504: has('retried-charge') })[status]
+  const mayRepeat = ({ status }) => ({ 429: has('early-retry'), 503: has('layered-retries') })[status]
   let isLeaked = false
   try {
-    return await attempts(has('retried-charge') ? 2 : 3, mayRepeat, () =>
-      call('POST', `${env.PAYMENTS_URL}/charges`, PAY_TIMEOUT_MS, options),
-    )
+    return await attempts(3, mayRepeat, () => call('POST', `${env.PAYMENTS_URL}/charges`, PAY_TIMEOUT_MS, options))
   } catch (error) {
     isLeaked = has('leaked-permit') && error.status === 500
     throw error

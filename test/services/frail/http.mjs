@@ -22,7 +22,9 @@ const agent = new Agent({ keepAlive: true })
 /** @param timeoutMs 0 waits for ever */
 export const call = (method, url, timeoutMs, { isHeadOnly = false, takesPart = false } = {}) =>
   new Promise((resolve, reject) => {
+    let hasHead = false
     const sent = request(url, { method, agent }, (response) => {
+      hasHead = true
       if (isHeadOnly) clearTimeout(timer)
       let text = ''
       response.setEncoding('utf8').on('data', (part) => (text += part))
@@ -31,7 +33,8 @@ export const call = (method, url, timeoutMs, { isHeadOnly = false, takesPart = f
         response.statusCode === 200 ? resolve(JSON.parse(text)) : reject(failure(response.statusCode, text)),
       )
     })
-    const timer = timeoutMs > 0 ? setTimeout(() => sent.destroy(failure(504, 'timed out')), timeoutMs) : undefined
+    const giveUp = () => sent.destroy(Object.assign(failure(504, 'timed out'), { hasHead }))
+    const timer = timeoutMs > 0 ? setTimeout(giveUp, timeoutMs) : undefined
     sent
       .on('error', reject)
       .on('close', () => clearTimeout(timer))

@@ -20,7 +20,6 @@ settings:
     - endless-queue         # work is done even for users who have left
     - fallback-timeout      # backup is called without a timeout
     - no-bulkhead           # calls to payments can take all workers
-    - retried-charge        # a charge that has timed out is repeated without a key
     - short-outer-timeout   # edge gives up before api does
 services:
   edge: { run: node edge.mjs, env: { API_URL: "http://${api}", WEAKNESS: "${weakness}" }, ready: GET /about }
@@ -42,7 +41,5 @@ requests:
   save: { to: edge, http: POST /save }
   look: { to: edge, http: GET /look }
   about: { to: edge, http: GET /about }
-checks:
-  charged-once: { each: pay, atMostOnce: { link: api->payments, call: POST /charges } }
 promises:
   needs: { pay: [api, payments], save: [api, db], look: [api, cache], about: [api] }

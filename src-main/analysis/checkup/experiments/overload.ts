@@ -125,7 +125,7 @@ const servedPerS = (report: Report): number => perSecond(report, 'good')
 
 /** A computer that is too slow for the load says nothing about the system, and leaves the check-up's answer as it is. */
 const whyNotSent = (report: Report): Message | null =>
-  report.fidelity?.gates.some(({ passed }) => !passed) ? say.notSent : null
+  !report.valid && report.fidelity?.gates.some(({ passed }) => !passed) ? say.notSent : null
 
 const whyNoOverload = (report: Report): Message | null =>
   whyNotSent(report) ??

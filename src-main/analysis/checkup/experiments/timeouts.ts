@@ -59,7 +59,10 @@ export const aroundTimeouts: Family = (subject, seen) => {
     ] as const
   )
     .filter(([, delays]) => delays.length > 0)
-    .map(([kind, delays]) => beyond(earlier ?? [], { ...delayed(subject, kind, delays, users), after }))
+    .map(([kind, delays]) => {
+      const text = (kind === 'too-late' ? say.tooLate : say.justInTime)(name, earlier && longestOf(delays))
+      return beyond(earlier ?? [], { ...delayed(subject, kind, delays, users), name: text, after })
+    })
 }
 
 /**
@@ -67,21 +70,24 @@ export const aroundTimeouts: Family = (subject, seen) => {
  *
  * @param users the names of the former
  */
-function delayed(subject: Subject, kind: 'just-in-time' | 'too-late', delays: Delay[], users: string[]): Experiment {
+function delayed(
+  subject: Subject,
+  kind: 'just-in-time' | 'too-late',
+  delays: Delay[],
+  users: string[],
+): Omit<Experiment, 'name'> {
   const { name } = subject.service
   const id = `${name}-${kind}`
   const links = delays.map(({ link }) => link)
-  const longestMs = Math.max(...delays.map(({ ms }) => ms))
   const { demand, lengthMs, expect } = without(name, false)
   return {
     id,
-    name: (kind === 'too-late' ? say.tooLate : say.justInTime)(name, longestMs),
     kind,
     service: name,
     ...(links.length === 1 && subject.inbound.length > 1 && { link: links[0]! }),
     entries: delays.map((delay, at) => delayOfAnswers(at === 0 ? id : `${id}-${at + 1}`, delay)),
     demand,
-    lengthMs: (basis) => Math.max(lengthMs(basis), wholeSeconds(2 * longestMs)),
+    lengthMs: (basis) => Math.max(lengthMs(basis), wholeSeconds(2 * longestOf(delays))),
     expect: (trial) => [
       ...expect(trial).filter(({ metric, op = '' }) => metric === 'wrong_answers' || !users.includes(op)),
       ...(kind === 'too-late' ? noAbandonedCalls(links, trial) : []),
@@ -89,6 +95,8 @@ function delayed(subject: Subject, kind: 'just-in-time' | 'too-late', delays: De
     links,
   }
 }
+
+const longestOf = (delays: readonly Delay[]): number => Math.max(...delays.map(({ ms }) => ms))
 
 /** The call arrives in time, so it acts even if its caller gives up. */
 export const delayOfAnswers = (id: string, { link, ms }: Delay): Entry => ({
