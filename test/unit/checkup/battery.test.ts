@@ -43,7 +43,7 @@ it('each dependency is down, silent, slow and failing, and each replica dies', a
   expect(ids.filter((id) => /^(payments|gateway)/.test(id))).toEqual([
     'gateway-dies',
     ...['down', 'silent', 'slow', 'failing'].map((what) => `payments-${what}`),
-    ...['dead-connections', 'throttled', 'stalled', 'cut-short'].map((what) => `payments-${what}`),
+    ...['dead-connections', 'throttled', 'stalled', 'cut-short', 'prolonged'].map((what) => `payments-${what}`),
     ...['just-in-time', 'too-late', 'fallback'].map((what) => `payments-${what}`),
     'payments1-dies',
     'payments2-dies',

@@ -28,9 +28,12 @@ interface Shown {
   requests?: Record<string, Partial<RequestImpact>>
   missed?: Partial<ExpectationResult>[]
   unused?: string[]
+  /** calls in the baseline */
+  usual?: Record<string, number>
 }
 
-function reportOf(id: string, { links = {}, requests = {}, missed = [], unused = ['api->backup'] }: Shown): Report {
+function reportOf(id: string, shown: Shown): Report {
+  const { links = {}, requests = {}, missed = [], unused = ['api->backup'], usual: fewer = {} } = shown
   const periods = (during: object, usual: object) => [
     { fault: null, from_ms: 0, to_ms: 4_000, ...usual },
     { fault: id, from_ms: 4_000, to_ms: 8_000, ...usual, ...during },
@@ -46,7 +49,7 @@ function reportOf(id: string, { links = {}, requests = {}, missed = [], unused =
     links: Object.entries(USUAL).map(([link, { calls, ...rest }]) => ({
       ...{ link, ...rest },
       periods: periods(links[link] ?? {}, {
-        calls,
+        calls: fewer[link] ?? calls,
         connections: 0,
         given_up: 0,
         requests: link === 'edge->api' ? 200 : 50,
@@ -59,7 +62,7 @@ function reportOf(id: string, { links = {}, requests = {}, missed = [], unused =
 
 /** Returns an experiment with its plan, once all have run and have shown nothing but this; null = it gets no run. */
 function chosen(id: string, shown: Record<string, Shown> = {}) {
-  const control = reportOf('no-fault', {})
+  const control = reportOf('no-fault', shown['no-fault'] ?? {})
   const runs = new Map(batteryOf(plan).map((one) => [one.id, [reportOf(one.id, shown[one.id] ?? {})]]))
   const experiment = batteryOf(plan, { control, runs }).find((one) => one.id === id)
   if (experiment === undefined) return null
@@ -101,6 +104,12 @@ describe('bad answers', () => {
     expect(scopesOf('unavailability.longest')).toEqual(['save', 'about'])
     expect(scopesOf('recovery.from_heal')).toHaveLength(1)
     expect(translated(experiment.remark!)).toContain('payments-failing')
+  })
+
+  it('last longer if a cache has kept most calls from them, but not if a breaker has', () => {
+    const few = { 'payments-failing': { links: { 'api->payments': { calls: 2 } } } }
+    expect(chosen('payments-prolonged', { ...few, 'no-fault': { usual: { 'api->payments': 1 } } })).not.toBeNull()
+    expect(chosen('payments-prolonged', few)).toBeNull()
   })
 
   it('of a database limit its statements and connections, but not those of another one', () => {
@@ -172,14 +181,16 @@ describe('more load', () => {
   })
 
   it('is not combined with anything from which the system has not recovered', () => {
-    expect(chosen('spike-with-errors')).not.toBeNull()
-    expect(chosen('spike-with-errors', { 'payments-failing': STUCK })).toBeNull()
+    const brokenAfter = (shown: Record<string, Shown>) =>
+      chosen('spike-with-errors', shown)!.faults.map(([, target]) => target)
+    expect(brokenAfter({})).toEqual(['users', 'api->payments', 'api->db', 'api->cache'])
+    expect(brokenAfter({ 'payments-failing': STUCK, 'db-errors': STUCK })).toEqual(['users', 'api->cache'])
     expect(chosen('spike-with-delays', { spike: STUCK })).toBeNull()
   })
 
   it.each([
     [45, 'not-exercised', /^The system kept up with .* It was not overloaded/],
-    [9, 'promised', /80 % of the pay requests failed.* back 1\.00 s after the fault had ended/],
+    [9, 'promised', /80 % of the pay requests failed.* back 1 s after the fault had ended/],
   ])('with %i good answers of 45 is %s', async (good, state, sentence) => {
     const drawn = { requests: { pay: { good } }, ...(good < 45 && { backMs: 5_000 }) }
     const { row } = await checkedUp(FRAIL, (id) => (id === 'spike' ? drawn : undefined), {

@@ -3,7 +3,7 @@ import { message } from '@shared/languages/message'
 import { formatDuration } from '@shared/plan/reading/units'
 import type { Report } from '@shared/run/report'
 import { duringFault } from '../judged'
-import { noAbandonedCalls, noEarlyRetries, noStorms } from './call-limits'
+import { CALLS_MIN, noAbandonedCalls, noEarlyRetries, noStorms } from './call-limits'
 import { callsTo, without } from './dependencies'
 import { beyond, firstRuns, hasMissed, inUse, linkDuring, linkIn } from './earlier'
 import { always } from './expectations'
@@ -13,11 +13,15 @@ const say = message.linkExperiments.names
 
 /** The shortest that HTTP can ask for. A caller that limits how long it waits still obeys it. */
 const RETRY_AFTER_MS = 1_000
+/** Outlasts the entries of a cache that lives for 10 s. */
+const PROLONGED_MS = 12_000
 
 export const withBadAnswers: Family = (subject, seen) =>
   inUse(subject.inbound, seen).length === 0
     ? []
-    : [deadConnections, throttled, stalled, cutShort, refusedStatements].flatMap((one) => one(subject, seen) ?? [])
+    : [deadConnections, throttled, stalled, cutShort, prolonged, refusedStatements].flatMap(
+        (one) => one(subject, seen) ?? [],
+      )
 
 /** null = it can teach nothing on this service */
 type Choice = (subject: Subject, seen: Seen) => Experiment | null
@@ -82,9 +86,30 @@ const cutShort: Choice = (subject, seen) => {
   return beyond(firstRuns(after, seen) ?? [], experiment)
 }
 
+/** Behind a cache, few calls meet a short fault. A longer one shows whether the cache keeps an error or an empty answer. */
+const prolonged: Choice = (subject, seen) => {
+  const { service, inbound } = subject
+  const after = [`${service.name}-failing`]
+  const earlier = firstRuns(after, seen) ?? []
+  const isRare = (link: string): boolean =>
+    [linkIn(seen.control, link)?.periods[0], linkDuring(earlier[0], link)].every((one) => (one?.calls ?? 0) < CALLS_MIN)
+  if (service.speaks !== 'http' || !inUse(inbound, seen).some(isRare)) return null
+  return beyond(earlier, {
+    ...on(subject, 'prolonged', { fault: 'http-error', status: '503' }, after),
+    name: say.prolonged(service.name, PROLONGED_MS),
+    lengthMs: () => PROLONGED_MS,
+  })
+}
+
+/** Returns an error that leaves the connection to a database open. It doesn't hit a `ROLLBACK`. */
+export const errorOf = (protocol: string) => ({
+  fault: 'database-error',
+  error: protocol === 'redis' ? 'shutdown' : 'deadlock',
+})
+
 /**
  * The connection stays open, unlike under the other faults on a database. So it can return to its pool inside an aborted
- * transaction, or never return. Neither error hits a `ROLLBACK`.
+ * transaction, or never return.
  */
 const refusedStatements: Choice = (subject, seen) => {
   const { service, inbound } = subject
@@ -92,15 +117,14 @@ const refusedStatements: Choice = (subject, seen) => {
   const protocol = seen.control ? read[0] : service.speaks
   if (protocol === undefined || protocol === 'http' || protocol === 'tcp') return null
   const after = [`${service.name}-failing`]
-  const keys = { fault: 'database-error', error: protocol === 'redis' ? 'shutdown' : 'deadlock' }
   const name = (protocol === 'redis' ? say.loading : say.deadlocks)(service.name)
-  return beyond(firstRuns(after, seen) ?? [], { ...on(subject, 'errors', keys, after), name })
+  return beyond(firstRuns(after, seen) ?? [], { ...on(subject, 'errors', errorOf(protocol), after), name })
 }
 
 /** Returns an experiment with one fault on all calls to a service. */
 const on = (
   subject: Subject,
-  kind: 'dead-connections' | 'throttled' | 'stalled' | 'cut-short' | 'errors',
+  kind: 'dead-connections' | 'throttled' | 'stalled' | 'cut-short' | 'prolonged' | 'errors',
   { fault, ...values }: Omit<FaultKeys, 'target'>,
   after: string[] = [],
 ): Omit<Experiment, 'name'> => ({

@@ -12,7 +12,7 @@ const CALLS_FACTOR_MAX = 5
 /** Drivers retry by themselves, and a failed statement is followed by others, such as a `ROLLBACK` or a cache's `SET`. */
 const STATEMENTS_FACTOR_MAX = 10
 /** With fewer calls in the baseline, their usual number is a matter of chance. */
-const CALLS_MIN = 10
+export const CALLS_MIN = 10
 /** The records of a call at the edge of a fault can mislead. */
 const EARLY_RETRIES_MAX = 1
 const ABANDONED_CALLS_MAX = 2

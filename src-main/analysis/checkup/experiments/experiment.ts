@@ -21,6 +21,7 @@ export const RANKS = {
   fallback: 48,
   'just-in-time': 52,
   'too-late': 53,
+  prolonged: 54,
   // More load than usual.
   spike: 56,
   'spike-with-errors': 57,

@@ -4,13 +4,14 @@
  */
 import { message } from '@shared/languages/message'
 import type { Message } from '@shared/languages/text'
-import { has, httpLinks } from '@shared/plan/capabilities'
+import { countedLinks, has } from '@shared/plan/capabilities'
 import { totalRatePerS } from '@shared/plan/load/loads'
 import type { Plan } from '@shared/plan/plan'
 import { linkNames } from '@shared/plan/topology/services'
 import { endsOf } from '@shared/run/figures/impact'
 import type { Report } from '@shared/run/report'
 import { duringFault, judgedPeriod } from '../judged'
+import { errorOf } from './bad-answers'
 import { firstRuns, hasMissed, inUse, timeoutMsIn } from './earlier'
 import { always } from './expectations'
 import type { Entry, Experiment, Seen } from './experiment'
@@ -50,7 +51,7 @@ export function underLoad(plan: Plan, seen: Seen): Experiment[] {
 
 /** Slow dependencies lower the capacity, so queues build up even in a system that has kept up with the spike. */
 function withDelays(plan: Plan, factor: number, seen: Seen): Experiment[] {
-  const { links, after, earlier } = lastLinks(linkNames(plan.cluster), 'slow', plan, seen)
+  const { links, after, earlier } = lastLinks(linkNames(plan.cluster), () => 'slow', plan, seen)
   const id = 'spike-with-delays'
   const delays = links.map((link, at) => {
     const ms = rounded(Math.min(DELAY_MS, BELOW * (timeoutMsIn(earlier, link) ?? Infinity)))
@@ -62,11 +63,17 @@ function withDelays(plan: Plan, factor: number, seen: Seen): Experiment[] {
 
 /** Hundreds of calls fail, which uses up what each failure leaks: a permit, a connection, or a place in a queue. */
 function withErrors(plan: Plan, factor: number, seen: Seen): Experiment[] {
-  const { links, after } = lastLinks(httpLinks(plan.cluster), 'failing', plan, seen)
+  const speaksOn = (link: string) => plan.cluster.services.find(({ name }) => name === endsOf(link)[1])!.speaks
+  const kindOn = (link: string): string => (speaksOn(link) === 'http' ? 'failing' : 'errors')
+  const { links, after } = lastLinks(countedLinks(plan.cluster), kindOn, plan, seen)
   const id = 'spike-with-errors'
   const errors = links.map((target, at): Entry => ({
     id: `${id}-${at + 1}`,
-    keys: { fault: 'http-error', target, status: '500', share: ERROR_SHARE },
+    keys: {
+      ...(speaksOn(target) === 'http' ? { fault: 'http-error', status: '500' } : errorOf(speaksOn(target))),
+      target,
+      share: ERROR_SHARE,
+    },
   }))
   const name = say.names.spikeWithErrors(factor, calledOn(links))
   return links.length === 0 ? [] : [{ ...loaded(id, plan, factor, errors), name, after }]
@@ -75,15 +82,18 @@ function withErrors(plan: Plan, factor: number, seen: Seen): Experiment[] {
 /**
  * Returns those of the links that end a chain of them, because their faults reach all links above. A service is left out
  * if the same fault has shown a missing recovery at the usual load, or if no request has met that fault.
+ *
+ * @param kindOn returns the kind of the experiment with that fault
  */
-function lastLinks(all: readonly string[], kind: 'slow' | 'failing', plan: Plan, seen: Seen) {
+function lastLinks(all: readonly string[], kindOn: (link: string) => string, plan: Plan, seen: Seen) {
   const isWorker = (name: string): boolean => plan.cluster.services.some((one) => one.name === name && one.isWorker)
   const used = inUse(all, seen).filter((link) => !isWorker(endsOf(link)[0]))
   const last = used.filter((link) => !used.some((other) => endsOf(other)[0] === endsOf(link)[1]))
-  const after = [SPIKE, ...calledOn(last).map((service) => `${service}-${kind}`)]
+  const aloneOn = (link: string): string => `${endsOf(link)[1]}-${kindOn(link)}`
+  const after = [SPIKE, ...new Set(last.map(aloneOn))]
   const earlier = firstRuns(after, seen)
   const isOpen = (link: string): boolean => {
-    const [own] = seen.runs.get(`${endsOf(link)[1]}-${kind}`) ?? []
+    const [own] = seen.runs.get(aloneOn(link)) ?? []
     return own !== undefined && !hasNoRecovery(own)
   }
   return { links: earlier ? last.filter(isOpen) : last, after, earlier: earlier ?? [] }
