@@ -18,6 +18,7 @@ import {
 import { withoutFallback } from './experiments/fallbacks'
 import { underLoad } from './experiments/overload'
 import { onReplicas } from './experiments/replicas'
+import { onSingleCalls } from './experiments/single-calls'
 import { aroundTimeouts } from './experiments/timeouts'
 
 /** In the order of their rows for each service. */
@@ -30,6 +31,7 @@ export const batteryOf = (plan: Plan, seen: Seen = NOTHING_SEEN): Experiment[] =
     .map((service) => subjectOf(service, plan))
     .flatMap((subject) => FAMILIES.flatMap((family) => family(subject, seen))),
   ...underLoad(plan, seen),
+  ...onSingleCalls(plan, seen),
 ]
 
 /** Returns the experiment that shows how long the system needs to replace a dead node; undefined = it has no spare. */

@@ -6,7 +6,7 @@ import { CONFIRMATIONS, type Count, countsOf, isClean, isConfirmed, isRepeated, 
 import { judgedFault } from './judged'
 
 /** A finding gets three runs to show twice. */
-const CHANCES = 3
+export const CHANCES = 3
 /** The most runs of one plan that count. One of them may have told nothing. */
 export const ROUNDS = CHANCES + 1
 

@@ -7,6 +7,7 @@ import type { Checkup } from '@shared/run/studies/checkup'
 import type { Agenda, Design, StudyHeader, StudyRuns } from '@shared/run/studies/study'
 import type { Remedy } from '@shared/system/sections/promises'
 import { promisesOf } from './base-plan'
+import { isSearch, resultOfSearch } from './call-by-call'
 import { expectedChecks } from './experiments/expectations'
 import type { Experiment } from './experiments/experiment'
 import { type Wanted, wantedBy } from './order'
@@ -69,7 +70,17 @@ export class CheckupDesign implements Design<Checkup> {
   }
 
   combine(soFar: StudyRuns, header: StudyHeader): Checkup {
-    const { rows: progress, long, remedies, basis, reactionMs, isBroken, wanted, schedule } = this.stateOf(soFar)
+    const {
+      rows: progress,
+      long,
+      replays,
+      remedies,
+      basis,
+      reactionMs,
+      isBroken,
+      wanted,
+      schedule,
+    } = this.stateOf(soFar)
     const { budgetMs } = this.examined.subject
     const isOver = schedule.next === null
     const isCutShort = isOver && budgetMs !== undefined && wanted.length > 0
@@ -79,14 +90,18 @@ export class CheckupDesign implements Design<Checkup> {
       longRun: long.get(one.id)?.runs.find(hasLength),
       ...(leftOut.includes(one.id) && { skipped: notTried(message.checkupAgenda.leftOut(budgetMs!)) }),
     }))
-    const rows = attempts.map((one) =>
-      rowOf(one, this.writer.forPeople, (finding) =>
+    const { forPeople } = this.writer
+    const underLoad = attempts.filter((one) => !isSearch(one))
+    const searched = resultOfSearch(attempts.find(isSearch), replays, forPeople)
+    const own = underLoad.map((one) =>
+      rowOf(one, forPeople, (finding) =>
         remedies
           .filter(({ row, count, runs }) => row === one.id && count.finding === finding && runs.length > 0)
           .map(remedyOf),
       ),
     )
-    const diagnosis = diagnosisOf(attempts, rows, basis)
+    const rows = [...own, ...searched.rows]
+    const diagnosis = diagnosisOf(underLoad, rows, basis, searched)
     const judged = {
       ...withAccepted(rows, diagnosis.weaknesses ?? [], basis.description?.accepted ?? []),
       ...(this.examined.isStrict && { strict: true as const }),

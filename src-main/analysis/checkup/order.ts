@@ -12,6 +12,7 @@
  * Only the first run of an experiment may be warm.
  */
 import type { Slot, StudyRuns } from '@shared/run/studies/study'
+import { isOpen } from './call-by-call'
 import { rankOf } from './experiments/experiment'
 import type { Progress } from './progress'
 import { isUndecided } from './remedies'
@@ -33,7 +34,7 @@ export interface Wanted {
   isDraft: boolean
 }
 
-export function wantedBy({ rows, sequels, long, remedies, probe }: Progress, soFar: StudyRuns): Wanted[] {
+export function wantedBy({ rows, sequels, replays, long, remedies, probe }: Progress, soFar: StudyRuns): Wanted[] {
   const ran = new Set(soFar.runs.filter(({ report }) => report.end !== 'CANCELED').map(({ variant }) => variant))
   const wanted = (of: Variant, purpose: Purpose, row: string): Wanted => {
     const isWarm = (purpose === 'first' || purpose === 'probe') && !ran.has(of.variant)
@@ -58,6 +59,9 @@ export function wantedBy({ rows, sequels, long, remedies, probe }: Progress, soF
       return { ...wanted(row, purpose, row.id), isDraft, isWaiting: purpose === 'first' && (isDraft || isProbing) }
     }),
     ...[...sequels].map(([row, of]) => wanted(of, 'follow-up', row)),
+    ...replays
+      .filter(isOpen)
+      .map((one) => wanted(one, one.runs.length > 0 ? 'follow-up' : 'confirmation', one.variant)),
     ...remedies.filter(isUndecided).map((tried) => wanted(tried, 'remedy', tried.row)),
     ...[...long].filter(([, { runs }]) => runs.length === 0).map(([row, of]) => wanted(of, 'long', row)),
   ]

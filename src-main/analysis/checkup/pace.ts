@@ -28,6 +28,8 @@ export interface Pace {
 const USUAL = { warmAroundMs: 1_000, slackMs: 1_000, warmShare: 0.8, moreRuns: 0.3, keptShare: 0.6 }
 /** A guess about the experiments counts as much as this many of them. */
 const GUESS_WEIGHT = 4
+/** The plan of a finding call by call waits for the idle system, for its footprint, and for its two sightings. */
+const SETTLES_OF_FINDING = 4
 /** A longer time between two runs is a pause of the check-up. */
 const BETWEEN_MS_MAX = 60_000
 
@@ -65,11 +67,15 @@ export function paceOf(base: Plan, { rows, gone }: Progress, { runs }: StudyRuns
 }
 
 /** Returns how long the phases after the warm-up last if the system recovers at once, in ms. */
-export const plannedMs = (plan: Plan): number => expectedDurationMs(plan) - plan.phases.warmupMs
+export function plannedMs(plan: Plan): number {
+  const { callByCall: search } = plan
+  if (!search) return expectedDurationMs(plan) - plan.phases.warmupMs
+  return search.faults ? SETTLES_OF_FINDING * search.settleMs : search.budget.timeMs
+}
 
 /** Returns how long they have lasted in a run, in ms. */
-export function measuredMs({ timeline: { phases, toMs } }: StudyRun): number {
-  return toMs - (phases.find(({ phase }) => phase === 'baseline')?.fromMs ?? toMs)
+export function measuredMs({ report, timeline: { phases, toMs } }: StudyRun): number {
+  return report.effects?.took_ms ?? toMs - (phases.find(({ phase }) => phase === 'baseline')?.fromMs ?? toMs)
 }
 
 /** Returns the time of each run, from the end of the load before it to the end of its own. */

@@ -21,6 +21,7 @@ const RESTARTING = ['crash', 'power-cut', 'rolling-restart']
 
 /** @param settings of the description, which replace those of the base */
 export function planOf(experiment: Experiment, basis: Basis, settings: Record<string, string> = {}): string {
+  if (experiment.planText) return experiment.planText(basis)
   const { id, name } = experiment
   const lengthMs = experiment.lengthMs(basis)
   const timeline = timelineOf(experiment, lengthMs)

@@ -11,6 +11,7 @@ import type { StudyRun, StudyRuns } from '@shared/run/studies/study'
 import { descriptionFor, type Systems } from '@shared/system/in-plan'
 import type { Remedy } from '@shared/system/sections/promises'
 import { promisesOf } from './base-plan'
+import { isSearch, type Replay, replaysOf } from './call-by-call'
 import { needOf } from './confirmation'
 import { CONTROL } from './experiments/control'
 import type { Basis, Experiment, Seen } from './experiments/experiment'
@@ -55,6 +56,8 @@ export interface Progress {
   sequels: Map<string, Variant>
   /** the plans that show how the waits of hanging users end, by the id of their row */
   long: Map<string, Variant>
+  /** the findings of the search call by call */
+  replays: Replay[]
   remedies: Tried[]
   basis: Basis
   /** the id of the experiment from which the length of faults on nodes follows; undefined = there is none */
@@ -87,6 +90,7 @@ export function progressOf(sources: Sources): Progress {
     rows: added.filter((row, at) => added.findIndex(({ id }) => id === row.id) === at),
     sequels: new Map(sequels.flatMap(({ row, next }) => (next ? [[row.id, next]] : []))),
     long,
+    replays: replaysOf(rows.find(isSearch), soFar, writer),
     // A remedy runs without earlier faults, so it says nothing about a finding that needs them.
     remedies: rows.flatMap((row) => triedFor(row, remedies, soFar, writer)),
   }

@@ -78,6 +78,7 @@ export function rowOf(
   const [state, sentence] = worst ? ['found' as const, worst.sentence] : withoutFinding(attempt)
   return {
     id,
+    ...(id !== experiment.id && { experiment: experiment.id }),
     name,
     fault: entry?.fault ?? null,
     target: entry?.target ?? null,

@@ -50,7 +50,12 @@ export class PlanWriter {
   ): Variant {
     const { entries, lengthMs } = experiment
     const key = JSON.stringify([variant, entries, lengthMs(basis), basis.faultMs, basis.control?.run, isDraft])
-    const text = this.written.get(key) ?? planOf(experiment, basis, settings)
+    return this.variantWith(variant, soFar, () => planOf(experiment, basis, settings), key)
+  }
+
+  /** @param key changes whenever `write` would return another text */
+  variantWith(variant: string, soFar: StudyRuns, write: () => string, key = variant): Variant {
+    const text = this.written.get(key) ?? write()
     this.written.set(key, text)
     return { variant, text, plan: this.parse(text).plan, runs: runsOf(variant, soFar) }
   }

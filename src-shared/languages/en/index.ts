@@ -5,6 +5,7 @@ import { callReport } from './call-report'
 import { causeNames, remedies, remediesAfterwards, remediesWithoutRaft } from './causes'
 import { checkupReport } from './checkup-report'
 import { checkupAgenda } from './checkup-agenda'
+import { checkupCalls } from './checkup-calls'
 import { checkups } from './checkups'
 import { commands } from './commands'
 import { composed } from './composed'
@@ -103,6 +104,7 @@ export const texts = {
   causeNames,
   checkupReport,
   checkupAgenda,
+  checkupCalls,
   checkups,
   commands,
   composed,

@@ -140,7 +140,13 @@ function commandFor(row: CheckupRow, { subject }: Checkup, pathOf: ((file: strin
   const words =
     pathOf && row.state === 'found'
       ? ['run', pathOf(filesOfRow(row).plan)]
-      : ['checkup', subject.system, ...subject.set.flatMap((value) => ['--set', value]), '--only', row.id]
+      : [
+          'checkup',
+          subject.system,
+          ...subject.set.flatMap((value) => ['--set', value]),
+          '--only',
+          row.experiment ?? row.id,
+        ]
   return ['faultline', ...words.map(shellWord)].join(' ')
 }
 

@@ -100,6 +100,8 @@ export const isWeakness = ({ state }: Pick<CheckupRow, 'state'>): boolean =>
 /** One experiment of the battery. */
 export interface CheckupRow {
   id: string
+  /** the id that `--only` takes to make this row again; absent = its own */
+  experiment?: string
   /** what happens, in a few words */
   name: Text
   /** as in a plan; null in the row without a fault */

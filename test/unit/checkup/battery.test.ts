@@ -162,6 +162,7 @@ requests: { order: POST /orders }
       ...expected,
       'spike',
       'spike-with-delays',
+      'call-by-call',
     ])
   })
 

@@ -26,6 +26,8 @@ export const RANKS = {
   spike: 56,
   'spike-with-errors': 57,
   'spike-with-delays': 58,
+  // One request at a time, without a load.
+  'call-by-call': 59,
   // The processes of a service.
   'replica-dies': 45,
   // The members of a cluster.
@@ -92,6 +94,8 @@ export interface Experiment {
   whyUnmet?(report: Report): Message | null
   /** ends the sentence of a row without a finding */
   remark?: Message
+  /** Returns its whole plan, if that has no load and no timeline. */
+  planText?(basis: Basis): string
   /** the service or node that the fault takes away, if it has no other replica */
   onlyReplica?: string
   /** the links without which no request can meet the fault; absent = that doesn't depend on links */

@@ -3,9 +3,10 @@ import { message } from '@shared/languages/message'
 import type { Text } from '@shared/languages/text'
 import { isProof } from '@shared/run/evidence'
 import type { ExpectationResult } from '@shared/run/report'
-import { type Checkup, type CheckupRow, type Finding, type FindingKind, FINDINGS } from '@shared/run/studies/checkup'
+import { type Checkup, type CheckupRow, type FindingKind, FINDINGS } from '@shared/run/studies/checkup'
 import type { StudyRun } from '@shared/run/studies/study'
 import type { Weakness, WeaknessKind } from '@shared/run/studies/weaknesses'
+import type { SearchResult } from '../call-by-call'
 import { findingOf } from '../experiments/expectations'
 import type { Basis } from '../experiments/experiment'
 import { type Count, countsOf, missedFor } from '../findings'
@@ -18,24 +19,27 @@ import { Observed } from './reliance'
 
 const say = message.weaknesses
 
-/** @param rows those of the attempts, and others whose findings are weaknesses as they are */
+/** @param rows those of the attempts, and those of the search call by call, which names its own weaknesses */
 export function diagnosisOf(
   attempts: readonly Attempt[],
   rows: readonly CheckupRow[],
   basis: Basis,
+  searched: SearchResult,
 ): Pick<Checkup, 'weaknesses' | 'matrix' | 'likely_needs' | 'not_examined'> {
   const observed = new Observed(attempts, basis)
   const parts = rows.flatMap((row) => {
     const attempt = attempts.find(({ id }) => id === row.id)
-    if (attempt === undefined) return row.findings.map((finding) => asItIs(finding, row))
+    if (attempt === undefined) return []
     return row.state === 'single-point' ? [singlePoint(row, attempt)] : partsOf(row, attempt, observed)
   })
   const [matrix, needs] = [observed.matrix(), observed.needs()]
   return {
-    weaknesses: [...Map.groupBy(parts, ({ id }) => id).values()].map(merged).sort(byRank),
+    weaknesses: [...Array.from(Map.groupBy(parts, ({ id }) => id).values(), merged), ...searched.weaknesses].sort(
+      byRank,
+    ),
     ...(matrix && { matrix }),
     ...(needs && { likely_needs: needs }),
-    not_examined: notExamined(rows, basis),
+    not_examined: [...searched.notExamined, ...notExamined(rows, basis)],
   }
 }
 
@@ -109,11 +113,6 @@ const named = (kind: WeaknessKind, place: string, title: Text): Pick<Weakness, '
   kind,
   title,
   advice: say.advice[kind],
-})
-
-const asItIs = ({ finding, confirmed, sentence, run }: Finding, { id, name }: CheckupRow): Part => ({
-  ...named(finding, id, say.title.ofSymptom(finding, name)),
-  ...{ sentence, finding, confirmed, shown_by: [{ row: id, finding }], run, requests: [] },
 })
 
 function singlePoint({ id, sentence, runs }: CheckupRow, { experiment }: Attempt): Part {
