@@ -7,6 +7,7 @@ import { withBadAnswers } from './experiments/bad-answers'
 import { onMembers } from './experiments/clusters'
 import { CONTROL } from './experiments/control'
 import { asDependency } from './experiments/dependencies'
+import { deployment } from './experiments/deployments'
 import {
   type Experiment,
   type Family,
@@ -19,10 +20,21 @@ import { withoutFallback } from './experiments/fallbacks'
 import { underLoad } from './experiments/overload'
 import { onReplicas } from './experiments/replicas'
 import { onSingleCalls } from './experiments/single-calls'
+import { bounce, startsWithout } from './experiments/starts'
 import { aroundTimeouts } from './experiments/timeouts'
 
 /** In the order of their rows for each service. */
-const FAMILIES: Family[] = [asDependency, withBadAnswers, aroundTimeouts, withoutFallback, onReplicas, onMembers]
+const FAMILIES: Family[] = [
+  asDependency,
+  withBadAnswers,
+  aroundTimeouts,
+  withoutFallback,
+  bounce,
+  onReplicas,
+  deployment,
+  startsWithout,
+  onMembers,
+]
 
 /** Returns the experiments in the order of their rows. The first has no fault. */
 export const batteryOf = (plan: Plan, seen: Seen = NOTHING_SEEN): Experiment[] => [

@@ -46,6 +46,9 @@ function isCause(cause: ExpectationResult, { metric, op }: ExpectationResult, { 
 /** A lost write makes reads stale, and an outage also lowers the availability. */
 const CAUSES: Partial<Record<CheckedMetric, FindingKind[]>> = {
   linearizable: ['lost-writes'],
+  exits: ['no-recovery'],
+  failures: ['no-recovery'],
+  'startup.time': ['no-recovery'],
   'unavailability.longest': ['no-recovery', 'wrong-answers'],
   'availability.slices': ['no-recovery', 'wrong-answers', 'outage'],
   availability: ['no-recovery', 'wrong-answers', 'outage'],
@@ -87,7 +90,8 @@ export function isIdleGap({ metric, op, observed }: ExpectationResult, report: R
 /** Returns the nodes that a rolling restart had not reached when its time was over. */
 export function missedNodes({ report, timeline }: StudyRun): string[] {
   const rolling = report.faults.find(({ fault }) => fault === 'rolling-restart')
-  if (!rolling) return []
+  // The replicas of a deployment are alike, so those that it has reached stand for the others.
+  if (!rolling || report.expectations.some(({ metric }) => metric === 'shutdown.killed')) return []
   const wasDown = (node: string): boolean =>
     timeline.nodes.some(({ id, spans }) => id === node && spans.some(({ state }) => state === 'down'))
   return rolling.targets.filter((node) => !wasDown(node))

@@ -11,7 +11,7 @@ import { formatDuration } from '@shared/plan/reading/units'
 import { votersOf } from '@shared/plan/targets/outage'
 import { holdMsOf } from '@shared/plan/time/phases'
 import { inLine, loweredRates, MARGIN_MS, shortBaseline } from './base-plan'
-import type { Basis, Entry, Experiment } from './experiments/experiment'
+import type { Basis, Experiment, TimedEntry } from './experiments/experiment'
 import { wholeSeconds } from './experiments/lengths'
 
 const RETURN_MS_MIN = 10_000
@@ -69,9 +69,13 @@ function restartMsOf({ entries }: Experiment, { control }: Basis): number {
 }
 
 /** Returns the entries of an experiment with all their times. @param lengthMs of the judged one */
-export function timelineOf({ id, entries }: Experiment, lengthMs: number): Required<Entry>[] {
+export function timelineOf({ id, entries }: Experiment, lengthMs: number): TimedEntry[] {
   const endMs = (entries.find((entry) => entry.id === id)?.atMs ?? 0) + lengthMs
-  return entries.map(({ atMs = 0, forMs = endMs - atMs, ...entry }) => ({ ...entry, atMs, forMs }))
+  return entries.map(({ atMs = 0, endsEarlyMs = 0, forMs = endMs - endsEarlyMs - atMs, ...entry }) => ({
+    ...entry,
+    atMs,
+    forMs,
+  }))
 }
 
 const quoted = (text: string): Scalar => Object.assign(new Scalar(text), { type: Scalar.QUOTE_DOUBLE })

@@ -6,7 +6,7 @@ import { CONTROL } from './experiments/control'
 import type { Demand, Experiment, Seen } from './experiments/experiment'
 
 /** Faults with these demands last as long as they do, however long a failover takes. */
-const OWN_LENGTH: readonly Demand['kind'][] = ['steady', 'dependency', 'recovery']
+const OWN_LENGTH: readonly Demand['kind'][] = ['steady', 'dependency', 'restart', 'recovery']
 
 export interface Selection {
   /** in the order of their rows */

@@ -14,6 +14,7 @@ import { usualCalls } from './experiments/call-limits'
 import { type CheckedMetric, checkOf } from './experiments/expectations'
 import type { Basis, Experiment } from './experiments/experiment'
 import { isIdleGap, isOpenImplied, missedFor, wasNoticed } from './findings'
+import { lifeCycleSentence } from './life-cycle-sentences'
 import { duringFault, judgedFault, judgedPeriod } from './judged'
 
 const say = message.checkups.noticed
@@ -84,6 +85,15 @@ function sentenceOf(alike: ExpectationResult[], report: Report, basis: Context):
       const rest = others.length > 0 ? [say.hangs(others, Math.min(...values))] : []
       return message.grammar.sentences([...realEndSentences(hanging), ...rest])
     }
+    case 'failures':
+    case 'exits':
+    case 'exits.final':
+    case 'shutdown.dropped':
+    case 'shutdown.killed':
+    case 'startup.errors':
+    case 'startup.time':
+    case 'workers.resumed':
+      return lifeCycleSentence(alike[0]!, report, basis)
     case 'calls': {
       const usual = new Map(usualCalls(basis))
       const factors = alike.map((one) => ({ link: one.link!, factor: numberOf(one) / usual.get(one.link!)! }))

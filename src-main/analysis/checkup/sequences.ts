@@ -16,7 +16,7 @@ import { MARGIN_MS } from './base-plan'
 import { type Need, needOf } from './confirmation'
 import { CONTROL } from './experiments/control'
 import { dataKept, scopesOf, shortOutages, type Written } from './experiments/expectations'
-import type { Entry, Experiment } from './experiments/experiment'
+import type { Experiment, TimedEntry } from './experiments/experiment'
 import { wholeSeconds } from './experiments/lengths'
 import { CONFIRMATIONS, countsOf, isClean, isConfirmed, isOnlyWarm, shows, wasNoticed } from './findings'
 import { judgedFault } from './judged'
@@ -108,8 +108,8 @@ function runsBefore(run: StudyRun, { runs }: StudyRuns): StudyRun[] {
 }
 
 /** Returns the entries of these experiments, one after the other, and when the pause after the last one ends. */
-function inTurn(earlier: readonly Earlier[]): { entries: Required<Entry>[]; endMs: number } {
-  const entries: Required<Entry>[] = []
+function inTurn(earlier: readonly Earlier[]): { entries: TimedEntry[]; endMs: number } {
+  const entries: TimedEntry[] = []
   let endMs = 0
   for (const { row, pauseMs } of earlier) {
     entries.push(...entriesFrom(endMs, row))
@@ -118,7 +118,7 @@ function inTurn(earlier: readonly Earlier[]): { entries: Required<Entry>[]; endM
   return { entries, endMs }
 }
 
-const entriesFrom = (fromMs: number, { experiment, basis }: RowProgress): Required<Entry>[] =>
+const entriesFrom = (fromMs: number, { experiment, basis }: RowProgress): TimedEntry[] =>
   timelineOf(experiment, experiment.lengthMs(basis)).map((entry) => ({ ...entry, atMs: fromMs + entry.atMs }))
 
 /** Returns the experiment of a row with the earlier faults before its own. */

@@ -49,6 +49,7 @@ import { poolAdvice, processUse } from './process-use'
 import { onsetsMs } from './recovery'
 import { goodOf, requestsIn } from './requests'
 import { serviceFacts } from './services/facts'
+import { firstStarts } from './services/starts'
 import { judgeSlos } from './slos'
 import { planAsRun, type TimedEvent, type TimedRun, timedRun, warmUpOf } from './timed-run'
 import { buildTimeline } from './timeline'
@@ -186,6 +187,7 @@ function judgeLoad(records: LongRecords, written: Plan, options: JudgeOptions): 
   const logged = [[...(records.logs ?? [])], records.closing?.loadStartNs ?? null, { report, timeline }] as const
   if (report.links && !ranElsewhere(header)) {
     const seen = { links: findings.links, spans, logs: logsOfWholeRun(...logged) }
+    report.starts = firstStarts(plan, run, links)
     report.service_facts = serviceFacts(plan, run, seen, { report, timeline, faults })
   }
   return {

@@ -298,7 +298,7 @@ export class Cluster implements ClusterContext {
     const atNs = exit?.atNs ?? this.clock.nowNs()
     node.lives.update({ exitedNs: atNs })
     const facts = { ...(exit?.isOutOfMemory && { isOutOfMemory: true }), ...(restartMs !== null && { restarts: true }) }
-    this.listener.event({ atNs, kind: 'node-exited', ...end, expected, ...facts })
+    this.listener.event({ atNs, kind: 'node-exited', ...end, expected, ...facts, ...node.lives.stopping() })
     if (expected) return
     const how = exit?.isOutOfMemory ? outOfMemory(id) : message.lab.process.exited(id, end.code, end.signal)
     this.note('error', labelled(how, logTail(this.lab.logFile(id))))
@@ -357,6 +357,7 @@ export class Cluster implements ClusterContext {
     const runner = this.runnerOf(id)
     if (runner.beforeShutDown && node.state !== 'paused') await this.gracePeriods.after(runner.beforeShutDown(child))
     const isPaused = node.state === 'paused'
+    node.lives.update({ toldNs: this.clock.nowNs() })
     if (!isPaused) runner.shutDown(child)
     const { endsWithinMs: commandMs, stopSignal } = runner
     const kill = commandMs !== null ? null : isPaused ? SUSPENDED : await grace((ms) => exited(child, ms))

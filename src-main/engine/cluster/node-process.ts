@@ -152,6 +152,8 @@ export interface Life {
   startedNs: number
   /** when its log was replayed and it began to serve; null = not yet, or never */
   readyNs: number | null
+  /** when it was told to stop gracefully; absent = never */
+  toldNs?: number
   exitedNs: number | null
   /** the error for which it stopped itself */
   fatalError: string | null
@@ -174,6 +176,12 @@ export class Lives {
   /** Adds what has become known of the newest process. */
   update(facts: Partial<Life>): void {
     Object.assign(this.all.at(-1)!, facts)
+  }
+
+  /** Returns how long the newest process took to exit, if it was told to. */
+  stopping(): { stoppingMs?: number } {
+    const { toldNs, exitedNs } = this.all.at(-1)!
+    return toldNs === undefined || exitedNs === null ? {} : { stoppingMs: (exitedNs - toldNs) / 1e6 }
   }
 
   /** oldest first */

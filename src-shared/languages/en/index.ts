@@ -45,6 +45,7 @@ import { keyHelp } from './key-help'
 import { judging } from './judging'
 import { lab } from './lab'
 import { labProject } from './lab-project'
+import { lifeCycle } from './life-cycle'
 import { linkExperiments } from './link-experiments'
 import { links } from './links'
 import { liveServices } from './live-services'
@@ -145,6 +146,7 @@ export const texts = {
   judging,
   lab,
   labProject,
+  lifeCycle,
   linkExperiments,
   links,
   liveServices,

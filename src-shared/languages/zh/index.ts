@@ -46,6 +46,7 @@ import { keyHelp } from './key-help'
 import { judging } from './judging'
 import { lab } from './lab'
 import { labProject } from './lab-project'
+import { lifeCycle } from './life-cycle'
 import { linkExperiments } from './link-experiments'
 import { links } from './links'
 import { liveServices } from './live-services'
@@ -144,6 +145,7 @@ export const texts: typeof en.texts = {
   judging,
   lab,
   labProject,
+  lifeCycle,
   linkExperiments,
   links,
   liveServices,

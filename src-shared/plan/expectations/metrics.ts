@@ -6,6 +6,7 @@ import { message } from '../../languages/message'
 import type { Message } from '../../languages/text'
 import type { Capability } from '../capabilities'
 import { byCheck, type CheckName, checks } from './data-checks'
+import { lifeCycleMetrics } from './life-cycle'
 import { CHECK_VERDICTS } from './plan-check'
 
 export type MetricUnit = 'ratio' | 'duration' | 'count' | 'factor' | 'rate' | 'word'
@@ -172,6 +173,8 @@ const all = {
     needs: ['named-requests'],
     narrowedBy: ['fault', 'phase', 'op', 'group'],
   },
+  failures: { unit: 'count', help: message.lifeCycle.metrics.failures, narrowedBy: ['fault', 'phase', 'op', 'group'] },
+  ...lifeCycleMetrics,
   ...byCheck(metricOfCheck),
   'effects.findings': ofFindings(message.footprints.metrics.findings),
   'effects.lost': ofFindings(message.footprints.metrics.lost),

@@ -206,6 +206,8 @@ export interface NodeExit {
   isOutOfMemory?: boolean
   /** its restart policy starts it again */
   restarts?: boolean
+  /** only after a graceful stop: the time since it was told to stop */
+  stoppingMs?: number
 }
 
 /** What is known about a node at one time. Counters are cumulative since its start. */

@@ -61,7 +61,7 @@ describe('the run without a fault', () => {
     const { result, variants } = await checkedUp('etcd', draw)
     expect(new Set(variants)).toEqual(new Set(['no-fault']))
     expect(result.answer).toBe(answer)
-    expect(result.rows.slice(1).map(({ state }) => state)).toEqual(Array(16).fill('not-tried'))
+    expect(result.rows.slice(1).map(({ state }) => state)).toEqual(Array(17).fill('not-tried'))
   })
 
   it('is an answer of its own if nothing else is selected', async () => {
@@ -186,7 +186,7 @@ it('a fault that this computer can’t inject is not tried, and says why', async
 it('a check-up that was stopped has no answer', async () => {
   const { result } = await checkedUp('etcd', undefined, { stopAfter: 5 })
   expect(result.answer).toBe('open')
-  expect(`${result.summary}`).toBe('So far, the system survived 4 of 4 faults. 12 faults have not been tried yet.')
+  expect(`${result.summary}`).toBe('So far, the system survived 4 of 4 faults. 13 faults have not been tried yet.')
 })
 
 describe('a remedy', () => {

@@ -2,9 +2,19 @@
 import { message } from '@shared/languages/message'
 import type { PlanService } from '@shared/plan/plan'
 import { UNNAMED } from '@shared/plan/topology/service-names'
+import { judgedFault } from '../judged'
 import { FAILOVER, RETURN, ROLLING } from './demands'
 import { without } from './dependencies'
-import { type Experiment, type ExperimentKind, type Family, type FaultKeys, single } from './experiment'
+import { always } from './expectations'
+import {
+  type Experiment,
+  type ExperimentKind,
+  type Family,
+  type FaultKeys,
+  judgedKeys,
+  type Seen,
+  single,
+} from './experiment'
 
 const say = message.checkups.experiments
 
@@ -12,7 +22,7 @@ const say = message.checkups.experiments
 const SLOW_LINK_MS = 300
 const CUT = { fault: 'partition', mode: 'drop' }
 
-export const onMembers: Family = ({ service, nodes, inbound, ofNodes }) => {
+export const onMembers: Family = ({ service, nodes, inbound, ofNodes }, seen) => {
   if (!service.hasPeers) return []
   const support = nodes.filter((node) => node.support).map(({ id }) => id)
   const members = nodes.filter((node) => !node.support).map(({ id }) => id)
@@ -49,7 +59,38 @@ export const onMembers: Family = ({ service, nodes, inbound, ofNodes }) => {
     ...place,
     ...ROLLING,
   }
-  return [...roles, ...support.map(alone), rolling, powerCut]
+  return [...roles, ...slowForLong(roles, inbound.length > 0, seen), ...support.map(alone), rolling, powerCut]
+}
+
+/** Delays this small can pass for a death only with a system that reacts to one within this time. */
+const QUICK_REACTION_MS = 3_000
+/** A detector that is close to its limit needs many attempts. */
+const SLOW_FOR_MS = 16_000
+
+/**
+ * A leader whose users don't notice its slow links answers before its followers have the write. So it may lose writes
+ * if it is replaced, and the delay lasts long enough for that. Only the data and the recovery are judged.
+ *
+ * @param hasCallers the delay also hits their links, so users notice it anyway
+ */
+function slowForLong(roles: readonly Experiment[], hasCallers: boolean, { runs }: Seen): Experiment[] {
+  const [crash, slow] = (['member-dies', 'member-slow'] as const).map((kind) =>
+    roles.find((one) => one.kind === kind && judgedKeys(one)!.target.startsWith('leader')),
+  )
+  if (!crash || !slow) return []
+  const [crashed, slowed] = [crash, slow].map(({ id }) => runs.get(id)?.map(judgedFault)[0])
+  const isQuick = crashed && (crashed.elected_ms ?? Infinity) - crashed.effective_ms! <= QUICK_REACTION_MS
+  const isUnnoticed = slowed && slowed.elected_ms === null && (hasCallers || slowed.onset_ms === null)
+  if (runs.has(crash.id) && runs.has(slow.id) && !(isQuick && isUnnoticed)) return []
+  const long: Experiment = {
+    ...slow,
+    ...single(`${slow.id}-long`, judgedKeys(slow)!),
+    name: message.lifeCycle.experiments.forLong(slow.name, SLOW_FOR_MS),
+    after: [crash.id, slow.id],
+    lengthMs: () => SLOW_FOR_MS,
+    expect: always,
+  }
+  return [long]
 }
 
 type Role = 'leader' | 'follower' | 'node'

@@ -26,6 +26,14 @@ const FINDING_OF = {
   availability: 'degraded',
   'response.p90': 'degraded',
   calls: 'degraded',
+  'exits.final': 'no-recovery',
+  'workers.resumed': 'no-recovery',
+  exits: 'degraded',
+  failures: 'degraded',
+  'shutdown.dropped': 'degraded',
+  'shutdown.killed': 'degraded',
+  'startup.errors': 'degraded',
+  'startup.time': 'degraded',
   connections: 'degraded',
   early_retries: 'degraded',
   abandoned_calls: 'degraded',
@@ -78,6 +86,18 @@ export function always(trial: Trial): Written[] {
     ...dataKept(trial),
     { metric: 'recovery.from_heal', fault, is: atMost(returnMs) },
     ...alwaysRight(trial).map((op): Written => ({ metric: 'wrong_answers', fault, op, is: '== 0' })),
+    ...processesGoOn(trial),
+  ]
+}
+
+/** Users may not notice that a replica has died, or that a worker is stuck. */
+function processesGoOn({ plan, control, fault, returnMs }: Trial): Written[] {
+  if (!has(plan, 'services')) return []
+  const exitsAnyway = control?.service_facts?.some(({ facts }) => facts.some(({ kind }) => kind === 'exited'))
+  const hasWorker = plan.cluster.services.some(({ isWorker, calls }) => isWorker && calls.length > 0)
+  return [
+    ...(exitsAnyway ? [] : [{ metric: 'exits.final', fault, is: '== 0' } as const]),
+    ...(hasWorker ? [{ metric: 'workers.resumed', fault, is: atMost(returnMs) } as const] : []),
   ]
 }
 

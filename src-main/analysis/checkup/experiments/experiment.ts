@@ -29,7 +29,12 @@ export const RANKS = {
   // One request at a time, without a load.
   'call-by-call': 59,
   // The processes of a service.
+  deployment: 22,
+  'start-without': 32,
+  bounce: 42,
   'replica-dies': 45,
+  'replica-frozen': 46,
+  'replica-slow': 47,
   // The members of a cluster.
   'power-cut': 15,
   'member-dies': 25,
@@ -50,6 +55,8 @@ export type Demand =
   | { kind: 'rolling' }
   /** the requests that don't need this service, and a quick error for the others. `isCut`: no call reaches it */
   | { kind: 'dependency'; service: string; isCut: boolean }
+  /** nothing for a moment; what counts is how a process stops, and how it returns */
+  | { kind: 'restart' }
   /** nothing, because nothing is left that could serve */
   | { kind: 'return' }
   /** nothing, because the fault asks too much, as an overload does. Only the recovery counts */
@@ -67,7 +74,11 @@ export interface Entry {
   atMs?: number
   /** absent = it ends with the judged entry, which lasts for the length of the experiment */
   forMs?: number
+  /** without `forMs`: it ends this long before the judged entry */
+  endsEarlyMs?: number
 }
+
+export type TimedEntry = Required<Omit<Entry, 'endsEarlyMs'>>
 
 export interface Experiment {
   id: string
