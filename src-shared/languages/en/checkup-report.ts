@@ -104,7 +104,7 @@ export const checkupReport = {
     notBudget: (typed: string) => `“${typed}” is not a valid time budget. Write it like 90s or 3m.`,
     largerBudget: 'The same command with a larger --budget, or without one, continues this check-up.',
     order:
-      'They run in this order, the likeliest findings first. What the runs show can add experiments, and makes others unnecessary.',
+      'They run in this order, the likeliest findings first. Some follow from what earlier runs show, and many of those turn out to be unnecessary.',
     guessed: 'This list assumes every possible link. Experiments on links that don’t exist will be left out.',
   },
 }

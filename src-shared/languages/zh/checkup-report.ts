@@ -97,7 +97,7 @@ export const checkupReport: typeof en.checkupReport = {
     budgetHint: '例如 3m。结果会列出略过的内容。',
     notBudget: (typed) => `“${typed}”不是有效的时间预算。请写成 90s 或 3m 这样。`,
     largerBudget: '加大或去掉 --budget 后再次执行同一条命令，即可继续这次体检。',
-    order: '实验按此顺序运行，最可能发现问题的在前。运行结果可能带来新的实验，也可能让某些实验不再必要。',
+    order: '实验按此顺序运行，最可能发现问题的在前。有些实验取决于前面运行的结果，其中不少最终不必运行。',
     guessed: '这个列表假定所有可能的链路都存在。不存在的链路上的实验会被略去。',
   },
 }
