@@ -15,7 +15,7 @@ const few = (names: string[]): string =>
 
 /** The name of an experiment inside a sentence. The name of a service keeps its case. */
 const inside = (experiment: string): string =>
-  experiment.replace(/^(The|A|All|One|No|Rolling) /, (word) => word.toLowerCase())
+  experiment.replace(/^(The|A|All|Only|No|Rolling) /, (word) => word.toLowerCase())
 
 const symptoms: Record<FindingKind, string> = {
   'lost-writes': 'Acknowledged writes are lost',
@@ -38,7 +38,27 @@ export const weaknesses = {
     deadConnections: (caller: string, called: string) => `${caller} keeps dead connections to ${called}`,
     neverCallsAgain: (caller: string, called: string) => `${caller} doesn’t call ${called} again after a failure`,
     blocked: (caller: string, called: string) => `Requests get stuck in ${caller} after calls to ${called} have failed`,
-    lastingOverload: (service: string) => `The overload of ${service} outlasts its cause`,
+    lastingOverload: 'Overload outlasts its cause',
+    lastingRetries: (service: string) => `Retries keep ${service} overloaded after the cause has gone`,
+    stampede: (cache: string, store: string) => `A restart of ${cache} causes a stampede on ${store}`,
+    noStart: (service: string, called: string) => `${service} doesn’t start without ${called}`,
+    neverConnects: (service: string, called: string) =>
+      `${service} doesn’t connect to ${called} if it has started without it`,
+    stuckWorker: (service: string, experiment: string) =>
+      `${service} stops working on its jobs (${inside(experiment)})`,
+    lostJobs: (service: string) => `Jobs are lost when ${service} stops`,
+    ignoresStop: (service: string) => `${service} doesn’t exit when it is told to stop`,
+    noDrain: (service: string) => `${service} drops the requests in flight when it is stopped`,
+    readyTooEarly: (service: string) => `${service} counts as ready before it can serve`,
+    dropsInDeployment: (service: string) => `Requests fail while ${service} is deployed`,
+    abortedTransaction: (caller: string, called: string) =>
+      `${caller} reuses connections to ${called} whose transaction has failed`,
+    reconnectStorm: (caller: string, called: string) => `${caller} floods ${called} with new connections`,
+    retryAfterIgnored: (caller: string, called: string) => `${caller} ignores the Retry-After of ${called}`,
+    headOnlyTimeout: (caller: string, called: string) =>
+      `The timeout of ${caller} for ${called} doesn’t cover the body of an answer`,
+    unprotectedFallback: (caller: string, called: string) => `${caller} waits too long for its fallback ${called}`,
+    innerTimeout: (caller: string, called: string) => `${caller} waits longer for ${called} than its own callers wait`,
     retryStorm: (caller: string, called: string) => `Retries multiply the calls from ${caller} to ${called}`,
     spreads: (service: string, names: string[]) => `A failure of ${service} spreads to ${few(names)}`,
     crowdsOut: (service: string, names: string[]) => `Requests that wait for ${service} crowd out ${few(names)}`,
@@ -52,7 +72,8 @@ export const weaknesses = {
       `${few(names)} can do without ${service}, but not in every fault`,
     hardDependency: (names: string[], service: string) => `${few(names)} can’t do without ${service}`,
     newDependency: (request: string, service: string) => `${request} has a new hard dependency on ${service}`,
-    deadReplica: (service: string) => `Requests keep failing while one replica of ${service} is down`,
+    badReplica: (service: string, state: 'down' | 'frozen' | 'slow') =>
+      `Requests suffer for as long as one replica of ${service} is ${state}`,
     slowFailover: (service: string | null) => `The failover${service ? ` of ${service}` : ''} takes too long`,
     noFailover: (experiment: string) => `No other node takes over (${inside(experiment)})`,
     singlePoint: (service: string) => `${service} is a single point of failure`,
@@ -80,7 +101,7 @@ export const weaknesses = {
     outOfMemory: (node: string, ms: number) => `After ${duration(ms)}, ${node} ran out of memory and was killed.`,
     backBut: (service: string | null, ms: number, clause: string) =>
       `${service ? `${service} was back` : 'The fault was over'} after ${duration(ms)}, but ${clause}.`,
-    /** These five are clauses for `backBut`. */
+    /** From here to `stillBusy`, these are clauses for `backBut`. */
     neverCalled: (caller: string, called: string, ms: number | null) =>
       ms === null
         ? `${caller} never called ${called} again`
@@ -90,8 +111,15 @@ export const weaknesses = {
       `${caller} kept sending to ${called} on connections that gave no answer, and opened no new one`,
     keptWaiting: (caller: string, called: string, calls: number) =>
       `${caller} went on waiting for ${plural(calls, 'earlier call')} to ${called}, and made no new one`,
+    keptOpen: (caller: string, called: string) => `${caller} closed none of its dead connections to ${called}`,
+    stillAborted: (link: string, count: number, code: string) =>
+      `${plural(count, 'statement')} on ${link} still got the error ${code}, which means that their transaction had failed`,
     stillBusy: (link: string, factor: number) =>
       `${link} still carried ${factor} times as many calls as usual, and most of them failed or were given up`,
+    retriesAbove: (link: string, factor: number) =>
+      `Retries above it contribute: ${link} carried about ${factor} times as many.`,
+    notWhenSilent: (names: string[], service: string) =>
+      `When ${service} gave no answer at all, ${few(names)} did not hang.`,
     connectsUnseen: (service: string) => `Attempts to connect to ${service} hung too; the lab can’t see for how long.`,
     onlyCallers: (names: string[], service: string) =>
       `Without a fault, only ${few(names)} requests were seen to call ${service}.`,
@@ -103,6 +131,25 @@ export const weaknesses = {
   },
 
   advice: {
+    'no-start': 'Start without the dependency, connect in the background, and retry with a backoff.',
+    'never-connects': 'Retry a connection that has failed at the start, instead of going on without it.',
+    'stuck-worker':
+      'Reconnect and subscribe again after an error, and give blocking reads a timeout or a heartbeat. Let the loop survive a job that fails.',
+    'lost-jobs': 'Acknowledge a job only when it is done, and let the broker deliver it again after a timeout.',
+    'ignores-stop':
+      'Handle SIGTERM: close the listener and idle connections, finish the work in flight, and exit within a deadline.',
+    'no-drain': 'On SIGTERM, stop accepting requests, and finish those in flight before exiting.',
+    'ready-too-early': 'Report ready only when connections are open and caches are loaded.',
+    'drops-in-deployment':
+      'Fail the readiness check first, and go on serving until the balancer has noticed. Let it retry a failed connection on another replica.',
+    'aborted-transaction': 'Roll back after each error, or close the connection, before it returns to the pool.',
+    stampede: 'Let concurrent misses of one key share one query, and limit the queries that refill the cache.',
+    'reconnect-storm': 'Pause between attempts to connect, with a growing backoff and jitter, and limit their number.',
+    'retry-after-ignored': 'After a 429, wait for as long as Retry-After says, or pass the error on.',
+    'head-only-timeout': 'Use a deadline that lasts until the body has been read, not only until the headers arrive.',
+    'unprotected-fallback': 'Give the fallback a timeout and a limit of its own, as for the call that it replaces.',
+    'inner-timeout':
+      'Make each timeout, with all its retries, shorter than that of the caller. Or pass the deadline on, and cancel calls with their request.',
     died: 'Handle the errors of the client library, also those of idle connections, and reconnect instead of exiting.',
     'no-restart':
       'Make the start cope with what a crash leaves behind, such as lock files and files that are half written.',

@@ -45,7 +45,9 @@ export const withMetric = ({ symptoms }: Pick<Case, 'symptoms'>, ...metrics: Che
 export const failures = (one: Case): ExpectationResult[] =>
   withMetric(one, 'unavailability.longest', 'availability', 'availability.slices')
 
-export const hangs = (one: Case): ExpectationResult[] => withMetric(one, 'response.p90')
+export const unrecovered = (one: Case): ExpectationResult[] => withMetric(one, 'recovery.from_heal')
+
+export const hangs = (one: Pick<Case, 'symptoms'>): ExpectationResult[] => withMetric(one, 'response.p90')
 
 export const namesOf = (symptoms: readonly ExpectationResult[]): string[] => [
   ...new Set(symptoms.flatMap(({ op }) => op ?? [])),
@@ -54,3 +56,7 @@ export const namesOf = (symptoms: readonly ExpectationResult[]): string[] => [
 /** Returns the service that the requests have to do without; null = the experiment is of another kind. */
 export const missingIn = ({ demand }: Experiment): string | null =>
   demand.kind === 'dependency' ? demand.service : null
+
+/** Whether an experiment breaks one dependency in one of the ways that every system gets, under the usual load. */
+export const isPlain = ({ kind, demand }: Experiment): boolean =>
+  demand.kind === 'dependency' && ['down', 'silent', 'slow', 'failing', 'power-cut'].includes(kind)

@@ -4,18 +4,12 @@ import type { Message } from '@shared/languages/text'
 import type { Plan } from '@shared/plan/plan'
 import { linkNames, reachedFrom } from '@shared/plan/topology/services'
 import { waitClause } from '@shared/result/words/waits'
-import {
-  type Aftermath,
-  endsOf,
-  LATE,
-  type LinkPeriod,
-  type LinkResult,
-  type RequestImpact,
-} from '@shared/run/figures/impact'
+import { type Aftermath, endsOf, LATE, type LinkPeriod, type RequestImpact } from '@shared/run/figures/impact'
 import type { ServiceFact } from '@shared/run/figures/service-facts'
 import type { ExpectationResult, Report } from '@shared/run/report'
+import { linkDuring, linkIn } from '../experiments/earlier'
 import { strayLimit } from '../experiments/expectations'
-import { duringFault, judgedFault, judgedPeriod } from '../judged'
+import { duringFault, judgedFault } from '../judged'
 import { noticedFor } from '../sentences'
 import { type Case, namesOf } from './cause'
 
@@ -90,16 +84,10 @@ export interface Wait {
   clause: Message
 }
 
-const resultOf = (link: string, { links = [] }: Report): LinkResult | undefined =>
-  links.find((one) => one.link === link)
-
-export const periodOf = (link: string, report: Report): LinkPeriod | undefined =>
-  judgedPeriod(report, resultOf(link, report)?.periods ?? [])
-
 /** Returns how long the caller of a link waited during the fault; null = no long wait was seen. */
 export function waitOn(link: string, report: Report): Wait | null {
-  const period = periodOf(link, report)
-  const clause = period && waitClause(resultOf(link, report)!, period)
+  const period = linkDuring(report, link)
+  const clause = period && waitClause(linkIn(report, link)!, period)
   if (!period || !clause) return null
   const { timeout, waited_ms: waitedMs } = period
   return { link, period, clause, ms: timeout ? timeout.ms * (timeout.times ?? 1) : waitedMs! }
@@ -123,7 +111,8 @@ const ERRORS_MAX = 3
 /** Says what became of the requests of these symptoms; without named requests, what users would notice. */
 export function sufferingOf(symptoms: readonly ExpectationResult[], { report, basis }: Case): Message[] {
   const outcomes = outcomesOf(sufferersOf(symptoms, report))
-  return outcomes.length > 0 ? outcomes : [noticedFor(symptoms, report, basis)]
+  const rest = symptoms.filter(({ op }) => op === undefined || outcomes.length === 0)
+  return [...outcomes, ...(rest.length > 0 ? [noticedFor(rest, report, basis)] : [])]
 }
 
 /** Says how requests fared after the fault had ended. */
@@ -152,3 +141,9 @@ export function newLineOf(service: string, report: Report): Message[] {
 
 /** Returns a sentence that says which experiment the next ones are about. */
 export const situationOf = ({ experiment }: Pick<Case, 'experiment'>): Message => say.situation(experiment.name)
+
+/** Names the experiment, and says what users would notice of these symptoms. */
+export const plainly = (symptoms: readonly ExpectationResult[], one: Case): Message[] => [
+  situationOf(one),
+  noticedFor(symptoms, one.report, one.basis),
+]

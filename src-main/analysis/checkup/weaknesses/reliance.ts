@@ -10,7 +10,7 @@ import type { Basis, Experiment, ExperimentKind } from '../experiments/experimen
 import { missedFor } from '../findings'
 import { duringFault } from '../judged'
 import type { Attempt } from '../rows'
-import { missingIn } from './cause'
+import { isPlain, missingIn } from './cause'
 import { badShareOf, endingOf, factsOf, isHurt, MOST } from './evidence'
 
 /** How the requests of one name fared in one experiment, the worst first. `late` ones got the right answer. */
@@ -28,8 +28,6 @@ export type Dependence = Extract<Reliance, 'needless' | 'needed' | 'optional' | 
 
 /** In these, no call to the service succeeds. A reset or a 503 may spare some, so they show no fallback. */
 const WITHOUT: readonly ExperimentKind[] = ['down', 'silent', 'power-cut']
-/** These break one service under the usual load. Others would blame it for a second fault, or for the load. */
-const PLAIN: readonly ExperimentKind[] = [...WITHOUT, 'slow', 'failing']
 const REQUESTS_MIN = 5
 /** Fewer failures can be those of requests in flight, or of connections that were open. */
 const FAILING_SHARE_MIN = 0.2
@@ -42,7 +40,7 @@ export class Observed {
     attempts: readonly Attempt[],
     private readonly basis: Basis,
   ) {
-    const all = attempts.filter(({ experiment }) => PLAIN.includes(experiment.kind)).flatMap(sightingsOf)
+    const all = attempts.filter(({ experiment }) => isPlain(experiment)).flatMap(sightingsOf)
     this.sightings = Map.groupBy(all, ({ impact, experiment }) => `${impact.name} ${missingIn(experiment)}`)
   }
 
@@ -127,7 +125,6 @@ export class Observed {
 
 /** As for a finding, two runs have to show what is bad, unless there is only one. */
 function sightingsOf({ experiment, runs }: Attempt): Sighting[] {
-  if (missingIn(experiment) === null) return []
   // When a caller has died, all its requests fail, whatever they need.
   const telling = runs.filter(
     ({ report }) =>

@@ -2,9 +2,10 @@
 import { message } from '@shared/languages/message'
 import type { ExpectationResult } from '@shared/run/report'
 import { promisesOf } from '../../base-plan'
+import type { Experiment } from '../../experiments/experiment'
 import { duringFault } from '../../judged'
 import { type Case, type Cause, type Explanation, failures, hangs, missingIn, namesOf } from '../cause'
-import { endingOf, situationOf, sufferersOf, sufferingOf } from '../evidence'
+import { badShareOf, endingOf, situationOf, sufferersOf, sufferingOf } from '../evidence'
 
 const { title, seen: say } = message.weaknesses
 
@@ -14,23 +15,29 @@ const failsWithoutWaits = (request: string, service: string, { observed }: Case)
     .of(request, service)
     .some(({ experiment: { kind }, fare }) => fare === 'fails' && (kind === 'down' || kind === 'failing'))
 
+/** These experiments judge only the requests that don't use the service. */
+const judgesBystanders = ({ kind }: Experiment): boolean => kind === 'just-in-time' || kind === 'too-late'
+
 function ofBystanders(
   one: Case,
   isMeant: (request: string, service: string) => boolean,
   titleOf: typeof title.spreads,
 ): Explanation[] {
-  const service = missingIn(one.experiment)
+  const { experiment, observed } = one
+  const service = missingIn(experiment)
   if (service === null) return []
   const symptoms = [...failures(one), ...hangs(one)].filter(
-    ({ op }) => op !== undefined && one.observed.isBystander(op, service) && isMeant(op, service),
+    ({ op }) =>
+      op !== undefined && (judgesBystanders(experiment) || observed.isBystander(op, service)) && isMeant(op, service),
   )
-  if (symptoms.length === 0) return []
+  const [names, callers] = [namesOf(symptoms), observed.callersOf(service)]
+  const isCleared = callers !== null && !names.some((name) => callers.includes(name))
   const seen = [
     situationOf(one),
     ...sufferingOf(symptoms, one),
-    say.onlyCallers(one.observed.callersOf(service)!, service),
+    ...(isCleared ? [say.onlyCallers(callers, service)] : []),
   ]
-  return [{ place: service, symptoms, title: titleOf(service, namesOf(symptoms)), seen }]
+  return [{ place: service, symptoms, title: titleOf(service, names), seen, weight: names.length }]
 }
 
 /** A request that doesn't call the service fails with it. A health check that includes dependencies does this. */
@@ -39,16 +46,20 @@ export const spreads: Cause = {
   explain: (one) => ofBystanders(one, (request, service) => failsWithoutWaits(request, service, one), title.spreads),
 }
 
+/** On a computer that stalls, fewer requests than this are late whatever they call. */
+const BAD_SHARE_MIN = 0.2
+
+const isOftenBad = (request: string, { report }: Case): boolean =>
+  duringFault(report).some((impact) => impact.name === request && badShareOf(impact) >= BAD_SHARE_MIN)
+
 /** Such a request suffers while calls to the service wait. Workers or connections that all requests share do this. */
 export const crowdsOut: Cause = {
   kind: 'crowds-out',
   explain(one) {
-    const { report, experiment } = one
-    const areCallsWaiting = ['silent', 'slow'].includes(experiment.kind) || hangs(one).length > 0
-    // On a computer that stalls, requests are late whatever they call.
-    const isMostlyBad = (request: string): boolean =>
-      duringFault(report).some(({ name, availability }) => name === request && (availability ?? 1) < 0.8)
-    return areCallsWaiting ? ofBystanders(one, isMostlyBad, title.crowdsOut) : []
+    const { experiment } = one
+    const areCallsWaiting =
+      ['silent', 'slow', 'stalled'].includes(experiment.kind) || judgesBystanders(experiment) || hangs(one).length > 0
+    return areCallsWaiting ? ofBystanders(one, (request) => isOftenBad(request, one), title.crowdsOut) : []
   },
 }
 
@@ -66,7 +77,7 @@ export const fallbackGap: Cause = {
     if (service === null) return []
     const symptoms = failures(one).filter(({ op }) => {
       const [impact] = duringFault(report).filter(({ name }) => name === op)
-      const hasErrors = impact !== undefined && endingOf(impact) === 'error' && (impact.availability ?? 1) < 0.8
+      const hasErrors = impact !== undefined && endingOf(impact) === 'error' && isOftenBad(op!, one)
       return hasErrors && observed.dependence(op!, service) !== 'needed' && observed.gotBy(op!, service) !== undefined
     })
     const names = namesOf(symptoms)
@@ -83,7 +94,7 @@ const hasDeclaredNeeds = ({ basis }: Case): boolean => Object.keys(promisesOf(ba
 function ofNeed(symptoms: ExpectationResult[], one: Case): Pick<Explanation, 'symptoms' | 'seen' | 'weight'> {
   const hasErrors = sufferersOf(symptoms, one.report).every((impact) => endingOf(impact) === 'error')
   const weight = Number(hasErrors) * namesOf(symptoms).length
-  return { symptoms, seen: symptoms.length === 0 ? [] : [situationOf(one), ...sufferingOf(symptoms, one)], weight }
+  return { symptoms, seen: [situationOf(one), ...sufferingOf(symptoms, one)], weight }
 }
 
 /** Requests fail without the service, and the description declares no needs. */

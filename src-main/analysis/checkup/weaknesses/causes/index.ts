@@ -1,23 +1,45 @@
 /** The causes in their order. Each sees only the symptoms that those before it have left unexplained. */
 import type { Cause } from '../cause'
-import { longWait, retryStorm } from './calls'
 import { crowdsOut, fallbackGap, hardDependency, newDependency, spreads } from './coupling'
-import { blocked, deadConnections, died, forgets, lastingOverload, neverCallsAgain, noRestart } from './lasting'
+import { DEPLOYMENT, died, forgets, lostJobs, noRestart, noStart, stuckWorker } from './exits'
+import {
+  abortedTransaction,
+  blocked,
+  deadConnections,
+  lastingOverload,
+  neverCallsAgain,
+  neverConnects,
+  stampede,
+} from './lasting'
 import { badReplicaUsed, noFailover, slowFailover } from './nodes'
+import { reconnectStorm, retryAfterIgnored, retryStorm } from './retries'
 import { SYMPTOMS } from './symptoms'
+import { headOnlyTimeout, innerTimeout, longWait, unprotectedFallback } from './waits'
 
 export const CAUSES: readonly Cause[] = [
+  noStart,
   noRestart,
   died,
   forgets,
+  stuckWorker,
+  lostJobs,
+  ...DEPLOYMENT,
+  abortedTransaction,
   deadConnections,
+  neverConnects,
   neverCallsAgain,
   blocked,
+  stampede,
   lastingOverload,
+  reconnectStorm,
+  retryAfterIgnored,
   retryStorm,
   spreads,
   crowdsOut,
+  headOnlyTimeout,
+  unprotectedFallback,
   longWait,
+  innerTimeout,
   fallbackGap,
   hardDependency,
   newDependency,

@@ -1,16 +1,16 @@
-/** The causes of damage that outlasts its fault. */
+/** The causes of damage that outlasts its fault although all processes run. */
 import { message } from '@shared/languages/message'
 import type { Message } from '@shared/languages/text'
+import { linkNames } from '@shared/plan/topology/services'
 import { waitClause } from '@shared/result/words/waits'
-import { endsOf } from '@shared/run/figures/impact'
+import { type Aftermath, endsOf } from '@shared/run/figures/impact'
 import { promisesOf } from '../../base-plan'
+import { callsPerRequest, inUse, linkDuring, linkIn } from '../../experiments/earlier'
 import { judgedFault } from '../../judged'
-import { refusedAfterwards } from '../../sentences'
-import { type Case, type Cause, type Explanation, failures, hangs, withMetric } from '../cause'
+import { type Case, type Cause, type Explanation, failures, hangs, isPlain, unrecovered } from '../cause'
 import {
   aftermathIn,
   aftermathOf,
-  canReach,
   endingOf,
   factsOf,
   linksTowards,
@@ -23,87 +23,61 @@ import {
 
 const { title, seen: say } = message.weaknesses
 
-export const unrecovered = (one: Case) => withMetric(one, 'recovery.from_heal')
-
-/** Returns the processes that ended although the lab had not ended them. */
-const exitsIn = ({ report }: Case) => factsOf(report, 'exited').filter(({ by_lab }) => !by_lab)
-
-/** Explains the failures of all requests that can reach a process which has ended. */
-function ofExit(one: Case, exit: ReturnType<typeof exitsIn>[number]): Omit<Explanation, 'place' | 'title'> {
-  const { service, node, code, signal, at_ms: atMs, back_ms: backMs } = exit
-  const failed = failures(one).filter(({ op }) => op === undefined || canReach(op, service, one.basis.plan))
-  const lasting = backMs === null ? unrecovered(one) : []
-  const afterMs = Math.max(0, atMs - (judgedFault(one.report)?.effective_ms ?? 0))
-  return {
-    symptoms: [...lasting, ...failed],
-    seen: [
-      situationOf(one),
-      exit.out_of_memory ? say.outOfMemory(node, afterMs) : say.exited(node, afterMs, code, signal),
-      ...newLineOf(service, one.report),
-      ...(lasting.length > 0 ? aftermathOf(lasting, one) : failed.length > 0 ? sufferingOf(failed, one) : []),
-    ],
-    service,
-  }
-}
-
-/** A process ends by itself when another service is broken. */
-export const died: Cause = {
-  kind: 'died',
-  explain: (one) =>
-    exitsIn(one)
-      .filter(({ service }) => service !== one.experiment.service)
-      .slice(0, 1)
-      .map((exit) => ({
-        ...ofExit(one, exit),
-        place: `${exit.service}->${one.experiment.service ?? one.experiment.id}`,
-        title: title.died(exit.service, one.experiment.service),
-      })),
-}
-
-/** A process that the lab has ended exits again when it is started. */
-export const noRestart: Cause = {
-  kind: 'no-restart',
-  explain(one) {
-    const ended = factsOf(one.report, 'exited').filter(({ by_lab }) => by_lab)
-    return exitsIn(one)
-      .filter(
-        ({ node, at_ms, back_ms }) => back_ms === null && ended.some((it) => it.node === node && it.at_ms < at_ms),
-      )
-      .slice(0, 1)
-      .map((exit) => ({ ...ofExit(one, exit), place: exit.service, title: title.noRestart(exit.service) }))
-  },
-}
-
-/** After a restart, requests are refused with a status such as 404 or 401, which none was without a fault. */
-export const forgets: Cause = {
-  kind: 'forgets',
-  explain(one) {
-    const { report, basis, experiment } = one
-    const restarted = factsOf(report, 'exited').find(({ by_lab, service }) => by_lab && service === experiment.service)
-    const refused = refusedAfterwards(report, basis)
-    const isOnlyCause = stillFailing(report).every(({ error }) => error?.status !== undefined && error.status < 500)
-    if (restarted === undefined || refused.length === 0 || !isOnlyCause) return []
-    const { service } = restarted
-    const seen = [situationOf(one), ...refused]
-    return [{ place: service, symptoms: unrecovered(one), title: title.forgets(service), seen, service }]
-  },
+/** Returns the links that the experiment has broken, and then those above them. Under load, any link may break. */
+function suspectsOf({ experiment: { link, service }, basis: { plan } }: Case): string[] {
+  if (link !== undefined) return [link, ...linksTowards(endsOf(link)[0], plan)]
+  if (service !== null) return linksTowards(service, plan)
+  const depthOf = (name: string): number => linksTowards(endsOf(name)[0], plan).length
+  return linkNames(plan.cluster).toSorted((a, b) => depthOf(b) - depthOf(a))
 }
 
 /** A caller goes on using connections that give no answer, or its calls on them never end. */
 export const deadConnections: Cause = {
   kind: 'dead-connections',
   explain(one) {
-    const { report } = one
+    const { report, experiment, basis } = one
     const sending = factsOf(report, 'kept-sending').filter(({ until_ms }) => until_ms === null)
     const waiting = factsOf(report, 'stopped-calling').filter((fact) => fact.again_ms === null && fact.waiting)
+    const found = (link: string, what: Message): Explanation[] => [
+      onLink(link, title.deadConnections(...endsOf(link)), what, one),
+    ]
     // A service that is stuck itself leaves its callers waiting too, so only the broken links count.
-    const fact = [...sending, ...waiting].find(({ called }) => called === one.experiment.service)
-    if (fact === undefined) return []
-    const { service, called } = fact
-    const what =
-      fact.kind === 'kept-sending' ? say.keptSending(service, called) : say.keptWaiting(service, called, fact.waiting!)
-    return [onLink(`${service}->${called}`, title.deadConnections(service, called), what, one)]
+    const fact = [...sending, ...waiting].find(({ called }) => called === experiment.service)
+    if (fact !== undefined) {
+      const { service, called } = fact
+      const what =
+        fact.kind === 'kept-sending'
+          ? say.keptSending(service, called)
+          : say.keptWaiting(service, called, fact.waiting!)
+      return found(`${service}->${called}`, what)
+    }
+    if (experiment.kind !== 'dead-connections') return []
+    // A caller that has closed its connections is stuck for another reason.
+    const kept = inUse(experiment.links ?? [], { control: basis.control, runs: new Map() }).filter((link) => {
+      const [during, after] = [linkDuring(report, link), aftermathIn(report)?.links.find((it) => it.link === link)]
+      return during?.given_up === 0 && after?.given_up === 0
+    })
+    return kept.length === 1 ? found(kept[0]!, say.keptOpen(...endsOf(kept[0]!))) : []
   },
+}
+
+/** PostgreSQL refuses all statements in a transaction that has failed. */
+const IN_FAILED_TRANSACTION = '25P02'
+
+export const abortedTransaction: Cause = {
+  kind: 'aborted-transaction',
+  explain: (one) =>
+    (aftermathIn(one.report)?.links ?? []).flatMap(({ link, errors }) => {
+      const count = errors?.[IN_FAILED_TRANSACTION] ?? 0
+      const what = say.stillAborted(link, count, IN_FAILED_TRANSACTION)
+      return count > 1 ? [onLink(link, title.abortedTransaction(...endsOf(link)), what, one)] : []
+    }),
+}
+
+/** A service that has started without a dependency doesn't call it when it is there. */
+export const neverConnects: Cause = {
+  kind: 'never-connects',
+  explain: (one) => (one.experiment.kind === 'start-without' ? ofSilence(one, title.neverConnects) : []),
 }
 
 /** No call is made any more, and requests fail with an error. A breaker that stays open looks like this. */
@@ -126,7 +100,7 @@ export const blocked: Cause = {
   },
 }
 
-/** A request that a proxy in front ends after a second or more has waited too. */
+/** A request that a proxy in front ends after this time has waited too. */
 const WAIT_MS_MIN = 1_000
 
 function areWaiting({ report }: Case): boolean {
@@ -134,53 +108,87 @@ function areWaiting({ report }: Case): boolean {
   return worst !== undefined && (endingOf(worst) !== 'error' || (worst.response_ms.p50 ?? 0) >= WAIT_MS_MIN)
 }
 
-/** Blames the deepest link towards the broken service whose caller had work, but made no call. */
+/** Blames the deepest of the broken links whose caller had work, but made no call. */
 function ofSilence(one: Case, titleOf: (caller: string, called: string) => Message): Explanation[] {
-  const { report, experiment, basis } = one
-  const after = aftermathIn(report)
-  if (after === undefined || experiment.service === null) return []
+  const after = aftermathIn(one.report)
+  if (after === undefined) return []
   const halfMs = (after.from_ms + after.to_ms) / 2
-  const silences = factsOf(report, 'stopped-calling').filter(
+  const silences = factsOf(one.report, 'stopped-calling').filter(
     ({ at_ms, again_ms, waiting }) => at_ms < halfMs && (again_ms ?? Infinity) >= after.to_ms - WAIT_MS_MIN && !waiting,
   )
-  return linksTowards(experiment.service, basis.plan)
-    .flatMap((link) => silences.filter(({ service, called }) => `${service}->${called}` === link))
-    .slice(0, 1)
-    .map(({ service, called, again_ms: againMs, may_have_tried: mayHaveTried }) => {
-      const tookMs = againMs === null ? null : againMs - after.from_ms
-      const what = mayHaveTried ? say.noCallArrived(service, called) : say.neverCalled(service, called, tookMs)
-      return onLink(`${service}->${called}`, titleOf(service, called), what, one)
-    })
+  const silent = suspectsOf(one).flatMap((link) =>
+    silences.filter(({ service, called }) => `${service}->${called}` === link),
+  )
+  // The links that a request uses after its failing step fall silent too, and nothing tells them apart under load.
+  if (one.experiment.service === null && silent.length > 1) return []
+  return silent.slice(0, 1).map(({ service, called, again_ms: againMs, may_have_tried: mayHaveTried }) => {
+    const tookMs = againMs === null ? null : againMs - after.from_ms
+    const what = mayHaveTried ? say.noCallArrived(service, called) : say.neverCalled(service, called, tookMs)
+    return onLink(`${service}->${called}`, titleOf(service, called), what, one)
+  })
 }
 
-/** As many calls as this, relative to the run without a fault, keep a service busy with retries. */
+/** As many calls as this, relative to the run without a fault, are more than chance explains. */
 const CALLS_FACTOR_MIN = 2
 const BAD_CALLS_SHARE_MIN = 0.5
 
-/** A link still carries multiplied calls, and most of them fail or are given up. */
+/** Returns the links after a fault, with their calls relative to the run without one; 0 = that is not known. */
+function loadAfter({ report, basis: { control } }: Case): (Aftermath['links'][number] & { factor: number })[] {
+  const after = aftermathIn(report)
+  const sent = after?.requests.reduce((sum, { total }) => sum + total, 0) ?? 0
+  return (after?.links ?? []).map((period) => {
+    const usual = control && callsPerRequest(control, period.link, null)
+    return { ...period, factor: usual && sent > 0 ? (period.calls ?? 0) / sent / usual : 0 }
+  })
+}
+
+/** After a cache has restarted, the calls on another link multiply, pile up, or take long. */
+export const stampede: Cause = {
+  kind: 'stampede',
+  explain(one) {
+    const { experiment, report, basis } = one
+    const { kind, service: cache } = experiment
+    const isCache = basis.plan.cluster.services.some(({ name, speaks }) => name === cache && speaks === 'redis')
+    if (kind !== 'bounce' && !(kind === 'down' && isCache)) return []
+    const symptoms = [...unrecovered(one), ...(kind === 'bounce' ? failures(one) : [])]
+    const above = linksTowards(cache!, basis.plan)
+    const callers = above.filter((link) => endsOf(link)[1] === cache).map((link) => endsOf(link)[0])
+    const signs = loadAfter(one)
+      .filter(({ link }) => callers.includes(endsOf(link)[0]) && !above.includes(link))
+      .flatMap(({ link, factor, ...period }) => {
+        const clause = waitClause(linkIn(report, link)!, period)
+        const more = factor >= CALLS_FACTOR_MIN ? [message.checkups.noticed.storm(link, Math.floor(factor))] : []
+        return clause ? [{ link, seen: [...more, say.sentence(clause)] }] : more.map((it) => ({ link, seen: [it] }))
+      })
+    return signs.slice(0, 1).map(({ link, seen }) => ({
+      place: link,
+      symptoms,
+      title: title.stampede(cache!, endsOf(link)[1]),
+      seen: [situationOf(one), ...seen, ...(unrecovered(one).length > 0 ? aftermathOf : sufferingOf)(symptoms, one)],
+      link,
+      service: endsOf(link)[0],
+    }))
+  },
+}
+
+/** A link still carries multiplied calls, most of which fail. Or requests still wait when the load is normal again. */
 export const lastingOverload: Cause = {
   kind: 'lasting-overload',
   explain(one) {
-    const { report, basis } = one
-    const after = aftermathIn(report)
-    const before = basis.control?.impact?.[0]
-    if (after === undefined || before === undefined) return []
-    const sent = ({ requests }: typeof before): number => requests.reduce((sum, { total }) => sum + total, 0)
-    const busy = after.links.flatMap((period) => {
-      const { link, calls = 0, failed = 0, given_up: givenUp } = period
-      const usual = basis.control!.links?.find((it) => it.link === link)
-      const usualCalls = usual?.periods[0]?.calls ?? 0
-      const factor = calls / sent(after) / (usualCalls / sent(before))
-      const isBusy = usualCalls > 0 && factor >= CALLS_FACTOR_MIN && failed + givenUp >= BAD_CALLS_SHARE_MIN * calls
-      return isBusy ? [{ link, factor, wait: waitClause(usual!, period) }] : []
-    })
-    return busy
+    const [busiest] = loadAfter(one)
+      .filter(({ factor }) => factor >= CALLS_FACTOR_MIN)
+      .filter(({ calls = 0, failed = 0, given_up }) => failed + given_up >= BAD_CALLS_SHARE_MIN * calls)
       .toSorted((a, b) => b.factor - a.factor)
-      .slice(0, 1)
-      .map(({ link, factor, wait }) => {
-        const found = onLink(link, title.lastingOverload(endsOf(link)[1]), say.stillBusy(link, Math.floor(factor)), one)
-        return { ...found, seen: found.seen.toSpliced(1, 0, ...(wait ? [say.sentence(wait)] : [])) }
-      })
+    // Retries against a service that stays broken look the same, but fail at once.
+    if (busiest !== undefined && (busiest.given_up > 0 || one.experiment.service === null)) {
+      const { link, factor } = busiest
+      return [onLink(link, title.lastingRetries(endsOf(link)[1]), say.stillBusy(link, Math.floor(factor)), one)]
+    }
+    const { id, kind } = one.experiment
+    if ((kind !== 'spike' && kind !== 'spike-with-delays') || !areWaiting(one)) return []
+    const symptoms = unrecovered(one)
+    const seen = [situationOf(one), ...aftermathOf(symptoms, one)]
+    return [{ place: id, symptoms, title: title.lastingOverload, seen }]
   },
 }
 
@@ -190,7 +198,10 @@ function onLink(link: string, ownTitle: Message, what: Message, one: Case): Expl
   const { effective_ms: fromMs, undone_ms: toMs } = judgedFault(report)!
   const symptoms = unrecovered(one)
   const [service] = endsOf(link)
-  const back = say.backBut(experiment.service, Math.round((toMs! - fromMs!) / 1_000) * 1_000 || toMs! - fromMs!, what)
-  const seen = symptoms.length === 0 ? [] : [back, ...aftermathOf(symptoms, one), ...newLineOf(service, report)]
-  return { place: link, symptoms, title: ownTitle, seen, link, service }
+  const ms = Math.round((toMs! - fromMs!) / 100) * 100
+  const start = isPlain(experiment)
+    ? [say.backBut(experiment.service, ms, what)]
+    : [situationOf(one), say.backBut(null, ms, what)]
+  const seen = [...start, ...aftermathOf(symptoms, one), ...newLineOf(service, report)]
+  return { place: link, symptoms, title: ownTitle, seen, link, service, weight: Number(isPlain(experiment)) }
 }

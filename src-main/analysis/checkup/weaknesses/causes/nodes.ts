@@ -1,10 +1,10 @@
 /** The causes for which requests fail although other nodes could serve them. */
 import { message } from '@shared/languages/message'
+import type { Message } from '@shared/languages/text'
 import { type Experiment, judgedKeys } from '../../experiments/experiment'
 import { judgedFault } from '../../judged'
-import { noticedFor } from '../../sentences'
 import { type Case, type Cause, failures } from '../cause'
-import { outcomesOf, situationOf, sufferersOf } from '../evidence'
+import { outcomesOf, plainly, sufferersOf } from '../evidence'
 
 const { title, seen: say } = message.weaknesses
 
@@ -24,10 +24,10 @@ function beganInFault({ report }: Case): boolean {
 }
 
 /** Says what users noticed, and which errors they got. */
-export const seenByUsers = (one: Case, symptoms = failures(one)) =>
-  symptoms.length === 0
-    ? []
-    : [situationOf(one), noticedFor(symptoms, one.report, one.basis), ...outcomesOf(sufferersOf(symptoms, one.report))]
+const seenByUsers = (one: Case): Message[] => [
+  ...plainly(failures(one), one),
+  ...outcomesOf(sufferersOf(failures(one), one.report)),
+]
 
 /** Returns the name of a role in a cluster, such as `cache-leader`; null = the fault hits no leader. */
 export const leaderOf = (experiment: Experiment): string | null =>
@@ -35,13 +35,17 @@ export const leaderOf = (experiment: Experiment): string | null =>
     ? [experiment.service, 'leader'].filter(Boolean).join('-')
     : null
 
-/** Requests fail for as long as one of several replicas is down. */
+const BAD_REPLICAS = { 'replica-dies': 'down', 'replica-frozen': 'frozen', 'replica-slow': 'slow' } as const
+
+/** Requests suffer for as long as one of several replicas is bad. Each way of being bad needs its own detection. */
 export const badReplicaUsed: Cause = {
   kind: 'bad-replica-used',
   explain(one) {
     const { kind, demand, service } = one.experiment
-    if (kind !== 'replica-dies' || demand.kind !== 'failover' || !beganInFault(one) || wasOvercome(one)) return []
-    return [{ place: service!, symptoms: failures(one), title: title.deadReplica(service!), seen: seenByUsers(one) }]
+    const state = BAD_REPLICAS[kind as keyof typeof BAD_REPLICAS] as 'down' | 'frozen' | 'slow' | undefined
+    if (state === undefined || demand.kind !== 'failover' || !beganInFault(one) || wasOvercome(one)) return []
+    const place = `${service}-${state}`
+    return [{ place, symptoms: failures(one), title: title.badReplica(service!, state), seen: seenByUsers(one) }]
   },
 }
 
@@ -50,10 +54,11 @@ export const slowFailover: Cause = {
   kind: 'slow-failover',
   explain(one) {
     const { experiment, report } = one
-    const place = experiment.kind === 'replica-dies' ? experiment.service : leaderOf(experiment)
+    const isReplica = experiment.kind in BAD_REPLICAS
+    const place = isReplica ? experiment.service : leaderOf(experiment)
     if (place === null || experiment.demand.kind !== 'failover' || !wasOvercome(one)) return []
     const { effective_ms: fromMs, elected_ms: electedMs = null, restored_ms: restoredMs } = judgedFault(report)!
-    if (experiment.kind !== 'replica-dies' && (electedMs === null || electedMs > restoredMs!)) return []
+    if (!isReplica && (electedMs === null || electedMs > restoredMs!)) return []
     const seen = [...seenByUsers(one), ...(electedMs === null ? [] : [say.elected(electedMs - fromMs!)])]
     const service = experiment.service || undefined
     return [{ place, symptoms: failures(one), title: title.slowFailover(service ?? null), seen, service }]

@@ -1,12 +1,12 @@
 /** Names what no cause explains by its symptom. */
 import { message } from '@shared/languages/message'
 import type { Message } from '@shared/languages/text'
+import { endsOf } from '@shared/run/figures/impact'
 import type { ExpectationResult } from '@shared/run/report'
 import { type FindingKind, FINDINGS } from '@shared/run/studies/checkup'
 import { findingOf } from '../../experiments/expectations'
-import type { Experiment } from '../../experiments/experiment'
 import { noticedFor } from '../../sentences'
-import type { Case, Cause } from '../cause'
+import { type Case, type Cause, isPlain, missingIn, namesOf, unrecovered } from '../cause'
 import { aftermathOf, linksTowards, newLineOf, outcomesOf, sufferersOf, waitOn } from '../evidence'
 import { leaderOf } from './nodes'
 
@@ -18,7 +18,7 @@ export const SYMPTOMS: Cause[] = FINDINGS.map((finding) => ({
     const own = one.symptoms.filter((symptom) => findingOf(symptom, one.report) === finding)
     // Two checks are about different data.
     return [...Map.groupBy(own, ({ check }) => check)].map(([check, symptoms]) => ({
-      place: [check, placeOf(finding, one.experiment)].filter(Boolean).join('@'),
+      place: [check, placeOf(finding, symptoms, one)].filter(Boolean).join('@'),
       symptoms,
       title: title.ofSymptom(finding, one.experiment.name),
       seen: seenOf(finding, symptoms, one),
@@ -28,22 +28,30 @@ export const SYMPTOMS: Cause[] = FINDINGS.map((finding) => ({
 
 /**
  * Without a known cause, rows are merged only where it can hardly differ: among replicas, for data and a leader that is
- * replaced, and for wrong answers and a service that is broken.
+ * replaced, and for data or wrong answers and a service that is broken.
  */
-function placeOf(finding: FindingKind, experiment: Experiment): string {
-  const { id, kind, service, demand } = experiment
+function placeOf(finding: FindingKind, symptoms: ExpectationResult[], { experiment, observed }: Case): string {
+  const { id, kind, service } = experiment
   if (kind === 'replica-dies') return `${service}-dies`
-  if (finding === 'no-recovery' || finding === 'outage' || finding === 'degraded') return id
-  const isPlain = demand.kind === 'dependency' && ['down', 'silent', 'slow', 'failing'].includes(kind)
-  return leaderOf(experiment) ?? (isPlain ? service! : id)
+  if (finding === 'no-recovery' || finding === 'outage' || finding === 'degraded' || kind === 'power-cut') return id
+  const missing = kind === 'bounce' ? service : missingIn(experiment)
+  if (missing === null) return leaderOf(experiment) ?? id
+  // An answer that is wrong only if a call is cut short, or late, has a cause of its own.
+  const isUsual = (request: string): boolean => observed.reliance(request, missing) === 'wrong-answers'
+  return finding !== 'wrong-answers' || isPlain(experiment) || namesOf(symptoms).some(isUsual) ? missing : id
 }
 
 function seenOf(finding: FindingKind, symptoms: ExpectationResult[], one: Case): Message[] {
   const { report, basis, experiment } = one
   const towards = experiment.service === null ? [] : linksTowards(experiment.service, basis.plan)
   if (finding === 'no-recovery') {
-    const logged = towards.map((link) => newLineOf(link.split('->')[0]!, report)).find((line) => line.length > 0)
-    return [...aftermathOf(symptoms, one), ...(logged ?? [])]
+    const [lasting, others] = [unrecovered(one), symptoms.filter((it) => !unrecovered(one).includes(it))]
+    const logged = towards.map((link) => newLineOf(endsOf(link)[0], report)).find((line) => line.length > 0)
+    return [
+      ...(others.length > 0 ? [noticedFor(others, report, basis)] : []),
+      ...(lasting.length > 0 ? aftermathOf(lasting, one) : []),
+      ...(logged ?? []),
+    ]
   }
   const noticed = noticedFor(symptoms, report, basis)
   if (finding !== 'outage' && finding !== 'degraded') return [noticed]

@@ -1,4 +1,4 @@
-/** The causes that lie in how a service calls another one: how often, and how long it waits. */
+/** The causes that lie in how long a service waits for another one. */
 import { message } from '@shared/languages/message'
 import type { Message } from '@shared/languages/text'
 import { realEndSentences } from '@shared/result/words/real-ends'
@@ -6,58 +6,94 @@ import { roughMs } from '@shared/result/words/waits'
 import { endsOf } from '@shared/run/figures/impact'
 import type { ExpectationResult, Report } from '@shared/run/report'
 import { promisesOf } from '../../base-plan'
+import { linkDuring, linkIn } from '../../experiments/earlier'
 import { duringFault } from '../../judged'
 import { noticedFor } from '../../sentences'
 import { type Case, type Cause, type Explanation, failures, hangs, missingIn, namesOf, withMetric } from '../cause'
-import { canReach, endingOf, linksTowards, periodOf, situationOf, sufferingOf, type Wait, waitOn } from '../evidence'
+import { canReach, endingOf, linksTowards, plainly, situationOf, sufferingOf, type Wait, waitOn } from '../evidence'
 
 const { title, seen: say } = message.weaknesses
-
-/** Calls multiply on a link towards the broken service. Retries of several layers are one storm, on the deepest link. */
-export const retryStorm: Cause = {
-  kind: 'retry-storm',
-  explain(one) {
-    const { experiment, basis, report } = one
-    const towards = experiment.service === null ? [] : linksTowards(experiment.service, basis.plan)
-    const symptoms = withMetric(one, 'calls').filter(({ link }) => towards.includes(link!))
-    const link = towards.find((name) => symptoms.some((symptom) => symptom.link === name))
-    if (link === undefined) return []
-    const seen = [situationOf(one), ...symptoms.map((symptom) => noticedFor([symptom], report, basis))]
-    const service = symptoms.length === 1 && !hasRetriesAbove(link, one) ? endsOf(link)[0] : undefined
-    return [{ place: link, symptoms, title: title.retryStorm(...endsOf(link)), seen, link, service }]
-  },
-}
-
-/** Whether the caller of a link is called by others, whose retries may be among its calls. */
-const hasRetriesAbove = (link: string, { basis }: Case): boolean => linksTowards(endsOf(link)[0], basis.plan).length > 0
 
 /**
  * Users hang while a service is broken, or get right answers too late although they can do without it. The id names
  * the link to the broken service, and `link` the deepest one that waited.
  */
-export const longWait: Cause = {
-  kind: 'long-wait',
+export const longWait: Cause = { kind: 'long-wait', explain: (one) => waitsIn(one) }
+
+/** Users hang when an answer stalls after its head, but did not when there was no answer at all. */
+export const headOnlyTimeout: Cause = {
+  kind: 'head-only-timeout',
   explain(one) {
-    const { experiment, report, observed } = one
-    const missing = missingIn(experiment)
-    if (missing === null) return []
-    const hung = namesOf(hangs(one))
-    const hasWaited = ({ op }: ExpectationResult): boolean => {
-      const impact = duringFault(report).find(({ name }) => name === op)
-      if (op === undefined || observed.dependence(op, missing) === 'needed') return false
-      return hung.includes(op) || (impact !== undefined && endingOf(impact) === 'late' && !!observed.gotBy(op, missing))
-    }
-    const symptoms = [...failures(one).filter(hasWaited), ...hangs(one)]
-    const byLink = Map.groupBy(symptoms, ({ op }) => lastLinkOf(op, missing, one))
-    return [...byLink].map(([link, own]) => ofWait(link, own, one))
+    const { experiment, observed } = one
+    const hadTimeout = (request: string): boolean =>
+      observed.of(request, experiment.service!).some((it) => it.experiment.kind === 'silent' && it.fare !== 'hangs')
+    if (experiment.kind !== 'stalled') return []
+    return waitsIn(one).flatMap((found) => {
+      const hung = namesOf(hangs(found))
+      if (found.link !== found.place || hung.length === 0 || !hung.every(hadTimeout)) return []
+      const seen = [...found.seen, say.notWhenSilent(hung, experiment.service!)]
+      return [{ ...found, title: title.headOnlyTimeout(...endsOf(found.place)), seen }]
+    })
   },
+}
+
+/** Users hang on a link that is used only while another service is down. */
+export const unprotectedFallback: Cause = {
+  kind: 'unprotected-fallback',
+  explain(one) {
+    const { kind, link } = one.experiment
+    if (kind !== 'fallback' || !one.basis.control?.unused_links?.includes(link!)) return []
+    return waitsIn(one).map((found) => ({ ...found, title: title.unprotectedFallback(...endsOf(link!)) }))
+  },
+}
+
+/** A service goes on waiting for a call when its own caller has given up. */
+export const innerTimeout: Cause = {
+  kind: 'inner-timeout',
+  explain: (one) =>
+    withMetric(one, 'abandoned_calls').map((symptom) => {
+      const link = symptom.link!
+      const [service, called] = endsOf(link)
+      const outer = linksTowards(service, one.basis.plan).filter((name) => endsOf(name)[1] === service)
+      const clauses = [...outer, link].flatMap((name) => waitOn(name, one.report)?.clause ?? [])
+      const seen = [...plainly([symptom], one), ...clauses.map((clause) => say.sentence(clause))]
+      const weight = clauses.length
+      return {
+        place: link,
+        symptoms: [symptom],
+        title: title.innerTimeout(service, called),
+        seen,
+        link,
+        service,
+        weight,
+      }
+    }),
+}
+
+function waitsIn(one: Case): Explanation[] {
+  const { experiment, report, observed } = one
+  const missing = experiment.kind === 'fallback' ? experiment.service : missingIn(experiment)
+  if (missing === null) return []
+  const hung = namesOf(hangs(one))
+  const hasWaited = ({ op }: ExpectationResult): boolean => {
+    const impact = duringFault(report).find(({ name }) => name === op)
+    if (op === undefined || observed.dependence(op, missing) === 'needed') return false
+    return hung.includes(op) || (impact !== undefined && endingOf(impact) === 'late' && !!observed.gotBy(op, missing))
+  }
+  const byLink = Map.groupBy([...failures(one).filter(hasWaited), ...hangs(one)], ({ op }) =>
+    lastLinkOf(op, missing, one),
+  )
+  return [...byLink].map(([link, own]) => {
+    const abandoned = withMetric(one, 'abandoned_calls').filter((symptom) => symptom.link === link)
+    return { ...ofWait(link, own, one), symptoms: [...own, ...abandoned] }
+  })
 }
 
 /** Returns the link on which a request reaches a service, or `*->service` if there are several that it may use. */
 function lastLinkOf(request: string | undefined, service: string, { experiment, basis }: Case): string {
   const all = linksTowards(service, basis.plan).filter((link) => endsOf(link)[1] === service)
   const mayUse = (link: string): boolean => {
-    const usedBy = basis.control?.links?.find((one) => one.link === link)?.used_by
+    const usedBy = linkIn(basis.control, link)?.used_by
     if (request === undefined) return true
     return usedBy ? usedBy.includes(request) : canReach(request, endsOf(link)[0], basis.plan)
   }
@@ -72,7 +108,7 @@ const ENDLESS_MS = 31_000
 function ofWait(place: string, symptoms: ExpectationResult[], one: Case): Explanation {
   const { basis, longReport } = one
   const [caller, called] = endsOf(place)
-  const hung = namesOf(hangs({ ...one, symptoms }))
+  const hung = namesOf(hangs({ symptoms }))
   const endsIn = (report: Report) =>
     duringFault(report).filter(({ name, real_ends }) => hung.includes(name) && real_ends)
   const report = longReport && endsIn(longReport).length > 0 ? longReport : one.report
@@ -82,7 +118,7 @@ function ofWait(place: string, symptoms: ExpectationResult[], one: Case): Explan
   const above = caller === '*' ? linksTowards(called, basis.plan) : [place, ...linksTowards(caller, basis.plan)]
   const waits = above.flatMap((link) => waitOn(link, report) ?? [])
   const last = waits.filter(({ link }) => isLast(link)).sort((a, b) => b.ms - a.ms)[0]
-  const period = periodOf(place, report)
+  const period = linkDuring(report, place)
   // Calls of less than a second leave no wait, and attempts to connect that hang or are refused leave no trace at all.
   const wereQuick = hung.length > 0 && period?.calls !== undefined && !period.unseen && (last?.ms ?? 0) < limitMs
   const isCleared = wereQuick || (last?.period.timeout !== undefined && last.ms < limitMs)
@@ -99,7 +135,7 @@ function ofWait(place: string, symptoms: ExpectationResult[], one: Case): Explan
       ...(ends.length > 0
         ? ends
         : hung.length > 0
-          ? [noticedFor(hangs({ ...one, symptoms }), report, basis)]
+          ? [noticedFor(hangs({ symptoms }), report, basis)]
           : sufferingOf(symptoms, one)),
       ...[...new Set([last, blamed])].flatMap((wait) => (wait ? say.sentence(wait.clause) : [])),
       ...(isHidden ? [say.connectsUnseen(called)] : []),
