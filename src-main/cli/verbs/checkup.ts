@@ -3,6 +3,7 @@ import { texts } from '@shared/languages'
 import { translated } from '@shared/languages/translated'
 import { repeatFormatNames } from '@shared/result/formats'
 import { describeCheckup, roughTime } from '@shared/result/studies/checkup'
+import { verdictOf } from '@shared/result/studies/checkup-weaknesses'
 import { localTime } from '@shared/result/words/numbers'
 import { isDisturbed } from '@shared/run/evidence'
 import type { Checkup } from '@shared/run/studies/checkup'
@@ -32,7 +33,7 @@ import { verboseOption } from '../progress'
 import { noteUnknownLinks, referenceOf, shortPath, systemNamed } from '../projects'
 import { readySystem } from '../ready-system'
 import { type News, performStudy } from '../studying'
-import { summaryOfDocument } from '../summary'
+import { linesOf, summaryOfDocument } from '../summary'
 import { trustOption, trustSystemOf } from '../trust'
 import { takeTurn, waitOption } from '../turn'
 import { listOf, path, text as anyText, timeLimit } from '../values'
@@ -88,6 +89,8 @@ export const checkup = verb({
     const saved = await saveCheckup(result, dir, (run) => archive.model(run))
     const exported = await exportTo(result, result.title, id, dir)
     for (const file of [...saved.slice(0, CHECKUP_FILES.length), ...exported]) out.line(file)
+    // The first page can be longer than the terminal.
+    if (result.weaknesses?.length) out.line(`\n${linesOf(verdictOf(result))[0]}`)
     if (result.end === 'CANCELED') note(say.continue)
     if (result.left_out) note(help.largerBudget)
     out.document(result)

@@ -4,7 +4,14 @@
  */
 import { grammar, texts } from '../../languages'
 import { translated } from '../../languages/translated'
-import { type Checkup, type CheckupRow, type Finding, isWeakness, worstFirst } from '../../run/studies/checkup'
+import {
+  type Checkup,
+  type CheckupRow,
+  type Finding,
+  isJudged,
+  isWeakness,
+  worstFirst,
+} from '../../run/studies/checkup'
 import type { Reliance } from '../../run/studies/weaknesses'
 import {
   code,
@@ -112,10 +119,10 @@ function needsOf({ matrix, likely_needs: likely }: Checkup): Section {
   )
 }
 
-/** Lists the ids of the experiments without a finding, by their result. */
-function othersOf(rows: readonly CheckupRow[], { promises }: Checkup): Section {
+/** Lists the ids of the experiments without a finding, by their result. Those that were not judged are among the gaps. */
+function othersOf(rows: readonly CheckupRow[], { promises, not_examined: gaps, rows: [control] }: Checkup): Section {
   const byState = Map.groupBy(
-    rows.filter((row) => !isWeakness(row) && row.fault !== null),
+    rows.filter((row) => !isWeakness(row) && row.id !== control?.id && (isJudged(row) || !gaps)),
     ({ state }) => state as keyof typeof say.states,
   )
   const lists = [...byState].map(
