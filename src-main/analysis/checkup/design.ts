@@ -47,7 +47,7 @@ export class CheckupDesign implements Design<Checkup> {
   /** Returns the experiments in the order in which they would run, their least time, and the time to expect, in ms. */
   preview(): { experiments: Experiment[]; durationMs: number; expectedMs: number } {
     const { rows, wanted, pace, schedule } = this.stateOf({ seeds: [], runs: [] })
-    const untroubled = { ...pace, slackMs: 0, warmShare: 1, moreRuns: 0, keptShare: 0 }
+    const untroubled = { ...pace, slackMs: 0, warmShare: 1, moreRuns: 0, longShare: 0, keptShare: 0 }
     const { leftMs } = scheduleOf(wanted, untroubled, this.examined.subject.budgetMs)
     const turns = [...wanted.map(({ row }) => row), ...rows.map(({ id }) => id)]
     return {

@@ -8,18 +8,19 @@ import { CONFIRMATIONS, countsOf, hasEndlessWaits, shows } from './findings'
 import type { PlanWriter, RowProgress, Variant } from './variants'
 
 /** Outlasts 30 s, the commonest default timeout. */
-const LONG_FAULT_MS = 35_000
+export const LONG_FAULT_MS = 35_000
 
 export interface LongRun extends Variant {
   /** its own row, if it has a severe finding that the short fault has not */
   row?: RowProgress
 }
 
+/** Only a dependency that stays silent shows how long its callers are willing to wait. */
+export const mayGetLongRun = ({ experiment }: RowProgress): boolean => experiment.kind === 'silent'
+
 /** Returns the long runs by the id of the row with the short fault. One for each link is enough. */
 export function longRunsOf(rows: readonly RowProgress[], soFar: StudyRuns, writer: PlanWriter): Map<string, LongRun> {
-  const hanging = rows.filter(
-    ({ experiment, runs }) => experiment.kind === 'silent' && runs.filter(hasEndlessWaits).length >= CONFIRMATIONS,
-  )
+  const hanging = rows.filter((row) => mayGetLongRun(row) && row.runs.filter(hasEndlessWaits).length >= CONFIRMATIONS)
   const byPlace = Map.groupBy(hanging, ({ experiment }) => experiment.link ?? experiment.service)
   return new Map([...byPlace.values()].map(([row]) => [row!.id, longRunOf(row!, soFar, writer)]))
 }

@@ -14,6 +14,7 @@
 import type { Slot, StudyRuns } from '@shared/run/studies/study'
 import { isOpen } from './call-by-call'
 import { rankOf } from './experiments/experiment'
+import { mayGetLongRun } from './long-runs'
 import type { Progress } from './progress'
 import { isUndecided } from './remedies'
 import type { RowProgress, Variant } from './variants'
@@ -32,6 +33,8 @@ export interface Wanted {
   isWaiting: boolean
   /** those runs may also make it pointless */
   isDraft: boolean
+  /** a long run may follow from it */
+  mayHang: boolean
 }
 
 export function wantedBy({ rows, sequels, replays, long, remedies, probe }: Progress, soFar: StudyRuns): Wanted[] {
@@ -45,6 +48,7 @@ export function wantedBy({ rows, sequels, replays, long, remedies, probe }: Prog
       row,
       isWaiting: false,
       isDraft: false,
+      mayHang: false,
     }
   }
   const purposeOf = ({ experiment, need }: RowProgress, index: number): Purpose | null =>
@@ -56,7 +60,12 @@ export function wantedBy({ rows, sequels, replays, long, remedies, probe }: Prog
       const purpose = purposes.get(row)!
       if (purpose === null) return []
       const { isDraft } = row
-      return { ...wanted(row, purpose, row.id), isDraft, isWaiting: purpose === 'first' && (isDraft || isProbing) }
+      return {
+        ...wanted(row, purpose, row.id),
+        isDraft,
+        mayHang: mayGetLongRun(row),
+        isWaiting: purpose === 'first' && (isDraft || isProbing),
+      }
     }),
     ...[...sequels].map(([row, of]) => wanted(of, 'follow-up', row)),
     ...replays

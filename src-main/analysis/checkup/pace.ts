@@ -7,6 +7,7 @@ import { expectedDurationMs, expectedRunMs, runsMs } from '@shared/plan/time/pha
 import type { StudyRun, StudyRuns } from '@shared/run/studies/study'
 import { median } from '@shared/stats/quantiles'
 import { isFresh } from './findings'
+import { mayGetLongRun } from './long-runs'
 import type { Progress } from './progress'
 
 export interface Pace {
@@ -16,25 +17,29 @@ export interface Pace {
   aroundMs: { fresh: number; warm: number }
   /** how much longer the measured phases take than with a system that recovers at once */
   slackMs: number
+  /** the same for the runs that follow a finding, which often wait in vain for a recovery */
+  laterSlackMs: number
   /** the ratio of first runs that get a warm system, 0…1 */
   warmShare: number
   /** the further runs that an experiment needs on average, mostly to confirm its finding */
   moreRuns: number
+  /** the ratio of silent dependencies that make users hang, so that a long run follows, 0…1 */
+  longShare: number
   /** the ratio of the experiments that follow from earlier runs, and that those runs leave worth trying, 0…1 */
   keptShare: number
 }
 
 /** The guesses for a system that has not run yet. */
-const USUAL = { warmAroundMs: 1_000, slackMs: 1_000, warmShare: 0.8, moreRuns: 0.3, keptShare: 0.6 }
-/** A guess about the experiments counts as much as this many of them. */
-const GUESS_WEIGHT = 4
 /** The plan of a finding call by call waits for the idle system, for its footprint, and for its two sightings. */
 const SETTLES_OF_FINDING = 4
+const USUAL = { warmAroundMs: 1_000, slackMs: 1_000, laterSlackMs: 3_000, warmShare: 0.8, moreRuns: 0.3, longShare: 0.25, keptShare: 0.6 }
+/** A guess counts as much as this many experiments. The first ones are the likeliest, so they find more than the rest. */
+const GUESS_WEIGHT = 8
 /** A longer time between two runs is a pause of the check-up. */
 const BETWEEN_MS_MAX = 60_000
 
 /** @param base the plan that all experiments share */
-export function paceOf(base: Plan, { rows, gone }: Progress, { runs }: StudyRuns): Pace {
+export function paceOf(base: Plan, { rows, gone, long }: Progress, { runs }: StudyRuns): Pace {
   const timed = timesOf(runs)
   const aroundOf = (isOfFresh: boolean, guessMs: number): number => {
     const own = timed.filter(({ run }) => isFresh(run) === isOfFresh && run.report.end === 'COMPLETED')
@@ -45,16 +50,23 @@ export function paceOf(base: Plan, { rows, gone }: Progress, { runs }: StudyRuns
     )
   }
   const begun = rows.slice(1).filter((row) => row.plan !== null && row.runs.length > 0)
-  const slacksMs = begun.flatMap((row) => measuredMs(row.runs[0]!) - plannedMs(row.plan!))
+  const slacksMs = (from: number, to?: number): number[] =>
+    begun.flatMap((row) => row.runs.slice(from, to).map((run) => measuredMs(run) - plannedMs(row.plan!)))
   const kept = rows.filter(({ experiment, isDraft }) => experiment.after?.length && !isDraft)
+  const silent = begun.filter((row) => mayGetLongRun(row) && row.need === null)
   return {
+    longShare: meanOf(
+      silent.map(({ id }) => Number(long.has(id))),
+      USUAL.longShare,
+    ),
     keptShare: meanOf([...kept.map(() => 1), ...gone.map(() => 0)], USUAL.keptShare),
     spentMs: timed.reduce((sum, { tookMs }) => sum + tookMs, 0),
     aroundMs: {
       fresh: aroundOf(true, runsMs(expectedRunMs(base), 1) - plannedMs(base)),
       warm: aroundOf(false, USUAL.warmAroundMs),
     },
-    slackMs: meanOf(slacksMs, USUAL.slackMs),
+    slackMs: meanOf(slacksMs(0, 1), USUAL.slackMs),
+    laterSlackMs: meanOf(slacksMs(1), USUAL.laterSlackMs, GUESS_WEIGHT * USUAL.moreRuns),
     warmShare: meanOf(
       begun.map((row) => Number(!isFresh(row.runs[0]!))),
       USUAL.warmShare,

@@ -1,6 +1,7 @@
 /** Estimates the time of the runs that a check-up still wants, and keeps them within its budget. */
 import type { Agenda } from '@shared/run/studies/study'
 import { CONFIRMATIONS } from './findings'
+import { LONG_FAULT_MS } from './long-runs'
 import type { Wanted } from './order'
 import { measuredMs, type Pace, plannedMs } from './pace'
 
@@ -20,14 +21,16 @@ export function scheduleOf(wanted: readonly Wanted[], pace: Pace, budgetMs = Inf
     pace.spentMs + afterMs + ownMs(one, pace) + reserveOf(one) * freshMs(one, pace) <= budgetMs
   const next = wanted.find((one) => !one.isWaiting && fits(one, 0))
   if (!next) return { next: null, left: 0, leftMs: 0 }
-  let [left, leftMs] = [0, 0]
+  let [left, leftMs, longMs] = [0, 0, 0]
   for (const one of wanted) {
     if (one !== next && !fits(one, leftMs)) continue
     const more = isExperiment(one) ? pace.moreRuns : reserveOf(one)
     const chance = one.isDraft ? pace.keptShare : 1
     left += chance * (1 + more)
-    leftMs += chance * (ownMs(one, pace) + more * freshMs(one, pace))
+    leftMs += chance * (ownMs(one, pace) + more * freshMs(one, { ...pace, slackMs: pace.laterSlackMs }))
+    if (one.mayHang) longMs += pace.longShare * (freshMs(one, pace) + LONG_FAULT_MS)
   }
+  leftMs += Math.min(longMs, Math.max(0, budgetMs - pace.spentMs - leftMs))
   return { next: next.slot, left: Math.round(left), leftMs: Math.round(leftMs) }
 }
 

@@ -10,7 +10,7 @@ import type { Plan } from '@shared/plan/plan'
 import { expectedRunMs, runsMs } from '@shared/plan/time/phases'
 import { withFixedRates } from '@shared/plan/time/until-steady'
 import { summaryOf } from '@shared/result/outcome'
-import { hasViolation } from '@shared/run/evidence'
+import { hasViolation, isDisturbed } from '@shared/run/evidence'
 import {
   type Agenda,
   type Design,
@@ -129,7 +129,8 @@ export class RunStudy<Result extends object> extends Study<Result> {
     const { store, data, seeds, onRun, onStep, onFrame } = this.request
     const seed = seeds[round]!
     const isAgain = this.soFar.runs.some(
-      (run) => run.variant === variant && run.report.plan.seed === seed && run.report.end !== 'CANCELED',
+      ({ variant: own, report }) =>
+        own === variant && report.plan.seed === seed && report.end !== 'CANCELED' && isDisturbed(report),
     )
     if (isAgain) this.note(message.repeats.again(seed))
     const measuring = await this.measuringOfNext()
