@@ -68,9 +68,12 @@ export function wantedBy({ rows, sequels, replays, long, remedies, probe }: Prog
       }
     }),
     ...[...sequels].map(([row, of]) => wanted(of, 'follow-up', row)),
+    // One search can have many findings, and only the first may take the check-up beyond its budget.
     ...replays
       .filter(isOpen)
-      .map((one) => wanted(one, one.runs.length > 0 ? 'follow-up' : 'confirmation', one.variant)),
+      .map((one) =>
+        wanted(one, one === replays[0] && one.runs.length === 0 ? 'confirmation' : 'follow-up', one.variant),
+      ),
     ...remedies.filter(isUndecided).map((tried) => wanted(tried, 'remedy', tried.row)),
     ...[...long].filter(([, { runs }]) => runs.length === 0).map(([row, of]) => wanted(of, 'long', row)),
   ]

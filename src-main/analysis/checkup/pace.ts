@@ -32,7 +32,15 @@ export interface Pace {
 /** The guesses for a system that has not run yet. */
 /** The plan of a finding call by call waits for the idle system, for its footprint, and for its two sightings. */
 const SETTLES_OF_FINDING = 4
-const USUAL = { warmAroundMs: 1_000, slackMs: 1_000, laterSlackMs: 3_000, warmShare: 0.8, moreRuns: 0.3, longShare: 0.25, keptShare: 0.6 }
+const USUAL = {
+  warmAroundMs: 1_000,
+  slackMs: 1_000,
+  laterSlackMs: 3_000,
+  warmShare: 0.8,
+  moreRuns: 0.3,
+  longShare: 0.25,
+  keptShare: 0.6,
+}
 /** A guess counts as much as this many experiments. The first ones are the likeliest, so they find more than the rest. */
 const GUESS_WEIGHT = 8
 /** A longer time between two runs is a pause of the check-up. */

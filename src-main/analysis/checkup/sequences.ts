@@ -85,8 +85,7 @@ function earlierOf(sighting: StudyRun, own: RowProgress, rows: readonly RowProgr
   const chain = runsBefore(sighting, soFar).flatMap((run) => {
     const fault = judgedFault(run.report)
     const row = rows.findLast(({ experiment }) => experiment.id === fault?.id)
-    // One plan can't have the load or the phases of two experiments.
-    if (!row || row.experiment.id === own.experiment.id || row.experiment.values) return []
+    if (!row || row.experiment.id === own.experiment.id) return []
     const pauseMs = wholeSeconds(Math.max(0, run.timeline.toMs - (fault!.undone_ms ?? 0)) + MARGIN_MS)
     return {
       row,

@@ -195,3 +195,16 @@ describe('an experiment whose runs tell nothing', () => {
     expect(row(EARLIER).findings).toMatchObject([{ confirmed: true, seen: 2, of: 3 }])
   })
 })
+
+it.each([
+  ['ticket-shop', ['deploy', 'starts', 'restarts', 'spike', 'db-silent']],
+  ['etcd', ['leader', 'rolling']],
+])('each experiment of %s can follow earlier ones in one plan', async (system, only) => {
+  const late: Drawn = { values: { 'recovery.from_heal': 100_000 }, backMs: 100 }
+  // Every other system stays fit, so that there are earlier faults.
+  const draw: Draw = (id, _, __, used) => (used && used.length > 1 && id !== 'crash-leader' ? late : undefined)
+  const { result, variants } = await checkedUp(system, draw, { only })
+  const unconfirmed = result.rows.filter(({ findings }) => findings[0]?.only_warm).map(({ id }) => id)
+  expect(unconfirmed.length).toBeGreaterThan(2)
+  expect(unconfirmed.filter((id) => !variants.some((one) => one.startsWith(`${id} after `)))).toEqual([])
+})
