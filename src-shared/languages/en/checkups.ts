@@ -158,7 +158,8 @@ export const checkups = {
         single > 0 && `${plural(single, 'crash', 'crashes')} hit a single point of failure.`,
         promised > 0 && `${promised} made requests fail within the promises.`,
         unavoidable > 0 && `${unavoidable} caused an unavoidable outage.`,
-        unexercised > 0 && `${plural(unexercised, met > 0 ? 'other fault' : 'fault')} reached no request.`,
+        unexercised > 0 &&
+          `${plural(unexercised, met > 0 ? 'other fault' : 'fault')} ${unexercised === 1 ? 'was' : 'were'} not exercised.`,
         unknown > 0 && `${unknown} could not be judged.`,
         notTried > 0 && `${notTried} could not be tried.`,
         waiting > 0 && `${plural(waiting, 'fault has', 'faults have')} not been tried yet.`,

@@ -141,7 +141,7 @@ export const checkups: typeof en.checkups = {
         single > 0 && `${single} 种崩溃击中了单点。`,
         promised > 0 && `${promised} 种导致请求失败，但在承诺范围内。`,
         unavoidable > 0 && `${unavoidable} 种导致不可避免的中断。`,
-        unexercised > 0 && `${met > 0 ? '另有 ' : ''}${unexercised} 种故障没有被任何请求触发。`,
+        unexercised > 0 && `${met > 0 ? '另有 ' : ''}${unexercised} 种故障未触发。`,
         unknown > 0 && `${unknown} 种无法判定。`,
         notTried > 0 && `${notTried} 种无法尝试。`,
         waiting > 0 && `${waiting} 种故障尚未尝试。`,

@@ -102,7 +102,7 @@ it('an unused link is named, and gets no run', async () => {
   expect(result.rows.filter(({ id }) => id.startsWith('payments')).map(({ state }) => state)).toEqual(
     Array(4).fill('not-exercised'),
   )
-  expect(markdownOf(describeCheckup(result))).toMatch(/survived 1 of 1 fault\. 4 other faults reached no request/)
+  expect(markdownOf(describeCheckup(result))).toMatch(/survived 1 of 1 fault\. 4 other faults were not exercised/)
 })
 
 it('a check-up in which no request has met a fault has no answer', async () => {

@@ -31,8 +31,6 @@ const BAD_SHARE_MIN = 0.05
 const DELAY_MS = 500
 /** Most breakers stay closed, so that calls go on failing. */
 const ERROR_SHARE = '30%'
-/** of the rate that an overloaded system has served */
-const BEARABLE = 0.6
 
 /** Returns the experiments on the whole system. */
 export function underLoad(plan: Plan, seen: Seen): Experiment[] {
@@ -45,8 +43,7 @@ export function underLoad(plan: Plan, seen: Seen): Experiment[] {
   // The others would only show the same again.
   if (first && hasNoRecovery(first)) return [spike]
   const sent = first || !seen.runs.has(SPIKE) ? factor : Math.min(factor, MILD_FACTOR)
-  const bearable = first && isOverloaded(first) ? Math.floor((BEARABLE * servedPerS(first)) / usualPerS) : sent
-  return [spike, ...withDelays(plan, sent, seen), ...withErrors(plan, Math.max(2, Math.min(sent, bearable)), seen)]
+  return [spike, ...withDelays(plan, sent, seen), ...withErrors(plan, sent, seen)]
 }
 
 /** Slow dependencies lower the capacity, so queues build up even in a system that has kept up with the spike. */
@@ -126,12 +123,10 @@ const countOf = (report: Report, field: 'good' | 'total'): number =>
 const isOverloaded = (report: Report): boolean =>
   countOf(report, 'good') < (1 - BAD_SHARE_MIN) * countOf(report, 'total')
 
-function perSecond(report: Report, field: 'good' | 'total'): number {
+function sentPerS(report: Report): number {
   const period = judgedPeriod(report, report.impact ?? [])
-  return period ? (1_000 * countOf(report, field)) / (period.to_ms - period.from_ms) : 0
+  return period ? (1_000 * countOf(report, 'total')) / (period.to_ms - period.from_ms) : 0
 }
-
-const servedPerS = (report: Report): number => perSecond(report, 'good')
 
 /** A computer that is too slow for the load says nothing about the system, and leaves the check-up's answer as it is. */
 const whyNotSent = (report: Report): Message | null =>
@@ -140,5 +135,5 @@ const whyNotSent = (report: Report): Message | null =>
 const whyNoOverload = (report: Report): Message | null =>
   whyNotSent(report) ??
   (report.valid && countOf(report, 'total') > 0 && !isOverloaded(report)
-    ? say.keptUp(Math.round(perSecond(report, 'total')))
+    ? say.keptUp(Math.round(sentPerS(report)))
     : null)
