@@ -21,7 +21,7 @@ export const checkupReport = {
     unconfirmedOnly: 'NOTHING CONFIRMED',
     soFar: 'NOTHING NEW SO FAR',
     onlyAccepted: 'NO NEW WEAKNESSES',
-    worst: (title: string, count: number) => `${count > 1 ? 'The worst: ' : ''}${title.replace(/\.$/, '')}.`,
+    worst: (title: string, count: number) => (count > 1 ? `The worst is “${title}”.` : `${title}.`),
     unconfirmed: (count: number) => `${count} more ${count === 1 ? 'is' : 'are'} not confirmed.`,
     noneConfirmed: (count: number) => `${weaknesses(count)} showed, but ${count === 1 ? 'is' : 'are'} not confirmed.`,
     accepted: (count: number) => `${plural(count, 'known weakness is', 'known weaknesses are')} accepted.`,

@@ -19,7 +19,7 @@ export const checkupReport: typeof en.checkupReport = {
     unconfirmedOnly: '没有已确认的弱点',
     soFar: '暂无新发现',
     onlyAccepted: '没有新的弱点',
-    worst: (title, count) => `${count > 1 ? '最严重的是：' : ''}${title.replace(/。$/, '')}。`,
+    worst: (title, count) => (count > 1 ? `最严重的是“${title}”。` : `${title}。`),
     unconfirmed: (count) => `另有 ${count} 个未确认。`,
     noneConfirmed: (count) => `出现了 ${count} 个弱点，但未确认。`,
     accepted: (count) => `已接受 ${count} 个已知弱点。`,

@@ -88,6 +88,7 @@ const rowIn = ({ rows }: Checkup, id: string): CheckupRow | undefined => rows.fi
 
 /** The worst finding that only one side has decides. */
 function changeOf(before?: CheckupRow, after?: CheckupRow): Change {
+  if (before?.state === 'not-exercised' && after?.state === 'not-exercised') return 'same'
   if (!before || !after || !isJudged(before) || !isJudged(after)) return 'unclear'
   for (const kind of FINDINGS) {
     const [a, b] = [before, after].map(({ findings }) => findings.find(({ finding }) => finding === kind))

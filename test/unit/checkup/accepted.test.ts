@@ -112,7 +112,7 @@ describe('the headline', () => {
     expect(result.answer).toBe('open')
     expect(pageOf(result)).toMatch(/^\n1 WEAKNESS: .*payments/)
     expect(pageOf(await shop({ 'payments-down': OUTAGE, 'stock-down': STUCK }))).toMatch(
-      /^\n2 WEAKNESSES: The worst: .*stock/,
+      /^\n2 WEAKNESSES: The worst is .*stock/,
     )
   })
 
@@ -136,4 +136,9 @@ it('a comparison calls a weakness new or gone only if the other check-up has jud
   const changes = (other: Checkup) => compareCheckups(before, other).weaknesses!.map(({ change }) => change)
   expect([after, partial, before].map(changes)).toEqual([['worse', 'better'], ['unclear'], ['same']])
   expect(markdownOf(describeCheckupChanges(before, after))).toMatch(/stock.*\| New \|.*\n.*payments.*\| Gone \|/)
+})
+
+it('an experiment that no request has met in either check-up is no change', async () => {
+  const result = await shop({ 'stock-down': { notShown: 'Not exercised', unexercised: true } })
+  expect(markdownOf(describeCheckupChanges(result, result))).toContain('NO CHANGE')
 })

@@ -7,6 +7,7 @@ import { trustedDescription } from '../../../src-main/cli/trust'
 import { examineSystem } from '../../../src-main/engine/checkup/checkups'
 import { dataFolder } from '../../../src-main/engine/processes/paths'
 import { newFolder } from '../../folder'
+import { read } from './compose/projects'
 
 afterEach(() => vi.unstubAllEnvs())
 
@@ -24,6 +25,11 @@ it.each([
   expect(description).toBeNull()
   expect(problems.map(({ message }) => String(message))).toEqual([expect.stringContaining(said)])
 })
+
+it('`accepted` can stand beside `compose`', () =>
+  expect(read(`accepted:\n${ENTRY}`).description?.accepted).toEqual([
+    { weakness: 'long-wait:orders->payments', finding: 'degraded', because: 'it is planned' },
+  ]))
 
 describe('a trusted description', () => {
   /** Returns whether the second text runs without a question, and whether its check-up has the same plan. */
