@@ -41,9 +41,9 @@ const example = computed(() => {
   )
 })
 
+/** The first experiment has no fault, and always runs. */
 function toggleAll(): void {
-  const withFault = experiments.value.filter(({ fault }) => fault !== null)
-  checkup.skipped = checkup.skipped.length > 0 ? [] : withFault.map(({ id }) => id)
+  checkup.skipped = checkup.skipped.length > 0 ? [] : experiments.value.slice(1).map(({ id }) => id)
 }
 
 function toggle(id: string): void {
@@ -102,14 +102,9 @@ function toggle(id: string): void {
       </template>
       <p class="soft small">{{ options.order }}</p>
       <ul>
-        <li v-for="{ id, name, fault } in experiments" :key="id">
+        <li v-for="({ id, name }, i) in experiments" :key="id">
           <label class="in-row gap-2">
-            <input
-              type="checkbox"
-              :checked="!checkup.skipped.includes(id)"
-              :disabled="fault === null"
-              @change="toggle(id)"
-            />
+            <input type="checkbox" :checked="!checkup.skipped.includes(id)" :disabled="i === 0" @change="toggle(id)" />
             {{ translated(name) }}
           </label>
         </li>
