@@ -35,6 +35,28 @@ const ON_LINKS = {
 }
 const FRAIL = { system: inRoot('test', 'services', 'frail', 'system.yaml'), set: [], edits: [] }
 
+/** The same for `test/services/post-office`. */
+const OF_PROCESSES = {
+  'abrupt-stop': 'store-deploy',
+  'endless-stop': 'store-deploy',
+  'early-ready': 'api-deploy',
+  'blocked-start': 'api-starts-without-rates',
+  'exit-at-start': 'api-starts-without-queue',
+  'no-second-try': 'api-starts-without-queue',
+  'blind-balancer': 'api1-frozen,api1-slow',
+  stampede: 'cache-restarts',
+  'early-ack': 'mailer-dies',
+  'abrupt-worker': 'mailer-deploy',
+  'stuck-worker': 'queue-down',
+  'dying-worker': 'queue-down',
+}
+const POST_OFFICE = { ...FRAIL, system: inRoot('test', 'services', 'post-office', 'system.yaml') }
+
+const switched = (subject, experiments) =>
+  Object.fromEntries(
+    Object.entries(experiments).map(([name, only]) => [name, { ...subject, only, planted: ['--set', `weakness=${name}`] }]),
+  )
+
 /** Each edit is a file, a piece of its text, and what replaces that. */
 const WEAKNESSES = {
   'no timeout': { ...SHOP, edits: [['shop/orders.mjs', 'Number(env.PAY_TIMEOUT_MS ?? 1000)', '0']] },
@@ -78,9 +100,8 @@ const WEAKNESSES = {
     only: 'payments-too-late',
     planted: ['--set', 'weakness=retried-charge'],
   },
-  ...Object.fromEntries(
-    Object.entries(ON_LINKS).map(([name, only]) => [name, { ...FRAIL, only, planted: ['--set', `weakness=${name}`] }]),
-  ),
+  ...switched(FRAIL, ON_LINKS),
+  ...switched(POST_OFFICE, OF_PROCESSES),
 }
 
 const { values, positionals } = parseArgs({ allowPositionals: true, options: { whole: { type: 'boolean' } } })

@@ -23,6 +23,8 @@ export interface Drawn extends Partial<Pick<Report, 'valid' | 'warm_up' | 'bad_b
   /** when each outage began, after the fault's effect; by default there is one, at once */
   onsetsMs?: number[]
   notShown?: string
+  /** the nodes or links that the values come from */
+  places?: string[]
   /** nodes that a rolling restart doesn't reach */
   missed?: string[]
   /** for named requests: what the fault does to each one, of 45 */
@@ -145,6 +147,7 @@ function runOf(variant: string, run: string, seed: number, plan: Plan, drawn: Dr
     const scope = {
       ...(one.fault && { fault: one.fault }),
       ...(one.op && { op: one.op }),
+      ...(drawn.places && { places: drawn.places }),
       ...(one.link && { link: one.link }),
       ...(one.check && { check: one.check }),
     }

@@ -1,10 +1,12 @@
 /** A deployment under load: the replicas of a service restart gracefully, one by one. */
 import { message } from '@shared/languages/message'
 import { formatDuration } from '@shared/plan/reading/units'
+import { endsOf } from '@shared/run/figures/impact'
 import type { Report } from '@shared/run/report'
 import { MARGIN_MS } from '../base-plan'
+import { judgedPeriod } from '../judged'
 import { always, strayLimit, type Written } from './expectations'
-import type { Entry, Experiment, Family, Subject, Trial } from './experiment'
+import type { Entry, Experiment, Family, Seen, Subject, Trial } from './experiment'
 import { startMsOf, wholeSeconds } from './lengths'
 
 const say = message.lifeCycle.experiments
@@ -15,11 +17,12 @@ const GRACE_MS = 30_000
 const TURN_MS = 2_000
 /** The delay that keeps requests in flight begins this long before the first stop, and ends this long after it. */
 const LEAD_MS = 600
-/** With a longer delay, common timeouts would end the calls. */
-const DELAY_MS = { least: 20, most: 100 }
-const WAITING_PER_REPLICA = 2
+const DELAY_MS = { least: 20, most: 250 }
+/** A timeout that no run has shown may be as short as this. */
+const UNSEEN_TIMEOUT_MS = 300
+const WAITING_PER_REPLICA = 3
 
-export const deployment: Family = (subject, { control }) => {
+export const deployment: Family = (subject, seen) => {
   const { service, nodes, isEntry, ofNodes, plan } = subject
   const { name, speaks, isWorker, isBalanced, isStock } = service
   // Only a check shows what becomes of a worker's job. Databases and brokers are not deployed with an application.
@@ -36,13 +39,14 @@ export const deployment: Family = (subject, { control }) => {
     down: isRolling ? '500ms' : '100ms',
     ...(isRolling && { pause: '300ms' }),
   }
-  const delay = delayOf(id, subject, control)
+  const delay = delayOf(id, subject, seen)
   const experiment: Experiment = {
     id,
     name: isRolling ? say.deployment(name) : say.restart(target),
     kind: 'deployment',
     service: name,
-    entries: [...delay, { id, keys, atMs: delay.length > 0 ? LEAD_MS : 0 }],
+    entries: delay ? [delay.entry, { id, keys, atMs: LEAD_MS }] : [{ id, keys }],
+    ...(delay && { after: [delay.after] }),
     demand: { kind: 'restart' },
     lengthMs: (basis) => wholeSeconds((stopped.length - 1) * (startMsOf(name, basis.control) + TURN_MS) + MARGIN_MS),
     expect: (trial) => [...always(trial), ...gracefully(subject, trial)],
@@ -70,17 +74,26 @@ function gracefully({ service, nodes }: Subject, { fault, control }: Trial): Wri
 }
 
 /** A quick service is idle most of the time. A short delay on its busiest link has it at work when it has to stop. */
-function delayOf(id: string, { service, nodes }: Subject, control: Report | null): Entry[] {
+function delayOf(id: string, { service, nodes }: Subject, { control, runs }: Seen): { entry: Entry; after: string } | null {
   const [busiest] = (control?.links ?? [])
-    .filter(({ link }) => link.startsWith(`${service.name}->`) && !control!.unused_links?.includes(link))
+    .filter(({ link }) => endsOf(link)[0] === service.name && !control!.unused_links?.includes(link))
     .flatMap(({ link, periods: [usual] }) =>
       usual?.sent_bytes ? { link, perMs: (usual.calls ?? usual.requests) / (usual.to_ms - usual.from_ms) } : [],
     )
     .filter(({ perMs }) => perMs * LEAD_MS >= WAITING_PER_REPLICA)
     .toSorted((a, b) => b.perMs - a.perMs)
-  if (busiest === undefined) return []
+  if (busiest === undefined) return null
+  const { link, perMs } = busiest
+  const after = `${endsOf(link)[1]}-silent`
+  const mostMs = Math.min(DELAY_MS.most, patienceMsOn(link, runs.get(after)?.[0]) / 3)
   // Little's law
-  const ms = Math.round((WAITING_PER_REPLICA * nodes.length) / busiest.perMs)
-  const latency = `${Math.min(DELAY_MS.most, Math.max(DELAY_MS.least, ms))}ms`
-  return [{ id: `${id}-busy`, keys: { fault: 'latency', target: busiest.link, latency }, forMs: 2 * LEAD_MS }]
+  const ms = Math.max(DELAY_MS.least, Math.min(mostMs, (WAITING_PER_REPLICA * nodes.length) / perMs))
+  const keys = { fault: 'latency', target: link, latency: `${Math.round(ms)}ms` }
+  return { entry: { id: `${id}-busy`, keys, forMs: 2 * LEAD_MS }, after }
+}
+
+/** Returns how long a caller waits for an answer. @param silent the run in which it got none */
+function patienceMsOn(link: string, silent: Report | undefined): number {
+  const period = silent && judgedPeriod(silent, silent.links?.find((one) => one.link === link)?.periods ?? [])
+  return period?.timeout?.ms ?? period?.waited_ms ?? UNSEEN_TIMEOUT_MS
 }
