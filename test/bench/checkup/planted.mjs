@@ -54,7 +54,10 @@ const POST_OFFICE = { ...FRAIL, system: inRoot('test', 'services', 'post-office'
 
 const switched = (subject, experiments) =>
   Object.fromEntries(
-    Object.entries(experiments).map(([name, only]) => [name, { ...subject, only, planted: ['--set', `weakness=${name}`] }]),
+    Object.entries(experiments).map(([name, only]) => [
+      name,
+      { ...subject, only, planted: ['--set', `weakness=${name}`] },
+    ]),
   )
 
 /** Each edit is a file, a piece of its text, and what replaces that. */

@@ -14,7 +14,7 @@ services:
     env: { WEAKNESS: "${weakness}", STORE: "http://${store}", RATES: "http://${rates}", CACHE: "${cache}", QUEUE: "${queue}" }
     ready: GET /health
   store:
-    run: node store.mjs
+    run: sh -c 'node store.mjs; exit'   # the shell dies of SIGTERM before the store has drained
     replicas: 2
     env: { WEAKNESS: "${weakness}", QUEUE: "${queue}" }
     ready: GET /health

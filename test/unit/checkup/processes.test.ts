@@ -28,14 +28,26 @@ const down = (...working: string[]) =>
   ({
     faults: [{ id: 'f' }],
     expectations: [],
-    impact: [{ fault: 'f', requests: ['send', 'quote'].map((name) => ({ name, total: 45, good: working.includes(name) ? 45 : 0 })) }],
+    impact: [
+      {
+        fault: 'f',
+        requests: ['send', 'quote'].map((name) => ({ name, total: 45, good: working.includes(name) ? 45 : 0 })),
+      },
+    ],
   }) as unknown as Report
 
-const batteryWith = (runs: Record<string, Report[]> = {}) => batteryOf(plan, { control, runs: new Map(Object.entries(runs)) })
+const batteryWith = (runs: Record<string, Report[]> = {}) =>
+  batteryOf(plan, { control, runs: new Map(Object.entries(runs)) })
 
 function planFor(id: string, runs: Record<string, Report[]> = {}) {
   const basis = { text, plan, description: descriptionFor(plan, systems), faultMs: 3_000, control }
-  const written = parsePlan(planOf(batteryWith(runs).find((one) => one.id === id)!, basis), systems).plan!
+  const written = parsePlan(
+    planOf(
+      batteryWith(runs).find((one) => one.id === id)!,
+      basis,
+    ),
+    systems,
+  ).plan!
   return { timeline: written.timeline, metrics: written.expect.map(({ metric }) => metric) }
 }
 
@@ -45,7 +57,9 @@ it.each(['api-deploy', 'mailer-deploy', 'api-starts-without-queue', 'cache-resta
 )
 
 it('only a balancer of the system has to keep every request from failing, and to avoid a bad replica', () => {
-  expect(['api', 'store', 'balancer'].filter((name) => planFor(`${name}-deploy`).metrics.includes('failures'))).toEqual(['api'])
+  expect(['api', 'store', 'balancer'].filter((name) => planFor(`${name}-deploy`).metrics.includes('failures'))).toEqual(
+    ['api'],
+  )
   expect(['api1', 'store1'].filter((id) => planFor(`${id}-frozen`).metrics.includes('availability'))).toEqual(['api1'])
   expect(batteryWith().map(({ id }) => id)).not.toContain('store1-slow')
 })
@@ -79,7 +93,9 @@ it.each([
   ['queue', ['quote'], false],
 ])('a start must not wait for %s if %j worked without it: %s', (called, working, is) =>
   expect(
-    planFor(`api-starts-without-${called}`, { [`${called}-down`]: [down(...working)] }).metrics.includes('startup.time'),
+    planFor(`api-starts-without-${called}`, { [`${called}-down`]: [down(...working)] }).metrics.includes(
+      'startup.time',
+    ),
   ).toBe(is),
 )
 
@@ -89,7 +105,9 @@ it.each([
   ['queue-down', 'exits.final', 'no-recovery', /nothing started it again/],
 ])('in %s, %s is the finding %s', async (id, metric, finding, sentence) => {
   const places = ['store1']
-  const { row } = await checkedUp(SYSTEM, (own) => (own === id ? { values: { [metric]: 900 }, places } : undefined), { only: [id] })
+  const { row } = await checkedUp(SYSTEM, (own) => (own === id ? { values: { [metric]: 900 }, places } : undefined), {
+    only: [id],
+  })
   expect(row(id)).toMatchObject({ finding, confirmed: true })
   expect(`${row(id).sentence}`).toMatch(sentence)
 })
@@ -97,7 +115,9 @@ it.each([
 describe('a leader stays slow for longer', async () => {
   const cluster = (await examined('valkey-sentinel')).plan
   const runWith = (fault: Partial<FaultResult>) =>
-    [{ expectations: [], faults: [{ effective_ms: 0, elected_ms: null, onset_ms: null, ...fault }] }] as unknown as Report[]
+    [
+      { expectations: [], faults: [{ effective_ms: 0, elected_ms: null, onset_ms: null, ...fault }] },
+    ] as unknown as Report[]
 
   it.each([
     ['if a dead one is replaced quickly, and users noticed nothing', 1_800, {}, true],

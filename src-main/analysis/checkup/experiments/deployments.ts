@@ -74,7 +74,11 @@ function gracefully({ service, nodes }: Subject, { fault, control }: Trial): Wri
 }
 
 /** A quick service is idle most of the time. A short delay on its busiest link has it at work when it has to stop. */
-function delayOf(id: string, { service, nodes }: Subject, { control, runs }: Seen): { entry: Entry; after: string } | null {
+function delayOf(
+  id: string,
+  { service, nodes }: Subject,
+  { control, runs }: Seen,
+): { entry: Entry; after: string } | null {
   const [busiest] = (control?.links ?? [])
     .filter(({ link }) => endsOf(link)[0] === service.name && !control!.unused_links?.includes(link))
     .flatMap(({ link, periods: [usual] }) =>
