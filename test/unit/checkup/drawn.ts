@@ -166,6 +166,7 @@ function runOf(variant: string, run: string, seed: number, plan: Plan, drawn: Dr
       id,
       fault,
       targets: nodes,
+      requested_ms: FAULT_AT_MS,
       effective_ms: FAULT_AT_MS,
       undone_ms: FAULT_AT_MS + Number(forMs),
       elected_ms: null,

@@ -85,7 +85,9 @@ export const fallbackGap: Cause = {
     const other = observed.gotBy(names[0]!, service)!
     const same = names.filter((name) => observed.gotBy(name, service) === other)
     const seen = [situationOf(one), ...sufferingOf(symptoms, one), say.gotBy(same, other.name)]
-    return [{ place: experiment.id, symptoms, title: title.fallbackGap(names, service), seen }]
+    // A slow answer and none at all end in the same timeout.
+    const place = experiment.kind === 'slow' ? `${service}-silent` : experiment.id
+    return [{ place, symptoms, title: title.fallbackGap(names, service), seen }]
   },
 }
 

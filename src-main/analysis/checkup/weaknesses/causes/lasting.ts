@@ -113,19 +113,36 @@ function ofSilence(one: Case, titleOf: (caller: string, called: string) => Messa
   const after = aftermathIn(one.report)
   if (after === undefined) return []
   const halfMs = (after.from_ms + after.to_ms) / 2
-  const silences = factsOf(one.report, 'stopped-calling').filter(
-    ({ at_ms, again_ms, waiting }) => at_ms < halfMs && (again_ms ?? Infinity) >= after.to_ms - WAIT_MS_MIN && !waiting,
-  )
-  const silent = suspectsOf(one).flatMap((link) =>
-    silences.filter(({ service, called }) => `${service}->${called}` === link),
-  )
+  const facts = factsOf(one.report, 'stopped-calling')
+  const silent = suspectsOf(one).flatMap((link) => {
+    const fact = facts.findLast(({ service, called, at_ms }) => `${service}->${called}` === link && at_ms < halfMs)
+    const [caller, called] = endsOf(link)
+    if (fact === undefined) return isIdle(link, after, one) ? [{ link, what: say.noCallArrived(caller, called) }] : []
+    const { again_ms: againMs, waiting, may_have_tried: mayHaveTried } = fact
+    if (waiting || (againMs ?? Infinity) < after.to_ms - WAIT_MS_MIN) return []
+    const tookMs = againMs === null ? null : Math.round(againMs - after.from_ms)
+    return [{ link, what: mayHaveTried ? say.noCallArrived(caller, called) : say.neverCalled(caller, called, tookMs) }]
+  })
   // The links that a request uses after its failing step fall silent too, and nothing tells them apart under load.
   if (one.experiment.service === null && silent.length > 1) return []
-  return silent.slice(0, 1).map(({ service, called, again_ms: againMs, may_have_tried: mayHaveTried }) => {
-    const tookMs = againMs === null ? null : againMs - after.from_ms
-    const what = mayHaveTried ? say.noCallArrived(service, called) : say.neverCalled(service, called, tookMs)
-    return onLink(`${service}->${called}`, titleOf(service, called), what, one)
-  })
+  return silent.slice(0, 1).map(({ link, what }) => onLink(link, titleOf(...endsOf(link)), what, one))
+}
+
+/** With fewer calls in the run without a fault, a link may be idle by chance. */
+const USUAL_CALLS_MIN = 8
+
+/**
+ * Whether a link in regular use carried no call after the fault, although its caller had work. The facts of a run miss
+ * that if its own baseline had few calls.
+ */
+function isIdle(link: string, after: Aftermath, { basis: { plan, control } }: Case): boolean {
+  const [caller] = endsOf(link)
+  const own = after.links.find((one) => one.link === link)
+  const hasWork =
+    plan.workload.requests.some(({ to }) => to === caller) ||
+    after.links.some((one) => endsOf(one.link)[1] === caller && (one.calls ?? 0) >= USUAL_CALLS_MIN)
+  const isUsed = (linkIn(control, link)?.periods[0]?.calls ?? 0) >= USUAL_CALLS_MIN
+  return hasWork && isUsed && own?.calls === 0 && !own.unseen
 }
 
 /** As many calls as this, relative to the run without a fault, are more than chance explains. */
