@@ -3,9 +3,6 @@ import { archive } from './archive'
 import { attempts } from './attempts'
 import { callReport } from './call-report'
 import { causeNames, remedies, remediesAfterwards, remediesWithoutRaft } from './causes'
-import { checkupReport } from './checkup-report'
-import { checkupAgenda } from './checkup-agenda'
-import { checkupCalls } from './checkup-calls'
 import { checkups } from './checkups'
 import { commands } from './commands'
 import { composed } from './composed'
@@ -45,8 +42,6 @@ import { keyHelp } from './key-help'
 import { judging } from './judging'
 import { lab } from './lab'
 import { labProject } from './lab-project'
-import { lifeCycle } from './life-cycle'
-import { linkExperiments } from './link-experiments'
 import { links } from './links'
 import { liveServices } from './live-services'
 import { metricHelp } from './metric-help'
@@ -91,7 +86,6 @@ import { training } from './training'
 import { usage } from './usage'
 import { versions } from './versions'
 import { warming } from './warming'
-import { weaknesses } from './weaknesses'
 import { workers } from './workers'
 import { window } from './window'
 
@@ -103,9 +97,6 @@ export const texts = {
   attempts,
   callReport,
   causeNames,
-  checkupReport,
-  checkupAgenda,
-  checkupCalls,
   checkups,
   commands,
   composed,
@@ -146,8 +137,6 @@ export const texts = {
   judging,
   lab,
   labProject,
-  lifeCycle,
-  linkExperiments,
   links,
   liveServices,
   metricHelp,
@@ -195,7 +184,6 @@ export const texts = {
   usage,
   versions,
   warming,
-  weaknesses,
   workers,
   window,
 }

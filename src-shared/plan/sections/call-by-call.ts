@@ -13,18 +13,7 @@ const { help, plan: say } = message.attempts
 
 const SECTION = 'callByCall'
 /** These describe a load or the faults on it. */
-export const OF_LOAD = [
-  'load',
-  'phases',
-  'timeline',
-  'monkey',
-  'slos',
-  'alerts',
-  'guards',
-  'traces',
-  'compare',
-  'drill',
-]
+const OF_LOAD = ['load', 'phases', 'timeline', 'monkey', 'slos', 'alerts', 'guards', 'traces', 'compare', 'drill']
 const FAULTS_MAX = 8
 const HOUR_MS = 3_600_000
 

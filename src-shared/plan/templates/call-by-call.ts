@@ -2,8 +2,6 @@
 import { stringify } from 'yaml'
 import { texts } from '../../languages'
 
-export const NO_FINDING = '{ metric: effects.findings, is: "== 0" }'
-
 /** @param system as a plan names it @param name of the system, for the title */
 export const callByCallPlan = (system: string, name: string): string =>
   [
@@ -12,7 +10,7 @@ export const callByCallPlan = (system: string, name: string): string =>
     `cluster: ${inLine({ system })}`,
     'callByCall: {}',
     'expect:',
-    `  - ${NO_FINDING}`,
+    '  - { metric: effects.findings, is: "== 0" }',
     '',
   ].join('\n')
 

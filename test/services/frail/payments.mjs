@@ -1,4 +1,0 @@
-/** Accepts every charge. */
-import { serve } from './http.mjs'
-
-serve(async () => ({ status: 'paid' }))
