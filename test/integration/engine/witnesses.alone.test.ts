@@ -129,7 +129,8 @@ const hasTimeout = ({ timeout }: LinkPeriod, notes: Note[]): boolean =>
 /** The longest call is often the first of its period, and its caller has noted the time before the lab saw it. */
 const hasWaited = (period: LinkPeriod, all: Note[], isAnswered: boolean): boolean =>
   within(period, all, -30).some(
-    ({ tookMs, ending }) => (ending === 'answer') === isAnswered && isNear(period.waited_ms!, tookMs, 30),
+    ({ attempt, tookMs, ending }) =>
+      attempt > 0 && (ending === 'answer') === isAnswered && isNear(period.waited_ms!, tookMs, 30),
   )
 
 /** It takes a moment to apply or undo a fault. */
