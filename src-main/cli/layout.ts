@@ -35,7 +35,3 @@ export function cut(text: string, width: number): string {
   const columns = columnsOf(text)
   return columns.slice(0, columns[width] === '' ? width - 1 : width).join('')
 }
-
-/** Returns a path as it has to be typed in a shell. */
-export const shellWord = (file: string): string =>
-  /^[\w./-]+$/.test(file) ? file : `'${file.replaceAll("'", "'\\''")}'`

@@ -3,6 +3,7 @@ import { relative, resolve } from 'node:path'
 import { texts } from '@shared/languages'
 import { translated } from '@shared/languages/translated'
 import { SYSTEMS } from '@shared/plan/plan'
+import { shellWord } from '@shared/result/words/shell'
 import { isFileReference } from '@shared/system/in-plan'
 import { dataFolder } from '../engine/processes/paths'
 import { systemFileNamed } from '../engine/shipped'
@@ -19,7 +20,6 @@ import {
 } from '../engine/systems/described/projects/prepare'
 import { sweepAll } from '../janitor/sweep'
 import { onInterrupt } from './interrupt'
-import { shellWord } from './layout'
 import { note } from './output'
 import { folderOf, planIn, readPlanText } from './plan-file'
 import { StatusLine } from './progress'
@@ -58,7 +58,7 @@ export const referenceOf = (system: string): string =>
 export const typedPath = (file: string): string => shellWord(shortPath(file))
 
 /** A file below the current folder gets a relative path, and any other one a whole path. */
-function shortPath(file: string): string {
+export function shortPath(file: string): string {
   const way = relative('.', file)
   return way.startsWith('..') ? resolve(file) : way
 }

@@ -16,6 +16,12 @@ const say = texts.studies.progress
 /** Ctrl-C comes too late for a study that is cleaning up, but it still holds for the next one of the command. */
 let isInterrupted = false
 
+/** A line about the result so far. Each key is printed once. */
+export interface News {
+  key: string
+  line: string
+}
+
 interface Display<Result> {
   plan: Plan
   print: (line: string) => void
@@ -23,6 +29,7 @@ interface Display<Result> {
   isVerbose: boolean
   /** the result so far in a few words, for the status line */
   detail?: (result: Result) => string
+  news?: (result: Result) => News[]
   /** the line for a run that has ended; by default, its verdict */
   ended?: (run: StudyRun, number: number, of: number) => string
 }
@@ -33,13 +40,18 @@ interface Display<Result> {
  */
 export async function performStudy<Result extends object>(
   create: (listener: StudyListener<Result> & RunListener) => Study<Result>,
-  { plan, print, isVerbose, detail, ended = verdictLine }: Display<Result>,
+  { plan, print, isVerbose, detail, news, ended = verdictLine }: Display<Result>,
 ): Promise<Study<Result>> {
   using progress = new Progress(print, plan, isVerbose ? 'log' : 'none')
+  const told = new Set<string>()
   const study: Study<Result> = create({
     ...progress.listener,
     onNote: (text) => note(translated(text)),
     onProgress(now, result) {
+      for (const { key, line } of news?.(result) ?? []) {
+        if (!told.has(key)) progress.line(line)
+        told.add(key)
+      }
       if (now.step !== 'ended') progress.study([statusOf(now), detail?.(result) ?? ''].join('  ').trim())
     },
     onResult: (run) => progress.line(ended(run, study.progress.done + 1, study.progress.of)),

@@ -9,7 +9,7 @@ import { widthOf, wrapped } from '@shared/result/words/width'
 import type { Report } from '@shared/run/report'
 import { timelineText } from '../report/timeline-text'
 import { EXIT } from '../setup/exit-codes.mjs'
-import { aligned, WIDTH } from './layout'
+import { aligned, described, WIDTH } from './layout'
 
 /** The public exit codes of a run; the first that applies counts. */
 export function exitOf(report: Report): number {
@@ -50,14 +50,19 @@ export function linesOf(block: Block, width = WIDTH): string[] {
         block.figures.map(({ name, value, quantity, note }) => [name, plain(cellText(value, quantity)), note]),
       )
     case 'facts':
-      return aligned(block.facts.map(({ name, value }) => [name, plain(value)]))
+      return described(
+        block.facts.map(({ name, value }) => [name, plain(value)]),
+        width,
+      )
     case 'table': {
       const rows = [
         block.columns.map(({ name }) => name),
         ...block.rows.map((row) => row.map((cell, i) => plain(cellText(cell, block.columns[i]!.quantity)))),
       ]
       if (block.isMain) return withSentencesBelow(rows, width)
-      return block.isWide ? [block.title ?? '', ...inPieces(rows, width)] : aligned(rows)
+      return block.isWide
+        ? [...(block.title === undefined ? [] : [block.title]), ...inPieces(rows, width)]
+        : aligned(rows)
     }
     case 'timeline':
       return timelineText(block.chart, width)

@@ -5,6 +5,7 @@ import { texts } from '@shared/languages'
 import { message } from '@shared/languages/message'
 import type { Message } from '@shared/languages/text'
 import { nearestWord } from '@shared/plan/reading/nearest'
+import { parseDuration } from '@shared/plan/reading/units'
 
 /** What can be named on the command line, so that the Tab key offers it. */
 export type Named = 'plan' | 'run' | 'comparison' | 'fault' | 'page'
@@ -43,6 +44,16 @@ export function integer(least: number, most?: number): ValueType<number> {
       throw usageError(message.usage.notInteger(option, typed, least, most === undefined ? '2^53−1' : String(most)))
     },
   }
+}
+
+/** Reads milliseconds. */
+export const timeLimit: ValueType<number> = {
+  placeholder: 'DURATION',
+  read(text, option) {
+    const limit = parseDuration(text)
+    if (limit.ok && limit.value > 0) return limit.value
+    throw usageError(message.commands.check.notTimeLimit(option, text), message.commands.check.writeTimeLimit)
+  },
 }
 
 export const choice = <const T extends string>(placeholder: string, choices: readonly T[]): ValueType<T> => ({

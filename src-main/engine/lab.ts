@@ -15,7 +15,8 @@ import { removeLabelled } from '../containers/labels'
 import { identify } from '../janitor/identity'
 import { type Ledger, type LedgerRecord, openLedger } from '../janitor/ledger'
 import { acquireLock, type Lock } from '../janitor/lock'
-import { logsIn, readLog } from '../janitor/log-limit'
+import { logsIn, readLogFrom } from '../janitor/log-limit'
+import { setTimedLinesAside } from '../janitor/log-times'
 import { JANITOR_CONFIG_ENV, type JanitorConfig } from '../janitor/protocol'
 import { removeSharedMemory } from '../janitor/shared-memory'
 import { containersStay, type Failed, removeLab, sweep } from '../janitor/sweep'
@@ -28,11 +29,17 @@ import { ended, launchEntry, type LaunchOptions, launchProgram, tell } from './p
 export interface LabOptions {
   /** folder for the nodes' data that is kept; default: a temporary one in the lab folder */
   keepDir?: string
-  /** folder for the output of the processes, which is kept too */
-  logsDir?: string
-  /** the processes whose log lines get times, and what reads such a log before the lab's folder is removed */
-  timedLogs?: { names: readonly string[]; read(name: string, file: string): void }
+  /** the processes whose log lines get times */
+  timedLogs?: readonly string[]
   onJanitorRestart?: () => void
+}
+
+/** Where the output of the processes goes before the lab's folder is removed. */
+export interface LogKeeper {
+  /** gets the start and the end of each log that has content */
+  dir: string
+  /** reads a log whose lines have times */
+  readTimed(name: string, file: string): void
 }
 
 const JANITOR_WITHIN_MS = 2_000
@@ -57,6 +64,9 @@ export class Lab {
   private readonly stopped = new Set<string>()
   /** the container engines in which it has created things, by their endpoints */
   private readonly engines = new Map<string, Engine>()
+  private keeper: LogKeeper | null = null
+  /** by file: how much of it earlier keepers have got */
+  private readonly handedBytes = new Map<string, number>()
   private closing = false
   private closed = false
 
@@ -83,6 +93,28 @@ export class Lab {
 
   logFile(name: string): string {
     return join(this.dir, 'logs', `${name}.log`)
+  }
+
+  /** Names who gets the output at the next `handOverLogs`, or when the lab closes. */
+  keepLogs(keeper: LogKeeper): void {
+    this.keeper = keeper
+  }
+
+  /** Gives the keeper what the processes have written since the keeper before it got its part. */
+  handOverLogs(): void {
+    const { keeper } = this
+    this.keeper = null
+    if (!keeper) return
+    try {
+      for (const name of logsIn(join(this.dir, 'logs'))) this.copyLog(name, keeper.dir)
+    } catch {
+      // The report is written next to them, and says what is wrong with the disk or the folder.
+    }
+    try {
+      for (const name of this.options.timedLogs ?? []) keeper.readTimed(name, setTimedLinesAside(this.logFile(name)))
+    } catch {
+      // A log that can't be read must not stop the cleanup. The result then has fewer lines, or says that it has none.
+    }
   }
 
   /** Whether the nodes' data outlasts the lab. */
@@ -190,8 +222,7 @@ export class Lab {
     const janitorGone = !this.janitor || (await ended(this.janitor, JANITOR_WITHIN_MS))
     this.closed = true
     this.ledger.close()
-    if (this.options.logsDir !== undefined) keepLogs(join(this.dir, 'logs'), this.options.logsDir)
-    this.handOverTimedLogs()
+    this.handOverLogs()
     this.stopHiding()
     if (areProcessesGone && inEngines.length === 0 && this.stopped.size === 0) {
       removeSharedMemory(this.nodesDir)
@@ -213,19 +244,20 @@ export class Lab {
     return failed
   }
 
-  private handOverTimedLogs(): void {
-    const { timedLogs } = this.options
-    try {
-      for (const name of timedLogs?.names ?? []) timedLogs!.read(name, this.logFile(name))
-    } catch {
-      // A log that can't be read must not stop the cleanup. The result then has fewer lines, or says that it has none.
-    }
+  private copyLog(name: string, to: string): void {
+    const { text: log, toByte } = readLogFrom(join(this.dir, 'logs', name), this.handedBytes.get(name) ?? 0)
+    this.handedBytes.set(name, toByte)
+    if (log.length === 0) return
+    mkdirSync(to, { recursive: true })
+    const text = log.toString()
+    const scrubbed = withoutSecrets(text)
+    writeFileSync(join(to, name), scrubbed === text ? log : scrubbed)
   }
 
   private startJanitor(): void {
     const config: JanitorConfig = {
       labDir: this.dir,
-      timedLogs: this.options.timedLogs?.names.map((name) => this.logFile(name)),
+      timedLogs: this.options.timedLogs?.map((name) => this.logFile(name)),
     }
     const janitor = this.launch('janitor', 'janitor', { [JANITOR_CONFIG_ENV]: config })
     this.janitor = janitor
@@ -234,21 +266,5 @@ export class Lab {
       this.startJanitor()
       this.options.onJanitorRestart?.()
     })
-  }
-}
-
-/** Copies the start and the end of each log that has content. */
-function keepLogs(from: string, to: string): void {
-  try {
-    for (const name of logsIn(from)) {
-      const log = readLog(join(from, name))
-      if (log.length === 0) continue
-      mkdirSync(to, { recursive: true })
-      const text = log.toString()
-      const scrubbed = withoutSecrets(text)
-      writeFileSync(join(to, name), scrubbed === text ? log : scrubbed)
-    }
-  } catch {
-    // The report is written next to them, and says what is wrong with the disk or the folder.
   }
 }

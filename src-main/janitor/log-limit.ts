@@ -51,10 +51,24 @@ export function cutLogs(folder: string): void {
 }
 
 /** Returns at most 1 MiB of a log: its start and its end, with a line between them that says how much is missing. */
-export function readLog(file: string): Buffer {
+export const readLog = (file: string): Buffer => readLogFrom(file, 0).text
+
+/**
+ * The same for a part of a log.
+ *
+ * @param fromByte counts all bytes that were ever written, like `toByte`, at which the next part begins
+ */
+export function readLogFrom(file: string, fromByte: number): { text: Buffer; toByte: number } {
   const { start, cutBytes, end } = keptOf(file, 'r')
-  const line = `\n[Faultline cut about ${Number((cutBytes / 1e6).toPrecision(3))} MB from this log here]\n`
-  return Buffer.concat([start, Buffer.from(cutBytes === 0 ? '' : line), end])
+  const endAt = start.length + cutBytes
+  const missing = Math.max(0, Math.min(cutBytes, endAt - fromByte))
+  const line = `\n[Faultline cut about ${Number((missing / 1e6).toPrecision(3))} MB from this log here]\n`
+  const parts = [
+    start.subarray(fromByte),
+    Buffer.from(missing === 0 ? '' : line),
+    end.subarray(Math.max(0, fromByte - endAt)),
+  ]
+  return { text: Buffer.concat(parts), toByte: endAt + end.length }
 }
 
 /** Joins what was saved of a log with what its file has now. @param afterReading gets the open file */

@@ -4,7 +4,7 @@
  *
  * That file has a limit. Lines that repeat are thinned first, so that a rare error survives in a busy access log.
  */
-import { appendFileSync, existsSync, readFileSync } from 'node:fs'
+import { appendFileSync, existsSync, readFileSync, renameSync, rmSync } from 'node:fs'
 import { patternOf } from '@shared/run/records/logs'
 import { NewLines, sizeOf } from './new-lines'
 
@@ -36,6 +36,20 @@ export function readTimedLines(log: string): TimedLine[] {
   })
 }
 
+/**
+ * Moves the lines so far to another file, so that the next run begins with none and has the whole limit.
+ *
+ * @returns the name under which `readTimedLines` finds them
+ */
+export function setTimedLinesAside(log: string): string {
+  const aside = `${log}.earlier`
+  rmSync(timedFile(aside), { force: true })
+  if (!existsSync(timedFile(log))) return aside
+  renameSync(timedFile(log), timedFile(aside))
+  appendFileSync(timedFile(log), '\n') // a janitor that replaces this one must not read the log from its start
+  return aside
+}
+
 export class LogFollower {
   private readonly lines: NewLines
   private spentBytes: number
@@ -56,6 +70,7 @@ export class LogFollower {
   look(clock: () => bigint, isLast = false): void {
     const lines = this.lines.read(TURN_BYTES_MAX, isLast)
     const nowNs = clock()
+    if (lines.length > 0 && sizeOf(timedFile(this.log)) < this.spentBytes) this.beginAgain()
     let rows = ''
     for (const line of lines) {
       const row = `${nowNs} ${line}\n`
@@ -67,6 +82,13 @@ export class LogFollower {
     }
     if (this.gap === 'found') [rows, this.gap] = [`${rows}${nowNs}\n`, 'noted']
     if (rows !== '') appendFileSync(timedFile(this.log), rows)
+  }
+
+  /** The lines so far were set aside. */
+  private beginAgain(): void {
+    this.spentBytes = 0
+    this.allowances.clear()
+    if (this.gap === 'noted') this.gap = 'none'
   }
 
   private leaveOut(): void {

@@ -19,13 +19,14 @@ import {
   summaryOf,
 } from '@shared/result/outcome'
 import { findingSentence } from '@shared/result/sections/call-by-call'
-import { noticedOf, resultOf } from '@shared/result/studies/checkup'
+import { noticedOf, resultOf } from '@shared/result/studies/checkup-rows'
 import { omissionsOf, reasonsOf } from '@shared/result/studies/gate'
 import { type RepeatModel, spreadText } from '@shared/result/studies/repeat'
 import { NONE } from '@shared/result/words/numbers'
 import { failuresText, responseFiguresOf } from '@shared/result/words/times'
 import { type ExpectationResult, hadLoad, type Report, type ReportModel } from '@shared/run/report'
-import { type Checkup, type CheckupRow, isJudged, isSevere, isWeakness } from '@shared/run/studies/checkup'
+import { isFailing } from '@shared/run/studies/accepted'
+import { type Checkup, type CheckupRow, isJudged, isWeakness } from '@shared/run/studies/checkup'
 import type { GateAnswer, GatedPlan } from '@shared/run/studies/gate'
 import type { Repeat } from '@shared/run/studies/repeat'
 
@@ -96,17 +97,22 @@ export function renderGateJunit(plans: readonly GatedPlan[], models: readonly Re
   )
 }
 
-/** The same for a check-up, with a case for each experiment. Only a confirmed severe finding is a failure. */
-export function renderCheckupJunit({ checkup, title, started, seconds, summary, rows }: Checkup): string {
+/** The same for a check-up, with a case for each experiment. A weakness that doesn't fail the check-up is skipped. */
+export function renderCheckupJunit(result: Checkup): string {
+  const { checkup, title, started, seconds, summary, rows, weaknesses = [] } = result
   const outcomeOf = (row: CheckupRow): Outcome => {
-    if (row.findings.some(({ finding, confirmed }) => confirmed && isSevere(finding))) return 'failure'
+    if (isFailing(row, result)) return 'failure'
     if (row.state === 'unknown') return 'error'
     return isJudged(row) && !isWeakness(row) ? 'passed' : 'skipped'
   }
+  const namedIn = (row: CheckupRow): string[] =>
+    weaknesses
+      .filter(({ shown_by }) => shown_by.some((one) => one.row === row.id))
+      .map((one) => `${one.title} (${one.id}${one.accepted === undefined ? '' : `; accepted: ${one.accepted}`}).`)
   const cases = rows.map((row): Case => ({
     name: row.id,
     outcome: outcomeOf(row),
-    sentence: `${plain(resultOf(row))}: ${noticedOf(row)} ${whereOf({ run: checkup })}`,
+    sentence: [`${plain(resultOf(row))}:`, noticedOf(row), ...namedIn(row), whereOf({ run: checkup })].join(' '),
   }))
   const properties = [{ name: words.summary.title, value: String(summary) }]
   return junitOf([{ title, startedAt: started, seconds, properties, cases }])

@@ -1,5 +1,6 @@
 /** Writes the files of a check-up: `checkup.json`, the report, and the plan and the film of each finding. */
-import { describeCheckup, filesOfRow } from '@shared/result/studies/checkup'
+import { describeCheckup } from '@shared/result/studies/checkup'
+import { filesOfRow } from '@shared/result/studies/checkup-rows'
 import type { ReportModel } from '@shared/run/report'
 import type { Checkup } from '@shared/run/studies/checkup'
 import { writeFiles } from '../output/write'
@@ -21,7 +22,7 @@ export async function saveCheckup(
 ): Promise<string[]> {
   const files: Record<string, string> = {
     'checkup.json': `${JSON.stringify(checkup, null, 2)}\n`,
-    'report.html': htmlOf(describeCheckup(checkup, { hasFiles: true })),
+    'report.html': htmlOf(describeCheckup(checkup, (file) => file)),
   }
   for (const row of checkup.rows.filter(({ state }) => state === 'found')) {
     files[filesOfRow(row).plan] = row.plan!

@@ -9,7 +9,11 @@ export function readConfig(env: NodeJS.ProcessEnv): WorkloadConfig {
     throw new Error(
       `${WORKLOAD_CONFIG_ENV} is not set. The load generator is started by the engine, which passes the configuration as JSON`,
     )
-  const config = JSON.parse(text) as WorkloadConfig
+  return validated(JSON.parse(text) as WorkloadConfig)
+}
+
+/** @throws Error that says what is wrong */
+export function validated(config: WorkloadConfig): WorkloadConfig {
   const wrong = problemIn(config)
   if (wrong) throw new Error(`${WORKLOAD_CONFIG_ENV}: ${wrong}`)
   return config

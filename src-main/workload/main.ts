@@ -1,19 +1,20 @@
 /**
  * Entry point of the load generator. It reads its configuration from the environment and talks to the engine over the
- * IPC channel.
+ * IPC channel. On a system that stays warm, it sends the loads of several runs.
  */
 import { errorText } from '@shared/failure'
 import { message } from '@shared/languages/message'
 import { isMessage, packed } from '@shared/languages/text'
-import type { WorkloadCommand, WorkloadReport } from './protocol'
+import type { Secrets } from '@shared/system/texts/secrets'
+import type { WorkloadCommand, WorkloadConfig, WorkloadReport } from './protocol'
 import { ClientPrograms } from './client-programs'
-import { readConfig } from './config'
-import { ClientGroups, loadWorkload } from './groups'
+import { readConfig, validated } from './config'
+import { ClientGroups, loadWorkload, type WorkloadOf } from './groups'
 import { LongWaits } from './long-waits'
 import { LoopLag } from './loop-lag'
-import { secretsOf } from './named/requests'
+import { newDraws, secretsOf } from './named/requests'
 import { Outbox } from './outbox'
-import { createTimer, measureTimerLagsMs } from './timer'
+import { createTimer, measureTimerLagsMs, type Timer } from './timer'
 
 const REPORT_EVERY_MS = 200
 /** After `stop`, the engine waits for the last requests, so their end is noticed sooner. */
@@ -24,10 +25,41 @@ process.on('uncaughtException', (error) => void die(error))
 run().catch(die)
 
 async function run(): Promise<void> {
-  const config = readConfig(process.env)
-  const { described } = config
+  const first = readConfig(process.env)
+  const { described } = first
   const secrets = described?.kind === 'named' ? secretsOf(described, reportCredential) : undefined
-  const workloadOf = loadWorkload(config, secrets)
+  const draws = newDraws(first.seed)
+  const workloadOf = loadWorkload(first, secrets, draws)
+  let onWake = (): void => undefined
+  const setOnWake = (wake: () => void): void => void (onWake = wake)
+  const timer = await createTimer(() => onWake())
+  if (first.isEarly) await toldToPrepare()
+  const timerLagsMs = await measureTimerLagsMs(timer, setOnWake)
+  const lasting: Lasting = { secrets, timer, setOnWake, timerLagsMs }
+  let carryOut = prepareLoad(first, workloadOf, lasting)
+  process.on('message', (command: WorkloadCommand) => {
+    if (command.type !== 'next') return carryOut(command)
+    const config = validated(command.config)
+    carryOut = prepareLoad(config, loadWorkload(config, secrets, draws), lasting)
+  })
+}
+
+/** What all loads of the process share. */
+interface Lasting {
+  secrets: Secrets | undefined
+  timer: Timer
+  setOnWake(wake: () => void): void
+  timerLagsMs: number[]
+}
+
+/** Reports that a load is ready to start. @returns the function that carries out the commands for it */
+function prepareLoad(
+  config: WorkloadConfig,
+  workloadOf: WorkloadOf,
+  lasting: Lasting,
+): (command: WorkloadCommand) => void {
+  const { secrets, timer, setOnWake, timerLagsMs } = lasting
+  const { described } = config
   const loopLag = new LoopLag()
   let groups: ClientGroups | null = null
   let loadStartNs = 0n
@@ -46,10 +78,6 @@ async function run(): Promise<void> {
       rssBytes: process.memoryUsage.rss(),
     }
   })
-  let onWake = (): void => undefined
-  const timer = await createTimer(() => onWake())
-  if (config.isEarly) await toldToPrepare()
-  const lagsMs = await measureTimerLagsMs(timer, (wake) => (onWake = wake))
   const programs = new Map<string, ClientPrograms>()
   let nextTurn: NodeJS.Immediate | undefined
   const onClock = (ns: number | null): bigint | null => (ns === null ? null : loadStartNs + BigInt(ns))
@@ -64,7 +92,7 @@ async function run(): Promise<void> {
     if (isLate || nextNs === null) timer.wakeAt(null)
     else timer.wakeAt(dueNs, onClock(groups!.dueAfter(nextNs)))
   }
-  onWake = sendDue
+  setOnWake(sendDue)
 
   const start = (atNs: number): void => {
     if (groups) throw new Error('start: the load has already started')
@@ -94,7 +122,7 @@ async function run(): Promise<void> {
     await report({ type: 'done', ...running.totals() })
   }
 
-  process.on('message', (command: WorkloadCommand) => {
+  const carryOut = (command: WorkloadCommand): void => {
     if (command.type === 'start') start(command.atNs)
     else if (command.type === 'leader') {
       leader = command.node
@@ -111,14 +139,14 @@ async function run(): Promise<void> {
       sendDue()
       void report({ type: 'changed', order, failure: packed(failure) })
     } else throw new Error(`unknown command ${JSON.stringify(command)}`)
-  })
-  const reported = report({ type: 'ready', timerLagsMs: lagsMs })
+  }
+  void report({ type: 'ready', timerLagsMs })
   // Only now, because their start can take all processors for seconds.
   const program = described?.kind === 'named' ? described.program : described
   if (program?.kind === 'program')
     for (const { load } of config.groups)
       programs.set(load.name, new ClientPrograms(program, (what) => void die(what), secrets))
-  await reported
+  return carryOut
 }
 
 /** Commands before `prepare` name leaders that may be gone by then, so they are skipped. Later ones are queued. */

@@ -48,6 +48,8 @@ export interface WorkloadConfig {
 export type WorkloadCommand =
   /** Lets a generator that was started early get ready. */
   | { type: 'prepare' }
+  /** Replaces a load that is done by another one with the same workload. The answer is `ready`. */
+  | { type: 'next'; config: WorkloadConfig }
   /** Starts the load at this time, ns since the run's origin. */
   | { type: 'start'; atNs: number }
   /** Names the node that leads now, for clients that follow the leader. */
@@ -86,7 +88,7 @@ export interface GroupReading {
 
 /** generator → engine, in batches about five times per second */
 export type WorkloadReport =
-  /** `timerLagsMs`: how late the timer was in each trial before the load, ms */
+  /** `timerLagsMs`: how late the timer was in each trial before the first load, ms */
   | { type: 'ready'; timerLagsMs: number[] }
   | {
       type: 'batch'

@@ -3,6 +3,7 @@ import { computed, ref, shallowRef } from 'vue'
 import type { CheckupPreview } from '@shared/api/checkups'
 import { texts } from '@shared/languages'
 import { unpacked } from '@shared/languages/text'
+import { parseDuration } from '@shared/plan/reading/units'
 import type { RepeatFormat } from '@shared/result/formats'
 import type { Checkup, CheckupEntry, CheckupProgress, CheckupSubject } from '@shared/run/studies/checkup'
 import { t } from '../i18n'
@@ -16,6 +17,14 @@ export const checkup = createStore('checkup', () => {
   const system = ref('faultline')
   /** as typed: `downAfter=1s, minReplicas=1` */
   const settings = ref('')
+  /** as typed: `3m`; empty = none */
+  const budget = ref('')
+  /** undefined = none; null = the text is not a valid time */
+  const budgetMs = computed(() => {
+    if (budget.value.trim() === '') return undefined
+    const read = parseDuration(budget.value)
+    return read.ok && read.value > 0 ? read.value : null
+  })
   /** ids of the experiments that are switched off */
   const skipped = ref<string[]>([])
   const { value: previewed, failure: problem, load } = loadable('checkup:preview')
@@ -38,13 +47,14 @@ export const checkup = createStore('checkup', () => {
   function choose(chosen: string): void {
     system.value = chosen
     settings.value = ''
+    budget.value = ''
     skipped.value = []
   }
 
   async function start(): Promise<void> {
     const ids = preview.value?.experiments.map(({ id }) => id) ?? []
     const only = skipped.value.length === 0 ? [] : ids.filter((id) => !skipped.value.includes(id))
-    const chosen = { ...subject(), only }
+    const chosen = { ...subject(), only, budgetMs: budgetMs.value ?? undefined }
     await begin(JSON.stringify(chosen), chosen.system.split('/').at(-1)!, () => call('checkup:start', chosen))
   }
 
@@ -86,7 +96,7 @@ export const checkup = createStore('checkup', () => {
   }
 
   return {
-    ...{ system, settings, skipped, preview, problem, progress, shown, stored, isMeasuring },
+    ...{ system, settings, budget, budgetMs, skipped, preview, problem, progress, shown, stored, isMeasuring },
     ...{ subject, foresee, choose, start, startFor, resume, open, list, save, watchProgress },
   }
 })

@@ -10,6 +10,7 @@ const subject = z.object({
   system: z.string().min(1).max(4_096),
   set: z.array(z.string().max(1_000)).max(100),
   only: z.array(z.string().max(100)).max(500),
+  budgetMs: z.number().positive().optional(),
 })
 
 const preview = z.object({
@@ -18,6 +19,8 @@ const preview = z.object({
   ),
   /** without confirmations, and for a system that starts and reacts at once */
   durationMs: z.number(),
+  /** with the confirmations that a system usually needs */
+  expectedMs: z.number(),
 })
 export type CheckupPreview = z.infer<typeof preview>
 
@@ -27,12 +30,17 @@ const entry = z.object({
   started: z.string(),
   end: z.enum(['COMPLETED', 'CANCELED', 'ERRORED']).nullable(),
   summary: textSchema.nullable(),
+  left_out: z.array(z.string()).optional(),
 })
 
 export const checkupChannels = {
   'checkup:preview': { by: 'files', request: subject, response: preview },
   /** the plan that breaks each call of this system in turn, for `run:start` */
-  'call-by-call:plan': { by: 'files', request: subject.omit({ only: true }), response: z.object({ text: z.string() }) },
+  'call-by-call:plan': {
+    by: 'files',
+    request: subject.pick({ system: true, set: true }),
+    response: z.object({ text: z.string() }),
+  },
   /** The same check-up that was stopped continues. `study:stop` stops it. */
   'checkup:start': { by: 'engine', request: subject, response: z.object({ checkup: id }) },
   'checkup:continue': { by: 'engine', request: z.object({ checkup: id }), response: z.object({ checkup: id }) },

@@ -210,6 +210,10 @@ export interface PlanService {
   isWorker?: true | undefined
   /** it runs in containers, and its links were found by watching */
   isContainer?: true | undefined
+  /** its callers have the address of each replica, so they choose among them, not the lab */
+  isBalanced?: true | undefined
+  /** SIGTERM says nothing about its deployment: it is a stand-in, or a server that drains on another signal */
+  isStock?: true | undefined
 }
 
 export interface EtcdSettings {

@@ -205,8 +205,9 @@ function observedValue(expectation: ExpectationResult, report: Pick<Report, 'goo
   const { metric, fault, observed, held } = expectation
   const own = report.faults.filter(({ id }) => fault === undefined || id === fault || id.startsWith(`${fault}.`))
   if (observed === null) {
-    if (expectation.at_least !== undefined)
-      return tell.atLeast((metrics[metric as Metric]?.unit === 'count' ? count : factor)(expectation.at_least))
+    const unit = metrics[metric as Metric]?.unit
+    const format = unit === 'count' ? count : unit === 'duration' ? message.numbers.duration : factor
+    if (expectation.at_least !== undefined) return tell.atLeast(format(expectation.at_least))
     if (metric === 'caught_up') return held === false ? tell.notCaughtUp : tell.notMeasured
     const longest = metric.startsWith('recovery') ? longestRecovery({ ...report, faults: own }) : null
     if (longest?.kind !== 'not restored') return tell.notMeasured

@@ -10,11 +10,11 @@ import type { ScoredDiagnosis } from './figures/diagnosis'
 import type { Effects } from './figures/effects'
 import type { Fidelity } from './figures/fidelity'
 import type { DegradedReads, Goodput, PoolAdvice } from './figures/goodput'
-import type { ErrorCount, ImpactRow, LinkResult, LinkSeries } from './figures/impact'
+import type { Aftermath, ErrorCount, ImpactRow, LinkResult, LinkSeries } from './figures/impact'
 import type { Interventions } from './figures/interventions'
 import type { LatencyMs } from './figures/latency'
 import type { ResponseFigures, ResponseMs } from './figures/response'
-import type { ServiceFacts } from './figures/service-facts'
+import type { FirstStart, ServiceFacts } from './figures/service-facts'
 import type { AlertResult, SloResult, TotalAndLongest, UptimeWindow } from './figures/slo'
 import type { Calibration, EventDetails, FaultSize, FaultStage, Phase } from './records/event'
 import type { ProcessLogs } from './records/logs'
@@ -65,8 +65,10 @@ export interface ExpectationResult {
   failed_share?: number
   /** for latencies: the percentile falls on a failed request, so `observed` is no measured time */
   on_failure?: true
-  /** for calls: attempts to connect were not seen, so there is only this lower bound */
+  /** a lower bound in place of a value, such as for calls if attempts to connect were not seen */
   at_least?: number
+  /** for the life cycle of processes: the nodes or links that a value other than 0 comes from */
+  places?: string[]
   /** for `recovery.from_heal`: service was back this long before the fault ended, so `observed` is 0 */
   early_ms?: number
   /** the value is within its limit, but no request has met the fault, so `held` is null */
@@ -174,6 +176,8 @@ export interface Report extends Interventions, CheckResults, Partial<LoadFigures
    */
   started?: string
   load_start?: string | null
+  /** the id of the run before it on the same system; absent = the system was started for this run */
+  continues?: string
   end: RunEnd
   verdict: Verdict
   valid: boolean
@@ -208,6 +212,8 @@ export interface Report extends Interventions, CheckResults, Partial<LoadFigures
   /** for named requests: each one over the whole run, and in the baseline and during each fault */
   by_request?: RequestResult[]
   impact?: ImpactRow[]
+  /** the same, with the links, after each fault whose damage outlasted it by a second; absent = none did */
+  aftermath?: Aftermath[]
   /** for services; empty if they ran elsewhere */
   links?: LinkResult[]
   /** those of them that carried no data in the measured time, or only calls that no request had caused */
@@ -216,6 +222,8 @@ export interface Report extends Interventions, CheckResults, Partial<LoadFigures
   unchecked_settings?: Record<string, string>
   /** for services: what each one did after each fault; absent if they ran elsewhere, and in reports of earlier versions */
   service_facts?: ServiceFacts[]
+  /** for services: those that the run started before its load; absent as `service_facts` is */
+  starts?: FirstStart[]
   /** only for a plan with `callByCall` */
   effects?: Effects
   faults: FaultResult[]

@@ -5,6 +5,7 @@
 import { type Mixes, sendable } from '../plan/load/workload'
 import { UNNAMED } from '../plan/topology/service-names'
 import type { Speaks } from '../run/records/protocols'
+import type { Acceptance } from '../run/studies/accepted'
 import type { DeclaredCheck } from './checks/check'
 import type { ClientProgram } from './client/program'
 import type { Body, NamedClient, NamedRequest, Trust } from './named/request'
@@ -67,6 +68,7 @@ export interface Description {
   /** for a check-up */
   promises: Promises
   remedies: Remedy[]
+  accepted: Acceptance[]
   /** as written (see `servicesOf`). If there are any, each describes its own nodes, and this one starts nothing */
   services: Service[]
   /** the entries of `services` that run once. They have ended before the load begins, so plans don't know them */

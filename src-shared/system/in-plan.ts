@@ -43,7 +43,7 @@ export function readSettings(cluster: PlanMap, found: FoundSystem | null): Setti
     const { settings } = found.description
     for (const warning of found.warnings ?? []) cluster.source.warn(cluster.at('system'), warning)
     const map = cluster.map('settings', { known: Object.keys(settings) })
-    const texts = JSON.stringify(found.description)
+    const texts = JSON.stringify({ ...found.description, accepted: [] })
     return Object.fromEntries(
       Object.entries(settings).map(([name, setting]) => {
         const field = fieldOf(name, setting)

@@ -9,6 +9,7 @@ import { readChecks } from './checks/read'
 import { readProject } from './compose/services'
 import { type Description, namedRequestsOf, type Service } from './description'
 import type { NamedClient, Trust } from './named/request'
+import { readAccepted } from './sections/accepted'
 import { readKnownAs } from './sections/known-as'
 import { readNamedRequests } from './sections/named-requests'
 import {
@@ -47,7 +48,7 @@ const FORMAT: Format = {
   kind: 'description',
   keys: [
     ...['system', 'name', 'settings', 'rules', 'programs', 'readyWithin', ...OF_NODES],
-    ...['compose', 'services', 'client', 'requests', 'lists', 'checks', 'promises', 'remedies'],
+    ...['compose', 'services', 'client', 'requests', 'lists', 'checks', 'promises', 'remedies', 'accepted'],
   ],
   bytesMax: 256 * 1024,
 }
@@ -91,7 +92,12 @@ function readDescription(root: PlanMap, parts: Parts): Description {
   // Without its services, requests or settings, each promise and remedy would have a second error.
   if ([...OF_SERVICES, 'requests', 'settings'].some((key) => root.source.isBroken(key))) return read
   const [requests, services] = [namedRequestsOf(read), read.services].map((all) => all.map(({ name }) => name))
-  return { ...read, promises: readPromises(root, requests!, services!), remedies: readRemedies(root, read.settings) }
+  return {
+    ...read,
+    promises: readPromises(root, requests!, services!),
+    remedies: readRemedies(root, read.settings),
+    accepted: readAccepted(root),
+  }
 }
 
 /**
@@ -128,6 +134,7 @@ function readCommon(root: PlanMap, ports: string[], usualName?: string): Descrip
     checks: [],
     promises: USUAL_PROMISES,
     remedies: [],
+    accepted: [],
     services: [],
     steps: [],
   }

@@ -56,6 +56,8 @@ describe('a project with a page', () => {
       end: 'COMPLETED',
       rows: [{ id: 'no-fault' }, { id: 'web-dies', plan: expect.stringContaining('op: web') }],
     })
+    const [control, crash] = JSON.parse(stdout).rows.map(({ runs }: { runs: string[] }) => runs[0])
+    expect(JSON.parse((await sandbox.run('show', crash, '--json')).stdout)).toMatchObject({ continues: control })
     expect(readdirSync(folder).toSorted()).toEqual(Object.keys(files).toSorted())
     expect(sandbox.leftovers()).toEqual({ processes: [], labs: [] })
   })

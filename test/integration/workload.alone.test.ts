@@ -4,9 +4,10 @@
  */
 import { afterEach, describe, expect, it } from 'vitest'
 import type { OperationRecord } from '@shared/run/records/operation'
+import { followingLoad } from '../../src-main/engine/run/generator'
 import { scheduledRequests } from '../scheduled-requests'
 import { countIn, expectNothingLost, expectRetired } from './workload/expectations'
-import { configOf, LOAD, runLoad, type Running, startGenerator, startLoad } from './workload/generatorProcess'
+import { configOf, LOAD, nowNs, runLoad, type Running, startGenerator, startLoad } from './workload/generatorProcess'
 import { freePort, keyValueServer, reply, serve, startStoppableServer, type TestServer } from './workload/servers'
 
 const servers: TestServer[] = []
@@ -46,6 +47,24 @@ describe('the load generator', () => {
     expect(lastBatch.cpuMs).toBeGreaterThan(0)
     expect(lastBatch.rssBytes).toBeGreaterThan(0)
     expect(lastBatch).toMatchObject({ inFlight: 0, overdue: 0, oldestMs: null })
+  })
+
+  it('sends a second load from the same process, which writes other keys under other client ids', async () => {
+    const server = await started(keyValueServer())
+    const first = configOf({ nodes: nodesOf(server.port), durationMs: 200 })
+    const running = await startLoad(first)
+    pids.push(running.child.pid!)
+    await running.until('done', ({ done }) => done !== null)
+    const earlier = running.operations.splice(0)
+    Object.assign(running, { done: null, isReady: false })
+    running.send({ type: 'next', config: followingLoad(first, 2) })
+    await running.until('ready again', ({ isReady }) => isReady)
+    running.send({ type: 'start', atNs: nowNs() + 20e6 })
+    await running.until('done again', ({ done }) => done !== null)
+    expect(running.done).toMatchObject({ intended: earlier.length, notSent: 0 })
+    expect(running.operations).toHaveLength(earlier.length)
+    const used = new Set(earlier.flatMap(({ key, client }) => [key, client]))
+    expect(running.operations.filter(({ key, client }) => used.has(key) || used.has(client))).toEqual([])
   })
 
   it('numbers the writes of a client 1, 2, 3 … and leaves reads without a session', async () => {

@@ -82,7 +82,7 @@ function observe(run, window, facts, { metric, slo: objective, ...asked }) {
   switch (group) {
     case 'availability':
       if (part === 'uptime') return userUptime(run, operations)
-      return part === 'slices' ? goodSlices(operations, slo) : goodRatio(operations, slo)
+      return part === 'slices' ? goodSlices(operations, slo, span.fromMs) : goodRatio(operations, slo)
     case 'slo': {
       const { met } = sloResults(run, operations, span).find(({ name }) => name === objective)
       return met === null ? null : met ? 'met' : 'missed'

@@ -118,8 +118,13 @@ function stagesOf({ events }, { id, fault, plannedMs }, { outages }) {
     effective_ms: isSeen ? Math.min(toMs, ...begun) : null,
     undone_ms: reached('undone')?.atMs ?? null,
     ...(reached('observed')?.droppedBytes !== undefined && { dropped_bytes: reached('observed').droppedBytes }),
-    ...(reached('measured') && { size: reached('measured').size }),
+    ...(reached('measured') && { size: figuresOf(reached('measured').size) }),
     ...(reached('measured')?.size.isWeaker && { not_shown: 'it was weaker than configured' }),
     ...(refused && { not_shown: refused.detail }),
   }
+}
+
+/** What was measured is stored as a message, which only the report puts into words. */
+function figuresOf({ what, ...figures }) {
+  return typeof what === 'string' ? { what, ...figures } : figures
 }

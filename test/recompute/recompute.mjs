@@ -70,7 +70,11 @@ function service(run, asked) {
   const [slo] = run.plan.slos
   return {
     requests: counted(asked),
-    availability: { requests: goodRatio(asked, slo), slices: goodSlices(asked, slo), uptime: userUptime(run, asked) },
+    availability: {
+      requests: goodRatio(asked, slo),
+      slices: goodSlices(asked, slo, windowOf(run).fromMs),
+      uptime: userUptime(run, asked),
+    },
     latency_ms: latency(asked),
     response_ms: response(asked),
   }

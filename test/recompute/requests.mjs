@@ -23,9 +23,11 @@ export function goodRatio(operations, slo) {
     : operations.filter((operation) => isGood(operation, slo)).length / operations.length
 }
 
-/** Returns the share of seconds that met the objective, of those with requests. */
-export function goodSlices(operations, slo) {
-  const seconds = Object.values(Object.groupBy(operations, ({ intendedMs }) => Math.floor(intendedMs / 1000)))
+/** Returns the share of seconds that met the objective, of those with requests. They count from `fromMs`. */
+export function goodSlices(operations, slo, fromMs) {
+  const seconds = Object.values(
+    Object.groupBy(operations, ({ intendedMs }) => Math.floor((intendedMs - fromMs) / 1000)),
+  )
   if (seconds.length === 0) return null
   return seconds.filter((second) => goodRatio(second, slo) >= (slo?.objective ?? 1)).length / seconds.length
 }

@@ -69,6 +69,8 @@ checks:
 promises: { needs: { NAME1: NAME2, NAME2: [NAME2] } }
 remedies:
   - { prevents: a, in: [a], settings: { NAME1: 1 } }
+accepted:
+  - { weakness: a, finding: a, because: a }
 ---
 system: 1
 name: A cluster

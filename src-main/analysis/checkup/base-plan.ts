@@ -1,9 +1,11 @@
 /** Writes the base that all plans of a check-up share: the system, the load, the objective and the phases. */
 import { stringify } from 'yaml'
 import { texts } from '@shared/languages'
+import { totalRatePerS } from '@shared/plan/load/loads'
 import type { Plan } from '@shared/plan/plan'
 import { formatDuration } from '@shared/plan/reading/units'
 import { upToText } from '@shared/plan/sections/open-rate'
+import { totalPerS } from '@shared/run/records/warm-up'
 import type { Report } from '@shared/run/report'
 import { type Description, namedRequestsOf } from '@shared/system/description'
 import { isMixed } from '@shared/system/named/request'
@@ -73,6 +75,15 @@ export function loweredRates({ loads }: Plan, control: Report | null): Record<st
   return Object.fromEntries(
     found.flatMap((perS, i) => (perS < loads[i]!.ratePerS ? [[`load[${i}].rate`, upToText(perS)]] : [])),
   )
+}
+
+/** The least requests from which a baseline shows what is usual. */
+const BASELINE_REQUESTS_MIN = 40
+
+/** Returns the shorter baseline of a plan with a fault, if the rate allows one. The run without a fault shows the rest. */
+export function shortBaseline(plan: Plan, control: Report | null): Record<string, string> {
+  const perS = control?.warm_up ? totalPerS(control.warm_up.rates) : totalRatePerS(plan)
+  return perS >= BASELINE_REQUESTS_MIN ? { 'phases.baseline': '1s' } : {}
 }
 
 export const canRead = ({ client }: Description): boolean => client.kind !== 'requests' || client.read !== null

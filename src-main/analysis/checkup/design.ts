@@ -1,150 +1,112 @@
-/**
- * The check-up as a study. Its runs come in this order:
- *
- *   1. no fault. If the system fails there, nothing else runs
- *   2. the crash of a node, repeated with longer faults until the system has reacted within one
- *   3. every other experiment that a request can meet, once; a rolling restart is repeated with more time until it has reached every node
- *   4. those with a finding again, until two have shown it or it has had three runs
- *   5. a silent dependency for half a minute, if users hung until its fault ended
- *   6. the remedies that the description names for findings that two runs have shown
- */
+/** The check-up as a study: which run comes next, and what all runs show. */
 import { message } from '@shared/languages/message'
-import type { Text } from '@shared/languages/text'
 import { has } from '@shared/plan/capabilities'
-import { parsePlan } from '@shared/plan/parse'
 import type { Plan } from '@shared/plan/plan'
-import { formatDuration } from '@shared/plan/reading/units'
-import { isUsable } from '@shared/run/evidence'
-import {
-  type Checkup,
-  type CheckupSubject,
-  FINDINGS,
-  isSelected,
-  isSevere,
-  type TriedRemedy,
-} from '@shared/run/studies/checkup'
-import {
-  type Agenda,
-  type Design,
-  roundsOf,
-  type Slot,
-  type StudyHeader,
-  type StudyRun,
-  type StudyRuns,
-} from '@shared/run/studies/study'
-import { descriptionFor, type Systems } from '@shared/system/in-plan'
+import { withAccepted } from '@shared/run/studies/accepted'
+import type { Checkup } from '@shared/run/studies/checkup'
+import type { Agenda, Design, StudyHeader, StudyRuns } from '@shared/run/studies/study'
 import type { Remedy } from '@shared/system/sections/promises'
 import { promisesOf } from './base-plan'
-import { batteryOf, CONTROL, type Experiment, probeOf } from './battery'
-import {
-  CONFIRMATIONS,
-  type Count,
-  countsOf,
-  hasEndlessWaits,
-  isClean,
-  isRepeated,
-  missedNodes,
-  needsAnother,
-  shows,
-} from './findings'
-import { type Basis, expectedChecks, faultMsFor, lengthOf, planOf, shortestFaultMs } from './plans'
-import { type Attempt, conclusionOf, likelyNeeds, rowOf } from './rows'
+import { isSearch, resultOfSearch } from './call-by-call'
+import { expectedChecks } from './experiments/expectations'
+import type { Experiment } from './experiments/experiment'
+import { type Wanted, wantedBy } from './order'
+import { type Pace, paceOf } from './pace'
+import { type Examined, hasLength, notTried, type Progress, progressOf } from './progress'
+import { remedyOf } from './remedies'
+import { type Attempt, conclusionOf, rowOf } from './rows'
+import { isExperiment, type Schedule, scheduleOf } from './schedule'
+import { PlanWriter, type RowProgress, runsOf } from './variants'
+import { diagnosisOf } from './weaknesses/weaknesses'
 
-const say = message.checkups
+export type { Examined }
 
-/** A fault that was too short is tried again, this many times as long. */
-const LONGER_FACTOR = 4
-const FAULT_MS_MAX = 60_000
-/** Outlasts 30 s, the commonest default timeout. */
-const LONG_FAULT_MS = 35_000
-
-export interface Examined {
-  subject: CheckupSubject
-  /** the base of all plans (`basePlan`), with the values of `subject.set` */
-  text: string
-  plan: Plan
-  systems: Systems
-  /** the kinds of fault that can't be injected on this computer, with the reason */
-  refusals: Readonly<Record<string, Text>>
-}
-
-/** A plan with the runs that count for it so far. */
-interface VariantRuns {
-  variant: string
-  text: string
-  runs: StudyRun[]
-}
-
-/** A row with its runs so far. */
-type RowProgress = VariantRuns & Attempt
-
-interface Tried extends VariantRuns {
-  of: RowProgress
-  count: Count
-  settings: Record<string, string>
+interface State extends Progress {
+  wanted: Wanted[]
+  pace: Pace
+  schedule: Schedule
 }
 
 export class CheckupDesign implements Design<Checkup> {
   readonly kind = 'checkup'
+  readonly keepsSystems = true
   readonly plans: readonly Plan[]
-  readonly experiments: readonly Experiment[]
-  private readonly probe: Experiment | undefined
-  private readonly basis: Omit<Basis, 'faultMs' | 'control'>
-  /** Each step needs all plans, and writing and parsing them takes long. */
-  private readonly written = new Map<string, string>()
-  private readonly parsed = new Map<string, ReturnType<typeof parsePlan>>()
+  private readonly writer: PlanWriter
+  /** Each step of the study asks several times about the same runs. */
+  private latest: { runs: StudyRuns['runs']; state: State } | null = null
 
   /** @param remedies those of the description that can run on this computer */
   constructor(
     private readonly examined: Examined,
     private readonly remedies: readonly Remedy[] = [],
   ) {
-    const { text, plan, systems, subject } = examined
-    const battery = batteryOf(plan)
-    const chosen = battery.filter(({ id }) => isAmong(id, subject.only))
-    const needsLength = chosen.some(({ demand }) => demand.kind !== 'steady' && demand.kind !== 'dependency')
-    this.plans = [plan]
-    this.basis = { text, plan, description: descriptionFor(plan, systems) }
-    this.probe = needsLength ? probeOf(battery) : undefined
-    this.experiments = battery.filter((one) => one === CONTROL || one === this.probe || chosen.includes(one))
+    this.plans = [examined.plan]
+    this.writer = new PlanWriter(examined.systems)
+  }
+
+  /** Returns the experiments in the order in which they would run, their least time, and the time to expect, in ms. */
+  preview(): { experiments: Experiment[]; durationMs: number; expectedMs: number } {
+    const { rows, wanted, pace, schedule } = this.stateOf({ seeds: [], runs: [] })
+    const untroubled = { ...pace, slackMs: 0, warmShare: 1, moreRuns: 0, longShare: 0, keptShare: 0 }
+    const { leftMs } = scheduleOf(wanted, untroubled, this.examined.subject.budgetMs)
+    const turns = [...wanted.map(({ row }) => row), ...rows.map(({ id }) => id)]
+    return {
+      experiments: rows
+        .toSorted((a, b) => turns.indexOf(a.id) - turns.indexOf(b.id))
+        .map(({ experiment }) => experiment),
+      durationMs: Math.min(leftMs, schedule.leftMs),
+      expectedMs: schedule.leftMs,
+    }
   }
 
   variant(name: string, soFar: StudyRuns): { plan: Plan; text: string } {
-    const { progress, long, remedies } = this.stateOf(soFar)
-    const { text } = [...progress, ...long.values(), ...remedies].find(({ variant }) => variant === name)!
-    return { plan: this.parse(text).plan!, text }
+    const { plan, text } = this.stateOf(soFar).wanted.find(({ slot }) => slot.variant === name)!.of
+    return { plan: plan!, text }
   }
 
   agenda(soFar: StudyRuns): Agenda {
-    const { progress, long, remedies } = this.stateOf(soFar)
-    const open = progress.filter(({ skipped, runs }) => skipped === null && needsAnother(runs))
-    // The lengths of the other faults follow from the probe's first usable run.
-    const turnOf = ({ experiment, runs }: RowProgress): number =>
-      experiment === CONTROL ? -2 : experiment === this.probe && !runs.some(hasLength) ? -1 : runs.length
-    const inOrder = open.toSorted((a, b) => turnOf(a) - turnOf(b))
-    const waiting = [...long.values()].filter(({ runs }) => runs.length === 0)
-    const slots = [...inOrder, ...waiting, ...remedies.filter(isUndecided)].map(({ variant, runs }): Slot => ({
-      variant,
-      round: runs.length,
-    }))
     const done = [...new Set(soFar.runs.map(({ variant }) => variant))].flatMap((one) => runsOf(one, soFar)).length
-    return { next: slots[0] ?? null, done, left: slots.length }
+    return { ...this.stateOf(soFar).schedule, done }
   }
 
   combine(soFar: StudyRuns, header: StudyHeader): Checkup {
-    const { progress, long, remedies, basis, reactionMs } = this.stateOf(soFar)
-    const rows = progress.map((one) =>
-      rowOf({ ...one, longRun: long.get(one)?.runs.find(hasLength) }, (finding) =>
+    const {
+      rows: progress,
+      long,
+      replays,
+      remedies,
+      basis,
+      reactionMs,
+      isBroken,
+      wanted,
+      schedule,
+    } = this.stateOf(soFar)
+    const { budgetMs } = this.examined.subject
+    const isOver = schedule.next === null
+    const isCutShort = isOver && budgetMs !== undefined && wanted.length > 0
+    const leftOut = isCutShort ? wanted.filter(isExperiment).map(({ row }) => row) : []
+    const attempts = progress.map((one): Attempt => ({
+      ...one,
+      longRun: long.get(one.id)?.runs.find(hasLength),
+      ...(leftOut.includes(one.id) && { skipped: notTried(message.checkupAgenda.leftOut(budgetMs!)) }),
+    }))
+    const { forPeople } = this.writer
+    const underLoad = attempts.filter((one) => !isSearch(one))
+    const searched = resultOfSearch(attempts.find(isSearch), replays, forPeople)
+    const own = underLoad.map((one) =>
+      rowOf(one, forPeople, (finding) =>
         remedies
-          .filter(({ of, count, runs }) => of === one && count.finding === finding && runs.length > 0)
+          .filter(({ row, count, runs }) => row === one.id && count.finding === finding && runs.length > 0)
           .map(remedyOf),
       ),
     )
-    const needs = likelyNeeds(progress)
+    const rows = [...own, ...searched.rows]
+    const diagnosis = diagnosisOf(underLoad, rows, basis, searched)
+    const judged = {
+      ...withAccepted(rows, diagnosis.weaknesses ?? [], basis.description?.accepted ?? []),
+      ...(this.examined.isStrict && { strict: true as const }),
+    }
     const unused = basis.control?.unused_links ?? []
-    const { withinMs, outageMs, waitsMs } = promisesOf(basis.description)
-    const checked = progress[0]!.text
-    const checks = expectedChecks(basis)
     return {
       checkup: header.comparison,
       title: header.title,
@@ -153,182 +115,42 @@ export class CheckupDesign implements Design<Checkup> {
       started: header.started,
       end: header.end,
       seconds: header.seconds,
-      ...conclusionOf(rows, isBroken(progress[0]!), this.agenda(soFar).next === null),
-      promises: {
-        keeps_writes: this.expects(checked, 'lost_writes'),
-        fresh_reads: this.expects(checked, 'linearizable'),
-        within_ms: basis.plan.slos[0]?.good.withinMs ?? withinMs,
-        outage_ms: outageMs,
-        ...(has(basis.plan, 'services') && { waits_ms: waitsMs }),
-        ...(checks.length > 0 && { checks }),
-      },
+      ...conclusionOf(judged, isBroken, isOver, isCutShort ? { budgetMs, leftOut } : null),
+      ...(isCutShort && { left_out: rows.map(({ id }) => id).filter((id) => leftOut.includes(id)) }),
+      promises: promisesIn(progress[0]!, basis),
       reaction_ms: reactionMs,
       fault_ms: basis.faultMs,
       warm_up: basis.control?.warm_up,
       ...(unused.length > 0 && { unused_links: unused }),
-      ...(Object.keys(needs).length > 0 && { likely_needs: needs }),
-      rows,
+      ...diagnosis,
+      ...judged,
     }
   }
 
-  private expects(text: string, metric: string): boolean {
-    return this.parse(text).plan?.expect.some((one) => one.metric === metric) ?? false
-  }
-
-  private stateOf(soFar: StudyRuns) {
-    const promises = promisesOf(this.basis.description)
-    const control = runsOf(CONTROL.id, soFar).find(isClean)?.report ?? null
-    const shortest = { ...this.basis, control, faultMs: shortestFaultMs(promises) }
-    const probes = this.probe ? this.progressOf(this.probe, shortest, soFar) : []
-    const probed = probes.at(-1)?.runs.find(hasLength)
-    const reactionMs = probed ? reactionIn(probed) : null
-    const basis = { ...shortest, faultMs: faultMsFor(reactionMs ?? 0, promises) }
-    const all = this.experiments.flatMap((one) => (one === this.probe ? probes : this.progressOf(one, basis, soFar)))
-    const progress = isBroken(all[0]!)
-      ? all.map((one, index) => (index === 0 ? one : { ...one, skipped: notTried(say.rows.afterControl) }))
-      : all
-    const long = new Map(progress.filter(needsLongRun).map((one) => [one, this.longRunOf(one, soFar)]))
-    return { progress, long, remedies: progress.flatMap((one) => this.remediesFor(one, soFar)), basis, reactionMs }
-  }
-
-  /**
-   * Returns the experiment with a fault that is long enough, as far as its runs tell. Before it come the attempts that
-   * were too short but had a severe finding, because a longer fault may not show it.
-   */
-  private progressOf(experiment: Experiment, basis: Basis, soFar: StudyRuns, isRetry = false): RowProgress[] {
-    const ms = lengthOf(experiment, basis)
-    const variant = isRetry ? `${experiment.id} for ${formatDuration(ms)}` : experiment.id
-    const text = this.planTextOf(experiment, basis)
-    const runs = runsOf(variant, soFar)
-    const { id, name } = experiment
-    const row = {
-      id,
-      name,
-      experiment,
-      basis,
-      variant,
-      text,
-      runs,
-      skipped: this.whySkipped(experiment, basis, text),
-    }
-    const faultMs = basis.faultMs * LONGER_FACTOR
-    const run = runs.find(hasLength)
-    const isTooShort = run && (experiment === this.probe ? reactionIn(run) === null : missedNodes(run).length > 0)
-    if (!isTooShort || faultMs > FAULT_MS_MAX) return [row]
-    const longer = this.progressOf(experiment, { ...basis, faultMs }, soFar, true)
-    if (!countsOf(runs).some(({ finding }) => isSevere(finding))) return longer
-    return [{ ...row, id: `${id}-${formatDuration(ms)}`, name: say.experiments.briefly(name, ms) }, ...longer]
-  }
-
-  private longRunOf({ experiment, basis }: RowProgress, soFar: StudyRuns): VariantRuns {
-    const variant = `${experiment.id} for ${formatDuration(LONG_FAULT_MS)}`
-    return {
-      variant,
-      text: this.planTextOf({ ...experiment, lengthMs: LONG_FAULT_MS }, basis),
-      runs: runsOf(variant, soFar),
-    }
-  }
-
-  private whySkipped({ entry, links }: Experiment, { control }: Basis, text: string): Attempt['skipped'] {
-    const { plan, problems } = this.parse(text)
-    const refusal = entry && this.examined.refusals[entry.fault]
-    if (refusal) return notTried(refusal)
-    if (!plan) return notTried(say.rows.impossible(problems.find(({ severity }) => severity === 'error')!.message))
-    if (links === undefined || !control?.unused_links) return null
-    if (!links.every((link) => control.unused_links!.includes(link))) return null
-    return { state: 'not-exercised', why: links.length > 0 ? say.rows.unusedLinks(links) : say.rows.noLinks }
-  }
-
-  /** Returns the remedies for the confirmed findings of an experiment, up to the first that works for each. */
-  private remediesFor(row: RowProgress, soFar: StudyRuns): Tried[] {
-    const { experiment, basis, runs, skipped } = row
-    if (skipped !== null || needsAnother(runs)) return []
-    return countsOf(runs)
-      .filter(isRepeated)
-      .flatMap((count) => {
-        const all = this.remedies
-          .filter((one) => one.prevents === count.finding)
-          .filter((one) => isAmong(experiment.id, one.in))
-          .map(({ settings }): Tried => {
-            const variant = `${row.variant} with ${Object.entries(settings)
-              .map((one) => one.join('='))
-              .join(' ')}`
-            const text = this.planTextOf(experiment, basis, settings)
-            return { of: row, count, settings, variant, text, runs: runsOf(variant, soFar) }
-          })
-          .filter(({ text }) => this.changesSettings(text))
-        const last = all.findIndex((one) => isUndecided(one) || preventsIn(one))
-        return last < 0 ? all : all.slice(0, last + 1)
-      })
-  }
-
-  private changesSettings(text: string): boolean {
-    const { plan } = this.parse(text)
-    return plan !== null && JSON.stringify(plan.cluster.described) !== JSON.stringify(this.basis.plan.cluster.described)
-  }
-
-  private planTextOf(experiment: Experiment, basis: Basis, settings: Record<string, string> = {}): string {
-    const key = JSON.stringify([experiment.id, experiment.lengthMs, basis.faultMs, basis.control?.run, settings])
-    const text = this.written.get(key) ?? planOf(experiment, basis, settings)
-    this.written.set(key, text)
-    return text
-  }
-
-  private parse(text: string): ReturnType<typeof parsePlan> {
-    const parsed = this.parsed.get(text) ?? parsePlan(text, this.examined.systems)
-    this.parsed.set(text, parsed)
-    return parsed
+  private stateOf(soFar: StudyRuns): State {
+    const { examined, remedies, writer, latest } = this
+    const { runs } = soFar
+    if (latest?.runs.length === runs.length && latest.runs.every((run, at) => run === runs[at])) return latest.state
+    const progress = progressOf({ examined, remedies, writer, soFar })
+    const wanted = wantedBy(progress, soFar)
+    const pace = paceOf(examined.plan, progress, soFar)
+    const state = { ...progress, wanted, pace, schedule: scheduleOf(wanted, pace, examined.subject.budgetMs) }
+    this.latest = { runs: [...runs], state }
+    return state
   }
 }
 
-const notTried = (why: Text): Attempt['skipped'] => ({ state: 'not-tried', why })
-
-/** No patterns select every experiment. */
-const isAmong = (id: string, patterns: readonly string[]): boolean =>
-  patterns.length === 0 || patterns.some((pattern) => isSelected(id, pattern))
-
-/** Returns the runs of a variant that count, up to the first round that lacks one. */
-function runsOf(variant: string, soFar: StudyRuns): StudyRun[] {
-  const rounds = [...roundsOf(variant, soFar), null]
-  return rounds.slice(0, rounds.indexOf(null)) as StudyRun[]
+/** Returns what the system was held to. */
+function promisesIn(control: RowProgress, basis: Progress['basis']): Checkup['promises'] {
+  const { withinMs, outageMs, waitsMs } = promisesOf(basis.description)
+  const expects = (metric: string): boolean => control.plan?.expect.some((one) => one.metric === metric) ?? false
+  const checks = expectedChecks(basis)
+  return {
+    keeps_writes: expects('lost_writes'),
+    fresh_reads: expects('linearizable'),
+    within_ms: basis.plan.slos[0]?.good.withinMs ?? withinMs,
+    outage_ms: outageMs,
+    ...(has(basis.plan, 'services') && { waits_ms: waitsMs }),
+    ...(checks.length > 0 && { checks }),
+  }
 }
-
-/** Only a dependency that stays silent shows how long its callers are willing to wait. */
-const needsLongRun = ({ experiment: { entry, demand }, runs }: RowProgress): boolean =>
-  demand.kind === 'dependency' && entry!['mode'] === 'drop' && runs.filter(hasEndlessWaits).length >= CONFIRMATIONS
-
-const hasLength = ({ report }: StudyRun): boolean => isUsable(report)
-
-/** Returns how long the system took to serve again while the node was still dead; null = it didn't. */
-function reactionIn({ report }: StudyRun): number | null {
-  const { effective_ms, undone_ms, onset_ms, restored_ms, elected_ms } = report.faults[0]!
-  const reactedMs = Math.max(elected_ms ?? 0, onset_ms === null ? effective_ms! : (restored_ms ?? Infinity))
-  // Requests also succeed again when the node is back, and those due just before that get their answer then.
-  return reactedMs < undone_ms! - RESTART_MS ? reactedMs - effective_ms! : null
-}
-
-const RESTART_MS = 1_000
-
-/** Whether the system has failed without a fault. A single slow run is forgiven, a single lost write is not. */
-function isBroken({ runs, skipped }: RowProgress): boolean {
-  if (skipped !== null || countsOf(runs).some(({ finding }) => isSevere(finding))) return true
-  return !needsAnother(runs) && (!runs.some(isClean) || countsOf(runs).some(isRepeated))
-}
-
-/** A remedy works if its finding is gone in as many runs as confirmed it, and no worse one has come instead. */
-function preventsIn({ runs, count }: Tried): boolean | null {
-  const worse = FINDINGS.slice(0, FINDINGS.indexOf(count.finding))
-  const absent = worse.filter((finding) => !count.seen.some((run) => shows(run, finding)))
-  const answers = runs.map((run) => absent.some((finding) => shows(run, finding)) || shows(run, count.finding))
-  if (answers.includes(true)) return false
-  return answers.filter((answer) => answer === false).length >= CONFIRMATIONS ? true : null
-}
-
-const isUndecided = (tried: Tried): boolean => preventsIn(tried) === null && tried.runs.length < CONFIRMATIONS
-
-const remedyOf = (tried: Tried): TriedRemedy => ({
-  settings: tried.settings,
-  prevents: preventsIn(tried),
-  leaves: countsOf(tried.runs).find(({ finding }) => finding !== tried.count.finding)?.finding ?? null,
-  runs: tried.runs.map(({ report }) => report.run),
-})

@@ -8,11 +8,17 @@ import { isWrongAnswer } from '@shared/run/figures/wrong-answer'
 import type { ExpectationResult, Report } from '@shared/run/report'
 import { type FindingKind, FINDINGS } from '@shared/run/studies/checkup'
 import type { StudyRun } from '@shared/run/studies/study'
-import { type CheckedMetric, checkOf, findingOf, strayLimit } from './plans'
+import { type CheckedMetric, checkOf, findingOf, strayLimit } from './experiments/expectations'
+import { duringFault, judgedFault } from './judged'
 
-/** A finding gets three runs to show twice. */
+/** This many runs have to show a finding that chance can cause. */
 export const CONFIRMATIONS = 2
-export const ROUNDS = 3
+
+/** Whether the system was started for this run. Otherwise it was warm, and earlier faults may have left their mark. */
+export const isFresh = ({ report }: StudyRun): boolean => report.continues === undefined
+
+export const freshFirst = (runs: readonly StudyRun[]): StudyRun[] =>
+  runs.toSorted((a, b) => Number(isFresh(b)) - Number(isFresh(a)))
 
 /** What one run says about a kind of finding: it is there (true) or not (false); null = the run doesn't tell. */
 export function shows(run: StudyRun, finding: FindingKind): boolean | null {
@@ -37,12 +43,12 @@ function isCause(cause: ExpectationResult, { metric, op }: ExpectationResult, { 
   return cause.metric !== 'wrong_answers' || (commonest !== undefined && isWrongAnswer(commonest))
 }
 
-export const duringFault = ({ impact = [] }: Report): RequestImpact[] =>
-  impact.find(({ fault }) => fault !== null)?.requests ?? []
-
 /** A lost write makes reads stale, and an outage also lowers the availability. */
 const CAUSES: Partial<Record<CheckedMetric, FindingKind[]>> = {
   linearizable: ['lost-writes'],
+  exits: ['no-recovery'],
+  failures: ['no-recovery'],
+  'startup.time': ['no-recovery'],
   'unavailability.longest': ['no-recovery', 'wrong-answers'],
   'availability.slices': ['no-recovery', 'wrong-answers', 'outage'],
   availability: ['no-recovery', 'wrong-answers', 'outage'],
@@ -65,7 +71,7 @@ export const isOpenImplied = (expectation: ExpectationResult, report: Report): b
 
 /** Attempts on a link to a service that has died of the fault can't be counted. Other findings tell of that. */
 const isUnseenLink = ({ metric, held, link }: ExpectationResult, { links = [] }: Report): boolean =>
-  metric === 'calls' &&
+  (metric === 'calls' || metric === 'connections') &&
   held === null &&
   links.some((one) => one.link === link && one.periods.some(({ unseen }) => unseen !== undefined))
 
@@ -84,7 +90,8 @@ export function isIdleGap({ metric, op, observed }: ExpectationResult, report: R
 /** Returns the nodes that a rolling restart had not reached when its time was over. */
 export function missedNodes({ report, timeline }: StudyRun): string[] {
   const rolling = report.faults.find(({ fault }) => fault === 'rolling-restart')
-  if (!rolling) return []
+  // The replicas of a deployment are alike, so those that it has reached stand for the others.
+  if (!rolling || report.expectations.some(({ metric }) => metric === 'shutdown.killed')) return []
   const wasDown = (node: string): boolean =>
     timeline.nodes.some(({ id, spans }) => id === node && spans.some(({ state }) => state === 'down'))
   return rolling.targets.filter((node) => !wasDown(node))
@@ -92,7 +99,7 @@ export function missedNodes({ report, timeline }: StudyRun): string[] {
 
 export interface Count {
   finding: FindingKind
-  /** the runs that showed it */
+  /** the runs that showed it; the first is the best one to quote */
   seen: StudyRun[]
   /** the number of runs that could have */
   of: number
@@ -101,32 +108,35 @@ export interface Count {
 /** Returns the findings of any run, the worst first. One that always follows from a worse one is left out. */
 export function countsOf(runs: readonly StudyRun[]): Count[] {
   return FINDINGS.flatMap((finding) => {
-    const own = runs.filter((run) => missedFor(run, finding).length > 0)
+    const own = freshFirst(runs.filter((run) => missedFor(run, finding).length > 0))
     const seen = [...own, ...runs.filter((run) => !own.includes(run) && shows(run, finding))]
     return own.length === 0 ? [] : { finding, seen, of: runs.filter((run) => shows(run, finding) !== null).length }
   })
 }
 
-/** Whether the finding has come again. Only then does its absence say something about a remedy. */
-export const isRepeated = ({ seen }: Count): boolean => seen.length >= CONFIRMATIONS
+/** Whether no fresh system has shown the finding, so that an earlier fault may be its cause. */
+export const isOnlyWarm = ({ seen }: Count): boolean => !seen.some(isFresh)
 
-/** One run is enough for what chance can't cause, such as a lost write. */
+/** Whether the finding has come again. Only then does its absence say something about a remedy. */
+export const isRepeated = (count: Count): boolean => count.seen.length >= CONFIRMATIONS && !isOnlyWarm(count)
+
+/** One run on a fresh system is enough for what chance can't cause, such as a lost write. */
 export const isConfirmed = (count: Count): boolean =>
-  isRepeated(count) || count.seen.some((run) => missedFor(run, count.finding).some(isProof))
+  isRepeated(count) || count.seen.some((run) => isFresh(run) && missedFor(run, count.finding).some(isProof))
 
 /** Whether a run shows that there is no finding of any kind. */
 export const isClean = (run: StudyRun): boolean => FINDINGS.every((finding) => shows(run, finding) === false)
 
 /** Whether the run was valid, but no request has met its fault. */
 export const isUnexercised = ({ report }: StudyRun): boolean =>
-  !isDisturbed(report) && report.faults.some(({ unexercised }) => unexercised)
+  !isDisturbed(report) && judgedFault(report)?.unexercised === true
 
 /** Whether more than a single request of a name was bad during the fault, or it caused an outage. */
-export function wasNoticed({ report: { faults, impact = [] } }: StudyRun): boolean {
-  const [usual, during] = [impact.find(({ fault }) => fault === null), impact.find(({ fault }) => fault !== null)]
+export function wasNoticed({ report }: StudyRun): boolean {
+  const usual = report.impact?.find(({ fault }) => fault === null)
   const isHurt = ({ name, good, total }: RequestImpact): boolean =>
     total - good > strayLimit(total, usual?.requests.find((one) => one.name === name)?.availability ?? 1)
-  return faults.some(({ onset_ms }) => onset_ms !== null) || (during?.requests.some(isHurt) ?? false)
+  return (judgedFault(report)?.onset_ms ?? null) !== null || duringFault(report).some(isHurt)
 }
 
 /** Whether users hung, and those who stayed had no answer when the fault ended. */
@@ -136,15 +146,6 @@ export const hasEndlessWaits = (run: StudyRun): boolean =>
     requests.some(({ real_ends }) => real_ends?.some(({ ending }) => ending === 'waiting')),
   )
 
-/** Whether an experiment needs another run: to repeat a finding, or because its first run told nothing. */
-export function needsAnother(runs: readonly StudyRun[]): boolean {
-  const counts = countsOf(runs)
-  if (counts.length > 0) return runs.length < ROUNDS && !counts.every(isRepeated)
-  // A system that was bad for a whole warm-up would only use up another one.
-  const hasStayedBad = runs.some(({ report }) => report.valid && report.warm_up?.end === 'bad')
-  return runs.length < CONFIRMATIONS && !runs.some((run) => isClean(run) || isUnexercised(run)) && !hasStayedBad
-}
-
 /** Says in one sentence why a run allows no conclusion: the first cause, not what has followed from it. */
 export function doubtOf(run: StudyRun): Text {
   const { report } = run
@@ -152,7 +153,7 @@ export function doubtOf(run: StudyRun): Text {
   const { sentence } = message.systems
   if (!report.valid) return message.results.outcome.asSentences(report.invalid.slice(0, 1))
   if (report.end !== 'COMPLETED' || report.warm_up?.end === 'bad') return reasonOf(report)
-  const [fault] = report.faults
+  const fault = judgedFault(report)
   if (fault?.not_shown !== undefined) return (fault.unexercised ? sentence : say.notShown)(fault.not_shown)
   if (fault?.good_before !== undefined) return say.badBefore(fault.good_before)
   const missed = missedNodes(run)

@@ -1,8 +1,7 @@
 /** Turns the runs of each experiment into its row, and the rows into the answer of the check-up. */
 import { message } from '@shared/languages/message'
 import type { Text } from '@shared/languages/text'
-import { applyEdits, removeValue, setValue } from '@shared/plan/editing/edit'
-import { LATE } from '@shared/run/figures/impact'
+import { isFailing } from '@shared/run/studies/accepted'
 import {
   type Checkup,
   type CheckupRow,
@@ -14,9 +13,18 @@ import {
   type TriedRemedy,
 } from '@shared/run/studies/checkup'
 import type { StudyRun } from '@shared/run/studies/study'
-import type { Experiment } from './battery'
-import { countsOf, doubtOf, duringFault, isClean, isConfirmed, isUnexercised, missedFor, wasNoticed } from './findings'
-import type { Basis } from './plans'
+import { type Basis, type Experiment, judgedKeys } from './experiments/experiment'
+import {
+  type Count,
+  countsOf,
+  doubtOf,
+  isClean,
+  isConfirmed,
+  isFresh,
+  isOnlyWarm,
+  isUnexercised,
+  wasNoticed,
+} from './findings'
 import { noticedIn, noticedWithout } from './sentences'
 
 const say = message.checkups
@@ -30,31 +38,47 @@ export interface Attempt extends Pick<Experiment, 'id' | 'name'> {
   runs: StudyRun[]
   /** the run that shows how hanging requests end; absent = there is none */
   longRun?: StudyRun | undefined
+  /** the run among `runs` whose plan has earlier faults, without which a finding doesn't show; absent = there is none */
+  sequence?: { run: StudyRun; text: string; earlier: Pick<Experiment, 'id' | 'name'>[] }
   /** why it doesn't run; null = it does */
   skipped: { state: 'not-tried' | 'not-exercised'; why: Text } | null
 }
 
-/** @param remediesOf returns the remedies that were tried for a finding */
-export function rowOf(attempt: Attempt, remediesOf: (finding: FindingKind) => TriedRemedy[]): CheckupRow {
-  const { id, name, experiment, basis, text, runs, longRun } = attempt
-  const { entry } = experiment
+/**
+ * @param forPeople returns the text of a plan as people get it
+ * @param remediesOf returns the remedies that were tried for a finding
+ */
+export function rowOf(
+  attempt: Attempt,
+  forPeople: (text: string, seed: number) => string,
+  remediesOf: (finding: FindingKind) => TriedRemedy[],
+): CheckupRow {
+  const { id, name, experiment, basis, runs, longRun } = attempt
+  const entry = judgedKeys(experiment)
   const counts = countsOf(runs)
   const findings = counts.map((count): Finding => {
     const { finding, seen, of } = count
+    const earlier = sequenceFor(count, attempt)?.earlier
+    const noticed = noticedIn(seen[0]!, finding, basis, longRun)
+    const caveat = caveatOf(count, attempt)
     return {
       finding,
       seen: seen.length,
       of,
       confirmed: isConfirmed(count),
-      sentence: noticedIn(seen[0]!, finding, experiment, basis, longRun),
+      ...(earlier && { after: earlier.map((one) => one.id) }),
+      ...(isOnlyWarm(count) && { only_warm: true }),
+      sentence: caveat ? message.grammar.sentences([noticed, caveat]) : noticed,
       run: seen[0]!.report.run,
       remedies: remediesOf(finding),
     }
   })
   const [worst] = findings
+  const { text } = (counts[0] && sequenceFor(counts[0], attempt)) ?? attempt
   const [state, sentence] = worst ? ['found' as const, worst.sentence] : withoutFinding(attempt)
   return {
     id,
+    ...(id !== experiment.id && { experiment: experiment.id }),
     name,
     fault: entry?.fault ?? null,
     target: entry?.target ?? null,
@@ -69,8 +93,24 @@ export function rowOf(attempt: Attempt, remediesOf: (finding: FindingKind) => Tr
   }
 }
 
+/** Says that a finding needs earlier faults, or may need them; null = a fresh system has shown it alone. */
+export function caveatOf(count: Count, attempt: Attempt): Text | null {
+  const { needsEarlier, onlyWarm } = message.checkupAgenda
+  const earlier = sequenceFor(count, attempt)?.earlier
+  return earlier ? needsEarlier(earlier.map((one) => one.name)) : isOnlyWarm(count) ? onlyWarm : null
+}
+
+/** Returns the plan with earlier faults, if no other run on a fresh system has shown the finding. */
+function sequenceFor({ seen }: Count, { sequence }: Attempt): Attempt['sequence'] {
+  const fresh = seen.filter(isFresh)
+  return fresh.length === 1 && fresh[0] === sequence?.run ? sequence : undefined
+}
+
 function withoutFinding({ experiment, basis, runs, skipped }: Attempt): [RowState, Text] {
   const clean = runs.find(isClean)
+  const shown = clean ?? runs.at(-1)
+  const unmet = shown && experiment.whyUnmet?.(shown.report)
+  if (unmet) return ['not-exercised', unmet]
   if (clean) return [stateOf(clean, experiment), noticedWithout(clean, experiment, basis)]
   if (skipped !== null) return [skipped.state, skipped.why]
   const last = runs.at(-1)
@@ -79,55 +119,33 @@ function withoutFinding({ experiment, basis, runs, skipped }: Attempt): [RowStat
 }
 
 /** A system has survived only what its users didn't notice. @param run one without a finding */
-function stateOf(run: StudyRun, { demand, entry }: Experiment): RowState {
+function stateOf(run: StudyRun, { demand, kind }: Experiment): RowState {
   if (!wasNoticed(run)) return 'survived'
   if (demand.kind !== 'return') return 'promised'
-  return entry!.fault === 'power-cut' ? 'unavoidable' : 'single-point'
+  return kind === 'power-cut' ? 'unavoidable' : 'single-point'
 }
-
-/** Only the plan of a stored run needs the outline of its description. */
-const forPeople = (text: string, seed: number): string =>
-  applyEdits(text, [(now) => removeValue(now, 'cluster.outline'), (now) => setValue(now, 'seed', String(seed))])
 
 /**
- * Returns, for each request, the services without which it has failed quickly. `promises.needs` would excuse just that,
- * so a service is left out if any of its faults has made the request hang or has given it a wrong answer.
+ * @param rows the first one has no fault
+ * @param cut the budget that has ended the check-up, and the ids of the rows that it left out; null = none has
  */
-export function likelyNeeds(attempts: readonly Attempt[]): Record<string, string[]> {
-  const missed = attempts.flatMap(({ experiment: { demand }, runs }) =>
-    demand.kind !== 'dependency'
-      ? []
-      : runs.flatMap((run) =>
-          (['wrong-answers', 'outage', 'degraded'] as const)
-            .flatMap((finding) => missedFor(run, finding))
-            .flatMap(({ metric, op }) => (op === undefined ? [] : { metric, op, service: demand.service, run })),
-        ),
-  )
-  const needed = [...Map.groupBy(missed, ({ op, service }) => `${op} ${service}`).values()].filter(
-    (all) =>
-      all.every(({ metric }) => metric !== 'response.p90' && metric !== 'wrong_answers') &&
-      all.some(({ metric, op, run }) => metric === 'unavailability.longest' && hasErrors(run, op)),
-  )
-  const byRequest = Map.groupBy(needed, (all) => all[0]!.op)
-  return Object.fromEntries([...byRequest].map(([op, own]) => [op, own.map((all) => all[0]!.service)]))
-}
-
-const hasErrors = ({ report }: StudyRun, op: string): boolean =>
-  duringFault(report).some(({ name, error }) => name === op && error !== undefined && error.error !== LATE)
-
-/** @param rows the first one has no fault */
 export function conclusionOf(
-  rows: readonly CheckupRow[],
+  { rows, ...terms }: Pick<Checkup, 'rows' | 'weaknesses' | 'strict'>,
   isControlBroken: boolean,
   isComplete: boolean,
+  cut: { budgetMs: number; leftOut: readonly string[] } | null,
 ): Pick<Checkup, 'answer' | 'summary'> {
-  const [control, ...faults] = rows as [CheckupRow, ...CheckupRow[]]
-  const severe = rows.flatMap(({ findings }) => findings.filter(({ finding }) => isSevere(finding)))
-  const hasFailed = severe.some(({ confirmed }) => confirmed)
+  const [control, ...faults] = rows.filter(({ id }) => !cut?.leftOut.includes(id)) as [CheckupRow, ...CheckupRow[]]
+  const cutShort = cut && message.checkupAgenda.cutShort(cut.budgetMs, cut.leftOut.length)
+  const severe = rows.flatMap(({ findings }) =>
+    findings.filter(({ finding, accepted }) => isSevere(finding) && !accepted),
+  )
+  const hasFailed = rows.some((row) => isFailing(row, terms))
   if (isControlBroken) {
     const summary = control.state === 'found' ? say.summary.failsAlone : say.summary.broken
     return { answer: hasFailed ? 'failed' : 'open', summary: summary(control.sentence) }
   }
+  if (faults.length === 0 && cutShort) return { answer: 'open', summary: cutShort }
   if (faults.length === 0)
     return isComplete
       ? { answer: 'passed', summary: say.summary.onlyControl(control.sentence) }
@@ -138,13 +156,14 @@ export function conclusionOf(
     faults.filter(({ confirmed }) => confirmed),
     ({ finding }) => finding!,
   )
+  const tally = say.summary.tally({
+    faults: faults.length,
+    states: Object.fromEntries(faults.map(({ state }) => [state, inState(state)])),
+    found: Object.fromEntries([...found].map(([finding, own]) => [finding, own.length])),
+    unconfirmed: faults.filter(({ finding, confirmed }) => finding !== null && !confirmed).length,
+  })
   return {
     answer: hasFailed ? 'failed' : isOpen ? 'open' : 'passed',
-    summary: say.summary.tally({
-      faults: faults.length,
-      states: Object.fromEntries(faults.map(({ state }) => [state, inState(state)])),
-      found: Object.fromEntries([...found].map(([finding, own]) => [finding, own.length])),
-      unconfirmed: faults.filter(({ finding, confirmed }) => finding !== null && !confirmed).length,
-    }),
+    summary: cutShort ? message.grammar.sentences([tally, cutShort]) : tally,
   }
 }

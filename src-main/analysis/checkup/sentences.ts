@@ -3,16 +3,22 @@ import { message } from '@shared/languages/message'
 import type { Message } from '@shared/languages/text'
 import { has } from '@shared/plan/capabilities'
 import { realEndSentences } from '@shared/result/words/real-ends'
+import { waitClause } from '@shared/result/words/waits'
 import { isAboutTwice } from '@shared/run/figures/declared-checks'
+import { endsOf } from '@shared/run/figures/impact'
 import { isWrongAnswer } from '@shared/run/figures/wrong-answer'
 import type { ExpectationResult, Report } from '@shared/run/report'
 import type { FindingKind } from '@shared/run/studies/checkup'
 import type { StudyRun } from '@shared/run/studies/study'
-import type { Experiment } from './battery'
-import { duringFault, isIdleGap, isOpenImplied, missedFor, wasNoticed } from './findings'
-import { type Basis, type CheckedMetric, checkOf, usualCalls } from './plans'
+import { usualCalls } from './experiments/call-limits'
+import { type CheckedMetric, checkOf } from './experiments/expectations'
+import type { Basis, Experiment } from './experiments/experiment'
+import { isIdleGap, isOpenImplied, missedFor, wasNoticed } from './findings'
+import { lifeCycleSentence } from './life-cycle-sentences'
+import { duringFault, judgedFault, judgedPeriod } from './judged'
 
 const say = message.checkups.noticed
+const ofLinks = message.linkExperiments
 
 type Context = Pick<Basis, 'plan' | 'control'>
 
@@ -20,28 +26,31 @@ type Context = Pick<Basis, 'plan' | 'control'>
  * @param run one that shows the finding
  * @param longRun the same fault, long enough for hanging requests to end by themselves
  */
-export function noticedIn(
-  run: StudyRun,
-  finding: FindingKind,
-  { onlyReplica }: Experiment,
-  basis: Context,
-  longRun?: StudyRun,
-): Message {
-  const byMetric = Map.groupBy(missedFor(run, finding), ({ metric }) => metric)
-  const hasEnds = longRun && duringFault(longRun.report).some(({ real_ends }) => real_ends)
-  const reportFor = (metric: string): Report => (metric === 'response.p90' && hasEnds ? longRun : run).report
+export function noticedIn(run: StudyRun, finding: FindingKind, basis: Context, longRun?: StudyRun): Message {
   return message.grammar.sentences([
-    ...[...byMetric].map(([metric, alike]) => sentenceOf(alike, reportFor(metric), basis)),
-    ...(finding === 'outage' && onlyReplica !== undefined ? [say.singlePoint(onlyReplica)] : []),
+    noticedFor(missedFor(run, finding), run.report, basis, longRun?.report),
     ...(finding === 'outage' || finding === 'no-recovery' ? refusedAfterwards(run.report, basis) : []),
   ])
+}
+
+/** Says the same for some of the expectations that a run has missed. */
+export function noticedFor(
+  missed: readonly ExpectationResult[],
+  report: Report,
+  basis: Context,
+  long?: Report,
+): Message {
+  const hasEnds = long && duringFault(long).some(({ real_ends }) => real_ends)
+  const reportFor = (metric: string): Report => (metric === 'response.p90' && hasEnds ? long : report)
+  const byMetric = Map.groupBy(missed, ({ metric }) => metric)
+  return message.grammar.sentences([...byMetric].map(([metric, alike]) => sentenceOf(alike, reportFor(metric), basis)))
 }
 
 /** @param alike missed expectations with the same metric */
 function sentenceOf(alike: ExpectationResult[], report: Report, basis: Context): Message {
   const requests = alike.flatMap(({ op }) => op ?? [])
   const values = alike.map(numberOf)
-  const [fault] = report.faults
+  const fault = judgedFault(report)
   switch (alike[0]!.metric as CheckedMetric) {
     case 'lost_writes':
       return say.lost(values[0]!, report.groups![0]!.requests.ok === report.groups![0]!.requests.total)
@@ -61,10 +70,10 @@ function sentenceOf(alike: ExpectationResult[], report: Report, basis: Context):
       return say.wrong(requests, total, errors.find(isWrongAnswer)?.error ?? null)
     }
     case 'unavailability.longest': {
-      const ms = Math.min(...values)
-      if ((fault!.onset_ms ?? 0) >= (fault!.undone_ms ?? Infinity)) return say.outageAfter(requests, ms)
+      const [leastMs, ms] = [Math.min(...values), Math.max(...values)]
+      if ((fault!.onset_ms ?? 0) >= (fault!.undone_ms ?? Infinity)) return say.outageAfter(requests, leastMs)
       const working = unaffected(report).filter((name) => !requests.includes(name))
-      return say.outage(requests, ms, lastsUntilHealed(report, ms), working)
+      return say.outageOf(requests, leastMs, leastMs < ALIKE_SHARE * ms ? ms : null, beyondFaultMs(report, ms), working)
     }
     case 'availability.slices':
       return say.badSeconds(requests, 1 - Math.max(...values))
@@ -76,14 +85,32 @@ function sentenceOf(alike: ExpectationResult[], report: Report, basis: Context):
       const rest = others.length > 0 ? [say.hangs(others, Math.min(...values))] : []
       return message.grammar.sentences([...realEndSentences(hanging), ...rest])
     }
+    case 'failures':
+    case 'exits':
+    case 'exits.final':
+    case 'shutdown.dropped':
+    case 'shutdown.killed':
+    case 'startup.errors':
+    case 'startup.time':
+    case 'workers.resumed':
+      return lifeCycleSentence(alike[0]!, report, basis)
     case 'calls': {
       const usual = new Map(usualCalls(basis))
       const factors = alike.map((one) => ({ link: one.link!, factor: numberOf(one) / usual.get(one.link!)! }))
       const [{ link, factor }] = factors.toSorted((a, b) => b.factor - a.factor) as [(typeof factors)[number]]
       return say.storm(link, Math.floor(factor))
     }
+    case 'connections':
+      return forEachLink(alike, (link, each) => ofLinks.reconnects(link, Math.floor(each)))
+    case 'early_retries':
+      return forEachLink(alike, ofLinks.earlyRetries)
+    case 'abandoned_calls':
+      return forEachLink(alike, (link, calls) => ofLinks.abandoned(link, endsOf(link)[0], calls))
   }
 }
+
+const forEachLink = (alike: ExpectationResult[], sentence: (link: string, value: number) => Message): Message =>
+  message.grammar.sentences(alike.map((one) => sentence(one.link!, numberOf(one))))
 
 function ofCheck(expectation: ExpectationResult, report: Report): Message {
   const { name, summary } = checkOf(expectation, report)!
@@ -91,12 +118,10 @@ function ofCheck(expectation: ExpectationResult, report: Report): Message {
 }
 
 /** @param run one without a finding */
-export function noticedWithout(run: StudyRun, { demand, onlyReplica }: Experiment, basis: Context): Message {
+export function noticedWithout(run: StudyRun, { demand, onlyReplica, remark }: Experiment, basis: Context): Message {
   const { report } = run
-  const {
-    faults: [fault],
-    onsets_ms: onsets = [],
-  } = report
+  const { onsets_ms: onsets = [] } = report
+  const fault = judgedFault(report)
   if (!fault) return say.works(report.requests!.total, report.availability!.requests!)
   const sentence = ((): Message => {
     if (!wasNoticed(run)) return report.availability!.requests === 1 ? say.nothing : say.almostNothing
@@ -104,6 +129,11 @@ export function noticedWithout(run: StudyRun, { demand, onlyReplica }: Experimen
     if (hurt.length > 0 && (demand.kind === 'dependency' || fault.onset_ms === null))
       return say.during(hurt, unaffected(report))
     const restoredMs = fault.restored_ms!
+    if (demand.kind === 'recovery')
+      return message.grammar.sentences([
+        ...(hurt.length > 0 ? [say.during(hurt, unaffected(report))] : []),
+        ...(restoredMs > fault.undone_ms! ? [ofLinks.recovered(restoredMs - fault.undone_ms!)] : []),
+      ])
     if (demand.kind === 'return' && restoredMs >= fault.undone_ms!)
       return say.away(restoredMs - fault.onset_ms!, restoredMs - fault.undone_ms!)
     const isOneOutage = demand.kind !== 'rolling' && restoredMs < fault.undone_ms! && onsets.length <= 1
@@ -113,19 +143,41 @@ export function noticedWithout(run: StudyRun, { demand, onlyReplica }: Experimen
   return message.grammar.sentences([
     ...(onlyReplica !== undefined && isGone ? [say.singlePoint(onlyReplica)] : []),
     sentence,
+    ...(demand.kind === 'dependency' ? slowerIn(report, demand.service) : []),
     ...refusedAfterwards(report, basis),
     ...report.expectations.filter((one) => isOpenImplied(one, report)).map((one) => ofCheck(one, report)),
     ...(fault.fault === 'power-cut' ? limitsOfPowerCut(report, basis) : []),
+    ...(remark ? [remark] : []),
   ])
+}
+
+/** A busy computer delays requests by less. */
+const [SLOWER_TIMES, SLOWER_MS] = [3, 50]
+
+/** Tells of requests that stayed good but took much longer, as when a fallback waits for a timeout each time. */
+function slowerIn(report: Report, service: string): Message[] {
+  const before = report.impact?.find(({ fault }) => fault === null)?.requests ?? []
+  const slower = duringFault(report).flatMap(({ name, availability, response_ms: times }) => {
+    const [ms, usualMs] = [times.p50 ?? 0, before.find((one) => one.name === name)?.response_ms.p50 ?? Infinity]
+    const isSlower = availability === 1 && ms >= Math.max(SLOWER_TIMES * usualMs, usualMs + SLOWER_MS)
+    return isSlower ? [{ name, ms, usualMs }] : []
+  })
+  const [slowest] = slower.toSorted((a, b) => b.ms - a.ms)
+  if (slowest === undefined) return []
+  const clauses = (report.links ?? []).flatMap((link) => {
+    const period = endsOf(link.link)[1] === service ? judgedPeriod(report, link.periods) : undefined
+    return (period?.timeout && waitClause(link, period)) ?? []
+  })
+  return [
+    say.slower(slowest.name, slowest.ms, slowest.usualMs),
+    ...clauses.map((clause) => message.weaknesses.seen.sentence(clause)),
+  ]
 }
 
 /** Says what a power cut without a finding doesn't show. */
 function limitsOfPowerCut(report: Report, { plan }: Context): Message[] {
-  const {
-    faults: [fault],
-    expectations,
-  } = report
-  if (fault!.dropped_bytes === 0) return [message.powerCut.plainCrash(1)]
+  const { expectations } = report
+  if (judgedFault(report)!.dropped_bytes === 0) return [message.powerCut.plainCrash(1)]
   const isChecked = expectations.some((one) => one.held && one.check && !isAboutTwice(checkOf(one, report)!))
   if (!has(plan, 'register')) return [isChecked ? say.checksHeld : say.lossNotChecked]
   return expectations.some(({ metric }) => metric === 'lost_writes') ? [say.noLossSeen] : []
@@ -135,7 +187,7 @@ function limitsOfPowerCut(report: Report, { plan }: Context): Message[] {
  * Tells of answers such as 404 and 401 that came only after the fault, and never without one. They show that a service
  * has forgotten something. The report has only the commonest error of each period, so their number is a lower bound.
  */
-function refusedAfterwards({ by_request: all = [], impact = [] }: Report, { control }: Context): Message[] {
+export function refusedAfterwards({ by_request: all = [], impact = [] }: Report, { control }: Context): Message[] {
   return all.flatMap(({ name, errors }) => {
     const usual = control?.by_request?.find((one) => one.name === name)?.errors ?? []
     const found = errors.find(({ status = 0, error }) => isRefusal(status) && !usual.some((one) => one.error === error))
@@ -159,11 +211,19 @@ function longestOutageMs(report: Report): number {
   return Math.max(0, ...outages.map(numberOf))
 }
 
-/** Whether an outage of this length reaches the end of the fault, even if it began with the first failure. */
-function lastsUntilHealed({ faults: [fault] }: Report, ms: number): boolean {
-  const { onset_ms, restored_ms, undone_ms, fault: kind } = fault!
-  if (kind === 'rolling-restart' || onset_ms === null || undone_ms === null) return false
-  return Math.min(onset_ms + ms + HEALING_MS, restored_ms ?? Infinity) >= undone_ms - HEALING_MS
+/** Outages of several requests that differ less are told as one. */
+const ALIKE_SHARE = 0.8
+
+/**
+ * Returns how long an outage of this length went on after the fault, even if it began with the first failure: 0 = it
+ * ended with the fault; null = it may have ended earlier.
+ */
+function beyondFaultMs(report: Report, ms: number): number | null {
+  const { onset_ms, restored_ms, undone_ms, fault: kind } = judgedFault(report)!
+  if (kind === 'rolling-restart' || onset_ms === null || undone_ms === null) return null
+  if (Math.min(onset_ms + ms + HEALING_MS, restored_ms ?? Infinity) < undone_ms - HEALING_MS) return null
+  const beyondMs = Math.min(onset_ms + ms, restored_ms ?? Infinity) - undone_ms
+  return beyondMs > 2 * HEALING_MS ? beyondMs : 0
 }
 
 /** Requests that were due this shortly before the start or the end of a fault can still get a good answer. */

@@ -3,7 +3,8 @@
  *
  * A request has met a fault if traffic has met it (`engine/faults/exercise.ts` records that), and if this traffic comes
  * from requests. Health checks don't, and neither does the work of a worker, unless requests show its fault, or a
- * check has read the work of that worker.
+ * check has read the work of that worker. A fault is also exercised if it has harmed a process, or if a process has
+ * started while a link was broken that it uses for its start.
  */
 import { message } from '@shared/languages/message'
 import type { Text } from '@shared/languages/text'
@@ -12,15 +13,18 @@ import { faultOf } from '@shared/plan/faults'
 import type { Plan } from '@shared/plan/plan'
 import { serviceOf } from '@shared/plan/topology/services'
 import type { DeclaredResult } from '@shared/run/figures/declared-checks'
+import { isIn } from '@shared/run/figures/fault-spans'
 import { endsOf } from '@shared/run/figures/impact'
 import { type FaultResult, ranElsewhere } from '@shared/run/report'
 import { ascending, median } from '@shared/stats/quantiles'
 import { withExerciseElsewhere } from './exercise-elsewhere'
+import { harmfulFaults } from './expectations'
 import { type FaultFinding, inForce } from './faults'
 import type { Interval } from './intervals'
 import { countIn, LONG_MS, type SeenLink, unseenIn } from './links/seen'
+import { firstStarts } from './services/starts'
 import { othersInForce, wasSlower } from './slowdown'
-import type { TimedRun } from './timed-run'
+import type { TimedEvent, TimedRun } from './timed-run'
 
 const say = message.exercise
 
@@ -35,7 +39,11 @@ export function withExercise(
   if (!has(plan, 'services')) return [...faults]
   if (ranElsewhere(run.header)) return withExerciseElsewhere(faults, plan, run)
   const reach = reachOf(plan, run, links, checks)
+  const harmful = harmfulFaults({ plan, run, faults }).flatMap(({ result }) => inForce(result, run.horizonMs) ?? [])
   return faults.map((finding) => {
+    const force = inForce(finding.result, run.horizonMs)
+    const hasHarmed = force !== null && harmful.some(({ fromMs, toMs }) => force.fromMs < toMs && fromMs < force.toMs)
+    if (hasHarmed || (force !== null && hasMetStart(finding.result, force, { plan, run, links }))) return finding
     const why = whyNotExercised(finding, { plan, run, faults, links, reach })
     return why === null ? finding : { ...finding, result: { ...finding.result, not_shown: why, unexercised: true } }
   })
@@ -81,6 +89,21 @@ function whyNotExercised(finding: FaultFinding, records: Records): Text | null {
   if (isOnWorker && typeof spec.values['latency'] === 'number' && wasSlower(finding, faults, run)) return null
   const reasons = result.targets.map((target) => whyUnreached(target, force, records))
   return reasons.includes(null) ? null : (reasons[0] ?? null)
+}
+
+/** Whether a process started during a fault on a link that its service had used in its first start. */
+function hasMetStart(
+  { targets }: FaultResult,
+  force: Interval,
+  seen: Pick<Records, 'plan' | 'run' | 'links'>,
+): boolean {
+  const { plan, run, links } = seen
+  return targets.map(endsOf).some(([from, to]) => {
+    const isStart = (event: TimedEvent): boolean => event.kind === 'node-started' && event.node === from
+    if (!to || !run.events.some((event) => isStart(event) && isIn(force, event.atMs))) return false
+    const link = [from, to].map((node) => serviceOf(plan.cluster, node)?.name).join('->')
+    return firstStarts(plan, run, links).some((start) => start.links.includes(link))
+  })
 }
 
 /** Whether requests began to fail after a fault, while no other one was in force. */

@@ -1,6 +1,7 @@
 /** Compares the plan's expectations with the measured values. `evidence.ts` derives the verdict from the results. */
 import { isMet } from '@shared/plan/expectations/condition'
 import { byCheck, type CheckName, type CheckResults } from '@shared/plan/expectations/data-checks'
+import { isOfLifeCycle, type LifeCycleMetric } from '@shared/plan/expectations/life-cycle'
 import { metrics } from '@shared/plan/expectations/metrics'
 import { requestsMeantBy } from '@shared/plan/load/workload'
 import type { Expectation, Metric, Plan } from '@shared/plan/plan'
@@ -18,8 +19,10 @@ import { type Hit, requestsCountedIn } from './in-flight'
 import { clip, type Interval, lengthMs, merged, roundToUs, totalAndLongest } from './intervals'
 import { countElections, hasLeaders } from './leadership'
 import { perRequest } from './links/links'
+import { abandonedCalls, earlyRetries } from './links/needless'
 import { countIn, type SeenLink, unseenIn } from './links/seen'
 import { type Good, isFailed, isOk, latency, percentileOf, type Request, requestsIn, responsesMs } from './requests'
+import { measureLifeCycle } from './services/life-cycle'
 import type { TimedRun } from './timed-run'
 
 /** The judge's results on which expectations are evaluated. */
@@ -101,8 +104,8 @@ interface Observation {
   value: number | string | null
   /** a lower bound if there is no value, as for a censored recovery, or if the value is an upper one; null = none */
   atLeast: number | null
-  /** only for a latency, a response time or calls */
-  coverage?: Pick<ExpectationResult, 'unanswered' | 'failed' | 'failed_share' | 'on_failure' | 'at_least'>
+  /** only for a latency, a response time, calls or the life cycle */
+  coverage?: Pick<ExpectationResult, 'unanswered' | 'failed' | 'failed_share' | 'on_failure' | 'at_least' | 'places'>
 }
 
 const NO_VALUE: Observation = { value: null, atLeast: null }
@@ -110,7 +113,10 @@ const NO_VALUE: Observation = { value: null, atLeast: null }
 function observe(expectation: Expectation, findings: Findings): Observation {
   const { metric } = expectation
   if (isAboutFindings(metric)) return NO_VALUE
-  const measure: Record<Exclude<Metric, FindingMetric>, (scope: Scope) => Observation> = {
+  if (isOfLifeCycle(metric)) return ofLifeCycle(metric, expectation, findings)
+  // A link that has carried nothing has no value: the caller may have reached the service in another way.
+  const seen = findings.links.find((one) => one.link === expectation.link && hasCarried(one, metric))
+  const measure: Record<Exclude<Metric, FindingMetric | LifeCycleMetric>, (scope: Scope) => Observation> = {
     availability: (scope) => exactly(requestAvailability(scope.requests, findings.good)),
     'availability.slices': ({ requests, intervals }) =>
       exactly(sliceAvailability(requests, findings.good, intervals, findings.plan.slos[0]?.objective ?? null)),
@@ -152,12 +158,12 @@ function observe(expectation: Expectation, findings: Findings): Observation {
     goodput: ({ intervals, requests }) =>
       exactly(effortOf(requests, findings.good, sum(intervals.map(lengthMs))).good_per_s),
     attempts: ({ requests }) => exactly(attemptsPerOperation(requests)),
-    calls: (scope) =>
-      callsOn(
-        findings.links.find(({ link }) => link === expectation.link),
-        scope,
-      ),
+    calls: (scope) => perRequestOn(seen, scope, (link, interval) => countIn(link.callsMs, interval)),
+    connections: (scope) => perRequestOn(seen, scope, connectionsIn),
+    early_retries: ({ intervals }) => exactly(seen ? earlyRetries(seen.link, intervals, findings) : null),
+    abandoned_calls: ({ intervals }) => exactly(seen ? abandonedCalls(seen.link, intervals, findings) : null),
     wrong_answers: ({ requests }) => exactly(requests.length === 0 ? null : requests.filter(isWrongAnswer).length),
+    failures: ({ requests }) => exactly(requests.length === 0 ? null : requests.filter((one) => !isOk(one)).length),
     ...byCheck((name) => () => resultOfCheck(name, findings)),
     check: () => exactly(findings.checks.checks?.find(({ name }) => name === expectation.check)?.verdict ?? null),
     slo: () => metOrMissed(findings.slos.find(({ name }) => name === expectation.slo)?.met ?? null),
@@ -169,6 +175,24 @@ function observe(expectation: Expectation, findings: Findings): Observation {
   const scope = scopeOf(expectation, findings)
   return scope === null && !needsNoScope ? NO_VALUE : measure[metric](scope ?? { intervals: [], requests: [] })
 }
+
+type Records = Pick<Findings, 'plan' | 'run'> & { faults: readonly FaultFinding[] }
+
+function ofLifeCycle(metric: LifeCycleMetric, { fault }: Expectation, records: Records): Observation {
+  const resultsOf = (some: readonly FaultFinding[]): FaultResult[] => some.map(({ result }) => result)
+  const own = resultsOf(fault === null ? records.faults : findingsOf(fault, records))
+  const { places, value, atLeast } = measureLifeCycle(metric, own, { ...records, faults: resultsOf(records.faults) })
+  const coverage = { ...(places.length > 0 && { places }), ...(atLeast !== null && { at_least: atLeast }) }
+  return { value, atLeast, coverage }
+}
+
+/** Returns the faults that have harmed a process or a worker, as a missed expectation of the life cycle shows. */
+export const harmfulFaults = (records: Records): FaultFinding[] =>
+  records.plan.expect.flatMap((one) =>
+    one.fault !== null && isOfLifeCycle(one.metric) && isHeld(ofLifeCycle(one.metric, one, records), one) === false
+      ? findingsOf(one.fault, records)
+      : [],
+  )
 
 /** A count of 0 says nothing about a run without requests. */
 function resultOfCheck(name: CheckName, { checks, run }: Findings): Observation {
@@ -185,7 +209,13 @@ function countOfFindings(effects: Effects, kind: FindingKind | null): Observatio
 }
 
 /** These metrics relate requests to the time in which they were due, so those in flight when a fault begins stay out. */
-const BY_START: readonly Metric[] = ['availability.slices', 'availability.uptime', 'unavailability.longest', 'calls']
+const BY_START: readonly Metric[] = [
+  'availability.slices',
+  'availability.uptime',
+  'unavailability.longest',
+  'calls',
+  'connections',
+]
 
 /** The part of the run that an expectation is about. */
 interface Scope {
@@ -225,10 +255,19 @@ function timesOf(fault: string, during: Expectation['during'], findings: Finding
   )
 }
 
-/** A link on which no call was ever seen has no value: the caller may have reached the service in another way. */
-function callsOn(link: SeenLink | undefined, { intervals, requests }: Scope): Observation {
-  if (link === undefined || link.callsMs.length + link.background.callsMs.length === 0) return NO_VALUE
-  const value = perRequest(sum(intervals.map((interval) => countIn(link.callsMs, interval))), requests.length)
+const hasCarried = ({ callsMs, background, traffic }: SeenLink, metric: Metric): boolean =>
+  (metric === 'connections' ? traffic.length : callsMs.length + background.callsMs.length) > 0
+
+const connectionsIn = ({ traffic }: SeenLink, { fromMs, toMs }: Interval): number =>
+  sum(traffic.map(({ atMs, connections }) => (atMs >= fromMs && atMs < toMs ? connections : 0)))
+
+function perRequestOn(
+  link: SeenLink | undefined,
+  { intervals, requests }: Scope,
+  count: (link: SeenLink, interval: Interval) => number,
+): Observation {
+  if (link === undefined) return NO_VALUE
+  const value = perRequest(sum(intervals.map((interval) => count(link, interval))), requests.length)
   if (value === null || unseenIn(link, intervals) === undefined) return exactly(value)
   return { value: null, atLeast: value, coverage: { at_least: value } }
 }
@@ -292,7 +331,7 @@ function recoveryOfOne({ result, restoredNotBeforeMs }: FaultFinding, sinceMs: n
   return { value: null, atLeast: restoredNotBeforeMs === null ? null : lasted(restoredNotBeforeMs) }
 }
 
-function findingsOf(entry: string, findings: Findings): FaultFinding[] {
+function findingsOf(entry: string, findings: Pick<Records, 'faults'>): FaultFinding[] {
   return findings.faults.filter((finding) => finding.spec.entry === entry)
 }
 

@@ -73,7 +73,7 @@ export function judgeImpact(
   })
 }
 
-function impactOn(name: string, requests: readonly Request[], good: Good): RequestImpact {
+export function impactOn(name: string, requests: readonly Request[], good: Good): RequestImpact {
   const [total, goodCount] = [requests.length, requests.filter(good).length]
   const times = responsesMs(requests)
   const [error] = errorsOf(requests, good)

@@ -14,6 +14,7 @@ import { ranElsewhere, type Report, type ReportModel } from '@shared/run/report'
 import { byShortPath } from '@shared/system/plan-env'
 import type { LongRecords } from '../../store/records'
 import { aboutModel, countCleanup, isoOf, originOf } from './about-run'
+import { aftermathOf } from './aftermath'
 import { judgeAlerts, silentObjectives } from './alerts'
 import { judgeAttempts } from './attempts'
 import { unavailability, uptimeWindows, userSegments } from './availability'
@@ -48,6 +49,7 @@ import { poolAdvice, processUse } from './process-use'
 import { onsetsMs } from './recovery'
 import { goodOf, requestsIn } from './requests'
 import { serviceFacts } from './services/facts'
+import { firstStarts } from './services/starts'
 import { judgeSlos } from './slos'
 import { planAsRun, type TimedEvent, type TimedRun, timedRun, warmUpOf } from './timed-run'
 import { buildTimeline } from './timeline'
@@ -118,6 +120,7 @@ function judgeLoad(records: LongRecords, written: Plan, options: JudgeOptions): 
     summary: '', // set below, from the finished report
     started: isoOf(header.startedWallMs),
     load_start: run.loadStartWallMs === null ? null : isoOf(run.loadStartWallMs),
+    ...earlierRunOf(events),
     end,
     verdict: verdictOfRun({ end, faults: faultResults, ...baseline }, expectations),
     valid: fidelity.invalid.length === 0,
@@ -130,6 +133,7 @@ function judgeLoad(records: LongRecords, written: Plan, options: JudgeOptions): 
     ...(has(plan, 'named-requests') && {
       by_request: judgeRequests(plan, run, good),
       impact: judgeImpact(plan, run, good, hits, periods),
+      ...aftermathOf(plan, run, good, links, analysed, periods),
     }),
     ...(has(plan, 'services') && {
       links: judgeLinks(plan, run, links, analysed, periods),
@@ -183,6 +187,7 @@ function judgeLoad(records: LongRecords, written: Plan, options: JudgeOptions): 
   const logged = [[...(records.logs ?? [])], records.closing?.loadStartNs ?? null, { report, timeline }] as const
   if (report.links && !ranElsewhere(header)) {
     const seen = { links: findings.links, spans, logs: logsOfWholeRun(...logged) }
+    report.starts = firstStarts(plan, run, links)
     report.service_facts = serviceFacts(plan, run, seen, { report, timeline, faults })
   }
   return {
@@ -224,6 +229,11 @@ function recoveryPhaseOf(plan: Plan, { events, phases }: TimedRun): Pick<Report,
     ...(isEarly && { ended_early: { recovery_ms: roundToUs(lengthMs(phases.recovery)), limit_ms: recoveryMs } }),
     ...(holdMs !== undefined && { hold_ms: holdMsOf(plan) }),
   }
+}
+
+function earlierRunOf(events: readonly TimedEvent[]): Pick<Report, 'continues'> {
+  const continued = events.find((event) => event.kind === 'continued')
+  return continued ? { continues: continued.run } : {}
 }
 
 function calibrationOf(events: readonly TimedEvent[]): Pick<Report, 'calibration'> {

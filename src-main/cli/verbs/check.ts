@@ -2,28 +2,17 @@ import { existsSync } from 'node:fs'
 import { texts } from '@shared/languages'
 import { message } from '@shared/languages/message'
 import { translated } from '@shared/languages/translated'
-import { parseDuration } from '@shared/plan/reading/units'
 import { violationLines } from '@shared/result/charts/violation-lanes'
 import { checkHistory } from '../../analysis/judge/linearizability/check'
 import { shippedNamed } from '../../engine/shipped'
 import { EXIT } from '../../setup/exit-codes.mjs'
 import { oneWord, withDefault } from '../options'
 import { readInPieces } from '../plan-file'
-import { usageError, type ValueType } from '../values'
+import { timeLimit, usageError } from '../values'
 import { verb } from '../verb'
 
 const help = texts.help.verbs.check
 const say = message.commands.check
-
-/** Reads milliseconds. */
-const timeLimit: ValueType<number> = {
-  placeholder: 'DURATION',
-  read(text, option) {
-    const limit = parseDuration(text)
-    if (limit.ok && limit.value > 0) return limit.value
-    throw usageError(say.notTimeLimit(option, text), say.writeTimeLimit)
-  },
-}
 
 export const check = verb({
   example: 'faultline check history.jsonl --budget 60s',

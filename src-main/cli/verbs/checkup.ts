@@ -2,10 +2,11 @@ import { join, resolve } from 'node:path'
 import { texts } from '@shared/languages'
 import { translated } from '@shared/languages/translated'
 import { repeatFormatNames } from '@shared/result/formats'
-import { describeCheckup, filesOfRow } from '@shared/result/studies/checkup'
-import { duration, localTime } from '@shared/result/words/numbers'
+import { describeCheckup, roughTime } from '@shared/result/studies/checkup'
+import { verdictOf } from '@shared/result/studies/checkup-weaknesses'
+import { localTime } from '@shared/result/words/numbers'
 import { isDisturbed } from '@shared/run/evidence'
-import { type Checkup, worstFirst } from '@shared/run/studies/checkup'
+import type { Checkup } from '@shared/run/studies/checkup'
 import type { StudyRun } from '@shared/run/studies/study'
 import type { Examined } from '../../analysis/checkup/design'
 import { countsOf, doubtOf, isClean, isUnexercised, wasNoticed } from '../../analysis/checkup/findings'
@@ -25,20 +26,21 @@ import { renderCheckup } from '../../report/formats'
 import { CHECKUP_FILES, saveCheckup } from '../../report/save-checkup'
 import { EXIT } from '../../setup/exit-codes.mjs'
 import { exporter, exportOptions } from '../export'
-import { aligned, shellWord } from '../layout'
+import { aligned } from '../layout'
 import { flag, optional, optionalWord, repeatable } from '../options'
 import { note, type Output } from '../output'
 import { verboseOption } from '../progress'
-import { noteUnknownLinks, referenceOf, systemNamed } from '../projects'
+import { noteUnknownLinks, referenceOf, shortPath, systemNamed } from '../projects'
 import { readySystem } from '../ready-system'
-import { performStudy } from '../studying'
-import { summaryOfDocument } from '../summary'
+import { type News, performStudy } from '../studying'
+import { linesOf, summaryOfDocument } from '../summary'
 import { trustOption, trustSystemOf } from '../trust'
 import { takeTurn, waitOption } from '../turn'
-import { listOf, path, text as anyText } from '../values'
+import { listOf, path, text as anyText, timeLimit } from '../values'
 import { verb } from '../verb'
 
 const { verb: say, page, screen } = texts.checkups
+const { progress, weakness, options: help } = texts.checkupReport
 
 export const checkup = verb({
   example: 'faultline checkup compose.yaml --out /tmp/checkup',
@@ -47,6 +49,8 @@ export const checkup = verb({
   options: {
     set: repeatable(anyText('NAME=VALUE'), say.set),
     only: optional(listOf(anyText('PATTERN')), say.only),
+    budget: optional(timeLimit, help.budget),
+    strict: flag(help.strict),
     list: flag(say.list),
     new: flag(texts.help.verbs.compare.new),
     out: optional(path('DIR'), say.out),
@@ -61,7 +65,7 @@ export const checkup = verb({
     const named = referenceOf(systemNamed(name))
     const planTextOf = (system: string): string => checkupPlanText({ system, set: options.set }, resolve('.'))
     const system = options.list ? named : await readySystem(named, planTextOf, options, out)
-    const subject = { system, set: options.set, only: [...(options.only ?? [])] }
+    const subject = { system, set: options.set, only: [...(options.only ?? [])], budgetMs: options.budget }
     const examined = await examineSystem(subject, resolve('.'), dataFolder())
     if (options.list) return listExperiments(examined, out)
     await trustSystemOf(examined.plan, options.trust)
@@ -71,22 +75,43 @@ export const checkup = verb({
     const { store, data } = archive
     const remedies = await usableRemedies(examined)
     const { id, result } = await performStudy<Checkup>(
-      (listener) => checkupStudy(examined, remedies, { ...listener, store, data, isNew: options.new }),
-      { plan: examined.plan, print: note, isVerbose: options.verbose, ended: lineOf },
+      (listener) =>
+        checkupStudy({ ...examined, isStrict: options.strict }, remedies, {
+          ...listener,
+          store,
+          data,
+          isNew: options.new,
+        }),
+      { plan: examined.plan, print: note, isVerbose: options.verbose, ended: lineOf, detail: soFar, news: newsOf },
     )
-    out.line(summaryOfDocument(describeCheckup(result)))
     const dir = options.out ?? join(data.runs, id)
+    out.line(summaryOfDocument(describeCheckup(result, (file) => shortPath(join(dir, file)))))
     const saved = await saveCheckup(result, dir, (run) => archive.model(run))
     const exported = await exportTo(result, result.title, id, dir)
-    const [worst] = worstFirst(result.rows)
-    if (worst?.state === 'found') out.line(say.reproduce(shellWord(join(dir, filesOfRow(worst).plan))))
     for (const file of [...saved.slice(0, CHECKUP_FILES.length), ...exported]) out.line(file)
+    // The first page can be longer than the terminal.
+    if (result.weaknesses?.length) out.line(`\n${linesOf(verdictOf(result))[0]}`)
     if (result.end === 'CANCELED') note(say.continue)
+    if (result.left_out) note(help.largerBudget)
     out.document(result)
     if (result.end === 'CANCELED') return EXIT.canceled
     return { passed: EXIT.held, failed: EXIT.notHeld, open: EXIT.inconclusive }[result.answer]
   },
 })
+
+function soFar({ weaknesses = [] }: Checkup): string {
+  const count = weaknesses.filter(({ confirmed, accepted }) => confirmed && accepted === undefined).length
+  return count === 0 ? '' : progress.soFar(count)
+}
+
+/** A weakness is told when it first shows, and again when it is confirmed. */
+function newsOf({ weaknesses = [] }: Checkup): News[] {
+  return weaknesses.map(({ id, title, confirmed, accepted }) => {
+    const name =
+      accepted === undefined ? translated(title) : texts.grammar.noted(translated(title), weakness.isAccepted)
+    return { key: `${id} ${confirmed}`, line: (confirmed ? progress.found : progress.suspected)(name) }
+  })
+}
 
 function lineOf(run: StudyRun, number: number, of: number): string {
   return say.ran(number, of, run.variant, inShort(run))
@@ -102,11 +127,14 @@ function inShort(run: StudyRun): string {
 }
 
 function listExperiments(examined: Examined, out: Output): void {
-  const { experiments, durationMs } = previewOf(examined)
+  const { experiments, durationMs, expectedMs } = previewOf(examined)
   out.line(aligned(experiments.map(({ id, name }) => [id, translated(name)])).join('\n'))
-  out.line(`\n${screen.about(experiments.length, duration(durationMs))}`)
-  noteUnknownLinks(projectIn(examined.text, resolve('.')))
-  out.document({ experiments, duration_ms: durationMs })
+  out.line(`\n${screen.about(experiments.length, roughTime(expectedMs))}`)
+  out.line(help.order)
+  const project = projectIn(examined.text, resolve('.'))
+  noteUnknownLinks(project)
+  if (project?.description.compose!.isSurveyed === false) note(help.guessed)
+  out.document({ experiments, duration_ms: durationMs, expected_ms: expectedMs })
 }
 
 async function listRecorded(out: Output): Promise<void> {

@@ -2,15 +2,15 @@
 import type { CheckupPreview } from '@shared/api/checkups'
 import { FaultlineError } from '@shared/failure'
 import { message } from '@shared/languages/message'
-import { expectedRunMs, runsMs } from '@shared/plan/time/phases'
 import { type Checkup, type CheckupEntry, type CheckupSubject, isSelected } from '@shared/run/studies/checkup'
 import { descriptionFor } from '@shared/system/in-plan'
 import type { Remedy } from '@shared/system/sections/promises'
 import { parse } from 'yaml'
 import { basePlan } from '../../analysis/checkup/base-plan'
 import { batteryOf } from '../../analysis/checkup/battery'
+import { ROUNDS } from '../../analysis/checkup/confirmation'
 import { CheckupDesign, type Examined } from '../../analysis/checkup/design'
-import { ROUNDS } from '../../analysis/checkup/findings'
+import { judgedKeys } from '../../analysis/checkup/experiments/experiment'
 import type { Store } from '../../store/store'
 import { powerCutRefusal } from '../faults/power-cut'
 import { systemsFrom } from '../plans'
@@ -68,37 +68,48 @@ export async function usableRemedies({ plan, systems }: Examined): Promise<Remed
   return usable
 }
 
-export type CheckupRequest = Omit<RunStudyRequest<Checkup>, 'title' | 'seeds' | 'planText'>
+export type CheckupRequest = Omit<RunStudyRequest<Checkup>, 'title' | 'seeds' | 'planText' | 'addsTo'>
 
+/** A check-up that its budget has ended continues with a larger budget, or without one. */
 export function checkupStudy(examined: Examined, remedies: Remedy[], request: CheckupRequest): RunStudy<Checkup> {
-  const { plan, text, subject } = examined
+  const { plan, text } = examined
+  const { budgetMs = Infinity, ...subject } = examined.subject
   return new RunStudy(new CheckupDesign(examined, remedies), {
     ...request,
     title: plan.title,
     planText: `${text}${SUBJECT_KEY}: ${JSON.stringify(subject)}\n`,
     seeds: Array.from({ length: ROUNDS }, (_, round) => plan.seed + round),
+    addsTo: ({ result }) => budgetMs > (endingBudgetMs(result as Checkup | null) ?? Infinity),
   })
 }
 
-/** Returns the experiments, and the least time that they take. */
+/** Returns the budget that has ended a check-up; undefined = none has. */
+const endingBudgetMs = (result: Checkup | null): number | undefined => result?.left_out && result.subject.budgetMs
+
+/** Returns the experiments, and the time that they take. */
 export function previewOf(examined: Examined): CheckupPreview {
-  const { experiments } = new CheckupDesign(examined)
+  const { experiments, ...times } = new CheckupDesign(examined).preview()
   return {
-    experiments: experiments.map(({ id, name, entry }) => ({
-      id,
-      name,
-      fault: entry?.fault ?? null,
-      target: entry?.target ?? null,
+    experiments: experiments.map((one) => ({
+      id: one.id,
+      name: one.name,
+      fault: judgedKeys(one)?.fault ?? null,
+      target: judgedKeys(one)?.target ?? null,
     })),
-    durationMs: runsMs(expectedRunMs(examined.plan), experiments.length),
+    ...times,
   }
 }
 
-/** @throws FaultlineError if there is no check-up with this id */
+/**
+ * Returns the subject with which a check-up continues. It keeps its budget, unless that has ended it.
+ * @throws FaultlineError if there is no check-up with this id
+ */
 export function subjectOf(store: Store, id: string): CheckupSubject {
   const record = store.studies.load(id)
   if (record?.kind !== 'checkup') throw new FaultlineError('not-found', errors.notFound(id))
-  return (parse(record.planText) as Record<string, CheckupSubject>)[SUBJECT_KEY]!
+  const subject = (parse(record.planText) as Record<string, CheckupSubject>)[SUBJECT_KEY]!
+  const result = record.result as Checkup | null
+  return { ...subject, budgetMs: result?.left_out ? undefined : result?.subject.budgetMs }
 }
 
 /**
@@ -120,4 +131,5 @@ export const listCheckups = (store: Store): CheckupEntry[] =>
     started,
     end,
     summary: (result as Checkup | null)?.summary ?? null,
+    left_out: (result as Checkup | null)?.left_out,
   }))

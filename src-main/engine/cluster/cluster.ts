@@ -37,10 +37,10 @@ import {
   currentLeader,
   freshNode,
   type NodeProcess,
-  raftWith,
   remember,
   roleOf,
   type StartChange,
+  startedTimeout,
 } from './node-process'
 import { Proxies } from './proxies'
 import { Relay } from './relay'
@@ -68,7 +68,7 @@ export class Cluster implements ClusterContext {
     (calls, traffic) => this.listener.linkRecords?.(calls, traffic),
     (event) => this.listener.event(event),
   )
-  readonly gracePeriods = new GracePeriods()
+  gracePeriods = new GracePeriods()
   readonly restarts = new Restarts((id) => this.startNode(id))
   isUp = false
   private readonly runners = new Map<string, Runner>()
@@ -152,6 +152,18 @@ export class Cluster implements ClusterContext {
     const first = this.nodes.filter((node) => !isSpare(node))
     this.startup = new Startup(this, first, (name, state) => this.listener.step?.(name, state))
     this.startup.startDue()
+    this.startControlProbes()
+  }
+
+  /** Prepares for another run. Its faults are measured against what came before them, which must be its own baseline. */
+  resume(): Promise<void> {
+    this.gracePeriods = new GracePeriods()
+    for (const node of this.nodes) node.history = []
+    this.startControlProbes()
+    return this.relay.resume()
+  }
+
+  private startControlProbes(): void {
     this.prober.start(CONTROL, controlProbes(this.nodes, this.system.clients.healthRequest), (reading) =>
       this.listener.probe?.(controlReading(reading, (id) => this.node(id).pid)),
     )
@@ -269,7 +281,7 @@ export class Cluster implements ClusterContext {
     }
     if (child.container) child.once('start', started)
     else started(this.clock.nowNs())
-    this.reportTimeouts(node)
+    for (const event of startedTimeout(node, this.settings.raft, this.clock.nowNs())) this.listener.event(event)
     this.clientPortChanged(node, true)
     child.on('exit', (code, signal) => node.child === child && this.exited(node, child, { ...process, code, signal }))
   }
@@ -286,7 +298,7 @@ export class Cluster implements ClusterContext {
     const atNs = exit?.atNs ?? this.clock.nowNs()
     node.lives.update({ exitedNs: atNs })
     const facts = { ...(exit?.isOutOfMemory && { isOutOfMemory: true }), ...(restartMs !== null && { restarts: true }) }
-    this.listener.event({ atNs, kind: 'node-exited', ...end, expected, ...facts })
+    this.listener.event({ atNs, kind: 'node-exited', ...end, expected, ...facts, ...node.lives.stopping() })
     if (expected) return
     const how = exit?.isOutOfMemory ? outOfMemory(id) : message.lab.process.exited(id, end.code, end.signal)
     this.note('error', labelled(how, logTail(this.lab.logFile(id))))
@@ -305,21 +317,6 @@ export class Cluster implements ClusterContext {
   /** A removed member stops by itself. Only an operator can remove one. */
   private hasLeft(id: string): boolean {
     return this.system.operators !== undefined && !this.members.has(id)
-  }
-
-  /** Every start resets what the records know of the node's election timeout. */
-  private reportTimeouts(node: NodeProcess): void {
-    if (node.timeouts === 1) return
-    const { raft } = this.settings
-    node.timeoutMs = raftWith(raft, node.timeouts).electionTimeoutMs[0]
-    this.listener.event({
-      atNs: this.clock.nowNs(),
-      kind: 'timeout-changed',
-      node: node.id,
-      fromMs: raft.electionTimeoutMs[0],
-      toMs: node.timeoutMs,
-      reason: say.byOperator,
-    })
   }
 
   private readonly expectedExits = new Set<string>()
@@ -360,6 +357,7 @@ export class Cluster implements ClusterContext {
     const runner = this.runnerOf(id)
     if (runner.beforeShutDown && node.state !== 'paused') await this.gracePeriods.after(runner.beforeShutDown(child))
     const isPaused = node.state === 'paused'
+    node.lives.update({ toldNs: this.clock.nowNs() })
     if (!isPaused) runner.shutDown(child)
     const { endsWithinMs: commandMs, stopSignal } = runner
     const kill = commandMs !== null ? null : isPaused ? SUSPENDED : await grace((ms) => exited(child, ms))
@@ -448,7 +446,7 @@ export class Cluster implements ClusterContext {
     this.listener.event({ atNs: this.clock.nowNs(), kind: 'leak', what })
   }
 
-  note(level: 'info' | 'error', text: Text): void {
+  note(level: 'info' | 'warning' | 'error', text: Text): void {
     this.listener.event({ atNs: this.clock.nowNs(), kind: 'note', level, text })
   }
 

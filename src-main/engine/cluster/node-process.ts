@@ -1,6 +1,7 @@
 /** The engine's view of one node: its process, its newest reports, and the history of its processes. */
+import { message } from '@shared/languages/message'
 import type { RaftSettings } from '@shared/raft'
-import type { NodeSample, Role } from '@shared/run/records/event'
+import type { NodeSample, Role, RunEvent } from '@shared/run/records/event'
 import type { Failpoint, FailpointKind } from '@shared/run/records/failpoint'
 import type { ForcedMembers } from '../../node/protocol'
 import type { Running } from '../processes/processes'
@@ -68,6 +69,14 @@ export function raftWith(raft: RaftSettings, timeouts: number): RaftSettings {
         ? { ...timers, floorMs: longer(timers.floorMs), ceilingMs: longer(timers.ceilingMs) }
         : timers,
   }
+}
+
+/** Notes the election timeout that an operator has given a starting node. Every start resets what the records know of it. */
+export function startedTimeout(node: NodeProcess, raft: RaftSettings, atNs: number): RunEvent[] {
+  if (node.timeouts === 1) return []
+  const [fromMs, toMs] = [raft.electionTimeoutMs[0], raftWith(raft, node.timeouts).electionTimeoutMs[0]]
+  node.timeoutMs = toMs
+  return [{ atNs, kind: 'timeout-changed', node: node.id, fromMs, toMs, reason: message.lab.cluster.byOperator }]
 }
 
 const HISTORY_NS = 120e9
@@ -143,6 +152,8 @@ export interface Life {
   startedNs: number
   /** when its log was replayed and it began to serve; null = not yet, or never */
   readyNs: number | null
+  /** when it was told to stop gracefully; absent = never */
+  toldNs?: number
   exitedNs: number | null
   /** the error for which it stopped itself */
   fatalError: string | null
@@ -165,6 +176,12 @@ export class Lives {
   /** Adds what has become known of the newest process. */
   update(facts: Partial<Life>): void {
     Object.assign(this.all.at(-1)!, facts)
+  }
+
+  /** Returns how long the newest process took to exit, if it was told to. */
+  stopping(): { stoppingMs?: number } {
+    const { toldNs, exitedNs } = this.all.at(-1)!
+    return toldNs === undefined || exitedNs === null ? {} : { stoppingMs: (exitedNs - toldNs) / 1e6 }
   }
 
   /** oldest first */

@@ -35,6 +35,8 @@ export type OnLinkRecords = (calls: LinkCall[], traffic: LinkTraffic[]) => void
 type Tap = Pick<BorrowedPorts, 'order'>
 
 export class Relay {
+  /** whether a fault has left open connections silent; it is known after `finish` */
+  hasSilentConnections = false
   private readonly own: Forwarder<RelayReport>
   private readonly borrowed: BorrowedPorts[] = []
   private readonly addresses = new Map<TapAddress, Tap>()
@@ -146,6 +148,12 @@ export class Relay {
     return this.tellAll({ type: 'finish' })
   }
 
+  /** Lets the taps record again after `finish`. */
+  resume(): Promise<void> {
+    this.uses.clear()
+    return this.tellAll({ type: 'resume', originNs: this.cluster.clock.originNs })
+  }
+
   /** Resolves when all taps have carried out an order, and have reported all that happened before. */
   async tellAll(order: TapOrder): Promise<void> {
     const taps = new Set(this.addresses.values())
@@ -208,6 +216,7 @@ export class Relay {
       }
       this.counts.set(proxy, now)
     }
+    if (report.hasSilent) this.hasSilentConnections = true
     this.onRecords(calls, traffic)
     for (const listener of this.listeners) listener(report)
   }

@@ -26,6 +26,7 @@ export async function startToxiproxy(
   const binary = await locateToxiproxy()
   const child = launchProgram(binary.path, ['-host', '127.0.0.1', '-port', String(port)], {
     name: 'toxiproxy',
+    env: { LOG_LEVEL: 'info' }, // by default it traces each connection and each toxic
     ...options,
   })
   const api = new ToxiproxyApi(`http://127.0.0.1:${port}`)

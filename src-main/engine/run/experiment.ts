@@ -1,26 +1,24 @@
-/** The parts of a run that its steps start and end: the cluster, the load, and the phases with their faults. */
+/** The parts of a run that its steps start and end on its testbed: the load, and the phases with their faults. */
 import { errorText } from '@shared/failure'
 import { message } from '@shared/languages/message'
 import type { Text } from '@shared/languages/text'
 import { capabilitiesOf, has } from '@shared/plan/capabilities'
 import { liveMetrics } from '@shared/plan/expectations/metrics'
-import { groupNames, longestSettlingMs } from '@shared/plan/load/loads'
+import { longestSettlingMs } from '@shared/plan/load/loads'
 import type { FaultSpec, Plan, PlanPhase } from '@shared/plan/plan'
 import { faultTimes, longestDurationMs, phaseTimes, planDurationMs } from '@shared/plan/time/phases'
 import { unfold } from '@shared/plan/time/unfold'
 import { warmedUp } from '@shared/plan/time/until-steady'
-import { baseToxics } from '@shared/plan/topology/base-network'
-import { pathsThatHang, pathsWithOwnAddresses } from '@shared/plan/topology/drops'
 import { entryNodes } from '@shared/plan/topology/services'
-import type { NodeSample, ProbeReading } from '@shared/run/records/event'
+import type { Calibration, NodeSample, ProbeReading } from '@shared/run/records/event'
 import type { OperationRecord } from '@shared/run/records/operation'
 import { HELD_BACK } from '../../workload/api'
 import { keepsCredentials } from '../../workload/named/credentials'
 import type { WorkloadConfig } from '../../workload/protocol'
 import { ReadBack } from '../checks/read-back'
-import { Cluster } from '../cluster/cluster'
-import { LinkUse } from '../cluster/link-use'
-import { monitoringOf, type SystemFactory } from '../cluster/system'
+import type { Cluster } from '../cluster/cluster'
+import type { LinkUse } from '../cluster/link-use'
+import type { ClusterListener } from '../cluster/listener'
 import { ActiveFault, endTogether } from '../faults/active-fault'
 import { CallPerformer } from '../faults/calls'
 import { ClientLoad } from '../faults/client-load'
@@ -29,14 +27,15 @@ import type { RunClock } from '../processes/clock'
 import { TraceCollector } from '../telemetry/collector'
 import { calibrate } from './calibrate'
 import { firstToFire, Leaders, type RunConditions, runConditions } from './conditions'
-import { Generator, workloadOf } from './generator'
+import { type Generator, workloadOf } from './generator'
 import type { Halt } from './halt'
 import type { Journal } from './journal'
 import type { LiveSource } from './live'
 import { Alerts } from './live-alerts'
 import { ProcessMonitor } from './process-monitor'
 import type { Recorder } from './recorder'
-import type { Undo } from './steps'
+import { DIRECT_ENV } from './reuse'
+import type { Testbed } from './testbed'
 import { performFault, type PlannedFault, type TimelineContext } from './timeline'
 import { RecoveryWatch, untilRecovered } from './until-recovered'
 import { OpenWarmUp } from './warm-up'
@@ -49,8 +48,6 @@ const LINKS_CHECKED_BEFORE_MS = 400
 /** The first requests have had time to reach a stand-in, and few can have reached the real host. */
 const STAND_INS_CHECKED_AT_MS = 2_000
 const TIMELINE_EVERY_MS = 20
-/** Set to 1, a run is a control: nothing of the lab is between nodes and clients, so faults on links fail. */
-const DIRECT_ENV = 'FAULTLINE_DIRECT'
 
 /** Follows what monitoring would collect, while it is recorded. */
 export interface Observer {
@@ -71,7 +68,9 @@ export interface ExperimentContext {
   source: LiveSource
   /** ends the run as ERRORED, because the engine can't continue */
   fail: (what: Text) => void
-  system: SystemFactory
+  testbed: Testbed
+  /** the run continues an earlier one, which has seen the system steady and has checked its links */
+  isWarm: boolean
   /** a person chooses the faults while it runs */
   isPlayground: boolean
   observer?: Observer | undefined
@@ -84,7 +83,7 @@ export class Experiment {
   notSent = 0
   /** null = the plan has no `traces` section */
   readonly tracing: TraceCollector | null
-  readonly linkUse = new LinkUse()
+  readonly linkUse: LinkUse
   private readonly leaders = new Leaders()
   private readonly clientLoad: ClientLoad
   private timerLagsMs: number[] = []
@@ -102,9 +101,11 @@ export class Experiment {
   private settledRequests = 0
 
   constructor(private readonly context: ExperimentContext) {
-    const { plan, clock, fail, journal, lab, recorder, source, system } = context
+    const { plan, clock, journal, recorder, source, testbed, isWarm } = context
+    this.cluster = testbed.cluster
+    this.linkUse = testbed.linkUse
     this.clientLoad = new ClientLoad(plan.loads)
-    this.warmUp = plan.phases.steadyWithinMs === undefined ? null : new OpenWarmUp(plan)
+    this.warmUp = plan.phases.steadyWithinMs === undefined ? null : new OpenWarmUp(plan, isWarm)
     if (!this.warmUp) this.follow(plan)
     this.tracing =
       plan.traces &&
@@ -114,56 +115,41 @@ export class Experiment {
         most: TRACES_MAX,
         onTrace: (trace) => recorder.add('traces', [trace]),
       }).start(clock)
-    const { nodes, services, raft } = plan.cluster
-    const observed = { reportEveryMs: plan.observe.everyMs, ...monitoringOf(plan) }
-    const relayed = context.isPlayground ? pathsWithOwnAddresses(plan) : pathsThatHang(plan)
-    const direct = process.env[DIRECT_ENV] === '1'
-    if (direct) journal.note('warning', say.cluster.direct(DIRECT_ENV))
-    this.cluster = new Cluster(
-      lab,
-      clock,
-      {
-        system,
-        nodes,
-        services,
-        raft,
-        baseToxics: baseToxics(plan),
-        groups: groupNames(plan),
-        direct,
-        relayed,
-        ...observed,
-      },
-      {
-        event: (event) => {
-          this.leaders.addEvent(event)
-          if (event.kind === 'role') this.announceLeader()
-          journal.event(event)
-        },
-        ack: (ack) => {
-          this.leaders.addAck(ack)
-          recorder.add('acks', [ack])
-        },
-        sample: (sample) => {
-          recorder.add('nodeSamples', [sample])
-          context.observer?.sample(sample)
-        },
-        probe: (reading) => {
-          recorder.add('probes', [reading])
-          context.observer?.probe(reading)
-        },
-        traces: (node, report) => this.tracing?.addReport(node, report),
-        stall: (process, ms) => this.monitor?.stalled(process, ms),
-        linkRecords: (calls, traffic) => {
-          this.linkUse.add(calls, traffic)
-          source.load.services.addLinks(calls, traffic)
-          recorder.addCalls(calls, context.lab.credentials, this.keepsCredentials)
-          recorder.add('traffic', traffic)
-        },
-        broken: fail,
-      },
-    )
+    if (this.cluster.settings.direct) journal.note('warning', say.cluster.direct(DIRECT_ENV))
     source.nodes = this.cluster.nodes // before they start, so that the live view shows them starting
     source.isLed = has(plan, 'leader')
+  }
+
+  /** Returns what records the reports of the cluster. */
+  listener(): ClusterListener {
+    const { fail, journal, lab, observer, recorder, source } = this.context
+    return {
+      event: (event) => {
+        this.leaders.addEvent(event)
+        if (event.kind === 'role') this.announceLeader()
+        journal.event(event)
+      },
+      ack: (ack) => {
+        this.leaders.addAck(ack)
+        recorder.add('acks', [ack])
+      },
+      sample: (sample) => {
+        recorder.add('nodeSamples', [sample])
+        observer?.sample(sample)
+      },
+      probe: (reading) => {
+        recorder.add('probes', [reading])
+        observer?.probe(reading)
+      },
+      traces: (node, report) => this.tracing?.addReport(node, report),
+      stall: (process, ms) => this.monitor?.stalled(process, ms),
+      linkRecords: (calls, traffic) => {
+        source.load.services.addLinks(calls, traffic)
+        recorder.addCalls(calls, lab.credentials, this.keepsCredentials)
+        recorder.add('traffic', traffic)
+      },
+      broken: fail,
+    }
   }
 
   /** whether requests get credentials from answers */
@@ -172,13 +158,13 @@ export class Experiment {
     return described?.kind === 'named' && keepsCredentials(described.requests)
   }
 
-  /** Starts the generator's process. It loads while the nodes start, and then waits for `prepareGenerator`. */
+  /** Gives the generator its load. A new process loads its code while the nodes start, and then waits for `prepareGenerator`. */
   launchGenerator(): void {
     const { cluster } = this
-    const { plan, seed, lab, clock, recorder, source, fail } = this.context
+    const { plan, seed, testbed, clock, recorder, source, fail } = this.context
     const { described, node: clientNode } = cluster.system.clients
     const usable = cluster.nodes.filter(({ id }) => id === (clientNode ?? id) && entryNodes(plan).includes(id))
-    const config: WorkloadConfig = {
+    const wanted: WorkloadConfig = {
       ...workloadOf(
         plan,
         seed,
@@ -189,11 +175,10 @@ export class Experiment {
       isEarly: true,
       ...(this.tracing && { traces: this.tracing.runHalf }),
     }
-    const toRead = (this.toRead = new ReadBack(capabilitiesOf(plan), config))
-    this.generator = new Generator(lab, config, {
+    const { generator, config } = testbed.loadWith(wanted, {
       batch: (batch) => {
         const { operations, inFlight, overdue, late, oldestMs, groups, loopLagMsMax, cpuMs, rssBytes } = batch
-        toRead.add(operations)
+        this.toRead!.add(operations)
         this.clientLoad.record(batch, source.loadStartNs!)
         source.load.add(operations, {
           inFlight,
@@ -217,6 +202,8 @@ export class Experiment {
         this.context.journal.event({ atNs: source.loadStartNs! + endNs, kind: 'long-wait', ...wait }),
       broken: fail,
     })
+    this.generator = generator
+    this.toRead = new ReadBack(capabilitiesOf(plan), config)
   }
 
   async prepareGenerator(): Promise<void> {
@@ -230,21 +217,10 @@ export class Experiment {
     if (leader && this.context.plan.loads.some(({ client }) => client.followLeader)) this.generator?.follow(leader.id)
   }
 
-  endGenerator(): Undo[] {
-    const { generator } = this
-    return generator
-      ? [
-          {
-            what: say.cleanup.generator,
-            act: async () => ((await generator.end()) ? null : say.cleanup.running([`pid ${generator.pid}`])),
-          },
-        ]
-      : []
-  }
-
-  async calibrate(): Promise<void> {
+  /** @param known what another run has measured on such a system */
+  async calibrate(known?: Calibration): Promise<void> {
     const { clock, journal, lab, plan } = this.context
-    const calibration = await calibrate(this.cluster, plan, lab.nodesDir, this.timerLagsMs)
+    const calibration = known ?? (await calibrate(this.cluster, plan, lab.nodesDir, this.timerLagsMs))
     journal.event({ atNs: clock.nowNs(), kind: 'calibration', calibration })
   }
 
@@ -288,11 +264,11 @@ export class Experiment {
 
   /** @returns whether the run goes on. Faults would show nothing in a system that is bad without them */
   private async untilSteady(open: OpenWarmUp, conditions: RunConditions): Promise<boolean> {
-    const { clock, halt, isPlayground, journal, plan, source } = this.context
+    const { clock, halt, isPlayground, isWarm, journal, plan, source } = this.context
     const warmUp = await open.perform({ conditions, source, journal, load: this.generator! })
     this.follow(warmedUp(plan, warmUp))
     journal.eventNow({ atNs: clock.nowNs(), kind: 'warmed-up', warmUp })
-    return !halt.reason && (warmUp.end !== 'bad' || isPlayground)
+    return !halt.reason && (isWarm ? warmUp.end === 'steady' : warmUp.end !== 'bad' || isPlayground)
   }
 
   /** Sets the plan that the run follows, with the final length of its warm-up and its final rates. */
@@ -423,12 +399,13 @@ export class Experiment {
   }
 
   private async checkStandIns(): Promise<void> {
-    if (!this.warmUp && this.linksCheckedAtMs <= STAND_INS_CHECKED_AT_MS) return
+    if (this.context.isWarm || (!this.warmUp && this.linksCheckedAtMs <= STAND_INS_CHECKED_AT_MS)) return
     await this.until(STAND_INS_CHECKED_AT_MS)
     if (!this.context.halt.reason) await this.cluster.system.serviceLinks?.checkStandIns(this.linkUse)
   }
 
   private async checkLinks(): Promise<void> {
+    if (this.context.isWarm) return
     await this.until(this.linksCheckedAtMs)
     if (!this.context.halt.reason) await this.cluster.system.serviceLinks?.check(this.linkUse)
   }

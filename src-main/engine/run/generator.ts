@@ -22,6 +22,8 @@ const NAME = 'generator'
 const READY_WITHIN_MS = 30_000
 /** The load starts after this time, so that the generator can prepare. A warm-up serves the same purpose. */
 const [LEAD_MS, LEAD_MS_MIN] = [250, 100]
+/** A process that has sent a load before needs only the time for the order to arrive. */
+const LATER_LEAD_MS = 10
 /** added to the client's own deadline, for batching and delivery to the engine */
 const SETTLE_MARGIN_MS = 2_000
 
@@ -63,17 +65,40 @@ export function workloadOf(
   }
 }
 
+/** Returns what sets the keys and client ids of a later load apart. @param turn 2 for the second load on a system */
+export const markOf = (turn: number): string => `r${turn}`
+
+/**
+ * Returns the configuration of a later load on the same system. Its register has keys of its own, so that its history
+ * begins with none of them written. Its clients have new ids, because nodes remember the last write of each. Named
+ * requests keep their keys, which may name a seed's rows. The generator gives them the next counters, UUIDs and rows.
+ */
+export function followingLoad(config: WorkloadConfig, turn: number): WorkloadConfig {
+  const mark = markOf(turn)
+  const groups = config.groups.map(({ load, clientPrefix: prefix, nodes }) => ({
+    load: config.described?.kind === 'named' ? load : { ...load, keyPrefix: mark + load.keyPrefix },
+    clientPrefix: prefix + mark,
+    nodes,
+  }))
+  return { ...config, groups }
+}
+
 export class Generator {
   private readonly child: ChildProcess
   /** null = the generator waits until it is told to prepare */
-  private readonly ready: Promise<ReadyReport | null> | null
+  private ready: Promise<ReadyReport | null> | null
   /** why it can't become ready any more */
   private exit: Message | null = null
   /** requests that could not be sent in time; null = the load is not over */
   private notSent: number | null = null
   private stopping = false
+  private isFirstLoad = true
 
-  constructor(lab: Lab, config: WorkloadConfig, listener: GeneratorListener) {
+  constructor(
+    lab: Lab,
+    config: WorkloadConfig,
+    private listener: GeneratorListener,
+  ) {
     this.child = lab.launch('workload', NAME, { [WORKLOAD_CONFIG_ENV]: config })
     this.child.on('message', (received) => {
       const report = received as WorkloadReport
@@ -82,18 +107,18 @@ export class Generator {
         case 'changed':
           return // awaited below
         case 'batch':
-          return listener.batch(report)
+          return this.listener.batch(report)
         case 'interval':
-          return listener.interval(report.interval)
+          return this.listener.interval(report.interval)
         case 'long-wait':
-          return listener.longWait?.(report.wait, report.endNs)
+          return this.listener.longWait?.(report.wait, report.endNs)
         case 'done':
           this.notSent = report.notSent
           return
         case 'credential':
           return lab.hide(report.value, report.placeholder)
         case 'fatal':
-          return listener.broken(say.failed(unpacked(report.message)))
+          return this.listener.broken(say.failed(unpacked(report.message)))
       }
     })
     this.child.on('exit', (code, signal) => {
@@ -101,9 +126,19 @@ export class Generator {
         message.lab.process.exited(message.lab.names.generator, code, signal),
         logTail(lab.logFile(NAME)),
       )
-      if (!this.stopping) listener.broken(this.exit)
+      if (!this.stopping) this.listener.broken(this.exit)
     })
     this.ready = config.isEarly ? null : this.nextReady()
+  }
+
+  /** Gives the process another load, after `finish`. `untilReady` and `start` follow as for the first one. */
+  next(config: WorkloadConfig, listener: GeneratorListener): void {
+    this.listener = listener
+    this.notSent = null
+    this.stopping = false
+    this.isFirstLoad = false
+    this.ready = this.nextReady()
+    tell(this.child, { type: 'next', config })
   }
 
   private async nextReady(): Promise<ReadyReport | null> {
@@ -114,6 +149,10 @@ export class Generator {
   /** Whether the load has ended and all requests are settled, or the process has ended. */
   get isOver(): boolean {
     return this.notSent !== null || hasExited(this.child)
+  }
+
+  get hasExited(): boolean {
+    return hasExited(this.child)
   }
 
   get pid(): number {
@@ -131,7 +170,8 @@ export class Generator {
 
   /** Starts the load in a moment. @returns when that is, in ns since the origin */
   start(clock: RunClock, warmupMs = 0): number {
-    const atNs = Math.round(clock.nowNs() + Math.max(LEAD_MS_MIN, LEAD_MS - warmupMs) * 1e6)
+    const leadMs = this.isFirstLoad ? Math.max(LEAD_MS_MIN, LEAD_MS - warmupMs) : LATER_LEAD_MS
+    const atNs = Math.round(clock.nowNs() + leadMs * 1e6)
     tell(this.child, { type: 'start', atNs })
     return atNs
   }

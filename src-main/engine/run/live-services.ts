@@ -9,6 +9,7 @@ import { isErrorAnswer } from '@shared/run/records/call-outcomes'
 import type { LinkCall, LinkTraffic } from '@shared/run/records/calls'
 import { median } from '@shared/stats/quantiles'
 import { isOk, type Request } from '../../analysis/judge/requests'
+import { WorkerLinks } from '../../analysis/judge/services/workers'
 
 interface Bin {
   fromMs: number
@@ -19,6 +20,8 @@ interface Bin {
 }
 
 export class ServiceWindow {
+  /** with times in ms since the run's origin */
+  readonly workers: WorkerLinks
   private readonly named: readonly WorkloadRequest[]
   private readonly links: readonly string[]
   /** links on which an HTTP call was seen. Others may carry TLS or another protocol */
@@ -30,6 +33,7 @@ export class ServiceWindow {
   constructor(plan: Plan) {
     this.named = has(plan, 'named-requests') ? requestsSent(plan) : []
     this.links = linkNames(plan.cluster)
+    this.workers = new WorkerLinks(plan)
   }
 
   addRequest(request: Request, isGood: boolean): void {
@@ -41,6 +45,7 @@ export class ServiceWindow {
   /** Leaves out what happened before the load began. */
   addLinks(calls: readonly LinkCall[], traffic: readonly LinkTraffic[]): void {
     for (const { link, request } of calls) if (request !== undefined) this.readable.add(link)
+    for (const reading of traffic) this.workers.add(reading, reading.atNs / 1e6)
     if (this.bins.length === 0) return
     for (const call of calls) if (call.ending !== 'open') this.current.calls.push(call)
     this.current.traffic.push(...traffic)

@@ -41,17 +41,20 @@ export class Recorder {
    */
   private failure: unknown = null
 
+  /** @param originNs when the run began on the clock of its system. Its stored times count from then */
   constructor(
     private readonly store: Store,
     private readonly run: string,
     private readonly onError: (error: unknown) => void,
+    private readonly originNs = 0,
   ) {
     this.timer = setInterval(() => this.tryFlush(), FLUSH_EVERY_MS)
   }
 
   add<K extends keyof Appended>(kind: K, records: Appended[K]): void {
     const waiting: unknown[] = this.waiting[kind]
-    for (const record of records) waiting.push(record)
+    const isShifted = this.originNs !== 0 && !SINCE_LOAD_START.includes(kind)
+    for (const record of records) waiting.push(isShifted ? sinceOrigin(record, this.originNs) : record)
   }
 
   /** Adds calls without the secrets in their paths. @param mayLearnMore answers may still add to the credentials */
@@ -115,4 +118,16 @@ export class Recorder {
       this.waiting[kind].length = 0
     }
   }
+}
+
+const SINCE_LOAD_START: readonly (keyof Appended)[] = ['operations', 'intervals', 'readings']
+/** The fields of the other records that are times on the clock of the system. */
+const TIMES = ['atNs', 'sentNs', 'monotonicNs', 'timersNs', 'lastReceivedNs', 'readNs']
+
+/** Returns a copy of a record whose times count from another origin, also those of a node's links. */
+function sinceOrigin(record: object, originNs: number): object {
+  const copy: Record<string, unknown> = { ...record }
+  for (const field of TIMES) if (typeof copy[field] === 'number') copy[field] -= originNs
+  if (Array.isArray(copy['links'])) copy['links'] = copy['links'].map((link: object) => sinceOrigin(link, originNs))
+  return copy
 }

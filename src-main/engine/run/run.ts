@@ -8,17 +8,16 @@ import { FaultlineError, errorText } from '@shared/failure'
 import { message } from '@shared/languages/message'
 import type { Text } from '@shared/languages/text'
 import { has } from '@shared/plan/capabilities'
-import { faultKinds } from '@shared/plan/faults'
 import { longestSettlingMs } from '@shared/plan/load/loads'
 import { parsePlan } from '@shared/plan/parse'
 import type { Plan } from '@shared/plan/plan'
-import { byRole, endedAt, type ManualFault, withFault } from '@shared/plan/templates/playground'
+import type { ManualFault } from '@shared/plan/templates/playground'
 import { phaseTimes } from '@shared/plan/time/phases'
 import { reasonOf } from '@shared/result/outcome'
 import type { DrillEntry } from '@shared/run/drills/drill'
+import type { Calibration } from '@shared/run/records/event'
 import type { LogRecord } from '@shared/run/records/logs'
 import type { Report, ReportModel } from '@shared/run/report'
-import { noDescriptions } from '@shared/system/in-plan'
 import { VERSION } from '@shared/version'
 import { JudgeThread } from '../../analysis/judge/judge-in-worker'
 import { type Measuring, reserveMeasuring } from '../../janitor/measuring'
@@ -26,14 +25,12 @@ import { newRunId } from '../../store/runs'
 import type { Store } from '../../store/store'
 import type { Disks } from '../cluster/disks'
 import { cutsPower, expectPowerCuts } from '../faults/power-cut'
-import { Lab } from '../lab'
 import { sha256Of } from '../plans'
 import { RunClock } from '../processes/clock'
 import { logError } from '../processes/error-log'
-import { logRecordsOf } from '../processes/log-records'
 import type { DataFolder } from '../processes/paths'
 import { locateToxiproxy } from '../processes/toxiproxy'
-import { locateSystem, type LocatedSystem } from '../systems'
+import { locateSystem } from '../systems'
 import { writePrometheus } from '../telemetry/prometheus'
 import { attemptsStep } from './attempts'
 import { Experiment, type ExperimentContext, type Observer } from './experiment'
@@ -43,27 +40,17 @@ import { hostWith } from './host'
 import { Journal, type JournalListener } from './journal'
 import type { LiveSource } from './live'
 import { BIN_MS, LoadWindow } from './live-load'
+import { type ControlledRun, ManualFaults } from './manual-faults'
 import { Recorder } from './recorder'
-import {
-  type CleanupItem,
-  clusterStep,
-  faultChecks,
-  labStep,
-  performSteps,
-  type Step,
-  UNDO_WITHIN_MS,
-  undoSteps,
-} from './steps'
-import type { PlannedFault } from './timeline'
+import { type CleanupItem, faultChecks, faultItems, performSteps, type Step, UNDO_WITHIN_MS, undoSteps } from './steps'
+import { Testbed } from './testbed'
 
 const say = message.lab
 
 /** why runs are invalid that measured side by side */
 export const CONCURRENT = say.run.concurrent
 
-export interface RunRequest extends JournalListener {
-  plan: Plan
-  planText: string
+export interface RunRequest extends ControlledRun, JournalListener {
   seed: number
   store: Store
   data: DataFolder
@@ -72,36 +59,46 @@ export interface RunRequest extends JournalListener {
   allowConcurrent?: boolean
   /** the reservation of this computer, if the caller already has one */
   measuring?: Measuring
-  /** a person ends the run; it then counts as complete */
-  isOpenEnded?: boolean
-  /** the live view and the log show only what an operator could observe */
-  isDrill?: boolean
   observer?: Observer
+  /** the system of the run before, which `canRun` this plan. The run owns it from `execute` on; absent = a fresh one */
+  testbed?: Testbed | undefined
+  /** the system keeps running if the run leaves it intact. The caller then has to close the result's testbed */
+  keepsSystem?: boolean
+  /** what another run has measured on such a system */
+  calibration?: Calibration | undefined
+  /** a thread that outlives the run */
+  judge?: JudgeThread
 }
 
 export interface RunResult extends RunFiles {
   model: ReportModel
+  /** the system, if it keeps running */
+  testbed?: Testbed
 }
 
 export class Run {
   readonly id: string
   private readonly dir: string
-  private readonly clock = new RunClock()
+  /** the clock of its system */
+  private readonly clock: RunClock
+  /** when the run began on that clock, and on the wall clock */
+  private readonly originNs: number
+  private readonly startedWallMs: number
   private readonly halt = new Halt()
   private readonly source: LiveSource
   private readonly journal: Journal
   private ended: LiveFrame['ended'] = null
-  private begun: { measuring: Measuring; lab: Lab; system: LocatedSystem } | null = null
-  /** finds the description as it was when the run began */
-  private systems = noDescriptions
+  private begun: { measuring: Measuring; testbed: Testbed } | null = null
   private experiment: Experiment | null = null
-  /** faults that a person injected, by id */
-  private readonly manual = new Map<string, { fault: ManualFault; planned: PlannedFault }>()
-  /** the lines of each node, from the end of the lab until they are stored */
+  private readonly manual: ManualFaults
+  /** the lines of each node, from the cleanup until they are stored */
   private readonly logs: LogRecord[][] = []
 
   constructor(private readonly request: RunRequest) {
-    this.id = newRunId(this.clock.startedWallMs, Math.random)
+    this.clock = request.testbed?.clock ?? new RunClock()
+    this.originNs = request.testbed?.clock.nowNs() ?? 0
+    this.startedWallMs = request.testbed ? Date.now() : this.clock.startedWallMs
+    this.id = newRunId(this.startedWallMs, Math.random)
     this.dir = request.dir ?? join(request.data.runs, this.id)
     this.source = {
       run: this.id,
@@ -118,6 +115,7 @@ export class Run {
       loadStartNs: null,
       isDrill: request.isDrill ?? false,
     }
+    this.manual = new ManualFaults(request, this.source)
     this.journal = new Journal(this.clock, this.source, request)
   }
 
@@ -129,21 +127,22 @@ export class Run {
    *   Nothing is stored then.
    */
   async begin(): Promise<void> {
+    const { plan, data, testbed: kept, allowConcurrent = false } = this.request
     const toxiproxy = await locateToxiproxy()
-    const system = await locateSystem(this.request.plan.cluster, this.request.plan.loads)
-    await expectPowerCuts(this.request.plan, [this.request.data.labs, ...(system.otherFolders ?? [])])
+    const system = kept?.system ?? (await locateSystem(plan.cluster, plan.loads))
+    await expectPowerCuts(plan, [data.labs, ...(system.otherFolders ?? [])])
     this.source.system = system.name
     const description = system.described?.description
-    if (description) this.systems = () => ({ description })
+    if (description) this.manual.systems = () => ({ description })
     const measuring =
-      this.request.measuring ??
-      reserveMeasuring({
-        allowConcurrent: this.request.allowConcurrent ?? false,
-        alternative: say.run.allowConcurrent,
-      })
+      this.request.measuring ?? reserveMeasuring({ allowConcurrent, alternative: say.run.allowConcurrent })
+    let testbed = kept
     try {
-      this.begun = { measuring, lab: await this.createLab(toxiproxy.version, system.name), system }
+      testbed ??= await Testbed.create({ plan, system, data, clock: this.clock, isPlayground: this.isPlayground })
+      this.createRecord(toxiproxy.version, testbed)
+      this.begun = { measuring, testbed }
     } catch (error) {
+      if (!kept) await testbed?.lab.close()
       measuring.release()
       throw error
     }
@@ -153,79 +152,72 @@ export class Run {
    * Performs the run, undoes all its steps, judges the records and writes the run's files. `begin` must have succeeded.
    * Also returns a result for a run that was canceled or failed.
    *
-   * @throws FaultlineError when the files can't be written; the run is in the database nevertheless
+   * @throws FaultlineError when the files can't be written; the run is in the database nevertheless, and its system
+   *   has ended
    */
   async execute(): Promise<RunResult> {
     if (!this.begun) throw new Error(`run ${this.id} was not begun`)
-    const { measuring, lab, system } = this.begun
-    const { clock, dir, halt, journal, source } = this
-    const { plan, seed, store } = this.request
-    const fail = (what: Text): void => this.fail(what)
-    const isHalted = (): boolean => halt.reason !== null
+    const { measuring, testbed } = this.begun
+    const { dir, halt, journal } = this
+    const { plan, store } = this.request
     const frames = setInterval(() => journal.frame(this.ended), BIN_MS)
-    const judge = new JudgeThread() // it loads while the cluster starts, and then sleeps until the run has ended
-    let model: ReportModel
+    const judge = this.request.judge ?? new JudgeThread() // it loads while the cluster starts, and then sleeps
+    let isRunning = true
     try {
-      const recorder = new Recorder(store, this.id, (error) => fail(say.run.notWritten(errorText(error))))
+      const notWritten = (error: unknown): void => this.fail(say.run.notWritten(errorText(error)))
+      const recorder = new Recorder(store, this.id, notWritten, this.originNs)
       journal.recordTo(recorder)
-      const context: ExperimentContext = {
-        plan,
-        seed,
-        lab,
-        clock,
-        halt,
-        journal,
-        recorder,
-        source,
-        fail,
-        system: system.create,
-        isPlayground: Boolean(this.request.isOpenEnded) && !this.request.isDrill,
-        observer: this.request.observer,
-      }
-      const experiment = new Experiment(context)
-      this.experiment = experiment
-      const { cluster } = experiment
-      const ready: Step = {
-        shows: has(plan, 'leader') ? say.steps.awaitLeader : say.steps.awaitNodes,
-        do: () => cluster.ready(isHalted),
-      }
-      const steps: Step[] = [
-        labStep(lab, source.faults),
-        { shows: say.steps.startNodes(plan.cluster.nodes.length), ...clusterStep(cluster, isHalted) },
-        ...(has(plan, 'load') ? this.loadSteps(experiment, ready) : [ready, attemptsStep(context, experiment)]),
-      ]
       journal.phase('preflight')
-      await performSteps(steps, isHalted, (step) => journal.step(step)).catch((error: unknown) =>
-        fail(errorText(error)),
-      )
-      journal.phase('cleanup')
-      journal.step(say.steps.cleanUp)
-      const items = await undoSteps(
+      const { experiment, steps } = this.enter(testbed, recorder)
+      await performSteps(
         steps,
-        (item) => journal.event({ atNs: clock.nowNs(), kind: 'cleanup', ...item }),
-        UNDO_WITHIN_MS + longestSettlingMs(plan),
-      )
-      model = await this.judge(judge, measuring, recorder, experiment, items)
+        () => halt.reason !== null,
+        (step) => journal.step(step),
+      ).catch((error: unknown) => this.fail(errorText(error)))
+      const { items, isKept } = await this.cleanUp(steps, testbed)
+      isRunning = isKept
+      const model = await this.judge(judge, measuring, recorder, experiment, items)
+      const files = writeRunFiles(model, store, plan, dir, testbed.system.described?.text)
+      return { model, ...files, ...(isKept && { testbed }) }
+    } catch (error) {
+      if (isRunning) await testbed.close()
+      throw error
     } finally {
       clearInterval(frames)
-      judge.end()
+      if (!this.request.judge) judge.end()
       measuring.release()
-      await lab.close() // still open only if the cluster could not even be created
     }
-    return { model, ...writeRunFiles(model, store, plan, dir, system.described?.text) }
   }
 
-  /** @param ready waits for the nodes, while the generator loads its code */
-  private loadSteps(experiment: Experiment, ready: Step): Step[] {
+  /** Takes the system over, and returns all steps of the run. */
+  private enter(testbed: Testbed, recorder: Recorder): { experiment: Experiment; steps: Step[] } {
+    const { id, clock, halt, journal, source, isPlayground } = this
+    const { plan, seed, data, observer } = this.request
+    const context: ExperimentContext = {
+      ...{ plan, seed, clock, halt, journal, recorder, source, testbed, isPlayground, observer },
+      lab: testbed.lab,
+      isWarm: this.request.testbed !== undefined,
+      fail: (what) => this.fail(what),
+    }
+    const experiment = (this.experiment = new Experiment(context))
+    const logsDir = join(data.runs, id, 'logs')
+    testbed.enter({ id, plan, listener: experiment.listener(), logsDir, logs: (lines) => this.logs.push(lines) })
+    const opening = (meanwhile: Step[]): Step[] =>
+      testbed.opening(() => halt.reason !== null, meanwhile, has(plan, 'leader'))
+    const steps = has(plan, 'load')
+      ? this.loadSteps(experiment, opening)
+      : [...opening([]), attemptsStep(context, experiment)]
+    return { experiment, steps }
+  }
+
+  private loadSteps(experiment: Experiment, opening: (meanwhile: Step[]) => Step[]): Step[] {
     const { cluster } = experiment
-    const { plan, isOpenEnded } = this.request
+    const { plan, isOpenEnded, calibration } = this.request
     return [
-      { do: () => experiment.launchGenerator(), undo: () => experiment.endGenerator() },
-      { do: () => writePrometheus(this.dir, plan, cluster) },
-      ready,
+      ...opening([{ do: () => experiment.launchGenerator() }, { do: () => writePrometheus(this.dir, plan, cluster) }]),
       ...(cutsPower(plan) || isOpenEnded ? [{ do: () => this.prepareDisks(cluster.disks) }] : []),
       { shows: say.steps.startGenerator, do: () => experiment.prepareGenerator() },
-      { shows: say.steps.calibrate, do: () => experiment.calibrate() },
+      { ...(!calibration && { shows: say.steps.calibrate }), do: () => experiment.calibrate(calibration) },
       {
         do: () => experiment.startLoad(),
         undo: () => [{ act: () => experiment.breakOff() }, ...faultChecks(cluster)],
@@ -236,9 +228,36 @@ export class Run {
     ]
   }
 
+  /** Undoes the run's own steps. Then it ends the system, unless that is to be kept and nothing of the run is left in it. */
+  private async cleanUp(steps: Step[], testbed: Testbed): Promise<{ items: CleanupItem[]; isKept: boolean }> {
+    const { clock, halt, journal, source } = this
+    const { plan, keepsSystem = false } = this.request
+    journal.phase('cleanup')
+    journal.step(say.steps.cleanUp)
+    const undo = (some: Step[], earlier: CleanupItem[]): Promise<CleanupItem[]> =>
+      undoSteps(
+        some,
+        (item) => journal.event({ atNs: clock.nowNs(), kind: 'cleanup', ...item }),
+        UNDO_WITHIN_MS + longestSettlingMs(plan),
+        earlier,
+      )
+    const own = await undo(steps, [])
+    const areFaultsGone =
+      own.every(({ ok }) => ok) && source.faults.every(({ active }) => !active.drawn || active.isUndone)
+    const isKept = keepsSystem && halt.reason === null && areFaultsGone && testbed.isIntact
+    const rest = isKept ? [{ undo: () => faultItems(source.faults, false) }] : testbed.closing(source.faults)
+    const items = await undo(rest, own)
+    testbed.leave()
+    return { items, isKept }
+  }
+
+  private get isPlayground(): boolean {
+    return Boolean(this.request.isOpenEnded) && !this.request.isDrill
+  }
+
   /** A run that a person controls goes on without power cuts if they can't be simulated. */
   private async prepareDisks(disks: Disks): Promise<void> {
-    await disks.prepare(this.begun!.system.otherFolders ?? [])
+    await disks.prepare(this.begun!.testbed.system.otherFolders ?? [])
     if (disks.refusal && cutsPower(this.request.plan)) throw new FaultlineError('missing', disks.refusal)
   }
 
@@ -261,47 +280,8 @@ export class Run {
    * @returns its id
    * @throws FaultlineError when it doesn't fit the cluster or the faults that are active
    */
-  async inject(fault: ManualFault, prefix = ''): Promise<string> {
-    const { plan, isOpenEnded, isDrill } = this.request
-    const firstAllowed = plan.phases.steadyWithinMs === undefined ? 'warmup' : 'baseline'
-    const earliest = isOpenEnded && !isDrill ? 'faults' : firstAllowed
-    const earliestMs = phaseTimes(plan).find(({ phase }) => phase === earliest)!.fromMs
-    const hasLoad =
-      has(plan, 'load') && this.experiment && this.experiment.nowMs >= 0 && (await this.experiment.untilPhase(earliest))
-    if (!hasLoad) throw new FaultlineError('busy', say.fault.needsLoad)
-    const nowMs = this.inPlan(this.experiment!.nowMs)
-    let number = 1
-    while (this.source.faults.some(({ active }) => active.spec.id === `${prefix}${fault.fault}-${number}`)) number++
-    const id = `${prefix}${fault.fault}-${number}`
-    this.expectRunning(fault)
-    const { refusal } = this.experiment!.cluster.disks
-    if (fault.fault === 'power-cut' && refusal) throw new FaultlineError('missing', refusal)
-    const added = withFault(this.planText(nowMs), fault, id, Math.max(earliestMs, nowMs), this.openEnd, this.systems) // a timer can end a moment early
-    if ('refused' in added)
-      throw new FaultlineError('usage', message.grammar.labelled(`${fault.fault} ${fault.target}`, added.refused))
-    this.manual.set(id, { fault, planned: this.experiment!.inject(added.entry)! })
-    return id
-  }
-
-  /**
-   * The end of a fault that was injected by hand, as in a plan: with its phase, or with the run in a drill, whose
-   * trainee knows no phases.
-   */
-  private get openEnd(): 'end' | null {
-    return this.request.isDrill ? 'end' : null
-  }
-
-  /**
-   * Of a stopped node, only links can have faults, and an operator can start or remove it. Other calls would fail,
-   * which ends the run.
-   */
-  private expectRunning({ fault, target, values }: ManualFault): void {
-    const family = faultKinds.find(({ kind }) => kind === fault)?.family
-    if (family === undefined || family === 'network' || family === 'operator' || fault === 'restart') return
-    const stopped = this.source.nodes.find(
-      ({ id, state }) => state === 'down' && (id === target || id === values['to']),
-    )
-    if (stopped) throw new FaultlineError('usage', say.fault.nodeDown(stopped.id), say.fault.endItsFault)
+  inject(fault: ManualFault, prefix = ''): Promise<string> {
+    return this.manual.inject(this.experiment, fault, prefix)
   }
 
   /** Adds an entry to the record of a drill. */
@@ -316,7 +296,7 @@ export class Run {
   nodeAccess(id: string): { http: number; logFile: string } {
     const node = this.source.nodes.find((one) => one.id === id)
     if (!node) throw new FaultlineError('not-found', say.run.noNode(id))
-    return { http: node.http, logFile: this.begun!.lab.logFile(id) }
+    return { http: node.http, logFile: this.begun!.testbed.lab.logFile(id) }
   }
 
   /** Asks a node for its status in the system's own way; null = by HTTP. */
@@ -325,100 +305,42 @@ export class Run {
   }
 
   /** Ends an injected fault before its phase ends. */
-  async endFault(id: string): Promise<void> {
-    const found = this.manual.get(id)
-    if (!found) throw new FaultlineError('not-found', say.fault.notManual(id))
-    found.planned.toMs = Math.min(found.planned.toMs, this.experiment!.nowMs)
-    await found.planned.active.end()
+  endFault(id: string): Promise<void> {
+    return this.manual.end(id, this.experiment?.nowMs ?? 0)
   }
 
   /**
    * Returns why a fault that was injected by hand could not be applied; null = it could, or it has not been tried yet.
    */
   refusalOf(id: string): Text | null {
-    return this.manual.get(id)?.planned.active.failure ?? null
-  }
-
-  /** Converts a time since load start to the times of the plan's text, in which the system is steady at once. */
-  private inPlan(ms: number): number {
-    return ms - (this.source.plan.phases.warmupMs - this.request.plan.phases.warmupMs)
-  }
-
-  /**
-   * Returns the plan's text with all faults that were injected by hand, at their actual times.
-   *
-   * @param isForRepeating the targets are roles where possible, instead of the nodes that were hit
-   */
-  private planText(nowMs: number, isForRepeating = false): string {
-    return [...this.manual].reduce(
-      (
-        text,
-        [
-          id,
-          {
-            fault,
-            planned: { fromMs, toMs, roles },
-          },
-        ],
-      ) => {
-        const add = (one: ManualFault): string | null => {
-          const added = withFault(
-            text,
-            one,
-            id,
-            this.inPlan(fromMs),
-            this.inPlan(toMs) <= nowMs ? toMs - fromMs : this.openEnd,
-            this.systems,
-          )
-          return 'refused' in added ? null : added.text
-        }
-        return (isForRepeating && roles ? add(byRole(fault, roles)) : null) ?? add(fault) ?? text
-      },
-      this.request.planText,
-    )
+    return this.manual.refusalOf(id)
   }
 
   /** Stores the plan that a run with faults injected by hand has followed, and returns it. */
   private followedPlan(): Plan {
-    const { plan, isOpenEnded, isDrill, store } = this.request
-    if (this.manual.size === 0 && !isOpenEnded) return plan
-    const endMs = Math.max(0, this.inPlan(this.experiment?.nowMs ?? 0))
-    const followed = this.planText(endMs, !isDrill) // a trainee's actions are not repeated
-    const text = isOpenEnded ? endedAt(followed, endMs, this.systems) : followed
-    const parsed = parsePlan(text, this.systems)
+    const { plan, store } = this.request
+    const text = this.manual.followedText(this.experiment?.nowMs ?? 0)
+    if (text === null) return plan
+    const parsed = parsePlan(text, this.manual.systems)
     if (!parsed.plan) return plan
     store.revisePlan(this.id, text, sha256Of(text))
     return parsed.plan
   }
 
-  /** Creates the lab folder and the run's database entry. After a crash, the next start finds both. */
-  private async createLab(toxiproxyVersion: string, system: string): Promise<Lab> {
-    const { plan, planText, seed, store, data } = this.request
-    const lab = new Lab(data, {
-      logsDir: join(data.runs, this.id, 'logs'),
-      timedLogs: {
-        names: plan.cluster.nodes.map(({ id }) => id),
-        read: (node, file) => this.logs.push(logRecordsOf(node, file, this.clock)),
-      },
-      onJanitorRestart: () => this.journal.note('warning', say.run.janitorRestarted),
+  /** Creates the run's database entry. After a crash, the next start finds it and the lab folder. */
+  private createRecord(toxiproxyVersion: string, { lab, system }: Testbed): void {
+    const { plan, planText, seed, store } = this.request
+    store.createRun({
+      run: this.id,
+      title: plan.title,
+      planText,
+      planSha256: sha256Of(planText),
+      seed,
+      startedWallMs: this.startedWallMs,
+      host: hostWith(toxiproxyVersion, system.name),
+      version: VERSION,
+      lab: lab.dir,
     })
-    try {
-      store.createRun({
-        run: this.id,
-        title: plan.title,
-        planText,
-        planSha256: sha256Of(planText),
-        seed,
-        startedWallMs: this.clock.startedWallMs,
-        host: hostWith(toxiproxyVersion, system),
-        version: VERSION,
-        lab: lab.dir,
-      })
-      return lab
-    } catch (error) {
-      await lab.close()
-      throw error
-    }
   }
 
   /** Completes the records, and stores the verdict on them. */
@@ -430,6 +352,7 @@ export class Run {
     items: CleanupItem[],
   ): Promise<ReportModel> {
     const { store, data } = this.request
+    const { loadStartNs } = this.source
     const leftOut = tracing?.finish() ?? 0
     if (leftOut > 0) this.journal.note('warning', say.run.tracesLeftOut(leftOut))
     recorder.add('logs', this.logs.splice(0).flat())
@@ -441,8 +364,8 @@ export class Run {
         stoppedBy: this.halt.reason?.by ?? null,
         invalid: measuring.wasAlone() ? [] : [CONCURRENT],
         notSent,
-        loadStartNs: this.source.loadStartNs,
-        endedNs: this.clock.nowNs(),
+        loadStartNs: loadStartNs === null ? null : loadStartNs - this.originNs,
+        endedNs: this.clock.nowNs() - this.originNs,
       })
       this.journal.step(say.steps.judge)
       const model = await thread.judge({ database: data.database, run: this.id }, plan)

@@ -43,7 +43,7 @@ export function troublesIn(answers: readonly Answer[], plan: Plan, ratePerS: num
   return troubles.sort((a, b) => badShareOf(b) - badShareOf(a) || rank(b) - rank(a) || b.requests - a.requests)
 }
 
-export const isOfSetup = ({ request }: Trouble, { workload }: Plan): boolean =>
+export const isOfSetup = ({ request }: Pick<Trouble, 'request'>, { workload }: Plan): boolean =>
   workload.requests.some(({ name, isSetup }) => isSetup && name === request)
 
 /**

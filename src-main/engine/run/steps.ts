@@ -57,13 +57,17 @@ export async function performSteps(
   }
 }
 
-/** @param report receives each item as soon as its outcome is known */
+/**
+ * @param report receives each item as soon as its outcome is known
+ * @param earlier the items of later steps that were undone already. The result begins with them
+ */
 export async function undoSteps(
   steps: readonly Step[],
   report?: (item: CleanupItem) => void,
   withinMs = UNDO_WITHIN_MS,
+  earlier: readonly CleanupItem[] = [],
 ): Promise<CleanupItem[]> {
-  const items: CleanupItem[] = []
+  const items: CleanupItem[] = [...earlier]
   for (const step of steps.toReversed()) {
     for (const { what, act } of step.undo?.(items) ?? []) {
       const timeout = new AbortController()
@@ -83,13 +87,8 @@ export async function undoSteps(
 export const labStep = (lab: Lab, faults: readonly { active: ActiveFault }[] = []): Step => ({
   undo: (before) => {
     const areProcessesGone = before.every(({ ok }) => ok)
-    const applied = faults.map(({ active }) => active).filter(({ drawn }) => drawn !== null)
     return [
-      // A fault whose undo failed is gone as well once its processes have ended.
-      ...applied.map(({ spec, isUndone }) => ({
-        what: say.fault(spec.fault, spec.id),
-        act: async () => (isUndone || areProcessesGone ? null : say.undoFailed),
-      })),
+      ...faultItems(faults, areProcessesGone),
       {
         what: say.lab,
         act: async () => {
@@ -101,6 +100,15 @@ export const labStep = (lab: Lab, faults: readonly { active: ActiveFault }[] = [
     ]
   },
 })
+
+/** One item for each fault that was applied. A fault whose undo failed is gone as well once its processes have ended. */
+export const faultItems = (faults: readonly { active: ActiveFault }[], areProcessesGone: boolean): Undo[] =>
+  faults
+    .filter(({ active }) => active.drawn !== null)
+    .map(({ active: { spec, isUndone } }) => ({
+      what: say.fault(spec.fault, spec.id),
+      act: async () => (isUndone || areProcessesGone ? null : say.undoFailed),
+    }))
 
 /** The processes of the nodes, and Toxiproxy. */
 export const clusterStep = (cluster: Cluster, isHalted?: () => boolean): Step => ({

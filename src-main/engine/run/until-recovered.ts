@@ -1,7 +1,8 @@
 /**
  * Decides when a phase `recovery: until recovered` ends. Three things have to be true together:
  *
- *   settled   all faults are over, and every node runs, has caught up and follows the same leader
+ *   settled   all faults are over, and every node runs, has caught up and follows the same leader. If the plan asks
+ *             when workers resume, they have
  *   calm      it has stayed so for `calmMsOf`, with the same processes and the same leader
  *   steady    the requests prove a recovery (`SteadyService`), and no alert or guard is about to act
  *
@@ -36,6 +37,8 @@ export interface SystemState {
   lastFaultMs: number | null
   /** the nodes that should run */
   nodes: readonly NodeState[]
+  /** the links that workers have not resumed using; absent = none */
+  idleLinks?: readonly string[]
   isAlerting: boolean
   /** the condition of a guard holds, though not for long enough yet */
   isGuarded: boolean
@@ -86,6 +89,7 @@ export class RecoveryWatch {
     this.steadiness ??= this.service.state(state.lastFaultMs!)
     if (this.steadiness === 'failing') return say.service
     if (this.steadiness === 'slow') return say.speed
+    if (state.idleLinks?.length) return message.lifeCycle.waitsForWorkers([...state.idleLinks])
     if (state.isAlerting) return say.alerts
     if (state.isGuarded) return say.guards
     const isCalm = this.service.knownMs >= calmSinceMs + calmMsOf(this.plan)
@@ -163,6 +167,12 @@ function endPhase(atMs: number, steadyMs: number, { journal, source }: WatchedRu
   source.phases = source.phases.map((times) => ({ ...times, toMs: Math.min(times.toMs, Math.floor(atMs)) }))
 }
 
+function idleLinksOf({ faults, load, loadStartNs }: LiveSource): string[] {
+  const firstMs = loadStartNs! / 1e6 + Math.min(...faults.map(({ fromMs }) => fromMs))
+  const endMs = Math.max(...faults.map(({ active }) => (active.goneNs ?? 0) / 1e6))
+  return load.services.workers.resumed(firstMs, endMs).flatMap(({ link, atMs }) => (atMs === null ? link : []))
+}
+
 function stateOf({ cluster, source, conditions }: WatchedRun): SystemState {
   const { plan, faults, alerts, loadStartNs } = source
   const sinceLoadMs = (atNs: number): number => (atNs - loadStartNs!) / 1e6
@@ -182,6 +192,7 @@ function stateOf({ cluster, source, conditions }: WatchedRun): SystemState {
       const log = inner && { atMs: sinceLoadMs(inner.atNs), commit: inner.commit, applied: inner.applied }
       return { id, role, leader, term, hasVote, isRunning, starts: lives.list.length, log }
     }),
+    idleLinks: areOver ? idleLinksOf(source) : [],
     isAlerting: alerts.some(({ resolvedMs }) => resolvedMs === null),
     isGuarded: plan.guards.some((guard) => {
       const value = conditions.read(guard.metric)

@@ -39,6 +39,8 @@ const BETTER_BY_CHANCE = 1e-4
 const KEPT_PER_S = 500
 const KEPT_MAX = 4_000
 const END_STEP_MS = 100
+/** So many good answers show that a system is still steady. */
+const STILL_STEADY_REQUESTS = 5
 
 export type LoadReport = Pick<Batch, 'operations' | 'atNs' | 'oldestMs' | 'late'>
 
@@ -52,6 +54,8 @@ interface RateTrial {
   /** in the order in which they were due */
   answers: Answer[]
 }
+
+const endAfter = (atMs: number): number => Math.ceil(atMs / END_STEP_MS) * END_STEP_MS
 
 export class WarmUpWatch {
   /** why the warm-up goes on */
@@ -69,7 +73,11 @@ export class WarmUpWatch {
   private readonly read: ReturnType<typeof requestReader>
   private readonly limitMs: number
 
-  constructor(private readonly plan: Plan) {
+  /** @param wasSteady the system has just been steady in another run, so only the clients have to connect and log in */
+  constructor(
+    private readonly plan: Plan,
+    private readonly wasSteady = false,
+  ) {
     this.read = requestReader(plan)
     this.limitMs = plan.phases.steadyWithinMs!
   }
@@ -88,6 +96,7 @@ export class WarmUpWatch {
   add({ operations, atNs, oldestMs, late }: LoadReport): WarmUp | null {
     const atMs = atNs / 1e6
     this.keep(operations)
+    if (this.isStillSteady(late)) return { ...this.ended('steady', atMs), ms: endAfter(atMs) }
     const settledMs = atMs - (oldestMs ?? 0)
     const { toMs } = this.trial
     if (toMs !== null && settledMs >= toMs && !this.isLastTimedOut) this.afterFailure(atMs)
@@ -122,7 +131,7 @@ export class WarmUpWatch {
   private ended(end: 'steady' | 'unsettled' | 'cut', atMs: number): WarmUp {
     const { limitMs, trial, plan } = this
     const share = end === 'steady' ? trial.share : Math.min(trial.share, this.steadyShare ?? 1)
-    const ms = Math.min(limitMs, Math.max(plan.phases.warmupMs, Math.ceil(atMs / END_STEP_MS) * END_STEP_MS))
+    const ms = Math.min(limitMs, Math.max(plan.phases.warmupMs, endAfter(atMs)))
     const lowered = share < 1 && { overload: this.failure!.overload }
     return { end, ms, limit_ms: limitMs, rates: this.ratesAt(share), ...lowered }
   }
@@ -138,6 +147,14 @@ export class WarmUpWatch {
         trial.answers.push({ request, isGood: good(request) })
     }
     trial.answers = trial.answers.sort((a, b) => a.request.dueMs - b.request.dueMs).slice(-KEPT_MAX)
+  }
+
+  /** After a single bad answer, the usual rules apply. */
+  private isStillSteady(late: number): boolean {
+    const { trial, previous, plan } = this
+    if (!this.wasSteady || previous !== null || this.isPaused || late > 0) return false
+    const ofMix = trial.answers.filter(({ request }) => !isOfSetup({ request: request.op }, plan))
+    return ofMix.length >= STILL_STEADY_REQUESTS && trial.answers.every(({ isGood }) => isGood)
   }
 
   /** @param settledMs all requests that were due before it have settled */

@@ -15,6 +15,8 @@ const say = message.warming
 const CHECK_EVERY_MS = 20
 /** A warm-up that takes longer gets a line in the log, and again after each of the following times. */
 const [NOTED_FROM_MS, NOTED_EVERY_MS] = [3_000, 10_000]
+/** If a system that was steady takes longer, a fresh one is the better choice. */
+const STEADY_AGAIN_WITHIN_MS = 5_000
 const CHANGE_ID = 'warm up' // no fault has a space in its id
 
 export interface WarmingRun {
@@ -31,8 +33,12 @@ export class OpenWarmUp {
   /** as the load generator has them */
   private rates: WarmUp['rates']
 
-  constructor(private readonly plan: Plan) {
-    this.watch = new WarmUpWatch(plan)
+  /** @param wasSteady the system has just been steady in another run */
+  constructor(
+    private readonly plan: Plan,
+    private readonly wasSteady: boolean,
+  ) {
+    this.watch = new WarmUpWatch(plan, wasSteady)
     this.rates = this.watch.rates
   }
 
@@ -55,6 +61,7 @@ export class OpenWarmUp {
       if (conditions.isHalted()) return this.result ?? watch.cutAt(nowMs)
       if (nowMs >= limitMs!) this.result ??= watch.atLimit()
       if (this.isCut && nowMs >= leastMs) this.result ??= watch.cutAt(nowMs)
+      if (this.wasSteady && nowMs >= STEADY_AGAIN_WITHIN_MS) this.result ??= watch.cutAt(nowMs)
       if (this.result) break
       if (nowMs > leastMs) {
         source.phases = phaseTimes(warmedUp(plan, { ms: nowMs, rates: {} }))

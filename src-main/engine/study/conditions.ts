@@ -8,6 +8,7 @@ import { problemsWithSeed } from '@shared/plan/validation/check'
 import { planDifferences } from '@shared/plan/variants/difference'
 import type { StudyRecord } from '@shared/run/studies/study'
 import { noDescriptions } from '@shared/system/in-plan'
+import { withoutAccepted } from '@shared/system/sections/accepted'
 import { ownFilesOf } from '@shared/system/sections/own-parts'
 import { readSystem, sha256Of } from '../plans'
 import { locateToxiproxy } from '../processes/toxiproxy'
@@ -56,7 +57,7 @@ export async function conditionsOf(
   )
   const parts = systems.flatMap((system) => (system.described ? ownFilesOf(system.described.description) : []))
   const descriptions = distinct([
-    ...systems.flatMap((system) => system.described?.text ?? []),
+    ...systems.flatMap((system) => (system.described ? withoutAccepted(system.described.text) : [])),
     ...parts.map(({ version }) => version),
     ...systems.flatMap((system) => system.described?.description.compose?.version ?? []),
   ])

@@ -1,15 +1,16 @@
 /**
- * A study whose measurements are ordinary runs, each with its own cluster and stored like any other. Its design says
- * which run comes next. A disturbed run is repeated once.
+ * A study whose measurements are ordinary runs, each stored like any other. Its design says which run comes next, and
+ * whether it may use the system of the run before. A disturbed run is repeated once.
  */
 import { rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as delay } from 'node:timers/promises'
 import { asMessage, message } from '@shared/languages/message'
+import type { Plan } from '@shared/plan/plan'
 import { expectedRunMs, runsMs } from '@shared/plan/time/phases'
 import { withFixedRates } from '@shared/plan/time/until-steady'
 import { summaryOf } from '@shared/result/outcome'
-import { hasViolation } from '@shared/run/evidence'
+import { hasViolation, isDisturbed } from '@shared/run/evidence'
 import {
   type Agenda,
   type Design,
@@ -22,6 +23,7 @@ import { acquireMeasuring, type Measuring } from '../../janitor/measuring'
 import type { JournalListener } from '../run/journal'
 import { Run } from '../run/run'
 import { isFinding } from '../systems/described/third-parties/findings'
+import { isFalseStart, SharedByRuns } from './shared-by-runs'
 import { Study, type StudyRequest } from './study'
 
 export interface RunListener extends JournalListener {
@@ -38,7 +40,8 @@ const WAIT_MS = 1_000
 export class RunStudy<Result extends object> extends Study<Result> {
   private readonly soFar: { seeds: number[]; runs: StudyRun[] }
   /** from its beginning until it is judged */
-  private current: Run | null = null
+  private current: { run: Run; plan: Plan } | null = null
+  private readonly shared: SharedByRuns
   /** the findings that have been passed on */
   private readonly findings = new Set<string>()
 
@@ -48,6 +51,7 @@ export class RunStudy<Result extends object> extends Study<Result> {
   ) {
     super(design.kind, design.plans, request)
     this.soFar = { seeds: request.seeds, runs: [] }
+    this.shared = new SharedByRuns(design.keepsSystems === true, (what) => this.note(what))
   }
 
   protected override load(): void {
@@ -81,12 +85,18 @@ export class RunStudy<Result extends object> extends Study<Result> {
   protected override async perform(slot: Slot): Promise<void> {
     this.current ??= await this.beginRun(slot)
     if (!this.current) return
-    const { report, timeline } = (await this.current.execute().finally(() => (this.current = null))).model
+    const { run, plan } = this.current
+    const result = await run.execute().finally(() => (this.current = null))
+    await this.shared.giveBack(plan, result)
+    const { report, timeline } = result.model
     await this.expectSamePrograms().catch((error: unknown) => {
-      this.request.store.deleteRun(report.run)
-      rmSync(join(this.request.data.runs, report.run), { recursive: true, force: true })
+      this.discard(report.run)
       throw error
     })
+    if (isFalseStart(report)) {
+      this.discard(report.run)
+      return this.note(message.studies.falseStart)
+    }
     this.soFar.runs.push({ variant: slot.variant, report, timeline })
     this.request.onResult?.(this.soFar.runs.at(-1)!)
     const counted = roundsOf(slot.variant, this.soFar)[slot.round]?.report
@@ -95,23 +105,32 @@ export class RunStudy<Result extends object> extends Study<Result> {
   }
 
   protected override abort(by: string): void {
-    this.current?.stop(by)
+    this.current?.run.stop(by)
   }
 
   /** A run that was begun just before the study was stopped has to end too. */
   protected override async cleanUp(): Promise<void> {
-    if (!this.current) return
-    const { next } = this.agenda()
-    this.current.stop(this.stoppedBy ?? 'person')
-    await this.perform(next!)
+    try {
+      if (!this.current) return
+      this.current.run.stop(this.stoppedBy ?? 'person')
+      await this.perform(this.agenda().next!)
+    } finally {
+      await this.shared.close()
+    }
+  }
+
+  private discard(run: string): void {
+    this.request.store.deleteRun(run)
+    rmSync(join(this.request.data.runs, run), { recursive: true, force: true })
   }
 
   /** Returns null if the study was stopped while it waited for the computer. */
-  private async beginRun({ variant, round }: Slot): Promise<Run | null> {
+  private async beginRun({ variant, round, isWarm = false }: Slot): Promise<{ run: Run; plan: Plan } | null> {
     const { store, data, seeds, onRun, onStep, onFrame } = this.request
     const seed = seeds[round]!
     const isAgain = this.soFar.runs.some(
-      (run) => run.variant === variant && run.report.plan.seed === seed && run.report.end !== 'CANCELED',
+      ({ variant: own, report }) =>
+        own === variant && report.plan.seed === seed && report.end !== 'CANCELED' && isDisturbed(report),
     )
     if (isAgain) this.note(message.repeats.again(seed))
     const measuring = await this.measuringOfNext()
@@ -120,13 +139,31 @@ export class RunStudy<Result extends object> extends Study<Result> {
     const { plan: written, text: planText } = this.design.variant(variant, this.soFar)
     // Only a check-up looks for a rate. The runs of other studies are compared, so they all need the same.
     const plan = this.kind === 'checkup' ? written : withFixedRates(written)
-    const run = new Run({ plan, planText, seed, store, data, measuring, onEvent: this.onEvent, onStep, onFrame })
-    await run.begin()
-    store.studies.addRun(this.id, run.id, variant)
-    if (this.kind !== 'repeat') store.saveLabels(run.id, { note: '', tags: [this.id] }) // a repeat is one entry in the list
+    const shared = await this.shared.takeFor(plan, isWarm)
+    const run = new Run({
+      plan,
+      planText,
+      seed,
+      store,
+      data,
+      measuring,
+      ...shared,
+      onEvent: this.onEvent,
+      onStep,
+      onFrame,
+    })
+    try {
+      await run.begin()
+      store.studies.addRun(this.id, run.id, variant)
+      if (this.kind !== 'repeat') store.saveLabels(run.id, { note: '', tags: [this.id] }) // a repeat is one entry in the list
+    } catch (error) {
+      await shared.testbed?.close()
+      await this.shared.close()
+      throw error
+    }
     onRun?.(run)
     if (this.stoppedBy !== null) run.stop(this.stoppedBy)
-    return run
+    return { run, plan }
   }
 
   /** A study shows no log of its runs, so a finding about the description becomes its own note, once. */
@@ -145,6 +182,7 @@ export class RunStudy<Result extends object> extends Study<Result> {
    */
   private async measuringOfNext(): Promise<Measuring | null> {
     if (this.measuring?.wasAlone() === false && !this.request.allowConcurrent) {
+      await this.shared.endSystem() // it would disturb the other run
       this.measuring.release()
       this.measuring = acquireMeasuring()
       if (!this.measuring) this.note(message.studies.waiting)

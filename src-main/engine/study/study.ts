@@ -41,6 +41,8 @@ export interface StudyRequest<Result> extends StudyListener<Result> {
   isNew?: boolean
   /** the study to continue; `begin` refuses if its conditions have changed */
   continued?: string
+  /** whether this request has more to do for the latest study with its title, although that one is complete */
+  addsTo?: (completed: StudyRecord) => boolean
   /** a study that has just ended and gets more rounds: `seeds` begin with its own */
   extended?: string
 }
@@ -250,8 +252,7 @@ export abstract class Study<Result extends object> {
   /** Computes the progress and the result so far, which is that of a study stopped now. */
   private update(end: RunEnd = 'CANCELED'): { done: number; of: number } {
     const { study, started, conditions } = this.stored!
-    const { done, left } = this.agenda()
-    const leftMs = this.leftMs(left, this.paced)
+    const { done, left, leftMs = this.leftMs(left, this.paced) } = this.agenda()
     const result = this.combine({
       comparison: study,
       title: this.request.title,
@@ -282,13 +283,14 @@ export abstract class Study<Result extends object> {
 
   /** Returns the id of the study that this one continues. If a similar one can't be continued, it says why. */
   private continued(wanted: Conditions): string | null {
-    const { store, data, title, isNew, continued } = this.request
+    const { store, data, title, isNew, continued, addsTo } = this.request
     if (isNew) return null
     const differences = (one: StudyRecord): Text[] =>
       differencesOf(one, this.isExtensible ? { ...wanted, seeds: one.seeds } : wanted)
     const stopped = store.studies
       .list(this.kind)
-      .filter((one) => one.end !== 'COMPLETED' && one.title === title && one.study === (continued ?? one.study))
+      .filter((one) => one.title === title && one.study === (continued ?? one.study))
+      .filter((one, index) => one.end !== 'COMPLETED' || (index === 0 && addsTo?.(one)))
       .filter(({ study }) => !isHeld(join(data.runs, study)))
     const same = stopped.find((one) => differences(one).length === 0)
     if (same) return same.study

@@ -54,6 +54,20 @@ export interface PreparedRequest {
   judge: Judge
 }
 
+/** The sources of values that no two requests share. The loads of all runs on one system draw from the same. */
+export interface Draws {
+  builtIn: Record<string, () => Value>
+  /** by name; a list is added when it is first needed */
+  lists: Map<string, Rows>
+}
+
+export function newDraws(seed: number): Draws {
+  let counter = 0
+  const random = seededRandom(seed, 'uuids')
+  const builtIn = { counter: () => ++counter, uuid: () => uuidOf(random), now: () => new Date().toISOString() }
+  return { builtIn, lists: new Map() }
+}
+
 /** All client groups share one, so that no two requests get the same counter, UUID or row. */
 export class NamedRequests {
   /** each after one that keeps the values that it needs */
@@ -61,8 +75,6 @@ export class NamedRequests {
   readonly remember: Remember
   private readonly credentials: Credentials
   private readonly fixed: Fixed
-  private readonly lists = new Map<string, Rows>()
-  private readonly builtIn: Record<string, () => Value>
   private readonly tls = new Map<string | null, ConnectionOptions>()
 
   /**
@@ -73,6 +85,7 @@ export class NamedRequests {
     private readonly workload: NamedWorkload,
     seed: number,
     readonly secrets = secretsOf(workload),
+    private readonly draws = newDraws(seed),
   ) {
     this.credentials = new Credentials(workload.requests, secrets)
     this.remember = rememberFor(workload)
@@ -82,22 +95,19 @@ export class NamedRequests {
     for (const [name, { value }] of this.fixed) this.credentials.note(name, value)
     for (const [name, list] of Object.entries(workload.lists)) {
       const used = placeholders.filter((one) => listOf(one) === name)
-      if (used.length === 0) continue
+      if (used.length === 0 || draws.lists.has(name)) continue
       const rows = rowsOf(name, list, used, this.secrets)
       for (const row of rows.slice(0, HIDDEN_ROWS))
         for (const column in row) this.credentials.note(column, row[column]!)
-      this.lists.set(name, new Rows(rows, seededRandom(seed, `lists/${name}`)))
+      draws.lists.set(name, new Rows(rows, seededRandom(seed, `lists/${name}`)))
     }
-    let counter = 0
-    const random = seededRandom(seed, 'uuids')
-    this.builtIn = { counter: () => ++counter, uuid: () => uuidOf(random), now: () => new Date().toISOString() }
     const ordered = inOrderOfNeeds(workload.requests)
     this.all = ordered.map((request) => this.prepare(request, ordered))
   }
 
   /** Whether each request has its own value, so that a later request can't take it over. */
   isOwnValue(name: string): boolean {
-    return Object.hasOwn(this.builtIn, name)
+    return Object.hasOwn(this.draws.builtIn, name)
   }
 
   isCredential(name: string): boolean {
@@ -115,7 +125,7 @@ export class NamedRequests {
     const needs = keptValuesOf(request, ordered).toSorted((a, b) => keeperOf(b) - keeperOf(a))
     const inHeaders = namesIn([request.http?.basicAuth, ...Object.values(request.http?.headers ?? {})].join(' '))
     const own = placeholders.filter((name) => this.isOwnValue(name))
-    const lists = [...this.lists].flatMap(([name, rows]) => {
+    const lists = [...this.draws.lists].flatMap(([name, rows]) => {
       const column = placeholders.find((one) => listOf(one) === name)
       return column === undefined ? [] : [{ column, rows }]
     })
@@ -129,7 +139,7 @@ export class NamedRequests {
       needs,
       credentials: needs.filter((name) => inHeaders.includes(name) || ordered[keeperOf(name)]!.isSetup),
       draw: (values, key) => {
-        for (const name of own) values.set(name, this.builtIn[name]!())
+        for (const name of own) values.set(name, this.draws.builtIn[name]!())
         if (hasKey && !values.has('key')) values.set('key', key)
         for (const { column, rows } of lists) {
           if (values.has(column)) continue

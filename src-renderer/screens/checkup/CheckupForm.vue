@@ -3,7 +3,7 @@
 import { computed, watch } from 'vue'
 import { texts } from '@shared/languages'
 import { translated } from '@shared/languages/translated'
-import { duration } from '@shared/result/words/numbers'
+import { roughTime } from '@shared/result/studies/checkup'
 import MissingProgram from '../../parts/MissingProgram.vue'
 import PanelBox from '../../parts/PanelBox.vue'
 import SystemSelect from '../../parts/SystemSelect.vue'
@@ -13,12 +13,16 @@ import { systems } from '../../stores/systems'
 import { startCallByCall } from '../plans/start'
 
 const say = texts.checkups.screen
+const { options } = texts.checkupReport
 
 watch(() => [checkup.system, checkup.settings], checkup.foresee, { immediate: true })
 
 const experiments = computed(() => checkup.preview?.experiments ?? [])
 const chosen = computed(() => experiments.value.filter(({ id }) => !checkup.skipped.includes(id)).length)
-const time = computed(() => duration(((checkup.preview?.durationMs ?? 0) * chosen.value) / experiments.value.length))
+const time = computed(() => {
+  const expectedMs = ((checkup.preview?.expectedMs ?? 0) * chosen.value) / experiments.value.length
+  return roughTime(Math.min(expectedMs, checkup.budgetMs ?? Infinity))
+})
 
 const description = computed(() => {
   const found = systems.entryOf(checkup.system)?.found
@@ -37,9 +41,9 @@ const example = computed(() => {
   )
 })
 
+/** The first experiment has no fault, and always runs. */
 function toggleAll(): void {
-  const withFault = experiments.value.filter(({ fault }) => fault !== null)
-  checkup.skipped = checkup.skipped.length > 0 ? [] : withFault.map(({ id }) => id)
+  checkup.skipped = checkup.skipped.length > 0 ? [] : experiments.value.slice(1).map(({ id }) => id)
 }
 
 function toggle(id: string): void {
@@ -56,6 +60,16 @@ function toggle(id: string): void {
         {{ say.settings }}
         <input v-model.lazy="checkup.settings" class="grow mono" :placeholder="example" spellcheck="false" />
       </label>
+      <label class="in-row gap-2 rigid">
+        {{ options.budgetField }}
+        <input
+          v-model.lazy="checkup.budget"
+          class="budget mono"
+          :placeholder="options.noBudget"
+          :title="options.budgetHint"
+          spellcheck="false"
+        />
+      </label>
       <button
         v-if="description?.client.kind === 'named'"
         type="button"
@@ -66,11 +80,15 @@ function toggle(id: string): void {
       >
         {{ texts.callReport.name }}
       </button>
-      <button class="action primary" :disabled="!live.canStart || (chosen < 2 && !areLinksUnknown)">
+      <button
+        class="action primary"
+        :disabled="!live.canStart || checkup.budgetMs === null || (chosen < 2 && !areLinksUnknown)"
+      >
         {{ say.start }}
       </button>
     </div>
     <MissingProgram :system="checkup.system" />
+    <p v-if="checkup.budgetMs === null" class="caution" role="alert">{{ options.notBudget(checkup.budget) }}</p>
     <p v-if="areLinksUnknown" class="soft" role="status">{{ texts.composeVerbs.allExperiments }}</p>
     <p v-else-if="checkup.problem" class="caution" role="alert">
       {{ translated(checkup.problem.message) }} {{ translated(checkup.problem.remedy ?? '') }}
@@ -82,15 +100,11 @@ function toggle(id: string): void {
           {{ checkup.skipped.length > 0 ? say.selectAll : say.selectNone }}
         </button>
       </template>
+      <p class="soft small">{{ options.order }}</p>
       <ul>
-        <li v-for="{ id, name, fault } in experiments" :key="id">
+        <li v-for="({ id, name }, i) in experiments" :key="id">
           <label class="in-row gap-2">
-            <input
-              type="checkbox"
-              :checked="!checkup.skipped.includes(id)"
-              :disabled="fault === null"
-              @change="toggle(id)"
-            />
+            <input type="checkbox" :checked="!checkup.skipped.includes(id)" :disabled="i === 0" @change="toggle(id)" />
             {{ translated(name) }}
           </label>
         </li>
@@ -100,6 +114,10 @@ function toggle(id: string): void {
 </template>
 
 <style scoped>
+.budget {
+  width: 72px;
+}
+
 ul {
   columns: 280px;
 }

@@ -26,17 +26,24 @@ function compareWith(other: CheckupEntry): void {
           {{ one.title }}, {{ localTime(one.started) }}
         </button>
         <span class="soft">{{ translated(one.summary ?? say.cutOff) }}</span>
-        <button v-if="one.end !== 'COMPLETED'" type="button" class="action" @click="checkup.resume(one.checkup)">
-          {{ t.compare.continue }}
-        </button>
-        <button
-          v-else-if="checkup.shown && checkup.shown.checkup !== one.checkup"
-          type="button"
-          class="action"
-          @click="compareWith(one)"
-        >
-          {{ say.compare }}
-        </button>
+        <span class="in-row gap-2">
+          <button
+            v-if="one.end !== 'COMPLETED' || one.left_out"
+            type="button"
+            class="action"
+            @click="checkup.resume(one.checkup)"
+          >
+            {{ t.compare.continue }}
+          </button>
+          <button
+            v-if="one.end === 'COMPLETED' && checkup.shown && checkup.shown.checkup !== one.checkup"
+            type="button"
+            class="action"
+            @click="compareWith(one)"
+          >
+            {{ say.compare }}
+          </button>
+        </span>
       </li>
     </ul>
   </PanelBox>
@@ -45,7 +52,7 @@ function compareWith(other: CheckupEntry): void {
 <style scoped>
 li {
   display: grid;
-  grid-template-columns: minmax(0, 2fr) minmax(0, 3fr) 110px;
+  grid-template-columns: minmax(0, 2fr) minmax(0, 3fr) 190px;
   align-items: center;
   gap: var(--gap-3);
   min-height: 36px;

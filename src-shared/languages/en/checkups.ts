@@ -1,5 +1,5 @@
 /** The texts of the check-up: its experiments, what users would notice, its page, its verb and its screen. */
-import type { CheckupAnswer, FindingKind, RowState } from '../../run/studies/checkup'
+import type { FindingKind, RowState } from '../../run/studies/checkup'
 import { listed, plural } from './grammar'
 import { duration, roughShare, share } from './numbers'
 
@@ -87,8 +87,11 @@ export const checkups = {
     stale: 'Clients read values that were outdated, or that no order of the writes explains.',
     notBack: (ms: number) => `Requests still failed ${duration(ms)} after the fault had ended.`,
     backLate: (ms: number) => `Requests failed for another ${duration(ms)} after the fault had ended.`,
-    outage: (names: string[], ms: number, isUntilHealed: boolean, unaffected: string[]) =>
-      `For ${duration(ms)}, no ${requestsOf(names)} succeeded in time${isUntilHealed ? ', and service returned only when the fault had ended' : ''}${others(unaffected)}.`,
+    /** @param mostMs null = about as long for each name. `beyondMs` is since the end of the fault; null = it ended earlier */
+    outageOf: (names: string[], ms: number, mostMs: number | null, beyondMs: number | null, unaffected: string[]) => {
+      const end = beyondMs ? `${duration(beyondMs)} after` : 'when'
+      return `For ${duration(ms)}${mostMs === null ? '' : ` to ${duration(mostMs)}`}, no ${requestsOf(names)} succeeded in time${beyondMs === null ? '' : `, and service returned only ${end} the fault had ended`}${others(unaffected)}.`
+    },
     outageAfter: (names: string[], ms: number) =>
       `Service went on during the fault. When it had ended, no ${requestsOf(names)} succeeded in time for ${duration(ms)}.`,
     badSeconds: (names: string[], ratio: number) =>
@@ -100,6 +103,8 @@ export const checkups = {
       `${link} carried ${factor.toLocaleString('en')} times as many calls as usual.`,
     works: (requests: number, ratio: number) => `${share(ratio)} of ${plural(requests, 'request')} were good.`,
     nothing: 'Every request was good.',
+    slower: (name: string, ms: number, usualMs: number) =>
+      `${name} stayed good, but typically took ${duration(ms)} instead of ${duration(usualMs)}.`,
     almostNothing: 'Only single requests failed or were late.',
     back: (ms: number) => `Service was back after ${duration(ms)}.`,
     away: (ms: number, afterMs: number) =>
@@ -153,7 +158,8 @@ export const checkups = {
         single > 0 && `${plural(single, 'crash', 'crashes')} hit a single point of failure.`,
         promised > 0 && `${promised} made requests fail within the promises.`,
         unavoidable > 0 && `${unavoidable} caused an unavoidable outage.`,
-        unexercised > 0 && `${plural(unexercised, met > 0 ? 'other fault' : 'fault')} reached no request.`,
+        unexercised > 0 &&
+          `${plural(unexercised, met > 0 ? 'other fault' : 'fault')} ${unexercised === 1 ? 'was' : 'were'} not exercised.`,
         unknown > 0 && `${unknown} could not be judged.`,
         notTried > 0 && `${notTried} could not be tried.`,
         waiting > 0 && `${plural(waiting, 'fault has', 'faults have')} not been tried yet.`,
@@ -164,10 +170,7 @@ export const checkups = {
   },
 
   page: {
-    headlines: { passed: 'WEAKNESSES FOUND', failed: 'SEVERE FINDINGS', open: 'INCONCLUSIVE' } as Record<
-      CheckupAnswer,
-      string
-    >,
+    headlines: { failed: 'SEVERE FINDINGS', open: 'INCONCLUSIVE' },
     noFindings: 'NO FINDINGS',
     incomplete: 'INCOMPLETE',
     findings: {
@@ -200,8 +203,6 @@ export const checkups = {
     works: 'Works',
     unused: (links: string[]) =>
       `No request used ${listed(links)}. Add a request that does, or check its address in the description.`,
-    likelyNeeds: (yaml: string) =>
-      `Some requests failed quickly while a service was broken. If they can’t work without it, say so in the description: ${yaml}`,
     limit: (time: string) => `An answer is late, or not in time, after ${time}.`,
     film: 'Film',
     run: 'Result and film: ',
@@ -228,7 +229,7 @@ export const checkups = {
       `The system needed ${reaction} to replace a dead node, so faults on nodes last ${fault}.`,
     noReaction: (fault: string) => `No failover was measured, so faults last ${fault}.`,
     fresh:
-      'Each run has a fresh system. An experiment with a finding runs until two runs have shown it, and at most three times.',
+      'A finding is confirmed when two runs have shown it, and one of them had a fresh system. A proof, such as a lost write, needs only the fresh one.',
     limits: 'An experiment without a finding ran once. That doesn’t prove that the system always survives its fault.',
   },
 
@@ -256,7 +257,7 @@ export const checkups = {
   verb: {
     summary: 'try what usually goes wrong, and say what a system survives',
     notes:
-      'Without SYSTEM, it lists the recorded check-ups. `faultline compare ID ID` shows what changed between two. Exit codes: 99 for a confirmed lost write, violated check, stale read or missing recovery; 98 if something could not be judged.',
+      'Without SYSTEM, it lists the recorded check-ups. `faultline compare ID ID` shows what changed between two. Exit codes: 99 for a confirmed lost write, violated check, stale read or missing recovery that the description doesn’t accept; 98 if something could not be judged.',
     argument:
       'faultline, etcd, the name of a built-in description, a description file, a compose file, or a folder that has one',
     set: 'change a setting of the system, or a plan value of all experiments, e.g. downAfter=1s or cluster.nodes=5',
@@ -268,19 +269,18 @@ export const checkups = {
       `Run ${number} of about ${of}, ${variant}: ${result}`,
     disturbed: 'disturbed',
     noticed: 'Requests failed, but no promise was broken',
-    reproduce: (file: string) => `Reproduce the worst finding: faultline run ${file}`,
     continue: 'The same command continues this check-up.',
   },
 
   screen: {
-    intro: 'Tries what usually goes wrong, each time on a fresh system, and says what your system survives.',
+    intro: 'Tries what usually goes wrong, and names the weaknesses of your system.',
     settings: 'Settings',
     experiments: 'Experiments',
     selectAll: 'Select all',
     selectNone: 'Select none',
     start: 'Start check-up',
     about: (experiments: number, time: string) =>
-      `${plural(experiments, 'experiment')}, at least ${time}. Confirming findings takes longer.`,
+      `${plural(experiments, 'experiment')}, about ${time}. Many findings take longer.`,
     stored: 'Recorded check-ups',
     cutOff: 'Cut off',
     compare: 'Compare',

@@ -15,6 +15,7 @@ export const events = {
   /** what an event is about, if it is neither a node nor a fault */
   sources: { lab: 'lab', load: 'load', alert: 'alert', guard: 'guard', cleanup: 'cleanup' },
   phase: (phase: string) => `Phase ${phase} begins.`,
+  continued: (run: string) => `The system is still running from run ${run}.`,
   loadStart: 'Load begins.',
   loadEnd: 'Load ends.',
   started: (node: string, pid: number) => `${node} was started (pid ${pid}).`,

@@ -3,6 +3,9 @@ import { archive } from './archive'
 import { attempts } from './attempts'
 import { callReport } from './call-report'
 import { causeNames, remedies, remediesAfterwards, remediesWithoutRaft } from './causes'
+import { checkupReport } from './checkup-report'
+import { checkupAgenda } from './checkup-agenda'
+import { checkupCalls } from './checkup-calls'
 import { checkups } from './checkups'
 import { commands } from './commands'
 import { composed } from './composed'
@@ -42,6 +45,8 @@ import { keyHelp } from './key-help'
 import { judging } from './judging'
 import { lab } from './lab'
 import { labProject } from './lab-project'
+import { lifeCycle } from './life-cycle'
+import { linkExperiments } from './link-experiments'
 import { links } from './links'
 import { liveServices } from './live-services'
 import { metricHelp } from './metric-help'
@@ -86,6 +91,7 @@ import { training } from './training'
 import { usage } from './usage'
 import { versions } from './versions'
 import { warming } from './warming'
+import { weaknesses } from './weaknesses'
 import { workers } from './workers'
 import { window } from './window'
 
@@ -97,6 +103,9 @@ export const texts = {
   attempts,
   callReport,
   causeNames,
+  checkupReport,
+  checkupAgenda,
+  checkupCalls,
   checkups,
   commands,
   composed,
@@ -137,6 +146,8 @@ export const texts = {
   judging,
   lab,
   labProject,
+  lifeCycle,
+  linkExperiments,
   links,
   liveServices,
   metricHelp,
@@ -184,6 +195,7 @@ export const texts = {
   usage,
   versions,
   warming,
+  weaknesses,
   workers,
   window,
 }

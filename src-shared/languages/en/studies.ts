@@ -47,6 +47,7 @@ export const studies = {
   programChanged: (kind: StudyKind, file: string) =>
     `${file} changed during the ${names[kind]}, which was stopped so that it doesn’t mix two versions. Only ${unit(kind)}s that ended before the change are kept.`,
   afterChange: 'Start again to measure the new version, or undo the change to continue with the old one.',
+  falseStart: 'The system was no longer steady after the run before, so this run is repeated on a fresh one.',
   waiting: 'Another run is measuring on this computer. The next run starts when it ends.',
 
   progress: {

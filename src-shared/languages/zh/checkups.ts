@@ -77,8 +77,8 @@ export const checkups: typeof en.checkups = {
     stale: '客户端读到了旧值，或任何写入顺序都解释不了的值。',
     notBack: (ms) => `故障结束 ${duration(ms)} 后，请求仍然失败。`,
     backLate: (ms) => `故障结束后，请求又失败了 ${duration(ms)}。`,
-    outage: (names, ms, isUntilHealed, unaffected) =>
-      `所有${requestsOf(names)}失败或过慢，持续 ${duration(ms)}${isUntilHealed ? '，故障结束后服务才恢复' : ''}${others(unaffected)}。`,
+    outageOf: (names, ms, mostMs, beyondMs, unaffected) =>
+      `所有${requestsOf(names)}失败或过慢，持续 ${duration(ms)}${mostMs === null ? '' : ` 到 ${duration(mostMs)}`}${beyondMs === null ? '' : `，故障结束${beyondMs ? ` ${duration(beyondMs)} ` : ''}后服务才恢复`}${others(unaffected)}。`,
     outageAfter: (names, ms) =>
       `故障期间服务正常，但故障结束后，所有${requestsOf(names)}失败或过慢，持续 ${duration(ms)}。`,
     badSeconds: (names, ratio) =>
@@ -88,6 +88,7 @@ export const checkups: typeof en.checkups = {
     storm: (link, factor) => `${link} 的调用量是平时的 ${factor} 倍。`,
     works: (requests, ratio) => `${requests} 个请求中 ${share(ratio)} 合格。`,
     nothing: '所有请求都合格。',
+    slower: (name, ms, usualMs) => `${name} 仍然合格，但耗时中位数从 ${duration(usualMs)} 升到了 ${duration(ms)}。`,
     almostNothing: '只有个别请求失败或过慢。',
     back: (ms) => `服务在 ${duration(ms)} 后恢复。`,
     away: (ms, afterMs) => `请求失败了 ${duration(ms)}，直到重启后 ${duration(afterMs)} 才恢复。`,
@@ -140,7 +141,7 @@ export const checkups: typeof en.checkups = {
         single > 0 && `${single} 种崩溃击中了单点。`,
         promised > 0 && `${promised} 种导致请求失败，但在承诺范围内。`,
         unavoidable > 0 && `${unavoidable} 种导致不可避免的中断。`,
-        unexercised > 0 && `${met > 0 ? '另有 ' : ''}${unexercised} 种故障没有被任何请求触发。`,
+        unexercised > 0 && `${met > 0 ? '另有 ' : ''}${unexercised} 种故障未触发。`,
         unknown > 0 && `${unknown} 种无法判定。`,
         notTried > 0 && `${notTried} 种无法尝试。`,
         waiting > 0 && `${waiting} 种故障尚未尝试。`,
@@ -151,7 +152,7 @@ export const checkups: typeof en.checkups = {
   },
 
   page: {
-    headlines: { passed: '发现弱点', failed: '发现严重问题', open: '无法判定' },
+    headlines: { failed: '发现严重问题', open: '无法判定' },
     noFindings: '未发现问题',
     incomplete: '未完成',
     findings,
@@ -174,8 +175,6 @@ export const checkups: typeof en.checkups = {
     unconfirmed: (seen, of) => `未确认：${of} 次运行中出现 ${seen} 次。`,
     works: '正常',
     unused: (links) => `没有请求用到 ${listed(links)}。请添加会用到它的请求，或检查描述文件中的地址。`,
-    likelyNeeds: (yaml) =>
-      `某个服务出故障时，有些请求很快就失败了。如果它们确实离不开这个服务，请在描述文件中写明：${yaml}`,
     limit: (time) => `超过 ${time} 的响应算作过慢。`,
     film: '回放',
     run: '结果和回放：',
@@ -198,7 +197,8 @@ export const checkups: typeof en.checkups = {
     lengths: '故障和运行',
     reaction: (reaction, fault) => `系统替换一个宕机节点用了 ${reaction}，所以节点故障持续 ${fault}。`,
     noReaction: (fault) => `没有测到故障切换，所以故障持续 ${fault}。`,
-    fresh: '每次运行都使用全新的系统。有发现的实验会重复到两次出现为止，最多运行三次。',
+    fresh:
+      '问题在两次运行中出现，且其中一次使用全新的系统，才算确认。写入丢失这类确凿的证据，只需在全新的系统上出现一次。',
     limits: '没有发现问题的实验只运行了一次，不能证明系统总能经受住这种故障。',
   },
 
@@ -226,7 +226,7 @@ export const checkups: typeof en.checkups = {
   verb: {
     summary: '尝试常见故障，告诉你系统能经受住哪些',
     notes:
-      '不写 SYSTEM 时，列出已记录的体检。`faultline compare ID ID` 显示两次体检之间的变化。退出码：确认写入丢失、违反检查、读到旧值或无法恢复时为 99；有无法判定的项目时为 98。',
+      '不写 SYSTEM 时，列出已记录的体检。`faultline compare ID ID` 显示两次体检之间的变化。退出码：确认写入丢失、违反检查、读到旧值或无法恢复，且描述文件未接受时为 99；有无法判定的项目时为 98。',
     argument: 'faultline、etcd、内置描述的名称、描述文件、compose 文件，或含有 compose 文件的目录',
     set: '修改系统的设置，或所有实验的计划取值，例如 downAfter=1s 或 cluster.nodes=5',
     only: '只运行 id 含有该词的实验，例如 leader 或 power-cut；* 代表任意文本',
@@ -236,18 +236,17 @@ export const checkups: typeof en.checkups = {
     ran: (number, of, variant, result) => `第 ${number} 次运行（约 ${of} 次），${variant}：${result}`,
     noticed: '有请求失败，但没有违反承诺',
     disturbed: '受到干扰',
-    reproduce: (file) => `复现最严重的问题：faultline run ${file}`,
     continue: '再次执行同一条命令即可继续这次体检。',
   },
 
   screen: {
-    intro: '逐一尝试常见故障，每次都用全新的系统，告诉你系统能经受住哪些。',
+    intro: '逐一尝试常见故障，指出系统的弱点。',
     settings: '设置',
     experiments: '实验',
     selectAll: '全选',
     selectNone: '全不选',
     start: '开始体检',
-    about: (experiments, time) => `${experiments} 个实验，至少 ${time}。确认问题还需要更多时间。`,
+    about: (experiments, time) => `${experiments} 个实验，约 ${time}。发现的问题多时会更久。`,
     stored: '体检记录',
     cutOff: '已中断',
     compare: '比较',

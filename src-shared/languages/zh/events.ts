@@ -22,6 +22,7 @@ const phases: Record<string, string> = {
 export const events: typeof en.events = {
   sources: { lab: '环境', load: '负载', alert: '告警', guard: '保护', cleanup: '清理' },
   phase: (phase) => `进入${phases[phase] ?? phase}阶段。`,
+  continued: (run) => `沿用运行 ${run} 的系统，未重新启动。`,
   loadStart: '开始施加负载。',
   loadEnd: '停止施加负载。',
   started: (node, pid) => `${node} 已启动（pid ${pid}）。`,

@@ -31,6 +31,7 @@ export const studies: typeof en.studies = {
   programChanged: (kind, file) =>
     `${file} 在${names[kind]}期间被修改。为避免混用两个版本，${names[kind]}已停止，只保留修改之前结束的${unit(kind)}。`,
   afterChange: '重新开始即可测量新版本；撤销修改后则可以接着测量旧版本。',
+  falseStart: '上一次运行之后系统不再稳定，本次运行将在新启动的系统上重做。',
   waiting: '本机有其他运行正在测量，等它结束后继续。',
 
   progress: {

@@ -6,6 +6,7 @@ import { message } from '../../languages/message'
 import type { Message } from '../../languages/text'
 import type { Capability } from '../capabilities'
 import { byCheck, type CheckName, checks } from './data-checks'
+import { lifeCycleMetrics } from './life-cycle'
 import { CHECK_VERDICTS } from './plan-check'
 
 export type MetricUnit = 'ratio' | 'duration' | 'count' | 'factor' | 'rate' | 'word'
@@ -147,12 +148,33 @@ const all = {
     narrowedBy: ['fault', 'phase', 'op', 'link'],
     isDiluted: true,
   },
+  connections: {
+    unit: 'factor',
+    help: message.metricHelp.judged.connections,
+    needs: ['counted-links'],
+    narrowedBy: ['fault', 'phase', 'op', 'link'],
+    isDiluted: true,
+  },
+  early_retries: {
+    unit: 'count',
+    help: message.metricHelp.judged.earlyRetries,
+    needs: ['counted-links'],
+    narrowedBy: ['fault', 'phase', 'link'],
+  },
+  abandoned_calls: {
+    unit: 'count',
+    help: message.metricHelp.judged.abandonedCalls,
+    needs: ['counted-links'],
+    narrowedBy: ['fault', 'phase', 'link'],
+  },
   wrong_answers: {
     unit: 'count',
     help: message.metricHelp.judged.wrongAnswers,
     needs: ['named-requests'],
     narrowedBy: ['fault', 'phase', 'op', 'group'],
   },
+  failures: { unit: 'count', help: message.lifeCycle.metrics.failures, narrowedBy: ['fault', 'phase', 'op', 'group'] },
+  ...lifeCycleMetrics,
   ...byCheck(metricOfCheck),
   'effects.findings': ofFindings(message.footprints.metrics.findings),
   'effects.lost': ofFindings(message.footprints.metrics.lost),

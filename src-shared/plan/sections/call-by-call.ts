@@ -13,7 +13,18 @@ const { help, plan: say } = message.attempts
 
 const SECTION = 'callByCall'
 /** These describe a load or the faults on it. */
-const OF_LOAD = ['load', 'phases', 'timeline', 'monkey', 'slos', 'alerts', 'guards', 'traces', 'compare', 'drill']
+export const OF_LOAD = [
+  'load',
+  'phases',
+  'timeline',
+  'monkey',
+  'slos',
+  'alerts',
+  'guards',
+  'traces',
+  'compare',
+  'drill',
+]
 const FAULTS_MAX = 8
 const HOUR_MS = 3_600_000
 

@@ -7,7 +7,7 @@ import { isSeq, parseDocument } from 'yaml'
 import { z } from 'zod'
 import { message } from '../../languages/message'
 import { SPEAKS } from '../../run/records/protocols'
-import { type Description, isContainer, namedRequestsOf } from '../../system/description'
+import { type Description, isContainer, namedRequestsOf, type Service } from '../../system/description'
 import type { SettingTexts } from '../../system/sections/settings'
 import { planCheck } from '../expectations/plan-check'
 import { intendedSchema } from '../load/intended'
@@ -35,6 +35,8 @@ const outline = z.object({
         isLed: z.boolean(),
         isWorker: z.literal(true).optional(),
         isContainer: z.literal(true).optional(),
+        isBalanced: z.literal(true).optional(),
+        isStock: z.literal(true).optional(),
       }),
     )
     .max(100),
@@ -69,6 +71,8 @@ export function outlineOfSystem(description: Description): Outline {
       isLed: service.description.status !== null,
       ...(service.kind === 'worker' && { isWorker: true as const }),
       ...(isContainer(service) && { isContainer: true as const }),
+      ...(isBalanced(service, description) && { isBalanced: true as const }),
+      ...(isStock(service) && { isStock: true as const }),
     })),
     requests: namedRequestsOf(description).map((request) => ({
       name: request.name,
@@ -83,6 +87,19 @@ export function outlineOfSystem(description: Description): Outline {
     ...(description.checks.length > 0 && { checks: description.checks.map((check) => planCheck.parse(check)) }),
   }
 }
+
+function isBalanced({ name }: Service, description: Description): boolean {
+  const calls = description.services.flatMap((caller) => caller.calls.filter(({ to }) => to === name))
+  const isAsked = namedRequestsOf(description).some(({ to }) => to === name)
+  return !isAsked && calls.length > 0 && calls.every(({ each }) => each.length > 0)
+}
+
+/** These take SIGTERM for an order to stop at once. An image names the signal for a graceful stop, a command doesn't. */
+const OTHER_SIGNAL = /\b(?:nginx|openresty|haproxy|httpd|apache2|php-fpm|envoy|uwsgi)/
+
+const isStock = (service: Service): boolean =>
+  service.canned !== undefined ||
+  (!isContainer(service) && !service.part && OTHER_SIGNAL.test(JSON.stringify(service.description.run)))
 
 /** Writes an outline as YAML in one line. */
 export const outlineText = (value: Outline): string =>

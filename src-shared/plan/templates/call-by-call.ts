@@ -2,6 +2,8 @@
 import { stringify } from 'yaml'
 import { texts } from '../../languages'
 
+export const NO_FINDING = '{ metric: effects.findings, is: "== 0" }'
+
 /** @param system as a plan names it @param name of the system, for the title */
 export const callByCallPlan = (system: string, name: string): string =>
   [
@@ -10,7 +12,7 @@ export const callByCallPlan = (system: string, name: string): string =>
     `cluster: ${inLine({ system })}`,
     'callByCall: {}',
     'expect:',
-    '  - { metric: effects.findings, is: "== 0" }',
+    `  - ${NO_FINDING}`,
     '',
   ].join('\n')
 

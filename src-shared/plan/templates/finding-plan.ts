@@ -5,6 +5,7 @@ import type { EffectFinding } from '../../run/figures/effects'
 import type { FaultOnCall } from '../call-by-call'
 import { addItem, applyEdits, removeValue, setBelow, setValue, valueAt } from '../editing/edit'
 import { TITLE_LENGTH_MAX } from '../plan'
+import { NO_FINDING } from './call-by-call'
 
 const say = message.footprints.plan
 
@@ -38,7 +39,7 @@ export function findingPlan(
     (now) => setBelow(now, 'title', JSON.stringify(title), 'faultline'),
     (now) => setBelow(now, 'hypothesis', JSON.stringify(translated(say.hypothesis(request))), 'title'),
     (now) => setValue(now, 'callByCall', `\n${section.join('\n')}`),
-    (now) => addItem(now, 'expect', '{ metric: effects.findings, is: "== 0" }'),
+    (now) => addItem(now, 'expect', NO_FINDING),
   ])
 }
 

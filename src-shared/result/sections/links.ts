@@ -1,6 +1,7 @@
 /** The calls between services for each request of a user, and the timeouts that the callers really use. */
 import { grammar, texts, words } from '../../languages'
-import { endsOf, hasCalls, type LinkPeriod, type LinkResult, type SeenTimeout } from '../../run/figures/impact'
+import { translated } from '../../languages/translated'
+import { endsOf, hasCalls, type LinkPeriod, type LinkResult } from '../../run/figures/impact'
 import type { Report, ReportModel } from '../../run/report'
 import { linkTitle } from '../charts/link-charts'
 import {
@@ -15,7 +16,8 @@ import {
   table,
   type Text,
 } from '../document'
-import { byteCount, duration, factor, NONE } from '../words/numbers'
+import { byteCount, factor, NONE } from '../words/numbers'
+import { waitClause } from '../words/waits'
 import { aside, periodName } from './impact'
 
 const say = texts.impact.links
@@ -113,30 +115,12 @@ export function timeouts(report: Report): Block | null {
 
 /** Returns each of these findings with the name of its fault. */
 export function waitsOf({ links = [] }: Report): { name: string; text: string }[] {
-  return links.flatMap(({ link, speaks, protocol, periods }) =>
-    periods.flatMap(({ fault, timeout, waited_ms: waitedMs, unanswered }) => {
-      const [from, to] = endsOf(link)
-      const name = fault ?? texts.impact.noFault
-      const isRepeated = protocol !== undefined && (timeout?.times ?? 1) > 1
-      if (timeout && speaks !== 'http' && !isRepeated)
-        return [{ name, text: say.gaveUpOnStep(from, to, rough(timeout.ms), timeout.retried === true) }]
-      if (timeout) return [{ name, text: gaveUp(from, to, timeout) }]
-      return waitedMs === undefined
-        ? []
-        : [{ name, text: (unanswered ? say.unanswered : say.took)(from, to, rough(waitedMs)) }]
+  return links.flatMap((link) =>
+    link.periods.flatMap((period) => {
+      const clause = waitClause(link, period)
+      return clause ? [{ name: period.fault ?? texts.impact.noFault, text: translated(clause) }] : []
     }),
   )
-}
-
-function gaveUp(from: string, to: string, { ms, times = 1, at_least: isAtLeast, retried }: SeenTimeout): string {
-  if (times > 1) return say.gaveUpOften(from, to, rough(ms), times, isAtLeast === true)
-  return say.gaveUpOnce(from, to, rough(ms), retried ?? null)
-}
-
-/** Timers and the lab's own delay add a little, so a time within 2 % of a round one is shown as that. */
-function rough(ms: number): string {
-  const round = Number(ms.toPrecision(2))
-  return duration(Math.abs(ms - round) <= 0.02 * ms ? round : Math.round(ms))
 }
 
 const errorsOf = ({ errors }: LinkPeriod): string | null =>

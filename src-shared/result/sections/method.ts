@@ -123,6 +123,7 @@ export function reproduce({ report, startedAt }: ReportModel): Section | null {
         [say.run, code(report.run)],
         [say.started, { kind: 'time', iso: startedAt }],
         report.load_start != null && [say.loadStart, code(report.load_start)],
+        report.continues !== undefined && [say.continues, code(report.continues)],
         [say.seed, code(String(plan.seed))],
         [say.sha, code(plan.sha256)],
         [say.os, host.os],

@@ -1,7 +1,8 @@
 /** Two check-ups side by side. Only confirmed findings count as a change. */
 import { texts } from '../../languages'
 import { translated } from '../../languages/translated'
-import { type Checkup, type CheckupRow, FINDINGS, isJudged } from '../../run/studies/checkup'
+import { type Checkup, type CheckupRow, FINDINGS, isJudged, isWeakness } from '../../run/studies/checkup'
+import type { Weakness } from '../../run/studies/weaknesses'
 import {
   type Cell,
   type Document,
@@ -13,20 +14,25 @@ import {
   verdictBlock,
   warning,
 } from '../document'
-import { noticedOf, resultOf } from './checkup'
+import { noticedOf, resultOf } from './checkup-rows'
+import { symptomOf } from './checkup-weaknesses'
 
 const { changes: say, page } = texts.checkups
+const { changes: named, summary } = texts.checkupReport
 
 const CHANGES = ['worse', 'better', 'unclear', 'same'] as const
 type Change = (typeof CHANGES)[number]
 
 type Side = Pick<CheckupRow, 'state' | 'finding' | 'confirmed'>
+type Symptom = Pick<Weakness, 'finding' | 'confirmed' | 'accepted'>
 
 /** What `compare CHECKUP CHECKUP --json` prints. */
 export interface CheckupChanges {
   checkups: [before: string, after: string]
   /** the worse ones first; null = that check-up lacks the experiment */
   rows: { id: string; before: Side | null; after: Side | null; change: Change }[]
+  /** the same for the weaknesses; absent = a check-up of an earlier version names none */
+  weaknesses?: { id: string; before: Symptom | null; after: Symptom | null; change: Change }[]
 }
 
 export function compareCheckups(before: Checkup, after: Checkup): CheckupChanges {
@@ -39,14 +45,50 @@ export function compareCheckups(before: Checkup, after: Checkup): CheckupChanges
   })
   return {
     checkups: [before.checkup, after.checkup],
-    rows: rows.toSorted((a, b) => CHANGES.indexOf(a.change) - CHANGES.indexOf(b.change)),
+    rows: worseFirst(rows),
+    ...(before.weaknesses && after.weaknesses && { weaknesses: worseFirst(compareWeaknesses(before, after)) }),
   }
 }
+
+const worseFirst = <T extends { change: Change }>(all: readonly T[]): T[] =>
+  all.toSorted((a, b) => CHANGES.indexOf(a.change) - CHANGES.indexOf(b.change))
+
+function compareWeaknesses(before: Checkup, after: Checkup): NonNullable<CheckupChanges['weaknesses']> {
+  const ids = new Set([...after.weaknesses!, ...before.weaknesses!].map(({ id }) => id))
+  const sideOf = (one?: Weakness): Symptom | null =>
+    one ? { finding: one.finding, confirmed: one.confirmed, ...(one.accepted && { accepted: one.accepted }) } : null
+  return [...ids].map((id) => {
+    const [a, b] = [weaknessIn(before, id), weaknessIn(after, id)]
+    const rank = (one?: Weakness): number =>
+      !one ? Infinity : one.finding ? FINDINGS.indexOf(one.finding) : FINDINGS.length
+    const [worse, other, change] =
+      rank(a) < rank(b) ? ([a!, after, 'better'] as const) : ([b!, before, 'worse'] as const)
+    const isClear = worse.confirmed && lacksSymptom(other, worse)
+    return {
+      id,
+      before: sideOf(a),
+      after: sideOf(b),
+      change: rank(a) === rank(b) ? 'same' : isClear ? change : 'unclear',
+    }
+  })
+}
+
+/** Whether a check-up has judged the experiments that show the worst symptom of a weakness, and none of them had it. */
+function lacksSymptom(checkup: Checkup, { shown_by, finding }: Weakness): boolean {
+  const rows = shown_by.filter((one) => one.finding === finding).map(({ row }) => rowIn(checkup, row))
+  const hasIt = (row: CheckupRow): boolean =>
+    finding === null ? isWeakness(row) : row.findings.some((one) => one.finding === finding)
+  return rows.every((row) => row !== undefined && isJudged(row) && !hasIt(row))
+}
+
+const weaknessIn = ({ weaknesses }: Checkup, id: string): Weakness | undefined =>
+  weaknesses?.find((one) => one.id === id)
 
 const rowIn = ({ rows }: Checkup, id: string): CheckupRow | undefined => rows.find((row) => row.id === id)
 
 /** The worst finding that only one side has decides. */
 function changeOf(before?: CheckupRow, after?: CheckupRow): Change {
+  if (before?.state === 'not-exercised' && after?.state === 'not-exercised') return 'same'
   if (!before || !after || !isJudged(before) || !isJudged(after)) return 'unclear'
   for (const kind of FINDINGS) {
     const [a, b] = [before, after].map(({ findings }) => findings.find(({ finding }) => finding === kind))
@@ -64,22 +106,45 @@ const TONES: Record<Change | 'mixed', Tone> = {
   same: 'good',
 }
 
+const wordFor = (change: Change, text = say.kinds[change]): Inline =>
+  change === 'same' ? { kind: 'note', text } : { kind: 'tone', tone: TONES[change], text }
+
 export function describeCheckupChanges(before: Checkup, after: Checkup): Document {
-  const { rows } = compareCheckups(before, after)
+  const { rows, weaknesses = [] } = compareCheckups(before, after)
   const count = (change: Change): number => rows.filter((row) => row.change === change).length
   const overall = count('worse') > 0 && count('better') > 0 ? 'mixed' : rows[0]!.change
   const sentence = say.sentence(count('worse'), count('better'), count('same'), count('unclear'))
   const cells = rows.map(({ id, change }): Cell[] => {
     const [a, b] = [rowIn(before, id), rowIn(after, id)]
-    const text = say.kinds[change]
-    const word: Inline = change === 'same' ? { kind: 'note', text } : { kind: 'tone', tone: TONES[change], text }
-    return [translated((b ?? a)!.name), word, a ? resultOf(a) : null, b ? resultOf(b) : null, b ? noticedOf(b) : null]
+    return [
+      translated((b ?? a)!.name),
+      wordFor(change),
+      a ? resultOf(a) : null,
+      b ? resultOf(b) : null,
+      b ? noticedOf(b) : null,
+    ]
+  })
+  const ofWeaknesses = weaknesses.map(({ id, change }): Cell[] => {
+    const [a, b] = [weaknessIn(before, id), weaknessIn(after, id)]
+    const text = change === 'unclear' || (a && b) ? say.kinds[change] : a ? named.gone : named.new
+    return [id, wordFor(change, text), a ? symptomOf(a) : null, b ? symptomOf(b) : null, translated((b ?? a)!.title)]
   })
   const { columns } = say
+  const weaknessNames = [
+    texts.checkupReport.weakness.id,
+    columns.change,
+    columns.before,
+    columns.after,
+    summary.columns.weakness,
+  ]
   const names = [page.columns.experiment, columns.change, columns.before, columns.after, page.columns.noticed]
   const blocks = [
     verdictBlock(TONES[overall], say.headlines[overall], sentence),
     JSON.stringify(before.promises) !== JSON.stringify(after.promises) && warning(say.otherPromises),
+    weaknesses.length > 0 && {
+      ...table('weaknesses', weaknessNames, ofWeaknesses, named.title),
+      isMain: true as const,
+    },
     { ...table('changes', names, cells), isMain: true as const },
   ]
   const factOf = (label: string, { checkup, system, subject }: Checkup): string =>

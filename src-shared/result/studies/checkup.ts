@@ -1,43 +1,44 @@
-/** A check-up as a document: its experiments with the worst first, then each finding with its plan. */
+/**
+ * A check-up as a document. The first page has the weaknesses, what each request needs, the other experiments in short,
+ * and what was not examined. The table of all experiments and the plan of each finding are folded.
+ */
 import { grammar, texts } from '../../languages'
 import { translated } from '../../languages/translated'
 import {
   type Checkup,
   type CheckupRow,
   type Finding,
-  isSevere,
+  isJudged,
   isWeakness,
-  type RowState,
-  type TriedRemedy,
   worstFirst,
 } from '../../run/studies/checkup'
+import type { Reliance } from '../../run/studies/weaknesses'
 import {
-  type Block,
+  code,
   type Document,
+  facts,
   type Inline,
   list,
   note,
-  paragraph,
   partsOf,
   type Section,
   section,
   signed,
-  strong,
   table,
   type Tone,
-  verdictBlock,
   warning,
 } from '../document'
 import { duration } from '../words/numbers'
-import { loweredLoad } from '../words/warm-up'
+import { detailsOf, tableOf } from './checkup-rows'
+import { acceptingSection, overviewOf, verdictOf, weaknessSections } from './checkup-weaknesses'
 
 const say = texts.checkups.page
+const { summary, matrix: needs, others } = texts.checkupReport
 
-/** The names of a finding's files in the folder of a check-up. */
-export const filesOfRow = ({ id }: Pick<CheckupRow, 'id'>) => ({ plan: `${id}.yaml`, film: `${id}-film.html` })
+const TITLED = { isBelow: true, isTitled: true } as const
 
-/** @param hasFiles the films are in the same folder as the document */
-export function describeCheckup(checkup: Checkup, { hasFiles = false } = {}): Document {
+/** @param pathOf returns where a plan of the check-up is, as seen from the reader. With it, films are linked */
+export function describeCheckup(checkup: Checkup, pathOf: ((file: string) => string) | null = null): Document {
   const rows = worstFirst(checkup.rows)
   const found = rows.filter(({ state }) => state === 'found')
   const runs = rows.flatMap((row) => [
@@ -60,97 +61,86 @@ export function describeCheckup(checkup: Checkup, { hasFiles = false } = {}): Do
         null,
         [
           section(
-            'experiments',
-            say.experiments,
+            'verdict',
+            summary.title,
             [
               verdictOf(checkup),
               ...(checkup.invalid ?? []).map((why) => warning(translated(why))),
-              tableOf(rows),
-              ...notesOf(checkup),
+              ...overviewOf(checkup),
             ],
             { isBelow: true },
           ),
+          ...weaknessSections(checkup, pathOf),
+          needsOf(checkup),
+          othersOf(rows, checkup),
+          notExaminedIn(checkup),
+          acceptingSection(checkup),
         ],
       ],
-      ['findings', say.details, found.map((row) => detailsOf(row, hasFiles))],
+      [
+        'findings',
+        say.details,
+        [
+          section('experiments', say.experiments, [tableOf(rows)], { summary: others.count(rows.length) }),
+          ...found.map((row) => detailsOf(row, pathOf !== null)),
+        ],
+      ],
       ['method', say.method, methodOf(checkup)],
     ]),
   }
 }
 
+/** Returns an estimate, rounded up to ten seconds. */
+export const roughTime = (ms: number): string => duration(Math.ceil(ms / 10_000) * 10_000)
+
 const remedyRuns = ({ remedies }: Finding): string[] => remedies.flatMap(({ runs }) => runs)
 
-function verdictOf({ answer, end, rows, summary, warm_up }: Checkup): Block {
-  const sentence = grammar.sentences([summary, ...loweredLoad(warm_up)].map((text) => translated(text)))
-  if (answer === 'failed') return verdictBlock('bad', say.headlines.failed, sentence)
-  if (answer === 'open')
-    return verdictBlock('open', end === 'COMPLETED' ? say.headlines.open : say.incomplete, sentence)
-  const isClean = !rows.some(isWeakness)
-  return verdictBlock(isClean ? 'good' : 'weak', isClean ? say.noFindings : say.headlines.passed, sentence)
-}
+const TONES: Partial<Record<Reliance, Tone>> = { 'wrong-answers': 'bad', hangs: 'bad', needless: 'weak' }
 
-/** Returns the result of an experiment in a word or two. */
-export function resultOf({ state, finding, fault }: Pick<CheckupRow, 'state' | 'finding' | 'fault'>): Inline {
-  if (state === 'found') return signed(isSevere(finding!) ? 'bad' : 'weak', say.findings[finding!])
-  const text = state === 'survived' && fault === null ? say.works : say.states[state]
-  const tone = TONES[state]
-  return tone === undefined ? { kind: 'note', text } : signed(tone, text)
-}
-
-const TONES: Partial<Record<RowState, Tone>> = { survived: 'good', 'single-point': 'weak', unknown: 'open' }
-
-/** Returns what users would notice in an experiment, and the settings that were seen to prevent it. */
-export function noticedOf({ findings, sentence }: CheckupRow): string {
-  const sentences = findings.flatMap((one) => [
-    translated(one.sentence),
-    ...one.remedies.filter(({ prevents }) => prevents).map((remedy) => say.prevented(settingsOf(remedy))),
-  ])
-  return findings.length === 0 ? translated(sentence) : grammar.sentences(sentences)
-}
-
-function tableOf(rows: readonly CheckupRow[]): Block {
-  const cells = rows.map((row) => {
-    const [worst] = row.findings
-    return [translated(row.name), resultOf(row), worst ? say.seen(worst.seen, worst.of) : '', noticedOf(row)]
-  })
-  return { ...table('experiments', Object.values(say.columns), cells), isMain: true }
-}
-
-function notesOf({ promises, unused_links: unused, likely_needs: needs }: Checkup): Block[] {
-  const written = Object.entries(needs ?? {}).map(([request, services]) => `${request}: [${services.join(', ')}]`)
-  return [
-    note(say.limit(duration(promises.within_ms))),
-    ...(unused ? [note(say.unused(unused))] : []),
-    ...(needs ? [note(say.likelyNeeds(`promises: { needs: { ${written.join(', ')} } }`))] : []),
-  ]
-}
-
-function detailsOf(row: CheckupRow, hasFiles: boolean): Section {
-  const film: Inline[] = hasFiles ? [{ kind: 'link', href: filesOfRow(row).film, text: say.film }, ' · '] : []
-  const findings = row.findings.flatMap(({ finding, sentence, confirmed, seen, of, run, remedies }, index) => [
-    paragraph([strong(say.findings[finding]), ' · ', translated(sentence)]),
-    list([
-      (confirmed ? say.confirmed : say.unconfirmed)(seen, of),
-      index === 0 && hasFiles ? [...film, { kind: 'run', id: run }] : [say.run, { kind: 'run', id: run }],
-      ...remedies.map(remedyText),
-    ]),
-  ])
-  const plan: Block = {
-    kind: 'code',
-    title: grammar.labelled(say.plan, filesOfRow(row).plan),
-    text: row.plan!.trimEnd(),
+/** The matrix of requests and dependencies, and the lines that promise it. */
+function needsOf({ matrix, likely_needs: likely }: Checkup): Section {
+  const cellOf = (reliance: Reliance): Inline => {
+    const [text, tone] = [needs.cells[reliance], TONES[reliance]]
+    return tone ? signed(tone, text) : { kind: reliance === 'needed' ? 'strong' : 'note', text }
   }
-  return section(`finding-${row.id}`, translated(row.name), [...findings, plan], { summary: resultOf(row) })
+  const rows = matrix?.requests.map(({ name, cells }) => [name, ...cells.map(cellOf)]) ?? []
+  const isKnown = matrix?.requests.some(({ cells }) => cells.some((cell) => cell !== 'not-seen')) ?? false
+  const lines = Object.entries(likely ?? {}).map(([request, services]) => `    ${request}: [${services.join(', ')}]`)
+  return section(
+    'needs',
+    needs.title,
+    [
+      isKnown && { ...table('matrix', [needs.request, ...matrix!.services], rows), isWide: true },
+      isKnown && note(needs.legend),
+      likely && note(needs.paste),
+      likely && code(['promises:', '  needs:', ...lines].join('\n')),
+    ],
+    TITLED,
+  )
 }
 
-const settingsOf = ({ settings }: TriedRemedy): string =>
-  grammar.and(Object.entries(settings).map(([name, value]) => `${name}: ${value}`))
+/** Lists the ids of the experiments without a finding, by their result. Those that were not judged are among the gaps. */
+function othersOf(rows: readonly CheckupRow[], { promises, not_examined: gaps, rows: [control] }: Checkup): Section {
+  const byState = Map.groupBy(
+    rows.filter((row) => !isWeakness(row) && row.id !== control?.id && (isJudged(row) || !gaps)),
+    ({ state }) => state as keyof typeof say.states,
+  )
+  const lists = [...byState].map(
+    ([state, own]) => [others.counted(say.states[state], own.length), grammar.series(own.map(({ id }) => id))] as const,
+  )
+  const title = rows.some(isWeakness) ? others.title : say.experiments
+  return section(
+    'others',
+    title,
+    lists.length === 0 ? [] : [facts(lists), note(say.limit(duration(promises.within_ms)))],
+    TITLED,
+  )
+}
 
-function remedyText(remedy: TriedRemedy): string {
-  const { prevents, leaves, runs } = remedy
-  if (!prevents) return (prevents === false ? say.fails : say.unclear)(settingsOf(remedy))
-  const rest = leaves === null ? [] : [say.leaves(say.findings[leaves])]
-  return grammar.sentences([say.prevents(settingsOf(remedy), runs.length), ...rest])
+/** Earlier versions recorded only the unused links. */
+function notExaminedIn({ not_examined: gaps, unused_links: unused }: Checkup): Section {
+  const items = gaps?.map(({ sentence }) => translated(sentence)) ?? (unused ? [say.unused(unused)] : [])
+  return section('not-examined', others.notExamined, [items.length > 0 && list(items)], TITLED)
 }
 
 function methodOf({ promises, reaction_ms, fault_ms }: Checkup): Section[] {

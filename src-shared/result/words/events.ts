@@ -50,6 +50,7 @@ const lab = (text: Text): Sentence => ({ source: say.sources.lab, text })
 const sentences: { [K in Exclude<RunEventKind, NodeEvent['kind']>]: (event: Of<K>) => Sentence } = {
   phase: ({ phase }) => lab(say.phase(phase)),
   calibration: ({ calibration }) => lab(calibrationSentence(calibration)),
+  continued: ({ run }) => lab(say.continued(run)),
   'load-start': () => ({ source: say.sources.load, text: say.loadStart }),
   'warmed-up': ({ warmUp }) => lab(message.grammar.sentences([endOfWarmUp(warmUp), ...loweredLoad(warmUp)])),
   recovered: ({ steadyMs }) => lab(message.recovering.ended(steadyMs)),

@@ -32,6 +32,13 @@ export interface ImpactRow extends Period {
   requests: RequestImpact[]
 }
 
+/** The time in which requests still failed after a fault: until service was back, the next fault began, or the load ended. */
+export interface Aftermath extends Period {
+  fault: string
+  requests: RequestImpact[]
+  links: ({ link: string } & Omit<LinkPeriod, keyof Period>)[]
+}
+
 export interface RequestImpact {
   name: string
   total: number

@@ -1,5 +1,14 @@
 /** What each service did after a fault began, as the records show it. Times are in ms since load start. */
 
+/** The start of a service before the load began. */
+export interface FirstStart {
+  service: string
+  /** until its slowest replica was ready */
+  took_ms: number
+  /** those of its links that it used before the load began */
+  links: string[]
+}
+
 /** The facts from the start of a fault until the next one begins, or the run ends. */
 export interface ServiceFacts {
   /** the faults that began or were still in force at `from_ms`; empty = the time before the first fault */

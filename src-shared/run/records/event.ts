@@ -68,6 +68,8 @@ export interface Poll {
 export type RunEvent = { atNs: number } & (
   | { kind: 'phase'; phase: Phase }
   | CalibrationEvent
+  /** the system of this earlier run still runs. The events that describe it are recorded too, with times below 0 */
+  | { kind: 'continued'; run: string }
   | { kind: 'load-start' }
   /** only with `warmup: until steady`; it is recorded when the end is decided, a moment before that end */
   | { kind: 'warmed-up'; warmUp: WarmUp }
@@ -204,6 +206,8 @@ export interface NodeExit {
   isOutOfMemory?: boolean
   /** its restart policy starts it again */
   restarts?: boolean
+  /** only after a graceful stop: the time since it was told to stop */
+  stoppingMs?: number
 }
 
 /** What is known about a node at one time. Counters are cumulative since its start. */
@@ -309,7 +313,7 @@ export interface ProbeReading {
   cpuMs: number | null
 }
 
-/** The monitoring overhead in ms, measured on the idle cluster just before load starts. */
+/** The monitoring overhead in ms, measured on the idle cluster just before load starts. A study measures it once. */
 export interface Calibration {
   /** round trips of a small request, alternately direct and through Toxiproxy */
   hops: Hop[]

@@ -2,7 +2,9 @@
 import type { Text } from '../../languages/text'
 import type { WarmUp } from '../records/warm-up'
 import type { RunEnd } from '../report'
+import type { AppliedAcceptance } from './accepted'
 import type { StudyProgress } from './study'
+import type { Matrix, NotExamined, Weakness } from './weaknesses'
 
 /** What an experiment can find, the worst first. */
 export const FINDINGS = [
@@ -28,6 +30,8 @@ export interface CheckupSubject {
   set: string[]
   /** patterns for the ids of experiments; empty = all */
   only: string[]
+  /** the time for the whole check-up; absent = it takes as long as it needs */
+  budgetMs?: number | undefined
 }
 
 export interface Finding {
@@ -35,14 +39,20 @@ export interface Finding {
   /** the runs that showed it, and those that could have */
   seen: number
   of: number
-  /** it was seen twice, or once if chance can't cause it */
+  /** it was seen twice, or once if chance can't cause it, and a fresh system has shown it */
   confirmed: boolean
+  /** the ids of the experiments whose faults have to come before this one's; absent = it needs none */
+  after?: string[]
+  /** it was seen only on a system that earlier experiments had used */
+  only_warm?: true
   /** what users would notice */
   sentence: Text
-  /** the first run that showed it */
+  /** the first run that showed it on a fresh system, or else on a warm one */
   run: string
   /** the remedies of the description that were tried for it */
   remedies: TriedRemedy[]
+  /** present if the description accepts it, so that it doesn't fail the check-up */
+  accepted?: true
 }
 
 export interface TriedRemedy {
@@ -64,7 +74,7 @@ export interface TriedRemedy {
  * - `survived`: requests met the fault, and users didn't notice it.
  * - `not-exercised`: no request has met the fault.
  * - `waiting`: it has not run yet.
- * - `not-tried`: it can't run here, or the run without a fault didn't pass.
+ * - `not-tried`: it can't run here, the run without a fault didn't pass, or the time budget left it out.
  */
 const STATES = [
   'found',
@@ -90,6 +100,8 @@ export const isWeakness = ({ state }: Pick<CheckupRow, 'state'>): boolean =>
 /** One experiment of the battery. */
 export interface CheckupRow {
   id: string
+  /** the id that `--only` takes to make this row again; absent = its own */
+  experiment?: string
   /** what happens, in a few words */
   name: Text
   /** as in a plan; null in the row without a fault */
@@ -112,7 +124,7 @@ export interface CheckupRow {
   plan: string | null
 }
 
-/** passed: no severe finding. failed: a confirmed one. open: the evidence for either is missing. */
+/** failed: a row `isFailing`. passed: no severe finding but accepted ones. open: the evidence for either is missing. */
 export type CheckupAnswer = 'passed' | 'failed' | 'open'
 
 export interface Checkup {
@@ -128,6 +140,8 @@ export interface Checkup {
   seconds: number
   answer: CheckupAnswer
   summary: Text
+  /** the ids of the experiments that the time budget left out; absent = the budget didn't end the check-up */
+  left_out?: string[]
   /** what the system was held to */
   promises: {
     keeps_writes: boolean
@@ -146,8 +160,17 @@ export interface Checkup {
   warm_up?: WarmUp | undefined
   /** the links that no request used in the run without a fault; absent = none */
   unused_links?: string[]
-  /** for each request, the services without which it failed quickly: what `promises.needs` may list; absent = none */
+  /** `promises.needs` as declared, with the services that `matrix` shows as needed; absent = it lacks none */
   likely_needs?: Record<string, string[]>
+  /** the worst first; absent in the results of earlier versions */
+  weaknesses?: Weakness[]
+  /** absent = the system has no named requests or no dependencies */
+  matrix?: Matrix
+  not_examined?: NotExamined[]
+  /** the entries of the description's `accepted`; absent = it has none */
+  accepted?: AppliedAcceptance[]
+  /** present if every confirmed weakness fails it, unless that is accepted */
+  strict?: true
   /** in the order of the battery */
   rows: CheckupRow[]
 }
@@ -155,7 +178,11 @@ export interface Checkup {
 export type CheckupProgress = StudyProgress & { kind: 'checkup'; result: Checkup }
 
 /** An entry in the list of stored check-ups. Without a result, it is in progress or was cut off. */
-export type CheckupEntry = Pick<Checkup, 'checkup' | 'title' | 'started'> & { end: RunEnd | null; summary: Text | null }
+export type CheckupEntry = Pick<Checkup, 'checkup' | 'title' | 'started'> & {
+  end: RunEnd | null
+  summary: Text | null
+  left_out?: string[] | undefined
+}
 
 /** Whether an id matches a pattern in which `*` stands for any text. A pattern without one may be any part of the id. */
 export function isSelected(id: string, pattern: string): boolean {
@@ -166,6 +193,10 @@ export function isSelected(id: string, pattern: string): boolean {
   for (const part of rest) from = id.includes(part, from) ? id.indexOf(part, from) + part.length : Infinity
   return id.endsWith(last) && from <= id.length - last.length
 }
+
+/** No patterns select every experiment. */
+export const isAmong = (id: string, patterns: readonly string[]): boolean =>
+  patterns.length === 0 || patterns.some((pattern) => isSelected(id, pattern))
 
 /** Returns the rows with findings first, the worst at the top. Equal ones keep their order. */
 export function worstFirst(rows: readonly CheckupRow[]): CheckupRow[] {

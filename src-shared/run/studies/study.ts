@@ -36,6 +36,8 @@ export interface StudyRecord extends RunLabels {
 export interface Slot {
   variant: string
   round: number
+  /** It may run on the system of the run before it, if that is still fit. Absent = it gets a fresh system */
+  isWarm?: boolean
 }
 
 /** Where a study stands. It follows from the measurements so far, so a study that continues needs no other state. */
@@ -46,6 +48,8 @@ export interface Agenda {
   done: number
   /** an estimate if results decide what follows */
   left: number
+  /** an estimate of their time; absent = each takes as long as the others */
+  leftMs?: number
 }
 
 /** The state of a study in progress, sent after every measurement. */
@@ -108,6 +112,8 @@ export interface Design<Result> {
   plans: readonly Plan[]
   /** A run that fails twice ends it, because the others would probably fail too. */
   endsOnFailure?: true
+  /** Some of its slots are warm, so each run leaves its system running if that is fit for another one. */
+  keepsSystems?: true
   variant(name: string, soFar: StudyRuns): { plan: Plan; text: string }
   agenda(soFar: StudyRuns): Agenda
   combine(soFar: StudyRuns, header: StudyHeader): Result

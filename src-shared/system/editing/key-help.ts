@@ -35,6 +35,7 @@ const MAPS: [path: RegExp, keys: Record<string, Text>][] = [
       checks,
       promises,
       remedies,
+      accepted: message.checkupReport.description.help.accepted,
     },
   ],
   [/^compose$/, choice],

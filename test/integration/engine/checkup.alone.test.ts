@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
+import type { Report } from '@shared/run/report'
 import type { Checkup } from '@shared/run/studies/checkup'
 import { powerCutRefusal } from '../../../src-main/engine/faults/power-cut'
 import { newFolder } from '../../folder'
@@ -24,6 +25,9 @@ client:
 remedies: [{ prevents: lost-writes, settings: { sync: true } }]
 `
 
+const reportOf = (run: string): Report =>
+  JSON.parse(readFileSync(join(sandbox.data, 'runs', run, 'report.json'), 'utf8'))
+
 it(
   'finds the loss in a power cut, measures its remedy, and writes a plan that reproduces it',
   { timeout: 400_000 },
@@ -36,6 +40,7 @@ it(
       'checkup',
       file,
       '--trust',
+      '--strict',
       '--out',
       out,
       '--format',
@@ -44,11 +49,23 @@ it(
     )
     const result = JSON.parse(stdout) as Checkup
     expect(code, stderr).toBe(99)
+    expect(result.strict).toBe(true)
+    expect(stderr).toMatch(/Found: Acknowledged writes are lost.*\n(.*\n)*Run \d+ /)
     expect(result.rows).toMatchObject([
       { id: 'no-fault', state: 'survived' },
       { id: 'crash-n1', finding: null },
       { id: 'power-cut', finding: 'lost-writes', confirmed: true, findings: [{ remedies: [{ prevents: true }] }] },
     ])
+    // The first run of each experiment keeps the system. A loss ends it, and is confirmed on a fresh one.
+    const [[control], [crash], cuts] = result.rows.map(({ runs }) => runs.map(reportOf))
+    expect(crash).toMatchObject({
+      continues: control!.run,
+      valid: true,
+      lost_writes: 0,
+      linearizable: { verdict: 'ok' },
+    })
+    expect(crash!.calibration).toEqual(control!.calibration)
+    expect(cuts!.some(({ continues, lost_writes }) => continues === undefined && lost_writes! > 0)).toBe(true)
     expect(sandbox.leftovers()).toEqual({ processes: [], labs: [] })
     expect(JSON.parse(readFileSync(join(out, 'checkup.json'), 'utf8'))).toEqual(result)
     expect(readFileSync(join(out, 'power-cut-film.html'), 'utf8')).toContain(result.rows[2]!.findings[0]!.run)

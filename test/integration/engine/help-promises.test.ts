@@ -171,6 +171,13 @@ describe('without a cluster', () => {
     expect(idsOf(await said('checkup', 'faultline', '--list', '--json', '--set', 'cluster.nodes=1'))).not.toEqual(all)
   })
 
+  it('checkup expects to stay within --budget', async () => {
+    const expectedMs = async (...more: string[]): Promise<number> =>
+      JSON.parse(await said('checkup', 'faultline', '--list', '--json', ...more)).expected_ms
+    expect(await expectedMs()).toBeGreaterThan(60_000)
+    expect(await expectedMs('--budget', '1m')).toBeLessThanOrEqual(60_000)
+  })
+
   it('sim election gives other times if every survivor can win', async () => {
     const election = (...words: string[]) => said('sim', 'election', '--trials', '20', '--json', ...words)
     const [equal, handicapped] = await Promise.all([election('--logs', 'equal'), election()])

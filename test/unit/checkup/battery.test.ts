@@ -34,17 +34,21 @@ it.each(['faultline', 'etcd', ...SHIPPED_SYSTEMS])(
 it('each role of a cluster is crashed, frozen, cut off in four ways and slowed', async () => {
   const faults = ['crash', 'freeze', 'isolate', 'deaf', 'mute', 'partial', 'slow']
   const roles = ['leader', 'follower'].flatMap((role) => faults.map((fault) => `${fault}-${role}`))
-  expect(await idsOf('etcd')).toEqual(['no-fault', ...roles, 'rolling-restart', 'power-cut'])
+  expect(await idsOf('etcd')).toEqual(['no-fault', ...roles, 'slow-leader-long', 'rolling-restart', 'power-cut'])
   expect(await idsOf('etcd', ['cluster.nodes=1'])).toEqual(['no-fault', 'crash-n1', 'power-cut'])
 })
 
 it('each dependency is down, silent, slow and failing, and each replica dies', async () => {
   const ids = await idsOf('shop', ['payReplicas=2'])
   expect(ids.filter((id) => /^(payments|gateway)/.test(id))).toEqual([
-    'gateway-dies',
+    ...['dies', 'deploy', 'starts-without-orders', 'starts-without-stock'].map((what) => `gateway-${what}`),
     ...['down', 'silent', 'slow', 'failing'].map((what) => `payments-${what}`),
+    ...['dead-connections', 'throttled', 'stalled', 'cut-short', 'prolonged'].map((what) => `payments-${what}`),
+    ...['just-in-time', 'too-late', 'fallback'].map((what) => `payments-${what}`),
     'payments1-dies',
     'payments2-dies',
+    'payments1-frozen',
+    'payments-deploy',
   ])
 })
 
@@ -63,8 +67,8 @@ it.each([
 ])('the plan of %s limits only the calls that a run can count', async (id, links) => {
   const { text, plan, systems } = await examined('shop')
   const control = {
-    impact: [{ requests: [{ total: 100 }] }],
-    links: ['gateway->orders', 'orders->payments'].map((link) => ({ link, periods: [{ calls: 50 }] })),
+    impact: [{ fault: null, requests: [{ total: 100 }] }],
+    links: ['gateway->orders', 'orders->payments'].map((link) => ({ link, periods: [{ fault: null, calls: 50 }] })),
   }
   const basis = { text, plan, description: descriptionFor(plan, systems), faultMs: 3_000, control }
   const written = planOf(
@@ -151,12 +155,16 @@ requests: { order: POST /orders }
     const [alone, inside] = await Promise.all(['valkey-sentinel', file].map((system) => examined(system)))
     const expected = batteryOf(alone!.plan)
       .slice(1)
-      .map(({ id }) => `cache-${id.replace(/crash-(\w+)/, '$1-dies').replace(/(\w+)-(leader|follower)$/, '$2-$1')}`)
+      .map(({ id }) => `cache-${id.replace(/crash-(\w+)/, '$1-dies').replace(/(\w+)-(leader|follower)\b/, '$2-$1')}`)
     expect(batteryOf(inside!.plan).map(({ id }) => id)).toEqual([
       'no-fault',
-      'web-dies',
+      ...['dies', 'deploy', 'starts-without-cache'].map((what) => `web-${what}`),
       ...['down', 'silent', 'slow', 'failing'].map((what) => `cache-${what}`),
+      ...['dead-connections', 'just-in-time', 'too-late'].map((what) => `cache-${what}`),
       ...expected,
+      'spike',
+      'spike-with-delays',
+      'call-by-call',
     ])
   })
 

@@ -9,11 +9,11 @@ import { checkedUp, type Draw, type Drawn } from './drawn'
 
 const LOSS = { values: { lost_writes: 56, linearizable: 'violated' } }
 
-/** Draws this in some rounds of one experiment. */
+/** Draws this in some rounds of one experiment, unless its plan has earlier faults. */
 const only =
   (id: string, drawn: Drawn, rounds = [0, 1, 2]): Draw =>
-  (own, round) =>
-    own === id && rounds.includes(round) ? drawn : undefined
+  (own, round, { timeline }) =>
+    own === id && (timeline[0]?.id ?? id) === id && rounds.includes(round) ? drawn : undefined
 
 it('a system that survives everything gets one run for each experiment', async () => {
   const { result, variants } = await checkedUp('etcd')
@@ -61,7 +61,7 @@ describe('the run without a fault', () => {
     const { result, variants } = await checkedUp('etcd', draw)
     expect(new Set(variants)).toEqual(new Set(['no-fault']))
     expect(result.answer).toBe(answer)
-    expect(result.rows.slice(1).map(({ state }) => state)).toEqual(Array(16).fill('not-tried'))
+    expect(result.rows.slice(1).map(({ state }) => state)).toEqual(Array(17).fill('not-tried'))
   })
 
   it('is an answer of its own if nothing else is selected', async () => {
@@ -130,12 +130,11 @@ describe('a finding', () => {
   it.each([
     [[0, 1, 2], { seen: 2, of: 2, confirmed: true }, 'failed'],
     [[0, 2], { seen: 2, of: 3, confirmed: true }, 'failed'],
-    [[0], { seen: 1, of: 3, confirmed: true }, 'failed'],
+    [[0], { seen: 1, of: 3, confirmed: false, only_warm: true }, 'open'],
   ])('in rounds %j counts as %j', async (rounds, count, answer) => {
-    const { result, row, variants } = await checkedUp('etcd', only('slow-leader', LOSS, rounds))
+    const { result, row } = await checkedUp('etcd', only('slow-leader', LOSS, rounds), { only: ['slow-leader'] })
     expect(row('slow-leader').findings).toMatchObject([{ finding: 'lost-writes', ...count }])
     expect(result.answer).toBe(answer)
-    expect(variants.lastIndexOf('slow-leader')).toBeGreaterThan(variants.indexOf('power-cut'))
     expect(markdownOf(describeCheckup(result))).toContain(`${count.seen} of ${count.of}`)
   })
 
@@ -172,7 +171,7 @@ describe('a finding', () => {
     expect(markdownOf(describeCheckup(result))).toMatch(
       /lose power.*56 acknowledged writes.*\n.*freezes.*2\.90 s.*\n.*No fault/,
     )
-    expect(htmlOf(describeCheckup(result, { hasFiles: true }))).toContain('<a href="power-cut-film.html">')
+    expect(htmlOf(describeCheckup(result, (file) => file))).toContain('<a href="power-cut-film.html">')
     expect(renderCheckupJunit(result)).toMatch(/<testsuite .*skipped="1" tests="17" failures="1" errors="0"/)
   })
 })
@@ -187,7 +186,7 @@ it('a fault that this computer can’t inject is not tried, and says why', async
 it('a check-up that was stopped has no answer', async () => {
   const { result } = await checkedUp('etcd', undefined, { stopAfter: 5 })
   expect(result.answer).toBe('open')
-  expect(`${result.summary}`).toBe('So far, the system survived 4 of 4 faults. 12 faults have not been tried yet.')
+  expect(`${result.summary}`).toBe('So far, the system survived 4 of 4 faults. 13 faults have not been tried yet.')
 })
 
 describe('a remedy', () => {

@@ -1,12 +1,16 @@
 /** Performs a check-up with drawn results instead of runs. */
 import { isMet } from '@shared/plan/expectations/condition'
 import type { Plan } from '@shared/plan/plan'
+import { expectedDurationMs, phaseTimes, planDurationMs } from '@shared/plan/time/phases'
+import { isUsable } from '@shared/run/evidence'
 import type { RequestImpact } from '@shared/run/figures/impact'
 import type { Report } from '@shared/run/report'
-import type { CheckupSubject } from '@shared/run/studies/checkup'
-import type { StudyRun } from '@shared/run/studies/study'
+import { type CheckupSubject, isSevere } from '@shared/run/studies/checkup'
+import type { Agenda, StudyRun } from '@shared/run/studies/study'
 import { descriptionFor } from '@shared/system/in-plan'
+import { ROUNDS } from '../../../src-main/analysis/checkup/confirmation'
 import { CheckupDesign } from '../../../src-main/analysis/checkup/design'
+import { countsOf } from '../../../src-main/analysis/checkup/findings'
 import { examineSystem } from '../../../src-main/engine/checkup/checkups'
 import { dataFolder } from '../../../src-main/engine/processes/paths'
 import { model } from '../report/model'
@@ -19,6 +23,8 @@ export interface Drawn extends Partial<Pick<Report, 'valid' | 'warm_up' | 'bad_b
   /** when each outage began, after the fault's effect; by default there is one, at once */
   onsetsMs?: number[]
   notShown?: string
+  /** the nodes or links that the values come from */
+  places?: string[]
   /** nodes that a rolling restart doesn't reach */
   missed?: string[]
   /** for named requests: what the fault does to each one, of 45 */
@@ -27,7 +33,11 @@ export interface Drawn extends Partial<Pick<Report, 'valid' | 'warm_up' | 'bad_b
   unexercised?: true
 }
 
-export type Draw = (id: string, round: number, plan: Plan) => Drawn | undefined
+/** @param used the ids of the experiments that a warm system has been through; undefined = the system is fresh */
+export type Draw = (id: string, round: number, plan: Plan, used?: string[]) => Drawn | undefined
+
+/** What drawn runs take beside their phases, in ms. */
+const TIMES = { startMs: 2_000, warmStartMs: 200, betweenMs: 500 }
 
 const FAULT_AT_MS = 3_000
 const UNNOTICED: Record<string, number | string> = {
@@ -40,27 +50,82 @@ const UNNOTICED: Record<string, number | string> = {
 export const examined = (system: string, more: Partial<CheckupSubject> = {}) =>
   examineSystem({ system, set: [], only: [], ...more }, '.', dataFolder())
 
+interface Options extends Partial<CheckupSubject> {
+  refusals?: Record<string, string>
+  isStrict?: boolean
+  stopAfter?: number
+  /** the runs of a check-up that continues */
+  stored?: StudyRun[]
+  /** false = no system is ever fit for another run */
+  keepsSystems?: boolean
+  /** how long a fresh system takes to start */
+  startMs?: number
+}
+
 export async function checkedUp(
   system: string,
   draw: Draw = () => undefined,
-  { only = [] as string[], set = [] as string[], refusals = {}, stopAfter = 500 } = {},
+  {
+    only = [],
+    set = [],
+    budgetMs,
+    refusals = {},
+    isStrict = false,
+    stopAfter = 500,
+    stored = [],
+    keepsSystems = true,
+    startMs,
+  }: Options = {},
 ) {
-  const found = { ...(await examined(system, { only, set })), refusals }
+  const found = { ...(await examined(system, { only, set, budgetMs })), refusals, isStrict }
   const design = new CheckupDesign(found, descriptionFor(found.plan, found.systems)?.remedies)
-  const soFar = { seeds: [1, 2, 3], runs: [] as StudyRun[] }
+  const soFar = { seeds: Array.from({ length: ROUNDS }, (_, round) => round + 1), runs: [...stored] }
   const plans: Plan[] = []
+  const agendas: Agenda[] = []
+  let kept: string[] | undefined
   for (let { next } = design.agenda(soFar); next && soFar.runs.length < stopAfter; { next } = design.agenda(soFar)) {
     const { plan } = design.variant(next.variant, soFar)
-    const drawn = draw(plan.timeline[0]?.id ?? 'no-fault', next.round, plan) ?? {}
+    const id = judgedId(plan) ?? plan.timeline.at(-1)?.id ?? 'no-fault'
+    const used = next.isWarm ? kept : undefined
+    const drawn = draw(id, next.round, plan, used) ?? {}
+    agendas.push(design.agenda(soFar))
     plans.push(plan)
-    soFar.runs.push(runOf(next.variant, `run-${soFar.runs.length}`, soFar.seeds[next.round]!, plan, drawn))
+    const run = runOf(next.variant, `run-${soFar.runs.length}`, soFar.seeds[next.round]!, plan, drawn)
+    soFar.runs.push(timed(run, plan, soFar.runs.at(-1), used ? null : (startMs ?? TIMES.startMs)))
+    const isFit = isUsable(run.report) && !countsOf([run]).some(({ finding }) => isSevere(finding))
+    kept = keepsSystems && isFit ? [...(used ?? []), id] : undefined
   }
   const end = design.agenda(soFar).next ? 'CANCELED' : 'COMPLETED'
   const header = { comparison: 'c1', title: 'Drawn', started: '2026-12-26T08:00:00.000Z', invalid: [], seconds: 1 }
   const result = design.combine(soFar, { ...header, end, seed: 1, system })
   const row = (id: string) => result.rows.find((one) => one.id === id)!
-  return { result, row, plans, variants: soFar.runs.map(({ variant }) => variant) }
+  return { result, row, plans, agendas, runs: soFar.runs, variants: soFar.runs.map(({ variant }) => variant) }
 }
+
+/** Returns when the load of a drawn run has ended, in ms since the check-up began. */
+export const endMsOf = ({ report, timeline }: StudyRun): number => Date.parse(report.load_start!) + timeline.toMs
+
+/** Puts a run after the one before it. @param startMs null = it continues on that run's system */
+function timed(run: StudyRun, plan: Plan, before: StudyRun | undefined, startMs: number | null): StudyRun {
+  const startedMs = (before ? endMsOf(before) : 0) + TIMES.betweenMs
+  const hasRecovered = !run.report.expectations.some(({ metric, held }) => metric === 'recovery.from_heal' && !held)
+  return {
+    ...run,
+    report: {
+      ...run.report,
+      started: new Date(startedMs).toISOString(),
+      load_start: new Date(startedMs + (startMs ?? TIMES.warmStartMs)).toISOString(),
+      ...(startMs === null && { continues: before!.report.run }),
+    },
+    timeline: {
+      ...run.timeline,
+      phases: phaseTimes(plan),
+      toMs: (hasRecovered ? expectedDurationMs : planDurationMs)(plan),
+    },
+  }
+}
+
+const judgedId = ({ expect }: Plan) => expect.find(({ fault }) => fault)?.fault
 
 const impactOf = (requests: NonNullable<Drawn['requests']>) =>
   Object.entries(requests).map(([name, { good = 45, ...more }]) => ({
@@ -68,6 +133,7 @@ const impactOf = (requests: NonNullable<Drawn['requests']>) =>
     total: 45,
     good,
     availability: good / 45,
+    response_ms: { p50: 3, p99: 5, max: 5 },
     ...more,
   }))
 
@@ -79,7 +145,9 @@ function runOf(variant: string, run: string, seed: number, plan: Plan, drawn: Dr
   const expectations = plan.expect.map((one) => {
     const observed = values[`${one.metric} ${one.op ?? one.check}`] ?? values[one.metric] ?? 0
     const scope = {
+      ...(one.fault && { fault: one.fault }),
       ...(one.op && { op: one.op }),
+      ...(drawn.places && { places: drawn.places }),
       ...(one.link && { link: one.link }),
       ...(one.check && { check: one.check }),
     }
@@ -98,6 +166,7 @@ function runOf(variant: string, run: string, seed: number, plan: Plan, drawn: Dr
       id,
       fault,
       targets: nodes,
+      requested_ms: FAULT_AT_MS,
       effective_ms: FAULT_AT_MS,
       undone_ms: FAULT_AT_MS + Number(forMs),
       elected_ms: null,
@@ -117,7 +186,9 @@ function runOf(variant: string, run: string, seed: number, plan: Plan, drawn: Dr
       ...(drawn.warm_up && { warm_up: drawn.warm_up, bad_baseline: drawn.bad_baseline }),
       availability: { requests: 1, slices: 1 },
       plan: { ...model.report.plan, seed },
-      ...(drawn.requests && { impact: [{ fault: 'f', from_ms: 0, to_ms: 1, requests: impactOf(drawn.requests) }] }),
+      ...(drawn.requests && {
+        impact: [{ fault: judgedId(plan) ?? null, from_ms: 0, to_ms: 1, requests: impactOf(drawn.requests) }],
+      }),
       ...drawn.more,
     },
     timeline: { ...model.timeline, nodes: nodes.map((id) => ({ id, spans: spansOf(id) })) },

@@ -77,7 +77,7 @@ it.each([
 
 describe('`needs` is advised', () => {
   it('for a quick error', async () =>
-    expect((await rowOf('payments-down', viewsFail())).page).toContain('view: \\[payments\\]'))
+    expect((await rowOf('payments-down', viewsFail())).page).toContain('view: [orders, payments]'))
 
   it.each([
     ['a hang', viewsFail({ 'response.p90 view': 2_500 }), {}],
@@ -95,12 +95,14 @@ describe('`needs` is advised', () => {
 
 it('an unused link is named, and gets no run', async () => {
   const draw = (id: string) => (id === 'no-fault' ? { more: { unused_links: ['orders->payments'] } } : undefined)
-  const { result, variants } = await checkedUp('shop', draw, { only: ['payments', 'stock-slow'] })
+  const { result, variants } = await checkedUp('shop', draw, {
+    only: [...['down', 'silent', 'slow', 'failing'].map((what) => `payments-${what}`), 'stock-slow'],
+  })
   expect(variants).toEqual(['no-fault', 'stock-slow'])
   expect(result.rows.filter(({ id }) => id.startsWith('payments')).map(({ state }) => state)).toEqual(
     Array(4).fill('not-exercised'),
   )
-  expect(markdownOf(describeCheckup(result))).toMatch(/survived 1 of 1 fault\. 4 other faults reached no request/)
+  expect(markdownOf(describeCheckup(result))).toMatch(/survived 1 of 1 fault\. 4 other faults were not exercised/)
 })
 
 it('a check-up in which no request has met a fault has no answer', async () => {

@@ -5,7 +5,7 @@ import { expect, it } from 'vitest'
 import { Secrets } from '@shared/system/texts/secrets'
 import { logRecordsOf } from '../../../src-main/engine/processes/log-records'
 import { hide } from '../../../src-main/engine/processes/logs'
-import { LogFollower } from '../../../src-main/janitor/log-times'
+import { LogFollower, setTimedLinesAside } from '../../../src-main/janitor/log-times'
 import { newFolder } from '../../folder'
 
 const CLOCK = { originNs: '7000000000', startedWallMs: Date.parse('2026-01-01T00:00:00Z') }
@@ -91,4 +91,13 @@ it('gives no time to lines that arrived while there was no janitor', () => {
   appendFileSync(log.file, 'seen again\n')
   next.look(at(900))
   expect(log.records().map(({ text }) => text)).toEqual(['seen', 'seen again', undefined])
+})
+
+it('gives the next run on a system only its own lines, and the whole limit', () => {
+  const log = followed(50)
+  log.write(50, 'a line of the first run\nanother, which is beyond the limit\n')
+  const first = logRecordsOf('web', setTimedLinesAside(log.file), CLOCK)
+  log.write(100, 'a line of the second run\n')
+  expect(first.map(({ text }) => text)).toEqual(['a line of the first run', undefined])
+  expect(log.records()).toEqual([{ ms: 100, text: 'a line of the second run', isArrival: true }])
 })

@@ -4,7 +4,7 @@ import { appendFileSync, closeSync, openSync, statSync, truncateSync, writeFileS
 import { dirname, join } from 'node:path'
 import { expect, it } from 'vitest'
 import { logTail } from '../../../src-main/engine/processes/logs'
-import { CUT_ABOVE_BYTES, cutLogs, readLog } from '../../../src-main/janitor/log-limit'
+import { CUT_ABOVE_BYTES, cutLogs, readLog, readLogFrom } from '../../../src-main/janitor/log-limit'
 import { newFolder } from '../../folder'
 
 function logWith(text: string): string {
@@ -62,5 +62,23 @@ it('keeps the start and the end of a log that a process goes on writing, and say
     '[Faultline cut about 29 MB from this log here]',
     'turn 9',
     'the last line',
+  ])
+})
+
+it('gives each run on a system its own part of a log, also after the log was cut', () => {
+  const file = logWith('first run\n')
+  const first = readLogFrom(file, 0)
+  appendFileSync(file, `second run\n${`${'x'.repeat(99)}\n`.repeat(50_000)}its end\n`)
+  cutLogs(dirname(file))
+  const second = readLogFrom(file, first.toByte)
+  appendFileSync(file, 'third run\n')
+  const lines = ({ text }: { text: Buffer }) =>
+    String(text)
+      .split('\n')
+      .filter((line) => !/^x*$/.test(line))
+  expect([first, second, readLogFrom(file, second.toByte)].map(lines)).toEqual([
+    ['first run'],
+    ['second run', '[Faultline cut about 3.95 MB from this log here]', 'its end'],
+    ['third run'],
   ])
 })

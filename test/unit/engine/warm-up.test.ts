@@ -21,13 +21,14 @@ function oneWorker(workMs: (atMs: number, count: number) => number): Service {
   }
 }
 
-function warmUp(service: Service, rate = 'up to 40/s', ops = ['get']) {
+function warmUp(service: Service, rate = 'up to 40/s', ops = ['get'], wasSteady = false) {
   const watch = new WarmUpWatch(
     validPlan(`faultline: 1
 title: Warm-up
 load: { rate: ${rate} }
 phases: { warmup: until steady }
 slos: [{ name: a, objective: 99%, good: { within: ${WITHIN_MS}ms } }]`),
+    wasSteady,
   )
   const rates = new Set<number>()
   let [inFlight, dueMs, count] = [[] as OperationRecord[], 0, 0]
@@ -79,6 +80,17 @@ describe('a system that is steady at once', () => {
       ms: 1_000,
     })
   })
+})
+
+describe('a system that was steady in the run before', () => {
+  const again = (service: Service) => warmUp(service, 'up to 40/s', ['get'], true)
+
+  it('needs only a few good answers', () => expect(again(() => 5)).toMatchObject({ end: 'steady', ms: 300 }))
+
+  it('gets the usual warm-up after a single bad one', () =>
+    expect(again((_ms, _op, count) => (count === 2 ? '503' : 5)).ms).toBeGreaterThanOrEqual(1_000))
+
+  it('is not steady while it fails', () => expect(again(() => '503').end).toBe('bad'))
 })
 
 describe('a cold start keeps its rate, and is over when the warm-up ends', () => {

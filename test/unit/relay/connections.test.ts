@@ -190,6 +190,23 @@ describe('a dead connection', () => {
     expect([old.seen, atService.bytesRead, atService.readable]).toEqual([{ text: 'alive', ending: null }, 5, true])
   })
 
+  it('is reported at the end of a run, after which the tap records nothing until the next one', async () => {
+    const { port, order, listen, traffic } = await dead()
+    const reports: (boolean | undefined)[] = []
+    listen(({ hasSilent }) => reports.push(hasSilent))
+    await order({ type: 'finish' })
+    expect(reports.at(-1)).toBe(true)
+    traffic.length = 0
+    const fresh = await caller(port)
+    fresh.socket.write('between')
+    await fresh.reads(/between/)
+    await order({ type: 'resume', originNs: '1' })
+    fresh.socket.write('next')
+    await fresh.reads(/next/)
+    await order({ type: 'finish' })
+    expect(traffic.reduce((sum, { sentBytes }) => sum + sentBytes, 0)).toBe('next'.length)
+  })
+
   it('outlasts a refusal and the exit of its service, and is closed when the run ends', async () => {
     const { tap, old, service, order, counts } = await dead()
     await order({ type: 'effects', proxy: 'web-pay1', effects: { ...NO_EFFECTS, isRefusing: true } })

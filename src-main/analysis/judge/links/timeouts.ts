@@ -25,7 +25,7 @@ const CALLS_MIN = 3
 const ALIKE_SHARE_MIN = 0.6
 
 const endOf = ({ atMs, tookMs }: TimedCall): number => atMs + tookMs
-const hasLeft = (request: Request): boolean => isFailed(request) && request.status === undefined
+export const hasLeft = (request: Request): boolean => isFailed(request) && request.status === undefined
 
 /** Returns the names of the requests that go to services from which no calls lead to this one. */
 function requestsPast(service: string, { cluster, workload, loads }: Plan): string[] {

@@ -95,8 +95,10 @@ export type TapOrder =
   /** the process of a node has exited or started */
   | { type: 'node'; node: string; isStarted: boolean }
   | { type: 'leader'; node: string }
-  /** records the calls that still wait, and nothing after them */
+  /** records the calls that still wait, and nothing after them. Its report says whether connections are silent */
   | { type: 'finish' }
+  /** records again, for another run on the same clock */
+  | { type: 'resume'; originNs: string }
 
 export interface ArmedHook {
   id: string
@@ -171,6 +173,8 @@ export interface TapReport {
   hits?: { id: string; proxy: string }[]
   /** only after the order `waiting` */
   waiting?: WaitingOnLink[]
+  /** only after the order `finish`: a fault has left connections silent, and their callers still have them open */
+  hasSilent?: boolean
 }
 
 export type WaitingOnLink = Pick<LinkCall, 'link' | 'atNs' | 'request'>

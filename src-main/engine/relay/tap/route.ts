@@ -65,10 +65,15 @@ export class Route implements RouteState {
     return stateUnder(this.effects)
   }
 
+  /** whether a fault has left an open connection silent */
+  get hasSilent(): boolean {
+    return [...this.connections].some(isSilent)
+  }
+
   /** Ends all faults, and serves another run or none. Open connections stay, except those that a fault has left silent. */
   async configure(ports: RoutePorts | null): Promise<void> {
     this.hooks.clear()
-    for (const connection of this.connections) if (connection.isDead || connection.filter.isSilenced) connection.cut()
+    for (const connection of this.connections) if (isSilent(connection)) connection.cut()
     await this.setEffects(NO_EFFECTS)
     this.upstream?.close()
     await this.probeGate?.close()
@@ -196,5 +201,7 @@ export class Route implements RouteState {
     return connection
   }
 }
+
+const isSilent = ({ isDead, filter }: TappedConnection): boolean => isDead || filter.isSilenced
 
 const noCounts = (): RouteCounts => structuredClone(NO_COUNTS)

@@ -104,7 +104,10 @@ export class Tap {
   /** Resolves when the order is in force, and all that happened before has been reported. */
   async carryOut(order: TapOrder): Promise<void> {
     await this.apply(order)
-    this.report(order.type === 'waiting' ? { waiting: this.waiting() } : {})
+    this.report({
+      ...(order.type === 'waiting' && { waiting: this.waiting() }),
+      ...(order.type === 'finish' && [...this.routes.values()].some((route) => route.hasSilent) && { hasSilent: true }),
+    })
     if (order.type === 'finish') this.originNs = null
   }
 
@@ -143,6 +146,8 @@ export class Tap {
         return Promise.all(addresses.map((address) => address.lead(order.node)))
       case 'finish':
         return this.routes.forEach((route) => route.finish())
+      case 'resume':
+        this.originNs = Number(order.originNs)
     }
   }
 
@@ -247,7 +252,7 @@ export class Tap {
     if (reading) reading[what] += more
   }
 
-  private report(more: Pick<TapReport, 'hits' | 'waiting'> = {}): void {
+  private report(more: Pick<TapReport, 'hits' | 'waiting' | 'hasSilent'> = {}): void {
     if (this.originNs === null) return
     const atNs = monotonicNs() - this.originNs
     const counts: TapReport['counts'] = {}

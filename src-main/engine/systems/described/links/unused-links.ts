@@ -1,6 +1,7 @@
 /** Remembers the links that no request used in the last `system try`, so that a first plan spends no time on them. */
 import { existsSync, mkdirSync, readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
+import { withoutAccepted } from '@shared/system/sections/accepted'
 import { replaceFile } from '../../../../output/write'
 import type { DataFolder } from '../../../processes/paths'
 import { versionOf } from '../loading/trust'
@@ -18,4 +19,4 @@ export function unusedLinksOf(data: DataFolder, file: string, text: string): str
 }
 
 const recordOf = (data: DataFolder, file: string, text: string): string =>
-  join(data.root, 'unused-links', versionOf(file, text))
+  join(data.root, 'unused-links', versionOf(file, withoutAccepted(text)))

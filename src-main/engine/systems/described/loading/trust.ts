@@ -8,6 +8,7 @@ import type { PlanEnv } from '@shared/plan/plan'
 import type { Description } from '@shared/system/description'
 import { parseDescription } from '@shared/system/parse'
 import { freeTextsIn } from '@shared/system/plan-env'
+import { withoutAccepted } from '@shared/system/sections/accepted'
 import { ownFilesOf } from '@shared/system/sections/own-parts'
 import { visible } from '@shared/visible'
 import { replaceFile } from '../../../../output/write'
@@ -28,9 +29,11 @@ export interface Reviewed {
 
 /**
  * Adds to the text of a description what else decides which code runs: its own parts, the names of its seed files, its
- * compose project with the real paths of its mounts, and a plan's free texts for variables.
+ * compose project with the real paths of its mounts, and a plan's free texts for variables. Its accepted weaknesses
+ * decide nothing of that, and are left out.
  */
-export function reviewedOf(own: Reviewed, description: Description, env?: PlanEnv): Reviewed {
+export function reviewedOf(whole: Reviewed, description: Description, env?: PlanEnv): Reviewed {
+  const own = { ...whole, text: withoutAccepted(whole.text) }
   const including = (more: readonly unknown[]): Reviewed =>
     more.length === 0 ? own : { file: own.file, text: `${own.text}\0${JSON.stringify(more)}`, isShipped: false }
   const home = dirname(resolve(own.file))

@@ -176,8 +176,17 @@ export class Part implements NodePart {
       const { node } = this
       if (this.exiting !== null && !node.isEnding) return
       if (!node.isEnding && !node.isStopping) node.explanation = node.setting.processes.explainExit(this.command!, code)
-      node.end(code, signal)
+      if (node.isStopping && signal === 'SIGTERM' && node.children.length === 0) void this.endWithDescendants()
+      else node.end(code, signal)
     })
+  }
+
+  /** A wrapper, such as a shell or `go run`, dies of SIGTERM at once. The program that it has started may still drain. */
+  private async endWithDescendants(): Promise<void> {
+    const { node } = this
+    const { processes, place } = node.setting
+    while (!node.isEnding && (await processes.lookSoon()).get(place.id)?.length) await delay(START_EVERY_MS)
+    node.end(null, 'SIGTERM')
   }
 
   private async untilExited(pids: readonly number[]): Promise<void> {

@@ -1,0 +1,140 @@
+/**
+ * What a check-up makes of its search call by call. The search is one run, on a system that has had many faults by its
+ * end. So each finding gets a row of its own, and is confirmed by its own plan on a fresh system.
+ */
+import { message } from '@shared/languages/message'
+import type { Text } from '@shared/languages/text'
+import { applyEdits, setValue, valueAt } from '@shared/plan/editing/edit'
+import { findingPlan } from '@shared/plan/templates/finding-plan'
+import { reasonOf } from '@shared/result/outcome'
+import { isUsable } from '@shared/run/evidence'
+import type { EffectFinding, Effects, FindingKind as EffectKind } from '@shared/run/figures/effects'
+import type { Report } from '@shared/run/report'
+import type { CheckupRow, FindingKind, RowState } from '@shared/run/studies/checkup'
+import type { StudyRuns } from '@shared/run/studies/study'
+import type { NotExamined, Weakness } from '@shared/run/studies/weaknesses'
+import { CHANCES } from './confirmation'
+import type { Attempt } from './rows'
+import type { PlanWriter, Variant } from './variants'
+
+const say = message.checkupCalls
+
+const SYMPTOMS: Record<EffectKind, FindingKind> = {
+  lost: 'lost-writes',
+  'done-twice': 'done-twice',
+  'half-done': 'half-done',
+  'wrong-answer': 'wrong-answers',
+}
+
+/** A finding of the search, with the plan that repeats only its faults. `variant` is also the id of its row. */
+export interface Replay extends Variant {
+  finding: EffectFinding
+}
+
+export const isSearch = ({ experiment }: Pick<Attempt, 'experiment'>): boolean => experiment.kind === 'call-by-call'
+
+/** @param search the row of the search; undefined = the check-up has none */
+export function replaysOf(search: Attempt | undefined, soFar: StudyRuns, writer: PlanWriter): Replay[] {
+  return (search?.runs[0]?.report.effects?.findings ?? []).map((finding) => ({
+    ...writer.variantWith(`${search!.id}-${finding.id}`, soFar, () => planToRun(search!.text, finding)),
+    finding,
+  }))
+}
+
+/** The plan of a stored run needs the outline of its description. */
+const planToRun = (text: string, finding: EffectFinding): string =>
+  applyEdits(findingPlan(text, finding), [(now) => setValue(now, 'cluster.outline', valueAt(text, 'cluster.outline')!)])
+
+/** The search has had the first chance to show the finding. */
+export const isOpen = (replay: Replay): boolean =>
+  replay.plan !== null && sightingOf(replay) === undefined && replay.runs.length < CHANCES - 1
+
+/** Returns the first run on a fresh system that has shown the finding again. */
+const sightingOf = ({ runs, finding }: Replay): Report | undefined =>
+  runs
+    .map(({ report }) => report)
+    .find((report) => isUsable(report) && report.effects?.findings.some(({ kind }) => kind === finding.kind))
+
+export interface SearchResult {
+  /** one for each finding, or else one for the search */
+  rows: CheckupRow[]
+  weaknesses: Weakness[]
+  notExamined: NotExamined[]
+}
+
+/** @param forPeople returns the text of a plan as people get it */
+export function resultOfSearch(
+  search: Attempt | undefined,
+  replays: readonly Replay[],
+  forPeople: PlanWriter['forPeople'],
+): SearchResult {
+  if (search === undefined) return { rows: [], weaknesses: [], notExamined: [] }
+  const report = search.runs[0]?.report
+  const planOf = (text: string): string => forPeople(text, search.basis.plan.seed)
+  const notExamined = report?.effects && report.effects.faults_hit > 0 ? gapsIn(report.effects) : []
+  if (replays.length > 0) {
+    const rows = replays.map((replay) => ({
+      ...rowOf(replay, report!),
+      experiment: search.id,
+      plan: planOf(replay.text),
+    }))
+    return { rows, weaknesses: rows.map((row, at) => weaknessOf(row, at, replays)), notExamined }
+  }
+  const [state, sentence] = withoutFinding(search)
+  const row = {
+    ...{ id: search.id, name: search.name, fault: search.experiment.kind, target: null, state, sentence },
+    ...{ finding: null, confirmed: false, findings: [], runs: report ? [report.run] : [] },
+  }
+  return { rows: [{ ...row, plan: state === 'not-tried' ? null : planOf(search.text) }], weaknesses: [], notExamined }
+}
+
+function withoutFinding({ runs: [run], skipped }: Attempt): [RowState, Text] {
+  if (run === undefined) return skipped ? [skipped.state, skipped.why] : ['waiting', '']
+  const { report } = run
+  if (!isUsable(report) || !report.effects) return ['unknown', reasonOf(report)]
+  const { faults_hit: hit, inconclusive, requests } = report.effects
+  if (hit === 0) return ['not-exercised', inconclusive ?? reasonOf(report)]
+  const judged = requests.filter(({ footprint }) => footprint !== null).map(({ name }) => name)
+  return ['survived', say.nothingFound(hit, judged)]
+}
+
+function rowOf(replay: Replay, search: Report): Omit<CheckupRow, 'plan'> {
+  const { variant: id, finding: found, runs } = replay
+  const sighting = sightingOf(replay)
+  const [finding, confirmed] = [SYMPTOMS[found.kind], sighting !== undefined]
+  const told = [message.callReport.verdict.one(found.headline, found.condition), found.evidence]
+  const sentence = message.grammar.sentences(confirmed ? told : [...told, message.checkupAgenda.onlyWarm])
+  const counts = { seen: 1 + Number(confirmed), of: 1 + runs.filter(({ report }) => isUsable(report)).length }
+  const { fault, link } = found.faults[0]!
+  return {
+    ...{ id, name: say.ofRequest(found.request), fault, target: link, state: 'found', finding, confirmed, sentence },
+    findings: [
+      {
+        ...{ finding, confirmed, ...counts, ...(!confirmed && { only_warm: true }) },
+        ...{ sentence, run: (sighting ?? search).run, remedies: [] },
+      },
+    ],
+    runs: [search.run, ...runs.map(({ report }) => report.run)],
+  }
+}
+
+/** Its id names the request and the link, and has a number if an earlier finding has the same ones. */
+function weaknessOf(row: CheckupRow, at: number, replays: readonly Replay[]): Weakness {
+  const idOf = ({ finding: { kind, request, faults } }: Replay): string =>
+    `${SYMPTOMS[kind]}:${request}:${faults[0]!.link}`
+  const id = idOf(replays[at]!)
+  const twins = replays.slice(0, at).filter((one) => idOf(one) === id).length
+  const { headline, remedy, request, also_in: others = [] } = replays[at]!.finding
+  const { finding, confirmed, sentence, run } = row.findings[0]!
+  return {
+    ...{ id: twins === 0 ? id : `${id}:${twins + 1}`, kind: finding, title: headline, sentence, advice: remedy },
+    ...{ finding, confirmed, shown_by: [{ row: row.id, finding }], run },
+    ...{ requests: [request, ...others], link: row.target! },
+  }
+}
+
+function gapsIn({ requests }: Effects): NotExamined[] {
+  const open = requests.filter(({ footprint, not_tried: left }) => footprint === null || left > 0)
+  const names = open.map(({ name }) => name)
+  return names.length === 0 ? [] : [{ kind: 'requests', names, sentence: say.unfinished(names) }]
+}

@@ -1,0 +1,78 @@
+/** The experiments that break a service as a whole for those that call it. */
+import { message } from '@shared/languages/message'
+import { httpLinks } from '@shared/plan/capabilities'
+import { promisesOf } from '../base-plan'
+import { noStorms } from './call-limits'
+import type { Terms } from './demands'
+import { always, atMost, leastGood, shortOutages, type Written } from './expectations'
+import { type Experiment, type Family, single, type Subject, type Trial } from './experiment'
+import { shortestFaultMs, wholeSeconds } from './lengths'
+
+const say = message.checkups.experiments
+
+/** On the calls of a service. It stays below the common timeout of 1 s, so that calls pile up instead of failing. */
+export const SLOW_CALL_MS = 800
+
+export const asDependency: Family = (subject) => {
+  const {
+    service: { name, control },
+    nodes,
+    inbound,
+    ofNodes,
+    plan,
+  } = subject
+  if (inbound.length === 0) return []
+  const target = callsTo(subject)
+  const speaksHttp = httpLinks(plan.cluster).some((link) => inbound.includes(link))
+  const faults = {
+    down: control === 'signals' ? { fault: 'crash', target: name } : { fault: 'partition', target, mode: 'refuse' },
+    silent: { fault: 'partition', mode: 'drop', target },
+    slow: { fault: 'latency', target, latency: `${SLOW_CALL_MS}ms` },
+    failing: speaksHttp ? { fault: 'http-error', target, status: '503' } : { fault: 'reset', target },
+  }
+  return (Object.keys(faults) as (keyof typeof faults)[]).map((kind): Experiment => {
+    const isCrash = faults[kind].fault === 'crash'
+    return {
+      ...single(`${name}-${kind}`, faults[kind]),
+      name:
+        kind === 'slow'
+          ? say.ofDependency.delayed(name, SLOW_CALL_MS)
+          : say.ofDependency[kind === 'failing' && !speaksHttp ? 'resetting' : kind](name),
+      kind,
+      service: name,
+      ...without(name, kind === 'down' || kind === 'silent'),
+      ...(isCrash ? ofNodes : { links: inbound }),
+      ...(isCrash && nodes.length === 1 && { onlyReplica: name }),
+    }
+  })
+}
+
+/** Returns the target for the calls of all callers to a service. */
+export const callsTo = ({ service, inbound }: Subject): string =>
+  inbound.length === 1 ? inbound[0]! : `*->${service.name}`
+
+/** Returns the terms for a system that has to do without a service. @param isCut no call reaches the service */
+export const without = (service: string, isCut: boolean): Terms => ({
+  demand: { kind: 'dependency', service, isCut },
+  lengthMs: ({ description }) => {
+    const promises = promisesOf(description)
+    // Hanging requests end with the fault, so only its first third can show that users wait too long.
+    return Math.max(shortestFaultMs(promises), wholeSeconds(1.5 * promises.waitsMs))
+  },
+  expect: (trial) => [...always(trial), ...ofDependency(service, isCut, trial)],
+})
+
+function ofDependency(service: string, isCut: boolean, trial: Trial): Written[] {
+  const { fault, lengthMs } = trial
+  const outages = shortOutages(trial)
+  const { needs, waitsMs } = promisesOf(trial.description)
+  const mayFail = ({ op = '' }: Written): boolean => Object.hasOwn(needs, op) && needs[op]!.includes(service)
+  const during = { fault, during: 'fault' }
+  const kept = outages.filter((one) => !mayFail(one))
+  return [
+    ...kept,
+    ...outages.map(({ op }): Written => ({ metric: 'response.p90', ...during, op, is: atMost(waitsMs) })),
+    ...noStorms(service, isCut, trial),
+    ...kept.map(({ op }): Written => ({ metric: 'availability', ...during, op, is: leastGood(op!, lengthMs, trial) })),
+  ]
+}

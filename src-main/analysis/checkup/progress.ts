@@ -1,0 +1,206 @@
+/** Where each experiment of a check-up stands. All of it follows from the stored runs. */
+import { message } from '@shared/languages/message'
+import type { Text } from '@shared/languages/text'
+import { has } from '@shared/plan/capabilities'
+import type { Plan } from '@shared/plan/plan'
+import { formatDuration } from '@shared/plan/reading/units'
+import { isUsable } from '@shared/run/evidence'
+import type { Report } from '@shared/run/report'
+import { type CheckupSubject, isSevere } from '@shared/run/studies/checkup'
+import type { StudyRun, StudyRuns } from '@shared/run/studies/study'
+import { descriptionFor, type Systems } from '@shared/system/in-plan'
+import type { Remedy } from '@shared/system/sections/promises'
+import { promisesOf } from './base-plan'
+import { isSearch, type Replay, replaysOf } from './call-by-call'
+import { needOf } from './confirmation'
+import { CONTROL } from './experiments/control'
+import type { Basis, Experiment, Seen } from './experiments/experiment'
+import { faultMsFor, shortestFaultMs } from './experiments/lengths'
+import { CONFIRMATIONS, countsOf, freshFirst, isClean, isFresh, isRepeated, missedNodes } from './findings'
+import { judgedFault } from './judged'
+import { longRunsOf } from './long-runs'
+import { remediesAgainst, type Tried, triedFor } from './remedies'
+import type { Attempt } from './rows'
+import { selectionOf } from './selection'
+import { sequelOf } from './sequences'
+import { type PlanWriter, type RowProgress, runsOf, type Variant } from './variants'
+
+const say = message.checkups
+
+/** A fault that was too short is tried again, this many times as long. */
+const LONGER_FACTOR = 4
+const FAULT_MS_MAX = 60_000
+/** Without a cluster there is no election to wait for, and a longer fault would only repeat the finding. */
+const REPLICA_FAULT_MS_MAX = 15_000
+/** Requests also succeed again when a node is back, and those due this shortly before get their answer then. */
+const RESTART_MS = 1_000
+
+export interface Examined {
+  subject: CheckupSubject
+  /** the base of all plans (`basePlan`), with the values of `subject.set` */
+  text: string
+  plan: Plan
+  systems: Systems
+  /** the kinds of fault that can't be injected on this computer, with the reason */
+  refusals: Readonly<Record<string, Text>>
+  /** every confirmed weakness fails the check-up, unless it is accepted */
+  isStrict?: boolean
+}
+
+export interface Progress {
+  /** the first one has no fault */
+  rows: RowProgress[]
+  /** the experiments that were announced, but that earlier runs have made pointless */
+  gone: Experiment[]
+  /** the plans that have to run to explain a finding that only a warm system has shown, by the id of its row */
+  sequels: Map<string, Variant>
+  /** the plans that show how the waits of hanging users end, by the id of their row */
+  long: Map<string, Variant>
+  /** the findings of the search call by call */
+  replays: Replay[]
+  remedies: Tried[]
+  basis: Basis
+  /** the id of the experiment from which the length of faults on nodes follows; undefined = there is none */
+  probe: string | undefined
+  /** how long the system took to replace a dead node; null = that was not seen */
+  reactionMs: number | null
+  /** the system has failed without a fault */
+  isBroken: boolean
+}
+
+export interface Sources {
+  examined: Examined
+  /** those of the description that can run on this computer */
+  remedies: readonly Remedy[]
+  writer: PlanWriter
+  soFar: StudyRuns
+}
+
+export function progressOf(sources: Sources): Progress {
+  const { remedies, writer, soFar } = sources
+  const { rows: all, ...rest } = settled(sources)
+  const isBroken = hasFailed(all[0]!)
+  const rows = all.map((row, index) => (isBroken && index > 0 ? skipping(row, notTried(say.rows.afterControl)) : row))
+  const sequels = rows.map((row) => sequelOf(row, rows, soFar, writer))
+  const long = longRunsOf(rows, soFar, writer)
+  const added = sequels.flatMap(({ row, lateDamage }) => [row, lateDamage ?? [], long.get(row.id)?.row ?? []].flat())
+  return {
+    ...rest,
+    isBroken,
+    rows: added.filter((row, at) => added.findIndex(({ id }) => id === row.id) === at),
+    sequels: new Map(sequels.flatMap(({ row, next }) => (next ? [[row.id, next]] : []))),
+    long,
+    replays: replaysOf(rows.find(isSearch), soFar, writer),
+    // A remedy runs without earlier faults, so it says nothing about a finding that needs them.
+    remedies: rows.flatMap((row) => triedFor(row, remedies, soFar, writer)),
+  }
+}
+
+type Battery = Pick<Progress, 'rows' | 'gone' | 'basis' | 'probe' | 'reactionMs'>
+
+/** Returns the rows, once the battery knows all experiments that are over without a usable run. */
+function settled(sources: Sources): Battery {
+  const { soFar } = sources
+  const control = runsOf(CONTROL.id, soFar).find(isClean)?.report ?? null
+  const runs = new Map<string, readonly Report[]>()
+  for (const variant of new Set(soFar.runs.map((run) => run.variant))) {
+    const usable = freshFirst(runsOf(variant, soFar).filter(hasLength))
+    // Nothing follows from a finding before a fresh system has been tried, so the first report never changes later.
+    if (usable.some((run) => isFresh(run) || countsOf([run]).length === 0))
+      runs.set(
+        variant,
+        usable.map(({ report }) => report),
+      )
+  }
+  // Each pass but the last adds an id, and the battery is finite.
+  for (;;) {
+    const battery = rowsOf({ control, runs }, sources)
+    const isOpen = (id: string): boolean => battery.rows.some((row) => row.experiment.id === id && row.need !== null)
+    const awaited = battery.rows.flatMap(({ experiment }) => experiment.after ?? [])
+    const over = awaited.filter((id) => !runs.has(id) && !isOpen(id))
+    if (over.length === 0) return battery
+    for (const id of over) runs.set(id, [])
+  }
+}
+
+function rowsOf(seen: Seen, sources: Sources): Battery {
+  const { text, plan, systems, subject } = sources.examined
+  const { experiments, probe, gone, asked } = selectionOf(plan, subject.only, seen)
+  const description = descriptionFor(plan, systems)
+  const promises = promisesOf(description)
+  const shortest = { text, plan, description, control: seen.control, faultMs: shortestFaultMs(promises) }
+  const context = { ...sources, seen, probe }
+  const probes = experiments.filter(({ id }) => id === probe).flatMap((one) => attemptsAt(one, shortest, context))
+  const probed = probes.at(-1)?.runs.find(hasLength)
+  const reactionMs = probed ? reactionIn(probed) : null
+  const basis = { ...shortest, faultMs: faultMsFor(reactionMs ?? 0, promises) }
+  const rows = [
+    ...experiments.flatMap((one) => (one.id === probe ? probes : attemptsAt(one, basis, context))),
+    ...asked.map((one) => skipping(attemptsAt(one, basis, context)[0]!, notTried(message.checkupAgenda.pointless))),
+  ]
+  return { rows, gone, basis, probe, reactionMs }
+}
+
+type Context = Sources & { seen: Seen; probe: string | undefined }
+
+/**
+ * Returns the experiment with a fault that is long enough, as far as its runs tell. Before it come the attempts that
+ * were too short but had a severe finding, because a longer fault may not show it.
+ */
+function attemptsAt(experiment: Experiment, basis: Basis, context: Context, isRetry = false): RowProgress[] {
+  const { writer, soFar, seen, probe, remedies } = context
+  const { id, name, after = [] } = experiment
+  const ms = experiment.lengthMs(basis)
+  const isDraft = after.some((source) => !seen.runs.has(source))
+  const own = writer.variantOf(isRetry ? `${id} for ${formatDuration(ms)}` : id, experiment, basis, soFar, { isDraft })
+  const need = needOf(own.runs, (finding) => remediesAgainst(finding, experiment, remedies).length > 0)
+  const planned = unlessFutile({ ...own, id, name, experiment, basis, isDraft, need, skipped: null }, soFar)
+  const row = skipping(planned, whySkipped(planned, context))
+  const faultMs = basis.faultMs * LONGER_FACTOR
+  const run = own.runs.find(hasLength)
+  const isTooShort = run && (id === probe ? reactionIn(run) === null : missedNodes(run).length > 0)
+  const mostMs = id === probe && !has(basis.plan, 'peers') ? REPLICA_FAULT_MS_MAX : FAULT_MS_MAX
+  if (!isTooShort || faultMs > mostMs) return [row]
+  const longer = attemptsAt(experiment, { ...basis, faultMs }, context, true)
+  if (!countsOf(own.runs).some(({ finding }) => isSevere(finding))) return longer
+  return [{ ...row, id: `${id}-${formatDuration(ms)}`, name: say.experiments.briefly(name, ms) }, ...longer]
+}
+
+/** Ends an experiment that has twice failed to put the system to its test, as with a load that this computer can't send. */
+function unlessFutile(row: RowProgress, soFar: StudyRuns): RowProgress {
+  const { experiment, variant, need, runs } = row
+  const unmet = soFar.runs.filter((run) => run.variant === variant && experiment.whyUnmet?.(run.report))
+  const isFutile = need !== null && unmet.length >= CONFIRMATIONS && countsOf(runs).length === 0
+  return isFutile ? { ...row, runs: unmet.slice(-1), need: null } : row
+}
+
+function whySkipped({ experiment, basis, text }: RowProgress, { examined, writer }: Sources): Attempt['skipped'] {
+  const { entries, links } = experiment
+  const { plan, problems } = writer.parse(text)
+  const refusal = entries.map(({ keys }) => examined.refusals[keys.fault]).find(Boolean)
+  if (refusal) return notTried(refusal)
+  if (!plan) return notTried(say.rows.impossible(problems.find(({ severity }) => severity === 'error')!.message))
+  const unused = basis.control?.unused_links
+  if (links === undefined || !unused || !links.every((link) => unused.includes(link))) return null
+  return { state: 'not-exercised', why: links.length > 0 ? say.rows.unusedLinks(links) : say.rows.noLinks }
+}
+
+export const notTried = (why: Text): Attempt['skipped'] => ({ state: 'not-tried', why })
+
+const skipping = (row: RowProgress, skipped: Attempt['skipped']): RowProgress =>
+  skipped === null ? row : { ...row, skipped, need: null }
+
+export const hasLength = ({ report }: StudyRun): boolean => isUsable(report)
+
+/** Returns how long the system took to serve again while the node was still dead; null = it didn't. */
+function reactionIn({ report }: StudyRun): number | null {
+  const { effective_ms, undone_ms, onset_ms, restored_ms, elected_ms } = judgedFault(report)!
+  const reactedMs = Math.max(elected_ms ?? 0, onset_ms === null ? effective_ms! : (restored_ms ?? Infinity))
+  return reactedMs < undone_ms! - RESTART_MS ? reactedMs - effective_ms! : null
+}
+
+/** Whether the system has failed without a fault. A single slow run is forgiven, a single lost write is not. */
+function hasFailed({ runs, skipped, need }: RowProgress): boolean {
+  if (skipped !== null || countsOf(runs).some(({ finding }) => isSevere(finding))) return true
+  return need === null && (!runs.some(isClean) || countsOf(runs).some(isRepeated))
+}

@@ -1,0 +1,166 @@
+/**
+ * Examines a finding that a warm system has shown and a fresh one has not. Up to three more runs, all on fresh systems,
+ * tell what causes it:
+ *
+ *   1. the earlier faults of that system and this one, as one plan. If that doesn't show it, it stays unconfirmed
+ *   2. this fault alone once more. If that shows it, the finding only comes now and then
+ *   3. the earlier faults, and then nothing. If users suffer all the same, the damage is theirs and gets its own row
+ *
+ * Otherwise the finding needs the earlier faults and this one.
+ */
+import { message } from '@shared/languages/message'
+import { formatDuration } from '@shared/plan/reading/units'
+import { isSevere } from '@shared/run/studies/checkup'
+import type { StudyRun, StudyRuns } from '@shared/run/studies/study'
+import { MARGIN_MS } from './base-plan'
+import { type Need, needOf } from './confirmation'
+import { CONTROL } from './experiments/control'
+import { dataKept, scopesOf, shortOutages, type Written } from './experiments/expectations'
+import type { Experiment, TimedEntry } from './experiments/experiment'
+import { wholeSeconds } from './experiments/lengths'
+import { CONFIRMATIONS, countsOf, isClean, isConfirmed, isOnlyWarm, shows, wasNoticed } from './findings'
+import { judgedFault } from './judged'
+import { timelineOf } from './plans'
+import type { PlanWriter, RowProgress, Variant } from './variants'
+
+const say = message.checkupAgenda
+
+/** Each earlier fault makes the plan longer, and its finding harder to understand. */
+const EARLIER_MAX = 2
+
+/** An experiment that the warm system had been through. */
+interface Earlier {
+  row: RowProgress
+  /** from its end to the next fault */
+  pauseMs: number
+}
+
+/** What follows for a row from such a finding. */
+export interface Sequel {
+  row: RowProgress
+  /** the row of the damage that the earlier faults do by themselves; absent = none was seen */
+  lateDamage?: RowProgress
+  /** the plan that has to run next, unless that is the row's own */
+  next?: Variant
+}
+
+/** @param rows all of the check-up */
+export function sequelOf(row: RowProgress, rows: readonly RowProgress[], soFar: StudyRuns, writer: PlanWriter): Sequel {
+  const [worst] = countsOf(row.runs)
+  if (!worst || !isOnlyWarm(worst) || worst.of < CONFIRMATIONS) return { row }
+  const sighting = worst.seen[0]!
+  const earlier = earlierOf(sighting, row, rows, soFar)
+  if (earlier.length === 0) return { row }
+  const names = earlier.map((one) => one.row.experiment.id).join(', ')
+  const { basis, experiment } = row
+  const together = writer.variantOf(`${row.variant} after ${names}`, afterEarlier(earlier, row), basis, soFar)
+  if (together.plan === null) return { row }
+  const resting = { ...row, need: null }
+  const telling = together.runs.find((run) => shows(run, worst.finding) !== null)
+  if (!telling && together.runs.length < CONFIRMATIONS) return { row: resting, next: together }
+  // A severe finding that is not confirmed leaves the check-up without an answer, so it still gets its third run.
+  if (!telling || !shows(telling, worst.finding)) return { row: isSevere(worst.finding) ? row : resting }
+  if (row.need !== null) return { row }
+
+  const waiting = withoutLater(earlier, experiment.lengthMs(basis))
+  const alone = writer.variantOf(`${names} without ${row.variant}`, waiting, basis, soFar)
+  const need: Need | null = alone.plan && needOf(alone.runs)
+  const counts = countsOf(alone.runs)
+  const lateDamage = counts.length > 0 && {
+    lateDamage: { ...resting, ...alone, id: waiting.id, name: waiting.name, experiment: waiting },
+  }
+  if (need !== null) return { row, next: alone, ...lateDamage }
+  if (counts.some(isConfirmed))
+    return { row: { ...row, runs: row.runs.filter((run) => run !== sighting) }, ...lateDamage }
+  if (counts.length > 0 || !alone.runs.some(isClean)) return { row, ...lateDamage }
+  const sequence = { run: telling, text: together.text, earlier: earlier.map((one) => one.row) }
+  return { row: { ...row, runs: [...row.runs, telling], sequence } }
+}
+
+/**
+ * Returns the likeliest causes among the faults before a run on the same system, the oldest first: the last one, and
+ * then those on the same service, those that users noticed, and the latest.
+ */
+function earlierOf(sighting: StudyRun, own: RowProgress, rows: readonly RowProgress[], soFar: StudyRuns): Earlier[] {
+  const chain = runsBefore(sighting, soFar).flatMap((run) => {
+    const fault = judgedFault(run.report)
+    const row = rows.findLast(({ experiment }) => experiment.id === fault?.id)
+    if (!row || row.experiment.id === own.experiment.id) return []
+    const pauseMs = wholeSeconds(Math.max(0, run.timeline.toMs - (fault!.undone_ms ?? 0)) + MARGIN_MS)
+    return {
+      row,
+      pauseMs,
+      weight: 2 * Number(row.experiment.service === own.experiment.service) + Number(wasNoticed(run)),
+    }
+  })
+  const distinct = chain.filter((one, at) => chain.findIndex(({ row }) => row === one.row) === at)
+  const chosen = [...distinct.slice(0, 1), ...distinct.slice(1).toSorted((a, b) => b.weight - a.weight)]
+  return distinct.filter((one) => chosen.indexOf(one) < EARLIER_MAX).toReversed()
+}
+
+/** Returns the runs that the system of a run had been through, the latest first. */
+function runsBefore(run: StudyRun, { runs }: StudyRuns): StudyRun[] {
+  const before: StudyRun[] = []
+  for (const one of runs.slice(0, runs.indexOf(run)).toReversed())
+    if (one.report.run === (before.at(-1) ?? run).report.continues) before.push(one)
+  return before
+}
+
+/** Returns the entries of these experiments, one after the other, and when the pause after the last one ends. */
+function inTurn(earlier: readonly Earlier[]): { entries: TimedEntry[]; endMs: number } {
+  const entries: TimedEntry[] = []
+  let endMs = 0
+  for (const { row, pauseMs } of earlier) {
+    entries.push(...entriesFrom(endMs, row))
+    endMs = Math.max(...entries.map(({ atMs, forMs }) => atMs + forMs)) + pauseMs
+  }
+  return { entries, endMs }
+}
+
+const entriesFrom = (fromMs: number, { experiment, basis }: RowProgress): TimedEntry[] =>
+  timelineOf(experiment, experiment.lengthMs(basis)).map((entry) => ({ ...entry, atMs: fromMs + entry.atMs }))
+
+/** Returns the experiment of a row with the earlier faults before its own. */
+function afterEarlier(earlier: readonly Earlier[], row: RowProgress): Experiment {
+  const { entries, endMs } = inTurn(earlier)
+  const all = [row, ...earlier.map((one) => one.row)].map(({ experiment }) => experiment)
+  return {
+    ...row.experiment,
+    name: say.after(
+      row.name,
+      earlier.map((one) => one.row.name),
+    ),
+    entries: [...entries, ...entriesFrom(endMs, row)],
+    // It decides about the blast radius, which has to allow each of the faults.
+    demand: (all.find(({ demand }) => demand.kind !== 'failover') ?? row.experiment).demand,
+  }
+}
+
+/** How long the system is watched beyond the time at which the later fault would have ended. */
+const WATCH_MS = 3_000
+
+/**
+ * Returns the earlier faults as an experiment that demands steady service when the later fault would have come.
+ *
+ * @param laterMs the length of that fault
+ */
+function withoutLater(earlier: readonly Earlier[], laterMs: number): Experiment {
+  const { entries, endMs } = inTurn(earlier)
+  const last = earlier.at(-1)!.row
+  const id = `${last.experiment.id}-later`
+  const phase = 'recovery'
+  return {
+    ...CONTROL,
+    id,
+    name: say.later(earlier.map((one) => one.row.name)),
+    service: last.experiment.service,
+    entries: entries.map((entry) => (entry.id === last.experiment.id ? { ...entry, id } : entry)),
+    lengthMs: () => last.experiment.lengthMs(last.basis),
+    values: () => ({ 'phases.faults': formatDuration(endMs), 'phases.recovery': formatDuration(laterMs + WATCH_MS) }),
+    expect: (trial) => [
+      ...dataKept(trial),
+      ...shortOutages(trial).map(({ fault: _, ...outage }) => ({ ...outage, phase })),
+      ...scopesOf(trial).map((one): Written => ({ metric: 'availability', phase, ...one, is: '>= 95%' })),
+    ],
+  }
+}

@@ -1,0 +1,62 @@
+/** The interface of a cause, and what it is given: one run with the symptoms that no other cause has explained. */
+import type { Text } from '@shared/languages/text'
+import type { ExpectationResult, Report } from '@shared/run/report'
+import type { WeaknessKind } from '@shared/run/studies/weaknesses'
+import type { CheckedMetric } from '../experiments/expectations'
+import type { Basis, Experiment } from '../experiments/experiment'
+import type { Observed } from './reliance'
+
+export interface Case {
+  experiment: Experiment
+  basis: Basis
+  report: Report
+  /** the same fault for half a minute; absent = it has not run */
+  longReport?: Report | undefined
+  /** the expectations that this run has missed, and that are still unexplained; never empty */
+  symptoms: ExpectationResult[]
+  /** how each request fared in all experiments */
+  observed: Observed
+}
+
+export interface Explanation {
+  /** the second half of the id. It may depend on names, but not on figures or on the order of runs */
+  place: string
+  /** those of the case that it explains; without any, it is ignored */
+  symptoms: ExpectationResult[]
+  title: Text
+  /** what was seen, in whole sentences */
+  seen: Text[]
+  link?: string | undefined
+  service?: string | undefined
+  /** among the explanations with one id and equally bad symptoms, the highest is quoted; absent = 0 */
+  weight?: number
+}
+
+export interface Cause {
+  kind: WeaknessKind
+  /** Returns nothing unless the run has the evidence. */
+  explain(one: Case): Explanation[]
+}
+
+export const withMetric = ({ symptoms }: Pick<Case, 'symptoms'>, ...metrics: CheckedMetric[]): ExpectationResult[] =>
+  symptoms.filter(({ metric }) => (metrics as string[]).includes(metric))
+
+/** Returns the symptoms that say that requests failed or were late during the fault. */
+export const failures = (one: Case): ExpectationResult[] =>
+  withMetric(one, 'unavailability.longest', 'availability', 'availability.slices')
+
+export const unrecovered = (one: Case): ExpectationResult[] => withMetric(one, 'recovery.from_heal')
+
+export const hangs = (one: Pick<Case, 'symptoms'>): ExpectationResult[] => withMetric(one, 'response.p90')
+
+export const namesOf = (symptoms: readonly ExpectationResult[]): string[] => [
+  ...new Set(symptoms.flatMap(({ op }) => op ?? [])),
+]
+
+/** Returns the service that the requests have to do without; null = the experiment is of another kind. */
+export const missingIn = ({ demand }: Experiment): string | null =>
+  demand.kind === 'dependency' ? demand.service : null
+
+/** Whether an experiment breaks one dependency in one of the ways that every system gets, under the usual load. */
+export const isPlain = ({ kind, demand }: Experiment): boolean =>
+  demand.kind === 'dependency' && ['down', 'silent', 'slow', 'failing', 'power-cut'].includes(kind)

@@ -1,0 +1,148 @@
+/** The causes that lie in the life of a process: it dies, doesn't start, stops badly, or has stopped working. */
+import { message } from '@shared/languages/message'
+import type { Message } from '@shared/languages/text'
+import { endsOf } from '@shared/run/figures/impact'
+import type { ExpectationResult } from '@shared/run/report'
+import type { CauseKind } from '@shared/run/studies/weaknesses'
+import { type CheckedMetric, findingOf } from '../../experiments/expectations'
+import { judgedFault } from '../../judged'
+import { refusedAfterwards } from '../../sentences'
+import { type Case, type Cause, type Explanation, failures, unrecovered, withMetric } from '../cause'
+import { aftermathOf, canReach, factsOf, newLineOf, plainly, situationOf, stillFailing, sufferingOf } from '../evidence'
+
+const { title, seen: say } = message.weaknesses
+
+/** Returns the processes that ended although the lab had not ended them. */
+const exitsIn = ({ report }: Case) => factsOf(report, 'exited').filter(({ by_lab }) => !by_lab)
+
+/** Returns the checks that miss the effect of a request. While a worker does no jobs, they can't tell more. */
+const undone = (one: Case): ExpectationResult[] =>
+  withMetric(one, 'check').filter((check) => findingOf(check, one.report) !== 'done-twice')
+
+const isWorker = (service: string | null, { basis }: Case): boolean =>
+  basis.plan.cluster.services.some(({ name, isWorker: is }) => name === service && is)
+
+/** Explains all that can follow from a process which has ended. */
+function ofExit(one: Case, exit: ReturnType<typeof exitsIn>[number]): Omit<Explanation, 'place' | 'title'> {
+  const { service, node, code, signal, at_ms: atMs, back_ms: backMs } = exit
+  const failed = failures(one).filter(({ op }) => op === undefined || canReach(op, service, one.basis.plan))
+  const lasting = backMs === null && !isWorker(service, one) ? unrecovered(one) : []
+  const idle = backMs === null && isWorker(service, one) ? withMetric(one, 'workers.resumed') : []
+  const jobs = idle.length > 0 ? undone(one) : []
+  const afterMs = Math.round(Math.max(0, atMs - (judgedFault(one.report)?.requested_ms ?? 0)))
+  return {
+    symptoms: [...withMetric(one, 'exits', 'exits.final'), ...lasting, ...failed, ...idle, ...jobs],
+    seen: [
+      situationOf(one),
+      exit.out_of_memory ? say.outOfMemory(node, afterMs) : say.exited(node, afterMs, code, signal),
+      ...newLineOf(service, one.report),
+      ...(lasting.length > 0 ? aftermathOf(lasting, one) : sufferingOf([...failed, ...jobs], one)),
+    ],
+    service,
+  }
+}
+
+/** A service exits, or is not ready, when it starts while a dependency is down. */
+export const noStart: Cause = {
+  kind: 'no-start',
+  explain(one) {
+    const { kind, link, service } = one.experiment
+    if (kind !== 'start-without') return []
+    const slow = withMetric(one, 'startup.time')
+    const exit = exitsIn(one).find((fact) => fact.service === service)
+    const found = exit ? ofExit(one, exit) : { symptoms: [], seen: plainly(slow, one), service: service! }
+    const symptoms = [...found.symptoms, ...slow]
+    return [{ ...found, symptoms, place: link!, link, title: title.noStart(...endsOf(link!)) }]
+  },
+}
+
+/** A process that the lab has ended exits again when it is started. */
+export const noRestart: Cause = {
+  kind: 'no-restart',
+  explain(one) {
+    const ended = factsOf(one.report, 'exited').filter(({ by_lab }) => by_lab)
+    return exitsIn(one)
+      .filter(
+        ({ node, at_ms, back_ms }) => back_ms === null && ended.some((it) => it.node === node && it.at_ms < at_ms),
+      )
+      .slice(0, 1)
+      .map((exit) => ({ ...ofExit(one, exit), place: exit.service, title: title.noRestart(exit.service) }))
+  },
+}
+
+/** A process ends by itself when another service is broken, or under load. */
+export const died: Cause = {
+  kind: 'died',
+  explain(one) {
+    const { service: broken, id } = one.experiment
+    const exits = exitsIn(one).filter(({ service }) => service !== broken)
+    return [...Map.groupBy(exits, ({ service }) => service)].map(([service, [exit]]) => ({
+      ...ofExit(one, exit!),
+      place: broken ? `${service}->${broken}` : `${service}@${id}`,
+      title: title.died(service, broken),
+    }))
+  },
+}
+
+/** After a restart, requests are refused with a status such as 404 or 401, which none was without a fault. */
+export const forgets: Cause = {
+  kind: 'forgets',
+  explain(one) {
+    const { report, basis, experiment } = one
+    const restarted = factsOf(report, 'exited').find(({ by_lab, service }) => by_lab && service === experiment.service)
+    const refused = refusedAfterwards(report, basis)
+    const isOnlyCause = stillFailing(report).every(({ error }) => error?.status !== undefined && error.status < 500)
+    if (restarted === undefined || refused.length === 0 || !isOnlyCause) return []
+    const { service } = restarted
+    const seen = [situationOf(one), ...refused]
+    return [{ place: service, symptoms: unrecovered(one), title: title.forgets(service), seen, service }]
+  },
+}
+
+/** A worker that still runs no longer uses its links. */
+export const stuckWorker: Cause = {
+  kind: 'stuck-worker',
+  explain(one) {
+    const idle = withMetric(one, 'workers.resumed')
+    const links = idle.flatMap(({ places = [] }) => places)
+    const broken = one.experiment.link ?? links.find((name) => endsOf(name)[1] === one.experiment.service)
+    const link = broken !== undefined && links.includes(broken) ? broken : links[0]
+    if (link === undefined) return []
+    const [service] = endsOf(link)
+    const symptoms = [...idle, ...undone(one)]
+    const seen = [...plainly(symptoms, one), ...newLineOf(service, one.report)]
+    const place = link === broken ? link : `${service}@${one.experiment.service ?? one.experiment.id}`
+    return [{ place, symptoms, title: title.stuckWorker(service, one.experiment.name), seen, link, service }]
+  },
+}
+
+/** A check misses effects after a worker was killed or stopped. */
+export const lostJobs: Cause = {
+  kind: 'lost-jobs',
+  explain(one) {
+    const { kind, service } = one.experiment
+    if (!isWorker(service, one) || (kind !== 'replica-dies' && kind !== 'deployment')) return []
+    const symptoms = undone(one)
+    return [
+      { place: service!, symptoms, title: title.lostJobs(service!), seen: plainly(symptoms, one), service: service! },
+    ]
+  },
+}
+
+/** @param metrics the first is the evidence, and the others follow from it */
+const inDeployment = (kind: CauseKind, titleOf: (service: string) => Message, ...metrics: CheckedMetric[]): Cause => ({
+  kind,
+  explain(one) {
+    const { service } = one.experiment
+    if (service === null || withMetric(one, metrics[0]!).length === 0) return []
+    const symptoms = withMetric(one, ...metrics)
+    return [{ place: service, symptoms, title: titleOf(service), seen: plainly(symptoms, one), service }]
+  },
+})
+
+export const DEPLOYMENT: Cause[] = [
+  inDeployment('ignores-stop', title.ignoresStop, 'shutdown.killed'),
+  inDeployment('no-drain', title.noDrain, 'shutdown.dropped', 'failures'),
+  inDeployment('ready-too-early', title.readyTooEarly, 'startup.errors', 'failures'),
+  inDeployment('drops-in-deployment', title.dropsInDeployment, 'failures'),
+]

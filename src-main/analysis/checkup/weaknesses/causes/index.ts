@@ -1,0 +1,50 @@
+/** The causes in their order. Each sees only the symptoms that those before it have left unexplained. */
+import type { Cause } from '../cause'
+import { crowdsOut, fallbackGap, hardDependency, newDependency, spreads } from './coupling'
+import { DEPLOYMENT, died, forgets, lostJobs, noRestart, noStart, stuckWorker } from './exits'
+import {
+  abortedTransaction,
+  blocked,
+  deadConnections,
+  lastingOverload,
+  neverCallsAgain,
+  neverConnects,
+  stampede,
+} from './lasting'
+import { badReplicaUsed, noFailover, slowFailover } from './nodes'
+import { reconnectStorm, retryAfterIgnored, retryStorm } from './retries'
+import { SYMPTOMS } from './symptoms'
+import { headOnlyTimeout, innerTimeout, longWait, unprotectedFallback } from './waits'
+
+export const CAUSES: readonly Cause[] = [
+  noStart,
+  noRestart,
+  died,
+  forgets,
+  stuckWorker,
+  lostJobs,
+  ...DEPLOYMENT,
+  abortedTransaction,
+  deadConnections,
+  neverConnects,
+  neverCallsAgain,
+  blocked,
+  stampede,
+  lastingOverload,
+  reconnectStorm,
+  retryAfterIgnored,
+  retryStorm,
+  spreads,
+  crowdsOut,
+  headOnlyTimeout,
+  unprotectedFallback,
+  longWait,
+  innerTimeout,
+  fallbackGap,
+  hardDependency,
+  newDependency,
+  badReplicaUsed,
+  slowFailover,
+  noFailover,
+  ...SYMPTOMS,
+]

@@ -1,0 +1,155 @@
+/** How each request fares without each service: the matrix of a check-up, and what `promises.needs` may list. */
+import { requestsSent } from '@shared/plan/load/workload'
+import { linkNames } from '@shared/plan/topology/services'
+import { isUsable } from '@shared/run/evidence'
+import { endsOf, type RequestImpact } from '@shared/run/figures/impact'
+import type { StudyRun } from '@shared/run/studies/study'
+import type { Matrix, Reliance } from '@shared/run/studies/weaknesses'
+import { promisesOf } from '../base-plan'
+import type { Basis, Experiment, ExperimentKind } from '../experiments/experiment'
+import { missedFor } from '../findings'
+import { duringFault } from '../judged'
+import type { Attempt } from '../rows'
+import { isPlain, missingIn } from './cause'
+import { badShareOf, endingOf, factsOf, isHurt, MOST } from './evidence'
+
+/** How the requests of one name fared in one experiment, the worst first. `late` ones got the right answer. */
+const FARES = ['wrong-answers', 'hangs', 'fails', 'late', 'works'] as const
+type Fare = (typeof FARES)[number]
+
+export interface Sighting {
+  experiment: Experiment
+  fare: Fare
+  impact: RequestImpact
+}
+
+/** Whether a request can do without a service, however long it waits for it. */
+export type Dependence = Extract<Reliance, 'needless' | 'needed' | 'optional' | 'not-seen'>
+
+/** In these, no call to the service succeeds. A reset or a 503 may spare some, so they show no fallback. */
+const WITHOUT: readonly ExperimentKind[] = ['down', 'silent', 'power-cut']
+const REQUESTS_MIN = 5
+/** Fewer failures can be those of requests in flight, or of connections that were open. */
+const FAILING_SHARE_MIN = 0.2
+
+/** What all experiments have shown about requests and the services that they call. */
+export class Observed {
+  private readonly sightings: Map<string, Sighting[]>
+
+  constructor(
+    attempts: readonly Attempt[],
+    private readonly basis: Basis,
+  ) {
+    const all = attempts.filter(({ experiment }) => isPlain(experiment)).flatMap(sightingsOf)
+    this.sightings = Map.groupBy(all, ({ impact, experiment }) => `${impact.name} ${missingIn(experiment)}`)
+  }
+
+  of(request: string, service: string): Sighting[] {
+    return this.sightings.get(`${request} ${service}`) ?? []
+  }
+
+  /** Returns the requests that were seen to cause calls to a service without a fault; null = that is not known. */
+  callersOf(service: string): string[] | null {
+    const { control, plan } = this.basis
+    const links = (control?.links ?? []).filter(
+      ({ link }) => endsOf(link)[1] === service && !control?.unused_links?.includes(link),
+    )
+    if (links.length === 0 || links.some(({ used_by, unread }) => used_by === null || unread)) return null
+    const direct = plan.workload.requests.filter(({ to }) => to === service).map(({ name }) => name)
+    return [...new Set([...direct, ...links.flatMap(({ used_by }) => used_by!)])]
+  }
+
+  /** Whether the run without a fault shows that a request causes no calls to a service. */
+  isBystander(request: string, service: string): boolean {
+    // Requests that were too rare in the baseline could not be cleared.
+    const sent = this.basis.control?.impact?.[0]?.requests.find(({ name }) => name === request)?.total ?? 0
+    return sent >= REQUESTS_MIN && this.callersOf(service)?.includes(request) === false
+  }
+
+  /** Returns the experiment in which a request got right answers without a service; undefined = there is none. */
+  gotBy(request: string, service: string): Experiment | undefined {
+    return this.of(request, service).find(
+      ({ experiment, fare }) => WITHOUT.includes(experiment.kind) && (fare === 'works' || fare === 'late'),
+    )?.experiment
+  }
+
+  dependence(request: string, service: string): Dependence {
+    const failed = this.of(request, service).filter(({ fare }) => fare === 'fails')
+    const hasGotBy = this.gotBy(request, service) !== undefined
+    if (failed.length === 0) return hasGotBy ? 'optional' : 'not-seen'
+    if (this.declared(request).includes(service)) return 'needed'
+    // A cache can carry a request through one short fault, and expire in the next one.
+    const hasFallback =
+      hasGotBy &&
+      (this.callersOf(service)?.includes(request) ?? failed.some(({ impact }) => badShareOf(impact) >= MOST))
+    return hasFallback || this.isBystander(request, service) ? 'needless' : 'needed'
+  }
+
+  reliance(request: string, service: string): Reliance {
+    const fares = this.of(request, service).map(({ fare }) => fare)
+    return (['wrong-answers', 'hangs'] as const).find((one) => fares.includes(one)) ?? this.dependence(request, service)
+  }
+
+  declared(request: string): readonly string[] {
+    const { needs } = promisesOf(this.basis.description)
+    return Object.hasOwn(needs, request) ? needs[request]! : []
+  }
+
+  /** Returns undefined for a system without named requests, or without a service that another one calls. */
+  matrix(): Matrix | undefined {
+    const { plan } = this.basis
+    const called = linkNames(plan.cluster).map((link) => endsOf(link)[1])
+    const services = plan.cluster.services.map(({ name }) => name).filter((name) => called.includes(name))
+    if (services.length === 0) return undefined
+    const requests = requestsSent(plan).map(({ name }) => ({
+      name,
+      cells: services.map((service) => this.reliance(name, service)),
+    }))
+    return { services, requests }
+  }
+
+  /** Returns `promises.needs` with the services that were needed; undefined = the description has them all. */
+  needs(): Record<string, string[]> | undefined {
+    const { services = [], requests = [] } = this.matrix() ?? {}
+    const grown = requests.flatMap(({ name, cells }) => {
+      const declared = this.declared(name)
+      const added = services.filter((service, at) => cells[at] === 'needed' && !declared.includes(service))
+      return added.length > 0 ? [[name, [...declared, ...added]] as const] : []
+    })
+    const declared = Object.entries(promisesOf(this.basis.description).needs)
+    return grown.length === 0
+      ? undefined
+      : Object.fromEntries([...declared, ...grown].map(([name, all]) => [name, [...all]]))
+  }
+}
+
+/** As for a finding, two runs have to show what is bad, unless there is only one. */
+function sightingsOf({ experiment, runs }: Attempt): Sighting[] {
+  // When a caller has died, all its requests fail, whatever they need.
+  const telling = runs.filter(
+    ({ report }) =>
+      isUsable(report) && report.faults.length === 1 && factsOf(report, 'exited').every(({ by_lab }) => by_lab),
+  )
+  const all = telling.flatMap((run) =>
+    duringFault(run.report).flatMap((impact) => {
+      const fare = fareOf(impact, run)
+      return fare === null ? [] : [{ experiment, fare, impact }]
+    }),
+  )
+  return [...Map.groupBy(all, ({ impact }) => impact.name).values()].map((own) => {
+    const worstFirst = own.toSorted((a, b) => FARES.indexOf(a.fare) - FARES.indexOf(b.fare))
+    return worstFirst[1] ?? worstFirst[0]!
+  })
+}
+
+/** Returns null if too few requests were sent, or too few have failed to tell why. */
+function fareOf(impact: RequestImpact, run: StudyRun): Fare | null {
+  const has = (finding: 'wrong-answers' | 'degraded', metric: string): boolean =>
+    missedFor(run, finding).some((one) => one.metric === metric && one.op === impact.name)
+  if (has('wrong-answers', 'wrong_answers')) return 'wrong-answers'
+  if (has('degraded', 'response.p90')) return 'hangs'
+  if (impact.total < REQUESTS_MIN) return null
+  if (!isHurt(impact)) return 'works'
+  if (endingOf(impact) === 'late') return 'late'
+  return badShareOf(impact) >= FAILING_SHARE_MIN ? 'fails' : null
+}

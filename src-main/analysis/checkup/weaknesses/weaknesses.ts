@@ -1,0 +1,147 @@
+/** Explains the findings of each row, and merges those with one cause into one weakness. */
+import { message } from '@shared/languages/message'
+import type { Text } from '@shared/languages/text'
+import { isProof } from '@shared/run/evidence'
+import type { ExpectationResult } from '@shared/run/report'
+import { type Checkup, type CheckupRow, type FindingKind, FINDINGS } from '@shared/run/studies/checkup'
+import type { StudyRun } from '@shared/run/studies/study'
+import type { Weakness, WeaknessKind } from '@shared/run/studies/weaknesses'
+import type { SearchResult } from '../call-by-call'
+import { findingOf } from '../experiments/expectations'
+import type { Basis } from '../experiments/experiment'
+import { type Count, countsOf, missedFor } from '../findings'
+import { type Attempt, caveatOf } from '../rows'
+import type { Explanation } from './cause'
+import { CAUSES } from './causes'
+import { sufferersOf } from './evidence'
+import { notExamined } from './not-examined'
+import { Observed } from './reliance'
+
+const say = message.weaknesses
+
+/** @param rows those of the attempts, and those of the search call by call, which names its own weaknesses */
+export function diagnosisOf(
+  attempts: readonly Attempt[],
+  rows: readonly CheckupRow[],
+  basis: Basis,
+  searched: SearchResult,
+): Pick<Checkup, 'weaknesses' | 'matrix' | 'likely_needs' | 'not_examined'> {
+  const observed = new Observed(attempts, basis)
+  const parts = rows.flatMap((row) => {
+    const attempt = attempts.find(({ id }) => id === row.id)
+    if (attempt === undefined) return []
+    return row.state === 'single-point' ? [singlePoint(row, attempt)] : partsOf(row, attempt, observed)
+  })
+  const [matrix, needs] = [observed.matrix(), observed.needs()]
+  return {
+    weaknesses: [...Array.from(Map.groupBy(parts, ({ id }) => id).values(), merged), ...searched.weaknesses].sort(
+      byRank,
+    ),
+    ...(matrix && { matrix }),
+    ...(needs && { likely_needs: needs }),
+    not_examined: [...searched.notExamined, ...notExamined(rows, basis)],
+  }
+}
+
+/** What one row shows of a weakness. */
+type Part = Weakness & { weight?: number | undefined }
+
+const keyOf = ({ metric, op, group, link, check }: ExpectationResult): string => [metric, op, group, link, check].join()
+
+function partsOf(row: CheckupRow, attempt: Attempt, observed: Observed): Part[] {
+  const { experiment, basis, longRun } = attempt
+  const counts = countsOf(attempt.runs)
+  const open = new Set(counts.flatMap(symptomsOf))
+  const runs = [...new Set(counts.flatMap(({ seen }) => seen))]
+  const missed = new Map(runs.map((run) => [run, counts.flatMap(({ finding }) => missedFor(run, finding))]))
+  const parts: Part[] = []
+  for (const { kind, explain } of CAUSES)
+    for (const run of runs) {
+      const symptoms = missed.get(run)!.filter((symptom) => open.has(keyOf(symptom)))
+      if (symptoms.length === 0) continue
+      const one = { experiment, basis, report: run.report, longReport: longRun?.report, symptoms, observed }
+      for (const found of explain(one).filter((it) => it.symptoms.length > 0)) {
+        for (const symptom of found.symptoms) open.delete(keyOf(symptom))
+        const part = partOf(kind, found, run, row)
+        const caveat = caveatOf(
+          counts.find(({ finding }) => finding === part.finding)!,
+          attempt,
+        )
+        parts.push(
+          caveat ? { ...part, sentence: message.grammar.sentences([part.sentence, caveat]), weight: -1 } : part,
+        )
+      }
+    }
+  return parts
+}
+
+/** Returns the keys of the symptoms of a finding. Beside one that has come again, one of a single run may be chance. */
+function symptomsOf({ finding, seen }: Count): string[] {
+  const all = [
+    ...Map.groupBy(
+      seen.flatMap((run) => missedFor(run, finding)),
+      keyOf,
+    ),
+  ]
+  const sure = all.filter(([, alike]) => alike.length > 1 || alike.some(isProof))
+  return sure.length > 0 ? sure.map(([key]) => key) : missedFor(seen[0]!, finding).map(keyOf)
+}
+
+function partOf(kind: WeaknessKind, found: Explanation, { report }: StudyRun, row: CheckupRow): Part {
+  const { place, symptoms, title, seen, link, service, weight } = found
+  const findings = row.findings.filter(({ finding }) => symptoms.some((one) => findingOf(one, report) === finding))
+  const worst = findings.find(({ confirmed }) => confirmed) ?? findings[0]!
+  const sufferers = sufferersOf(symptoms, report)
+  const [error] = sufferers.flatMap((one) => one.error ?? []).sort((a, b) => b.requests - a.requests)
+  return {
+    ...named(kind, place, title),
+    sentence: message.grammar.sentences(seen),
+    finding: worst.finding,
+    confirmed: worst.confirmed,
+    shown_by: findings.map(({ finding }) => ({ row: row.id, finding })),
+    run: report.run,
+    requests: sufferers.map(({ name }) => name),
+    ...(error && { error: error.error }),
+    ...(link && { link }),
+    ...(service && { service }),
+    weight,
+  }
+}
+
+const named = (kind: WeaknessKind, place: string, title: Text): Pick<Weakness, 'id' | 'kind' | 'title' | 'advice'> => ({
+  id: `${kind}:${place}`,
+  kind,
+  title,
+  advice: say.advice[kind],
+})
+
+function singlePoint({ id, sentence, runs }: CheckupRow, { experiment }: Attempt): Part {
+  const service = experiment.onlyReplica ?? experiment.entries[0]!.keys.target
+  return {
+    ...named('single-point', service, say.title.singlePoint(service)),
+    ...{ sentence, finding: null, confirmed: true, shown_by: [{ row: id, finding: null }] },
+    ...{ run: runs.at(-1)!, requests: [], service },
+  }
+}
+
+const rankOf = (finding: FindingKind | null): number => (finding === null ? FINDINGS.length : FINDINGS.indexOf(finding))
+
+const byRank = (a: Weakness, b: Weakness): number =>
+  Number(b.confirmed) - Number(a.confirmed) || rankOf(a.finding) - rankOf(b.finding)
+
+/** The worst confirmed part gives the symptom, and the most telling confirmed one the words. */
+function merged(parts: Part[]): Weakness {
+  const ranked = parts.toSorted(byRank)
+  const { finding, confirmed } = ranked[0]!
+  const equal = ranked.filter((part) => part.confirmed === confirmed)
+  const { weight: _weight, ...quoted } = equal.toSorted((a, b) => (b.weight ?? 0) - (a.weight ?? 0))[0]!
+  const shown = [quoted, ...ranked]
+    .flatMap((part) => part.shown_by)
+    .sort((a, b) => rankOf(a.finding) - rankOf(b.finding))
+  return {
+    ...quoted,
+    finding,
+    shown_by: [...new Map(shown.map((one) => [`${one.row} ${one.finding}`, one])).values()],
+    requests: [...new Set([quoted, ...equal].flatMap(({ requests }) => requests))],
+  }
+}

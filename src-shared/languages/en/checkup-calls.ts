@@ -1,0 +1,11 @@
+/** The search call by call, as a part of a check-up. */
+import { listed, plural } from './grammar'
+
+export const checkupCalls = {
+  name: 'Each call is lost in turn',
+  ofRequest: (request: string) => `A single call of ${request} fails`,
+  nothingFound: (faults: number, requests: string[]) =>
+    `${plural(faults, 'fault')} hit single calls of ${listed(requests)}. Nothing was seen to be lost, done twice or answered wrongly.`,
+  unfinished: (requests: string[]) =>
+    `Not every call of ${listed(requests)} was broken. \`faultline calls\` has more time, and says what it can’t judge.`,
+}

@@ -1,0 +1,110 @@
+/** The texts about a check-up's weaknesses: its first page, what a description accepts, and its progress. */
+import type { Reliance } from '../../run/studies/weaknesses'
+import { listed, plural } from './grammar'
+
+const weaknesses = (count: number): string => plural(count, 'weakness', 'weaknesses')
+
+export const checkupReport = {
+  description: {
+    help: {
+      accepted: 'weaknesses that are known, and don’t fail a check-up',
+      weakness: 'the id that the check-up gave it, e.g. no-timeout:orders->payments',
+      finding: 'the worst symptom that is accepted; without it, the one in the id, or else any that is not severe',
+      because: 'why it is accepted',
+    },
+    twice: (id: string) => `${id} is accepted twice; keep one entry`,
+  },
+
+  summary: {
+    title: 'Summary',
+    headline: (count: number) => weaknesses(count).toUpperCase(),
+    unconfirmedOnly: 'NOTHING CONFIRMED',
+    soFar: 'NOTHING NEW SO FAR',
+    onlyAccepted: 'NO NEW WEAKNESSES',
+    worst: (title: string, count: number) => (count > 1 ? `The worst is “${title}”.` : `${title}.`),
+    unconfirmed: (count: number) => `${count} more ${count === 1 ? 'is' : 'are'} not confirmed.`,
+    noneConfirmed: (count: number) => `${weaknesses(count)} showed, but ${count === 1 ? 'is' : 'are'} not confirmed.`,
+    accepted: (count: number) => `${plural(count, 'known weakness is', 'known weaknesses are')} accepted.`,
+    incomplete: 'The check-up is not complete.',
+    columns: { number: 'No.', symptom: 'Symptom', weakness: 'Weakness' },
+  },
+
+  weakness: {
+    title: (number: number | null, title: string) => (number === null ? title : `${number}. ${title}`),
+    withoutSymptom: 'Risk',
+    unconfirmed: 'not confirmed',
+    isAccepted: 'accepted',
+    id: 'Id',
+    symptom: 'Symptom',
+    accepted: 'Accepted',
+    noticed: 'Users notice',
+    evidence: 'Evidence',
+    measured: 'Tested remedy',
+    advice: 'Usual remedy',
+    general: (advice: string) => `${advice} (General advice, not tested here.)`,
+    experiments: 'Shown by',
+    again: 'Show it again: ',
+  },
+
+  matrix: {
+    title: 'What each request needs',
+    request: 'Request',
+    cells: {
+      'wrong-answers': 'wrong answers',
+      hangs: 'hangs',
+      needless: 'fails needlessly',
+      needed: 'needed',
+      optional: 'optional',
+      'not-seen': 'not seen',
+    } as Record<Reliance, string>,
+    legend:
+      'Without a needed service, the request failed in time. Without an optional one, it went on working; it may not use that service at all.',
+    paste:
+      'If these needs are intended, put them into the description. Later check-ups then allow these failures, and report any new hard dependency.',
+  },
+
+  others: {
+    title: 'Other experiments',
+    counted: (state: string, count: number) => `${state} (${count})`,
+    notExamined: 'Not examined',
+    count: (count: number) => plural(count, 'experiment'),
+  },
+
+  accepting: {
+    title: 'Accept a known weakness',
+    paste:
+      'To accept a weakness, add its line to the description and give the reason. It is then still shown, but doesn’t fail the check-up.',
+    exceeded: (id: string, symptom: string) =>
+      `${id} has a worse symptom than the description accepts: ${symptom.toLowerCase()}. So it is not accepted.`,
+    unmatched: (ids: string[], isWhole: boolean) =>
+      `The description accepts ${listed(ids)}, which this check-up did not find. ${isWhole ? 'Remove what has been mended, and check the spelling of the rest.' : 'It may take an experiment that has no result here.'}`,
+  },
+
+  changes: {
+    title: 'Weaknesses',
+    new: 'New',
+    gone: 'Gone',
+  },
+
+  progress: {
+    suspected: (title: string) => `  Seen, not confirmed yet: ${title}`,
+    found: (title: string) => `  Found: ${title}`,
+    soFar: (count: number) => `${weaknesses(count)} so far`,
+    live: 'A check-up is in progress',
+    liveText: 'Its page shows the weaknesses as they are found.',
+    show: 'Show check-up',
+  },
+
+  options: {
+    strict: 'exit with 99 for every confirmed weakness that the description doesn’t accept, not only for severe ones',
+    budget: 'the time for the whole check-up, e.g. 3m; the result lists what was left out',
+    budgetField: 'Time budget',
+    noBudget: 'none',
+    budgetHint: 'For example 3m. The result lists what was left out.',
+    notBudget: (typed: string) => `“${typed}” is not a valid time budget. Write it like 90s or 3m.`,
+    largerBudget: 'The same command with a larger --budget, or without one, continues this check-up.',
+    order:
+      'They run in this order, the likeliest findings first. Some follow from what earlier runs show, and many of those turn out to be unnecessary.',
+    guessed: 'This list assumes every possible link. Experiments on links that don’t exist will be left out.',
+  },
+}

@@ -1,0 +1,38 @@
+/** The texts of a check-up's experiments on links and under load. */
+import { listed, plural } from './grammar'
+import { duration } from './numbers'
+
+const load = (factor: number): string => `${factor} times the load`
+const later = (ms: number | null): string => (ms === null ? '' : ` (${duration(ms)} later)`)
+
+export const linkExperiments = {
+  names: {
+    deadConnections: (service: string) => `The connections to ${service} die silently`,
+    throttled: (service: string) => `${service} answers 429 with Retry-After`,
+    stalled: (service: string) => `${service} stalls in the middle of its answers`,
+    cutShort: (service: string) => `${service} cuts its answers short`,
+    prolonged: (service: string, ms: number) => `${service} answers 503 for ${duration(ms)}`,
+    deadlocks: (service: string) => `${service} reports deadlocks`,
+    loading: (service: string) => `${service} answers LOADING`,
+    justInTime: (service: string, ms: number | null) => `${service} answers just before the timeout${later(ms)}`,
+    tooLate: (service: string, ms: number | null) => `${service} answers after the timeout${later(ms)}`,
+    fallback: (service: string, links: string[]) =>
+      `${service} is down, and its fallback ${links.length > 0 ? `(${listed(links)}) ` : ''}doesn’t answer`,
+    spike: (factor: number) => load(factor),
+    spikeWithDelays: (factor: number, services: string[]) =>
+      `${load(factor)}, with slow answers from ${listed(services)}`,
+    spikeWithErrors: (factor: number, services: string[]) =>
+      `${load(factor)}, with some errors from ${listed(services)}`,
+  },
+  earlyRetries: (link: string, calls: number) =>
+    `At least ${plural(calls, 'call')} on ${link} repeated a refused one before its Retry-After had passed.`,
+  abandoned: (link: string, caller: string, calls: number) =>
+    `${caller} went on waiting when its own callers had given up: at least ${plural(calls, 'call')} on ${link} were open for nobody at once.`,
+  reconnects: (link: string, each: number) =>
+    `${link} had ${plural(each, 'new connection')} for each request of a user.`,
+  recovered: (ms: number) => `Service was back ${duration(ms)} after the fault had ended.`,
+  keptUp: (perS: number) =>
+    `The system kept up with ${plural(perS, 'request')} per second. It was not overloaded, so this doesn’t show whether it recovers from overload.`,
+  notSent: 'This computer was too busy to send the additional load in time.',
+  knownFrom: (ids: string[]) => `What ${listed(ids)} had already shown was not judged again.`,
+}

@@ -1,0 +1,213 @@
+/** The weaknesses that a check-up names: their titles, what was seen, the usual remedies, and what was not examined. */
+import type { FindingKind } from '../../run/studies/checkup'
+import type { WeaknessKind } from '../../run/studies/weaknesses'
+import { listed, plural } from './grammar'
+import { duration, roughShare } from './numbers'
+
+type Ending = 'late' | 'unanswered' | 'error'
+
+const NAMES_MAX = 4
+/** "a, b, c and 9 others" */
+const few = (names: string[]): string =>
+  listed(
+    names.length > NAMES_MAX ? [...names.slice(0, NAMES_MAX - 1), `${names.length - NAMES_MAX + 1} others`] : names,
+  )
+
+/** The name of an experiment inside a sentence. The name of a service keeps its case. */
+const inside = (experiment: string): string =>
+  experiment.replace(/^(The|A|All|Only|No|Rolling) /, (word) => word.toLowerCase())
+
+const symptoms: Record<FindingKind, string> = {
+  'lost-writes': 'Acknowledged writes are lost',
+  'done-twice': 'Work is done twice',
+  'half-done': 'Work is left half done',
+  'stale-reads': 'Reads are stale',
+  'no-recovery': 'The system doesn’t recover',
+  'wrong-answers': 'Answers are wrong',
+  outage: 'Requests stop',
+  degraded: 'Service is degraded',
+}
+
+export const weaknesses = {
+  title: {
+    ofSymptom: (finding: FindingKind, experiment: string) => `${symptoms[finding]} (${inside(experiment)})`,
+    died: (service: string, broken: string | null) =>
+      `${service} dies ${broken ? `when ${broken} fails` : 'of the fault'}`,
+    noRestart: (service: string) => `${service} doesn’t start again after it was stopped`,
+    forgets: (service: string) => `Requests are refused after ${service} has restarted`,
+    deadConnections: (caller: string, called: string) => `${caller} keeps dead connections to ${called}`,
+    neverCallsAgain: (caller: string, called: string) => `${caller} doesn’t call ${called} again after a failure`,
+    blocked: (caller: string, called: string) => `Requests get stuck in ${caller} after calls to ${called} have failed`,
+    lastingOverload: 'Overload outlasts its cause',
+    lastingRetries: (service: string) => `Retries keep ${service} overloaded after the cause has gone`,
+    stampede: (cache: string, store: string) => `A restart of ${cache} causes a stampede on ${store}`,
+    noStart: (service: string, called: string) => `${service} doesn’t start without ${called}`,
+    neverConnects: (service: string, called: string) =>
+      `${service} doesn’t connect to ${called} if it has started without it`,
+    stuckWorker: (service: string, experiment: string) =>
+      `${service} stops working on its jobs (${inside(experiment)})`,
+    lostJobs: (service: string) => `Jobs are lost when ${service} stops`,
+    ignoresStop: (service: string) => `${service} doesn’t exit when it is told to stop`,
+    noDrain: (service: string) => `${service} drops the requests in flight when it is stopped`,
+    readyTooEarly: (service: string) => `${service} counts as ready before it can serve`,
+    dropsInDeployment: (service: string) => `Requests fail while ${service} is deployed`,
+    abortedTransaction: (caller: string, called: string) =>
+      `${caller} reuses connections to ${called} whose transaction has failed`,
+    reconnectStorm: (caller: string, called: string) => `${caller} floods ${called} with new connections`,
+    retryAfterIgnored: (caller: string, called: string) => `${caller} ignores the Retry-After of ${called}`,
+    headOnlyTimeout: (caller: string, called: string) =>
+      `The timeout of ${caller} for ${called} doesn’t cover the body of an answer`,
+    unprotectedFallback: (caller: string, called: string) => `${caller} waits too long for its fallback ${called}`,
+    innerTimeout: (caller: string, called: string) => `${caller} waits longer for ${called} than its own callers wait`,
+    retryStorm: (caller: string, called: string) => `Retries multiply the calls from ${caller} to ${called}`,
+    spreads: (service: string, names: string[]) => `A failure of ${service} spreads to ${few(names)}`,
+    crowdsOut: (service: string, names: string[]) => `Requests that wait for ${service} crowd out ${few(names)}`,
+    noTimeout: (caller: string, called: string) => `${caller} waits for ${called} without a timeout`,
+    longTimeout: (caller: string, called: string, ms: number) =>
+      `${caller} waits ${duration(ms)} for ${called}, which is too long for users`,
+    longRetries: (caller: string, called: string) => `${caller} retries ${called} for longer than users wait`,
+    waitsLong: (caller: string, called: string) => `${caller} waits too long for ${called}`,
+    waitsFor: (service: string, isHang: boolean) => `Requests ${isHang ? 'hang' : 'are late'} when ${service} fails`,
+    fallbackGap: (names: string[], service: string) =>
+      `${few(names)} can do without ${service}, but not in every fault`,
+    hardDependency: (names: string[], service: string) => `${few(names)} can’t do without ${service}`,
+    newDependency: (request: string, service: string) => `${request} has a new hard dependency on ${service}`,
+    badReplica: (service: string, state: 'down' | 'frozen' | 'slow') =>
+      `Requests suffer for as long as one replica of ${service} is ${state}`,
+    slowFailover: (service: string | null) => `The failover${service ? ` of ${service}` : ''} takes too long`,
+    noFailover: (experiment: string) => `No other node takes over (${inside(experiment)})`,
+    singlePoint: (service: string) => `${service} is a single point of failure`,
+  },
+
+  seen: {
+    situation: (experiment: string) => `Experiment: ${inside(experiment)}.`,
+    sentence: (clause: string) => `${clause}.`,
+    /** @param least and `most`: the shares of bad requests */
+    during: (names: string[], least: number, most: number, ending: Ending, error: string) => {
+      const [from, to] = [roughShare(least), roughShare(most)]
+      const part = least === 1 ? 'All' : `${from === to ? from : `${from} to ${to}`} of the`
+      const how = { late: 'were too slow', unanswered: 'got no answer in time', error: `failed: “${error}”` }
+      return `${part} ${few(names)} requests ${how[ending]}.`
+    },
+    /** @param isOver service was back after that time */
+    after: (names: string[], isAll: boolean, ms: number, isOver: boolean, ending: Ending, error: string) => {
+      const how = { late: 'answered too late', unanswered: 'hung without an answer', error: 'failed' }[ending]
+      const when = isOver ? `${how} for another ${duration(ms)}` : `still ${how} ${duration(ms)} after the fault`
+      return `${isAll ? few(names) : `Some ${few(names)} requests`} ${when}${ending === 'error' ? `: “${error}”` : ''}.`
+    },
+    logged: (service: string, line: string) => `${service} logged: “${line}”.`,
+    exited: (node: string, ms: number, code: number | null, signal: string | null) =>
+      `After ${duration(ms)}, ${node} ${signal ? `was ended by ${signal}, not by Faultline` : `exited by itself${code === null ? '' : ` with code ${code}`}`}.`,
+    outOfMemory: (node: string, ms: number) => `After ${duration(ms)}, ${node} ran out of memory and was killed.`,
+    backBut: (service: string | null, ms: number, clause: string) =>
+      `${service ? `${service} was back` : 'The fault was over'} after ${duration(ms)}, but ${clause}.`,
+    /** From here to `stillBusy`, these are clauses for `backBut`. */
+    neverCalled: (caller: string, called: string, ms: number | null) =>
+      ms === null
+        ? `${caller} never called ${called} again`
+        : `${caller} called ${called} again only ${duration(ms)} later`,
+    noCallArrived: (caller: string, called: string) => `no call of ${caller} reached ${called}`,
+    keptSending: (caller: string, called: string) =>
+      `${caller} kept sending to ${called} on connections that gave no answer, and opened no new one`,
+    keptWaiting: (caller: string, called: string, calls: number) =>
+      `${caller} went on waiting for ${plural(calls, 'earlier call')} to ${called}, and made no new one`,
+    keptOpen: (caller: string, called: string) => `${caller} closed none of its dead connections to ${called}`,
+    stillAborted: (link: string, count: number, code: string) =>
+      `${plural(count, 'statement')} on ${link} still got the error ${code}, which means that their transaction had failed`,
+    stillBusy: (link: string, factor: number) =>
+      `${link} still carried ${factor} times as many calls as usual, and most of them failed or were given up`,
+    retriesAbove: (link: string, factor: number) =>
+      `Retries above it contribute: ${link} carried about ${factor} times as many.`,
+    notWhenSilent: (names: string[], service: string) =>
+      `When ${service} gave no answer at all, ${few(names)} did not hang.`,
+    connectsUnseen: (service: string) => `Attempts to connect to ${service} hung too; the lab can’t see for how long.`,
+    onlyCallers: (names: string[], service: string) =>
+      `Without a fault, only ${few(names)} requests were seen to call ${service}.`,
+    gotBy: (names: string[], experiment: string) =>
+      `In another experiment (${inside(experiment)}), ${few(names)} got right answers.`,
+    undeclared: (request: string, service: string) => `promises.needs doesn’t list ${service} for ${request}.`,
+    elected: (ms: number) => `A new leader was elected after ${duration(ms)}.`,
+    notElected: (ms: number) => `No new leader was seen in the ${duration(ms)} of the fault.`,
+  },
+
+  advice: {
+    'no-start': 'Start without the dependency, connect in the background, and retry with a backoff.',
+    'never-connects': 'Retry a connection that has failed at the start, instead of going on without it.',
+    'stuck-worker':
+      'Reconnect and subscribe again after an error, and give blocking reads a timeout or a heartbeat. Let the loop survive a job that fails.',
+    'lost-jobs': 'Acknowledge a job only when it is done, and let the broker deliver it again after a timeout.',
+    'ignores-stop':
+      'Handle SIGTERM: close the listener and idle connections, finish the work in flight, and exit within a deadline.',
+    'no-drain': 'On SIGTERM, stop accepting requests, and finish those in flight before exiting.',
+    'ready-too-early': 'Report ready only when connections are open and caches are loaded.',
+    'drops-in-deployment':
+      'Fail the readiness check first, and go on serving until the balancer has noticed. Let it retry a failed connection on another replica.',
+    'aborted-transaction': 'Roll back after each error, or close the connection, before it returns to the pool.',
+    stampede: 'Let concurrent misses of one key share one query, and limit the queries that refill the cache.',
+    'reconnect-storm': 'Pause between attempts to connect, with a growing backoff and jitter, and limit their number.',
+    'retry-after-ignored': 'After a 429, wait for as long as Retry-After says, or pass the error on.',
+    'head-only-timeout': 'Use a deadline that lasts until the body has been read, not only until the headers arrive.',
+    'unprotected-fallback': 'Give the fallback a timeout and a limit of its own, as for the call that it replaces.',
+    'inner-timeout':
+      'Make each timeout, with all its retries, shorter than that of the caller. Or pass the deadline on, and cancel calls with their request.',
+    died: 'Handle the errors of the client library, also those of idle connections, and reconnect instead of exiting.',
+    'no-restart':
+      'Make the start cope with what a crash leaves behind, such as lock files and files that are half written.',
+    forgets: 'Keep sessions and records in a store that outlives the process.',
+    'dead-connections':
+      'Give each call a timeout, and close the connection when it expires. Turn on keepalive probes, and check idle connections before using them.',
+    'never-calls-again':
+      'Let a circuit breaker try a call again after a few seconds. Reconnect with a limited backoff, and release a slot of a pool also when its call fails.',
+    blocked:
+      'Release each slot of a pool, semaphore or lock also when its call fails. Limit how long a request waits for a slot.',
+    'lasting-overload':
+      'Limit retries with a budget and a backoff. Bound the queues, and drop work for which nobody waits any more.',
+    'retry-storm':
+      'Retry in one layer only, at most two or three times, with a backoff and jitter. Add a retry budget or a circuit breaker.',
+    spreads:
+      'Keep dependencies out of the health checks that take a whole service out of use, and give each dependency a circuit breaker of its own.',
+    'crowds-out':
+      'Limit the concurrent calls to each dependency (a bulkhead). Don’t hold a shared worker, connection or lock during a call.',
+    'long-wait':
+      'Give the call one deadline that covers connecting, the whole answer and all retries, and that is shorter than users wait.',
+    'fallback-gap':
+      'Use the fallback for every kind of failure: refused connections, timeouts, error statuses and broken answers.',
+    'hard-dependency':
+      'If the requests can’t work without the service, list it under promises.needs. Otherwise, give them a fallback.',
+    'new-dependency': 'Give the request a fallback. If the dependency is intended, add it to promises.needs.',
+    'bad-replica-used':
+      'Take a replica out of use when its calls or health checks fail, and retry a failed connection on another one.',
+    'slow-failover':
+      'Shorten the time until a failure is detected, and let clients find the new node at once. If this time is acceptable, raise promises.outage.',
+    'no-failover':
+      'Let a leader step down when it can’t serve or reach a majority, and check its health on the path that clients use.',
+    'single-point': 'Run a second replica, and let callers switch to it.',
+    'lost-writes':
+      'Acknowledge a write only when it is durable: on disk, on a majority of the replicas, or in a queue that redelivers it.',
+    'done-twice': 'Send an idempotency key with each call that may be repeated, and let the receiver drop repeats.',
+    'half-done': 'Make the steps one transaction, or record them in an outbox and finish or undo them later.',
+    'stale-reads': 'Read from a leader that has confirmed its role with a majority, or promise freshReads: false.',
+    'no-recovery':
+      'Look for state that the fault leaves behind: cached errors or addresses, broken connections, and backlogs.',
+    'wrong-answers':
+      'Check the status and the whole body of each call. Answer with an error instead of an empty or partial result.',
+    outage: 'Open the run to see where requests waited or failed.',
+    degraded: 'Open the run to see where requests waited or failed.',
+  } satisfies Record<WeaknessKind, string>,
+
+  notExamined: {
+    experiments: (ids: string[], why: string) => `${few(ids)}: ${why}`,
+    notRun: 'Not run yet.',
+    moreExperiments: (ids: string[]) => `${few(ids)}: No result either; the table of experiments says why.`,
+    unread: (links: string[]) =>
+      `Single calls on ${listed(links)} could not be read, because of TLS or an unknown protocol. Retries and wasted calls there went unnoticed.`,
+    unsent: (names: string[]) => `No ${listed(names, 'or')} request was sent.`,
+    setup: (names: string[]) =>
+      `${listed(names)} only prepared other requests, and got no load of ${names.length === 1 ? 'its' : 'their'} own.`,
+    unchecked: (names: string[]) =>
+      `No check shows whether the effects of ${listed(names)} are kept, or happen twice. A description can declare checks.`,
+    unreadable: 'The data was not checked, because no request reads it back.',
+    faults:
+      'A check-up never tries full or slow disks, lack of memory, wrong clocks, DNS, expired certificates, bad configurations, mixed versions, or damage that takes minutes to build up.',
+  },
+}

@@ -1,0 +1,20 @@
+/** What a check-up says about its own runs: the time budget, and findings on a system that had been used before. */
+import type * as en from '../en/checkup-agenda'
+import { listed } from './grammar'
+import { duration } from './numbers'
+
+const quoted = (names: string[]): string => listed(names.map((name) => `“${name}”`))
+
+export const checkupAgenda: typeof en.checkupAgenda = {
+  leftOut: (budgetMs) => `已跳过：${duration(budgetMs)} 的时间预算不够用。`,
+  cutShort: (budgetMs, leftOut) =>
+    leftOut === 0
+      ? `受 ${duration(budgetMs)} 的时间预算所限，没有对发现的问题做进一步的运行。`
+      : `受 ${duration(budgetMs)} 的时间预算所限，跳过了 ${leftOut} 种故障，它们的影响未知。`,
+  pointless: '此前的运行表明，这个实验在这个系统上不会带来新的信息。',
+  atLength: (name, ms) => `${name}，持续 ${duration(ms)}`,
+  after: (name, earlier) => `${quoted(earlier)}之后：${name}`,
+  later: (earlier) => `${quoted(earlier)}之后过一段时间`,
+  needsEarlier: (earlier) => `只有同一个系统先经历了${quoted(earlier)}才会出现，单独注入这个故障时没有出现。`,
+  onlyWarm: '只在此前的实验用过的系统上出现过，所以原因不一定是这个故障。',
+}

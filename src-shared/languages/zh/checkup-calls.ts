@@ -1,0 +1,12 @@
+/** The search call by call, as a part of a check-up. */
+import type * as en from '../en/checkup-calls'
+import { listed } from './grammar'
+
+export const checkupCalls: typeof en.checkupCalls = {
+  name: '逐个丢失每次调用',
+  ofRequest: (request) => `${request} 的单次调用失败`,
+  nothingFound: (faults, requests) =>
+    `${faults} 个故障命中了 ${listed(requests)} 的单次调用，没有发现丢失、重复执行或错误响应。`,
+  unfinished: (requests) =>
+    `${listed(requests)} 的调用没有全部试完。\`faultline calls\` 的时间更充裕，并会说明哪些无法判定。`,
+}

@@ -1,0 +1,103 @@
+/** The texts about a check-up's weaknesses: its first page, what a description accepts, and its progress. */
+import type * as en from '../en/checkup-report'
+import { listed } from './grammar'
+
+export const checkupReport: typeof en.checkupReport = {
+  description: {
+    help: {
+      accepted: '已知的弱点，不会导致体检失败',
+      weakness: '体检给出的 id，例如 no-timeout:orders->payments',
+      finding: '可以接受的最严重症状；不写时为 id 中的症状，id 中没有则为任何不严重的症状',
+      because: '接受它的原因',
+    },
+    twice: (id) => `${id} 被接受了两次，请只保留一项`,
+  },
+
+  summary: {
+    title: '概要',
+    headline: (count) => `${count} 个弱点`,
+    unconfirmedOnly: '没有已确认的弱点',
+    soFar: '暂无新发现',
+    onlyAccepted: '没有新的弱点',
+    worst: (title, count) => (count > 1 ? `最严重的是“${title}”。` : `${title}。`),
+    unconfirmed: (count) => `另有 ${count} 个未确认。`,
+    noneConfirmed: (count) => `出现了 ${count} 个弱点，但未确认。`,
+    accepted: (count) => `已接受 ${count} 个已知弱点。`,
+    incomplete: '体检尚未完成。',
+    columns: { number: '序号', symptom: '症状', weakness: '弱点' },
+  },
+
+  weakness: {
+    title: (number, title) => (number === null ? title : `${number}. ${title}`),
+    withoutSymptom: '隐患',
+    unconfirmed: '未确认',
+    isAccepted: '已接受',
+    id: '标识',
+    symptom: '症状',
+    accepted: '接受原因',
+    noticed: '用户感受',
+    evidence: '证据',
+    measured: '实测对策',
+    advice: '常见对策',
+    general: (advice) => `${advice}（一般性建议，未在此验证。）`,
+    experiments: '相关实验',
+    again: '复现：',
+  },
+
+  matrix: {
+    title: '强弱依赖',
+    request: '请求',
+    cells: {
+      'wrong-answers': '响应错误',
+      hangs: '卡住',
+      needless: '不必要地失败',
+      needed: '强依赖',
+      optional: '弱依赖',
+      'not-seen': '未观察到',
+    },
+    legend: '强依赖出故障时，请求及时失败。弱依赖出故障时，请求照常工作；它也可能根本不用这个服务。',
+    paste: '如果这些强依赖符合预期，请写入描述文件。之后的体检会允许这些失败，并报告新出现的强依赖。',
+  },
+
+  others: {
+    title: '其他实验',
+    counted: (state, count) => `${state}（${count}）`,
+    notExamined: '未检查的内容',
+    count: (count) => `${count} 个实验`,
+  },
+
+  accepting: {
+    title: '接受已知弱点',
+    paste: '要接受某个弱点，请把对应的一行加入描述文件并写明原因。它仍会显示，但不再导致体检失败。',
+    exceeded: (id, symptom) => `${id} 的症状（${symptom}）比描述文件接受的更严重，因此不算已接受。`,
+    unmatched: (ids, isWhole) =>
+      `描述文件接受了 ${listed(ids)}，但这次体检没有发现。${isWhole ? '已修复的请删除，其余的请检查拼写。' : '能发现它的实验这次可能没有结果。'}`,
+  },
+
+  changes: {
+    title: '弱点',
+    new: '新增',
+    gone: '消失',
+  },
+
+  progress: {
+    suspected: (title) => `  疑似，尚未确认：${title}`,
+    found: (title) => `  发现：${title}`,
+    soFar: (count) => `已发现 ${count} 个弱点`,
+    live: '体检正在进行',
+    liveText: '体检页面会随时显示发现的弱点。',
+    show: '查看体检',
+  },
+
+  options: {
+    strict: '只要有已确认且未被描述文件接受的弱点，就以 99 退出，而不限于严重的弱点',
+    budget: '整个体检的时间，例如 3m；结果会列出略过的内容',
+    budgetField: '时间预算',
+    noBudget: '不限',
+    budgetHint: '例如 3m。结果会列出略过的内容。',
+    notBudget: (typed) => `“${typed}”不是有效的时间预算。请写成 90s 或 3m 这样。`,
+    largerBudget: '加大或去掉 --budget 后再次执行同一条命令，即可继续这次体检。',
+    order: '实验按此顺序运行，最可能发现问题的在前。有些实验取决于前面运行的结果，其中不少最终不必运行。',
+    guessed: '这个列表假定所有可能的链路都存在。不存在的链路上的实验会被略去。',
+  },
+}

@@ -1,0 +1,68 @@
+/** Applies the weaknesses that a description accepts to a check-up, and decides what fails it. */
+import { type Checkup, type CheckupRow, type FindingKind, FINDINGS, isSevere } from './checkup'
+import type { Weakness } from './weaknesses'
+
+/** An entry of `accepted` in a description. */
+export interface Acceptance {
+  /** its id */
+  weakness: string
+  /** the worst symptom that is accepted; absent = the one in the id, or else any that is not severe */
+  finding?: FindingKind
+  because: string
+}
+
+/** An entry, and what became of it. exceeded: the weakness has a worse symptom. unmatched: it was not found. */
+export type AppliedAcceptance = Acceptance & { state: 'applied' | 'exceeded' | 'unmatched' }
+
+/**
+ * Marks the weaknesses and findings that are accepted. A finding is accepted only if every weakness that explains it is
+ * accepted with a symptom at least as bad.
+ */
+export function withAccepted(
+  rows: readonly CheckupRow[],
+  weaknesses: readonly Weakness[],
+  entries: readonly Acceptance[],
+): Required<Pick<Checkup, 'rows' | 'weaknesses'>> & Pick<Checkup, 'accepted'> {
+  const entryFor = ({ id, kind }: Weakness, symptom: FindingKind | null): Acceptance | undefined =>
+    entries.find((entry) => entry.weakness === id && covers(entry, kind, symptom))
+  const isAccepted = (row: string, finding: FindingKind): boolean => {
+    const own = weaknesses.filter(({ shown_by }) => shown_by.some((one) => one.row === row && one.finding === finding))
+    return own.length > 0 && own.every((weakness) => entryFor(weakness, finding))
+  }
+  const accepted = entries.map((entry): AppliedAcceptance => {
+    const found = weaknesses.find(({ id }) => id === entry.weakness)
+    return { ...entry, state: !found ? 'unmatched' : entryFor(found, found.finding) ? 'applied' : 'exceeded' }
+  })
+  return {
+    weaknesses: weaknesses.map((weakness) => {
+      const entry = entryFor(weakness, weakness.finding)
+      return entry ? { ...weakness, accepted: entry.because } : weakness
+    }),
+    ...(accepted.length > 0 && { accepted }),
+    rows: rows.map((row) => ({
+      ...row,
+      findings: row.findings.map((one) => (isAccepted(row.id, one.finding) ? { ...one, accepted: true } : one)),
+    })),
+  }
+}
+
+function covers({ finding }: Acceptance, kind: Weakness['kind'], symptom: FindingKind | null): boolean {
+  if (symptom === null) return true
+  const worst = finding ?? FINDINGS.find((one) => one === kind)
+  return worst === undefined ? !isSevere(symptom) : FINDINGS.indexOf(symptom) >= FINDINGS.indexOf(worst)
+}
+
+/**
+ * Whether a row fails the check-up: it has confirmed something that is not accepted. That has to be severe, unless the
+ * check-up is strict.
+ */
+export function isFailing(
+  row: CheckupRow,
+  { strict, weaknesses = [] }: Pick<Checkup, 'strict' | 'weaknesses'>,
+): boolean {
+  const open = row.findings.filter(({ confirmed, accepted }) => confirmed && !accepted)
+  if (!strict) return open.some(({ finding }) => isSevere(finding))
+  const hasNoSymptom = ({ shown_by }: Weakness): boolean =>
+    shown_by.some((one) => one.row === row.id && one.finding === null)
+  return open.length > 0 || weaknesses.some((one) => one.confirmed && one.accepted === undefined && hasNoSymptom(one))
+}

@@ -1,0 +1,4 @@
+/** Accepts every charge. */
+import { serve } from './http.mjs'
+
+serve(async () => ({ status: 'paid' }))

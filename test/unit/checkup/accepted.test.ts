@@ -1,0 +1,144 @@
+/** What a description accepts is still shown but doesn't fail its check-up, and a strict one fails on everything else. */
+import { readFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { describe, expect, it } from 'vitest'
+import { describeCheckup } from '@shared/result/studies/checkup'
+import { compareCheckups, describeCheckupChanges } from '@shared/result/studies/checkup-changes'
+import type { Checkup } from '@shared/run/studies/checkup'
+import { summaryOfDocument } from '../../../src-main/cli/summary'
+import { csvOf } from '../../../src-main/report/csv'
+import { renderCheckupJunit } from '../../../src-main/report/junit'
+import { markdownOf } from '../../../src-main/report/markdown'
+import { inRoot } from '../../../src-main/setup/places.mjs'
+import { newFolder } from '../../folder'
+import { checkedUp, type Draw, type Drawn } from './drawn'
+
+const SHOP = readFileSync(inRoot('resources/systems/shop.yaml'), 'utf8')
+const REFUSED = { good: 0, error: { error: '503', status: 503, requests: 45 } }
+
+const OUTAGE: Drawn = { requests: { view: REFUSED }, values: { 'unavailability.longest view': 3_000 } }
+const DEGRADED: Drawn = { requests: { view: { ...REFUSED, good: 20 } }, values: { 'availability view': 0.44 } }
+const STUCK: Drawn = { values: { 'recovery.from_heal': 13_000 } }
+
+/** @param accepted the lines that are added to the description of the shop */
+async function shop(drawn: Record<string, Drawn> | Draw, accepted = '', options: Parameters<typeof checkedUp>[2] = {}) {
+  const file = join(newFolder(), 'shop.yaml')
+  writeFileSync(file, `${SHOP}\n${accepted}\n`)
+  const draw: Draw = typeof drawn === 'function' ? drawn : (id) => drawn[id]
+  return (await checkedUp(file, draw, { only: ['payments-down', 'stock-down'], ...options })).result
+}
+
+const pageOf = (result: Checkup): string => summaryOfDocument(describeCheckup(result), 500)
+const failuresOf = (result: Checkup): number => Number(/failures="(\d+)"/.exec(renderCheckupJunit(result))![1])
+/** Returns the lines that the page offers, with a reason. */
+const pasted = (result: Checkup): string =>
+  /^accepted:\n(?: {2}- .*\n)+/m.exec(pageOf(result))![0].replaceAll('""', 'ticket 12')
+
+describe('the lines that the result offers', () => {
+  it('accept a severe weakness, which every format still shows with its reason', async () => {
+    const before = await shop({ 'payments-down': STUCK })
+    expect([before.answer, failuresOf(before)]).toEqual(['failed', 1])
+    const after = await shop({ 'payments-down': STUCK }, pasted(before))
+    expect([after.answer, failuresOf(after)]).toEqual(['passed', 0])
+    expect(after.weaknesses).toMatchObject([{ id: before.weaknesses![0]!.id, accepted: 'ticket 12' }])
+    expect(pageOf(after)).toMatch(/^\nNO NEW WEAKNESSES: 1 known weakness is accepted\./)
+    const document = describeCheckup(after)
+    for (const text of [pageOf(after), markdownOf(document), csvOf(document), renderCheckupJunit(after)])
+      expect(text).toContain('ticket 12')
+    expect(pageOf(after)).not.toContain('because: ""')
+  })
+
+  it('are refused until they have a reason', async () => {
+    const lines = pasted(await shop({ 'payments-down': STUCK })).replace('ticket 12', '""')
+    await expect(shop({}, lines)).rejects.toThrow('empty')
+  })
+
+  it('accept no other weakness', async () => {
+    const lines = pasted(await shop({ 'payments-down': STUCK }))
+    const result = await shop({ 'payments-down': STUCK, 'stock-down': STUCK }, lines)
+    expect([result.answer, failuresOf(result)]).toEqual(['failed', 1])
+    expect(pageOf(result)).toMatch(/^\n1 WEAKNESS: .*stock.* 1 known weakness is accepted\./)
+  })
+
+  it('accept no worse symptom of the same weakness, but a milder one', async () => {
+    const strict = { isStrict: true }
+    const [mild, bad] = [await shop({ 'payments-down': DEGRADED }), await shop({ 'payments-down': OUTAGE })]
+    expect(mild.weaknesses![0]!.id).toBe(bad.weaknesses![0]!.id)
+    const worse = await shop({ 'payments-down': OUTAGE }, pasted(mild), strict)
+    expect(worse).toMatchObject({ answer: 'failed', accepted: [{ state: 'exceeded' }] })
+    expect(pageOf(worse)).toContain('has a worse symptom than the description accepts: outage')
+    expect((await shop({ 'payments-down': DEGRADED }, pasted(bad), strict)).answer).toBe('passed')
+  })
+})
+
+it('an entry that matches nothing is pointed out, and fails nothing', async () => {
+  const result = await shop({}, 'accepted: [{ weakness: outage:db, because: old }]', { isStrict: true })
+  expect(result).toMatchObject({ answer: 'passed', accepted: [{ weakness: 'outage:db', state: 'unmatched' }] })
+  expect(pageOf(result)).toContain('accepts outage:db, which this check-up did not find. It may take an experiment')
+})
+
+describe('a strict check-up', () => {
+  it('fails on a weakness that is not severe, unless that is accepted', async () => {
+    const usual = await shop({ 'payments-down': OUTAGE })
+    const strict = await shop({ 'payments-down': OUTAGE }, '', { isStrict: true })
+    const accepted = await shop({ 'payments-down': OUTAGE }, pasted(usual), { isStrict: true })
+    expect([usual, strict, accepted].map((one) => `${one.answer} ${failuresOf(one)}`)).toEqual([
+      'passed 0',
+      'failed 1',
+      'passed 0',
+    ])
+  })
+
+  it('fails on a single point of failure, unless that is accepted', async () => {
+    const dies = { 'gateway-dies': { backMs: 3_200, requests: { view: REFUSED } } }
+    const options = { only: ['gateway-dies'], isStrict: true }
+    const result = await shop(dies, '', options)
+    expect([result.answer, failuresOf(result)]).toEqual(['failed', 1])
+    expect((await shop(dies, pasted(result), options)).answer).toBe('passed')
+  })
+
+  it('does not fail on a finding that is not confirmed', async () => {
+    const once: Draw = (id, round) => (id === 'payments-down' && round === 0 ? OUTAGE : undefined)
+    const result = await shop(once, '', { isStrict: true, keepsSystems: false })
+    expect(result.answer).toBe('passed')
+    expect(pageOf(result)).toMatch(/^\nNOTHING CONFIRMED: 1 weakness showed/)
+  })
+})
+
+describe('the headline', () => {
+  it('counts the weaknesses and names the worst, also if an experiment could not be judged', async () => {
+    const drawn = { 'payments-down': OUTAGE, 'stock-down': { valid: false } }
+    const result = await shop(drawn)
+    expect(result.answer).toBe('open')
+    expect(pageOf(result)).toMatch(/^\n1 WEAKNESS: .*payments/)
+    expect(pageOf(await shop({ 'payments-down': OUTAGE, 'stock-down': STUCK }))).toMatch(
+      /^\n2 WEAKNESSES: The worst is .*stock/,
+    )
+  })
+
+  it('promises nothing for experiments that the budget left out', async () => {
+    const result = await shop({}, '', { only: [], budgetMs: 40_000 })
+    expect(result.answer).toBe('passed')
+    expect(pageOf(result)).toMatch(/^\nNOTHING NEW SO FAR: .*left out \d+ faults/)
+  })
+
+  it('of an earlier version, which named no weaknesses, counts its rows', async () => {
+    const { weaknesses: _, matrix: _matrix, not_examined: _gaps, ...earlier } = await shop({ 'payments-down': STUCK })
+    expect(pageOf(earlier)).toMatch(/^\n1 WEAKNESS: payments is down\..*No recovery.*--only payments-down/s)
+    expect(pageOf(earlier)).not.toContain('accepted:')
+  })
+})
+
+it('a comparison calls a weakness new or gone only if the other check-up has judged its experiment', async () => {
+  const before = await shop({ 'payments-down': STUCK })
+  const after = await shop({ 'stock-down': STUCK })
+  const partial = await shop({}, '', { only: ['stock-down'] })
+  const changes = (other: Checkup) => compareCheckups(before, other).weaknesses!.map(({ change }) => change)
+  expect([after, partial, before].map(changes)).toEqual([['worse', 'better'], ['unclear'], ['same']])
+  expect(markdownOf(describeCheckupChanges(before, after))).toMatch(/stock.*\| New \|.*\n.*payments.*\| Gone \|/)
+})
+
+it('an experiment that no request has met in either check-up is no change', async () => {
+  const result = await shop({ 'stock-down': { notShown: 'Not exercised', unexercised: true } })
+  expect(markdownOf(describeCheckupChanges(result, result))).toContain('NO CHANGE')
+})

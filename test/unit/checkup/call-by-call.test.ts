@@ -1,0 +1,83 @@
+/** How a check-up confirms and reports what its search call by call has found. The search is a recorded one. */
+import { parse } from 'yaml'
+import { expect, it } from 'vitest'
+import { translated } from '@shared/languages/translated'
+import { parsePlan } from '@shared/plan/parse'
+import type { Effects } from '@shared/run/figures/effects'
+import { noDescriptions } from '@shared/system/in-plan'
+import { judge } from '../../../src-main/analysis/judge/judge'
+import { openStore } from '../../../src-main/store/store'
+import { newFolder } from '../../folder'
+import { unpack } from '../../recompute/recorded.mjs'
+import { checkedUp } from './drawn'
+
+function recorded(): Effects {
+  const store = openStore(unpack('ticket-shop', newFolder(), 'calls'))
+  try {
+    const records = store.openRecords(store.listRuns(() => false)[0]!.run)
+    return judge(records, parsePlan(records.header.planText, noDescriptions).plan!).report.effects!
+  } finally {
+    store.close()
+  }
+}
+
+const found = recorded()
+const nothing = { ...found, findings: [] }
+
+/** @param comesAgain whether the plan of a finding shows it */
+const searched = (search: Effects, comesAgain = true) =>
+  checkedUp(
+    'ticket-shop',
+    (_id, _round, { callByCall }) => {
+      if (!callByCall)
+        return { more: { links: [{ link: 'orders->payments', speaks: 'http', used_by: null, periods: [] }] } }
+      const isOwn = ({ faults }: Effects['findings'][number]): boolean =>
+        comesAgain &&
+        faults.every(
+          ({ call, fault }, at) =>
+            `${callByCall.faults![at]?.call} ${callByCall.faults![at]?.fault}` === `${call} ${fault}`,
+        )
+      return { more: { effects: callByCall.faults ? { ...search, findings: search.findings.filter(isOwn) } : search } }
+    },
+    { only: ['call-by-call'] },
+  )
+
+it('each finding is a weakness, which its own plan confirms on a fresh system', async () => {
+  const { result, runs, row } = await searched(found)
+  const ids = found.findings.map(({ id }) => `call-by-call-${id}`)
+  expect(runs.map(({ variant }) => variant)).toEqual(['no-fault', 'call-by-call', ...ids])
+  expect(runs.slice(2).filter(({ report }) => report.continues)).toEqual([])
+  expect(result.rows.map(({ id }) => id)).toEqual(['no-fault', ...ids])
+  expect(result.answer).toBe('failed')
+  expect(new Set(result.weaknesses!.map(({ id }) => id)).size).toBe(4)
+  expect(result.weaknesses).toContainEqual(
+    expect.objectContaining({ id: 'done-twice:order:orders->payments', confirmed: true }),
+  )
+  const { plan, experiment } = row('call-by-call-order-done-twice')
+  expect(experiment).toBe('call-by-call')
+  expect(parse(plan!)).toMatchObject({ callByCall: { faults: [{ call: 'POST /charges' }] } })
+  expect(parse(plan!).cluster).not.toHaveProperty('outline')
+})
+
+it('a finding that two fresh systems do not show stays unconfirmed', async () => {
+  const { result, runs } = await searched({ ...found, findings: found.findings.slice(0, 1) }, false)
+  expect(runs).toHaveLength(4)
+  expect(result.rows[1]!.findings).toMatchObject([{ confirmed: false, only_warm: true, seen: 1, of: 3 }])
+  expect(result.answer).toBe('open')
+})
+
+it('a search without a finding counts its faults, and one that ran out of time says so', async () => {
+  const requests = nothing.requests.map((one) => ({ ...one, not_tried: 7 }))
+  const [whole, cut] = [await searched(nothing), await searched({ ...nothing, requests })]
+  expect(whole.row('call-by-call').state).toBe('survived')
+  expect(translated(whole.row('call-by-call').sentence)).toContain(`${found.faults_hit} faults hit`)
+  const gaps = [whole, cut].map(({ result }) =>
+    result.not_examined!.some(({ sentence }) => translated(sentence).includes('Not every call')),
+  )
+  expect(gaps).toEqual([false, true])
+})
+
+it('a search that has hit no call is not exercised', async () => {
+  const { row, result } = await searched({ ...nothing, faults_hit: 0 })
+  expect([row('call-by-call').state, result.answer]).toEqual(['not-exercised', 'open'])
+})

@@ -1,0 +1,210 @@
+/** Which runs of a check-up may be warm, and what confirms a finding. */
+import { describe, expect, it } from 'vitest'
+import { parsePlan } from '@shared/plan/parse'
+import { systemsFrom } from '../../../src-main/engine/plans'
+import { checkedUp, type Draw, type Drawn } from './drawn'
+
+const OUTAGE: Drawn = { requests: { view: { good: 0 } }, values: { 'unavailability.longest view': 3_000 } }
+const STUCK: Drawn = { values: { 'recovery.from_heal': 20_000 }, backMs: 23_000 }
+const LOSS: Drawn = { values: { lost_writes: 56 } }
+const BAD_BEFORE: Drawn = { more: { bad_baseline: true } }
+
+/** In this order: the first is likelier. */
+const [EARLIER, LATER] = ['payments-silent', 'payments-down']
+
+/** Returns the result, and the runs after the first two as `variant` or `variant (warm)`. */
+async function ofPair(draw: Draw) {
+  const all = await checkedUp('shop', draw, { only: [EARLIER, LATER] })
+  const ran = all.runs.map(({ variant, report }) => (report.continues ? `${variant} (warm)` : variant))
+  return { ...all, ran: ran.slice(2) }
+}
+
+const ifLater =
+  (draw: (isWarm: boolean, round: number) => Drawn | false): Draw =>
+  (id, round, plan, used) =>
+    (id === LATER && plan.timeline.length === 1 && draw(used !== undefined, round)) || undefined
+
+it('the run without a fault is fresh, and the first run of each experiment is warm', async () => {
+  const { runs } = await checkedUp('etcd')
+  expect(runs.map(({ report }) => report.continues)).toEqual([
+    undefined,
+    ...runs.slice(0, -1).map(({ report }) => report.run),
+  ])
+})
+
+it('a finding is confirmed at once on a fresh system, which the next experiment uses', async () => {
+  const { runs, row } = await ofPair((id) => (id === EARLIER ? OUTAGE : undefined))
+  expect(runs.map(({ variant, report }) => [variant, report.continues])).toEqual([
+    ['no-fault', undefined],
+    [EARLIER, 'run-0'],
+    [EARLIER, undefined],
+    [LATER, 'run-2'],
+  ])
+  expect(row(EARLIER).findings).toMatchObject([{ confirmed: true, seen: 2, of: 2, run: 'run-2' }])
+})
+
+it('remedies run on fresh systems', async () => {
+  const draw: Draw = (id, _, plan) =>
+    id === 'power-cut' && plan.cluster.described!.settings['sync'] !== 'true' ? LOSS : {}
+  const { runs } = await checkedUp('http-service', draw, { only: ['power-cut'] })
+  const remedies = runs.filter(({ variant }) => variant.includes(' with '))
+  expect(remedies.map(({ report }) => report.continues)).toEqual([undefined, undefined])
+})
+
+it('a lost write on a fresh system needs no second run, unless a remedy is to be judged by it', async () => {
+  const lossIn = async (system: string) =>
+    (
+      await checkedUp(system, (id) => (id === 'power-cut' ? LOSS : {}), { only: ['power-cut'], keepsSystems: false })
+    ).row('power-cut')
+  expect((await lossIn('etcd')).findings).toMatchObject([{ confirmed: true, seen: 1, of: 1 }])
+  expect((await lossIn('http-service')).findings).toMatchObject([{ confirmed: true, seen: 2, of: 2 }])
+})
+
+it.each([
+  ['was bad before its fault', { ...OUTAGE, ...BAD_BEFORE }],
+  ['was disturbed', { ...OUTAGE, valid: false }],
+  ['had a fault that no request met', { notShown: 'no call', unexercised: true } as const],
+])('a warm run that %s is repeated fresh, and blames nobody', async (_, drawn) => {
+  const { ran, row, result } = await ofPair(ifLater((isWarm) => isWarm && drawn))
+  expect(ran).toEqual([`${LATER} (warm)`, LATER])
+  expect(row(LATER)).toMatchObject({ state: 'survived', findings: [], runs: ['run-3'] })
+  expect(result.answer).toBe('passed')
+})
+
+it('degraded service that shows once beside a confirmed outage gets no run of its own', async () => {
+  const both = { ...OUTAGE, values: { ...OUTAGE.values, 'response.p90 order': 2_500 } }
+  const { ran, row } = await ofPair(ifLater((isWarm) => (isWarm ? OUTAGE : both)))
+  expect(ran).toHaveLength(2)
+  expect(row(LATER).findings).toMatchObject([{ confirmed: true }, { finding: 'degraded', confirmed: false }])
+})
+
+it('a severe finding that only the long run for hanging users shows is confirmed in a row of its own', async () => {
+  const requests = { order: { good: 0, real_ends: [{ ending: 'waiting', ms: 2_900, requests: 3 } as const] } }
+  const afterLong = (ms: number) =>
+    ofPair((id, _, { timeline: [first] }) => {
+      const values = { 'response.p90 order': 2_500, 'recovery.from_heal': Number(first?.forMs) > 30_000 ? ms : 0 }
+      return id === EARLIER ? { requests, values, backMs: 1_000 } : undefined
+    })
+  const { row, ran } = await afterLong(71_000)
+  expect(ran.slice(-2)).toEqual(Array(2).fill(`${EARLIER} for 35s`))
+  expect(row(`${EARLIER}-35s`)).toMatchObject({ finding: 'no-recovery', confirmed: true })
+  expect(row(EARLIER).finding).toBe('degraded')
+  expect((await afterLong(30_000)).result.rows).toHaveLength(3)
+})
+
+describe('a finding that the fresh system does not show', () => {
+  const [TOGETHER, WITHOUT] = [`${LATER} after ${EARLIER}`, `${EARLIER} without ${LATER}`]
+  const afterEarlier =
+    (drawn: Drawn): Draw =>
+    (id, _, plan, used) =>
+      id === LATER && [...(used ?? []), plan.timeline[0]!.id].includes(EARLIER) ? drawn : undefined
+
+  it('needs both faults if they show it together, and neither does alone', async () => {
+    const { ran, row, result } = await ofPair(afterEarlier(STUCK))
+    expect(ran).toEqual([`${LATER} (warm)`, LATER, TOGETHER, LATER, WITHOUT])
+    expect(row(LATER).findings[0]).toMatchObject({
+      finding: 'no-recovery',
+      confirmed: true,
+      after: [EARLIER],
+      run: 'run-4',
+    })
+    expect(`${row(LATER).sentence}`).toContain('only after “payments doesn’t answer” on the same system')
+    expect(result).toMatchObject({ answer: 'failed', rows: { length: 3 } })
+    const [first, second] = parsePlan(row(LATER).plan!, systemsFrom('.')).plan!.timeline
+    expect([first!.id, second!.id]).toEqual([EARLIER, LATER])
+    expect(second!.atMs).toBeGreaterThanOrEqual(Number(first!.forMs) + 2_000)
+  })
+
+  it.each([
+    ['an outage', OUTAGE, [], 'passed'],
+    ['a missing recovery', STUCK, [LATER], 'open'],
+  ])('stays unconfirmed if they don’t: %s', async (_, drawn, more, answer) => {
+    const { ran, row, result } = await ofPair(ifLater((isWarm) => isWarm && drawn))
+    expect(ran).toEqual([`${LATER} (warm)`, LATER, TOGETHER, ...more])
+    expect(row(LATER).findings[0]).toMatchObject({ confirmed: false, only_warm: true })
+    expect(`${row(LATER).sentence}`).toContain('seen only on a system that earlier experiments had used')
+    expect(row(LATER).plan).not.toContain(EARLIER)
+    expect(result.answer).toBe(answer)
+  })
+
+  it('does not need the earlier fault if it comes now and then without it', async () => {
+    const { row } = await ofPair((id, round) => (id === LATER && round !== 1 ? OUTAGE : undefined))
+    expect(row(LATER).findings).toMatchObject([{ confirmed: true, seen: 2, of: 3 }])
+    expect(row(LATER).findings[0]).not.toHaveProperty('after')
+    expect(row(LATER).plan).not.toContain(EARLIER)
+  })
+
+  it('is not blamed on the later fault if the earlier one causes it with a delay', async () => {
+    const { row, ran } = await ofPair((id, ...rest) =>
+      id === `${EARLIER}-later` ? OUTAGE : afterEarlier(OUTAGE)(id, ...rest),
+    )
+    expect(ran.slice(-2)).toEqual([WITHOUT, WITHOUT])
+    expect(row(LATER)).toMatchObject({ state: 'survived', findings: [] })
+    expect(row(`${EARLIER}-later`)).toMatchObject({ finding: 'outage', confirmed: true, fault: 'partition' })
+    expect(`${row(`${EARLIER}-later`).name}`).toBe('Some time after “payments doesn’t answer”')
+  })
+
+  it('is tried with two earlier faults at most: the last one, and one on the same service', async () => {
+    const only = ['payments-silent', 'stock-silent', 'orders-silent', 'stock-down', 'payments-slow']
+    const draw: Draw = (id, _, __, used) => (id === 'payments-slow' && used ? OUTAGE : undefined)
+    const { variants } = await checkedUp('shop', draw, { only })
+    expect(variants.filter((one) => one.includes(' after '))).toEqual([
+      'payments-slow after payments-silent, stock-down',
+    ])
+  })
+
+  it('can follow a power cut of the whole cluster', async () => {
+    const draw: Draw = (id, _, plan, used) => (id === 'slow-leader' && (used || plan.timeline.length > 1) ? LOSS : {})
+    const { row } = await checkedUp('etcd', draw, { only: ['power-cut', 'slow-leader'] })
+    expect(row('slow-leader').findings).toMatchObject([{ confirmed: true, after: ['crash-leader', 'power-cut'] }])
+  })
+})
+
+describe('an experiment whose runs tell nothing', () => {
+  const ofEarlier = (draw: (round: number) => Drawn | false) =>
+    checkedUp('shop', (id, round) => (id === EARLIER && draw(round)) || undefined, {
+      only: [EARLIER, LATER],
+      keepsSystems: false,
+    })
+
+  it.each([
+    ['the system was bad before the fault', BAD_BEFORE],
+    ['the computer was busy', { valid: false }],
+  ])('gets a last try at the end if %s', async (_, drawn) => {
+    const { variants, result } = await ofEarlier((round) => round < 2 && drawn)
+    expect(variants.slice(-2)).toEqual([LATER, EARLIER])
+    expect(result.answer).toBe('passed')
+  })
+
+  it('gets none if its fault has twice had no effect', async () => {
+    const { row, result } = await ofEarlier(() => ({ notShown: 'it was weaker' }))
+    expect([row(EARLIER).state, row(EARLIER).runs.length, result.answer]).toEqual(['unknown', 2, 'open'])
+  })
+
+  it('ends after two runs if this computer can’t send its load, which leaves the answer as it is', async () => {
+    const tooSlow = { valid: false, more: { fidelity: { gates: [{ passed: false }] } } } as Drawn
+    const { variants, row, result } = await checkedUp('shop', (id) => (id === 'spike' ? tooSlow : {}), {
+      only: ['*spike', LATER],
+    })
+    expect(variants.filter((one) => one === 'spike')).toHaveLength(2)
+    expect([row('spike').state, result.answer]).toEqual(['not-exercised', 'passed'])
+  })
+
+  it('does not use up the three chances of a finding', async () => {
+    const { row } = await ofEarlier((round) => [OUTAGE, BAD_BEFORE, {}, OUTAGE][round]!)
+    expect(row(EARLIER).findings).toMatchObject([{ confirmed: true, seen: 2, of: 3 }])
+  })
+})
+
+it.each([
+  ['ticket-shop', ['deploy', 'starts', 'restarts', 'spike', 'db-silent']],
+  ['etcd', ['leader', 'rolling']],
+])('each experiment of %s can follow earlier ones in one plan', async (system, only) => {
+  const late: Drawn = { values: { 'recovery.from_heal': 100_000 }, backMs: 100 }
+  // Every other system stays fit, so that there are earlier faults.
+  const draw: Draw = (id, _, __, used) => (used && used.length > 1 && id !== 'crash-leader' ? late : undefined)
+  const { result, variants } = await checkedUp(system, draw, { only })
+  const unconfirmed = result.rows.filter(({ findings }) => findings[0]?.only_warm).map(({ id }) => id)
+  expect(unconfirmed.length).toBeGreaterThan(2)
+  expect(unconfirmed.filter((id) => !variants.some((one) => one.startsWith(`${id} after `)))).toEqual([])
+})

@@ -1,0 +1,131 @@
+/** Which experiments on processes a system gets, what they expect, and what their findings say. */
+import { join } from 'node:path'
+import { describe, expect, it } from 'vitest'
+import { parsePlan } from '@shared/plan/parse'
+import type { FaultResult, Report } from '@shared/run/report'
+import { descriptionFor } from '@shared/system/in-plan'
+import { batteryOf } from '../../../src-main/analysis/checkup/battery'
+import { planOf } from '../../../src-main/analysis/checkup/plans'
+import { checkedUp, examined } from './drawn'
+
+const SYSTEM = join(import.meta.dirname, '../../services/post-office/system.yaml')
+const { text, plan, systems } = await examined(SYSTEM)
+
+const link = (name: string, speaks: string, calls: number) => ({
+  ...{ link: name, speaks, used_by: ['send', 'quote'] },
+  periods: [{ fault: null, from_ms: 0, to_ms: 1_000, requests: 60, calls, sent_bytes: calls }],
+})
+const control = {
+  requests: { total: 300, ok: 300 },
+  starts: [{ service: 'api', took_ms: 900, links: ['api->rates', 'api->queue'] }],
+  links: [
+    ...[link('balancer->api', 'http', 60), link('api->rates', 'http', 15), link('api->queue', 'tcp', 50)],
+    ...[link('mailer->queue', 'tcp', 50), link('mailer->store', 'http', 15)],
+  ],
+} as Report
+/** A run in which these of the two requests went on working. */
+const down = (...working: string[]) =>
+  ({
+    faults: [{ id: 'f' }],
+    expectations: [],
+    impact: [
+      {
+        fault: 'f',
+        requests: ['send', 'quote'].map((name) => ({ name, total: 45, good: working.includes(name) ? 45 : 0 })),
+      },
+    ],
+  }) as unknown as Report
+
+const batteryWith = (runs: Record<string, Report[]> = {}) =>
+  batteryOf(plan, { control, runs: new Map(Object.entries(runs)) })
+
+function planFor(id: string, runs: Record<string, Report[]> = {}) {
+  const basis = { text, plan, description: descriptionFor(plan, systems), faultMs: 3_000, control }
+  const written = parsePlan(
+    planOf(
+      batteryWith(runs).find((one) => one.id === id)!,
+      basis,
+    ),
+    systems,
+  ).plan!
+  return { timeline: written.timeline, metrics: written.expect.map(({ metric }) => metric) }
+}
+
+it.each(['api-deploy', 'mailer-deploy', 'api-starts-without-queue', 'cache-restarts', 'api1-frozen', 'api1-slow'])(
+  '%s checks the data, and that processes and workers go on',
+  (id) => expect(planFor(id).metrics).toEqual(expect.arrayContaining(['check', 'exits.final', 'workers.resumed'])),
+)
+
+it('only a balancer of the system has to keep every request from failing, and to avoid a bad replica', () => {
+  expect(['api', 'store', 'balancer'].filter((name) => planFor(`${name}-deploy`).metrics.includes('failures'))).toEqual(
+    ['api'],
+  )
+  expect(['api1', 'store1'].filter((id) => planFor(`${id}-frozen`).metrics.includes('availability'))).toEqual(['api1'])
+  expect(batteryWith().map(({ id }) => id)).not.toContain('store1-slow')
+})
+
+it('databases and stand-ins are not deployed', () =>
+  expect(batteryWith().flatMap(({ kind, service }) => (kind === 'deployment' ? service! : []))).toEqual([
+    ...['balancer', 'api', 'store', 'mailer'],
+  ]))
+
+it('a service is kept at work when it has to stop, and a worker when it is killed', () => {
+  expect(planFor('api-deploy').timeline).toMatchObject([
+    { fault: 'latency', target: { text: 'api->queue' }, values: { latency: 100 } },
+    { fault: 'rolling-restart' },
+  ])
+  expect(planFor('mailer-dies').timeline).toMatchObject([
+    { fault: 'partition', target: { text: 'mailer->store' } },
+    { fault: 'crash' },
+  ])
+})
+
+it('a service starts only without the dependencies that it used in its first start', () =>
+  expect(batteryWith().flatMap(({ id, link: cut }) => (id.startsWith('api-starts') ? cut! : []))).toEqual([
+    'api->rates',
+    'api->queue',
+  ]))
+
+it.each([
+  ['rates', ['send'], true],
+  ['rates', [], false],
+  ['queue', ['send', 'quote'], true],
+  ['queue', ['quote'], false],
+])('a start must not wait for %s if %j worked without it: %s', (called, working, is) =>
+  expect(
+    planFor(`api-starts-without-${called}`, { [`${called}-down`]: [down(...working)] }).metrics.includes(
+      'startup.time',
+    ),
+  ).toBe(is),
+)
+
+it.each([
+  ['store-deploy', 'shutdown.dropped', 'degraded', /^900 requests that .*had accepted before/],
+  ['api-starts-without-queue', 'exits', 'degraded', /as a supervisor would/],
+  ['queue-down', 'exits.final', 'no-recovery', /nothing started it again/],
+])('in %s, %s is the finding %s', async (id, metric, finding, sentence) => {
+  const places = ['store1']
+  const { row } = await checkedUp(SYSTEM, (own) => (own === id ? { values: { [metric]: 900 }, places } : undefined), {
+    only: [id],
+  })
+  expect(row(id)).toMatchObject({ finding, confirmed: true })
+  expect(`${row(id).sentence}`).toMatch(sentence)
+})
+
+describe('a leader stays slow for longer', async () => {
+  const cluster = (await examined('valkey-sentinel')).plan
+  const runWith = (fault: Partial<FaultResult>) =>
+    [
+      { expectations: [], faults: [{ effective_ms: 0, elected_ms: null, onset_ms: null, ...fault }] },
+    ] as unknown as Report[]
+
+  it.each([
+    ['if a dead one is replaced quickly, and users noticed nothing', 1_800, {}, true],
+    ['not if a failover takes far longer than the delay', 5_500, {}, false],
+    ['not if it waits for its followers', 1_800, { onset_ms: 100 }, false],
+    ['not if it was replaced already', 1_800, { elected_ms: 900 }, false],
+  ])('%s', (_, elected_ms, slowed, is) => {
+    const runs = new Map(Object.entries({ 'crash-leader': runWith({ elected_ms }), 'slow-leader': runWith(slowed) }))
+    expect(batteryOf(cluster, { control: null, runs }).some(({ id }) => id === 'slow-leader-long')).toBe(is)
+  })
+})

@@ -1,0 +1,167 @@
+/** The order of a check-up's runs, its estimate, and its time budget. */
+import { describe, expect, it } from 'vitest'
+import { previewOf } from '../../../src-main/engine/checkup/checkups'
+import { checkedUp, type Draw, type Drawn, endMsOf, examined } from './drawn'
+
+const STUCK: Drawn = { values: { 'recovery.from_heal': 20_000 }, backMs: 23_000 }
+const only = ['payments', 'stock', 'orders'].flatMap((name) => [`${name}-silent`, `${name}-down`, `${name}-failing`])
+
+describe('the order', () => {
+  it('gives every dependency its likeliest experiment before any gets a rarer one', async () => {
+    const { variants } = await checkedUp('shop', undefined, { only })
+    const kinds = variants.slice(1).map((one) => one.split('-')[1])
+    expect(kinds).toEqual(['silent', 'down', 'failing'].flatMap((kind) => Array(3).fill(kind)))
+  })
+
+  it('is that of the preview', async () => {
+    const { variants } = await checkedUp('etcd')
+    const announced = previewOf(await examined('etcd')).experiments.map(({ id }) => id)
+    // The runs show that this one is pointless.
+    expect(announced.filter((id) => id !== 'slow-leader-long')).toEqual(variants)
+  })
+
+  it('lets the services take turns within a rank', async () => {
+    const set = ['payReplicas=3']
+    const { variants } = await checkedUp('shop', undefined, { only: ['dies'], set })
+    expect(variants.indexOf('gateway-dies')).toBeLessThan(variants.indexOf('payments3-dies'))
+  })
+
+  it('follows from the stored runs alone', async () => {
+    const draw: Draw = (id) => (id === 'payments-down' ? STUCK : undefined)
+    const whole = await checkedUp('shop', draw, { only })
+    const continued = await checkedUp('shop', draw, { only, stored: whole.runs.slice(0, 6) })
+    expect(continued.variants).toEqual(whole.variants)
+    expect(continued.result.rows.map(({ state }) => state)).toEqual(whole.result.rows.map(({ state }) => state))
+  })
+
+  it('waits 12 s at most for a replica to be replaced, because there is no election', async () => {
+    const never: Draw = (id, _, plan) =>
+      id === 'payments1-dies' ? { backMs: Number(plan.timeline[0]!.forMs) + 300 } : {}
+    const { variants } = await checkedUp('shop', never, { only: ['payments1-dies'], set: ['payReplicas=2'] })
+    expect([...new Set(variants)]).toEqual(['no-fault', 'payments1-dies', 'payments1-dies for 12s'])
+  })
+})
+
+describe('an experiment that follows from earlier runs', () => {
+  it('can be selected alone, and comes after those that it needs', async () => {
+    const { variants } = await checkedUp('shop', undefined, { only: ['payments-cut-short'] })
+    expect(variants).toEqual(['no-fault', 'payments-failing', 'payments-cut-short'])
+  })
+
+  it('still runs if those have told nothing', async () => {
+    const draw: Draw = (id) => (id === 'payments-failing' ? { notShown: 'it was weaker' } : undefined)
+    const { row } = await checkedUp('shop', draw, { only: ['payments-cut-short'] })
+    expect([row('payments-failing').state, row('payments-cut-short').state]).toEqual(['unknown', 'survived'])
+  })
+
+  it('is not sized by what only a warm system has shown', async () => {
+    const hang: Drawn = { requests: { order: { good: 0 } }, values: { 'response.p90 order': 2_500 } }
+    const limitsAfter = async (isShown: (used?: string[]) => boolean) => {
+      const draw: Draw = (id, _, __, used) => (id === 'payments-failing' && isShown(used) ? hang : undefined)
+      return (await checkedUp('shop', draw, { only: ['payments-cut-short'] })).plans.at(-1)!.expect.length
+    }
+    expect(await limitsAfter((used) => used !== undefined)).toBe(await limitsAfter(() => false))
+    expect(await limitsAfter(() => true)).toBe((await limitsAfter(() => false)) - 1)
+  })
+
+  it('that they make pointless has a row only if a pattern has selected nothing else', async () => {
+    const { row, variants } = await checkedUp('shop', undefined, { only: ['payments-fallback'] })
+    expect(variants).toEqual(['no-fault', 'payments-down'])
+    expect(`${row('payments-fallback').sentence}`).toContain('would tell nothing new')
+    expect((await checkedUp('shop', undefined, { only: ['payments'] })).row('payments-fallback')).toBeUndefined()
+  })
+})
+
+describe('the estimate', () => {
+  const everyThird: Draw = (id) => (id.startsWith('payments') ? STUCK : undefined)
+
+  it.each([2_000, 20_000])(
+    'is near the real time after a third of the runs, with a start of %d ms',
+    async (startMs) => {
+      const { agendas, runs } = await checkedUp('shop', everyThird, { only, startMs })
+      const at = Math.ceil(runs.length / 3)
+      const ratio = agendas[at]!.leftMs! / (endMsOf(runs.at(-1)!) - endMsOf(runs[at - 1]!))
+      expect(ratio).toBeGreaterThan(0.7)
+      expect(ratio).toBeLessThan(1.3)
+    },
+  )
+
+  it('grows with the start time as soon as one run has shown it', async () => {
+    const after = async (startMs: number) =>
+      (await checkedUp('shop', undefined, { only, startMs, stopAfter: 2 })).agendas
+    const [quick, slow] = [await after(2_000), await after(20_000)]
+    expect(slow[0]!.leftMs).toBe(quick[0]!.leftMs)
+    expect(slow[1]!.leftMs! - quick[1]!.leftMs!).toBeGreaterThan(3 * 18_000)
+  })
+
+  it('before any run counts each experiment with its own length, and the confirmations to expect', async () => {
+    const of = async (id: string) => previewOf(await examined('etcd', { only: [id] }))
+    const [short, long] = [await of('freeze-leader'), await of('rolling-restart')]
+    expect(long.durationMs - short.durationMs).toBeGreaterThanOrEqual(3_000)
+    expect(short.expectedMs).toBeGreaterThan(short.durationMs)
+  })
+})
+
+describe('a time budget', () => {
+  const budgetMs = 60_000
+
+  it('keeps the likeliest experiments, and says what it left out', async () => {
+    const { result, row, runs, agendas } = await checkedUp('shop', undefined, { only, budgetMs })
+    expect(endMsOf(runs.at(-1)!)).toBeLessThanOrEqual(budgetMs)
+    expect(agendas[0]!.leftMs).toBeLessThanOrEqual(budgetMs)
+    expect(result).toMatchObject({ end: 'COMPLETED', answer: 'passed' })
+    expect(row('stock-silent').state).toBe('survived')
+    expect(result.left_out).toContain('stock-failing')
+    expect(row('stock-failing').state).toBe('not-tried')
+    expect(`${row('stock-failing').sentence}`).toMatch(/^Left out: the time budget/)
+    const [tried, left] = [runs.length - 1, result.left_out!.length]
+    expect(tried + left).toBe(only.length)
+    expect(`${result.summary}`).toMatch(new RegExp(`survived ${tried} of ${tried} faults\\..* left out ${left} faults`))
+  })
+
+  it('confirms what its last experiment has found, even if that takes longer than expected', async () => {
+    const last = (await checkedUp('shop', undefined, { only, budgetMs })).variants.at(-1)!
+    const { row, result } = await checkedUp('shop', (id) => (id === last ? STUCK : undefined), { only, budgetMs })
+    expect(row(last)).toMatchObject({ finding: 'no-recovery', confirmed: true })
+    expect(result.answer).toBe('failed')
+  })
+
+  it('that allows no fault gives no answer', async () => {
+    const { result, variants } = await checkedUp('shop', undefined, { only, budgetMs: 1_000 })
+    expect([variants, result.answer, result.left_out!.length]).toEqual([['no-fault'], 'open', only.length])
+  })
+
+  it('that is raised adds only the runs that were left out', async () => {
+    const first = await checkedUp('shop', undefined, { only, budgetMs })
+    const { result, variants } = await checkedUp('shop', undefined, {
+      only,
+      budgetMs: 10 * budgetMs,
+      stored: first.runs,
+    })
+    expect(variants).toHaveLength(only.length + 1)
+    expect(result).not.toHaveProperty('left_out')
+  })
+
+  it('does not count a pause between two parts of a check-up', async () => {
+    const { runs } = await checkedUp('shop', undefined, { only, stopAfter: 4 })
+    const later = (iso: string) => new Date(Date.parse(iso) + 45_000).toISOString()
+    const { report } = runs[3]!
+    const paused = {
+      ...runs[3]!,
+      report: { ...report, started: later(report.started!), load_start: later(report.load_start!) },
+    }
+    const variantsAfter = async (stored: typeof runs) =>
+      (await checkedUp('shop', undefined, { only, budgetMs, stored })).variants
+    expect(await variantsAfter(runs.with(3, paused))).toEqual(await variantsAfter(runs))
+  })
+
+  it('leaves out the long run for hanging users first, and says so', async () => {
+    const requests = { order: { good: 0, real_ends: [{ ending: 'waiting', ms: 2_900, requests: 3 } as const] } }
+    const draw: Draw = (id) => (id === 'payments-silent' ? { requests, values: { 'response.p90 order': 2_500 } } : {})
+    const both = ['payments-silent', 'payments-failing']
+    expect((await checkedUp('shop', draw, { only: both })).variants.at(-1)).toBe('payments-silent for 35s')
+    const { variants, result } = await checkedUp('shop', draw, { only: both, budgetMs })
+    expect([variants.at(-1), result.left_out]).toEqual(['payments-failing', []])
+    expect(`${result.summary}`).toContain('left out further runs on the findings')
+  })
+})
