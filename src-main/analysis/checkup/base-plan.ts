@@ -21,6 +21,12 @@ const RATE_MAX = 150
 
 export const promisesOf = (description: Description | null): Promises => description?.promises ?? USUAL_PROMISES
 
+/** Returns the services without which a request may fail. */
+export function needsOf(request: string, description: Description | null): readonly string[] {
+  const { needs } = promisesOf(description)
+  return Object.hasOwn(needs, request) ? needs[request]! : []
+}
+
 /**
  * Returns the plan without a fault and without expectations.
  * @param description null for our nodes and etcd

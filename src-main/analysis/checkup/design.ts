@@ -12,7 +12,7 @@ import { expectedChecks } from './experiments/expectations'
 import type { Experiment } from './experiments/experiment'
 import { type Wanted, wantedBy } from './order'
 import { type Pace, paceOf } from './pace'
-import { type Examined, hasLength, notTried, type Progress, progressOf } from './progress'
+import { type Examined, isUsableRun, notTried, type Progress, progressOf } from './progress'
 import { remedyOf } from './remedies'
 import { type Attempt, conclusionOf, rowOf } from './rows'
 import { isExperiment, type Schedule, scheduleOf } from './schedule'
@@ -87,7 +87,7 @@ export class CheckupDesign implements Design<Checkup> {
     const leftOut = isCutShort ? wanted.filter(isExperiment).map(({ row }) => row) : []
     const attempts = progress.map((one): Attempt => ({
       ...one,
-      longRun: long.get(one.id)?.runs.find(hasLength),
+      longRun: long.get(one.id)?.runs.find(isUsableRun),
       ...(leftOut.includes(one.id) && { skipped: notTried(message.checkupAgenda.leftOut(budgetMs!)) }),
     }))
     const { forPeople } = this.writer

@@ -8,7 +8,8 @@ import { isWrongAnswer } from '@shared/run/figures/wrong-answer'
 import type { ExpectationResult, Report } from '@shared/run/report'
 import { type FindingKind, FINDINGS } from '@shared/run/studies/checkup'
 import type { StudyRun } from '@shared/run/studies/study'
-import { type CheckedMetric, checkOf, findingOf, strayLimit } from './experiments/expectations'
+import { strayLimit } from './experiments/expectations'
+import { type CheckedMetric, checkOf, findingOf } from './experiments/metrics'
 import { duringFault, judgedFault } from './judged'
 
 /** This many runs have to show a finding that chance can cause. */

@@ -29,9 +29,9 @@ export interface Pace {
   keptShare: number
 }
 
-/** The guesses for a system that has not run yet. */
 /** The plan of a finding call by call waits for the idle system, for its footprint, and for its two sightings. */
 const SETTLES_OF_FINDING = 4
+/** The guesses for a system that has not run yet. */
 const USUAL = {
   warmAroundMs: 1_000,
   slackMs: 1_000,

@@ -104,7 +104,7 @@ function settled(sources: Sources): Battery {
   const control = runsOf(CONTROL.id, soFar).find(isClean)?.report ?? null
   const runs = new Map<string, readonly Report[]>()
   for (const variant of new Set(soFar.runs.map((run) => run.variant))) {
-    const usable = freshFirst(runsOf(variant, soFar).filter(hasLength))
+    const usable = freshFirst(runsOf(variant, soFar).filter(isUsableRun))
     // Nothing follows from a finding before a fresh system has been tried, so the first report never changes later.
     if (usable.some((run) => isFresh(run) || countsOf([run]).length === 0))
       runs.set(
@@ -131,7 +131,7 @@ function rowsOf(seen: Seen, sources: Sources): Battery {
   const shortest = { text, plan, description, control: seen.control, faultMs: shortestFaultMs(promises) }
   const context = { ...sources, seen, probe }
   const probes = experiments.filter(({ id }) => id === probe).flatMap((one) => attemptsAt(one, shortest, context))
-  const probed = probes.at(-1)?.runs.find(hasLength)
+  const probed = probes.at(-1)?.runs.find(isUsableRun)
   const reactionMs = probed ? reactionIn(probed) : null
   const basis = { ...shortest, faultMs: faultMsFor(reactionMs ?? 0, promises) }
   const rows = [
@@ -157,7 +157,7 @@ function attemptsAt(experiment: Experiment, basis: Basis, context: Context, isRe
   const planned = unlessFutile({ ...own, id, name, experiment, basis, isDraft, need, skipped: null }, soFar)
   const row = skipping(planned, whySkipped(planned, context))
   const faultMs = basis.faultMs * LONGER_FACTOR
-  const run = own.runs.find(hasLength)
+  const run = own.runs.find(isUsableRun)
   const isTooShort = run && (id === probe ? reactionIn(run) === null : missedNodes(run).length > 0)
   const mostMs = id === probe && !has(basis.plan, 'peers') ? REPLICA_FAULT_MS_MAX : FAULT_MS_MAX
   if (!isTooShort || faultMs > mostMs) return [row]
@@ -190,7 +190,7 @@ export const notTried = (why: Text): Attempt['skipped'] => ({ state: 'not-tried'
 const skipping = (row: RowProgress, skipped: Attempt['skipped']): RowProgress =>
   skipped === null ? row : { ...row, skipped, need: null }
 
-export const hasLength = ({ report }: StudyRun): boolean => isUsable(report)
+export const isUsableRun = ({ report }: StudyRun): boolean => isUsable(report)
 
 /** Returns how long the system took to serve again while the node was still dead; null = it didn't. */
 function reactionIn({ report }: StudyRun): number | null {

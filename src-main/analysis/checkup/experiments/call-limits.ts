@@ -4,7 +4,7 @@ import { sendable } from '@shared/plan/load/workload'
 import type { Plan } from '@shared/plan/plan'
 import { endsOf } from '@shared/run/figures/impact'
 import { callsPerRequest, linkIn } from './earlier'
-import type { Written } from './expectations'
+import type { Written } from './metrics'
 import type { Basis, Trial } from './experiment'
 
 /** Three retries are common. More calls than that, relative to the run without a fault, are a retry storm. */

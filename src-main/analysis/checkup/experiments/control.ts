@@ -2,7 +2,8 @@
 import { message } from '@shared/languages/message'
 import { has } from '@shared/plan/capabilities'
 import { USUAL_PROMISES } from '@shared/system/sections/promises'
-import { dataKept, scopesOf, type Written } from './expectations'
+import { dataKept, scopesOf } from './expectations'
+import type { Written } from './metrics'
 import type { Experiment } from './experiment'
 import { shortestFaultMs } from './lengths'
 

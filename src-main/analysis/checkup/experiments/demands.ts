@@ -1,7 +1,8 @@
 /** The usual demands on a system whose nodes fail, each with the length of its fault and its expectations. */
 import { USUAL_PROMISES } from '@shared/system/sections/promises'
 import { promisesOf } from '../base-plan'
-import { always, scopesOf, shortOutages, type Written } from './expectations'
+import { always, scopesOf, shortOutages } from './expectations'
+import type { Written } from './metrics'
 import type { Experiment, Trial } from './experiment'
 import { shortestFaultMs, wholeSeconds } from './lengths'
 

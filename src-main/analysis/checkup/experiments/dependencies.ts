@@ -1,10 +1,11 @@
 /** The experiments that break a service as a whole for those that call it. */
 import { message } from '@shared/languages/message'
 import { httpLinks } from '@shared/plan/capabilities'
-import { promisesOf } from '../base-plan'
+import { needsOf, promisesOf } from '../base-plan'
 import { noStorms } from './call-limits'
 import type { Terms } from './demands'
-import { always, atMost, leastGood, shortOutages, type Written } from './expectations'
+import { always, atMost, leastGood, shortOutages } from './expectations'
+import type { Written } from './metrics'
 import { type Experiment, type Family, single, type Subject, type Trial } from './experiment'
 import { shortestFaultMs, wholeSeconds } from './lengths'
 
@@ -65,8 +66,8 @@ export const without = (service: string, isCut: boolean): Terms => ({
 function ofDependency(service: string, isCut: boolean, trial: Trial): Written[] {
   const { fault, lengthMs } = trial
   const outages = shortOutages(trial)
-  const { needs, waitsMs } = promisesOf(trial.description)
-  const mayFail = ({ op = '' }: Written): boolean => Object.hasOwn(needs, op) && needs[op]!.includes(service)
+  const { waitsMs } = promisesOf(trial.description)
+  const mayFail = ({ op = '' }: Written): boolean => needsOf(op, trial.description).includes(service)
   const during = { fault, during: 'fault' }
   const kept = outages.filter((one) => !mayFail(one))
   return [

@@ -4,8 +4,9 @@ import { formatDuration } from '@shared/plan/reading/units'
 import { endsOf } from '@shared/run/figures/impact'
 import type { Report } from '@shared/run/report'
 import { MARGIN_MS } from '../base-plan'
-import { judgedPeriod } from '../judged'
-import { always, strayLimit, type Written } from './expectations'
+import { linkDuring } from './earlier'
+import { always, strayLimit } from './expectations'
+import type { Written } from './metrics'
 import type { Entry, Experiment, Family, Seen, Subject, Trial } from './experiment'
 import { startMsOf, wholeSeconds } from './lengths'
 
@@ -98,6 +99,6 @@ function delayOf(
 
 /** Returns how long a caller waits for an answer. @param silent the run in which it got none */
 function patienceMsOn(link: string, silent: Report | undefined): number {
-  const period = silent && judgedPeriod(silent, silent.links?.find((one) => one.link === link)?.periods ?? [])
+  const period = linkDuring(silent, link)
   return period?.timeout?.ms ?? period?.waited_ms ?? UNSEEN_TIMEOUT_MS
 }

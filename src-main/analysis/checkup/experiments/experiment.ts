@@ -3,7 +3,7 @@ import type { Message } from '@shared/languages/text'
 import type { Plan, PlanNode, PlanService } from '@shared/plan/plan'
 import type { Report } from '@shared/run/report'
 import type { Description } from '@shared/system/description'
-import type { Written } from './expectations'
+import type { Written } from './metrics'
 
 /** What an experiment tries, with how likely it is to find something. The lowest rank runs first. */
 export const RANKS = {
@@ -93,8 +93,6 @@ export interface Experiment {
   demand: Demand
   /** the ids of the experiments from whose runs it follows; until those are over, it is a placeholder */
   after?: string[]
-  /** absent = that of its kind */
-  rank?: number
   /** Returns how long the judged fault lasts, in ms. */
   lengthMs(basis: Basis): number
   /** Returns the expectations of its plan. The first one that names a fault must name the judged one. */
@@ -170,4 +168,12 @@ export const single = (id: string, keys: FaultKeys): Pick<Experiment, 'id' | 'en
 export const judgedKeys = ({ id, entries }: Pick<Experiment, 'id' | 'entries'>): FaultKeys | null =>
   entries.find((entry) => entry.id === id)?.keys ?? null
 
-export const rankOf = ({ rank, kind }: Experiment): number => rank ?? RANKS[kind]
+export const rankOf = ({ kind }: Experiment): number => RANKS[kind]
+
+/** Returns the service that the requests have to do without; null = the experiment is of another kind. */
+export const missingIn = ({ demand }: Experiment): string | null =>
+  demand.kind === 'dependency' ? demand.service : null
+
+/** Whether an experiment breaks one dependency in one of the ways that every system gets, under the usual load. */
+export const isPlain = ({ kind, demand }: Experiment): boolean =>
+  demand.kind === 'dependency' && ['down', 'silent', 'slow', 'failing', 'power-cut'].includes(kind)

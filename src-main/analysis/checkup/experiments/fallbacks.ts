@@ -1,23 +1,23 @@
 /** The experiment that breaks a fallback too: a link that has taken over while a dependency was down. */
 import { message } from '@shared/languages/message'
-import type { Plan } from '@shared/plan/plan'
 import { linkNames } from '@shared/plan/topology/services'
 import { endsOf } from '@shared/run/figures/impact'
 import type { Report } from '@shared/run/report'
 import { MARGIN_MS } from '../base-plan'
 import { judgedFault } from '../judged'
+import { linksTowards } from '../paths'
+import { CALLS_MIN } from './call-limits'
 import { callsTo, without } from './dependencies'
 import { beyond, callsPerRequest, firstRuns, inUse, linkDuring } from './earlier'
 import type { Entry, Family } from './experiment'
 
 /** A link has taken over if it carries this many times its usual calls, and more than chance explains. */
 const CALLS_FACTOR_MIN = 1.6
-const CALLS_MIN = 10
 
 /** With both gone, any request may fail. It must not hang or get a wrong answer, and the system has to recover. */
 export const withoutFallback: Family = (subject, seen) => {
   const { service, inbound, plan } = subject
-  const above = servicesAbove(service.name, plan)
+  const above = linksTowards(service.name, plan).map((link) => endsOf(link)[0])
   const ofCallers = linkNames(plan.cluster).filter((link) => above.includes(endsOf(link)[0]))
   const beside = ofCallers.filter((link) => !above.includes(endsOf(link)[1]) && !inbound.includes(link))
   const after = [`${service.name}-down`]
@@ -55,14 +55,6 @@ export const withoutFallback: Family = (subject, seen) => {
       after,
     }),
   ]
-}
-
-/** Returns the services from which calls lead to this one. */
-function servicesAbove(service: string, { cluster }: Plan): string[] {
-  const found = new Set([service])
-  for (const called of found)
-    for (const { name, calls } of cluster.services) if (calls.includes(called)) found.add(name)
-  return [...found].slice(1)
 }
 
 function hasMoreCalls(link: string, report: Report, control: Report): boolean {

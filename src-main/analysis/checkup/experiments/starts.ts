@@ -2,9 +2,11 @@
 import { message } from '@shared/languages/message'
 import { endsOf } from '@shared/run/figures/impact'
 import type { Report } from '@shared/run/report'
-import { MARGIN_MS, promisesOf } from '../base-plan'
+import { MARGIN_MS, needsOf, promisesOf } from '../base-plan'
 import { duringFault } from '../judged'
-import { always, atMost, shortOutages, type Written } from './expectations'
+import { linkIn } from './earlier'
+import { always, atMost, shortOutages } from './expectations'
+import type { Written } from './metrics'
 import { type Basis, type Experiment, type Family, single, type Subject } from './experiment'
 import { startMsOf, wholeSeconds } from './lengths'
 
@@ -62,7 +64,7 @@ export const startsWithout: Family = (subject, { control, runs }) => {
  */
 function mayStartWithout(called: string, subject: Subject, control: Report | null, down: Report | undefined): boolean {
   const { service, inbound, plan } = subject
-  const users = inbound.map((link) => control?.links?.find((one) => one.link === link)?.used_by ?? null)
+  const users = inbound.map((link) => linkIn(control, link)?.used_by ?? null)
   const own = plan.workload.requests.flatMap(({ name, to }) => (to === service.name ? name : []))
   const areKnown = !users.includes(null)
   const served = (down ? duringFault(down) : []).filter(
@@ -89,9 +91,9 @@ export const bounce: Family = ({ service, inbound }) => {
     demand: { kind: 'restart' },
     lengthMs: () => wholeSeconds(RESTART_MS),
     expect: (trial) => {
-      const { needs, outageMs } = promisesOf(trial.description)
+      const { outageMs } = promisesOf(trial.description)
       const is = atMost(outageMs + wholeSeconds(RESTART_MS + startMsOf(name, trial.control)))
-      const kept = shortOutages(trial).filter(({ op = '' }) => !(Object.hasOwn(needs, op) && needs[op]!.includes(name)))
+      const kept = shortOutages(trial).filter(({ op = '' }) => !needsOf(op, trial.description).includes(name))
       return [...always(trial), ...kept.map((one) => ({ ...one, is }))]
     },
   }

@@ -2,7 +2,7 @@
 import type { Text } from '@shared/languages/text'
 import type { ExpectationResult, Report } from '@shared/run/report'
 import type { WeaknessKind } from '@shared/run/studies/weaknesses'
-import type { CheckedMetric } from '../experiments/expectations'
+import type { CheckedMetric } from '../experiments/metrics'
 import type { Basis, Experiment } from '../experiments/experiment'
 import type { Observed } from './reliance'
 
@@ -48,15 +48,3 @@ export const failures = (one: Case): ExpectationResult[] =>
 export const unrecovered = (one: Case): ExpectationResult[] => withMetric(one, 'recovery.from_heal')
 
 export const hangs = (one: Pick<Case, 'symptoms'>): ExpectationResult[] => withMetric(one, 'response.p90')
-
-export const namesOf = (symptoms: readonly ExpectationResult[]): string[] => [
-  ...new Set(symptoms.flatMap(({ op }) => op ?? [])),
-]
-
-/** Returns the service that the requests have to do without; null = the experiment is of another kind. */
-export const missingIn = ({ demand }: Experiment): string | null =>
-  demand.kind === 'dependency' ? demand.service : null
-
-/** Whether an experiment breaks one dependency in one of the ways that every system gets, under the usual load. */
-export const isPlain = ({ kind, demand }: Experiment): boolean =>
-  demand.kind === 'dependency' && ['down', 'silent', 'slow', 'failing', 'power-cut'].includes(kind)

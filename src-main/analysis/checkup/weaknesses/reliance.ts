@@ -5,12 +5,11 @@ import { isUsable } from '@shared/run/evidence'
 import { endsOf, type RequestImpact } from '@shared/run/figures/impact'
 import type { StudyRun } from '@shared/run/studies/study'
 import type { Matrix, Reliance } from '@shared/run/studies/weaknesses'
-import { promisesOf } from '../base-plan'
-import type { Basis, Experiment, ExperimentKind } from '../experiments/experiment'
+import { needsOf, promisesOf } from '../base-plan'
+import { type Basis, type Experiment, type ExperimentKind, isPlain, missingIn } from '../experiments/experiment'
 import { missedFor } from '../findings'
 import { duringFault } from '../judged'
 import type { Attempt } from '../rows'
-import { isPlain, missingIn } from './cause'
 import { badShareOf, endingOf, factsOf, isHurt, MOST } from './evidence'
 
 /** How the requests of one name fared in one experiment, the worst first. `late` ones got the right answer. */
@@ -77,7 +76,7 @@ export class Observed {
     const failed = this.of(request, service).filter(({ fare }) => fare === 'fails')
     const hasGotBy = this.gotBy(request, service) !== undefined
     if (failed.length === 0) return hasGotBy ? 'optional' : 'not-seen'
-    if (this.declared(request).includes(service)) return 'needed'
+    if (needsOf(request, this.basis.description).includes(service)) return 'needed'
     // A cache can carry a request through one short fault, and expire in the next one.
     const hasFallback =
       hasGotBy &&
@@ -88,11 +87,6 @@ export class Observed {
   reliance(request: string, service: string): Reliance {
     const fares = this.of(request, service).map(({ fare }) => fare)
     return (['wrong-answers', 'hangs'] as const).find((one) => fares.includes(one)) ?? this.dependence(request, service)
-  }
-
-  declared(request: string): readonly string[] {
-    const { needs } = promisesOf(this.basis.description)
-    return Object.hasOwn(needs, request) ? needs[request]! : []
   }
 
   /** Returns undefined for a system without named requests, or without a service that another one calls. */
@@ -112,7 +106,7 @@ export class Observed {
   needs(): Record<string, string[]> | undefined {
     const { services = [], requests = [] } = this.matrix() ?? {}
     const grown = requests.flatMap(({ name, cells }) => {
-      const declared = this.declared(name)
+      const declared = needsOf(name, this.basis.description)
       const added = services.filter((service, at) => cells[at] === 'needed' && !declared.includes(service))
       return added.length > 0 ? [[name, [...declared, ...added]] as const] : []
     })

@@ -7,7 +7,7 @@ import { type Checkup, type CheckupRow, type FindingKind, FINDINGS } from '@shar
 import type { StudyRun } from '@shared/run/studies/study'
 import type { Weakness, WeaknessKind } from '@shared/run/studies/weaknesses'
 import type { SearchResult } from '../call-by-call'
-import { findingOf } from '../experiments/expectations'
+import { findingOf } from '../experiments/metrics'
 import type { Basis } from '../experiments/experiment'
 import { type Count, countsOf, missedFor } from '../findings'
 import { type Attempt, caveatOf } from '../rows'

@@ -2,10 +2,11 @@
 import { message } from '@shared/languages/message'
 import type { ExpectationResult } from '@shared/run/report'
 import { promisesOf } from '../../base-plan'
-import type { Experiment } from '../../experiments/experiment'
+import { type Experiment, missingIn } from '../../experiments/experiment'
 import { duringFault } from '../../judged'
-import { type Case, type Cause, type Explanation, failures, hangs, missingIn, namesOf } from '../cause'
-import { badShareOf, endingOf, situationOf, sufferersOf, sufferingOf } from '../evidence'
+import { type Case, type Cause, type Explanation, failures, hangs } from '../cause'
+import { badShareOf, endingOf, namesOf, sufferersOf } from '../evidence'
+import { situationOf, sufferingOf } from '../wording'
 
 const { title, seen: say } = message.weaknesses
 

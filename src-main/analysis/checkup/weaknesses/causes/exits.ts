@@ -4,11 +4,13 @@ import type { Message } from '@shared/languages/text'
 import { endsOf } from '@shared/run/figures/impact'
 import type { ExpectationResult } from '@shared/run/report'
 import type { CauseKind } from '@shared/run/studies/weaknesses'
-import { type CheckedMetric, findingOf } from '../../experiments/expectations'
+import { type CheckedMetric, findingOf } from '../../experiments/metrics'
 import { judgedFault } from '../../judged'
 import { refusedAfterwards } from '../../sentences'
 import { type Case, type Cause, type Explanation, failures, unrecovered, withMetric } from '../cause'
-import { aftermathOf, canReach, factsOf, newLineOf, plainly, situationOf, stillFailing, sufferingOf } from '../evidence'
+import { factsOf, stillFailing } from '../evidence'
+import { canReach } from '../../paths'
+import { aftermathOf, newLineOf, plainly, situationOf, sufferingOf } from '../wording'
 
 const { title, seen: say } = message.weaknesses
 

@@ -7,19 +7,11 @@ import { type Aftermath, endsOf } from '@shared/run/figures/impact'
 import { promisesOf } from '../../base-plan'
 import { callsPerRequest, inUse, linkDuring, linkIn } from '../../experiments/earlier'
 import { judgedFault } from '../../judged'
-import { type Case, type Cause, type Explanation, failures, hangs, isPlain, unrecovered } from '../cause'
-import {
-  aftermathIn,
-  aftermathOf,
-  endingOf,
-  factsOf,
-  linksTowards,
-  newLineOf,
-  situationOf,
-  stillFailing,
-  sufferingOf,
-  waitOn,
-} from '../evidence'
+import { type Case, type Cause, type Explanation, failures, hangs, unrecovered } from '../cause'
+import { isPlain } from '../../experiments/experiment'
+import { aftermathIn, endingOf, factsOf, stillFailing, waitOn } from '../evidence'
+import { linksTowards } from '../../paths'
+import { aftermathOf, newLineOf, situationOf, sufferingOf } from '../wording'
 
 const { title, seen: say } = message.weaknesses
 

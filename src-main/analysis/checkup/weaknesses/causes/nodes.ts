@@ -4,7 +4,8 @@ import type { Message } from '@shared/languages/text'
 import { type Experiment, judgedKeys } from '../../experiments/experiment'
 import { judgedFault } from '../../judged'
 import { type Case, type Cause, failures } from '../cause'
-import { outcomesOf, plainly, sufferersOf } from '../evidence'
+import { sufferersOf } from '../evidence'
+import { outcomesOf, plainly } from '../wording'
 
 const { title, seen: say } = message.weaknesses
 

@@ -4,10 +4,11 @@ import type { Message } from '@shared/languages/text'
 import { endsOf } from '@shared/run/figures/impact'
 import type { CauseKind } from '@shared/run/studies/weaknesses'
 import { callsPerRequest } from '../../experiments/earlier'
-import type { CheckedMetric } from '../../experiments/expectations'
+import type { CheckedMetric } from '../../experiments/metrics'
 import { judgedFault } from '../../judged'
 import { type Case, type Cause, withMetric } from '../cause'
-import { linksTowards, plainly } from '../evidence'
+import { linksTowards } from '../../paths'
+import { plainly } from '../wording'
 
 const { title, seen: say } = message.weaknesses
 

@@ -9,8 +9,11 @@ import { promisesOf } from '../../base-plan'
 import { linkDuring, linkIn } from '../../experiments/earlier'
 import { duringFault } from '../../judged'
 import { noticedFor } from '../../sentences'
-import { type Case, type Cause, type Explanation, failures, hangs, missingIn, namesOf, withMetric } from '../cause'
-import { canReach, endingOf, linksTowards, plainly, situationOf, sufferingOf, type Wait, waitOn } from '../evidence'
+import { type Case, type Cause, type Explanation, failures, hangs, withMetric } from '../cause'
+import { missingIn } from '../../experiments/experiment'
+import { endingOf, namesOf, type Wait, waitOn } from '../evidence'
+import { canReach, linksTowards } from '../../paths'
+import { plainly, situationOf, sufferingOf } from '../wording'
 
 const { title, seen: say } = message.weaknesses
 
