@@ -5,7 +5,7 @@
 import { type Mixes, sendable } from '../plan/load/workload'
 import { UNNAMED } from '../plan/topology/service-names'
 import type { Speaks } from '../run/records/protocols'
-import type { Acceptance } from '../run/studies/accepted'
+import type { Acceptance } from '../run/studies/weaknesses'
 import type { DeclaredCheck } from './checks/check'
 import type { ClientProgram } from './client/program'
 import type { Body, NamedClient, NamedRequest, Trust } from './named/request'

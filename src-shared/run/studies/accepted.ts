@@ -1,18 +1,6 @@
 /** Applies the weaknesses that a description accepts to a check-up, and decides what fails it. */
 import { type Checkup, type CheckupRow, type FindingKind, FINDINGS, isSevere } from './checkup'
-import type { Weakness } from './weaknesses'
-
-/** An entry of `accepted` in a description. */
-export interface Acceptance {
-  /** its id */
-  weakness: string
-  /** the worst symptom that is accepted; absent = the one in the id, or else any that is not severe */
-  finding?: FindingKind
-  because: string
-}
-
-/** An entry, and what became of it. exceeded: the weakness has a worse symptom. unmatched: it was not found. */
-export type AppliedAcceptance = Acceptance & { state: 'applied' | 'exceeded' | 'unmatched' }
+import type { Acceptance, AppliedAcceptance, Weakness } from './weaknesses'
 
 /**
  * Marks the weaknesses and findings that are accepted. A finding is accepted only if every weakness that explains it is

@@ -2,25 +2,11 @@
 import type { Text } from '../../languages/text'
 import type { WarmUp } from '../records/warm-up'
 import type { RunEnd } from '../report'
-import type { AppliedAcceptance } from './accepted'
+import { type FindingKind, FINDINGS } from './findings'
 import type { StudyProgress } from './study'
-import type { Matrix, NotExamined, Weakness } from './weaknesses'
+import type { AppliedAcceptance, Matrix, NotExamined, Weakness } from './weaknesses'
 
-/** What an experiment can find, the worst first. */
-export const FINDINGS = [
-  'lost-writes',
-  'done-twice',
-  'half-done',
-  'stale-reads',
-  'no-recovery',
-  'wrong-answers',
-  'outage',
-  'degraded',
-] as const
-export type FindingKind = (typeof FINDINGS)[number]
-
-/** Whether a finding outlasts its fault. A confirmed one fails the check-up. */
-export const isSevere = (finding: FindingKind): boolean => FINDINGS.indexOf(finding) <= FINDINGS.indexOf('no-recovery')
+export { type FindingKind, FINDINGS, isSevere } from './findings'
 
 /** What a person chooses for a check-up. */
 export interface CheckupSubject {

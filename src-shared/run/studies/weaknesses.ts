@@ -1,6 +1,6 @@
 /** What a check-up concludes from its rows: the weaknesses, what each request needs, and what was not examined. */
 import type { Text } from '../../languages/text'
-import type { FindingKind } from './checkup'
+import type { FindingKind } from './findings'
 
 /** The causes that a check-up can name. The ids of weaknesses begin with them, so they never change. */
 export const CAUSES = [
@@ -73,6 +73,18 @@ export interface Weakness {
   /** why the description accepts it; absent = it doesn't */
   accepted?: string
 }
+
+/** An entry of `accepted` in a description. */
+export interface Acceptance {
+  /** its id */
+  weakness: string
+  /** the worst symptom that is accepted; absent = the one in the id, or else any that is not severe */
+  finding?: FindingKind
+  because: string
+}
+
+/** An entry, and what became of it. exceeded: the weakness has a worse symptom. unmatched: it was not found. */
+export type AppliedAcceptance = Acceptance & { state: 'applied' | 'exceeded' | 'unmatched' }
 
 /**
  * How a request fared without a service.

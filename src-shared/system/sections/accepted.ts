@@ -3,8 +3,8 @@ import { isMap, isNode, isScalar, parseDocument } from 'yaml'
 import { message } from '../../languages/message'
 import { choice, text } from '../../plan/reading/field'
 import type { PlanMap } from '../../plan/reading/map'
-import type { Acceptance } from '../../run/studies/accepted'
-import { type FindingKind, FINDINGS } from '../../run/studies/checkup'
+import { type FindingKind, FINDINGS } from '../../run/studies/findings'
+import type { Acceptance } from '../../run/studies/weaknesses'
 
 const { help, twice } = message.checkupReport.description
 
