@@ -83,6 +83,21 @@ describe('abandoned_calls', () => {
     expect(abandonedIn(1_500, [1_000, 1_000, 1_000])).toBeCloseTo(14, -0.5)
   })
 
+  it('counts the few calls that a bulkhead admits, although many short jobs come and go', () => {
+    const course: Shop['course'] = (op, ms) => {
+      if (op === 'order' && !isInFault(ms))
+        return { calls: [{ link: 'web->orders' }, { link: 'orders->payments', tookMs: 1 }] }
+      if (op !== 'order' || ms >= FROM_MS + 600) return { calls: [{ link: 'web->orders' }] }
+      const calls: Call[] = [
+        { link: 'web->orders', tookMs: 600, ending: 'given-up' },
+        { link: 'orders->payments', tookMs: 1_400, ending: 'given-up' },
+      ]
+      return { tookMs: 602, failure: { status: 504, error: '504' }, calls }
+    }
+    const link = 'orders->payments'
+    expect(observed('abandoned_calls', link, { services, course, fault: { link } })).toBe(6)
+  })
+
   it('is 0 if the inner timeout is the shorter one, or if the call is canceled with its job', () => {
     expect(abandonedIn(2_000, [500, 500])).toBe(0)
     expect(abandonedIn(1_500, [1_000, 520])).toBe(0)

@@ -11,7 +11,6 @@ import { ascending } from '@shared/stats/quantiles'
 import type { FaultFinding } from '../faults'
 import { type Interval, lengthMs } from '../intervals'
 import type { TimedCall, TimedRun } from '../timed-run'
-import { countIn } from './seen'
 import { hasLeft } from './timeouts'
 
 interface Records {
@@ -25,7 +24,7 @@ interface Job extends Interval {
   leftBy: 'user' | 'service' | null
 }
 
-/** The calls of one route or statement, in their order. */
+/** The calls of one route or statement, in the order in which they began. */
 interface Route {
   calls: TimedCall[]
   /** the most that one job makes in the baseline */
@@ -40,6 +39,8 @@ const WAITED_SHARE_MIN = 0.9
 const CANCEL_MS = 100
 /** With fewer of its calls inside jobs, a route is also used by work in the background. */
 const IN_JOBS_SHARE_MIN = 0.9
+/** Open calls are counted after this many of the jobs that were given up, evenly spread. */
+const MOMENTS_MAX = 100
 const ROUTES_MAX = 20
 const PER_JOB_MAX = 32
 
@@ -70,13 +71,18 @@ export function earlyRetries(link: string, times: readonly Interval[], records: 
 export function abandonedCalls(link: string, times: readonly Interval[], records: Records): number | null {
   const { jobs, routes } = trafficOf(link, records)
   if (jobs.length === 0) return null
-  const openJobs = openAt(jobs.map(({ fromMs, toMs }) => ({ fromMs: fromMs - SKEW_MS, toMs: toMs + CANCEL_MS })))
-  const leftMs = ascending(jobs.flatMap(({ leftBy, toMs }) => (leftBy === 'service' ? toMs + CANCEL_MS + SKEW_MS : [])))
+  const leftMs = ascending(
+    jobs.flatMap(({ leftBy, toMs }) => (leftBy === 'service' && isIn(times, toMs + CANCEL_MS) ? toMs : [])),
+  )
+  const step = Math.ceil(leftMs.length / MOMENTS_MAX)
   let most = 0
-  for (const { calls, perJob } of routes) {
-    const openCalls = openAt(calls.map(({ atMs, tookMs }) => ({ fromMs: atMs, toMs: atMs + tookMs })))
-    for (const [earlier, ms] of leftMs.filter((one) => isIn(times, one)).entries())
-      most = Math.max(most, Math.min(earlier + 1, openCalls(ms) - perJob * openJobs(ms)))
+  for (let left = leftMs.length; left > 0; left -= step) {
+    const ms = leftMs[left - 1]! + CANCEL_MS + SKEW_MS
+    const recent = jobs.filter(({ fromMs, toMs }) => fromMs - SKEW_MS <= ms && ms <= toMs + CANCEL_MS)
+    for (const { calls, perJob } of routes) {
+      const open = calls.filter(({ atMs, tookMs }) => atMs < ms && ms <= atMs + tookMs)
+      most = Math.max(most, Math.min(left, withoutJob(open, recent, perJob)))
+    }
   }
   return most
 }
@@ -84,11 +90,14 @@ export function abandonedCalls(link: string, times: readonly Interval[], records
 const isIn = (times: readonly Interval[], ms: number): boolean =>
   times.some(({ fromMs, toMs }) => ms >= fromMs && ms < toMs)
 
-/** Returns a function that says how many of the intervals contain a time. */
-function openAt(intervals: readonly Interval[]): (ms: number) => number {
-  const startsMs = ascending(intervals.map(({ fromMs }) => fromMs))
-  const endsMs = ascending(intervals.map(({ toMs }) => toMs))
-  return (toMs) => countIn(startsMs, { fromMs: -Infinity, toMs }) - countIn(endsMs, { fromMs: -Infinity, toMs })
+/** Returns how many of the calls none of the jobs can have made. A job can't have made a call that began before it. */
+function withoutJob(calls: readonly TimedCall[], jobs: readonly Job[], perJob: number): number {
+  let [begun, taken] = [0, 0]
+  for (const { atMs } of calls) {
+    while (begun < jobs.length && jobs[begun]!.fromMs <= atMs + SKEW_MS) begun++
+    if (taken < perJob * begun) taken++
+  }
+  return calls.length - taken
 }
 
 /** Returns the jobs of a link's caller in their order, and the commonest routes that they call in the baseline. */
@@ -110,6 +119,7 @@ function trafficOf(link: string, { plan, run }: Records): { jobs: Job[]; routes:
       })
   }
   jobs.sort((a, b) => a.fromMs - b.fromMs)
+  own.sort((a, b) => a.atMs - b.atMs)
   const routes = [...Map.groupBy(own, routeOf).values()]
     .map((calls) => ({ calls, usual: calls.filter(({ atMs }) => isIn([run.phases.baseline], atMs)) }))
     .sort((a, b) => b.usual.length - a.usual.length)
