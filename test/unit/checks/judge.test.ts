@@ -168,6 +168,17 @@ describe('at most one call', () => {
     expect(resultOf(oneEach.toSpliced(85, 20)).verdict).toBe('ok')
   })
 
+  it('is ok if requests were shed while others timed out, unless a call is left over', () => {
+    const failed = { op: 'order', outcome: 'fail' as const, attempts: 1 }
+    const slow = [20_000, 20_100].map((dueMs) => ({ ...failed, status: 504, dueMs, settledMs: dueMs + 500 }))
+    const shed = [20_099, 20_200].map((dueMs) => ({ ...failed, status: 503, dueMs, settledMs: dueMs + 3 }))
+    const verdictWith = (...timesMs: number[]) => {
+      const calls = [...oneEach, ...timesMs.map((ms) => callAt(ms, { tookMs: 250 }))]
+      return judged(ONCE, { requests: [...requests, ...slow, ...shed], calls }, CRASH).verdict
+    }
+    expect([verdictWith(20_000, 20_100), verdictWith(20_000, 20_100, 20_250)]).toEqual(['ok', 'unknown'])
+  })
+
   it('says that it has only compared totals if a worker makes the calls', () => {
     const { verdict, summary } = resultOf(TIMES.map((ms) => callAt(ms + 50)))
     expect([verdict, String(summary)]).toEqual(['ok', expect.stringContaining('only the totals')])

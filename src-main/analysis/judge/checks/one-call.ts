@@ -66,9 +66,13 @@ export function judgeCalls(check: PlanCheck, history: History): Conclusion {
   const [possibleIn, keyedIn] = [Map.groupBy(possible, periodOf), Map.groupBy(keyed, periodOf)]
   const surplus = [...possibleIn].flatMap(([period, calls]) => calls.slice(period?.requests.length ?? 0))
   if (surplus.length > 0) return unknown(sentences([counted, say.withoutRequest(surplus.length, surplus[0]!.atMs)]))
-  const mayHide = [...possibleIn].some(
-    ([period, calls]) => calls.length > 1 && !isOneEach(period!.requests, calls, keyedIn.get(period) ?? [], 0),
-  )
+  const mayHide = [...possibleIn].some(([period, calls]) => {
+    const withRefused = keyedIn.get(period) ?? []
+    const isEven = (some: readonly Request[]): boolean => isOneEach(some, calls, withRefused, 0)
+    return (
+      calls.length > 1 && !isEven(period!.requests) && !isEven(period!.requests.filter((one) => !wasShed(one, all)))
+    )
+  })
   return mayHide ? unknown(sentences([counted, say.someMadeNone])) : { ...counts, verdict: 'ok', summary: counted }
 }
 
@@ -81,6 +85,17 @@ export function judgeCalls(check: PlanCheck, history: History): Conclusion {
 function isOneEach(requests: readonly Request[], possible: TimedCall[], keyed: TimedCall[], pending: number): boolean {
   const missing = requests.filter(({ outcome }) => outcome === 'ok').length - possible.length
   return [possible, keyed].some(({ length }) => length === requests.length) || (missing >= 0 && missing <= pending)
+}
+
+/** The tap can note the end of a call this long after its caller has answered. */
+const LATE_END_MS = 20
+
+/** Whether a request got an error as its answer, and no call fits into its time. @param calls in order */
+function wasShed({ outcome, status, dueMs, settledMs }: Request, calls: readonly TimedCall[]): boolean {
+  if (outcome === 'ok' || status === undefined) return false
+  const indexAt = (ms: number): number => firstIndex(calls.length, (index) => calls[index]!.atMs >= ms)
+  const begun = calls.slice(indexAt(dueMs), indexAt(settledMs))
+  return begun.every(({ atMs, tookMs }) => atMs + tookMs > settledMs + LATE_END_MS)
 }
 
 /** The load ends before a worker has made the calls for the requests of its last moments. */
