@@ -10,7 +10,7 @@ export const checkupAgenda = {
     leftOut === 0
       ? `The time budget of ${duration(budgetMs)} left out further runs on the findings.`
       : `The time budget of ${duration(budgetMs)} left out ${plural(leftOut, 'fault')}, so nothing is known about ${leftOut === 1 ? 'it' : 'them'}.`,
-  pointless: 'The earlier runs showed that this experiment would tell nothing new on this system.',
+  pointless: 'Skipped: the earlier results suggest that this experiment would tell nothing new.',
   atLength: (name: string, ms: number) => `${name}, for ${duration(ms)}`,
   after: (name: string, earlier: string[]) => `${name}, after ${quoted(earlier)}`,
   later: (earlier: string[]) => `Some time after ${quoted(earlier)}`,

@@ -8,7 +8,7 @@ export const checkupReport = {
   description: {
     help: {
       accepted: 'weaknesses that are known, and don’t fail a check-up',
-      weakness: 'the id that the check-up gave it, e.g. no-timeout:orders->payments',
+      weakness: 'the id that the check-up gave it, e.g. long-wait:orders->payments',
       finding: 'the worst symptom that is accepted; without it, the one in the id, or else any that is not severe',
       because: 'why it is accepted',
     },
@@ -23,7 +23,7 @@ export const checkupReport = {
     onlyAccepted: 'NO NEW WEAKNESSES',
     worst: (title: string, count: number) => (count > 1 ? `The worst is “${title}”.` : `${title}.`),
     unconfirmed: (count: number) => `${count} more ${count === 1 ? 'is' : 'are'} not confirmed.`,
-    noneConfirmed: (count: number) => `${weaknesses(count)} showed, but ${count === 1 ? 'is' : 'are'} not confirmed.`,
+    noneConfirmed: (count: number) => `${plural(count, 'weakness was', 'weaknesses were')} seen, but not confirmed.`,
     accepted: (count: number) => `${plural(count, 'known weakness is', 'known weaknesses are')} accepted.`,
     incomplete: 'The check-up is not complete.',
     columns: { number: 'No.', symptom: 'Symptom', weakness: 'Weakness' },
@@ -43,7 +43,7 @@ export const checkupReport = {
     advice: 'Usual remedy',
     general: (advice: string) => `${advice} (General advice, not tested here.)`,
     experiments: 'Shown by',
-    again: 'Show it again: ',
+    again: 'Reproduce: ',
   },
 
   matrix: {
@@ -58,7 +58,7 @@ export const checkupReport = {
       'not-seen': 'not seen',
     } as Record<Reliance, string>,
     legend:
-      'Without a needed service, the request failed in time. Without an optional one, it went on working; it may not use that service at all.',
+      'Without a needed service, the request failed without hanging. Without an optional one, it went on working; it may not use that service at all.',
     paste:
       'If these needs are intended, put them into the description. Later check-ups then allow these failures, and report any new hard dependency.',
   },
@@ -76,14 +76,17 @@ export const checkupReport = {
       'To accept a weakness, add its line to the description and give the reason. It is then still shown, but doesn’t fail the check-up.',
     exceeded: (id: string, symptom: string) =>
       `${id} has a worse symptom than the description accepts: ${symptom.toLowerCase()}. So it is not accepted.`,
+    mistyped: (typed: string, id: string) =>
+      `The description accepts ${typed}, but no weakness here has that id. Did you mean ${id}?`,
     unmatched: (ids: string[], isWhole: boolean) =>
-      `The description accepts ${listed(ids)}, which this check-up did not find. ${isWhole ? 'Remove what has been mended, and check the spelling of the rest.' : 'It may take an experiment that has no result here.'}`,
+      `The description accepts ${listed(ids)}, which this check-up did not find. ${isWhole ? 'Remove the entries for weaknesses that are fixed.' : 'Not all experiments have a result, so that doesn’t show a fix.'}`,
   },
 
   changes: {
     title: 'Weaknesses',
     new: 'New',
     gone: 'Gone',
+    count: (added: number, gone: number) => `Weaknesses: ${added} new, ${gone} gone.`,
   },
 
   progress: {
@@ -104,7 +107,7 @@ export const checkupReport = {
     notBudget: (typed: string) => `“${typed}” is not a valid time budget. Write it like 90s or 3m.`,
     largerBudget: 'The same command with a larger --budget, or without one, continues this check-up.',
     order:
-      'They run in this order, the likeliest findings first. Some follow from what earlier runs show, and many of those turn out to be unnecessary.',
+      'Those most likely to find something run first. Earlier results can add experiments or make some unnecessary.',
     guessed: 'This list assumes every possible link. Experiments on links that don’t exist will be left out.',
   },
 }

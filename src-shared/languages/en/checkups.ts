@@ -28,6 +28,21 @@ interface Counts {
   unconfirmed: number
 }
 
+/**
+ * @param mostMs null = about as long for each name
+ * @param beyondMs since the end of the fault; null = the outage ended earlier
+ */
+function outageOf(
+  names: string[],
+  ms: number,
+  mostMs: number | null,
+  beyondMs: number | null,
+  unaffected: string[],
+): string {
+  const end = beyondMs ? `${duration(beyondMs)} after` : 'when'
+  return `For ${duration(ms)}${mostMs === null ? '' : ` to ${duration(mostMs)}`}, no ${requestsOf(names)} succeeded in time${beyondMs === null ? '' : `, and service returned only ${end} the fault had ended`}${others(unaffected)}.`
+}
+
 export const checkups = {
   title: (system: string) => `Check-up of ${system}`,
 
@@ -87,11 +102,10 @@ export const checkups = {
     stale: 'Clients read values that were outdated, or that no order of the writes explains.',
     notBack: (ms: number) => `Requests still failed ${duration(ms)} after the fault had ended.`,
     backLate: (ms: number) => `Requests failed for another ${duration(ms)} after the fault had ended.`,
-    /** @param mostMs null = about as long for each name. `beyondMs` is since the end of the fault; null = it ended earlier */
-    outageOf: (names: string[], ms: number, mostMs: number | null, beyondMs: number | null, unaffected: string[]) => {
-      const end = beyondMs ? `${duration(beyondMs)} after` : 'when'
-      return `For ${duration(ms)}${mostMs === null ? '' : ` to ${duration(mostMs)}`}, no ${requestsOf(names)} succeeded in time${beyondMs === null ? '' : `, and service returned only ${end} the fault had ended`}${others(unaffected)}.`
-    },
+    /** Check-ups that earlier versions have stored refer to this. */
+    outage: (names: string[], ms: number, isUntilHealed: boolean, unaffected: string[]) =>
+      outageOf(names, ms, null, isUntilHealed ? 0 : null, unaffected),
+    outageOf,
     outageAfter: (names: string[], ms: number) =>
       `Service went on during the fault. When it had ended, no ${requestsOf(names)} succeeded in time for ${duration(ms)}.`,
     badSeconds: (names: string[], ratio: number) =>
@@ -170,7 +184,7 @@ export const checkups = {
   },
 
   page: {
-    headlines: { failed: 'SEVERE FINDINGS', open: 'INCONCLUSIVE' },
+    headlines: { passed: 'WEAKNESSES FOUND', failed: 'SEVERE FINDINGS', open: 'INCONCLUSIVE' },
     noFindings: 'NO FINDINGS',
     incomplete: 'INCOMPLETE',
     findings: {
@@ -280,7 +294,7 @@ export const checkups = {
     selectNone: 'Select none',
     start: 'Start check-up',
     about: (experiments: number, time: string) =>
-      `${plural(experiments, 'experiment')}, about ${time}. Many findings take longer.`,
+      `${plural(experiments, 'experiment')}, about ${time}. It takes longer if there are many findings to confirm.`,
     stored: 'Recorded check-ups',
     cutOff: 'Cut off',
     compare: 'Compare',

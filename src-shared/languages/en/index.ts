@@ -3,9 +3,9 @@ import { archive } from './archive'
 import { attempts } from './attempts'
 import { callReport } from './call-report'
 import { causeNames, remedies, remediesAfterwards, remediesWithoutRaft } from './causes'
-import { checkupReport } from './checkup-report'
 import { checkupAgenda } from './checkup-agenda'
 import { checkupCalls } from './checkup-calls'
+import { checkupReport } from './checkup-report'
 import { checkups } from './checkups'
 import { commands } from './commands'
 import { composed } from './composed'
@@ -103,9 +103,9 @@ export const texts = {
   attempts,
   callReport,
   causeNames,
-  checkupReport,
   checkupAgenda,
   checkupCalls,
+  checkupReport,
   checkups,
   commands,
   composed,

@@ -9,9 +9,9 @@ export const checkupAgenda: typeof en.checkupAgenda = {
   leftOut: (budgetMs) => `已跳过：${duration(budgetMs)} 的时间预算不够用。`,
   cutShort: (budgetMs, leftOut) =>
     leftOut === 0
-      ? `受 ${duration(budgetMs)} 的时间预算所限，没有对发现的问题做进一步的运行。`
+      ? `受 ${duration(budgetMs)} 的时间预算所限，部分后续运行没有执行。`
       : `受 ${duration(budgetMs)} 的时间预算所限，跳过了 ${leftOut} 种故障，它们的影响未知。`,
-  pointless: '此前的运行表明，这个实验在这个系统上不会带来新的信息。',
+  pointless: '已跳过：从已有结果看，这个实验不太可能有新发现。',
   atLength: (name, ms) => `${name}，持续 ${duration(ms)}`,
   after: (name, earlier) => `${quoted(earlier)}之后：${name}`,
   later: (earlier) => `${quoted(earlier)}之后过一段时间`,

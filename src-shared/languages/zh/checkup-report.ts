@@ -6,7 +6,7 @@ export const checkupReport: typeof en.checkupReport = {
   description: {
     help: {
       accepted: '已知的弱点，不会导致体检失败',
-      weakness: '体检给出的 id，例如 no-timeout:orders->payments',
+      weakness: '体检给出的 id，例如 long-wait:orders->payments',
       finding: '可以接受的最严重症状；不写时为 id 中的症状，id 中没有则为任何不严重的症状',
       because: '接受它的原因',
     },
@@ -55,7 +55,7 @@ export const checkupReport: typeof en.checkupReport = {
       optional: '弱依赖',
       'not-seen': '未观察到',
     },
-    legend: '强依赖出故障时，请求及时失败。弱依赖出故障时，请求照常工作；它也可能根本不用这个服务。',
+    legend: '强依赖出故障时，请求会失败，但不会卡住。弱依赖出故障时，请求照常工作；它也可能根本不用这个服务。',
     paste: '如果这些强依赖符合预期，请写入描述文件。之后的体检会允许这些失败，并报告新出现的强依赖。',
   },
 
@@ -70,14 +70,16 @@ export const checkupReport: typeof en.checkupReport = {
     title: '接受已知弱点',
     paste: '要接受某个弱点，请把对应的一行加入描述文件并写明原因。它仍会显示，但不再导致体检失败。',
     exceeded: (id, symptom) => `${id} 的症状（${symptom}）比描述文件接受的更严重，因此不算已接受。`,
+    mistyped: (typed, id) => `描述文件接受了 ${typed}，但没有弱点使用这个标识。是否想写 ${id}？`,
     unmatched: (ids, isWhole) =>
-      `描述文件接受了 ${listed(ids)}，但这次体检没有发现。${isWhole ? '已修复的请删除，其余的请检查拼写。' : '能发现它的实验这次可能没有结果。'}`,
+      `描述文件接受了 ${listed(ids)}，但这次体检没有发现。${isWhole ? '请删除已修复弱点的条目。' : '部分实验没有结果，所以这不能说明已经修复。'}`,
   },
 
   changes: {
     title: '弱点',
     new: '新增',
     gone: '消失',
+    count: (added, gone) => `弱点新增 ${added} 个，消失 ${gone} 个。`,
   },
 
   progress: {
@@ -97,7 +99,7 @@ export const checkupReport: typeof en.checkupReport = {
     budgetHint: '例如 3m。结果会列出略过的内容。',
     notBudget: (typed) => `“${typed}”不是有效的时间预算。请写成 90s 或 3m 这样。`,
     largerBudget: '加大或去掉 --budget 后再次执行同一条命令，即可继续这次体检。',
-    order: '实验按此顺序运行，最可能发现问题的在前。有些实验取决于前面运行的结果，其中不少最终不必运行。',
+    order: '最可能发现问题的实验先运行。后续实验会根据已有结果增减。',
     guessed: '这个列表假定所有可能的链路都存在。不存在的链路上的实验会被略去。',
   },
 }

@@ -20,6 +20,15 @@ const findings: Record<FindingKind, string> = {
   degraded: '服务降级',
 }
 
+const outageOf = (
+  names: string[],
+  ms: number,
+  mostMs: number | null,
+  beyondMs: number | null,
+  unaffected: string[],
+): string =>
+  `所有${requestsOf(names)}失败或过慢，持续 ${duration(ms)}${mostMs === null ? '' : ` 到 ${duration(mostMs)}`}${beyondMs === null ? '' : `，故障结束${beyondMs ? ` ${duration(beyondMs)} ` : ''}后服务才恢复`}${others(unaffected)}。`
+
 export const checkups: typeof en.checkups = {
   title: (system) => `${system} 的体检`,
 
@@ -77,8 +86,8 @@ export const checkups: typeof en.checkups = {
     stale: '客户端读到了旧值，或任何写入顺序都解释不了的值。',
     notBack: (ms) => `故障结束 ${duration(ms)} 后，请求仍然失败。`,
     backLate: (ms) => `故障结束后，请求又失败了 ${duration(ms)}。`,
-    outageOf: (names, ms, mostMs, beyondMs, unaffected) =>
-      `所有${requestsOf(names)}失败或过慢，持续 ${duration(ms)}${mostMs === null ? '' : ` 到 ${duration(mostMs)}`}${beyondMs === null ? '' : `，故障结束${beyondMs ? ` ${duration(beyondMs)} ` : ''}后服务才恢复`}${others(unaffected)}。`,
+    outage: (names, ms, isUntilHealed, unaffected) => outageOf(names, ms, null, isUntilHealed ? 0 : null, unaffected),
+    outageOf,
     outageAfter: (names, ms) =>
       `故障期间服务正常，但故障结束后，所有${requestsOf(names)}失败或过慢，持续 ${duration(ms)}。`,
     badSeconds: (names, ratio) =>
@@ -152,7 +161,7 @@ export const checkups: typeof en.checkups = {
   },
 
   page: {
-    headlines: { failed: '发现严重问题', open: '无法判定' },
+    headlines: { passed: '发现弱点', failed: '发现严重问题', open: '无法判定' },
     noFindings: '未发现问题',
     incomplete: '未完成',
     findings,

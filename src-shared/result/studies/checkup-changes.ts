@@ -88,7 +88,6 @@ const rowIn = ({ rows }: Checkup, id: string): CheckupRow | undefined => rows.fi
 
 /** The worst finding that only one side has decides. */
 function changeOf(before?: CheckupRow, after?: CheckupRow): Change {
-  if (before?.state === 'not-exercised' && after?.state === 'not-exercised') return 'same'
   if (!before || !after || !isJudged(before) || !isJudged(after)) return 'unclear'
   for (const kind of FINDINGS) {
     const [a, b] = [before, after].map(({ findings }) => findings.find(({ finding }) => finding === kind))
@@ -112,8 +111,14 @@ const wordFor = (change: Change, text = say.kinds[change]): Inline =>
 export function describeCheckupChanges(before: Checkup, after: Checkup): Document {
   const { rows, weaknesses = [] } = compareCheckups(before, after)
   const count = (change: Change): number => rows.filter((row) => row.change === change).length
-  const overall = count('worse') > 0 && count('better') > 0 ? 'mixed' : rows[0]!.change
-  const sentence = say.sentence(count('worse'), count('better'), count('same'), count('unclear'))
+  const has = (change: Change): boolean => [...rows, ...weaknesses].some((one) => one.change === change)
+  const overall = has('worse') && has('better') ? 'mixed' : CHANGES.find(has)!
+  const added = weaknesses.filter((one) => one.change === 'worse' && one.before === null).length
+  const gone = weaknesses.filter((one) => one.change === 'better' && one.after === null).length
+  const sentence = texts.grammar.sentences([
+    ...(added + gone > 0 ? [named.count(added, gone)] : []),
+    say.sentence(count('worse'), count('better'), count('same'), count('unclear')),
+  ])
   const cells = rows.map(({ id, change }): Cell[] => {
     const [a, b] = [rowIn(before, id), rowIn(after, id)]
     return [

@@ -1,7 +1,8 @@
 /** The weaknesses on the first page of a check-up: the headline, a section for each, and the lines that accept them. */
 import { grammar, texts } from '../../languages'
 import { translated } from '../../languages/translated'
-import { type Checkup, type CheckupRow, isJudged, isSevere, isWeakness, worstFirst } from '../../run/studies/checkup'
+import { editDistance } from '../../plan/reading/nearest'
+import { type Checkup, type CheckupRow, isJudged, isSevere, isWeakness } from '../../run/studies/checkup'
 import type { Weakness } from '../../run/studies/weaknesses'
 import { isFileReference } from '../../system/in-plan'
 import {
@@ -28,20 +29,8 @@ const { page } = texts.checkups
 const say = texts.checkupReport
 
 /** Returns the weaknesses with the worst first, and the accepted ones last. */
-export function weaknessesOf(checkup: Checkup): Weakness[] {
-  const all = checkup.weaknesses ?? worstFirst(checkup.rows).filter(isWeakness).map(weaknessOfRow)
-  return all.toSorted((a, b) => Number(a.accepted !== undefined) - Number(b.accepted !== undefined))
-}
-
-/** Earlier versions named no weaknesses, so each row stands for one. */
-function weaknessOfRow({ id, name, sentence, finding, confirmed, findings, runs }: CheckupRow): Weakness {
-  return {
-    ...{ id, kind: finding ?? 'single-point', title: name, sentence, finding, requests: [] },
-    confirmed: confirmed || finding === null,
-    shown_by: [{ row: id, finding }],
-    run: findings[0]?.run ?? runs[0]!,
-  }
-}
+const weaknessesOf = ({ weaknesses = [] }: Checkup): Weakness[] =>
+  weaknesses.toSorted((a, b) => Number(a.accepted !== undefined) - Number(b.accepted !== undefined))
 
 /** Counts the confirmed weaknesses that are not accepted, and names the worst. */
 export function verdictOf(checkup: Checkup): Block {
@@ -62,6 +51,7 @@ export function verdictOf(checkup: Checkup): Block {
   if (answer === 'failed') return verdictBlock('bad', page.headlines.failed, sentence)
   if (answer === 'open')
     return verdictBlock('open', end === 'COMPLETED' ? page.headlines.open : page.incomplete, sentence)
+  if (!checkup.weaknesses && checkup.rows.some(isWeakness)) return verdictBlock('weak', page.headlines.passed, sentence)
   if (unconfirmed > 0) return verdictBlock('weak', say.summary.unconfirmedOnly, sentence)
   if (checkup.left_out) return verdictBlock('open', say.summary.soFar, sentence)
   return verdictBlock('good', accepted > 0 ? say.summary.onlyAccepted : page.noFindings, sentence)
@@ -84,10 +74,24 @@ function idleEntries({ accepted = [], weaknesses = [], subject, rows }: Checkup)
   const idsIn = (state: string): string[] => accepted.filter((one) => one.state === state).map((one) => one.weakness)
   const exceeded = weaknesses.filter(({ id }) => idsIn('exceeded').includes(id))
   const isWhole = subject.only.length === 0 && rows.every((row) => isJudged(row) || row.state === 'not-exercised')
+  const open = weaknesses.filter(({ id }) => !accepted.some(({ weakness }) => weakness === id))
+  const unmatched = idsIn('unmatched').map((typed) => ({ typed, meant: meantBy(typed, open) }))
+  const absent = unmatched.flatMap(({ typed, meant }) => (meant === null ? typed : []))
   return [
     ...exceeded.map(({ id, finding }) => say.accepting.exceeded(id, page.findings[finding!])),
-    ...(idsIn('unmatched').length > 0 ? [say.accepting.unmatched(idsIn('unmatched'), isWhole)] : []),
+    ...unmatched.flatMap(({ typed, meant }) => (meant === null ? [] : say.accepting.mistyped(typed, meant))),
+    ...(absent.length > 0 ? [say.accepting.unmatched(absent, isWhole)] : []),
   ]
+}
+
+/** An id that differs by more than this is probably that of another weakness. */
+const TYPOS_MAX = 2
+
+/** Returns the id of the weakness that an entry names by its experiment, by its kind alone, or with a typo. */
+function meantBy(typed: string, weaknesses: readonly Weakness[]): string | null {
+  const isMeant = ({ id, kind, shown_by }: Weakness): boolean =>
+    typed === kind || shown_by.some(({ row }) => row === typed) || editDistance(typed, id) <= TYPOS_MAX
+  return weaknesses.find(isMeant)?.id ?? null
 }
 
 /** Returns the worst symptom of a weakness, and says if it is accepted or not confirmed. */
@@ -128,7 +132,7 @@ export function weaknessSections(checkup: Checkup, pathOf: ((file: string) => st
         remedies.size > 0 && [words.measured, grammar.sentences([...remedies])],
         advice !== undefined && [words.advice, words.general(translated(advice))],
         [words.experiments, grammar.series(experiments)],
-        checkup.weaknesses && [words.id, code(id)],
+        [words.id, code(id)],
       ]),
       paragraph([strong(words.again), code(commandFor(row, checkup, pathOf))]),
     ]

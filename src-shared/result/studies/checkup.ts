@@ -14,6 +14,7 @@ import {
 } from '../../run/studies/checkup'
 import type { Reliance } from '../../run/studies/weaknesses'
 import {
+  type Block,
   code,
   type Document,
   facts,
@@ -46,6 +47,8 @@ export function describeCheckup(checkup: Checkup, pathOf: ((file: string) => str
     ...(row.long_run ? [row.long_run] : []),
     ...row.findings.flatMap(remedyRuns),
   ])
+  // Earlier versions named no weaknesses, so their first page has the table of experiments.
+  const isEarlier = checkup.weaknesses === undefined
   return {
     title: checkup.title,
     facts: [
@@ -66,13 +69,13 @@ export function describeCheckup(checkup: Checkup, pathOf: ((file: string) => str
             [
               verdictOf(checkup),
               ...(checkup.invalid ?? []).map((why) => warning(translated(why))),
-              ...overviewOf(checkup),
+              ...(isEarlier ? [tableOf(rows), limitOf(checkup)] : overviewOf(checkup)),
             ],
             { isBelow: true },
           ),
           ...weaknessSections(checkup, pathOf),
           needsOf(checkup),
-          othersOf(rows, checkup),
+          isEarlier ? null : othersOf(rows, checkup),
           notExaminedIn(checkup),
           acceptingSection(checkup),
         ],
@@ -81,7 +84,9 @@ export function describeCheckup(checkup: Checkup, pathOf: ((file: string) => str
         'findings',
         say.details,
         [
-          section('experiments', say.experiments, [tableOf(rows)], { summary: others.count(rows.length) }),
+          isEarlier
+            ? null
+            : section('experiments', say.experiments, [tableOf(rows)], { summary: others.count(rows.length) }),
           ...found.map((row) => detailsOf(row, pathOf !== null)),
         ],
       ],
@@ -120,22 +125,20 @@ function needsOf({ matrix, likely_needs: likely }: Checkup): Section {
 }
 
 /** Lists the ids of the experiments without a finding, by their result. Those that were not judged are among the gaps. */
-function othersOf(rows: readonly CheckupRow[], { promises, not_examined: gaps, rows: [control] }: Checkup): Section {
+function othersOf(rows: readonly CheckupRow[], checkup: Checkup): Section {
+  const [control] = checkup.rows
   const byState = Map.groupBy(
-    rows.filter((row) => !isWeakness(row) && row.id !== control?.id && (isJudged(row) || !gaps)),
+    rows.filter((row) => !isWeakness(row) && row.id !== control?.id && isJudged(row)),
     ({ state }) => state as keyof typeof say.states,
   )
   const lists = [...byState].map(
     ([state, own]) => [others.counted(say.states[state], own.length), grammar.series(own.map(({ id }) => id))] as const,
   )
   const title = rows.some(isWeakness) ? others.title : say.experiments
-  return section(
-    'others',
-    title,
-    lists.length === 0 ? [] : [facts(lists), note(say.limit(duration(promises.within_ms)))],
-    TITLED,
-  )
+  return section('others', title, lists.length === 0 ? [] : [facts(lists), limitOf(checkup)], TITLED)
 }
+
+const limitOf = ({ promises }: Checkup): Block => note(say.limit(duration(promises.within_ms)))
 
 /** Earlier versions recorded only the unused links. */
 function notExaminedIn({ not_examined: gaps, unused_links: unused }: Checkup): Section {

@@ -74,7 +74,15 @@ describe('the lines that the result offers', () => {
 it('an entry that matches nothing is pointed out, and fails nothing', async () => {
   const result = await shop({}, 'accepted: [{ weakness: outage:db, because: old }]', { isStrict: true })
   expect(result).toMatchObject({ answer: 'passed', accepted: [{ weakness: 'outage:db', state: 'unmatched' }] })
-  expect(pageOf(result)).toContain('accepts outage:db, which this check-up did not find. It may take an experiment')
+  expect(pageOf(result)).toContain('accepts outage:db, which this check-up did not find. Not all experiments')
+})
+
+it('an entry with a typo, or with the id of an experiment, gets a suggestion and accepts nothing', async () => {
+  const { id, kind } = (await shop({ 'payments-down': STUCK })).weaknesses![0]!
+  const entries = [id.slice(0, -1), kind, 'payments-down'].map((weakness) => ({ weakness, because: 'known' }))
+  const result = await shop({ 'payments-down': STUCK }, `accepted: ${JSON.stringify(entries)}`)
+  expect(result.answer).toBe('failed')
+  expect(pageOf(result).split(`Did you mean ${id}?`)).toHaveLength(entries.length + 1)
 })
 
 describe('a strict check-up', () => {
@@ -101,7 +109,7 @@ describe('a strict check-up', () => {
     const once: Draw = (id, round) => (id === 'payments-down' && round === 0 ? OUTAGE : undefined)
     const result = await shop(once, '', { isStrict: true, keepsSystems: false })
     expect(result.answer).toBe('passed')
-    expect(pageOf(result)).toMatch(/^\nNOTHING CONFIRMED: 1 weakness showed/)
+    expect(pageOf(result)).toMatch(/^\nNOTHING CONFIRMED: 1 weakness was seen/)
   })
 })
 
@@ -122,9 +130,11 @@ describe('the headline', () => {
     expect(pageOf(result)).toMatch(/^\nNOTHING NEW SO FAR: .*left out \d+ faults/)
   })
 
-  it('of an earlier version, which named no weaknesses, counts its rows', async () => {
-    const { weaknesses: _, matrix: _matrix, not_examined: _gaps, ...earlier } = await shop({ 'payments-down': STUCK })
-    expect(pageOf(earlier)).toMatch(/^\n1 WEAKNESS: payments is down\..*No recovery.*--only payments-down/s)
+  it('of an earlier version, which named no weaknesses, is followed by every experiment with its sentence', async () => {
+    const { weaknesses: _, matrix: _matrix, not_examined: _gaps, ...earlier } = await shop({ 'payments-down': OUTAGE })
+    expect(pageOf(earlier)).toMatch(
+      /^\nWEAKNESSES FOUND: .*payments is down.*Outage.*stock is down.*Every request was good/s,
+    )
     expect(pageOf(earlier)).not.toContain('accepted:')
   })
 })
@@ -138,7 +148,14 @@ it('a comparison calls a weakness new or gone only if the other check-up has jud
   expect(markdownOf(describeCheckupChanges(before, after))).toMatch(/stock.*\| New \|.*\n.*payments.*\| Gone \|/)
 })
 
-it('an experiment that no request has met in either check-up is no change', async () => {
+it('an experiment that no request has met in either check-up can’t be compared', async () => {
   const result = await shop({ 'stock-down': { notShown: 'Not exercised', unexercised: true } })
-  expect(markdownOf(describeCheckupChanges(result, result))).toContain('NO CHANGE')
+  expect(compareCheckups(result, result).rows[0]).toMatchObject({ id: 'stock-down', change: 'unclear' })
+})
+
+it('a new single point of failure makes a comparison worse', async () => {
+  const options = { only: ['gateway-dies'] }
+  const dies = { 'gateway-dies': { backMs: 3_200, requests: { view: REFUSED } } }
+  const changes = describeCheckupChanges(await shop({}, '', options), await shop(dies, '', options))
+  expect(summaryOfDocument(changes)).toContain('WORSE: Weaknesses: 1 new, 0 gone.')
 })
