@@ -92,6 +92,11 @@ export class NodeProcesses {
     return this.named(name, this.look().get(node) ?? [])
   }
 
+  /** The same, without blocking the engine where a look takes long. */
+  async pidsSoon(node: string, name?: string): Promise<number[]> {
+    return this.named(name, (await this.lookSoon()).get(node) ?? [])
+  }
+
   /** Explains the exit of a command that could not be executed, or that went into the background; else null. */
   explainExit({ node, name, program }: Command, exitCode: number | null): Message | null {
     if (platform.wasNotExecuted(program, exitCode, () => logEnd(this.lab.logFile(node))))
@@ -118,7 +123,7 @@ export class NodeProcesses {
 
   /** Returns the TCP sockets on which the same processes listen. */
   async listenersOf(node: string, name?: string): Promise<OpenSocket[]> {
-    const pids = this.named(name, (await this.lookSoon()).get(node) ?? [])
+    const pids = await this.pidsSoon(node, name)
     return (await platform.socketsOf(pids, 'tcp')).filter(({ remotePort }) => remotePort === 0)
   }
 

@@ -176,16 +176,21 @@ export class Part implements NodePart {
       const { node } = this
       if (this.exiting !== null && !node.isEnding) return
       if (!node.isEnding && !node.isStopping) node.explanation = node.setting.processes.explainExit(this.command!, code)
-      if (node.isStopping && signal === 'SIGTERM' && node.children.length === 0) void this.endWithDescendants()
+      if (node.isStopping && signal === 'SIGTERM') void this.endWithDescendants()
       else node.end(code, signal)
     })
   }
 
-  /** A wrapper, such as a shell or `go run`, dies of SIGTERM at once. The program that it has started may still drain. */
+  /**
+   * Ends the node when the programs that this command has started are gone too. A wrapper, such as a shell or `go run`,
+   * dies of SIGTERM at once, while they may still drain. The SIGKILL after the grace period ends this wait.
+   */
   private async endWithDescendants(): Promise<void> {
     const { node } = this
     const { processes, place } = node.setting
-    while (!node.isEnding && (await processes.lookSoon()).get(place.id)?.length) await delay(START_EVERY_MS)
+    // The last command also waits for the programs that count as processes of their own.
+    const awaited = () => processes.pidsSoon(place.id, node.children.length > 0 ? this.name : undefined)
+    while (!node.isEnding && (await awaited()).length > 0) await delay(START_EVERY_MS)
     node.end(null, 'SIGTERM')
   }
 
