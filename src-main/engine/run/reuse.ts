@@ -19,8 +19,8 @@ import { markOf } from './generator'
 /** Set to 1, a run is a control: nothing of the lab is between nodes and clients, so faults on links fail. */
 export const DIRECT_ENV = 'FAULTLINE_DIRECT'
 
-/** The others change members, clocks, disks or memory, which their undo doesn't restore. */
-const PASSING: readonly FaultFamily[] = ['network', 'process', 'traffic']
+/** The faults whose undo restores the system. The others change members, clocks, disks or memory. */
+const REVERSIBLE: readonly FaultFamily[] = ['network', 'process', 'traffic']
 /** No later run on a system gets one of these values again. */
 const UNIQUE = ['uuid', 'counter', 'run']
 
@@ -55,7 +55,7 @@ export function isSameSystem(first: Plan, next: Plan): boolean {
 export function canShareSystem(plan: Plan): boolean {
   const { phases, timeline, monkey, traces } = plan
   const isWatched = has(plan, 'load') && phases.steadyWithinMs !== undefined && phases.untilRecovered === true
-  return isWatched && !monkey && !traces && timeline.every(({ fault }) => PASSING.includes(faultOf(fault).family))
+  return isWatched && !monkey && !traces && timeline.every(({ fault }) => REVERSIBLE.includes(faultOf(fault).family))
 }
 
 /**
@@ -83,8 +83,14 @@ function countsOwnRows({ checks = [], requests }: NamedWorkload): boolean {
 }
 
 /** Whether the system served a run's load well until its faults began. */
-export const wasGoodAtFirst = ({ warm_up, bad_baseline }: Report): boolean =>
+const wasGoodAtFirst = ({ warm_up, bad_baseline }: Report): boolean =>
   warm_up?.end === 'steady' && bad_baseline !== true
+
+/** Whether a run has found the system of an earlier one in a bad state. It then says nothing about its own faults. */
+export const isFalseStart = (report: Report): boolean =>
+  report.continues !== undefined &&
+  report.end !== 'CANCELED' &&
+  (!wasGoodAtFirst(report) || report.warm_up?.overload !== undefined)
 
 /** Whether a run has shown that its system is as good as before: it has recovered, and its data is whole. */
 export function leavesSystemFit(report: Report): boolean {
@@ -95,5 +101,5 @@ export function leavesSystemFit(report: Report): boolean {
     verdict === 'violated' || (verdict === 'unknown' && (!implied || expectations.some(({ check }) => check === name)))
   const isWhole =
     lost_writes === 0 && !checks.some(isDoubtful) && verdictsIn(report).every(([, { verdict }]) => verdict === 'ok')
-  return end === 'COMPLETED' && valid && hasRecovered && isWhole
+  return end === 'COMPLETED' && valid && hasRecovered && isWhole && !isFalseStart(report)
 }

@@ -21,9 +21,10 @@ import {
 } from '@shared/run/studies/study'
 import { acquireMeasuring, type Measuring } from '../../janitor/measuring'
 import type { JournalListener } from '../run/journal'
+import { isFalseStart } from '../run/reuse'
 import { Run } from '../run/run'
 import { isFinding } from '../systems/described/third-parties/findings'
-import { isFalseStart, SharedByRuns } from './shared-by-runs'
+import { SharedByRuns } from './shared-by-runs'
 import { Study, type StudyRequest } from './study'
 
 export interface RunListener extends JournalListener {
@@ -58,7 +59,8 @@ export class RunStudy<Result extends object> extends Study<Result> {
     const { store } = this.request
     for (const { run, variant } of store.studies.load(this.id)!.attempts) {
       const model = store.loadModel(run) // a run whose engine was killed has none
-      if (model) this.soFar.runs.push({ variant, report: model.report, timeline: model.timeline })
+      if (model && !isFalseStart(model.report))
+        this.soFar.runs.push({ variant, report: model.report, timeline: model.timeline })
     }
   }
 

@@ -4,13 +4,12 @@ import type { Message } from '@shared/languages/text'
 import type { Plan } from '@shared/plan/plan'
 import { WARM_UP_MS_MIN } from '@shared/plan/time/until-steady'
 import type { Calibration } from '@shared/run/records/event'
-import type { Report } from '@shared/run/report'
 import { JudgeThread } from '../../analysis/judge/judge-in-worker'
-import { canShareSystem, isSameSystem, leavesSystemFit, wasGoodAtFirst } from '../run/reuse'
+import { canShareSystem, isFalseStart, isSameSystem, leavesSystemFit } from '../run/reuse'
 import type { RunRequest, RunResult } from '../run/run'
 import type { Testbed } from '../run/testbed'
 
-/** A system that is no good for a second run so often will not be later, as when its first requests sign a user up. */
+/** After this many false starts in a row, each run gets a fresh system. Some loads work only once, such as a sign-up. */
 const FALSE_STARTS_MAX = 2
 
 export class SharedByRuns {
@@ -69,9 +68,3 @@ export class SharedByRuns {
       ?.calibration
   }
 }
-
-/** Whether a run has found the system of an earlier one in a bad state. It then says nothing about its own faults. */
-export const isFalseStart = (report: Report): boolean =>
-  report.continues !== undefined &&
-  report.end !== 'CANCELED' &&
-  (!wasGoodAtFirst(report) || report.warm_up?.overload !== undefined)

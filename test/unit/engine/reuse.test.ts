@@ -6,9 +6,14 @@ import type { Report } from '@shared/run/report'
 import { RunClock } from '../../../src-main/engine/processes/clock'
 import { followingLoad, workloadOf } from '../../../src-main/engine/run/generator'
 import { Recorder } from '../../../src-main/engine/run/recorder'
-import { canShareSystem, isSameSystem, leavesSystemFit, repeatsNothing } from '../../../src-main/engine/run/reuse'
+import {
+  canShareSystem,
+  isFalseStart,
+  isSameSystem,
+  leavesSystemFit,
+  repeatsNothing,
+} from '../../../src-main/engine/run/reuse'
 import { SystemFacts } from '../../../src-main/engine/run/system-facts'
-import { isFalseStart } from '../../../src-main/engine/study/shared-by-runs'
 import type { Store } from '../../../src-main/store/store'
 import { NamedRequests, newDraws } from '../../../src-main/workload/named/requests'
 import { validPlan } from '../plan/valid-plan'
@@ -90,6 +95,7 @@ describe('a system stays', () => {
     ['not after a stale read', { linearizable: { verdict: 'violated' } }, false],
     ['not without a recovery', { ended_early: undefined }, false],
     ['not after a bad baseline', { bad_baseline: true }, false],
+    ['not after it has lost capacity', { continues: 'r1', warm_up: { end: 'steady', overload: {} } }, false],
     ['not after an invalid run', { valid: false }, false],
     ['not after a stopped run', { end: 'CANCELED' }, false],
   ])('%s', (_, more, expected) => expect(leavesSystemFit({ ...fit, ...more })).toBe(expected))
