@@ -81,7 +81,7 @@ function startThread(entry: URL): { worker: Worker; failure: Promise<never> } {
 }
 
 /** Judges a run in a new thread. */
-export function judgeInWorker(
+export async function judgeInWorker(
   recorded: Pick<JudgeJob, 'database' | 'run'>,
   plan: Plan,
   { budgetMs, entry, signal }: JudgeInWorkerOptions = {},

@@ -161,9 +161,10 @@ export class Run {
     const { dir, halt, journal } = this
     const { plan, store } = this.request
     const frames = setInterval(() => journal.frame(this.ended), BIN_MS)
-    const judge = this.request.judge ?? new JudgeThread() // it loads while the cluster starts, and then sleeps
+    let { judge } = this.request
     let isRunning = true
     try {
+      judge ??= new JudgeThread() // it loads while the cluster starts, and then sleeps
       const notWritten = (error: unknown): void => this.fail(say.run.notWritten(errorText(error)))
       const recorder = new Recorder(store, this.id, notWritten, this.originNs)
       journal.recordTo(recorder)
@@ -184,7 +185,7 @@ export class Run {
       throw error
     } finally {
       clearInterval(frames)
-      if (!this.request.judge) judge.end()
+      if (!this.request.judge) judge?.end()
       measuring.release()
     }
   }

@@ -3,9 +3,9 @@ import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { Worker } from 'node:worker_threads'
 import { build as buildHistogram, encodeIntoCompressedBase64 } from 'hdr-histogram-js'
-import { afterAll, beforeAll, expect, it } from 'vitest'
+import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
 import { judge } from '../../../src-main/analysis/judge/judge'
-import { judgeInWorker } from '../../../src-main/analysis/judge/judge-in-worker'
+import { judgeInWorker, JudgeThread } from '../../../src-main/analysis/judge/judge-in-worker'
 import { openStore } from '../../../src-main/store/store'
 import { buildEntries } from '../../integration/built'
 import { load, plan, records, TOTAL_MS } from './run'
@@ -67,7 +67,7 @@ it('judges a run whose operations don’t fit into memory at once', async () => 
   worker.postMessage({ ...recorded, plan: plan() })
   const { report } = await new Promise<Awaited<ReturnType<typeof judgeInWorker>>>((resolve, reject) =>
     worker.once('message', resolve).once('error', reject),
-  )
+  ).finally(() => worker.terminate())
   expect(report).toMatchObject({
     lost_writes: 0,
     linearizable: { verdict: 'ok', operations: 10_000, keys_by_index: 10 },
@@ -75,6 +75,22 @@ it('judges a run whose operations don’t fit into memory at once', async () => 
 })
 
 const NO_RUN = { database: '', run: '' }
+
+it('one thread judges several runs', async () => {
+  const database = join(dir, 'several.db')
+  const { header, closing } = records({ operations: [] })
+  const store = openStore(database)
+  const thread = new JudgeThread(pathToFileURL(join(built.dir, 'judge.js')))
+  onTestFinished(() => {
+    thread.end()
+    store.close()
+  })
+  for (const run of ['first', 'second']) {
+    store.createRun({ ...header, run })
+    store.closeRun(run, closing!)
+    expect((await thread.judge({ database, run }, plan())).report.run).toBe(run)
+  }
+})
 
 it('a failing thread rejects the promise', async () => {
   const broken = join(dir, 'broken.mjs')
