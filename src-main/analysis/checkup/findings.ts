@@ -29,13 +29,14 @@ export function shows(run: StudyRun, finding: FindingKind): boolean | null {
   return answers.includes(false) ? true : answers.includes(null) ? null : false
 }
 
+const allMissed = (run: StudyRun, finding: FindingKind): ExpectationResult[] =>
+  run.report.expectations.filter((one) => findingOf(one, run.report) === finding && answerOf(run, one) === false)
+
 /** Returns the missed expectations that show this finding in a run, unless they follow from a worse one. */
 export const missedFor = (run: StudyRun, finding: FindingKind): ExpectationResult[] =>
-  run.report.expectations
-    .filter((one) => findingOf(one, run.report) === finding && answerOf(run, one) === false)
-    .filter(
-      (one) => !run.report.expectations.some((other) => isCause(other, one, run) && answerOf(run, other) === false),
-    )
+  allMissed(run, finding).filter(
+    (one) => !run.report.expectations.some((other) => isCause(other, one, run) && answerOf(run, other) === false),
+  )
 
 /** What has happened to one request explains nothing about another, and a few wrong answers explain no outage. */
 function isCause(cause: ExpectationResult, { metric, op }: ExpectationResult, { report }: StudyRun): boolean {
@@ -118,8 +119,17 @@ export function countsOf(runs: readonly StudyRun[]): Count[] {
 /** Whether no fresh system has shown the finding, so that an earlier fault may be its cause. */
 export const isOnlyWarm = ({ seen }: Count): boolean => !seen.some(isFresh)
 
-/** Whether the finding has come again. Only then does its absence say something about a remedy. */
-export const isRepeated = (count: Count): boolean => count.seen.length >= CONFIRMATIONS && !isOnlyWarm(count)
+/**
+ * Whether the finding has come again. Only then does its absence say something about a remedy. Runs that have missed
+ * different limits, such as one on retries and one on waits, don't bear each other out.
+ */
+export function isRepeated({ seen, finding }: Count): boolean {
+  const metricsOf = (run: StudyRun): string[] => allMissed(run, finding).map(({ metric }) => metric)
+  return seen
+    .filter(isFresh)
+    .flatMap(metricsOf)
+    .some((metric) => seen.filter((run) => metricsOf(run).includes(metric)).length >= CONFIRMATIONS)
+}
 
 /** One run on a fresh system is enough for what chance can't cause, such as a lost write. */
 export const isConfirmed = (count: Count): boolean =>

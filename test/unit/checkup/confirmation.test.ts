@@ -208,3 +208,9 @@ it.each([
   expect(unconfirmed.length).toBeGreaterThan(2)
   expect(unconfirmed.filter((id) => !variants.some((one) => one.startsWith(`${id} after `)))).toEqual([])
 })
+
+it('two runs that have missed different limits confirm nothing', async () => {
+  const misses = [{ 'response.p90 order': 2_500 }, { 'availability view': 0.5 }, {}]
+  const { row } = await ofPair(ifLater((_, round) => ({ values: misses[round] })))
+  expect(row(LATER).findings).toMatchObject([{ finding: 'degraded', confirmed: false, of: 3 }])
+})

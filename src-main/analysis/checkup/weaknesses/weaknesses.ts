@@ -9,7 +9,7 @@ import type { Weakness, WeaknessKind } from '@shared/run/studies/weaknesses'
 import type { SearchResult } from '../call-by-call'
 import { findingOf } from '../experiments/metrics'
 import type { Basis } from '../experiments/experiment'
-import { type Count, countsOf, missedFor } from '../findings'
+import { type Count, countsOf, isFresh, missedFor } from '../findings'
 import { type Attempt, caveatOf } from '../rows'
 import type { Explanation } from './cause'
 import { CAUSES } from './causes'
@@ -54,6 +54,7 @@ function partsOf(row: CheckupRow, attempt: Attempt, observed: Observed): Part[] 
   const open = new Set(counts.flatMap(symptomsOf))
   const runs = [...new Set(counts.flatMap(({ seen }) => seen))]
   const missed = new Map(runs.map((run) => [run, counts.flatMap(({ finding }) => missedFor(run, finding))]))
+  const onFresh = new Set(runs.filter(isFresh).flatMap((run) => missed.get(run)!.map(keyOf)))
   const parts: Part[] = []
   for (const { kind, explain } of CAUSES)
     for (const run of runs) {
@@ -63,17 +64,21 @@ function partsOf(row: CheckupRow, attempt: Attempt, observed: Observed): Part[] 
       for (const found of explain(one).filter((it) => it.symptoms.length > 0)) {
         for (const symptom of found.symptoms) open.delete(keyOf(symptom))
         const part = partOf(kind, found, run, row)
-        const caveat = caveatOf(
-          counts.find(({ finding }) => finding === part.finding)!,
-          attempt,
-        )
+        const count = counts.find(({ finding }) => finding === part.finding)!
+        // The fresh system may have confirmed the finding by other symptoms, such as another check.
+        const isOnlyWarm = !found.symptoms.some((symptom) => onFresh.has(keyOf(symptom)))
         parts.push(
-          caveat ? { ...part, sentence: message.grammar.sentences([part.sentence, caveat]), weight: -1 } : part,
+          isOnlyWarm
+            ? withCaveat({ ...part, confirmed: false }, message.checkupAgenda.onlyWarm)
+            : withCaveat(part, caveatOf(count, attempt)),
         )
       }
     }
   return parts
 }
+
+const withCaveat = (part: Part, caveat: Text | null): Part =>
+  caveat ? { ...part, sentence: message.grammar.sentences([part.sentence, caveat]), weight: -1 } : part
 
 /** Returns the keys of the symptoms of a finding. Beside one that has come again, one of a single run may be chance. */
 function symptomsOf({ finding, seen }: Count): string[] {
