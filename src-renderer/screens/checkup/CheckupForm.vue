@@ -54,9 +54,9 @@ function toggle(id: string): void {
 
 <template>
   <form class="in-column gap-3" @submit.prevent="checkup.start">
-    <div class="in-row gap-3">
+    <div class="in-row gap-3 wrap">
       <SystemSelect :system="checkup.system" @choose="checkup.choose" />
-      <label class="in-row gap-2 grow">
+      <label class="settings in-row gap-2 grow">
         {{ say.settings }}
         <input v-model.lazy="checkup.settings" class="grow mono" :placeholder="example" spellcheck="false" />
       </label>
@@ -114,6 +114,10 @@ function toggle(id: string): void {
 </template>
 
 <style scoped>
+.settings {
+  min-width: 360px;
+}
+
 .budget {
   width: 72px;
 }

@@ -117,8 +117,7 @@ export function weaknessSections(checkup: Checkup, pathOf: ((file: string) => st
     )
     const { row, found } = worst.find((one) => one.row.runs.includes(weakness.run)) ?? worst[0] ?? shown[0]!
     const [noticed, evidence] = [translated(found?.sentence ?? row.sentence), translated(weakness.sentence)]
-    // If the evidence quotes what users notice, one line has both.
-    const isQuoted = evidence.includes(noticed)
+    const experiment = translated(row.name)
     const remedies = new Set(shown.flatMap((one) => (one.found ? preventedBy(one.found) : [])))
     const experiments = [...Map.groupBy(shown, (one) => one.row.id)].map(([rowId, [first]]) =>
       first!.found ? grammar.noted(rowId, page.seen(first!.found.seen, first!.found.of)) : rowId,
@@ -127,8 +126,12 @@ export function weaknessSections(checkup: Checkup, pathOf: ((file: string) => st
       facts([
         [words.symptom, symptomOf(weakness)],
         accepted !== undefined && [words.accepted, accepted],
-        [words.noticed, isQuoted ? evidence : grammar.labelled(translated(row.name), noticed)],
-        !isQuoted && [words.evidence, evidence],
+        // What the evidence says is not repeated.
+        !evidence.includes(noticed) && [
+          words.noticed,
+          evidence.includes(experiment) ? noticed : grammar.labelled(experiment, noticed),
+        ],
+        [words.evidence, evidence],
         remedies.size > 0 && [words.measured, grammar.sentences([...remedies])],
         advice !== undefined && [words.advice, words.general(translated(advice))],
         [words.experiments, grammar.series(experiments)],
