@@ -1,4 +1,6 @@
 /** Checks beside a compose project, whose worker, links and Redis nobody has declared. */
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { afterAll, expect, it } from 'vitest'
 import type { Report } from '@shared/run/report'
 import { inRoot } from '../../src-main/setup/places.mjs'
@@ -8,9 +10,12 @@ const sandbox = new Sandbox()
 afterAll(() => sandbox.close())
 
 it('reads the queue of a worker that was killed, so that its fault counts as exercised', async () => {
+  // Only the survey finds the port of this Redis, as for a database that is built from a Dockerfile.
+  const project = inRoot('test', 'services', 'compose')
+  const compose = readFileSync(join(project, 'compose.yaml'), 'utf8').replace('    expose: [6379]\n', '')
   const description = {
     system: 1,
-    compose: inRoot('test', 'services', 'compose', 'compose.yaml'),
+    compose: sandbox.file('compose.yaml', compose.replaceAll('build: .', `build: ${project}`)),
     requests: { order: { to: 'web', http: 'POST /' } },
     checks: {
       drained: { finally: { redis: 'LLEN jobs', in: 'redis', is: 0 }, within: '1m', by: 'worker' },

@@ -4,6 +4,7 @@
  */
 import { setTimeout as delay } from 'node:timers/promises'
 import { message } from '@shared/languages/message'
+import { type DeclaredCheck, questionOf } from '@shared/system/checks/check'
 import { type Survey, withSurvey } from '@shared/system/compose/survey'
 import { type Description, isContainer, servicesAndSteps } from '@shared/system/description'
 import type { Secrets } from '@shared/system/texts/secrets'
@@ -30,7 +31,7 @@ const QUIET_WITHIN_MS = 6_000
 export async function tryProject(options: TrialOptions, secrets: Secrets): Promise<boolean> {
   if (!(await checkImages(options))) return false
   const earlier = readSurvey(options.description, options.home)?.services ?? {}
-  const description = withoutLinks(options.description, earlier)
+  const description = withReadableChecks(withoutLinks(options.description, earlier), earlier)
   return withServices({ ...options, description }, secrets, async (trial) => {
     await trial.cluster.start(() => trial.isAborted())
     if (trial.isOver()) return
@@ -66,6 +67,19 @@ function withoutLinks(description: Description, earlier: Survey['services']): De
   const services = servers.map(([name, found]) => [name, { ...found, calls: [], after: [], page: null }])
   const unlinked = withSurvey(description, { services: Object.fromEntries(services) })
   return { ...unlinked, compose: { ...unlinked.compose!, isSurveyed: false } }
+}
+
+/** Leaves out the queries to a container whose port this survey has yet to find. Later trials and runs read them. */
+function withReadableChecks(description: Description, earlier: Survey['services']): Description {
+  const { checks, services } = description
+  const unreachable = services.filter(
+    (service) => isContainer(service) && service.kind === 'worker' && !Object.hasOwn(earlier, service.name),
+  )
+  const isReadable = (check: DeclaredCheck): boolean => {
+    const question = questionOf(check)
+    return question?.kind !== 'query' || !unreachable.some(({ name }) => name === question.store)
+  }
+  return { ...description, checks: checks.filter(isReadable) }
 }
 
 async function survey(trial: RunningTrial, watch: ProjectWatch, earlier: Survey['services']): Promise<void> {
