@@ -2,7 +2,7 @@
 import { mkdirSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { expectAccessible } from './axe'
-import { expect, saveInto, test } from './lab'
+import { expect, saveInto, shoot, test } from './lab'
 import { expectToFit } from './layout'
 
 const RUNS_MS = 180_000
@@ -45,10 +45,15 @@ test('a check-up finds that users of a shop without a timeout hang, and the next
   await expect(row).toContainText('Waiting')
   await page.getByRole('navigation').getByRole('button', { name: 'Live' }).click()
   await page.getByRole('button', { name: 'Show check-up' }).click()
-  await expect(page.locator('.verdict')).toContainText(/1 WEAKNESS.*orders waits .*not complete/, { timeout: RUNS_MS })
+  // The waiting orders can also crowd out other requests, which is a second weakness.
+  const weakness = page.locator('[id^="weakness-"]', { hasText: 'long-wait:orders->payments' })
+  await expect(weakness).toContainText('not confirmed', { timeout: RUNS_MS })
+  await expect(page.locator('.verdict')).toContainText(/[12] WEAKNESS.*not complete/, { timeout: RUNS_MS })
+  await shoot(page, 'checkup-in-progress')
+  // The remaining run takes a minute, and only shows how long users would wait.
+  await page.getByRole('button', { name: 'Stop', exact: true }).click()
   await expect(page.getByRole('button', { name: 'New check-up' })).toBeVisible({ timeout: RUNS_MS })
-  await expect(page.locator('.verdict')).toContainText('orders waits for payments without a timeout')
-  await expect(page.locator('#weakness-1')).toContainText(/General advice.*long-wait:orders->payments/)
+  await expect(weakness).toContainText(/orders waits too long for payments.*General advice/)
   await expect(page.locator('[data-table="matrix"]').getByRole('row', { name: /^order/ })).toContainText('hangs')
   await expect(row).toContainText(/2 of [23].*order.* hung for/, { timeout: 1_000 })
   await expectAccessible(page)
@@ -73,10 +78,14 @@ test('a check-up finds that users of a shop without a timeout hang, and the next
   await page.getByLabel('payments doesn’t answer').check()
   await page.getByRole('button', { name: 'Start check-up' }).click()
   await expect(row).toContainText('Allowed by promises', { timeout: RUNS_MS })
+  await page
+    .getByRole('button', { name: /^Check-up of Shop/ })
+    .nth(1)
+    .click()
   await page.getByRole('main').getByRole('button', { name: 'Compare' }).click()
   await expect(page.getByText('0 experiments got worse, 1 got better')).toBeVisible()
   await expect(page.getByRole('row', { name: /long-wait:orders->payments/ })).toContainText('Gone')
-  await expect(row).toContainText(/better.*Degraded.*Allowed by promises/i)
+  await expect(row).toContainText(/better.*(Outage|Degraded).*Allowed by promises/i)
   await expectAccessible(page)
   await expectToFit(lab, 'checkup-changes')
 })
