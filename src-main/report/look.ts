@@ -96,7 +96,9 @@ th { color: var(--soft); font-size: 12px; font-weight: 600 }
 .number { text-align: right }
 dl { display: grid; grid-template-columns: repeat(auto-fill, minmax(230px, 1fr)); gap: 12px 24px; margin: 4px 0 16px }
 dt { color: var(--soft); font-size: 12px }
-dd { margin: 0; overflow-wrap: anywhere }`
+dd { margin: 0; overflow-wrap: anywhere }
+.titled > dl { grid-template-columns: 1fr; gap: 4px }
+.titled > dl > div { display: grid; grid-template-columns: min(160px, 30%) minmax(0, 80ch); gap: 16px; align-items: baseline }`
 
 const FAMILIES = faultFamilies
   .map(

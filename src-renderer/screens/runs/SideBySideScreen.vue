@@ -23,6 +23,8 @@ const places = computed(() => ({
   timeline: blocks.value.filter(({ kind }) => kind === 'timeline'),
   tables: blocks.value.filter(({ kind }) => kind === 'table'),
 }))
+/** Main tables have sentences, which need the whole width. */
+const hasHalves = computed(() => blocks.value.filter((block) => block.kind === 'table' && !block.isMain).length > 1)
 </script>
 
 <template>
@@ -38,7 +40,7 @@ const places = computed(() => ({
       <p v-for="(fact, i) in sideBySide.document.facts" :key="i" class="soft fact"><TextView :text="fact" /></p>
       <BlockView v-for="(block, i) in places.texts" :key="i" :block="block" />
       <BlockView v-for="(block, i) in places.timeline" :key="i" :block="block" />
-      <div class="tables" :class="{ halves: places.tables.length > 1 }">
+      <div class="tables" :class="{ halves: hasHalves }">
         <BlockView v-for="(block, i) in places.tables" :key="i" :block="block" />
       </div>
     </template>
@@ -65,5 +67,9 @@ h1 {
 .tables {
   align-items: start;
   gap: var(--gap-6);
+}
+
+.tables:not(.halves) > * + * {
+  margin-top: var(--gap-6);
 }
 </style>
