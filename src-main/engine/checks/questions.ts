@@ -44,6 +44,8 @@ export class Questions {
     const value = rows[0]?.[0] ?? null
     const isFound = question.is ? isExpected(value, question.is, texts) : countOf(question, rows) > 0
     if (isFound) return { found: 'holds' }
+    const expectsOne = question.is !== null && answerKindOf(question) === 'count' && isExpected('1', question.is, texts)
+    if (expectsOne && Number(value) > 1) return { found: 'fails', why: say.rows(Number(value)), isDoubled: true }
     const isGone = value === null || countOf(question, rows) === 0
     return { found: 'fails', why: isGone && !isYesOrNo(question) ? say.noRow : say.otherValue, isGone }
   }

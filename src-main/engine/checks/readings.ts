@@ -139,7 +139,7 @@ class CheckReader {
     const { check, context } = this
     const { subject, last } = item
     const [atNs, waitedMs] = [Math.round(context.now()), this.waitedMs()]
-    const { found, why, rows, isThrottled = false } = await this.find(subject, item.turn++)
+    const { found, why, rows, isDoubled, isThrottled = false } = await this.find(subject, item.turn++)
     item.isThrottled = isThrottled
     this.wasThrottled ||= isThrottled
     if (isThrottled) await delay(THROTTLED_PAUSE_MS)
@@ -153,6 +153,7 @@ class CheckReader {
       ...(why !== undefined && { why: typeof why === 'string' ? withoutSecrets(why) : why }),
       ...(subject && { request: last?.request ?? this.requestOf(subject) }),
       ...(missedNs !== undefined && { missedNs }),
+      ...(isDoubled && { isDoubled }),
       ...(rows !== undefined && { rows }),
       ...(subject?.reissuedNs !== undefined && { reissuedNs: subject.reissuedNs }),
     }
@@ -161,7 +162,7 @@ class CheckReader {
   private async find(
     subject: Subject | null,
     turn: number,
-  ): Promise<Pick<CheckReading, 'found' | 'why' | 'rows'> & Pick<Finding, 'isThrottled'>> {
+  ): Promise<Pick<CheckReading, 'found' | 'why' | 'rows'> & Pick<Finding, 'isDoubled' | 'isThrottled'>> {
     const { check, questions } = this
     const values = subject?.values ?? new Map()
     if (check.kind === 'one-row')

@@ -29,6 +29,7 @@ const reading = z.object({
     .optional(),
   missedNs: z.number().optional(),
   rows: z.number().optional(),
+  isDoubled: z.literal(true).optional(),
   reissuedNs: z.number().optional(),
 })
 

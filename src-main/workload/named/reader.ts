@@ -27,6 +27,8 @@ export interface Finding {
   why?: Text
   /** the system has answered that there is no such thing, as opposed to one with other content */
   isGone?: boolean
+  /** a count that should be 1 is higher */
+  isDoubled?: boolean | undefined
   /** the system has asked for fewer requests */
   isThrottled?: boolean
 }
@@ -153,9 +155,15 @@ export const textsOf = (values: Values): Record<string, string> =>
   Object.fromEntries([...values].map(([name, value]) => [name, valueText(value)]))
 
 /** Only an answer about the data refutes a check. An error of the server, or a refused request, says nothing. */
-function findingOf({ outcome, status, error = outcome }: Answered): Finding {
+function findingOf({ outcome, status, error = outcome, isDoubled }: Answered): Finding {
   if (outcome === 'ok') return { found: 'holds' }
   const isGone = GONE.includes(status ?? 0)
   const isOther = status === 409 || isWrongAnswer({ status, error })
-  return { found: isGone || isOther ? 'fails' : 'unreadable', why: error, isGone, isThrottled: status === 429 }
+  return {
+    found: isGone || isOther ? 'fails' : 'unreadable',
+    why: error,
+    isGone,
+    isDoubled,
+    isThrottled: status === 429,
+  }
 }

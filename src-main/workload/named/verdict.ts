@@ -16,6 +16,8 @@ export interface NamedVerdict extends Verdict {
   kept?: Values
   /** the service doesn't accept the credentials: it has answered 401, redirected to the login, or refused a login */
   isLoggedOut?: boolean
+  /** a count that should be 1 is higher */
+  isDoubled?: true
 }
 
 const ERROR_CHARS = 80
@@ -34,6 +36,8 @@ const MESSAGE_FIELDS: FieldPath[] = [
   ['errors', '0'],
   [],
 ]
+/** Fields whose number names something instead of counting it. */
+const NO_COUNT = /(?:status|state|code|type|kind|version|id)$/i
 /** Times, ids, ports and long numbers, which would make each error different. */
 const VARYING =
   /\d{4}-\d\d-\d\d[T ][\d:.]+(?:Z|[+-][\d:]+)?|\b[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}\b|\b(?=[a-z_-]*\d)[\w-]{16,}|\d{5,}|(?<=\d\.)\d{3,}(?![.\d])/gi
@@ -99,7 +103,19 @@ export class Judge {
     if (typeof kept !== 'string') return { outcome: 'ok', isTimedOut: false, kept }
     const errorOf = (why: string): string => wrongAnswerError(ofProgram ? null : status, why)
     const error = this.limited(errorOf(answer.problem ?? kept), errorOf('the content is wrong'))
-    return { outcome: isWithoutEffect(status) ? 'fail' : open, isTimedOut: false, error, isLoggedOut: status === 401 }
+    return {
+      outcome: isWithoutEffect(status) ? 'fail' : open,
+      isTimedOut: false,
+      error,
+      isLoggedOut: status === 401,
+      ...(this.isDoubled(answer) && { isDoubled: true }),
+    }
+  }
+
+  private isDoubled(answer: Answer): boolean {
+    return this.has.some(
+      ({ path, is }) => is === '1' && !NO_COUNT.test(path.at(-1) ?? '') && Number(answer.field(path)) >= 2,
+    )
   }
 
   private errorOfStatus(status: number, location: string | null, answer: Answer, values: Values): string {

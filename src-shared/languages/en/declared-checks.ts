@@ -78,6 +78,8 @@ export const declaredChecks = {
     notTimed: 'The time that each one took was not measured.',
     missing: (missing: number, of: number, each: string, waitedMs: number, found: string) =>
       `${count(missing)} of ${plural(of, `acknowledged ${each} request`)} still lacked ${missing === 1 ? 'its' : 'their'} effect ${duration(waitedMs)} after the load (${found}).`,
+    countedTwice: (doubled: number, of: number, each: string, found: string) =>
+      `For ${count(doubled)} of ${plural(of, `acknowledged ${each} request`)}, a count that should be 1 was higher (${found}).`,
     mayExpire: (missing: number, of: number, each: string) =>
       `${count(missing)} of ${plural(of, `acknowledged ${each} request`)} could no longer be read, but nothing shows that a fault was the cause: such things may expire or be deleted. If they have to stay, declare this check in the description.`,
     noneAcknowledged: (each: string) => `No ${each} request was acknowledged, so there was nothing to check.`,

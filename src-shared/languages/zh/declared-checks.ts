@@ -74,6 +74,8 @@ export const declaredChecks: typeof en.declaredChecks = {
     notTimed: '没有测量每个请求各用了多久。',
     missing: (missing, of, each, waitedMs, found) =>
       `${count(of)} 个已确认的 ${each} 请求中，有 ${count(missing)} 个在负载结束 ${duration(waitedMs)} 后仍未生效（${found}）。`,
+    countedTwice: (doubled, of, each, found) =>
+      `${count(of)} 个已确认的 ${each} 请求中，有 ${count(doubled)} 个的计数本应为 1，实际却更大（${found}）。`,
     mayExpire: (missing, of, each) =>
       `${count(of)} 个已确认的 ${each} 请求中，有 ${count(missing)} 个已无法读到，但没有证据表明是故障所致：这些数据可能会过期或被删除。如果它们必须保留，请在系统描述中声明这项检查。`,
     noneAcknowledged: (each) => `没有 ${each} 请求得到确认，因此没有可检查的内容。`,

@@ -16,6 +16,8 @@ export interface DeclaredResult {
   of: number
   /** Those of them that violate it. For calls: how many there were too many, at least. */
   violations: number
+  /** no effect is missing: in each violation, a count that should be 1 is higher */
+  doubled?: true
   /** those without a reading that tells */
   unread: number
   /** those whose effect another request has deleted or replaced */
@@ -53,4 +55,5 @@ export interface CheckViolation extends NearFault {
 }
 
 /** Whether a violation means that something was done twice. Otherwise something is lost. */
-export const isAboutTwice = ({ kind }: Pick<PlanCheck, 'kind'>): boolean => kind === 'one-row' || kind === 'one-call'
+export const isAboutTwice = ({ kind, doubled }: DeclaredResult): boolean =>
+  doubled === true || kind === 'one-row' || kind === 'one-call'

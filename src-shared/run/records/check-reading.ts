@@ -27,6 +27,8 @@ export interface CheckReading {
   missedNs?: number
   /** for at most one row: how many there were */
   rows?: number
+  /** a count that should be 1 was higher */
+  isDoubled?: true
   /** when a later request got the same id, which makes it open whose effect was read */
   reissuedNs?: number
 }

@@ -88,6 +88,22 @@ checks: { done: { each: submit, then: { http: "GET /jobs/\${run}-\${uuid}", has:
   expect([asked.length, new Set(asked).size]).toEqual([4, 1])
 })
 
+it.each([
+  ['count', 2, true, 'a count that should be 1 was higher (200, but count is 2)'],
+  ['count', 0, undefined, 'still lacked its effect'],
+  ['status', 2, undefined, 'still lacked its effect'],
+])('tells work done twice from lost work, if %s is %i instead of 1', async (field, value, doubled, words) => {
+  const run = await runOf(
+    `requests: { ship: "POST /parcels/\${uuid}" }
+checks: { once: { each: ship, then: { http: "GET /pickups/\${uuid}", has: { ${field}: 1 } }, within: 100ms } }`,
+    () => [200, { [field]: value }],
+  )
+  await run.send('ship')
+  const result = await run.check()
+  expect([result.verdict, result.doubled]).toEqual(['violated', doubled])
+  expect(String(result.summary)).toContain(words)
+})
+
 it('asks the next replica for a thing that one of them lacks', async () => {
   const [{ reply }, empty] = [orders(), await serviceOf(() => [404])]
   const run = await runOf(ORDERS.replace('100ms', '1s'), reply)

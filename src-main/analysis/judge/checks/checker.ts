@@ -40,4 +40,4 @@ export interface CheckOutcome<Result> {
 
 /** What a kind of declared check concludes. */
 export type Conclusion = Pick<DeclaredResult, 'verdict' | 'summary' | 'of'> &
-  Partial<Pick<DeclaredResult, 'violations' | 'unread' | 'excused' | 'calls' | 'around' | 'examples'>>
+  Partial<Pick<DeclaredResult, 'violations' | 'doubled' | 'unread' | 'excused' | 'calls' | 'around' | 'examples'>>

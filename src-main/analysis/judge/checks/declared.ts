@@ -68,8 +68,15 @@ function judgeEffects(check: PlanCheck, history: History): Conclusion {
   if (missing.length > 0) {
     const waitedMs = missing.reduce((least, one) => Math.min(least, one.waitedMs), Infinity)
     const { where, ...violations } = placed(missing.map(seenIn), spans, say.acknowledged)
-    const what = say.missing(missing.length, of, each, waitedMs, commonest(missing)!)
-    return { ...counts, ...violations, verdict: 'violated', summary: sentences([what, ...where, ...rest]) }
+    const byDoubling = Map.groupBy(missing, ({ isDoubled }) => isDoubled === true)
+    const [lost, doubled] = [byDoubling.get(false), byDoubling.get(true)]
+    const summary = sentences([
+      ...(lost ? [say.missing(lost.length, of, each, waitedMs, commonest(lost)!)] : []),
+      ...(doubled ? [say.countedTwice(doubled.length, of, each, commonest(doubled)!)] : []),
+      ...where,
+      ...rest,
+    ])
+    return { ...counts, ...violations, ...(!lost && { doubled: true }), verdict: 'violated', summary }
   }
   if (of === 0) return { ...counts, verdict: 'unknown', summary: say.noneAcknowledged(each) }
   if (counts.unread > 0 || holding.length === 0) return { ...counts, verdict: 'unknown', summary: sentences(rest) }
