@@ -32,6 +32,7 @@ export const lostAt =
   (target: 'Request' | 'Response') =>
   ({ as, ...selection }: Partial<Selection> & { as: string }, scene: ChaosScene): Translation => {
     if (as === 'silence') return say.noSilence
+    if (as === '200') return say.noOtherBody
     if (as === 'reset') return onCalls(target, { abort: true }, selection, scene, say.aborts)
     return onCalls(target, { replace: { code: Number(as) } }, selection, scene, say.keepsBody)
   }

@@ -53,6 +53,7 @@ export const exporting = {
       `calls to ${service} are affected only if they are addressed to its pods, not to a Service with a cluster IP`,
     noShare: 'HTTPChaos hits every matching call, so share must be 100%',
     noCounting: 'HTTPChaos hits every matching call, and has nothing like first or nth',
+    noOtherBody: 'only the status of an answer is exported, so 200 would change nothing: use "as: 504"',
     noSilence: 'HTTPChaos can only delay a message, and passes it on in the end: use "as: reset"',
     onlyHttp: 'HTTPChaos acts only on HTTP calls, not on the statements of a database',
     aborts: 'HTTPChaos aborts the connection, which the caller may see as a close instead of a reset',

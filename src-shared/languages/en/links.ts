@@ -42,9 +42,9 @@ export const links = {
   lostAnswer: {
     help: 'lets calls between services arrive and act, and loses their answers',
     everyday: ['the confirmation never arrives', 'a retry charges twice', 'a commit with an unknown outcome'],
-    caution: 'A silent connection stays silent after the fault. 504 is only for HTTP',
-    onlyHttp: '504 is a status of HTTP, so it cannot answer a statement',
-    as: 'what the caller gets',
+    caution: 'A silent connection stays silent after the fault. 504 and 200 are only for HTTP',
+    onlyHttp: (status: string) => `${status} is a status of HTTP, so it cannot answer a statement`,
+    as: 'what the caller gets; a status comes with an error message as its body',
     evidence: (link: string, hit: number, matched: number) => `${link}: ${hit} of ${plural(matched, 'answer')} lost`,
     sizeName: 'answers lost',
   },

@@ -47,6 +47,7 @@ export const exporting: typeof en.exporting = {
     missesService: (service) => `对 ${service} 的调用只有直接发往 Pod 时才受影响，经过 Service 的 ClusterIP 时不受影响`,
     noShare: 'HTTPChaos 会影响所有匹配的调用，因此 share 必须是 100%',
     noCounting: 'HTTPChaos 会影响所有匹配的调用，没有与 first 或 nth 对应的设置',
+    noOtherBody: '导出时只替换响应的状态码，200 不会有任何效果：请改用“as: 504”',
     noSilence: 'HTTPChaos 只能延迟消息，最终仍会转发：请改用“as: reset”',
     onlyHttp: 'HTTPChaos 只作用于 HTTP 调用，不作用于数据库语句',
     aborts: 'HTTPChaos 会中止连接，调用方看到的可能是连接关闭而不是重置',

@@ -35,9 +35,9 @@ export const links: typeof en.links = {
   lostAnswer: {
     help: '让服务之间的调用到达并生效，但丢弃其响应',
     everyday: ['确认始终没有到达', '重试导致重复扣款', '提交结果未知'],
-    caution: '已静默的连接在故障结束后仍保持静默。504 仅适用于 HTTP',
-    onlyHttp: '504 是 HTTP 状态码，不能用来响应语句',
-    as: '调用方看到的现象',
+    caution: '已静默的连接在故障结束后仍保持静默。504 和 200 仅适用于 HTTP',
+    onlyHttp: (status) => `${status} 是 HTTP 状态码，不能用来响应语句`,
+    as: '调用方看到的现象；若为状态码，响应体是一条错误消息',
     evidence: (link, hit, matched) => `${link}：${matched} 个响应中有 ${hit} 个丢失`,
     sizeName: '丢失的响应',
   },

@@ -23,11 +23,14 @@ const { share, route, statement, first, nth } = selectors
 const LOSSES = {
   silence: { kind: 'silence' },
   reset: { kind: 'reset' },
-  504: { kind: 'error', status: 504 },
+  '504': { kind: 'error', status: 504 },
+  '200': { kind: 'error', status: 200 },
 } satisfies Record<string, CallAction>
 const SYNONYMS = { timeout: 'silence', hang: 'silence', drop: 'silence', rst: 'reset', close: 'reset' } as const
 
-/** A caller that is reset or gets a 504 sees an error, where a silence shows only that no answer comes. */
+const isStatus = (loss: keyof typeof LOSSES): boolean => LOSSES[loss].kind === 'error'
+
+/** A caller that is reset or gets a status sees an error, where a silence shows only that no answer comes. */
 const causeOfLoss = ({ as = 'silence' }: Record<string, string>) => (as === 'silence' ? null : 'error-answers')
 
 const callFault = faultsWith({
@@ -97,18 +100,23 @@ export const singleCallFaults = {
     causeWith: causeOfLoss,
     alsoCalled: ['lost-response', 'lost-reply', 'drop-response', 'response-timeout', 'abort-response', 'lost-ack'],
     parameters: {
-      as: choice({ help: lostAnswer.as, initial: 'silence', options: ['silence', 'reset', '504'], synonyms: SYNONYMS }),
+      as: choice({
+        help: lostAnswer.as,
+        initial: 'silence',
+        options: ['silence', 'reset', '504', '200'],
+        synonyms: SYNONYMS,
+      }),
       ...selectors,
     },
     conflict: (values) =>
-      values.as === '504' && values.statement !== null
-        ? { parameter: 'as', message: lostAnswer.onlyHttp, suggestion: 'reset' }
+      isStatus(values.as) && values.statement !== null
+        ? { parameter: 'as', message: lostAnswer.onlyHttp(values.as), suggestion: 'reset' }
         : conflictOfSelection(values),
     calls: hookCalls,
     hook: {
       before: 'answer',
       act: ({ as }) => LOSSES[as],
-      protocols: ({ as }) => (as === '504' ? ['http'] : PROTOCOLS),
+      protocols: ({ as }) => (isStatus(as) ? ['http'] : PROTOCOLS),
       evidence: (link, hit, matched) => lostAnswer.evidence(link, hit, matched),
       sizeName: lostAnswer.sizeName,
     },

@@ -174,6 +174,7 @@ describe('on a link with two replicas', () => {
 
   it.each([
     ['http-error', { status: 503, first: 2 }, ['503', '201', '201', '503', '201', '201']],
+    ['lost-answer', { as: '200', nth: 3 }, ['201', '201', '201', '201', '200', '201']],
     ['lost-answer', { as: '504', nth: 3 }, ['201', '201', '201', '201', '504', '201']],
   ])('%s with %j counts the calls to both together', async (fault, values, results) => {
     const { begin, sendAll } = await payments(2)

@@ -64,7 +64,7 @@ function requestOf(head: HttpHead): HttpRequest {
 
 function errorAnswer(method: string, { status, retryAfterMs = null }: HttpError, isLast: boolean): Buffer {
   const reason = STATUS_CODES[status] ?? 'Error'
-  const body = `${JSON.stringify({ error: `${reason} (injected by Faultline)` })}\n`
+  const body = `${JSON.stringify({ error: `${status < 400 ? 'Error' : reason} (injected by Faultline)` })}\n`
   const head = [
     `HTTP/1.1 ${status} ${reason}`,
     'Content-Type: application/json',
