@@ -5,6 +5,7 @@ import type { LinkPeriod, LongWait } from '@shared/run/figures/impact'
 import type { RunEvent } from '@shared/run/records/event'
 import type { ReportModel } from '@shared/run/report'
 import { binomialTail } from '@shared/stats/binomial'
+import { clocksOf } from '../../../src-main/analysis/judge/links/background'
 import { atNs, expectation, fault } from './run'
 import {
   callAt,
@@ -284,6 +285,15 @@ describe('background calls', () => {
     ['users who ask for /health', { course: () => ({ tookMs: 300, calls: [{ request: 'GET /health' }] }) }],
   ])('are not found in %s', (_name, shop: Shop) => {
     expect(payments(shop).background).toBeUndefined()
+  })
+
+  it.each([
+    [80, []],
+    [200, ['POST /pickups']],
+  ])('are not the jobs that a worker fetches on its clock: 80 calls for %i requests', (most, routes) => {
+    const timesMs = Array.from({ length: 80 }, (_, i) => 250 * Math.floor(i / 4) + (i % 4))
+    const presence = { calm: { fromMs: 0, toMs: 5_000 }, busy: [], gapsMs: [], jobs: [{ least: 0.8 * most, most }] }
+    expect([...clocksOf(new Map([['POST /pickups', timesMs]]), presence).keys()]).toEqual(routes)
   })
 
   it('show no timeout of users’ calls', () => {

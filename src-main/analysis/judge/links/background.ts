@@ -21,15 +21,20 @@ export interface Presence {
   busy: Interval[]
   /** the mean time between requests, for each kind of them that comes at regular intervals */
   gapsMs: number[]
+  /** for each kind of request: how many jobs a worker has done in the calm time, if each request is one */
+  jobs: { least: number; most: number }[]
 }
 
 export function presenceOf({ requests, horizonMs }: TimedRun, firstFaultMs: number): Presence {
   const busy = merged(requests.map(({ sentMs, settledMs }) => ({ fromMs: sentMs, toMs: settledMs })))
   const early = requests.filter(({ dueMs }) => dueMs < LEARNING_MS)
   const kinds = [early, ...Map.groupBy(early, ({ op }) => op).values()]
+  const toMs = Math.min(firstFaultMs, horizonMs, LEARNING_MS)
+  const dueBy = (ms: number, kind: typeof early): number => kind.filter(({ dueMs }) => dueMs < ms).length
   return {
-    calm: { fromMs: busy[0]?.fromMs ?? 0, toMs: Math.min(firstFaultMs, horizonMs, LEARNING_MS) },
+    calm: { fromMs: busy[0]?.fromMs ?? 0, toMs },
     busy,
+    jobs: kinds.map((kind) => ({ least: dueBy(toMs - POLL_MS_MAX, kind), most: dueBy(toMs, kind) })),
     gapsMs: kinds.flatMap((kind) => rhythmOf(kind.map(({ dueMs }) => dueMs)) ?? []),
   }
 }
@@ -41,7 +46,7 @@ export function presenceOf({ requests, horizonMs }: TimedRun, firstFaultMs: numb
  * @returns for each route, the mean time between such calls if users cause calls of it too, or else null
  */
 export function clocksOf(routes: ReadonlyMap<string, number[]>, presence: Presence): Map<string, number | null> {
-  const { calm, busy, gapsMs } = presence
+  const { calm, busy, gapsMs, jobs } = presence
   const busyMs = clip(busy, calm).reduce((sum, one) => sum + lengthMs(one), 0)
   const idleMs = lengthMs(calm) - busyMs
   const clocks = new Map<string, number | null>()
@@ -54,6 +59,9 @@ export function clocksOf(routes: ReadonlyMap<string, number[]>, presence: Presen
     const prefersUsers = idle < byChance - SIGMAS * Math.sqrt((byChance * busyMs) / (lengthMs(calm) || 1))
     const gapMs = rhythmOf(timesMs)
     const isNamedSo = isNamedAsCheck(route)
+    // A worker that polls does its jobs in the rhythm of its clock, but only as many as users have caused.
+    const keepsPace = jobs.some(({ least, most }) => under.length >= Math.max(least, most / 2) && under.length <= most)
+    if (keepsPace && before.length === 0 && !isNamedSo) continue
     const beganAlone = gapMs !== null && before.length >= CALLS_MIN && spanOf(before) >= gapMs
     const hasOwnRhythm = gapMs !== null && (beganAlone || !gapsMs.some((usersMs) => isMultiple(usersMs / gapMs)))
     const signs = [isNamedSo, hasOwnRhythm, before.length + idle >= 2].filter(Boolean).length
@@ -86,6 +94,7 @@ export function backgroundTest(
 }
 
 const CALLS_MIN = 3
+const POLL_MS_MAX = 1_000
 /** Chance rarely leads further from the expected number of calls than this many standard deviations. */
 const SIGMAS = 3
 /** The count of a clock's calls may be ahead or behind by this many. */
