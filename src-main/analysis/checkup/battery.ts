@@ -20,7 +20,8 @@ import { withoutFallback } from './experiments/fallbacks'
 import { underLoad } from './experiments/overload'
 import { onReplicas } from './experiments/replicas'
 import { onSingleCalls } from './experiments/single-calls'
-import { bounce, startsWithout } from './experiments/starts'
+import { startsWithout } from './experiments/starts'
+import { bounce, powerCut } from './experiments/stores'
 import { aroundTimeouts } from './experiments/timeouts'
 
 /** In the order of their rows for each service. */
@@ -30,6 +31,7 @@ const FAMILIES: Family[] = [
   aroundTimeouts,
   withoutFallback,
   bounce,
+  powerCut,
   onReplicas,
   deployment,
   startsWithout,

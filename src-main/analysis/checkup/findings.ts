@@ -61,10 +61,16 @@ function answerOf(run: StudyRun, expectation: ExpectationResult): boolean | null
   const { report } = run
   if (isProof(expectation) && expectation.held === false) return false
   if (!isUsable(report)) return null
-  const isExcused =
-    isUnseenLink(expectation, report) || isIdleGap(expectation, report) || isOpenImplied(expectation, report)
+  const isExcused = [isUnseenLink, isIdleGap, isOpenImplied, isHiccup].some((excuses) => excuses(expectation, report))
   const answer = isExcused ? true : countedAnswer(report, expectation)
   return answer === true && missedNodes(run).length > 0 ? null : answer
+}
+
+/** Too few requests have failed to time a recovery, as in a quick restart. But the run has seen steady service since. */
+function isHiccup({ metric, held }: ExpectationResult, report: Report): boolean {
+  if (metric !== 'recovery.from_heal' || held !== null || report.ended_early === undefined) return false
+  const { onset_ms, not_shown, good_before } = judgedFault(report)!
+  return onset_ms === null && not_shown === undefined && good_before === undefined
 }
 
 /** Nobody has asked for an implied check, so the row is judged without it. Its sentence says that it is unknown. */

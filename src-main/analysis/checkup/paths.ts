@@ -21,3 +21,7 @@ export function canReach(request: string, service: string, { cluster, workload }
   const starts = cluster.services.filter(({ name }) => to === null || name === to)
   return [...reachedFrom(cluster, starts)].some(({ name }) => name === service)
 }
+
+/** Whether no call and no request leads to a service, because it fetches its own jobs. */
+export const isWorker = (service: string | null, { cluster }: Plan): boolean =>
+  cluster.services.some((one) => one.name === service && one.isWorker)

@@ -24,6 +24,7 @@ import type { Attempt } from './rows'
 import { selectionOf } from './selection'
 import { sequelOf } from './sequences'
 import { type PlanWriter, type RowProgress, runsOf, type Variant } from './variants'
+import { showsNothingNew } from './weaknesses/weaknesses'
 
 const say = message.checkups
 
@@ -138,7 +139,17 @@ function rowsOf(seen: Seen, sources: Sources): Battery {
     ...experiments.flatMap((one) => (one.id === probe ? probes : attemptsAt(one, basis, context))),
     ...asked.map((one) => skipping(attemptsAt(one, basis, context)[0]!, notTried(message.checkupAgenda.pointless))),
   ]
-  return { rows, gone, basis, probe, reactionMs }
+  return { rows: rows.map((row) => unlessKnown(row, rows)), gone, basis, probe, reactionMs }
+}
+
+/**
+ * One weakness shows in many experiments, and confirming it in each would take most of the time. Only those that follow
+ * from no other still get their second run, because the matrix and the later experiments rest on them.
+ */
+function unlessKnown(row: RowProgress, rows: readonly RowProgress[]): RowProgress {
+  const isDispensable = row.need === 'follow-up' || (row.need === 'confirmation' && row.experiment.after !== undefined)
+  const underLoad = rows.filter((one) => !isSearch(one))
+  return isDispensable && showsNothingNew(row, underLoad) ? { ...row, need: null, isKnown: true } : row
 }
 
 type Context = Sources & { seen: Seen; probe: string | undefined }

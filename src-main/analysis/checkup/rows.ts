@@ -40,6 +40,8 @@ export interface Attempt extends Pick<Experiment, 'id' | 'name'> {
   longRun?: StudyRun | undefined
   /** the run among `runs` whose plan has earlier faults, without which a finding doesn't show; absent = there is none */
   sequence?: { run: StudyRun; text: string; earlier: Pick<Experiment, 'id' | 'name'>[] }
+  /** it got no further run, because other experiments have confirmed its weaknesses */
+  isKnown?: true
   /** why it doesn't run; null = it does */
   skipped: { state: 'not-tried' | 'not-exercised'; why: Text } | null
 }
@@ -60,7 +62,8 @@ export function rowOf(
     const { finding, seen, of } = count
     const earlier = sequenceFor(count, attempt)?.earlier
     const noticed = noticedIn(seen[0]!, finding, basis, longRun)
-    const caveat = caveatOf(count, attempt)
+    const isSpared = attempt.isKnown && !isConfirmed(count)
+    const notes = [caveatOf(count, attempt) ?? [], isSpared ? message.checkupAgenda.known : []].flat()
     return {
       finding,
       seen: seen.length,
@@ -68,7 +71,7 @@ export function rowOf(
       confirmed: isConfirmed(count),
       ...(earlier && { after: earlier.map((one) => one.id) }),
       ...(isOnlyWarm(count) && { only_warm: true }),
-      sentence: caveat ? message.grammar.sentences([noticed, caveat]) : noticed,
+      sentence: notes.length > 0 ? message.grammar.sentences([noticed, ...notes]) : noticed,
       run: seen[0]!.report.run,
       remedies: remediesOf(finding),
     }

@@ -48,7 +48,7 @@ export interface Sequel {
 /** @param rows all of the check-up */
 export function sequelOf(row: RowProgress, rows: readonly RowProgress[], soFar: StudyRuns, writer: PlanWriter): Sequel {
   const [worst] = countsOf(row.runs)
-  if (!worst || !isOnlyWarm(worst) || worst.of < CONFIRMATIONS) return { row }
+  if (!worst || row.isKnown || !isOnlyWarm(worst) || worst.of < CONFIRMATIONS) return { row }
   const sighting = worst.seen[0]!
   const earlier = earlierOf(sighting, row, rows, soFar)
   if (earlier.length === 0) return { row }

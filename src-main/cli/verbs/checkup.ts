@@ -118,6 +118,8 @@ function lineOf(run: StudyRun, number: number, of: number): string {
 }
 
 function inShort(run: StudyRun): string {
+  const { effects } = run.report
+  if (effects) return texts.checkupCalls.ran(effects.faults_hit, effects.findings.length)
   const findings = countsOf([run]).map(({ finding }) => page.findings[finding])
   if (findings.length > 0) return texts.grammar.series(findings)
   if (isClean(run))

@@ -4,6 +4,7 @@ import { listed, plural } from './grammar'
 export const checkupCalls = {
   name: 'Each call is lost in turn',
   ofRequest: (request: string) => `A single call of ${request} fails`,
+  ran: (faults: number, findings: number) => `${plural(faults, 'fault')}, ${plural(findings, 'finding')}`,
   nothingFound: (faults: number, requests: string[]) =>
     `${plural(faults, 'fault')} hit single calls of ${listed(requests)}. Nothing was seen to be lost, done twice or answered wrongly.`,
   unfinished: (requests: string[]) =>

@@ -7,7 +7,7 @@ export const lifeCycle = {
     failures: 'requests that failed or timed out; a late answer is no failure',
     exits: 'processes that exited by themselves, and that no restart policy started again',
     finalExits: 'those of them that stayed down',
-    dropped: 'requests that a service was working on when it got SIGTERM, and that failed',
+    dropped: 'failed requests that a service was working on at SIGTERM, or answered with 500 until it exited',
     killed: 'processes that were killed because they had not exited within their grace period',
     startErrors: 'requests that failed with a 5xx answer of a restarted service, in its first 3 s after it was ready',
     startTime: 'time from the start of a restarted process until it is ready',
@@ -20,6 +20,7 @@ export const lifeCycle = {
     deployment: (service: string) => `${service} is deployed: its replicas restart one by one`,
     restart: (node: string) => `${node} restarts gracefully`,
     startsWithout: (service: string, dependency: string) => `${service} starts while ${dependency} is down`,
+    losesPower: (service: string) => `${service} loses power`,
     bounces: (service: string) => `${service} crashes and is back at once`,
     frozen: (node: string) => `${node} freezes`,
     slow: (node: string, ms: number) => `Only ${node} answers ${duration(ms)} later`,
@@ -36,7 +37,7 @@ export const lifeCycle = {
     needsSupervisor: (exit: string) =>
       `${exit}. It came back because Faultline started it again, as a supervisor would.`,
     dropped: (nodes: string[], count: number) =>
-      `${plural(count, 'request')} that ${listed(nodes)} had accepted before being told to stop failed.`,
+      `${plural(count, 'request')} that ${listed(nodes)} had accepted failed during the shutdown.`,
     killed: (nodes: string[], ms: number) =>
       `${listed(nodes)} had not exited ${duration(ms)} after being told to stop, and had to be killed.`,
     startErrors: (nodes: string[], count: number) =>

@@ -11,6 +11,7 @@ export const linkExperiments = {
     throttled: (service: string) => `${service} answers 429 with Retry-After`,
     stalled: (service: string) => `${service} stalls in the middle of its answers`,
     cutShort: (service: string) => `${service} cuts its answers short`,
+    garbled: (service: string) => `${service} answers 200 with an error in the body`,
     prolonged: (service: string, ms: number) => `${service} answers 503 for ${duration(ms)}`,
     deadlocks: (service: string) => `${service} reports deadlocks`,
     loading: (service: string) => `${service} answers LOADING`,

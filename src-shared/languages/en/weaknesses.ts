@@ -34,7 +34,8 @@ export const weaknesses = {
     died: (service: string, broken: string | null) =>
       `${service} dies ${broken ? `when ${broken} fails` : 'of the fault'}`,
     noRestart: (service: string) => `${service} doesn’t start again after it was stopped`,
-    forgets: (service: string) => `Requests are refused after ${service} has restarted`,
+    forgets: (service: string, isLoss: boolean) =>
+      `${isLoss ? 'Acknowledged writes are gone' : 'Requests are refused'} after ${service} has restarted`,
     deadConnections: (caller: string, called: string) => `${caller} keeps dead connections to ${called}`,
     neverCallsAgain: (caller: string, called: string) => `${caller} doesn’t call ${called} again after a failure`,
     blocked: (caller: string, called: string) => `Requests get stuck in ${caller} after calls to ${called} have failed`,
@@ -48,7 +49,7 @@ export const weaknesses = {
       `${service} stops working on its jobs (${inside(experiment)})`,
     lostJobs: (service: string) => `Jobs are lost when ${service} stops`,
     ignoresStop: (service: string) => `${service} doesn’t exit when it is told to stop`,
-    noDrain: (service: string) => `${service} drops the requests in flight when it is stopped`,
+    noDrain: (service: string) => `${service} fails accepted requests while it shuts down`,
     readyTooEarly: (service: string) => `${service} counts as ready before it can serve`,
     dropsInDeployment: (service: string) => `Requests fail while ${service} is deployed`,
     abortedTransaction: (caller: string, called: string) =>
@@ -138,7 +139,7 @@ export const weaknesses = {
     'lost-jobs': 'Acknowledge a job only when it is done, and let the broker deliver it again after a timeout.',
     'ignores-stop':
       'Handle SIGTERM: close the listener and idle connections, finish the work in flight, and exit within a deadline.',
-    'no-drain': 'On SIGTERM, stop accepting requests, and finish those in flight before exiting.',
+    'no-drain': 'On SIGTERM, stop accepting requests, and finish those in flight. Close pools and exit only then.',
     'ready-too-early': 'Report ready only when connections are open and caches are loaded.',
     'drops-in-deployment':
       'Fail the readiness check first, and go on serving until the balancer has noticed. Let it retry a failed connection on another replica.',

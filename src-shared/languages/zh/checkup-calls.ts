@@ -5,6 +5,7 @@ import { listed } from './grammar'
 export const checkupCalls: typeof en.checkupCalls = {
   name: '逐个丢失每次调用',
   ofRequest: (request) => `${request} 的单次调用失败`,
+  ran: (faults, findings) => `${faults} 次故障，${findings} 项发现`,
   nothingFound: (faults, requests) =>
     `${faults} 个故障命中了 ${listed(requests)} 的单次调用，没有发现丢失、重复执行或错误响应。`,
   unfinished: (requests) =>

@@ -12,6 +12,7 @@ export const linkExperiments: typeof en.linkExperiments = {
     throttled: (service) => `${service} 返回带 Retry-After 的 429`,
     stalled: (service) => `${service} 的响应发到一半卡住`,
     cutShort: (service) => `${service} 的响应被截断`,
+    garbled: (service) => `${service} 返回 200，响应体却是错误消息`,
     prolonged: (service, ms) => `${service} 持续 ${duration(ms)} 返回 503`,
     deadlocks: (service) => `${service} 报死锁`,
     loading: (service) => `${service} 返回 LOADING`,

@@ -43,7 +43,9 @@ it('each dependency is down, silent, slow and failing, and each replica dies', a
   expect(ids.filter((id) => /^(payments|gateway)/.test(id))).toEqual([
     ...['dies', 'deploy', 'starts-without-orders', 'starts-without-stock'].map((what) => `gateway-${what}`),
     ...['down', 'silent', 'slow', 'failing'].map((what) => `payments-${what}`),
-    ...['dead-connections', 'throttled', 'stalled', 'cut-short', 'prolonged'].map((what) => `payments-${what}`),
+    ...['dead-connections', 'throttled', 'stalled', 'cut-short', 'garbled', 'prolonged'].map(
+      (what) => `payments-${what}`,
+    ),
     ...['just-in-time', 'too-late', 'fallback'].map((what) => `payments-${what}`),
     'payments1-dies',
     'payments2-dies',

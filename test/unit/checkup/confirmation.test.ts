@@ -214,3 +214,11 @@ it('two runs that have missed different limits confirm nothing', async () => {
   const { row } = await ofPair(ifLater((_, round) => ({ values: misses[round] })))
   expect(row(LATER).findings).toMatchObject([{ finding: 'degraded', confirmed: false, of: 3 }])
 })
+
+it.each([
+  [{ recovery_ms: 2_000, limit_ms: 13_000 }, 'survived'],
+  [undefined, 'unknown'],
+])('a recovery too brief to time counts only if the run has ended steady: %j', async (ended_early, state) => {
+  const { row } = await ofPair(ifLater(() => ({ values: { 'recovery.from_heal': 'unknown' }, more: { ended_early } })))
+  expect(row(LATER).state).toBe(state)
+})

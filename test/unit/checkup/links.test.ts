@@ -164,6 +164,10 @@ describe('a fallback', () => {
     expect(brokenAfter('cache', { links: { 'api->db': { calls: 300 } } })).toEqual(['api->cache', 'api->db'])
   })
 
+  it('is not broken if the first fault alone has left lasting damage', () => {
+    expect(brokenAfter('payments', { unused: [], missed: [{ metric: 'recovery.from_heal' }] })).toBeUndefined()
+  })
+
   it('is not a link with its usual calls, or one on which whole requests are repeated', () => {
     expect(brokenAfter('payments', {})).toBeUndefined()
     expect(brokenAfter('cache', { links: { 'api->db': { calls: 300 }, 'edge->api': { calls: 400 } } })).toBeUndefined()
@@ -199,4 +203,9 @@ describe('more load', () => {
     })
     expect([row('spike').state, String(row('spike').sentence)]).toEqual([state, expect.stringMatching(sentence)])
   })
+})
+
+it('only the last service of a chain answers 200 with an error', () => {
+  expect(chosen('payments-garbled')!.scopesOf('wrong_answers')).toEqual(NAMES)
+  expect([chosen('api-garbled'), chosen('db-garbled')]).toEqual([null, null])
 })

@@ -100,7 +100,7 @@ it.each([
 )
 
 it.each([
-  ['store-deploy', 'shutdown.dropped', 'degraded', /^900 requests that .*had accepted before/],
+  ['store-deploy', 'shutdown.dropped', 'degraded', /^900 requests that .*had accepted failed during the shutdown/],
   ['api-starts-without-queue', 'exits', 'degraded', /as a supervisor would/],
   ['queue-down', 'exits.final', 'no-recovery', /nothing started it again/],
 ])('in %s, %s is the finding %s', async (id, metric, finding, sentence) => {

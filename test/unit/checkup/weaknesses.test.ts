@@ -312,3 +312,29 @@ it('the handbook has the evidence of each cause', () => {
   const page = readFileSync(inRoot('resources', 'handbook', 'reference', 'checkup-weaknesses.md'), 'utf8')
   expect(CAUSES.filter((kind) => !page.includes(`\`${kind}:`))).toEqual([])
 })
+
+describe('an experiment that follows from another', () => {
+  it('gets no second run for a weakness that is confirmed', async () => {
+    const { ids, row, result } = await found({
+      'payments-failing': staysBad(REFUSED),
+      'payments-cut-short': staysBad(REFUSED),
+    })
+    expect([ids, result.answer]).toEqual([[`never-calls-again:${PAYING}`], 'failed'])
+    expect(row('payments-cut-short').findings).toMatchObject([{ confirmed: false, of: 1 }])
+    expect(`${row('payments-cut-short').sentence}`).toContain('no further run')
+  })
+
+  it('gets one for the same symptom with another cause', async () => {
+    const { row } = await found({ 'payments-failing': staysBad(REFUSED), 'payments-cut-short': staysBad(UNANSWERED) })
+    expect(row('payments-cut-short').findings).toMatchObject([{ confirmed: true, of: 2 }])
+  })
+})
+
+it.each([
+  [{ waited_ms: 2_900, unanswered: true as const }, 'long-wait:stock->cache'],
+  [{}, 'degraded:cache-silent'],
+])('a few users without an answer are blamed on a link only if it has waited: %j', async (period, id) => {
+  const requests = { browse: failed('timeout', undefined, 42) }
+  const shown = { requests, links: { 'stock->cache': period }, values: { 'availability browse': 0.9 } }
+  expect((await found({ 'cache-silent': shown })).ids).toEqual([id])
+})

@@ -37,6 +37,8 @@ const ERROR: Course = { failure: { status: 503, error: '503' }, calls: [{ status
 it.each<[string, string, Shop, number | null]>([
   ['those that were open at SIGTERM', 'web', ordersAt(-200, 0, RESET), 2],
   ['none that came later', 'web', ordersAt(0, 1_000, RESET), 0],
+  ['none that it turned away while it drained', 'web', ordersAt(0, 300, ERROR), 0],
+  ['those that got a 500 while it drained', 'web', ordersAt(0, 1_000, { failure: { status: 500, error: '500' } }), 3],
   ['those whose open call was cut', 'payments', ordersAt(-200, 0, { ...RESET, calls: CUT }), 2],
   ['none that a retry has saved', 'payments', ordersAt(-200, 0, { tookMs: 250, calls: CUT }), 0],
   ['none whose call was answered', 'payments', ordersAt(-200, 0, RESET), 0],

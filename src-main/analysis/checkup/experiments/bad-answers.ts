@@ -7,7 +7,15 @@ import { CALLS_MIN, noAbandonedCalls, noEarlyRetries, noStorms } from './call-li
 import { callsTo, without } from './dependencies'
 import { beyond, firstRuns, hasMissed, inUse, linkDuring, linkIn } from './earlier'
 import { always } from './expectations'
-import { type Experiment, type Family, type FaultKeys, type Seen, single, type Subject } from './experiment'
+import {
+  type Experiment,
+  type ExperimentKind,
+  type Family,
+  type FaultKeys,
+  type Seen,
+  single,
+  type Subject,
+} from './experiment'
 
 const say = message.linkExperiments.names
 
@@ -19,7 +27,7 @@ const PROLONGED_MS = 12_000
 export const withBadAnswers: Family = (subject, seen) =>
   inUse(subject.inbound, seen).length === 0
     ? []
-    : [deadConnections, throttled, stalled, cutShort, prolonged, refusedStatements].flatMap(
+    : [deadConnections, throttled, stalled, cutShort, garbled, prolonged, refusedStatements].flatMap(
         (one) => one(subject, seen) ?? [],
       )
 
@@ -86,6 +94,19 @@ const cutShort: Choice = (subject, seen) => {
   return beyond(firstRuns(after, seen) ?? [], experiment)
 }
 
+/**
+ * A provider changes its format, or a proxy serves a page of its own. The call still acts, so a caller that reads only
+ * the status loses nothing. A gateway or a balancer passes answers on unread, so the services behind one are left out.
+ */
+const garbled: Choice = (subject, seen) => {
+  const { name, speaks, calls, isBalanced } = subject.service
+  const isProxied = subject.plan.cluster.services.some((one) => one.isStock && one.calls.includes(name))
+  if (speaks !== 'http' || calls.length > 0 || isBalanced || isProxied) return null
+  const after = [`${name}-failing`]
+  const experiment = { ...on(subject, 'garbled', { fault: 'lost-answer', as: '200' }, after), name: say.garbled(name) }
+  return beyond(firstRuns(after, seen) ?? [], experiment)
+}
+
 /** Behind a cache, few calls meet a short fault. A longer one shows whether the cache keeps an error or an empty answer. */
 const prolonged: Choice = (subject, seen) => {
   const { service, inbound } = subject
@@ -124,7 +145,7 @@ const refusedStatements: Choice = (subject, seen) => {
 /** Returns an experiment with one fault on all calls to a service. */
 const on = (
   subject: Subject,
-  kind: 'dead-connections' | 'throttled' | 'stalled' | 'cut-short' | 'prolonged' | 'errors',
+  kind: ExperimentKind,
   { fault, ...values }: Omit<FaultKeys, 'target'>,
   after: string[] = [],
 ): Omit<Experiment, 'name'> => ({

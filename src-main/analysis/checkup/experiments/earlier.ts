@@ -41,6 +41,8 @@ export const hasMissed = (reports: readonly Report[], { metric, op, link }: Limi
     expectations.some((one) => one.held === false && one.metric === metric && one.op === op && one.link === link),
   )
 
+export const hasNoRecovery = (report: Report): boolean => hasMissed([report], { metric: 'recovery.from_heal' })
+
 /** What users lose while a fault lasts. Damage that outlasts it counts in every experiment. */
 const PASSING: readonly string[] = ['unavailability.longest', 'availability', 'response.p90', 'calls', 'connections']
 

@@ -16,6 +16,7 @@ export const RANKS = {
   'dead-connections': 32,
   stalled: 42,
   errors: 43,
+  garbled: 44,
   'cut-short': 46,
   throttled: 47,
   fallback: 48,
@@ -35,6 +36,7 @@ export const RANKS = {
   'replica-dies': 45,
   'replica-frozen': 46,
   'replica-slow': 47,
+  'store-power-cut': 55,
   // The members of a cluster.
   'power-cut': 15,
   'member-dies': 25,

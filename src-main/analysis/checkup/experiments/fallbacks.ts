@@ -5,10 +5,10 @@ import { endsOf } from '@shared/run/figures/impact'
 import type { Report } from '@shared/run/report'
 import { MARGIN_MS } from '../base-plan'
 import { judgedFault } from '../judged'
-import { linksTowards } from '../paths'
+import { isWorker, linksTowards } from '../paths'
 import { CALLS_MIN } from './call-limits'
 import { callsTo, without } from './dependencies'
-import { beyond, callsPerRequest, firstRuns, inUse, linkDuring } from './earlier'
+import { beyond, callsPerRequest, firstRuns, hasNoRecovery, inUse, linkDuring } from './earlier'
 import type { Entry, Family } from './experiment'
 
 /** A link has taken over if it carries this many times its usual calls, and more than chance explains. */
@@ -17,7 +17,10 @@ const CALLS_FACTOR_MIN = 1.6
 /** With both gone, any request may fail. It must not hang or get a wrong answer, and the system has to recover. */
 export const withoutFallback: Family = (subject, seen) => {
   const { service, inbound, plan } = subject
-  const above = linksTowards(service.name, plan).map((link) => endsOf(link)[0])
+  // A worker that puts its jobs back calls its queue more often, which is no fallback.
+  const above = linksTowards(service.name, plan)
+    .map((link) => endsOf(link)[0])
+    .filter((name) => !isWorker(name, plan))
   const ofCallers = linkNames(plan.cluster).filter((link) => above.includes(endsOf(link)[0]))
   const beside = ofCallers.filter((link) => !above.includes(endsOf(link)[1]) && !inbound.includes(link))
   const after = [`${service.name}-down`]
@@ -28,7 +31,7 @@ export const withoutFallback: Family = (subject, seen) => {
   const fallbacks = earlier
     ? beside.filter((link) => hasTakenOver(link) && !(isRepeated && inUse([link], seen).length > 0))
     : beside.slice(0, 1)
-  if (fallbacks.length === 0 || inUse(inbound, seen).length === 0) return []
+  if (fallbacks.length === 0 || inUse(inbound, seen).length === 0 || earlier?.some(hasNoRecovery)) return []
 
   const id = `${service.name}-fallback`
   const { lengthMs, expect } = without(service.name, true)

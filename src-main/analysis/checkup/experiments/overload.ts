@@ -11,8 +11,9 @@ import { linkNames } from '@shared/plan/topology/services'
 import { endsOf } from '@shared/run/figures/impact'
 import type { Report } from '@shared/run/report'
 import { duringFault, judgedPeriod } from '../judged'
+import { isWorker } from '../paths'
 import { errorOf } from './bad-answers'
-import { firstRuns, hasMissed, inUse, timeoutMsIn } from './earlier'
+import { firstRuns, hasNoRecovery, inUse, timeoutMsIn } from './earlier'
 import { always } from './expectations'
 import type { Entry, Experiment, Seen } from './experiment'
 import { BELOW, delayOfAnswers, rounded } from './timeouts'
@@ -83,8 +84,7 @@ function withErrors(plan: Plan, factor: number, seen: Seen): Experiment[] {
  * @param kindOn returns the kind of the experiment with that fault
  */
 function lastLinks(all: readonly string[], kindOn: (link: string) => string, plan: Plan, seen: Seen) {
-  const isWorker = (name: string): boolean => plan.cluster.services.some((one) => one.name === name && one.isWorker)
-  const used = inUse(all, seen).filter((link) => !isWorker(endsOf(link)[0]))
+  const used = inUse(all, seen).filter((link) => !isWorker(endsOf(link)[0], plan))
   const last = used.filter((link) => !used.some((other) => endsOf(other)[0] === endsOf(link)[1]))
   const aloneOn = (link: string): string => `${endsOf(link)[1]}-${kindOn(link)}`
   const after = [SPIKE, ...new Set(last.map(aloneOn))]
@@ -114,8 +114,6 @@ const loaded = (
   whyUnmet: whyNotSent,
   after: [],
 })
-
-const hasNoRecovery = (report: Report): boolean => hasMissed([report], { metric: 'recovery.from_heal' })
 
 const countOf = (report: Report, field: 'good' | 'total'): number =>
   duringFault(report).reduce((sum, one) => sum + one[field], 0)

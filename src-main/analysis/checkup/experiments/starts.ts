@@ -1,13 +1,13 @@
-/** A service starts while one of its dependencies is down, and a cache or a broker starts again at once. */
+/** A service starts while one of its dependencies is down. */
 import { message } from '@shared/languages/message'
 import { endsOf } from '@shared/run/figures/impact'
 import type { Report } from '@shared/run/report'
-import { MARGIN_MS, needsOf, promisesOf } from '../base-plan'
+import { MARGIN_MS, promisesOf } from '../base-plan'
 import { duringFault } from '../judged'
 import { linkIn } from './earlier'
-import { always, atMost, shortOutages } from './expectations'
+import { always, atMost } from './expectations'
 import type { Written } from './metrics'
-import { type Basis, type Experiment, type Family, single, type Subject } from './experiment'
+import { type Basis, type Experiment, type Family, type Subject } from './experiment'
 import { startMsOf, wholeSeconds } from './lengths'
 
 const say = message.lifeCycle.experiments
@@ -73,29 +73,4 @@ function mayStartWithout(called: string, subject: Subject, control: Report | nul
   const worked = served.filter(({ good, total }) => good >= total - 1 && good > 1)
   const isHttp = control?.links?.some(({ link, speaks }) => endsOf(link)[1] === called && speaks === 'http') ?? false
   return !service.isWorker && worked.length > 0 && (worked.length === served.length || (isHttp && areKnown))
-}
-
-/**
- * A cache returns empty, and all requests miss it at once. After a longer outage, that would hide in the time that a
- * system gets to recover.
- */
-export const bounce: Family = ({ service, inbound }) => {
-  const { name, speaks, control, hasPeers } = service
-  if (inbound.length === 0 || hasPeers || control !== 'signals' || (speaks !== 'redis' && speaks !== 'tcp')) return []
-  const experiment: Experiment = {
-    ...single(`${name}-restarts`, { fault: 'crash', target: name, restart: `${RESTART_MS}ms` }),
-    name: say.bounces(name),
-    kind: 'bounce',
-    service: name,
-    links: inbound,
-    demand: { kind: 'restart' },
-    lengthMs: () => wholeSeconds(RESTART_MS),
-    expect: (trial) => {
-      const { outageMs } = promisesOf(trial.description)
-      const is = atMost(outageMs + wholeSeconds(RESTART_MS + startMsOf(name, trial.control)))
-      const kept = shortOutages(trial).filter(({ op = '' }) => !needsOf(op, trial.description).includes(name))
-      return [...always(trial), ...kept.map((one) => ({ ...one, is }))]
-    },
-  }
-  return [experiment]
 }

@@ -9,7 +9,7 @@ import type { Weakness, WeaknessKind } from '@shared/run/studies/weaknesses'
 import type { SearchResult } from '../call-by-call'
 import { findingOf } from '../experiments/metrics'
 import type { Basis } from '../experiments/experiment'
-import { type Count, countsOf, isFresh, missedFor } from '../findings'
+import { type Count, countsOf, isConfirmed, isFresh, missedFor } from '../findings'
 import { type Attempt, caveatOf } from '../rows'
 import type { Explanation } from './cause'
 import { CAUSES } from './causes'
@@ -30,7 +30,7 @@ export function diagnosisOf(
   const parts = rows.flatMap((row) => {
     const attempt = attempts.find(({ id }) => id === row.id)
     if (attempt === undefined) return []
-    return row.state === 'single-point' ? [singlePoint(row, attempt)] : partsOf(row, attempt, observed)
+    return row.state === 'single-point' ? [singlePoint(row, attempt)] : partsOf(attempt, observed)
   })
   const [matrix, needs] = [observed.matrix(), observed.needs()]
   return {
@@ -43,12 +43,21 @@ export function diagnosisOf(
   }
 }
 
+/** Whether other attempts have confirmed each weakness that this one shows, with a symptom that is at least as bad. */
+export function showsNothingNew(attempt: Attempt, all: readonly Attempt[]): boolean {
+  const observed = new Observed(all, attempt.basis)
+  const known = all.flatMap((other) => (other === attempt ? [] : partsOf(other, observed)))
+  return partsOf(attempt, observed).every(({ id, finding }) =>
+    known.some((one) => one.confirmed && one.id === id && rankOf(one.finding) <= rankOf(finding)),
+  )
+}
+
 /** What one row shows of a weakness. */
 type Part = Weakness & { weight?: number | undefined }
 
 const keyOf = ({ metric, op, group, link, check }: ExpectationResult): string => [metric, op, group, link, check].join()
 
-function partsOf(row: CheckupRow, attempt: Attempt, observed: Observed): Part[] {
+function partsOf(attempt: Attempt, observed: Observed): Part[] {
   const { experiment, basis, longRun } = attempt
   const counts = countsOf(attempt.runs)
   const open = new Set(counts.flatMap(symptomsOf))
@@ -63,7 +72,7 @@ function partsOf(row: CheckupRow, attempt: Attempt, observed: Observed): Part[] 
       const one = { experiment, basis, report: run.report, longReport: longRun?.report, symptoms, observed }
       for (const found of explain(one).filter((it) => it.symptoms.length > 0)) {
         for (const symptom of found.symptoms) open.delete(keyOf(symptom))
-        const part = partOf(kind, found, run, row)
+        const part = partOf(kind, found, run, attempt.id, counts)
         const count = counts.find(({ finding }) => finding === part.finding)!
         // The fresh system may have confirmed the finding by other symptoms, such as another check.
         const isOnlyWarm = !found.symptoms.some((symptom) => onFresh.has(keyOf(symptom)))
@@ -92,18 +101,18 @@ function symptomsOf({ finding, seen }: Count): string[] {
   return sure.length > 0 ? sure.map(([key]) => key) : missedFor(seen[0]!, finding).map(keyOf)
 }
 
-function partOf(kind: WeaknessKind, found: Explanation, { report }: StudyRun, row: CheckupRow): Part {
+function partOf(kind: WeaknessKind, found: Explanation, { report }: StudyRun, row: string, counts: Count[]): Part {
   const { place, symptoms, title, seen, link, service, weight } = found
-  const findings = row.findings.filter(({ finding }) => symptoms.some((one) => findingOf(one, report) === finding))
-  const worst = findings.find(({ confirmed }) => confirmed) ?? findings[0]!
+  const findings = counts.filter(({ finding }) => symptoms.some((one) => findingOf(one, report) === finding))
+  const worst = findings.find(isConfirmed) ?? findings[0]!
   const sufferers = sufferersOf(symptoms, report)
   const [error] = sufferers.flatMap((one) => one.error ?? []).sort((a, b) => b.requests - a.requests)
   return {
     ...named(kind, place, title),
     sentence: message.grammar.sentences(seen),
     finding: worst.finding,
-    confirmed: worst.confirmed,
-    shown_by: findings.map(({ finding }) => ({ row: row.id, finding })),
+    confirmed: isConfirmed(worst),
+    shown_by: findings.map(({ finding }) => ({ row, finding })),
     run: report.run,
     requests: sufferers.map(({ name }) => name),
     ...(error && { error: error.error }),

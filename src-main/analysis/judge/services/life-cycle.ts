@@ -118,13 +118,21 @@ function wasFailing({ own, run }: Episode): boolean {
 /** What was sent later than this before SIGTERM may not have reached the process yet. */
 const ON_ITS_WAY_MS = 20
 
-function droppedAt({ node, fromMs }: Stop, episode: Episode): number {
+/** A process that drains may turn later requests away, also with a 503. A 500 shows that it took one on, and failed. */
+function droppedAt({ node, fromMs, toMs }: Stop, episode: Episode): number {
   const isOpen = (sentMs: number, endMs: number): boolean => sentMs <= fromMs - ON_ITS_WAY_MS && endMs >= fromMs
-  return noticedOf(node, episode, {
+  const isLater = (sentMs: number): boolean => sentMs >= fromMs && sentMs < toMs
+  const open = noticedOf(node, episode, {
     request: (request) => isOpen(request.sentMs, request.settledMs) && (request.status ?? 500) >= 500,
     call: (call) => isOpen(call.atMs, call.atMs + call.tookMs) && (call.ending === 'cut' || isServerError(call)),
     caller: ({ sentMs, settledMs }) => isOpen(sentMs, settledMs),
   })
+  const later = noticedOf(node, episode, {
+    request: (request) => request.node === node && isLater(request.sentMs) && request.status === 500,
+    call: ({ atMs, status }) => isLater(atMs) && status === 500,
+    caller: ({ sentMs }) => isLater(sentMs),
+  })
+  return open + later
 }
 
 const AFTER_READY_MS = 3_000

@@ -9,7 +9,7 @@ import { judgedFault } from '../../judged'
 import { refusedAfterwards } from '../../sentences'
 import { type Case, type Cause, type Explanation, failures, unrecovered, withMetric } from '../cause'
 import { factsOf, stillFailing } from '../evidence'
-import { canReach } from '../../paths'
+import { canReach, isWorker } from '../../paths'
 import { aftermathOf, newLineOf, plainly, situationOf, sufferingOf } from '../wording'
 
 const { title, seen: say } = message.weaknesses
@@ -21,15 +21,12 @@ const exitsIn = ({ report }: Case) => factsOf(report, 'exited').filter(({ by_lab
 const undone = (one: Case): ExpectationResult[] =>
   withMetric(one, 'check').filter((check) => findingOf(check, one.report) !== 'done-twice')
 
-const isWorker = (service: string | null, { basis }: Case): boolean =>
-  basis.plan.cluster.services.some(({ name, isWorker: is }) => name === service && is)
-
 /** Explains all that can follow from a process which has ended. */
 function ofExit(one: Case, exit: ReturnType<typeof exitsIn>[number]): Omit<Explanation, 'place' | 'title'> {
   const { service, node, code, signal, at_ms: atMs, back_ms: backMs } = exit
   const failed = failures(one).filter(({ op }) => op === undefined || canReach(op, service, one.basis.plan))
-  const lasting = backMs === null && !isWorker(service, one) ? unrecovered(one) : []
-  const idle = backMs === null && isWorker(service, one) ? withMetric(one, 'workers.resumed') : []
+  const lasting = backMs === null && !isWorker(service, one.basis.plan) ? unrecovered(one) : []
+  const idle = backMs === null && isWorker(service, one.basis.plan) ? withMetric(one, 'workers.resumed') : []
   const jobs = idle.length > 0 ? undone(one) : []
   const afterMs = Math.round(Math.max(0, atMs - (judgedFault(one.report)?.requested_ms ?? 0)))
   return {
@@ -96,8 +93,10 @@ export const forgets: Cause = {
     const isOnlyCause = stillFailing(report).every(({ error }) => error?.status !== undefined && error.status < 500)
     if (restarted === undefined || refused.length === 0 || !isOnlyCause) return []
     const { service } = restarted
-    const seen = [situationOf(one), ...refused]
-    return [{ place: service, symptoms: unrecovered(one), title: title.forgets(service), seen, service }]
+    const lost = undone(one)
+    const seen = [...(lost.length > 0 ? plainly(lost.slice(0, 1), one) : [situationOf(one)]), ...refused]
+    const symptoms = [...lost, ...unrecovered(one)]
+    return [{ place: service, symptoms, title: title.forgets(service, lost.length > 0), seen, service }]
   },
 }
 
@@ -123,7 +122,7 @@ export const lostJobs: Cause = {
   kind: 'lost-jobs',
   explain(one) {
     const { kind, service } = one.experiment
-    if (!isWorker(service, one) || (kind !== 'replica-dies' && kind !== 'deployment')) return []
+    if (!isWorker(service, one.basis.plan) || (kind !== 'replica-dies' && kind !== 'deployment')) return []
     const symptoms = undone(one)
     return [
       { place: service!, symptoms, title: title.lostJobs(service!), seen: plainly(symptoms, one), service: service! },

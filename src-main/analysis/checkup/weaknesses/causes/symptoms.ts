@@ -4,7 +4,7 @@ import type { Message } from '@shared/languages/text'
 import { endsOf } from '@shared/run/figures/impact'
 import type { ExpectationResult } from '@shared/run/report'
 import { type FindingKind, FINDINGS } from '@shared/run/studies/checkup'
-import { findingOf } from '../../experiments/metrics'
+import { checkOf, findingOf } from '../../experiments/metrics'
 import { noticedFor } from '../../sentences'
 import { type Case, type Cause, unrecovered } from '../cause'
 import { isPlain, missingIn } from '../../experiments/experiment'
@@ -19,9 +19,11 @@ export const SYMPTOMS: Cause[] = FINDINGS.map((finding) => ({
   kind: finding,
   explain(one) {
     const own = one.symptoms.filter((symptom) => findingOf(symptom, one.report) === finding)
-    // Two checks are about different data.
-    return [...Map.groupBy(own, ({ check }) => check)].map(([check, symptoms]) => ({
-      place: [check, placeOf(finding, symptoms, one)].filter(Boolean).join('@'),
+    // A lost request violates all its checks at once. A step that isn't idempotent violates one, in any fault.
+    const isTwice = finding === 'done-twice'
+    const dataOf = (it: ExpectationResult) => (isTwice ? it.check : (checkOf(it, one.report)?.each ?? it.check))
+    return [...Map.groupBy(own, dataOf)].map(([data, symptoms]) => ({
+      place: isTwice ? data! : [data, placeOf(finding, symptoms, one)].filter(Boolean).join('@'),
       symptoms,
       title: title.ofSymptom(finding, one.experiment.name),
       seen: seenOf(finding, symptoms, one),

@@ -81,7 +81,10 @@ function waitsIn(one: Case): Explanation[] {
   const hasWaited = ({ op }: ExpectationResult): boolean => {
     const impact = duringFault(report).find(({ name }) => name === op)
     if (op === undefined || observed.dependence(op, missing) === 'needed') return false
-    return hung.includes(op) || (impact !== undefined && endingOf(impact) === 'late' && !!observed.gotBy(op, missing))
+    const ending = impact && endingOf(impact)
+    // Behind a breaker or a small pool, too few hang to move a percentile.
+    const haveSomeHung = ending === 'unanswered' && waitOn(lastLinkOf(op, missing, one), report) !== null
+    return hung.includes(op) || haveSomeHung || (ending === 'late' && !!observed.gotBy(op, missing))
   }
   const byLink = Map.groupBy([...failures(one).filter(hasWaited), ...hangs(one)], ({ op }) =>
     lastLinkOf(op, missing, one),
@@ -145,7 +148,7 @@ function ofWait(place: string, symptoms: ExpectationResult[], one: Case): Explan
     ],
     link,
     service: isCleared ? undefined : link && endsOf(link)[0],
-    weight: Number(report === longReport) + Number(hung.length > 0) + Number(last?.period.timeout !== undefined),
+    weight: [report === longReport, hung.length > 0, blamed, last, last?.period.timeout].filter(Boolean).length,
   }
 }
 
