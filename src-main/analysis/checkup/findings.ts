@@ -40,6 +40,8 @@ export const missedFor = (run: StudyRun, finding: FindingKind): ExpectationResul
 
 /** What has happened to one request explains nothing about another, and a few wrong answers explain no outage. */
 function isCause(cause: ExpectationResult, { metric, op }: ExpectationResult, { report }: StudyRun): boolean {
+  // While requests fail, a worker may have no jobs.
+  if (metric === 'workers.resumed') return cause.metric === 'recovery.from_heal'
   if (!CAUSES[metric as CheckedMetric]?.includes(findingOf(cause, report)) || (cause.op ?? op) !== op) return false
   const commonest = duringFault(report).find(({ name }) => name === op)?.error
   return cause.metric !== 'wrong_answers' || (commonest !== undefined && isWrongAnswer(commonest))

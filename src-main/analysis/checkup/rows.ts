@@ -38,8 +38,8 @@ export interface Attempt extends Pick<Experiment, 'id' | 'name'> {
   runs: StudyRun[]
   /** the run that shows how hanging requests end; absent = there is none */
   longRun?: StudyRun | undefined
-  /** the run among `runs` whose plan has earlier faults, without which a finding doesn't show; absent = there is none */
-  sequence?: { run: StudyRun; text: string; earlier: Pick<Experiment, 'id' | 'name'>[] }
+  /** the run among `runs` with earlier faults or a longer load, without which a finding doesn't show; absent = there is none */
+  sequence?: { run: StudyRun; text: string; caveat: Text; after?: string[] }
   /** it got no further run, because other experiments have confirmed its weaknesses */
   isKnown?: true
   /** why it doesn't run; null = it does */
@@ -60,7 +60,7 @@ export function rowOf(
   const counts = countsOf(runs)
   const findings = counts.map((count): Finding => {
     const { finding, seen, of } = count
-    const earlier = sequenceFor(count, attempt)?.earlier
+    const after = sequenceFor(count, attempt)?.after
     const noticed = noticedIn(seen[0]!, finding, basis, longRun)
     const isSpared = attempt.isKnown && !isConfirmed(count)
     const notes = [caveatOf(count, attempt) ?? [], isSpared ? message.checkupAgenda.known : []].flat()
@@ -69,7 +69,7 @@ export function rowOf(
       seen: seen.length,
       of,
       confirmed: isConfirmed(count),
-      ...(earlier && { after: earlier.map((one) => one.id) }),
+      ...(after && { after }),
       ...(isOnlyWarm(count) && { only_warm: true }),
       sentence: notes.length > 0 ? message.grammar.sentences([noticed, ...notes]) : noticed,
       run: seen[0]!.report.run,
@@ -98,9 +98,7 @@ export function rowOf(
 
 /** Says that a finding needs earlier faults, or may need them; null = a fresh system has shown it alone. */
 export function caveatOf(count: Count, attempt: Attempt): Text | null {
-  const { needsEarlier, onlyWarm } = message.checkupAgenda
-  const earlier = sequenceFor(count, attempt)?.earlier
-  return earlier ? needsEarlier(earlier.map((one) => one.name)) : isOnlyWarm(count) ? onlyWarm : null
+  return sequenceFor(count, attempt)?.caveat ?? (isOnlyWarm(count) ? message.checkupAgenda.onlyWarm : null)
 }
 
 /** Returns the plan with earlier faults, if no other run on a fresh system has shown the finding. */

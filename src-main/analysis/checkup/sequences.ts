@@ -7,6 +7,8 @@
  *   3. the earlier faults, and then nothing. If users suffer all the same, the damage is theirs and gets its own row
  *
  * Otherwise the finding needs the earlier faults and this one.
+ *
+ * What a crash destroys grows with the data. So a store that didn't recover first crashes once more, after a longer load.
  */
 import { message } from '@shared/languages/message'
 import { formatDuration } from '@shared/plan/reading/units'
@@ -17,9 +19,10 @@ import { type Need, needOf } from './confirmation'
 import { CONTROL } from './experiments/control'
 import { dataKept, scopesOf, shortOutages } from './experiments/expectations'
 import type { Written } from './experiments/metrics'
-import type { Experiment, TimedEntry } from './experiments/experiment'
+import { type Experiment, judgedKeys, type TimedEntry } from './experiments/experiment'
 import { wholeSeconds } from './experiments/lengths'
-import { CONFIRMATIONS, countsOf, isClean, isConfirmed, isOnlyWarm, shows, wasNoticed } from './findings'
+import { isStore } from './experiments/stores'
+import { CONFIRMATIONS, type Count, countsOf, isClean, isConfirmed, isOnlyWarm, shows, wasNoticed } from './findings'
 import { judgedFault } from './judged'
 import { timelineOf } from './plans'
 import type { PlanWriter, RowProgress, Variant } from './variants'
@@ -49,6 +52,30 @@ export interface Sequel {
 export function sequelOf(row: RowProgress, rows: readonly RowProgress[], soFar: StudyRuns, writer: PlanWriter): Sequel {
   const [worst] = countsOf(row.runs)
   if (!worst || row.isKnown || !isOnlyWarm(worst) || worst.of < CONFIRMATIONS) return { row }
+  if (worst.finding !== 'no-recovery' || !crashesStore(row)) return withEarlier(row, worst, rows, soFar, writer)
+  const later = { ...row.experiment, entries: entriesFrom(AGE_MS, row) }
+  const aged = writer.variantOf(`${row.variant} at ${formatDuration(AGE_MS)}`, later, row.basis, soFar)
+  const [run] = aged.runs
+  if (run === undefined) return { row: { ...row, need: null }, next: aged }
+  if (!shows(run, worst.finding)) return withEarlier(row, worst, rows, soFar, writer)
+  const sequence = { run, text: aged.text, caveat: say.needsLoad(AGE_MS) }
+  return { row: { ...row, need: null, runs: [...row.runs, run], sequence } }
+}
+
+/** Damage that lasts as long as the load before it then outlasts the time for a recovery. */
+const AGE_MS = 15_000
+
+const crashesStore = ({ experiment, basis }: RowProgress): boolean =>
+  judgedKeys(experiment)?.fault === 'crash' &&
+  basis.plan.cluster.services.some((service) => service.name === experiment.service && isStore(service))
+
+function withEarlier(
+  row: RowProgress,
+  worst: Count,
+  rows: readonly RowProgress[],
+  soFar: StudyRuns,
+  writer: PlanWriter,
+): Sequel {
   const sighting = worst.seen[0]!
   const earlier = earlierOf(sighting, row, rows, soFar)
   if (earlier.length === 0) return { row }
@@ -74,7 +101,12 @@ export function sequelOf(row: RowProgress, rows: readonly RowProgress[], soFar: 
   if (counts.some(isConfirmed))
     return { row: { ...row, runs: row.runs.filter((run) => run !== sighting) }, ...lateDamage }
   if (counts.length > 0 || !alone.runs.some(isClean)) return { row, ...lateDamage }
-  const sequence = { run: telling, text: together.text, earlier: earlier.map((one) => one.row) }
+  const sequence = {
+    run: telling,
+    text: together.text,
+    after: earlier.map((one) => one.row.id),
+    caveat: say.needsEarlier(earlier.map((one) => one.row.name)),
+  }
   return { row: { ...row, runs: [...row.runs, telling], sequence } }
 }
 

@@ -16,6 +16,8 @@ export const checkupAgenda = {
   later: (earlier: string[]) => `Some time after ${quoted(earlier)}`,
   needsEarlier: (earlier: string[]) =>
     `This happened only after ${quoted(earlier)} on the same system, and not with this fault alone.`,
+  needsLoad: (ms: number) =>
+    `This happened after ${duration(ms)} more of load, but not on a system that had just started.`,
   known: 'Another experiment has confirmed this weakness, so this one got no further run.',
   onlyWarm: 'This was seen only on a system that earlier experiments had used, so this fault may not be the cause.',
 }

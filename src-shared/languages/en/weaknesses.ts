@@ -31,11 +31,13 @@ const symptoms: Record<FindingKind, string> = {
 export const weaknesses = {
   title: {
     ofSymptom: (finding: FindingKind, experiment: string) => `${symptoms[finding]} (${inside(experiment)})`,
+    missingEffects: (check: string, experiment: string) =>
+      `Acknowledged requests fail the check ${check} (${inside(experiment)})`,
     died: (service: string, broken: string | null) =>
       `${service} dies ${broken ? `when ${broken} fails` : 'of the fault'}`,
     noRestart: (service: string) => `${service} doesn’t start again after it was stopped`,
     forgets: (service: string, isLoss: boolean) =>
-      `${isLoss ? 'Acknowledged writes are gone' : 'Requests are refused'} after ${service} has restarted`,
+      `${isLoss ? 'Acknowledged writes can’t be read' : 'Requests are refused'} after ${service} has restarted`,
     deadConnections: (caller: string, called: string) => `${caller} keeps dead connections to ${called}`,
     neverCallsAgain: (caller: string, called: string) => `${caller} doesn’t call ${called} again after a failure`,
     blocked: (caller: string, called: string) => `Requests get stuck in ${caller} after calls to ${called} have failed`,
@@ -154,7 +156,8 @@ export const weaknesses = {
     died: 'Handle the errors of the client library, also those of idle connections, and reconnect instead of exiting.',
     'no-restart':
       'Make the start cope with what a crash leaves behind, such as lock files and files that are half written.',
-    forgets: 'Keep sessions and records in a store that outlives the process.',
+    forgets:
+      'Keep sessions and records in a store that survives a crash. If they are still there, look for an error that was cached as “not found”.',
     'dead-connections':
       'Give each call a timeout, and close the connection when it expires. Turn on keepalive probes, and check idle connections before using them.',
     'never-calls-again':
@@ -184,7 +187,7 @@ export const weaknesses = {
       'Let a leader step down when it can’t serve or reach a majority, and check its health on the path that clients use.',
     'single-point': 'Run a second replica, and let callers switch to it.',
     'lost-writes':
-      'Acknowledge a write only when it is durable: on disk, on a majority of the replicas, or in a queue that redelivers it.',
+      'Acknowledge a write only when it is durable: on disk, on a majority of the replicas, or in a queue that redelivers it. If the data is there, look for a cached “not found”, or a job that was given up or stays claimed.',
     'done-twice': 'Send an idempotency key with each call that may be repeated, and let the receiver drop repeats.',
     'half-done': 'Make the steps one transaction, or record them in an outbox and finish or undo them later.',
     'stale-reads': 'Read from a leader that has confirmed its role with a majority, or promise freshReads: false.',

@@ -16,6 +16,7 @@ export const checkupAgenda: typeof en.checkupAgenda = {
   after: (name, earlier) => `${quoted(earlier)}之后：${name}`,
   later: (earlier) => `${quoted(earlier)}之后过一段时间`,
   needsEarlier: (earlier) => `只有同一个系统先经历了${quoted(earlier)}才会出现，单独注入这个故障时没有出现。`,
+  needsLoad: (ms) => `多施加 ${duration(ms)} 负载后出现，在刚启动的系统上没有出现。`,
   known: '其他实验已经确认了这个弱点，所以这个实验没有再运行。',
   onlyWarm: '只在此前的实验用过的系统上出现过，所以原因不一定是这个故障。',
 }

@@ -21,9 +21,10 @@ const symptoms = {
 export const weaknesses: typeof en.weaknesses = {
   title: {
     ofSymptom: (finding, experiment) => `${symptoms[finding]}（${experiment}）`,
+    missingEffects: (check, experiment) => `已确认的请求未通过检查 ${check}（${experiment}）`,
     died: (service, broken) => (broken ? `${broken} 故障时 ${service} 进程退出` : `故障导致 ${service} 进程退出`),
     noRestart: (service) => `${service} 停止后无法再次启动`,
-    forgets: (service, isLoss) => `${service} 重启后${isLoss ? '已确认的写入丢失' : '请求被拒绝'}`,
+    forgets: (service, isLoss) => `${service} 重启后${isLoss ? '读不到已确认的写入' : '请求被拒绝'}`,
     deadConnections: (caller, called) => `${caller} 一直使用到 ${called} 的失效连接`,
     neverCallsAgain: (caller, called) => `故障过后 ${caller} 不再调用 ${called}`,
     blocked: (caller, called) => `调用 ${called} 失败后，请求卡在 ${caller} 中`,
@@ -117,7 +118,7 @@ export const weaknesses: typeof en.weaknesses = {
     'inner-timeout': '每一层的超时（含全部重试）都要短于上游的超时；或者传递截止时间，并在请求取消时取消调用。',
     died: '处理客户端库抛出的错误（包括空闲连接上的错误），重新连接而不是退出。',
     'no-restart': '让启动过程能处理崩溃留下的东西，例如锁文件和写了一半的文件。',
-    forgets: '把会话和数据保存在不随进程消失的存储中。',
+    forgets: '把会话和数据保存在不随进程消失的存储中。如果数据还在，请检查是否把错误缓存成了“不存在”。',
     'dead-connections': '为每次调用设置超时，超时后关闭连接。开启 keepalive 探测，并在使用空闲连接前先检查。',
     'never-calls-again': '让熔断器在几秒后放行试探调用。重连的退避时间要有上限；调用失败时也要归还连接池的名额。',
     blocked: '调用失败时也要释放连接池、信号量或锁。限制请求等待名额的时间。',
@@ -133,7 +134,8 @@ export const weaknesses: typeof en.weaknesses = {
     'slow-failover': '缩短发现故障的时间，并让客户端立即找到新节点。如果这个时间可以接受，调大 promises.outage。',
     'no-failover': '主节点无法服务或联系不上多数派时应主动退位；健康检查要走客户端使用的路径。',
     'single-point': '再运行一个副本，并让调用方能切换过去。',
-    'lost-writes': '写入持久化之后再确认：已落盘、已到达多数副本，或已进入会重新投递的队列。',
+    'lost-writes':
+      '写入持久化之后再确认：已落盘、已到达多数副本，或已进入会重新投递的队列。如果数据还在，请检查是否缓存了“不存在”，或者任务被放弃、一直处于已领取状态。',
     'done-twice': '可能重复的调用都带上幂等键，由接收方去重。',
     'half-done': '把这些步骤放进一个事务，或者记入 outbox，之后再完成或撤销。',
     'stale-reads': '从已向多数派确认身份的主节点读取，或者声明 freshReads: false。',

@@ -222,3 +222,18 @@ it.each([
   const { row } = await ofPair(ifLater(() => ({ values: { 'recovery.from_heal': 'unknown' }, more: { ended_early } })))
   expect(row(LATER).state).toBe(state)
 })
+
+it.each([true, false])(
+  'a crash that only a filled store suffers from is confirmed after a longer load: %s',
+  async (comes) => {
+    const draw: Draw = (id, _, plan, used) =>
+      id === 'cache-down' && (used || (comes && plan.timeline[0]!.atMs)) ? STUCK : {}
+    const row = (await checkedUp('shop', draw, { only: ['cache-down'] })).row('cache-down')
+    expect([row.confirmed, row.plan!.includes('at: 15s'), `${row.sentence}`.includes('more of load')]).toEqual([
+      comes,
+      comes,
+      comes,
+    ])
+    expect(row.findings[0]).not.toHaveProperty('after')
+  },
+)

@@ -338,3 +338,8 @@ it.each([
   const shown = { requests, links: { 'stock->cache': period }, values: { 'availability browse': 0.9 } }
   expect((await found({ 'cache-silent': shown })).ids).toEqual([id])
 })
+
+it('a service is not optional for a request that it makes late without being called', async () => {
+  const { cell } = await found({ 'payments-silent': { requests: { view: LATE }, values: stops('view') } })
+  expect([cell('view', 'payments'), cell('browse', 'payments')]).toEqual(['needless', 'optional'])
+})

@@ -1,5 +1,6 @@
 /** The experiments in which a database, a cache or a broker is back at once, but may have lost what it held. */
 import { message } from '@shared/languages/message'
+import type { PlanService } from '@shared/plan/plan'
 import type { Report } from '@shared/run/report'
 import { needsOf, promisesOf } from '../base-plan'
 import { duringFault } from '../judged'
@@ -18,7 +19,7 @@ const RESTART_MS = 300
  */
 export const bounce: Family = (subject) => {
   const { name, speaks } = subject.service
-  if (!isStore(subject) || (speaks !== 'redis' && speaks !== 'tcp')) return []
+  if (subject.inbound.length === 0 || !isStore(subject.service) || (speaks !== 'redis' && speaks !== 'tcp')) return []
   const experiment: Experiment = {
     ...briefly(subject, 'restarts', 'crash'),
     name: say.bounces(name),
@@ -37,7 +38,7 @@ export const bounce: Family = (subject) => {
 export const powerCut: Family = (subject, seen) => {
   const { name, isContainer } = subject.service
   const writes = (subject.plan.workload.checks ?? []).flatMap(({ kind, each }) => (kind === 'effect' ? each! : []))
-  if (!isStore(subject) || isContainer || writes.length === 0) return []
+  if (subject.inbound.length === 0 || !isStore(subject.service) || isContainer || writes.length === 0) return []
   const hasKeptWrites = (down: Report): boolean =>
     !hasMissed([down], { metric: 'check' }) &&
     duringFault(down).some((one) => writes.includes(one.name) && 2 * one.good < one.total)
@@ -47,8 +48,8 @@ export const powerCut: Family = (subject, seen) => {
   return [{ ...cut, name: say.losesPower(name), kind: 'store-power-cut', after, expect: always }]
 }
 
-const isStore = ({ service: { speaks, control, hasPeers }, inbound }: Subject): boolean =>
-  inbound.length > 0 && !hasPeers && control === 'signals' && speaks !== 'http'
+export const isStore = ({ speaks, control, hasPeers, isWorker }: PlanService): boolean =>
+  !isWorker && !hasPeers && control === 'signals' && speaks !== 'http'
 
 const briefly = (
   { service: { name }, inbound }: Subject,

@@ -6,6 +6,7 @@ import type { ServiceFact } from '@shared/run/figures/service-facts'
 import type { ExpectationResult, Report } from '@shared/run/report'
 import { linkDuring, linkIn } from '../experiments/earlier'
 import { strayLimit } from '../experiments/expectations'
+import { checkOf } from '../experiments/metrics'
 import { duringFault, judgedFault } from '../judged'
 
 /** How bad requests ended: too late but right, without an answer while their users waited, or with an error. */
@@ -47,6 +48,16 @@ export function sufferersOf(symptoms: readonly ExpectationResult[], report: Repo
     ({ name }) => names.includes(name) && !after.some((one) => one.name === name),
   )
   return [...after, ...during]
+}
+
+/** Puts violated checks together that miss the same requests, with the largest loss first. Other symptoms are one group. */
+export function byLoss(symptoms: readonly ExpectationResult[], report: Report): ExpectationResult[][] {
+  const sizeOf = ([first]: ExpectationResult[]): number => checkOf(first!, report)?.violations ?? 0
+  const groups = Map.groupBy(symptoms, (symptom) => {
+    const check = checkOf(symptom, report)
+    return check?.around.length ? JSON.stringify([check.each, check.around]) : symptom.check
+  })
+  return [...groups.values()].sort((a, b) => sizeOf(b) - sizeOf(a))
 }
 
 /** Returns what the services did from the start of the judged fault until the next one. */

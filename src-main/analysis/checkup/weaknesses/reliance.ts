@@ -86,7 +86,9 @@ export class Observed {
 
   reliance(request: string, service: string): Reliance {
     const fares = this.of(request, service).map(({ fare }) => fare)
-    return (['wrong-answers', 'hangs'] as const).find((one) => fares.includes(one)) ?? this.dependence(request, service)
+    const isCrowdedOut = fares.includes('late') && this.isBystander(request, service)
+    const worst = (['wrong-answers', 'hangs'] as const).find((one) => fares.includes(one))
+    return worst ?? (isCrowdedOut ? 'needless' : this.dependence(request, service))
   }
 
   /** Returns undefined for a system without named requests, or without a service that another one calls. */

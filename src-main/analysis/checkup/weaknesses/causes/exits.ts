@@ -8,7 +8,7 @@ import { type CheckedMetric, findingOf } from '../../experiments/metrics'
 import { judgedFault } from '../../judged'
 import { refusedAfterwards } from '../../sentences'
 import { type Case, type Cause, type Explanation, failures, unrecovered, withMetric } from '../cause'
-import { factsOf, stillFailing } from '../evidence'
+import { byLoss, factsOf, stillFailing } from '../evidence'
 import { canReach, isWorker } from '../../paths'
 import { aftermathOf, newLineOf, plainly, situationOf, sufferingOf } from '../wording'
 
@@ -93,7 +93,7 @@ export const forgets: Cause = {
     const isOnlyCause = stillFailing(report).every(({ error }) => error?.status !== undefined && error.status < 500)
     if (restarted === undefined || refused.length === 0 || !isOnlyCause) return []
     const { service } = restarted
-    const lost = undone(one)
+    const [lost = []] = byLoss(undone(one), report)
     const seen = [...(lost.length > 0 ? plainly(lost.slice(0, 1), one) : [situationOf(one)]), ...refused]
     const symptoms = [...lost, ...unrecovered(one)]
     return [{ place: service, symptoms, title: title.forgets(service, lost.length > 0), seen, service }]

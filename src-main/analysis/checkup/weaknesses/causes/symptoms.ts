@@ -4,11 +4,11 @@ import type { Message } from '@shared/languages/text'
 import { endsOf } from '@shared/run/figures/impact'
 import type { ExpectationResult } from '@shared/run/report'
 import { type FindingKind, FINDINGS } from '@shared/run/studies/checkup'
-import { checkOf, findingOf } from '../../experiments/metrics'
+import { findingOf } from '../../experiments/metrics'
 import { noticedFor } from '../../sentences'
 import { type Case, type Cause, unrecovered } from '../cause'
 import { isPlain, missingIn } from '../../experiments/experiment'
-import { namesOf, sufferersOf, waitOn } from '../evidence'
+import { byLoss, namesOf, sufferersOf, waitOn } from '../evidence'
 import { linksTowards } from '../../paths'
 import { aftermathOf, newLineOf, outcomesOf } from '../wording'
 import { leaderOf } from './nodes'
@@ -19,15 +19,18 @@ export const SYMPTOMS: Cause[] = FINDINGS.map((finding) => ({
   kind: finding,
   explain(one) {
     const own = one.symptoms.filter((symptom) => findingOf(symptom, one.report) === finding)
-    // A lost request violates all its checks at once. A step that isn't idempotent violates one, in any fault.
-    const isTwice = finding === 'done-twice'
-    const dataOf = (it: ExpectationResult) => (isTwice ? it.check : (checkOf(it, one.report)?.each ?? it.check))
-    return [...Map.groupBy(own, dataOf)].map(([data, symptoms]) => ({
-      place: isTwice ? data! : [data, placeOf(finding, symptoms, one)].filter(Boolean).join('@'),
-      symptoms,
-      title: title.ofSymptom(finding, one.experiment.name),
-      seen: seenOf(finding, symptoms, one),
-    }))
+    return byLoss(own, one.report).map((symptoms) => {
+      const { check } = symptoms[0]!
+      const { name } = one.experiment
+      // A step that isn't idempotent is the same one, whichever fault makes it repeat.
+      const where = finding === 'done-twice' ? null : placeOf(finding, symptoms, one)
+      return {
+        place: [check, where].filter(Boolean).join('@'),
+        symptoms,
+        title: check && finding === 'lost-writes' ? title.missingEffects(check, name) : title.ofSymptom(finding, name),
+        seen: seenOf(finding, symptoms, one),
+      }
+    })
   },
 }))
 
