@@ -55,6 +55,18 @@ const sightingOf = ({ runs, finding }: Replay): Report | undefined =>
     .map(({ report }) => report)
     .find((report) => isUsable(report) && report.effects?.findings.some(({ kind }) => kind === finding.kind))
 
+/** Whether no data showed a finding, and no fresh system did. The late retry of an earlier attempt looks like that. */
+const isDismissed = (replay: Replay): boolean =>
+  replay.finding.certainty === 'risk' &&
+  sightingOf(replay) === undefined &&
+  replay.runs.filter(({ report }) => isUsable(report) && report.effects?.faults_hit).length >= CHANCES - 1
+
+const noteOf = ({ finding: { request, faults } }: Replay): NotExamined => ({
+  kind: 'requests',
+  names: [request],
+  sentence: say.dismissed(request, faults[0]!.call),
+})
+
 export interface SearchResult {
   /** one for each finding, or else one for the search */
   rows: CheckupRow[]
@@ -65,13 +77,17 @@ export interface SearchResult {
 /** @param forPeople returns the text of a plan as people get it */
 export function resultOfSearch(
   search: Attempt | undefined,
-  replays: readonly Replay[],
+  all: readonly Replay[],
   forPeople: PlanWriter['forPeople'],
 ): SearchResult {
   if (search === undefined) return { rows: [], weaknesses: [], notExamined: [] }
   const report = search.runs[0]?.report
   const planOf = (text: string): string => forPeople(text, search.basis.plan.seed)
-  const notExamined = report?.effects && report.effects.faults_hit > 0 ? gapsIn(report.effects) : []
+  const replays = all.filter((one) => !isDismissed(one))
+  const notExamined = [
+    ...(report?.effects && report.effects.faults_hit > 0 ? gapsIn(report.effects) : []),
+    ...all.filter(isDismissed).map(noteOf),
+  ]
   if (replays.length > 0) {
     const rows = replays.map((replay) => ({
       ...rowOf(replay, report!),

@@ -4,6 +4,8 @@ import { listed, plural } from './grammar'
 export const checkupCalls = {
   name: 'Each call is lost in turn',
   ofRequest: (request: string) => `A single call of ${request} fails`,
+  dismissed: (request: string, call: string) =>
+    `After a fault on ${call}, ${request} seemed to leave other effects than usual, but not on two fresh systems. Retries that come many seconds later were not followed.`,
   ran: (faults: number, findings: number) => `${plural(faults, 'fault')}, ${plural(findings, 'finding')}`,
   nothingFound: (faults: number, requests: string[]) =>
     `${plural(faults, 'fault')} hit single calls of ${listed(requests)}. Nothing was seen to be lost, done twice or answered wrongly.`,

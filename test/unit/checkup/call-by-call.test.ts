@@ -60,10 +60,16 @@ it('each finding is a weakness, which its own plan confirms on a fresh system', 
 })
 
 it('a finding that two fresh systems do not show stays unconfirmed', async () => {
-  const { result, runs } = await searched({ ...found, findings: found.findings.slice(0, 1) }, false)
+  const { result, runs } = await searched({ ...found, findings: [{ ...found.findings[0]!, certainty: 'fact' }] }, false)
   expect(runs).toHaveLength(4)
   expect(result.rows[1]!.findings).toMatchObject([{ confirmed: false, only_warm: true, seen: 1, of: 3 }])
   expect(result.answer).toBe('open')
+})
+
+it('a mere risk that two fresh systems do not show is no weakness, but is noted', async () => {
+  const { result } = await searched({ ...found, findings: [{ ...found.findings[0]!, certainty: 'risk' }] }, false)
+  expect([result.weaknesses, result.answer]).toEqual([[], 'passed'])
+  expect(result.not_examined!.map(({ sentence }) => sentence).join()).toContain('not on two fresh systems')
 })
 
 it('a search without a finding counts its faults, and one that ran out of time says so', async () => {
