@@ -31,8 +31,13 @@ test('a new user gets a forecast at once, and then measures it', async ({ lab: {
   }
 
   await page.getByRole('button', { name: 'Measure' }).click()
-  await page.getByRole('button', { name: 'Stop', exact: true }).click()
-  await expect(page.getByRole('region', { name: 'Stopping…' })).toBeVisible()
+  // A stop can be over within a frame, so the panel is read before the engine has answered.
+  const panel = await page.getByRole('button', { name: 'Stop', exact: true }).evaluate(async (stop: HTMLElement) => {
+    stop.click()
+    await Promise.resolve()
+    return stop.closest('section')!.textContent
+  })
+  expect(panel).toContain('Stopping…')
   await expect(page.getByRole('button', { name: 'Measure' })).toBeVisible()
 })
 

@@ -72,7 +72,7 @@ test('a compose file is opened, tried, given recorded requests, played with, and
   await shoot(page, 'compose-playground')
   await page.getByRole('button', { name: /^Stop/ }).first().click()
   await page.getByRole('navigation').getByRole('button', { name: 'Check-up' }).click()
-  await expect(page.getByRole('checkbox', { name: 'pay answers 503' })).toBeChecked()
+  await expect(page.getByRole('checkbox', { name: 'pay answers 503', exact: true })).toBeChecked()
   await shoot(page, 'compose-checkup')
 
   await button('Systems').click()

@@ -10,5 +10,5 @@ export const checkupCalls = {
   nothingFound: (faults: number, requests: string[]) =>
     `${plural(faults, 'fault')} hit single calls of ${listed(requests)}. Nothing was seen to be lost, done twice or answered wrongly.`,
   unfinished: (requests: string[]) =>
-    `Not every call of ${listed(requests)} was broken. \`faultline calls\` has more time, and says what it can’t judge.`,
+    `Not every call of ${listed(requests)} was broken. Call by call on its own has more time, and says what it can’t judge.`,
 }

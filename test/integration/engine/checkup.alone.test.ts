@@ -56,15 +56,9 @@ it(
       { id: 'crash-n1', finding: null },
       { id: 'power-cut', finding: 'lost-writes', confirmed: true, findings: [{ remedies: [{ prevents: true }] }] },
     ])
-    // The first run of each experiment keeps the system. A loss ends it, and is confirmed on a fresh one.
-    const [[control], [crash], cuts] = result.rows.map(({ runs }) => runs.map(reportOf))
-    expect(crash).toMatchObject({
-      continues: control!.run,
-      valid: true,
-      lost_writes: 0,
-      linearizable: { verdict: 'ok' },
-    })
-    expect(crash!.calibration).toEqual(control!.calibration)
+    // The power cut is the likeliest experiment, and gets the warm system. Its loss is confirmed on a fresh one.
+    const [[control], , cuts] = result.rows.map(({ runs }) => runs.map(reportOf))
+    expect(cuts!.map(({ continues }) => continues)).toContain(control!.run)
     expect(cuts!.some(({ continues, lost_writes }) => continues === undefined && lost_writes! > 0)).toBe(true)
     expect(sandbox.leftovers()).toEqual({ processes: [], labs: [] })
     expect(JSON.parse(readFileSync(join(out, 'checkup.json'), 'utf8'))).toEqual(result)
@@ -79,3 +73,11 @@ it(
     expect(await sandbox.run(...gate)).toMatchObject({ code: 99, stdout: expect.stringContaining('lost_writes') })
   },
 )
+
+it('keeps the system and its calibration for the next experiment', { timeout: 200_000 }, async () => {
+  const file = sandbox.file('warm-ledger.yaml', LEDGER)
+  const { stdout } = await sandbox.run('checkup', file, '--trust', '--only', 'crash', '--json')
+  const [[control], [crash]] = (JSON.parse(stdout) as Checkup).rows.map(({ runs }) => runs.map(reportOf))
+  expect(crash).toMatchObject({ continues: control!.run, valid: true, lost_writes: 0, linearizable: { verdict: 'ok' } })
+  expect(crash!.calibration).toEqual(control!.calibration)
+})

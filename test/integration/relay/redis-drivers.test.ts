@@ -189,7 +189,12 @@ describe('with inline commands', () => {
   })
 
   it('records a login only if it fails, and never its password', async (context) => {
-    expect((await sent(context, ['AUTH app secret', 'HELLO 2'])).calls).toEqual(['LOGIN: WRONGPASS'])
+    const tap = await tapBefore(portOf(context), 'redis')
+    const { socket, reads } = await caller(tap.port)
+    // The login comes first, because Redis 8.8 omits its error if an earlier answer is yet to be sent.
+    socket.write('AUTH app secret\r\nHELLO 2\r\nECHO end\r\n')
+    await reads(/end\r\n$/)
+    expect(await tap.taken()).toEqual(['LOGIN: WRONGPASS', 'ECHO'])
   })
 
   it('reads the real errors of a server that is full, or lacks replicas', async (context) => {

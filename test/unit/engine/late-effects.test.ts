@@ -2,6 +2,7 @@
 import { EventEmitter } from 'node:events'
 import { expect, it } from 'vitest'
 import { Cluster } from '../../../src-main/engine/cluster/cluster'
+import { Lives } from '../../../src-main/engine/cluster/node-process'
 import { ActiveFault } from '../../../src-main/engine/faults/active-fault'
 import { CallPerformer } from '../../../src-main/engine/faults/calls'
 
@@ -16,8 +17,11 @@ it.each([
     signalCode: null,
     kill: () => Object.assign(child, { exitCode, signalCode, exit: {} }),
   })
+  const lives = new Lives()
+  lives.started(0)
   const cluster = {
-    node: () => ({ child, state: 'running' }),
+    clock: { nowNs: () => 0 },
+    node: () => ({ child, state: 'running', lives }),
     runnerOf: () => ({ endsWithinMs: null, stopSignal: 'SIGINT', shutDown: nothing }),
     restarts: { cancel: nothing },
     expectedExits: new Set(),
