@@ -15,7 +15,7 @@ import type { CheckupSubject } from '@shared/run/studies/checkup'
 import { prepareEnvironment } from '../setup/environment.mjs'
 import { answerRequests, endWith, send } from './answering'
 import { Archive } from './archive'
-import { checkupPlanText, checkupStudy, examineSystem, subjectOf, usableRemedies } from './checkup/checkups'
+import { checkupPlanText, checkupStudy, examineSystem, subjectOf, usableRemedies, wasStrict } from './checkup/checkups'
 import { Comparisons } from './comparison/comparisons'
 import { type Drill, DrillLibrary, drillOfText } from './drills/library'
 import { ReferenceMeasurement, sessionFor } from './drills/references'
@@ -112,7 +112,8 @@ async function boot(): Promise<void> {
     const { store, data } = archive
     const checkup = await study.begin('checkup', async () => {
       const examined = await examineSystem(subject, homedir(), data)
-      return checkupStudy(examined, await usableRemedies(examined), {
+      const isStrict = continued !== undefined && wasStrict(store, continued)
+      return checkupStudy({ ...examined, isStrict }, await usableRemedies(examined), {
         ...{ store, data, continued },
         onProgress: (progress, result) => send({ study: { ...progress, kind: 'checkup', result } }),
       })

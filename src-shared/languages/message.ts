@@ -21,6 +21,7 @@ export const isAbout = (
       typeof english,
       | 'containerLinks'
       | 'containerNodes'
+      | 'footprints'
       | 'planSyntax'
       | 'processes'
       | 'recovering'

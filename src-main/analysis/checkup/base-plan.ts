@@ -89,7 +89,9 @@ const BASELINE_REQUESTS_MIN = 40
 /** Returns the shorter baseline of a plan with a fault, if the rate allows one. The run without a fault shows the rest. */
 export function shortBaseline(plan: Plan, control: Report | null): Record<string, string> {
   const perS = control?.warm_up ? totalPerS(control.warm_up.rates) : totalRatePerS(plan)
-  return perS >= BASELINE_REQUESTS_MIN ? { 'phases.baseline': '1s' } : {}
+  // A warm run records nothing before its baseline, which has to show the pace of a worker.
+  const hasWorker = plan.cluster.services.some(({ isWorker }) => isWorker)
+  return perS >= BASELINE_REQUESTS_MIN && !hasWorker ? { 'phases.baseline': '1s' } : {}
 }
 
 export const canRead = ({ client }: Description): boolean => client.kind !== 'requests' || client.read !== null

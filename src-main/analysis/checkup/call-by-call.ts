@@ -2,7 +2,7 @@
  * What a check-up makes of its search call by call. The search is one run, on a system that has had many faults by its
  * end. So each finding gets a row of its own, and is confirmed by its own plan on a fresh system.
  */
-import { message } from '@shared/languages/message'
+import { isAbout, message } from '@shared/languages/message'
 import type { Text } from '@shared/languages/text'
 import { applyEdits, setValue, valueAt } from '@shared/plan/editing/edit'
 import { findingPlan } from '@shared/plan/templates/finding-plan'
@@ -58,7 +58,7 @@ const sightingOf = ({ runs, finding }: Replay): Report | undefined =>
 /** Whether no data showed a finding, and no fresh system did. The late retry of an earlier attempt looks like that. */
 const isDismissed = (replay: Replay): boolean =>
   replay.finding.certainty === 'risk' &&
-  sightingOf(replay) === undefined &&
+  replay.runs.every(({ report }) => !report.effects?.findings.length) &&
   replay.runs.filter(({ report }) => isUsable(report) && report.effects?.faults_hit).length >= CHANCES - 1
 
 const noteOf = ({ finding: { request, faults } }: Replay): NotExamined => ({
@@ -110,6 +110,7 @@ function withoutFinding({ runs: [run], skipped }: Attempt): [RowState, Text] {
   if (!isUsable(report) || !report.effects) return ['unknown', reasonOf(report)]
   const { faults_hit: hit, inconclusive, requests } = report.effects
   if (hit === 0) return ['not-exercised', inconclusive ?? reasonOf(report)]
+  if (inconclusive && isAbout(inconclusive, 'footprints.inconclusive.broken')) return ['unknown', reasonOf(report)]
   const judged = requests.filter(({ footprint }) => footprint !== null).map(({ name }) => name)
   return ['survived', say.nothingFound(hit, judged)]
 }
@@ -149,8 +150,9 @@ function weaknessOf(row: CheckupRow, at: number, replays: readonly Replay[]): We
   }
 }
 
-function gapsIn({ requests }: Effects): NotExamined[] {
+function gapsIn({ requests, inconclusive }: Effects): NotExamined[] {
   const open = requests.filter(({ footprint, not_tried: left }) => footprint === null || left > 0)
   const names = open.map(({ name }) => name)
-  return names.length === 0 ? [] : [{ kind: 'requests', names, sentence: say.unfinished(names) }]
+  if (names.length > 0) return [{ kind: 'requests', names, sentence: say.unfinished(names) }]
+  return inconclusive === null ? [] : [{ kind: 'requests', names, sentence: say.inconclusive(inconclusive) }]
 }

@@ -84,7 +84,9 @@ export class CheckupDesign implements Design<Checkup> {
     const { budgetMs } = this.examined.subject
     const isOver = schedule.next === null
     const isCutShort = isOver && budgetMs !== undefined && wanted.length > 0
-    const leftOut = isCutShort ? wanted.filter(isExperiment).map(({ row }) => row) : []
+    // An experiment that only lacks its last try has run, and stays unjudged.
+    const untried = wanted.filter((one) => isExperiment(one) && one.purpose !== 'last-try')
+    const leftOut = isCutShort ? untried.map(({ row }) => row) : []
     const attempts = progress.map((one): Attempt => ({
       ...one,
       longRun: long.get(one.id)?.runs.find(isUsableRun),

@@ -6,7 +6,7 @@ import type { Plan } from '@shared/plan/plan'
 import { formatDuration } from '@shared/plan/reading/units'
 import { isUsable } from '@shared/run/evidence'
 import type { Report } from '@shared/run/report'
-import { type CheckupSubject, isSevere } from '@shared/run/studies/checkup'
+import { type CheckupSubject, type FindingKind, isSevere } from '@shared/run/studies/checkup'
 import type { StudyRun, StudyRuns } from '@shared/run/studies/study'
 import { descriptionFor, type Systems } from '@shared/system/in-plan'
 import type { Remedy } from '@shared/system/sections/promises'
@@ -16,9 +16,10 @@ import { needOf } from './confirmation'
 import { CONTROL } from './experiments/control'
 import type { Basis, Experiment, Seen } from './experiments/experiment'
 import { faultMsFor, shortestFaultMs } from './experiments/lengths'
-import { CONFIRMATIONS, countsOf, freshFirst, isClean, isFresh, isRepeated, missedNodes } from './findings'
+import { CONFIRMATIONS, countsOf, freshFirst, isClean, isFresh, isRepeated, missedNodes, wasNoticed } from './findings'
 import { judgedFault } from './judged'
 import { longRunsOf } from './long-runs'
+import { isWorker } from './paths'
 import { remediesAgainst, type Tried, triedFor } from './remedies'
 import type { Attempt } from './rows'
 import { selectionOf } from './selection'
@@ -143,11 +144,13 @@ function rowsOf(seen: Seen, sources: Sources): Battery {
 }
 
 /**
- * One weakness shows in many experiments, and confirming it in each would take most of the time. Only those that follow
- * from no other still get their second run, because the matrix and the later experiments rest on them.
+ * One weakness shows in many experiments, and confirming it in each would take most of the time. A second run is still
+ * made if the matrix or a later experiment rests on it.
  */
 function unlessKnown(row: RowProgress, rows: readonly RowProgress[]): RowProgress {
-  const isDispensable = row.need === 'follow-up' || (row.need === 'confirmation' && row.experiment.after !== undefined)
+  const { id, after } = row.experiment
+  const isBuiltOn = after === undefined || rows.some(({ experiment }) => experiment.after?.includes(id))
+  const isDispensable = row.need === 'follow-up' || (row.need === 'confirmation' && !isBuiltOn)
   const underLoad = rows.filter((one) => !isSearch(one))
   return isDispensable && showsNothingNew(row, underLoad) ? { ...row, need: null, isKnown: true } : row
 }
@@ -164,7 +167,9 @@ function attemptsAt(experiment: Experiment, basis: Basis, context: Context, isRe
   const ms = experiment.lengthMs(basis)
   const isDraft = after.some((source) => !seen.runs.has(source))
   const own = writer.variantOf(isRetry ? `${id} for ${formatDuration(ms)}` : id, experiment, basis, soFar, { isDraft })
-  const need = needOf(own.runs, (finding) => remediesAgainst(finding, experiment, remedies).length > 0)
+  const hasRemedy = (finding: FindingKind): boolean => remediesAgainst(finding, experiment, remedies).length > 0
+  const need =
+    needOf(own.runs, hasRemedy) ?? (isDoubtfulSinglePoint(experiment, own.runs, basis) ? 'confirmation' : null)
   const planned = unlessFutile({ ...own, id, name, experiment, basis, isDraft, need, skipped: null }, soFar)
   const row = skipping(planned, whySkipped(planned, context))
   const faultMs = basis.faultMs * LONGER_FACTOR
@@ -176,6 +181,10 @@ function attemptsAt(experiment: Experiment, basis: Basis, context: Context, isRe
   if (!countsOf(own.runs).some(({ finding }) => isSevere(finding))) return longer
   return [{ ...row, id: `${id}-${formatDuration(ms)}`, name: say.experiments.briefly(name, ms) }, ...longer]
 }
+
+/** No request is sent to a worker, so failures during its crash may be chance, or the damage of an earlier fault. */
+const isDoubtfulSinglePoint = ({ demand, service }: Experiment, runs: readonly StudyRun[], { plan }: Basis): boolean =>
+  demand.kind === 'return' && isWorker(service, plan) && !runs.some(isFresh) && runs.some(wasNoticed)
 
 /** Ends an experiment that has twice failed to put the system to its test, as with a load that this computer can't send. */
 function unlessFutile(row: RowProgress, soFar: StudyRuns): RowProgress {

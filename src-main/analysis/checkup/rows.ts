@@ -18,6 +18,7 @@ import {
   type Count,
   countsOf,
   doubtOf,
+  freshFirst,
   isClean,
   isConfirmed,
   isFresh,
@@ -108,7 +109,7 @@ function sequenceFor({ seen }: Count, { sequence }: Attempt): Attempt['sequence'
 }
 
 function withoutFinding({ experiment, basis, runs, skipped }: Attempt): [RowState, Text] {
-  const clean = runs.find(isClean)
+  const clean = freshFirst(runs).find(isClean)
   const shown = clean ?? runs.at(-1)
   const unmet = shown && experiment.whyUnmet?.(shown.report)
   if (unmet) return ['not-exercised', unmet]
@@ -120,9 +121,9 @@ function withoutFinding({ experiment, basis, runs, skipped }: Attempt): [RowStat
 }
 
 /** A system has survived only what its users didn't notice. @param run one without a finding */
-function stateOf(run: StudyRun, { demand, kind }: Experiment): RowState {
+function stateOf(run: StudyRun, { demand, kind, knownFrom }: Experiment): RowState {
   if (!wasNoticed(run)) return 'survived'
-  if (demand.kind !== 'return') return 'promised'
+  if (demand.kind !== 'return') return knownFrom ? 'nothing-new' : 'promised'
   return kind === 'power-cut' ? 'unavoidable' : 'single-point'
 }
 

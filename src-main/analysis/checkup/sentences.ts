@@ -118,7 +118,7 @@ function ofCheck(expectation: ExpectationResult, report: Report): Message {
 }
 
 /** @param run one without a finding */
-export function noticedWithout(run: StudyRun, { demand, onlyReplica, remark }: Experiment, basis: Context): Message {
+export function noticedWithout(run: StudyRun, { demand, onlyReplica, knownFrom }: Experiment, basis: Context): Message {
   const { report } = run
   const { onsets_ms: onsets = [] } = report
   const fault = judgedFault(report)
@@ -137,7 +137,9 @@ export function noticedWithout(run: StudyRun, { demand, onlyReplica, remark }: E
     if (demand.kind === 'return' && restoredMs >= fault.undone_ms!)
       return say.away(restoredMs - fault.onset_ms!, restoredMs - fault.undone_ms!)
     const isOneOutage = demand.kind !== 'rolling' && restoredMs < fault.undone_ms! && onsets.length <= 1
-    return isOneOutage ? say.back(restoredMs - fault.onset_ms!) : say.gaps(longestOutageMs(report))
+    if (isOneOutage) return say.back(restoredMs - fault.onset_ms!)
+    if (report.expectations.some(isOutage)) return say.gaps(longestOutageMs(report))
+    return hurt.length > 0 ? say.during(hurt, unaffected(report)) : say.back(restoredMs - fault.onset_ms!)
   })()
   const isGone = demand.kind === 'return' ? wasNoticed(run) : affected(report).some(([, bad]) => bad > 0.5)
   return message.grammar.sentences([
@@ -147,7 +149,7 @@ export function noticedWithout(run: StudyRun, { demand, onlyReplica, remark }: E
     ...refusedAfterwards(report, basis),
     ...report.expectations.filter((one) => isOpenImplied(one, report)).map((one) => ofCheck(one, report)),
     ...(fault.fault === 'power-cut' ? limitsOfPowerCut(report, basis) : []),
-    ...(remark ? [remark] : []),
+    ...(knownFrom ? [ofLinks.knownFrom(knownFrom)] : []),
   ])
 }
 
@@ -204,10 +206,10 @@ const isRefusal = (status: number): boolean => status >= 400 && status < 500 && 
 
 const numberOf = ({ observed, at_least }: ExpectationResult): number => Number(observed ?? at_least)
 
+const isOutage = ({ metric }: ExpectationResult): boolean => metric === 'unavailability.longest'
+
 function longestOutageMs(report: Report): number {
-  const outages = report.expectations.filter(
-    (one) => one.metric === 'unavailability.longest' && !isIdleGap(one, report),
-  )
+  const outages = report.expectations.filter((one) => isOutage(one) && !isIdleGap(one, report))
   return Math.max(0, ...outages.map(numberOf))
 }
 

@@ -12,6 +12,7 @@
  */
 import { message } from '@shared/languages/message'
 import { formatDuration } from '@shared/plan/reading/units'
+import { isProof } from '@shared/run/evidence'
 import { isSevere } from '@shared/run/studies/checkup'
 import type { StudyRun, StudyRuns } from '@shared/run/studies/study'
 import { MARGIN_MS } from './base-plan'
@@ -22,7 +23,17 @@ import type { Written } from './experiments/metrics'
 import { type Experiment, judgedKeys, type TimedEntry } from './experiments/experiment'
 import { wholeSeconds } from './experiments/lengths'
 import { isStore } from './experiments/stores'
-import { CONFIRMATIONS, type Count, countsOf, isClean, isConfirmed, isOnlyWarm, shows, wasNoticed } from './findings'
+import {
+  CONFIRMATIONS,
+  type Count,
+  countsOf,
+  isClean,
+  isConfirmed,
+  isOnlyWarm,
+  missedFor,
+  shows,
+  wasNoticed,
+} from './findings'
 import { judgedFault } from './judged'
 import { timelineOf } from './plans'
 import type { PlanWriter, RowProgress, Variant } from './variants'
@@ -98,16 +109,20 @@ function withEarlier(
     lateDamage: { ...resting, ...alone, id: waiting.id, name: waiting.name, experiment: waiting },
   }
   if (need !== null) return { row, next: alone, ...lateDamage }
-  if (counts.some(isConfirmed))
+  // Late damage can look like an outage of any kind, but it explains a proof, such as a lost write, only by the same one.
+  const isProven = missedFor(telling, worst.finding).some(isProof)
+  const rivals = counts.filter(({ finding }) => !isProven || finding === worst.finding)
+  if (rivals.some(isConfirmed))
     return { row: { ...row, runs: row.runs.filter((run) => run !== sighting) }, ...lateDamage }
-  if (counts.length > 0 || !alone.runs.some(isClean)) return { row, ...lateDamage }
+  const clears = (run: StudyRun): boolean => (isProven ? shows(run, worst.finding) === false : isClean(run))
+  if (rivals.length > 0 || !alone.runs.some(clears)) return { row, ...lateDamage }
   const sequence = {
     run: telling,
     text: together.text,
     after: earlier.map((one) => one.row.id),
     caveat: say.needsEarlier(earlier.map((one) => one.row.name)),
   }
-  return { row: { ...row, runs: [...row.runs, telling], sequence } }
+  return { row: { ...row, runs: [...row.runs, telling], sequence }, ...lateDamage }
 }
 
 /**

@@ -101,7 +101,7 @@ export function previewOf(examined: Examined): CheckupPreview {
 }
 
 /**
- * Returns the subject with which a check-up continues. It keeps its budget, unless that has ended it.
+ * Returns the subject with which a check-up continues. One that was stopped keeps its budget, unless that has ended it.
  * @throws FaultlineError if there is no check-up with this id
  */
 export function subjectOf(store: Store, id: string): CheckupSubject {
@@ -111,6 +111,10 @@ export function subjectOf(store: Store, id: string): CheckupSubject {
   const result = record.result as Checkup | null
   return { ...subject, budgetMs: result?.left_out ? undefined : result?.subject.budgetMs }
 }
+
+/** Whether a stored check-up was made with `--strict`. */
+export const wasStrict = (store: Store, id: string): boolean =>
+  (store.studies.load(id)?.result as Checkup | null)?.strict === true
 
 /**
  * Returns a stored check-up; null if there is none with this id.

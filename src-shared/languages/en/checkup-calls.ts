@@ -9,6 +9,7 @@ export const checkupCalls = {
   ran: (faults: number, findings: number) => `${plural(faults, 'fault')}, ${plural(findings, 'finding')}`,
   nothingFound: (faults: number, requests: string[]) =>
     `${plural(faults, 'fault')} hit single calls of ${listed(requests)}. Nothing was seen to be lost, done twice or answered wrongly.`,
+  inconclusive: (why: string) => `Call by call may have missed something, because ${why}.`,
   unfinished: (requests: string[]) =>
     `Not every call of ${listed(requests)} was broken. Call by call on its own has more time, and says what it can’t judge.`,
 }

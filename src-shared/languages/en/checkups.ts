@@ -155,6 +155,7 @@ export const checkups = {
     tally: ({ faults, states, found, unconfirmed }: Counts) => {
       const { survived = 0, promised = 0, unavoidable = 0, unknown = 0, waiting = 0 } = states
       const { 'single-point': single = 0, 'not-exercised': unexercised = 0, 'not-tried': notTried = 0 } = states
+      const { 'nothing-new': nothingNew = 0 } = states
       const met = faults - waiting - unexercised
       const findings = Object.entries(counted).flatMap(([kind, name]) => {
         const count = found[kind as FindingKind]
@@ -170,6 +171,7 @@ export const checkups = {
         findings.length > 0 && `Confirmed findings: ${findings.join(', ')}.`,
         unconfirmed > 0 && `${plural(unconfirmed, 'finding is', 'findings are')} not confirmed.`,
         single > 0 && `${plural(single, 'crash', 'crashes')} hit a single point of failure.`,
+        nothingNew > 0 && `${nothingNew} made requests fail without showing anything new.`,
         promised > 0 && `${promised} made requests fail within the promises.`,
         unavoidable > 0 && `${unavoidable} caused an unavoidable outage.`,
         unexercised > 0 &&
@@ -201,6 +203,7 @@ export const checkups = {
       'single-point': 'Single point of failure',
       unknown: 'Not judged',
       unavoidable: 'Unavoidable outage',
+      'nothing-new': 'Nothing new',
       promised: 'Allowed by promises',
       survived: 'Survived',
       'not-exercised': 'Not exercised',

@@ -34,7 +34,7 @@ export const weaknesses = {
     missingEffects: (check: string, experiment: string) =>
       `Acknowledged requests fail the check ${check} (${inside(experiment)})`,
     died: (service: string, broken: string | null) =>
-      `${service} dies ${broken ? `when ${broken} fails` : 'of the fault'}`,
+      `${service} dies ${broken ? `when ${broken} fails` : 'under load'}`,
     noRestart: (service: string) => `${service} doesn’t start again after it was stopped`,
     forgets: (service: string, isLoss: boolean) =>
       `${isLoss ? 'Acknowledged writes can’t be read' : 'Requests are refused'} after ${service} has restarted`,

@@ -10,6 +10,7 @@ export const checkupCalls: typeof en.checkupCalls = {
   ran: (faults, findings) => `${faults} 次故障，${findings} 项发现`,
   nothingFound: (faults, requests) =>
     `${faults} 个故障命中了 ${listed(requests)} 的单次调用，没有发现丢失、重复执行或错误响应。`,
+  inconclusive: (why) => `逐个调用可能有遗漏：${why}。`,
   unfinished: (requests) =>
     `${listed(requests)} 的调用没有全部试完。单独运行“逐个调用”时，时间更充裕，并会说明哪些无法判定。`,
 }

@@ -133,6 +133,7 @@ export const checkups: typeof en.checkups = {
     tally: ({ faults, states, found, unconfirmed }) => {
       const { survived = 0, promised = 0, unavoidable = 0, unknown = 0, waiting = 0 } = states
       const { 'single-point': single = 0, 'not-exercised': unexercised = 0, 'not-tried': notTried = 0 } = states
+      const { 'nothing-new': nothingNew = 0 } = states
       const met = faults - waiting - unexercised
       const confirmed = Object.entries(findings).flatMap(([kind, name]) => {
         const count = found[kind as FindingKind]
@@ -148,6 +149,7 @@ export const checkups: typeof en.checkups = {
         confirmed.length > 0 && `已确认：${confirmed.join('，')}。`,
         unconfirmed > 0 && `${unconfirmed} 项发现未确认。`,
         single > 0 && `${single} 种崩溃击中了单点。`,
+        nothingNew > 0 && `${nothingNew} 种导致请求失败，但没有新的发现。`,
         promised > 0 && `${promised} 种导致请求失败，但在承诺范围内。`,
         unavoidable > 0 && `${unavoidable} 种导致不可避免的中断。`,
         unexercised > 0 && `${met > 0 ? '另有 ' : ''}${unexercised} 种故障未触发。`,
@@ -169,6 +171,7 @@ export const checkups: typeof en.checkups = {
       'single-point': '单点故障',
       unknown: '未判定',
       unavoidable: '不可避免的中断',
+      'nothing-new': '没有新发现',
       promised: '承诺允许',
       survived: '经受住',
       'not-exercised': '未触发',

@@ -22,7 +22,7 @@ export const weaknesses: typeof en.weaknesses = {
   title: {
     ofSymptom: (finding, experiment) => `${symptoms[finding]}（${experiment}）`,
     missingEffects: (check, experiment) => `已确认的请求未通过检查 ${check}（${experiment}）`,
-    died: (service, broken) => (broken ? `${broken} 故障时 ${service} 进程退出` : `故障导致 ${service} 进程退出`),
+    died: (service, broken) => (broken ? `${broken} 故障时 ${service} 进程退出` : `${service} 在负载下进程退出`),
     noRestart: (service) => `${service} 停止后无法再次启动`,
     forgets: (service, isLoss) => `${service} 重启后${isLoss ? '读不到已确认的写入' : '请求被拒绝'}`,
     deadConnections: (caller, called) => `${caller} 一直使用到 ${called} 的失效连接`,

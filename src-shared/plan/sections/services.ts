@@ -95,7 +95,7 @@ function isBalanced({ name }: Service, description: Description): boolean {
 }
 
 /** These take SIGTERM for an order to stop at once. An image names the signal for a graceful stop, a command doesn't. */
-const OTHER_SIGNAL = /\b(?:nginx|openresty|haproxy|httpd|apache2|php-fpm|envoy|uwsgi)/
+const OTHER_SIGNAL = /[\s"'/](?:nginx|openresty|haproxy|httpd|apache2|php-fpm[\d.]*|envoy|uwsgi)[\s"'\\]/
 
 const isStock = (service: Service): boolean =>
   service.canned !== undefined ||

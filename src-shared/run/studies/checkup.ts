@@ -54,6 +54,7 @@ export interface TriedRemedy {
  * How an experiment has ended, the worst first.
  *
  * - `single-point`: requests failed while one node was down, and no other took over.
+ * - `nothing-new`: requests failed, and the limits that a milder fault had broken were not judged again.
  * - `unknown`: its runs allow no conclusion.
  * - `unavoidable`: requests failed while all nodes were down.
  * - `promised`: requests failed, but no more than the promises allow.
@@ -65,6 +66,7 @@ export interface TriedRemedy {
 const STATES = [
   'found',
   'single-point',
+  'nothing-new',
   'unknown',
   'unavoidable',
   'promised',

@@ -151,7 +151,7 @@ function findingsIn({ system, only, set, edits, planted = [] }) {
     const { rows, error } = JSON.parse(stdout)
     if (error) throw new Error(error.message)
     return rows.flatMap(({ id, state, sentence, findings }) =>
-      ['found', 'survived', 'promised', 'unavoidable', 'single-point'].includes(state)
+      ['found', 'survived', 'promised', 'nothing-new', 'unavoidable', 'single-point'].includes(state)
         ? findings.map((one) => ({ id, ...one }))
         : [{ id, finding: state, seen: 0, of: 0, sentence }],
     )

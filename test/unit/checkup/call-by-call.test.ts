@@ -1,6 +1,7 @@
 /** How a check-up confirms and reports what its search call by call has found. The search is a recorded one. */
 import { parse } from 'yaml'
 import { expect, it } from 'vitest'
+import { message } from '@shared/languages/message'
 import { translated } from '@shared/languages/translated'
 import { parsePlan } from '@shared/plan/parse'
 import type { Effects } from '@shared/run/figures/effects'
@@ -86,4 +87,15 @@ it('a search without a finding counts its faults, and one that ran out of time s
 it('a search that has hit no call is not exercised', async () => {
   const { row, result } = await searched({ ...nothing, faults_hit: 0 })
   expect([row('call-by-call').state, result.answer]).toEqual(['not-exercised', 'open'])
+})
+
+it('a search that has left the system broken is not judged', async () => {
+  const { row, result } = await searched({ ...nothing, inconclusive: message.footprints.inconclusive.broken })
+  expect([row('call-by-call').state, result.answer]).toEqual(['unknown', 'open'])
+})
+
+it('a search that could see no effect says so', async () => {
+  const inconclusive = message.footprints.inconclusive.nothingVisible(['order'])
+  const { result } = await searched({ ...nothing, inconclusive })
+  expect(result.not_examined!.map(({ sentence }) => sentence).join()).toContain('no effect of order can be seen')
 })

@@ -153,6 +153,18 @@ describe('a finding that the fresh system does not show', () => {
     ])
   })
 
+  it('stays a lost write if the earlier faults alone only degrade the service later', async () => {
+    const draw: Draw = (id, _, plan, used) =>
+      plan.title.includes('Some time after')
+        ? { values: { availability: 0.9 } }
+        : id === 'slow-leader' && (used || plan.timeline.length > 1)
+          ? LOSS
+          : {}
+    const { row, result } = await checkedUp('etcd', draw, { only: ['power-cut', 'slow-leader'] })
+    expect(row('power-cut-later')).toMatchObject({ finding: 'degraded', confirmed: true })
+    expect([row('slow-leader').finding, result.answer]).toEqual(['lost-writes', 'failed'])
+  })
+
   it('can follow a power cut of the whole cluster', async () => {
     const draw: Draw = (id, _, plan, used) => (id === 'slow-leader' && (used || plan.timeline.length > 1) ? LOSS : {})
     const { row } = await checkedUp('etcd', draw, { only: ['power-cut', 'slow-leader'] })
@@ -237,3 +249,31 @@ it.each([true, false])(
     expect(row.findings[0]).not.toHaveProperty('after')
   },
 )
+
+it.each([
+  ['single-point', true],
+  ['survived', false],
+])('a worker is %s as a fresh system shows it', async (state, hurtsAlways) => {
+  const draw: Draw = (id, _, __, used) => (id === 'mailer-dies' && (used || hurtsAlways) ? { backMs: 100 } : undefined)
+  const { row } = await checkedUp('ticket-shop', draw, { only: ['mailer-dies'] })
+  expect(row('mailer-dies')).toMatchObject({ state, runs: { length: 2 } })
+})
+
+it('an experiment that could not be judged stays so if the budget has no time for its last try', async () => {
+  const draw: Draw = (id) => (id === EARLIER ? BAD_BEFORE : undefined)
+  const { row, result } = await checkedUp('shop', draw, { only: [EARLIER, LATER], budgetMs: 50_000 })
+  expect(row(EARLIER)).toMatchObject({ state: 'unknown', runs: { length: 2 } })
+  expect(result.answer).toBe('open')
+})
+
+it('failures that a milder fault has shown are nothing new, and not allowed by promises', async () => {
+  const draw: Draw = (id) => (id.startsWith('stock-') ? OUTAGE : undefined)
+  const { row } = await checkedUp('shop', draw, { only: ['stock-cut-short'] })
+  expect([row('stock-failing').state, row('stock-cut-short').state]).toEqual(['found', 'nothing-new'])
+})
+
+it('an outage whose length no limit has measured is not said to have lasted 0 ms', async () => {
+  const draw: Draw = (id) => (id === 'orders-starts-without-stock' ? { backMs: 9_000 } : undefined)
+  const { row } = await checkedUp('shop', draw, { only: ['orders-starts-without-stock'] })
+  expect(`${row('orders-starts-without-stock').sentence}`).toContain('Service was back after 9')
+})

@@ -103,7 +103,7 @@ describe('bad answers', () => {
     const { scopesOf, experiment } = chosen('payments-cut-short', { 'payments-failing': { missed } })!
     expect(scopesOf('unavailability.longest')).toEqual(['save', 'about'])
     expect(scopesOf('recovery.from_heal')).toHaveLength(1)
-    expect(translated(experiment.remark!)).toContain('payments-failing')
+    expect(experiment.knownFrom).toContain('payments-failing')
   })
 
   it('last longer if a cache has kept most calls from them, but not if a breaker has', () => {

@@ -14,6 +14,8 @@ export const RETURN: Terms = {
   expect: always,
 }
 
+export const RESTART: Terms = { ...RETURN, demand: { kind: 'restart' } }
+
 export const ROLLING: Terms = {
   demand: { kind: 'rolling' },
   lengthMs: ({ faultMs }) => 2 * faultMs,

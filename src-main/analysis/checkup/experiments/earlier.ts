@@ -1,5 +1,4 @@
 /** What earlier runs of a check-up have shown about links and requests. Later experiments are chosen and sized by it. */
-import { message } from '@shared/languages/message'
 import type { LinkPeriod, LinkResult } from '@shared/run/figures/impact'
 import type { ExpectationResult, Report } from '@shared/run/report'
 import { judgedPeriod } from '../judged'
@@ -58,6 +57,6 @@ export function beyond(reports: readonly Report[], experiment: Experiment): Expe
   return {
     ...experiment,
     expect: (trial) => experiment.expect(trial).filter((one) => !isKnown(one)),
-    ...(ids.length > 0 && { remark: message.linkExperiments.knownFrom([...new Set(ids)]) }),
+    ...(ids.length > 0 && { knownFrom: [...new Set(ids)] }),
   }
 }

@@ -103,8 +103,8 @@ export interface Experiment {
   values?(trial: Trial): Record<string, string>
   /** Returns why a run without a finding has not put the system to the test; null = it has. */
   whyUnmet?(report: Report): Message | null
-  /** ends the sentence of a row without a finding */
-  remark?: Message
+  /** the ids of the milder experiments whose broken limits it leaves out; absent = it has all its limits */
+  knownFrom?: string[]
   /** Returns its whole plan, if that has no load and no timeline. */
   planText?(basis: Basis): string
   /** the service or node that the fault takes away, if it has no other replica */

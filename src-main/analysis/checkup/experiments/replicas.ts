@@ -2,7 +2,7 @@
 import { message } from '@shared/languages/message'
 import type { Report } from '@shared/run/report'
 import { promisesOf } from '../base-plan'
-import { FAILOVER, RETURN, type Terms } from './demands'
+import { FAILOVER, RESTART, RETURN, type Terms } from './demands'
 import { always, scopesOf } from './expectations'
 import type { Written } from './metrics'
 import { type Entry, type Experiment, type Family, single, type Subject } from './experiment'
@@ -31,7 +31,7 @@ export const onReplicas: Family = (subject, { control }) => {
     ...ofNodes,
   })
   // The only replica of a dependency dies when that is down.
-  const all = inbound.length > 0 ? [] : [atWork(dies(name, RETURN), subject, control)]
+  const all = inbound.length > 0 ? [] : [atWork(dies(name, nodes.length > 1 ? RESTART : RETURN), subject, control)]
   if (nodes.length === 1) return all.map((one) => ({ ...one, onlyReplica: name }))
   return [...nodes.map(({ id }) => dies(id, FAILOVER)), ...(isChecked(subject) ? all : []), ...unwell(subject)]
 }
@@ -64,7 +64,7 @@ function atWork(dies: Experiment, subject: Subject, control: Report | null): Exp
 function unwell(subject: Subject): Experiment[] {
   const { service, nodes, inbound, ofNodes, plan } = subject
   const { id } = nodes[0]!
-  const terms = service.isBalanced ? avoided(nodes.length) : { ...RETURN, demand: { kind: 'restart' } as const }
+  const terms = service.isBalanced ? avoided(nodes.length) : RESTART
   const frozen: Experiment = {
     ...single(`${id}-frozen`, { fault: 'pause', target: id }),
     name: say.frozen(id),

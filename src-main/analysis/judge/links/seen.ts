@@ -62,8 +62,8 @@ export function seenLinks({ cluster: { services } }: Plan, run: TimedRun, around
   const presence = presenceOf(run, Math.min(...around.faults.map(({ result }) => result.requested_ms ?? Infinity)))
   const routes = earlyRoutes(run)
   const found = new Map(
-    links.map(({ link }) => {
-      const clocks = clocksOf(routes.get(link) ?? new Map(), presence)
+    links.map(({ link, caller }) => {
+      const clocks = clocksOf(routes.get(link) ?? new Map(), caller.isWorker ? presence : { ...presence, jobs: [] })
       const times = { all: [] as number[], failed: [] as number[], background: [] as number[] }
       const others = {
         unusual: [] as SeenLink['unusual'],

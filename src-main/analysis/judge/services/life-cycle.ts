@@ -6,7 +6,7 @@ import type { LifeCycleMetric } from '@shared/plan/expectations/life-cycle'
 import type { Plan } from '@shared/plan/plan'
 import { serviceOf } from '@shared/plan/topology/services'
 import { endsOf } from '@shared/run/figures/impact'
-import type { FaultResult } from '@shared/run/report'
+import { type FaultResult, ranElsewhere } from '@shared/run/report'
 import { gapsBetween, type Interval, roundToUs } from '../intervals'
 import { isOk, type Request } from '../requests'
 import type { TimedCall, TimedEvent, TimedRun } from '../timed-run'
@@ -31,7 +31,7 @@ interface Records {
 /** @param own the faults that the expectation names */
 export function measureLifeCycle(metric: LifeCycleMetric, own: readonly FaultResult[], records: Records): Measured {
   const begun = own.filter(({ effective_ms }) => effective_ms !== null)
-  if (begun.length === 0) return UNKNOWN
+  if (begun.length === 0 || ranElsewhere(records.run.header)) return UNKNOWN
   const fromMs = Math.min(...begun.map(({ requested_ms }) => requested_ms!))
   const toMs = Math.max(...begun.map(({ undone_ms }) => undone_ms ?? Infinity))
   const nextMs = records.faults.map(({ requested_ms: ms }) => (ms !== null && ms >= toMs ? ms : Infinity))

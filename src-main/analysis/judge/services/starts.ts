@@ -7,6 +7,7 @@ import type { TimedRun } from '../timed-run'
 
 /** Returns nothing for a service that the run has not started. */
 export function firstStarts({ cluster }: Plan, { events }: TimedRun, links: readonly SeenLink[]): FirstStart[] {
+  if (events.some(({ kind }) => kind === 'continued')) return []
   const firstMs = (kind: 'node-started' | 'node-ready', node: string): number =>
     events.find((event) => event.kind === kind && event.node === node && event.atMs <= 0)?.atMs ?? NaN
   return cluster.services.flatMap(({ name, nodes, control }) => {

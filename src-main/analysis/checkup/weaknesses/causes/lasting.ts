@@ -10,7 +10,7 @@ import { judgedFault } from '../../judged'
 import { type Case, type Cause, type Explanation, failures, hangs, unrecovered } from '../cause'
 import { isPlain } from '../../experiments/experiment'
 import { aftermathIn, endingOf, factsOf, stillFailing, waitOn } from '../evidence'
-import { linksTowards } from '../../paths'
+import { isWorker, linksTowards } from '../../paths'
 import { aftermathOf, newLineOf, situationOf, sufferingOf } from '../wording'
 
 const { title, seen: say } = message.weaknesses
@@ -158,11 +158,13 @@ export const stampede: Cause = {
     const { experiment, report, basis } = one
     const { kind, service: cache } = experiment
     const isCache = basis.plan.cluster.services.some(({ name, speaks }) => name === cache && speaks === 'redis')
-    if (kind !== 'bounce' && !(kind === 'down' && isCache)) return []
+    if (!isCache || (kind !== 'bounce' && kind !== 'down')) return []
     const symptoms = [...unrecovered(one), ...(kind === 'bounce' ? failures(one) : [])]
     const above = linksTowards(cache!, basis.plan)
     const callers = above.filter((link) => endsOf(link)[1] === cache).map((link) => endsOf(link)[0])
     const signs = loadAfter(one)
+      // A worker that catches up with its queue also makes more calls.
+      .filter(({ link }) => !isWorker(endsOf(link)[0], basis.plan))
       .filter(({ link }) => callers.includes(endsOf(link)[0]) && !above.includes(link))
       .flatMap(({ link, factor, ...period }) => {
         const clause = waitClause(linkIn(report, link)!, period)
