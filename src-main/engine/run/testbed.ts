@@ -5,6 +5,7 @@
 import { message } from '@shared/languages/message'
 import type { Text } from '@shared/languages/text'
 import type { Plan } from '@shared/plan/plan'
+import { sentenceOf } from '@shared/result/words/events'
 import type { RunEvent } from '@shared/run/records/event'
 import type { LogRecord } from '@shared/run/records/logs'
 import type { WorkloadConfig } from '../../workload/protocol'
@@ -54,8 +55,9 @@ export class Testbed {
   private readonly runs: Pick<TestbedUser, 'id' | 'plan'>[] = []
   private user: TestbedUser | null = null
   private generator: Generator | null = null
-  /** something has gone wrong between two runs, which neither of them has recorded */
   private isDamaged = false
+  /** the first thing that has gone wrong between two runs, which neither of them has recorded */
+  unrecordedDamage: Text | null = null
 
   /** Creates the lab, and starts nothing yet. @throws FaultlineError if this system can't be run; nothing is left then */
   static async create(request: TestbedRequest): Promise<Testbed> {
@@ -183,11 +185,12 @@ export class Testbed {
   private pass(event: RunEvent): void {
     this.facts.add(event)
     if (this.user) this.user.listener.event(event)
-    else if (event.kind === 'instrument' || event.kind === 'node-exited') this.isDamaged = true
+    else if (event.kind === 'instrument' || event.kind === 'node-exited') this.broken(sentenceOf(event)!.text)
   }
 
   private broken(what: Text): void {
     this.isDamaged = true
-    this.user?.listener.broken(what)
+    if (this.user) this.user.listener.broken(what)
+    else this.unrecordedDamage ??= what
   }
 }

@@ -20,7 +20,7 @@ export class SharedByRuns {
   private testbed: Testbed | null = null
   private falseStarts = 0
 
-  /** @param warn receives what could not be cleaned up after the last run of a system */
+  /** @param warn receives what has gone wrong after the last run of a system, or could not be cleaned up */
   constructor(
     private readonly keepsSystems: boolean,
     private readonly warn: (what: Message) => void,
@@ -54,6 +54,7 @@ export class SharedByRuns {
   async endSystem(): Promise<void> {
     const { testbed } = this
     this.testbed = null
+    if (testbed?.unrecordedDamage) this.warn(message.lab.run.betweenRuns(testbed.unrecordedDamage))
     for (const { what, ok, detail } of (await testbed?.close()) ?? [])
       if (!ok) this.warn(message.events.withDetail(message.events.cleanup(what, ok), detail ?? null))
   }

@@ -97,6 +97,7 @@ export const lab = {
     noNode: (node: string) => `There is no node ${node}.`,
     suspended: (ms: number) =>
       `The computer was suspended or its clock was changed: wall clock and monotonic clock differ by ${Math.round(ms)} ms.`,
+    betweenRuns: (what: string) => `The system is replaced, because it broke between two runs: ${what}`,
     janitorRestarted: 'The janitor ended unexpectedly and was restarted.',
     tracesLeftOut: (traces: number) => `${plural(traces, 'trace was', 'traces were')} not kept: the limit was reached.`,
     notWritten: (why: string) => `the records could not be written: ${why}`,

@@ -92,6 +92,7 @@ export const lab: typeof en.lab = {
     allowConcurrent: '在终端中，`faultline run PLAN --allow-concurrent` 可以强行启动，但两次运行都会标为无效。',
     noNode: (node) => `没有节点 ${node}。`,
     suspended: (ms) => `本机休眠过或时钟被修改：系统时钟与单调时钟相差 ${Math.round(ms)} ms。`,
+    betweenRuns: (what) => `系统在两次运行之间出现故障，因此被替换：${what}`,
     janitorRestarted: '守护进程意外结束，已重启。',
     tracesLeftOut: (traces) => `链路追踪已达上限，有 ${traces} 条未保留。`,
     notWritten: (why) => `无法写入记录：${why}`,

@@ -1,4 +1,5 @@
 /** Which experiments on processes a system gets, what they expect, and what their findings say. */
+import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { parsePlan } from '@shared/plan/parse'
@@ -6,6 +7,7 @@ import type { FaultResult, Report } from '@shared/run/report'
 import { descriptionFor } from '@shared/system/in-plan'
 import { batteryOf } from '../../../src-main/analysis/checkup/battery'
 import { planOf } from '../../../src-main/analysis/checkup/plans'
+import { newFolder } from '../../folder'
 import { checkedUp, examined } from './drawn'
 
 const SYSTEM = join(import.meta.dirname, '../../services/post-office/system.yaml')
@@ -68,6 +70,17 @@ it('databases and stand-ins are not deployed', () =>
   expect(batteryWith().flatMap(({ kind, service }) => (kind === 'deployment' ? service! : []))).toEqual([
     ...['balancer', 'api', 'store', 'mailer'],
   ]))
+
+it.each([
+  ['node httpdemo.js', true],
+  ['node /srv/envoy-app/app.js', true],
+  ['sh -c "exec /usr/sbin/nginx -c web.conf"', false],
+])('the command %s gets a deployment: %s', async (command, isDeployed) => {
+  const file = join(newFolder(), 'system.yaml')
+  const web = `{ run: '${command}', ready: GET / }`
+  writeFileSync(file, `system: 1\nname: Web\nservices: { web: ${web} }\nrequests: { view: { to: web, http: GET / } }\n`)
+  expect(batteryOf((await examined(file)).plan).some(({ id }) => id === 'web-deploy')).toBe(isDeployed)
+})
 
 it('a service is kept at work when it has to stop, and a worker when it is killed', () => {
   expect(planFor('api-deploy').timeline).toMatchObject([
