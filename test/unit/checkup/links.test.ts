@@ -1,6 +1,5 @@
 /** Which experiments on links and under load a system gets after its first runs, and what they expect. */
 import { describe, expect, it } from 'vitest'
-import { translated } from '@shared/languages/translated'
 import { parsePlan } from '@shared/plan/parse'
 import type { LinkPeriod, LinkResult, RequestImpact } from '@shared/run/figures/impact'
 import type { ExpectationResult, Report } from '@shared/run/report'
