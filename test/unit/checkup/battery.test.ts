@@ -165,6 +165,7 @@ requests: { order: POST /orders }
       ...['dead-connections', 'just-in-time', 'too-late'].map((what) => `cache-${what}`),
       ...expected,
       'spike',
+      'spike-lower',
       'spike-with-delays',
       'call-by-call',
     ])

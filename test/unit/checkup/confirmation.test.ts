@@ -277,3 +277,15 @@ it('an outage whose length no limit has measured is not said to have lasted 0 ms
   const { row } = await checkedUp('shop', draw, { only: ['orders-starts-without-stock'] })
   expect(`${row('orders-starts-without-stock').sentence}`).toContain('Service was back after 9')
 })
+
+it.each([
+  ['could not', [true, true]],
+  ['could', [false, false]],
+])('half the spike is tried for twice as long if this computer %s send the whole', async (can, expected) => {
+  const busy = { valid: false, more: { fidelity: { gates: [{ passed: false }] } } } as Drawn
+  const usual = { more: { goodput: { asked_per_s: 45 } } } as Drawn
+  const draw: Draw = (id) => (id === 'spike' && can === 'could not' ? busy : usual)
+  const { variants, plans } = await checkedUp('shop', draw, { only: ['spike-lower'] })
+  const isLonger = plans.some(({ timeline }) => timeline[0]?.forMs === 8_000)
+  expect([variants.includes('spike-lower'), isLonger]).toEqual(expected)
+})

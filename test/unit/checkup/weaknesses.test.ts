@@ -1,10 +1,12 @@
 /** Which weaknesses drawn runs show: a cause needs its evidence, and rows are merged by cause. */
-import { readFileSync } from 'node:fs'
+import { readFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import type { Aftermath, LinkPeriod, LinkResult, RequestImpact } from '@shared/run/figures/impact'
 import type { ServiceFact } from '@shared/run/figures/service-facts'
 import { CAUSES } from '@shared/run/studies/weaknesses'
 import { inRoot } from '../../../src-main/setup/places.mjs'
+import { newFolder } from '../../folder'
 import { checkedUp, type Drawn } from './drawn'
 
 /** The shop's links, with the requests that use them. It declares that an order needs payments, and browsing stock. */
@@ -342,4 +344,35 @@ it.each([
 it('a service is not optional for a request that it makes late without being called', async () => {
   const { cell } = await found({ 'payments-silent': { requests: { view: LATE }, values: stops('view') } })
   expect([cell('view', 'payments'), cell('browse', 'payments')]).toEqual(['needless', 'optional'])
+})
+
+describe('acknowledged orders that users go on asking for', () => {
+  const exit = { kind: 'exited', service: 'stock', node: 'stock', by_lab: true, at_ms: 3_000, back_ms: 6_000 } as const
+  const GONE = failed('404 no such order', 404, 30)
+
+  async function idsOf(acknowledgedMs: number, error = GONE) {
+    const file = join(newFolder(), 'shop.yaml')
+    const shop = readFileSync(inRoot('resources/systems/shop.yaml'), 'utf8')
+    writeFileSync(file, `${shop}\nchecks: { stay: { each: order, then: view } }\n`)
+    const around = [{ faults: [], when: null, violations: 9, first_ms: acknowledgedMs, last_ms: 5_000 }]
+    const checks = [{ name: 'stay', kind: 'then', each: 'order', verdict: 'violated', summary: 'lost', around }]
+    const draw = (id: string): Drawn => {
+      if (id === 'no-fault') return drawnOf(id, {}, true)
+      const shown = { after: { requests: { view: error } }, facts: id === 'stock-down' ? [exit] : [] }
+      const drawn = drawnOf(id, { ...shown, values: { 'check stay': 'violated' } }, true)
+      const by_request = [{ name: 'view', errors: [{ ...error.error, status: error.error!.status }] }]
+      return { ...drawn, more: { ...drawn.more, checks, by_request } as never }
+    }
+    const { result } = await checkedUp(file, draw, { only: ['stock-down', 'stock-failing'] })
+    return result.weaknesses!.map(({ id }) => id).sort()
+  }
+
+  it('are one weakness, and no restart is blamed for what was acknowledged after the exit', async () =>
+    expect(await idsOf(4_000)).toEqual(['lost-writes:stay@stock']))
+
+  it('are forgotten in a restart if they were acknowledged before it', async () =>
+    expect(await idsOf(2_000)).toEqual(['forgets:stock', 'lost-writes:stay@stock']))
+
+  it('don’t explain other errors that last', async () =>
+    expect(await idsOf(4_000, failed('500 broken', 500))).toContain('no-recovery:stock-failing'))
 })

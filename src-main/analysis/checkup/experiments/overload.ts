@@ -44,7 +44,20 @@ export function underLoad(plan: Plan, seen: Seen): Experiment[] {
   // The others would only show the same again.
   if (first && hasNoRecovery(first)) return [spike]
   const sent = first || !seen.runs.has(SPIKE) ? factor : Math.min(factor, MILD_FACTOR)
-  return [spike, ...withDelays(plan, sent, seen), ...withErrors(plan, sent, seen)]
+  return [
+    spike,
+    ...(first ? [] : lower(plan, factor)),
+    ...withDelays(plan, sent, seen),
+    ...withErrors(plan, sent, seen),
+  ]
+}
+
+/** Sends the requests of the spike in twice the time, which a busy computer may still manage. */
+function lower(plan: Plan, spikeFactor: number): Experiment[] {
+  const factor = Math.floor(spikeFactor / 2)
+  if (factor < 2) return []
+  const own = { name: say.names.spike(factor), lengthMs: () => 2 * SPIKE_MS, whyUnmet: whyNoOverload, after: [SPIKE] }
+  return [{ ...loaded('spike-lower', plan, factor, []), ...own }]
 }
 
 /** Slow dependencies lower the capacity, so queues build up even in a system that has kept up with the spike. */
@@ -99,13 +112,13 @@ function lastLinks(all: readonly string[], kindOn: (link: string) => string, pla
 const calledOn = (links: readonly string[]): string[] => [...new Set(links.map((link) => endsOf(link)[1]))]
 
 const loaded = (
-  id: 'spike' | 'spike-with-delays' | 'spike-with-errors',
+  id: 'spike' | 'spike-lower' | 'spike-with-delays' | 'spike-with-errors',
   { loads }: Plan,
   factor: number,
   others: Entry[],
 ): Omit<Experiment, 'name'> => ({
   id,
-  kind: id,
+  kind: id === 'spike-lower' ? SPIKE : id,
   service: null,
   entries: [{ id, keys: { fault: 'spike', target: loads[0]!.name, rate: `${factor}x` } }, ...others],
   demand: { kind: 'recovery' },

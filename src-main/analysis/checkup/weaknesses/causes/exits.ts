@@ -4,7 +4,7 @@ import type { Message } from '@shared/languages/text'
 import { endsOf } from '@shared/run/figures/impact'
 import type { ExpectationResult } from '@shared/run/report'
 import type { CauseKind } from '@shared/run/studies/weaknesses'
-import { type CheckedMetric, findingOf } from '../../experiments/metrics'
+import { type CheckedMetric, checkOf, findingOf } from '../../experiments/metrics'
 import { judgedFault } from '../../judged'
 import { refusedAfterwards } from '../../sentences'
 import { type Case, type Cause, type Explanation, failures, unrecovered, withMetric } from '../cause'
@@ -20,6 +20,13 @@ const exitsIn = ({ report }: Case) => factsOf(report, 'exited').filter(({ by_lab
 /** Returns the checks that miss the effect of a request. While a worker does no jobs, they can't tell more. */
 const undone = (one: Case): ExpectationResult[] =>
   withMetric(one, 'check').filter((check) => findingOf(check, one.report) !== 'done-twice')
+
+/** Whether a process can have taken the missing effects with it, because some were acknowledged before its exit. */
+function precedesExit(lost: readonly ExpectationResult[], { report, experiment }: Case): boolean {
+  const exit = factsOf(report, 'exited').find(({ by_lab, service }) => by_lab && service === experiment.service)
+  const groups = lost.flatMap((check) => checkOf(check, report)?.around ?? [])
+  return exit !== undefined && (groups.length === 0 || groups.some(({ first_ms }) => first_ms < exit.at_ms))
+}
 
 /** Explains all that can follow from a process which has ended. */
 function ofExit(one: Case, exit: ReturnType<typeof exitsIn>[number]): Omit<Explanation, 'place' | 'title'> {
@@ -88,12 +95,11 @@ export const forgets: Cause = {
   kind: 'forgets',
   explain(one) {
     const { report, basis, experiment } = one
-    const restarted = factsOf(report, 'exited').find(({ by_lab, service }) => by_lab && service === experiment.service)
+    const [lost = []] = byLoss(undone(one), report)
     const refused = refusedAfterwards(report, basis)
     const isOnlyCause = stillFailing(report).every(({ error }) => error?.status !== undefined && error.status < 500)
-    if (restarted === undefined || refused.length === 0 || !isOnlyCause) return []
-    const { service } = restarted
-    const [lost = []] = byLoss(undone(one), report)
+    if (!precedesExit(lost, one) || refused.length === 0 || !isOnlyCause) return []
+    const service = experiment.service!
     const seen = [...(lost.length > 0 ? plainly(lost.slice(0, 1), one) : [situationOf(one)]), ...refused]
     const symptoms = [...lost, ...unrecovered(one)]
     return [{ place: service, symptoms, title: title.forgets(service, lost.length > 0), seen, service }]
@@ -122,8 +128,10 @@ export const lostJobs: Cause = {
   kind: 'lost-jobs',
   explain(one) {
     const { kind, service } = one.experiment
-    if (!isWorker(service, one.basis.plan) || (kind !== 'replica-dies' && kind !== 'deployment')) return []
     const symptoms = undone(one)
+    const isOfStop =
+      kind === 'replica-dies' || kind === 'deployment' || (kind === 'start-without' && precedesExit(symptoms, one))
+    if (!isWorker(service, one.basis.plan) || !isOfStop) return []
     return [
       { place: service!, symptoms, title: title.lostJobs(service!), seen: plainly(symptoms, one), service: service! },
     ]

@@ -195,11 +195,11 @@ export const lastingOverload: Cause = {
       const { link, factor } = busiest
       return [onLink(link, title.lastingRetries(endsOf(link)[1]), say.stillBusy(link, Math.floor(factor)), one)]
     }
-    const { id, kind } = one.experiment
+    const { kind } = one.experiment
     if ((kind !== 'spike' && kind !== 'spike-with-delays') || !areWaiting(one)) return []
     const symptoms = unrecovered(one)
     const seen = [situationOf(one), ...aftermathOf(symptoms, one)]
-    return [{ place: id, symptoms, title: title.lastingOverload, seen }]
+    return [{ place: kind, symptoms, title: title.lastingOverload, seen }]
   },
 }
 

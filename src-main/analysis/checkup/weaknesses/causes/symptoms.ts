@@ -7,8 +7,8 @@ import { type FindingKind, FINDINGS } from '@shared/run/studies/checkup'
 import { findingOf } from '../../experiments/metrics'
 import { noticedFor } from '../../sentences'
 import { type Case, type Cause, unrecovered } from '../cause'
-import { isPlain, missingIn } from '../../experiments/experiment'
-import { byLoss, namesOf, sufferersOf, waitOn } from '../evidence'
+import { type Experiment, isPlain, missingIn } from '../../experiments/experiment'
+import { byLoss, namesOf, stillFailing, sufferersOf, waitOn } from '../evidence'
 import { linksTowards } from '../../paths'
 import { aftermathOf, newLineOf, outcomesOf } from '../wording'
 import { leaderOf } from './nodes'
@@ -19,20 +19,27 @@ export const SYMPTOMS: Cause[] = FINDINGS.map((finding) => ({
   kind: finding,
   explain(one) {
     const own = one.symptoms.filter((symptom) => findingOf(symptom, one.report) === finding)
-    return byLoss(own, one.report).map((symptoms) => {
+    return byLoss(own, one.report).map((symptoms, at) => {
       const { check } = symptoms[0]!
+      const following = check && finding === 'lost-writes' && at === 0 ? stillMissing(one) : []
       const { name } = one.experiment
       // A step that isn't idempotent is the same one, whichever fault makes it repeat.
       const where = finding === 'done-twice' ? null : placeOf(finding, symptoms, one)
       return {
         place: [check, where].filter(Boolean).join('@'),
-        symptoms,
+        symptoms: [...symptoms, ...following],
         title: check && finding === 'lost-writes' ? title.missingEffects(check, name) : title.ofSymptom(finding, name),
-        seen: seenOf(finding, symptoms, one),
+        seen: [...seenOf(finding, symptoms, one), ...(following.length > 0 ? aftermathOf(following, one) : [])],
       }
     })
   },
 }))
+
+/** Returns the missing recovery if it only consists of 404s, as when users go on asking for what was lost. */
+function stillMissing(one: Case): ExpectationResult[] {
+  const failing = stillFailing(one.report)
+  return failing.length > 0 && failing.every(({ error }) => error?.status === 404) ? unrecovered(one) : []
+}
 
 /**
  * Without a known cause, rows are merged only where it can hardly differ: among replicas, for data and a leader that is
@@ -42,11 +49,18 @@ function placeOf(finding: FindingKind, symptoms: ExpectationResult[], { experime
   const { id, kind, service } = experiment
   if (kind === 'replica-dies') return `${service}-dies`
   if (finding === 'no-recovery' || finding === 'outage' || finding === 'degraded' || kind === 'power-cut') return id
-  const missing = kind === 'bounce' ? service : missingIn(experiment)
+  const missing = awayIn(experiment)
   if (missing === null) return leaderOf(experiment) ?? id
   // An answer that is wrong only if a call is cut short, or late, has a cause of its own.
   const isUsual = (request: string): boolean => observed.reliance(request, missing) === 'wrong-answers'
   return finding !== 'wrong-answers' || isPlain(experiment) || namesOf(symptoms).some(isUsual) ? missing : id
+}
+
+/** Returns the service that its callers can't use during an experiment, if only for a moment. */
+function awayIn(experiment: Experiment): string | null {
+  const { kind, service, link } = experiment
+  if (kind === 'start-without') return endsOf(link!)[1]
+  return kind === 'bounce' || kind === 'deployment' ? service : missingIn(experiment)
 }
 
 function seenOf(finding: FindingKind, symptoms: ExpectationResult[], one: Case): Message[] {
