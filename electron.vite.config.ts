@@ -20,6 +20,16 @@ const quickHttp = {
     ),
 }
 
+/** Leaves the alphabets out of the Chinese font. Other fonts come first for them, so they would only take space. */
+const onlyChinese = {
+  name: 'only-chinese',
+  enforce: 'pre' as const,
+  transform: (css: string, id: string): string | undefined =>
+    id.endsWith('noto-sans-sc/index.css')
+      ? css.replace(/@font-face \{[^}]*noto-sans-sc-(?:latin|cyrillic|vietnamese)[^}]*\}/g, '')
+      : undefined,
+}
+
 export default defineConfig({
   main: {
     plugins: [quickHttp],
@@ -87,7 +97,7 @@ export default defineConfig({
       __VUE_PROD_DEVTOOLS__: 'false',
       __VUE_PROD_HYDRATION_MISMATCH_DETAILS__: 'false',
     },
-    plugins: [vue()],
+    plugins: [vue(), onlyChinese],
     build: {
       outDir: 'out/renderer',
       target: 'chrome130',
