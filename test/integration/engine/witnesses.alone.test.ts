@@ -126,11 +126,15 @@ const timeoutsIn = (notes: Note[]): Note[] => notes.filter(({ ending }) => endin
 const attemptsIn = (notes: Note[]): number => Math.max(...notes.map(({ attempt }) => attempt))
 const hasTimeout = ({ timeout }: LinkPeriod, notes: Note[]): boolean =>
   isNear(timeout!.ms, median(timeoutsIn(notes).map(({ tookMs }) => tookMs)) ?? 0, 30)
-/** The longest call is often the first of its period, and its caller has noted the time before the lab saw it. */
+/** The longest call is often the first of its period. It also counts there if it was in flight when the fault began. */
 const hasWaited = (period: LinkPeriod, all: Note[], isAnswered: boolean): boolean =>
-  within(period, all, -30).some(
-    ({ attempt, tookMs, ending }) =>
-      attempt > 0 && (ending === 'answer') === isAnswered && isNear(period.waited_ms!, tookMs, 30),
+  within(period, all, -EDGE_MS).some(
+    ({ attempt, atMs, tookMs, ending }) =>
+      sinceLoadStart(atMs) + tookMs >= period.from_ms &&
+      sinceLoadStart(atMs) < period.to_ms + 30 &&
+      attempt > 0 &&
+      (ending === 'answer') === isAnswered &&
+      isNear(period.waited_ms!, tookMs, 30),
   )
 
 /** It takes a moment to apply or undo a fault. */
