@@ -65,10 +65,10 @@ function tallyOf(trials: readonly Trial[]): FaultTally {
 function whyInconclusive(plan: Plan, { requests }: Survey, attempts: readonly Attempt[]): Text | null {
   const { faults: given, orSimilar } = plan.callByCall!
   const namesOf = (some: readonly RequestSurvey[]): string[] => some.map(({ name }) => name)
-  const failing = requests.filter(({ learning }) => learning.state === 'failing')
-  if (failing.length > 0) return say.failing(namesOf(failing))
   const last = attempts.at(-1)
   if (last?.kind === 'request' && last.recovery?.isHealthy === false) return say.broken
+  const failing = requests.filter(({ learning }) => learning.state === 'failing')
+  if (failing.length > 0) return say.failing(namesOf(failing))
   const unlearned = requests.filter(({ footprint }) => footprint === null)
   if (unlearned.length > 0) return say.notLearned(namesOf(unlearned))
   const left = requests.reduce((sum, request) => sum + notTried(request), 0)

@@ -110,10 +110,16 @@ function withoutFinding({ runs: [run], skipped }: Attempt): [RowState, Text] {
   if (!isUsable(report) || !report.effects) return ['unknown', reasonOf(report)]
   const { faults_hit: hit, inconclusive, requests } = report.effects
   if (hit === 0) return ['not-exercised', inconclusive ?? reasonOf(report)]
-  if (inconclusive && isAbout(inconclusive, 'footprints.inconclusive.broken')) return ['unknown', reasonOf(report)]
+  if (isAborted(report.effects) || isUnclear(report.effects)) return ['unknown', reasonOf(report)]
   const judged = requests.filter(({ footprint }) => footprint !== null).map(({ name }) => name)
   return ['survived', say.nothingFound(hit, judged)]
 }
+
+const isAborted = ({ inconclusive }: Effects): boolean =>
+  inconclusive !== null && isAbout(inconclusive, 'footprints.inconclusive.broken')
+
+const isUnclear = ({ inconclusive }: Effects): boolean =>
+  inconclusive !== null && isAbout(inconclusive, 'footprints.inconclusive.unclear')
 
 function rowOf(replay: Replay, search: Report): Omit<CheckupRow, 'plan'> {
   const { variant: id, finding: found, runs } = replay
@@ -150,9 +156,10 @@ function weaknessOf(row: CheckupRow, at: number, replays: readonly Replay[]): We
   }
 }
 
-function gapsIn({ requests, inconclusive }: Effects): NotExamined[] {
+function gapsIn(effects: Effects): NotExamined[] {
+  const { requests, inconclusive } = effects
   const open = requests.filter(({ footprint, not_tried: left }) => footprint === null || left > 0)
   const names = open.map(({ name }) => name)
-  if (names.length > 0) return [{ kind: 'requests', names, sentence: say.unfinished(names) }]
+  if (names.length > 0 && !isAborted(effects)) return [{ kind: 'requests', names, sentence: say.unfinished(names) }]
   return inconclusive === null ? [] : [{ kind: 'requests', names, sentence: say.inconclusive(inconclusive) }]
 }

@@ -85,7 +85,8 @@ export class CheckupDesign implements Design<Checkup> {
     const isOver = schedule.next === null
     const isCutShort = isOver && budgetMs !== undefined && wanted.length > 0
     // An experiment that only lacks its last try has run, and stays unjudged.
-    const untried = wanted.filter((one) => isExperiment(one) && one.purpose !== 'last-try')
+    const lacksLastTry = (row: string): boolean => progress.some(({ id, need }) => id === row && need === 'last-try')
+    const untried = wanted.filter((one) => isExperiment(one) && !lacksLastTry(one.row))
     const leftOut = isCutShort ? untried.map(({ row }) => row) : []
     const attempts = progress.map((one): Attempt => ({
       ...one,

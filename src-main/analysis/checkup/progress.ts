@@ -12,20 +12,19 @@ import { descriptionFor, type Systems } from '@shared/system/in-plan'
 import type { Remedy } from '@shared/system/sections/promises'
 import { promisesOf } from './base-plan'
 import { isSearch, type Replay, replaysOf } from './call-by-call'
-import { needOf } from './confirmation'
+import { CHANCES, needOf } from './confirmation'
 import { CONTROL } from './experiments/control'
 import type { Basis, Experiment, Seen } from './experiments/experiment'
 import { faultMsFor, shortestFaultMs } from './experiments/lengths'
-import { CONFIRMATIONS, countsOf, freshFirst, isClean, isFresh, isRepeated, missedNodes, wasNoticed } from './findings'
+import { CONFIRMATIONS, countsOf, freshFirst, isClean, isFresh, isRepeated, missedNodes } from './findings'
 import { judgedFault } from './judged'
 import { longRunsOf } from './long-runs'
-import { isWorker } from './paths'
 import { remediesAgainst, type Tried, triedFor } from './remedies'
-import type { Attempt } from './rows'
+import { type Attempt, isDoubtfulSinglePoint } from './rows'
 import { selectionOf } from './selection'
 import { sequelOf } from './sequences'
 import { type PlanWriter, type RowProgress, runsOf, type Variant } from './variants'
-import { showsNothingNew } from './weaknesses/weaknesses'
+import { isConfirmedElsewhere } from './weaknesses/weaknesses'
 
 const say = message.checkups
 
@@ -152,7 +151,7 @@ function unlessKnown(row: RowProgress, rows: readonly RowProgress[]): RowProgres
   const isBuiltOn = after === undefined || rows.some(({ experiment }) => experiment.after?.includes(id))
   const isDispensable = row.need === 'follow-up' || (row.need === 'confirmation' && !isBuiltOn)
   const underLoad = rows.filter((one) => !isSearch(one))
-  return isDispensable && showsNothingNew(row, underLoad) ? { ...row, need: null, isKnown: true } : row
+  return isDispensable && isConfirmedElsewhere(row, underLoad) ? { ...row, need: null, isKnown: true } : row
 }
 
 type Context = Sources & { seen: Seen; probe: string | undefined }
@@ -169,7 +168,8 @@ function attemptsAt(experiment: Experiment, basis: Basis, context: Context, isRe
   const own = writer.variantOf(isRetry ? `${id} for ${formatDuration(ms)}` : id, experiment, basis, soFar, { isDraft })
   const hasRemedy = (finding: FindingKind): boolean => remediesAgainst(finding, experiment, remedies).length > 0
   const need =
-    needOf(own.runs, hasRemedy) ?? (isDoubtfulSinglePoint(experiment, own.runs, basis) ? 'confirmation' : null)
+    needOf(own.runs, hasRemedy) ??
+    (own.runs.length < CHANCES && isDoubtfulSinglePoint(experiment, own.runs, basis) ? 'confirmation' : null)
   const planned = unlessFutile({ ...own, id, name, experiment, basis, isDraft, need, skipped: null }, soFar)
   const row = skipping(planned, whySkipped(planned, context))
   const faultMs = basis.faultMs * LONGER_FACTOR
@@ -181,10 +181,6 @@ function attemptsAt(experiment: Experiment, basis: Basis, context: Context, isRe
   if (!countsOf(own.runs).some(({ finding }) => isSevere(finding))) return longer
   return [{ ...row, id: `${id}-${formatDuration(ms)}`, name: say.experiments.briefly(name, ms) }, ...longer]
 }
-
-/** No request is sent to a worker, so failures during its crash may be chance, or the damage of an earlier fault. */
-const isDoubtfulSinglePoint = ({ demand, service }: Experiment, runs: readonly StudyRun[], { plan }: Basis): boolean =>
-  demand.kind === 'return' && isWorker(service, plan) && !runs.some(isFresh) && runs.some(wasNoticed)
 
 /** Ends an experiment that has twice failed to put the system to its test, as with a load that this computer can't send. */
 function unlessFutile(row: RowProgress, soFar: StudyRuns): RowProgress {

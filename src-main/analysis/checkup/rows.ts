@@ -26,6 +26,7 @@ import {
   isUnexercised,
   wasNoticed,
 } from './findings'
+import { isWorker } from './paths'
 import { noticedIn, noticedWithout } from './sentences'
 
 const say = message.checkups
@@ -113,6 +114,8 @@ function withoutFinding({ experiment, basis, runs, skipped }: Attempt): [RowStat
   const shown = clean ?? runs.at(-1)
   const unmet = shown && experiment.whyUnmet?.(shown.report)
   if (unmet) return ['not-exercised', unmet]
+  if (isDoubtfulSinglePoint(experiment, runs, basis) && runs.some(isFresh))
+    return ['unknown', doubtOf(runs.findLast(isFresh)!)]
   if (clean) return [stateOf(clean, experiment), noticedWithout(clean, experiment, basis)]
   if (skipped !== null) return [skipped.state, skipped.why]
   const last = runs.at(-1)
@@ -120,11 +123,21 @@ function withoutFinding({ experiment, basis, runs, skipped }: Attempt): [RowStat
   return [isUnexercised(last) ? 'not-exercised' : 'unknown', doubtOf(last)]
 }
 
+/** No request is sent to a worker, so failures during its crash may be chance, or the damage of an earlier fault. */
+export function isDoubtfulSinglePoint(
+  { demand, service }: Experiment,
+  runs: readonly StudyRun[],
+  { plan }: Basis,
+): boolean {
+  const clean = runs.filter(isClean)
+  return demand.kind === 'return' && isWorker(service, plan) && !clean.some(isFresh) && clean.some(wasNoticed)
+}
+
 /** A system has survived only what its users didn't notice. @param run one without a finding */
-function stateOf(run: StudyRun, { demand, kind, knownFrom }: Experiment): RowState {
+function stateOf(run: StudyRun, { demand, kind, knownFrom, onlyReplica }: Experiment): RowState {
   if (!wasNoticed(run)) return 'survived'
   if (demand.kind !== 'return') return knownFrom ? 'nothing-new' : 'promised'
-  return kind === 'power-cut' ? 'unavoidable' : 'single-point'
+  return kind === 'power-cut' || (kind === 'replica-dies' && onlyReplica === undefined) ? 'unavoidable' : 'single-point'
 }
 
 /**

@@ -138,8 +138,13 @@ export function noticedWithout(run: StudyRun, { demand, onlyReplica, knownFrom }
       return say.away(restoredMs - fault.onset_ms!, restoredMs - fault.undone_ms!)
     const isOneOutage = demand.kind !== 'rolling' && restoredMs < fault.undone_ms! && onsets.length <= 1
     if (isOneOutage) return say.back(restoredMs - fault.onset_ms!)
-    if (report.expectations.some(isOutage)) return say.gaps(longestOutageMs(report))
-    return hurt.length > 0 ? say.during(hurt, unaffected(report)) : say.back(restoredMs - fault.onset_ms!)
+    if (longestOutageMs(report) > 0) return say.gaps(longestOutageMs(report))
+    const back = say.back(restoredMs - fault.onset_ms!)
+    if (hurt.length === 0) return back
+    return message.grammar.sentences([
+      say.during(hurt, unaffected(report)),
+      ...(restoredMs > fault.undone_ms! ? [back] : []),
+    ])
   })()
   const isGone = demand.kind === 'return' ? wasNoticed(run) : affected(report).some(([, bad]) => bad > 0.5)
   return message.grammar.sentences([

@@ -8,7 +8,7 @@ export const checkupAgenda = {
   leftOut: (budgetMs: number) => `Left out: the time budget of ${duration(budgetMs)} did not allow it.`,
   cutShort: (budgetMs: number, leftOut: number) =>
     leftOut === 0
-      ? `The time budget of ${duration(budgetMs)} left out further runs on the findings.`
+      ? `The time budget of ${duration(budgetMs)} left out further runs.`
       : `The time budget of ${duration(budgetMs)} left out ${plural(leftOut, 'fault')}, so nothing is known about ${leftOut === 1 ? 'it' : 'them'}.`,
   pointless: 'Skipped: the earlier results suggest that this experiment would tell nothing new.',
   atLength: (name: string, ms: number) => `${name}, for ${duration(ms)}`,

@@ -162,6 +162,6 @@ describe('a time budget', () => {
     expect((await checkedUp('shop', draw, { only: both })).variants.at(-1)).toBe('payments-silent for 35s')
     const { variants, result } = await checkedUp('shop', draw, { only: both, budgetMs })
     expect([variants.at(-1), result.left_out]).toEqual(['payments-failing', []])
-    expect(`${result.summary}`).toContain('left out further runs on the findings')
+    expect(`${result.summary}`).toContain('left out further runs')
   })
 })

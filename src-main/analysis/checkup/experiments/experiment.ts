@@ -179,3 +179,6 @@ export const missingIn = ({ demand }: Experiment): string | null =>
 /** Whether an experiment breaks one dependency in one of the ways that every system gets, under the usual load. */
 export const isPlain = ({ kind, demand }: Experiment): boolean =>
   demand.kind === 'dependency' && ['down', 'silent', 'slow', 'failing', 'power-cut'].includes(kind)
+
+/** Returns an experiment as the id of a weakness names it. How high a spike was depends on the computer. */
+export const placeIn = ({ id, kind }: Experiment): string => (kind === 'spike' ? kind : id)

@@ -41,15 +41,13 @@ export function underLoad(plan: Plan, seen: Seen): Experiment[] {
   if (factor < 2) return []
   const spike = { ...loaded(SPIKE, plan, factor, []), name: say.names.spike(factor), whyUnmet: whyNoOverload }
   const [first] = firstRuns([SPIKE], seen) ?? []
+  const spikes = first ? [spike] : [spike, ...lower(plan, factor)]
+  const ids = spikes.map(({ id }) => id)
   // The others would only show the same again.
-  if (first && hasNoRecovery(first)) return [spike]
+  if (firstRuns(ids, seen)?.some(hasNoRecovery)) return spikes
   const sent = first || !seen.runs.has(SPIKE) ? factor : Math.min(factor, MILD_FACTOR)
-  return [
-    spike,
-    ...(first ? [] : lower(plan, factor)),
-    ...withDelays(plan, sent, seen),
-    ...withErrors(plan, sent, seen),
-  ]
+  const others = [...withDelays(plan, sent, seen), ...withErrors(plan, sent, seen)]
+  return [...spikes, ...others.map((one) => ({ ...one, after: [...ids, ...one.after!] }))]
 }
 
 /** Sends the requests of the spike in twice the time, which a busy computer may still manage. */
@@ -100,8 +98,8 @@ function lastLinks(all: readonly string[], kindOn: (link: string) => string, pla
   const used = inUse(all, seen).filter((link) => !isWorker(endsOf(link)[0], plan))
   const last = used.filter((link) => !used.some((other) => endsOf(other)[0] === endsOf(link)[1]))
   const aloneOn = (link: string): string => `${endsOf(link)[1]}-${kindOn(link)}`
-  const after = [SPIKE, ...new Set(last.map(aloneOn))]
-  const earlier = firstRuns(after, seen)
+  const after = [...new Set(last.map(aloneOn))]
+  const earlier = firstRuns([SPIKE, ...after], seen)
   const isOpen = (link: string): boolean => {
     const [own] = seen.runs.get(aloneOn(link)) ?? []
     return own !== undefined && !hasNoRecovery(own)

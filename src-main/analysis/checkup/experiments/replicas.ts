@@ -31,7 +31,7 @@ export const onReplicas: Family = (subject, { control }) => {
     ...ofNodes,
   })
   // The only replica of a dependency dies when that is down.
-  const all = inbound.length > 0 ? [] : [atWork(dies(name, nodes.length > 1 ? RESTART : RETURN), subject, control)]
+  const all = inbound.length > 0 ? [] : [atWork(dies(name, RETURN), subject, control)]
   if (nodes.length === 1) return all.map((one) => ({ ...one, onlyReplica: name }))
   return [...nodes.map(({ id }) => dies(id, FAILOVER)), ...(isChecked(subject) ? all : []), ...unwell(subject)]
 }

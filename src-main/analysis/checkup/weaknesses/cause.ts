@@ -23,6 +23,8 @@ export interface Explanation {
   place: string
   /** those of the case that it explains; without any, it is ignored */
   symptoms: ExpectationResult[]
+  /** further ones that follow from those, and so can't confirm it */
+  following?: ExpectationResult[]
   title: Text
   /** what was seen, in whole sentences */
   seen: Text[]

@@ -31,10 +31,14 @@ export const aftermathIn = (report: Report): Aftermath | undefined =>
 
 /** Returns the requests that still failed after the fault, the worst first. */
 export const stillFailing = (report: Report): RequestImpact[] => {
-  const hurt = (aftermathIn(report)?.requests ?? []).filter(isHurt).sort((a, b) => badShareOf(b) - badShareOf(a))
+  const hurt = hurtAfterwards(report)
   // The others may only have shared the first moments.
   return hurt.filter((one) => badShareOf(one) >= badShareOf(hurt[0]!) / 2)
 }
+
+/** Returns all requests that fail after the fault, the worst first. */
+export const hurtAfterwards = (report: Report): RequestImpact[] =>
+  (aftermathIn(report)?.requests ?? []).filter(isHurt).sort((a, b) => badShareOf(b) - badShareOf(a))
 
 export const namesOf = (symptoms: readonly ExpectationResult[]): string[] => [
   ...new Set(symptoms.flatMap(({ op }) => op ?? [])),

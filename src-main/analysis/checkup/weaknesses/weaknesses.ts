@@ -44,7 +44,7 @@ export function diagnosisOf(
 }
 
 /** Whether other attempts have confirmed each weakness that this one shows, with a symptom that is at least as bad. */
-export function showsNothingNew(attempt: Attempt, all: readonly Attempt[]): boolean {
+export function isConfirmedElsewhere(attempt: Attempt, all: readonly Attempt[]): boolean {
   const observed = new Observed(all, attempt.basis)
   const known = all.flatMap((other) => (other === attempt ? [] : partsOf(other, observed)))
   return partsOf(attempt, observed).every(({ id, finding }) =>
@@ -71,7 +71,7 @@ function partsOf(attempt: Attempt, observed: Observed): Part[] {
       if (symptoms.length === 0) continue
       const one = { experiment, basis, report: run.report, longReport: longRun?.report, symptoms, observed }
       for (const found of explain(one).filter((it) => it.symptoms.length > 0)) {
-        for (const symptom of found.symptoms) open.delete(keyOf(symptom))
+        for (const symptom of [...found.symptoms, ...(found.following ?? [])]) open.delete(keyOf(symptom))
         const part = partOf(kind, found, run, attempt.id, counts)
         const count = counts.find(({ finding }) => finding === part.finding)!
         // The fresh system may have confirmed the finding by other symptoms, such as another check.
@@ -102,9 +102,12 @@ function symptomsOf({ finding, seen }: Count): string[] {
 }
 
 function partOf(kind: WeaknessKind, found: Explanation, { report }: StudyRun, row: string, counts: Count[]): Part {
-  const { place, symptoms, title, seen, link, service, weight } = found
-  const findings = counts.filter(({ finding }) => symptoms.some((one) => findingOf(one, report) === finding))
-  const worst = findings.find(isConfirmed) ?? findings[0]!
+  const { place, symptoms: own, following = [], title, seen, link, service, weight } = found
+  const countsIn = (some: ExpectationResult[]): Count[] =>
+    counts.filter(({ finding }) => some.some((one) => findingOf(one, report) === finding))
+  const symptoms = [...own, ...following]
+  const findings = countsIn(symptoms)
+  const worst = countsIn(own).find(isConfirmed) ?? countsIn(own)[0]!
   const sufferers = sufferersOf(symptoms, report)
   const [error] = sufferers.flatMap((one) => one.error ?? []).sort((a, b) => b.requests - a.requests)
   return {

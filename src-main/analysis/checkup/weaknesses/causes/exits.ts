@@ -4,6 +4,7 @@ import type { Message } from '@shared/languages/text'
 import { endsOf } from '@shared/run/figures/impact'
 import type { ExpectationResult } from '@shared/run/report'
 import type { CauseKind } from '@shared/run/studies/weaknesses'
+import { placeIn } from '../../experiments/experiment'
 import { type CheckedMetric, checkOf, findingOf } from '../../experiments/metrics'
 import { judgedFault } from '../../judged'
 import { refusedAfterwards } from '../../sentences'
@@ -22,7 +23,7 @@ const undone = (one: Case): ExpectationResult[] =>
   withMetric(one, 'check').filter((check) => findingOf(check, one.report) !== 'done-twice')
 
 /** Whether a process can have taken the missing effects with it, because some were acknowledged before its exit. */
-function precedesExit(lost: readonly ExpectationResult[], { report, experiment }: Case): boolean {
+export function precedesExit(lost: readonly ExpectationResult[], { report, experiment }: Case): boolean {
   const exit = factsOf(report, 'exited').find(({ by_lab, service }) => by_lab && service === experiment.service)
   const groups = lost.flatMap((check) => checkOf(check, report)?.around ?? [])
   return exit !== undefined && (groups.length === 0 || groups.some(({ first_ms }) => first_ms < exit.at_ms))
@@ -80,11 +81,11 @@ export const noRestart: Cause = {
 export const died: Cause = {
   kind: 'died',
   explain(one) {
-    const { service: broken, id } = one.experiment
+    const { service: broken } = one.experiment
     const exits = exitsIn(one).filter(({ service }) => service !== broken)
     return [...Map.groupBy(exits, ({ service }) => service)].map(([service, [exit]]) => ({
       ...ofExit(one, exit!),
-      place: broken ? `${service}->${broken}` : `${service}@${id}`,
+      place: broken ? `${service}->${broken}` : `${service}@${placeIn(one.experiment)}`,
       title: title.died(service, broken),
     }))
   },

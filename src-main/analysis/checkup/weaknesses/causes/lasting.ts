@@ -8,7 +8,7 @@ import { promisesOf } from '../../base-plan'
 import { callsPerRequest, inUse, linkDuring, linkIn } from '../../experiments/earlier'
 import { judgedFault } from '../../judged'
 import { type Case, type Cause, type Explanation, failures, hangs, unrecovered } from '../cause'
-import { isPlain } from '../../experiments/experiment'
+import { isPlain, placeIn } from '../../experiments/experiment'
 import { aftermathIn, endingOf, factsOf, stillFailing, waitOn } from '../evidence'
 import { isWorker, linksTowards } from '../../paths'
 import { aftermathOf, newLineOf, situationOf, sufferingOf } from '../wording'
@@ -199,7 +199,7 @@ export const lastingOverload: Cause = {
     if ((kind !== 'spike' && kind !== 'spike-with-delays') || !areWaiting(one)) return []
     const symptoms = unrecovered(one)
     const seen = [situationOf(one), ...aftermathOf(symptoms, one)]
-    return [{ place: kind, symptoms, title: title.lastingOverload, seen }]
+    return [{ place: placeIn(one.experiment), symptoms, title: title.lastingOverload, seen }]
   },
 }
 

@@ -7,10 +7,11 @@ import { type FindingKind, FINDINGS } from '@shared/run/studies/checkup'
 import { findingOf } from '../../experiments/metrics'
 import { noticedFor } from '../../sentences'
 import { type Case, type Cause, unrecovered } from '../cause'
-import { type Experiment, isPlain, missingIn } from '../../experiments/experiment'
-import { byLoss, namesOf, stillFailing, sufferersOf, waitOn } from '../evidence'
+import { isPlain, missingIn, placeIn } from '../../experiments/experiment'
+import { byLoss, hurtAfterwards, namesOf, sufferersOf, waitOn } from '../evidence'
 import { linksTowards } from '../../paths'
 import { aftermathOf, newLineOf, outcomesOf } from '../wording'
+import { precedesExit } from './exits'
 import { leaderOf } from './nodes'
 
 const { title, seen: say } = message.weaknesses
@@ -27,7 +28,8 @@ export const SYMPTOMS: Cause[] = FINDINGS.map((finding) => ({
       const where = finding === 'done-twice' ? null : placeOf(finding, symptoms, one)
       return {
         place: [check, where].filter(Boolean).join('@'),
-        symptoms: [...symptoms, ...following],
+        symptoms,
+        following,
         title: check && finding === 'lost-writes' ? title.missingEffects(check, name) : title.ofSymptom(finding, name),
         seen: [...seenOf(finding, symptoms, one), ...(following.length > 0 ? aftermathOf(following, one) : [])],
       }
@@ -37,7 +39,7 @@ export const SYMPTOMS: Cause[] = FINDINGS.map((finding) => ({
 
 /** Returns the missing recovery if it only consists of 404s, as when users go on asking for what was lost. */
 function stillMissing(one: Case): ExpectationResult[] {
-  const failing = stillFailing(one.report)
+  const failing = hurtAfterwards(one.report)
   return failing.length > 0 && failing.every(({ error }) => error?.status === 404) ? unrecovered(one) : []
 }
 
@@ -45,11 +47,13 @@ function stillMissing(one: Case): ExpectationResult[] {
  * Without a known cause, rows are merged only where it can hardly differ: among replicas, for data and a leader that is
  * replaced, and for data or wrong answers and a service that is broken.
  */
-function placeOf(finding: FindingKind, symptoms: ExpectationResult[], { experiment, observed }: Case): string {
+function placeOf(finding: FindingKind, symptoms: ExpectationResult[], one: Case): string {
+  const { experiment, observed } = one
   const { id, kind, service } = experiment
   if (kind === 'replica-dies') return `${service}-dies`
-  if (finding === 'no-recovery' || finding === 'outage' || finding === 'degraded' || kind === 'power-cut') return id
-  const missing = awayIn(experiment)
+  if (finding === 'no-recovery' || finding === 'outage' || finding === 'degraded' || kind === 'power-cut')
+    return placeIn(experiment)
+  const missing = awayIn(symptoms, one)
   if (missing === null) return leaderOf(experiment) ?? id
   // An answer that is wrong only if a call is cut short, or late, has a cause of its own.
   const isUsual = (request: string): boolean => observed.reliance(request, missing) === 'wrong-answers'
@@ -57,10 +61,10 @@ function placeOf(finding: FindingKind, symptoms: ExpectationResult[], { experime
 }
 
 /** Returns the service that its callers can't use during an experiment, if only for a moment. */
-function awayIn(experiment: Experiment): string | null {
-  const { kind, service, link } = experiment
-  if (kind === 'start-without') return endsOf(link!)[1]
-  return kind === 'bounce' || kind === 'deployment' ? service : missingIn(experiment)
+function awayIn(symptoms: ExpectationResult[], one: Case): string | null {
+  const { kind, service, link } = one.experiment
+  if (kind === 'start-without') return precedesExit(symptoms, one) ? service : endsOf(link!)[1]
+  return kind === 'bounce' || kind === 'deployment' ? service : missingIn(one.experiment)
 }
 
 function seenOf(finding: FindingKind, symptoms: ExpectationResult[], one: Case): Message[] {
