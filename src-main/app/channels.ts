@@ -148,7 +148,9 @@ export function shellHandlers(
     },
     'checkup:save': async ({ checkup, format }) => {
       const result = await ask('checkup:result', { checkup })
-      return saveReport(result.title, checkup, format, () => renderCheckup(result, format, print))
+      return saveReport(result.title, checkup, format, () =>
+        renderCheckup(result, format, print, (run) => ask('run:result', { run })),
+      )
     },
     'comparison:save': async ({ comparison, format }) => {
       const document = describeComparison(await ask('comparison:result', { comparison }))

@@ -7,8 +7,9 @@ import { appendFileSync, existsSync, statSync } from 'node:fs'
 import { relative, resolve } from 'node:path'
 import { startOf } from '@shared/plan/editing/edit'
 import { describeGate, omissionsOf, reasonsOf, type Remark } from '@shared/result/studies/gate'
+import type { RepeatModel } from '@shared/result/studies/repeat'
 import type { Gate } from '@shared/run/studies/gate'
-import { markdownOf } from '../report/markdown'
+import { commentOf } from '../report/markdown'
 import { writeCommand } from './log-commands'
 import type { NamedPlan } from './repeating'
 
@@ -19,10 +20,10 @@ const ANNOTATIONS_MAX = 10
 const LEVELS = ['error', 'warning'] as const
 type Level = (typeof LEVELS)[number]
 
-export function tellGitHub(gate: Gate, plans: readonly NamedPlan[]): void {
+export function tellGitHub(gate: Gate, plans: readonly NamedPlan[], models: readonly RepeatModel[] = []): void {
   const { GITHUB_ACTIONS, GITHUB_STEP_SUMMARY: summary, GITHUB_WORKSPACE: workspace = '.' } = process.env
   if (GITHUB_ACTIONS !== 'true') return
-  const text = markdownOf(describeGate(gate))
+  const text = commentOf(describeGate(gate, models))
   if (summary && (existsSync(summary) ? statSync(summary).size : 0) + Buffer.byteLength(text) <= SUMMARY_BYTES_MAX)
     appendFileSync(summary, text)
   const found = gate.plans.flatMap((plan, i) => {

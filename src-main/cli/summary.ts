@@ -68,8 +68,10 @@ export function linesOf(block: Block, width = WIDTH): string[] {
       return timelineText(block.chart, width)
     case 'sequence':
       return sequenceLines(block.sequence, width)
-    // Only the collapsed parts have these. The report shows them.
+    // The report shows these.
     case 'details':
+    case 'map':
+    case 'page':
     case 'operations':
     case 'plot':
       return []

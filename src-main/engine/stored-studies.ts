@@ -35,13 +35,15 @@ interface Kind {
 }
 
 const checkup: Kind = {
-  open({ store }, id) {
-    const result = storedCheckup(store, id)!
+  open(archive, id) {
+    const result = storedCheckup(archive.store, id)!
     return {
       title: result.title,
       result,
       document: describeCheckup(result),
-      ...inFormats(repeatFormatNames, (format, print) => renderCheckup(result, format, print)),
+      ...inFormats(repeatFormatNames, (format, print) =>
+        renderCheckup(result, format, print, (run) => archive.model(run)),
+      ),
     }
   },
   compare({ store }, ids) {

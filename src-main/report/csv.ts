@@ -61,6 +61,8 @@ function tablesIn(block: Block, name: string): Named[] {
         : [{ name, columns: named(say.factColumns), rows: [[block.title, block.text]] }]
     case 'text':
     case 'list':
+    case 'map':
+    case 'page':
     case 'operations':
     case 'plot':
     case 'sequence':

@@ -12,12 +12,13 @@ import { describeCheckup } from '@shared/result/studies/checkup'
 import { describeRepeat, type RepeatModel } from '@shared/result/studies/repeat'
 import type { ReportModel } from '@shared/run/report'
 import type { Checkup } from '@shared/run/studies/checkup'
+import { checkupPage, type ModelOf } from './checkup-page'
 import { csvOf, renderCsv } from './csv'
 import { renderFilm } from './film/film'
 import { forScripts } from './for-scripts'
 import { htmlOf, renderHtml } from './html'
 import { renderJunit } from './junit'
-import { markdownOf, renderMarkdown } from './markdown'
+import { commentOf, markdownOf, renderMarkdown } from './markdown'
 
 export type TextFormat = Exclude<ReportFormat, 'pdf'>
 
@@ -62,10 +63,13 @@ export async function renderCheckup(
   checkup: Checkup,
   format: RepeatFormat,
   print: Printer,
+  modelOf: ModelOf,
 ): Promise<string | Uint8Array> {
   if (format === 'json') return `${JSON.stringify(checkup, null, 2)}\n`
   if (format === 'junit') return forScripts('checkupJunit', checkup)
-  return format === 'csv' ? forScripts('checkupCsv', checkup) : renderDocument(describeCheckup(checkup), format, print)
+  if (format === 'csv') return forScripts('checkupCsv', checkup)
+  if (format === 'md') return commentOf(describeCheckup(checkup, { evidenceOf: () => [] }))
+  return renderDocument(await checkupPage(checkup, modelOf, { hasFilms: format === 'html' }), format, print)
 }
 
 /** @throws FaultlineError when the browser engine fails; HTML still works then */

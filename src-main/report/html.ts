@@ -1,5 +1,5 @@
 /**
- * Draws a result as one HTML file without requests, so that it can be mailed, archived and printed. Only the film adds
+ * Draws a result as one HTML file without requests, so that it can be mailed, archived and printed. Only films add
  * a script.
  */
 import { createHash } from 'node:crypto'
@@ -9,10 +9,12 @@ import { translated } from '@shared/languages/translated'
 import { Markup, markup } from '@shared/markup'
 import { plotSvg } from '@shared/result/charts/plot-svg'
 import { sequenceHtml } from '@shared/result/charts/sequence-drawing'
+import type { TimelineChart } from '@shared/result/charts/timeline'
 import { type LaneBar, layOut, type Violation } from '@shared/result/charts/violation-lanes'
 import { describeRun } from '@shared/result/describe'
 import {
   type Block,
+  blocksOf,
   type Cell,
   type Column,
   type Document,
@@ -24,6 +26,7 @@ import {
   type Text,
   cellText,
 } from '@shared/result/document'
+import { markedMapSvg } from '@shared/result/maps/marked-map'
 import { faultDetailsId } from '@shared/result/sections/faults'
 import { quantities } from '@shared/result/words/numbers'
 import type { ReportModel } from '@shared/run/report'
@@ -48,15 +51,20 @@ export interface Opening {
 export const htmlOf = (document: Document, isOpen = false, opening: Opening | null = null): string =>
   new Page(document, isOpen, opening).markup.text
 
+const hashOf = (script: string): string => `'sha256-${createHash('sha256').update(script).digest('base64')}'`
+
 class Page {
   /** times that the text links to, in ms */
   private readonly moments = new Set<number>()
+  private readonly all: Block[]
 
   constructor(
     private readonly document: Document,
     private readonly isOpen: boolean,
     private readonly opening: Opening | null,
-  ) {}
+  ) {
+    this.all = blocksOf(document)
+  }
 
   get markup(): Markup {
     const { title, facts, parts } = this.document
@@ -65,12 +73,12 @@ class Page {
       parts.slice(1).map((part) => this.part(part)),
       parts.slice(0, 1).map((part) => this.part(part)),
     ]
-    const verdict = parts
-      .flatMap(({ sections }) => sections.flatMap(({ blocks }) => blocks))
-      .find((block) => block.kind === 'verdict')
+    const verdict = this.all.find((block) => block.kind === 'verdict')
     const { opening } = this
-    const script =
-      opening === null ? '' : `; script-src 'sha256-${createHash('sha256').update(opening.script).digest('base64')}'`
+    // A page in a frame inherits the policy.
+    const pages = this.all.filter((block) => block.kind === 'page')
+    const hashes = [...new Set([...(opening ? [opening] : []), ...pages].map(({ script }) => script))].map(hashOf)
+    const script = hashes.length === 0 ? '' : `; script-src ${hashes.join(' ')}`
     return markup`<!doctype html>
 <html lang="${language}">
 <head>
@@ -158,18 +166,29 @@ ${this.blocks(blocks)}
 ${this.blocks(block.blocks)}
 </details>`
       case 'timeline':
-        return markup`<figure>${timelineSvg(block.chart, this.moments, faultDetailsId)}
+        return markup`<figure>${timelineSvg(block.chart, this.moments, this.hasDetailsOf(block.chart) ? faultDetailsId : null)}
 <figcaption>${legend(block.chart)}
 <p>${block.chart.caption}</p></figcaption></figure>`
       case 'plot':
         return markup`<figure class="plot"><h4>${block.plot.title}</h4>
 ${new Markup(plotSvg(block.plot))}
 <figcaption><p>${block.plot.caption}</p></figcaption></figure>`
+      case 'map':
+        return markup`<figure class="map">${new Markup(markedMapSvg(block.map))}
+<figcaption>${block.map.caption}</figcaption></figure>`
+      case 'page':
+        return markup`<details class="page"><summary>${block.title}</summary>
+<iframe title="${block.title}" sandbox="allow-scripts" loading="lazy" srcdoc="${block.html}"></iframe></details>`
       case 'sequence':
         return markup`<div class="scroll">${sequenceHtml(block.sequence)}</div>`
       case 'operations':
         return markup`<figure>${operationsSvg(block.violation)}</figure>`
     }
+  }
+
+  private hasDetailsOf({ timeline }: TimelineChart): boolean {
+    const ids = timeline.faults.map(({ id }) => faultDetailsId(id))
+    return this.all.some((block) => block.kind === 'details' && ids.includes(block.id))
   }
 
   private table({ title, columns, rows }: Table): Markup {
@@ -203,8 +222,6 @@ ${new Markup(plotSvg(block.plot))}
         return markup`<time datetime="${part.iso}">${plain(part)}</time>`
       case 'run':
         return markup`<code>${part.id}</code>`
-      case 'link':
-        return markup`<a href="${encodeURIComponent(part.href)}">${part.text}</a>`
       case 'code':
         return markup`<code>${part.text}</code>`
       case 'strong':

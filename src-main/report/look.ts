@@ -53,8 +53,7 @@ h1 { margin: 4px 0 6px; font-size: 30px; line-height: 1.2; letter-spacing: -.01e
 h2 { margin: 44px 0 0; font-size: 20px }
 h3 { display: inline; margin: 0; font-size: 15px }
 h4 { margin: 20px 0 6px; font-size: 13px }
-#verdict > h2 { position: absolute; width: 1px; height: 1px; overflow: hidden; clip-path: inset(50%) }
-#timeline > h2 { margin: 36px 0 12px }
+#verdict > h2, #conclusion > h2, #timeline > h2, #answer > h2 { position: absolute; width: 1px; height: 1px; overflow: hidden; clip-path: inset(50%) }
 .titled > h2 { margin-bottom: 8px; font-size: 17px; overflow-wrap: anywhere }
 
 .verdict { display: flex; flex-wrap: wrap; align-items: center; gap: 4px 14px; margin: 24px 0 0; padding: 16px 20px; border-radius: 8px }
@@ -62,10 +61,12 @@ h4 { margin: 20px 0 6px; font-size: 13px }
 .verdict .sign { font-size: 24px }
 .verdict .end { margin-left: auto; color: var(--text); font-weight: 400 }
 .verdict.good { background: var(--good-ground) }
+.verdict.weak { background: var(--warning-ground) }
 .verdict.bad { background: var(--bad-ground) }
 .verdict.open, .verdict.invalid { background: var(--open-ground) }
 .sentence { margin: 16px 0; font-size: 17px }
 .quote { margin: 0 0 16px; padding: 2px 0 2px 14px; border-left: 3px solid var(--line-strong); color: var(--soft); font-size: 15px }
+.advice { max-width: none; margin: 16px 0; padding: 12px 16px; border-left: 3px solid var(--accent); background: var(--panel) }
 .warning { max-width: none; padding: 12px 16px; border-radius: 6px; background: var(--warning-ground); color: var(--warning) }
 .figures { display: grid; grid-template-columns: repeat(auto-fit, minmax(200px, 1fr)); gap: 12px; margin: 0 0 16px }
 .figures div { padding: 14px 18px; background: var(--panel); border: 1px solid var(--line); border-radius: 8px }
@@ -116,6 +117,10 @@ const RUNS = ['p50', 'p99', 'leader', 'unknown', 'resource', 'traffic']
 
 const CHART = `
 figure { margin: 0 }
+.map { max-width: 820px }
+.titled > figure, .titled > ul { margin-bottom: 12px }
+details.page { margin-bottom: 12px; border: 0; color: var(--accent) }
+details.page > iframe { width: 100%; height: 680px; margin-left: 0; border: 1px solid var(--line); border-radius: 6px }
 svg { display: block; width: 100%; height: auto }
 svg text { font-size: 11px; fill: var(--text) }
 svg .name, svg .tick { text-anchor: end }
@@ -209,7 +214,7 @@ const PRINT = `
   summary, .section > summary { padding: 6px 0 }
   summary::before { display: none }
   h1 { font-size: 20px }
-  h2, #timeline > h2 { margin: 16px 0 4px; font-size: 15px }
+  h2 { margin: 16px 0 4px; font-size: 15px }
   .titled > h2 { font-size: 13px }
   .sequence { font-size: 10px }
   h3, .sentence { font-size: 12px }
@@ -232,6 +237,9 @@ const PRINT = `
   figcaption { margin-top: 4px }
   figcaption p { max-width: none }
   .timeline { max-height: 110mm }
+  .map svg { max-height: 55mm }
+  .advice { margin: 8px 0; padding: 6px 10px; font-size: 11px; break-inside: avoid }
+  details.page { display: none }
 }`
 
 export const look = [

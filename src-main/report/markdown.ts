@@ -25,7 +25,19 @@ const BYTES_MAX = 60_000
 
 export const renderMarkdown = (model: ReportModel): string => markdownOf(describeRun(model))
 
-export function markdownOf({ title, facts, parts }: Document): string {
+/** People read about this much of a comment on a pull request, with what is folded. */
+const COMMENT_BYTES_MAX = 8_000
+
+/** Leaves only the opening unfolded, and keeps as many of the other sections as a comment can take. */
+export function commentOf({ parts, ...rest }: Document): string {
+  const [opening, ...others] = parts[0]!.sections
+  const folded = { id: 'details', question: words.files.details, sections: others }
+  const all = [{ ...parts[0]!, sections: [opening!] }, folded, ...parts.slice(1)]
+  return markdownOf({ ...rest, parts: all }, COMMENT_BYTES_MAX)
+}
+
+/** @param bytesMax the first section may exceed it */
+export function markdownOf({ title, facts, parts }: Document, bytesMax = BYTES_MAX): string {
   const pages = [`# ${escaped(title)}`, ...(facts.length === 0 ? [] : [facts.map(text).join(' · ')])]
   const leftOut: string[] = []
   let bytes = 0
@@ -34,7 +46,7 @@ export function markdownOf({ title, facts, parts }: Document): string {
     for (const { title: name, summary = '', isTitled, blocks } of sections) {
       const open = (): string => `${isTitled ? `### ${escaped(name)}\n\n` : ''}${drawn(blocks)}`
       const page = `${heading}${question === null ? open() : folded([{ kind: 'strong', text: name }, summary], blocks)}`
-      if (bytes + Buffer.byteLength(page) > BYTES_MAX) leftOut.push(name)
+      if (bytes + Buffer.byteLength(page) > (bytes === 0 ? BYTES_MAX : bytesMax)) leftOut.push(name)
       else {
         pages.push(page)
         bytes += Buffer.byteLength(page)
@@ -42,10 +54,17 @@ export function markdownOf({ title, facts, parts }: Document): string {
       }
     }
   }
-  return `${[...pages, ...(leftOut.length === 0 ? [] : [words.files.leftOut(leftOut)])].join('\n\n')}\n`
+  return `${[...pages, ...(leftOut.length === 0 ? [] : [words.files.leftOut(inShort(leftOut))])].join('\n\n')}\n`
 }
 
-const drawn = (blocks: readonly Block[]): string => blocks.map(block).join('\n\n')
+const NAMED_MAX = 8
+
+const inShort = (titles: string[]): string[] =>
+  titles.length <= NAMED_MAX
+    ? titles.map(escaped)
+    : [...titles.slice(0, NAMED_MAX - 1).map(escaped), words.files.others(titles.length - NAMED_MAX + 1)]
+
+const drawn = (blocks: readonly Block[]): string => blocks.map(block).filter(Boolean).join('\n\n')
 
 function block(one: Block): string {
   switch (one.kind) {
@@ -74,6 +93,9 @@ function block(one: Block): string {
       return fenced(timelineText(one.chart).join('\n'))
     case 'plot':
       return `**${escaped(one.plot.title)}**: ${escaped(one.plot.summary)}`
+    case 'map':
+    case 'page':
+      return ''
     case 'sequence':
       return fenced(sequenceLines(one.sequence).join('\n'))
     case 'operations':

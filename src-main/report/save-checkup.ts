@@ -1,9 +1,8 @@
 /** Writes the files of a check-up: `checkup.json`, the report, and the plan and the film of each finding. */
-import { describeCheckup } from '@shared/result/studies/checkup'
 import { filesOfRow } from '@shared/result/studies/checkup-rows'
-import type { ReportModel } from '@shared/run/report'
 import type { Checkup } from '@shared/run/studies/checkup'
 import { writeFiles } from '../output/write'
+import { checkupPage, type ModelOf } from './checkup-page'
 import { textFormats } from './formats'
 import { htmlOf } from './html'
 
@@ -15,14 +14,10 @@ export const CHECKUP_FILES = ['checkup.json', 'report.html'] as const
  * @param modelOf returns the result of a run
  * @throws FaultlineError when a file can't be written
  */
-export async function saveCheckup(
-  checkup: Checkup,
-  dir: string,
-  modelOf: (run: string) => Promise<ReportModel>,
-): Promise<string[]> {
+export async function saveCheckup(checkup: Checkup, dir: string, modelOf: ModelOf): Promise<string[]> {
   const files: Record<string, string> = {
     'checkup.json': `${JSON.stringify(checkup, null, 2)}\n`,
-    'report.html': htmlOf(describeCheckup(checkup, (file) => file)),
+    'report.html': htmlOf(await checkupPage(checkup, modelOf, { hasFilms: true, pathOf: (file) => file })),
   }
   for (const row of checkup.rows.filter(({ state }) => state === 'found')) {
     files[filesOfRow(row).plan] = row.plan!

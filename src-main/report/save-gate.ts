@@ -8,7 +8,7 @@ import { jsonOf } from '@shared/text'
 import { textOrNothing } from '../output/read'
 import { areWritable, writeFiles } from '../output/write'
 import { forScripts } from './for-scripts'
-import { markdownOf } from './markdown'
+import { commentOf } from './markdown'
 import { fileNameOf } from './save'
 import { REPEAT_FILES, saveRepeat } from './save-comparison'
 
@@ -18,7 +18,7 @@ export const GATE_FILES = ['summary.md', 'junit.xml', 'gate.json'] as const
 export async function saveGate(gate: Gate, models: readonly RepeatModel[], dir: string): Promise<string[]> {
   const reports = models.map((model) => saveRepeat(model, folderOf(model.result, dir)).at(-1)!)
   const files: Record<(typeof GATE_FILES)[number], string> = {
-    'summary.md': markdownOf(describeGate(gate)),
+    'summary.md': commentOf(describeGate(gate, models)),
     'junit.xml': await forScripts('gateJunit', gate.plans, models),
     'gate.json': `${JSON.stringify(gate, null, 2)}\n`,
   }

@@ -2,6 +2,7 @@
 <script setup lang="ts">
 import { plotSvg } from '@shared/result/charts/plot-svg'
 import { type Block, plain, cellText } from '@shared/result/document'
+import { markedMapSvg } from '@shared/result/maps/marked-map'
 import KeyFigure from '../parts/KeyFigure.vue'
 import DisclosureBox from './DisclosureBox.vue'
 import OperationsView from './OperationsView.vue'
@@ -49,10 +50,15 @@ defineProps<{ block: Block }>()
     <div v-html="plotSvg(block.plot)" />
     <p class="soft small">{{ block.plot.caption }}</p>
   </figure>
+  <figure v-else-if="block.kind === 'map'" class="plot">
+    <!-- The function escapes all texts. -->
+    <div v-html="markedMapSvg(block.map)" />
+    <figcaption class="soft small legend">{{ block.map.caption }}</figcaption>
+  </figure>
   <SequenceView v-else-if="block.kind === 'sequence'" :sequence="block.sequence" />
   <OperationsView v-else-if="block.kind === 'operations'" :violation="block.violation" :faults="block.faults" />
   <TableView v-else-if="block.kind === 'table'" :table="block" />
-  <DisclosureBox v-else :id="block.id" class="details">
+  <DisclosureBox v-else-if="block.kind === 'details'" :id="block.id" class="details">
     <template #summary>
       <span v-for="(text, i) in block.summary" :key="i" class="column grow cut-off" :title="plain(text)"
         ><TextView :text="text"
@@ -107,6 +113,14 @@ pre {
   background: var(--warning-ground);
 }
 
+.advice {
+  max-width: none;
+  padding: 6px 12px;
+  border-left: 3px solid var(--accent);
+  border-radius: 0 var(--radius) var(--radius) 0;
+  background: var(--raised);
+}
+
 .quote {
   font-style: italic;
 }
@@ -141,7 +155,7 @@ pre {
   max-width: 700px;
 }
 
-.plot figcaption {
+.plot figcaption:not(.legend) {
   font-weight: 600;
 }
 

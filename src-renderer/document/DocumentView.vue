@@ -27,7 +27,8 @@ type Place = 'top' | 'left' | 'right' | 'bottom'
 function placeOf(block: Block): Place {
   if (block.kind === 'timeline') return 'bottom'
   if (block.kind === 'table' && block.isWide) return 'top'
-  if (block.kind === 'verdict' || (block.kind === 'text' && block.look === 'warning')) return 'top'
+  if (block.kind === 'verdict' || (block.kind === 'text' && (block.look === 'warning' || block.look === 'advice')))
+    return 'top'
   return block.kind === 'figures' || (block.kind === 'text' && block.look === undefined) ? 'right' : 'left'
 }
 const placed = (place: Place): Block[] =>

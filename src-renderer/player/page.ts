@@ -35,8 +35,8 @@ function showOnAxis({ atMs, span }: View, isPlaying = false): void {
   brush.hidden = span === null
   if (span)
     brush.style.cssText = `left: ${percentOf(span.fromMs - film.fromMs)}; width: ${percentOf(span.toMs - span.fromMs)}`
-  // The address follows without a new entry in the browser's history.
-  if (!isPlaying && !drag && (span || atMs !== null))
+  // The address follows without a new entry in the browser's history. A film in a frame has none.
+  if (!isPlaying && !drag && location.protocol !== 'about:' && (span || atMs !== null))
     history.replaceState(null, '', span ? fragmentOfSpan(span) : fragmentOf(player.atMs))
 }
 

@@ -4,12 +4,10 @@
  */
 import { filmWords, texts, words } from '../languages'
 import { translated } from '../languages/translated'
-import { has } from '../plan/capabilities'
 import { faultKinds } from '../plan/faults'
 import type { FaultFamily } from '../plan/faults/fault'
-import { requestsSent } from '../plan/load/workload'
 import { outlineOf } from '../plan/parse'
-import { entryServices } from '../plan/topology/services'
+import { callGraphOf } from '../result/maps/call-graph'
 import type { CallGraph } from '../result/maps/call-layers'
 import { nearFaultText } from '../result/sections/declared-checks'
 import { type LogLine, logLines } from '../result/words/events'
@@ -139,10 +137,10 @@ export function filmOf(model: ReportModel, logs = model.logs): Film {
 /** The plan of a run has the outline of its services, so today's description is not read. */
 function filmServicesOf({ links, nodes }: Timeline, planText: string): FilmServices | null {
   const plan = links && nodes.length > 0 ? outlineOf(planText, noDescriptions)?.plan : null
-  if (!links || !plan || !has(plan, 'services')) return null
-  const { services } = plan.cluster
+  const graph = plan && callGraphOf(plan)
+  if (!links || !graph) return null
   return {
-    graph: { services, entries: entryServices(services, requestsSent(plan)) },
+    graph,
     links: links.map((series) => ({
       link: series.link,
       labels: series.perRequest.map((value) =>

@@ -29,7 +29,7 @@ import { limits, overhead, plan, reproduce, terms, validity } from './sections/m
 import { intervals, objectives, service } from './sections/service'
 import { checkDetails, checkVerdicts } from './sections/declared-checks'
 import { serviceFacts } from './sections/services'
-import { timeline, verdict } from './sections/summary'
+import { conclusion, expectations, timeline, verdict } from './sections/summary'
 
 /** Returns a section, or one for each of several things; null if it doesn't apply to this run. */
 type Describe = (model: ShownModel) => Section | Section[] | null
@@ -47,12 +47,13 @@ const parts: readonly (readonly [id: string, question: string | null, sections: 
     [
       debrief,
       verdict,
-      checkVerdicts,
-      findings,
-      notSeen,
       deletedRecords,
       judgedAgain,
       needing('load', timeline),
+      conclusion,
+      checkVerdicts,
+      findings,
+      notSeen,
       needing('services', calls),
       damage,
       story,
@@ -62,6 +63,7 @@ const parts: readonly (readonly [id: string, question: string | null, sections: 
     'what',
     words.questions.what,
     [
+      expectations,
       tried,
       footprints,
       intended,

@@ -4,11 +4,13 @@
  * Each output (window, HTML, Markdown, CSV, terminal) knows how to draw a block, and nothing about its meaning. So a
  * new section is written once, and a new format is one file.
  */
+import { words } from '../languages'
 import type { Timeline } from '../run/report'
 import type { Plot } from './charts/plot'
 import type { Sequence } from './charts/sequence'
 import type { TimelineChart } from './charts/timeline'
 import type { Violation } from './charts/violation-lanes'
+import type { MarkedMap } from './maps/marked-map'
 import { NONE, type Quantity, quantities, utcTime } from './words/numbers'
 
 /**
@@ -31,8 +33,6 @@ export type Inline =
   | { kind: 'moment'; atMs: number }
   /** date and time in ISO 8601; window and terminal show it in the local time zone, files in UTC */
   | { kind: 'time'; iso: string }
-  /** opens a file in the folder of the document */
-  | { kind: 'link'; href: string; text: string }
   | { kind: 'code' | 'strong' | 'note'; text: string }
   | { kind: 'tone'; tone: Tone; text: string }
 
@@ -89,7 +89,7 @@ export interface Details {
 
 export type Block =
   | { kind: 'verdict'; tone: Tone; sign: string; headline: string; sentence: string; end: string }
-  | { kind: 'text'; text: Text; look?: 'note' | 'warning' | 'quote' }
+  | { kind: 'text'; text: Text; look?: 'note' | 'warning' | 'quote' | 'advice' }
   | { kind: 'list'; items: readonly Text[]; isNumbered?: true }
   /** text to copy; with a title, it is also part of a table in CSV */
   | { kind: 'code'; text: string; title?: string }
@@ -101,6 +101,10 @@ export type Block =
   | { kind: 'operations'; violation: Violation; faults: Timeline['faults'] }
   /** the calls of one request */
   | { kind: 'sequence'; sequence: Sequence }
+  /** services and their links, with the weak ones marked */
+  | { kind: 'map'; map: MarkedMap }
+  /** a whole page that a file carries inside, such as a film. `script` is the only one in it */
+  | { kind: 'page'; title: string; html: string; script: string }
   | Table
   | Details
 
@@ -185,6 +189,12 @@ export const signed = (tone: Tone, text: string): Inline => ({ kind: 'tone', ton
 export const paragraph = (text: Text): Block => ({ kind: 'text', text })
 export const note = (text: Text): Block => ({ kind: 'text', look: 'note', text })
 export const warning = (text: Text): Block => ({ kind: 'text', look: 'warning', text })
+/** Says what to do. */
+export const advice = (text: string): Block => ({
+  kind: 'text',
+  look: 'advice',
+  text: [strong(words.summary.next), ` ${text}`],
+})
 export const list = (items: readonly Text[]): Block => ({ kind: 'list', items })
 /** Returns the mark before an item of a list, in outputs that have only text. */
 export const markOf = ({ isNumbered }: { isNumbered?: true }, index: number): string =>

@@ -10,6 +10,7 @@ import { type Metric, metrics } from '../plan/expectations/metrics'
 import { faultKinds } from '../plan/faults'
 import { PLAYGROUND_TITLE } from '../plan/templates/playground'
 import type { Effects } from '../run/figures/effects'
+import { GOOD_ANSWER, type SloResult } from '../run/figures/slo'
 import { hasViolation } from '../run/evidence'
 import {
   type ExpectationResult,
@@ -84,12 +85,7 @@ export const summaryOf = (report: Report): Message =>
 /** Returns the reason for the verdict, and the objectives that were missed although no expectation says so. */
 export function reasonOf(report: Report): Message {
   if (report.valid)
-    return message.grammar.sentences([
-      decisionOf(report),
-      ...missedObjectives(report),
-      ...loweredLoad(report.warm_up),
-      ...uncheckedSettings(report),
-    ])
+    return message.grammar.sentences([decisionOf(report), ...missedObjectives(report), ...remarksOn(report)])
   const violations = report.expectations.filter((one) => hasViolation([one])).map((one) => missedText(one, report))
   return message.grammar.sentences([
     tell.asSentences(report.invalid),
@@ -97,14 +93,24 @@ export function reasonOf(report: Report): Message {
   ])
 }
 
+/** Returns what limits every statement about a valid run. */
+export const remarksOn = (report: Report): Message[] => [...loweredLoad(report.warm_up), ...uncheckedSettings(report)]
+
 const uncheckedSettings = ({ unchecked_settings: settings }: Report): Message[] =>
   settings
     ? [message.journals.settingsUnchecked(Object.entries(settings).map(([name, value]) => `${name}: ${value}`))]
     : []
 
+/** Returns the objectives that a person has set. That of a check-up only says what a good answer is. */
+export const objectivesOf = ({ slos = [], expectations }: Report): SloResult[] =>
+  slos.filter(({ name }) => name !== GOOD_ANSWER || expectations.some(({ slo }) => slo === name))
+
 /** Returns a sentence for each missed objective that decides nothing, because the plan doesn't expect it to be met. */
-export function missedObjectives({ slos = [], expectations }: Report): Message[] {
-  const missed = slos.filter(({ name, met }) => met === false && !expectations.some(({ slo }) => slo === name))
+export function missedObjectives(report: Report): Message[] {
+  const isExpected = (name: string): boolean => report.expectations.some(({ slo }) => slo === name)
+  const missed = isPlayground(report.plan.title)
+    ? []
+    : objectivesOf(report).filter(({ name, met }) => met === false && !isExpected(name))
   return missed.map(({ name, achieved, objective, budget_used: used }) =>
     tell.missedObjective(name, achieved!, objective, used === null ? null : Math.round(used * 100)),
   )
@@ -162,7 +168,7 @@ export const invalidText = ({ invalid }: Pick<RunSummary, 'invalid'>): string =>
 /** Many faults often have the same reason, so only a few are listed. */
 const NAMED_MAX = 3
 /** An answer after this time is worth a word, even if the plan has no time limit. */
-const SLOW_MS = 1_000
+export const SLOW_MS = 1_000
 
 function withoutEffect(faults: readonly FaultResult[]): Message[] {
   const found = faults.filter(({ not_shown }) => not_shown !== undefined)
@@ -201,7 +207,7 @@ export function expectationName(expectation: Expected): Message {
 export const expectationLabel = (expectation: Expected): string => translated(expectationName(expectation))
 
 /** Formats the observed value in its unit. For latencies and response times it adds the share of failures. */
-function observedValue(expectation: ExpectationResult, report: Pick<Report, 'goodput' | 'faults'>): Text {
+export function observedValue(expectation: ExpectationResult, report: Pick<Report, 'goodput' | 'faults'>): Text {
   const { metric, fault, observed, held } = expectation
   const own = report.faults.filter(({ id }) => fault === undefined || id === fault || id.startsWith(`${fault}.`))
   if (observed === null) {

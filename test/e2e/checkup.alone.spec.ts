@@ -77,7 +77,7 @@ test('a check-up finds that users of a shop without a timeout hang, and the next
   await page.getByRole('button', { name: 'Select none' }).click()
   await page.getByLabel('payments doesn’t answer').check()
   await page.getByRole('button', { name: 'Start check-up' }).click()
-  await expect(row).toContainText('Allowed by promises', { timeout: RUNS_MS })
+  await expect(row).toContainText('Within limits', { timeout: RUNS_MS })
   await page
     .getByRole('button', { name: /^Check-up of Shop/ })
     .nth(1)
@@ -85,7 +85,7 @@ test('a check-up finds that users of a shop without a timeout hang, and the next
   await page.getByRole('main').getByRole('button', { name: 'Compare' }).click()
   await expect(page.getByText('0 experiments got worse, 1 got better')).toBeVisible()
   await expect(page.getByRole('row', { name: /long-wait:orders->payments/ })).toContainText('Gone')
-  await expect(row).toContainText(/better.*(Outage|Degraded).*Allowed by promises/i)
+  await expect(row).toContainText(/better.*(Outage|Degraded).*Within limits/i)
   await expectAccessible(page)
   await expectToFit(lab, 'checkup-changes')
 })

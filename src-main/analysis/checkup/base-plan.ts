@@ -4,6 +4,7 @@ import { texts } from '@shared/languages'
 import { totalRatePerS } from '@shared/plan/load/loads'
 import type { Plan } from '@shared/plan/plan'
 import { formatDuration } from '@shared/plan/reading/units'
+import { GOOD_ANSWER } from '@shared/run/figures/slo'
 import { upToText } from '@shared/plan/sections/open-rate'
 import { totalPerS } from '@shared/run/records/warm-up'
 import type { Report } from '@shared/run/report'
@@ -41,7 +42,7 @@ export function basePlan(system: string, description: Description | null): strin
     'load:',
     ...groups.map((group) => `  - ${inLine(group)}`),
     'slos:',
-    `  - { name: availability, objective: 99%, good: { within: ${formatDuration(promises.withinMs)} } }`,
+    `  - { name: ${GOOD_ANSWER}, objective: 99%, good: { within: ${formatDuration(promises.withinMs)} } }`,
     'alerts: []',
     'phases: { warmup: until steady, baseline: 2s, faults: 3s, recovery: until recovered or 13s, hold: 2s }',
     '',

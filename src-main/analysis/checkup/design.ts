@@ -2,6 +2,7 @@
 import { message } from '@shared/languages/message'
 import { has } from '@shared/plan/capabilities'
 import type { Plan } from '@shared/plan/plan'
+import { callGraphOf } from '@shared/result/maps/call-graph'
 import { withAccepted } from '@shared/run/studies/accepted'
 import type { Checkup } from '@shared/run/studies/checkup'
 import type { Agenda, Design, StudyHeader, StudyRuns } from '@shared/run/studies/study'
@@ -109,6 +110,7 @@ export class CheckupDesign implements Design<Checkup> {
       ...withAccepted(rows, diagnosis.weaknesses ?? [], basis.description?.accepted ?? []),
       ...(this.examined.isStrict && { strict: true as const }),
     }
+    const graph = callGraphOf(basis.plan)
     const unused = basis.control?.unused_links ?? []
     return {
       checkup: header.comparison,
@@ -125,6 +127,7 @@ export class CheckupDesign implements Design<Checkup> {
       fault_ms: basis.faultMs,
       warm_up: basis.control?.warm_up,
       ...(unused.length > 0 && { unused_links: unused }),
+      ...(graph && { graph }),
       ...diagnosis,
       ...judged,
     }

@@ -22,6 +22,7 @@ import {
 import { dataFolder } from '../../engine/processes/paths'
 import { projectIn } from '../../engine/systems/described/projects/prepare'
 import { requireOutput } from '../../output/write'
+import type { ModelOf } from '../../report/checkup-page'
 import { renderCheckup } from '../../report/formats'
 import { CHECKUP_FILES, saveCheckup } from '../../report/save-checkup'
 import { EXIT } from '../../setup/exit-codes.mjs'
@@ -41,6 +42,11 @@ import { verb } from '../verb'
 
 const { verb: say, page, screen } = texts.checkups
 const { progress, weakness, options: help } = texts.checkupReport
+
+interface Exported {
+  result: Checkup
+  modelOf: ModelOf
+}
 
 export const checkup = verb({
   example: 'faultline checkup compose.yaml --out /tmp/checkup',
@@ -69,7 +75,12 @@ export const checkup = verb({
     const examined = await examineSystem(subject, resolve('.'), dataFolder())
     if (options.list) return listExperiments(examined, out)
     await trustSystemOf(examined.plan, options.trust)
-    const exportTo = await exporter(options, repeatFormatNames, renderCheckup, 'result')
+    const exportTo = await exporter(
+      options,
+      repeatFormatNames,
+      (done: Exported, format, print) => renderCheckup(done.result, format, print, done.modelOf),
+      'result',
+    )
     using _turn = await takeTurn(examined.plan.title, options)
     using archive = await Archive.open()
     const { store, data } = archive
@@ -85,9 +96,10 @@ export const checkup = verb({
       { plan: examined.plan, print: note, isVerbose: options.verbose, ended: lineOf, detail: soFar, news: newsOf },
     )
     const dir = options.out ?? join(data.runs, id)
-    out.line(summaryOfDocument(describeCheckup(result, (file) => shortPath(join(dir, file)))))
-    const saved = await saveCheckup(result, dir, (run) => archive.model(run))
-    const exported = await exportTo(result, result.title, id, dir)
+    out.line(summaryOfDocument(describeCheckup(result, { pathOf: (file) => shortPath(join(dir, file)) })))
+    const modelOf: ModelOf = (run) => archive.model(run)
+    const saved = await saveCheckup(result, dir, modelOf)
+    const exported = await exportTo({ result, modelOf }, result.title, id, dir)
     for (const file of [...saved.slice(0, CHECKUP_FILES.length), ...exported]) out.line(file)
     // The first page can be longer than the terminal.
     if (result.weaknesses?.length) out.line(`\n${linesOf(verdictOf(result))[0]}`)

@@ -86,9 +86,9 @@ export const gate = verb({
       seconds: Math.round((performance.now() - startedMs) / 1_000),
       plans: gated,
     }
-    out.line(summaryOfDocument(describeGate(whole)))
+    out.line(summaryOfDocument(describeGate(whole, models)))
     if (dir !== null) for (const file of await saveGate(whole, models, dir)) out.line(texts.commands.report(file))
-    tellGitHub(whole, plans)
+    tellGitHub(whole, plans, models)
     out.document(whole)
     return exits[answer]
   },

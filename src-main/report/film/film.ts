@@ -9,9 +9,9 @@ import { inBrief, timelineChart, type TimelineChart } from '@shared/result/chart
 import { describeRun } from '@shared/result/describe'
 import { blocksOf, type Document } from '@shared/result/document'
 import type { ReportModel } from '@shared/run/report'
-import { htmlOf } from '../html'
+import { htmlOf, type Opening } from '../html'
 import { legend, timelineSvg } from '../timeline-svg'
-import { filmLook } from './look'
+import { filmLook, framedLook } from './look'
 
 const CHART_HEIGHTS = { requests: 50, latency: 64 }
 
@@ -19,18 +19,27 @@ const CHART_HEIGHTS = { requests: 50, latency: 64 }
 export function renderFilm(model: ReportModel): string {
   const document = describeRun(model)
   const chart = timelineChart(model.timeline)
-  return htmlOf(
-    document,
-    false,
-    chart && { markup: opening(model, document, inBrief(chart)), style: filmLook, script: FILM_PLAYER },
-  )
+  return htmlOf(document, false, chart && openingOf(model, document, chart, true))
 }
 
-function opening(model: ReportModel, document: Document, chart: TimelineChart): Markup {
+/** Returns the film without its report, for a frame inside another file. */
+export function filmPage(model: ReportModel, chart: TimelineChart): { html: string; script: string } {
+  const document = describeRun(model)
+  const opening = openingOf(model, document, chart, false)
+  return { html: htmlOf({ ...document, facts: [], parts: [] }, false, opening), script: opening.script }
+}
+
+const openingOf = (model: ReportModel, document: Document, chart: TimelineChart, hasReport: boolean): Opening => ({
+  markup: playerOf(model, document, inBrief(chart), hasReport),
+  style: filmLook + (hasReport ? '' : framedLook),
+  script: FILM_PLAYER,
+})
+
+function playerOf(model: ReportModel, document: Document, chart: TimelineChart, hasReport: boolean): Markup {
   const { timeline } = model
   const verdict = blocksOf(document).find((block) => block.kind === 'verdict')
   return markup`<template id="film"><section class="film" aria-label="${words.film}">
-<header>${verdict ? markup`<span class="badge ${verdict.tone}">${verdict.sign} ${verdict.headline}</span>` : null}<h1>${document.title}</h1><p>${verdict ? verdict.sentence : ''}</p><a href="#verdict">${words.report} ↓</a></header>
+<header>${verdict ? markup`<span class="badge ${verdict.tone}">${verdict.sign} ${verdict.headline}</span>` : null}<h1>${document.title}</h1><p>${verdict ? verdict.sentence : ''}</p>${hasReport ? markup`<a href="#verdict">${words.report} ↓</a>` : null}</header>
 <div data-part="player"></div>
 <button type="button" data-part="copy" title="${words.copyTitle}">${words.copy}</button>
 <div class="axis">

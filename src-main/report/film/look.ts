@@ -49,3 +49,7 @@ body.has-film > main { padding-bottom: 80px }
   .film svg { min-width: 0 }
 }
 @media print { .film { display: none } }`
+
+/** A film in a frame has no report, and no address to copy. */
+export const framedLook = `
+body.has-film > header, body.has-film > main, .film [data-part=copy] { display: none }`

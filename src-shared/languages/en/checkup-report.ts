@@ -26,7 +26,18 @@ export const checkupReport = {
     noneConfirmed: (count: number) => `${plural(count, 'weakness was', 'weaknesses were')} seen, but not confirmed.`,
     accepted: (count: number) => `${plural(count, 'known weakness is', 'known weaknesses are')} accepted.`,
     incomplete: 'The check-up is not complete.',
+    more: (count: number) => `${count} more ${count === 1 ? 'follows' : 'follow'} below.`,
     columns: { number: 'No.', symptom: 'Symptom', weakness: 'Weakness' },
+  },
+
+  map: (hasMarks: boolean) =>
+    `The services, and who calls whom.${hasMarks ? ' A number marks the place of a weakness; red ones are severe.' : ''}`,
+
+  next: {
+    worst: 'Begin with the worst.',
+    unconfirmed: 'Reproduce what was seen before you change anything. It may have been chance.',
+    none: 'Nothing needs to be mended. Run the check-up in CI to notice new weaknesses.',
+    open: 'Read what was not examined, remove the cause, and run the check-up again.',
   },
 
   weakness: {
@@ -41,13 +52,17 @@ export const checkupReport = {
     evidence: 'Evidence',
     measured: 'Tested remedy',
     advice: 'Usual remedy',
-    general: (advice: string) => `${advice} (General advice, not tested here.)`,
     experiments: 'Shown by',
     again: 'Reproduce: ',
+    inExperiment: (experiment: string, noticed: string) => `In the experiment “${experiment}”: ${noticed}`,
+    run: 'Run',
+    play: 'Play the run',
+    chart: 'The requests of the run that showed it. The bar above them is the fault.',
   },
 
   matrix: {
     title: 'What each request needs',
+    declare: 'Declare these needs',
     request: 'Request',
     cells: {
       'wrong-answers': 'wrong answers',

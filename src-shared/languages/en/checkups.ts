@@ -164,7 +164,7 @@ export const checkups = {
       const noticed = single + promised + unavoidable
       const outcome =
         noticed > 0 && waiting === 0 && survived + noticed + unknown + notTried === met
-          ? `No broken promise was found, but users noticed ${noticed} of ${plural(survived + noticed, 'fault')}.`
+          ? `No weakness was found, but users noticed ${noticed} of ${plural(survived + noticed, 'fault')}.`
           : `${waiting > 0 ? 'So far, the' : 'The'} system survived ${survived} of ${plural(met, 'fault')}.`
       return [
         met > 0 && outcome,
@@ -172,7 +172,7 @@ export const checkups = {
         unconfirmed > 0 && `${plural(unconfirmed, 'finding is', 'findings are')} not confirmed.`,
         single > 0 && `${plural(single, 'crash', 'crashes')} hit a single point of failure.`,
         nothingNew > 0 && `${nothingNew} made requests fail without showing anything new.`,
-        promised > 0 && `${promised} made requests fail within the promises.`,
+        promised > 0 && `${promised} made requests fail within the limits.`,
         unavoidable > 0 && `${unavoidable} caused an unavoidable outage.`,
         unexercised > 0 &&
           `${plural(unexercised, met > 0 ? 'other fault' : 'fault')} ${unexercised === 1 ? 'was' : 'were'} not exercised.`,
@@ -201,10 +201,10 @@ export const checkups = {
     } as Record<FindingKind, string>,
     states: {
       'single-point': 'Single point of failure',
-      unknown: 'Not judged',
+      unknown: 'Inconclusive',
       unavoidable: 'Unavoidable outage',
       'nothing-new': 'Nothing new',
-      promised: 'Allowed by promises',
+      promised: 'Within limits',
       survived: 'Survived',
       'not-exercised': 'Not exercised',
       waiting: 'Waiting',
@@ -221,7 +221,6 @@ export const checkups = {
     unused: (links: string[]) =>
       `No request used ${listed(links)}. Add a request that does, or check its address in the description.`,
     limit: (time: string) => `An answer is late, or not in time, after ${time}.`,
-    film: 'Film',
     run: 'Result and film: ',
     prevents: (settings: string, runs: number) => `With ${settings}, this happened in none of ${plural(runs, 'run')}.`,
     prevented: (settings: string) => `Prevented by ${settings}.`,
@@ -230,7 +229,7 @@ export const checkups = {
     unclear: (settings: string) => `The runs with ${settings} don’t show whether that prevents it.`,
     plan: 'A plan that reproduces it',
     method: 'How was it judged?',
-    promises: 'Promises',
+    promises: 'Limits',
     keepsWrites: 'No acknowledged write is lost.',
     freshReads: 'Reads return the latest write.',
     checksHold: (names: string[]) => `These checks hold after each experiment: ${listed(names)}.`,
@@ -240,7 +239,7 @@ export const checkups = {
     outage: (time: string) =>
       `Requests fail for at most ${time}, unless the description says that they need what is broken.`,
     waits: (time: string) => `Users wait at most ${time} for an error.`,
-    change: 'A description states its own promises under “promises”: see `faultline handbook checkup`.',
+    change: 'A description sets its own limits under “promises”: see `faultline handbook checkup`.',
     lengths: 'Faults and runs',
     reaction: (reaction: string, fault: string) =>
       `The system needed ${reaction} to replace a dead node, so faults on nodes last ${fault}.`,
@@ -257,7 +256,7 @@ export const checkups = {
     headlines: { worse: 'WORSE', better: 'BETTER', mixed: 'MIXED', same: 'NO CHANGE', unclear: 'UNCLEAR' },
     sentence: (worse: number, better: number, same: number, unclear: number) =>
       `${plural(worse, 'experiment')} got worse, ${better} got better, and ${same} had the same result.${unclear === 0 ? '' : ` ${unclear} can’t be compared: a finding is not confirmed, or a result is missing.`}`,
-    otherPromises: 'The two check-ups held the system to different promises.',
+    otherPromises: 'The two check-ups held the system to different limits.',
     pairsOnly: 'A check-up can be compared with exactly one other check-up.',
   },
 
@@ -285,7 +284,7 @@ export const checkups = {
     ran: (number: number, of: number, variant: string, result: string) =>
       `Run ${number} of about ${of}, ${variant}: ${result}`,
     disturbed: 'disturbed',
-    noticed: 'Requests failed, but no promise was broken',
+    noticed: 'Requests failed, but within the limits',
     continue: 'The same command continues this check-up.',
   },
 

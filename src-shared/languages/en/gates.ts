@@ -3,12 +3,12 @@ import type { GateAnswer } from '../../run/studies/gate'
 import { listed, plural } from './grammar'
 
 export const gates = {
-  headline: { passed: 'PASSED', failed: 'FAILED', open: 'NO ANSWER' } satisfies Record<GateAnswer, string>,
+  headline: { passed: 'PASSED', failed: 'FAILED', open: 'INCONCLUSIVE' } satisfies Record<GateAnswer, string>,
   summary: (failed: string[], open: string[], all: number) =>
     failed.length > 0
       ? `${listed(failed)} failed.`
       : open.length > 0
-        ? `${listed(open)} ${open.length === 1 ? 'has' : 'have'} no answer.`
+        ? `${listed(open)} ${open.length === 1 ? 'is' : 'are'} inconclusive.`
         : all === 1
           ? 'The plan passed.'
           : `All ${all} plans passed.`,

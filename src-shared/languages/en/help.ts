@@ -47,12 +47,12 @@ export const help = {
     maintain: 'Maintain this installation:',
   },
   exits: {
-    held: 'done, or the hypothesis held',
+    held: 'done, or the expectations were met',
     internalError: 'internal error',
     usage: 'invalid arguments, or an error in the plan',
     missing: 'something is missing or busy; `faultline doctor` shows what',
     inconclusive: 'no verdict: the run was inconclusive, invalid, stopped by a guard, or failed',
-    notHeld: 'the hypothesis did not hold',
+    notHeld: 'an expectation was not met',
     canceled: 'canceled with Ctrl-C',
   },
   /** arguments and options that several verbs have */
@@ -75,7 +75,7 @@ export const help = {
   },
   verbs: {
     run: {
-      summary: 'run a plan and report whether its hypothesis held',
+      summary: 'run a plan and report whether its expectations were met',
       repeat:
         'run the plan N times with consecutive seeds, and summarize the runs; the same command resumes a stopped repeat',
       new: 'start over instead of resuming',

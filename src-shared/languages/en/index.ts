@@ -15,6 +15,8 @@ import { containerEngine } from './container-engine'
 import { containerNodes } from './container-nodes'
 import { containerLinks } from './container-links'
 import { course } from './course'
+import { opening } from './opening'
+import { toldFaults } from './told-faults'
 import { dataChecks } from './data-checks'
 import { database } from './database'
 import { debriefs } from './debriefs'
@@ -115,6 +117,8 @@ export const texts = {
   containerNodes,
   containerLinks,
   course,
+  opening,
+  toldFaults,
   dataChecks,
   database,
   debriefs,

@@ -20,12 +20,12 @@ export const repeats = {
   summary: ({ held, not_held: notHeld, of, planned }: Tally, missed: string[]) =>
     [
       notHeld > 0
-        ? `The hypothesis did not hold in ${notHeld} of ${plural(of, 'run')}${missed.length === 0 ? '' : `: ${listed(missed)}`}.`
+        ? `The expectations were not met in ${notHeld} of ${plural(of, 'run')}${missed.length === 0 ? '' : `: ${listed(missed)}`}.`
         : held === of && of > 0
-          ? `The hypothesis held in ${['the only run', 'both runs'][of - 1] ?? `all ${of} runs`}.`
+          ? `The expectations were met in ${['the only run', 'both runs'][of - 1] ?? `all ${of} runs`}.`
           : held === 0
             ? 'No run has a verdict.'
-            : `The hypothesis held in ${held} of ${plural(of, 'run')}.`,
+            : `The expectations were met in ${held} of ${plural(of, 'run')}.`,
       held + notHeld === 0 ? '' : openRuns(of - held - notHeld),
       of < planned ? `${planned} runs were planned.` : '',
     ]

@@ -213,28 +213,28 @@ export const results = {
   summary: {
     title: 'Verdict',
     run: (end: string, by: string | null) => `run ${end}${by === null ? '' : `: ${by}`}`,
+    unexpected: 'The plan has no expectation about it, so it doesn’t count for the verdict.',
     byPerson: 'stopped by the user',
     byGuard: (when: string) => `stopped by the guard “${when}”`,
     invalid: 'The numbers below do not describe the system.',
     canceled: 'The run was stopped early. The result covers only the time until then.',
     errored: 'The run was interrupted by an error. The result covers only the time until then.',
-    hypothesis: 'Hypothesis',
     columns: { metric: 'Expectation', expected: 'Expected', observed: 'Observed', result: 'Result' },
     met: '✓ met',
     missed: '✕ not met',
-    open: '? undecided',
-    next: 'Next:',
+    open: '? inconclusive',
+    next: 'What to do:',
     actions: {
       clean: 'Run “faultline clean”: the clean-up after this run was incomplete.',
       invalid: 'Remove the cause, then run the plan again with the same seed.',
-      missed: 'Read what happened under “Why?” in the report. After a change, run the plan again with the same seed.',
+      missed: 'Read what happened under “Why?” in the report.',
       errored: 'Correct the error above first. Otherwise the next run will probably end in the same way.',
       unfinished: 'Run the plan again to its end.',
       badBefore:
         'Find out why the service was bad before the fault, or correct the objective. Then run the plan again.',
       noEffect: 'Find out why the fault had no effect, change the plan, and run it again.',
       inconclusive: 'Add expectations to the plan that a run can answer.',
-      none: 'Run the plan with other seeds before you rely on the result: one run is one trial.',
+      none: 'Nothing needs to be mended. Run the plan with other seeds before you rely on that: one run is one trial.',
     },
   },
 
@@ -637,6 +637,8 @@ export const results = {
   plan: { title: 'Plan', summary: (lines: number) => plural(lines, 'line') },
 
   files: {
+    details: 'Details',
+    others: (sections: number) => `${sections} more`,
     kicker: 'Faultline report',
     leftOut: (sections: string[]) =>
       `Left out, because GitHub refuses longer texts: ${sections.join(', ')}. The HTML report has them.`,
@@ -667,13 +669,15 @@ export const results = {
       'ok, fail, unknown',
       'The operation took effect; it had no effect; it may have taken effect. A write that timed out is unknown.',
     ],
-    general: [
-      ['good', 'A request that meets the plan’s first objective; without an objective, an ok request.'],
-      ['availability', 'Good requests divided by all requests, at their intended start.'],
+    ofObjective: [
       [
         'error budget',
         'The ratio of requests that an objective allows to be bad. The burn rate says how many times too fast it is used.',
       ],
+    ],
+    general: [
+      ['good', 'A request that meets the plan’s first objective; without an objective, an ok request.'],
+      ['availability', 'Good requests divided by all requests, at their intended start.'],
       [
         'response time',
         'How long the client waited: from the intended start of a request until it succeeded, failed or timed out.',

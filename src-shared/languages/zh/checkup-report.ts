@@ -24,7 +24,17 @@ export const checkupReport: typeof en.checkupReport = {
     noneConfirmed: (count) => `出现了 ${count} 个弱点，但未确认。`,
     accepted: (count) => `已接受 ${count} 个已知弱点。`,
     incomplete: '体检尚未完成。',
+    more: (count) => `另有 ${count} 个，见下文。`,
     columns: { number: '序号', symptom: '症状', weakness: '弱点' },
+  },
+
+  map: (hasMarks) => `服务及其调用关系。${hasMarks ? '数字标出弱点所在的位置，红色表示严重。' : ''}`,
+
+  next: {
+    worst: '先处理最严重的。',
+    unconfirmed: '先复现看到的现象，再做改动。它可能只是偶然。',
+    none: '无需修复。在 CI 中运行体检，可以及时发现新的弱点。',
+    open: '查看未检查的内容，排除原因后重新体检。',
   },
 
   weakness: {
@@ -39,13 +49,17 @@ export const checkupReport: typeof en.checkupReport = {
     evidence: '证据',
     measured: '实测对策',
     advice: '常见对策',
-    general: (advice) => `${advice}（一般性建议，未在此验证。）`,
     experiments: '相关实验',
     again: '复现：',
+    inExperiment: (experiment, noticed) => `在实验“${experiment}”中：${noticed}`,
+    run: '运行',
+    play: '回放这次运行',
+    chart: '暴露该弱点的那次运行中的请求，上方的横条是故障。',
   },
 
   matrix: {
     title: '强弱依赖',
+    declare: '声明这些强依赖',
     request: '请求',
     cells: {
       'wrong-answers': '响应错误',

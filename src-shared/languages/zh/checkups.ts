@@ -142,7 +142,7 @@ export const checkups: typeof en.checkups = {
       const noticed = single + promised + unavoidable
       const outcome =
         noticed > 0 && waiting === 0 && survived + noticed + unknown + notTried === met
-          ? `未发现违反承诺，但 ${survived + noticed} 种故障中有 ${noticed} 种被用户察觉。`
+          ? `未发现弱点，但 ${survived + noticed} 种故障中有 ${noticed} 种被用户察觉。`
           : `${waiting > 0 ? '已尝试的 ' : ''}${met} 种故障中，系统经受住了 ${survived} 种。`
       return [
         met > 0 && outcome,
@@ -150,7 +150,7 @@ export const checkups: typeof en.checkups = {
         unconfirmed > 0 && `${unconfirmed} 项发现未确认。`,
         single > 0 && `${single} 种崩溃击中了单点。`,
         nothingNew > 0 && `${nothingNew} 种导致请求失败，但没有新的发现。`,
-        promised > 0 && `${promised} 种导致请求失败，但在承诺范围内。`,
+        promised > 0 && `${promised} 种导致请求失败，但在限度内。`,
         unavoidable > 0 && `${unavoidable} 种导致不可避免的中断。`,
         unexercised > 0 && `${met > 0 ? '另有 ' : ''}${unexercised} 种故障未触发。`,
         unknown > 0 && `${unknown} 种无法判定。`,
@@ -169,10 +169,10 @@ export const checkups: typeof en.checkups = {
     findings,
     states: {
       'single-point': '单点故障',
-      unknown: '未判定',
+      unknown: '无法判定',
       unavoidable: '不可避免的中断',
       'nothing-new': '没有新发现',
-      promised: '承诺允许',
+      promised: '在限度内',
       survived: '经受住',
       'not-exercised': '未触发',
       waiting: '等待中',
@@ -188,7 +188,6 @@ export const checkups: typeof en.checkups = {
     works: '正常',
     unused: (links) => `没有请求用到 ${listed(links)}。请添加会用到它的请求，或检查描述文件中的地址。`,
     limit: (time) => `超过 ${time} 的响应算作过慢。`,
-    film: '回放',
     run: '结果和回放：',
     prevents: (settings, runs) => `设为 ${settings} 后，${runs} 次运行都没有出现。`,
     prevented: (settings) => `${settings} 可以避免。`,
@@ -197,7 +196,7 @@ export const checkups: typeof en.checkups = {
     unclear: (settings) => `设为 ${settings} 的运行看不出能否避免。`,
     plan: '复现它的计划',
     method: '如何判定？',
-    promises: '承诺',
+    promises: '限度',
     keepsWrites: '已确认的写入不会丢失。',
     freshReads: '读取返回最新的写入。',
     checksHold: (names) => `每次实验之后，这些检查都成立：${names.join('、')}。`,
@@ -205,7 +204,7 @@ export const checkups: typeof en.checkups = {
     within: (time) => `合格响应在 ${time} 内到达。`,
     outage: (time) => `请求最多失败 ${time}，除非描述文件写明它离不开出故障的部分。`,
     waits: (time) => `用户最多等 ${time} 就得到错误。`,
-    change: '描述文件可以在“promises”下写自己的承诺，见 `faultline handbook checkup`。',
+    change: '描述文件可以在“promises”下设置自己的限度，见 `faultline handbook checkup`。',
     lengths: '故障和运行',
     reaction: (reaction, fault) => `系统替换一个宕机节点用了 ${reaction}，所以节点故障持续 ${fault}。`,
     noReaction: (fault) => `没有测到故障切换，所以故障持续 ${fault}。`,
@@ -221,7 +220,7 @@ export const checkups: typeof en.checkups = {
     headlines: { worse: '变差', better: '变好', mixed: '有好有坏', same: '没有变化', unclear: '不明' },
     sentence: (worse, better, same, unclear) =>
       `${worse} 个实验变差，${better} 个变好，${same} 个结果相同。${unclear === 0 ? '' : `${unclear} 个无法比较：发现未确认，或缺少结果。`}`,
-    otherPromises: '两次体检依据的承诺不同。',
+    otherPromises: '两次体检依据的限度不同。',
     pairsOnly: '一次体检只能与另一次体检比较。',
   },
 
@@ -246,7 +245,7 @@ export const checkups: typeof en.checkups = {
     out: '把 checkup.json、HTML 报告，以及每项发现的计划和回放写入 DIR',
     none: '还没有体检记录。开始一次：faultline checkup faultline',
     ran: (number, of, variant, result) => `第 ${number} 次运行（约 ${of} 次），${variant}：${result}`,
-    noticed: '有请求失败，但没有违反承诺',
+    noticed: '有请求失败，但在限度内',
     disturbed: '受到干扰',
     continue: '再次执行同一条命令即可继续这次体检。',
   },

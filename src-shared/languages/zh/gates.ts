@@ -7,12 +7,12 @@ const quoted = (title: string): string => `“${Object.hasOwn(shipped, title) ? 
 const named = (titles: readonly string[]): string => listed(titles.map(quoted))
 
 export const gates: typeof en.gates = {
-  headline: { passed: '通过', failed: '未通过', open: '无结论' },
+  headline: { passed: '通过', failed: '未通过', open: '无法判定' },
   summary: (failed, open, all) =>
     failed.length > 0
       ? `${named(failed)}未通过。`
       : open.length > 0
-        ? `${named(open)}没有结论。`
+        ? `${named(open)}无法判定。`
         : all === 1
           ? '计划已通过。'
           : `${all} 个计划全部通过。`,
@@ -21,7 +21,7 @@ export const gates: typeof en.gates = {
   columns: {
     answer: '结论',
     plan: '计划',
-    held: '成立',
+    held: '达标',
     why: '原因',
     expectation: '期望',
     expected: '阈值',

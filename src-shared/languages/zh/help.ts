@@ -44,12 +44,12 @@ export const help: typeof en.help = {
     maintain: '检查和维护：',
   },
   exits: {
-    held: '完成，或假设成立',
+    held: '完成，或达标',
     internalError: '内部错误',
     usage: '参数或计划有误',
     missing: '缺少组件或资源被占用，详见 `faultline doctor`',
     inconclusive: '没有结论：无法判定、结果无效、触发保护条件或运行失败',
-    notHeld: '假设不成立',
+    notHeld: '未达标',
     canceled: '被 Ctrl-C 取消',
   },
   options: {
@@ -71,7 +71,7 @@ export const help: typeof en.help = {
   },
   verbs: {
     run: {
-      summary: '运行计划，并报告假设是否成立',
+      summary: '运行计划，并报告是否达标',
       repeat: '用连续的种子把计划运行 N 次并汇总；中断后再次执行同一条命令即可继续',
       new: '从头开始，不接着上次运行',
       allowConcurrent: '即使另一次运行正在测量也启动，两次结果都会无效',

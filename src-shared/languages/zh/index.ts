@@ -16,6 +16,8 @@ import { containerEngine } from './container-engine'
 import { containerNodes } from './container-nodes'
 import { containerLinks } from './container-links'
 import { course } from './course'
+import { opening } from './opening'
+import { toldFaults } from './told-faults'
 import { dataChecks } from './data-checks'
 import { database } from './database'
 import { debriefs } from './debriefs'
@@ -114,6 +116,8 @@ export const texts: typeof en.texts = {
   containerNodes,
   containerLinks,
   course,
+  opening,
+  toldFaults,
   dataChecks,
   database,
   debriefs,

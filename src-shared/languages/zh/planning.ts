@@ -22,7 +22,7 @@ slos: # 超过 within 的响应按失败算
   - { name: availability, objective: 99%, good: { within: 500ms } }
 timeline: # at 从故障阶段开始时算起
   - { id: crash-1, at: 2s, for: 5s, fault: crash, target: leader }
-expect: # 由这些条件判断假设是否成立
+expect: # 由这些条件判断是否达标
   - { metric: recovery, is: "<= 2s" }
   - { metric: linearizable, is: "ok" }
 `,

@@ -5,8 +5,8 @@ import { listed } from './grammar'
 import { results } from './results'
 
 function outcome({ held, not_held: notHeld, of }: Tally): string {
-  if (notHeld > 0) return `${of} 次运行中 ${notHeld} 次不成立`
-  return held === 0 ? `${of} 次运行均无结论` : `${of} 次运行中 ${held} 次成立`
+  if (notHeld > 0) return `${of} 次运行中 ${notHeld} 次未达标`
+  return held === 0 ? `${of} 次运行均无法判定` : `${of} 次运行中 ${held} 次达标`
 }
 
 export const repeats: typeof en.repeats = {
@@ -16,14 +16,14 @@ export const repeats: typeof en.repeats = {
   summary: ({ held, not_held: notHeld, of, planned }, missed) =>
     [
       notHeld > 0
-        ? `${of} 次运行中有 ${notHeld} 次假设不成立${missed.length === 0 ? '' : `：${missed.join('；')}`}。`
+        ? `${of} 次运行中有 ${notHeld} 次未达标${missed.length === 0 ? '' : `：${missed.join('；')}`}。`
         : held === of && of > 0
           ? of === 1
-            ? '唯一一次运行，假设成立。'
-            : `${of} 次运行，假设全部成立。`
+            ? '唯一一次运行，达标。'
+            : `${of} 次运行，全部达标。`
           : held === 0
             ? '没有一次运行得出结论。'
-            : `${of} 次运行中有 ${held} 次假设成立。`,
+            : `${of} 次运行中有 ${held} 次达标。`,
       held + notHeld > 0 && of > held + notHeld ? `${of - held - notHeld} 次没有结论。` : '',
       of < planned ? `原计划运行 ${planned} 次。` : '',
     ].join(''),
@@ -68,7 +68,7 @@ export const repeats: typeof en.repeats = {
   stoppedRun: '被人为停止，不计入。',
   method: [
     '一次运行就是一次试验：种子不同，集群也是新起的。不同运行的请求从不混在一起统计。',
-    '受干扰的运行会用同一个种子重跑一次，两次都列出。假设不成立的运行不会重跑。',
+    '受干扰的运行会用同一个种子重跑一次，两次都列出。未达标的运行不会重跑。',
     '只有运行有效、完整且每个故障都确认生效，期望才算达标。丢失写入或历史不满足线性一致性，则在任何运行中都算数。',
     '成立比例给出精确的二项区间（Clopper–Pearson），只统计有结论的运行。',
     '中位数的置信区间取自两个实测值（p = ½ 的二项分布），至少需要 6 次运行。',
@@ -87,7 +87,7 @@ export const repeats: typeof en.repeats = {
   chart: {
     title: '每次运行的正常请求占比',
     caption: (width, left) =>
-      `每行是一次运行，共用一条时间轴。折线是每 ${width} 内正常请求的占比（0～100%），方框是故障生效的时段。${left === 0 ? '' : `另有 ${left} 次成立的运行未画出。`}`,
+      `每行是一次运行，共用一条时间轴。折线是每 ${width} 内正常请求的占比（0～100%），方框是故障生效的时段。${left === 0 ? '' : `另有 ${left} 次达标的运行未画出。`}`,
     time: '负载开始后的时间',
     row: (sign, seed) => `${sign} 种子 ${seed}`,
     lowest: (row, share) => `${row}：${share}`,

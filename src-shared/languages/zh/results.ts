@@ -36,8 +36,8 @@ export const results: typeof en.results = {
 
   headlines: {
     INVALID: '结果无效',
-    HELD: '假设成立',
-    'NOT HELD': '假设不成立',
+    HELD: '达标',
+    'NOT HELD': '未达标',
     INCONCLUSIVE: '无法判定',
     CANCELED: '已中止',
     PLAYGROUND: '自由实验',
@@ -135,7 +135,7 @@ export const results: typeof en.results = {
     drill: '演练',
     points: (points) => (points === null ? '演练作废' : `${points} 分`),
     notJudged: '未评判',
-    notHeldUntilThen: '停止前假设已不成立',
+    notHeldUntilThen: '停止前已未达标',
   },
 
   comparison: {
@@ -209,27 +209,27 @@ export const results: typeof en.results = {
   summary: {
     title: '结论',
     run: (end, by) => `运行${ends[end] ?? end}${by === null ? '' : `：${by}`}`,
+    unexpected: '计划中没有针对它的期望，所以它不影响结论。',
     byPerson: '人为停止',
     byGuard: (when) => `触发保护条件“${when}”`,
     invalid: '下面的数字不能反映集群的真实表现。',
     canceled: '运行被提前停止，结果只覆盖停止之前。',
     errored: '运行因出错而中断，结果只覆盖中断之前。',
-    hypothesis: '假设',
     columns: { metric: '期望', expected: '阈值', observed: '实测', result: '结果' },
     met: '✓ 达标',
     missed: '✕ 未达标',
-    open: '? 未判定',
-    next: '下一步',
+    open: '? 无法判定',
+    next: '怎么做：',
     actions: {
       clean: '运行后的清理没有做完，请执行“faultline clean”。',
       invalid: '排除干扰后，用同一个种子重跑计划。',
-      missed: '先看报告中“为什么？”里的经过。改完之后，用同一个种子重跑计划。',
+      missed: '先看报告中“为什么？”里的经过。',
       errored: '请先解决上面的错误，否则下一次运行多半也会这样结束。',
       unfinished: '把计划完整地再跑一遍。',
       badBefore: '查清故障注入前服务为什么不正常，或者修正 SLO，再重跑计划。',
       noEffect: '查清故障为什么没有生效，修改计划后重跑。',
       inconclusive: '给计划加上一次运行就能判定的期望。',
-      none: '换几个种子再跑，再下结论：一次运行只是一次试验。',
+      none: '无需修复。换几个种子再跑，再下结论：一次运行只是一次试验。',
     },
   },
 
@@ -604,6 +604,8 @@ export const results: typeof en.results = {
   plan: { title: '计划', summary: (lines) => `${lines} 行` },
 
   files: {
+    details: '详情',
+    others: (sections) => `其余 ${sections} 节`,
     kicker: 'Faultline 报告',
     leftOut: (sections) => `GitHub 限制了文本长度，以下章节已省略：${sections.join('、')}。完整内容见 HTML 报告。`,
     verdictColumns: { verdict: '结论', reason: '原因', end: '结束方式' },
@@ -629,10 +631,10 @@ export const results: typeof en.results = {
     title: '术语',
     summary: '各项指标的定义',
     outcomes: ['成功、失败、未知', '操作已生效；操作没有生效；操作可能已生效。写入超时算“未知”。'],
+    ofObjective: [['错误预算', 'SLO 允许异常的请求占比。燃烧率（burn rate）表示消耗速度是允许速度的几倍。']],
     general: [
       ['正常请求', '满足计划第一个 SLO 的请求；没有 SLO 时，就是成功的请求。'],
       ['可用率', '正常请求数除以请求总数，按计划发出的时间统计。'],
-      ['错误预算', 'SLO 允许异常的请求占比。燃烧率（burn rate）表示消耗速度是允许速度的几倍。'],
       ['响应时间', '客户端实际等待的时间：从计划发出请求，到请求成功、失败或超时。'],
       ['延迟', '用于判断期望的响应时间。失败的请求按超时计，所以快速失败不算达标。'],
       ['影响', '一次中断中的第一个异常请求：至少连续三个异常，或者连续两个区间的正常请求明显少于基线。'],

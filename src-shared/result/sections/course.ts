@@ -67,6 +67,13 @@ export function course(model: ReportModel): Section | null {
   )
 }
 
+/** Quotes the first new log line of a fault that reports trouble; null = there is none. */
+export function loggedTrouble(model: ReportModel, fault: string | undefined): Block | null {
+  const span = faultSpans(model).find((one) => one.fault === fault)
+  const lines = span ? proofOf(storyOf(span, model), model) : []
+  return lines.length > 0 ? list(lines) : null
+}
+
 /** Errors and log lines that were there just before the fault are left out: they may be the damage of an earlier one. */
 function storyOf(span: FaultSpan, { report, timeline, badRequests, logs }: ReportModel): Story {
   const before = justBefore(span)

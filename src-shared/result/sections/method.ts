@@ -19,6 +19,7 @@ import {
   type Text,
   toned,
 } from '../document'
+import { objectivesOf } from '../outcome'
 import { count, duration } from '../words/numbers'
 
 export function validity({ report }: ReportModel): Section | null {
@@ -148,10 +149,11 @@ export function plan({ planText }: ReportModel): Section {
 
 export function terms({ report }: ReportModel): Section {
   const say = words.terms
-  const { outcomes, general, ofLeader, ofRegister } = say
+  const { outcomes, general, ofObjective, ofLeader, ofRegister } = say
   const all = [
     had(report, 'register') ? outcomes : [outcomes[0], texts.impact.outcomeTerm],
     ...general,
+    ...(objectivesOf(report).length > 0 ? ofObjective : []),
     ...(had(report, 'leader') ? ofLeader : []),
     ...(had(report, 'register') ? ofRegister : []),
   ]

@@ -19,6 +19,7 @@ import {
   type Table,
   toned,
 } from '../document'
+import { objectivesOf } from '../outcome'
 import { alertText } from '../words/alert-text'
 import { count, duration, factor, moment, NONE, share } from '../words/numbers'
 import { failuresText, responseFiguresOf } from '../words/times'
@@ -133,7 +134,8 @@ function groups(report: LoadReport): Table {
 }
 
 export function objectives({ report, timeline }: ReportModel): Section | null {
-  const { slos = [], alerts = [], no_alert = [] } = report
+  const { alerts = [], no_alert = [] } = report
+  const slos = objectivesOf(report)
   if (slos.length === 0) return null
   const say = words.objectives
   const fired = alertsByRule(alerts, timeline.toMs)

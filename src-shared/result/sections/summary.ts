@@ -1,34 +1,42 @@
-/** The first part of a result: verdict, expectations, key figures and timeline. */
-import { texts, words } from '../../languages'
+/** The first part of a result: what happened, its timeline, what to do, and the evidence. */
+import { grammar, texts, words } from '../../languages'
 import { translated } from '../../languages/translated'
-import { verdictsIn } from '../../plan/expectations/data-checks'
 import { isAboutTwice } from '../../run/figures/declared-checks'
 import { type ExpectationResult, type Report, type ReportModel } from '../../run/report'
 import { guardOf } from '../../run/studies/repeat'
 import { timelineChart, type TimelineChart } from '../charts/timeline'
 import {
+  advice,
   type Block,
   type Cell,
   columnsOf,
+  facts,
   type Inline,
+  list,
+  note,
   paragraph,
+  present,
   type Section,
   section,
-  strong,
   table,
+  type Text,
   toned,
   warning,
 } from '../document'
+import { accountOf, mainFault } from '../opening/account'
+import { adviceFor } from '../opening/advice'
+import { plainItem } from '../opening/expectations'
 import {
   headlineOf,
   headlineSigns,
   headlineTones,
   keyFigures,
   expectationLabel,
+  missedObjectives,
   observedText,
-  reasonOf,
 } from '../outcome'
 import { findingList } from './call-by-call'
+import { loggedTrouble } from './course'
 import { impactBlocks } from './impact'
 import { interventionBlocks } from './interventions'
 import { timeouts } from './links'
@@ -36,7 +44,8 @@ import { timeouts } from './links'
 const say = words.summary
 
 /** A drill has no expectations: its debrief takes the place of the verdict. */
-export function verdict({ report, hypothesis, drill }: ReportModel): Section | null {
+export function verdict(model: ReportModel): Section | null {
+  const { report, drill } = model
   if (drill) return null
   const headline = headlineOf(report)
   return section('verdict', say.title, [
@@ -45,20 +54,54 @@ export function verdict({ report, hypothesis, drill }: ReportModel): Section | n
       headline: words.headlines[headline],
       tone: headlineTones[headline],
       sign: headlineSigns[headline],
-      sentence: translated(reasonOf(report)),
-      end: say.run(report.end, stoppedBy(report)),
+      sentence: translated(accountOf(model)),
+      end: report.end === 'COMPLETED' ? tallyOf(report) : say.run(report.end, stoppedBy(report)),
     },
     !report.valid && warning(say.invalid),
     report.end !== 'COMPLETED' && warning(report.end === 'CANCELED' ? say.canceled : say.errored),
     findingList(report),
+  ])
+}
+
+/** What to do, and then the evidence for the verdict. */
+export function conclusion(model: ReportModel): Section | null {
+  const { report, drill } = model
+  if (drill) return null
+  const objectives = report.valid ? missedObjectives(report).map((one) => translated(one)) : []
+  return section('conclusion', say.title, [
+    advice(translated(adviceFor(model))),
+    ...unmet(report),
     ...interventionBlocks(report),
     ...impactBlocks(report),
     timeouts(report),
-    hypothesis !== null && { kind: 'text', look: 'quote', text: translated(hypothesis) },
-    report.expectations.length > 0 && expectations(report),
+    loggedTrouble(model, mainFault(model)?.id),
     powerCuts(report),
     { kind: 'figures', figures: keyFigures(report) },
-    paragraph([strong(say.next), ` ${nextAction(report)}`]),
+    objectives.length > 0 &&
+      facts([[words.objectives.columns.objective, grammar.sentences([...objectives, say.unexpected])]]),
+  ])
+}
+
+function tallyOf({ expectations: all, valid }: Report): string {
+  const met = all.filter(({ held }) => held).length
+  return valid && all.length > 0 ? texts.opening.expectations.tally(met, all.length) : ''
+}
+
+const UNMET_MAX = 5
+
+/** Lists the expectations that were not met, and then those without an answer. */
+function unmet(report: Report): Block[] {
+  const all = [false, null].flatMap((answer) => report.expectations.filter(({ held }) => held === answer))
+  const items = all
+    .slice(0, UNMET_MAX)
+    .map((one): Text => [
+      resultOf(one),
+      ` · ${translated(plainItem(one, report))} `,
+      { kind: 'note', text: `(${one.metric})` },
+    ])
+  return present([
+    items.length > 0 && list(items),
+    all.length > UNMET_MAX && note(texts.opening.expectations.more(all.length - UNMET_MAX)),
   ])
 }
 
@@ -78,43 +121,29 @@ function stoppedBy({ stopped_by: by }: Report): string | null {
   return by === 'person' ? say.byPerson : by && translated(by)
 }
 
-function expectations(report: Report): Block {
+/** All expectations as the plan has them, below the user's own words. */
+export function expectations({ report, hypothesis, drill }: ReportModel): Section | null {
+  if (drill) return null
   const rows = report.expectations.map((one): Cell[] => [
     expectationLabel(one),
     one.expected,
     observedText(one, report),
     resultOf(one),
   ])
-  return table(
+  const columns = columnsOf(say.columns, { metric: null, expected: null, observed: null, result: null })
+  return section(
     'expectations',
-    columnsOf(say.columns, { metric: null, expected: null, observed: null, result: null }),
-    rows,
+    texts.opening.expectations.title,
+    [
+      hypothesis !== null && { kind: 'text', look: 'quote', text: translated(hypothesis) },
+      rows.length > 0 && table('expectations', columns, rows),
+    ],
+    { summary: tallyOf(report) },
   )
 }
 
 export const resultOf = ({ held, unexercised }: ExpectationResult): Inline =>
   toned(held, say.met, say.missed, unexercised ? texts.exercise.state : say.open)
-
-function nextAction(report: Report): string {
-  const { actions } = say
-  if (report.cleanup.done < report.cleanup.of) return actions.clean
-  if (!report.valid) return actions.invalid
-  if (report.effects?.findings.length) return texts.callReport.next.found
-  if (report.effects && report.end === 'COMPLETED')
-    return texts.callReport.next[report.verdict === 'HELD' ? 'none' : 'open']
-  const [violated] = verdictsIn(report).find(([, { verdict }]) => verdict === 'violated') ?? []
-  if (violated) return texts.dataChecks[violated].next
-  if (report.checks?.some(({ verdict }) => verdict === 'violated')) return texts.declaredChecks.section.next
-  if (report.expectations.some(({ held }) => held === false)) return actions.missed
-  if (report.end === 'ERRORED') return actions.errored
-  if (report.end !== 'COMPLETED') return actions.unfinished
-  if (report.warm_up?.end === 'bad') return texts.warming.next
-  if (report.faults.some(({ unexercised }) => unexercised)) return texts.exercise.next
-  if (report.faults.some(({ not_shown }) => not_shown !== undefined)) return actions.noEffect
-  if (report.verdict === 'INCONCLUSIVE' && report.faults.some(({ good_before }) => good_before !== undefined))
-    return actions.badBefore
-  return report.verdict === 'INCONCLUSIVE' ? actions.inconclusive : actions.none
-}
 
 export const timeline = ({ timeline: recorded, drill }: ReportModel): Section =>
   timelineSection(timelineChart(recorded, drill))

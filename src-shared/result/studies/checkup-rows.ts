@@ -48,14 +48,13 @@ export function tableOf(rows: readonly CheckupRow[]): Block {
   return { ...table('experiments', Object.values(say.columns), cells), isMain: true }
 }
 
-/** @param hasFiles the films are in the same folder as the document */
-export function detailsOf(row: CheckupRow, hasFiles: boolean): Section {
-  const film: Inline[] = hasFiles ? [{ kind: 'link', href: filesOfRow(row).film, text: say.film }, ' · '] : []
-  const findings = row.findings.flatMap(({ finding, sentence, confirmed, seen, of, run, remedies }, index) => [
+/** @param hasRuns the reader can open the runs */
+export function detailsOf(row: CheckupRow, hasRuns: boolean): Section {
+  const findings = row.findings.flatMap(({ finding, sentence, confirmed, seen, of, run, remedies }) => [
     paragraph([strong(say.findings[finding]), ' · ', translated(sentence)]),
     list([
       (confirmed ? say.confirmed : say.unconfirmed)(seen, of),
-      index === 0 && hasFiles ? [...film, { kind: 'run', id: run }] : [say.run, { kind: 'run', id: run }],
+      ...(hasRuns ? [[say.run, { kind: 'run', id: run }] as const] : []),
       ...remedies.map(remedyText),
     ]),
   ])

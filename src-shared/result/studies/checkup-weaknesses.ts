@@ -6,6 +6,7 @@ import { type Checkup, type CheckupRow, isJudged, isSevere, isWeakness } from '.
 import type { Weakness } from '../../run/studies/weaknesses'
 import { isFileReference } from '../../system/in-plan'
 import {
+  advice,
   type Block,
   code,
   facts,
@@ -28,6 +29,14 @@ import { filesOfRow, preventedBy } from './checkup-rows'
 const { page } = texts.checkups
 const say = texts.checkupReport
 
+/** What the reader of a check-up can reach from it. Without `evidenceOf`, that includes its runs. */
+export interface Reach {
+  /** returns where a plan of the check-up is, as seen from the reader; absent = its files are not at hand */
+  pathOf?: (file: string) => string
+  /** returns what stands for a run in a file, such as its chart and its film */
+  evidenceOf?: (run: string) => Block[]
+}
+
 /** Returns the weaknesses with the worst first, and the accepted ones last. */
 const weaknessesOf = ({ weaknesses = [] }: Checkup): Weakness[] =>
   weaknesses.toSorted((a, b) => Number(a.accepted !== undefined) - Number(b.accepted !== undefined))
@@ -41,7 +50,7 @@ export function verdictOf(checkup: Checkup): Block {
   const [unconfirmed, accepted] = [open.length - confirmed.length, all.length - open.length]
   const [worst] = confirmed
   const sentence = grammar.sentences([
-    ...(worst ? [say.summary.worst(translated(worst.title), confirmed.length)] : []),
+    ...(worst ? [say.summary.worst(translated(worst.title), confirmed.length), shownBy(worst, checkup).noticed] : []),
     ...(unconfirmed > 0 ? [(worst ? say.summary.unconfirmed : say.summary.noneConfirmed)(unconfirmed)] : []),
     ...(accepted > 0 ? [say.summary.accepted(accepted)] : []),
     ...(worst && end !== 'COMPLETED' ? [say.summary.incomplete] : []),
@@ -57,16 +66,65 @@ export function verdictOf(checkup: Checkup): Block {
   return verdictBlock('good', accepted > 0 ? say.summary.onlyAccepted : page.noFindings, sentence)
 }
 
-/** Returns what follows the headline: the count of experiments if it had no room there, and a list of several weaknesses. */
+/** More weaknesses would push the rest off the first page. Each has its own section anyway. */
+const LISTED_MAX = 10
+
+/** Returns what follows the headline: the map, what to do, a list of several weaknesses, and the count of experiments. */
 export function overviewOf(checkup: Checkup): Block[] {
   const all = weaknessesOf(checkup)
   const tally = [checkup.summary, ...loweredLoad(checkup.warm_up)].map((text) => translated(text))
-  const rows = all.map((one, i) => [String(i + 1), symptomOf(one), translated(one.title)])
+  const rows = all.slice(0, LISTED_MAX).map((one, i) => [String(i + 1), symptomOf(one), translated(one.title)])
   return present<Block>([
-    all.length > 0 && paragraph(grammar.sentences(tally)),
+    mapOf(checkup),
+    advice(adviceFor(checkup)),
     ...idleEntries(checkup).map(warning),
     all.length > 1 && table('weaknesses', Object.values(say.summary.columns), rows),
+    all.length > LISTED_MAX && note(say.summary.more(all.length - LISTED_MAX)),
+    all.length > 0 && note(grammar.sentences(tally)),
   ])
+}
+
+/** Marks the confirmed weaknesses whose place is known. */
+function mapOf(checkup: Checkup): Block | null {
+  const { graph } = checkup
+  if (graph === undefined || graph.services.length < 2) return null
+  const serviceOf = (name?: string) =>
+    graph.services.find((one) => one.name === name || one.nodes.includes(name!))?.name
+  const marks = weaknessesOf(checkup).flatMap(({ link, service, finding, confirmed }, i) => {
+    const place = link ?? serviceOf(service)
+    return place && confirmed ? { place, number: i + 1, isSevere: finding !== null && isSevere(finding) } : []
+  })
+  return { kind: 'map', map: { graph, marks, users: texts.liveServices.users, caption: say.map(marks.length > 0) } }
+}
+
+function adviceFor(checkup: Checkup): string {
+  const open = weaknessesOf(checkup).filter(({ accepted }) => accepted === undefined)
+  const worst = open.find(({ confirmed }) => confirmed)
+  if (worst === undefined)
+    return say.next[
+      open.length > 0 ? 'unconfirmed' : checkup.answer === 'passed' && !checkup.left_out ? 'none' : 'open'
+    ]
+  const { remedies } = shownBy(worst, checkup)
+  const general = worst.advice === undefined ? [] : [texts.opening.advice.general(translated(worst.advice))]
+  return grammar.sentences([
+    ...(open.length > 1 ? [say.next.worst] : []),
+    ...(remedies.length > 0 ? remedies : general),
+  ])
+}
+
+/** Returns the experiments that show a weakness, what users noticed in the worst of them, and what was seen to prevent it. */
+function shownBy(weakness: Weakness, { rows }: Checkup) {
+  const shown = weakness.shown_by.map(({ row: id, finding }) => {
+    const row = rows.find((one) => one.id === id)!
+    return { row, found: row.findings.find((one) => one.finding === finding) }
+  })
+  const worst = shown.filter(
+    ({ found }) => found?.finding === weakness.finding && found.confirmed === weakness.confirmed,
+  )
+  const { row, found } = worst.find((one) => one.row.runs.includes(weakness.run)) ?? worst[0] ?? shown[0]!
+  const [experiment, symptom] = [translated(row.name), translated(found?.sentence ?? row.sentence)]
+  const remedies = [...new Set(shown.flatMap((one) => (one.found ? preventedBy(one.found) : [])))]
+  return { shown, row, experiment, symptom, noticed: say.weakness.inExperiment(experiment, symptom), remedies }
 }
 
 /** Says which entries of `accepted` had no effect. */
@@ -103,22 +161,12 @@ export function symptomOf({ kind, finding, confirmed, accepted }: Weakness): Inl
   return signed(finding !== null && isSevere(finding) ? 'bad' : 'weak', name)
 }
 
-/** @param pathOf returns where a file of the check-up is; null = its files are not at hand */
-export function weaknessSections(checkup: Checkup, pathOf: ((file: string) => string) | null): Section[] {
+export function weaknessSections(checkup: Checkup, { pathOf, evidenceOf }: Reach): Section[] {
   const words = say.weakness
   return weaknessesOf(checkup).map((weakness, i, all) => {
-    const { id, shown_by, advice, accepted } = weakness
-    const shown = shown_by.map(({ row: rowId, finding }) => {
-      const row = checkup.rows.find((one) => one.id === rowId)!
-      return { row, found: row.findings.find((one) => one.finding === finding) }
-    })
-    const worst = shown.filter(
-      ({ found }) => found?.finding === weakness.finding && found.confirmed === weakness.confirmed,
-    )
-    const { row, found } = worst.find((one) => one.row.runs.includes(weakness.run)) ?? worst[0] ?? shown[0]!
-    const [noticed, evidence] = [translated(found?.sentence ?? row.sentence), translated(weakness.sentence)]
-    const experiment = translated(row.name)
-    const remedies = new Set(shown.flatMap((one) => (one.found ? preventedBy(one.found) : [])))
+    const { id, run, advice: usual, accepted } = weakness
+    const { shown, row, experiment, symptom, noticed, remedies } = shownBy(weakness, checkup)
+    const evidence = translated(weakness.sentence)
     const experiments = [...Map.groupBy(shown, (one) => one.row.id)].map(([rowId, [first]]) =>
       first!.found ? grammar.noted(rowId, page.seen(first!.found.seen, first!.found.of)) : rowId,
     )
@@ -127,16 +175,15 @@ export function weaknessSections(checkup: Checkup, pathOf: ((file: string) => st
         [words.symptom, symptomOf(weakness)],
         accepted !== undefined && [words.accepted, accepted],
         // What the evidence says is not repeated.
-        !evidence.includes(noticed) && [
-          words.noticed,
-          evidence.includes(experiment) ? noticed : grammar.labelled(experiment, noticed),
-        ],
+        !evidence.includes(symptom) && [words.noticed, evidence.includes(experiment) ? symptom : noticed],
         [words.evidence, evidence],
-        remedies.size > 0 && [words.measured, grammar.sentences([...remedies])],
-        advice !== undefined && [words.advice, words.general(translated(advice))],
+        remedies.length > 0 && [words.measured, grammar.sentences(remedies)],
+        usual !== undefined && [words.advice, texts.opening.advice.general(translated(usual))],
         [words.experiments, grammar.series(experiments)],
         [words.id, code(id)],
+        !evidenceOf && [words.run, { kind: 'run', id: run }],
       ]),
+      ...(evidenceOf?.(run) ?? []),
       paragraph([strong(words.again), code(commandFor(row, checkup, pathOf))]),
     ]
     const title = words.title(all.length > 1 ? i + 1 : null, translated(weakness.title))
@@ -145,7 +192,7 @@ export function weaknessSections(checkup: Checkup, pathOf: ((file: string) => st
 }
 
 /** Only a row with a finding has a file, and only its plan misses an expectation. */
-function commandFor(row: CheckupRow, { subject }: Checkup, pathOf: ((file: string) => string) | null): string {
+function commandFor(row: CheckupRow, { subject }: Checkup, pathOf: Reach['pathOf']): string {
   const words =
     pathOf && row.state === 'found'
       ? ['run', pathOf(filesOfRow(row).plan)]

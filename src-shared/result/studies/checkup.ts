@@ -1,6 +1,7 @@
 /**
- * A check-up as a document. The first page has the weaknesses, what each request needs, the other experiments in short,
- * and what was not examined. The table of all experiments and the plan of each finding are folded.
+ * A check-up as a document. It opens with the worst weakness, the map and what each request needs. Then follow all
+ * weaknesses, the other experiments in short, and what was not examined.
+ * The table of all experiments and the plan of each finding are folded.
  */
 import { grammar, texts } from '../../languages'
 import { translated } from '../../languages/translated'
@@ -31,15 +32,14 @@ import {
 } from '../document'
 import { duration } from '../words/numbers'
 import { detailsOf, tableOf } from './checkup-rows'
-import { acceptingSection, overviewOf, verdictOf, weaknessSections } from './checkup-weaknesses'
+import { acceptingSection, overviewOf, type Reach, verdictOf, weaknessSections } from './checkup-weaknesses'
 
 const say = texts.checkups.page
 const { summary, matrix: needs, others } = texts.checkupReport
 
 const TITLED = { isBelow: true, isTitled: true } as const
 
-/** @param pathOf returns where a plan of the check-up is, as seen from the reader. With it, films are linked */
-export function describeCheckup(checkup: Checkup, pathOf: ((file: string) => string) | null = null): Document {
+export function describeCheckup(checkup: Checkup, reach: Reach = {}): Document {
   const rows = worstFirst(checkup.rows)
   const found = rows.filter(({ state }) => state === 'found')
   const runs = rows.flatMap((row) => [
@@ -73,10 +73,11 @@ export function describeCheckup(checkup: Checkup, pathOf: ((file: string) => str
             ],
             { isBelow: true },
           ),
-          ...weaknessSections(checkup, pathOf),
           needsOf(checkup),
+          ...weaknessSections(checkup, reach),
           isEarlier ? null : othersOf(rows, checkup),
           notExaminedIn(checkup),
+          pastingOf(checkup),
           acceptingSection(checkup),
         ],
       ],
@@ -87,7 +88,7 @@ export function describeCheckup(checkup: Checkup, pathOf: ((file: string) => str
           isEarlier
             ? null
             : section('experiments', say.experiments, [tableOf(rows)], { summary: others.count(rows.length) }),
-          ...found.map((row) => detailsOf(row, pathOf !== null)),
+          ...found.map((row) => detailsOf(row, reach.evidenceOf === undefined)),
         ],
       ],
       ['method', say.method, methodOf(checkup)],
@@ -102,24 +103,33 @@ const remedyRuns = ({ remedies }: Finding): string[] => remedies.flatMap(({ runs
 
 const TONES: Partial<Record<Reliance, Tone>> = { 'wrong-answers': 'bad', hangs: 'bad', needless: 'weak' }
 
-/** The matrix of requests and dependencies, and the lines that promise it. */
-function needsOf({ matrix, likely_needs: likely }: Checkup): Section {
+/** The matrix of requests and dependencies. */
+function needsOf({ matrix }: Checkup): Section {
   const cellOf = (reliance: Reliance): Inline => {
     const [text, tone] = [needs.cells[reliance], TONES[reliance]]
     return tone ? signed(tone, text) : { kind: reliance === 'needed' ? 'strong' : 'note', text }
   }
   const rows = matrix?.requests.map(({ name, cells }) => [name, ...cells.map(cellOf)]) ?? []
   const isKnown = matrix?.requests.some(({ cells }) => cells.some((cell) => cell !== 'not-seen')) ?? false
-  const lines = Object.entries(likely ?? {}).map(([request, services]) => `    ${request}: [${services.join(', ')}]`)
   return section(
     'needs',
     needs.title,
     [
       isKnown && { ...table('matrix', [needs.request, ...matrix!.services], rows), isWide: true },
       isKnown && note(needs.legend),
-      likely && note(needs.paste),
-      likely && code(['promises:', '  needs:', ...lines].join('\n')),
     ],
+    TITLED,
+  )
+}
+
+/** Offers the lines that declare the needs which were seen. */
+function pastingOf({ likely_needs: likely }: Checkup): Section | null {
+  if (likely === undefined) return null
+  const lines = Object.entries(likely).map(([request, services]) => `    ${request}: [${services.join(', ')}]`)
+  return section(
+    'declare',
+    needs.declare,
+    [note(needs.paste), code(['promises:', '  needs:', ...lines].join('\n'))],
     TITLED,
   )
 }

@@ -7,9 +7,12 @@ import { isMost } from '../../run/evidence'
 import type { Gate, GatedExpectation, GatedPlan, GateAnswer } from '../../run/studies/gate'
 import type { FailedPercentile } from '../../run/studies/repeat'
 import {
+  advice,
+  type Block,
   type Cell,
   type Document,
   partsOf,
+  present,
   section,
   signed,
   table,
@@ -17,9 +20,11 @@ import {
   verdictBlock,
   warning,
 } from '../document'
+import { plainLimit, plainName } from '../opening/expectations'
 import { expectationLabel, observedText } from '../outcome'
 import { duration } from '../words/numbers'
 import { failedPercentileText } from '../words/times'
+import { type RepeatModel, runsPlot, worstRunOf } from './repeat'
 
 export const gateTones = { passed: 'good', failed: 'bad', open: 'open' } as const satisfies Record<GateAnswer, Tone>
 
@@ -44,10 +49,22 @@ export interface Remark {
   text: string
 }
 
+/** How a sentence calls an expectation and its limit. */
+type Wording = (one: GatedExpectation) => [name: string, limit: string]
+
+/** for annotations and test cases, which stand beside the plan */
+const asWritten: Wording = (one) => [expectationLabel(one), one.expected]
+const plainly: Wording = (one) => [
+  texts.opening.expectations.heading(translated(plainName(one, true))),
+  translated(plainLimit(one)),
+]
+
 /** Returns why a plan did not pass; empty if it did. */
-export function reasonsOf(plan: GatedPlan): Remark[] {
+export function reasonsOf(plan: GatedPlan, wording = asWritten): Remark[] {
   if (plan.answer === 'passed') return []
-  const own = plan.expectations.flatMap((one, i) => reasonsFor(one, plan).map((text) => ({ expectation: i, text })))
+  const own = plan.expectations.flatMap((one, i) =>
+    reasonsFor(one, plan, wording).map((text) => ({ expectation: i, text })),
+  )
   const general = generalReason(plan)
   return general === null ? own : [{ expectation: null, text: general }, ...own]
 }
@@ -71,9 +88,9 @@ function generalReason({ runs, end, held, usable, planned, guard, problem, expec
   return isExplained ? null : say.fewHeld(held, planned)
 }
 
-function reasonsFor(one: GatedExpectation, { usable, planned }: GatedPlan): string[] {
-  const { held, missed, of, median, expected, baseline } = one
-  const name = expectationLabel(one)
+function reasonsFor(one: GatedExpectation, { usable, planned }: GatedPlan, wording: Wording): string[] {
+  const { held, missed, of, median, baseline } = one
+  const [name, expected] = wording(one)
   const [now, before, range] = [valueText(one, median, one.failures), baselineText(one)!, rangeText(one)]
   const isOnFailure = median !== null && failedPercentileText(one, one.failures, median) !== null
   const sayMissed = isOnFailure ? say.missedByFailures : say.missed
@@ -116,7 +133,31 @@ function rangeText(one: GatedExpectation): string | null {
   )
 }
 
-export function describeGate({ answer, summary, seconds, plans }: Gate): Document {
+/** Returns the sentences, the picture and the advice about the plan that decides a gate. */
+function openingOf(
+  { answer, summary, plans }: Gate,
+  models: readonly RepeatModel[],
+): { sentence: string; blocks: Block[] } {
+  const { advice: next } = texts.opening
+  const plan = plans.find((one) => one.answer === answer)
+  const model = models.find(({ result }) => result.repeat === plan?.repeat)
+  const isTold = model !== undefined && (answer !== 'passed' || plans.length === 1)
+  const [run, plot] = isTold ? [worstRunOf(model), runsPlot(model.result, model.tracks)] : []
+  const failed = plan?.not_held
+    ? run?.advice
+    : plan?.expectations.some(({ baseline }) => baseline?.answer === 'worse') && next.regression
+  const step = { passed: next.gatePassed, open: next.gateOpen, failed }[answer] || next.gateOpen
+  const account = run && (plans.length > 1 ? grammar.labelled(translated(plan!.title), run.account) : run.account)
+  return {
+    sentence: grammar.sentences([translated(summary), ...(account ? [account] : [])]),
+    blocks: present<Block>([plot && { kind: 'plot', plot }, advice(step)]),
+  }
+}
+
+/** @param models the runs of its plans */
+export function describeGate(gate: Gate, models: readonly RepeatModel[] = []): Document {
+  const { answer, seconds, plans } = gate
+  const opening = openingOf(gate, models)
   const { columns } = say
   const colored = (one: GateAnswer): Cell => signed(gateTones[one], say.headline[one].toLowerCase())
   const runs = plans.reduce((sum, { of }) => sum + of, 0)
@@ -124,7 +165,8 @@ export function describeGate({ answer, summary, seconds, plans }: Gate): Documen
     colored(plan.answer),
     translated(plan.title),
     repeatWords.metIn(plan.held, plan.not_held, plan.of),
-    grammar.sentences(reasonsOf(plan).map(({ text }) => text)) || (plan.held === plan.of ? say.allMet : say.mostHeld),
+    grammar.sentences(reasonsOf(plan, plainly).map(({ text }) => text)) ||
+      (plan.held === plan.of ? say.allMet : say.mostHeld),
   ])
   const omissions = plans.flatMap((plan) =>
     omissionsOf(plan).map(({ text }) => warning(texts.grammar.labelled(translated(plan.title), text))),
@@ -153,9 +195,10 @@ export function describeGate({ answer, summary, seconds, plans }: Gate): Documen
             verdictBlock(
               gateTones[answer],
               say.headline[answer],
-              translated(summary),
+              opening.sentence,
               say.end(plans.length, runs, duration(1_000 * seconds)),
             ),
+            ...opening.blocks,
             table('plans', [columns.answer, columns.plan, columns.held, columns.why], results),
             ...omissions,
           ]),

@@ -1,17 +1,18 @@
 /**
- * Describes the result of a repeat as a document: how often the hypothesis held, the spread of each expectation, and
+ * Describes the result of a repeat as a document: how often its expectations were met, the spread of each expectation, and
  * every run.
  */
-import { configurationWords, grammar, repeatWords as say, words } from '../../languages'
+import { configurationWords, grammar, repeatWords as say, texts, words } from '../../languages'
+import type { Message } from '../../languages/text'
 import { translated } from '../../languages/translated'
 import { valueAt } from '../../plan/editing/edit'
 import { metrics, type MetricUnit } from '../../plan/expectations/metrics'
 import type { Metric } from '../../plan/plan'
-import type { ReportModel } from '../../run/report'
 import type { Repeat, RepeatedExpectation, RepeatedRun } from '../../run/studies/repeat'
 import { timeLabel, timeTicks } from '../charts/chart'
 import type { Mark, Place, Plot } from '../charts/plot'
 import {
+  advice,
   type Block,
   type Cell,
   code,
@@ -26,6 +27,8 @@ import {
   type Tone,
   warning,
 } from '../document'
+import { accountOf, type Told } from '../opening/account'
+import { adviceFor } from '../opening/advice'
 import { headlineOf, headlineSigns, headlineTones, expectationLabel, observedText } from '../outcome'
 import { recoveryCell, type RunColumn, runColumns } from '../runs'
 import { duration, PERCENT, type Quantity, share } from '../words/numbers'
@@ -38,9 +41,12 @@ export interface RepeatModel {
   tracks: readonly RepeatTrack[]
 }
 
-/** The part of a run that the chart shows. Times are in ms since load start. */
+/** The part of a run that the opening tells and the chart shows. Times are in ms since load start. */
 export interface RepeatTrack {
   run: string
+  /** what happened, and what to do about it */
+  account: Message
+  advice: Message
   toMs: number
   /** length of the window over which availability is measured */
   windowMs: number
@@ -49,11 +55,14 @@ export interface RepeatTrack {
   faults: [number, number][]
 }
 
-export function trackOf({ report, timeline }: Pick<ReportModel, 'report' | 'timeline'>): RepeatTrack {
+export function trackOf(model: Told): RepeatTrack {
+  const { report, timeline } = model
   const { bins, faults, toMs, availabilityWindowMs } = timeline
   const all = bins.startMs.map((atMs, i): [number, number | null] => [atMs, bins.availability[i] ?? null])
   return {
     run: report.run,
+    account: accountOf(model),
+    advice: adviceFor(model),
     toMs,
     windowMs: availabilityWindowMs,
     availability: all.filter(([, value], i) => i === 0 || value !== all[i - 1]![1]),
@@ -65,6 +74,8 @@ export function describeRepeat({ result, planText, tracks }: RepeatModel): Docum
   const { title, started, repeat, runs, end, expectations } = result
   const { sections, questions } = say
   const chart = runsPlot(result, tracks)
+  const worst = worstRunOf({ result, tracks })
+  const isHeld = result.verdict === 'HELD'
   return {
     title: translated(title),
     facts: [{ kind: 'time', iso: started }, [`${words.facts.repeat} `, code(repeat)]],
@@ -73,23 +84,26 @@ export function describeRepeat({ result, planText, tracks }: RepeatModel): Docum
         'summary',
         null,
         [
-          section('answer', sections.answer, [
-            verdict(result),
-            end !== 'COMPLETED' &&
-              warning(end === 'ERRORED' ? say.failed(result.problem && translated(result.problem)) : say.stopped),
-          ]),
+          section(
+            'answer',
+            sections.answer,
+            [
+              verdict(result, worst?.account),
+              end !== 'COMPLETED' &&
+                warning(end === 'ERRORED' ? say.failed(result.problem && translated(result.problem)) : say.stopped),
+              chart && { kind: 'plot', plot: chart },
+              worst && advice(isHeld ? texts.opening.advice.repeatHeld : worst.advice),
+              worst && note(translated(result.summary)),
+            ],
+            { isBelow: true },
+          ),
           section(
             'expectations',
             sections.expectations,
             [expectations.length > 0 && expectationTable(result), ...certainty(result).map(note)],
             { isBelow: true },
           ),
-          section(
-            'runs',
-            sections.runs,
-            [runTable(runs, valueAt(planText, 'callByCall') === null), chart && { kind: 'plot', plot: chart }],
-            { isBelow: true },
-          ),
+          section('runs', sections.runs, [runTable(runs, valueAt(planText, 'callByCall') === null)], { isBelow: true }),
         ],
       ],
       ['sure', questions.sure, [section('method', sections.method, [list(say.method)])]],
@@ -103,7 +117,19 @@ export function describeRepeat({ result, planText, tracks }: RepeatModel): Docum
   }
 }
 
-function verdict(result: Repeat): Block {
+/** Returns what the worst of the runs that count has to tell; null = it is not known. */
+export function worstRunOf({
+  result,
+  tracks,
+}: Omit<RepeatModel, 'planText'>): { account: string; advice: string } | null {
+  // Those that did not hold come first.
+  const run = result.runs.find(({ counts }) => counts)
+  const track = tracks.find((one) => one.run === run?.run)
+  if (!run || !track) return null
+  return { account: texts.opening.inRun(run.seed, translated(track.account)), advice: translated(track.advice) }
+}
+
+function verdict(result: Repeat, account = translated(result.summary)): Block {
   const headline = headlineOf(result)
   const seeds = result.runs.map(({ seed }) => seed)
   return {
@@ -111,7 +137,7 @@ function verdict(result: Repeat): Block {
     headline: headline === 'INVALID' ? say.invalidHeadline : say.headline(result),
     tone: headlineTones[headline],
     sign: headlineSigns[headline],
-    sentence: translated(result.summary),
+    sentence: account,
     end: say.end(result.runs.length, say.seeds(Math.min(...seeds), Math.max(...seeds))),
   }
 }
@@ -256,7 +282,7 @@ const ROWS_MAX = 20
 const LOOK = { held: 2, other: 1, fault: 7 }
 
 /** Draws the runs that count below each other. */
-function runsPlot({ runs }: Repeat, tracks: readonly RepeatTrack[]): Plot | null {
+export function runsPlot({ runs }: Repeat, tracks: readonly RepeatTrack[]): Plot | null {
   const counted = runs.flatMap((run) => {
     const track = tracks.find((one) => one.run === run.run)
     return run.counts && track && track.availability.length > 0

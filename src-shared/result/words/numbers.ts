@@ -121,3 +121,6 @@ function formatted(iso: string, options: Intl.DateTimeFormatOptions): string {
       .join('')
   return `${joinParts(false).replace(/\s+/g, ' ').trim()} ${joinParts(true)}` // some languages have the zone in the middle
 }
+
+/** Returns a time of a plan as results write it: `300ms` becomes "300 ms". Other values stay as they are. */
+export const spaced = (value: string): string => value.replace(/^(-?[\d.]+)(m?s)$/, '$1 $2')

@@ -1,5 +1,8 @@
 /** Results of service level objectives and their alerts. */
 
+/** The name of the objective in the plans of a check-up, which nobody has set as a target. */
+export const GOOD_ANSWER = 'good-answer'
+
 /** The result of an objective over baseline, faults and recovery. Ratios are 0…1. */
 export interface SloResult {
   name: string

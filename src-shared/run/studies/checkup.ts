@@ -1,5 +1,6 @@
 /** The result of a check-up: `checkup.json`, and what the window and the reports are made from. */
 import type { Text } from '../../languages/text'
+import type { CallGraph } from '../../result/maps/call-layers'
 import type { WarmUp } from '../records/warm-up'
 import type { RunEnd } from '../report'
 import { type FindingKind, FINDINGS } from './findings'
@@ -152,6 +153,8 @@ export interface Checkup {
   likely_needs?: Record<string, string[]>
   /** the worst first; absent in the results of earlier versions */
   weaknesses?: Weakness[]
+  /** who calls whom; absent for a cluster, and in the results of earlier versions */
+  graph?: CallGraph
   /** absent = the system has no named requests or no dependencies */
   matrix?: Matrix
   not_examined?: NotExamined[]

@@ -171,7 +171,7 @@ describe('a finding', () => {
     expect(markdownOf(describeCheckup(result))).toMatch(
       /lose power.*56 acknowledged writes.*\n.*freezes.*2\.90 s.*\n.*No fault/,
     )
-    expect(htmlOf(describeCheckup(result, (file) => file))).toContain('<a href="power-cut-film.html">')
+    expect(htmlOf(describeCheckup(result, { pathOf: (file) => file }))).toContain('faultline run power-cut.yaml')
     expect(renderCheckupJunit(result)).toMatch(/<testsuite .*skipped="1" tests="17" failures="1" errors="0"/)
   })
 })

@@ -38,7 +38,7 @@ it('the outage of a power cut is unavoidable, and no weakness', async () => {
   const { row, result } = await checkedUp('etcd', draw, { only: ['power-cut'] })
   expect(row('power-cut').state).toBe('unavoidable')
   expect(markdownOf(describeCheckup(result))).toMatch(
-    /NO FINDINGS.*No broken promise was found, but users noticed 1 of 2 faults\. 1 caused an unavoidable/s,
+    /NO FINDINGS.*No weakness was found, but users noticed 1 of 2 faults\. 1 caused an unavoidable/s,
   )
 })
 

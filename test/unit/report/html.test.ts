@@ -158,7 +158,7 @@ describe('HTML report', () => {
     )
     const text = textOfHtml(invalid)
     expect(invalid).toContain('<title>INVALID: Leader crash under load</title>')
-    expect(text).toContain('INVALID run COMPLETED Send lag p99 was 4.1 ms.')
+    expect(text).toContain('INVALID Send lag p99 was 4.1 ms.')
     expect(text.indexOf('INVALID')).toBeLessThan(text.indexOf('Availability'))
     expect(text).not.toMatch(/\bHELD\b/)
   })

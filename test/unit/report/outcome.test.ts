@@ -76,9 +76,9 @@ describe('an objective that was missed, although the plan holds', () => {
   const sentence =
     'The objective writes was missed: 98.66 % of the requests were good, and its target is 99.00 %. The run used 133 % of the error budget.'
 
-  it('stands beside the verdict in every format, and leaves it as it is', () => {
+  it('is named in every format, but not in the opening, and leaves it as it is', () => {
     expect(judged.report).toMatchObject({ verdict: 'HELD', summary: `HELD: The one expectation was met. ${sentence}` })
-    expect(summaryOfModel(judged, 400).trim().split('\n')[0]).toBe(judged.report.summary)
+    expect(summaryOfModel(judged, 400).trim().split('\n')[0]).not.toContain('objective')
     for (const [format, render] of Object.entries(textFormats)) expect(render(judged), format).toContain(sentence)
   })
 
@@ -122,7 +122,9 @@ describe('a P99', () => {
     const covers = 'successes: 2 ms; 50 % failed, after a median of 2 ms (max 2 ms)'
     expect(figure('P99 response time', refusing)).toEqual({ value: '2 ms', note: covers })
     expect(terminalText(refusing).replaceAll(/ +/g, ' ')).toContain(`P99 response time 2 ms ${covers}`)
-    expect(terminalText(refusing)).toMatch(/latency\.p99 +<= 5ms +missed: 50 % of the requests failed +✕ not met/)
+    expect(terminalText(refusing)).toMatch(
+      /✕ not met · P99 response time: missed: 50 % of the requests failed, expected at most 5 ms \(latency\.p99\)/,
+    )
   })
 
   it('is missing with too few requests, with their number', () => {
@@ -192,7 +194,9 @@ describe('recovery', () => {
       records({ operations: load(() => ({}), 12_000), closing: { end: 'CANCELED', stoppedBy: 'person' } }),
       plan({ timeline: [crash('crash-1', 2_000)], expect: [expectation('recovery', '<= 2s', 2_000)] }),
     )
-    expect(terminalText(canceled.report)).toMatch(/recovery +<= 2s +not measured +\? undecided/)
+    expect(terminalText(canceled.report)).toMatch(
+      /\? inconclusive · Time until service was back: not measured, expected at most 2 s/,
+    )
     expect(
       cellsWith('0 ms', /<details class="section" id="faults">.*?<\/details>/s.exec(renderHtml(canceled))![0]),
     ).toEqual([])

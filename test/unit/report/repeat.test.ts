@@ -17,7 +17,7 @@ describe('the result of ten runs, of which one failed', () => {
   it('says how often the plan held, and names the run that failed first', () => {
     const { result } = nineOfTen
     expect(result).toMatchObject({ held: 9, not_held: 1, of: 10, verdict: 'NOT_HELD', valid: true })
-    expect(result.summary).toBe('The hypothesis did not hold in 1 of 10 runs: recovery of crash-1 missed once.')
+    expect(result.summary).toBe('The expectations were not met in 1 of 10 runs: recovery of crash-1 missed once.')
     expect(result.runs.map(({ run }) => run).slice(0, 2)).toEqual(['run-10', 'run-1'])
   })
 
@@ -149,9 +149,9 @@ describe('two repeats', () => {
 it('says what a few runs can’t show', () => {
   const textsOf = (one: RepeatModel): string =>
     blocksOf(describeRepeat(one))
-      .flatMap((block) => (block.kind === 'text' ? [String(block.text)] : []))
+      .flatMap((block) => (block.kind === 'text' && block.look === 'note' ? [String(block.text)] : []))
       .join(' ')
   expect(textsOf(repeated([runOf(1, 100), runOf(2, 100), runOf(3, 100)]))).toBe(
-    '3 runs without a failure can’t rule out that up to 71 % of all runs fail. A median has a 95 % interval only from six runs on.',
+    'The expectations were met in all 3 runs. 3 runs without a failure can’t rule out that up to 71 % of all runs fail. A median has a 95 % interval only from six runs on.',
   )
 })

@@ -12,17 +12,16 @@ const calls = expectation('calls', '<= 1.5', 1.5, { link: 'web->payments', op: '
 const slow = judgeShop({ course: ofOrders((ms) => retrying(ms, 3)), plan: { expect: [calls] } })
 const squeezed = (text: string): string => text.replaceAll(/ +/g, ' ')
 
-it('the terminal opens with faults × requests, and names the timeout', () => {
+it('the terminal has faults × requests, and names the timeout', () => {
   const text = squeezed(summaryOf(slow, 100))
   expect(text).toContain(
     ['Fault order search', 'baseline ✓ 100 % · 4 ms ✓ 100 % · 4 ms', 'f ✕ 25 % · 3.00 s · 500 ✓ 100 % · 4 ms'].join(
       '\n',
     ),
   )
-  expect(text.indexOf('Faults and requests')).toBeLessThan(text.indexOf('Expectation'))
   expect(text).toContain('web gave up on payments after 1 s, three times for one request (during f).')
   expect(text).toContain('f ▲ 2.63 calls per order 24 B\n')
-  expect(text).toContain('calls on web->payments per order during f was 2.63, expected <= 1.5')
+  expect(text).toContain('calls per request on web→payments for order was 2.63, but the plan expects at most 1.5')
 })
 
 it.each([
@@ -47,7 +46,7 @@ it('the terminal has the whole text of an error that the table shortens', () => 
   expect(summaryOf(judgeShop({ course: ofOrders(() => open) }), 100)).toContain(
     '- order failed with “503 Breaker is open” (during f).',
   )
-  expect(summaryOf(slow, 100)).not.toContain('failed with')
+  expect(summaryOf(slow, 100)).not.toContain('order failed with')
 })
 
 it('a narrow terminal continues the table below itself', () => {

@@ -103,7 +103,7 @@ it('says for an export what the plan has shown here: a repeat says more than a r
   const archive = await Archive.open(data)
   const { planText } = archive.store.loadHeader('alone').header
   expect(await observedIn(archive, planText)).toMatch(
-    /^The hypothesis did not hold in 1 of 2 runs.* availability: expected .*, median /,
+    /^The expectations were not met in 1 of 2 runs.* availability: expected .*, median /,
   )
   await archive.delete(['all'])
   expect(await observedIn(archive, planText)).toMatch(/^HELD: /)

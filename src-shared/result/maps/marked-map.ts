@@ -1,0 +1,58 @@
+/**
+ * Draws services and their links as SVG, with the numbers of weaknesses where they lie. Lines and text take the colour of
+ * their surroundings, and the marks are visible on light and dark grounds.
+ */
+import { markup, type Markup } from '../../markup'
+import { type Box, type CallPlace, placeServices } from './call-geometry'
+import type { CallGraph } from './call-layers'
+import type { Point } from './ring-geometry'
+import { USERS_ICON } from './service-map'
+
+export interface MarkedMap {
+  graph: CallGraph
+  /** `place` is a link such as `api->db`, or a service */
+  marks: readonly { place: string; number: number; isSevere: boolean }[]
+  /** the name of the users */
+  users: string
+  /** how to read it */
+  caption: string
+}
+
+const SIZE = { width: 720, height: 130 }
+const [SEVERE, OTHER] = ['#d92d20', '#b86e00']
+const NUMBERS_MAX = 3
+const DIGIT_PX = 6
+
+/** Returns a complete `svg` element. All texts are escaped. */
+export function markedMapSvg({ graph, marks, users, caption }: MarkedMap): string {
+  const bare = { ...graph, services: graph.services.map((one) => ({ ...one, nodes: [] })) }
+  const { width, height, boxes, links, users: entry } = placeServices(bare, SIZE)
+  const on = (place: string): MarkedMap['marks'] => marks.filter((mark) => mark.place === place)
+  const onLink = ({ from, to }: CallPlace): MarkedMap['marks'] => on(`${from}->${to}`)
+  return markup`<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${width} ${height}" role="img" aria-label="${caption}" font-size="12" text-anchor="middle" fill="currentColor">
+${links.map((link) => drawLink(link, colourOf(onLink(link))))}
+<g transform="translate(${entry.labelAt.x} ${entry.labelAt.y})"><path d="${USERS_ICON}" opacity="0.6"/><text y="24">${users}</text></g>
+${boxes.map((box) => drawBox(box, colourOf(on(box.name))))}
+${links.flatMap((link) => drawNumbers(onLink(link), link.label))}
+${boxes.flatMap(({ name, x, y, width: boxPx }) => drawNumbers(on(name), { x: x + boxPx / 2, y: y - 2 }))}
+</svg>`.text
+}
+
+const colourOf = (marks: MarkedMap['marks']): string | null =>
+  marks.length === 0 ? null : marks.some(({ isSevere }) => isSevere) ? SEVERE : OTHER
+
+const drawLink = ({ path, arrow }: CallPlace, colour: string | null): Markup =>
+  markup`<g color="${colour ?? 'inherit'}" opacity="${colour ? 1 : 0.45}"><path d="${path}" fill="none" stroke="currentColor" stroke-width="${colour ? 2.5 : 1.2}"/><polygon points="${arrow}" fill="currentColor"/></g>`
+
+const drawBox = ({ name, label, labelAt, x, y, width, height }: Box, colour: string | null): Markup =>
+  markup`<g><title>${name}</title><rect x="${x}" y="${y}" width="${width}" height="${height}" rx="6" fill-opacity="0.05" stroke="${colour ?? 'currentColor'}" stroke-opacity="${colour ? 1 : 0.45}" stroke-width="${colour ? 2 : 1}"/><text x="${labelAt.x}" y="${labelAt.y + 4}">${label}</text></g>`
+
+function drawNumbers(marks: MarkedMap['marks'], { x, y }: Point): Markup[] {
+  if (marks.length === 0) return []
+  const numbers = marks.slice(0, NUMBERS_MAX).map(({ number }) => number)
+  const text = `${numbers.join(', ')}${marks.length > NUMBERS_MAX ? ' …' : ''}`
+  const widthPx = 10 + DIGIT_PX * text.length
+  return [
+    markup`<g transform="translate(${x} ${y})"><rect x="${-widthPx / 2}" y="-8" width="${widthPx}" height="16" rx="8" fill="${colourOf(marks)}"/><text y="4" font-weight="700" style="fill: #fff">${text}</text></g>`,
+  ]
+}

@@ -1,0 +1,86 @@
+/** Says what to do after a run. A remedy follows from what was seen, and is marked as untested. */
+import { message } from '../../languages/message'
+import type { Message } from '../../languages/text'
+import { verdictsIn } from '../../plan/expectations/data-checks'
+import type { Metric } from '../../plan/expectations/metrics'
+import { isAboutTwice } from '../../run/figures/declared-checks'
+import type { ExpectationResult, Report } from '../../run/report'
+import { recoveryOf } from '../outcome'
+import { mainFault, type Told } from './account'
+
+const { actions } = message.results.summary
+const say = message.opening.advice
+const usual = message.weaknesses.advice
+
+export function adviceFor(model: Told): Message {
+  const { report } = model
+  if (report.cleanup.done < report.cleanup.of) return actions.clean
+  if (!report.valid) return actions.invalid
+  if (report.effects?.findings.length) return message.callReport.next.found
+  if (report.effects && report.end === 'COMPLETED')
+    return message.callReport.next[report.verdict === 'HELD' ? 'none' : 'open']
+  const steps = afterViolation(report) ?? afterMiss(model)
+  return steps ? message.grammar.sentences(steps) : withoutMiss(report)
+}
+
+function afterViolation(report: Report): Message[] | null {
+  if (report.lost_writes) return [say.general(usual['lost-writes']), say.again]
+  const [inconsistent] = verdictsIn(report).find(([, { verdict }]) => verdict === 'violated') ?? []
+  if (inconsistent) return [message.dataChecks[inconsistent].next, say.general(say.stale)]
+  const violated = report.checks?.find(({ verdict }) => verdict === 'violated')
+  if (violated === undefined) return null
+  const remedy = isAboutTwice(violated) ? 'done-twice' : violated.kind === 'effect' ? 'lost-writes' : null
+  return [message.declaredChecks.section.next, ...(remedy ? [say.general(usual[remedy])] : [])]
+}
+
+function afterMiss(model: Told): Message[] | null {
+  const missed = model.report.expectations.filter(({ held }) => held === false)
+  if (missed.length === 0) return null
+  const remedy = missed.map(({ metric }) => BY_METRIC[metric as Metric]).find(Boolean) ?? forOutage(missed, model)
+  return [remedy ? say.general(remedy) : actions.missed, say.again]
+}
+
+/** These metrics name a cause. */
+const BY_METRIC: Partial<Record<Metric, Message>> = {
+  attempts: usual['retry-storm'],
+  calls: usual['retry-storm'],
+  connections: usual['reconnect-storm'],
+  early_retries: usual['retry-after-ignored'],
+  abandoned_calls: usual['inner-timeout'],
+  wrong_answers: usual['wrong-answers'],
+  exits: usual.died,
+  'shutdown.dropped': usual['no-drain'],
+  'shutdown.killed': usual['ignores-stop'],
+  'startup.errors': usual['ready-too-early'],
+  'workers.resumed': usual['stuck-worker'],
+}
+
+const OF_USERS = /^(availability|unavailability|latency|response|recovery|leaderless|goodput|failures|slo)\b/
+
+/** Returns the usual remedy for requests that failed or waited; undefined = the run doesn't suggest one. */
+function forOutage(missed: readonly ExpectationResult[], model: Told): Message | undefined {
+  const { report, faults } = model
+  const main = mainFault(model)
+  const isOfFault = ({ metric, phase }: ExpectationResult): boolean => OF_USERS.test(metric) && phase !== 'baseline'
+  if (main === undefined || main.good_before !== undefined || !missed.some(isOfFault)) return undefined
+  const { family, targets = [] } = faults.find(({ id }) => id === main.id) ?? {}
+  if (family === 'traffic') return say.overload
+  const recovery = recoveryOf(main)
+  const isLasting = missed.some(({ metric }) => metric.startsWith('recovery')) && recovery.kind === 'not restored'
+  if (isLasting && recovery.atLeastMs === null && main.undone_ms !== null) return usual['no-recovery']
+  if (targets.some(({ role }) => role === 'leader')) return main.elected_ms ? say.failover : usual['no-failover']
+  const periods = (report.links ?? []).flatMap((link) => link.periods.filter(({ fault }) => fault === main.id))
+  if (periods.some(({ waited_ms, timeout }) => waited_ms !== undefined || (timeout?.times ?? 1) > 1))
+    return usual['long-wait']
+  return periods.length > 0 ? say.fallback : undefined
+}
+
+function withoutMiss({ end, warm_up, faults, verdict }: Report): Message {
+  if (end === 'ERRORED') return actions.errored
+  if (end !== 'COMPLETED') return actions.unfinished
+  if (warm_up?.end === 'bad') return message.warming.next
+  if (faults.some(({ unexercised }) => unexercised)) return message.exercise.next
+  if (faults.some(({ not_shown }) => not_shown !== undefined)) return actions.noEffect
+  if (verdict !== 'INCONCLUSIVE') return actions.none
+  return faults.some(({ good_before }) => good_before !== undefined) ? actions.badBefore : actions.inconclusive
+}
