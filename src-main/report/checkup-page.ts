@@ -1,4 +1,5 @@
 /** Makes a check-up stand alone in one file: each weakness gets the chart, the log line and the film of its run. */
+import { FaultlineError } from '@shared/failure'
 import { texts } from '@shared/languages'
 import { timelineChart, type TimelineChart } from '@shared/result/charts/timeline'
 import { type Block, type Document, present } from '@shared/result/document'
@@ -24,11 +25,16 @@ export async function checkupPage(
 ): Promise<Document> {
   const evidence = new Map<string, Block[]>()
   for (const run of new Set(checkup.weaknesses?.map((one) => one.run))) {
-    // The user may have deleted the run, and the check-up says what it has shown anyway.
-    const model = await modelOf(run).catch(() => null)
+    const model = await modelOf(run).catch(unlessDeleted)
     if (model) evidence.set(run, evidenceIn(model, hasFilms && evidence.size < FILMS_MAX))
   }
   return describeCheckup(checkup, { pathOf, evidenceOf: (run) => evidence.get(run) ?? [] })
+}
+
+/** A check-up says what it has shown even if the user has deleted its runs. */
+function unlessDeleted(error: unknown): null {
+  if (error instanceof FaultlineError && error.code === 'not-found') return null
+  throw error
 }
 
 function evidenceIn(model: ReportModel, hasFilm: boolean): Block[] {

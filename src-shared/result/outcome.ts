@@ -170,7 +170,7 @@ const NAMED_MAX = 3
 /** An answer after this time is worth a word, even if the plan has no time limit. */
 export const SLOW_MS = 1_000
 
-function withoutEffect(faults: readonly FaultResult[]): Message[] {
+export function withoutEffect(faults: readonly FaultResult[]): Message[] {
   const found = faults.filter(({ not_shown }) => not_shown !== undefined)
   const named = found
     .slice(0, NAMED_MAX)

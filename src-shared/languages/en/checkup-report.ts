@@ -36,7 +36,7 @@ export const checkupReport = {
   next: {
     worst: 'Begin with the worst.',
     unconfirmed: 'Reproduce what was seen before you change anything. It may have been chance.',
-    none: 'Nothing needs to be mended. Run the check-up in CI to notice new weaknesses.',
+    none: 'Nothing needs fixing. Run the check-up in CI to notice new weaknesses.',
     open: 'Read what was not examined, remove the cause, and run the check-up again.',
   },
 

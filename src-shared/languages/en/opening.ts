@@ -19,11 +19,13 @@ const capitalized = (text: string): string => text.charAt(0).toUpperCase() + tex
 export const opening = {
   noFault: 'No fault was injected.',
   worstOf: (faults: number, told: string) => `Of ${faults} faults, this one hurt the most requests: ${told}`,
-  blamedOf: (faults: number, told: string) => `Of ${faults} faults, this one missed an expectation: ${told}`,
+  blamedOf: (faults: number, told: string) =>
+    `Of ${faults} faults, this one has an expectation that was not met: ${told}`,
   several: (faults: number) => `The lab injected ${faults} faults.`,
   atOnce: (told: string) => `At the same time: ${told}`,
   alsoInForce: (faults: number) => `${plural(faults, 'further fault was', 'further faults were')} in force too.`,
   tookOver: (node: string) => `${node} took over as the leader.`,
+  unconfirmed: (reasons: string[]) => `But ${reasons.join('; ')}.`,
   badBefore: 'Requests were already failing before that.',
   inRun: (seed: number, account: string) => `The run with seed ${seed}: ${account}`,
 
@@ -34,7 +36,7 @@ export const opening = {
     failedWith: (name: string, bad: number, all: number, error: string) =>
       `${some(bad, all, name)} failed with “${error}”`,
     bad: (name: string, bad: number, all: number) => `${some(bad, all, name)} failed or took too long`,
-    others: (kinds: number) => `${plural(kinds, 'other kind')} of request suffered too`,
+    others: (kinds: number) => `${plural(kinds, 'other kind')} of request ${kinds === 1 ? 'was' : 'were'} affected too`,
     otherKinds: (kinds: number) => `${kinds} other kinds of request`,
     inAll: (bad: number, all: number) => `In the whole run, ${some(bad, all)} failed or took too long.`,
     notGood: (bad: number, all: number) => `In the whole run, ${some(bad, all)} got no good answer.`,
@@ -56,7 +58,7 @@ export const opening = {
       writes === 0
         ? 'No acknowledged write was lost.'
         : `${plural(writes, 'acknowledged write')} ${were(writes)} lost.`,
-    inconsistent: 'A client read or overwrote a value that was not there.',
+    inconsistent: 'Clients saw inconsistent data, such as a stale read.',
     violated: (check: string, seen: string) => `The check ${check} failed: ${seen}`,
     held: 'The checks of the data passed.',
   },
@@ -66,7 +68,10 @@ export const opening = {
     tally: (met: number, all: number) => `${met} of ${plural(all, 'expectation')} met`,
     /** @param scope such as "for order" */
     name: (metric: string, scope: string[]) => [metric, ...scope].join(' '),
-    withFault: (fault: string) => `with ${fault}`,
+    during: (fault: string) => `during ${fault}`,
+    after: (fault: string) => `after ${fault} began`,
+    afterEnd: (fault: string) => `after ${fault} ended`,
+    theFault: 'the fault',
     inPhase: (phase: string) => `in the phase “${phase}”`,
     heading: (name: string) => capitalized(name),
     limit: (relation: keyof typeof RELATIONS, value: string) => `${RELATIONS[relation]}${value}`,
@@ -91,8 +96,8 @@ export const opening = {
       'response.p99': 'P99 response time',
       'response.p999': 'P99.9 response time',
       'response.max': 'longest response time',
-      recovery: 'time until service was back',
-      'recovery.from_heal': 'time from the end of the fault until service was back',
+      recovery: 'time to recover',
+      'recovery.from_heal': 'time to recover',
       caught_up: 'time to catch up',
       'unavailability.longest': 'longest outage',
       'leaderless.longest': 'longest time without a leader',
@@ -112,7 +117,7 @@ export const opening = {
       'shutdown.killed': 'number of processes that had to be killed',
       'startup.errors': 'number of errors just after a start',
       'startup.time': 'time to start',
-      'workers.resumed': 'time until the workers went on',
+      'workers.resumed': 'time until the workers resumed',
       lost_writes: 'number of lost writes',
       linearizable: 'consistency of the data',
       'effects.findings': 'number of findings',
@@ -135,8 +140,11 @@ export const opening = {
     overload: 'Reject requests beyond the capacity at once, bound the queues, and limit retries with a budget.',
     stale: 'Read only from a leader that has confirmed its role with a majority.',
     regression: 'Find the change that has made it worse. If that is intended, save a new baseline.',
+    notExpected:
+      'The plan held, but service did not recover. Add an expectation about the recovery, and look for the cause.',
+    repeatOpen: 'Remove the reason that the runs give, and repeat the plan to its end.',
     gatePassed: 'Nothing. These plans don’t stand in the way of the change.',
     gateOpen: 'Remove the reason in the table, or allow more runs. Then run the gate again.',
-    repeatHeld: 'Nothing needs to be mended. More runs would make the result more certain.',
+    repeatHeld: 'Nothing needs fixing. More runs would make the result more certain.',
   },
 }

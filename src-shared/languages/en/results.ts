@@ -234,7 +234,7 @@ export const results = {
         'Find out why the service was bad before the fault, or correct the objective. Then run the plan again.',
       noEffect: 'Find out why the fault had no effect, change the plan, and run it again.',
       inconclusive: 'Add expectations to the plan that a run can answer.',
-      none: 'Nothing needs to be mended. Run the plan with other seeds before you rely on that: one run is one trial.',
+      none: 'Nothing needs fixing. Run the plan with other seeds before you rely on that: one run is one trial.',
     },
   },
 
@@ -641,7 +641,7 @@ export const results = {
     others: (sections: number) => `${sections} more`,
     kicker: 'Faultline report',
     leftOut: (sections: string[]) =>
-      `Left out, because GitHub refuses longer texts: ${sections.join(', ')}. The HTML report has them.`,
+      `Left out, to keep this short enough for a comment: ${sections.join(', ')}. The HTML report has them.`,
     verdictColumns: { verdict: 'Verdict', reason: 'Reason', end: 'End' },
     figureColumns: { figure: 'Figure', value: 'Value', unit: 'Unit', covers: 'Covers' },
     factColumns: { name: 'Name', value: 'Value' },

@@ -11,11 +11,12 @@ const some = (bad: number, all: number, name = ''): string =>
 export const opening: typeof en.opening = {
   noFault: '没有注入故障。',
   worstOf: (faults, told) => `${faults} 个故障中，影响请求最多的是：${told}`,
-  blamedOf: (faults, told) => `${faults} 个故障中，这一个未达标：${told}`,
+  blamedOf: (faults, told) => `${faults} 个故障中，这个故障的期望未达标：${told}`,
   several: (faults) => `共注入了 ${faults} 个故障。`,
   atOnce: (told) => `与此同时，${told}`,
   alsoInForce: (faults) => `同时还有 ${faults} 个故障。`,
   tookOver: (node) => `${node} 接任 leader。`,
+  unconfirmed: (reasons) => `但是，${reasons.join('；')}。`,
   badBefore: '在此之前，请求已经在失败。',
   inRun: (seed, account) => `种子为 ${seed} 的那次运行：${account}`,
 
@@ -44,7 +45,7 @@ export const opening: typeof en.opening = {
   data: {
     lost: (writes) =>
       writes === 0 ? '已确认的写入没有丢失。' : `丢失了 ${writes.toLocaleString('en')} 次已确认的写入。`,
-    inconsistent: '有客户端读到或覆盖了本不该存在的值。',
+    inconsistent: '客户端看到了不一致的数据，例如过期的读取。',
     violated: (check, seen) => `检查 ${check} 未通过：${seen}`,
     held: '数据检查全部通过。',
   },
@@ -53,7 +54,10 @@ export const opening: typeof en.opening = {
     title: '期望',
     tally: (met, all) => `${all} 项期望中 ${met} 项达标`,
     name: (metric, scope) => (scope.length === 0 ? metric : `${metric}（${scope.join('，')}）`),
-    withFault: (fault) => `故障 ${fault}`,
+    during: (fault) => `${fault}期间`,
+    after: (fault) => `${fault}开始后`,
+    afterEnd: (fault) => `${fault}结束后`,
+    theFault: '故障',
     inPhase: (phase) => `${phase} 阶段`,
     heading: (name) => name,
     limit: (relation, value) => `${RELATIONS[relation]}${value}`,
@@ -119,6 +123,8 @@ export const opening: typeof en.opening = {
     overload: '立即拒绝超出容量的请求，限制队列长度，并给重试设置预算。',
     stale: '只从已向多数派确认过身份的 leader 读取。',
     regression: '找出导致变差的改动。如果这是有意为之，请重新保存基准。',
+    notExpected: '计划虽然达标，服务却没有恢复。请加上关于恢复的期望，并查找原因。',
+    repeatOpen: '排除各次运行给出的原因，再完整地重复一遍计划。',
     gatePassed: '无需处理，这些计划不妨碍这次改动。',
     gateOpen: '排除表中的原因，或增加运行次数，然后重新运行门禁。',
     repeatHeld: '无需修复。增加运行次数可以让结论更可靠。',

@@ -135,7 +135,7 @@ export const results: typeof en.results = {
     drill: '演练',
     points: (points) => (points === null ? '演练作废' : `${points} 分`),
     notJudged: '未评判',
-    notHeldUntilThen: '停止前已未达标',
+    notHeldUntilThen: '停止前已有期望未达标',
   },
 
   comparison: {
@@ -219,7 +219,7 @@ export const results: typeof en.results = {
     met: '✓ 达标',
     missed: '✕ 未达标',
     open: '? 无法判定',
-    next: '怎么做：',
+    next: '建议：',
     actions: {
       clean: '运行后的清理没有做完，请执行“faultline clean”。',
       invalid: '排除干扰后，用同一个种子重跑计划。',
@@ -607,7 +607,7 @@ export const results: typeof en.results = {
     details: '详情',
     others: (sections) => `其余 ${sections} 节`,
     kicker: 'Faultline 报告',
-    leftOut: (sections) => `GitHub 限制了文本长度，以下章节已省略：${sections.join('、')}。完整内容见 HTML 报告。`,
+    leftOut: (sections) => `为了适合作为评论，以下章节已省略：${sections.join('、')}。完整内容见 HTML 报告。`,
     verdictColumns: { verdict: '结论', reason: '原因', end: '结束方式' },
     figureColumns: { figure: '指标', value: '数值', unit: '单位', covers: '统计范围' },
     factColumns: { name: '名称', value: '值' },

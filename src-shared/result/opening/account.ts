@@ -4,7 +4,7 @@ import type { Message } from '../../languages/text'
 import { isProof } from '../../run/evidence'
 import { LATE, type RequestImpact } from '../../run/figures/impact'
 import { type FaultResult, hadLoad, type LoadReport, type Report, type ReportModel } from '../../run/report'
-import { atPrecision, headlineOf, reasonOf, recoveryOf, remarksOn, SLOW_MS } from '../outcome'
+import { atPrecision, headlineOf, reasonOf, recoveryOf, remarksOn, SLOW_MS, withoutEffect } from '../outcome'
 import { missedSentence } from './expectations'
 import { toldFault } from './told-fault'
 
@@ -18,6 +18,7 @@ export function accountOf(model: Told): Message {
   const isTold = report.verdict !== 'INCONCLUSIVE' || (headlineOf(report) === 'PLAYGROUND' && report.faults.length > 0)
   if (!report.valid || !isTold || !hadLoad(report) || report.requests.total === 0) return reasonOf(report)
   const main = mainFault(model)
+  const unconfirmed = withoutEffect(report.faults)
   return message.grammar.sentences([
     ...(main
       ? [...whatBroke(main, model), usersDuring(main, report) ?? usersInAll(report, model)]
@@ -25,11 +26,12 @@ export function accountOf(model: Told): Message {
     ...(main ? recovery(main, report) : []),
     ...data(report),
     ...missed(report),
+    ...(unconfirmed.length > 0 ? [say.unconfirmed(unconfirmed)] : []),
     ...remarksOn(report),
   ])
 }
 
-const tookEffect = ({ effective_ms }: FaultResult): boolean => effective_ms !== null
+const tookEffect = ({ effective_ms, not_shown }: FaultResult): boolean => effective_ms !== null && !not_shown
 
 /**
  * Returns the fault that a result is about: the only one, or the one with the most bad requests. Those with an
@@ -57,11 +59,17 @@ function harmless(report: LoadReport, model: Told): Message[] {
   ]
 }
 
+const endOf = ({ undone_ms }: FaultResult): number => undone_ms ?? Infinity
+
+const overlapping = (main: FaultResult, { faults }: Report): FaultResult[] =>
+  faults.filter(
+    (one) => one !== main && tookEffect(one) && one.effective_ms! < endOf(main) && endOf(one) > main.effective_ms!,
+  )
+
 /** Names the faults that were in force at the same time too, because their effects can't be told apart. */
 function whatBroke(main: FaultResult, { report, faults: records, timeline }: Told): Message[] {
   const all = report.faults.filter(tookEffect)
-  const endOf = ({ undone_ms }: FaultResult): number => undone_ms ?? Infinity
-  const others = all.filter((one) => one !== main && one.effective_ms! < endOf(main) && endOf(one) > main.effective_ms!)
+  const others = overlapping(main, report)
   const told = toldFault(main, records)
   const heir = heirOf(main, records, timeline)
   return [
@@ -116,19 +124,27 @@ function usersInAll({ requests, slos, response_ms: times }: LoadReport, { timeli
   return slowestMs >= SLOW_MS ? say.users.onlySlow(total, slowestMs) : say.users.noneFailed(total)
 }
 
+/** Results of earlier versions don't tell whether service was back for a moment. */
+export const failedToTheEnd = ({
+  restored_ms,
+  restored_not_before_ms: earliestMs,
+  censored_at_ms,
+}: FaultResult): boolean =>
+  restored_ms === null && earliestMs !== undefined && earliestMs >= (censored_at_ms ?? Infinity)
+
 /** Service that is back within this time of the end of a fault came back with it. */
 const WITH_END_MS = 500
 
 function recovery(fault: FaultResult, report: Report): Message[] {
   const found = recoveryOf(fault)
-  const lengthMs = (fault.undone_ms ?? Infinity) - fault.effective_ms!
+  const lengthMs = Math.max(...[fault, ...overlapping(fault, report)].map(endOf)) - fault.effective_ms!
   if (found.kind === 'restored') {
     const beyondMs = found.ms - lengthMs
     if (beyondMs > WITH_END_MS) return [say.recovery.late(atPrecision(beyondMs, report))]
     return [beyondMs < -WITH_END_MS ? say.recovery.after(atPrecision(found.ms, report)) : say.recovery.withEnd]
   }
   if (found.kind !== 'not restored') return []
-  const beyondMs = found.atLeastMs === null ? (found.observedMs ?? 0) - lengthMs : 0
+  const beyondMs = failedToTheEnd(fault) ? (found.observedMs ?? 0) - lengthMs : 0
   return [beyondMs > WITH_END_MS ? say.recovery.never(beyondMs) : say.recovery.unconfirmed]
 }
 

@@ -3,10 +3,10 @@ import { message } from '../../languages/message'
 import type { Message } from '../../languages/text'
 import { verdictsIn } from '../../plan/expectations/data-checks'
 import type { Metric } from '../../plan/expectations/metrics'
+import { faultKinds } from '../../plan/faults'
 import { isAboutTwice } from '../../run/figures/declared-checks'
-import type { ExpectationResult, Report } from '../../run/report'
-import { recoveryOf } from '../outcome'
-import { mainFault, type Told } from './account'
+import { type ExpectationResult, had, type Report } from '../../run/report'
+import { failedToTheEnd, mainFault, type Told } from './account'
 
 const { actions } = message.results.summary
 const say = message.opening.advice
@@ -23,10 +23,14 @@ export function adviceFor(model: Told): Message {
   return steps ? message.grammar.sentences(steps) : withoutMiss(report)
 }
 
+/** Whether a piece of advice is only that nothing has to be done. */
+export const isAllClear = (advice: Message): boolean => advice.$message === actions.none.$message
+
 function afterViolation(report: Report): Message[] | null {
   if (report.lost_writes) return [say.general(usual['lost-writes']), say.again]
   const [inconsistent] = verdictsIn(report).find(([, { verdict }]) => verdict === 'violated') ?? []
-  if (inconsistent) return [message.dataChecks[inconsistent].next, say.general(say.stale)]
+  if (inconsistent)
+    return [message.dataChecks[inconsistent].next, ...(had(report, 'leader') ? [say.general(say.stale)] : [])]
   const violated = report.checks?.find(({ verdict }) => verdict === 'violated')
   if (violated === undefined) return null
   const remedy = isAboutTwice(violated) ? 'done-twice' : violated.kind === 'effect' ? 'lost-writes' : null
@@ -65,14 +69,16 @@ function forOutage(missed: readonly ExpectationResult[], model: Told): Message |
   if (main === undefined || main.good_before !== undefined || !missed.some(isOfFault)) return undefined
   const { family, targets = [] } = faults.find(({ id }) => id === main.id) ?? {}
   if (family === 'traffic') return say.overload
-  const recovery = recoveryOf(main)
-  const isLasting = missed.some(({ metric }) => metric.startsWith('recovery')) && recovery.kind === 'not restored'
-  if (isLasting && recovery.atLeastMs === null && main.undone_ms !== null) return usual['no-recovery']
+  if (missed.some(({ metric }) => metric.startsWith('recovery')) && failedToTheEnd(main) && main.undone_ms !== null)
+    return usual['no-recovery']
+  // A planned step, such as a restart, is no failure that anybody has to detect.
+  const isPlanned = family === 'operator' || faultKinds.some(({ kind, isRemedy }) => kind === main.fault && isRemedy)
+  if (isPlanned) return undefined
   if (targets.some(({ role }) => role === 'leader')) return main.elected_ms ? say.failover : usual['no-failover']
   const periods = (report.links ?? []).flatMap((link) => link.periods.filter(({ fault }) => fault === main.id))
   if (periods.some(({ waited_ms, timeout }) => waited_ms !== undefined || (timeout?.times ?? 1) > 1))
     return usual['long-wait']
-  return periods.length > 0 ? say.fallback : undefined
+  return periods.some(({ failed, given_up, unseen }) => failed || given_up || unseen) ? say.fallback : undefined
 }
 
 function withoutMiss({ end, warm_up, faults, verdict }: Report): Message {
@@ -81,6 +87,6 @@ function withoutMiss({ end, warm_up, faults, verdict }: Report): Message {
   if (warm_up?.end === 'bad') return message.warming.next
   if (faults.some(({ unexercised }) => unexercised)) return message.exercise.next
   if (faults.some(({ not_shown }) => not_shown !== undefined)) return actions.noEffect
-  if (verdict !== 'INCONCLUSIVE') return actions.none
+  if (verdict !== 'INCONCLUSIVE') return faults.some(failedToTheEnd) ? say.notExpected : actions.none
   return faults.some(({ good_before }) => good_before !== undefined) ? actions.badBefore : actions.inconclusive
 }

@@ -10,16 +10,23 @@ import { spaced } from '../words/numbers'
 const say = message.opening.expectations
 const { about } = message.results.outcome
 
-type Scoped = Pick<ExpectationResult, 'metric' | 'fault' | 'phase' | 'op' | 'group' | 'slo' | 'check' | 'link'>
+type Scoped = Pick<
+  ExpectationResult,
+  'metric' | 'fault' | 'during' | 'phase' | 'op' | 'group' | 'slo' | 'check' | 'link'
+>
 
 /** Returns a phrase such as "longest outage for order". @param namesFault false = the reader knows which fault it is */
-export function plainName({ metric, fault, phase, op, group, slo, check, link }: Scoped, namesFault: boolean): Message {
+export function plainName(
+  { metric, fault, during, phase, op, group, slo, check, link }: Scoped,
+  namesFault: boolean,
+): Message {
+  const time = during === 'fault' ? 'during' : metric === 'recovery.from_heal' ? 'afterEnd' : 'after'
   const scope = [
     check ?? slo,
     link && about.link(link.replace('->', '→')),
     op && about.op(op),
     group && about.group(group),
-    namesFault && fault && say.withFault(fault),
+    fault && say[time](namesFault ? fault : say.theFault),
     phase && say.inPhase(phase),
   ].filter((part): part is Text => Boolean(part))
   // Another version may have stored the result.

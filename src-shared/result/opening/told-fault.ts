@@ -19,16 +19,20 @@ export function toldFault(result: FaultResult, records: readonly FaultRecord[]):
   if (!record || !definition || isIncomplete(record, definition))
     return say.unknown(result.fault, named(result.targets))
   const values = Object.fromEntries(record.parameters.map(({ name, value }) => [name, spaced(value)]))
+  // The targets of a run that was judged from elsewhere are known only as its plan has them.
+  const isDrawn = result.targets.length !== 1 || result.targets[0] !== record.target || /^[\w.-]+$/.test(record.target)
   const names = record.targets.map(({ name, role }) => (role === 'leader' ? say.leader(name) : name))
-  const nodes = named(names)
+  const nodes = isDrawn ? named(names) : message.grammar.quoted(record.target)
   const ms = lengthOf(result)
-  const { kind, targets } = definition
+  const { kind, targets, hook } = definition
   if (targets !== 'nodes or links') return say.kinds[kind](nodes, ms, values)
-  const path =
-    linksOf(result.targets) ??
-    linkAsWritten(record.target, names) ??
-    (values.path === 'client' ? say.paths.clients(clientsOf(result)) : null)
-  if (path !== null || kind !== 'partition') return say.kinds[kind](path ?? say.paths.around(nodes), ms, values)
+  const path = record.target.includes('->')
+    ? linksOf(record.target, isDrawn ? result.targets : [], names)
+    : values.path === 'client'
+      ? say.paths.clients(clientsOf(result))
+      : null
+  if (path !== null || kind !== 'partition')
+    return say.kinds[kind](path ?? (hook ? say.paths.to : say.paths.around)(nodes), ms, values)
   const { shape = 'around' } = values
   const isAround = shape === 'around' || shape === 'in' || shape === 'out'
   return isAround ? say.partitions[shape](nodes, ms) : say.partitions.split(nodes, ms, shape)
@@ -39,25 +43,24 @@ const named = (names: readonly Text[]): Message =>
 
 const clientsOf = ({ targets }: FaultResult): Message => named(targets.map((name) => name.replace(/^client-/, '')))
 
-/** Returns where a fault on links acted; null = its targets are nodes. */
-function linksOf(targets: readonly string[]): Message | null {
-  if (!targets.every((target) => target.includes('->'))) return null
-  const ends = targets.map(endsOf)
-  const [callers, called] = [[...new Set(ends.map(([from]) => from))], [...new Set(ends.map(([, to]) => to))]]
-  if (callers.length === 1 || called.length === 1) return say.paths.link(named(callers), named(called))
-  const [from, to] = ends[0]!
-  const isPair = targets.length === 2 && targets[1] === `${to}->${from}`
-  return isPair ? say.paths.between(from, to) : say.paths.links(targets.length)
-}
-
-/** The result of a target such as `leader<->follower` or `*->db` lists only the nodes at its ends. */
-function linkAsWritten(target: string, names: readonly Text[]): Message | null {
+/**
+ * Returns where a fault on links acted.
+ *
+ * @param target as the plan has it, such as `leader<->follower` or `*->db`
+ * @param drawn the links that it stood for, or else the nodes at its ends; empty = they are not known
+ * @param names those of `drawn`, with their roles
+ */
+function linksOf(target: string, drawn: readonly string[], names: readonly Text[]): Message {
   const [, from, arrow, to] = /^\s*([^\s<>,]+?)\s*(<?->)\s*([^\s<>,]+)\s*$/.exec(target) ?? []
-  const [first, second] = names
-  if (arrow === undefined || first === undefined) return target.includes('->') ? say.paths.written(target) : null
-  const hasStar = from === '*' || to === '*'
-  if (names.length !== (hasStar ? 1 : 2)) return say.paths.written(target)
-  if (!hasStar) return (arrow === '->' ? say.paths.link : say.paths.between)(first, second!)
+  if (from === undefined || to === undefined) return say.paths.written(target)
+  const links = drawn.filter((one) => one.includes('->')).map(endsOf)
+  const [callers, called] = [new Set(links.map(([one]) => one)), new Set(links.map(([, one]) => one))]
+  if (arrow === '->' && (callers.size === 1 || called.size === 1))
+    return say.paths.link(named([...callers]), named([...called]))
+  const written = [from, to].filter((end) => end !== '*')
+  const [first, second] = links.length === 0 && drawn.length === written.length ? names : written
+  if (first === undefined) return say.paths.written(target)
+  if (second !== undefined) return (arrow === '->' ? say.paths.link : say.paths.between)(first, second)
   return (arrow === '<->' ? say.paths.around : from === '*' ? say.paths.to : say.paths.from)(first)
 }
 

@@ -73,10 +73,11 @@ const LISTED_MAX = 10
 export function overviewOf(checkup: Checkup): Block[] {
   const all = weaknessesOf(checkup)
   const tally = [checkup.summary, ...loweredLoad(checkup.warm_up)].map((text) => translated(text))
+  const next = adviceFor(checkup)
   const rows = all.slice(0, LISTED_MAX).map((one, i) => [String(i + 1), symptomOf(one), translated(one.title)])
   return present<Block>([
     mapOf(checkup),
-    advice(adviceFor(checkup)),
+    next !== '' && advice(next),
     ...idleEntries(checkup).map(warning),
     all.length > 1 && table('weaknesses', Object.values(say.summary.columns), rows),
     all.length > LISTED_MAX && note(say.summary.more(all.length - LISTED_MAX)),
@@ -97,9 +98,11 @@ function mapOf(checkup: Checkup): Block | null {
   return { kind: 'map', map: { graph, marks, users: texts.liveServices.users, caption: say.map(marks.length > 0) } }
 }
 
+/** Returns '' if there is nothing to say, as before the end of a check-up without a weakness. */
 function adviceFor(checkup: Checkup): string {
   const open = weaknessesOf(checkup).filter(({ accepted }) => accepted === undefined)
   const worst = open.find(({ confirmed }) => confirmed)
+  if (worst === undefined && checkup.end !== 'COMPLETED') return ''
   if (worst === undefined)
     return say.next[
       open.length > 0 ? 'unconfirmed' : checkup.answer === 'passed' && !checkup.left_out ? 'none' : 'open'

@@ -24,7 +24,7 @@ import { plainLimit, plainName } from '../opening/expectations'
 import { expectationLabel, observedText } from '../outcome'
 import { duration } from '../words/numbers'
 import { failedPercentileText } from '../words/times'
-import { type RepeatModel, runsPlot, worstRunOf } from './repeat'
+import { exampleOf, type RepeatModel, runsPlot } from './repeat'
 
 export const gateTones = { passed: 'good', failed: 'bad', open: 'open' } as const satisfies Record<GateAnswer, Tone>
 
@@ -133,6 +133,8 @@ function rangeText(one: GatedExpectation): string | null {
   )
 }
 
+const VERDICTS = { passed: 'HELD', failed: 'NOT_HELD', open: undefined } as const
+
 /** Returns the sentences, the picture and the advice about the plan that decides a gate. */
 function openingOf(
   { answer, summary, plans }: Gate,
@@ -142,14 +144,15 @@ function openingOf(
   const plan = plans.find((one) => one.answer === answer)
   const model = models.find(({ result }) => result.repeat === plan?.repeat)
   const isTold = model !== undefined && (answer !== 'passed' || plans.length === 1)
-  const [run, plot] = isTold ? [worstRunOf(model), runsPlot(model.result, model.tracks)] : []
-  const failed = plan?.not_held
-    ? run?.advice
-    : plan?.expectations.some(({ baseline }) => baseline?.answer === 'worse') && next.regression
-  const step = { passed: next.gatePassed, open: next.gateOpen, failed }[answer] || next.gateOpen
-  const account = run && (plans.length > 1 ? grammar.labelled(translated(plan!.title), run.account) : run.account)
+  const plot = isTold && runsPlot(model.result, model.tracks)
+  // Runs that have held say nothing about a value that is only worse than before.
+  const example = isTold && plan!.runs === answer ? exampleOf(model, VERDICTS[answer]) : null
+  const account = example?.account ?? (plan && reasonsOf(plan, plainly)[0]?.text)
+  const isWorse = plan?.expectations.some(({ baseline }) => baseline?.answer === 'worse')
+  const step = example?.advice ?? (answer === 'passed' ? next.gatePassed : isWorse ? next.regression : next.gateOpen)
+  const named = account && (plans.length > 1 && example ? grammar.labelled(translated(plan!.title), account) : account)
   return {
-    sentence: grammar.sentences([translated(summary), ...(account ? [account] : [])]),
+    sentence: grammar.sentences([translated(summary), ...(named ? [named] : [])]),
     blocks: present<Block>([plot && { kind: 'plot', plot }, advice(step)]),
   }
 }

@@ -8,6 +8,7 @@ import { translated } from '../../languages/translated'
 import { valueAt } from '../../plan/editing/edit'
 import { metrics, type MetricUnit } from '../../plan/expectations/metrics'
 import type { Metric } from '../../plan/plan'
+import type { Verdict } from '../../run/report'
 import type { Repeat, RepeatedExpectation, RepeatedRun } from '../../run/studies/repeat'
 import { timeLabel, timeTicks } from '../charts/chart'
 import type { Mark, Place, Plot } from '../charts/plot'
@@ -28,7 +29,7 @@ import {
   warning,
 } from '../document'
 import { accountOf, type Told } from '../opening/account'
-import { adviceFor } from '../opening/advice'
+import { adviceFor, isAllClear } from '../opening/advice'
 import { headlineOf, headlineSigns, headlineTones, expectationLabel, observedText } from '../outcome'
 import { recoveryCell, type RunColumn, runColumns } from '../runs'
 import { duration, PERCENT, type Quantity, share } from '../words/numbers'
@@ -74,8 +75,8 @@ export function describeRepeat({ result, planText, tracks }: RepeatModel): Docum
   const { title, started, repeat, runs, end, expectations } = result
   const { sections, questions } = say
   const chart = runsPlot(result, tracks)
-  const worst = worstRunOf({ result, tracks })
-  const isHeld = result.verdict === 'HELD'
+  const example = exampleOf({ result, tracks })
+  const { repeatHeld, repeatOpen } = texts.opening.advice
   return {
     title: translated(title),
     facts: [{ kind: 'time', iso: started }, [`${words.facts.repeat} `, code(repeat)]],
@@ -88,12 +89,12 @@ export function describeRepeat({ result, planText, tracks }: RepeatModel): Docum
             'answer',
             sections.answer,
             [
-              verdict(result, worst?.account),
+              verdict(result, example?.account),
               end !== 'COMPLETED' &&
                 warning(end === 'ERRORED' ? say.failed(result.problem && translated(result.problem)) : say.stopped),
               chart && { kind: 'plot', plot: chart },
-              worst && advice(isHeld ? texts.opening.advice.repeatHeld : worst.advice),
-              worst && note(translated(result.summary)),
+              example && advice(example.advice ?? (result.verdict === 'HELD' ? repeatHeld : repeatOpen)),
+              example && note(translated(result.summary)),
             ],
             { isBelow: true },
           ),
@@ -117,16 +118,24 @@ export function describeRepeat({ result, planText, tracks }: RepeatModel): Docum
   }
 }
 
-/** Returns what the worst of the runs that count has to tell; null = it is not known. */
-export function worstRunOf({
-  result,
-  tracks,
-}: Omit<RepeatModel, 'planText'>): { account: string; advice: string } | null {
+/** What one run tells. `advice` is null if nothing has to be done. */
+export interface Example {
+  account: string
+  advice: string | null
+}
+
+/** Returns the first run that needs attention, or else the first of all; null = none counts. @param wanted its verdict */
+export function exampleOf({ result, tracks }: Omit<RepeatModel, 'planText'>, wanted?: Verdict): Example | null {
   // Those that did not hold come first.
-  const run = result.runs.find(({ counts }) => counts)
-  const track = tracks.find((one) => one.run === run?.run)
-  if (!run || !track) return null
-  return { account: texts.opening.inRun(run.seed, translated(track.account)), advice: translated(track.advice) }
+  const runs = result.runs.filter(({ counts, verdict: own }) => counts && own === (wanted ?? own))
+  const told = runs.flatMap(({ run, seed }) => tracks.filter((one) => one.run === run).map((one) => ({ ...one, seed })))
+  // A run can hold although it has lost data.
+  const example = told.find((one) => !isAllClear(one.advice)) ?? told[0]
+  if (example === undefined) return null
+  return {
+    account: texts.opening.inRun(example.seed, translated(example.account)),
+    advice: isAllClear(example.advice) ? null : translated(example.advice),
+  }
 }
 
 function verdict(result: Repeat, account = translated(result.summary)): Block {

@@ -70,7 +70,10 @@ it(
     const again = JSON.parse((await sandbox.run('run', join(out, 'power-cut.yaml'), '--json')).stdout)
     expect(again.lost_writes).toBeGreaterThan(0)
     const gate = ['gate', join(out, 'power-cut.yaml'), '--repeat', '1', '--out', join(sandbox.dir, 'gate')]
-    expect(await sandbox.run(...gate)).toMatchObject({ code: 99, stdout: expect.stringContaining('lost_writes') })
+    expect(await sandbox.run(...gate)).toMatchObject({
+      code: 99,
+      stdout: expect.stringContaining('Number of lost writes'),
+    })
   },
 )
 

@@ -1,5 +1,7 @@
 /** The files of a check-up stand alone: the page has its map and films, and the Markdown fits into a comment. */
 import { expect, it } from 'vitest'
+import { FaultlineError } from '@shared/failure'
+import { message } from '@shared/languages/message'
 import { renderCheckup } from '../../../src-main/report/formats'
 import { model } from '../report/model'
 import { checkedUp, type Drawn } from './drawn'
@@ -17,7 +19,11 @@ it('the page has the map, the advice and the film of a weakness, and names no ru
 })
 
 it('the page does without a run that was deleted', async () => {
-  const page = String(await renderCheckup(result, 'html', noPrinter, () => Promise.reject(new Error('gone'))))
+  const page = String(
+    await renderCheckup(result, 'html', noPrinter, () =>
+      Promise.reject(new FaultlineError('not-found', message.grammar.verbatim('gone'))),
+    ),
+  )
   expect(page).toContain('1 WEAKNESS')
   expect(page).not.toMatch(/<iframe|script-src/)
 })

@@ -72,7 +72,7 @@ describe('Markdown', () => {
     const text = renderMarkdown(long)
     expect(text.indexOf('HELD')).toBeLessThan(200)
     expect(Buffer.byteLength(text)).toBeLessThan(64_000)
-    expect(text).toContain('\n\nLeft out, because GitHub refuses longer texts: Events. The HTML report has them.\n')
+    expect(text).toContain('\n\nLeft out, to keep this short enough for a comment: Events. The HTML report has them.\n')
     expect(text.match(/<details>/g)).toHaveLength(text.match(/<\/details>/g)!.length)
     expect(renderMarkdown(model)).not.toContain('Left out')
   })
@@ -82,7 +82,7 @@ describe('Markdown', () => {
       copy.faults = Array.from({ length: 200 }, (_, i) => ({ ...copy.faults[0]!, id: `crash.${i + 1}` }))
     })
     expect(renderMarkdown(many)).toMatch(
-      /<b>Validity checks<\/b>[^]*\n\nLeft out, because GitHub refuses longer texts: Fault details\. /,
+      /<b>Validity checks<\/b>[^]*\n\nLeft out, to keep this short enough for a comment: Fault details\. /,
     )
   })
 

@@ -257,7 +257,7 @@ describe('a gate of two plans', () => {
 
   it('names the plan that failed first, and gives the reason', () => {
     expect(markdownOf(describeGate(gate))).toMatch(
-      /^# Gate\n[^]*## ✕ FAILED\n\n\*\*Leader crash failed\.\*\*[^]*\| ✕ failed \| Leader crash \| 5 of 5 \| Time until service was back with crash-1 is worse/,
+      /^# Gate\n[^]*## ✕ FAILED\n\n\*\*Leader crash failed\. Time to recover[^]*\| ✕ failed \| Leader crash \| 5 of 5 \| Time to recover after crash-1 began is worse/,
     )
   })
 

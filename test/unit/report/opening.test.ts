@@ -24,7 +24,7 @@ describe('the account of a run', () => {
       'Traffic from web to payments had 6 s of extra delay for 8 s. ' +
         'Meanwhile, all 80 order requests failed with “503”; search kept working. ' +
         'Service was back when the fault ended. ' +
-        'The share of good answers for order was 0.00 %, but the plan expects at least 90%.',
+        'The share of good answers for order during the fault was 0.00 %, but the plan expects at least 90%.',
     )
   })
 
@@ -40,6 +40,14 @@ describe('the account of a run', () => {
   it('tells of requests that go on failing', () => {
     const stuck = shop({ course: (op, ms) => (op === 'order' && ms >= 17_000 ? REFUSED : undefined) })
     expect(account(stuck)).toMatch(/Requests still failed [\d.]+ s after the fault had ended\./)
+  })
+
+  it('tells no fault whose effect was not confirmed', () => {
+    const { report, ...rest } = shop({ course: ofOrders(() => REFUSED) })
+    const faults = report.faults.map((one) => ({ ...one, not_shown: 'the delay was too short' }))
+    const told = account({ ...rest, report: { ...report, faults } })
+    expect(told).not.toContain('extra delay')
+    expect(told).toContain('has no confirmed effect (the delay was too short)')
   })
 
   it('gives only the reason for a run that allows no conclusion', () => {
@@ -64,6 +72,9 @@ describe('a fault', () => {
     ['leader', ['n2'], 'The network cut n2 (the leader) off for 3 s.'],
     ['leader<->follower', ['n2', 'n1'], 'No traffic got through between n2 (the leader) and n1 for 3 s.'],
     ['n1->n3', ['n1', 'n3'], 'No traffic got through from n1 to n3 for 3 s.'],
+    ['web<->db', ['web<->db'], 'No traffic got through between web and db for 3 s.'],
+    ['web->db', ['web1->db1', 'web2->db2'], 'No traffic got through from web to db for 3 s.'],
+    ['1 of web', ['1 of web'], 'The network cut "1 of web" off for 3 s.'],
     ['*->db', ['db'], 'No traffic got through to db for 3 s.'],
     ['*->db', ['api->db', 'worker->db'], 'No traffic got through from api and worker to db for 3 s.'],
   ])('on %s is told where it acted', (target, names, sentence) => {
@@ -82,13 +93,16 @@ describe('a fault', () => {
 
 describe('the advice', () => {
   it('follows from what the caller did, and is marked as untested', () => {
-    const [retried, refused] = [ofOrders((ms) => retrying(ms, 3)), ofOrders(() => REFUSED)]
+    const [retried, refused] = [
+      ofOrders((ms) => retrying(ms, 3)),
+      ofOrders(() => ({ ...REFUSED, calls: [{ status: 503 }] })),
+    ]
     expect(String(adviceFor(shop({ course: retried })))).toMatch(/^Give the call one deadline.*not tested here/)
     expect(String(adviceFor(shop({ course: refused })))).toMatch(/a fallback.*not tested here/)
   })
 
   it('names no remedy for a run that held', () => {
-    expect(String(adviceFor(shop()))).toMatch(/^Nothing needs to be mended\./)
+    expect(String(adviceFor(shop()))).toMatch(/^Nothing needs fixing\./)
   })
 })
 

@@ -195,7 +195,7 @@ describe('recovery', () => {
       plan({ timeline: [crash('crash-1', 2_000)], expect: [expectation('recovery', '<= 2s', 2_000)] }),
     )
     expect(terminalText(canceled.report)).toMatch(
-      /\? inconclusive · Time until service was back: not measured, expected at most 2 s/,
+      /\? inconclusive · Time to recover: not measured, expected at most 2 s/,
     )
     expect(
       cellsWith('0 ms', /<details class="section" id="faults">.*?<\/details>/s.exec(renderHtml(canceled))![0]),

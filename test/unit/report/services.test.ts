@@ -21,7 +21,9 @@ it('the terminal has faults × requests, and names the timeout', () => {
   )
   expect(text).toContain('web gave up on payments after 1 s, three times for one request (during f).')
   expect(text).toContain('f ▲ 2.63 calls per order 24 B\n')
-  expect(text).toContain('calls per request on web→payments for order was 2.63, but the plan expects at most 1.5')
+  expect(text).toContain(
+    'calls per request on web→payments for order during the fault was 2.63, but the plan expects at most 1.5',
+  )
 })
 
 it.each([
