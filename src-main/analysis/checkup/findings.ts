@@ -11,6 +11,7 @@ import type { StudyRun } from '@shared/run/studies/study'
 import { strayLimit } from './experiments/expectations'
 import { type CheckedMetric, checkOf, findingOf } from './experiments/metrics'
 import { duringFault, judgedFault } from './judged'
+import { stillFailing } from './weaknesses/evidence'
 
 /** This many runs have to show a finding that chance can cause. */
 export const CONFIRMATIONS = 2
@@ -43,8 +44,14 @@ function isCause(cause: ExpectationResult, { metric, op }: ExpectationResult, { 
   // While requests fail, a worker may have no jobs.
   if (metric === 'workers.resumed') return cause.metric === 'recovery.from_heal'
   if (!CAUSES[metric as CheckedMetric]?.includes(findingOf(cause, report)) || (cause.op ?? op) !== op) return false
+  if (cause.metric === 'recovery.from_heal') return op === undefined || !hasRecovered(op, report)
   const commonest = duringFault(report).find(({ name }) => name === op)?.error
   return cause.metric !== 'wrong_answers' || (commonest !== undefined && isWrongAnswer(commonest))
+}
+
+function hasRecovered(request: string, report: Report): boolean {
+  const failing = stillFailing(report)
+  return failing.length > 0 && !failing.some(({ name }) => name === request)
 }
 
 /** A lost write makes reads stale, and an outage also lowers the availability. */

@@ -136,19 +136,11 @@ describe('a missing recovery', () => {
     after: { requests: { order: REFUSED }, links: { [PAYING]: links } },
   })
   it.each<[string, Shown, string]>([
-    ['calls go on', calling({}), 'no-recovery:payments-down'],
-    [
-      'calls resume early',
-      staysBad(REFUSED, { facts: [{ ...SILENCE, again_ms: 7_000 }] }),
-      'no-recovery:payments-down',
-    ],
-    [
-      'another link is silent',
-      staysBad(REFUSED, { facts: [{ ...SILENCE, called: 'stock' }] }),
-      'no-recovery:payments-down',
-    ],
-    ['no call could have been seen', calling({ calls: 0, unseen: 'refused' }), 'no-recovery:payments-down'],
-    ['retries fail at once', calling({ calls: 135, failed: 135 }), 'no-recovery:payments-down'],
+    ['calls go on', calling({}), 'no-recovery:payments'],
+    ['calls resume early', staysBad(REFUSED, { facts: [{ ...SILENCE, again_ms: 7_000 }] }), 'no-recovery:payments'],
+    ['another link is silent', staysBad(REFUSED, { facts: [{ ...SILENCE, called: 'stock' }] }), 'no-recovery:payments'],
+    ['no call could have been seen', calling({ calls: 0, unseen: 'refused' }), 'no-recovery:payments'],
+    ['retries fail at once', calling({ calls: 135, failed: 135 }), 'no-recovery:payments'],
     ['no call arrives', calling({ calls: 0 }), `never-calls-again:${PAYING}`],
     ['retries time out', calling({ calls: 135, given_up: 130 }), `lasting-overload:${PAYING}`],
     ['statements are refused', calling({ errors: { '25P02': 40 } }), `aborted-transaction:${PAYING}`],
@@ -374,5 +366,19 @@ describe('acknowledged orders that users go on asking for', () => {
     expect(await idsOf(2_000)).toEqual(['forgets:stock', 'lost-writes:stay@stock']))
 
   it('don’t explain other errors that last', async () =>
-    expect(await idsOf(4_000, failed('500 broken', 500))).toContain('no-recovery:stock-failing'))
+    expect(await idsOf(4_000, failed('500 broken', 500))).toContain('no-recovery:stock'))
+})
+
+it('a missing recovery is one weakness for a service, and hides no outage of a request that has recovered', async () => {
+  const shown: Shown = {
+    requests: { order: REFUSED, view: REFUSED },
+    after: { requests: { order: REFUSED } },
+    values: stops('order', 'view'),
+  }
+  const draw = (id: string) => drawnOf(id, id === 'no-fault' ? {} : shown)
+  const { result } = await checkedUp('shop', draw, { only: ['payments-down', 'payments-failing'] })
+  expect(result.weaknesses!.map(({ finding, requests }) => [finding, requests])).toEqual([
+    ['no-recovery', ['order']],
+    ['outage', ['view']],
+  ])
 })

@@ -45,15 +45,15 @@ function stillMissing(one: Case): ExpectationResult[] {
 
 /**
  * Without a known cause, rows are merged only where it can hardly differ: among replicas, for data and a leader that is
- * replaced, and for data or wrong answers and a service that is broken.
+ * replaced, and for data, wrong answers or a missing recovery and a service that is broken.
  */
 function placeOf(finding: FindingKind, symptoms: ExpectationResult[], one: Case): string {
   const { experiment, observed } = one
   const { id, kind, service } = experiment
   if (kind === 'replica-dies') return `${service}-dies`
-  if (finding === 'no-recovery' || finding === 'outage' || finding === 'degraded' || kind === 'power-cut')
-    return placeIn(experiment)
+  if (finding === 'outage' || finding === 'degraded' || kind === 'power-cut') return placeIn(experiment)
   const missing = awayIn(symptoms, one)
+  if (finding === 'no-recovery') return missing ?? placeIn(experiment)
   if (missing === null) return leaderOf(experiment) ?? id
   // An answer that is wrong only if a call is cut short, or late, has a cause of its own.
   const isUsual = (request: string): boolean => observed.reliance(request, missing) === 'wrong-answers'
