@@ -30,6 +30,6 @@ it('the files and quick commands of the tutorial work, also after its changes', 
       ran.push(step.words)
     }
   }
-  expect(ran.map(([verb]) => verb)).toEqual(['runs', 'system', 'plan', 'checkup'])
+  expect(ran.map(([verb]) => verb)).toEqual(['system', 'checkup', 'plan', 'runs'])
   for (const words of ran) await expectExit(words, 0)
 })
