@@ -10,7 +10,9 @@ const VALUES_MAX = 3
 const CHARACTERS_MAX = 40
 
 /** The differences that were found last for each title, with the hashes of the compared plans. */
-export type Found = Map<string, { plans: string; differences: PlanDifference[] }>
+export type Found = Map<string, { plans: string; shown: Named[] }>
+
+type Named = PlanDifference & { name: string }
 
 /**
  * Adds the plan values and the seed in which runs with the same title differ.
@@ -43,25 +45,28 @@ function differencesIn(
   const hashes = [...new Set(runs.map(({ sha256 }) => sha256))].slice(0, PLANS_MAX)
   const plans = hashes.join()
   const known = found.get(title)
-  const differences =
-    known?.plans === plans
-      ? known.differences
-      : hashes.length < 2
-        ? []
-        : planDifferences(
-            hashes.map((hash) => planText(newestOf.get(hash)!)),
-            noDescriptions,
-          )
-  found.set(title, { plans, differences })
-  const shown = differences
-    .filter(({ values }) => values.every((value) => (value ?? '').length <= CHARACTERS_MAX))
-    .slice(0, VALUES_MAX)
-  const names = shortNames(shown.map(({ path }) => path))
+  const textOf = (hash: string): string => planText(newestOf.get(hash)!)
+  const shown = known?.plans === plans ? known.shown : hashes.length < 2 ? [] : shownOf(hashes.map(textOf))
+  found.set(title, { plans, shown })
   const hasSeeds = new Set(runs.map(({ seed }) => seed)).size > 1
   return ({ sha256, seed }) => {
     const plan = hashes.indexOf(sha256)
-    const values =
-      plan < 0 ? [] : shown.map(({ values, initial }, i) => ({ name: names[i]!, value: values[plan] ?? initial }))
+    const values = plan < 0 ? [] : shown.map(({ name, values, initial }) => ({ name, value: values[plan] ?? initial }))
     return [...(hasSeeds ? [{ name: 'seed', value: String(seed) }] : []), ...values] // the seed is short, and long texts are cut off
   }
+}
+
+/** Leaves out long values, and those whose only name is their position in a list. */
+function shownOf(texts: readonly string[]): Named[] {
+  const short = planDifferences(texts, noDescriptions).filter(({ values }) =>
+    values.every((value) => (value ?? '').length <= CHARACTERS_MAX),
+  )
+  const names = shortNames(
+    short.map(({ path }) => path),
+    texts,
+  )
+  return short
+    .map((difference, i) => ({ ...difference, name: names[i]! }))
+    .filter(({ name }) => !name.includes('['))
+    .slice(0, VALUES_MAX)
 }

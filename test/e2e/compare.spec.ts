@@ -21,7 +21,7 @@ test('a new user gets a forecast at once, and then measures it', async ({ lab: {
   await expect(page.getByText(/Trial \d+ of 12/)).toBeVisible()
   await expect(page.getByText('PROVISIONAL', { exact: true })).toBeVisible()
   await expect(page.getByRole('heading', { name: 'Earlier comparisons' })).toBeVisible()
-  await expect(page.getByText(/RECOMMENDED|NO RECOMMENDATION/)).toBeVisible()
+  await expect(page.getByText(/ is (better|recommended)$|^No clear winner$|^None is good enough$/)).toBeVisible()
   await shoot(page, 'compare-result')
   const settings = page.getByRole('heading', { name: 'Settings for other systems' })
   if (await settings.isVisible()) {

@@ -128,6 +128,9 @@ test('a comparison is saved in every format, with its answer', async ({ lab: { a
     await expect(page.getByText(`Saved: ${path}`)).toBeVisible()
     const file = readFileSync(path)
     const text = format === 'pdf' ? textOfPdf(file) : format === 'html' ? textOfHtml(file.toString()) : file.toString()
-    expect(text.replaceAll(/\s+/g, ' '), format).toContain(String(comparison.recommendation.sentence))
+    const words = text.replaceAll(/\s+/g, ' ')
+    expect(words, format).toContain(`${comparison.recommendation.name} is better`)
+    expect(words, format).toMatch(/writes worked again in \d+ ms, against \d+ ms/)
+    if (format !== 'csv') expect(words, format).toContain(String(comparison.recommendation.sentence))
   }
 })

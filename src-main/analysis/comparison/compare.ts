@@ -4,7 +4,7 @@ import { has } from '@shared/plan/capabilities'
 import { votersOf } from '@shared/plan/targets/outage'
 import { averageRoundTripMs } from '@shared/plan/topology/base-network'
 import { type TrialComparison, sameConfiguration } from '@shared/plan/variants/comparison'
-import { answerOf } from '@shared/result/studies/configurations'
+import { answerOf } from '@shared/result/studies/election-choice'
 import { settingsToPaste } from '@shared/result/studies/settings-to-paste'
 import type {
   Calm,

@@ -2,6 +2,7 @@
 import { message } from '@shared/languages/message'
 import type { Message } from '@shared/languages/text'
 import { type Metric, metrics } from '@shared/plan/expectations/metrics'
+import { plannedFaultsOf } from '@shared/plan/faults/planned'
 import { sameConfiguration, wholePlan } from '@shared/plan/variants/comparison'
 import {
   type FigureComparison,
@@ -12,6 +13,7 @@ import {
 } from '@shared/plan/variants/run-comparison'
 import { missingSituations } from '@shared/plan/variants/timeout-costs'
 import { expectationName } from '@shared/result/outcome'
+import { closestOf, unmetOf, variesFaults } from '@shared/result/studies/figure-answer'
 import { figureText, spreadText } from '@shared/result/words/spread'
 import { hasViolation, isMost } from '@shared/run/evidence'
 import type { ComparedConfiguration, FigureResult, RankedPair } from '@shared/run/studies/run-comparison'
@@ -128,14 +130,13 @@ function resultOf(comparison: FigureComparison, soFar: StudyRuns, header: StudyH
     : invalid.length > 0
       ? open(say.invalid)
       : answerOf(ranking, duels, configurations, comparison, missing.length + unfelt.length === 0)
-  const variesFaults = comparison.configurations.some(({ settings }) =>
-    Object.keys(settings).some((path) => /^(timeline|monkey)\b/.test(path)),
-  )
+  const { plan } = (ranking[0] ?? all[0]!).configuration
   return {
     ...header,
     valid: invalid.length === 0,
     invalid,
-    warnings: variesFaults ? [say.otherFaults] : [],
+    faults: plannedFaultsOf(plan),
+    warnings: variesFaults(comparison) ? [say.otherFaults] : [],
     by: by!.metric,
     against: against!.metric,
     difference: comparison.difference,
@@ -151,7 +152,7 @@ function resultOf(comparison: FigureComparison, soFar: StudyRuns, header: StudyH
         ...missing.map(({ situation, unjudged }) => say.missing(situation, unjudged)),
         ...unfelt.map(({ situation, faults }) => say.unfelt(situation, faults)),
       ]),
-      conditions: conditionsOf((ranking[0] ?? all[0]!).configuration.plan, header.system),
+      conditions: conditionsOf(plan, header.system),
       try_next: answer.next ?? null,
     },
   }
@@ -297,11 +298,8 @@ function priceOf(
 
 /** Says which configuration comes closest, and what to try. @param ranking the best one first */
 function noneOf(ranking: readonly ComparedConfiguration[]): Answer {
-  const unmet = ({ expectations, trials }: ComparedConfiguration) =>
-    expectations.filter(
-      ({ held, missed, metric }) => !isMost(held, trials) || (missed > 0 && metrics[metric as Metric].isProof),
-    )
-  const closest = ranking.reduce((best, one) => (unmet(one).length < unmet(best).length ? one : best))
+  const closest = closestOf(ranking)
+  const unmet = unmetOf(closest)
   const next = tryNext(closest, ranking)
   const [path, value] = Object.entries(next ?? {})[0] ?? []
   return {
@@ -309,7 +307,7 @@ function noneOf(ranking: readonly ComparedConfiguration[]): Answer {
     next,
     sentences: [
       say.noneFits,
-      ...(unmet(closest).length > 0 ? [say.closest(closest.name, unmet(closest).map(expectationName))] : []),
+      ...(unmet.length > 0 ? [say.closest(closest.name, unmet.map(expectationName))] : []),
       path === undefined ? say.tryOther : say.tryValue(path, value!),
     ],
   }

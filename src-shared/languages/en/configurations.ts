@@ -7,7 +7,7 @@ const notRecommended = (names: string[]): string =>
   `${listed(names)} ${names.length === 1 ? 'is' : 'are'} not recommended`
 
 export const configurations = {
-  headlines: { winner: 'RECOMMENDED', open: 'NO RECOMMENDATION', provisional: 'PROVISIONAL', invalid: 'INVALID' },
+  headlines: { provisional: 'PROVISIONAL', invalid: 'INVALID' },
   end: (trials: number, time: string) => `${plural(trials, 'trial')} in ${time}`,
   trialsOf: (trials: number) => `${plural(trials, 'trial')} of each configuration`,
   /** @param added shortest and longest, by the configured delays; null = no delays */

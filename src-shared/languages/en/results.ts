@@ -206,8 +206,6 @@ export const results = {
       node: 'Node.js version',
       seed: 'seed',
     },
-    oneRunEach:
-      'One run each is no statistical proof: the difference may be chance. Repeat each with several seeds before you rely on it.',
   },
 
   summary: {

@@ -186,8 +186,6 @@ export const studies = {
     ranges:
       'Medians of the runs. In brackets: the 95 % interval, or with fewer than six runs the lowest and the highest value.',
     stoppedEarly: (early: string[]) => `${listed(early)} had clearly lost, and got fewer runs.`,
-    addMissing:
-      'To add what is missing, use --add-missing on the command line, or “Add what is missing” in the window.',
     pairNote: (metric: string, difference: string) =>
       `Differences of ${metric}. Different: the runs, in pairs with the same seed or all against all, give an adjusted p < 0.05. Equivalent: two one-sided tests show a difference below ${difference}.`,
     figureMethod: [

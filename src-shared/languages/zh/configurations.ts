@@ -7,7 +7,7 @@ import { duration } from './numbers'
 const notRecommended = (names: string[]): string => `不建议用 ${listed(names)}`
 
 export const configurations: typeof en.configurations = {
-  headlines: { winner: '推荐', open: '暂无推荐', provisional: '初步结论', invalid: '结果无效' },
+  headlines: { provisional: '初步结论', invalid: '结果无效' },
   end: (trials, time) => `${trials} 次试验，用时 ${time}`,
   trialsOf: (trials) => `每组配置 ${trials} 次试验`,
   roundTrips: (added) =>

@@ -10,6 +10,7 @@ import { checkupReport } from './checkup-report'
 import { checkups } from './checkups'
 import { commands } from './commands'
 import { composed } from './composed'
+import { comparisonAnswers } from './comparison-answers'
 import { composeVerbs } from './compose-verbs'
 import { configurations } from './configurations'
 import { containerEngine } from './container-engine'
@@ -107,6 +108,7 @@ export const texts: typeof en.texts = {
   checkupReport,
   checkups,
   commands,
+  comparisonAnswers,
   composed,
   composeVerbs,
   configurations,

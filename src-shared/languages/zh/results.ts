@@ -203,7 +203,6 @@ export const results: typeof en.results = {
       node: 'Node.js 版本',
       seed: '种子',
     },
-    oneRunEach: '各跑一次说明不了问题，差异可能只是碰巧。下结论之前，请各用几个种子多跑几次。',
   },
 
   summary: {

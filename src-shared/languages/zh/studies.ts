@@ -149,7 +149,6 @@ export const studies: typeof en.studies = {
     p: 'p（校正后）',
     ranges: '数值为各次运行的中位数。括号内是 95% 区间；不足 6 次运行时是最小值和最大值。',
     stoppedEarly: (early) => `${listed(early)} 明显落后，因此运行次数较少。`,
-    addMissing: '要补上所缺的情形，请在命令行加 --add-missing，或在窗口中点“补上所缺的情形”。',
     pairNote: (metric, difference) =>
       `比较的是 ${metric}。“有差异”：按种子配对比较或比较全部运行，校正后 p < 0.05。“相当”：双单侧检验表明差值小于 ${difference}。`,
     figureMethod: [

@@ -49,10 +49,36 @@ export function planDifferences(texts: readonly string[], systems: Systems): Pla
   })
 }
 
-/** Returns a short name for each path: its last key, unless this is ambiguous. */
-export function shortNames(paths: readonly string[]): string[] {
-  const names = paths.map((path) => path.split('.').at(-1)!)
-  return new Set(names).size === names.length ? names : [...paths]
+/** The keys of these sections say by themselves what they are. */
+const SELF_EVIDENT = /^(cluster(\.(raft|settings))?|load(\.client)?)\.[^.[]+$/
+
+/**
+ * Returns a short name for each path, which says what its value is: `preVote`, `retry.times`, `crash-1.for`,
+ * `expect.recovery`. A path stays as it is if its name would be ambiguous.
+ *
+ * @param texts the plans, which have the names of the items in their lists
+ */
+export function shortNames(paths: readonly string[], texts: readonly string[]): string[] {
+  const plans = paths.some((path) => path.includes('[')) ? texts.map(valuesOf) : []
+  const names = paths.map((path) => {
+    if (path.includes('[')) return nameInList(path, plans) ?? path
+    return path
+      .split('.')
+      .slice(SELF_EVIDENT.test(path) ? -1 : -2)
+      .join('.')
+  })
+  return names.map((name, i) => (names.indexOf(name) === names.lastIndexOf(name) ? name : paths[i]!))
+}
+
+/** Names a value after the item that has it; null = the item has no name, or not the same one in all plans. */
+function nameInList(path: string, plans: readonly unknown[]): string | null {
+  const [, list, index, rest = ''] = /^([^[]+)\[(\d+)\]([^[]*)$/.exec(path) ?? []
+  if (list === undefined) return null
+  const items = plans.map((plan) => valueAt(plan, [...list.split('.'), Number(index)])).filter(isMap)
+  const [owner, ...others] = new Set(items.map((item) => item['id'] ?? item['name'] ?? item['metric'] ?? item['fault']))
+  if (typeof owner !== 'string' || others.length > 0) return null
+  if (list === 'timeline' && rest !== '') return owner + rest
+  return `${list}.${owner}${list === 'expect' && rest === '.is' ? '' : rest}`
 }
 
 /** Resolves aliases and merged maps. Returns null for a text that isn't YAML. */

@@ -106,6 +106,42 @@ export function tradeOffPlot({ configurations }: FigureResult): Plot | null {
   }
 }
 
+/** The value of a figure in every run, with a row for each configuration. */
+export function valuesPlot(
+  figure: string,
+  metric: string,
+  rows: readonly { name: string; values: readonly (number | null)[] }[],
+): Plot | null {
+  const points = rows.flatMap(({ name, values }, series) =>
+    values.flatMap((value) => (value !== null && Number.isFinite(value) ? [{ name, series, value }] : [])),
+  )
+  if (points.length === 0) return null
+  const x = axisOf(
+    '',
+    metric,
+    points.map(({ value }) => value),
+  )
+  const placeOf = (row: number): number => 1 - (row + 0.5) / rows.length
+  const textOf = (value: number): string => translated(figureText({ metric }, value))
+  const summaryOf = (name: string): string =>
+    grammar.labelled(name, grammar.series(points.filter((one) => one.name === name).map(({ value }) => textOf(value))))
+  return {
+    id: 'values',
+    title: texts.comparisonAnswers.values.title(figure),
+    caption: texts.comparisonAnswers.values.caption,
+    summary: grammar.separate([...new Set(points.map(({ name }) => name))].map(summaryOf)),
+    x,
+    y: { name: '', ticks: rows.map(({ name }, row) => ({ at: placeOf(row), label: name })) },
+    marks: points.map(({ name, series, value }): Mark => ({
+      kind: 'point',
+      series,
+      at: [x.place(value), placeOf(series)],
+      title: grammar.labelled(name, textOf(value)),
+    })),
+    series: [],
+  }
+}
+
 /** The figure for the combinations of two varied values. */
 export function figureGrid({ configurations, by }: FigureResult): Plot | null {
   const figure = configurations.find((one) => one.figure)?.figure

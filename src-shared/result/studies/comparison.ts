@@ -2,34 +2,41 @@
 import { configurationWords, texts, words } from '../../languages'
 import type { Text } from '../../languages/text'
 import { translated } from '../../languages/translated'
+import { shortPath } from '../../plan/variants/comparison'
 import type { ComparisonOutcome } from '../../run/studies/comparison'
-import type { RepeatedExpectation } from '../../run/studies/repeat'
-import type { BreakingPoint, FigureResult, Measured, Spread } from '../../run/studies/run-comparison'
+import type {
+  BreakingPoint,
+  ComparedConfiguration,
+  FigureResult,
+  Measured,
+  Spread,
+  TriedValue,
+} from '../../run/studies/run-comparison'
 import type { Plot } from '../charts/plot'
-import { curvePlot, figureGrid, seriesPlot, tradeOffPlot } from '../charts/study-plots'
+import { curvePlot, figureGrid, seriesPlot, tradeOffPlot, valuesPlot } from '../charts/study-plots'
 import {
   type Block,
-  type Cell,
   code,
   type Document,
-  type Inline,
   list,
   note,
+  paragraph,
   partsOf,
+  present,
   section,
   type Section,
-  table,
-  type Table,
   type Tone,
-  verdictBlock,
-  warning,
 } from '../document'
-import { headlineOf, headlineTones, expectationLabel } from '../outcome'
+import { expectationLabel } from '../outcome'
+import { figureName } from '../words/figure-names'
 import { duration } from '../words/numbers'
-import { figureText, medianText, rangeText } from '../words/spread'
-import { describeConfigurations, pText, settingsTable } from './configurations'
+import { glanceBlocks, pairBlocks, resultTable, runTable } from './comparison-tables'
+import { describeConfigurations, settingsTable } from './configurations'
+import { decidingFigure, figureAnswer } from './figure-answer'
+import { type Answer, drawn, firstPage } from './first-page'
 
 const say = texts.studies.document
+const answers = texts.comparisonAnswers
 const { headlines, questions, sections } = configurationWords
 
 export function describeComparison({ result, trials }: ComparisonOutcome): Document {
@@ -38,74 +45,122 @@ export function describeComparison({ result, trials }: ComparisonOutcome): Docum
 }
 
 function describeFigures(result: FigureResult): Document {
-  const { valid, recommendation, configurations, warnings, missing } = result
-  const { name, provisional, sentence, conditions } = recommendation
-  const [tone, headline]: [Tone, string] = !valid
-    ? ['invalid', headlines.invalid]
-    : name === null
-      ? ['open', provisional ? headlines.provisional : headlines.open]
-      : ['good', texts.grammar.labelled(headlines.winner, name)]
+  const { recommendation, configurations, warnings, faults } = result
   const early = configurations.filter((one) => one.stopped_early).map((one) => one.name)
-  return documentOf(
-    result,
-    { tone, headline, sentence: translated(sentence) },
-    [...warnings, ...(missing.length > 0 ? [say.addMissing] : [])],
-    [
-      resultTable(configurationWords.columns.configuration, configurations, ({ figure, against }) => [figure, against]),
-      note(say.ranges),
-      early.length > 0 && note(say.stoppedEarly(early)),
-      note(translated(conditions)),
-      ...[
-        figureGrid(result),
-        tradeOffPlot(result),
-        seriesPlot(result, 'availability'),
-        seriesPlot(result, 'slowest_ms'),
-      ].map(drawn),
+  const [picture = null, ...charts] = plotsOf(result)
+  const heading = configurationWords.columns.configuration
+  const figuresOf = ({ figure, against }: ComparedConfiguration): (Spread | null)[] => [figure, against]
+  return documentOf(result, {
+    answer: figureAnswer(result),
+    warnings,
+    picture,
+    glance: glanceBlocks(heading, configurations, figuresOf, faults),
+    evidence: [
+      section(
+        'results',
+        say.results,
+        [
+          resultTable(heading, configurations, figuresOf),
+          note(say.ranges),
+          early.length > 0 && note(say.stoppedEarly(early)),
+        ],
+        { summary: answers.allFigures },
+      ),
+      section('charts', answers.sections.charts, charts.map(drawn)),
+      section('reasons', answers.sections.reasons, [
+        paragraph(translated(recommendation.sentence)),
+        paragraph(translated(recommendation.conditions)),
+      ]),
+      section('pairs', say.pairs, pairBlocks(result)),
     ],
-    [section('pairs', say.pairs, pairBlocks(result))],
-    say.figureMethod,
-  )
+    method: say.figureMethod,
+  })
+}
+
+/** Returns the pictures, first the one that shows the figure which decides. */
+function plotsOf(result: FigureResult): Plot[] {
+  const { configurations, faults, by } = result
+  const [availability, waits] = [seriesPlot(result, 'availability'), seriesPlot(result, 'slowest_ms')]
+  const deciding = decidingFigure(result)?.[0]
+  const valuesOf = ({ figure, expectations }: ComparedConfiguration): Spread['values'] =>
+    [figure, ...expectations].find((one) => one && expectationLabel(one) === expectationLabel(deciding!))?.values ?? []
+  const metric = deciding?.metric ?? by
+  const overTime = /^(response|latency)\./.test(metric)
+    ? waits
+    : /availability|goodput|failures/.test(metric)
+      ? availability
+      : null
+  const first =
+    overTime ??
+    (deciding &&
+      valuesPlot(
+        figureName(deciding, faults),
+        metric,
+        configurations.map((one) => ({ name: one.name, values: valuesOf(one) })),
+      ))
+  return [...new Set(present([first, figureGrid(result), tradeOffPlot(result), availability, waits]))]
 }
 
 function describeSearch(result: BreakingPoint): Document {
-  const { valid, answer, end, holds_up_to: holds, breaks_from: breaks, configurations } = result
-  const looks: Record<BreakingPoint['answer'], [Tone, string]> = {
-    found: ['good', say.headlines.found(holds ?? '', breaks ?? '')],
-    'not monotonic': ['open', say.headlines.notMonotonic],
-    holds: ['good', say.headlines.holds],
-    breaks: ['bad', say.headlines.breaks],
-    open: ['open', end === 'COMPLETED' ? say.headlines.open : headlines.provisional],
-  }
-  const [tone, headline] = valid ? looks[answer] : (['invalid', headlines.invalid] as const)
-  return documentOf(
-    result,
-    { tone, headline, sentence: translated(result.sentence) },
-    [],
-    [
-      resultTable(result.find, configurations, (one) => [one.availability, one.response_p50, one.response_p99]),
-      note(say.ranges),
-      note(translated(result.conditions)),
-      drawn(curvePlot(result, 'availability')),
-      drawn(curvePlot(result, 'response')),
+  const { find, configurations } = result
+  const figuresOf = (one: TriedValue): (Spread | null)[] => [one.availability, one.response_p50, one.response_p99]
+  const [picture = null, ...charts] = present([curvePlot(result, 'availability'), curvePlot(result, 'response')])
+  return documentOf(result, {
+    answer: searchAnswer(result),
+    warnings: [],
+    picture,
+    glance: glanceBlocks(shortPath(find), configurations, (one) => [one.availability, one.response_p99]),
+    evidence: [
+      section('results', say.results, [resultTable(find, configurations, figuresOf), note(say.ranges)], {
+        summary: answers.allFigures,
+      }),
+      section('charts', answers.sections.charts, charts.map(drawn)),
     ],
-    [],
-    say.searchMethod,
-  )
+    method: say.searchMethod,
+  })
 }
 
-const drawn = (plot: Plot | null): Block | null => plot && { kind: 'plot', plot }
+function searchAnswer(result: BreakingPoint): Answer {
+  const { valid, answer, end, find, holds_up_to: holds, breaks_from: breaks } = result
+  const { next } = answers
+  const looks: Record<BreakingPoint['answer'], [Tone, string, string]> = {
+    found: ['good', say.headlines.found(holds ?? '', breaks ?? ''), next.stayWithin(shortPath(find), holds ?? '')],
+    'not monotonic': ['open', say.headlines.notMonotonic, next.readValues],
+    holds: ['good', say.headlines.holds, next.wider],
+    breaks: ['bad', say.headlines.breaks, next.milder],
+    open:
+      end === 'COMPLETED' ? ['open', say.headlines.open, next.confirm] : ['open', headlines.provisional, next.finish],
+  }
+  const [tone, headline, step] = valid ? looks[answer] : (['invalid', headlines.invalid, next.again] as const)
+  return {
+    tone,
+    headline,
+    sentences: [translated(result.sentence)],
+    story: [translated(result.conditions)],
+    next: [step],
+  }
+}
 
-function documentOf(
-  result: FigureResult | BreakingPoint,
-  { tone, headline, sentence }: { tone: Tone; headline: string; sentence: string },
-  warnings: readonly Text[],
-  blocks: Parameters<typeof section>[2],
-  evidence: readonly Section[],
-  method: readonly string[],
-): Document {
+interface Contents {
+  answer: Answer
+  warnings: readonly Text[]
+  picture: Plot | null
+  glance: readonly Block[]
+  evidence: readonly Section[]
+  method: readonly string[]
+}
+
+function documentOf(result: FigureResult | BreakingPoint, contents: Contents): Document {
   const { title, started, comparison, seed, system, seconds, invalid } = result
+  const { answer, warnings, picture, glance, evidence, method } = contents
   const configurations: readonly Measured[] = result.configurations
   const runs = configurations.reduce((sum, { trials }) => sum + trials, 0)
+  const first = firstPage(answer, {
+    end: say.end(runs, duration(seconds * 1_000)),
+    warnings: [...invalid, ...warnings].map(translated),
+    picture: drawn(picture),
+    glance,
+  })
   return {
     title: translated(title),
     facts: [
@@ -115,17 +170,7 @@ function documentOf(
       system,
     ],
     parts: partsOf([
-      [
-        'summary',
-        null,
-        [
-          section('answer', sections.answer, [
-            verdictBlock(tone, headline, sentence, say.end(runs, duration(seconds * 1_000))),
-            ...[...invalid, ...warnings].map((text) => warning(translated(text))),
-          ]),
-          section('results', say.results, blocks, { isBelow: true }),
-        ],
-      ],
+      ['summary', null, [first]],
       ['sure', questions.sure, [...evidence, section('runs', texts.repeats.sections.runs, [runTable(configurations)])]],
       [
         'how',
@@ -137,91 +182,4 @@ function documentOf(
       ],
     ]),
   }
-}
-
-/** A row for each configuration; a column for each expectation, and for each figure that no expectation has. */
-function resultTable<M extends Measured>(
-  heading: string,
-  all: readonly M[],
-  figuresOf: (one: M) => (Spread | null)[],
-): Table {
-  const titleOf = (one: RepeatedExpectation): string => `${expectationLabel(one)} ${one.expected}`
-  const expectations = all.flatMap((one) => one.expectations)
-  const limited = [...new Set(expectations.map(titleOf))]
-  const figures = [
-    ...new Set(all.flatMap((one) => figuresOf(one).flatMap((own) => (own ? expectationLabel(own) : [])))),
-  ].filter((name) => !expectations.some((one) => expectationLabel(one) === name))
-  return table(
-    'configurations',
-    [heading, limited.length > 0 ? say.held : say.runs, ...figures, ...limited],
-    all.map((one): Cell[] => [
-      one.name,
-      limited.length > 0 ? tally(one.held, one.not_held, one.trials) : one.trials,
-      ...figures.map((name) => spreadCell(figuresOf(one).find((own) => own && expectationLabel(own) === name))),
-      ...limited.map((title) => expectationCell(one.expectations.find((own) => titleOf(own) === title))),
-    ]),
-  )
-}
-
-const toneOf = (held: number, missed: number, of: number): Tone =>
-  missed > 0 ? 'bad' : held === of && of > 0 ? 'good' : 'open'
-
-const tally = (held: number, missed: number, of: number): Inline | null =>
-  of === 0 ? null : { kind: 'tone', tone: toneOf(held, missed, of), text: texts.repeats.metIn(held, missed, of) }
-
-function spreadCell(spread: Spread | null | undefined): Inline[] | null {
-  const [median, range] = spread ? [medianText(spread), rangeText(spread)] : [null, null]
-  if (median === null) return null
-  return [translated(median), ...(range ? [' ', { kind: 'note', text: `(${translated(range)})` } as const] : [])]
-}
-
-/** Begins with a sign, and with the number of runs that met it if some did and some did not. */
-function expectationCell(one: RepeatedExpectation | undefined): Cell {
-  if (!one) return null
-  const { held, missed, of, worst } = one
-  const text = held === of ? '✓' : missed === of ? '✕' : held + missed === 0 ? '?' : `${held}/${of}`
-  const value = typeof worst === 'string' ? [worst] : spreadCell(one)
-  return [{ kind: 'tone', tone: toneOf(held, missed, of), text }, ...(value ? [' ', ...value] : [])]
-}
-
-function pairBlocks({ pairs, by, difference }: FigureResult): Block[] {
-  if (pairs.length === 0) return []
-  const { a, b, difference: differenceName, range, answer } = configurationWords.pairColumns
-  const signed = (value: number): string =>
-    `${value < 0 ? '−' : value > 0 ? '+' : ''}${translated(figureText({ metric: by }, Math.abs(value)))}`
-  const rows = pairs.map((pair): Cell[] => [
-    pair.a,
-    pair.b,
-    pair.difference === null ? null : signed(pair.difference),
-    pair.low === null || pair.high === null ? null : configurationWords.between(signed(pair.low), signed(pair.high)),
-    pText(pair.p_adjusted),
-    configurationWords.answers[pair.answer],
-  ])
-  return [
-    table('pairs', [a, b, differenceName, range, say.p, answer], rows),
-    note(say.pairNote(by, translated(figureText({ metric: by }, difference)))),
-  ]
-}
-
-function runTable(all: readonly Measured[]): Table | null {
-  const { verdict, run, seed, reason } = texts.repeats.runColumns
-  const runs = all.flatMap(({ name, runs: own }) => own.map((one) => ({ ...one, name })))
-  if (runs.length === 0) return null
-  return table(
-    'runs',
-    [configurationWords.columns.configuration, verdict, run, seed, reason],
-    runs
-      .toSorted((a, b) => a.order - b.order)
-      .map((one): Cell[] => {
-        const isStopped = !one.counts && one.end === 'CANCELED'
-        const headline = isStopped ? 'CANCELED' : headlineOf(one)
-        return [
-          one.name,
-          { kind: 'tone', tone: headlineTones[headline], text: words.headlines[headline] },
-          { kind: 'run', id: one.run },
-          String(one.seed),
-          isStopped ? texts.repeats.stoppedRun : headline === 'HELD' ? null : translated(one.reason),
-        ]
-      }),
-  )
 }

@@ -1,12 +1,9 @@
-/** Describes the comparison of configurations: the answer in a sentence, and the whole result as a document. */
+/** Describes a comparison of configurations whose leaders were crashed in trials. */
 import { configurationWords as say, texts, words } from '../../languages'
-import { message } from '../../languages/message'
-import type { Message } from '../../languages/text'
 import { translated } from '../../languages/translated'
 import { ROUND_TRIPS_MIN } from '../../plan/topology/round-trips'
-import type { Comparison, ConfigurationResult, PairResult, ElectionTrial } from '../../run/studies/comparison'
+import type { Comparison, ConfigurationResult, ElectionTrial } from '../../run/studies/comparison'
 import { NOISE } from '../../run/studies/noise'
-import { fewestValues } from '../../stats/ranks'
 import {
   cellsOf,
   curvesOf,
@@ -30,219 +27,21 @@ import {
   section,
   table,
   type Table,
-  type Tone,
-  verdictBlock,
-  warning,
 } from '../document'
 import { duration } from '../words/numbers'
+import { isDescribed, suitabilityOf } from './election-choice'
+import { type Answer, drawn, firstPage } from './first-page'
 
-/**
- * A configuration may hold this many needless elections per minute, which is a single one while they are counted, and
- * still be recommended.
- */
-const NEEDLESS_MAX = 3
+const answers = texts.comparisonAnswers
 
 /** etcd's recommendation for the p99 of an fsync */
 const HEALTHY_FSYNC_MS = 10
-
-/** The answer is stored, so it is a message. */
-const tell = message.configurations
-const time = message.numbers.duration
-
-export interface Recommendation {
-  /** null = another one may be better, or none is suitable */
-  name: string | null
-  provisional: boolean
-  sentence: Message
-}
-
-/**
- * Returns the fastest configuration that is safe, and the reason in a sentence. Safe means that its election timeout
- * lasts ten round trips, that it held at most one needless election, and that it recovers from most crashes. Among
- * equivalent ones, the calmest wins.
- */
-export function answerOf(
-  configurations: readonly ConfigurationResult[],
-  pairs: readonly PairResult[],
-  differenceMs: number,
-  stallMs: number,
-): Recommendation {
-  const all = configurations.filter(({ trials }) => trials > 0)
-  const measured = all.filter(({ same_as: same }) => same == null || !all.some(({ name }) => name === same))
-  const equal = all.filter((one) => !measured.includes(one)).map(({ name, same_as: same }) => tell.same(name, same!))
-  if (measured.length < 2)
-    return {
-      name: null,
-      provisional: false,
-      sentence: equal.length > 0 ? message.grammar.sentences([...equal, tell.sameOnly]) : tell.tooFew,
-    }
-  const tooShort = measured.filter((one) => one.election_timeout_ms && one.election_timeout_ms[0] < leastTimeoutMs(one))
-  const nervous = measured.filter(
-    (one) => !tooShort.includes(one) && (one.needless_elections_per_min ?? 0) > NEEDLESS_MAX,
-  )
-  const lost = measured.filter((one) => one.first_commit_ms.median === null)
-  const doubts = [
-    ...(tooShort.length === 0
-      ? []
-      : [
-          tell.tooShort(
-            tooShort.map(({ name }) => name),
-            [...new Set(tooShort.map(leastTimeoutMs))].map((ms) => time(ms)),
-          ),
-        ]),
-    ...(nervous.length === 0
-      ? []
-      : [
-          tell.nervous(
-            nervous.map(({ name }) => name),
-            nervous.map((one) => one.needless_elections_per_min!),
-            stallMs,
-          ),
-        ]),
-    ...(lost.length === 0 ? [] : [tell.lost(lost.map(({ name }) => name))]),
-  ]
-  const safe = measured.filter((one) => ![...tooShort, ...nervous, ...lost].includes(one))
-  const { best, sentences } = fastestOf(safe.length > 0 ? safe : measured, pairs, differenceMs)
-  const uncounted = measured.filter(({ needless_elections_per_min: perMin }) => perMin === null)
-  const missing =
-    uncounted.length === 0
-      ? []
-      : [tell.uncounted(uncounted.length < measured.length ? uncounted.map(({ name }) => name) : [])]
-  const only = safe.length === 1 && missing.length === 0 ? [tell.onlySafe(safe[0]!.name)] : []
-  const isRecommended = safe.length > 0 && missing.length === 0
-  const untested = isRecommended && best !== null && isDescribed(measured) ? [tell.longStalls(stallMs)] : []
-  return {
-    name: isRecommended ? best : null,
-    provisional: missing.length > 0,
-    sentence: message.grammar.sentences([
-      ...(safe.length > 0 ? only : [tell.noneSafe]),
-      ...sentences,
-      ...doubts,
-      ...equal,
-      ...missing,
-      ...untested,
-      ...(safe.length === 0 && missing.length === 0 ? [adviceOf(measured, nervous.length > 0 ? stallMs : null)] : []),
-    ]),
-  }
-}
-
-/**
- * Says what to try if no configuration is safe: a timeout that outlasts the stalls and ten round trips.
- *
- * @param stallMs null = stalls replaced no leader
- */
-function adviceOf(measured: readonly ConfigurationResult[], stallMs: number | null): Message {
-  const neededMs = Math.max(...measured.map(leastTimeoutMs), ((stallMs ?? 0) * 5) / 4)
-  const triedMs = Math.max(...measured.map((one) => one.election_timeout_ms?.[0] ?? 0))
-  const shortestMs = Math.ceil((neededMs > triedMs ? neededMs : 2 * triedMs) / STEP_MS) * STEP_MS
-  const next = isDescribed(measured) ? tell.tryLonger : tell.tryTimeout(shortestMs, 2 * shortestMs)
-  return stallMs === null ? next : message.grammar.sentences([next, tell.orShorterStalls(stallMs)])
-}
-
-/** Advised timeouts are multiples of it. */
-const STEP_MS = 50
-
-/** Whether a file describes the system. Nobody knows its election timeout then. */
-const isDescribed = (configurations: readonly ConfigurationResult[]): boolean =>
-  configurations.some((one) => one.election_timeout_ms === undefined && one.round_trip_ms !== undefined)
-
-const leastTimeoutMs = ({ round_trip_ms: tripMs = 0 }: ConfigurationResult): number => ROUND_TRIPS_MIN * tripMs
-
-/** Returns the fastest of several configurations; `best` is null if another one may be faster. */
-function fastestOf(
-  compared: readonly ConfigurationResult[],
-  pairs: readonly PairResult[],
-  differenceMs: number,
-): { best: string | null; sentences: Message[] } {
-  const [fastest, ...others] = compared.toSorted(
-    (a, b) => (a.first_commit_ms.median ?? Infinity) - (b.first_commit_ms.median ?? Infinity),
-  )
-  const { name } = fastest!
-  const rivals = others.map((other) =>
-    seenFrom(
-      name,
-      pairs.find(({ a, b }) => [a, b].includes(name) && [a, b].includes(other.name))!,
-    ),
-  )
-  const those = (answer: PairResult['answer']): PairResult[] => rivals.filter((pair) => pair.answer === answer)
-  const [unclear, equivalent, slower] = [those('unclear'), those('equivalent'), those('different')]
-  const [trials, fewest] = [Math.min(...compared.map((one) => one.trials)), fewestValues(pairs.length)]
-  if (unclear.length > 0 && trials < fewest)
-    return {
-      best: null,
-      sentences: [
-        tell.few(
-          trials,
-          fewest,
-          [fastest!, ...others].map((one) => tell.median(one.first_commit_ms.median, one.name)),
-        ),
-      ],
-    }
-  if (unclear.length > 0)
-    return {
-      best: null,
-      sentences: [
-        tell.unclear([name, ...unclear.map(({ b }) => b)], missingTrials(unclear, compared), atMost(unclear)),
-      ],
-    }
-  const calm = (one: ConfigurationResult): number => one.needless_elections_per_min ?? 0
-  const best = [fastest!, ...others.filter((other) => equivalent.some(({ b }) => b === other.name))].reduce((a, b) =>
-    calm(b) < calm(a) ? b : a,
-  )
-  const sentences = [
-    ...slower
-      .slice(0, 1)
-      .map(({ a, b, difference_ms, low, high }) =>
-        tell.faster(
-          a,
-          b,
-          difference_ms === null ? null : time(-difference_ms),
-          low === null || high === null ? null : [time(-high), time(-low)],
-        ),
-      ),
-    ...(slower.length > 1 ? [tell.fasterToo(slower.slice(1).map(({ b }) => b))] : []),
-    ...(equivalent.length > 0 ? [tell.equivalent([name, ...equivalent.map(({ b }) => b)], time(differenceMs))] : []),
-  ]
-  return { best: best.name, sentences }
-}
-
-/**
- * Returns how many more trials would probably decide; null if no effect is visible, because then nothing promises an
- * end.
- */
-function missingTrials(unclear: readonly PairResult[], compared: readonly ConfigurationResult[]): number | null {
-  const needed = unclear.map(({ trials_needed: trials }) => trials)
-  const missing = Math.max(...needed.map((trials) => trials ?? 0)) - Math.min(...compared.map(({ trials }) => trials))
-  return needed.includes(null) || missing <= 0 ? null : missing
-}
-
-/** Returns the largest difference that the trials so far allow; null if they don't limit it. */
-function atMost(unclear: readonly PairResult[]): Message | null {
-  const ends = unclear.flatMap(({ low, high }) => [low, high])
-  return ends.includes(null) ? null : time(Math.max(...ends.map((ms) => Math.abs(ms!))))
-}
-
-/** Turns a pair around if necessary, so that `name` comes first. */
-function seenFrom(name: string, pair: PairResult): PairResult {
-  if (pair.a === name) return pair
-  const minus = (ms: number | null): number | null => (ms === null ? null : -ms)
-  return {
-    ...pair,
-    a: pair.b,
-    b: pair.a,
-    difference_ms: minus(pair.difference_ms),
-    low: minus(pair.high),
-    high: minus(pair.low),
-    effect: 1 - pair.effect,
-  }
-}
 
 /** @param trials those that count, for the charts */
 export function describeConfigurations(comparison: Comparison, trials: readonly ElectionTrial[]): Document {
   const { title, started, seed, system } = comparison
   const { sections, questions } = say
   const curves = curvesOf(comparison, trials)
-  const drawn = (plot: Plot | null): Block | null => plot && { kind: 'plot', plot }
   const whenMeasured = (plot: (all: typeof curves) => Plot | null): Block | null =>
     curves.length === 0 ? null : drawn(plot(curves))
   const isOfFile = isDescribed(comparison.configurations)
@@ -259,13 +58,12 @@ export function describeConfigurations(comparison: Comparison, trials: readonly 
         'summary',
         null,
         [
-          section('answer', sections.answer, [
-            verdict(comparison),
-            ...warnings(comparison),
-            configurationTable(comparison),
-            whenMeasured(recoveredPlot),
-            whenMeasured(() => heatmapPlot(cellsOf(comparison))),
-          ]),
+          firstPage(answerOf(comparison), {
+            end: endOf(comparison),
+            warnings: warningsOf(comparison),
+            picture: whenMeasured(recoveredPlot),
+            glance: [glanceTable(comparison), note(answers.elections.medians)],
+          }),
         ],
       ],
       [
@@ -283,6 +81,13 @@ export function describeConfigurations(comparison: Comparison, trials: readonly 
         'sure',
         questions.sure,
         [
+          section(
+            'answer',
+            sections.answer,
+            [configurationTable(comparison), whenMeasured(() => heatmapPlot(cellsOf(comparison)))],
+            { summary: answers.allFigures },
+          ),
+          section('reasons', answers.sections.reasons, [paragraph(translated(comparison.recommendation.sentence))]),
           section('pairs', sections.pairs, pairs(comparison)),
           section('trials', sections.trials, [whenMeasured(trialsPlot), whenMeasured(slowestPlot)]),
         ],
@@ -299,20 +104,65 @@ export function describeConfigurations(comparison: Comparison, trials: readonly 
   }
 }
 
-function verdict(comparison: Comparison): Block {
-  const { valid, recommendation, configurations, seconds } = comparison
-  const { headlines } = say
-  const { name, sentence } = recommendation
-  const [tone, headline]: [Tone, string] = !valid
-    ? ['invalid', headlines.invalid]
-    : isProvisional(comparison)
-      ? ['open', headlines.provisional]
-      : name === null
-        ? ['open', headlines.open]
-        : ['good', texts.grammar.labelled(headlines.winner, name)]
-  const crashes = configurations.reduce((sum, { trials }) => sum + trials, 0)
-  const end = texts.grammar.clauses([say.end(crashes, duration(seconds * 1_000)), ...conditionsOf(comparison)])
-  return verdictBlock(tone, headline, translated(sentence), end)
+function answerOf(comparison: Comparison): Answer {
+  const { valid, recommendation, configurations, stall_ms: stallMs = NOISE.stallMs } = comparison
+  const { headlines, next, elections } = answers
+  const { measured, equal, safe, doubts, advice } = suitabilityOf(configurations, stallMs)
+  const stored = { sentences: [translated(recommendation.sentence)], story: [elections.broken] }
+  if (!valid) return { ...stored, tone: 'invalid', headline: say.headlines.invalid, next: [next.again] }
+  if (isProvisional(comparison)) {
+    const step = isOutdated(comparison) ? next.again : next.finish
+    return { ...stored, tone: 'open', headline: say.headlines.provisional, next: [step] }
+  }
+  const winner = configurations.find(({ name }) => name === recommendation.name)
+  if (winner) {
+    const answer = winnerOf(comparison, winner, safe, measured.length)
+    return { ...answer, story: [elections.broken, ...doubts.map(translated)] }
+  }
+  if (measured.length < 2 && equal.length > 0)
+    return { ...stored, tone: 'open', headline: headlines.equal, next: [next.otherValues] }
+  if (measured.length < 2 || safe.length > 0)
+    return { ...stored, tone: 'open', headline: headlines.unclear, next: [next.moreTrials] }
+  const sentences = doubts.map(translated)
+  return { ...stored, tone: 'bad', headline: headlines.none, sentences, next: [translated(advice)] }
+}
+
+/** A winner is only called better if no other safe configuration is as fast. */
+function winnerOf(
+  { pairs: all, recommendation, stall_ms: stallMs = NOISE.stallMs }: Comparison,
+  winner: ConfigurationResult,
+  safe: readonly ConfigurationResult[],
+  among: number,
+): Omit<Answer, 'story'> {
+  const { headlines, next, elections } = answers
+  const timeOf = ({ first_commit_ms: { median } }: ConfigurationResult): number => median ?? Infinity
+  const answerAgainst = ({ name }: ConfigurationResult) =>
+    all.find(({ a, b }) => [a, b].includes(winner.name) && [a, b].includes(name))?.answer
+  const others = safe.filter((one) => one !== winner).toSorted((a, b) => timeOf(a) - timeOf(b))
+  const asFast = others.filter((one) => answerAgainst(one) === 'equivalent').map(({ name }) => name)
+  const slower = others.filter((one) => answerAgainst(one) === 'different' && timeOf(one) > timeOf(winner))
+  const own = duration(timeOf(winner))
+  return {
+    tone: 'good',
+    headline:
+      slower.length === others.length ? headlines.winner(winner.name, among) : headlines.recommended(winner.name),
+    sentences: [
+      slower[0] ? elections.recovered(own, duration(timeOf(slower[0])), slower[0].name) : elections.recoveredIn(own),
+      ...(others.length === 0 ? [say.onlySafe(winner.name)] : []),
+      ...(asFast.length > 0 ? [elections.asFast(asFast)] : []),
+      elections.untested(stallMs),
+    ],
+    next: [
+      (Object.keys(winner.settings).length === 0 ? next.keep : next.use)(winner.name),
+      ...(recommendation.settings.length > 0 ? [elections.translated(say.sections.settings)] : []),
+    ],
+    settings: winner.settings,
+  }
+}
+
+function endOf(comparison: Comparison): string {
+  const crashes = comparison.configurations.reduce((sum, { trials }) => sum + trials, 0)
+  return texts.grammar.clauses([say.end(crashes, duration(comparison.seconds * 1_000)), ...conditionsOf(comparison)])
 }
 
 /**
@@ -335,10 +185,20 @@ function conditionsOf({ configurations, recommendation, fsync_p99_ms: fsyncMs }:
   ]
 }
 
-const warnings = (comparison: Comparison): Block[] =>
-  [...comparison.invalid, ...comparison.warnings, ...(isOutdated(comparison) ? [say.outdated] : [])].map((text) =>
-    warning(translated(text)),
+const warningsOf = (comparison: Comparison): string[] =>
+  [...comparison.invalid, ...comparison.warnings, ...(isOutdated(comparison) ? [say.outdated] : [])].map(translated)
+
+/** Keeps the time that decides, and the counts that are not 0 for all configurations. */
+function glanceTable(comparison: Comparison): Table {
+  const { columns, rows } = configurationTable(comparison)
+  const { configuration, commit, censored, needless } = say.columns
+  const isShown = columns.map(
+    ({ name }, i) =>
+      [configuration, commit].includes(name) || ([censored, needless].includes(name) && rows.some((row) => row[i])),
   )
+  const shown = <T>(all: readonly T[]): T[] => all.filter((_, i) => isShown[i])
+  return table('glance', shown(columns), rows.map(shown), answers.sections.glance)
+}
 
 function configurationTable({ configurations, limit_ms }: Comparison): Table {
   const time = (ms: number | null, { trials }: ConfigurationResult): Cell =>

@@ -2,30 +2,36 @@
  * Compares two repeats: which plan values differ, and which figures differ by more than chance. A single run counts as
  * a repeat of one. Runs with the same seed are compared in pairs.
  */
-import { configurationWords, repeatWords, words } from '../../languages'
+import { configurationWords, repeatWords, texts, words } from '../../languages'
 import { message } from '../../languages/message'
 import type { Message } from '../../languages/text'
 import { translated } from '../../languages/translated'
 import { planDifferences, type PlanDifference } from '../../plan/variants/difference'
+import { isMoreBetter } from '../../plan/variants/run-comparison'
 import { isDisturbed } from '../../run/evidence'
 import type { ReportModel, RunFigures } from '../../run/report'
 import type { Repeat } from '../../run/studies/repeat'
 import { typicalResponse } from '../../run/studies/repeat-entries'
 import { pairedDifferenceOf, samplesOf } from '../../stats/pairs'
 import { finite, median } from '../../stats/quantiles'
-import { fewestValues, holm } from '../../stats/ranks'
+import { differenceOf, fewestValues, holm } from '../../stats/ranks'
 import { noDescriptions } from '../../system/in-plan'
-import { type Cell, type Document, note, section, table, warning } from '../document'
+import { valuesPlot } from '../charts/study-plots'
+import { type Cell, type Document, note, partsOf, section, table } from '../document'
 import { failuresText } from '../words/times'
+import { brokenInAll, comparedFact, differencesTable, labelsOf, whatDiffers } from './compared-plans'
 import { pText } from './configurations'
+import { type Answer, drawn, firstPage, setOption } from './first-page'
 import { type RepeatModel, trackOf } from './repeat'
 import { repeatOf } from './repeat-summary'
-import { comparedFact, differencesTable, whatDiffers } from './side-by-side'
 
 const say = repeatWords.comparison
 const { grammar, repeats, results } = message
 const { duration, share } = message.numbers
+const answers = texts.comparisonAnswers
 const ALPHA = 0.05
+/** The share of runs that held is tested beside the figures, so it needs stronger evidence. */
+const HELD_ALPHA = 0.01
 
 /**
  * What `compare REPEAT REPEAT --json` prints. Ratios are 0…1, times in ms; null = there is no value, or it was not
@@ -53,20 +59,28 @@ interface FigureComparison {
   p_adjusted: number
 }
 
-/** `value`: Infinity = not reached; null = not measured */
+/** `planned`: its metric in plans. `value`: Infinity = not reached; null = not measured */
 const figures = {
   availability: {
+    planned: 'availability',
     name: results.outcome.availability,
     text: share,
     value: ({ availability }: RunFigures) => availability,
   },
-  latency_p99_ms: { name: 'latency.p99', text: duration, value: ({ p99_ms }: RunFigures) => p99_ms },
+  latency_p99_ms: {
+    planned: 'latency.p99',
+    name: 'latency.p99',
+    text: duration,
+    value: ({ p99_ms }: RunFigures) => p99_ms,
+  },
   response_p99_ms: {
+    planned: 'response.p99',
     name: results.outcome.p99,
     text: duration,
     value: ({ response }: RunFigures) => response?.p99_ms ?? null,
   },
   recovery_ms: {
+    planned: 'recovery',
     name: results.runs.recovery,
     text: duration,
     value: ({ recovery, recovery_ms: ms }: RunFigures) =>
@@ -124,7 +138,7 @@ export function compareRepeats(a: RepeatModel, b: RepeatModel): RepeatComparison
   return {
     repeats: [a.result.repeat, b.result.repeat],
     summary: grammar.labelled(
-      whatDiffers(differences, a.result.plan.seed !== b.result.plan.seed),
+      whatDiffers(differences, [a.planText, b.planText], a.result.plan.seed !== b.result.plan.seed),
       changed.length === 0 ? repeats.comparison.unchanged : grammar.clauses(changed),
     ),
     differences,
@@ -149,7 +163,8 @@ const figureText = (metric: keyof typeof figures, value: number | null): Message
   value === null ? repeats.notReached : figures[metric].text(value)
 
 export function describeRepeatComparison(a: RepeatModel, b: RepeatModel): Document {
-  const { summary, differences, metrics: all, held, of } = compareRepeats(a, b)
+  const compared = compareRepeats(a, b)
+  const { summary, differences, metrics: all, held, of } = compared
   const metrics = all.filter(isShown)
   const failures = [a, b].map(({ result }) =>
     failuresText(typicalResponse(countedRuns(result).map((run) => run.figures))),
@@ -167,7 +182,6 @@ export function describeRepeatComparison(a: RepeatModel, b: RepeatModel): Docume
       pText(p_adjusted),
     ]
   })
-  const fewest = fewestValues(metrics.length)
   const comparison = section('comparison', words.comparison.title, [
     table(
       'metrics',
@@ -180,10 +194,92 @@ export function describeRepeatComparison(a: RepeatModel, b: RepeatModel): Docume
     ),
     differences.length > 0 && differencesTable(differences, letters),
     note(say.method),
-    Math.min(...of) < fewest && warning(say.tooFew(fewest)),
   ])
   const facts = [a, b].map(({ result }, i) =>
     comparedFact(letters[i]!, translated(result.title), result.started, result.repeat),
   )
-  return { title: translated(summary), facts, parts: [{ id: 'summary', question: null, sections: [comparison] }] }
+  const clearest = metrics.toSorted((one, other) => one.p_adjusted - other.p_adjusted)[0]?.metric
+  const plot =
+    clearest &&
+    valuesPlot(
+      answers.figures[figures[clearest].planned],
+      figures[clearest].planned,
+      [a, b].map(({ result }, i) => ({ name: letters[i]!, values: [...valuesOf(result, clearest).values()] })),
+    )
+  const first = firstPage(answerOf(compared, [a, b]), { warnings: [], picture: drawn(plot ?? null) })
+  return {
+    title: translated(summary),
+    facts,
+    parts: partsOf([
+      ['summary', null, [first]],
+      ['sure', configurationWords.questions.sure, [comparison]],
+    ]),
+  }
+}
+
+/** A repeat wins if it is ahead beyond chance in something, behind in nothing, and held at least as often. */
+function answerOf({ differences, metrics: all, held, of }: RepeatComparison, both: readonly RepeatModel[]): Answer {
+  const { headlines, stored } = answers
+  const plans = both.map(({ planText }) => planText)
+  const labels = labelsOf(differences, plans)
+  const metrics = all.filter(isShown)
+  const changed = metrics.filter(({ p_adjusted: p }) => p < ALPHA)
+  const leaders = new Set([...changed.flatMap(leaderIn), ...leaderInHeld(both)])
+  const [first = 0] = leaders
+  const second = 1 - first
+  const tally = stored.held(labels[first]!, held[first]!, of[first]!, labels[second]!, held[second]!, of[second]!)
+  const noticed = changed.map(({ metric, a, b }) => {
+    const [ofA, ofB] = [a, b].map((value) => translated(figureText(metric, value)))
+    return answers.noticed(answers.figures[figures[metric].planned], ofA!, 'A', ofB!, 'B')
+  })
+  const story = [...brokenInAll(plans, noDescriptions), ...noticed]
+  const open = (sentence: string, step: string): Answer => ({
+    tone: 'open',
+    headline: headlines.unclear,
+    sentences: [tally, sentence],
+    story,
+    next: [step],
+  })
+  const fewest = fewestValues(metrics.length)
+  if (leaders.size === 0)
+    return Math.min(...of) < fewest
+      ? open(say.tooFew(fewest), stored.repeatEach(fewest + 1))
+      : open(stored.chance, stored.noReason)
+  if (leaders.size > 1 || held[first]! / of[first]! < held[second]! / of[second]!)
+    return open(stored.mixed, stored.weigh)
+  const won = (caveat: string, step: string): Answer => ({
+    tone: 'good',
+    headline: headlines.winner(labels[first]!, 2),
+    sentences: [tally, caveat],
+    story,
+    next: [step],
+  })
+  if (differences.length === 0) return won(stored.samePlan, stored.findCause)
+  if (!differences.every(({ path }) => SETTING.test(path))) return open(stored.otherTest, stored.sameTest)
+  const options = differences.flatMap(({ path, values, initial }) => {
+    const value = values[first] ?? initial
+    return value === null ? [] : setOption(path, value)
+  })
+  return won(answers.onlyThese, stored.prefer(labels[first]!, options.join(' ')))
+}
+
+/** Values of the system and of its clients. Others change the test. */
+const SETTING = /^(cluster\.(?!network\b)|load(\[\d+\])?\.client\b)/
+
+/** Returns the index of the repeat with the better median; none if the medians are equal. */
+function leaderIn({ metric, a, b }: FigureComparison): number[] {
+  if (a === b) return []
+  const isSecondLarger = (b ?? Infinity) > (a ?? Infinity)
+  return [isSecondLarger === isMoreBetter(figures[metric].planned) ? 1 : 0]
+}
+
+/** Returns the index of the repeat that held more often beyond chance, if any. Only runs with a verdict count. */
+function leaderInHeld(both: readonly RepeatModel[]): number[] {
+  const [a = [], b = []] = both.map(({ result }) => [
+    ...Array<number>(result.held).fill(1),
+    ...Array<number>(result.not_held).fill(0),
+  ])
+  if (a.length === 0 || b.length === 0) return []
+  const { p, effect } = differenceOf(a, b)
+  return p < HELD_ALPHA ? [effect > 0.5 ? 0 : 1] : []
 }

@@ -3,33 +3,24 @@
  * difference.
  * One run of each is no statistical proof, and the document says so.
  */
-import { texts, words } from '../../languages'
+import { configurationWords, texts, words } from '../../languages'
 import { message } from '../../languages/message'
 import type { Message, Text as Phrase } from '../../languages/text'
 import { translated } from '../../languages/translated'
 import { byCheck, type CheckName, checks } from '../../plan/expectations/data-checks'
-import { planDifferences, type PlanDifference, shortNames } from '../../plan/variants/difference'
+import { planDifferences, type PlanDifference } from '../../plan/variants/difference'
 import { failedShareOf, type Percentile, type ResponseMs } from '../../run/figures/response'
 import { had, hadLoad, leaderlessOf, type Report, type ReportModel, wasChecked } from '../../run/report'
 import type { Systems } from '../../system/in-plan'
 import { letterOf, sharedTimeline } from '../charts/shared-timeline'
-import {
-  type Cell,
-  code,
-  type Document,
-  note,
-  section,
-  strong,
-  table,
-  type Table,
-  type Text,
-  warning,
-} from '../document'
+import { type Cell, type Document, partsOf, section, table } from '../document'
 import { headlineOf } from '../outcome'
 import { figuresOf, recoveryValue } from '../runs'
 import { checkValue, SHOWN_CHECKS } from '../sections/data'
 import { timelineSection } from '../sections/summary'
 import { count, NONE } from '../words/numbers'
+import { brokenInAll, comparedFact, differencesTable, labelsOf, whatDiffers } from './compared-plans'
+import { type Answer, firstPage } from './first-page'
 
 const say = words.comparison
 /** Summary and warnings are also written as JSON, so they are messages. */
@@ -197,7 +188,11 @@ export function compareRuns(runs: readonly ReportModel[], systems: Systems): Run
   return {
     runs: reports.map(({ run }) => run),
     summary: grammar.labelled(
-      whatDiffers(differences, new Set(reports.map(({ plan }) => plan.seed)).size > 1),
+      whatDiffers(
+        differences,
+        runs.map(({ planText }) => planText),
+        new Set(reports.map(({ plan }) => plan.seed)).size > 1,
+      ),
       reports.every(({ valid }) => valid) ? whatChanged(metricsOfAll) : tell.notComparable,
     ),
     differences: differences.map(({ path, values, initial }) => ({ path, ...named(values), default: initial })),
@@ -216,12 +211,6 @@ const named = <T>(values: T[]): { a: T; b: T; values: T[] } => ({ a: values[0]!,
 const areEqual = (values: readonly Value[]): boolean => new Set(values.map(String)).size === 1
 
 const NAMED_MAX = 3
-
-export function whatDiffers(differences: readonly PlanDifference[], isSeedDifferent: boolean): Message {
-  if (differences.length === 0) return isSeedDifferent ? tell.onlySeed : tell.samePlan
-  if (differences.length > NAMED_MAX) return tell.manyDiffer(differences.length)
-  return tell.differ(grammar.and(shortNames(differences.map(({ path }) => path))), differences.length)
-}
 
 function whatChanged(compared: readonly Compared<MetricName>[]): Message {
   const changes = compared.flatMap(({ metric, values }) => {
@@ -285,7 +274,6 @@ export function describeSideBySide(runs: readonly ReportModel[], systems: System
     differenceText(metric, values),
   ])
   const comparison = section('comparison', say.title, [
-    ...warnings.map((text) => warning(translated(text))),
     table(
       'metrics',
       [say.metric, ...letters, runs.length === 2 ? say.difference : say.largestDifference],
@@ -293,25 +281,39 @@ export function describeSideBySide(runs: readonly ReportModel[], systems: System
       say.metricsTitle,
     ),
     differences.length > 0 && differencesTable(differences, letters),
-    note(say.oneRunEach),
   ])
   const haveLoad = runs.every(({ report }) => hadLoad(report))
   const facts = runs.map(({ report, startedAt }, i) =>
     comparedFact(letterOf(i), translated(report.plan.title), startedAt, report.run),
   )
+  const first = firstPage(answerOf(runs, systems), { warnings: warnings.map(translated), picture: null })
+  const timeline = haveLoad ? timelineSection(sharedTimeline(runs.map((one) => one.timeline))) : null
   return {
     title: translated(summary),
     facts,
-    parts: [
-      {
-        id: 'summary',
-        question: null,
-        sections: [
-          comparison,
-          ...(haveLoad ? [timelineSection(sharedTimeline(runs.map(({ timeline }) => timeline)))] : []),
-        ],
-      },
-    ],
+    parts: partsOf([
+      ['summary', null, [first, timeline]],
+      ['sure', configurationWords.questions.sure, [comparison]],
+    ]),
+  }
+}
+
+/** A repeat of this length can prove a difference. */
+const RUNS_ADVISED = 6
+
+/** Single runs have no winner, so the answer only says how each of them ended. */
+function answerOf(runs: readonly ReportModel[], systems: Systems): Answer {
+  const { headlines, stored } = texts.comparisonAnswers
+  const plans = runs.map(({ planText }) => planText)
+  const labels = labelsOf(planDifferences(plans, systems), plans)
+  const verdicts = runs.map(({ report }, i) => texts.grammar.labelled(labels[i]!, words.headlines[headlineOf(report)]))
+  const areValid = runs.every(({ report }) => report.valid)
+  return {
+    tone: areValid ? 'open' : 'invalid',
+    headline: areValid ? headlines.oneRunEach : configurationWords.headlines.invalid,
+    sentences: [stored.verdicts(verdicts), stored.oneRunEach],
+    story: brokenInAll(plans, systems),
+    next: [areValid ? stored.repeatEach(RUNS_ADVISED) : stored.runAgain],
   }
 }
 
@@ -330,23 +332,3 @@ function differenceText(metric: MetricName, values: readonly Value[]): string | 
       : translated(textOfValue(metric, Math.abs(by)))
   return `${numbers.length > 2 ? '' : by > 0 ? '+' : '−'}${size}`
 }
-
-/** @param letters names of the compared runs or repeats */
-export function differencesTable(
-  differences: readonly { path: string; values: (string | null)[]; default?: string | null }[],
-  letters: readonly string[],
-): Table {
-  const rows = differences.map(({ path, values, default: initial = null }): Cell[] => [
-    code(path),
-    ...values.map((value) => value ?? (initial === null ? say.absent : say.byDefault(initial))),
-  ])
-  return table('differences', [say.planValue, ...letters], rows, say.differencesTitle)
-}
-
-export const comparedFact = (letter: string, title: string, iso: string, id: string): Text => [
-  strong(letter),
-  ` ${title}, `,
-  { kind: 'time', iso },
-  ', ',
-  code(id),
-]

@@ -1,5 +1,6 @@
 /** The public results of `compare` with `by` and with `find`, as in `comparison.json`. */
 import type { Text } from '../../languages/text'
+import type { PlannedFault } from '../../plan/faults/planned'
 import type { MissingSituation, Situation } from '../../plan/variants/timeout-costs'
 import type { Report } from '../report'
 import type { RepeatedExpectation } from './repeat'
@@ -75,6 +76,8 @@ export interface RankedPair {
 
 export interface FigureResult extends StudyHeader {
   valid: boolean
+  /** of the configuration that ranks first; absent in comparisons of earlier versions */
+  faults?: PlannedFault[]
   warnings: Text[]
   /** the metric that decides, and the one that shows its price; each configuration has them with their scope */
   by: string

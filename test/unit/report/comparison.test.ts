@@ -1,7 +1,7 @@
 /** Two runs compared: what differs in their plans, what changed with it, and what else could explain it. */
 import { expect, it } from 'vitest'
 import { parsePlan } from '@shared/plan/parse'
-import { planDifferences } from '@shared/plan/variants/difference'
+import { planDifferences, shortNames } from '@shared/plan/variants/difference'
 import { chartsIn } from '@shared/result/charts/shared-timeline'
 import { blocksOf } from '@shared/result/document'
 import { compareRuns, describeSideBySide } from '@shared/result/studies/side-by-side'
@@ -58,6 +58,21 @@ it('ignores defaults that only one plan spells out, and other ways to write a va
   expect(planDifferences([PLAN, spelledOut], noDescriptions)).toEqual([])
   expect(planDifferences([PLAN, spelledOut.replace('preVote: true', 'preVote: false')], noDescriptions)).toMatchObject([
     { path: 'cluster.raft.preVote', values: [null, 'false'], initial: 'true' },
+  ])
+})
+
+it('names a value so that it says what it is', () => {
+  const plan = `${PLAN}expect: [{ metric: recovery, is: "<= 2s" }, { metric: availability, is: ">= 9%" }]\n`
+  const names = {
+    'cluster.raft.preVote': 'preVote',
+    'load.client.retry.times': 'retry.times',
+    'phases.faults': 'phases.faults',
+    'timeline[0].for': 'crash-1.for',
+    'expect[0].is': 'expect.recovery',
+  }
+  expect(shortNames(Object.keys(names), [plan, plan])).toEqual(Object.values(names))
+  expect(shortNames(['expect[0].is'], [plan, plan.replace('metric: recovery', 'metric: elections')])).toEqual([
+    'expect[0].is',
   ])
 })
 
@@ -128,7 +143,7 @@ it('names the default where a plan has no value, and the difference of each metr
 it('compares up to six runs on one axis', () => {
   const runs = [PLAN, variant('slow'), variant('far')].map((text, i) => run(text, { elections: 3 * i, run: `r${i}` }))
   const { summary, differences } = compareRuns(runs, noDescriptions)
-  expect(summary).toBe('Only electionTimeout, rate and for differ: 0 to 6 elections')
+  expect(summary).toBe('Only electionTimeout, rate and crash-1.for differ: 0 to 6 elections')
   expect(differences[1]).toEqual({
     path: 'load.rate',
     a: '100/s',

@@ -168,7 +168,7 @@ describe('a comparison', () => {
     )
     const [verdict, ...others] = blocksOf(describeConfigurations({ ...comparison, fsync_p99_ms: 1.8 }, records))
     expect(verdict).toMatchObject({
-      headline: 'RECOMMENDED: 100–200 ms',
+      headline: '100–200 ms is better',
       end: '60 trials in 60 s, round trips of 10 ms between nodes, fsyncs of 1.8 ms (p99)',
     })
     expect(others).toContainEqual(
@@ -280,7 +280,9 @@ it('is exported like the result of a run', async () => {
   const [html, md, csv] = await Promise.all(
     (['html', 'md', 'csv'] as const).map((format) => renderDocument(document, format, never)),
   )
-  for (const text of [html, md, csv]) expect(text).toContain(comparison.recommendation.sentence)
+  for (const text of [html, md, csv])
+    expect(text).toMatch(/100–200 ms is better[^]*writes worked again in 1\d\d ms, against/)
+  for (const text of [html, md]) expect(text).toContain(comparison.recommendation.sentence)
   expect(String(html).match(/<svg /g)).toHaveLength(4)
   expect(md).toContain('--heartbeat-interval=20 --election-timeout=100')
   expect(csv).toContain('New leader (ms),First write (ms)')

@@ -164,6 +164,12 @@ it('recommends no timeout if no request met what was dead', () => {
     compared(by('500ms, 1s'), (plan) => available(0.9 + timeoutOf(plan) / 10_000), { timeline: timeline(frozenMs) })
       .result
   expect(resultWith(500)).toMatchObject({ unfelt: [], recommendation: { name: 'readTimeout 1s' } })
+  expect(blocksOf(describeComparison({ result: resultWith(9), trials: [] }))[0]).toMatchObject({
+    headline: 'readTimeout 1s is better',
+    sentence: expect.stringMatching(
+      /Not tested: a dependency that never answers, because the fault “frozen” had no visible/,
+    ),
+  })
   expect(resultWith(9)).toMatchObject({
     unfelt: [{ situation: 'dead', faults: ['frozen'] }],
     recommendation: { name: null },
@@ -192,7 +198,7 @@ it('shows a table with intervals, a heatmap for two values, the trade-off and th
   const draw = (plan: Plan, round: number) => available(0.95 + round / 1_000, timeoutOf(plan))
   const document = describeComparison({ ...compared(comparison, draw, { timeline: model.timeline }), trials: [] })
   const plots = blocksOf(document).flatMap((block) => (block.kind === 'plot' ? block.plot.id : []))
-  expect(plots).toEqual(['grid', 'trade-off', 'availability', 'slowest_ms'])
+  expect(plots).toEqual(['availability', 'grid', 'trade-off', 'slowest_ms'])
   const html = htmlOf(document)
   expect(html).toContain('readTimeout 1s · retry.times 2')
   expect(html).toContain('(95.00 to 95.50')

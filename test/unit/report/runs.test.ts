@@ -96,3 +96,17 @@ it('tells runs of the same plan apart by the values and the seed in which they d
     '',
   ]) // it may be a drill
 })
+
+it('says which expectation differs between runs, and leaves out a value that has only a position', () => {
+  const plan = (metric: string, limit: string): string =>
+    `faultline: 1\ntitle: T\nexpect: [{ metric: ${metric}, is: "<= ${limit}" }]\n`
+  const details = (...texts: string[]): string[] =>
+    toldApart([run('0', { sha256: 'a' }), run('1', { sha256: 'b' })], (id) => texts[Number(id)]!, new Map()).map(
+      detailOf,
+    )
+  expect(details(plan('attempts', '2.3'), plan('attempts', '3'))).toEqual([
+    'expect.attempts <= 2.3',
+    'expect.attempts <= 3',
+  ])
+  expect(details(plan('attempts', '2.3'), plan('elections', '3'))).toEqual(['', ''])
+})

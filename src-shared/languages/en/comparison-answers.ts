@@ -1,0 +1,198 @@
+/** The first page of comparisons: who won, what was broken, what users noticed, and what to do. */
+import type { Situation } from '../../plan/variants/timeout-costs'
+import { listed, plural } from './grammar'
+
+const capital = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1)
+
+const situations: Record<Situation, string> = {
+  dead: 'a dependency that never answers',
+  slow: 'a dependency that is merely slow',
+}
+
+const theFaults = (ids: string[]): string =>
+  `the ${ids.length === 1 ? 'fault' : 'faults'} ${listed(ids.map((id) => `“${id}”`))}`
+
+/** The everyday name of each metric. It fits after "the". */
+const figures = {
+  availability: 'share of good requests',
+  'availability.slices': 'share of good seconds',
+  'availability.uptime': 'share of time with good answers',
+  'latency.p50': 'median wait for a success',
+  'latency.p90': 'P90 wait for a success',
+  'latency.p95': 'P95 wait for a success',
+  'latency.p99': 'P99 wait for a success',
+  'latency.p999': 'P99.9 wait for a success',
+  'latency.max': 'longest wait for a success',
+  'response.p50': 'median wait',
+  'response.p90': 'P90 wait',
+  'response.p95': 'P95 wait',
+  'response.p99': 'P99 wait',
+  'response.p999': 'P99.9 wait',
+  'response.max': 'longest wait',
+  recovery: 'recovery time',
+  'recovery.from_heal': 'recovery time from the end of the fault',
+  caught_up: 'time to catch up',
+  'unavailability.longest': 'longest outage',
+  'leaderless.longest': 'longest time without a leader',
+  'leaderless.total': 'total time without a leader',
+  elections: 'number of elections',
+  goodput: 'rate of good requests',
+  attempts: 'number of attempts per request',
+  calls: 'number of calls per request',
+  connections: 'number of new connections per request',
+  early_retries: 'number of early retries',
+  abandoned_calls: 'number of abandoned calls',
+  wrong_answers: 'number of wrong answers',
+  failures: 'number of failed requests',
+  exits: 'number of processes that exited',
+  'exits.final': 'number of processes that stayed down',
+  'shutdown.dropped': 'number of requests dropped at shutdown',
+  'shutdown.killed': 'number of processes killed at shutdown',
+  'startup.errors': 'number of errors after a start',
+  'startup.time': 'start-up time',
+  'workers.resumed': 'time until the workers resumed',
+  lost_writes: 'number of lost writes',
+  linearizable: 'consistency check',
+  'effects.findings': 'number of findings',
+  'effects.lost': 'number of lost effects',
+  'effects.half_done': 'number of half-done requests',
+  'effects.done_twice': 'number of requests done twice',
+  'effects.wrong_answers': 'number of wrong answers',
+  check: 'check',
+  slo: 'objective',
+}
+
+export const comparisonAnswers = {
+  headlines: {
+    winner: (name: string, among: number) => `${name} is ${among > 2 ? 'best' : 'better'}`,
+    recommended: (name: string) => `${name} is recommended`,
+    unclear: 'No clear winner',
+    equal: 'No difference that matters',
+    none: 'None is good enough',
+    oneRunEach: 'One run each',
+  },
+  sections: { glance: 'At a glance', reasons: 'Reasons and conditions', charts: 'More charts' },
+  allFigures: 'every figure of every configuration',
+
+  figures,
+  /** @param scope such as "while stock was frozen" */
+  figure: (name: string, scope: string[]) => [name, ...scope].join(' '),
+  scope: {
+    of: (name: string) => `for ${name}`,
+    link: (link: string) => `on ${link}`,
+    named: (name: string) => `“${name}”`,
+    during: (event: string) => `while ${event}`,
+    after: (event: string) => `after ${event}`,
+    duringFault: (id: string) => `during the fault “${id}”`,
+    afterFault: (id: string) => `after the fault “${id}” began`,
+    phase: (phase: string) => (phase === 'faults' ? 'during the faults' : `in the ${phase} phase`),
+  },
+  column: (figure: string, expected: string | null) =>
+    `${capital(figure)}${expected === null ? '' : ` (expected ${expected})`}`,
+  medians: (hasExpectations: boolean) =>
+    `Figures are medians of the runs.${hasExpectations ? ' A run held if it met every expectation of the plan.' : ''}`,
+
+  faults: {
+    targets: { leader: 'the leader', follower: 'a follower', any: 'one node', all: 'every node' },
+    link: (from: string, to: string) => `traffic from ${from} to ${to}`,
+    bothWays: (a: string, b: string) => `traffic between ${a} and ${b}`,
+    system: 'the system',
+    kinds: {
+      crash: (target: string) => `${target} was down`,
+      'power-cut': (target: string) => `${target} had no power`,
+      pause: (target: string) => `${target} was frozen`,
+      partition: (target: string) => `${target} was cut off`,
+      latency: (target: string) => `${target} was slow`,
+      bandwidth: (target: string) => `${target} was throttled`,
+      'http-error': (target: string) => `${target} had HTTP errors`,
+      'fsync-slow': (target: string) => `${target} had a slow disk`,
+    },
+    other: (target: string, kind: string) => `${target} had the fault “${kind}”`,
+    lasting: (event: string, time: string, parameters: string) =>
+      `${event} for ${time}${parameters === '' ? '' : ` (${parameters})`}`,
+    more: (faults: number) => `${plural(faults, 'more fault')} followed`,
+    inEachRun: (events: string[]) => `In each run, ${listed(events)}.`,
+  },
+
+  held: (held: number, of: number, rival: string, rivalHeld: number, rivalOf: number, among: number) =>
+    `It held in ${held} of ${plural(of, 'run')}, and ${among > 2 ? `the next best, ${rival},` : rival} in ${rivalHeld} of ${rivalOf}.`,
+  noticed: (figure: string, own: string, name: string, other: string, rival: string) =>
+    `The ${figure} was ${own} with ${name}, and ${other} with ${rival}.`,
+  price: (figure: string, own: string, other: string, rival: string) =>
+    `The price: the ${figure} was ${own}, against ${other} with ${rival}.`,
+  untested: (missing: Situation[]) => `Not tested: ${missing.map((one) => situations[one]).join(', and ')}.`,
+  unfelt: (situation: Situation, faults: string[]) =>
+    `Not tested: ${situations[situation]}, because ${theFaults(faults)} had no visible effect on requests.`,
+  tooEarly: 'Too few runs have ended to compare anything.',
+  onlyThese: 'Not tested: other faults, loads and values.',
+  equivalent: (names: string[], figure: string, difference: string) =>
+    `With ${listed(names)}, the ${figure} differs by less than ${difference}.`,
+  unclear: (names: string[]) => `Between ${listed(names)}, the difference could be chance, or is too small to matter.`,
+  tooFew: (runs: number, fewest: number) =>
+    `${plural(runs, 'run')} of each can’t show a winner: that takes at least ${fewest}.`,
+  closest: (name: string, unmet: string[]) =>
+    `${name} comes closest, but did not meet ${unmet.length === 1 ? 'the expectation' : 'the expectations'} for ${listed(unmet.map((one) => `the ${one}`))}.`,
+  unmet: (figure: string, value: string, expected: string) => `${figure} (${value}, expected ${expected})`,
+
+  next: {
+    use: (name: string) => `Use ${name}.`,
+    keep: (name: string) => `Keep the settings of ${name}, which are the plan’s own.`,
+    addMissing: (name: string) =>
+      `Test what is missing: compare again with --add-missing, or with “Add what is missing” in the window. If ${name} still wins, use it.`,
+    aim: (name: string, faults: string[]) =>
+      `Strengthen ${theFaults(faults)}, or aim at what the timeout waits for, and compare again. If ${name} still wins, use it.`,
+    inPlan: 'In a plan, write:',
+    onCommandLine: 'On the command line, add:',
+    sameFaults: 'To choose a setting, compare configurations that have the same faults.',
+    either: (names: string[]) => `Choose ${listed(names, 'or')}, whichever suits you for other reasons.`,
+    otherValues: 'Compare values that differ.',
+    moreRuns: (runs: number) => `Change nothing yet. Compare again with more runs: --trials ${runs}.`,
+    moreTrials: 'Change nothing yet. Compare again with more trials, or with values that are further apart.',
+    tryValue: (name: string, value: string) => `Compare again with ${name} ${value}.`,
+    finish: 'Let the comparison finish before you change anything. If it was stopped, start it again to continue.',
+    again: 'Don’t rely on these figures. Remove the cause that is named above, and compare again.',
+    stayWithin: (name: string, value: string) =>
+      `Rely on the system only as far as ${name} ${value}. If you expect worse, improve it and search again.`,
+    readValues: 'Rely only on the values that held in the table below.',
+    wider: 'Search again in a wider range.',
+    milder: 'Search again among milder values.',
+    confirm: 'Search again with more runs on each side (--trials).',
+  },
+
+  elections: {
+    broken:
+      'In each trial, the leader of an idle cluster was killed, and clients could not write until another took over.',
+    recovered: (own: string, other: string, rival: string) =>
+      `After a crash of the leader, writes worked again in ${own}, against ${other} with ${rival}.`,
+    recoveredIn: (own: string) => `After a crash of the leader, writes worked again in ${own}.`,
+    asFast: (names: string[]) => `${listed(names)} ${names.length === 1 ? 'is' : 'are'} just as fast.`,
+    untested: (stallMs: number) => `Not tested: a cluster under load, and stalls of more than ${stallMs} ms.`,
+    translated: (section: string) => `“${section}” has it for etcd, Consul, Kafka and others.`,
+    medians: '“First write” is the median time from the crash until a write succeeded again.',
+  },
+
+  /** of stored runs and repeats, which are named by letters */
+  stored: {
+    verdicts: (runs: string[]) => `${runs.join('; ')}.`,
+    held: (name: string, held: number, of: number, rival: string, rivalHeld: number, rivalOf: number) =>
+      `${name} held in ${held} of ${plural(of, 'run')}, and ${rival} in ${rivalHeld} of ${rivalOf}.`,
+    mixed: 'Each is better in another figure.',
+    chance: 'No difference is larger than chance could explain.',
+    samePlan: 'The plans are the same, so the cause lies in the system or in the computer.',
+    otherTest: 'The plans differ in their faults, load or expectations, so one may just have had the easier test.',
+    oneRunEach: 'One run each is no statistical proof: a difference may be chance.',
+    repeatEach: (runs: number) =>
+      `Before you rely on a difference, run each plan with --repeat ${runs}, and compare the two repeats.`,
+    prefer: (name: string, options: string) => `Use the settings of ${name}${options === '' ? '.' : `: ${options}`}`,
+    findCause: 'Find out what changed between the two, such as the code or the computer.',
+    sameTest: 'To choose between them, repeat both with the same faults, load and expectations.',
+    weigh: 'Decide which of these figures matters more to your users.',
+    noReason: 'These runs give no reason to prefer either. More runs can show smaller differences.',
+    runAgain: 'Repeat the invalid run on a quiet computer, and compare again.',
+  },
+
+  values: {
+    title: (figure: string) => `${capital(figure)} in each run`,
+    caption: 'A point is a run. Runs without a value are not drawn.',
+  },
+}

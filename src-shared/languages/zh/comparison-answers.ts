@@ -1,0 +1,183 @@
+/** The first page of comparisons: who won, what was broken, what users noticed, and what to do. */
+import type { Situation } from '../../plan/variants/timeout-costs'
+import type * as en from '../en/comparison-answers'
+import { listed } from './grammar'
+
+const situations: Record<Situation, string> = { dead: '依赖彻底无响应', slow: '依赖变慢但仍有响应' }
+
+const theFaults = (ids: string[]): string => `故障${listed(ids.map((id) => `“${id}”`))}`
+
+/** Puts a space between Chinese characters and Latin letters or digits. */
+const spaced = (text: string): string =>
+  text.replaceAll(/(?<=\p{sc=Han})(?=[A-Za-z\d])|(?<=[A-Za-z\d%])(?=\p{sc=Han})/gu, ' ')
+
+export const comparisonAnswers: typeof en.comparisonAnswers = {
+  headlines: {
+    winner: (name, among) => `${name} ${among > 2 ? '最好' : '更好'}`,
+    recommended: (name) => `推荐 ${name}`,
+    unclear: '分不出高下',
+    equal: '没有实质差别',
+    none: '都不够好',
+    oneRunEach: '各只运行了一次',
+  },
+  sections: { glance: '概览', reasons: '依据与条件', charts: '更多图表' },
+  allFigures: '各组配置的全部数据',
+
+  figures: {
+    availability: '正常请求占比',
+    'availability.slices': '正常秒数占比',
+    'availability.uptime': '正常服务时间占比',
+    'latency.p50': '成功所需时间的中位数',
+    'latency.p90': '成功所需时间的 P90',
+    'latency.p95': '成功所需时间的 P95',
+    'latency.p99': '成功所需时间的 P99',
+    'latency.p999': '成功所需时间的 P99.9',
+    'latency.max': '成功所需的最长时间',
+    'response.p50': '等待时间中位数',
+    'response.p90': 'P90 等待时间',
+    'response.p95': 'P95 等待时间',
+    'response.p99': 'P99 等待时间',
+    'response.p999': 'P99.9 等待时间',
+    'response.max': '最长等待时间',
+    recovery: '恢复时间',
+    'recovery.from_heal': '故障结束后的恢复时间',
+    caught_up: '追平数据所需时间',
+    'unavailability.longest': '最长中断时间',
+    'leaderless.longest': '最长无 leader 时间',
+    'leaderless.total': '无 leader 总时长',
+    elections: '选举次数',
+    goodput: '正常请求速率',
+    attempts: '每个请求的尝试次数',
+    calls: '每个请求的调用次数',
+    connections: '每个请求的新建连接数',
+    early_retries: '过早重试次数',
+    abandoned_calls: '被放弃的调用数',
+    wrong_answers: '错误响应数',
+    failures: '失败请求数',
+    exits: '自行退出的进程数',
+    'exits.final': '未再启动的进程数',
+    'shutdown.dropped': '停机时丢掉的请求数',
+    'shutdown.killed': '停机时被强制结束的进程数',
+    'startup.errors': '启动后的错误数',
+    'startup.time': '启动时间',
+    'workers.resumed': 'worker 恢复工作所需时间',
+    lost_writes: '丢失的写入数',
+    linearizable: '一致性检查',
+    'effects.findings': '发现的问题数',
+    'effects.lost': '丢失的效果数',
+    'effects.half_done': '只做了一半的请求数',
+    'effects.done_twice': '重复执行的请求数',
+    'effects.wrong_answers': '错误响应数',
+    check: '检查',
+    slo: '目标',
+  },
+  figure: (name, scope) => spaced(scope.length === 0 ? name : `${scope.toReversed().join('')}的${name}`),
+  scope: {
+    of: (name) => name,
+    link: (link) => `${link} 上`,
+    named: (name) => `“${name}”`,
+    during: (event) => `${event}期间`,
+    after: (event) => `${event}之后`,
+    duringFault: (id) => `故障“${id}”期间`,
+    afterFault: (id) => `故障“${id}”开始之后`,
+    phase: (phase) => (phase === 'faults' ? '故障期间' : `${phase} 阶段`),
+  },
+  column: (figure, expected) => `${figure}${expected === null ? '' : `（期望 ${expected}）`}`,
+  medians: (hasExpectations) =>
+    `数值为各次运行的中位数。${hasExpectations ? '一次运行达到计划中的全部期望，才算“成立”。' : ''}`,
+
+  faults: {
+    targets: { leader: 'leader', follower: '一个 follower', any: '一个节点', all: '所有节点' },
+    link: (from, to) => spaced(`${from}到${to}的流量`),
+    bothWays: (a, b) => spaced(`${a}与${b}之间的流量`),
+    system: '系统',
+    kinds: {
+      crash: (target) => spaced(`${target}宕机`),
+      'power-cut': (target) => spaced(`${target}断电`),
+      pause: (target) => spaced(`${target}卡死`),
+      partition: (target) => spaced(`${target}被隔断`),
+      latency: (target) => spaced(`${target}变慢`),
+      bandwidth: (target) => spaced(`${target}被限速`),
+      'http-error': (target) => spaced(`${target}出现 HTTP 错误`),
+      'fsync-slow': (target) => spaced(`${target}磁盘变慢`),
+    },
+    other: (target, kind) => spaced(`${target}发生“${kind}”故障`),
+    lasting: (event, time, parameters) =>
+      spaced(`${event}，持续${time}${parameters === '' ? '' : `（${parameters}）`}`),
+    more: (faults) => `之后还有 ${faults} 个故障`,
+    inEachRun: (events) => `每次运行都注入了故障：${events.join('；')}。`,
+  },
+
+  held: (held, of, rival, rivalHeld, rivalOf, among) =>
+    `它在 ${of} 次运行中 ${held} 次成立，${among > 2 ? '排第二的' : '而'} ${rival} 在 ${rivalOf} 次中 ${rivalHeld} 次成立。`,
+  noticed: (figure, own, name, other, rival) => spaced(`${figure}：${name} 为${own}，${rival} 为${other}。`),
+  price: (figure, own, other, rival) => spaced(`代价：${figure}为${own}，而 ${rival} 为${other}。`),
+  untested: (missing) => `未测试：${missing.map((one) => situations[one]).join('，以及')}的情形。`,
+  unfelt: (situation, faults) =>
+    `未测试：${situations[situation]}的情形，因为${theFaults(faults)}对请求没有可见的影响。`,
+  tooEarly: '已结束的运行太少，还无法比较。',
+  onlyThese: '未测试：其他故障、负载和取值。',
+  equivalent: (names, figure, difference) => spaced(`${listed(names)} 相比，${figure}相差不到${difference}。`),
+  unclear: (names) => spaced(`${listed(names)} 之间的差异可能只是随机波动，或者小到不重要。`),
+  tooFew: (runs, fewest) => `每组只运行了 ${runs} 次，看不出胜负：至少需要 ${fewest} 次。`,
+  closest: (name, unmet) => `最接近的是 ${name}，但以下期望未达到：${unmet.join('；')}。`,
+  unmet: (figure, value, expected) => `${figure}（${value}，期望 ${expected}）`,
+
+  next: {
+    use: (name) => `采用 ${name}。`,
+    keep: (name) => `保持 ${name} 的设置，也就是计划原有的设置。`,
+    addMissing: (name) =>
+      `先补测所缺的情形：加上 --add-missing 再对比一次，或在窗口中点“补上所缺的情形”。如果 ${name} 仍然胜出，就采用它。`,
+    aim: (name, faults) =>
+      `加大${theFaults(faults)}的强度，或把它注入到这个超时所等待的对象上，再对比一次。如果 ${name} 仍然胜出，就采用它。`,
+    inPlan: '在计划中这样写：',
+    onCommandLine: '在命令行加上：',
+    sameFaults: '要选出设置，请对比故障相同的配置。',
+    either: (names) => spaced(`${listed(names, 'or')} 都可以，按其他方面的需要来选。`),
+    otherValues: '请对比不同的取值。',
+    moreRuns: (runs) => `先不要改。增加运行次数再对比一次：--trials ${runs}。`,
+    moreTrials: '先不要改。增加试验次数，或者拉开取值的差距，再对比一次。',
+    tryValue: (name, value) => `把 ${name} 设为 ${value} 再对比一次。`,
+    finish: '等对比做完再改。如果它被停止了，再次启动即可接着跑。',
+    again: '不要依据这些数字做决定。先排除上面指出的原因，再对比一次。',
+    stayWithin: (name, value) =>
+      `系统只在 ${name} 到 ${value} 为止的范围内可靠。如果实际情况可能更糟，请改进后重新查找。`,
+    readValues: '只有下表中成立的取值是可靠的。',
+    wider: '扩大范围，重新查找。',
+    milder: '在更温和的取值中重新查找。',
+    confirm: '增加每一侧的运行次数（--trials），重新查找。',
+  },
+
+  elections: {
+    broken: '每次试验都杀掉一个空闲集群的 leader；新 leader 接任之前，客户端无法写入。',
+    recovered: (own, other, rival) => `leader 崩溃后，写入在 ${own} 后恢复，而 ${rival} 需要 ${other}。`,
+    recoveredIn: (own) => `leader 崩溃后，写入在 ${own} 后恢复。`,
+    asFast: (names) => spaced(`${listed(names)} 同样快。`),
+    untested: (stallMs) => `未测试：有负载的集群，以及超过 ${stallMs} ms 的卡顿。`,
+    translated: (section) => `etcd、Consul、Kafka 等系统的写法见“${section}”。`,
+    medians: '“首次写入成功”是从崩溃到写入再次成功所需时间的中位数。',
+  },
+
+  stored: {
+    verdicts: (runs) => `${runs.join('；')}。`,
+    held: (name, held, of, rival, rivalHeld, rivalOf) =>
+      spaced(`${name}在 ${of} 次运行中 ${held} 次成立，${rival}在 ${rivalOf} 次中 ${rivalHeld} 次成立。`),
+    mixed: '两者各有更好的指标。',
+    chance: '所有差异都没有超出随机波动。',
+    samePlan: '两份计划相同，所以原因在系统或这台电脑上。',
+    otherTest: '两份计划的故障、负载或期望不同，其中一方可能只是遇到了更轻松的测试。',
+    oneRunEach: '各跑一次说明不了问题，差异可能只是碰巧。',
+    repeatEach: (runs) => `下结论之前，请给每份计划加上 --repeat ${runs} 运行，再对比这两组重复运行。`,
+    prefer: (name, options) => `采用 ${name} 的设置${options === '' ? '。' : `：${options}`}`,
+    findCause: '查明两次之间有什么变了，例如代码或电脑。',
+    sameTest: '要在两者之间做选择，请用相同的故障、负载和期望各重复运行一遍。',
+    weigh: '请判断哪个指标对你的用户更重要。',
+    noReason: '这些运行看不出哪个更好。多跑几次才能看出更小的差异。',
+    runAgain: '在空闲的电脑上重跑无效的那次运行，再对比一次。',
+  },
+
+  values: {
+    title: (figure) => spaced(`每次运行的${figure}`),
+    caption: '一个点是一次运行。没有数值的运行未画出。',
+  },
+}

@@ -1,0 +1,82 @@
+/** The first page that all comparisons share: the answer, what happened, one picture, and what to do. */
+import { stringify } from 'yaml'
+import { grammar, texts, words } from '../../languages'
+import type { Plot } from '../charts/plot'
+import { type Block, paragraph, type Section, section, strong, type Tone, verdictBlock, warning } from '../document'
+import { shellWord } from '../words/shell'
+
+const say = texts.comparisonAnswers
+
+export interface Answer {
+  tone: Tone
+  headline: string
+  /** the evidence for the headline, and then its caveat */
+  sentences: readonly string[]
+  /** what was broken, and what users noticed */
+  story: readonly string[]
+  /** what to do */
+  next: readonly string[]
+  /** values to paste, by their paths in a plan */
+  settings?: Record<string, unknown>
+}
+
+interface Around {
+  /** beside the headline, such as the number of runs */
+  end?: string
+  warnings: readonly string[]
+  picture: Block | null
+  /** after what to do */
+  glance?: readonly Block[]
+}
+
+/** Returns the section that opens a comparison. The window keeps the order of its blocks. */
+export function firstPage(answer: Answer, { end, warnings, picture, glance = [] }: Around): Section {
+  const { tone, headline, sentences, story, next, settings = {} } = answer
+  const pasted = pastedOf(settings)
+  return section(
+    'verdict',
+    texts.configurations.sections.answer,
+    [
+      verdictBlock(tone, headline, grammar.sentences(sentences), end),
+      ...warnings.map(warning),
+      story.length > 0 && paragraph(grammar.sentences(story)),
+      picture,
+      paragraph([strong(words.summary.next), ` ${grammar.sentences([...next, ...(pasted ? [pasted.place] : [])])}`]),
+      pasted && { kind: 'code', text: pasted.text },
+      ...glance,
+    ],
+    { isBelow: true },
+  )
+}
+
+export const drawn = (plot: Plot | null): Block | null => plot && { kind: 'plot', plot }
+
+/** Paths whose steps are all keys of maps. Others may pass through lists, whose items a snippet can't replace. */
+const IN_MAPS = /^(cluster\.(settings|env|raft|network)|load\.client)(\.[\w-]+)*$/
+
+/** Writes values as they stand in a plan, or else as options; null = there are none. */
+function pastedOf(settings: Record<string, unknown>): { place: string; text: string } | null {
+  const entries = Object.entries(settings)
+  if (entries.length === 0) return null
+  if (!entries.every(([path]) => IN_MAPS.test(path)))
+    return {
+      place: say.next.onCommandLine,
+      text: entries.map(([path, value]) => setOption(path, inline(value))).join(' '),
+    }
+  const lines = entries
+    .toSorted(([a], [b]) => (a < b ? -1 : 1))
+    .flatMap(([path, value], i, all) => {
+      const [steps, before] = [path.split('.'), all[i - 1]?.[0].split('.') ?? []]
+      const shared = steps.findIndex((step, depth) => step !== before[depth])
+      const lineOf = (step: string, depth: number): string =>
+        `${'  '.repeat(depth)}${step}:${depth === steps.length - 1 ? ` ${inline(value)}` : ''}`
+      return steps.map(lineOf).slice(shared)
+    })
+  return { place: say.next.inPlan, text: lines.join('\n') }
+}
+
+/** @param value as it is written in a plan */
+export const setOption = (path: string, value: string): string => `--set ${shellWord(`${path}=${value}`)}`
+
+const inline = (value: unknown): string =>
+  stringify(value, { collectionStyle: 'flow', flowCollectionPadding: false, lineWidth: 0, blockQuote: false }).trim()
