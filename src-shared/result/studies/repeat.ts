@@ -1,17 +1,19 @@
 /**
- * Describes the result of a repeat as a document: how often the hypothesis held, the spread of each expectation, and
+ * Describes the result of a repeat as a document: how often its expectations were met, the spread of each expectation, and
  * every run.
  */
-import { configurationWords, grammar, repeatWords as say, words } from '../../languages'
+import { configurationWords, grammar, repeatWords as say, texts, words } from '../../languages'
+import type { Message } from '../../languages/text'
 import { translated } from '../../languages/translated'
 import { valueAt } from '../../plan/editing/edit'
 import { metrics, type MetricUnit } from '../../plan/expectations/metrics'
 import type { Metric } from '../../plan/plan'
-import type { ReportModel } from '../../run/report'
+import type { Verdict } from '../../run/report'
 import type { Repeat, RepeatedExpectation, RepeatedRun } from '../../run/studies/repeat'
 import { timeLabel, timeTicks } from '../charts/chart'
 import type { Mark, Place, Plot } from '../charts/plot'
 import {
+  advice,
   type Block,
   type Cell,
   code,
@@ -26,6 +28,8 @@ import {
   type Tone,
   warning,
 } from '../document'
+import { accountOf, type Told } from '../opening/account'
+import { adviceFor, isAllClear } from '../opening/advice'
 import { headlineOf, headlineSigns, headlineTones, expectationLabel, observedText } from '../outcome'
 import { recoveryCell, type RunColumn, runColumns } from '../runs'
 import { duration, PERCENT, type Quantity, share } from '../words/numbers'
@@ -38,9 +42,12 @@ export interface RepeatModel {
   tracks: readonly RepeatTrack[]
 }
 
-/** The part of a run that the chart shows. Times are in ms since load start. */
+/** The part of a run that the opening tells and the chart shows. Times are in ms since load start. */
 export interface RepeatTrack {
   run: string
+  /** what happened, and what to do about it */
+  account: Message
+  advice: Message
   toMs: number
   /** length of the window over which availability is measured */
   windowMs: number
@@ -49,11 +56,14 @@ export interface RepeatTrack {
   faults: [number, number][]
 }
 
-export function trackOf({ report, timeline }: Pick<ReportModel, 'report' | 'timeline'>): RepeatTrack {
+export function trackOf(model: Told): RepeatTrack {
+  const { report, timeline } = model
   const { bins, faults, toMs, availabilityWindowMs } = timeline
   const all = bins.startMs.map((atMs, i): [number, number | null] => [atMs, bins.availability[i] ?? null])
   return {
     run: report.run,
+    account: accountOf(model),
+    advice: adviceFor(model),
     toMs,
     windowMs: availabilityWindowMs,
     availability: all.filter(([, value], i) => i === 0 || value !== all[i - 1]![1]),
@@ -65,6 +75,8 @@ export function describeRepeat({ result, planText, tracks }: RepeatModel): Docum
   const { title, started, repeat, runs, end, expectations } = result
   const { sections, questions } = say
   const chart = runsPlot(result, tracks)
+  const example = exampleOf({ result, tracks })
+  const { repeatHeld, repeatOpen } = texts.opening.advice
   return {
     title: translated(title),
     facts: [{ kind: 'time', iso: started }, [`${words.facts.repeat} `, code(repeat)]],
@@ -73,23 +85,26 @@ export function describeRepeat({ result, planText, tracks }: RepeatModel): Docum
         'summary',
         null,
         [
-          section('answer', sections.answer, [
-            verdict(result),
-            end !== 'COMPLETED' &&
-              warning(end === 'ERRORED' ? say.failed(result.problem && translated(result.problem)) : say.stopped),
-          ]),
+          section(
+            'answer',
+            sections.answer,
+            [
+              verdict(result, example?.account),
+              end !== 'COMPLETED' &&
+                warning(end === 'ERRORED' ? say.failed(result.problem && translated(result.problem)) : say.stopped),
+              chart && { kind: 'plot', plot: chart },
+              example && advice(example.advice ?? (result.verdict === 'HELD' ? repeatHeld : repeatOpen)),
+              example && note(translated(result.summary)),
+            ],
+            { isBelow: true },
+          ),
           section(
             'expectations',
             sections.expectations,
             [expectations.length > 0 && expectationTable(result), ...certainty(result).map(note)],
             { isBelow: true },
           ),
-          section(
-            'runs',
-            sections.runs,
-            [runTable(runs, valueAt(planText, 'callByCall') === null), chart && { kind: 'plot', plot: chart }],
-            { isBelow: true },
-          ),
+          section('runs', sections.runs, [runTable(runs, valueAt(planText, 'callByCall') === null)], { isBelow: true }),
         ],
       ],
       ['sure', questions.sure, [section('method', sections.method, [list(say.method)])]],
@@ -103,7 +118,27 @@ export function describeRepeat({ result, planText, tracks }: RepeatModel): Docum
   }
 }
 
-function verdict(result: Repeat): Block {
+/** What one run tells. `advice` is null if nothing has to be done. */
+export interface Example {
+  account: string
+  advice: string | null
+}
+
+/** Returns the first run that needs attention, or else the first of all; null = none counts. @param wanted its verdict */
+export function exampleOf({ result, tracks }: Omit<RepeatModel, 'planText'>, wanted?: Verdict): Example | null {
+  // Those that did not hold come first.
+  const runs = result.runs.filter(({ counts, verdict: own }) => counts && own === (wanted ?? own))
+  const told = runs.flatMap(({ run, seed }) => tracks.filter((one) => one.run === run).map((one) => ({ ...one, seed })))
+  // A run can hold although it has lost data.
+  const example = told.find((one) => !isAllClear(one.advice)) ?? told[0]
+  if (example === undefined) return null
+  return {
+    account: texts.opening.inRun(example.seed, translated(example.account)),
+    advice: isAllClear(example.advice) ? null : translated(example.advice),
+  }
+}
+
+function verdict(result: Repeat, account = translated(result.summary)): Block {
   const headline = headlineOf(result)
   const seeds = result.runs.map(({ seed }) => seed)
   return {
@@ -111,7 +146,7 @@ function verdict(result: Repeat): Block {
     headline: headline === 'INVALID' ? say.invalidHeadline : say.headline(result),
     tone: headlineTones[headline],
     sign: headlineSigns[headline],
-    sentence: translated(result.summary),
+    sentence: account,
     end: say.end(result.runs.length, say.seeds(Math.min(...seeds), Math.max(...seeds))),
   }
 }
@@ -256,7 +291,7 @@ const ROWS_MAX = 20
 const LOOK = { held: 2, other: 1, fault: 7 }
 
 /** Draws the runs that count below each other. */
-function runsPlot({ runs }: Repeat, tracks: readonly RepeatTrack[]): Plot | null {
+export function runsPlot({ runs }: Repeat, tracks: readonly RepeatTrack[]): Plot | null {
   const counted = runs.flatMap((run) => {
     const track = tracks.find((one) => one.run === run.run)
     return run.counts && track && track.availability.length > 0
