@@ -12,56 +12,6 @@ const situations: Record<Situation, string> = {
 const theFaults = (ids: string[]): string =>
   `the ${ids.length === 1 ? 'fault' : 'faults'} ${listed(ids.map((id) => `“${id}”`))}`
 
-/** The everyday name of each metric. It fits after "the". */
-const figures = {
-  availability: 'share of good requests',
-  'availability.slices': 'share of good seconds',
-  'availability.uptime': 'share of time with good answers',
-  'latency.p50': 'median wait for a success',
-  'latency.p90': 'P90 wait for a success',
-  'latency.p95': 'P95 wait for a success',
-  'latency.p99': 'P99 wait for a success',
-  'latency.p999': 'P99.9 wait for a success',
-  'latency.max': 'longest wait for a success',
-  'response.p50': 'median wait',
-  'response.p90': 'P90 wait',
-  'response.p95': 'P95 wait',
-  'response.p99': 'P99 wait',
-  'response.p999': 'P99.9 wait',
-  'response.max': 'longest wait',
-  recovery: 'recovery time',
-  'recovery.from_heal': 'recovery time from the end of the fault',
-  caught_up: 'time to catch up',
-  'unavailability.longest': 'longest outage',
-  'leaderless.longest': 'longest time without a leader',
-  'leaderless.total': 'total time without a leader',
-  elections: 'number of elections',
-  goodput: 'rate of good requests',
-  attempts: 'number of attempts per request',
-  calls: 'number of calls per request',
-  connections: 'number of new connections per request',
-  early_retries: 'number of early retries',
-  abandoned_calls: 'number of abandoned calls',
-  wrong_answers: 'number of wrong answers',
-  failures: 'number of failed requests',
-  exits: 'number of processes that exited',
-  'exits.final': 'number of processes that stayed down',
-  'shutdown.dropped': 'number of requests dropped at shutdown',
-  'shutdown.killed': 'number of processes killed at shutdown',
-  'startup.errors': 'number of errors after a start',
-  'startup.time': 'start-up time',
-  'workers.resumed': 'time until the workers resumed',
-  lost_writes: 'number of lost writes',
-  linearizable: 'consistency check',
-  'effects.findings': 'number of findings',
-  'effects.lost': 'number of lost effects',
-  'effects.half_done': 'number of half-done requests',
-  'effects.done_twice': 'number of requests done twice',
-  'effects.wrong_answers': 'number of wrong answers',
-  check: 'check',
-  slo: 'objective',
-}
-
 export const comparisonAnswers = {
   headlines: {
     winner: (name: string, among: number) => `${name} is ${among > 2 ? 'best' : 'better'}`,
@@ -74,7 +24,6 @@ export const comparisonAnswers = {
   sections: { glance: 'At a glance', reasons: 'Reasons and conditions', charts: 'More charts' },
   allFigures: 'every figure of every configuration',
 
-  figures,
   /** @param scope such as "while stock was frozen" */
   figure: (name: string, scope: string[]) => [name, ...scope].join(' '),
   scope: {

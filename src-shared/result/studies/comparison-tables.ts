@@ -5,6 +5,7 @@ import type { PlannedFault } from '../../plan/faults/planned'
 import type { RepeatedExpectation } from '../../run/studies/repeat'
 import type { FigureResult, Measured, Spread } from '../../run/studies/run-comparison'
 import { type Block, type Cell, type Inline, note, table, type Table, type Tone } from '../document'
+import { plainLimit } from '../opening/expectations'
 import { expectationLabel, headlineOf, headlineTones } from '../outcome'
 import { figureName } from '../words/figure-names'
 import { figureText, medianText, rangeText } from '../words/spread'
@@ -26,11 +27,12 @@ export function glanceBlocks<M extends Measured>(
   figuresOf: (one: M) => (Spread | null)[],
   faults: readonly PlannedFault[] = [],
 ): Block[] {
-  const columnOf = (figure: Spread): { name: string; cells: Cell[]; wasMissed: boolean } => {
+  const columnOf = (figure: Spread): { id: string; name: string; cells: Cell[]; wasMissed: boolean } => {
     const isSame = (one: Spread | null): boolean => one !== null && expectationLabel(one) === expectationLabel(figure)
     const expected = all.map((one) => one.expectations.find(isSame))
-    const limits = new Set(expected.flatMap((one) => one?.expected ?? []))
+    const limits = new Set(expected.flatMap((one) => (one ? translated(plainLimit(one)) : [])))
     return {
+      id: expectationLabel(figure),
       name: answers.column(figureName(figure, faults), limits.size === 1 ? [...limits][0]! : null),
       cells: all.map((one, i) => expectationCell(expected[i], medianCell) ?? medianCell(figuresOf(one).find(isSame))),
       wasMissed: expected.some((one) => one && one.missed > 0),
@@ -45,7 +47,7 @@ export function glanceBlocks<M extends Measured>(
       .flatMap((one) => (one ? columnOf(one) : []))
       .filter(({ cells }) => new Set(cells.map((cell) => JSON.stringify(cell))).size > 1),
   ]
-  const shown = [...new Map(columns.map((one) => [one.name, one])).values()].slice(0, GLANCE_FIGURES_MAX)
+  const shown = [...new Map(columns.map((one) => [one.id, one])).values()].slice(0, GLANCE_FIGURES_MAX)
   const hasExpectations = expectations.length > 0
   const rows = all.map((one, i): Cell[] => [
     one.name,

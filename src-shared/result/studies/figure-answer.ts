@@ -7,6 +7,7 @@ import { isMoreBetter, RESOLUTION, RUNS_MIN } from '../../plan/variants/run-comp
 import { isMost, isProof } from '../../run/evidence'
 import type { RepeatedExpectation } from '../../run/studies/repeat'
 import type { ComparedConfiguration, FigureResult, Measured, Spread } from '../../run/studies/run-comparison'
+import { plainLimit } from '../opening/expectations'
 import { expectationLabel } from '../outcome'
 import { brokenText, figureName } from '../words/figure-names'
 import { figureText, medianText } from '../words/spread'
@@ -175,7 +176,7 @@ function noneOf(result: FigureResult, ranking: readonly ComparedConfiguration[])
   const closest = closestOf(ranking)
   const unmet = unmetOf(closest).map((one) => {
     const value = typeof one.worst === 'string' ? one.worst : valueText(one)
-    return say.unmet(figureName(one, result.faults), value, one.expected)
+    return say.unmet(figureName(one, result.faults), value, translated(plainLimit(one)))
   })
   const [path, value] = Object.entries(result.recommendation.try_next ?? {})[0] ?? []
   return {

@@ -1,8 +1,8 @@
 /** The first page that all comparisons share: the answer, what happened, one picture, and what to do. */
 import { stringify } from 'yaml'
-import { grammar, texts, words } from '../../languages'
+import { grammar, texts } from '../../languages'
 import type { Plot } from '../charts/plot'
-import { type Block, paragraph, type Section, section, strong, type Tone, verdictBlock, warning } from '../document'
+import { advice, type Block, paragraph, type Section, section, type Tone, verdictBlock, warning } from '../document'
 import { shellWord } from '../words/shell'
 
 const say = texts.comparisonAnswers
@@ -41,7 +41,7 @@ export function firstPage(answer: Answer, { end, warnings, picture, glance = [] 
       ...warnings.map(warning),
       story.length > 0 && paragraph(grammar.sentences(story)),
       picture,
-      paragraph([strong(words.summary.next), ` ${grammar.sentences([...next, ...(pasted ? [pasted.place] : [])])}`]),
+      advice(grammar.sentences([...next, ...(pasted ? [pasted.place] : [])])),
       pasted && { kind: 'code', text: pasted.text },
       ...glance,
     ],

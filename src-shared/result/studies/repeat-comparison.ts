@@ -18,6 +18,7 @@ import { differenceOf, fewestValues, holm } from '../../stats/ranks'
 import { noDescriptions } from '../../system/in-plan'
 import { valuesPlot } from '../charts/study-plots'
 import { type Cell, type Document, note, partsOf, section, table } from '../document'
+import { figureName } from '../words/figure-names'
 import { failuresText } from '../words/times'
 import { brokenInAll, comparedFact, differencesTable, labelsOf, whatDiffers } from './compared-plans'
 import { pText } from './configurations'
@@ -202,7 +203,7 @@ export function describeRepeatComparison(a: RepeatModel, b: RepeatModel): Docume
   const plot =
     clearest &&
     valuesPlot(
-      answers.figures[figures[clearest].planned],
+      figureName({ metric: figures[clearest].planned }),
       figures[clearest].planned,
       [a, b].map(({ result }, i) => ({ name: letters[i]!, values: [...valuesOf(result, clearest).values()] })),
     )
@@ -230,7 +231,7 @@ function answerOf({ differences, metrics: all, held, of }: RepeatComparison, bot
   const tally = stored.held(labels[first]!, held[first]!, of[first]!, labels[second]!, held[second]!, of[second]!)
   const noticed = changed.map(({ metric, a, b }) => {
     const [ofA, ofB] = [a, b].map((value) => translated(figureText(metric, value)))
-    return answers.noticed(answers.figures[figures[metric].planned], ofA!, 'A', ofB!, 'B')
+    return answers.noticed(figureName({ metric: figures[metric].planned }), ofA!, 'A', ofB!, 'B')
   })
   const story = [...brokenInAll(plans, noDescriptions), ...noticed]
   const open = (sentence: string, step: string): Answer => ({

@@ -6,19 +6,23 @@ import type { Spread } from '../../run/studies/run-comparison'
 import { duration } from './numbers'
 
 const say = texts.comparisonAnswers
-const names: Record<Metric, string> = say.figures
+const { metrics: names, afterEnd, theFault } = texts.opening.expectations
 
 type Scoped = Pick<Spread, 'metric' | 'fault' | 'during' | 'phase' | 'op' | 'group' | 'slo' | 'check' | 'link'>
 
-/** Returns a name such as "longest wait for browse while stock was frozen". */
+/** Returns a name such as "longest response time for browse while stock was frozen". */
 export function figureName(figure: Scoped, faults: readonly PlannedFault[] = []): string {
-  const { metric, phase, op, group, slo, check, link } = figure
+  const { metric, fault, during, phase, op, group, slo, check, link } = figure
   const { scope } = say
   return say.figure(names[metric as Metric] ?? metric, [
     ...[check, slo].flatMap((name) => (name ? scope.named(name) : [])),
     ...(link ? [scope.link(link.replace('->', ' → '))] : []),
     ...[op, group].flatMap((name) => (name ? scope.of(name) : [])),
-    ...(figure.fault ? [timeOf(figure.fault, figure.during === 'fault', faults)] : []),
+    ...(metric === 'recovery.from_heal'
+      ? [afterEnd(fault ? scope.named(fault) : theFault)]
+      : fault
+        ? [timeOf(fault, during === 'fault', faults)]
+        : []),
     ...(phase ? [scope.phase(phase)] : []),
   ])
 }

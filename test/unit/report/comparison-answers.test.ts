@@ -20,7 +20,9 @@ import { repeated, runOf } from './repeated'
 function firstPageOf({ parts }: Document) {
   const blocks = parts[0]!.sections.flatMap((section) => section.blocks)
   const { headline, sentence } = blocks.find((block) => block.kind === 'verdict')!
-  const paragraphs = blocks.flatMap((block) => (block.kind === 'text' && !block.look ? [block.text].flat() : []))
+  const paragraphs = blocks.flatMap((block) =>
+    block.kind === 'text' && [undefined, 'advice'].includes(block.look) ? [block.text].flat() : [],
+  )
   const table = blocks.find((block) => block.kind === 'table')
   return {
     kinds: blocks.map(({ kind }) => kind),
@@ -59,13 +61,13 @@ describe('configurations of a plan', () => {
       kinds: ['verdict', 'text', 'plot', 'text', 'code', 'table', 'text'],
       headline: 'readTimeout 300ms is better',
       sentence:
-        'It held in 6 of 6 runs, and readTimeout 3s in 0 of 3. The price: the share of good requests was 95.00 %, against 99.00 % with readTimeout 3s.',
+        'It held in 6 of 6 runs, and readTimeout 3s in 0 of 3. The price: the share of good answers was 95.00 %, against 99.00 % with readTimeout 3s.',
       next: 'Use readTimeout 300ms. In a plan, write:',
       pasted: 'load:\n  client:\n    readTimeout: 300ms',
     })
     expect(page.story).toMatch(/^In each run, every node was slow for 2 s \(.*\) and the leader was frozen for 2 s\./)
     expect(page.story).toContain(
-      'The longest wait after the leader was frozen was 300 ms with readTimeout 300ms, and 3 s with',
+      'The longest response time after the leader was frozen was 300 ms with readTimeout 300ms, and 3 s with',
     )
     const pasted = parsePlan(`faultline: 1\ntitle: T\n${page.pasted}\n`, noDescriptions).plan!
     expect(timeoutOf(pasted)).toBe(300)
@@ -102,7 +104,7 @@ describe('configurations of a plan', () => {
     expect(pageOf('2s, 3s')).toMatchObject({
       headline: 'None is good enough',
       sentence: expect.stringContaining(
-        'readTimeout 2s comes closest, but did not meet the expectation for the longest wait',
+        'readTimeout 2s comes closest, but did not meet the expectation for the longest response time',
       ),
       next: 'Compare again with readTimeout 1s.',
     })
@@ -127,7 +129,12 @@ describe('configurations of a plan', () => {
       draw: (plan) => ({ values: { ...waiting(plan).values, availability: 1 } }),
     })
     expect(firstPageOf(document).table).toEqual([
-      ['Configuration', 'Held', 'Longest wait', 'Longest wait after the leader was frozen (expected <= 1s)'],
+      [
+        'Configuration',
+        'Held',
+        'Longest response time',
+        'Longest response time after the leader was frozen (expected at most 1 s)',
+      ],
       ['readTimeout 300ms', '6 of 6', '300 ms', '✓ 300 ms'],
       ['readTimeout 3s', '0 of 3', '3 s', '✕ 3 s'],
     ])
