@@ -11,7 +11,7 @@ import { dataFolder } from '../engine/processes/paths'
 import { systemFileNamed } from '../engine/shipped'
 import { disclosureOf } from '../engine/systems/described/loading/disclosure'
 import { configure, useOf } from '../engine/systems/described/loading/located'
-import { mayRun, newValuesIn, trust } from '../engine/systems/described/loading/trust'
+import { mayRun, newValuesIn, rememberShown, trust } from '../engine/systems/described/loading/trust'
 import { flag } from './options'
 import { answerTo, note as printNote } from './output'
 import { readDescription } from './description-file'
@@ -39,8 +39,11 @@ export async function trustedDescription(
   const { reviewed, ...found } = configure({ file, text, isShipped }, description, use, settingLabel)
   const data = dataFolder()
   if (!mayRun(data, reviewed)) {
-    if (!isAccepted)
-      await askForTrust(disclosureOf(found, use.nodes, use.env), visible(name), newValuesIn(data, reviewed))
+    if (!isAccepted) {
+      const shown = disclosureOf(found, use.nodes, use.env)
+      await askForTrust(shown, visible(name), newValuesIn(data, reviewed))
+      rememberShown(data, file, shown)
+    }
     trust(data, file, reviewed.text)
   }
   return { ...found, file, text }

@@ -33,7 +33,7 @@ const disclosedItem = z.object({
 export type DisclosedItem = z.infer<typeof disclosedItem>
 
 /** Everything that a description runs on this computer. */
-const disclosure = z.array(
+export const disclosure = z.array(
   z.object({
     section: z.enum([
       'containers',
@@ -65,6 +65,8 @@ export const systemEntry = z.object({
   ),
   /** empty unless the request has `use` */
   runs: disclosure,
+  /** the list that a person last read and accepted for this file; null = there is none, or the request lacks `use` */
+  lastShown: disclosure.nullable(),
   /** whether a person has accepted these commands, or the description ships */
   isTrusted: z.boolean(),
   /** the variables whose values are the only reason to ask, such as `web.DB_PORT` */

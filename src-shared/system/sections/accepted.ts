@@ -9,6 +9,8 @@ import type { Acceptance } from '../../run/studies/weaknesses'
 const { help, twice } = message.checkupReport.description
 
 const KEY = 'accepted'
+/** Bounds the search in a file that ends with many comments. */
+const ENDINGS_MAX = 8
 const fields = {
   weakness: text({ help: help.weakness, maxLength: 500 }),
   finding: choice<FindingKind>({ help: help.finding, options: FINDINGS }),
@@ -29,22 +31,46 @@ export function readAccepted(root: PlanMap): Acceptance[] {
 }
 
 /**
- * Returns a valid description without the lines of `accepted`, and without the comments and empty lines above them.
- * They change nothing that runs, so trust and stopped studies don't depend on them.
+ * Returns a valid description without the lines of `accepted`, without the comments and empty lines above them or at
+ * the end of the file, and with a last line end. None of this changes what runs, so trust and stopped studies don't
+ * depend on it.
  *
- * The text is returned whole if another value depends on these lines, as it can through an anchor.
+ * Lines stay if another value depends on them, as it can through an anchor.
  */
-export function withoutAccepted(written: string): string {
-  if (!written.includes(KEY)) return written
-  const { contents } = parse(written)
+export const withoutAccepted = (written: string): string => equivalentsOf(written).next().value ?? written
+
+/**
+ * Yields the texts that a description may have had before `accepted` was added, beginning with `withoutAccepted`. All
+ * have the same values as the description, except for `accepted`.
+ */
+export function* equivalentsOf(written: string): Generator<string, undefined> {
+  const [before, after] = aroundAccepted(written)
+  const lineEnd = written.includes('\r\n') ? '\r\n' : '\n'
+  const texts = endingsOf(before)
+    .flatMap((head) => endingsOf(head + after))
+    .flatMap((text) => (text.endsWith('\n') ? [text, text.replace(/\r?\n$/, '')] : [text + lineEnd, text]))
+  let values: string | null | undefined
+  for (const text of new Set(texts)) {
+    if (text !== written) values ??= otherValuesOf(written)
+    if (text === written || (values !== null && values === otherValuesOf(text))) yield text
+  }
+}
+
+/** Returns the text before the lines of `accepted`, and the text after them. */
+function aroundAccepted(written: string): [string, string] {
+  const contents = written.includes(KEY) ? parse(written).contents : null
   const pair = isMap(contents) ? contents.items.find(({ key }) => isScalar(key) && key.value === KEY) : undefined
-  if (!pair || !isNode(pair.value)) return written
-  const before = written.slice(0, pair.key.range[0]).split(/(?<=\n)/)
-  while (before.length > 0 && /^(#.*)?\s*$/.test(before.at(-1)!)) before.pop()
+  if (!pair || !isNode(pair.value)) return [written, '']
   const lineEnd = written.indexOf('\n', pair.value.range[1] - 1)
-  const rest = before.join('') + (lineEnd < 0 ? '' : written.slice(lineEnd + 1))
-  const others = otherValuesOf(written)
-  return others !== null && others === otherValuesOf(rest) ? rest : written
+  return [written.slice(0, pair.key.range[0]), lineEnd < 0 ? '' : written.slice(lineEnd + 1)]
+}
+
+/** Returns a text without the comments and empty lines at its end, and then with more and more of them. */
+function endingsOf(whole: string): string[] {
+  const lines = whole.split(/(?<=\n)/)
+  const least = lines.findLastIndex((line) => !/^(#.*)?\s*$/.test(line)) + 1
+  const longer = Array.from({ length: lines.length - least }, (_, more) => least + more + 1).slice(-ENDINGS_MAX)
+  return [least, ...longer].map((length) => lines.slice(0, length).join(''))
 }
 
 /** Every value stays the text that was typed. */

@@ -6,6 +6,8 @@ import { parseDescription } from '@shared/system/parse'
 import { trustedDescription } from '../../../src-main/cli/trust'
 import { examineSystem } from '../../../src-main/engine/checkup/checkups'
 import { dataFolder } from '../../../src-main/engine/processes/paths'
+import { systemEntryOf } from '../../../src-main/engine/systems/described/loading/located'
+import { trust } from '../../../src-main/engine/systems/described/loading/trust'
 import { newFolder } from '../../folder'
 import { read } from './compose/projects'
 
@@ -63,6 +65,37 @@ describe('a trusted description', () => {
   ])('stays trusted when `accepted` is %s', async (_, before, after) =>
     expect(await afterEdit(before, after)).toEqual({ refusal: null, isSamePlan: true }),
   )
+
+  const ENDINGS = [
+    ['an empty line', `${RUN}\n`, ''],
+    ['a comment', `${RUN}\n# the end\n`, ''],
+    ['no line end', RUN.trimEnd(), '\n'],
+    ['a comment without a line end', `${RUN}# the end`, '\n'],
+    ['twenty comments', RUN + '# run: { server: ./old }\n'.repeat(20), ''],
+  ]
+
+  it.each(ENDINGS)('that ends with %s stays trusted when `accepted` is appended', async (_, end, lineEnd) => {
+    for (const added of [`accepted:\n${ENTRY}`, `\n# known\naccepted:\n${ENTRY}\n`])
+      expect(await afterEdit(HEAD + end, HEAD + end + lineEnd + added)).toEqual({ refusal: null, isSamePlan: true })
+  })
+
+  it.each(ENDINGS)('that ends with %s keeps the answer that an earlier version recorded', (_, end, lineEnd) => {
+    const home = newFolder()
+    const [file, data] = [join(home, 'ours.yaml'), dataFolder({ FAULTLINE_DATA: home })]
+    trust(data, file, HEAD + end)
+    const isTrusted = (text: string): boolean => {
+      writeFileSync(file, text)
+      return systemEntryOf(file, home, data).isTrusted
+    }
+    const appended = `${HEAD}${end}${lineEnd}\naccepted:\n${ENTRY}`
+    expect([HEAD + end, appended, appended.replace('./server', './other')].map(isTrusted)).toEqual([true, true, false])
+  })
+
+  it('is asked about again if empty lines at its end are a part of a value', async () => {
+    const kept = `${HEAD}${RUN}files:\n  a.conf: |+\n    a\n`
+    expect((await afterEdit(kept, `${kept}\n`)).refusal).toContain('Nobody has accepted')
+    expect((await afterEdit(`${kept}\n`, `${kept}\naccepted:\n${ENTRY}`)).refusal).toBeNull()
+  })
 
   const anchored = (command: string): string => `accepted: [{ weakness: a, because: &command ${command} }]\n`
   const ALIASED = 'run: { server: *command }\n'

@@ -25,7 +25,7 @@ import { findPrograms, provideEtcd, replacementsIn } from '../nodes/commands'
 import { otherFoldersOf } from '../nodes/folders'
 import { describedSystem } from '../system'
 import { disclosureOf } from './disclosure'
-import { mayRun, newValuesIn, type Reviewed, reviewedOf, trust, versionOf } from './trust'
+import { lastShown, mayRun, newValuesIn, rememberShown, type Reviewed, reviewedOf, trust, versionOf } from './trust'
 import { expectVersions } from './versions'
 
 /** @throws FaultlineError that says what to correct, in the plan or in the description */
@@ -189,6 +189,7 @@ export function systemEntryOf(reference: string, folder: string, data: DataFolde
     name: description?.name ?? null,
     found,
     runs: configured && use ? disclosureOf(configured, use.nodes, use.env) : [],
+    lastShown: configured && use ? lastShown(data, file) : null,
     isTrusted: mayRun(data, reviewed),
     newValues: newValuesIn(data, reviewed),
     version: versionOf(file, reviewed.text),
@@ -210,10 +211,12 @@ export const shippedSystems = (data: DataFolder): SystemEntry[] =>
 export function trustVersion(file: string, version: string, data: DataFolder, use?: SystemUse): void {
   const { text: written, found } = readSystem(file, '.')
   const own = { file, text: written, isShipped: false }
-  const { text } = 'description' in found ? configure(own, found.description, use ?? { settings: {} }).reviewed : own
+  const configured = 'description' in found ? configure(own, found.description, use ?? { settings: {} }) : null
+  const { text } = configured?.reviewed ?? own
   if (versionOf(file, text) !== version)
     throw new FaultlineError('untrusted', message.systems.changedMeanwhile(file), message.systems.reviewAgain, { file })
   trust(data, file, text)
+  if (configured && use) rememberShown(data, file, disclosureOf(configured, use.nodes, use.env))
 }
 
 /** Returns the search so that the answers for its two ends also count for each value that it tries between them. */

@@ -4,11 +4,13 @@
  */
 import { existsSync, mkdirSync, readFileSync, realpathSync } from 'node:fs'
 import { basename, dirname, join, resolve } from 'node:path'
+import { type Disclosure, disclosure } from '@shared/api/systems'
+import { packed, unpacked } from '@shared/languages/text'
 import type { PlanEnv } from '@shared/plan/plan'
 import type { Description } from '@shared/system/description'
 import { parseDescription } from '@shared/system/parse'
 import { freeTextsIn } from '@shared/system/plan-env'
-import { withoutAccepted } from '@shared/system/sections/accepted'
+import { equivalentsOf, withoutAccepted } from '@shared/system/sections/accepted'
 import { ownFilesOf } from '@shared/system/sections/own-parts'
 import { visible } from '@shared/visible'
 import { replaceFile } from '../../../../output/write'
@@ -23,6 +25,8 @@ export interface Reviewed {
   text: string
   /** all of it ships with Faultline, so nobody is asked */
   isShipped: boolean
+  /** returns texts that differ from `text` only in comments and empty lines; earlier versions recorded one of these */
+  equivalents?: () => string[]
   /** present if it has values of a plan: the short paths of their variables, and what is left without them */
   ofPlan?: { variables: string[]; rest: Reviewed }
 }
@@ -33,10 +37,17 @@ export interface Reviewed {
  * decide nothing of that, and are left out.
  */
 export function reviewedOf(whole: Reviewed, description: Description, env?: PlanEnv): Reviewed {
-  const own = { ...whole, text: withoutAccepted(whole.text) }
-  const including = (more: readonly unknown[]): Reviewed =>
-    more.length === 0 ? own : { file: own.file, text: `${own.text}\0${JSON.stringify(more)}`, isShipped: false }
-  const home = dirname(resolve(own.file))
+  const own = withoutAccepted(whole.text)
+  const including = (more: readonly unknown[]): Reviewed => {
+    const added = more.length === 0 ? '' : `\0${JSON.stringify(more)}`
+    return {
+      file: whole.file,
+      text: own + added,
+      isShipped: whole.isShipped && more.length === 0,
+      equivalents: () => [...equivalentsOf(whole.text)].map((text) => text + added),
+    }
+  }
+  const home = dirname(resolve(whole.file))
   const seeds = description.services.flatMap((service) => seedNamesOf(service, home))
   const parts = [...ownFilesOf(description).map(({ version }) => version), ...seeds]
   if (description.compose) parts.push(description.compose.fingerprint, ...accessOf({ description, home }))
@@ -50,8 +61,8 @@ export function reviewedOf(whole: Reviewed, description: Description, env?: Plan
 export const newValuesIn = (data: DataFolder, { ofPlan }: Reviewed): string[] =>
   ofPlan && mayRun(data, ofPlan.rest) ? ofPlan.variables : []
 
-export const mayRun = (data: DataFolder, { file, text, isShipped }: Reviewed): boolean =>
-  isShipped || isTrusted(data, file, text)
+export const mayRun = (data: DataFolder, { file, text, isShipped, equivalents }: Reviewed): boolean =>
+  isShipped || isTrusted(data, file, text) || (equivalents?.() ?? []).some((other) => isTrusted(data, file, other))
 
 /** Identifies a text at its place. */
 export const versionOf = (file: string, text: string): string => sha256Of(`${placeOf(file)}\0${text}`)
@@ -66,16 +77,41 @@ export function trust(data: DataFolder, file: string, text: string): void {
 }
 
 /**
+ * Keeps the list that a person has just read and accepted, so that the next question can show what has changed. An
+ * answer without a question, such as `--trust`, must not call this: nobody has read that list.
+ */
+export function rememberShown(data: DataFolder, file: string, shown: Disclosure): void {
+  mkdirSync(dirname(shownRecordOf(data, file)), { recursive: true, mode: 0o700 })
+  replaceFile(shownRecordOf(data, file), JSON.stringify(packed(shown)))
+}
+
+/** Returns the list that a person last accepted for the file at this place; null = there is none, or it is damaged. */
+export function lastShown(data: DataFolder, file: string): Disclosure | null {
+  const record = shownRecordOf(data, file)
+  if (!existsSync(record)) return null
+  try {
+    return disclosure.safeParse(unpacked(JSON.parse(readFileSync(record, 'utf8')))).data ?? null
+  } catch (error) {
+    if (error instanceof SyntaxError) return null
+    throw error
+  }
+}
+
+/**
  * Lets the answer for a description count for another text of it, which runs the same commands.
  * @param heir the file with that text, in the same folder
  */
 export function passTrustOn(data: DataFolder, file: string, before: string, after: string, heir = file): void {
   const { description } = parseSystem(before, dirname(file))
-  const reviewed = (text: string): string => reviewedOf({ file, text, isShipped: false }, description!).text
-  if (description && isTrusted(data, file, reviewed(before))) trust(data, heir, reviewed(after))
+  const reviewed = (text: string): Reviewed => reviewedOf({ file, text, isShipped: false }, description!)
+  if (!description || !mayRun(data, reviewed(before))) return
+  trust(data, heir, reviewed(after).text)
+  const shown = heir === file ? null : lastShown(data, file)
+  if (shown) rememberShown(data, heir, shown)
 }
 
 const recordOf = (data: DataFolder, hash: string): string => join(data.root, 'trusted-systems', hash)
+const shownRecordOf = (data: DataFolder, file: string): string => recordOf(data, `${sha256Of(placeOf(file))}.json`)
 
 /** Links are followed for the folder, but not for the file: commands start from the folder of the link. */
 function placeOf(file: string): string {
