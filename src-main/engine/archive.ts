@@ -69,14 +69,25 @@ export class Archive {
     )
   }
 
-  /** Returns all runs, newest first, with what tells those with the same title apart. */
-  list(): RunSummary[] {
-    return toldApart(this.store.listRuns(isLive), (run) => this.planText(run), this.differences)
+  /**
+   * Returns all runs, newest first, with what tells those with the same title apart.
+   * @param needsDetail leaves out the runs that are named in another way, because comparing plans takes time
+   */
+  list(needsDetail = (_run: RunSummary): boolean => true): RunSummary[] {
+    const runs = this.store.listRuns(isLive)
+    const told = toldApart(runs.filter(needsDetail), (run) => this.planText(run), this.differences)
+    const byId = new Map(told.map((run) => [run.run, run]))
+    return runs.map((run) => byId.get(run.run) ?? run)
   }
 
   /** The same, with one entry for each repeat. */
-  entries(): RunSummary[] {
-    return withRepeats(this.list(), this.store.studies.list('repeat'), (repeat) => isHeld(this.folderOf(repeat)))
+  entries(needsDetail?: (run: RunSummary) => boolean): RunSummary[] {
+    return withRepeats(this.list(needsDetail), this.store.studies.list('repeat'), (id) => this.isMeasured(id))
+  }
+
+  /** Whether an engine is working on this study. */
+  isMeasured(study: string): boolean {
+    return isHeld(this.folderOf(study))
   }
 
   /** Returns the folder with the files of a run or a repeat. */
@@ -121,14 +132,14 @@ export class Archive {
   }
 
   /**
-   * Deletes runs, repeats and comparisons with their records and their files in the data folder, and gives the space back to the
-   * disk.
+   * Deletes runs and studies with their records and their files in the data folder, and gives the space back to the disk.
    *
-   * @param ids a run of a repeat can only lose its records, because the others alone would give another result
+   * @param ids a study goes with all its runs, and all its runs take the study with them. Single runs of a study can
+   *   only lose their records, because its result rests on them
    * @param keepResults deletes only what was recorded: verdict and report stay, and the run can still be opened,
    *   exported and compared
    * @returns how many bytes the data folder is smaller
-   * @throws FaultlineError when there is no such run, or while a run is measuring
+   * @throws FaultlineError when there is no such run, if a study needs one, or while a run is measuring
    */
   async delete(ids: readonly string[], { keepResults = false } = {}): Promise<number> {
     const { runs, studies } = this.toDelete(ids, keepResults)
@@ -160,20 +171,25 @@ export class Archive {
   }
 
   private toDelete(ids: readonly string[], keepResults: boolean): { runs: string[]; studies: string[] } {
-    const all = this.store.studies.list('repeat')
-    const whole = ids.flatMap((id) => this.store.studies.load(id) ?? [])
-    const runs = ids.flatMap((id) => whole.find(({ study }) => study === id)?.attempts.map(({ run }) => run) ?? [id])
-    for (const run of runs) {
-      this.requireRun(run)
-      const owner = all.find(({ attempts }) => attempts.some((one) => one.run === run))
-      if (keepResults || !owner || ids.includes(owner.study)) continue
-      throw new FaultlineError(
-        'usage',
-        message.archive.runs.partOfRepeat(run, owner.study),
-        message.archive.runs.deleteRepeat(owner.study),
-      )
+    const named = new Set(ids)
+    const outlines = this.store.studies.outlines()
+    const partsOf = Map.groupBy(this.store.listRuns(isLive), ({ part_of }) => part_of)
+    const runs = new Set(ids)
+    const studies: string[] = []
+    for (const { study, kind } of outlines) {
+      const parts = (partsOf.get(study) ?? []).map(({ run }) => run)
+      const chosen = parts.filter((run) => named.has(run))
+      if (named.has(study) || (chosen.length > 0 && chosen.length === parts.length)) {
+        studies.push(study)
+        runs.delete(study)
+        for (const run of parts) runs.add(run)
+      } else if (chosen.length > 0 && !keepResults) {
+        const { needed, deleteWhole } = message.studies.list
+        throw new FaultlineError('usage', needed(chosen[0]!, kind, study), deleteWhole(kind, study, parts.length))
+      }
     }
-    return { runs: [...new Set(runs)], studies: whole.map(({ study }) => study) }
+    for (const run of runs) this.requireRun(run)
+    return { runs: [...runs], studies }
   }
 
   /** @throws FaultlineError when there is no such run */

@@ -26,6 +26,7 @@ import { resultFileOf, TeamResults } from './drills/results'
 import { PlanLibrary } from './plan-library'
 import { bundledPlans, portable, readPlanFile, shippedParts } from './plans'
 import { dataFolder } from './processes/paths'
+import { ResultList } from './result-list'
 import { recordedRuns, scenarioEntries } from './scenarios/entries'
 import { scenarios } from './scenarios/scenario'
 import { shipped } from './shipped'
@@ -39,6 +40,7 @@ prepareEnvironment()
 
 function boot(): void {
   const archive = Archive.openOnly(dataFolder())
+  const resultList = new ResultList(archive)
   const library = new PlanLibrary(join(archive.data.root, 'plans'))
   library.emptyTrash()
   const systems = new SystemLibrary(archive.data)
@@ -133,7 +135,7 @@ function boot(): void {
     'own-system:draft': ({ paths }) => systems.draft(paths),
     'runs:list': () => {
       void completeList()
-      return archive.entries()
+      return resultList.entries()
     },
     'run:label': ({ run, ...labels }) => archive.label(run, labels),
     'runs:space': () => spaceOf(archive.data),

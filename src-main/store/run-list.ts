@@ -26,14 +26,19 @@ interface ListRow
   drill: string
   response: string
   records_deleted_ms: number | null
+  system: string | null
+  part_of: string | null
+  variant: string | null
 }
 
 const LIST = `
 SELECT run, lab, title, started_wall_ms, end, stopped_by, CAST(round(ended_ns / 1e6) AS INTEGER) AS duration_ms, verdict, valid, plan_sha256 AS sha256, seed,
   ifnull(note, '') AS note, ifnull(tags, '[]') AS tags, ifnull(reasons, '[]') AS reasons,
   availability, p99_ms, recovery, recovery_ms, ifnull(faults, '[]') AS faults, ifnull(drill, 'null') AS drill,
-  ifnull(response, 'null') AS response, records_deleted_ms
-FROM run LEFT JOIN run_entry ON run_id = run.id ORDER BY started_wall_ms DESC, run.id DESC`
+  ifnull(response, 'null') AS response, records_deleted_ms,
+  host ->> '$.system' AS system, (SELECT study FROM study WHERE id = study_id) AS part_of, variant
+FROM run LEFT JOIN run_entry ON run_entry.run_id = run.id LEFT JOIN study_run ON study_run.run_id = run.id
+ORDER BY started_wall_ms DESC, run.id DESC`
 
 /** Returns all runs, newest first. */
 export function listRuns(database: Database.Database, isLive: IsLive): RunSummary[] {
@@ -60,6 +65,9 @@ function summaryOf(
     drill,
     response,
     records_deleted_ms,
+    system,
+    part_of,
+    variant,
     ...same
   }: ListRow,
   isLive: boolean,
@@ -85,8 +93,18 @@ function summaryOf(
             drill: fromJson(drill),
           },
     ...(records_deleted_ms !== null && { records_deleted: new Date(records_deleted_ms).toISOString() }),
+    system: systemNameOf(system),
+    ...(part_of !== null && { part_of }),
+    ...(variant && { variant }),
   }
 }
+
+/**
+ * Returns the name of a system without its version and its replaced programs, so that its runs stay together.
+ * @param recorded as in `host.system`; null in older runs, which had Faultline's own nodes
+ */
+export const systemNameOf = (recorded: string | null): string =>
+  recorded?.replace(/(?<=\b(?:faultline|etcd)) v?\d+\.\S+/g, '').replace(/ \(.*\)$/, '') ?? 'faultline'
 
 const SAVE_FIGURES = `
 INSERT INTO run_entry (run_id, reasons, availability, p99_ms, recovery, recovery_ms, faults, drill, response)

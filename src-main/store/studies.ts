@@ -10,12 +10,22 @@ import type { Attempt } from '@shared/run/studies/repeat'
 import type { StudyKind, StudyRecord } from '@shared/run/studies/study'
 import type Database from 'better-sqlite3'
 import { fromJson, toJson } from './json'
+import { systemNameOf } from './run-list'
 
 const { doing } = message.database
 
 export type NewStudy = Pick<StudyRecord, 'study' | 'kind' | 'title' | 'planText' | 'conditions' | 'seeds'> & {
   startedWallMs: number
 }
+
+/** A study without its runs and its result, which take long to read. */
+export type StudyOutline = Pick<
+  StudyRecord,
+  'study' | 'kind' | 'title' | 'started' | 'seconds' | 'end' | 'note' | 'tags'
+> & { system: string }
+
+type OutlineRow = Omit<StudyOutline, 'started' | 'tags' | 'system'> &
+  Pick<Row, 'startedWallMs' | 'tags'> & { system: string | null }
 
 interface Row extends Pick<StudyRecord, 'study' | 'kind' | 'title' | 'planText' | 'seconds' | 'end' | 'note'> {
   id: number
@@ -38,6 +48,8 @@ interface AttemptRow extends Omit<Attempt, 'end' | 'valid' | 'hasViolation'> {
 
 const STUDIES = `SELECT id, study, kind, title, plan_text AS planText, conditions, seeds,
   started_wall_ms AS startedWallMs, seconds, end, result, note, tags FROM study`
+const OUTLINES = `SELECT study, kind, title, started_wall_ms AS startedWallMs, seconds, end, note, tags,
+  conditions ->> '$.system' AS system FROM study`
 const ATTEMPTS = `SELECT variant, run, seed, end, stopped_by AS stoppedBy, verdict, valid,
   CASE WHEN verdict = 'NOT_HELD' AND json_valid(model) THEN model -> '$.report.expectations' END AS expectations
   FROM study_run JOIN run ON run.id = run_id WHERE study_id = ? ORDER BY run.id`
@@ -98,6 +110,8 @@ export function studyStore(database: Database.Database, attempt: <T>(activity: M
       attempt(doing.readingStudies, () =>
         ofKinds.all(JSON.stringify(kinds)).map((row) => recordOf(row, attemptsOf.all(row.id))),
       ),
+    outlines: (): StudyOutline[] =>
+      attempt(doing.readingStudies, () => database.prepare<[], OutlineRow>(OUTLINES).all().map(outlineOf)),
     /** Returns null if there is no such study. */
     load: (study: string): StudyRecord | null =>
       attempt(doing.readingStudies, () => {
@@ -108,6 +122,13 @@ export function studyStore(database: Database.Database, attempt: <T>(activity: M
     delete: (study: string): void => attempt(doing.deletingStudy, () => deleteAll.immediate(study)),
   }
 }
+
+const outlineOf = ({ startedWallMs, tags, system, ...row }: OutlineRow): StudyOutline => ({
+  ...row,
+  started: new Date(startedWallMs).toISOString(),
+  tags: JSON.parse(tags) as string[],
+  system: systemNameOf(system),
+})
 
 function recordOf(
   { id: _, conditions, seeds, startedWallMs, tags, result, ...row }: Row,

@@ -10,7 +10,9 @@ const outcome = computed(() => outcomeOf(props.run))
 
 <template>
   <span v-if="outcome" class="badge" :class="`tone-${outcome.tone}`">
-    <span v-if="outcome.sign" aria-hidden="true">{{ outcome.sign }}</span>{{ outcome.text }}
+    <span v-if="outcome.sign" aria-hidden="true">{{ outcome.sign }}</span><span class="cut-off">{{
+      outcome.text
+    }}</span>
   </span>
   <span v-else class="soft">{{ t.runs.notJudged }}</span>
 </template>
@@ -20,6 +22,7 @@ const outcome = computed(() => outcomeOf(props.run))
   display: inline-flex;
   align-items: center;
   gap: 6px;
+  max-width: 100%;
   height: 20px;
   padding: 0 8px;
   border-radius: 4px;

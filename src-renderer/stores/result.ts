@@ -1,5 +1,7 @@
 /** The open result, and saving its report. */
 import type { ReportFormat } from '@shared/result/formats'
+import { checkup } from './checkup'
+import { comparison } from './comparison'
 import { call, loadable } from './engine'
 import { navigation } from './navigation'
 import { saveFile } from './notice'
@@ -12,9 +14,15 @@ export const result = createStore('result', () => {
   const save = (format: ReportFormat): Promise<void> =>
     saveFile(() => call('report:save', { run: model.value!.report.run, format }))
 
-  /** Shows the result of a run on the Result screen, or that of a repeat on its own. */
+  /** Shows the result of a run on the Result screen, or that of a study on its own. */
   async function open(run: string): Promise<void> {
-    if (runs.runs.some((one) => one.run === run && one.repeat)) return repeat.open(run)
+    const entry = runs.find(run)
+    if (entry?.repeat) return repeat.open(run)
+    if (entry?.study?.kind === 'checkup') return checkup.open(run)
+    if (entry?.study) {
+      navigation.go('compare')
+      return comparison.open(run)
+    }
     navigation.go('result')
     if (model.value?.report.run !== run) model.value = null
     await load({ run })

@@ -1,32 +1,61 @@
-/** The recorded runs: the part that the list shows, the selected ones, and changes to them. */
-import { computed, ref, shallowRef } from 'vue'
+/** The recorded runs and studies: the rows that the list shows, the selected ones, and changes to them. */
+import { computed, ref, shallowRef, watch } from 'vue'
 import type { Failure } from '@shared/api/contract'
 import { translated } from '@shared/languages/translated'
-import { everyRun, filterRuns, type RunFilter, type RunOrder, sortRuns } from '@shared/result/runs'
+import { findEntries, rowsOf } from '@shared/result/run-tree'
+import { everyRun, type ListEntry, partsOf, type RunFilter, type RunOrder } from '@shared/result/runs'
 import type { RunLabels, RunSummary } from '@shared/run/report'
 import { call, loadable } from './engine'
 import { createStore } from './store'
 
 export const runs = createStore('runs', () => {
   const { value, failure, isLoading, load } = loadable('runs:list')
-  const runs = computed(() => (value.value ?? []).map((run) => ({ ...run, title: translated(run.title) })))
+  /** studies and single runs, newest first */
+  const runs = computed(() => (value.value ?? []).map((run): ListEntry => ({ ...run, title: translated(run.title) })))
   const isKnown = computed(() => value.value !== null)
+  /** with the runs of studies */
+  const all = computed(() => runs.value.flatMap((entry) => [entry, ...partsOf(entry)]))
+  const byId = computed(() => new Map(all.value.map((entry) => [entry.run, entry])))
+  const find = (id = ''): ListEntry | undefined => byId.value.get(id)
 
   const filter = ref<RunFilter>({ ...everyRun })
+  const isFiltered = computed(() => Object.values(filter.value).some(Boolean))
   const order = ref<RunOrder>({ column: 'started', isDescending: true })
-  const shown = computed(() => sortRuns(filterRuns(runs.value, filter.value), order.value))
-  const tags = computed(() => [...new Set(runs.value.flatMap((run) => run.tags))].toSorted())
-  const plans = computed(() => [...new Set(runs.value.map(({ title }) => title))].toSorted())
+  const found = computed(() => findEntries(runs.value, filter.value))
+  const tags = computed(() => distinct(all.value.flatMap((run) => run.tags)))
+  const plans = computed(() => distinct(runs.value.map(({ title }) => title)))
+  const systems = computed(() => distinct(runs.value.flatMap(({ system }) => system ?? [])))
   /** After an update from an earlier version, the engine calculates key figures in the background. */
-  const isIncomplete = computed(() => runs.value.some(({ verdict, figures }) => verdict !== null && figures === null))
+  const isIncomplete = computed(() =>
+    all.value.some(({ verdict, figures, study }) => !study && verdict !== null && figures === null),
+  )
+
+  /** The rows that the user has unfolded or folded, by key. A filter starts without any, so that no match is hidden. */
+  const unfolded = shallowRef<ReadonlyMap<string, boolean>>(new Map())
+  const unfoldedInFilter = shallowRef<ReadonlyMap<string, boolean>>(new Map())
+  watch(filter, () => (unfoldedInFilter.value = new Map()), { deep: true })
+  const folding = (): typeof unfolded => (isFiltered.value ? unfoldedInFilter : unfolded)
+  const unfold = (key: string, isOpen: boolean): void =>
+    void (folding().value = new Map(folding().value).set(key, isOpen))
+  const rows = computed(() => rowsOf(found.value, order.value, folding().value, systems.value.length > 1))
+  /** the key of the row that has the keyboard's focus, or had it last */
+  const current = ref<string | null>(null)
 
   const selectedIds = ref<ReadonlySet<string>>(new Set())
   /** oldest first, also those that the filter hides: two runs may be found by two searches */
   const allSelected = computed(() =>
-    runs.value.filter(({ run }) => selectedIds.value.has(run)).toSorted((a, b) => a.started.localeCompare(b.started)),
+    [...selectedIds.value].flatMap((id) => find(id) ?? []).toSorted((a, b) => a.started.localeCompare(b.started)),
   )
-  /** those that the list shows; only they can be deleted */
-  const selected = computed(() => allSelected.value.filter((run) => shown.value.includes(run)))
+  /** those that the filter has found; only they can be deleted */
+  const selected = computed(() => {
+    const shown = new Set(found.value.flatMap(({ entry, runs: parts }) => [entry, ...parts]))
+    return allSelected.value.filter((entry) => shown.has(entry))
+  })
+  /** What "select all" stands for: a study that the filter has narrowed counts only with the runs that match. */
+  const selectable = computed(() => found.value.flatMap(({ entry, runs: parts, isWhole }) => (isWhole ? entry : parts)))
+  const areAllSelected = computed(
+    () => selectable.value.length > 0 && selectable.value.every(({ run }) => selectedIds.value.has(run)),
+  )
 
   function toggle(run: string): void {
     const next = new Set(selectedIds.value)
@@ -34,10 +63,9 @@ export const runs = createStore('runs', () => {
     selectedIds.value = next
   }
 
-  /** Selects all runs that the list shows, or none if all are selected. */
+  /** Selects all that the filter has found, or nothing if all that is selected. */
   function toggleAll(): void {
-    const areAll = selected.value.length === shown.value.length
-    selectedIds.value = new Set(areAll ? [] : shown.value.map(({ run }) => run))
+    selectedIds.value = new Set(areAllSelected.value ? [] : selectable.value.map(({ run }) => run))
   }
 
   /** the run whose note and tags are being edited */
@@ -47,7 +75,7 @@ export const runs = createStore('runs', () => {
   async function label(run: string, labels: RunLabels): Promise<Failure | null> {
     const result = await call('run:label', { run, ...labels })
     if (!result.ok) return result.error
-    value.value = runs.value.map((one) => (one.run === run ? { ...one, ...result.value } : one))
+    await load({})
     return null
   }
 
@@ -60,8 +88,12 @@ export const runs = createStore('runs', () => {
   }
 
   return {
-    ...{ runs, isKnown, failure, isLoading, load: () => load({}) },
-    ...{ filter, order, shown, tags, plans, isIncomplete },
-    ...{ selectedIds, allSelected, selected, toggle, toggleAll, edited, label, remove },
+    ...{ runs, isKnown, failure, isLoading, load: () => load({}), find },
+    ...{ filter, order, found, rows, unfold, current, tags, plans, systems, isIncomplete },
+    ...{ selectedIds, allSelected, selected, areAllSelected, toggle, toggleAll, edited, label, remove },
   }
 })
+
+function distinct(texts: readonly string[]): string[] {
+  return [...new Set(texts)].toSorted()
+}

@@ -7,6 +7,7 @@ import { FaultlineError, errorText, type Untrusted } from '../failure'
 import { textSchema } from '../languages/schema'
 import type { Text } from '../languages/text'
 import { COMPARED_MAX } from '../result/charts/chart'
+import type { ListEntry } from '../result/runs'
 import type { Document } from '../result/document'
 import { documentFormatNames, repeatFormatNames, reportFormatNames } from '../result/formats'
 import type { RepeatModel } from '../result/studies/repeat'
@@ -292,7 +293,8 @@ export const contract = {
       copies: z.array(z.object({ path: z.string(), bytes: z.number() })),
     }),
   },
-  'runs:list': { by: 'files', request: z.object({}), response: z.array(runSummary) },
+  /** studies and single runs, newest first */
+  'runs:list': { by: 'files', request: z.object({}), response: z.array(ours<ListEntry>('run', 'title')) },
   /** replaces the note and the tags of a run */
   'run:label': { by: 'files', request: z.object({ run: runId, ...runLabels.shape }), response: runLabels },
   /**

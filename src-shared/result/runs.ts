@@ -1,14 +1,15 @@
 /**
  * The list of runs: its columns, and how it is searched, filtered and sorted. Window and terminal use the same ones.
  */
-import { grammar, words } from '../languages'
+import { grammar, texts, words } from '../languages'
 import { message } from '../languages/message'
 import { inBoth } from '../languages/shipped'
 import type { Message } from '../languages/text'
 import { translated } from '../languages/translated'
 import { declaredAfterMs } from '../run/drills/drill'
 import { hadLoad, type ReportModel, type RunFigures, type RunSummary, type Verdict } from '../run/report'
-import { type Cell, plain, cellText, type Tone } from './document'
+import type { StudyKind } from '../run/studies/study'
+import { type Cell, plain, cellText, type Tone, toneSigns } from './document'
 import {
   type Headline,
   headlineOf,
@@ -23,6 +24,31 @@ import { localTime, type Quantity } from './words/numbers'
 import { failuresText, responseFiguresOf } from './words/times'
 
 const say = words.runs
+
+/** A run, or a study with its id in `run`. Its texts are in the language of this process. */
+export interface ListEntry extends RunSummary {
+  /** only for a run of a study: what tells it apart from the other runs of that study */
+  name?: string
+  /** only for a comparison, a search or a check-up. A repeat has `repeat` */
+  study?: {
+    kind: StudyKind
+    /** as its result begins; null = it has none yet */
+    answer: { tone: Tone; headline: string; sentence: string } | null
+    /** oldest first */
+    runs: ListEntry[]
+  }
+}
+
+/** Returns null for a single run. */
+export const studyKindOf = ({ repeat, study }: ListEntry): StudyKind | null =>
+  repeat ? 'repeat' : (study?.kind ?? null)
+
+/** Returns the runs of a study, oldest first; none for a single run. */
+export const partsOf = ({ repeat, study }: ListEntry): ListEntry[] => repeat?.runs ?? study?.runs ?? []
+
+/** Returns the name of a system as people know it. */
+export const systemText = (system = 'faultline'): string =>
+  system === 'faultline' ? texts.window.app.systems.faultline : translated(system)
 
 /** Returns the key figures that the list keeps of a report. */
 export function figuresOf({ report, drill }: Pick<ReportModel, 'report' | 'drill'>): RunFigures {
@@ -55,16 +81,21 @@ export interface Outcome {
   tone: Tone
 }
 
-/** Returns the score of a drill, else the headline; null = the run isn't judged yet. */
+/** Returns the score of a drill, the answer of a study, or else the headline; null = it isn't judged yet. */
 export function outcomeOf({
   verdict,
   figures,
+  study,
   ...run
-}: Omit<Judged, 'verdict'> & { verdict: Verdict | null; figures?: RunFigures | null }): Outcome | null {
+}: Omit<Judged, 'verdict'> & { verdict: Verdict | null } & Partial<
+    Pick<ListEntry, 'figures' | 'study'>
+  >): Outcome | null {
   if (figures?.drill)
     return { kind: 'DRILL', text: say.points(figures.drill.points), sign: '', tone: scoreTone(figures.drill.points) }
   if (verdict === null) return null
   const kind = headlineOf({ verdict, ...run })
+  const answer = study?.answer
+  if (answer) return { kind, text: answer.headline, sign: toneSigns[answer.tone], tone: answer.tone }
   return { kind, text: words.headlines[kind], sign: headlineSigns[kind], tone: headlineTones[kind] }
 }
 
@@ -90,7 +121,7 @@ export interface RunColumn {
   quantity?: Quantity
   value(run: RunSummary): Cell
   /** what the column is sorted by, if not the value; null comes last in either direction */
-  order?(run: RunSummary): number | string | null
+  order?(run: ListEntry): number | string | null
 }
 
 /** from bad to good */
@@ -102,7 +133,11 @@ export const runColumns = {
     value: (run) => outcomeOf(run)?.text ?? (run.end === 'RUNNING' ? say.running : say.notJudged),
     order: (run) => orderOf(outcomeOf(run), run),
   },
-  title: { name: say.plan, value: ({ title }) => translated(title) },
+  title: {
+    name: say.plan,
+    value: ({ title }) => translated(title),
+    order: ({ name, title }) => name ?? translated(title),
+  },
   started: { name: say.started, value: ({ started }) => localTime(started), order: ({ started }) => started },
   duration: { name: say.duration, quantity: 'duration', value: ({ duration_ms }) => duration_ms },
   availability: {
@@ -164,36 +199,63 @@ function recoveryOrder(figures: RunFigures | null): number | null {
 
 /** Each condition that is null or empty is left out. */
 export interface RunFilter {
-  /** words that must all occur in title, run ids, note, tags, faults or values that differ */
+  /** words that must all occur in title, system, run ids, note, tags, faults or values that differ */
   search: string
   verdict: OutcomeKind | null
   tag: string | null
   /** title of the plan */
   plan: string | null
+  system: string | null
 }
 
-export const everyRun: RunFilter = { search: '', verdict: null, tag: null, plan: null }
+export const everyRun: RunFilter = { search: '', verdict: null, tag: null, plan: null, system: null }
 
-export function filterRuns(runs: readonly RunSummary[], { search, verdict, tag, plan }: RunFilter): RunSummary[] {
-  const wanted = search.toLowerCase().split(/\s+/).filter(Boolean)
-  return runs.filter((run) => {
-    if (plan !== null && run.title.toLowerCase() !== plan.toLowerCase()) return false
-    if (tag !== null && !run.tags.includes(tag)) return false
-    if (verdict !== null && outcomeOf(run)?.kind !== verdict) return false
-    if (wanted.length === 0) return true
-    const text = [
-      inBoth(run.title),
-      run.run,
-      ...(run.repeat?.runs.map((one) => one.run) ?? []),
-      run.note,
-      ...run.tags,
+/** A repeat is also found by the id of one of its runs. */
+export function filterRuns(runs: readonly RunSummary[], filter: RunFilter): RunSummary[] {
+  const matches = matcherOf(filter)
+  return runs.filter((run) => matches(run, run.repeat?.runs.map((one) => one.run).join('\n')))
+}
+
+/** Returns whether an entry itself meets a filter. Its search also looks into `more`. */
+export function matcherOf({
+  search,
+  verdict,
+  tag,
+  plan,
+  system,
+}: RunFilter): (run: ListEntry, more?: string) => boolean {
+  const wanted = comparable(search).split(/\s+/).filter(Boolean)
+  const title = plan === null ? null : comparable(plan)
+  return (run, more = '') =>
+    (system === null || run.system === system) &&
+    (title === null || comparable(run.title) === title) &&
+    (tag === null || run.tags.includes(tag) || run.part_of === tag) &&
+    (verdict === null || outcomeOf(run)?.kind === verdict) &&
+    wanted.every((word) => searchedTextOf(run).includes(word) || more.includes(word))
+}
+
+const QUOTES = /["`´ʼʹ‘’‚‛“”„‟′″‹›«»「」『』＂＇]/g
+
+/** Ignores case, the kind of apostrophe or quote, and the width of the characters that Chinese keyboards type. */
+const comparable = (text: string): string => text.replace(QUOTES, "'").normalize('NFKC').toLowerCase()
+
+/** Each key press searches thousands of runs, so their texts are kept. */
+const searchedTexts = new WeakMap<ListEntry, string>()
+
+function searchedTextOf(run: ListEntry): string {
+  const known = searchedTexts.get(run)
+  if (known !== undefined) return known
+  const kind = studyKindOf(run)
+  const text = comparable(
+    [
+      ...[inBoth(run.title), run.name, run.system && systemText(run.system), kind && texts.studies.list.entry(kind, 0)],
+      ...[run.run, run.part_of, run.note, ...run.tags],
       ...(run.figures?.faults ?? []),
       detailOf(run),
-    ]
-      .join('\n')
-      .toLowerCase()
-    return wanted.every((word) => text.includes(word))
-  })
+    ].join('\n'),
+  )
+  searchedTexts.set(run, text)
+  return text
 }
 
 export interface RunOrder {
@@ -202,7 +264,7 @@ export interface RunOrder {
 }
 
 /** Runs with equal values keep their order. */
-export function sortRuns(runs: readonly RunSummary[], { column, isDescending }: RunOrder): RunSummary[] {
+export function sortRuns(runs: readonly ListEntry[], { column, isDescending }: RunOrder): ListEntry[] {
   const { order, value }: RunColumn = runColumns[column]
   const keyed = runs.map((run) => ({ run, key: order ? order(run) : (value(run) as number | string | null) }))
   const sign = isDescending ? -1 : 1

@@ -468,6 +468,12 @@ export interface RunSummary extends RunLabels {
    * first
    */
   repeat?: Tally & { runs: RunSummary[] }
+  /** name of the system under test, without its version: `faultline`, `etcd`, or that of a description */
+  system?: string
+  /** id of the repeat, comparison or check-up that the run belongs to */
+  part_of?: string
+  /** the configuration or experiment of that study, as the study names it; absent in a repeat */
+  variant?: string
 }
 
 /** The key figures of a run, for lists. */

@@ -1,4 +1,4 @@
-/** The list of runs: search, labels, comparison and deletion. */
+/** The list of runs: studies, search, labels, comparison and deletion. */
 import { createHash } from 'node:crypto'
 import { existsSync, mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -9,8 +9,10 @@ import { scenarios } from '../../src-main/engine/scenarios/scenario'
 import { openStore } from '../../src-main/store/store'
 import { model } from '../unit/report/model'
 import { closing, header, operations } from '../unit/store/records'
+import { recordStudies } from '../unit/store/studies'
 import { expectAccessible } from './axe'
 import { expect, saveInto, shoot, testInSharedWindow as test } from './lab'
+import { expectToFit, resize } from './layout'
 
 const { report } = model
 const plan = (preVote: boolean): string => `${model.planText}  raft: { preVote: ${preVote} }\n`
@@ -115,6 +117,53 @@ test('runs are searched, sorted, labelled, compared and deleted', async ({ lab: 
   expect(existsSync(join(data, 'runs', 'run-c'))).toBe(false)
   await page.getByRole('button', { name: 'Settings', exact: true }).click()
   await expect(page.getByText(/^[\d,]+ MB used, [\d,]+ MB free$/)).toBeVisible()
+})
+
+test('a study is one row under its system, which unfolds by keyboard and is deleted as a whole', async ({ lab }) => {
+  const { page, data } = lab
+  await recordStudies(join(data, 'faultline.db'))
+  const showList = () => page.getByRole('button', { name: 'Runs', exact: true }).click()
+  const row = (run: string) => page.locator(`tr[data-run="${run}"]`)
+  const press = async (...keys: string[]): Promise<void> => {
+    for (const key of keys) await page.keyboard.press(key)
+  }
+  await showList()
+  await expect(page.locator('tbody tr')).toContainText(['shop', 'Check-up of shop', 'built-in Raft', 'Which', 'leader'])
+  expect(await runIds(page)).toEqual(['checkup', 'comparison', 'repeat'])
+
+  await page.getByRole('button', { name: 'Started' }).focus()
+  await press('Tab', 'ArrowDown', 'ArrowRight', 'ArrowRight')
+  await expect(row('checkup-3')).toBeFocused()
+  await expectAccessible(page)
+  await expectToFit(lab, 'runs-studies')
+  await resize(lab, 1024, 700)
+  const cut = await page
+    .locator('tbody .open span')
+    .evaluateAll((names) => names.filter((name) => name.scrollHeight > name.clientHeight).length)
+  expect(cut).toBe(0)
+  await press('Enter')
+  await page.getByRole('button', { name: 'All 4 runs' }).click()
+  await expect(page.getByRole('heading', { name: 'Check-up of shop' })).toBeVisible()
+  await showList()
+  await row('comparison').getByText('Which timeout?').click()
+  await expect(page.getByRole('heading', { name: 'Which timeout?' })).toBeVisible()
+
+  await showList()
+  await page.getByRole('searchbox').fill("stock doesn't")
+  await expect(page.locator('tr[data-run]')).toContainText(['1 of 4 runs', 'stock doesn’t answer'])
+  await page.locator('tr[data-run]').last().press('Delete')
+  const question = page.getByRole('alertdialog')
+  await expect(question).toContainText('The check-up “Check-up of shop” needs one of the selected runs')
+  await expect(question.getByRole('button', { name: 'Delete' })).toBeDisabled()
+  await expectAccessible(page)
+  await expectToFit(lab, 'runs-delete')
+  await question.getByLabel('Delete the whole check-up, with its 4 runs').check()
+  await question.getByRole('button', { name: 'Delete' }).click()
+  await expect(page.getByText(/^1 result with 4 runs deleted/)).toBeVisible()
+  await page.getByRole('searchbox').fill('')
+  await expect.poll(() => runIds(page)).toEqual(['comparison', 'repeat'])
+  await page.getByRole('button', { name: 'Home' }).click()
+  await expect(page.getByRole('button', { name: /^Open “Which timeout\?”/ })).toHaveCount(1)
 })
 
 test('the last runs of a scenario’s configurations are compared', async ({ lab: { page, data } }) => {

@@ -5,18 +5,24 @@ import { message } from '@shared/languages/message'
 import { translated } from '@shared/languages/translated'
 import { parseDuration } from '@shared/plan/reading/units'
 import { invalidText } from '@shared/result/outcome'
+import { findEntries } from '@shared/result/run-tree'
 import {
   detailOf,
+  everyRun,
   filterRuns,
+  type ListEntry,
   type OutcomeKind,
   outcomeKinds,
+  partsOf,
   runColumnIds,
   runColumns,
   runText,
+  studyKindOf,
 } from '@shared/result/runs'
 import { megabytes } from '@shared/result/words/numbers'
 import type { RunSummary } from '@shared/run/report'
 import { Archive } from '../../engine/archive'
+import { ResultList } from '../../engine/result-list'
 import { aligned } from '../layout'
 import { flag, optional, words as someWords } from '../options'
 import type { Output } from '../output'
@@ -31,6 +37,7 @@ const verdictWords = outcomeKinds.map(wordOf)
 
 const help = texts.help.verbs.runs
 const say = texts.commands.runs
+const ofStudies = texts.studies.list
 const refusal = message.commands.runs
 
 /** Also reads a verdict as reports write it: `NOT HELD`, `NOT_HELD`. */
@@ -81,82 +88,129 @@ export const runs = verb({
     if (hasLabels) for (const id of ids) changeLabels(archive, id, note, tags)
     const signal = AbortSignal.timeout(COMPLETING_MS_MAX)
     if (!isDeletion) await archive.completeList(() => !signal.aborted, signal)
-    const entries = archive.entries()
-    const recorded = withParts(entries)
-    // A comparison is not in the list, but can be deleted with its runs.
-    const compared = ids.filter((id) => isDeletion && (archive.store.studies.load(id)?.kind ?? 'repeat') !== 'repeat')
-    const unknown = ids.find((id) => !compared.includes(id) && !recorded.some(({ run }) => run === id))
+    const filter = { ...everyRun, search, tag, plan, verdict }
+    const isOld = ({ started }: RunSummary): boolean => Date.parse(started) < startedBeforeMs
+    const grouped = new ResultList(archive).entries()
+    const named = withParts(grouped).filter(({ run }) => ids.includes(run))
+    const unknown = ids.find((id) => !named.some(({ run }) => run === id))
     if (unknown !== undefined) throw new FaultlineError('not-found', refusal.unknown(unknown), refusal.areListed)
-    const all = ids.length === 0 ? entries : recorded.filter(({ run }) => ids.includes(run))
-    const list = filterRuns(all, { search, tag, plan, verdict }).filter(
-      ({ started }) => Date.parse(started) < startedBeforeMs,
-    )
-    if (isDeletion) return await deleteRuns(archive, list, compared, options['keep-results'], out)
-    if (all.length === 0) out.line(say.none)
-    else
-      out.line(
-        list.length === 0
-          ? say.noMatch(all.length)
-          : tableOf(ids.length === 0 ? list : list.flatMap((one) => [one, ...(one.repeat?.runs ?? [])])),
-      )
+    const shown = ids.length === 0 ? grouped : named
+    const found = findEntries(shown, filter).filter(({ entry }) => isOld(entry))
+    // For scripts, only a repeat is one entry. The runs of other studies are entries of their own.
+    const entries = archive.entries()
+    const isNamed = ({ run, part_of = '', variant }: RunSummary): boolean =>
+      ids.includes(run) || (!isDeletion && variant !== undefined && ids.includes(part_of))
+    const list = filterRuns(ids.length === 0 ? entries : withParts(entries).filter(isNamed), filter).filter(isOld)
+    if (isDeletion) {
+      const studies = found
+        .filter(({ entry, isWhole }) => entry.study && isWhole && (ids.length > 0 || entry.study.runs.length === 0))
+        .map(({ entry }) => entry)
+      const how = { keepResults: options['keep-results'], areNamed: ids.length > 0 }
+      return await deleteRuns(archive, [...list, ...studies], grouped, how, out)
+    }
+    const lines = found.flatMap(({ entry, runs: parts, isWhole }) => [
+      { entry, isPart: false },
+      ...(isWhole && ids.length === 0 ? [] : parts).map((part) => ({ entry: part, isPart: true })),
+    ])
+    out.line(shown.length === 0 ? say.none : found.length === 0 ? say.noMatch(shown.length) : tableOf(lines))
+    if (ids.length === 0 && found.some(({ runs: parts, isWhole }) => isWhole && parts.length > 0))
+      out.line(ofStudies.unfold)
     const missing = list.filter(({ verdict: judged, figures }) => judged !== null && figures === null).length
     if (missing > 0) out.line(say.figuresMissing(missing))
     out.document({ runs: list })
   },
 })
 
-/** Deletes runs that are not in progress, or only their records. */
+/**
+ * Deletes runs and studies that are not in progress, or only their records.
+ *
+ * @param all the whole list, with one entry for each study
+ * @param areNamed false = a filter has found them, so those that a study needs are kept instead of refused
+ */
 async function deleteRuns(
   archive: Archive,
   list: readonly RunSummary[],
-  comparisons: readonly string[],
-  keepResults: boolean,
+  all: readonly ListEntry[],
+  { keepResults, areNamed }: { keepResults: boolean; areNamed: boolean },
   out: Output,
 ): Promise<void> {
-  const runs = list
-    .filter(({ end, records_deleted }) => end !== 'RUNNING' && !(keepResults && records_deleted))
-    .map(({ run }) => run)
-    .concat(comparisons)
+  const ids = new Set(
+    list
+      .filter(({ end, records_deleted }) => end !== 'RUNNING' && !(keepResults && records_deleted))
+      .map(({ run }) => run),
+  )
+  const notes: string[] = []
+  for (const entry of all) {
+    const [kind, parts] = [studyKindOf(entry), partsOf(entry)]
+    if (kind === null) continue
+    if (keepResults) {
+      if (parts.length === 0) ids.delete(entry.run)
+      continue
+    }
+    const chosen = parts.filter(({ run }) => ids.has(run))
+    if (ids.has(entry.run) || (chosen.length > 0 && chosen.length === parts.length))
+      notes.push(ofStudies.deleted(kind, entry.run, parts.length))
+    else if (chosen.length > 0 && !areNamed) {
+      notes.push(ofStudies.kept(chosen.length, kind, entry.run))
+      for (const { run } of chosen) ids.delete(run)
+    }
+  }
+  const runs = [...ids]
   const freedBytes = await archive.delete(runs, { keepResults })
-  out.line((keepResults ? say.deletedRecords : say.deleted)(runs, megabytes(freedBytes)))
+  const deleted = all.flatMap((entry) => {
+    const parts = partsOf(entry).filter(({ run }) => ids.has(entry.run) || ids.has(run))
+    return studyKindOf(entry) === null && ids.has(entry.run) ? [entry] : parts
+  })
+  if (deleted.length > 0 || notes.length === 0)
+    out.line(
+      (keepResults ? say.deletedRecords : say.deleted)(
+        deleted.map(({ run }) => run),
+        megabytes(freedBytes),
+      ),
+    )
+  for (const note of notes) out.line(note)
   out.document({ deleted: runs.length === 1 ? runs[0] : runs, freed_bytes: freedBytes })
 }
 
-/** Returns all entries, and the runs of each repeat. */
-const withParts = (entries: readonly RunSummary[]): RunSummary[] => [
-  ...entries,
-  ...entries.flatMap(({ repeat }) => repeat?.runs ?? []),
-]
+/** Returns all entries, and the runs of each study among them. */
+const withParts = (entries: readonly ListEntry[]): ListEntry[] => [...entries, ...entries.flatMap(partsOf)]
 
 /** Keeps the part that isn't given. */
 function changeLabels(archive: Archive, id: string, note: string | undefined, tags: string[] | undefined): void {
-  const before = withParts(archive.entries()).find(({ run }) => run === id)
+  const before = archive.store.studies.load(id) ?? archive.list(() => false).find(({ run }) => run === id)
   const labels = runLabels.safeParse({ note: note ?? before?.note ?? '', tags: tags ?? before?.tags ?? [] })
   if (!labels.success) throw usageError(refusal.tooLong, refusal.limits)
   archive.label(id, labels.data)
 }
 
 /**
- * Returns the title, then what tells the run apart, the result of a repeat, tags, the first line of the note, why the
- * run is invalid, and whether its records are gone.
+ * Returns the title, then what tells the run apart, the kind of a study, tags, the first line of the note, why the run
+ * is invalid, and whether its records are gone.
+ *
+ * @param isPart it stands below its study, so its name is enough
  */
-const detailsOf = (run: RunSummary): string =>
+const detailsOf = (run: ListEntry, isPart: boolean): string =>
   [
-    translated(run.title),
-    detailOf(run) && `(${detailOf(run)})`,
+    isPart ? `└ ${run.name}` : translated(run.title),
+    !isPart && detailOf(run) && `(${detailOf(run)})`,
     run.repeat && `(${repeatWords.entry(run.repeat)})`,
+    run.study && `(${ofStudies.entry(run.study.kind, run.study.runs.length)})`,
     ...run.tags.map((tag) => `#${tag}`),
     run.note.split('\n')[0],
-    run.valid === false && invalidText(run),
+    run.invalid.length > 0 && invalidText(run),
     run.records_deleted && say.recordsDeleted,
   ]
     .filter(Boolean)
     .join('  ')
 
-/** Returns a line for each run. */
-function tableOf(list: readonly RunSummary[]): string {
+/** Returns a line for each entry. */
+function tableOf(list: readonly { entry: ListEntry; isPart: boolean }[]): string {
   const ids = runColumnIds.filter((id) => id !== 'title')
   const head = [words.reproduce.run, ...ids.map((id) => runColumns[id].name), runColumns.title.name]
-  const rows = list.map((run) => [run.run, ...ids.map((id) => runText(id, run)), detailsOf(run)])
+  const rows = list.map(({ entry, isPart }) => [
+    entry.run,
+    ...ids.map((id) => runText(id, entry)),
+    detailsOf(entry, isPart),
+  ])
   return aligned([head, ...rows]).join('\n')
 }

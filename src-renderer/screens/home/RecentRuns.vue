@@ -1,8 +1,8 @@
-<!-- The latest runs. A click opens the result. -->
+<!-- The latest runs and studies. A click opens the result. -->
 <script setup lang="ts">
 import { computed } from 'vue'
-import { invalidText } from '@shared/result/outcome'
-import { detailOf } from '@shared/result/runs'
+import { subtitleOf } from '@shared/result/run-tree'
+import { systemText } from '@shared/result/runs'
 import { localTime } from '@shared/result/words/numbers'
 import { t } from '../../i18n'
 import PanelBox from '../../parts/PanelBox.vue'
@@ -24,19 +24,16 @@ const recent = computed(() => runs.runs.filter((run) => run.end !== 'RUNNING').s
       <li v-for="run in recent" :key="run.run">
         <button
           type="button"
-          class="in-row gap-3"
+          class="in-column"
           :aria-label="t.runs.open(run.title, localTime(run.started))"
           @click="result.open(run.run)"
         >
-          <span class="verdict rigid">
+          <span class="head flexible wrap">
+            <span class="title">{{ run.title }}</span>
             <VerdictBadge :run="run" />
           </span>
-          <span class="in-column grow">
-            <span class="cut-off">{{ run.title }}</span>
-            <span v-if="detailOf(run)" class="small cut-off" :title="detailOf(run)">{{ detailOf(run) }}</span>
-            <span v-if="run.invalid.length > 0" class="soft small">{{ invalidText(run) }}</span>
-            <span class="soft small">{{ localTime(run.started) }}</span>
-          </span>
+          <span v-if="subtitleOf(run)" class="small">{{ subtitleOf(run) }}</span>
+          <span class="soft small">{{ systemText(run.system) }} · {{ localTime(run.started) }}</span>
         </button>
       </li>
     </ul>
@@ -48,14 +45,22 @@ const recent = computed(() => runs.runs.filter((run) => run.end !== 'RUNNING').s
 li button {
   width: 100%;
   min-height: 36px;
-  padding: 4px;
+  padding: 6px 4px;
 }
 
 li button:hover {
   background: var(--raised);
 }
 
-.verdict {
-  width: 118px;
+.head {
+  justify-content: space-between;
+  gap: 2px var(--gap-3);
+  width: 100%;
+}
+
+.title {
+  flex: 1 1 160px;
+  font-weight: 500;
+  overflow-wrap: anywhere;
 }
 </style>

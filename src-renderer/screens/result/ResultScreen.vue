@@ -4,6 +4,7 @@ import { computed, nextTick, onBeforeUnmount, watch } from 'vue'
 import { filmWords, words } from '@shared/languages'
 import { describeRun } from '@shared/result/describe'
 import { reportFormatNames } from '@shared/result/formats'
+import { partsOf } from '@shared/result/runs'
 import { had } from '@shared/run/report'
 import DocumentView from '../../document/DocumentView.vue'
 import { t } from '../../i18n'
@@ -23,11 +24,9 @@ import { timeView } from '../../stores/timeView'
 import FilmPlayer from './FilmPlayer.vue'
 import PlanMenu from './PlanMenu.vue'
 
-const run = computed(() => runs.runs.find(({ run: id }) => id === result.model?.report.run))
-/** the repeat that the run is a part of */
-const whole = computed(() =>
-  runs.runs.find(({ repeat }) => repeat?.runs.some(({ run: id }) => id === result.model?.report.run)),
-)
+const run = computed(() => runs.find(result.model?.report.run))
+/** the study that the run is a part of */
+const whole = computed(() => runs.find(run.value?.part_of))
 watch(
   () => result.model?.drill,
   (drill) => {
@@ -72,7 +71,7 @@ async function showStory(): Promise<void> {
       <template #labels><RunLabels v-if="run" :run="run" /></template>
       <template #actions>
         <button v-if="whole" type="button" class="action" @click="result.open(whole.run)">
-          {{ t.repeat.all(whole.repeat!.runs.length) }}
+          {{ t.repeat.all(partsOf(whole).length) }}
         </button>
         <button v-if="hasStory" type="button" class="action" @click="showStory">{{ words.questions.why }}</button>
         <button

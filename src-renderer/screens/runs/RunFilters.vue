@@ -1,12 +1,12 @@
-<!-- Searches the list of runs and filters it by verdict, tag and plan. -->
+<!-- Searches the list of runs and filters it by system, verdict, tag and plan. -->
 <script setup lang="ts">
-import { kindText, outcomeKinds } from '@shared/result/runs'
+import { kindText, outcomeKinds, systemText } from '@shared/result/runs'
 import { t } from '../../i18n'
 import { runs } from '../../stores/runs'
 </script>
 
 <template>
-  <div class="filters flexible gap-2 grow">
+  <div class="flexible gap-2 rigid">
     <input
       v-model="runs.filter.search"
       class="field"
@@ -14,6 +14,15 @@ import { runs } from '../../stores/runs'
       :placeholder="t.runs.search"
       :aria-label="t.runs.search"
     />
+    <select
+      v-if="runs.systems.length > 1 || runs.filter.system"
+      v-model="runs.filter.system"
+      class="field"
+      :aria-label="t.runs.system"
+    >
+      <option :value="null">{{ t.runs.anySystem }}</option>
+      <option v-for="system in runs.systems" :key="system" :value="system">{{ systemText(system) }}</option>
+    </select>
     <select v-model="runs.filter.verdict" class="field" :aria-label="t.runs.verdict">
       <option :value="null">{{ t.runs.anyVerdict }}</option>
       <option v-for="kind in outcomeKinds" :key="kind" :value="kind">{{ kindText(kind) }}</option>
@@ -30,13 +39,8 @@ import { runs } from '../../stores/runs'
 </template>
 
 <style scoped>
-.filters {
-  justify-content: flex-end;
-}
-
 input {
-  flex: 0 1 280px;
-  min-width: 120px;
+  flex: 1 0 250px;
 }
 
 select {

@@ -1,13 +1,14 @@
-<!-- Runs: all recorded runs. A row opens its result, and selected runs can be compared or deleted. -->
+<!-- All recorded runs and studies. A row opens its result, and selected ones can be compared or deleted. -->
 <script setup lang="ts">
-import { computed, onMounted, ref, watchEffect } from 'vue'
+import { computed, onMounted, ref, watch, watchEffect } from 'vue'
 import { COMPARED_MAX } from '@shared/result/charts/chart'
-import { everyRun } from '@shared/result/runs'
+import { everyRun, type ListEntry } from '@shared/result/runs'
 import { count } from '@shared/result/words/numbers'
-import type { RunSummary } from '@shared/run/report'
 import { t } from '../../i18n'
 import EmptyState from '../../parts/EmptyState.vue'
 import FailureNotice from '../../parts/FailureNotice.vue'
+import { checkup } from '../../stores/checkup'
+import { comparison } from '../../stores/comparison'
 import { engine } from '../../stores/engine'
 import { live } from '../../stores/live'
 import { navigation } from '../../stores/navigation'
@@ -34,17 +35,25 @@ watchEffect((onCleanup) => {
   onCleanup(() => clearTimeout(timer))
 })
 
-function open({ run, end }: RunSummary): void {
-  if (end === 'RUNNING') navigation.go('live')
-  else void result.open(run)
+watch(() => checkup.isMeasuring || comparison.isMeasuring, runs.load)
+
+/** A study that another process measures has no screen here, so its runs are shown. */
+function open({ run, end, study }: ListEntry): void {
+  if (end !== 'RUNNING') void result.open(run)
+  else if (!study) navigation.go('live')
+  else if (checkup.progress?.study === run) navigation.go('checkup')
+  else if (comparison.progress?.study === run) navigation.go('compare')
+  else runs.unfold(run, true)
 }
 
-const canCompare = computed(
-  () =>
-    runs.allSelected.length >= 2 &&
-    runs.allSelected.length <= COMPARED_MAX &&
-    runs.allSelected.every(({ end }) => end !== 'RUNNING'),
-)
+/** Runs and repeats can be compared, or two check-ups. */
+const canCompare = computed(() => {
+  const chosen = runs.allSelected
+  if (chosen.length < 2 || chosen.length > COMPARED_MAX || chosen.some(({ end }) => end === 'RUNNING')) return false
+  const areCheckups = chosen.length === 2 && chosen.every(({ study }) => study?.kind === 'checkup')
+  return areCheckups || chosen.every(({ study }) => !study)
+})
+const canDelete = computed(() => runs.selected.length > 0 && !engine.isGone)
 const selection = computed(() => {
   const [all, shown] = [runs.allSelected.length, runs.selected.length]
   if (all === 0) return deleted.value ?? t.runs.selectHint(COMPARED_MAX)
@@ -62,23 +71,23 @@ const selection = computed(() => {
       <h1>{{ t.runs.title }}</h1>
       <p class="soft one-line" role="status">
         {{
-          runs.shown.length === runs.runs.length
+          runs.found.length === runs.runs.length
             ? t.runs.count(count(runs.runs.length))
-            : t.runs.found(count(runs.shown.length), count(runs.runs.length))
+            : t.runs.found(count(runs.found.length), count(runs.runs.length))
         }}
       </p>
-      <RunFilters v-if="runs.runs.length > 0" />
     </header>
+    <RunFilters v-if="runs.runs.length > 0" />
     <FailureNotice v-if="runs.failure && !engine.isGone" :failure="runs.failure">
       <button type="button" class="action" @click="runs.load()">{{ t.app.retry }}</button>
     </FailureNotice>
     <EmptyState v-if="runs.isKnown && runs.runs.length === 0" :title="t.runs.empty" :text="t.runs.emptyText">
       <button type="button" class="action primary" @click="navigation.go('plans')">{{ t.app.choosePlan }}</button>
     </EmptyState>
-    <EmptyState v-else-if="runs.isKnown && runs.shown.length === 0" :title="t.runs.nothing">
+    <EmptyState v-else-if="runs.isKnown && runs.found.length === 0" :title="t.runs.nothing">
       <button type="button" class="action" @click="runs.filter = { ...everyRun }">{{ t.runs.showAll }}</button>
     </EmptyState>
-    <RunTable v-else-if="runs.runs.length > 0" @open="open" />
+    <RunTable v-else-if="runs.runs.length > 0" @open="open" @delete="isDeleting = canDelete" />
     <footer v-if="runs.runs.length > 0" class="in-row gap-2 rigid">
       <span class="grow soft" role="status">{{ selection }}</span>
       <button
@@ -89,12 +98,7 @@ const selection = computed(() => {
       >
         {{ t.runs.compare }}
       </button>
-      <button
-        type="button"
-        class="action"
-        :disabled="runs.selected.length === 0 || engine.isGone"
-        @click="isDeleting = true"
-      >
+      <button type="button" class="action" :disabled="!canDelete" @click="isDeleting = true">
         {{ t.runs.delete }}…
       </button>
     </footer>
@@ -105,9 +109,5 @@ const selection = computed(() => {
 <style scoped>
 .runs {
   overflow: hidden;
-}
-
-header {
-  align-items: center !important;
 }
 </style>

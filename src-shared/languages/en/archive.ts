@@ -5,9 +5,6 @@ export const archive = {
   runs: {
     busy: 'Runs can’t be deleted while a run is measuring, because this would distort its result.',
     waitAndRetry: 'Wait until it ends, then try again.',
-    partOfRepeat: (run: string, repeat: string) =>
-      `Run ${run} is a part of repeat ${repeat}, whose result would be wrong without it.`,
-    deleteRepeat: (repeat: string) => `Delete ${repeat}, or only the records of the run.`,
     unknown: (run: string, database: string) => `There is no run "${run}" in ${database}.`,
     listRuns: '`faultline runs` lists the recorded runs.',
     firstInProgress: (id: string) => `The first run of repeat ${id} is still in progress.`,

@@ -125,15 +125,17 @@ export const help = {
     },
     runs: {
       summary: 'list, search, tag or delete recorded runs',
-      argument: 'only these runs or repeats; required to change a note or tags',
-      search: 'only runs with these words in their title, id, note, tags or faults',
+      argument:
+        'only these runs, or the runs of these check-ups, comparisons or repeats; required to change a note or tags',
+      search: 'only runs with these words in their title, system, id, note, tags or faults',
       tag: 'only runs with this tag',
       verdict: 'only runs with this verdict',
       plan: 'only runs of the plan with this title',
       olderThan: 'only runs older than this, e.g. 30d, 2w or 12h',
       setNote: 'replace the note of each RUN',
       setTags: 'replace the tags of each RUN; "" removes them all',
-      delete: 'permanently delete each RUN, or all runs that --older-than finds',
+      delete:
+        'permanently delete each RUN, or all that --older-than finds; a check-up, comparison or repeat only as a whole',
       keepResults: 'delete only the raw records, and keep verdict and report',
     },
     show: {

@@ -50,6 +50,35 @@ export const studies = {
   falseStart: 'The system was no longer steady after the run before, so this run is repeated on a fresh one.',
   waiting: 'Another run is measuring on this computer. The next run starts when it ends.',
 
+  /** in the list of results */
+  list: {
+    /** @param runs 0 in a comparison of leader crashes, which has trials instead */
+    entry: (kind: StudyKind, runs: number) => `${capital(names[kind])}${runs === 0 ? '' : ` · ${plural(runs, 'run')}`}`,
+    narrowed: (kind: StudyKind, found: number, runs: number) =>
+      `${capital(names[kind])} · ${found} of ${plural(runs, 'run')}`,
+    seed: (seed: number) => `seed ${seed}`,
+    /** how a further run of a check-up differs from the first run of its experiment */
+    variants: {
+      for: (name: string, time: string) => `${name}, for ${time}`,
+      at: (name: string, time: string) => `${name}, ${time} after the start`,
+      with: (name: string, settings: string) => `${name}, with ${settings}`,
+      after: (name: string, others: string) => `${name}, after: ${others}`,
+      without: (name: string, other: string) => `${name}, without: ${other}`,
+    },
+    needed: (run: string, kind: StudyKind, id: string) =>
+      `Run ${run} is a part of ${names[kind]} ${id}, whose result rests on it. Nothing was deleted.`,
+    deleteWhole: (kind: StudyKind, id: string, runs: number) =>
+      `Delete the ${names[kind]} with its ${plural(runs, 'run')}: faultline runs ${id} --delete. Or add --keep-results to delete only the records of the run.`,
+    kept: (runs: number, kind: StudyKind, id: string) =>
+      `Kept ${plural(runs, 'run')} that ${names[kind]} ${id} needs, because not all of its runs match. To delete it: faultline runs ${id} --delete`,
+    deleted: (kind: StudyKind, id: string, runs: number) =>
+      `Deleted ${names[kind]} ${id}${runs === 0 ? '' : ` with its ${plural(runs, 'run')}`}.`,
+    unfold: '`faultline runs ID` lists the runs of a check-up, a comparison or a repeat.',
+    needs: (kind: StudyKind, title: string, runs: number) =>
+      `The ${names[kind]} “${title}” needs ${runs === 1 ? 'one of the selected runs: its result rests on it' : `${runs} of the selected runs: its result rests on them`}.`,
+    whole: (kind: StudyKind, runs: number) => `Delete the whole ${names[kind]}, with its ${plural(runs, 'run')}`,
+  },
+
   progress: {
     /** @param time null = not known yet */
     estimate: (kind: StudyKind, count: number, time: string | null) =>

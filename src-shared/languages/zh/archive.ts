@@ -5,8 +5,6 @@ export const archive: typeof en.archive = {
   runs: {
     busy: '有运行正在测量，删除会影响它的结果，暂时不能删。',
     waitAndRetry: '等它结束后再试。',
-    partOfRepeat: (run, repeat) => `运行 ${run} 属于重复运行 ${repeat}，单独删掉会让整组结果出错。`,
-    deleteRepeat: (repeat) => `删除整组 ${repeat}，或者只删这次运行的原始记录。`,
     unknown: (run, database) => `${database} 中没有运行“${run}”。`,
     listRuns: '`faultline runs` 列出运行记录。',
     firstInProgress: (id) => `重复运行 ${id} 的第一次还在进行。`,

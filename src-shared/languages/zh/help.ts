@@ -119,15 +119,15 @@ export const help: typeof en.help = {
     },
     runs: {
       summary: '列出、搜索、标记或删除运行记录',
-      argument: '只看这些运行或重复运行；修改备注或标签时必填',
-      search: '只看标题、ID、备注、标签或故障中含有这些词的运行',
+      argument: '只看这些运行，或这些体检、对比、重复运行中的运行；修改备注或标签时必填',
+      search: '只看标题、系统、ID、备注、标签或故障中含有这些词的运行',
       tag: '只看带这个标签的运行',
       verdict: '只看这种结论的运行',
       plan: '只看这个标题的计划的运行',
       olderThan: '只看这么久以前的运行，例如 30d、2w 或 12h',
       setNote: '替换每个 RUN 的备注',
       setTags: '替换每个 RUN 的标签；"" 表示清空',
-      delete: '永久删除每个 RUN，或 --older-than 找到的全部运行',
+      delete: '永久删除每个 RUN，或 --older-than 找到的全部内容；体检、对比和重复运行只能整体删除',
       keepResults: '只删除原始记录，保留结论和报告',
     },
     show: {

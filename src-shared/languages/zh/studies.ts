@@ -34,6 +34,28 @@ export const studies: typeof en.studies = {
   falseStart: '上一次运行之后系统不再稳定，本次运行将在新启动的系统上重做。',
   waiting: '本机有其他运行正在测量，等它结束后继续。',
 
+  list: {
+    entry: (kind, runs) => `${names[kind]}${runs === 0 ? '' : ` · ${runs} 次运行`}`,
+    narrowed: (kind, found, runs) => `${names[kind]} · ${runs} 次运行中的 ${found} 次`,
+    seed: (seed) => `种子 ${seed}`,
+    variants: {
+      for: (name, time) => `${name}，持续 ${time}`,
+      at: (name, time) => `${name}，启动 ${time} 后`,
+      with: (name, settings) => `${name}，设置 ${settings}`,
+      after: (name, others) => `${name}，此前：${others}`,
+      without: (name, other) => `${name}，不含：${other}`,
+    },
+    needed: (run, kind, id) => `运行 ${run} 属于${names[kind]} ${id}，是其结果的依据。没有删除任何内容。`,
+    deleteWhole: (kind, id, runs) =>
+      `要删除整个${names[kind]}及其 ${runs} 次运行：faultline runs ${id} --delete。也可以加上 --keep-results，只删除这次运行的原始记录。`,
+    kept: (runs, kind, id) =>
+      `${names[kind]} ${id} 的运行没有全部符合条件，已保留它需要的 ${runs} 次运行。要删除它：faultline runs ${id} --delete`,
+    deleted: (kind, id, runs) => `已删除${names[kind]} ${id}${runs === 0 ? '' : ` 及其 ${runs} 次运行`}。`,
+    unfold: '用 `faultline runs ID` 查看体检、对比或重复运行中的各次运行。',
+    needs: (kind, title, runs) => `选中的运行中有 ${runs} 次属于${names[kind]}“${title}”，是其结果的依据。`,
+    whole: (kind, runs) => `删除整个${names[kind]}及其 ${runs} 次运行`,
+  },
+
   progress: {
     estimate: (kind, count, time) =>
       `${rough[kind]}${count} 次${unit(kind)}：${time === null ? '完成第一次后才能估算时间' : `约 ${time}`}`,

@@ -47,6 +47,7 @@ function entryOf(repeat: StudyRecord, runs: RunSummary[], isLive: (repeat: strin
     ...(deleted.every((iso) => iso !== undefined) && { records_deleted: deleted.toSorted().at(-1)! }),
     ...(differs.length > 0 && { differs }),
     repeat: { ...tally, runs },
+    ...(runs[0]!.system !== undefined && { system: runs[0]!.system }),
   }
 }
 

@@ -6,6 +6,7 @@ import type { RunSummary } from '@shared/run/report'
 import { openStore } from '../../../src-main/store/store'
 import { model } from '../../unit/report/model'
 import { closing, header } from '../../unit/store/records'
+import { recordStudies } from '../../unit/store/studies'
 import { emptySandbox } from './command-line'
 
 const { report } = model
@@ -65,6 +66,29 @@ it('several runs are deleted at once, by id or by age, with or without their res
   expect((await sandbox.run('show', 'run-a')).stdout).toContain('The records of this run were deleted on')
   await sandbox.run('runs', '--delete', '--older-than', '30d')
   expect(await listed()).toEqual([])
+})
+
+it('a study is one line, lists its runs by its id, and is deleted only as a whole', async () => {
+  await recordStudies(join(sandbox.data, 'faultline.db'))
+  const { stdout } = await sandbox.run('runs')
+  expect(stdout).toMatch(/^comparison .*Which timeout\? +\(Comparison · 9 runs\)/m)
+  expect(stdout).not.toContain('comparison-0')
+  expect((await sandbox.run('runs', 'comparison')).stdout).toMatch(/^comparison-\d+ .*└ readTimeout 3s, seed 2/m)
+  expect(await listed()).toContainEqual(
+    expect.objectContaining({ run: 'checkup-0', part_of: 'checkup', system: 'shop', tags: ['checkup'] }),
+  )
+  expect(await sandbox.run('runs', 'checkup-0', '--delete')).toMatchObject({
+    code: 2,
+    stderr: expect.stringMatching(/part of check-up checkup.*faultline runs checkup --delete/s),
+  })
+  const old = await sandbox.run('runs', '--delete', '--older-than', '1d', '--search', '500ms')
+  expect(old).toMatchObject({
+    code: 0,
+    stdout: expect.stringContaining('Kept 3 runs that comparison comparison needs'),
+  })
+  const all = await sandbox.run('runs', '--delete', '--older-than', '1d')
+  expect(all.stdout).toContain('Deleted comparison comparison with its 9 runs.')
+  expect((await sandbox.run('runs')).stdout).toContain('There are no recorded runs yet.')
 })
 
 it('two runs are compared, and the comparison is exported', async () => {

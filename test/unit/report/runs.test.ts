@@ -44,6 +44,14 @@ it('finds runs by all words of the search, in title, run id, note, tags and faul
   ]).toEqual(['1', '1', '13', '2', '', '1234'])
 })
 
+it.each(["doesn't", 'doesn’t', 'doesn`t', 'doesn＇t', '"cart"', '“cart”', '「cart」', "'cart'"])(
+  'a search for %s ignores the kind of apostrophe and of quotes',
+  (search) => {
+    const runs = [run('1', { title: '“cart” doesn’t answer' }), run('2', { note: '"cart" doesn\'t answer' }), all[3]!]
+    expect(ids(filterRuns(runs, { ...everyRun, search }))).toBe('12')
+  },
+)
+
 it('filters by verdict, tag and plan; an invalid run has no other verdict', () => {
   const found = (filter: Partial<typeof everyRun>): string => ids(filterRuns(all, { ...everyRun, ...filter }))
   expect([

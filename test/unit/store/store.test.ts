@@ -102,7 +102,14 @@ describe('store', () => {
     store.createRun(header('old', 1_700_000_000_000))
     store.createRun(header('new', 1_700_000_005_000))
     store.saveModel('old', model)
-    const unlabelled = { note: '', tags: [], duration_ms: null, seed: header('old').seed, stopped_by: null }
+    const unlabelled = {
+      system: 'faultline',
+      note: '',
+      tags: [],
+      duration_ms: null,
+      seed: header('old').seed,
+      stopped_by: null,
+    }
     const figures = {
       availability: 0.9931,
       p99_ms: 31.8,

@@ -7,13 +7,19 @@ export const runs = {
   emptyText: 'Every run is kept here with all its measurements, even if it ended early.',
   nothing: 'No run matches the filters',
   showAll: 'Show all runs',
-  search: 'Search title, run id, note, tag or fault',
+  search: 'Search name, id, note, tag or fault',
   verdict: 'Verdict',
   anyVerdict: 'Any verdict',
   tag: 'Tag',
   anyTag: 'Any tag',
   plan: 'Plan',
   anyPlan: 'Any plan',
+  system: 'System',
+  anySystem: 'Any system',
+  name: 'Name',
+  ofSystem: (n: string) => (n === '1' ? '1 result' : `${n} results`),
+  unfold: (title: string) => `Runs of “${title}”`,
+  keys: '↑ ↓ move, → ← unfold and fold, Enter opens, Space selects.',
   open: (title: string, when: string) => `Open “${title}”, started ${when}`,
   notJudged: 'no verdict',
   run: 'Run',
@@ -34,6 +40,7 @@ export const runs = {
   delete: 'Delete',
   deleting: 'Deleting…',
   deleteTitle: (n: number) => (n === 1 ? 'Delete this run?' : `Delete ${n} runs?`),
+  deleteResults: (n: number) => (n === 1 ? 'Delete this result?' : `Delete ${n} results?`),
   deleteText: 'This deletes all measurements, and the reports in the data folder. It can’t be undone.',
   deleteRecordsText:
     'This deletes all measurements. Verdict and report stay: the run can still be opened, exported and compared. It can’t be undone.',
@@ -41,6 +48,8 @@ export const runs = {
   deleteMore: (n: number) => `and ${n} more`,
   deleted: (size: string, n: number) =>
     n === 1 ? `1 run deleted, ${size} freed.` : `${n} runs deleted, ${size} freed.`,
+  resultsDeleted: (size: string, n: number, runs: number) =>
+    `${n === 1 ? '1 result' : `${n} results`}${runs === 0 ? '' : runs === 1 ? ' with 1 run' : ` with ${runs} runs`} deleted, ${size} freed.`,
   recordsDeleted: (size: string, n: number) =>
     n === 1 ? `Records of 1 run deleted, ${size} freed.` : `Records of ${n} runs deleted, ${size} freed.`,
   compare: 'Compare',
