@@ -1,4 +1,5 @@
 /** The open result, and saving its report. */
+import { nextTick } from 'vue'
 import type { ReportFormat } from '@shared/result/formats'
 import { checkup } from './checkup'
 import { comparison } from './comparison'
@@ -19,14 +20,19 @@ export const result = createStore('result', () => {
     const entry = runs.find(run)
     if (entry?.repeat) return repeat.open(run)
     if (entry?.study?.kind === 'checkup') return checkup.open(run)
-    if (entry?.study) {
-      navigation.go('compare')
-      return comparison.open(run)
-    }
+    if (entry?.study) return openComparison(run)
     navigation.go('result')
     if (model.value?.report.run !== run) model.value = null
     await load({ run })
     await judgeAgain(run)
+  }
+
+  /** Its result stands below the form of the Compare screen. */
+  async function openComparison(id: string): Promise<void> {
+    navigation.go('compare')
+    await comparison.open(id)
+    await nextTick()
+    if (comparison.shown?.result.comparison === id) document.querySelector('.screen article')?.scrollIntoView()
   }
 
   /** Adds what today's rules make of an old run. The reported result is already shown. */

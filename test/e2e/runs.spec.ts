@@ -56,8 +56,8 @@ test('runs are searched, sorted, labelled, compared and deleted', async ({ lab: 
   const row = (run: string) => page.locator(`tr[data-run="${run}"]`)
   await expect(row('run-a')).toContainText('51.90 %')
   expect(await runIds(page)).toEqual(['run-c', 'run-b', 'run-a'])
-  await expect(row('run-c')).toContainText(/CANCELED.*had not held until then/)
-  await page.getByRole('button', { name: 'Availability' }).click()
+  await expect(row('run-c')).toContainText(/had not held until then.*CANCELED/)
+  await page.getByRole('button', { name: 'Availability', exact: true }).click()
   expect(await runIds(page)).toEqual(['run-b', 'run-c', 'run-a'])
 
   await row('run-a').hover()
@@ -122,16 +122,16 @@ test('runs are searched, sorted, labelled, compared and deleted', async ({ lab: 
 test('a study is one row under its system, which unfolds by keyboard and is deleted as a whole', async ({ lab }) => {
   const { page, data } = lab
   await recordStudies(join(data, 'faultline.db'))
-  const showList = () => page.getByRole('button', { name: 'Runs', exact: true }).click()
+  const showList = () => page.keyboard.press('Control+4')
   const row = (run: string) => page.locator(`tr[data-run="${run}"]`)
   const press = async (...keys: string[]): Promise<void> => {
     for (const key of keys) await page.keyboard.press(key)
   }
   await showList()
-  await expect(page.locator('tbody tr')).toContainText(['shop', 'Check-up of shop', 'built-in Raft', 'Which', 'leader'])
+  await expect(page.locator('tbody tr')).toContainText(['shop', 'Check-up of shop', 'Raft', 'Which', 'leader'])
   expect(await runIds(page)).toEqual(['checkup', 'comparison', 'repeat'])
 
-  await page.getByRole('button', { name: 'Started' }).focus()
+  await page.getByRole('button', { name: 'Started', exact: true }).focus()
   await press('Tab', 'ArrowDown', 'ArrowRight', 'ArrowRight')
   await expect(row('checkup-3')).toBeFocused()
   await expectAccessible(page)
@@ -139,14 +139,18 @@ test('a study is one row under its system, which unfolds by keyboard and is dele
   await resize(lab, 1024, 700)
   const cut = await page
     .locator('tbody .open span')
-    .evaluateAll((names) => names.filter((name) => name.scrollHeight > name.clientHeight).length)
+    .evaluateAll(
+      (names) =>
+        names.filter((name) => name.scrollHeight > name.clientHeight + 1 || name.scrollWidth > name.clientWidth).length,
+    )
   expect(cut).toBe(0)
   await press('Enter')
   await page.getByRole('button', { name: 'All 4 runs' }).click()
   await expect(page.getByRole('heading', { name: 'Check-up of shop' })).toBeVisible()
   await showList()
   await row('comparison').getByText('Which timeout?').click()
-  await expect(page.getByRole('heading', { name: 'Which timeout?' })).toBeVisible()
+  await expect(page.getByRole('heading', { name: 'Which timeout?' })).toBeInViewport()
+  await shoot(page, 'runs-comparison')
 
   await showList()
   await page.getByRole('searchbox').fill("stock doesn't")

@@ -18,14 +18,16 @@ const entry = computed(() => props.row.entry)
 const name = computed(() => entry.value.name ?? entry.value.title)
 const subtitle = computed(() => subtitleOf(entry.value, props.row.count))
 const hasLabels = computed(() => entry.value.note !== '' || entry.value.tags.length > 0)
+/** A name without a second line can take two. Otherwise its middle gives way, because a variant stands at its end. */
+const pieces = computed(() => (subtitle.value || hasLabels.value ? name.value.split(/(?= \([^()]{1,30}\)$)/) : null))
 /** how it has ended, unless that is as usual, or its verdict says it */
 const end = computed(() => {
   const { end: how, stopped_by } = entry.value
   return how === 'COMPLETED' || stopped_by === 'person' ? null : t.live.ends[how]
 })
 
-/** Keeps a number and its unit on one line. */
-const withUnitsJoined = (text: string): string => text.replaceAll(/(?<=\d) /g, '\u00a0')
+/** Keeps a number and its unit on one line, and allows a break before a Chinese bracket. */
+const withUnitsJoined = (text: string): string => text.replaceAll(/(?<=\d) /g, '\u00a0').replace('（', '\u200b（')
 </script>
 
 <template>
@@ -52,13 +54,16 @@ const withUnitsJoined = (text: string): string => text.replaceAll(/(?<=\d) /g, '
       <div class="grow">
         <button
           type="button"
-          class="open"
-          :class="{ alone: !subtitle && !hasLabels }"
+          class="open flexible"
           tabindex="-1"
           :title="`${name}\n${entry.run}`"
           :aria-label="t.runs.open(name, runText('started', entry))"
         >
-          <span>{{ name }}</span>
+          <template v-if="pieces">
+            <span class="cut-off">{{ pieces[0] }}</span>
+            <span v-if="pieces[1]" class="variant rigid">{{ pieces[1] }}</span>
+          </template>
+          <span v-else class="two-lines">{{ name }}</span>
         </button>
         <div class="below in-row gap-2">
           <span v-if="subtitle" class="soft small cut-off" :title="subtitle">{{ subtitle }}</span>
@@ -101,7 +106,6 @@ const withUnitsJoined = (text: string): string => text.replaceAll(/(?<=\d) /g, '
 }
 
 .open {
-  display: block;
   max-width: 100%;
   line-height: 18px;
   font-variant-numeric: normal;
@@ -111,20 +115,21 @@ const withUnitsJoined = (text: string): string => text.replaceAll(/(?<=\d) /g, '
   font-weight: 500;
 }
 
-.open span {
+.two-lines {
   display: -webkit-box;
   overflow: hidden;
   overflow-wrap: anywhere;
   -webkit-box-orient: vertical;
-  -webkit-line-clamp: 1;
+  -webkit-line-clamp: 2;
 }
 
-.open.alone span {
-  -webkit-line-clamp: 2;
+.variant {
+  white-space: pre;
 }
 
 .below {
   line-height: 18px;
+  font-variant-numeric: normal;
 }
 
 /* The button for notes takes no room from the name. */

@@ -41,6 +41,7 @@ import { runs } from '../../stores/runs'
 <style scoped>
 input {
   flex: 1 0 250px;
+  min-height: 28px;
 }
 
 select {

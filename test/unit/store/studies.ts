@@ -31,7 +31,7 @@ export async function recordStudies(database: string): Promise<void> {
   const comparison = performed(figureDesign(timeouts), timeouts, (plan, round) => ({
     values: { availability: (plan.loads[0]!.client.readTimeoutMs === 500 ? 0.8 : 0.99) + round / 1_000 },
   }))
-  const stuck = { values: { 'recovery.from_heal': 13_000 } }
+  const stuck = { values: { 'recovery.from_heal': 13_000 }, backMs: 16_000 }
   const checkup = await checkedUp('shop', (id) => (id === 'payments-down' ? stuck : undefined), {
     only: ['payments-down', 'stock-silent'],
   })
