@@ -1,5 +1,8 @@
 /** The open result, and saving its report. */
+import { nextTick } from 'vue'
 import type { ReportFormat } from '@shared/result/formats'
+import { checkup } from './checkup'
+import { comparison } from './comparison'
 import { call, loadable } from './engine'
 import { navigation } from './navigation'
 import { saveFile } from './notice'
@@ -12,13 +15,24 @@ export const result = createStore('result', () => {
   const save = (format: ReportFormat): Promise<void> =>
     saveFile(() => call('report:save', { run: model.value!.report.run, format }))
 
-  /** Shows the result of a run on the Result screen, or that of a repeat on its own. */
+  /** Shows the result of a run on the Result screen, or that of a study on its own. */
   async function open(run: string): Promise<void> {
-    if (runs.runs.some((one) => one.run === run && one.repeat)) return repeat.open(run)
+    const entry = runs.find(run)
+    if (entry?.repeat) return repeat.open(run)
+    if (entry?.study?.kind === 'checkup') return checkup.open(run)
+    if (entry?.study) return openComparison(run)
     navigation.go('result')
     if (model.value?.report.run !== run) model.value = null
     await load({ run })
     await judgeAgain(run)
+  }
+
+  /** Its result stands below the form of the Compare screen. */
+  async function openComparison(id: string): Promise<void> {
+    navigation.go('compare')
+    await comparison.open(id)
+    await nextTick()
+    if (comparison.shown?.result.comparison === id) document.querySelector('.screen article')?.scrollIntoView()
   }
 
   /** Adds what today's rules make of an old run. The reported result is already shown. */
