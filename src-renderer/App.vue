@@ -29,12 +29,17 @@ import { systems } from './stores/systems'
 
 useKeys()
 
+/** the screen of the study in progress; null = there is none */
+const study = computed(() => (checkup.isMeasuring ? 'checkup' : comparison.isMeasuring ? 'compare' : null))
+/** The runs of a study send no frames, so Live shows the study itself. */
+const shown = computed(() => (navigation.screen === 'live' && study.value) || navigation.screen)
+
 const components = Object.entries(
   import.meta.glob<Component>('./screens/*/*Screen.vue', { eager: true, import: 'default' }),
 )
 /** For the screen `home`, this is `HomeScreen.vue` in any folder of `screens`. */
 const component = computed(
-  () => components.find(([path]) => path.toLowerCase().endsWith(`/${navigation.screen}screen.vue`.toLowerCase()))![1],
+  () => components.find(([path]) => path.toLowerCase().endsWith(`/${shown.value}screen.vue`.toLowerCase()))![1],
 )
 
 const unsubscribe: (() => void)[] = []
@@ -67,6 +72,11 @@ watch(
     if (isHidden) navigation.go('drills')
   },
 )
+
+/** A study that was being watched stays in view when it ends, unless the queue has the next thing to watch. */
+watch(study, (now, before) => {
+  if (before && !now && navigation.screen === 'live' && queue.entries.length === 0) navigation.go(before)
+})
 
 /**
  * Opens the result of a completed run if it was being watched. The result of a run that was stopped doesn't open by

@@ -2,7 +2,7 @@
 import { onBeforeUnmount, onMounted } from 'vue'
 import { examples } from './stores/lists'
 import { live } from './stores/live'
-import { navigationItems, navigation } from './stores/navigation'
+import { navigation, shortcuts } from './stores/navigation'
 import { ownSystems } from './stores/ownSystems'
 import { planner } from './stores/planner'
 import { timeView } from './stores/timeView'
@@ -51,7 +51,7 @@ export function useKeys(): void {
     if (isCommand && event.shiftKey) return event.code === 'Period' ? () => void live.stop() : null
     if (isCommand) {
       if (event.key === 'Enter') return () => void runSelected()
-      const item = navigationItems.find(({ key }) => key === event.key.toUpperCase())
+      const item = shortcuts.find(({ key }) => key === event.key.toUpperCase())
       return item ? () => navigation.go(item.screen) : null
     }
     if (event.key === '?') return () => (navigation.isHelpOpen = true)

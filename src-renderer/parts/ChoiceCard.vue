@@ -1,6 +1,6 @@
-<!-- One of several ways to begin: what it is, and its buttons. -->
+<!-- One of several ways to begin: what it is, and its buttons. The slot `text` replaces the text. -->
 <script setup lang="ts">
-defineProps<{ title: string; text: string; icon?: string }>()
+defineProps<{ title: string; text?: string; icon?: string }>()
 </script>
 
 <template>
@@ -11,7 +11,9 @@ defineProps<{ title: string; text: string; icon?: string }>()
       </svg>
       {{ title }}
     </h2>
-    <p class="soft prose">{{ text }}</p>
+    <slot name="text"
+      ><p class="soft prose">{{ text }}</p></slot
+    >
     <div class="buttons flexible wrap gap-2"><slot /></div>
   </section>
 </template>

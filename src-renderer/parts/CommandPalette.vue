@@ -1,4 +1,4 @@
-<!-- Finds screens, plans, scenarios, recent runs and actions by name, and faults by what people call them. Opened with Ctrl+K. -->
+<!-- Finds screens, systems, plans, scenarios, recent runs and actions by name, and faults by what people call them. Opened with Ctrl+K. -->
 <script setup lang="ts">
 import { DialogContent, DialogDescription, DialogOverlay, DialogPortal, DialogRoot, DialogTitle } from 'reka-ui'
 import { computed, nextTick, ref, watch } from 'vue'
@@ -11,11 +11,13 @@ import { call } from '../stores/engine'
 import { library } from '../stores/library'
 import { examples, scenarios } from '../stores/lists'
 import { live } from '../stores/live'
-import { navigationItems, navigation } from '../stores/navigation'
+import { navigation, shortcuts } from '../stores/navigation'
 import { valueOf } from '../stores/notice'
+import { ownSystems } from '../stores/ownSystems'
 import { planner } from '../stores/planner'
 import { result } from '../stores/result'
 import { runs } from '../stores/runs'
+import { systemPage } from '../stores/systemPage'
 
 const isOpen = defineModel<boolean>('open', { required: true })
 
@@ -33,7 +35,7 @@ const FAULTS_MAX = 4
 
 const commands = computed((): Command[] => [
   ...(live.isRunning ? [{ name: t.live.stop, kind: t.app.palette.action, run: () => void live.stop() }] : []),
-  ...navigationItems.map(({ screen }) => ({
+  ...shortcuts.map(({ screen }) => ({
     name: t.app.nav[screen],
     also: screen,
     kind: t.app.palette.screen,
@@ -43,6 +45,11 @@ const commands = computed((): Command[] => [
     ? [{ name: t.live.playground, kind: t.app.palette.action, run: () => void startPlayground() }]
     : []),
   { name: t.plans.create, kind: t.app.palette.action, run: () => (planner.openNew(), navigation.go('plans')) },
+  ...ownSystems.all.map(({ id, name }) => ({
+    name,
+    kind: t.app.palette.system,
+    run: () => void systemPage.openOwn(ownSystems.open(id)),
+  })),
   ...library.plans.map(({ id, name, title }) => ({
     name: title ?? name,
     kind: t.app.palette.own,
@@ -60,6 +67,11 @@ const commands = computed((): Command[] => [
       scenarios.openId = id
       navigation.go('scenarios')
     },
+  })),
+  ...systemPage.builtIns.map(({ reference, name }) => ({
+    name,
+    kind: t.app.palette.system,
+    run: () => systemPage.openBuiltIn(reference),
   })),
   ...runs.runs.slice(0, RUNS_MAX).map(({ run, title, started }) => ({
     name: `${title}, ${localTime(started)}`,
@@ -106,7 +118,7 @@ const found = computed(() => {
 watch(found, () => (chosen.value = 0))
 watch(isOpen, (open) => {
   search.value = ''
-  if (open) void Promise.all([library.load(), examples.load(), scenarios.load(), runs.load()])
+  if (open) void Promise.all([ownSystems.load(), library.load(), examples.load(), scenarios.load(), runs.load()])
 })
 
 function perform(command: Command | undefined): void {
@@ -146,7 +158,7 @@ function pressKey(event: KeyboardEvent): void {
           <li
             v-for="(command, i) in found"
             :id="`command-${i}`"
-            :key="`${command.kind} ${command.name}`"
+            :key="i"
             class="flexible gap-4"
             role="option"
             :aria-selected="i === chosen"

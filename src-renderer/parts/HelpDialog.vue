@@ -1,23 +1,28 @@
-<!-- The list of keyboard shortcuts. -->
+<!-- The list of keyboard shortcuts, and the way to the catalogue of faults. -->
 <script setup lang="ts">
 import { t } from '../i18n'
-import { navigationItems } from '../stores/navigation'
+import { navigation, shortcuts } from '../stores/navigation'
 import DialogBox from './DialogBox.vue'
 
 const isOpen = defineModel<boolean>('open', { required: true })
 const KEYS = [
-  ...navigationItems.map(({ screen, key }) => ({ keys: ['Ctrl', key], text: t.app.nav[screen] })),
+  ...shortcuts.map(({ screen, key }) => ({ keys: ['Ctrl', key], text: t.app.nav[screen] })),
   { keys: ['Ctrl', 'K'], text: t.app.palette.title },
   { keys: ['Ctrl', 'Enter'], text: t.app.help.run },
   { keys: ['Ctrl', 'Shift', '.'], text: t.app.help.stop },
   { keys: ['Esc'], text: t.app.help.zoom },
   { keys: ['?'], text: t.app.help.help },
 ]
+
+function showFaults(): void {
+  isOpen.value = false
+  navigation.go('faults', navigation.current)
+}
 </script>
 
 <template>
-  <DialogBox v-model:open="isOpen" :title="t.app.help.title" :hint="t.app.help.help">
-    <dl class="facts gap-2">
+  <DialogBox v-model:open="isOpen" :title="t.app.help.title" :text="t.app.help.keys">
+    <dl class="facts">
       <template v-for="entry in KEYS" :key="entry.text">
         <dt class="flexible gap-1">
           <kbd v-for="key in entry.keys" :key="key">{{ key }}</kbd>
@@ -25,9 +30,10 @@ const KEYS = [
         <dd>{{ entry.text }}</dd>
       </template>
     </dl>
-    <template #buttons
-      ><button type="button" class="action" @click="isOpen = false">{{ t.app.help.close }}</button></template
-    >
+    <template #buttons>
+      <button type="button" class="action" @click="isOpen = false">{{ t.app.help.close }}</button>
+      <button type="button" class="action" @click="showFaults">{{ t.app.nav.faults }}</button>
+    </template>
   </DialogBox>
 </template>
 

@@ -6,16 +6,19 @@ import { checkup } from '../stores/checkup'
 import { comparison } from '../stores/comparison'
 import { engine } from '../stores/engine'
 import { live } from '../stores/live'
-import { highlightedScreen, navigationItems, navigation } from '../stores/navigation'
+import { type MainScreen, navigation, navigationItems } from '../stores/navigation'
 import { trial } from '../stores/trial'
 
-const isActive = (screen: string): boolean =>
-  (live.isRunning && screen === (live.isDrill ? 'drills' : 'live')) ||
-  (trial.isBusy && screen === 'systems') ||
-  (comparison.isMeasuring && screen === 'compare') ||
-  (checkup.isMeasuring && screen === 'checkup')
+/** the screens on which something is in progress */
+const isActive = computed((): Partial<Record<MainScreen, boolean>> => ({
+  systems: trial.isBusy,
+  drills: live.isRunning && live.isDrill,
+  live: (live.isRunning && !live.isDrill) || checkup.isMeasuring || comparison.isMeasuring,
+}))
 
-const current = computed(() => highlightedScreen(navigation.screen))
+const items = computed(() =>
+  navigationItems.filter(({ screen }) => screen !== 'live' || isActive.value.live || navigation.current === 'live'),
+)
 </script>
 
 <template>
@@ -28,17 +31,18 @@ const current = computed(() => highlightedScreen(navigation.screen))
       {{ t.app.name }}
     </p>
     <button
-      v-for="item in navigationItems"
+      v-for="item in items"
       :key="item.screen"
       type="button"
       class="item in-row soft"
-      :aria-current="current === item.screen ? 'page' : undefined"
+      :class="item.screen"
+      :aria-current="navigation.current === item.screen ? 'page' : undefined"
       :aria-keyshortcuts="`Control+${item.key}`"
       @click="navigation.go(item.screen)"
     >
       <svg width="18" height="18" viewBox="0 0 20 20" aria-hidden="true"><path :d="item.icon" /></svg>
       {{ t.app.nav[item.screen] }}
-      <span v-if="isActive(item.screen)" class="dot to-end" role="img" :aria-label="t.app.nav.running" />
+      <span v-if="isActive[item.screen]" class="dot to-end" role="img" :aria-label="t.app.nav.running" />
     </button>
     <div class="foot">
       <button type="button" class="item in-row soft" aria-keyshortcuts="?" @click="navigation.isHelpOpen = true">
@@ -95,6 +99,10 @@ svg path {
   background: var(--selected);
   color: var(--text);
   font-weight: 600;
+}
+
+.item.live {
+  margin-top: var(--gap-3);
 }
 
 .dot {

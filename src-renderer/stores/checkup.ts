@@ -12,6 +12,16 @@ import { navigation } from './navigation'
 import { saveFile, valueOf } from './notice'
 import { queue } from './queue'
 import { createStore } from './store'
+import { systems } from './systems'
+
+/** Whether a check-up was stopped or cut off, or its time budget has left experiments out. */
+export const canContinue = ({ end, left_out }: CheckupEntry): boolean => end !== 'COMPLETED' || left_out !== undefined
+
+const folderOf = (path: string): string => path.replace(/\/[^/]*$/, '')
+
+/** A description with a compose project can also be named by its folder, or by the compose file beside it. */
+const isSameSystem = (named: string, system: string): boolean =>
+  named === system || ([named, folderOf(named)].includes(folderOf(system)) && systems.entryOf(named)?.file === system)
 
 export const checkup = createStore('checkup', () => {
   const system = ref('faultline')
@@ -58,15 +68,33 @@ export const checkup = createStore('checkup', () => {
     await begin(JSON.stringify(chosen), chosen.system.split('/').at(-1)!, () => call('checkup:start', chosen))
   }
 
-  /** Shows the screen, and starts the whole check-up of a system. @param chosen a name, or the path of a description */
-  async function startFor(chosen: string): Promise<void> {
+  /** Shows the form for a system. @param chosen a name, or the path of a description */
+  function prepare(chosen: string): void {
     navigation.go('checkup')
-    choose(chosen)
+    if (chosen !== system.value) choose(chosen)
     if (!isMeasuring.value) shown.value = null
+  }
+
+  /** Shows the screen, and starts the whole check-up of a system. */
+  async function startFor(chosen: string): Promise<void> {
+    choose(chosen)
+    prepare(chosen)
     await start()
   }
 
-  const resume = (id: string): Promise<void> => begin(id, id, () => call('checkup:continue', { checkup: id }))
+  async function resume(id: string): Promise<void> {
+    navigation.go('checkup')
+    const name =
+      stored.value
+        .find((one) => one.checkup === id)
+        ?.system.split('/')
+        .at(-1) ?? id
+    await begin(id, name, () => call('checkup:continue', { checkup: id }))
+  }
+
+  /** Returns the newest check-up of a system; null = it has none. */
+  const lastOf = (chosen: string): CheckupEntry | null =>
+    stored.value.find((one) => isSameSystem(one.system, chosen)) ?? null
 
   async function begin(key: string, name: string, send: () => ReturnType<typeof call<'checkup:start'>>): Promise<void> {
     await queue.start({ key, title: texts.grammar.labelled(t.app.nav.checkup, name), stop: 'study:stop' }, send)
@@ -89,14 +117,15 @@ export const checkup = createStore('checkup', () => {
   function watchProgress(): () => void {
     return window.faultline.onStudy((sent) => {
       if (sent.kind !== 'checkup') return
+      const before = progress.value?.study
       progress.value = unpacked(sent)
       shown.value = progress.value.result
-      if (sent.step === 'ended') void list()
+      if (sent.step === 'ended' || sent.study !== before) void list()
     })
   }
 
   return {
     ...{ system, settings, budget, budgetMs, skipped, preview, problem, progress, shown, stored, isMeasuring },
-    ...{ subject, foresee, choose, start, startFor, resume, open, list, save, watchProgress },
+    ...{ subject, foresee, choose, prepare, start, startFor, resume, lastOf, open, list, save, watchProgress },
   }
 })

@@ -1,13 +1,13 @@
 /** A question about any plan as its form has it, and the plan with `compare` that it becomes. */
 import { parse } from 'yaml'
-import type { Text } from '@shared/languages/text'
 import { valuesIn, withComparison } from '@shared/plan/editing/compare-edit'
 import { valueAt } from '@shared/plan/editing/edit'
 import { understood } from '@shared/plan/editing/typed'
-import { outlineOf, parsePlan } from '@shared/plan/parse'
+import { parsePlan } from '@shared/plan/parse'
 import type { Field } from '@shared/plan/reading/field'
 import { multipleOf, scaleOf } from '@shared/plan/variants/scale'
 import { descriptions } from './descriptions'
+import type { PlanValue } from './planValues'
 
 export interface QuestionForm {
   kind: 'figures' | 'search'
@@ -18,37 +18,6 @@ export interface QuestionForm {
   find: string
   between: [string, string]
   trials: Record<QuestionForm['kind'], number>
-}
-
-/** A value of a plan that can differ between runs. */
-export interface PlanValue {
-  /** with the id of a fault instead of its index */
-  path: string
-  /** as problems have it */
-  at: string
-  help: Text
-  isNumber: boolean
-  /** as written, or its default; may be empty */
-  value: string
-}
-
-const OFFERED = /^(timeline|load|cluster|slos)\b/
-const NAMES = /\.(id|name|fault|phase|until)$/
-
-/** Returns what the reader of plans looks for in this one, so that the settings of its system are included. */
-export function planValues(text: string): PlanValue[] {
-  return [...(outlineOf(text, descriptions.value)?.source.values ?? [])]
-    .filter(([at]) => OFFERED.test(at) && !NAMES.test(at))
-    .map(([at, { kind, help, initial, format }]) => ({
-      path: at.replace(
-        /^timeline\[\d+\]/,
-        (entry) => `timeline.${String(parse(valueAt(text, `${entry}.id`) ?? '""'))}`,
-      ),
-      at,
-      help,
-      isNumber: !['flag', 'text', 'choice'].includes(kind),
-      value: valueAt(text, at) ?? (initial == null ? '' : format(initial as never)),
-    }))
 }
 
 /** Returns the form with what the plan's own `compare` asks, if it runs the plan. */

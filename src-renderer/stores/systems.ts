@@ -2,6 +2,7 @@
 import { shallowRef } from 'vue'
 import type { Result } from '@shared/api/contract'
 import type { SystemEntry } from '@shared/api/systems'
+import type { Description } from '@shared/system/description'
 import { isFileReference, withReferences } from '@shared/system/in-plan'
 import { descriptions } from './descriptions'
 import { call } from './engine'
@@ -28,6 +29,12 @@ export const systems = createStore('systems', () => {
     const entry = files.value.get(keyOf(reference)) ?? null
     if (entry === null) void find(reference)
     return entry
+  }
+
+  /** Returns null where `entryOf` does, and for a description with errors. */
+  function descriptionOf(reference: string): Description | null {
+    const found = entryOf(reference)?.found
+    return found && 'description' in found ? found.description : null
   }
 
   /** Reads a description, also if it was read before. */
@@ -92,5 +99,5 @@ export const systems = createStore('systems', () => {
     return accepted.ok || accepted.error.code === 'untrusted' ? trusted(send) : accepted
   }
 
-  return { shipped, asked, entryOf, read, refresh, choose, withWholePaths, trusted }
+  return { shipped, asked, entryOf, descriptionOf, read, refresh, choose, withWholePaths, trusted }
 })

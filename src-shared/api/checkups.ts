@@ -27,6 +27,7 @@ export type CheckupPreview = z.infer<typeof preview>
 const entry = z.object({
   checkup: z.string(),
   title: z.string(),
+  system: z.string(),
   started: z.string(),
   end: z.enum(['COMPLETED', 'CANCELED', 'ERRORED']).nullable(),
   summary: textSchema.nullable(),

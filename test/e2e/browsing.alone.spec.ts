@@ -1,5 +1,6 @@
 /** Whatever a person looks at during a run, its result stays valid. */
 import { expect, newestResult, testInSharedWindow as test } from './lab'
+import { SCREEN_KEYS } from './screens'
 
 const PLAN = `faultline: 1
 title: Browsing
@@ -8,8 +9,6 @@ load: { rate: 20/s }
 phases: { warmup: 0s, baseline: 1s, faults: 3s, recovery: 0s }
 expect: [{ metric: availability, is: ">= 50%" }]
 `
-
-const SCREENS = ['Home', 'Systems', 'Plans', 'Live', 'Runs', 'Compare', 'Scenarios', 'Drills', 'Faults', 'Settings']
 
 test('browsing through all screens does not disturb a run', async ({ lab: { page } }) => {
   const started = await page.evaluate((text) => window.faultline.call('run:start', { text }), PLAN)
@@ -21,8 +20,8 @@ test('browsing through all screens does not disturb a run', async ({ lab: { page
     })
   let rounds = 0
   for (; await isRunning(); rounds++) {
-    for (const screen of SCREENS) {
-      await page.getByRole('navigation', { name: 'Screens' }).getByRole('button', { name: screen }).click()
+    for (const key of SCREEN_KEYS) {
+      await page.keyboard.press(`Control+${key}`)
       await expect(page.getByRole('main')).not.toBeEmpty()
     }
   }

@@ -4,6 +4,7 @@ import { join } from 'node:path'
 import { expectAccessible } from './axe'
 import { expect, saveInto, shoot, test } from './lab'
 import { expectToFit } from './layout'
+import { entry, openBuiltIn } from './screens'
 
 const RUNS_MS = 180_000
 
@@ -12,7 +13,7 @@ test('a check-up finds that users of a shop without a timeout hang, and the next
 }) => {
   test.setTimeout(3 * RUNS_MS)
   const { page, app } = lab
-  await page.getByRole('navigation').getByRole('button', { name: 'Check-up' }).click()
+  await page.keyboard.press('Control+u')
   await expect(page.getByLabel('The leader crashes')).toBeChecked()
   await page.getByLabel('System').selectOption('shop')
   await page.getByLabel('Settings').fill('payTimout=0s')
@@ -36,6 +37,8 @@ test('a check-up finds that users of a shop without a timeout hang, and the next
   await page.locator('[data-id="experiments"] summary').click()
   const row = page.getByRole('row', { name: /^payments doesn’t answer/ })
   await page.getByRole('button', { name: 'Stop', exact: true }).click()
+  await expect(page.getByRole('button', { name: 'Continue' })).toBeInViewport()
+  await shoot(page, 'checkup-stopped')
   await page.getByRole('button', { name: 'Continue' }).click()
   await expect(page.getByRole('row', { name: /No fault/ })).toContainText('Works', { timeout: RUNS_MS })
 
@@ -43,8 +46,7 @@ test('a check-up finds that users of a shop without a timeout hang, and the next
   await expect(row).toContainText(/Not tried.*time budget/)
   await page.getByRole('button', { name: 'Continue' }).click()
   await expect(row).toContainText('Waiting')
-  await page.getByRole('navigation').getByRole('button', { name: 'Live' }).click()
-  await page.getByRole('button', { name: 'Show check-up' }).click()
+  await entry(page, 'Live').click() // it shows the check-up, which stays in view when it ends
   // The waiting orders can also crowd out other requests, which is a second weakness.
   const weakness = page.locator('[id^="weakness-"]', { hasText: 'long-wait:orders->payments' })
   await expect(weakness).toContainText('not confirmed', { timeout: RUNS_MS })
@@ -69,8 +71,14 @@ test('a check-up finds that users of a shop without a timeout hang, and the next
   await page.getByRole('menuitem', { name: 'payments doesn’t answer' }).click()
   await expect(page.getByText('payments-silent').first()).toBeVisible()
 
-  await page.getByRole('navigation').getByRole('button', { name: 'Check-up' }).click()
+  await openBuiltIn(page, 'Shop')
+  const last = page.getByRole('region', { name: 'Last check-up' })
+  await expect(last).toContainText(/weakness/i)
+  await expect(last.getByRole('button', { name: 'Continue' })).toBeVisible()
+  await expectToFit(lab, 'checkup-of-system')
+  await last.getByRole('button', { name: 'Open check-up' }).click()
   await page.getByRole('button', { name: 'New check-up' }).click()
+  await expect(page.getByRole('button', { name: 'Continue' })).toBeInViewport()
   await page.getByLabel('System').selectOption('shop')
   await page.getByLabel('Settings').fill('payTimeout=500ms')
   await page.getByLabel('Settings').blur()

@@ -10,6 +10,7 @@ import { model } from '../unit/report/model'
 import { closing, header } from '../unit/store/records'
 import { expect, saveInto, shoot, testInChinese as test } from './lab'
 import { expectToFit, resize } from './layout'
+import { entry, SCREEN_KEYS } from './screens'
 
 test.describe.configure({ mode: 'default' }) // one after another, so that one window is enough
 
@@ -37,19 +38,25 @@ const englishOn = (page: Page): Promise<string[]> =>
 
 test('every screen is in Chinese and fits', async ({ lab }) => {
   const { page } = lab
-  const screens = page.getByRole('navigation').locator('[aria-keyshortcuts^="Control+"]')
-  const names = await screens.allInnerTexts()
-  expect(names).toContain('故障演练')
-  for (const [i, name] of names.entries()) {
-    await page.keyboard.press(
-      (await screens.nth(i).getAttribute('aria-keyshortcuts'))!.replace(/.$/, (key) => key.toLowerCase()),
-    )
-    await expect(page.locator('nav [aria-current]')).toContainText(name)
-    if (name === '事故案例') await expect(page.locator('[data-configuration]')).toHaveCount(2)
-    if (name === '故障库') await page.locator('summary').first().press('Enter')
+  const shows = async (name: string): Promise<void> => {
     expect.soft(await englishOn(page), name).toEqual([])
     await expectToFit(lab, `zh-${name}`)
   }
+  await expect(page.getByRole('navigation')).toContainText('故障演练')
+  for (const key of SCREEN_KEYS) {
+    const before = await page.getByRole('main').innerText()
+    await page.keyboard.press(`Control+${key}`)
+    if (key !== '1') await expect(page.getByRole('main')).not.toHaveText(before, { useInnerText: true })
+    if (key === '6') await expect(page.locator('[data-configuration]')).toHaveCount(2)
+    if (key === '8') await page.locator('summary').first().press('Enter')
+    await shows(`screen-${key}`)
+  }
+  await entry(page, '系统').click()
+  await page.getByRole('button', { name: 'Shop', exact: true }).click()
+  await shows('system')
+  await page.getByRole('button', { name: '参数对比' }).click()
+  await page.getByLabel('参数 1', { exact: true }).selectOption({ label: '读超时' })
+  await shows('system-compare')
 })
 
 test('a run that is stopped, and its result, are in Chinese', async ({ lab }) => {
@@ -90,7 +97,7 @@ test('a repeat, and runs side by side, are in Chinese', async ({ lab }) => {
     expect.soft(await englishOn(page), name).toEqual([])
     await expectToFit(lab, `zh-${name}`)
   }
-  await page.getByRole('button', { name: '计划', exact: true }).click()
+  await entry(page, '实验').click()
   await page.getByRole('button', { name: '购物车服务', exact: true }).click()
   await page.getByLabel('运行次数').fill('2')
   await shows('plan')
@@ -121,10 +128,10 @@ test('a repeat, and runs side by side, are in Chinese', async ({ lab }) => {
     store.saveModel(which, { ...model, planText: text, report: { ...model.report, run: which } })
   }
   store.close()
-  await page.getByRole('button', { name: '事故案例', exact: true }).click()
+  await page.keyboard.press('Control+6')
   await page.getByRole('main').getByRole('button', { name: '对比' }).click()
   await expect(page.locator('.fact').first()).toBeVisible()
   await shows('side-by-side')
-  await page.getByRole('button', { name: '运行记录', exact: true }).first().click()
+  await entry(page, '结果').click()
   await shows('runs')
 })

@@ -1,9 +1,10 @@
 /** Comparing configurations: a forecast at once, then trials on real clusters. */
 import { expectAccessible } from './axe'
 import { expect, shoot, testInSharedWindow as test } from './lab'
+import { openCompare } from './screens'
 
 test('a new user gets a forecast at once, and then measures it', async ({ lab: { page } }) => {
-  await page.getByRole('button', { name: 'Compare', exact: true }).click()
+  await openCompare(page)
   const forecast = page.getByRole('region', { name: 'Forecast' })
   const caption = forecast.getByRole('img')
   await expect(caption).toBeVisible()
@@ -42,7 +43,7 @@ test('a new user gets a forecast at once, and then measures it', async ({ lab: {
 })
 
 test('two varied values become a grid with a heatmap', async ({ lab: { page } }) => {
-  await page.getByRole('button', { name: 'Compare', exact: true }).click()
+  await openCompare(page)
   await page.getByLabel('Vary another value').selectOption({ label: 'PreVote' })
   await page.getByLabel('PreVote of configuration 2').selectOption({ label: 'off' })
   await page.getByRole('button', { name: 'Compare all 6 combinations' }).click()

@@ -16,7 +16,6 @@ test('a compose file is opened, tried, given recorded requests, played with, and
   const button = (name: string) => page.getByRole('button', { name, exact: true })
   await resize(lab, 1024, 700)
 
-  await button('Describe your system').click()
   await shoot(page, 'compose-start')
   await choose(lab, [join(folder, 'compose.yaml')])
   await button('Open a compose file…').click()
@@ -43,7 +42,7 @@ test('a compose file is opened, tried, given recorded requests, played with, and
   await expectAccessible(page)
   await shoot(page, 'compose-recording')
   await button('Finish').click()
-  await expect(page.locator('.cm-content')).toContainText('GET /orders')
+  await expect(page.getByRole('region', { name: 'Requests', exact: true })).toContainText('GET /orders')
   await expect(trial).toContainText('added 1 to system.yaml')
   await expect(page.locator('[data-link="web->pay"]')).toBeAttached()
   expect(readFileSync(join(folder, 'compose.yaml'), 'utf8')).toBe(files['compose.yaml'])
@@ -52,10 +51,9 @@ test('a compose file is opened, tried, given recorded requests, played with, and
   await resize(lab, 1024, 700)
 
   await button('Check-up').click()
-  await page.getByRole('combobox').selectOption({ label: 'kiosk' })
   await expect(page.getByText('The check-up starts it once')).toBeVisible() // its new requests may use other links
   await expect(button('Start check-up')).toBeEnabled()
-  await button('Systems').click()
+  await button('← kiosk').click()
 
   // A build that never ends is shown, and can be canceled.
   writeFileSync(join(folder, 'Dockerfile'), `${files['Dockerfile']}RUN echo compiling && sleep 600\n`)
@@ -71,16 +69,19 @@ test('a compose file is opened, tried, given recorded requests, played with, and
   await expect(page.locator('[data-link="web->pay"]')).toBeAttached()
   await shoot(page, 'compose-playground')
   await page.getByRole('button', { name: /^Stop/ }).first().click()
-  await page.getByRole('navigation').getByRole('button', { name: 'Check-up' }).click()
+  await button('Systems').click()
+  await button('Check-up').click()
   await expect(page.getByRole('checkbox', { name: 'pay answers 503', exact: true })).toBeChecked()
   await shoot(page, 'compose-checkup')
 
   await button('Systems').click()
   await button('New plan').click()
   await button('Save').click()
-  await button('Compare').first().click()
-  await page.getByLabel('Start from').selectOption({ label: 'kiosk under faults' })
-  await page.getByLabel('Field 1', { exact: true }).selectOption('cluster.env.web.TIMEOUT_MS')
+  await button('Systems').click()
+  await button('Compare').click()
+  await expect(page.getByLabel('Start from').locator(':checked')).toHaveText('kiosk under faults')
+  await page.getByLabel('Start from').selectOption('own:kiosk-under-faults.yaml')
+  await page.getByLabel('Field 1', { exact: true }).selectOption({ label: 'web: TIMEOUT_MS' })
   await page.getByLabel('Values of field 1').fill('100, 3000')
   await page.getByLabel('Values of field 1').blur()
   await shoot(page, 'compose-compare')

@@ -103,11 +103,13 @@ async function expectSecret({ page, data }: Lab): Promise<void> {
     await expect(page.getByRole('tabpanel', { name: tab })).toContainText(contains)
     seen[tab] = await page.getByRole('tabpanel', { name: tab }).innerText()
   }
-  for (const screen of ['Home', 'Runs', 'Plans', 'Live']) {
+  for (const screen of ['Home', 'Results', 'Experiments']) {
     await page.getByRole('navigation', { name: 'Screens' }).getByRole('button', { name: screen }).click()
     seen[screen] = await page.locator('body').innerText()
   }
+  await page.keyboard.press('Control+3')
   await expect(page.getByRole('button', { name: 'Declare an incident' })).toBeVisible() // Live leads to the drill
+  seen['Live'] = await page.locator('body').innerText()
   await page.keyboard.press('Control+k')
   seen['palette'] = await page.getByRole('dialog').innerText()
   await page.keyboard.press('Escape')

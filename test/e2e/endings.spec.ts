@@ -16,7 +16,7 @@ import {
 test('Stop ends a run and undoes everything; a killed engine is named and replaced; closing the window asks, and then cancels the run', async ({
   lab: { app, shell, page, data },
 }) => {
-  await page.getByRole('navigation').getByRole('button', { name: 'Plans' }).click()
+  await page.getByRole('navigation').getByRole('button', { name: 'Experiments' }).click()
   await page.getByRole('button', { name: 'Run “Leader crash under load”' }).click()
   await isServing(page)
   await expect(page.locator('[data-node]')).toHaveCount(5)

@@ -88,7 +88,7 @@ test('a run goes by clicking from Home over Live and Result to Runs; its faults 
   await expect(verdict).toContainText(headlineOf(report))
   await expect(page.locator('[data-table="expectations"] tbody tr')).toHaveCount(report.expectations.length)
 
-  await page.getByRole('button', { name: 'Runs', exact: true }).click()
+  await page.getByRole('button', { name: 'Results', exact: true }).click()
   const row = page.locator(`tr[data-run="${report.run}"]`)
   await expect(row).toContainText(headlineOf(report))
   const started = await row.locator('td.one-line').innerText()
@@ -101,6 +101,7 @@ test('a run goes by clicking from Home over Live and Result to Runs; its faults 
 test('scenarios and the catalogue of faults are listed, opened and read by keyboard', async ({ lab: { page } }) => {
   const shot = shots(page)
   await page.keyboard.press('Control+6')
+  expect(await page.getByRole('main').innerText()).not.toMatch(/\b0 incidents/) // while they are being read
   const incidents = page.getByRole('list', { name: 'Incidents' })
   await expect(incidents.getByRole('listitem').first()).toBeVisible()
   const second = incidents.getByRole('button').nth(1)
@@ -114,7 +115,14 @@ test('scenarios and the catalogue of faults are listed, opened and read by keybo
   }
   await shot('scenarios')
 
-  await page.keyboard.press('Control+8')
+  await page.getByRole('button', { name: '← Experiments' }).click()
+  await page.getByRole('searchbox').fill('switch')
+  await page.getByRole('region', { name: 'Real incidents' }).getByRole('button').first().press('Enter')
+  await expect(incidents.locator('[aria-current]')).toContainText('switch')
+
+  await page.keyboard.press('Control+2')
+  await page.getByRole('button', { name: 'New plan' }).press('Enter')
+  await page.getByRole('button', { name: 'Fault catalogue' }).press('Enter')
   await page.getByRole('searchbox', { name: 'Search faults' }).fill('latency')
   const latency = page.locator('[data-fault="latency"]')
   await latency.locator('summary').focus()

@@ -58,7 +58,7 @@ test('random edits of text and timeline lose nothing, and survive a restart', as
   await expect.poll(() => textOf(page)).toContain('# the last line')
   const after = await textOf(page)
   await page.reload()
-  await page.getByRole('button', { name: 'Plans' }).click()
+  await page.getByRole('button', { name: 'Experiments' }).click()
   await expect(page.getByText('Unsaved changes')).toBeVisible()
   expect(await textOf(page)).toBe(after)
   await page.getByRole('button', { name: 'Undo' }).click()

@@ -1,6 +1,7 @@
 /** Home: the queue when a run can't start now, and the font. */
 import { acquireMeasuring, runtimeFolder } from '../../src-main/janitor/measuring'
 import { expect, shoot, testInSharedWindow as test } from './lab'
+import { entry } from './screens'
 
 test('while another process measures, a run waits in the queue, can be canceled, and begins in its turn', async ({
   lab: { page, data },
@@ -31,8 +32,12 @@ test('while another process measures, a run waits in the queue, can be canceled,
   await page.getByRole('button', { name: /^Stop/ }).click()
   await expect(queue).toBeHidden()
   await expect(page.getByRole('region', { name: 'Playground', exact: true })).toBeVisible()
+  await entry(page, 'Home').click()
+  await entry(page, 'Live').click()
   await page.getByRole('button', { name: /^Stop/ }).click()
   await expect(page.getByRole('navigation').getByRole('img')).toBeHidden()
+  await entry(page, 'Home').click()
+  await expect(entry(page, 'Live')).toBeHidden()
 })
 
 test('the window brings its own fonts, which the content policy lets load', async ({ lab: { page } }) => {

@@ -107,13 +107,21 @@ test('a Procfile becomes a tried description, a plan and a result, and starts a 
   await expect(page.getByRole('button', { name: 'Open “shop”' })).toBeVisible()
   await shoot(page, 'own-home')
   await page.getByRole('button', { name: 'Open “shop”' }).click()
+  await expect(page.getByRole('region', { name: 'Requests', exact: true })).toContainText('POST /orders')
+  await expectAccessible(page)
+  await expectToFit(lab, 'own-overview')
   await page.getByRole('button', { name: 'Start check-up' }).click()
   const stop = page.getByRole('button', { name: 'Stop', exact: true })
-  await expect(page.locator('nav [aria-current]')).toContainText('Check-up')
+  await expect(page.locator('nav [aria-current]')).toContainText('Systems')
   await expect(stop).toBeVisible()
   await shoot(page, 'own-checkup')
   await stop.click()
   await expect(page.getByRole('button', { name: /^Stop/ })).toBeHidden()
+  await page.getByRole('button', { name: '← shop' }).click()
+  await expect(page.getByRole('region', { name: 'Last check-up' }).getByRole('button')).toHaveText([
+    'Open check-up',
+    'Continue',
+  ])
 })
 
 test('the editor completes, points at errors, keeps unsaved text, and asks before it replaces a changed file', async ({
@@ -128,6 +136,7 @@ test('the editor completes, points at errors, keeps unsaved text, and asks befor
   await answerWith(lab, data)
   await page.getByRole('button', { name: 'A service with database and cache…' }).click()
   await expect(page.locator('[data-link="web->db"]')).toBeAttached()
+  await page.getByRole('tab', { name: 'Description' }).click()
 
   const head = 'system: 1\nname: Mine\nrequests: { home: GET / }\nservices:\n  web:\n    run: ./absent\n'
   await paste(page, `${head}    replcas: 2\n    `)
@@ -162,10 +171,13 @@ testInChinese('the copy of an example works at once, and starts the playground',
   const { page } = lab
   await page.keyboard.press('Control+d')
   await page.getByRole('button', { name: '有 leader 的集群' }).click()
+  await page.getByRole('tab', { name: '描述文件' }).click()
   await page.locator('.cm-content').press('Control+Enter')
   await page.getByRole('button', { name: '允许执行' }).click()
   await expect(page.getByText('系统与描述一致。')).toBeVisible()
   await expectToFit(lab, 'zh-own-cluster')
+  await page.getByRole('tab', { name: '概览' }).click()
+  await expectToFit(lab, 'zh-own-overview')
   await page.getByRole('button', { name: '自由实验' }).click()
   await expect(page.locator('.strip[data-state="SERVING"]')).toBeVisible()
   await page.getByRole('button', { name: '停止', exact: true }).click()
@@ -186,6 +198,7 @@ test('a draft takes a Procfile with an OpenAPI file, and Add requests a collecti
   await page.getByRole('button', { name: 'Describe your system' }).click()
   await answerWith(lab, file('Procfile', 'web: node web.js\n'), file('openapi.json', api))
   await page.getByRole('button', { name: 'Choose files…' }).click()
+  await page.getByRole('tab', { name: 'Description' }).click()
   await expect(page.locator('.cm-content')).toContainText('listPets')
 
   await page.getByRole('button', { name: 'Add requests…' }).click()

@@ -13,7 +13,7 @@ const textOf = (page: Page): Promise<string> =>
   )
 
 test('a plan is built from an empty profile without typing YAML, and saved', async ({ lab: { page } }) => {
-  await page.getByRole('button', { name: 'Plans' }).first().click()
+  await page.getByRole('button', { name: 'Experiments' }).first().click()
   await shoot(page, 'plans')
   await page.getByRole('button', { name: 'New plan' }).click()
   await page.keyboard.type('Slow leader, then a crash')
@@ -175,7 +175,7 @@ test('a plan is built, run and stopped, and its report saved, with the keyboard 
 
 test('dragging a bar changes only its time, and undo restores the text to the byte', async ({ lab }) => {
   const { page } = lab
-  await page.getByRole('button', { name: 'Plans' }).first().click()
+  await page.getByRole('button', { name: 'Experiments' }).first().click()
   await page.getByRole('button', { name: 'Leader crash under load', exact: true }).click()
   await expect.poll(() => textOf(page)).toContain("# The leader's process is killed")
   const before = await textOf(page)
@@ -217,7 +217,7 @@ test('a dropped file is saved, renamed, copied, deleted and restored, and unsave
   await page.locator('[data-fault="crash-1"]').press('Delete')
   await expect(page.locator('[data-fault="crash-1"]')).toBeHidden()
   await page.reload()
-  await page.getByRole('button', { name: 'Plans' }).first().click()
+  await page.getByRole('button', { name: 'Experiments' }).first().click()
   await expect(page.getByText('Unsaved changes')).toBeVisible()
   await expect(page.locator('[data-fault="crash-1"]')).toBeHidden()
   appendFileSync(file, 'seed: 7\n')

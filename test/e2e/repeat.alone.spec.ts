@@ -17,7 +17,7 @@ expect: [{ metric: availability, is: ">= 50%" }]
 test('a plan runs twice, and the list has one entry for both runs', async ({ lab: { page, data } }) => {
   mkdirSync(join(data, 'plans'), { recursive: true })
   writeFileSync(join(data, 'plans', 'quiet.yaml'), PLAN)
-  await page.getByRole('button', { name: 'Plans', exact: true }).click()
+  await page.getByRole('button', { name: 'Experiments', exact: true }).click()
   await page.getByRole('button', { name: 'Quiet', exact: true }).click()
   await page.getByLabel('Number of runs').fill('2')
   await expect(page.getByText('about 10 s')).toBeVisible()
@@ -25,7 +25,7 @@ test('a plan runs twice, and the list has one entry for both runs', async ({ lab
   await expect(page.getByText('Run 2 of 2')).toBeVisible()
   await expect(page.getByText('HELD IN 2 OF 2')).toBeVisible()
 
-  await page.getByRole('button', { name: 'Runs', exact: true }).first().click()
+  await page.getByRole('button', { name: 'Results', exact: true }).first().click()
   await expect(page.locator('tr[data-run]')).toHaveCount(1)
   await page.getByRole('button', { name: /^Open “Quiet”/ }).click()
   await page

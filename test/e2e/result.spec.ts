@@ -136,7 +136,7 @@ test('the player of a result moves the cursor of its charts and covers none of t
 test('the first screen of a bad result has verdict, reason, expectations, figures and timeline', async ({ lab }) => {
   const { page, data } = lab
   record(data, { ...model, violation, report: { ...model.report, valid: false, invalid: [REASON] } })
-  await page.getByRole('button', { name: 'Runs', exact: true }).click()
+  await page.getByRole('button', { name: 'Results', exact: true }).click()
   const row = page.locator(`tr[data-run="${RUN}"]`)
   await expect(row).toContainText('INVALID')
   await expect(row).toContainText(REASON)
@@ -272,7 +272,7 @@ testInChinese('the story and the player are in Chinese, and log lines stay as th
   const shop = judgeShop({ course: ofOrders(() => REFUSED), logs })
   record(data, { ...shop, report: { ...shop.report, run: RUN } })
   await resize(lab, 1024, 700)
-  await page.getByRole('button', { name: '运行记录', exact: true }).click()
+  await page.getByRole('navigation').getByRole('button', { name: '结果' }).click()
   await page.locator(`tr[data-run="${RUN}"]`).getByRole('button').click()
   await page.getByRole('button', { name: '为什么？' }).click()
   const row = page.locator('[data-id="course"] tr', { hasText: 'web 的日志：error: payments refused' })
@@ -294,7 +294,7 @@ function record(data: string, result: ReportModel, planText?: string): void {
 }
 
 async function open(page: Page): Promise<void> {
-  await page.getByRole('button', { name: 'Runs', exact: true }).click()
+  await page.getByRole('button', { name: 'Results', exact: true }).click()
   await page.locator(`tr[data-run="${RUN}"]`).getByRole('button').click()
 }
 

@@ -8,6 +8,7 @@ import { compared } from '../unit/report/compared'
 import { readBack, textOfHtml, textOfPdf } from '../unit/report/read-back'
 import { closing, header } from '../unit/store/records'
 import { expect, saveInto, shoot, testInSharedWindow as test } from './lab'
+import { openCompare } from './screens'
 
 const RUN = model.report.run
 
@@ -113,7 +114,7 @@ test('a comparison is saved in every format, with its answer', async ({ lab: { a
   store.studies.close(id, 'COMPLETED', 60, comparison)
   store.close()
   await saveInto(app, data)
-  await page.getByRole('button', { name: 'Compare', exact: true }).click()
+  await openCompare(page)
   await page.getByRole('button', { name: new RegExp(`^${comparison.title}`) }).click()
   const [result, earlier] = [
     page.getByRole('region', { name: 'How was it measured?' }),

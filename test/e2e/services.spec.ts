@@ -15,6 +15,7 @@ import {
 } from './lab'
 import { cutOff, expectToFit, resize } from './layout'
 import { sendFrames, servicesFrame } from './live-frames'
+import { openBuiltIn } from './screens'
 
 process.env['FAULTLINE_TEST_DRILL_HEALTHY_MS'] = '3000'
 
@@ -32,9 +33,20 @@ async function onLink(page: Page, link: string, action: string | RegExp): Promis
 
 test('the shop is broken by hand, its film plays, and the faults become a plan', async ({ lab }) => {
   const { app, page, data } = lab
-  await page.keyboard.press('Control+3')
-  await page.getByLabel('System').selectOption('shop')
-  await page.getByRole('button', { name: 'Start playground' }).click()
+  await openBuiltIn(page, 'Shop')
+  await expect(page.getByRole('region', { name: 'Requests' })).toContainText('POST /orders')
+  await expectToFit(lab, 'services-system')
+  await page.getByRole('button', { name: 'Compare' }).click()
+  const fields = page.getByLabel('Field 1', { exact: true })
+  await expect(fields.getByRole('option').nth(1)).toHaveText('payTimeout')
+  expect((await fields.getByRole('option').allTextContents()).join()).not.toMatch(/elect|leader|cluster\.|load\./i)
+  await fields.selectOption({ label: 'payTimeout' })
+  await page.getByLabel('Values of field 1').fill('300ms, 3s')
+  await page.getByLabel('Values of field 1').blur()
+  await expect(page.getByRole('button', { name: 'Measure' })).toBeEnabled()
+  await expectToFit(lab, 'services-compare')
+  await page.getByRole('button', { name: '← Shop' }).click()
+  await page.getByRole('button', { name: 'Playground' }).click()
   await expect(page.locator('[data-label="orders->payments"]')).toHaveText(/^[1-9][\d.]*\/s$/)
   await expect(page.locator('[data-link]')).toHaveCount(6)
 
@@ -94,11 +106,21 @@ test('the shop is broken by hand, its film plays, and the faults become a plan',
   expect.soft(film.text.match(OF_CLUSTERS)).toBeNull()
 
   await page.getByRole('button', { name: 'Plan', exact: true }).click()
+  await page.getByRole('menuitem', { name: 'Run again with…' }).click()
+  const again = page.getByRole('dialog')
+  await again.getByLabel('payTimeout').fill('300ms')
+  await again.getByLabel('payTimeout').blur()
+  await expect(again.getByRole('button', { name: 'Run', exact: true })).toBeEnabled()
+  await expect(again.getByLabel(/Election timeout|Heartbeat|Nodes/)).toHaveCount(0)
+  await expectToFit(lab, 'services-run-again')
+  await again.getByRole('button', { name: 'Cancel' }).click()
+
+  await page.getByRole('button', { name: 'Plan', exact: true }).click()
   await page.getByRole('menuitem', { name: 'Save as plan' }).click()
   await expect(page.locator('[data-fault]')).toHaveCount(3)
   await expect(page.locator('.cm-content')).not.toContainText('outline')
   await expect(page.getByRole('button', { name: 'Run', exact: true })).toBeEnabled()
-  await page.getByRole('navigation', { name: 'Screens' }).getByRole('button', { name: 'Runs' }).click()
+  await page.getByRole('navigation', { name: 'Screens' }).getByRole('button', { name: 'Results' }).click()
   await expect(page.locator('[data-run]')).toHaveCount(1)
   await expectNothingOfClusters(page.locator('.screen'))
 })
@@ -131,7 +153,7 @@ phases: { warmup: 0s, baseline: 1s, faults: 1s, recovery: 0s }
     expect(await isStarted()).toBe(true)
     await expect.poll(isIdle).toBe(true)
   }
-  await page.getByRole('navigation', { name: 'Screens' }).getByRole('button', { name: 'Runs' }).click()
+  await page.getByRole('navigation', { name: 'Screens' }).getByRole('button', { name: 'Results' }).click()
   await expect(page.locator('[data-run]')).toHaveCount(2)
   await page.getByLabel('Select all runs').check()
   await page.locator('.screen').getByRole('button', { name: 'Compare', exact: true }).click()

@@ -3,6 +3,7 @@ import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expectAccessible } from './axe'
 import { expect, shoot, testInSharedWindow as test } from './lab'
+import { openCompare } from './screens'
 
 const QUIET = `faultline: 1
 title: Quiet
@@ -26,7 +27,7 @@ test('a field of any plan is compared by a figure; the comparison stops and cont
   lab: { page, data },
 }) => {
   save(data, 'quiet', QUIET)
-  await page.getByRole('button', { name: 'Compare', exact: true }).click()
+  await openCompare(page)
   await page.getByLabel('Start from').selectOption({ label: 'Quiet' })
   await page.getByLabel('Field 1', { exact: true }).selectOption('load.rate')
   await page.getByLabel('Values of field 1').fill('20/s, 80/s')
@@ -49,9 +50,10 @@ test('a field of any plan is compared by a figure; the comparison stops and cont
 
 test('a comparison of timeouts says which situation its plan lacks, and adds it', async ({ lab: { page, data } }) => {
   save(data, 'slow', SLOW)
-  await page.getByRole('button', { name: 'Compare', exact: true }).click()
-  await page.getByLabel('Start from').selectOption({ label: 'Slow leader' })
-  await page.getByLabel('Field 1', { exact: true }).selectOption('load.client.readTimeout')
+  await page.keyboard.press('Control+2')
+  await page.getByRole('button', { name: 'More actions for slow' }).click()
+  await page.getByRole('menuitem', { name: 'Compare' }).click()
+  await page.getByLabel('Field 1', { exact: true }).selectOption({ label: 'Read timeout' })
   await page.getByLabel('Values of field 1').fill('250, 1s')
   await page.getByLabel('Values of field 1').blur()
   const missing = page.getByText(/no situation in which something is dead/)
@@ -64,7 +66,7 @@ test('a comparison of timeouts says which situation its plan lacks, and adds it'
 
 test('every number of a fault leads to the search for its breaking point', async ({ lab: { page, data } }) => {
   save(data, 'slow', SLOW)
-  await page.getByRole('button', { name: 'Plans', exact: true }).click()
+  await page.getByRole('button', { name: 'Experiments', exact: true }).click()
   await page.getByRole('button', { name: 'Slow leader', exact: true }).click()
   await page
     .getByRole('group', { name: /^latency leader, from/ })
@@ -85,7 +87,7 @@ test('every number of a fault leads to the search for its breaking point', async
 test('the timeouts of trials can be typed, and the form shows the stalls that they have to survive', async ({
   lab: { page },
 }) => {
-  await page.getByRole('button', { name: 'Compare', exact: true }).click()
+  await openCompare(page)
   const typed = page.getByRole('textbox', { name: 'Election timeout of configuration 3, typed' })
   await typed.fill('1.5-3s')
   await typed.blur()

@@ -8,6 +8,7 @@ import { fileURLToPath } from 'node:url'
 import { expectAccessible } from './axe'
 import { expect, type Lab, newestResult, shoot, testInSharedWindow as test } from './lab'
 import { expectToFit } from './layout'
+import { openCompare } from './screens'
 
 const SERVICE = fileURLToPath(new URL('../../resources/systems/http-service.mjs', import.meta.url))
 const DESCRIPTION = `system: 1
@@ -86,7 +87,7 @@ test('an unknown description runs once its commands are accepted, breaks by clic
   expect((await newestResult(page)).report.host.system).toBe('Ledger')
   await shoot(page, 'result-described')
 
-  await page.getByRole('button', { name: 'Compare', exact: true }).click()
+  await openCompare(page)
   await page.getByLabel('System').selectOption({ label: 'A description…' })
   await expect(page.getByLabel('patience of configuration 2')).toHaveValue('2s')
   await expect(page.getByText('the time is known after the first trial')).toBeVisible()

@@ -32,15 +32,15 @@ test('a trainer hands out a drill from the form, and sees the result that a trai
   await button('Add a hint').click()
   await page.getByRole('textbox', { name: 'Hint 1' }).fill('Compare the disks.')
   await page.getByLabel('Lesson').fill('A slow leader stays until somebody moves it.')
-  await button('Save in Plans').click()
-  await expect(button('Saved in Plans')).toBeVisible()
+  await button('Save as plan').click()
+  await expect(button('Saved as a plan')).toBeVisible()
   await expectAccessible(page)
   await expectToFit(lab, 'drill-form')
 
   await page.getByLabel('Start from…').selectOption('drill 17-tea-shop')
   await expect(page.getByLabel('Service', { exact: true })).toHaveValue('Tea shop')
   await page.getByLabel('Start from…').selectOption({ index: 2 }) // after the heading and the empty form
-  await expect(button('Saved in Plans')).toBeVisible()
+  await expect(button('Saved as a plan')).toBeVisible()
   await button('Try it').click()
   await expect(page.locator('.strip[data-state="SERVING"]')).toBeVisible()
   await page.keyboard.press('Control+Shift+Period')

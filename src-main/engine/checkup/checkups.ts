@@ -107,10 +107,13 @@ export function previewOf(examined: Examined): CheckupPreview {
 export function subjectOf(store: Store, id: string): CheckupSubject {
   const record = store.studies.load(id)
   if (record?.kind !== 'checkup') throw new FaultlineError('not-found', errors.notFound(id))
-  const subject = (parse(record.planText) as Record<string, CheckupSubject>)[SUBJECT_KEY]!
+  const subject = subjectIn(record.planText)
   const result = record.result as Checkup | null
   return { ...subject, budgetMs: result?.left_out ? undefined : result?.subject.budgetMs }
 }
+
+const subjectIn = (planText: string): CheckupSubject =>
+  (parse(planText) as Record<string, CheckupSubject>)[SUBJECT_KEY]!
 
 /** Whether a stored check-up was made with `--strict`. */
 export const wasStrict = (store: Store, id: string): boolean =>
@@ -129,9 +132,10 @@ export function storedCheckup(store: Store, id: string): Checkup | null {
 
 /** newest first */
 export const listCheckups = (store: Store): CheckupEntry[] =>
-  store.studies.list('checkup').map(({ study, title, started, end, result }) => ({
+  store.studies.list('checkup').map(({ study, title, started, end, result, planText }) => ({
     checkup: study,
     title,
+    system: ((result as Checkup | null)?.subject ?? subjectIn(planText)).system,
     started,
     end,
     summary: (result as Checkup | null)?.summary ?? null,

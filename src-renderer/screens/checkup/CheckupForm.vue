@@ -24,10 +24,7 @@ const time = computed(() => {
   return roughTime(Math.min(expectedMs, checkup.budgetMs ?? Infinity))
 })
 
-const description = computed(() => {
-  const found = systems.entryOf(checkup.system)?.found
-  return found && 'description' in found ? found.description : null
-})
+const description = computed(() => systems.descriptionOf(checkup.system))
 /** The experiments follow from the links, so there is nothing to choose from yet. */
 const areLinksUnknown = computed(() => description.value?.compose?.isSurveyed === false)
 watch(areLinksUnknown, checkup.foresee)

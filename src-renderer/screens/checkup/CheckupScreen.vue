@@ -5,13 +5,16 @@ import { texts } from '@shared/languages'
 import { translated } from '@shared/languages/translated'
 import { repeatFormatNames } from '@shared/result/formats'
 import { describeCheckup } from '@shared/result/studies/checkup'
+import { localTime } from '@shared/result/words/numbers'
 import { type CheckupRow, worstFirst } from '@shared/run/studies/checkup'
 import DocumentView from '../../document/DocumentView.vue'
 import { t } from '../../i18n'
+import BackButton from '../../parts/BackButton.vue'
 import MeasuringPanel from '../../parts/MeasuringPanel.vue'
 import MenuBox from '../../parts/MenuBox.vue'
+import NoticeBar from '../../parts/NoticeBar.vue'
 import SaveMenu from '../../parts/SaveMenu.vue'
-import { checkup } from '../../stores/checkup'
+import { canContinue, checkup } from '../../stores/checkup'
 import { navigation } from '../../stores/navigation'
 import { planner } from '../../stores/planner'
 import CheckupForm from './CheckupForm.vue'
@@ -22,6 +25,14 @@ const say = texts.checkups.screen
 onMounted(checkup.list)
 
 const document = computed(() => checkup.shown && describeCheckup(checkup.shown))
+
+/** The check-up that is shown, or else the last one of the chosen system or of any; null = it has nothing left to do. */
+const unfinished = computed(() => {
+  if (checkup.isMeasuring) return null
+  const { shown, stored, system } = checkup
+  const candidates = shown ? stored.filter((one) => one.checkup === shown.checkup) : [checkup.lastOf(system), stored[0]]
+  return candidates.find((one) => one && canContinue(one)) ?? null
+})
 
 const plans = computed(() =>
   worstFirst(checkup.shown?.rows ?? [])
@@ -37,6 +48,21 @@ function openPlan({ id, plan }: CheckupRow): void {
 
 <template>
   <div class="listing">
+    <header v-if="navigation.screen === 'checkup'">
+      <BackButton />
+      <template v-if="!document">
+        <h1 class="one-line">{{ t.app.nav.checkup }}</h1>
+        <p class="soft">{{ say.intro }}</p>
+      </template>
+    </header>
+    <NoticeBar v-if="unfinished" :title="say.unfinished" tone="plain">
+      <p class="soft">{{ unfinished.title }}, {{ localTime(unfinished.started) }}</p>
+      <template #actions>
+        <button type="button" class="action primary" @click="checkup.resume(unfinished.checkup)">
+          {{ t.compare.continue }}
+        </button>
+      </template>
+    </NoticeBar>
     <MeasuringPanel v-if="checkup.isMeasuring" :progress="checkup.progress" />
     <!-- The first part of a document is as high as its container, so this element has no fixed height. -->
     <div v-if="document">
@@ -50,13 +76,7 @@ function openPlan({ id, plan }: CheckupRow): void {
         </template>
       </DocumentView>
     </div>
-    <template v-else>
-      <header>
-        <h1>{{ t.app.nav.checkup }}</h1>
-        <p class="soft">{{ say.intro }}</p>
-      </header>
-      <CheckupForm />
-    </template>
-    <EarlierCheckups v-if="checkup.stored.length > 0 && !checkup.isMeasuring" />
+    <CheckupForm v-else />
+    <EarlierCheckups v-if="checkup.stored.length > 0 && !checkup.isMeasuring" :offered="unfinished?.checkup" />
   </div>
 </template>

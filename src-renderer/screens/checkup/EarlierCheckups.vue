@@ -6,8 +6,11 @@ import { localTime } from '@shared/result/words/numbers'
 import type { CheckupEntry } from '@shared/run/studies/checkup'
 import { t } from '../../i18n'
 import PanelBox from '../../parts/PanelBox.vue'
-import { checkup } from '../../stores/checkup'
+import { canContinue, checkup } from '../../stores/checkup'
 import { sideBySide } from '../../stores/sideBySide'
+
+/** `offered`: the id of the one whose Continue button is at the top of the screen */
+defineProps<{ offered: string | undefined }>()
 
 const say = texts.checkups.screen
 
@@ -28,7 +31,7 @@ function compareWith(other: CheckupEntry): void {
         <span class="soft">{{ translated(one.summary ?? say.cutOff) }}</span>
         <span class="in-row gap-2">
           <button
-            v-if="one.end !== 'COMPLETED' || one.left_out"
+            v-if="canContinue(one) && one.checkup !== offered"
             type="button"
             class="action"
             @click="checkup.resume(one.checkup)"

@@ -7,6 +7,7 @@ import { describeComparison } from '@shared/result/studies/comparison'
 import { localTime } from '@shared/result/words/numbers'
 import DocumentView from '../../document/DocumentView.vue'
 import { t } from '../../i18n'
+import BackButton from '../../parts/BackButton.vue'
 import MeasuringPanel from '../../parts/MeasuringPanel.vue'
 import PanelBox from '../../parts/PanelBox.vue'
 import SaveMenu from '../../parts/SaveMenu.vue'
@@ -35,13 +36,12 @@ const document = computed(() =>
 
 <template>
   <div class="listing">
-    <header class="in-row gap-4">
-      <div class="grow">
-        <h1>{{ t.compare.title }}</h1>
-        <p class="soft">{{ showsTrials ? t.compare.intro : t.study.intro }}</p>
-      </div>
-      <PlanChoice v-if="!comparison.isMeasuring" />
+    <header>
+      <BackButton />
+      <h1 class="one-line">{{ t.app.nav.compare }}</h1>
+      <p class="soft">{{ showsTrials ? t.compare.intro : t.study.intro }}</p>
     </header>
+    <PlanChoice v-if="!comparison.isMeasuring" />
     <TrialForm v-if="showsTrials"><MeasuringPanel :progress="comparison.progress" /></TrialForm>
     <MeasuringPanel v-else-if="comparison.isMeasuring" :progress="comparison.progress" />
     <QuestionForm v-else />

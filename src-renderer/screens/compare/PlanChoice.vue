@@ -2,14 +2,12 @@
 <script setup lang="ts">
 import { computed, onMounted } from 'vue'
 import { translated } from '@shared/languages/translated'
-import { withReferences } from '@shared/system/in-plan'
 import { t } from '../../i18n'
-import { call, loadable } from '../../stores/engine'
+import { loadable } from '../../stores/engine'
 import { library } from '../../stores/library'
 import { examples } from '../../stores/lists'
-import { valueOf } from '../../stores/notice'
 import { planner } from '../../stores/planner'
-import { OPEN_PLAN, question } from '../../stores/question'
+import { OF_SYSTEM, OPEN_PLAN, ownKey, question, readOwnPlan } from '../../stores/question'
 import { systems } from '../../stores/systems'
 
 interface Choice {
@@ -28,7 +26,11 @@ const shipped = ({ id, title, text }: { id: string; title: string; text: string 
   read: () => text,
 })
 
+/** It stays in the list when the user looks at another plan. */
+const ofSystem = question.plan?.key === OF_SYSTEM ? question.plan : null
+
 const groups = computed((): Record<keyof typeof t.study.groups, Choice[]> => ({
+  system: ofSystem ? [{ key: OF_SYSTEM, title: ofSystem.title!, read: () => ofSystem.text }] : [],
   open:
     planner.isOpen || question.plan?.key === OPEN_PLAN
       ? [
@@ -40,30 +42,19 @@ const groups = computed((): Record<keyof typeof t.study.groups, Choice[]> => ({
         ]
       : [],
   own: library.plans.flatMap(({ id, title }) =>
-    title === null ? [] : [{ key: `own:${id}`, title, read: () => read(id) }],
+    title === null ? [] : [{ key: ownKey(id), title, read: () => readOwnPlan(id) }],
   ),
   comparisons: (comparisons.value ?? []).map(shipped),
   examples: examples.plans.map(shipped),
 }))
 
-/** Returns a plan of the library with whole paths of its descriptions. */
-async function read(plan: string): Promise<string | null> {
-  const text = valueOf(await call('library:read', { id: plan }))?.text
-  if (text === undefined) return null
-  const files = new Map<string, string>()
-  withReferences(text, (reference) => (files.set(reference, reference), reference))
-  for (const reference of files.keys())
-    files.set(reference, valueOf(await call('system:find', { reference, plan }))?.file ?? reference)
-  return withReferences(text, (reference) => files.get(reference)!)
-}
-
 async function choose(event: Event): Promise<void> {
   const { value: key } = event.target as HTMLSelectElement
-  const text = await Object.values(groups.value)
+  const choice = Object.values(groups.value)
     .flat()
     .find((one) => one.key === key)
-    ?.read()
-  question.startFrom(text ? { key, text } : null)
+  const text = await choice?.read()
+  question.startFrom(choice && text ? { key, title: choice.title, text } : null)
 }
 </script>
 
@@ -83,6 +74,6 @@ async function choose(event: Event): Promise<void> {
 
 <style scoped>
 select {
-  max-width: 340px;
+  min-width: 0;
 }
 </style>

@@ -4,7 +4,7 @@ import { storeToRefs } from 'pinia'
 import { computed } from 'vue'
 import { texts } from '@shared/languages'
 import { translated } from '@shared/languages/translated'
-import { capabilitiesOf, countedLinks, lacking } from '@shared/plan/capabilities'
+import { capabilitiesOf, countedLinks, has, lacking } from '@shared/plan/capabilities'
 import { type Metric, metricNames, metrics } from '@shared/plan/expectations/metrics'
 import { outlineOf } from '@shared/plan/parse'
 import { expectedMs, expectedRuns } from '@shared/plan/variants/run-comparison'
@@ -25,6 +25,11 @@ const figures = computed(() => {
   const capabilities = plan.value ? capabilitiesOf(plan.value) : []
   return metricNames.filter((name) => metrics[name].unit !== 'word' && !lacking(capabilities, metrics[name].needs))
 })
+/** The system has no value of its own that a plan could change. */
+const lacksOwnValues = computed(
+  () =>
+    plan.value && has(plan.value, 'commands') && !values.value.some(({ at }) => /^cluster\.(settings|env)\./.test(at)),
+)
 const links = computed(() => (plan.value ? countedLinks(plan.value.cluster) : []))
 
 function exampleOf(path: string): string {
@@ -102,6 +107,7 @@ const problems = computed(() =>
               ✕
             </button>
           </div>
+          <p v-if="lacksOwnValues" class="soft small">{{ t.study.fields.noOwn }}</p>
           <p>
             <button type="button" class="action" @click="form.varied.push({ path: '', values: '' })">
               {{ t.study.addField }}
@@ -193,8 +199,13 @@ const problems = computed(() =>
 <style scoped>
 .varied {
   display: grid;
-  grid-template-columns: minmax(0, 1fr) minmax(0, 1fr) auto;
-  gap: var(--gap-2);
+  grid-template-columns: minmax(0, 1fr) auto;
+  gap: var(--gap-1) var(--gap-2);
+}
+
+/* The name of a field can be long, so its values are below it. */
+.varied select {
+  grid-column: 1 / -1;
 }
 
 input[type='number'] {

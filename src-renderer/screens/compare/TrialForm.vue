@@ -23,10 +23,7 @@ import ConfigurationTable from './ConfigurationTable.vue'
 const { setup } = storeToRefs(comparison)
 const labelOf = (path: string): string => (path in OFFERED ? fieldName(path) : path.replace(/^cluster\.settings\./, ''))
 /** null = Faultline knows the system, or the description is still being read */
-const description = computed(() => {
-  const found = systems.entryOf(setup.value.system)?.found
-  return found && 'description' in found ? found.description : null
-})
+const description = computed(() => systems.descriptionOf(setup.value.system))
 const settings = computed(() => description.value && settingsOf(description.value))
 
 /** The settings of one system mean nothing to another, so the table begins again. */

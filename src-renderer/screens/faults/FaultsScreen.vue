@@ -4,6 +4,7 @@ import { computed, ref } from 'vue'
 import { faultFamilies } from '@shared/plan/faults/fault'
 import { searchFaults } from '@shared/plan/faults/search'
 import { t } from '../../i18n'
+import BackButton from '../../parts/BackButton.vue'
 import EmptyState from '../../parts/EmptyState.vue'
 import FamilyGlyph from '../../parts/FamilyGlyph.vue'
 import PanelBox from '../../parts/PanelBox.vue'
@@ -22,7 +23,8 @@ const families = computed(() =>
 <template>
   <div class="listing">
     <header>
-      <h1>{{ t.faults.title }}</h1>
+      <BackButton />
+      <h1>{{ t.app.nav.faults }}</h1>
       <p class="soft">{{ t.faults.count(found.length) }}</p>
       <input
         v-model="search"

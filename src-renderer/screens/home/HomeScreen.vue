@@ -1,4 +1,4 @@
-<!-- Home: problems that need attention, the run in progress, the four uses of Faultline, and recent work. -->
+<!-- Home: problems that need attention, the run in progress, the way to a first check-up, the other uses, and recent work. -->
 <script setup lang="ts">
 import { computed, onMounted } from 'vue'
 import { t } from '../../i18n'
@@ -11,7 +11,9 @@ import { doctor, examples } from '../../stores/lists'
 import { live } from '../../stores/live'
 import { iconOf, navigation } from '../../stores/navigation'
 import { notice } from '../../stores/notice'
+import { ownSystems } from '../../stores/ownSystems'
 import { runs } from '../../stores/runs'
+import { systemPage } from '../../stores/systemPage'
 import DoctorNotice from './DoctorNotice.vue'
 import RecentFiles from './RecentFiles.vue'
 import RecentRuns from './RecentRuns.vue'
@@ -32,7 +34,7 @@ async function start(plan: string): Promise<void> {
 </script>
 
 <template>
-  <div class="in-column gap-4">
+  <div class="in-column gap-3">
     <DoctorNotice v-for="check in doctor.problems" :key="String(check.name)" :check="check" />
     <FailureNotice v-if="failure && !engine.isGone" :failure="failure" />
     <UnreadableFiles :files="examples.unreadable" :is-loading="examples.isLoading" @reload="examples.load()" />
@@ -48,29 +50,40 @@ async function start(plan: string): Promise<void> {
       <p class="soft">{{ t.home.welcomeText }}</p>
     </header>
 
-    <div class="halves">
-      <ChoiceCard :title="uses.sample.title" :text="uses.sample.text" :icon="iconOf('faults')">
+    <ChoiceCard :title="uses.systems.title" :icon="iconOf('systems')">
+      <template #text>
+        <ol class="thirds gap-4">
+          <li v-for="({ title, text }, i) in uses.systems.steps" :key="title">
+            <h3>{{ i + 1 }}. {{ title }}</h3>
+            <p class="soft prose">{{ text }}</p>
+          </li>
+        </ol>
+      </template>
+      <button type="button" class="action primary" @click="systemPage.openOwn(ownSystems.choose('compose'))">
+        {{ t.ownSystems.starts.compose.choose }}
+      </button>
+      <button type="button" class="action" @click="systemPage.showList()">{{ uses.systems.open }}</button>
+    </ChoiceCard>
+
+    <div class="thirds gap-3">
+      <ChoiceCard :title="uses.sample.title" :text="uses.sample.text" :icon="iconOf('live')">
         <button
           v-if="examples.sample"
           type="button"
-          class="action primary"
+          class="action"
           :disabled="!live.canStart"
           @click="start(examples.sample.id)"
         >
           {{ live.isStarting ? t.home.starting : t.home.runSample(Math.round(examples.sample.durationMs / 1000)) }}
         </button>
-        <button type="button" class="action quiet" @click="navigation.go('scenarios')">{{ uses.sample.more }}</button>
+        <button type="button" class="link" @click="systemPage.openBuiltIn('faultline')">{{ uses.sample.open }}</button>
       </ChoiceCard>
-      <ChoiceCard
-        v-for="screen in ['systems', 'compare', 'drills'] as const"
-        :key="screen"
-        :title="uses[screen].title"
-        :text="uses[screen].text"
-        :icon="iconOf(screen)"
-      >
-        <button type="button" class="action" :class="{ primary: screen === 'systems' }" @click="navigation.go(screen)">
-          {{ uses[screen].open }}
-        </button>
+      <ChoiceCard :title="uses.compare.title" :text="uses.compare.text" :icon="iconOf('plans')">
+        <button type="button" class="action" @click="navigation.go('compare')">{{ uses.compare.open }}</button>
+      </ChoiceCard>
+      <ChoiceCard :title="uses.drills.title" :text="uses.drills.text" :icon="iconOf('drills')">
+        <button type="button" class="action" @click="navigation.go('drills')">{{ uses.drills.open }}</button>
+        <button type="button" class="link" @click="navigation.go('scenarios')">{{ t.app.nav.scenarios }}</button>
       </ChoiceCard>
     </div>
 
@@ -84,6 +97,11 @@ async function start(plan: string): Promise<void> {
 <style scoped>
 header p {
   margin-top: var(--gap-1);
+}
+
+.thirds {
+  display: grid;
+  grid-template-columns: repeat(3, minmax(0, 1fr));
 }
 
 .recent {

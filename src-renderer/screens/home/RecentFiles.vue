@@ -1,4 +1,4 @@
-<!-- The plans and descriptions that the user has changed last. A click opens one in its editor. -->
+<!-- The plans and descriptions that the user has changed last. A click opens one. -->
 <script setup lang="ts">
 import { computed, onMounted } from 'vue'
 import { localTime } from '@shared/result/words/numbers'
@@ -8,9 +8,9 @@ import { library } from '../../stores/library'
 import { navigation } from '../../stores/navigation'
 import { ownSystems } from '../../stores/ownSystems'
 import { planner } from '../../stores/planner'
+import { systemPage } from '../../stores/systemPage'
 
 const SHOWN = 6
-const editors = { plans: planner, systems: ownSystems }
 
 const recent = computed(() =>
   [
@@ -26,8 +26,9 @@ onMounted(() => {
   void ownSystems.load()
 })
 
-async function open(screen: keyof typeof editors, id: string): Promise<void> {
-  if (await editors[screen].open(id)) navigation.go(screen)
+async function open(screen: 'plans' | 'systems', id: string): Promise<void> {
+  if (screen === 'systems') await systemPage.openOwn(ownSystems.open(id))
+  else if (await planner.open(id)) navigation.go('plans')
 }
 </script>
 
@@ -36,7 +37,7 @@ async function open(screen: keyof typeof editors, id: string): Promise<void> {
     <ul v-if="recent.length > 0" class="divided">
       <li v-for="{ id, name, screen, changedMs } in recent" :key="id">
         <button type="button" class="in-column" :aria-label="t.home.editPlan(name)" @click="open(screen, id)">
-          <span class="cut-off">{{ name }}</span>
+          <span class="selectable">{{ name }}</span>
           <span class="soft small">{{ t.home.changed[screen](localTime(new Date(changedMs).toISOString())) }}</span>
         </button>
       </li>

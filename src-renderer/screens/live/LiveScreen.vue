@@ -10,7 +10,6 @@ import EmptyState from '../../parts/EmptyState.vue'
 import NoticeBar from '../../parts/NoticeBar.vue'
 import PanelBox from '../../parts/PanelBox.vue'
 import PlaygroundStart from '../../parts/PlaygroundStart.vue'
-import { checkup } from '../../stores/checkup'
 import { engine } from '../../stores/engine'
 import { live } from '../../stores/live'
 import { navigation } from '../../stores/navigation'
@@ -30,7 +29,6 @@ import ServiceMap from './ServiceMap.vue'
 import { mapOf, mapPanelPx, REQUEST_WIDTHS } from './services'
 
 const say = texts.liveServices
-const ofCheckup = texts.checkupReport.progress
 /** null = a cluster runs */
 const ofServices = computed(() => (live.frame?.capabilities.includes('services') ? live.frame : null))
 const hasMap = computed(() => ofServices.value !== null || (live.frame?.nodes.length ?? 0) <= MAP_NODES_MAX)
@@ -48,12 +46,8 @@ const isPreparing = computed(() => live.frame === null || live.frame.phase === '
       <p>{{ t.live.lostText }}</p>
       <p v-if="engine.status" class="soft small">{{ t.app.engine.log(engine.status.logPath) }}</p>
     </NoticeBar>
-    <!-- The runs of a check-up send no frames, so the last frame is that of an earlier run. -->
-    <EmptyState v-if="checkup.isMeasuring" :title="ofCheckup.live" :text="ofCheckup.liveText">
-      <button type="button" class="action primary" @click="navigation.go('checkup')">{{ ofCheckup.show }}</button>
-    </EmptyState>
     <EmptyState
-      v-else-if="!live.frame && !live.isRunning && !live.isStarting"
+      v-if="!live.frame && !live.isRunning && !live.isStarting"
       :title="t.live.empty"
       :text="t.live.emptyText"
     >

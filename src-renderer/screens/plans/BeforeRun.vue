@@ -18,6 +18,8 @@ import { descriptions } from '../../stores/descriptions'
 import { call } from '../../stores/engine'
 import { live } from '../../stores/live'
 import { planner } from '../../stores/planner'
+import { OPEN_PLAN, question } from '../../stores/question'
+import { systems } from '../../stores/systems'
 import FixButtons from './FixButtons.vue'
 import { reason, start } from './start'
 
@@ -106,6 +108,7 @@ watch(
   },
   { immediate: true },
 )
+const compare = (): void => question.open({ key: OPEN_PLAN, text: systems.withWholePaths(planner.text) })
 const blocked = computed(() => (planner.isValid ? reason.value : t.plans.preview.errors(planner.errors.length)))
 </script>
 
@@ -166,6 +169,9 @@ const blocked = computed(() => (planner.isValid ? reason.value : t.plans.preview
         :duration-ms="preview.expectedMs ?? preview.durationMs"
         :disabled="blocked !== null || live.isStarting"
       />
+      <button v-if="!search" type="button" class="action compare" :disabled="!planner.isValid" @click="compare">
+        {{ t.app.nav.compare }}
+      </button>
       <button
         type="button"
         class="action primary"
@@ -202,6 +208,10 @@ dl {
   grid-row: 1;
   grid-column: 2;
   text-align: right;
+}
+
+.compare {
+  margin-right: var(--gap-2);
 }
 
 .problems {

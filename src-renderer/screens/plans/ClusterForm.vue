@@ -1,17 +1,20 @@
 <!-- The cluster of a plan: the system that its nodes run, and the settings that this system has. -->
 <script setup lang="ts">
 import { computed } from 'vue'
-import { has } from '@shared/plan/capabilities'
+import { grammar } from '@shared/languages'
+import { capabilitiesOf, USUAL_CAPABILITIES } from '@shared/plan/capabilities'
 import { valueAt } from '@shared/plan/editing/edit'
 import { withSystem } from '@shared/plan/editing/fitting'
-import { SYSTEMS } from '@shared/plan/plan'
 import type { ValueHelp } from '@shared/plan/reading/source'
 import { isFileReference } from '@shared/system/in-plan'
+import { variablesOf } from '@shared/system/plan-env'
+import { namesIn } from '@shared/system/texts/placeholders'
 import { fieldName, t } from '../../i18n'
 import MissingProgram from '../../parts/MissingProgram.vue'
 import SystemSelect from '../../parts/SystemSelect.vue'
 import { descriptions } from '../../stores/descriptions'
 import { planner } from '../../stores/planner'
+import { isPossible } from '../../stores/planValues'
 import { systems } from '../../stores/systems'
 import PlanField from './PlanField.vue'
 import ProblemText from './ProblemText.vue'
@@ -26,15 +29,28 @@ const SETTINGS = 'cluster.settings.'
 const system = computed(() =>
   (valueAt(planner.checkedText, 'cluster.system') ?? 'faultline').replace(/^(["'])(.*)\1$/, '$2'),
 )
-const isDescribed = computed(() => !SYSTEMS.some((name) => name === system.value))
-const settings = computed(() => {
-  const found = isDescribed.value ? systems.entryOf(system.value)?.found : undefined
-  return found && 'description' in found ? Object.keys(found.description.settings) : []
+const capabilities = computed(() => {
+  const plan = planner.outline?.plan ?? planner.valid?.plan
+  return plan ? capabilitiesOf(plan) : USUAL_CAPABILITIES
 })
+const raft = computed(() => RAFT.filter((path) => isPossible(path, capabilities.value)))
+const description = computed(() => systems.descriptionOf(system.value))
+const settings = computed(() => Object.keys(description.value?.settings ?? {}))
+/** The variables of services that are amounts, unless a setting gives them their value. */
+const variables = computed(() =>
+  Object.entries(description.value ? variablesOf(description.value) : {}).flatMap(([service, own]) =>
+    Object.entries(own).flatMap(([name, written]) => {
+      const path = `cluster.env.${service}.${name}`
+      const isAmount = (props.fields?.get(path)?.kind ?? 'text') !== 'text'
+      const isOfSetting = namesIn(written).some((word) => settings.value.includes(word.split('.')[0]!))
+      return isAmount && !isOfSetting ? [{ path, label: grammar.labelled(service, name) }] : []
+    }),
+  ),
+)
 const problem = computed(() => planner.problems.find(({ path }) => path === 'cluster.system'))
 const isNodeList = computed(() => /^\s*(\[|-)/.test(valueAt(planner.checkedText, 'cluster.nodes') ?? ''))
 
-const hasNodes = computed(() => !planner.outline?.plan || !has(planner.outline.plan, 'services'))
+const hasNodes = computed(() => !capabilities.value.includes('services'))
 
 /** Also changes or removes what only the former system has. Undo brings it back. */
 async function choose(next: string): Promise<void> {
@@ -58,17 +74,13 @@ const kindOf = (name: string): string => props.fields?.get(SETTINGS + name)?.kin
     :label="fieldName('cluster.nodes')"
     :field="fields?.get('cluster.nodes')"
   />
-  <template v-if="isDescribed">
-    <div v-for="name in settings" :key="name" class="setting">
-      <PlanField :path="SETTINGS + name" :label="name" :field="fields?.get(SETTINGS + name)" />
-      <span class="soft small">{{ t.systems.kinds[(kindOf(name) || 'text') as 'text'] }}</span>
-    </div>
-  </template>
-  <template v-else>
-    <PlanField v-for="path in RAFT" :key="path" :path="path" :label="fieldName(path)" :field="fields?.get(path)" />
-  </template>
+  <div v-for="name in settings" :key="name" class="setting">
+    <PlanField :path="SETTINGS + name" :label="name" :field="fields?.get(SETTINGS + name)" />
+    <span class="soft small">{{ t.systems.kinds[(kindOf(name) || 'text') as 'text'] }}</span>
+  </div>
+  <PlanField v-for="{ path, label } in variables" :key="path" :path="path" :label="label" :field="fields?.get(path)" />
   <PlanField
-    v-for="path in ['cluster.network.latency', 'cluster.network.jitter']"
+    v-for="path in [...raft, 'cluster.network.latency', 'cluster.network.jitter']"
     :key="path"
     :path="path"
     :label="fieldName(path)"

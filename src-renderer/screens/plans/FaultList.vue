@@ -8,6 +8,7 @@ import type { CatalogueFault } from '@shared/plan/faults/catalogue'
 import { searchFaults } from '@shared/plan/faults/search'
 import { t } from '../../i18n'
 import FamilyGlyph from '../../parts/FamilyGlyph.vue'
+import { navigation } from '../../stores/navigation'
 import { planner } from '../../stores/planner'
 import { dragged, dropMs } from './newFault'
 
@@ -84,6 +85,9 @@ defineExpose({ focus: () => field.value?.focus() })
       :aria-label="hint"
       @keydown.enter.prevent="add(found.faults[0])"
     />
+    <p class="catalogue small">
+      <button type="button" class="link" @click="navigation.go('faults')">{{ t.app.nav.faults }}</button>
+    </p>
     <ul :aria-label="t.plans.allFaults">
       <li v-for="fault in found.faults" :key="fault.fault">
         <button
@@ -113,6 +117,11 @@ defineExpose({ focus: () => field.value?.focus() })
 </template>
 
 <style scoped>
+.catalogue {
+  margin: -4px 0;
+  text-align: right;
+}
+
 li button {
   display: grid;
   grid-template-columns: 18px 108px minmax(0, 1fr);

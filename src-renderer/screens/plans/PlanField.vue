@@ -58,7 +58,7 @@ function store(): void {
 
 <template>
   <div class="plan-field">
-    <label class="cut-off soft" :for="id" :title="translated(field?.help ?? '')">{{ label }}</label>
+    <label class="soft" :for="id" :title="translated(field?.help ?? '')">{{ label }}</label>
     <select v-if="options" :id="id" v-model="typed" :aria-describedby="problem && `${id}-problem`" @change="store">
       <option value="">{{ initial === '' ? '' : t.plans.default(initial) }}</option>
       <option v-for="option in options" :key="option" :value="option">{{ option }}</option>
@@ -87,6 +87,10 @@ function store(): void {
 </template>
 
 <style scoped>
+label {
+  overflow-wrap: anywhere;
+}
+
 .problem {
   grid-column: 2;
 }

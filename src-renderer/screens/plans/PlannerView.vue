@@ -69,7 +69,7 @@ const goTo = (problem: Problem): void => text.value?.go(problem)
 <template>
   <div class="in-column gap-3">
     <header class="rigid">
-      <button type="button" class="action quiet back" @click="emit('close')">← {{ t.plans.title }}</button>
+      <button type="button" class="action quiet back" @click="emit('close')">← {{ t.app.nav.plans }}</button>
       <h1 class="visually-hidden">{{ planner.valid?.plan.title || planner.name }}</h1>
       <PlanTitle ref="names" />
       <PlanExpectations v-if="planner.valid" class="expected" @edit="editExpectations" />

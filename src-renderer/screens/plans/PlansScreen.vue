@@ -1,4 +1,4 @@
-<!-- Plans: the user's own ones, and examples to start from. A row opens its plan in the planner. -->
+<!-- Experiments: the user's own plans, examples to start from, and real incidents. A row opens its plan or its incident. -->
 <script setup lang="ts">
 import { computed, onMounted, ref } from 'vue'
 import type { OwnPlan } from '@shared/api/plans'
@@ -11,11 +11,11 @@ import EmptyState from '../../parts/EmptyState.vue'
 import FailureNotice from '../../parts/FailureNotice.vue'
 import MenuBox, { type MenuItem } from '../../parts/MenuBox.vue'
 import PanelBox from '../../parts/PanelBox.vue'
-import PlaygroundStart from '../../parts/PlaygroundStart.vue'
 import { library } from '../../stores/library'
-import { examples } from '../../stores/lists'
-import { live } from '../../stores/live'
+import { examples, scenarios } from '../../stores/lists'
+import { navigation } from '../../stores/navigation'
 import { planner } from '../../stores/planner'
+import { ownKey, question, readOwnPlan } from '../../stores/question'
 import PlannerView from './PlannerView.vue'
 import { reason, start } from './start'
 
@@ -32,6 +32,7 @@ onMounted(async () => {
 function load(): void {
   void library.load()
   void examples.load()
+  if (!scenarios.isKnown) void scenarios.load()
 }
 
 /** Whether every typed word is in one of the texts of a plan. */
@@ -46,6 +47,7 @@ const shown = computed(() => ({
   unsaved: library.unsaved.filter(({ name }) => matches(name)),
   own: library.files.filter(({ name, title, outside }) => matches(name, title, outside)),
   examples: examples.plans.filter(({ title, hypothesis }) => matches(inBoth(title), inBoth(hypothesis ?? ''))),
+  scenarios: scenarios.scenarios.filter(({ title, incident }) => matches(inBoth(title), incident.what)),
 }))
 const hasOwn = computed(() => shown.value.unsaved.length + shown.value.own.length > 0)
 
@@ -60,7 +62,18 @@ async function drillOf(plan: OwnPlan): Promise<{ text: string } | null> {
   return text === null ? null : { text }
 }
 
+async function compare({ id }: OwnPlan): Promise<void> {
+  const text = await readOwnPlan(id)
+  if (text !== null) question.open({ key: ownKey(id), text })
+}
+
+function openScenario(id: string): void {
+  scenarios.openId = id
+  navigation.go('scenarios')
+}
+
 const itemsOf = (plan: OwnPlan): MenuItem[] => [
+  ...(plan.title === null ? [] : [{ text: t.app.nav.compare, run: () => void compare(plan) }]),
   { text: t.plans.duplicate, run: () => void library.duplicate(plan) },
   ...(plan.outside === null
     ? [{ text: t.plans.rename, run: () => ([newName.value, renaming.value] = [plan.name, plan.id]) }]
@@ -100,10 +113,11 @@ const vFocus = { mounted: (input: HTMLInputElement) => input.select() }
     @drop.prevent="drop"
   >
     <header>
-      <h1>{{ t.plans.title }}</h1>
+      <h1>{{ t.app.nav.plans }}</h1>
       <input v-model="search" type="search" class="field" :placeholder="t.plans.filter" :aria-label="t.plans.filter" />
       <div class="flexible gap-2 to-end">
-        <PlaygroundStart />
+        <button type="button" class="action" @click="navigation.go('scenarios')">{{ t.app.nav.scenarios }}</button>
+        <button type="button" class="action" @click="navigation.go('compare')">{{ t.app.nav.compare }}</button>
         <button type="button" class="action" @click="library.openFile">{{ t.plans.openFile }}</button>
         <button type="button" class="action primary" @click="planner.openNew()">{{ t.plans.create }}</button>
       </div>
@@ -224,6 +238,13 @@ const vFocus = { mounted: (input: HTMLInputElement) => input.select() }
         </tbody>
       </table>
     </PanelBox>
+    <PanelBox v-if="shown.scenarios.length > 0" :title="t.app.nav.scenarios" :caption="t.scenarios.caption">
+      <ul class="incidents">
+        <li v-for="{ id, title } in shown.scenarios" :key="id">
+          <button type="button" class="open" @click="openScenario(id)">{{ title }}</button>
+        </li>
+      </ul>
+    </PanelBox>
   </div>
 </template>
 
@@ -273,6 +294,19 @@ td.buttons {
 
 td {
   vertical-align: middle !important;
+}
+
+.incidents {
+  columns: 2;
+}
+
+.incidents button {
+  width: 100%;
+  padding: 4px 8px;
+}
+
+.incidents button:hover {
+  background: var(--raised);
 }
 
 .open {

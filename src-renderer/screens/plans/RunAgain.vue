@@ -1,4 +1,4 @@
-<!-- Runs a recorded plan again with other timeouts, load or seed. -->
+<!-- Runs a recorded plan again with other settings of its system, another load or another seed. -->
 <script setup lang="ts">
 import { computed, onBeforeMount } from 'vue'
 import { fieldName, t } from '../../i18n'
@@ -8,27 +8,24 @@ import RepeatButton from '../../parts/RepeatButton.vue'
 import { live } from '../../stores/live'
 import { notice } from '../../stores/notice'
 import { planner } from '../../stores/planner'
+import ClusterForm from './ClusterForm.vue'
 import PlanField from './PlanField.vue'
 import { reason, start } from './start'
 
 const props = defineProps<{ title: string; text: string }>()
 const emit = defineEmits<{ close: [] }>()
 
-const PATHS = [
-  'cluster.system',
-  'cluster.raft.electionTimeout',
-  'cluster.raft.heartbeat',
-  'cluster.nodes',
-  'cluster.network.latency',
-  'load.rate',
-  'seed',
-]
 let discard = (): void => {}
 onBeforeMount(() => {
   notice.failure = null
   discard = planner.openInDialog(props.title, props.text)
 })
 const fields = computed(() => planner.outline?.source.values)
+/** A plan with several groups of clients, or without load, has no single rate. */
+const paths = computed(() => [
+  ...(fields.value?.has('load.rate') && !planner.valid?.plan.callByCall ? ['load.rate'] : []),
+  'seed',
+])
 const blocked = computed(() => (planner.isValid ? reason.value : (planner.errors[0]?.message ?? null)))
 
 async function run(): Promise<void> {
@@ -44,8 +41,9 @@ function close(): void {
 
 <template>
   <DialogBox :open="true" :title="t.plans.runAgain" :text="title" @update:open="close">
-    <div class="in-column gap-2">
-      <PlanField v-for="path in PATHS" :key="path" :path="path" :label="fieldName(path)" :field="fields?.get(path)" />
+    <div class="fields in-column gap-2">
+      <ClusterForm :fields="fields" />
+      <PlanField v-for="path in paths" :key="path" :path="path" :label="fieldName(path)" :field="fields?.get(path)" />
     </div>
     <FailureNotice v-if="notice.failure" :failure="notice.failure" />
     <p v-if="blocked" class="soft small">{{ blocked }}</p>
@@ -64,3 +62,12 @@ function close(): void {
     </template>
   </DialogBox>
 </template>
+
+<style scoped>
+.fields {
+  max-height: calc(100vh - 220px);
+  margin: -4px;
+  padding: 4px; /* for the outline of the focus */
+  overflow-y: auto;
+}
+</style>

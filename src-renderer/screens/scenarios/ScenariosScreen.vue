@@ -3,6 +3,7 @@
 import { onMounted, watch } from 'vue'
 import type { ScenarioEntry } from '@shared/api/contract'
 import { t } from '../../i18n'
+import BackButton from '../../parts/BackButton.vue'
 import EmptyState from '../../parts/EmptyState.vue'
 import FailureNotice from '../../parts/FailureNotice.vue'
 import UnreadableFiles from '../../parts/UnreadableFiles.vue'
@@ -29,8 +30,9 @@ watch(() => runs.runs, load)
 <template>
   <div class="listing">
     <header>
-      <h1>{{ t.scenarios.title }}</h1>
-      <p class="soft">{{ t.scenarios.count(scenarios.scenarios.length) }}</p>
+      <BackButton />
+      <h1 class="one-line">{{ t.app.nav.scenarios }}</h1>
+      <p v-if="scenarios.scenarios.length > 0" class="soft">{{ t.scenarios.count(scenarios.scenarios.length) }}</p>
     </header>
     <FailureNotice v-if="scenarios.failure && !engine.isGone" :failure="scenarios.failure">
       <button type="button" class="action" @click="load()">{{ t.app.retry }}</button>

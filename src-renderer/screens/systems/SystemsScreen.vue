@@ -1,4 +1,4 @@
-<!-- Systems: the ways to begin a description, and those that the user has. A row opens its description in the editor. -->
+<!-- Systems: those of the user, the ways to add one, and those that are built in. Each has a page of its own. -->
 <script setup lang="ts">
 import { onMounted } from 'vue'
 import { SYSTEM_EXAMPLES, SYSTEM_TEMPLATES } from '@shared/api/systems'
@@ -7,50 +7,32 @@ import { t } from '../../i18n'
 import ChoiceCard from '../../parts/ChoiceCard.vue'
 import PanelBox from '../../parts/PanelBox.vue'
 import { ownSystems } from '../../stores/ownSystems'
-import SystemEditor from './SystemEditor.vue'
+import { systemPage } from '../../stores/systemPage'
+import BuiltInPage from './BuiltInPage.vue'
+import OwnPage from './OwnPage.vue'
 
 const say = t.ownSystems
 const { compose, source, template, example } = say.starts
 
 onMounted(ownSystems.load)
+
+const choose = (from: Parameters<typeof ownSystems.choose>[0]): Promise<void> =>
+  systemPage.openOwn(ownSystems.choose(from))
 </script>
 
 <template>
-  <SystemEditor v-if="ownSystems.file" :key="ownSystems.file.id" :file="ownSystems.file" />
+  <OwnPage v-if="ownSystems.file" :key="ownSystems.file.id" :file="ownSystems.file" />
+  <BuiltInPage v-else-if="systemPage.builtIn" :key="systemPage.builtIn.reference" :system="systemPage.builtIn" />
   <div v-else class="listing">
     <header>
-      <h1 class="one-line">{{ say.title }}</h1>
+      <h1 class="one-line">{{ t.app.nav.systems }}</h1>
       <p class="soft">{{ say.intro }}</p>
-      <button type="button" class="action to-end" @click="ownSystems.choose('description')">{{ say.open }}</button>
+      <button type="button" class="action to-end" @click="choose('description')">{{ say.open }}</button>
     </header>
-    <div class="starts gap-3">
-      <ChoiceCard :title="compose.title" :text="compose.text">
-        <button type="button" class="action primary" @click="ownSystems.choose('compose')">{{ compose.choose }}</button>
-      </ChoiceCard>
-      <ChoiceCard :title="source.title" :text="source.text">
-        <button type="button" class="action" @click="ownSystems.choose('source')">{{ source.choose }}</button>
-      </ChoiceCard>
-      <ChoiceCard :title="template.title" :text="template.text">
-        <button
-          v-for="name in SYSTEM_TEMPLATES"
-          :key="name"
-          type="button"
-          class="action"
-          @click="ownSystems.choose(name)"
-        >
-          {{ template[name] }}
-        </button>
-      </ChoiceCard>
-      <ChoiceCard :title="example.title" :text="example.text">
-        <button v-for="name in SYSTEM_EXAMPLES" :key="name" type="button" class="action" @click="ownSystems.copy(name)">
-          {{ example[name] }}
-        </button>
-      </ChoiceCard>
-    </div>
     <PanelBox v-if="ownSystems.all.length > 0" :title="say.own">
       <ul class="divided">
         <li v-for="{ id, name, file, changedMs } in ownSystems.all" :key="id" class="in-row gap-3">
-          <button type="button" class="open in-column grow" @click="ownSystems.open(id)">
+          <button type="button" class="open in-column grow" @click="systemPage.openOwn(ownSystems.open(id))">
             <span class="name">{{ name }}</span>
             <span class="soft small selectable">{{ file }}</span>
           </button>
@@ -58,6 +40,37 @@ onMounted(ownSystems.load)
           <button type="button" class="action quiet" :title="say.forget(name)" @click="ownSystems.forget(id)">
             {{ t.plans.forget }}
           </button>
+        </li>
+      </ul>
+    </PanelBox>
+    <div class="starts gap-3">
+      <ChoiceCard :title="compose.title" :text="compose.text">
+        <button type="button" class="action primary" @click="choose('compose')">{{ compose.choose }}</button>
+      </ChoiceCard>
+      <ChoiceCard :title="source.title" :text="source.text">
+        <button type="button" class="action" @click="choose('source')">{{ source.choose }}</button>
+      </ChoiceCard>
+      <ChoiceCard :title="template.title" :text="template.text">
+        <button v-for="name in SYSTEM_TEMPLATES" :key="name" type="button" class="action" @click="choose(name)">
+          {{ template[name] }}
+        </button>
+      </ChoiceCard>
+      <ChoiceCard :title="example.title" :text="example.text">
+        <button
+          v-for="name in SYSTEM_EXAMPLES"
+          :key="name"
+          type="button"
+          class="action"
+          @click="systemPage.openOwn(ownSystems.copy(name))"
+        >
+          {{ example[name] }}
+        </button>
+      </ChoiceCard>
+    </div>
+    <PanelBox :title="say.builtIn.title">
+      <ul class="flexible wrap gap-2">
+        <li v-for="{ reference, name } in systemPage.builtIns" :key="reference">
+          <button type="button" class="action" @click="systemPage.openBuiltIn(reference)">{{ name }}</button>
         </li>
       </ul>
     </PanelBox>

@@ -1,4 +1,4 @@
-<!-- Starts a trial of the open description, and shows its outcome, its steps, and what each process has printed. -->
+<!-- The trial of the open description: its outcome, its steps, and what each process has printed. -->
 <script setup lang="ts">
 import { TabsContent, TabsList, TabsRoot, TabsTrigger } from 'reka-ui'
 import { computed, nextTick, useTemplateRef, watch } from 'vue'
@@ -9,7 +9,6 @@ import type { TrialStep } from '@shared/system/trial'
 import { t } from '../../i18n'
 import MissingProgram from '../../parts/MissingProgram.vue'
 import PanelBox from '../../parts/PanelBox.vue'
-import { engine } from '../../stores/engine'
 import { ownSystems } from '../../stores/ownSystems'
 import { trial } from '../../stores/trial'
 import RecordedRequests from './RecordedRequests.vue'
@@ -24,8 +23,6 @@ const LOOKS = {
 
 const outcomeOf = ({ ok, warning }: TrialStep) => (warning ? 'warning' : ok ? 'ok' : 'failed')
 
-const canStart = computed(() => ownSystems.isValid && !engine.isGone)
-const canRecord = computed(() => ownSystems.valid?.services.some(({ kind }) => kind === 'server'))
 const isRecording = computed(
   () => trial.state?.end === null && Object.keys(trial.state.recording?.urls ?? {}).length > 0,
 )
@@ -68,23 +65,10 @@ watch(
         <button v-if="trial.isBusy" type="button" class="action" :disabled="trial.isStopping" @click="trial.stop()">
           {{ isRecording ? t.ownSystems.recording.discard : say.stop }}
         </button>
-        <button v-else-if="canRecord" type="button" class="action" :disabled="!canStart" @click="trial.start(true)">
-          {{ t.ownSystems.recording.start }}
-        </button>
         <button v-if="isRecording" type="button" class="action primary" @click="trial.finish()">
           {{ t.ownSystems.recording.finish }}
         </button>
-        <button
-          v-else-if="!trial.isBusy"
-          type="button"
-          class="action primary"
-          :disabled="!canStart"
-          aria-keyshortcuts="Control+Enter"
-          @click="trial.start()"
-        >
-          {{ say.start }}
-        </button></span
-      >
+      </span>
     </template>
     <p v-if="!ownSystems.isValid" class="soft">{{ say.hasErrors }}</p>
     <p v-else-if="summary" class="summary" :class="summary.tone" role="status">{{ summary.text }}</p>

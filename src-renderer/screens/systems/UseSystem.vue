@@ -1,66 +1,62 @@
-<!-- What can be done with the open description. Each button saves it first. -->
+<!-- The actions on a system. The slot has those that come first. -->
 <script setup lang="ts">
-import { computed } from 'vue'
 import { texts } from '@shared/languages'
-import { firstPlan } from '@shared/plan/templates/first-plan'
 import type { Description } from '@shared/system/description'
-import { unusedLinksIn } from '@shared/system/trial'
 import { t } from '../../i18n'
 import { checkup } from '../../stores/checkup'
 import { live } from '../../stores/live'
-import { navigation } from '../../stores/navigation'
-import { ownSystems } from '../../stores/ownSystems'
-import { planner } from '../../stores/planner'
-import { systems } from '../../stores/systems'
-import { trial } from '../../stores/trial'
 import { startCallByCall } from '../plans/start'
+import { compare, openPlan, play, type UsedSystem } from './actions'
+
+const { nodes = 1 } = defineProps<{
+  description: Description | null
+  /** performs an action, once the system is ready for it */
+  use: (action: (system: UsedSystem) => unknown) => void
+  /** the size of a playground, for a system without a description */
+  nodes?: number
+  hasErrors?: boolean
+  /** the check-up is the next step */
+  isReady: boolean
+}>()
 
 const say = t.ownSystems.next
-
-const canStart = computed(() => ownSystems.isValid && live.canStart)
-/** After a good trial, the plan is the next step. */
-const hasWorked = computed(() => trial.state?.end === 'works' && !trial.isOutdated)
-
-async function use(action: (path: string, description: Description) => Promise<unknown>): Promise<void> {
-  const saved = await ownSystems.settle()
-  if (saved) await action(saved.path, saved.description)
-}
-
-async function play(system: string): Promise<void> {
-  // A description has its own number of nodes, so any valid number will do.
-  if (await live.start({ playground: { nodes: 1, system } })) navigation.go('live')
-}
-
-async function plan(path: string, description: Description): Promise<void> {
-  const title = say.planTitle(description.name)
-  const unused = hasWorked.value ? unusedLinksIn(trial.state!.steps) : []
-  planner.openCopy(title, firstPlan(description, path, title, unused))
-  await systems.read(path)
-  navigation.go('plans')
-}
 </script>
 
 <template>
-  <div class="flexible gap-2" role="group" :aria-label="say.label">
-    <button type="button" class="action" :disabled="!canStart" @click="use(play)">{{ say.playground }}</button>
-    <button type="button" class="action" :disabled="!canStart" @click="use(checkup.startFor)">{{ say.checkup }}</button>
+  <div class="flexible wrap gap-2" role="group" :aria-label="say.label">
+    <slot />
     <button
       type="button"
       class="action"
-      :disabled="!canStart"
+      :disabled="hasErrors || !live.canStart"
+      :title="say.playgroundHint"
+      @click="use((system) => play(system, nodes))"
+    >
+      {{ say.playground }}
+    </button>
+    <button
+      type="button"
+      class="action"
+      :class="{ primary: isReady }"
+      :disabled="hasErrors"
+      :title="texts.checkups.screen.intro"
+      @click="use(({ reference }) => checkup.prepare(reference))"
+    >
+      {{ t.app.nav.checkup }}
+    </button>
+    <button
+      v-if="description?.client.kind === 'named' || description?.compose"
+      type="button"
+      class="action"
+      :disabled="hasErrors || !live.canStart"
       :title="texts.callReport.screen.hint"
-      @click="use((path) => startCallByCall(path))"
+      @click="use(({ reference }) => startCallByCall(reference))"
     >
       {{ texts.callReport.name }}
     </button>
-    <button
-      type="button"
-      class="action"
-      :class="{ primary: hasWorked }"
-      :disabled="!ownSystems.isValid"
-      @click="use(plan)"
-    >
-      {{ say.plan }}
+    <button type="button" class="action" :disabled="hasErrors" :title="t.study.intro" @click="use(compare)">
+      {{ t.app.nav.compare }}
     </button>
+    <button type="button" class="action" :disabled="hasErrors" @click="use(openPlan)">{{ say.plan }}</button>
   </div>
 </template>

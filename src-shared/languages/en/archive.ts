@@ -26,7 +26,7 @@ export const archive = {
     waitOrStop: 'Wait until it ends, or stop it on the Live screen.',
     noRun: 'No run is in progress.',
     repeatOver: 'All runs of this repeat have ended.',
-    openUnderRuns: 'Open it under Runs.',
+    openUnderRuns: 'Open it under Results.',
     planGone: (id: string) => `The plan “${id}” was deleted or can't be read.`,
     chooseAnother: 'Choose another plan.',
     noDrill: 'No drill is in progress.',

@@ -93,9 +93,6 @@ export const checkupReport = {
     suspected: (title: string) => `  Seen, not confirmed yet: ${title}`,
     found: (title: string) => `  Found: ${title}`,
     soFar: (count: number) => `${weaknesses(count)} so far`,
-    live: 'A check-up is in progress',
-    liveText: 'Its page shows the weaknesses as they are found.',
-    show: 'Show check-up',
   },
 
   options: {

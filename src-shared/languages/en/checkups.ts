@@ -300,11 +300,12 @@ export const checkups = {
       `${plural(experiments, 'experiment')}, about ${time}. It takes longer if there are many findings to confirm.`,
     stored: 'Recorded check-ups',
     cutOff: 'Cut off',
+    unfinished: 'Unfinished check-up',
     compare: 'Compare',
     openPlan: 'Open plan',
     new: 'New check-up',
     stop: 'A check-up is in progress. Stop it and close Faultline?',
-    stopDetail: 'Its runs are kept. To go on later, choose Continue under Check-up.',
+    stopDetail: 'Its runs are kept. To go on later, choose Continue on the page of its system.',
     stopAndClose: 'Stop check-up and close',
   },
 }

@@ -15,7 +15,7 @@ export const shell = {
     stopRunAndClose: 'Stop run and close',
     keepRunning: 'Keep running',
     stopComparison: 'A comparison is in progress. Stop it and close Faultline?',
-    stopComparisonDetail: 'All trials so far are kept. “Continue” on the Compare screen measures the others.',
+    stopComparisonDetail: 'All trials so far are kept. “Continue” under Experiments › Compare measures the others.',
     stopComparisonAndClose: 'Stop comparison and close',
     keepMeasuring: 'Keep measuring',
     openPlan: 'Open plan',

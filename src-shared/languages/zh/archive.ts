@@ -24,7 +24,7 @@ export const archive: typeof en.archive = {
     waitOrStop: '等它结束，或者在“实时”页停止它。',
     noRun: '没有正在进行的运行。',
     repeatOver: '这组重复运行已全部结束。',
-    openUnderRuns: '请在“运行记录”中打开。',
+    openUnderRuns: '请在“结果”中打开。',
     planGone: (id) => `计划“${id}”已被删除，或者无法读取。`,
     chooseAnother: '请选择其他计划。',
     noDrill: '没有正在进行的演练。',

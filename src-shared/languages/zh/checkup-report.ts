@@ -86,9 +86,6 @@ export const checkupReport: typeof en.checkupReport = {
     suspected: (title) => `  疑似，尚未确认：${title}`,
     found: (title) => `  发现：${title}`,
     soFar: (count) => `已发现 ${count} 个弱点`,
-    live: '体检正在进行',
-    liveText: '体检页面会随时显示发现的弱点。',
-    show: '查看体检',
   },
 
   options: {

@@ -261,11 +261,12 @@ export const checkups: typeof en.checkups = {
     about: (experiments, time) => `${experiments} 个实验，约 ${time}。发现的问题多时会更久。`,
     stored: '体检记录',
     cutOff: '已中断',
+    unfinished: '体检尚未完成',
     compare: '比较',
     openPlan: '打开计划',
     new: '新的体检',
     stop: '体检正在进行。停止并关闭 Faultline？',
-    stopDetail: '已完成的运行都会保留。之后在“体检”页点“继续”即可。',
+    stopDetail: '已完成的运行都会保留。之后在该系统的页面点“继续”即可。',
     stopAndClose: '停止并关闭',
   },
 }

@@ -35,6 +35,6 @@ export const composeVerbs: typeof en.composeVerbs = {
   onlyPages: (pages, file) =>
     `没有描述任何请求，因此负载由找到的页面组成：${grammar.series(pages)}。\`faultline record ${file}\` 可以录制更合适的请求。`,
   noRequests: (name) => `${name} 没有请求，它的页面也都没有返回 2xx。`,
-  howToRecord: (file) => `请用 \`faultline record ${file}\` 录制，或在窗口的“我的系统”页选择“录制”。`,
+  howToRecord: (file) => `请用 \`faultline record ${file}\` 录制，或在窗口的“系统”页选择“录制”。`,
   offerRecording: '现在用浏览器或 curl 录制一些请求吗？[Y/n]',
 }

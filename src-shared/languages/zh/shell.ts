@@ -15,7 +15,7 @@ export const shell: typeof en.shell = {
     stopRunAndClose: '停止并关闭',
     keepRunning: '继续运行',
     stopComparison: '参数对比正在进行。停止并关闭 Faultline？',
-    stopComparisonDetail: '已完成的试验都会保留。之后在“参数对比”页点“继续”，即可接着测。',
+    stopComparisonDetail: '已完成的试验都会保留。之后在“实验 › 参数对比”中点“继续”，即可接着测。',
     stopComparisonAndClose: '停止并关闭',
     keepMeasuring: '继续测量',
     openPlan: '打开计划',

@@ -167,6 +167,8 @@ export type CheckupProgress = StudyProgress & { kind: 'checkup'; result: Checkup
 
 /** An entry in the list of stored check-ups. Without a result, it is in progress or was cut off. */
 export type CheckupEntry = Pick<Checkup, 'checkup' | 'title' | 'started'> & {
+  /** as in its subject */
+  system: string
   end: RunEnd | null
   summary: Text | null
   left_out?: string[] | undefined

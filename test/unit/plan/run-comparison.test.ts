@@ -8,7 +8,8 @@ import { setValues } from '@shared/plan/variants/set'
 import { missingSituations } from '@shared/plan/variants/timeout-costs'
 import { noDescriptions } from '@shared/system/in-plan'
 import { systemsFrom } from '../../../src-main/engine/plans'
-import { askedPlan, formOf, planValues } from '../../../src-renderer/stores/questionForm'
+import { planValues } from '../../../src-renderer/stores/planValues'
+import { askedPlan, formOf } from '../../../src-renderer/stores/questionForm'
 import { comparisonIn, PLAN } from '../report/drawn-study'
 
 const shipped = (name: string): string =>

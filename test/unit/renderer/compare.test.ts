@@ -16,6 +16,7 @@ import {
   TIMEOUT,
   typedTimes,
 } from '../../../src-renderer/stores/comparisonSetup'
+import { planValues } from '../../../src-renderer/stores/planValues'
 
 const table = (): Setup => ({
   paths: [TIMEOUT],
@@ -111,4 +112,24 @@ it('passes on the stall of the form', () => {
   expect(parsePlan(comparisonPlan({ ...table(), stallMs: 100 }, 'Title'), noDescriptions).comparison).toMatchObject({
     stallMs: 100,
   })
+})
+
+it('every value of a plan is offered by a name, and only if its system has it', () => {
+  const client =
+    '{ retry: { times: 1 }, breaker: {}, bulkhead: { size: 5 }, rateLimit: { rate: 9/s }, hedge: { after: 1s } }'
+  const valuesOf = (cluster: string) =>
+    planValues(`faultline: 1
+title: Named
+cluster: ${cluster}
+load: [{ name: web, client: ${client} }]
+slos: [{ name: fast, objective: 99%, good: { within: 1s } }]
+timeline: [{ id: down, at: 1s, for: 2s, fault: crash, target: any }]
+`)
+  const namesOf = (cluster: string) => valuesOf(cluster).map(({ name }) => name)
+  for (const timers of ['backoff', 'adaptive'])
+    expect(namesOf(`{ raft: { timers: { ${timers}: {} } } }`).filter((name) => name.includes('.'))).toEqual([])
+  expect(namesOf('{}')).toEqual(expect.arrayContaining(['Request timeout', 'web: Retries', 'down: Duration']))
+  expect(namesOf('{ system: etcd }')).toContain('Election timeout')
+  expect(namesOf('{ system: etcd }')).not.toContain('Request timeout')
+  expect(valuesOf('{ system: http-service }').filter(({ path }) => path.startsWith('cluster.raft'))).toEqual([])
 })

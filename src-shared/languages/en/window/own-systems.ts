@@ -1,8 +1,7 @@
 /** Texts of the screen Systems. */
 export const ownSystems = {
-  title: 'Systems',
   intro: 'A short file names your services, what they call, and the requests of their users. Your code stays as it is.',
-  own: 'Your descriptions',
+  own: 'Your systems',
   open: 'Open a description…',
   forget: (name: string) => `Remove “${name}” from the list`,
   starts: {
@@ -30,6 +29,19 @@ export const ownSystems = {
       'http-service': 'A cluster with a leader',
     },
   },
+  builtIn: {
+    title: 'Built-in systems',
+    names: { faultline: 'Raft lab', etcd: 'etcd' },
+    about: (reference: string) => `Built in. In plans and commands, its name is “${reference}”.`,
+    copy: 'Edit a copy',
+  },
+  tabs: { overview: 'Overview', description: 'Description' },
+  lastCheckup: {
+    title: 'Last check-up',
+    none: 'None yet. A check-up tries what usually goes wrong, and names the weaknesses of this system.',
+    inProgress: 'It is in progress.',
+    open: 'Open check-up',
+  },
   editor: 'Description as YAML',
   noFileYet: 'Not saved as a file',
   problems: 'Problems',
@@ -37,6 +49,7 @@ export const ownSystems = {
   showLine: (service: string) => `Show ${service} in the text`,
   map: {
     title: 'Services and links',
+    nodes: 'Nodes and links',
     outdated: 'as of the last text without errors',
     notSurveyed: '“Try” finds the links',
     empty: 'The map appears when the description has no errors.',
@@ -49,6 +62,10 @@ export const ownSystems = {
     field: 'Requests',
     hint: 'A path with ${id} gets the id from the answers of the POST to the same collection.',
     to: 'Service',
+    request: 'Request',
+    byProgram: 'sent by the client program',
+    keys: 'The load writes and reads keys. Faultline then checks for lost writes and stale reads.',
+    none: 'No requests yet. Record some, or add them.',
     files: 'Add from files…',
     filesHint: 'An OpenAPI file, a HAR file, or a Postman collection with its environment.',
     confirm: 'Add',
@@ -89,6 +106,6 @@ export const ownSystems = {
     plan: 'New plan',
     planTitle: (system: string) => `${system} under faults`,
     playground: 'Playground',
-    checkup: 'Start check-up',
+    playgroundHint: 'Starts the system under load, so that you can inject faults by hand.',
   },
 }

@@ -4,15 +4,19 @@ export const home = {
   welcomeText:
     'Faultline runs real processes on this computer, sends them requests, breaks things, and measures what users would notice.',
   uses: {
-    sample: {
-      title: 'See a failure',
-      text: 'The leader of five Raft nodes is killed under load. Watch the election, and see how long requests fail and whether a write is lost.',
-      more: 'Replay a real incident',
-    },
     systems: {
       title: 'Test your own system',
-      text: 'Start from a compose file, a Procfile or a template. Then see what your users get when a dependency is slow or gone.',
+      steps: [
+        { title: 'Open your project', text: 'Faultline runs a copy of your compose project, or starts your services.' },
+        { title: 'Record requests', text: 'Use your application once. What you do becomes the load.' },
+        { title: 'Run a check-up', text: 'See what users get when a dependency is slow or gone, and what to fix.' },
+      ],
       open: 'Describe your system',
+    },
+    sample: {
+      title: 'See a failure in the Raft lab',
+      text: 'The leader of five nodes is killed under load. Watch the election, and see how long requests fail.',
+      open: 'Open lab',
     },
     compare: {
       title: 'Compare settings',
@@ -46,9 +50,9 @@ export const home = {
 }
 
 export const scenarios = {
-  title: 'Scenarios',
-  count: (n: number) => `${n} real incidents, each with a configuration that fails and one that survives`,
-  empty: 'No scenarios found',
+  caption: 'Each has a configuration that fails and one that survives.',
+  count: (n: number) => `${n} incidents, each with a configuration that fails and one that survives`,
+  empty: 'No incidents found',
   emptyText: 'No scenario could be read.',
   list: 'Incidents',
   unlike: 'Differences from the incident',
@@ -72,7 +76,6 @@ export const scenarios = {
 }
 
 export const faults = {
-  title: 'Faults',
   count: (n: number) => (n === 0 ? 'no faults' : n === 1 ? `${n} fault` : `${n} faults`),
   search: 'Search faults',
   nothing: 'No matching fault',
@@ -130,7 +133,6 @@ export const settings = {
 
 /** Compare: which configuration recovers fastest? */
 export const compare = {
-  title: 'Compare',
   intro: 'Which settings recover fastest after the crash of a leader?',
   configurations: 'Configurations',
   vary: 'Vary another value…',

@@ -2,9 +2,8 @@
 import type * as en from '../../en/window/own-systems'
 
 export const ownSystems: typeof en.ownSystems = {
-  title: '我的系统',
   intro: '用一个简短的文件写明有哪些服务、它们调用什么，以及用户会发哪些请求。你的代码不用改。',
-  own: '我的描述文件',
+  own: '我的系统',
   open: '打开描述文件…',
   forget: (name) => `从列表中移除“${name}”`,
   starts: {
@@ -32,6 +31,19 @@ export const ownSystems: typeof en.ownSystems = {
       'http-service': '有 leader 的集群',
     },
   },
+  builtIn: {
+    title: '内置系统',
+    names: { faultline: 'Raft 实验室', etcd: 'etcd' },
+    about: (reference) => `内置系统。在计划和命令中，它的名称是“${reference}”。`,
+    copy: '编辑副本',
+  },
+  tabs: { overview: '概览', description: '描述文件' },
+  lastCheckup: {
+    title: '上次体检',
+    none: '还没有体检过。体检会逐一尝试常见故障，指出这个系统的弱点。',
+    inProgress: '正在进行。',
+    open: '查看体检',
+  },
   editor: '描述文件的 YAML',
   noFileYet: '尚未保存为文件',
   problems: '问题',
@@ -39,6 +51,7 @@ export const ownSystems: typeof en.ownSystems = {
   showLine: (service) => `在文本中显示 ${service}`,
   map: {
     title: '服务与链路',
+    nodes: '节点与链路',
     outdated: '基于最近一次没有错误的文本',
     notSurveyed: '“试运行”会找出链路',
     empty: '描述文件没有错误时，这里会显示拓扑图。',
@@ -51,6 +64,10 @@ export const ownSystems: typeof en.ownSystems = {
     field: '请求',
     hint: '路径中的 ${id} 取自向同一集合发送的 POST 的响应。',
     to: '服务',
+    request: '请求',
+    byProgram: '由客户端程序发送',
+    keys: '负载会写入和读取键，随后 Faultline 检查有没有写入丢失或读到旧值。',
+    none: '还没有请求。可以录制，也可以手动添加。',
     files: '从文件添加…',
     filesHint: 'OpenAPI 文件、HAR 文件，或 Postman 集合及其环境文件。',
     confirm: '添加',
@@ -90,6 +107,6 @@ export const ownSystems: typeof en.ownSystems = {
     plan: '新建计划',
     planTitle: (system) => `${system} 故障测试`,
     playground: '自由实验',
-    checkup: '开始体检',
+    playgroundHint: '启动系统并加上负载，供你手动注入故障。',
   },
 }

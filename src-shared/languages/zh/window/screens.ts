@@ -5,15 +5,19 @@ export const home: typeof en.home = {
   welcome: '看看系统扛不扛得住故障',
   welcomeText: 'Faultline 在本机启动真实的进程，持续发送请求，注入故障，并测量用户会受到什么影响。',
   uses: {
-    sample: {
-      title: '看一次故障',
-      text: '在负载下杀掉五个 Raft 节点中的 leader。观察选举过程，看请求失败多久、有没有写入丢失。',
-      more: '重现真实事故',
-    },
     systems: {
       title: '测试自己的系统',
-      text: '从 compose 文件、Procfile 或模板开始，看依赖变慢或消失时，用户会得到什么。',
+      steps: [
+        { title: '打开项目', text: 'Faultline 运行 compose 项目的副本，或者直接启动你的服务。' },
+        { title: '录制请求', text: '把应用用一遍，你的操作就成为负载。' },
+        { title: '做一次体检', text: '看依赖变慢或消失时用户会得到什么，以及该修哪里。' },
+      ],
       open: '描述你的系统',
+    },
+    sample: {
+      title: '在 Raft 实验室看一次故障',
+      text: '在负载下杀掉五个节点中的 leader。观察选举过程，看请求失败多久。',
+      open: '打开实验室',
     },
     compare: {
       title: '对比不同配置',
@@ -44,7 +48,7 @@ export const home: typeof en.home = {
 }
 
 export const scenarios: typeof en.scenarios = {
-  title: '事故案例',
+  caption: '每起事故都有一组会出事的配置和一组扛得住的配置。',
   count: (n) => `${n} 起真实事故，每起都有一组会出事的配置和一组扛得住的配置`,
   empty: '没有找到案例',
   emptyText: '没有可读取的案例。',
@@ -70,7 +74,6 @@ export const scenarios: typeof en.scenarios = {
 }
 
 export const faults: typeof en.faults = {
-  title: '故障库',
   count: (n) => `${n} 种故障`,
   search: '搜索故障',
   nothing: '没有匹配的故障',
@@ -126,7 +129,6 @@ export const settings: typeof en.settings = {
 }
 
 export const compare: typeof en.compare = {
-  title: '参数对比',
   intro: 'leader 崩溃后，哪组配置恢复最快？',
   configurations: '配置',
   vary: '再对比一个参数…',

@@ -1,0 +1,59 @@
+/** What can be done with a system, for the buttons on its page. */
+import { has } from '@shared/plan/capabilities'
+import { asYaml } from '@shared/plan/editing/edit'
+import { withSystem } from '@shared/plan/editing/fitting'
+import { outlineOf } from '@shared/plan/parse'
+import { firstPlan } from '@shared/plan/templates/first-plan'
+import { emptyPlan } from '@shared/plan/templates/new-plan'
+import type { Description } from '@shared/system/description'
+import { t } from '../../i18n'
+import { comparison } from '../../stores/comparison'
+import { describedSetup, initialSetup } from '../../stores/comparisonSetup'
+import { descriptions } from '../../stores/descriptions'
+import { live } from '../../stores/live'
+import { navigation } from '../../stores/navigation'
+import { planner } from '../../stores/planner'
+import { OF_SYSTEM, question } from '../../stores/question'
+import { systems } from '../../stores/systems'
+
+export interface UsedSystem {
+  /** as `cluster.system` in a plan */
+  reference: string
+  name: string
+  /** null = no file describes it */
+  description: Description | null
+  /** the links that no request has used in a trial; they get no faults */
+  unusedLinks?: readonly string[]
+}
+
+/** @param nodes ignored for a description, which has its own number */
+export async function play({ reference }: UsedSystem, nodes: number): Promise<void> {
+  if (await live.start({ playground: { nodes, system: reference } })) navigation.go('live')
+}
+
+export async function openPlan(system: UsedSystem): Promise<void> {
+  planner.openCopy(titleOf(system), planOf(system))
+  if (system.description) await systems.read(system.reference)
+  navigation.go('plans')
+}
+
+/** Opens Compare with crashes of the leader if the whole system has one, and otherwise with its first plan. */
+export async function compare(system: UsedSystem): Promise<void> {
+  const { reference, description } = system
+  if (description) await systems.read(reference)
+  const plan = outlineOf(`faultline: 1\ncluster: { system: ${asYaml(reference)} }`, descriptions.value)?.plan
+  if (!plan || !has(plan, 'quorum') || !has(plan, 'leader'))
+    return question.open({ key: OF_SYSTEM, title: titleOf(system), text: planOf(system) }, 'systems')
+  if (comparison.setup.system !== reference)
+    comparison.setup = description ? describedSetup(reference, description) : initialSetup(reference)
+  question.open(null, 'systems')
+}
+
+const titleOf = ({ name }: UsedSystem): string => t.ownSystems.next.planTitle(name)
+
+function planOf(system: UsedSystem): string {
+  const { reference, description, unusedLinks } = system
+  return description
+    ? firstPlan(description, reference, titleOf(system), unusedLinks)
+    : withSystem(emptyPlan(), reference, descriptions.value)
+}

@@ -1,0 +1,21 @@
+/** The ways to the screens of the window. */
+import type { Locator, Page } from '@playwright/test'
+
+/** The keys that open a screen together with Ctrl. Those of the navigation come first. */
+export const SCREEN_KEYS = ['1', 'd', '2', '4', '7', '9', '3', 'u', '5', '6', '8']
+
+/** Returns an entry of the navigation. */
+export const entry = (page: Page, name: string): Locator =>
+  page.getByRole('navigation').getByRole('button', { name: new RegExp(`^${name}`) })
+
+/** Opens Compare from the list of experiments. */
+export async function openCompare(page: Page): Promise<void> {
+  await entry(page, 'Experiments').click()
+  await page.getByRole('button', { name: 'Compare', exact: true }).click()
+}
+
+/** Opens the page of a system from the list of systems. */
+export async function openBuiltIn(page: Page, name: string): Promise<void> {
+  await entry(page, 'Systems').click()
+  await page.getByRole('button', { name, exact: true }).click()
+}
