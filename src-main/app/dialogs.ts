@@ -98,7 +98,7 @@ export const choosePath = (
 const opened = {
   plan: {
     title: say.openPlan,
-    filters: [{ name: texts.window.app.nav.plans, extensions: ['yaml', 'yml'] }],
+    filters: [{ name: texts.window.plans.fileType, extensions: ['yaml', 'yml'] }],
   },
   drill: { title: say.openDrill, filters: [SEALED] },
   system: {

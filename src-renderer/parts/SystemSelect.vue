@@ -1,6 +1,7 @@
 <!-- Chooses what the nodes run: a system that Faultline knows, one that ships as a description, or the user's own file. -->
 <script setup lang="ts">
 import { computed, onMounted } from 'vue'
+import { translated } from '@shared/languages/translated'
 import { SYSTEMS } from '@shared/plan/plan'
 import { isFileReference } from '@shared/system/in-plan'
 import { t } from '../i18n'
@@ -31,7 +32,9 @@ async function change(event: Event): Promise<void> {
 <template>
   <select :value="system" :aria-label="t.plans.fields.cluster_system" @change="change">
     <option v-for="name in SYSTEMS" :key="name" :value="name">{{ t.app.systems[name] }}</option>
-    <option v-for="one in systems.shipped" :key="one.reference" :value="one.reference">{{ one.name }}</option>
+    <option v-for="one in systems.shipped" :key="one.reference" :value="one.reference">
+      {{ translated(one.name ?? one.reference) }}
+    </option>
     <option v-for="own in ownSystems.all" :key="own.id" :value="own.file" :title="own.file">{{ own.name }}</option>
     <option v-if="file !== null" :value="system">{{ file }}</option>
     <option :value="FILE">{{ t.systems.file }}</option>

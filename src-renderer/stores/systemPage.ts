@@ -1,5 +1,6 @@
 /** The system whose page is open on the Systems screen: one of the user's descriptions, or one that is built in. */
 import { computed, ref } from 'vue'
+import { translated } from '@shared/languages/translated'
 import { SYSTEMS } from '@shared/plan/plan'
 import { t } from '../i18n'
 import { navigation } from './navigation'
@@ -15,8 +16,8 @@ export interface BuiltInSystem {
 
 export const systemPage = createStore('systemPage', () => {
   const builtIns = computed((): BuiltInSystem[] => [
-    ...SYSTEMS.map((reference) => ({ reference, name: t.ownSystems.builtIn.names[reference] })),
-    ...systems.shipped.map(({ reference, name }) => ({ reference, name: name ?? reference })),
+    ...SYSTEMS.map((reference) => ({ reference, name: t.app.systems[reference] })),
+    ...systems.shipped.map(({ reference, name }) => ({ reference, name: translated(name ?? reference) })),
   ])
   const chosen = ref<string | null>(null)
   const builtIn = computed(() => builtIns.value.find(({ reference }) => reference === chosen.value) ?? null)

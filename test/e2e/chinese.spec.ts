@@ -52,7 +52,7 @@ test('every screen is in Chinese and fits', async ({ lab }) => {
     await shows(`screen-${key}`)
   }
   await entry(page, '系统').click()
-  await page.getByRole('button', { name: 'Shop', exact: true }).click()
+  await page.getByRole('button', { name: '商店', exact: true }).click()
   await shows('system')
   await page.getByRole('button', { name: '参数对比' }).click()
   await page.getByLabel('参数 1', { exact: true }).selectOption({ label: '读超时' })

@@ -185,9 +185,9 @@ const problems = computed(() =>
           <dt>{{ t.plans.timeline }}</dt>
           <dd>{{ texts.grammar.series(plan.timeline.map(({ id, fault }) => texts.grammar.noted(id, fault))) }}</dd>
           <dt>{{ t.study.expectations }}</dt>
-          <dd>
+          <dd class="expectations" tabindex="0">
             <p v-for="(one, i) in plan.expect" :key="i">
-              {{ [one.metric, one.fault, one.is].filter(Boolean).join(' ') }}
+              {{ [one.metric, one.op, one.fault, one.is].filter(Boolean).join(' ') }}
             </p>
           </dd>
         </dl>
@@ -206,6 +206,11 @@ const problems = computed(() =>
 /* The name of a field can be long, so its values are below it. */
 .varied select {
   grid-column: 1 / -1;
+}
+
+.expectations {
+  max-height: 200px;
+  overflow-y: auto;
 }
 
 input[type='number'] {

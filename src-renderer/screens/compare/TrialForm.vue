@@ -99,7 +99,9 @@ function store(event: Event, name: 'latencyMs' | 'trials' | 'differenceMs' | 'st
       <ConfigurationTable v-model="setup" :label-of="labelOf" :settings="settings" />
       <MissingProgram :system="setup.system" />
       <div class="common halves">
-        <label>{{ t.plans.fields.cluster_system }} <SystemSelect :system="setup.system" @choose="choose" /></label>
+        <label class="system"
+          >{{ t.plans.fields.cluster_system }} <SystemSelect :system="setup.system" @choose="choose"
+        /></label>
         <label v-if="setup.nodes > 0 && !setup.paths.includes('cluster.nodes')"
           >{{ t.compare.nodes }}
           <select v-model.number="setup.nodes">
@@ -188,6 +190,10 @@ function store(event: Event, name: 'latencyMs' | 'trials' | 'differenceMs' | 'st
   justify-content: space-between;
   gap: var(--gap-2);
   margin-bottom: var(--gap-2);
+}
+
+.system {
+  grid-column: 1 / -1;
 }
 
 .common input {

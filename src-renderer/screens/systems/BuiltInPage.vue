@@ -37,7 +37,7 @@ const use = (action: (system: UsedSystem) => unknown): void =>
       </button>
     </SystemHeader>
     <UseSystem class="rigid" :description="description" :use="use" :nodes="size" is-ready>
-      <PlaygroundSize v-if="!description" v-model="size" />
+      <template #playground><PlaygroundSize v-if="!description" v-model="size" /></template>
     </UseSystem>
     <MissingProgram :system="system.reference" />
     <div class="top gap-3 rigid">

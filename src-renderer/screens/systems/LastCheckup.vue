@@ -28,7 +28,7 @@ onMounted(checkup.list)
       {{ translated(last.summary ?? texts.checkups.screen.cutOff) }}
     </p>
     <p v-else class="soft grow prose">{{ say.none }}</p>
-    <div class="buttons flexible wrap gap-2 rigid">
+    <div class="buttons flexible wrap gap-2 rigid prose">
       <button v-if="isInProgress" type="button" class="action" @click="navigation.go('checkup')">{{ say.open }}</button>
       <template v-else-if="last">
         <button

@@ -55,6 +55,7 @@ watch(
     const row = list.value?.querySelector('[data-outcome="failed"]') ?? list.value?.lastElementChild
     row?.scrollIntoView({ block: 'nearest' })
   },
+  { immediate: true },
 )
 </script>
 

@@ -1,4 +1,4 @@
-<!-- The actions on a system. The slot has those that come first. -->
+<!-- The actions on a system. The default slot has those that come first, and `playground` its options. -->
 <script setup lang="ts">
 import { texts } from '@shared/languages'
 import type { Description } from '@shared/system/description'
@@ -23,7 +23,7 @@ const say = t.ownSystems.next
 </script>
 
 <template>
-  <div class="flexible wrap gap-2" role="group" :aria-label="say.label">
+  <div class="flexible wrap gap-2 prose" role="group" :aria-label="say.label">
     <slot />
     <button
       type="button"
@@ -34,6 +34,7 @@ const say = t.ownSystems.next
     >
       {{ say.playground }}
     </button>
+    <slot name="playground" />
     <button
       type="button"
       class="action"

@@ -67,7 +67,7 @@ export const app = {
     scenario: 'Incident',
     run: 'Run',
   },
-  systems: { faultline: 'built-in Raft', etcd: 'etcd', described: 'described system' },
+  systems: { faultline: 'Raft lab', etcd: 'etcd', described: 'described system' },
   help: {
     title: 'Help',
     keys: 'Keyboard shortcuts',

@@ -31,7 +31,6 @@ export const ownSystems = {
   },
   builtIn: {
     title: 'Built-in systems',
-    names: { faultline: 'Raft lab', etcd: 'etcd' },
     about: (reference: string) => `Built in. In plans and commands, its name is “${reference}”.`,
     copy: 'Edit a copy',
   },

@@ -57,6 +57,7 @@ export const plans: Readonly<Record<string, string>> = {
   'API behind HAProxy': 'HAProxy 之后的 API',
   Shop: '商店',
   'Shop on Valkey and PostgreSQL': '商店（Valkey + PostgreSQL）',
+  'Ticket shop': '票务商店',
   'Example HTTP service': '示例 HTTP 服务',
   'PostgreSQL with Patroni': 'PostgreSQL + Patroni',
   'Valkey with Sentinel': 'Valkey + Sentinel',

@@ -57,7 +57,7 @@ export const app: typeof en.app = {
     scenario: '案例',
     run: '运行',
   },
-  systems: { faultline: '内置 Raft', etcd: 'etcd', described: '自定义系统' },
+  systems: { faultline: 'Raft 实验室', etcd: 'etcd', described: '自定义系统' },
   help: {
     title: '帮助',
     keys: '键盘快捷键',

@@ -33,7 +33,6 @@ export const ownSystems: typeof en.ownSystems = {
   },
   builtIn: {
     title: '内置系统',
-    names: { faultline: 'Raft 实验室', etcd: 'etcd' },
     about: (reference) => `内置系统。在计划和命令中，它的名称是“${reference}”。`,
     copy: '编辑副本',
   },

@@ -9,7 +9,7 @@ export const home: typeof en.home = {
       title: '测试自己的系统',
       steps: [
         { title: '打开项目', text: 'Faultline 运行 compose 项目的副本，或者直接启动你的服务。' },
-        { title: '录制请求', text: '把应用用一遍，你的操作就成为负载。' },
+        { title: '录制请求', text: '像用户那样操作一遍应用，你的操作就成为负载。' },
         { title: '做一次体检', text: '看依赖变慢或消失时用户会得到什么，以及该修哪里。' },
       ],
       open: '描述你的系统',
