@@ -24,7 +24,7 @@ function showFaults(): void {
   <DialogBox v-model:open="isOpen" :title="t.app.help.title" :text="t.app.help.keys">
     <dl class="facts">
       <template v-for="entry in KEYS" :key="entry.text">
-        <dt class="flexible gap-1">
+        <dt class="in-line gap-1">
           <kbd v-for="key in entry.keys" :key="key">{{ key }}</kbd>
         </dt>
         <dd>{{ entry.text }}</dd>

@@ -27,7 +27,7 @@ function defaultOf({ initial }: Parameter): string {
     </summary>
     <div class="more in-column gap-2">
       <p class="soft">
-        {{ t.faults.targets[fault.targets] }}
+        {{ t.faults.targets[fault.targets] }} ·
         {{ t.faults.everyday(grammar.series(fault.everyday.map(translated))) }}
       </p>
       <p v-if="fault.caution" class="caution">

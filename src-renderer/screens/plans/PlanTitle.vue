@@ -14,15 +14,17 @@ const title = ref('')
 const hypothesis = ref('')
 watch(written, (now) => ([title.value, hypothesis.value] = [now.title, now.hypothesis]), { immediate: true })
 
+const inOneLine = (text: string): string => text.trim().replaceAll(/\s*\n\s*/g, ' ')
+
 /** A plan needs a title, so an empty one is not stored. */
 function storeTitle(): void {
-  const typed = title.value.trim()
+  const typed = inOneLine(title.value)
   if (typed === written.value.title) return
   if (typed === '' || !planner.edit((text) => setValue(text, 'title', asYaml(typed)))) title.value = written.value.title
 }
 
 function storeHypothesis(): void {
-  const typed = hypothesis.value.trim()
+  const typed = inOneLine(hypothesis.value)
   if (typed === written.value.hypothesis) return
   const isStored = planner.edit((text) =>
     typed === '' ? removeValue(text, 'hypothesis') : setBelow(text, 'hypothesis', asYaml(typed), 'title'),
@@ -40,24 +42,23 @@ const hint = computed(() =>
 
 <template>
   <div class="names in-column grow">
-    <input
+    <textarea
       ref="field"
       v-model="title"
       class="title"
-      type="text"
       maxlength="200"
       :aria-label="t.plans.planTitle"
       @change="storeTitle"
+      @keydown.enter.prevent="$event.isComposing || storeTitle()"
     />
-    <input
+    <textarea
       v-model="hypothesis"
       class="hypothesis"
-      type="text"
       maxlength="1000"
       :aria-label="t.plans.hypothesis"
       :placeholder="hint"
-      :title="hypothesis"
       @change="storeHypothesis"
+      @keydown.enter.prevent="$event.isComposing || storeHypothesis()"
     />
   </div>
 </template>
@@ -67,8 +68,17 @@ const hint = computed(() =>
   gap: 2px;
 }
 
+/* Long texts wrap, up to three lines. */
+textarea {
+  height: auto;
+  max-height: calc(3lh + 6px);
+  padding-block: 2px;
+  field-sizing: content;
+  resize: none;
+}
+
 /* They look like text until they are used. */
-input:not(:hover, :focus) {
+textarea:not(:hover, :focus) {
   border-color: transparent;
   background: none;
 }

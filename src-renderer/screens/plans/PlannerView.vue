@@ -51,7 +51,7 @@ async function editExpectations(): Promise<void> {
 function pressKey(event: KeyboardEvent): void {
   if (!(event.ctrlKey || event.metaKey) || event.altKey) return
   const key = event.key.toLowerCase()
-  const isInText = event.target instanceof HTMLElement && event.target.closest('.cm-editor, input') !== null
+  const isInText = event.target instanceof HTMLElement && event.target.closest('.cm-editor, input, textarea') !== null
   if (key === 's') void planner.save()
   else if (key === 'z' && !isInText) (event.shiftKey ? planner.redo : planner.undo)()
   else return
