@@ -23,10 +23,7 @@ import ConfigurationTable from './ConfigurationTable.vue'
 const { setup } = storeToRefs(comparison)
 const labelOf = (path: string): string => (path in OFFERED ? fieldName(path) : path.replace(/^cluster\.settings\./, ''))
 /** null = Faultline knows the system, or the description is still being read */
-const description = computed(() => {
-  const found = systems.entryOf(setup.value.system)?.found
-  return found && 'description' in found ? found.description : null
-})
+const description = computed(() => systems.descriptionOf(setup.value.system))
 const settings = computed(() => description.value && settingsOf(description.value))
 
 /** The settings of one system mean nothing to another, so the table begins again. */
@@ -102,7 +99,9 @@ function store(event: Event, name: 'latencyMs' | 'trials' | 'differenceMs' | 'st
       <ConfigurationTable v-model="setup" :label-of="labelOf" :settings="settings" />
       <MissingProgram :system="setup.system" />
       <div class="common halves">
-        <label>{{ t.plans.fields.cluster_system }} <SystemSelect :system="setup.system" @choose="choose" /></label>
+        <label class="system"
+          >{{ t.plans.fields.cluster_system }} <SystemSelect :system="setup.system" @choose="choose"
+        /></label>
         <label v-if="setup.nodes > 0 && !setup.paths.includes('cluster.nodes')"
           >{{ t.compare.nodes }}
           <select v-model.number="setup.nodes">
@@ -191,6 +190,10 @@ function store(event: Event, name: 'latencyMs' | 'trials' | 'differenceMs' | 'st
   justify-content: space-between;
   gap: var(--gap-2);
   margin-bottom: var(--gap-2);
+}
+
+.system {
+  grid-column: 1 / -1;
 }
 
 .common input {

@@ -51,7 +51,7 @@ async function editExpectations(): Promise<void> {
 function pressKey(event: KeyboardEvent): void {
   if (!(event.ctrlKey || event.metaKey) || event.altKey) return
   const key = event.key.toLowerCase()
-  const isInText = event.target instanceof HTMLElement && event.target.closest('.cm-editor, input') !== null
+  const isInText = event.target instanceof HTMLElement && event.target.closest('.cm-editor, input, textarea') !== null
   if (key === 's') void planner.save()
   else if (key === 'z' && !isInText) (event.shiftKey ? planner.redo : planner.undo)()
   else return
@@ -69,7 +69,7 @@ const goTo = (problem: Problem): void => text.value?.go(problem)
 <template>
   <div class="in-column gap-3">
     <header class="rigid">
-      <button type="button" class="action quiet back" @click="emit('close')">← {{ t.plans.title }}</button>
+      <button type="button" class="action quiet back" @click="emit('close')">← {{ t.app.nav.plans }}</button>
       <h1 class="visually-hidden">{{ planner.valid?.plan.title || planner.name }}</h1>
       <PlanTitle ref="names" />
       <PlanExpectations v-if="planner.valid" class="expected" @edit="editExpectations" />
