@@ -102,7 +102,7 @@ test('a repeat, and runs side by side, are in Chinese', async ({ lab }) => {
   await page.getByLabel('运行次数').fill('2')
   await shows('plan')
   await page.getByRole('button', { name: '运行 2 次' }).click()
-  await expect(page.getByText(/^(2 次运行(中 \d 次不?成立|均无结论)|结果无效)$/).first()).toBeVisible({
+  await expect(page.getByText(/^(2 次运行(中 \d 次未?达标|均无法判定)|结果无效)$/).first()).toBeVisible({
     timeout: 400_000,
   }) // disturbed runs are repeated
   await shows('repeat')

@@ -255,3 +255,9 @@ export async function enginePid(page: Page): Promise<number> {
   if (!status.ok || status.value.pid === null) throw new Error(`no engine: ${JSON.stringify(status)}`)
   return status.value.pid
 }
+
+/** Waits until the window shows the result of a run that has reached its end. */
+export async function showsCompletedRun(page: Page, timeout?: number): Promise<void> {
+  await expect(page.locator('article .verdict')).toBeVisible({ timeout })
+  expect((await newestResult(page)).report.end).toBe('COMPLETED')
+}

@@ -105,10 +105,11 @@ test('a Procfile becomes a tried description, a plan and a result, and starts a 
   await expect(page.locator('.headline')).toBeVisible()
   const { report } = await newestResult(page)
   expect(report).toMatchObject({ end: 'COMPLETED', host: { system: 'shop' } })
+  await shoot(page, 'own-result')
+  await page.locator('[data-id="expectations"] > summary').click()
   const orders = page.locator('[data-table="expectations"] tbody tr').filter({ hasText: 'post_orders' })
   for (const fault of ['payments-hangs', 'payments-503'])
     await expect(orders.filter({ hasText: fault })).toContainText('not met')
-  await shoot(page, 'own-result')
 
   await page.getByRole('button', { name: 'Home' }).click()
   await expect(page.getByRole('button', { name: 'Open “shop”' })).toBeVisible()

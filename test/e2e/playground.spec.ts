@@ -1,7 +1,7 @@
 /** Faults by hand: a playground, saved as a plan that repeats it. */
 import { findEtcd } from '../../src-main/setup/etcd.mjs'
 import { expectAccessible } from './axe'
-import { expect, newestResult, shoot, testInSharedWindow as test } from './lab'
+import { expect, newestResult, shoot, showsCompletedRun, testInSharedWindow as test } from './lab'
 
 test('what is broken by hand in a playground becomes a plan that repeats it', async ({ lab: { page } }) => {
   await page.keyboard.press('Control+3')
@@ -33,7 +33,7 @@ test('what is broken by hand in a playground becomes a plan that repeats it', as
   await shoot(page, 'playground')
   await page.getByRole('button', { name: 'Stop' }).click()
 
-  await expect(page.getByText('run COMPLETED')).toBeVisible()
+  await showsCompletedRun(page)
   const byHand = await newestResult(page)
   await page.getByRole('button', { name: 'Plan', exact: true }).click()
   await page.getByRole('menuitem', { name: 'Save as plan' }).click()
@@ -45,7 +45,7 @@ test('what is broken by hand in a playground becomes a plan that repeats it', as
   expect(names[1]).toMatch(/^partition (leader<->follower#\d|follower#\d<->(leader|follower#\d)), from/)
 
   await page.getByRole('button', { name: 'Run', exact: true }).click()
-  await expect(page.getByText('run COMPLETED')).toBeVisible()
+  await showsCompletedRun(page)
   const repeated = await newestResult(page)
   const planned = ({ timeline }: typeof byHand) =>
     timeline.faults.map(({ id, fault, planned }) => ({ id, fault, planned }))
@@ -76,7 +76,7 @@ test('a link between real etcd members is cut on the map, with the faults that e
   await expect(page.locator('[data-link="n2-n1"]')).toHaveAttribute('data-state', 'ok')
   await shoot(page, 'playground-etcd')
   await page.getByRole('button', { name: 'Stop' }).click()
-  await expect(page.getByText('run COMPLETED')).toBeVisible({ timeout: 60_000 })
+  await showsCompletedRun(page, 60_000)
   await expect(page.getByText(/^etcd \d+\.\d+/)).toBeVisible()
   await shoot(page, 'result-etcd')
 })

@@ -1,7 +1,7 @@
 /** The first minute of a new user. It needs the machine alone, because it expects the verdict that the user sees. */
 import { expect, newestResult, shoot, startSample, test } from './lab'
 
-test('the sample runs to its end: its leader crashes and is replaced, and the hypothesis holds', async ({
+test('the sample runs to its end: its leader crashes and is replaced, and its expectations are met', async ({
   lab: { page },
 }) => {
   await expect(page.getByRole('button', { name: /^Run the sample \(19 s\)/ })).toBeEnabled()
@@ -21,10 +21,11 @@ test('the sample runs to its end: its leader crashes and is replaced, and the hy
   expect(report).toMatchObject({ end: 'COMPLETED', invalid: [], verdict: 'HELD', lost_writes: 0 })
   expect(report.cleanup.done).toBe(report.cleanup.of)
   await expect(verdict).toContainText('HELD')
-  await expect(page.locator('[data-table="expectations"] tbody tr')).toHaveCount(report.expectations.length)
+  await expect(page.locator('.verdict')).toContainText(/\(the leader\) crashed\. n\d took over as the leader\./)
   await shoot(page, 'sample-result')
 
   await page.getByRole('button', { name: 'Expand all' }).click()
+  await expect(page.locator('[data-table="expectations"] tbody tr')).toHaveCount(report.expectations.length)
   const diagnosis = page.locator('[data-id="diagnosis"]')
   await expect(diagnosis.locator('[data-id^="incident-"] > summary').filter({ hasText: 'Crash' })).toHaveCount(1)
   await expect(diagnosis.locator('[data-table="compared"]')).toContainText(/crash-1\s*Crash\s*Crash\s*✓ yes/)

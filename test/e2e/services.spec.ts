@@ -10,6 +10,7 @@ import {
   saveInto,
   shoot,
   SHOTS,
+  showsCompletedRun,
   testInChinese,
   testInSharedWindow as test,
 } from './lab'
@@ -69,7 +70,7 @@ test('the shop is broken by hand, its film plays, and the faults become a plan',
   await expect.poll(() => cutOff(page, ['[data-service]', '[data-row]', '.plot'])).toEqual([])
   await page.getByRole('button', { name: 'Stop' }).click()
 
-  await expect(page.getByText('run COMPLETED')).toBeVisible()
+  await showsCompletedRun(page)
   await expectNothingOfClusters(page.locator('.screen'))
   await expectToFit(lab, 'services-result')
   const { timeline } = await newestResult(page)

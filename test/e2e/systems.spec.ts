@@ -6,7 +6,7 @@ import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { expectAccessible } from './axe'
-import { expect, type Lab, newestResult, shoot, testInSharedWindow as test } from './lab'
+import { expect, type Lab, newestResult, shoot, showsCompletedRun, testInSharedWindow as test } from './lab'
 import { expectToFit } from './layout'
 import { openCompare } from './screens'
 
@@ -83,7 +83,7 @@ test('an unknown description runs once its commands are accepted, breaks by clic
   await expect(page.locator('[data-link="n1-n2"]')).toHaveAttribute('data-state', 'cut')
   await shoot(page, 'playground-described')
   await page.getByRole('button', { name: 'Stop' }).click()
-  await expect(page.getByText('run COMPLETED')).toBeVisible({ timeout: 60_000 })
+  await showsCompletedRun(page, 60_000)
   expect((await newestResult(page)).report.host.system).toBe('Ledger')
   await shoot(page, 'result-described')
 

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import type { Locator, Page } from '@playwright/test'
 import { expectAccessible } from './axe'
 import { expectToFit, resize } from './layout'
-import { expect, newestResult, saveInto, shoot, test } from './lab'
+import { expect, newestResult, saveInto, shoot, showsCompletedRun, test } from './lab'
 
 const PLAN = `faultline: 1
 title: Payments crashes
@@ -28,7 +28,7 @@ test('a result says why orders failed, and its player and its film show the line
   const { app, page, data } = lab
   await page.evaluate((text) => window.faultline.call('run:start', { text }), PLAN)
   await page.keyboard.press('Control+3')
-  await expect(page.getByText('run COMPLETED')).toBeVisible({ timeout: 120_000 })
+  await showsCompletedRun(page, 120_000)
   await resize(lab, 1024, 700)
   await shoot(page, 'viewer-first')
 

@@ -32,7 +32,7 @@ export const callReport: typeof en.callReport = {
     also: '其他故障',
     alsoSummary: (faults) => `另有 ${faults} 个故障暴露了同一个缺陷`,
     plan: '计划',
-    planNote: '缺陷存在时此计划不成立，修复后即成立。运行已把它保存在 report.json 所在的文件夹中。',
+    planNote: '缺陷存在时此计划不达标，修复后即达标。运行已把它保存在 report.json 所在的文件夹中。',
   },
 
   sequence: {
@@ -97,7 +97,7 @@ export const callReport: typeof en.callReport = {
   reproduceNote: '把这次运行的计划保存为 plan.yaml。若只想复现某一个问题，请运行该问题的计划。',
 
   next: {
-    found: '修复一个问题，然后运行它的计划：缺陷消除后计划即成立。',
+    found: '修复一个问题，然后运行它的计划：缺陷消除后计划即达标。',
     open: '查看哪些内容无法观察或未命中，修正后重新运行。',
     none: '把还缺少的请求加入描述文件，并在 CI 中保留这次运行。',
   },

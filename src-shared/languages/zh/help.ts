@@ -150,7 +150,7 @@ export const help: typeof en.help = {
       by: '为每组配置运行计划，并按这个指标排名；可限定范围："{ metric: availability, fault: crash-1 }"',
       against: '用来衡量代价的另一个指标；默认为 response.p99 或 availability',
       addMissing: '补上对比超时所缺的情形：对端彻底无响应，以及对端只是变慢',
-      find: '查找这个参数取多大时期望不再成立',
+      find: '查找这个参数取多大时期望不再达标',
       between: '查找范围的两端',
       difference: '指标或所查参数的差异小于这个值时，视为不重要',
       trials: '每组配置（或临界点每一侧）的试验或运行次数，优先于计划中的值',

@@ -95,7 +95,7 @@ export const studies: typeof en.studies = {
     needsEnds: '查找需要两个值：最小值和最大值',
     sameEnds: '两端的值相同',
     notNumbers: (path) => `查找需要两个同类单位的数值：${path} 的其他取值请列在 vary 下`,
-    needsExpectations: '查找的是期望不再成立的那个值，但计划里没有期望',
+    needsExpectations: '查找的是期望不再达标的那个值，但计划里没有期望',
     missing: (situation, unjudged) => `${lack(situation, unjudged)}，无法推荐超时。可用 --add-missing 补上`,
     notVaried: (typed) => `--vary 需要路径及其取值，例如 load.client.readTimeout=500ms,2s，而不是“${typed}”。`,
   },
@@ -108,7 +108,7 @@ export const studies: typeof en.studies = {
     noValue: (metric) => `其余运行没有测出 ${metric}，可能是请求太少。`,
     first: (name) => `${name} 优于其他每一组配置，差异超出随机波动。`,
     firstAndHeld: (name, held, of) =>
-      `${name} 在 ${of} 次运行中 ${held} 次成立，且优于其他每一组配置，差异超出随机波动。`,
+      `${name} 在 ${of} 次运行中 ${held} 次达标，且优于其他每一组配置，差异超出随机波动。`,
     figures: (figure, best, second, name) => `它的 ${figure} 为 ${best}，而 ${name} 为 ${second}。`,
     roundsWon: (name, rival, won, of) => `种子相同时，${name} 在 ${of} 轮中有 ${won} 轮领先于 ${rival}。`,
     price: (figure, own, other, name) => `代价：它的 ${figure} 为 ${own}，而 ${name} 为 ${other}。`,
@@ -128,20 +128,20 @@ export const studies: typeof en.studies = {
 
   search: {
     found: (path, holds, breaks, runs, isDownwards) =>
-      `${path} ${isDownwards ? '低至' : '高至'} ${holds} 时期望仍成立，到 ${breaks} 就不再成立：两侧各运行 ${runs} 次，结果一致。`,
+      `${path} ${isDownwards ? '低至' : '高至'} ${holds} 时期望仍达标，到 ${breaks} 就不再达标：两侧各运行 ${runs} 次，结果一致。`,
     missed: (value, missed) => `取 ${value} 时，${listed(missed)} 未达标。`,
     guarded: (value) => `取 ${value} 时，运行被保护条件终止。`,
     notMonotonic: (path, holding, breaking) =>
-      `${path} 没有唯一的临界点：取 ${listed(holding)} 时期望成立，取 ${listed(breaking)} 时不成立。重复运行确认结果不止变化一次。`,
+      `${path} 没有唯一的临界点：取 ${listed(holding)} 时期望达标，取 ${listed(breaking)} 时不达标。重复运行确认结果不止变化一次。`,
     holdsEverywhere: (path, least, most, values) =>
-      `${path} 取两端的 ${least} 和 ${most} 时期望都成立，试过的 ${values} 个值也全部成立。请扩大查找范围。`,
+      `${path} 取两端的 ${least} 和 ${most} 时期望都达标，试过的 ${values} 个值也全部达标。请扩大查找范围。`,
     breaksEverywhere: (path, least, most, values) =>
-      `${path} 取两端的 ${least} 和 ${most} 时期望都不成立，试过的 ${values} 个值也全部不成立。请在更温和的取值中查找。`,
+      `${path} 取两端的 ${least} 和 ${most} 时期望都不达标，试过的 ${values} 个值也全部不达标。请在更温和的取值中查找。`,
     noRange: '没有找到两侧都得到确认的区间。',
     unfinished: '运行还没做完，区间尚未确定。',
-    holdsAt: (value, runs) => `取 ${value} 时，${runs} 次运行全部成立。`,
-    breaksAt: (value, runs) => `取 ${value} 时，${runs} 次运行全部不成立。`,
-    mixed: (value, held, of) => `取 ${value} 时，${of} 次运行中 ${held} 次成立。`,
+    holdsAt: (value, runs) => `取 ${value} 时，${runs} 次运行全部达标。`,
+    breaksAt: (value, runs) => `取 ${value} 时，${runs} 次运行全部不达标。`,
+    mixed: (value, held, of) => `取 ${value} 时，${of} 次运行中 ${held} 次达标。`,
     undecided: (values, why) => `取 ${listed(values)} 时，得出结论的运行太少。${why}`,
   },
 
@@ -157,16 +157,16 @@ export const studies: typeof en.studies = {
 
   document: {
     headlines: {
-      found: (holds, breaks) => `${holds} 成立，${breaks} 不成立`,
+      found: (holds, breaks) => `${holds} 达标，${breaks} 不达标`,
       notMonotonic: '结果不单调',
-      holds: '两端都成立',
-      breaks: '两端都不成立',
+      holds: '两端都达标',
+      breaks: '两端都不达标',
       open: '未能确认临界点',
     },
     end: (runs, time) => `${runs} 次运行，用时 ${time}`,
     results: '结果',
     pairs: '第一名与其他配置',
-    held: '成立',
+    held: '达标',
     runs: '运行次数',
     p: 'p（校正后）',
     ranges: '数值为各次运行的中位数。括号内是 95% 区间；不足 6 次运行时是最小值和最大值。',
@@ -177,7 +177,7 @@ export const studies: typeof en.studies = {
       '每次运行都新起一套系统，按计划的负载和时间线进行。所有统计都以“一次运行”为单位。',
       '运行分轮进行：每轮一个种子，各组配置的顺序随机。受干扰的运行重跑一次，无效的运行不提供任何数值。',
       '有期望未达标的运行排在其他运行之后，其余按对比指标排名。',
-      '一组配置在多数运行中成立，且以 p < 0.05 胜过其他每一组，才会被推荐。只在最后一次运行之后判定一次。',
+      '一组配置在多数运行中达标，且以 p < 0.05 胜过其他每一组，才会被推荐。只在最后一次运行之后判定一次。',
       '这 5% 由两个检验分摊：一个比较同一轮的运行（Wilcoxon 符号秩检验；有差别的轮次少于 6 轮时用配对 t 检验），另一个比较全部运行（Mann–Whitney）。',
       '跑满 3 次后，如果一组配置的每次运行都远远落后于第一名的每次运行，就暂停为它安排运行。',
     ],
@@ -199,7 +199,7 @@ export const studies: typeof en.studies = {
     grid: {
       title: (figure) => `各种组合：${figure}`,
       caption: '各次运行的中位数，颜色越深越差。',
-      held: (held, of) => `${of} 次中 ${held} 次成立`,
+      held: (held, of) => `${of} 次中 ${held} 次达标`,
     },
     availability: {
       title: '正常请求占比随时间的变化',
@@ -211,7 +211,7 @@ export const studies: typeof en.studies = {
     },
     availabilityCurve: {
       title: '各取值下的可用性',
-      caption: '绿点表示每次运行都成立，橙点表示都不成立。方框是临界点所在的区间。',
+      caption: '绿点表示每次运行都达标，橙点表示都不达标。方框是临界点所在的区间。',
     },
     responseCurve: { title: '各取值下的响应时间', caption: '请求等待的时间（不论成败）。至少 100 个请求才有 P99。' },
   },

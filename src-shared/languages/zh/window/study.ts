@@ -2,7 +2,7 @@
 import type * as en from '../../en/window/study'
 
 export const study: typeof en.study = {
-  intro: '哪组取值最好？计划到什么程度就不再成立？',
+  intro: '哪组取值最好？计划到什么程度就不再达标？',
   from: '基于',
   leaderCrash: '空闲集群的 leader 崩溃（快速试验）',
   groups: {
