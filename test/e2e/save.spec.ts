@@ -130,7 +130,7 @@ test('a comparison is saved in every format, with its answer', async ({ lab: { a
     const text = format === 'pdf' ? textOfPdf(file) : format === 'html' ? textOfHtml(file.toString()) : file.toString()
     const words = text.replaceAll(/\s+/g, ' ')
     expect(words, format).toContain(`${comparison.recommendation.name} is better`)
-    expect(words, format).toMatch(/writes worked again in \d+ ms, against \d+ ms/)
+    expect(words, format).toMatch(/writes worked again in \d+ ms.* Not tested: a cluster under load/)
     if (format !== 'csv') expect(words, format).toContain(String(comparison.recommendation.sentence))
   }
 })
