@@ -25,14 +25,14 @@ const onlyChinese = {
   name: 'only-chinese',
   enforce: 'pre' as const,
   transform: (css: string, id: string): string | undefined =>
-    id.endsWith('noto-sans-sc/index.css')
+    id.includes('noto-sans-sc/index.css')
       ? css.replace(/@font-face \{[^}]*noto-sans-sc-(?:latin|cyrillic|vietnamese)[^}]*\}/g, '')
       : undefined,
 }
 
 export default defineConfig({
   main: {
-    plugins: [quickHttp],
+    plugins: [quickHttp, onlyChinese],
     resolve: { alias },
     define: await mainConstants(),
     build: {
