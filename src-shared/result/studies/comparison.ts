@@ -87,7 +87,7 @@ function plotsOf(result: FigureResult): Plot[] {
   const metric = deciding?.metric ?? by
   const overTime = /^(response|latency)\./.test(metric)
     ? waits
-    : /availability|goodput|failures/.test(metric)
+    : /availability|failures/.test(metric)
       ? availability
       : null
   const first =
