@@ -19,7 +19,7 @@ const blocks = computed(() =>
  * scrolling.
  */
 const places = computed(() => ({
-  texts: blocks.value.filter(({ kind }) => kind === 'verdict' || kind === 'text'),
+  opening: blocks.value.filter(({ kind }) => kind !== 'timeline' && kind !== 'table'),
   timeline: blocks.value.filter(({ kind }) => kind === 'timeline'),
   tables: blocks.value.filter(({ kind }) => kind === 'table'),
 }))
@@ -38,7 +38,7 @@ const hasHalves = computed(() => blocks.value.filter((block) => block.kind === '
     <EmptyState v-else-if="!sideBySide.document" :title="t.runs.comparing" />
     <template v-else>
       <p v-for="(fact, i) in sideBySide.document.facts" :key="i" class="soft fact"><TextView :text="fact" /></p>
-      <BlockView v-for="(block, i) in places.texts" :key="i" :block="block" />
+      <BlockView v-for="(block, i) in places.opening" :key="i" :block="block" />
       <BlockView v-for="(block, i) in places.timeline" :key="i" :block="block" />
       <div class="tables" :class="{ halves: hasHalves }">
         <BlockView v-for="(block, i) in places.tables" :key="i" :block="block" />
