@@ -134,12 +134,12 @@ export class Archive {
   /**
    * Deletes runs and studies with their records and their files in the data folder, and gives the space back to the disk.
    *
-   * @param ids a study goes with all its runs, and all its runs take the study with them. Single runs of a study can
-   *   only lose their records, because its result rests on them
+   * @param ids a study is deleted only by its own id, and with all its runs. A run of a repeat can only lose its
+   *   records, because the others alone would give another result. Other studies have stored their results
    * @param keepResults deletes only what was recorded: verdict and report stay, and the run can still be opened,
    *   exported and compared
    * @returns how many bytes the data folder is smaller
-   * @throws FaultlineError when there is no such run, if a study needs one, or while a run is measuring
+   * @throws FaultlineError when there is no such run, if a repeat needs one, or while a run is measuring
    */
   async delete(ids: readonly string[], { keepResults = false } = {}): Promise<number> {
     const { runs, studies } = this.toDelete(ids, keepResults)
@@ -179,11 +179,11 @@ export class Archive {
     for (const { study, kind } of outlines) {
       const parts = (partsOf.get(study) ?? []).map(({ run }) => run)
       const chosen = parts.filter((run) => named.has(run))
-      if (named.has(study) || (chosen.length > 0 && chosen.length === parts.length)) {
+      if (named.has(study)) {
         studies.push(study)
         runs.delete(study)
         for (const run of parts) runs.add(run)
-      } else if (chosen.length > 0 && !keepResults) {
+      } else if (kind === 'repeat' && chosen.length > 0 && !keepResults) {
         const { needed, deleteWhole } = message.studies.list
         throw new FaultlineError('usage', needed(chosen[0]!, kind, study), deleteWhole(kind, study, parts.length))
       }

@@ -23,7 +23,7 @@ interface Digest {
 
 const NO_RESULT: Digest = { answer: null, names: new Map() }
 
-/** Lets the filter and the order of verdicts cover studies. */
+/** Lets the filter and the order of verdicts cover check-ups. A comparison has no verdict, only an answer. */
 const verdicts: Record<Tone, Verdict> = {
   good: 'HELD',
   weak: 'NOT_HELD',
@@ -56,12 +56,13 @@ export class ResultList {
     const isRunning = end === null && this.archive.isMeasured(study)
     const { answer: stored, names } = this.digestOf(outline)
     const answer = isRunning ? null : stored
+    const judged = kind === 'checkup' ? answer : null
     const nameOf = (run: RunSummary): string => (kind === 'checkup' ? experimentOf(run, names) : (run.variant ?? ''))
     return {
       ...same,
       run: study,
       end: end ?? (isRunning ? 'RUNNING' : 'CANCELED'),
-      verdict: answer && verdicts[answer.tone],
+      verdict: judged && verdicts[judged.tone],
       valid: answer && answer.tone !== 'invalid',
       invalid: [],
       sha256: '',

@@ -1,13 +1,13 @@
-<!-- Asks whether to run a description. It shows all that a new one runs. Of a changed one it shows the changes, and folds the rest. -->
+<!-- Asks whether to run a description. It shows all that a new one runs. Of a changed one it shows the access to this computer and the changes, and folds the rest. -->
 <script setup lang="ts">
 import { computed } from 'vue'
-import { translated } from '@shared/languages/translated'
-import { changesOf } from '@shared/system/disclosure-changes'
+import { changesOf, foldingOf } from '@shared/system/disclosure-changes'
 import { visible } from '@shared/visible'
 import { t } from '../i18n'
 import { systems } from '../stores/systems'
 import DialogBox from './DialogBox.vue'
 import TrustChange from './TrustChange.vue'
+import TrustSection from './TrustSection.vue'
 
 const say = t.systems.trust
 
@@ -26,32 +26,25 @@ const text = computed(() => {
 const counts = computed(() =>
   (changes.value ?? sections.value).map(({ section, items }) => `${say.sections[section]} (${items.length})`),
 )
-const itemCount = computed(() => sections.value.flatMap(({ items }) => items).length)
+const folding = computed(() => foldingOf(sections.value, changes.value))
+const itemCount = computed(() => folding.value.folded.flatMap(({ items }) => items).length)
 </script>
 
 <template>
   <DialogBox v-model:open="isOpen" is-wide :title="title" :text="text">
     <p>{{ counts.join(' · ') || say.unlisted }}</p>
     <div class="runs in-column gap-3" role="group" tabindex="0" :aria-label="title">
+      <TrustSection v-for="part in folding.unfolded" :key="part.section" :part="part" />
       <div v-if="changes?.length" class="in-column gap-3" role="group" :aria-label="say.changes">
         <section v-for="{ section, items } in changes" :key="section">
           <h2>{{ say.sections[section] }}</h2>
           <TrustChange v-for="(change, index) in items" :key="index" :change="change" />
         </section>
       </div>
-      <component :is="changes ? 'details' : 'div'">
-        <summary v-if="changes" class="link">{{ say.everything(itemCount) }}</summary>
-        <section v-for="{ section, items } in sections" :key="section" class="whole">
-          <h2>{{ say.sections[section] }}</h2>
-          <div v-for="(item, index) in items" :key="index" class="item">
-            <code
-              ><b>{{ item.name }}:</b> {{ item.text }}</code
-            >
-            <span v-if="item.note" class="soft"> ({{ translated(item.note) }})</span>
-            <pre v-if="item.lines">{{ item.lines.join('\n') }}</pre>
-          </div>
-        </section>
-      </component>
+      <details v-if="folding.folded.length > 0" :open="folding.startsOpen">
+        <summary class="link">{{ say.everything(itemCount) }}</summary>
+        <TrustSection v-for="part in folding.folded" :key="part.section" :part="part" class="whole" />
+      </details>
     </div>
     <p class="soft">{{ say.scope }}</p>
     <template #buttons>
@@ -78,27 +71,16 @@ summary {
   cursor: pointer;
 }
 
-.whole:not(:first-child) {
+.whole {
   margin-top: var(--gap-3);
-}
-
-.item {
-  margin-top: var(--gap-1);
-  padding-left: var(--gap-3);
 }
 
 /* Even letters of right-to-left scripts stand in the order in which a program reads them. */
 .runs :deep(code),
-pre {
+.runs :deep(.item pre) {
   direction: ltr;
   unicode-bidi: bidi-override;
   white-space: pre-wrap;
   overflow-wrap: anywhere;
-}
-
-pre {
-  margin-top: var(--gap-1);
-  padding-left: var(--gap-3);
-  border-left: 2px solid var(--line-strong);
 }
 </style>

@@ -2,6 +2,7 @@
 import { computed, ref, shallowRef } from 'vue'
 import type { CheckupPreview } from '@shared/api/checkups'
 import { texts } from '@shared/languages'
+import { message } from '@shared/languages/message'
 import { unpacked } from '@shared/languages/text'
 import { parseDuration } from '@shared/plan/reading/units'
 import type { RepeatFormat } from '@shared/result/formats'
@@ -9,7 +10,7 @@ import type { Checkup, CheckupEntry, CheckupProgress, CheckupSubject } from '@sh
 import { t } from '../i18n'
 import { call, engine, loadable } from './engine'
 import { navigation } from './navigation'
-import { saveFile, valueOf } from './notice'
+import { notice, saveFile, valueOf } from './notice'
 import { queue } from './queue'
 import { createStore } from './store'
 import { systems } from './systems'
@@ -100,7 +101,13 @@ export const checkup = createStore('checkup', () => {
     await queue.start({ key, title: texts.grammar.labelled(t.app.nav.checkup, name), stop: 'study:stop' }, send)
   }
 
+  /** While a check-up is measuring, its progress fills the screen. A notice then says why another one can't be shown. */
   async function open(id: string): Promise<void> {
+    if (isMeasuring.value && progress.value?.study !== id) {
+      const { otherInProgress, openLater } = message.checkups.screen
+      notice.failure = { code: 'busy', message: otherInProgress, remedy: openLater }
+      return
+    }
     navigation.go('checkup')
     if (!isMeasuring.value) shown.value = valueOf(await call('checkup:result', { checkup: id })) ?? shown.value
   }

@@ -75,7 +75,8 @@ export const outcomeKinds = [...Object.keys(headlineSigns), 'DRILL'] as OutcomeK
 
 /** What a run came to, in one or two words. */
 export interface Outcome {
-  kind: OutcomeKind
+  /** null = the answer of a comparison, which no filter for a verdict finds */
+  kind: OutcomeKind | null
   text: string
   sign: string
   tone: Tone
@@ -92,10 +93,10 @@ export function outcomeOf({
   >): Outcome | null {
   if (figures?.drill)
     return { kind: 'DRILL', text: say.points(figures.drill.points), sign: '', tone: scoreTone(figures.drill.points) }
-  if (verdict === null) return null
-  const kind = headlineOf({ verdict, ...run })
+  const kind = verdict && headlineOf({ verdict, ...run })
   const answer = study?.answer
   if (answer) return { kind, text: answer.headline, sign: toneSigns[answer.tone], tone: answer.tone }
+  if (kind === null) return null
   return { kind, text: words.headlines[kind], sign: headlineSigns[kind], tone: headlineTones[kind] }
 }
 
@@ -161,7 +162,7 @@ export const runColumns = {
 
 /** Drills are in the order of their scores. */
 const orderOf = (outcome: Outcome | null, { figures }: RunSummary): number | null =>
-  outcome === null ? null : ORDER.indexOf(outcome.kind) + (figures?.drill?.points ?? 0) / 101
+  outcome?.kind ? ORDER.indexOf(outcome.kind) + (figures?.drill?.points ?? 0) / 101 : null
 
 export type RunColumnId = keyof typeof runColumns
 

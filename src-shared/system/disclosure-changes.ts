@@ -34,6 +34,22 @@ export function changesOf(before: Disclosure, now: Disclosure): SectionChanges[]
   })
 }
 
+/**
+ * Divides the list for the question. Access to this computer (`host`) is never folded, because changed code gets it too.
+ * @param changes null = nobody has read an earlier list, so nothing is folded
+ */
+export function foldingOf(
+  now: Disclosure,
+  changes: readonly SectionChanges[] | null,
+): { unfolded: Disclosure; folded: Disclosure; startsOpen: boolean } {
+  const isUnfolded = ({ section }: Disclosure[number]): boolean => changes === null || section === 'host'
+  return {
+    unfolded: now.filter(isUnfolded),
+    folded: now.filter((one) => !isUnfolded(one)),
+    startsOpen: changes?.length === 0,
+  }
+}
+
 /** An item has changed if one with its name is gone. */
 function changedItems(before: readonly DisclosedItem[], now: readonly DisclosedItem[]): ItemChange[] {
   const gone = without(before, now)

@@ -25,7 +25,7 @@ import { Archive } from '../../engine/archive'
 import { ResultList } from '../../engine/result-list'
 import { aligned } from '../layout'
 import { flag, optional, words as someWords } from '../options'
-import type { Output } from '../output'
+import { note as warn, type Output } from '../output'
 import { choice, listOf, oneOf, text as anyText, usageError, type ValueType } from '../values'
 import { verb } from '../verb'
 
@@ -102,11 +102,9 @@ export const runs = verb({
       ids.includes(run) || (!isDeletion && variant !== undefined && ids.includes(part_of))
     const list = filterRuns(ids.length === 0 ? entries : withParts(entries).filter(isNamed), filter).filter(isOld)
     if (isDeletion) {
-      const studies = found
-        .filter(({ entry, isWhole }) => entry.study && isWhole && (ids.length > 0 || entry.study.runs.length === 0))
-        .map(({ entry }) => entry)
-      const how = { keepResults: options['keep-results'], areNamed: ids.length > 0 }
-      return await deleteRuns(archive, [...list, ...studies], grouped, how, out)
+      // Filters select among runs and repeats. Any other study is deleted only if its id is named.
+      const studies = ids.filter((id) => named.some(({ run, study }) => run === id && study))
+      return await deleteRuns(archive, list, studies, grouped, options['keep-results'], out)
     }
     const lines = found.flatMap(({ entry, runs: parts, isWhole }) => [
       { entry, isPart: false },
@@ -122,54 +120,44 @@ export const runs = verb({
 })
 
 /**
- * Deletes runs and studies that are not in progress, or only their records.
+ * Deletes runs and repeats that are not in progress, or only their records. Warns about each study that loses runs.
  *
+ * @param studies ids of check-ups and comparisons to delete as well
  * @param all the whole list, with one entry for each study
- * @param areNamed false = a filter has found them, so those that a study needs are kept instead of refused
  */
 async function deleteRuns(
   archive: Archive,
   list: readonly RunSummary[],
+  studies: readonly string[],
   all: readonly ListEntry[],
-  { keepResults, areNamed }: { keepResults: boolean; areNamed: boolean },
+  keepResults: boolean,
   out: Output,
 ): Promise<void> {
-  const ids = new Set(
-    list
-      .filter(({ end, records_deleted }) => end !== 'RUNNING' && !(keepResults && records_deleted))
-      .map(({ run }) => run),
-  )
-  const notes: string[] = []
-  for (const entry of all) {
-    const [kind, parts] = [studyKindOf(entry), partsOf(entry)]
-    if (kind === null) continue
-    if (keepResults) {
-      if (parts.length === 0) ids.delete(entry.run)
-      continue
-    }
-    const chosen = parts.filter(({ run }) => ids.has(run))
-    if (ids.has(entry.run) || (chosen.length > 0 && chosen.length === parts.length))
-      notes.push(ofStudies.deleted(kind, entry.run, parts.length))
-    else if (chosen.length > 0 && !areNamed) {
-      notes.push(ofStudies.kept(chosen.length, kind, entry.run))
-      for (const { run } of chosen) ids.delete(run)
-    }
-  }
-  const runs = [...ids]
-  const freedBytes = await archive.delete(runs, { keepResults })
-  const deleted = all.flatMap((entry) => {
-    const parts = partsOf(entry).filter(({ run }) => ids.has(entry.run) || ids.has(run))
-    return studyKindOf(entry) === null && ids.has(entry.run) ? [entry] : parts
+  const ids = list
+    .filter(({ end, records_deleted }) => end !== 'RUNNING' && !(keepResults && records_deleted))
+    .map(({ run }) => run)
+    .concat(studies)
+  const freedBytes = await archive.delete(ids, { keepResults })
+  const chosen = new Set(ids)
+  const affected = all.map((entry) => {
+    const [kind, isWhole] = [studyKindOf(entry), chosen.has(entry.run)]
+    const runs = kind === null ? [entry] : partsOf(entry)
+    return { entry, kind, isWhole, lost: runs.map(({ run }) => run).filter((run) => isWhole || chosen.has(run)) }
   })
-  if (deleted.length > 0 || notes.length === 0)
-    out.line(
-      (keepResults ? say.deletedRecords : say.deleted)(
-        deleted.map(({ run }) => run),
-        megabytes(freedBytes),
-      ),
-    )
-  for (const note of notes) out.line(note)
-  out.document({ deleted: runs.length === 1 ? runs[0] : runs, freed_bytes: freedBytes })
+  const runs = affected.flatMap(({ lost }) => lost)
+  const gone = affected.filter(({ kind, isWhole }) => kind !== null && isWhole && !keepResults)
+  if (runs.length > 0 || gone.length === 0)
+    out.line((keepResults ? say.deletedRecords : say.deleted)(runs, megabytes(freedBytes)))
+  for (const { entry, kind, isWhole, lost } of affected) {
+    if (kind === null || keepResults) continue
+    if (isWhole) out.line(ofStudies.deleted(kind, entry.run, lost.length))
+    else if (lost.length > 0) warn(ofStudies.lost(kind, entry.run, lost.length, partsOf(entry).length))
+  }
+  out.document({
+    deleted: ids.length === 1 ? ids[0] : ids,
+    deleted_studies: gone.map(({ entry }) => entry.run),
+    freed_bytes: freedBytes,
+  })
 }
 
 /** Returns all entries, and the runs of each study among them. */

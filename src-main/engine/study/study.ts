@@ -17,7 +17,7 @@ import type { Store } from '../../store/store'
 import { logError } from '../processes/error-log'
 import type { DataFolder } from '../processes/paths'
 import { type LocatedSystem, locateSystem } from '../systems'
-import { type Conditions, conditionsOf, differencesOf } from './conditions'
+import { type Conditions, conditionsOf, type DescriptionCheck, differencesOf } from './conditions'
 import type { Programs } from './programs'
 
 const say = message.studies
@@ -114,14 +114,14 @@ export abstract class Study<Result extends object> {
       signal.throwIfAborted()
       this.systems.push(await locateSystem(cluster, loads))
     }
-    const { conditions, watched } = await conditionsOf(this.plans, this.systems, signal)
+    const { conditions, watched, isSameDescription } = await conditionsOf(this.plans, this.systems, signal)
     signal.throwIfAborted()
     this.watched = watched
     this.measuring = reserveMeasuring({ allowConcurrent })
     let created: string | null = null
     try {
       const startedWallMs = Date.now()
-      const earlier = extended ?? this.continued({ planText, seeds, conditions })
+      const earlier = extended ?? this.continued({ planText, seeds, conditions }, isSameDescription)
       const study = earlier ?? newRunId(startedWallMs, Math.random)
       this.lock = acquireLock(join(data.runs, study))
       if (earlier) store.studies.reopen(study, seeds)
@@ -282,11 +282,11 @@ export abstract class Study<Result extends object> {
   }
 
   /** Returns the id of the study that this one continues. If a similar one can't be continued, it says why. */
-  private continued(wanted: Conditions): string | null {
+  private continued(wanted: Conditions, isSameDescription: DescriptionCheck): string | null {
     const { store, data, title, isNew, continued, addsTo } = this.request
     if (isNew) return null
     const differences = (one: StudyRecord): Text[] =>
-      differencesOf(one, this.isExtensible ? { ...wanted, seeds: one.seeds } : wanted)
+      differencesOf(one, this.isExtensible ? { ...wanted, seeds: one.seeds } : wanted, isSameDescription)
     const stopped = store.studies
       .list(this.kind)
       .filter((one) => one.title === title && one.study === (continued ?? one.study))

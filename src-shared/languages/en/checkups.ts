@@ -289,6 +289,8 @@ export const checkups = {
   },
 
   screen: {
+    otherInProgress: 'This check-up can’t be opened while another one is in progress.',
+    openLater: 'Open it when the other one has ended. You can open its runs from the list of results now.',
     intro: 'Tries what usually goes wrong, and names the weaknesses of your system.',
     settings: 'Settings',
     experiments: 'Experiments',

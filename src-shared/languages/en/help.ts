@@ -135,7 +135,7 @@ export const help = {
       setNote: 'replace the note of each RUN',
       setTags: 'replace the tags of each RUN; "" removes them all',
       delete:
-        'permanently delete each RUN, or all that --older-than finds; a check-up, comparison or repeat only as a whole',
+        'permanently delete each RUN, or all runs that --older-than finds; a check-up or comparison only if RUN is its id',
       keepResults: 'delete only the raw records, and keep verdict and report',
     },
     show: {

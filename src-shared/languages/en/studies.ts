@@ -69,8 +69,8 @@ export const studies = {
       `Run ${run} is a part of ${names[kind]} ${id}, whose result rests on it. Nothing was deleted.`,
     deleteWhole: (kind: StudyKind, id: string, runs: number) =>
       `Delete the ${names[kind]} with its ${plural(runs, 'run')}: faultline runs ${id} --delete. Or add --keep-results to delete only the records of the run.`,
-    kept: (runs: number, kind: StudyKind, id: string) =>
-      `Kept ${plural(runs, 'run')} that ${names[kind]} ${id} needs, because not all of its runs match. To delete it: faultline runs ${id} --delete`,
+    lost: (kind: StudyKind, id: string, lost: number, runs: number) =>
+      `Warning: ${names[kind]} ${id} has lost ${lost} of its ${plural(runs, 'run')}. Its result stays, but deleted runs can no longer be opened, and continuing it measures them again. To delete it too: faultline runs ${id} --delete`,
     deleted: (kind: StudyKind, id: string, runs: number) =>
       `Deleted ${names[kind]} ${id}${runs === 0 ? '' : ` with its ${plural(runs, 'run')}`}.`,
     unfold: '`faultline runs ID` lists the runs of a check-up, a comparison or a repeat.',

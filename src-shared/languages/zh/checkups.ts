@@ -251,6 +251,8 @@ export const checkups: typeof en.checkups = {
   },
 
   screen: {
+    otherInProgress: '另一次体检正在进行，暂时无法打开这次体检。',
+    openLater: '请等它结束后再打开。这次体检的各次运行现在就可以从结果列表中打开。',
     intro: '逐一尝试常见故障，指出系统的弱点。',
     settings: '设置',
     experiments: '实验',

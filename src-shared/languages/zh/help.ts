@@ -127,7 +127,7 @@ export const help: typeof en.help = {
       olderThan: '只看这么久以前的运行，例如 30d、2w 或 12h',
       setNote: '替换每个 RUN 的备注',
       setTags: '替换每个 RUN 的标签；"" 表示清空',
-      delete: '永久删除每个 RUN，或 --older-than 找到的全部内容；体检、对比和重复运行只能整体删除',
+      delete: '永久删除每个 RUN，或 --older-than 找到的全部运行；体检和对比只有写出其 ID 才会删除',
       keepResults: '只删除原始记录，保留结论和报告',
     },
     show: {

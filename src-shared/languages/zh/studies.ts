@@ -48,8 +48,8 @@ export const studies: typeof en.studies = {
     needed: (run, kind, id) => `运行 ${run} 属于${names[kind]} ${id}，是其结果的依据。没有删除任何内容。`,
     deleteWhole: (kind, id, runs) =>
       `要删除整个${names[kind]}及其 ${runs} 次运行：faultline runs ${id} --delete。也可以加上 --keep-results，只删除这次运行的原始记录。`,
-    kept: (runs, kind, id) =>
-      `${names[kind]} ${id} 的运行没有全部符合条件，已保留它需要的 ${runs} 次运行。要删除它：faultline runs ${id} --delete`,
+    lost: (kind, id, lost, runs) =>
+      `警告：${names[kind]} ${id} 的 ${runs} 次运行中有 ${lost} 次已被删除。它的结果仍然保留，但这些运行无法再打开，接着跑时会重新测量。要把它也删除：faultline runs ${id} --delete`,
     deleted: (kind, id, runs) => `已删除${names[kind]} ${id}${runs === 0 ? '' : ` 及其 ${runs} 次运行`}。`,
     unfold: '用 `faultline runs ID` 查看体检、对比或重复运行中的各次运行。',
     needs: (kind, title, runs) => `选中的运行中有 ${runs} 次属于${names[kind]}“${title}”，是其结果的依据。`,

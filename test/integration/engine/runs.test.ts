@@ -68,7 +68,7 @@ it('several runs are deleted at once, by id or by age, with or without their res
   expect(await listed()).toEqual([])
 })
 
-it('a study is one line, lists its runs by its id, and is deleted only as a whole', async () => {
+it('a study is one line, lists its runs by its id, and is deleted only by its id', async () => {
   await recordStudies(join(sandbox.data, 'faultline.db'))
   const { stdout } = await sandbox.run('runs')
   expect(stdout).toMatch(/^comparison .*Which timeout\? +\(Comparison · 9 runs\)/m)
@@ -78,16 +78,18 @@ it('a study is one line, lists its runs by its id, and is deleted only as a whol
     expect.objectContaining({ run: 'checkup-0', part_of: 'checkup', system: 'shop', tags: ['checkup'] }),
   )
   expect(await sandbox.run('runs', 'checkup-0', '--delete')).toMatchObject({
-    code: 2,
-    stderr: expect.stringMatching(/part of check-up checkup.*faultline runs checkup --delete/s),
-  })
-  const old = await sandbox.run('runs', '--delete', '--older-than', '1d', '--search', '500ms')
-  expect(old).toMatchObject({
     code: 0,
-    stdout: expect.stringContaining('Kept 3 runs that comparison comparison needs'),
+    stderr: expect.stringContaining('check-up checkup has lost 1 of its 4 runs'),
   })
-  const all = await sandbox.run('runs', '--delete', '--older-than', '1d')
-  expect(all.stdout).toContain('Deleted comparison comparison with its 9 runs.')
+  expect(await sandbox.run('runs', 'repeat-0', '--delete')).toMatchObject({ code: 2 })
+  expect(await sandbox.run('runs', '--delete', '--older-than', '1d', '--search', '500ms')).toMatchObject({
+    code: 0,
+    stderr: expect.stringContaining('comparison comparison has lost 3 of its 9 runs'),
+  })
+  await sandbox.run('runs', '--delete', '--older-than', '1d')
+  expect(await listed()).toEqual([])
+  const named = await sandbox.run('runs', 'checkup', 'comparison', '--delete', '--json')
+  expect(JSON.parse(named.stdout)).toMatchObject({ deleted_studies: ['checkup', 'comparison'] })
   expect((await sandbox.run('runs')).stdout).toContain('There are no recorded runs yet.')
 })
 

@@ -1,7 +1,7 @@
-/** A study is one entry in the list, under its system, and is deleted as a whole. */
+/** A study is one entry in the list, under its system, and is deleted by its id. */
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { deletionOf, findEntries, rowsOf, subtitleOf } from '@shared/result/run-tree'
-import { everyRun, type ListEntry, outcomeOf, partsOf, type RunFilter } from '@shared/result/runs'
+import { everyRun, type ListEntry, outcomeKinds, outcomeOf, partsOf, type RunFilter } from '@shared/result/runs'
 import { Archive } from '../../../src-main/engine/archive'
 import { dataFolder } from '../../../src-main/engine/processes/paths'
 import { ResultList } from '../../../src-main/engine/result-list'
@@ -79,12 +79,15 @@ it.each([
   ['Redis 7 cluster (valkey-server)', 'Redis 7 cluster'],
 ])('the runs of %s stand under %s', (recorded, name) => expect(systemNameOf(recorded)).toBe(name))
 
-it('refuses to delete a run that a study needs, and deletes a study by its id or with all its runs', async () => {
-  await expect(archive.delete(['repeat', 'checkup-1'])).rejects.toThrow('checkup-1 is a part of check-up checkup')
-  await archive.delete(['checkup-1'], { keepResults: true })
-  expect(list.entries()).toHaveLength(3)
+it('a comparison shows its answer, but no filter for a verdict finds it', () => {
+  expect(outcomeOf(entry('comparison'))).toMatchObject({ kind: null, tone: 'good' })
+  for (const verdict of outcomeKinds)
+    expect(findEntries([entry('comparison')], { ...everyRun, verdict }).filter(({ isWhole }) => isWhole)).toEqual([])
+})
+
+it('deletes a study by its id, and keeps it when all its runs are deleted', async () => {
   await archive.delete(['checkup', ...partsOf(entry('comparison')).map(({ run }) => run)])
-  expect(list.entries().map(({ run }) => run)).toEqual(['repeat'])
+  expect(list.entries().map(({ run }) => run)).toEqual(['comparison', 'repeat'])
   expect(archive.list()).toHaveLength(2)
 })
 

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import fc from 'fast-check'
 import { afterEach, expect, it, vi } from 'vitest'
 import type { DisclosedItem, Disclosure } from '@shared/api/systems'
-import { changesOf } from '@shared/system/disclosure-changes'
+import { changesOf, foldingOf } from '@shared/system/disclosure-changes'
 import { trustedDescription } from '../../../src-main/cli/trust'
 import { dataFolder } from '../../../src-main/engine/processes/paths'
 import { systemEntryOf, trustVersion } from '../../../src-main/engine/systems/described/loading/located'
@@ -114,4 +114,13 @@ it('every item was either read before in its section, or is shown as a change', 
       }
     }),
   )
+})
+
+it('never folds the access to this computer, and opens the rest if there are no changes to show', () => {
+  const host = { section: 'host' as const, items: [] }
+  const files = { section: 'files' as const, items: [] }
+  const now = [files, host]
+  expect(foldingOf(now, [files])).toEqual({ unfolded: [host], folded: [files], startsOpen: false })
+  expect(foldingOf(now, [])).toEqual({ unfolded: [host], folded: [files], startsOpen: true })
+  expect(foldingOf(now, null)).toMatchObject({ unfolded: now, folded: [] })
 })
