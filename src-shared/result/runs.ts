@@ -202,6 +202,8 @@ function recoveryOrder(figures: RunFigures | null): number | null {
 export interface RunFilter {
   /** words that must all occur in title, system, run ids, note, tags, faults or values that differ */
   search: string
+  /** the search leaves out the system and the study of a run, so that deleting by a word never takes all of these */
+  isNarrow?: boolean
   verdict: OutcomeKind | null
   tag: string | null
   /** title of the plan */
@@ -220,6 +222,7 @@ export function filterRuns(runs: readonly RunSummary[], filter: RunFilter): RunS
 /** Returns whether an entry itself meets a filter. Its search also looks into `more`. */
 export function matcherOf({
   search,
+  isNarrow,
   verdict,
   tag,
   plan,
@@ -232,7 +235,7 @@ export function matcherOf({
     (title === null || comparable(run.title) === title) &&
     (tag === null || run.tags.includes(tag) || run.part_of === tag) &&
     (verdict === null || outcomeOf(run)?.kind === verdict) &&
-    wanted.every((word) => searchedTextOf(run).includes(word) || more.includes(word))
+    wanted.every((word) => searchedTextsOf(run)[isNarrow ? 'own' : 'all'].includes(word) || more.includes(word))
 }
 
 const QUOTES = /["`´ʼʹ‘’‚‛“”„‟′″‹›«»「」『』＂＇]/g
@@ -241,22 +244,22 @@ const QUOTES = /["`´ʼʹ‘’‚‛“”„‟′″‹›«»「」『』＂
 const comparable = (text: string): string => text.replace(QUOTES, "'").normalize('NFKC').toLowerCase()
 
 /** Each key press searches thousands of runs, so their texts are kept. */
-const searchedTexts = new WeakMap<ListEntry, string>()
+const searchedTexts = new WeakMap<ListEntry, Record<'own' | 'all', string>>()
 
-function searchedTextOf(run: ListEntry): string {
+function searchedTextsOf(run: ListEntry): Record<'own' | 'all', string> {
   const known = searchedTexts.get(run)
   if (known !== undefined) return known
   const kind = studyKindOf(run)
-  const text = comparable(
-    [
-      ...[inBoth(run.title), run.name, run.system && systemText(run.system), kind && texts.studies.list.entry(kind, 0)],
-      ...[run.run, run.part_of, run.note, ...run.tags],
-      ...(run.figures?.faults ?? []),
-      detailOf(run),
-    ].join('\n'),
-  )
-  searchedTexts.set(run, text)
-  return text
+  const own = [inBoth(run.title), run.run, run.note, ...run.tags, ...(run.figures?.faults ?? []), detailOf(run)]
+  const around = [
+    run.name,
+    run.system && systemText(run.system),
+    kind && texts.studies.list.entry(kind, 0),
+    run.part_of,
+  ]
+  const found = { own: comparable(own.join('\n')), all: comparable([...own, ...around].join('\n')) }
+  searchedTexts.set(run, found)
+  return found
 }
 
 export interface RunOrder {

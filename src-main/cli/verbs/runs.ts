@@ -88,7 +88,7 @@ export const runs = verb({
     if (hasLabels) for (const id of ids) changeLabels(archive, id, note, tags)
     const signal = AbortSignal.timeout(COMPLETING_MS_MAX)
     if (!isDeletion) await archive.completeList(() => !signal.aborted, signal)
-    const filter = { ...everyRun, search, tag, plan, verdict }
+    const filter = { ...everyRun, search, isNarrow: isDeletion, tag, plan, verdict }
     const isOld = ({ started }: RunSummary): boolean => Date.parse(started) < startedBeforeMs
     const grouped = new ResultList(archive).entries()
     const named = withParts(grouped).filter(({ run }) => ids.includes(run))

@@ -118,3 +118,9 @@ it('says which expectation differs between runs, and leaves out a value that has
   ])
   expect(details(plan('attempts', '2.3'), plan('elections', '3'))).toEqual(['', ''])
 })
+
+it('a search that deletes does not match the system of a run', () => {
+  const runs = [{ ...run('1'), system: 'warehouse' }]
+  expect(ids(filterRuns(runs, { ...everyRun, search: 'warehouse' }))).toBe('1')
+  expect(ids(filterRuns(runs, { ...everyRun, search: 'warehouse', isNarrow: true }))).toBe('')
+})
