@@ -1,19 +1,18 @@
 /** The study of `compare` with `by`: runs every configuration in rounds, and recommends one if the runs prove it. */
 import { message } from '@shared/languages/message'
 import type { Message } from '@shared/languages/text'
-import { type Metric, metrics } from '@shared/plan/expectations/metrics'
 import { plannedFaultsOf } from '@shared/plan/faults/planned'
 import { sameConfiguration, wholePlan } from '@shared/plan/variants/comparison'
 import {
   type FigureComparison,
   isMoreBetter,
-  RESOLUTION,
   type RunConfiguration,
   RUNS_MIN,
 } from '@shared/plan/variants/run-comparison'
 import { missingSituations } from '@shared/plan/variants/timeout-costs'
 import { expectationName } from '@shared/result/outcome'
 import { closestOf, unmetOf, variesFaults } from '@shared/result/studies/figure-answer'
+import { cheaperRivalOf, hasBeatenAll, isFitBy, variedTestPaths } from '@shared/result/studies/winner-rules'
 import { figureText, spreadText } from '@shared/result/words/spread'
 import { hasViolation, isMost } from '@shared/run/evidence'
 import type { ComparedConfiguration, FigureResult, RankedPair } from '@shared/run/studies/run-comparison'
@@ -61,12 +60,12 @@ export function figureDesign(comparison: FigureComparison): Design<FigureResult>
   }
 }
 
-/** Returns the sign that makes less better, for a measure of the comparison. */
-const signOf = ({ configurations }: FigureComparison, index: number): number =>
-  isMoreBetter(configurations[0]!.plan.measures![index]!.metric) ? -1 : 1
+/** Returns the sign that makes less better, for the figure that decides. */
+const signOf = ({ configurations }: FigureComparison): number =>
+  isMoreBetter(configurations[0]!.plan.measures![0]!.metric) ? -1 : 1
 
 function contendersOf(comparison: FigureComparison, soFar: StudyRuns): Contender[] {
-  const sign = signOf(comparison, 0)
+  const sign = signOf(comparison)
   const all = comparison.configurations.map((configuration): Contender => {
     const rounds = roundsOf(configuration.name, soFar)
     const counted = rounds.filter((run) => run !== null)
@@ -76,15 +75,20 @@ function contendersOf(comparison: FigureComparison, soFar: StudyRuns): Contender
       if (value === null && !isMissed) return []
       return [{ seed: report.plan.seed, isMissed, cost: value === null ? Infinity : sign * value }]
     })
-    const hasExpectations = configuration.plan.expect.length > 0
-    const held = reports.filter((report) => hasHeld(report) ?? !hasExpectations).length
+    const verdicts = reports.map(hasHeld)
     return {
       name: configuration.name,
       configuration,
       rounds,
       counted,
       scores,
-      isFit: isMost(held, counted.length) && !reports.some(({ expectations }) => hasViolation(expectations)),
+      isFit: isFitBy({
+        trials: counted.length,
+        held: verdicts.filter((held) => held === true).length,
+        not_held: verdicts.filter((held) => held === false).length,
+        hasExpectations: configuration.plan.expect.length > 0,
+        hasViolation: reports.some(({ expectations }) => hasViolation(expectations)),
+      }),
       lacking: rounds.length - counted.length,
       // A run that failed twice would probably fail again, for example because the system refuses a setting.
       isOut: reports.some(({ end }) => end === 'ERRORED'),
@@ -125,11 +129,13 @@ function resultOf(comparison: FigureComparison, soFar: StudyRuns, header: StudyH
   const missing = missingSituations(comparison.configurations)
   const series = configurations.flatMap((one) => one.series ?? [])
   const unfelt = isComplete ? unfeltSituations(comparison.configurations, series) : []
+  const varied = variedTestPaths(configurations)
+  const isEnough = missing.length + unfelt.length + varied.length === 0
   const answer = !isComplete
     ? open(ranking[0] ? say.ahead(ranking[0].name) : say.nothingYet)
     : invalid.length > 0
       ? open(say.invalid)
-      : answerOf(ranking, duels, configurations, comparison, missing.length + unfelt.length === 0)
+      : answerOf(ranking, duels, configurations, comparison, isEnough)
   const { plan } = (ranking[0] ?? all[0]!).configuration
   return {
     ...header,
@@ -149,6 +155,7 @@ function resultOf(comparison: FigureComparison, soFar: StudyRuns, header: StudyH
       provisional: !isComplete,
       sentence: message.grammar.sentences([
         ...answer.sentences,
+        ...(varied.length > 0 ? [say.otherTests(varied)] : []),
         ...missing.map(({ situation, unjudged }) => say.missing(situation, unjudged)),
         ...unfelt.map(({ situation, faults }) => say.unfelt(situation, faults)),
       ]),
@@ -164,12 +171,12 @@ interface Duel {
   pair: RankedPair
 }
 
-/** Returns a measure of the usable runs of two configurations. */
-function measuresOf(a: Contender, b: Contender, index: number): Samples {
+/** Returns the deciding figure of the usable runs of two configurations. */
+function measuresOf(a: Contender, b: Contender): Samples {
   const bySeed = ({ counted }: Contender): Map<number, number> =>
     new Map(
       counted.flatMap(({ report }) => {
-        const value = valueOf(report, index)
+        const value = valueOf(report, 0)
         return value === null ? [] : [[report.plan.seed, value]]
       }),
     )
@@ -182,7 +189,7 @@ const missedShare = ({ scores }: Contender): number => scores.filter(({ isMissed
 function duelsOf([leader, ...rivals]: readonly Contender[], { difference: margin }: FigureComparison): Duel[] {
   if (!leader) return []
   const tests = rivals.map((rival) => {
-    const samples = measuresOf(leader, rival, 0)
+    const samples = measuresOf(leader, rival)
     const figure = samples.a.length > 0 && samples.b.length > 0 ? pairedDifferenceOf(samples) : null
     const { p, effect } = duel(leader, rival)
     const isSame = wholePlan(leader.configuration.plan) === wholePlan(rival.configuration.plan)
@@ -235,8 +242,8 @@ function answerOf(
   const best = resultOf(leader)
   const unfit = ranking.filter(({ isFit }) => !isFit).map(({ name }) => name)
   const missed = unfit.length > 0 ? [say.unfit(unfit)] : []
-  const unbeaten = duels.filter(({ isBeaten }) => !isBeaten)
-  if (unbeaten.length > 0) {
+  if (!hasBeatenAll(duels.map(({ pair }) => pair))) {
+    const unbeaten = duels.filter(({ isBeaten }) => !isBeaten)
     const names = [leader.name, ...unbeaten.map(({ rival }) => rival.name)]
     if (unbeaten.every(({ pair }) => pair.answer === 'equivalent'))
       return open(
@@ -247,7 +254,7 @@ function answerOf(
     return open(say.unclear(names), ...roundsWon(leader, unbeaten[0]!.rival), ...missed)
   }
   const second = resultOf(ranking[1]!)
-  const price = priceOf(leader, ranking, comparison)
+  const price = cheaperRivalOf(ranking.map(resultOf))
   const sentences = [
     best.expectations.length > 0 ? say.firstAndHeld(best.name, best.held, best.trials) : say.first(best.name),
     ...(best.figure && second.figure
@@ -255,14 +262,7 @@ function answerOf(
       : []),
     ...roundsWon(leader, ranking[1]!),
     ...(price
-      ? [
-          say.price(
-            expectationName(best.against!),
-            spreadText(best.against!),
-            spreadText(resultOf(price).against!),
-            price.name,
-          ),
-        ]
+      ? [say.price(expectationName(best.against!), spreadText(best.against!), spreadText(price.against!), price.name)]
       : []),
     ...missed,
   ]
@@ -274,26 +274,6 @@ function roundsWon(leader: Contender, rival: Contender): Message[] {
   const gaps = gapsOf(leader, rival)
   const won = gaps.filter((gap) => gap < 0).length
   return won === 0 ? [] : [say.roundsWon(leader.name, rival.name, won, gaps.length)]
-}
-
-/**
- * Returns the first fit configuration with a better second figure than the leader: in every run against every run, or
- * beyond chance in every round.
- */
-function priceOf(
-  leader: Contender,
-  ranking: readonly Contender[],
-  comparison: FigureComparison,
-): Contender | undefined {
-  const resolution = RESOLUTION[metrics[leader.configuration.plan.measures![1]!.metric as Metric].unit]
-  const isCost = (difference: number): boolean => signOf(comparison, 1) * difference > resolution
-  return ranking.find((one) => {
-    const samples = measuresOf(leader, one, 1)
-    const { a, b, differences } = samples
-    if (!one.isFit || Math.min(a.length, b.length) < RUNS_MIN - 1) return false
-    if (a.every((own) => b.every((other) => isCost(own - other)))) return true
-    return differences.length > 0 && differences.every(isCost) && pairedDifferenceOf(samples).p < ALPHA
-  })
 }
 
 /** Says which configuration comes closest, and what to try. @param ranking the best one first */

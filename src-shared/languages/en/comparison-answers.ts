@@ -20,6 +20,7 @@ export const comparisonAnswers = {
     equal: 'No difference that matters',
     none: 'None is good enough',
     oneRunEach: 'One run each',
+    otherTests: 'The tests differ',
   },
   sections: { glance: 'At a glance', reasons: 'Reasons and conditions', charts: 'More charts' },
   allFigures: 'every figure of every configuration',
@@ -72,6 +73,8 @@ export const comparisonAnswers = {
   untested: (missing: Situation[]) => `Not tested: ${missing.map((one) => situations[one]).join(', and ')}.`,
   unfelt: (situation: Situation, faults: string[]) =>
     `Not tested: ${situations[situation]}, because ${theFaults(faults)} had no visible effect on requests.`,
+  otherTests: (paths: string[]) =>
+    `The configurations differ in ${listed(paths)}, so one may just have had the easier test.`,
   tooEarly: 'Too few runs have ended to compare anything.',
   onlyThese: 'Not tested: other faults, loads and values.',
   equivalent: (names: string[], figure: string, difference: string) =>
@@ -92,7 +95,7 @@ export const comparisonAnswers = {
       `Strengthen ${theFaults(faults)}, or aim at what the timeout waits for, and compare again. If ${name} still wins, use it.`,
     inPlan: 'In a plan, write:',
     onCommandLine: 'On the command line, add:',
-    sameFaults: 'To choose a setting, compare configurations that have the same faults.',
+    sameTest: 'To choose a setting, compare configurations that have the same faults, load, network and expectations.',
     either: (names: string[]) => `Choose ${listed(names, 'or')}, whichever suits you for other reasons.`,
     otherValues: 'Compare values that differ.',
     moreRuns: (runs: number) => `Change nothing yet. Compare again with more runs: --trials ${runs}.`,
@@ -127,6 +130,14 @@ export const comparisonAnswers = {
       `${name} held in ${held} of ${plural(of, 'run')}, and ${rival} in ${rivalHeld} of ${rivalOf}.`,
     mixed: 'Each is better in another figure.',
     chance: 'No difference is larger than chance could explain.',
+    tooSmall: 'The differences are too small to matter.',
+    paired: (figure: string, name: string) => `Between runs with the same seed, the ${figure} was better with ${name}.`,
+    fewUsable: (name: string, usable: number, planned: number) =>
+      `${name} is ahead, but too few of its runs are usable to show a winner: ${usable} of ${planned}.`,
+    makeUsable: 'Open that repeat to see why its runs are not usable. Remove the cause, and repeat it.',
+    unfit: (name: string) =>
+      `${name} is ahead, but it did not hold in most runs, or a run proved a defect such as a lost write.`,
+    makeFit: 'Open that repeat to see which expectations it missed. Fix the cause, and compare again.',
     samePlan: 'The plans are the same, so the cause lies in the system or in the computer.',
     otherTest: 'The plans differ in their faults, load or expectations, so one may just have had the easier test.',
     oneRunEach: 'One run each is no statistical proof: a difference may be chance.',

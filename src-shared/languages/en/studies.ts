@@ -161,6 +161,7 @@ export const studies = {
       `No timeout is recommended: ${lack(situation, unjudged)}.`,
     unfelt: (situation: Situation, faults: string[]) =>
       `No timeout is recommended: ${listed(faults)} neither slowed nor failed requests, so ${costs[situation]} stays unseen. Aim it at what the timeout waits for.`,
+    otherTests: (paths: string[]) => `Nothing is recommended, because the tests differ in ${listed(paths)}.`,
     otherFaults:
       'These configurations differ in their faults. A better rank can mean a milder fault, not a better setting.',
   },

@@ -1,9 +1,8 @@
 /** Words the answer of a comparison by a figure. It names a winner only if that has beaten every other configuration. */
 import { configurationWords, texts } from '../../languages'
 import { translated } from '../../languages/translated'
-import { type Metric, metrics } from '../../plan/expectations/metrics'
 import { shortPath } from '../../plan/variants/comparison'
-import { isMoreBetter, RESOLUTION, RUNS_MIN } from '../../plan/variants/run-comparison'
+import { RUNS_MIN } from '../../plan/variants/run-comparison'
 import { isMost, isProof } from '../../run/evidence'
 import type { RepeatedExpectation } from '../../run/studies/repeat'
 import type { ComparedConfiguration, FigureResult, Measured, Spread } from '../../run/studies/run-comparison'
@@ -12,6 +11,7 @@ import { expectationLabel } from '../outcome'
 import { brokenText, figureName } from '../words/figure-names'
 import { figureText, medianText } from '../words/spread'
 import type { Answer } from './first-page'
+import { cheaperRivalOf, hasBeatenAll, isFit, variedTestPaths } from './winner-rules'
 
 const say = texts.comparisonAnswers
 const { headlines, next } = say
@@ -21,11 +21,13 @@ export function figureAnswer(result: FigureResult): Answer {
   const { valid, recommendation, faults } = result
   const broken = faults ? (variesFaults(result) ? [] : brokenText(faults)) : [translated(recommendation.conditions)]
   const ranking = rankingOf(result)
+  const varied = variedTestPaths(result.configurations)
   if (!valid || recommendation.provisional || ranking.length < 2) {
     const { invalid, provisional } = configurationWords.headlines
     if (!valid)
       return { tone: 'invalid', headline: invalid, sentences: [stored.invalid], story: broken, next: [next.again] }
-    const soFar = ranking[0] ? stored.ahead(ranking[0].name) : say.tooEarly
+    const ahead = ranking[0] ? stored.ahead(ranking[0].name) : say.tooEarly
+    const soFar = varied.length > 0 ? say.otherTests(varied) : ahead
     return {
       tone: 'open',
       headline: provisional,
@@ -34,8 +36,8 @@ export function figureAnswer(result: FigureResult): Answer {
       next: [next.finish],
     }
   }
-  const isWon = result.pairs.every(({ answer }) => answer === 'different')
-  const answer = (!isFit(ranking[0]!) ? noneOf : isWon ? winnerOf : tieOf)(result, ranking)
+  const answerOf = !isFit(ranking[0]!) ? noneOf : hasBeatenAll(result.pairs) ? winnerOf : tieOf
+  const answer = varied.length > 0 ? otherTestsOf(result, ranking, varied) : answerOf(result, ranking)
   return { ...answer, story: [...broken, ...answer.story] }
 }
 
@@ -43,12 +45,6 @@ export function figureAnswer(result: FigureResult): Answer {
 function rankingOf({ pairs, configurations }: FigureResult): ComparedConfiguration[] {
   const names = pairs.length === 0 ? [] : [pairs[0]!.a, ...pairs.map(({ b }) => b)]
   return names.flatMap((name) => configurations.find((one) => one.name === name) ?? [])
-}
-
-/** Whether it held in most runs, and no run proved a defect. */
-function isFit({ expectations, trials, held, not_held: notHeld }: Measured): boolean {
-  const good = expectations.length > 0 ? held : trials - notHeld
-  return isMost(good, trials) && !expectations.some((one) => one.missed > 0 && isProof(one))
 }
 
 /** Returns the expectations that a configuration did not meet in most runs, or that one run disproved. */
@@ -90,6 +86,18 @@ function noticed(result: FigureResult, [best, rival]: readonly ComparedConfigura
   return [say.noticed(figureName(own, result.faults), valueText(own), best!.name, valueText(other), rival!.name)]
 }
 
+/** Says what differed and what happened. It recommends nothing, because the easier test would win. */
+function otherTestsOf(result: FigureResult, ranking: readonly ComparedConfiguration[], paths: string[]): Answer {
+  const unfit = ranking.filter((one) => !isFit(one)).map(({ name }) => name)
+  return {
+    tone: 'open',
+    headline: headlines.otherTests,
+    sentences: [say.otherTests(paths), ...(unfit.length > 0 ? [stored.unfit(unfit)] : [])],
+    story: noticed(result, ranking),
+    next: [next.sameTest],
+  }
+}
+
 function winnerOf(result: FigureResult, ranking: readonly ComparedConfiguration[]): Answer {
   const [best, rival] = ranking as [ComparedConfiguration, ComparedConfiguration]
   const isHeldMore = best.expectations.length > 0 && best.held / best.trials > rival.held / rival.trials
@@ -101,9 +109,8 @@ function winnerOf(result: FigureResult, ranking: readonly ComparedConfiguration[
     headline: headlines.winner(best.name, ranking.length),
     sentences: [...(isHeldMore ? [tally] : seen), ...caveats],
     story: [...(isHeldMore ? seen : []), ...(gaps.length > 0 ? price : [])],
-    ...(variesFaults(result)
-      ? { next: [next.sameFaults] }
-      : { next: [adviceFor(best, result)], settings: best.settings }),
+    next: [adviceFor(best, result)],
+    settings: best.settings,
   }
 }
 
@@ -123,17 +130,9 @@ const gapsOf = ({ missing, unfelt = [] }: FigureResult): string[] => [
   ...unfelt.map(({ situation, faults }) => say.unfelt(situation, faults)),
 ]
 
-/** Names the first rival whose second figure was better than the winner's in every run against every run. */
-function priceOf({ against, faults }: FigureResult, [best, ...rivals]: readonly ComparedConfiguration[]): string[] {
-  const sign = isMoreBetter(against) ? -1 : 1
-  const costsOf = ({ against: spread }: ComparedConfiguration): number[] =>
-    spread?.values.map((value) => (value === null ? Infinity : sign * value)) ?? []
-  const own = costsOf(best!)
-  const rival = rivals.find((one) => {
-    const other = costsOf(one)
-    const gap = Math.min(...own) - Math.max(...other)
-    return Math.min(own.length, other.length) >= RUNS_MIN - 1 && gap > RESOLUTION[metrics[against as Metric].unit]
-  })
+/** Names the first fit rival whose second figure was better than the winner's. */
+function priceOf({ faults }: FigureResult, ranking: readonly ComparedConfiguration[]): string[] {
+  const [best, rival] = [ranking[0], cheaperRivalOf(ranking)]
   if (!rival) return []
   return [
     say.price(figureName(best!.against!, faults), valueText(best!.against!), valueText(rival.against!), rival.name),

@@ -7,8 +7,7 @@ import { message } from '../../languages/message'
 import type { Message } from '../../languages/text'
 import { translated } from '../../languages/translated'
 import { planDifferences, type PlanDifference } from '../../plan/variants/difference'
-import { isMoreBetter } from '../../plan/variants/run-comparison'
-import { isDisturbed } from '../../run/evidence'
+import { isDisturbed, isMost } from '../../run/evidence'
 import type { ReportModel, RunFigures } from '../../run/report'
 import type { Repeat } from '../../run/studies/repeat'
 import { typicalResponse } from '../../run/studies/repeat-entries'
@@ -16,6 +15,7 @@ import { pairedDifferenceOf, samplesOf } from '../../stats/pairs'
 import { finite, median } from '../../stats/quantiles'
 import { differenceOf, fewestValues, holm } from '../../stats/ranks'
 import { noDescriptions } from '../../system/in-plan'
+import { letterOf } from '../charts/shared-timeline'
 import { valuesPlot } from '../charts/study-plots'
 import { type Cell, type Document, note, partsOf, section, table } from '../document'
 import { figureName } from '../words/figure-names'
@@ -25,6 +25,7 @@ import { pText } from './configurations'
 import { type Answer, drawn, firstPage, setOption } from './first-page'
 import { type RepeatModel, trackOf } from './repeat'
 import { repeatOf } from './repeat-summary'
+import { isFit, isSetting, isWorse } from './winner-rules'
 
 const say = repeatWords.comparison
 const { grammar, repeats, results } = message
@@ -105,10 +106,12 @@ export function repeatOfOne(model: ReportModel): RepeatModel {
   }
 }
 
-export function compareRepeats(a: RepeatModel, b: RepeatModel): RepeatComparison {
-  const differences = planDifferences([a.planText, b.planText], noDescriptions)
+/** A figure of two repeats. Its `difference` is infinite if one of them did not reach a value. */
+type TestedFigure = FigureComparison & { difference: number }
+
+function testedFigures(a: Repeat, b: Repeat): TestedFigure[] {
   const measured = (Object.keys(figures) as (keyof typeof figures)[])
-    .map((metric) => ({ metric, samples: samplesOf(valuesOf(b.result, metric), valuesOf(a.result, metric)) }))
+    .map((metric) => ({ metric, samples: samplesOf(valuesOf(b, metric), valuesOf(a, metric)) }))
     .filter(({ samples }) => samples.a.length > 0 && samples.b.length > 0)
   const found = measured.map(({ metric, samples }) => ({
     metric,
@@ -121,15 +124,20 @@ export function compareRepeats(a: RepeatModel, b: RepeatModel): RepeatComparison
     const family = found.filter((other) => (isShown(one) ? isShown(other) : other.metric !== 'response_p99_ms'))
     return holm(family.map(({ p }) => p))[family.indexOf(one)]!
   }
-  const metrics = found.map(({ metric, a: first, b: second, value, low, high }, i): FigureComparison => ({
+  return found.map(({ metric, a: first, b: second, value, low, high }, i) => ({
     metric,
     a: first,
     b: second,
-    difference: finite(value),
+    difference: value,
     low: finite(low),
     high: finite(high),
     p_adjusted: adjustedOf(found[i]!),
   }))
+}
+
+export function compareRepeats(a: RepeatModel, b: RepeatModel): RepeatComparison {
+  const differences = planDifferences([a.planText, b.planText], noDescriptions)
+  const metrics = testedFigures(a.result, b.result).map((one) => ({ ...one, difference: finite(one.difference) }))
   const changed = metrics
     .filter(isShown)
     .filter(({ p_adjusted: p }) => p < ALPHA)
@@ -218,22 +226,18 @@ export function describeRepeatComparison(a: RepeatModel, b: RepeatModel): Docume
   }
 }
 
-/** A repeat wins if it is ahead beyond chance in something, behind in nothing, and held at least as often. */
-function answerOf({ differences, metrics: all, held, of }: RepeatComparison, both: readonly RepeatModel[]): Answer {
+/** A repeat wins if it is fit, ahead beyond chance in something, behind in nothing, and held at least as often. */
+function answerOf({ differences, metrics, held, of }: RepeatComparison, both: readonly RepeatModel[]): Answer {
   const { headlines, stored } = answers
   const plans = both.map(({ planText }) => planText)
   const labels = labelsOf(differences, plans)
-  const metrics = all.filter(isShown)
-  const changed = metrics.filter(({ p_adjusted: p }) => p < ALPHA)
-  const leaders = new Set([...changed.flatMap(leaderIn), ...leaderInHeld(both)])
+  const results = both.map(({ result }) => result)
+  const changed = changedFigures(results)
+  const leaders = leadersOf(results)
   const [first = 0] = leaders
   const second = 1 - first
   const tally = stored.held(labels[first]!, held[first]!, of[first]!, labels[second]!, held[second]!, of[second]!)
-  const noticed = changed.map(({ metric, a, b }) => {
-    const [ofA, ofB] = [a, b].map((value) => translated(figureText(metric, value)))
-    return answers.noticed(figureName({ metric: figures[metric].planned }), ofA!, 'A', ofB!, 'B')
-  })
-  const story = [...brokenInAll(plans, noDescriptions), ...noticed]
+  const story = [...brokenInAll(plans, noDescriptions), ...changed.flatMap(noticedIn)]
   const open = (sentence: string, step: string): Answer => ({
     tone: 'open',
     headline: headlines.unclear,
@@ -241,13 +245,20 @@ function answerOf({ differences, metrics: all, held, of }: RepeatComparison, bot
     story,
     next: [step],
   })
-  const fewest = fewestValues(metrics.length)
+  const fewest = fewestValues(metrics.filter(isShown).length)
+  if (leaders.size === 0 && changed.length > 0) return open(stored.tooSmall, stored.noReason)
   if (leaders.size === 0)
     return Math.min(...of) < fewest
       ? open(say.tooFew(fewest), stored.repeatEach(fewest + 1))
       : open(stored.chance, stored.noReason)
-  if (leaders.size > 1 || held[first]! / of[first]! < held[second]! / of[second]!)
-    return open(stored.mixed, stored.weigh)
+  if (leaders.size > 1) return open(stored.mixed, stored.weigh)
+  const leader = results[first]!
+  // A run whose fault never acted has good figures, so the lead must remain without such runs.
+  const usable = { ...leader, runs: leader.runs.filter((run) => run.usable) }
+  if (!isMost(leader.usable, leader.planned) || !leadersOf(results.with(first, usable)).has(first))
+    return open(stored.fewUsable(labels[first]!, leader.usable, leader.planned), stored.makeUsable)
+  if (!isFit({ ...leader, trials: leader.planned })) return open(stored.unfit(labels[first]!), stored.makeFit)
+  if (held[first]! / of[first]! < held[second]! / of[second]!) return open(stored.mixed, stored.weigh)
   const won = (caveat: string, step: string): Answer => ({
     tone: 'good',
     headline: headlines.winner(labels[first]!, 2),
@@ -256,7 +267,7 @@ function answerOf({ differences, metrics: all, held, of }: RepeatComparison, bot
     next: [step],
   })
   if (differences.length === 0) return won(stored.samePlan, stored.findCause)
-  if (!differences.every(({ path }) => SETTING.test(path))) return open(stored.otherTest, stored.sameTest)
+  if (!differences.every(({ path }) => isSetting(path))) return open(stored.otherTest, stored.sameTest)
   const options = differences.flatMap(({ path, values, initial }) => {
     const value = values[first] ?? initial
     return value === null ? [] : setOption(path, value)
@@ -264,19 +275,33 @@ function answerOf({ differences, metrics: all, held, of }: RepeatComparison, bot
   return won(answers.onlyThese, stored.prefer(labels[first]!, options.join(' ')))
 }
 
-/** Values of the system and of its clients. Others change the test. */
-const SETTING = /^(cluster\.(?!network\b)|load(\[\d+\])?\.client\b)/
+/** Returns the figures in which two repeats differ beyond chance. */
+const changedFigures = ([a, b]: readonly Repeat[]): TestedFigure[] =>
+  testedFigures(a!, b!).filter((one) => isShown(one) && one.p_adjusted < ALPHA)
 
-/** Returns the index of the repeat with the better median; none if the medians are equal. */
-function leaderIn({ metric, a, b }: FigureComparison): number[] {
-  if (a === b) return []
-  const isSecondLarger = (b ?? Infinity) > (a ?? Infinity)
-  return [isSecondLarger === isMoreBetter(figures[metric].planned) ? 1 : 0]
+/** Returns the indexes of the repeats that are ahead in something. */
+const leadersOf = (both: readonly Repeat[]): Set<number> =>
+  new Set([...changedFigures(both).flatMap(leaderIn), ...leaderInHeld(both)])
+
+/** Returns the index of the repeat that the tested difference favors; none if it is too small to matter. */
+function leaderIn({ metric, difference }: TestedFigure): number[] {
+  const { planned } = figures[metric]
+  return isWorse(planned, difference) ? [0] : isWorse(planned, -difference) ? [1] : []
+}
+
+/** Gives the medians of a figure. If they don't show its leader, it adds that the pairs do. */
+function noticedIn(figure: TestedFigure): string[] {
+  const { metric, a, b, difference } = figure
+  const name = figureName({ metric: figures[metric].planned })
+  const [ofA, ofB] = [a, b].map((value) => translated(figureText(metric, value)))
+  const isInMedians = Math.sign((b ?? Infinity) - (a ?? Infinity)) === Math.sign(difference)
+  const paired = isInMedians ? [] : leaderIn(figure).map((leader) => answers.stored.paired(name, letterOf(leader)))
+  return [answers.noticed(name, ofA!, 'A', ofB!, 'B'), ...paired]
 }
 
 /** Returns the index of the repeat that held more often beyond chance, if any. Only runs with a verdict count. */
-function leaderInHeld(both: readonly RepeatModel[]): number[] {
-  const [a = [], b = []] = both.map(({ result }) => [
+function leaderInHeld(both: readonly Repeat[]): number[] {
+  const [a = [], b = []] = both.map((result) => [
     ...Array<number>(result.held).fill(1),
     ...Array<number>(result.not_held).fill(0),
   ])

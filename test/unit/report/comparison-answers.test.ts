@@ -1,5 +1,6 @@
 /** The first page of every kind of comparison: the winner if the runs show one, its caveat, and what to do. */
 import { describe, expect, it } from 'vitest'
+import { totalRatePerS } from '@shared/plan/load/loads'
 import { parsePlan } from '@shared/plan/parse'
 import type { Plan } from '@shared/plan/plan'
 import type { FigureComparison } from '@shared/plan/variants/run-comparison'
@@ -8,6 +9,7 @@ import { describeComparison } from '@shared/result/studies/comparison'
 import { describeConfigurations } from '@shared/result/studies/configurations'
 import { describeRepeatComparison } from '@shared/result/studies/repeat-comparison'
 import { describeSideBySide } from '@shared/result/studies/side-by-side'
+import type { Report } from '@shared/run/report'
 import { seededRandom } from '@shared/stats/random'
 import { noDescriptions } from '@shared/system/in-plan'
 import { figureDesign } from '../../../src-main/analysis/comparison/figures'
@@ -55,13 +57,12 @@ describe('configurations of a plan', () => {
     describeComparison({ result: resultOf(...given), trials: [] })
   const pageOf = (...given: Parameters<typeof resultOf>) => firstPageOf(documentOf(...given))
 
-  it('open with a clear winner, its price, what was broken, what users noticed, and the setting', () => {
+  it('open with a clear winner, its caveat, what was broken, what users noticed, and the setting', () => {
     const page = pageOf('300ms, 3s')
     expect(page).toMatchObject({
       kinds: ['verdict', 'text', 'plot', 'text', 'code', 'table', 'text'],
       headline: 'readTimeout 300ms is better',
-      sentence:
-        'It held in 6 of 6 runs, and readTimeout 3s in 0 of 3. The price: the share of good answers was 95.00 %, against 99.00 % with readTimeout 3s.',
+      sentence: 'It held in 6 of 6 runs, and readTimeout 3s in 0 of 3. Not tested: other faults, loads and values.',
       next: 'Use readTimeout 300ms. In a plan, write:',
       pasted: 'load:\n  client:\n    readTimeout: 300ms',
     })
@@ -143,18 +144,60 @@ describe('configurations of a plan', () => {
     )
   })
 
-  it('give no setting to paste if they differ in their faults', () => {
-    const comparison = comparisonIn<FigureComparison>(
-      `${PLAN}compare: { vary: { timeline.slow.latency: [10ms, 200ms] }, by: response.max }`,
-    )
-    const draw = (plan: Plan): Drawn => ({
-      values: { availability: 1, 'response.max': Number(plan.timeline[0]!.values['latency']) },
-    })
+  function variedIn(vary: string, isFirst: (plan: Plan) => boolean) {
+    const comparison = comparisonIn<FigureComparison>(`${PLAN}compare: { vary: ${vary}, by: response.max }`)
+    const draw = (plan: Plan): Drawn => ({ values: { availability: 0.95, 'response.max': isFirst(plan) ? 10 : 200 } })
     const { result } = performed(figureDesign(comparison), comparison, draw)
-    expect(firstPageOf(describeComparison({ result, trials: [] }))).toMatchObject({
-      next: 'To choose a setting, compare configurations that have the same faults.',
+    return { ...result.recommendation, page: firstPageOf(describeComparison({ result, trials: [] })) }
+  }
+
+  it.each<[string, string, (plan: Plan) => boolean]>([
+    ['timeline.slow.latency', '10ms, 200ms', (plan) => plan.timeline[0]!.values['latency'] === 10],
+    ['load.rate', '50/s, 500/s', (plan) => totalRatePerS(plan) === 50],
+    ['cluster.network.latency', '1ms, 20ms', (plan) => plan.cluster.network.latencyMs === 1],
+    ['expect[0].is', '">= 90%", ">= 99%"', (plan) => plan.expect[0]!.is === '>= 90%'],
+  ])('recommend nothing if they differ in %s', (path, values, isEasier) => {
+    const { name, sentence, page } = variedIn(`{ "${path}": [${values}] }`, isEasier)
+    expect(name).toBeNull()
+    expect(`${sentence}`).toContain(`the tests differ in ${path}.`)
+    expect(page).toMatchObject({
+      headline: 'The tests differ',
+      sentence: expect.stringContaining(`differ in ${path}, so`),
+      next: expect.stringMatching(/^To choose a setting/),
       pasted: undefined,
     })
+  })
+
+  it('have a winner if all of them change the load in the same way', () => {
+    const vary = '[{ load.rate: 50/s, cluster.nodes: 3 }, { load.rate: 50/s, cluster.nodes: 5 }]'
+    const { name, page } = variedIn(vary, (plan) => plan.cluster.nodes.length === 3)
+    expect(page.headline).toBe(`${name} is better`)
+  })
+
+  it('cite a price on the page and in JSON alike, also if only the pairs show it', () => {
+    const draw = (plan: Plan, round = 0): Drawn => ({
+      values: {
+        availability: (timeoutOf(plan) === 300 ? 0.92 : 0.925) + round / 100,
+        'response.max': timeoutOf(plan) / 100 + 100 * round,
+      },
+    })
+    const result = resultOf('300ms, 900ms', { draw })
+    const sentence = (): string => firstPageOf(describeComparison({ result, trials: [] })).sentence
+    expect(`${result.recommendation.sentence}`).toContain('The price')
+    expect(sentence()).toContain('The price')
+    for (const { against } of result.configurations) delete against!.seeds // as earlier versions stored it
+    expect(sentence()).not.toContain('The price')
+  })
+
+  it('cite no price against a configuration that lost writes', () => {
+    const result = resultOf('300ms, 900ms', {
+      draw: (plan) => ({ values: { ...waiting(plan).values, availability: timeoutOf(plan) === 300 ? 0.95 : 0.99 } }),
+    })
+    const sentence = (): string => firstPageOf(describeComparison({ result, trials: [] })).sentence
+    expect(sentence()).toContain('The price')
+    const { expectations } = result.configurations[1]!
+    expectations.push({ ...expectations[0]!, metric: 'linearizable', expected: 'ok', missed: 1 })
+    expect(sentence()).not.toContain('The price')
   })
 })
 
@@ -236,6 +279,72 @@ describe('stored results', () => {
       [repeatOf(PLAN, 2_500), repeatOf(milder, 100), 'the easier test'],
     ] as const)
       expect(pageOf(a, b)).toMatchObject({ headline: 'No clear winner', sentence: expect.stringContaining(reason) })
+  })
+
+  /** Returns a repeat whose runs have these P99 response times. */
+  function respondingIn(timeout: string, timesMs: number[], more: (run: number) => Partial<Report> = () => ({})) {
+    const repeat = repeated(timesMs.map((_, i) => runOf(i + 1, 100, more(i))))
+    for (const { seed, figures } of repeat.result.runs)
+      figures.response = { ...figures.response!, p99_ms: timesMs[seed - 1]! }
+    return { ...repeat, planText: withTimeout(timeout) }
+  }
+  const eight = (ms: number): number[] => Array<number>(8).fill(ms)
+  const NOT_SHOWN: Partial<Report> = {
+    verdict: 'INCONCLUSIVE',
+    faults: model.report.faults.map((fault) => ({ ...fault, not_shown: 'it did not act' })),
+  }
+  const NOT_HELD: Partial<Report> = { verdict: 'NOT_HELD' }
+  const noWinner = (reason: string) => ({ headline: 'No clear winner', sentence: expect.stringContaining(reason) })
+
+  it('a repeat wins by a figure only if most of its planned runs are usable', () => {
+    const slow = respondingIn('3s', eight(500), () => NOT_HELD)
+    expect(pageOf(slow, respondingIn('1s', eight(10))).headline).toMatch(/^B .* is better/)
+    expect(
+      pageOf(
+        slow,
+        respondingIn('1s', eight(10), () => NOT_SHOWN),
+      ),
+    ).toMatchObject(noWinner('usable'))
+    const stopped = respondingIn('1s', eight(10))
+    stopped.result.planned = 16
+    expect(pageOf(slow, stopped)).toMatchObject(noWinner('8 of 16'))
+  })
+
+  it('a repeat does not win by the figures of runs whose fault never acted', () => {
+    const timesMs = [...eight(10), 495, 505, 495, 505, 495, 505, 495, 505, 495]
+    const lucky = respondingIn('1s', timesMs, (run) => (run < 8 ? NOT_SHOWN : {}))
+    const rival = respondingIn(
+      '3s',
+      timesMs.map(() => 500),
+      (run) => (run < 8 ? NOT_HELD : {}),
+    )
+    expect(pageOf(rival, lucky)).toMatchObject(noWinner('usable to show a winner: 9 of 17'))
+  })
+
+  it('a repeat that never held, or that proved a defect, does not win', () => {
+    const slow = respondingIn('3s', eight(500), () => NOT_HELD)
+    const { expectations } = runOf(1, 100).report
+    const broken = {
+      ...NOT_HELD,
+      expectations: expectations.map((one) => ({ ...one, held: one.metric !== 'linearizable' })),
+    }
+    for (const more of [() => NOT_HELD, (run: number) => (run === 0 ? broken : {})])
+      expect(pageOf(slow, respondingIn('1s', eight(10), more))).toMatchObject(noWinner('proved a defect'))
+  })
+
+  it('two repeats have no winner if they differ by less than the resolution', () => {
+    expect(pageOf(respondingIn('3s', eight(10.3)), respondingIn('1s', eight(10.1)))).toMatchObject(
+      noWinner('too small to matter'),
+    )
+  })
+
+  it('the pairs decide which repeat leads, even if the medians point the other way', () => {
+    const timesMs = Array.from({ length: 15 }, (_, i) => 100 * (i + 1))
+    const faster = timesMs.map((ms, i) => (i === 7 ? ms + 5 : ms - 20))
+    expect(pageOf(respondingIn('3s', timesMs), respondingIn('1s', faster))).toMatchObject({
+      headline: 'B (readTimeout 1s) is better',
+      story: expect.stringMatching(/Between runs with the same seed, .* was better with B\./),
+    })
   })
 
   it('single runs say how each ended, and name no winner', () => {
