@@ -37,7 +37,7 @@ export const comparisonAnswers: typeof en.comparisonAnswers = {
   },
   column: (figure, expected) => `${figure}${expected === null ? '' : `（期望${expected}）`}`,
   medians: (hasExpectations) =>
-    `数值为各次运行的中位数。${hasExpectations ? '一次运行达到计划中的全部期望，才算“成立”。' : ''}`,
+    `数值为各次运行的中位数。${hasExpectations ? '一次运行达到计划中的全部期望，才算“达标”。' : ''}`,
 
   faults: {
     targets: { leader: 'leader', follower: '一个 follower', any: '一个节点', all: '所有节点' },
@@ -62,7 +62,7 @@ export const comparisonAnswers: typeof en.comparisonAnswers = {
   },
 
   held: (held, of, rival, rivalHeld, rivalOf, among) =>
-    `它在 ${of} 次运行中 ${held} 次成立，${among > 2 ? '排第二的' : '而'} ${rival} 在 ${rivalOf} 次中 ${rivalHeld} 次成立。`,
+    `它在 ${of} 次运行中 ${held} 次达标，${among > 2 ? '排第二的' : '而'} ${rival} 在 ${rivalOf} 次中 ${rivalHeld} 次达标。`,
   noticed: (figure, own, name, other, rival) => spaced(`${figure}：${name} 为${own}，${rival} 为${other}。`),
   price: (figure, own, other, rival) => spaced(`代价：${figure}为${own}，而 ${rival} 为${other}。`),
   untested: (missing) => `未测试：${missing.map((one) => situations[one]).join('，以及')}的情形。`,
@@ -96,7 +96,7 @@ export const comparisonAnswers: typeof en.comparisonAnswers = {
     again: '不要依据这些数字做决定。先排除上面指出的原因，再对比一次。',
     stayWithin: (name, value) =>
       `系统只在 ${name} 到 ${value} 为止的范围内可靠。如果实际情况可能更糟，请改进后重新查找。`,
-    readValues: '只有下表中成立的取值是可靠的。',
+    readValues: '只有下表中达标的取值是可靠的。',
     wider: '扩大范围，重新查找。',
     milder: '在更温和的取值中重新查找。',
     confirm: '增加每一侧的运行次数（--trials），重新查找。',
@@ -115,7 +115,7 @@ export const comparisonAnswers: typeof en.comparisonAnswers = {
   stored: {
     verdicts: (runs) => `${runs.join('；')}。`,
     held: (name, held, of, rival, rivalHeld, rivalOf) =>
-      spaced(`${name}在 ${of} 次运行中 ${held} 次成立，${rival}在 ${rivalOf} 次中 ${rivalHeld} 次成立。`),
+      spaced(`${name}在 ${of} 次运行中 ${held} 次达标，${rival}在 ${rivalOf} 次中 ${rivalHeld} 次达标。`),
     mixed: '两者各有更好的指标。',
     chance: '所有差异都没有超出随机波动。',
     tooSmall: '差异小到不重要。',
