@@ -73,7 +73,7 @@ test('a check-up finds that users of a shop without a timeout hang, and the next
 
   await openBuiltIn(page, 'Shop')
   const last = page.getByRole('region', { name: 'Last check-up' })
-  await expect(last).toContainText(/weakness/i)
+  await expect(last).toContainText(/[12] weakness/i)
   await expect(last.getByRole('button', { name: 'Continue' })).toBeVisible()
   await expectToFit(lab, 'checkup-of-system')
   await last.getByRole('button', { name: 'Open check-up' }).click()
