@@ -24,7 +24,7 @@ test('a run goes by clicking from Home over Live and Result to Runs; its faults 
 }) => {
   const shot = shots(page)
   await shoot(page, 'home')
-  await page.getByRole('navigation').getByRole('button', { name: 'Plans' }).click()
+  await page.getByRole('navigation').getByRole('button', { name: 'Experiments' }).click()
   await page.getByRole('button', { name: 'Run “A tour of the faults”' }).click()
 
   const list = page.getByRole('region', { name: 'Active faults' })

@@ -227,7 +227,7 @@ test('a dropped file is saved, renamed, copied, deleted and restored, and unsave
   await expect(page.locator('[data-fault="crash-1"]')).toBeVisible()
   await expect(page.getByText('Saved', { exact: true })).toBeVisible()
 
-  await page.getByRole('button', { name: '← Plans' }).click()
+  await page.getByRole('button', { name: '← Experiments' }).click()
   const names = page.locator('tbody .file')
   const more = async (action: string): Promise<void> => {
     await page
@@ -242,7 +242,7 @@ test('a dropped file is saved, renamed, copied, deleted and restored, and unsave
   await expect(names).toHaveText(['night.yaml'])
   await more('Duplicate')
   await page.getByRole('button', { name: 'Save', exact: true }).click()
-  await page.getByRole('button', { name: '← Plans' }).click()
+  await page.getByRole('button', { name: '← Experiments' }).click()
   await expect(names).toHaveText(['night-2.yaml', 'night.yaml'])
   await more('Delete')
   await expect(names).toHaveText(['night.yaml'])

@@ -186,7 +186,7 @@ const problems = computed(() =>
           <dd>{{ texts.grammar.series(plan.timeline.map(({ id, fault }) => texts.grammar.noted(id, fault))) }}</dd>
           <dt>{{ t.study.expectations }}</dt>
           <dd class="expectations" tabindex="0">
-            <p v-for="(one, i) in plan.expect" :key="i">
+            <p v-for="(one, i) in plan.expect" :key="i" class="mono">
               {{ [one.metric, one.op, one.fault, one.is].filter(Boolean).join(' ') }}
             </p>
           </dd>

@@ -133,7 +133,7 @@ const blocked = computed(() => (planner.isValid ? reason.value : t.plans.preview
         </dd>
       </div>
       <div v-if="hasOutage" class="flexible gap-2">
-        <dt class="soft">{{ t.plans.preview.worst }}</dt>
+        <dt class="soft one-line">{{ t.plans.preview.worst }}</dt>
         <dd :class="{ lost: preview.worst?.isQuorumLost }">{{ outage }}</dd>
       </div>
       <div v-if="simulated" class="flexible gap-2" :title="t.plans.preview.electionHelp">
