@@ -1,5 +1,5 @@
 /**
- * Faults in the window: a run from Plans over Live and Result to Runs, the records of its faults, scenarios and the
+ * Faults in the window: a run from Experiments over Live to Results, the records of its faults, scenarios and the
  * catalogue.
  */
 import { readFile } from 'node:fs/promises'
@@ -19,7 +19,7 @@ const shots =
     await expectAccessible(page)
   }
 
-test('a run goes by clicking from Home over Live and Result to Runs; its faults are seen where they act, and each has its record', async ({
+test('a run goes by clicking from Home over Live to Results; its faults are seen where they act, and each has its record', async ({
   lab: { app, page, data },
 }) => {
   const shot = shots(page)
