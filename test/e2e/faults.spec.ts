@@ -88,7 +88,7 @@ test('a run goes by clicking from Home over Live to Results; its faults are seen
   await expect(verdict).toContainText(headlineOf(report))
   await expect(page.locator('[data-table="expectations"] tbody tr')).toHaveCount(report.expectations.length)
 
-  await page.getByRole('button', { name: 'Results', exact: true }).click()
+  await page.getByRole('navigation').getByRole('button', { name: 'Results' }).click()
   const row = page.locator(`tr[data-run="${report.run}"]`)
   await expect(row).toContainText(headlineOf(report))
   const started = await row.locator('td.one-line').innerText()

@@ -136,7 +136,7 @@ test('the player of a result moves the cursor of its charts and covers none of t
 test('the first screen of a bad result has verdict, reason, expectations, figures and timeline', async ({ lab }) => {
   const { page, data } = lab
   record(data, { ...model, violation, report: { ...model.report, valid: false, invalid: [REASON] } })
-  await page.getByRole('button', { name: 'Results', exact: true }).click()
+  await page.getByRole('navigation').getByRole('button', { name: 'Results' }).click()
   const row = page.locator(`tr[data-run="${RUN}"]`)
   await expect(row).toContainText('INVALID')
   await expect(row).toContainText(REASON)
@@ -294,7 +294,7 @@ function record(data: string, result: ReportModel, planText?: string): void {
 }
 
 async function open(page: Page): Promise<void> {
-  await page.getByRole('button', { name: 'Results', exact: true }).click()
+  await page.getByRole('navigation').getByRole('button', { name: 'Results' }).click()
   await page.locator(`tr[data-run="${RUN}"]`).getByRole('button').click()
 }
 

@@ -52,7 +52,7 @@ const runIds = (page: Page): Promise<(string | null)[]> =>
 
 test('runs are searched, sorted, labelled, compared and deleted', async ({ lab: { app, page, data } }) => {
   record(data)
-  await page.getByRole('button', { name: 'Runs', exact: true }).click()
+  await page.getByRole('navigation').getByRole('button', { name: 'Results' }).click()
   const row = (run: string) => page.locator(`tr[data-run="${run}"]`)
   await expect(row('run-a')).toContainText('51.90 %')
   expect(await runIds(page)).toEqual(['run-c', 'run-b', 'run-a'])
@@ -75,7 +75,7 @@ test('runs are searched, sorted, labelled, compared and deleted', async ({ lab: 
   await row('run-a').getByText('51.90 %').click() // the whole row opens the run
   await expect(page.locator('.result')).toContainText('before the upgrade')
 
-  await page.getByRole('button', { name: 'Runs', exact: true }).click()
+  await page.getByRole('navigation').getByRole('button', { name: 'Results' }).click()
   await page.getByRole('searchbox').fill('')
   for (const run of ['run-b', 'run-a']) await row(run).getByRole('checkbox').check()
   await expectAccessible(page)
@@ -180,7 +180,7 @@ test('the last runs of a scenario’s configurations are compared', async ({ lab
     store.saveModel(which, { ...model, planText: text, report: { ...report, run: which } })
   }
   store.close()
-  await page.getByRole('button', { name: 'Scenarios', exact: true }).click()
+  await page.keyboard.press('Control+6')
   await page.getByRole('main').getByRole('button', { name: 'Compare' }).click()
   await expect(page.getByRole('heading', { level: 1 })).toContainText('Only preVote and checkQuorum differ')
   await expect(page.locator('.fact').first()).toContainText('bad')

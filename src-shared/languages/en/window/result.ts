@@ -5,7 +5,7 @@ export const result = {
   saveAsPlan: 'Save as plan',
   planOfInterval: 'New plan from the shown interval',
   empty: 'No result is open',
-  back: 'Runs',
+  back: 'Results',
   save: 'Save report',
   saving: 'Saving…',
   showInFolder: 'Show in folder',

@@ -1,6 +1,6 @@
 /** Texts of the Runs screen and of comparisons. The names of columns are in `../results.ts`. */
 export const runs = {
-  title: 'Runs',
+  title: 'Results',
   count: (n: string) => `${n} recorded`,
   found: (n: string, all: string) => `${n} of ${all} recorded`,
   empty: 'No runs yet',

@@ -7,7 +7,7 @@ export const result: typeof en.result = {
   saveAsPlan: '存为计划',
   planOfInterval: '用当前时段新建计划',
   empty: '没有打开结果',
-  back: '运行记录',
+  back: '结果',
   save: '保存报告',
   saving: '正在保存…',
   showInFolder: '在文件夹中显示',

@@ -2,7 +2,7 @@
 import type * as en from '../../en/window/runs'
 
 export const runs: typeof en.runs = {
-  title: '运行记录',
+  title: '结果',
   count: (n) => `共 ${n} 条`,
   found: (n, all) => `${n} / ${all} 条`,
   empty: '还没有运行记录',
