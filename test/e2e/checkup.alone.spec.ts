@@ -67,6 +67,22 @@ test('a check-up finds that users of a shop without a timeout hang, and the next
   await page.getByRole('button', { name: 'Save report' }).click()
   await page.getByRole('menuitem', { name: 'JUnit XML' }).click()
   await expect.poll(() => readdirSync(folder)).toEqual([expect.stringMatching(/^Check-up-of-Shop-.*\.xml$/)])
+  await page.getByRole('button', { name: 'Save report' }).click()
+  await page.getByRole('menuitem', { name: 'HTML' }).click()
+  await expect.poll(() => readdirSync(folder)).toHaveLength(2)
+  const opening = app.waitForEvent('window')
+  await app.evaluate(
+    ({ BrowserWindow }, file) => new BrowserWindow({ width: 1100, height: 900 }).loadFile(file),
+    join(
+      folder,
+      readdirSync(folder).find((name) => name.endsWith('.html'))!,
+    ),
+  )
+  const saved = await opening
+  await saved.getByText('Play the run').first().click()
+  await expect(saved.frameLocator('iframe').first().locator('[data-part="player"] svg').first()).toBeVisible()
+  await shoot(saved, 'checkup-file')
+  await saved.close()
   await page.getByRole('button', { name: 'Open plan' }).click()
   await page.getByRole('menuitem', { name: 'payments doesn’t answer' }).click()
   await expect(page.getByText('payments-silent').first()).toBeVisible()

@@ -92,7 +92,7 @@ export const comparisonAnswers = {
     addMissing: (name: string) =>
       `Test what is missing: compare again with --add-missing, or with “Add what is missing” in the window. If ${name} still wins, use it.`,
     aim: (name: string, faults: string[]) =>
-      `Strengthen ${theFaults(faults)}, or aim at what the timeout waits for, and compare again. If ${name} still wins, use it.`,
+      `Strengthen ${theFaults(faults)}, or inject it into the call that has this timeout, and compare again. If ${name} still wins, use it.`,
     inPlan: 'In a plan, write:',
     onCommandLine: 'On the command line, add:',
     sameTest: 'To choose a setting, compare configurations that have the same faults, load, network and expectations.',

@@ -11,7 +11,7 @@ export const impact = {
   together: (faults: readonly string[]) => `(with ${listed(faults)})`,
   failedWith: (request: string, error: string) => `${request} failed with “${error}”`,
   badBefore: '(failing before)',
-  legend: 'Good answers · median wait · commonest error. ✓ fine, △ slow or partly failing, ✕ mostly failing.',
+  legend: 'Good answers · median wait · commonest error. ✓ fine, △ slow or partly failing, ✕ mostly late or failing.',
   hung: {
     ok: (names: string[], ms: number) => `Some ${listed(names)} requests hung for ${duration(ms)} and then succeeded.`,
     failed: (names: string[], ms: number, error: string) =>

@@ -18,9 +18,9 @@ const capitalized = (text: string): string => text.charAt(0).toUpperCase() + tex
 
 export const opening = {
   noFault: 'No fault was injected.',
-  worstOf: (faults: number, told: string) => `Of ${faults} faults, this one hurt the most requests: ${told}`,
+  worstOf: (faults: number, told: string) => `Of ${faults} injected faults, this one hurt the most requests: ${told}`,
   blamedOf: (faults: number, told: string) =>
-    `Of ${faults} faults, this one has an expectation that was not met: ${told}`,
+    `Of ${faults} injected faults, this one has an expectation that was not met: ${told}`,
   several: (faults: number) => `The lab injected ${faults} faults.`,
   atOnce: (told: string) => `At the same time: ${told}`,
   alsoInForce: (faults: number) => `${plural(faults, 'further fault was', 'further faults were')} in force too.`,
@@ -133,6 +133,7 @@ export const opening = {
   advice: {
     again: 'After a change, run the plan again with the same seed.',
     general: (advice: string) => `${advice} (General advice, not tested here.)`,
+    onLinks: (links: string[], advice: string) => `Look at the calls on ${listed(links)}. ${advice}`,
     fallback:
       'If the requests can do without what was broken, give the call a short timeout and a fallback. Otherwise, add a spare that can take over.',
     failover:

@@ -110,7 +110,7 @@ export const repeats = {
       `Each row is a run, on one time axis. The line shows the share of good requests over ${width}, from 0 to 100 %, and a box shows when a fault was in force.${left === 0 ? '' : ` ${plural(left, 'more run')} that held ${left === 1 ? 'is' : 'are'} not drawn.`}`,
     time: 'time since load start',
     row: (sign: string, seed: number) => `${sign} seed ${seed}`,
-    lowest: (row: string, share: string) => `${row}: ${share}`,
+    lowest: (row: string, share: string) => `${row}: ${share} at its lowest`,
   },
 
   errors: {

@@ -83,7 +83,7 @@ export const comparisonAnswers: typeof en.comparisonAnswers = {
     addMissing: (name) =>
       `先补测所缺的情形：加上 --add-missing 再对比一次，或在窗口中点“补上所缺的情形”。如果 ${name} 仍然胜出，就采用它。`,
     aim: (name, faults) =>
-      `加大${theFaults(faults)}的强度，或把它注入到这个超时所等待的对象上，再对比一次。如果 ${name} 仍然胜出，就采用它。`,
+      `加大${theFaults(faults)}的强度，或改为注入到使用这个超时的调用上，再对比一次。如果 ${name} 仍然胜出，就采用它。`,
     inPlan: '在计划中这样写：',
     onCommandLine: '在命令行加上：',
     sameTest: '要选出设置，请对比故障、负载、网络和期望都相同的配置。',

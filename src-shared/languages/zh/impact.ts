@@ -11,7 +11,7 @@ export const impact: typeof en.impact = {
   together: (faults) => `（与 ${joined(faults)} 同时）`,
   failedWith: (request, error) => `${request} 失败，错误为“${error}”`,
   badBefore: '（此前已在失败）',
-  legend: '正常响应占比 · 等待时间中位数 · 最常见的错误。✓ 正常，△ 变慢或部分失败，✕ 大多失败。',
+  legend: '正常响应占比 · 等待时间中位数 · 最常见的错误。✓ 正常，△ 变慢或部分失败，✕ 大多过慢或失败。',
   hung: {
     ok: (names, ms) => `部分 ${joined(names)} 请求卡了 ${duration(ms)} 后成功。`,
     failed: (names, ms, error) => `部分 ${joined(names)} 请求卡了 ${duration(ms)} 后失败，错误为“${error}”。`,

@@ -10,8 +10,8 @@ const some = (bad: number, all: number, name = ''): string =>
 
 export const opening: typeof en.opening = {
   noFault: '没有注入故障。',
-  worstOf: (faults, told) => `${faults} 个故障中，影响请求最多的是：${told}`,
-  blamedOf: (faults, told) => `${faults} 个故障中，这个故障的期望未达标：${told}`,
+  worstOf: (faults, told) => `注入的 ${faults} 个故障中，影响请求最多的是：${told}`,
+  blamedOf: (faults, told) => `注入的 ${faults} 个故障中，这个故障的期望未达标：${told}`,
   several: (faults) => `共注入了 ${faults} 个故障。`,
   atOnce: (told) => `与此同时，${told}`,
   alsoInForce: (faults) => `同时还有 ${faults} 个故障。`,
@@ -118,6 +118,7 @@ export const opening: typeof en.opening = {
   advice: {
     again: '改完之后，用同一个种子重跑计划。',
     general: (advice) => `${advice}（一般性建议，未在此验证。）`,
+    onLinks: (links, advice) => `请检查 ${listed(links)} 上的调用。${advice}`,
     fallback: '如果请求可以不依赖出故障的部分，就给调用加上较短的超时和降级方案；否则增加一个可以接替的备用实例。',
     failover: '缩短发现故障的时间，并让客户端立即找到新的 leader。用对比可以找出最合适的超时。',
     overload: '立即拒绝超出容量的请求，限制队列长度，并给重试设置预算。',

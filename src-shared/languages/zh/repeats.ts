@@ -90,7 +90,7 @@ export const repeats: typeof en.repeats = {
       `每行是一次运行，共用一条时间轴。折线是每 ${width} 内正常请求的占比（0～100%），方框是故障生效的时段。${left === 0 ? '' : `另有 ${left} 次达标的运行未画出。`}`,
     time: '负载开始后的时间',
     row: (sign, seed) => `${sign} 种子 ${seed}`,
-    lowest: (row, share) => `${row}：${share}`,
+    lowest: (row, share) => `${row}：最低 ${share}`,
   },
 
   errors: {

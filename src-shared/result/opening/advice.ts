@@ -5,6 +5,7 @@ import { verdictsIn } from '../../plan/expectations/data-checks'
 import type { Metric } from '../../plan/expectations/metrics'
 import { faultKinds } from '../../plan/faults'
 import { isAboutTwice } from '../../run/figures/declared-checks'
+import type { LinkPeriod } from '../../run/figures/impact'
 import { type ExpectationResult, had, type Report } from '../../run/report'
 import { failedToTheEnd, mainFault, type Told } from './account'
 
@@ -59,6 +60,7 @@ const BY_METRIC: Partial<Record<Metric, Message>> = {
   'workers.resumed': usual['stuck-worker'],
 }
 
+const LINKS_MAX = 3
 const OF_USERS = /^(availability|unavailability|latency|response|recovery|leaderless|goodput|failures|slo)\b/
 
 /** Returns the usual remedy for requests that failed or waited; undefined = the run doesn't suggest one. */
@@ -75,10 +77,14 @@ function forOutage(missed: readonly ExpectationResult[], model: Told): Message |
   const isPlanned = family === 'operator' || faultKinds.some(({ kind, isRemedy }) => kind === main.fault && isRemedy)
   if (isPlanned) return undefined
   if (targets.some(({ role }) => role === 'leader')) return main.elected_ms ? say.failover : usual['no-failover']
-  const periods = (report.links ?? []).flatMap((link) => link.periods.filter(({ fault }) => fault === main.id))
-  if (periods.some(({ waited_ms, timeout }) => waited_ms !== undefined || (timeout?.times ?? 1) > 1))
-    return usual['long-wait']
-  return periods.some(({ failed, given_up, unseen }) => failed || given_up || unseen) ? say.fallback : undefined
+  const linksWith = (sign: (period: LinkPeriod) => unknown): string[] =>
+    (report.links ?? []).flatMap(({ link, periods }) =>
+      periods.some((one) => one.fault === main.id && sign(one)) ? link.replace('->', '→') : [],
+    )
+  const waiting = linksWith(({ waited_ms, timeout }) => waited_ms !== undefined || (timeout?.times ?? 1) > 1)
+  if (waiting.length > 0) return say.onLinks(waiting.slice(0, LINKS_MAX), usual['long-wait'])
+  const failing = linksWith(({ failed, given_up, unseen }) => failed || given_up || unseen)
+  return failing.length > 0 ? say.onLinks(failing.slice(0, LINKS_MAX), say.fallback) : undefined
 }
 
 function withoutMiss({ end, warm_up, faults, verdict }: Report): Message {

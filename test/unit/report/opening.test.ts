@@ -97,7 +97,9 @@ describe('the advice', () => {
       ofOrders((ms) => retrying(ms, 3)),
       ofOrders(() => ({ ...REFUSED, calls: [{ status: 503 }] })),
     ]
-    expect(String(adviceFor(shop({ course: retried })))).toMatch(/^Give the call one deadline.*not tested here/)
+    expect(String(adviceFor(shop({ course: retried })))).toMatch(
+      /^Look at the calls on web→payments\. Give the call one deadline.*not tested here/,
+    )
     expect(String(adviceFor(shop({ course: refused })))).toMatch(/a fallback.*not tested here/)
   })
 
