@@ -1,7 +1,9 @@
 // How the three parts are built: main-side processes (one entry file each), the preload bridge, the renderer.
 import { fileURLToPath } from 'node:url'
 import vue from '@vitejs/plugin-vue'
+import { parse, type Token } from 'acorn'
 import { defineConfig } from 'electron-vite'
+import type { Plugin } from 'vite'
 import { mainConstants } from './src-main/setup/inline-script.mjs'
 
 const here = (path: string) => fileURLToPath(new URL(path, import.meta.url))
@@ -30,9 +32,28 @@ const onlyChinese = {
       : undefined,
 }
 
+/** Removes the indentation of the bundles, which takes 3 % of their packed size. Lines and template literals stay. */
+const unindented: Plugin = {
+  name: 'unindented',
+  generateBundle(_, bundle) {
+    for (const chunk of Object.values(bundle)) {
+      if (chunk.type !== 'chunk') continue
+      const { code } = chunk
+      const parts: string[] = []
+      let end = 0
+      const onToken = (token: Token): void => {
+        parts.push(code.slice(end, token.start).replace(/\n\t+/g, '\n'), code.slice(token.start, token.end))
+        end = token.end
+      }
+      parse(code, { ecmaVersion: 'latest', sourceType: 'module', onToken })
+      chunk.code = parts.join('')
+    }
+  },
+}
+
 export default defineConfig({
   main: {
-    plugins: [quickHttp, onlyChinese],
+    plugins: [quickHttp, onlyChinese, unindented],
     resolve: { alias },
     define: await mainConstants(),
     build: {
