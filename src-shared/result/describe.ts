@@ -29,7 +29,7 @@ import { limits, overhead, plan, reproduce, terms, validity } from './sections/m
 import { intervals, objectives, service } from './sections/service'
 import { checkDetails, checkVerdicts } from './sections/declared-checks'
 import { serviceFacts } from './sections/services'
-import { conclusion, expectations, timeline, verdict } from './sections/summary'
+import { conclusion, evidence, expectations, timeline, verdict } from './sections/summary'
 
 /** Returns a section, or one for each of several things; null if it doesn't apply to this run. */
 type Describe = (model: ShownModel) => Section | Section[] | null
@@ -51,6 +51,7 @@ const parts: readonly (readonly [id: string, question: string | null, sections: 
       judgedAgain,
       needing('load', timeline),
       conclusion,
+      evidence,
       checkVerdicts,
       findings,
       notSeen,

@@ -120,7 +120,8 @@ const KEPT_FILES = /^(faultline|window|dconf)|\.log$/
 async function empty(lab: Lab): Promise<void> {
   const { page, data } = lab
   const store = openStore(join(data, 'faultline.db'))
-  for (const { study } of store.studies.list('repeat', 'figures', 'search', 'checkup')) store.studies.delete(study)
+  for (const { study } of store.studies.list('repeat', 'trials', 'figures', 'search', 'checkup'))
+    store.studies.delete(study)
   for (const { run } of store.listRuns(() => false)) store.deleteRun(run)
   store.close()
   for (const name of await readdir(data))

@@ -248,9 +248,9 @@ test('a dropped file is saved, renamed, copied, deleted and restored, and unsave
   await expect(names).toHaveText(['night.yaml'])
   await page.getByRole('button', { name: 'Undo' }).click()
   await expect(names).toHaveText(['night-2.yaml', 'night.yaml'])
-  await page.getByRole('searchbox', { name: 'Filter plans' }).fill('nothing like it')
+  await page.getByRole('searchbox', { name: 'Filter experiments' }).fill('nothing like it')
   await expect(names).toHaveCount(0)
-  await page.getByRole('searchbox', { name: 'Filter plans' }).fill('night-2')
+  await page.getByRole('searchbox', { name: 'Filter experiments' }).fill('night-2')
   await expect(names).toHaveText(['night-2.yaml'])
   await names.click() // anywhere in the row
   await expect(page.locator('[data-fault="crash-1"]')).toBeVisible()

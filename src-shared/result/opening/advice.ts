@@ -5,7 +5,7 @@ import { verdictsIn } from '../../plan/expectations/data-checks'
 import type { Metric } from '../../plan/expectations/metrics'
 import { faultKinds } from '../../plan/faults'
 import { isAboutTwice } from '../../run/figures/declared-checks'
-import type { LinkPeriod } from '../../run/figures/impact'
+import { endsOf, type LinkPeriod } from '../../run/figures/impact'
 import { type ExpectationResult, had, type Report } from '../../run/report'
 import { failedToTheEnd, mainFault, type Told } from './account'
 
@@ -60,7 +60,6 @@ const BY_METRIC: Partial<Record<Metric, Message>> = {
   'workers.resumed': usual['stuck-worker'],
 }
 
-const LINKS_MAX = 3
 const OF_USERS = /^(availability|unavailability|latency|response|recovery|leaderless|goodput|failures|slo)\b/
 
 /** Returns the usual remedy for requests that failed or waited; undefined = the run doesn't suggest one. */
@@ -77,14 +76,24 @@ function forOutage(missed: readonly ExpectationResult[], model: Told): Message |
   const isPlanned = family === 'operator' || faultKinds.some(({ kind, isRemedy }) => kind === main.fault && isRemedy)
   if (isPlanned) return undefined
   if (targets.some(({ role }) => role === 'leader')) return main.elected_ms ? say.failover : usual['no-failover']
-  const linksWith = (sign: (period: LinkPeriod) => unknown): string[] =>
-    (report.links ?? []).flatMap(({ link, periods }) =>
-      periods.some((one) => one.fault === main.id && sign(one)) ? link.replace('->', '→') : [],
-    )
-  const waiting = linksWith(({ waited_ms, timeout }) => waited_ms !== undefined || (timeout?.times ?? 1) > 1)
-  if (waiting.length > 0) return say.onLinks(waiting.slice(0, LINKS_MAX), usual['long-wait'])
-  const failing = linksWith(({ failed, given_up, unseen }) => failed || given_up || unseen)
-  return failing.length > 0 ? say.onLinks(failing.slice(0, LINKS_MAX), say.fallback) : undefined
+  return forLinks(main.id, report)
+}
+
+const LINKS_MAX = 3
+
+const hasWaited = ({ waited_ms, timeout }: LinkPeriod): boolean => waited_ms !== undefined || (timeout?.times ?? 1) > 1
+const hasFailed = ({ failed, given_up, unseen }: LinkPeriod): boolean => Boolean(failed || given_up || unseen)
+
+/** Names the deepest links on which calls waited or failed, because those above them have only passed that on. */
+function forLinks(fault: string, { links = [] }: Report): Message | undefined {
+  const troubled = links.flatMap(({ link, periods }) => {
+    const period = periods.find((one) => one.fault === fault)
+    return period && (hasWaited(period) || hasFailed(period)) ? { link, period } : []
+  })
+  const deepest = troubled.filter(({ link }) => !troubled.some((other) => endsOf(other.link)[0] === endsOf(link)[1]))
+  const waiting = deepest.filter(({ period }) => hasWaited(period))
+  const named = (waiting.length > 0 ? waiting : deepest).slice(0, LINKS_MAX).map(({ link }) => link.replace('->', '→'))
+  return named.length === 0 ? undefined : say.onLinks(named, waiting.length > 0 ? usual['long-wait'] : say.fallback)
 }
 
 function withoutMiss({ end, warm_up, faults, verdict }: Report): Message {

@@ -23,7 +23,7 @@ import { realEndSentences } from '../words/real-ends'
 const say = texts.impact
 
 /** Returns the table of faults × requests with its legend; nothing if the requests have no names. */
-export function impactBlocks(report: Report): Block[] {
+export function impactGrid(report: Report): Block[] {
   const { impact = [], by_request: requests = [] } = report
   if (impact.length === 0) return []
   const baseline = impact.find(({ fault }) => fault === null)
@@ -37,8 +37,11 @@ export function impactBlocks(report: Report): Block[] {
     .map(({ id }): Cell[] => [[{ kind: 'fault', id }, aside(say.notConfirmed)], ...requests.map(() => null)])
   const columns = [words.faults.columns.fault, ...requests.map(({ name }) => name)]
   const grid: Block = { ...table('impact', columns, [...rows, ...unconfirmed], say.title), isWide: true }
-  return [grid, note(say.legend), ...wholeErrors(impact), ...realEnds(impact)]
+  return [grid, note(say.legend)]
 }
+
+/** Returns what the cells of that table have no room for. */
+export const impactRemarks = ({ impact = [] }: Report): Block[] => [...wholeErrors(impact), ...realEnds(impact)]
 
 function realEnds(impact: readonly ImpactRow[]): Block[] {
   const items = impact.flatMap(({ fault, requests: all }) =>
@@ -135,7 +138,7 @@ export function requests({ report, drill }: ReportModel): Section {
     say.requests,
     [
       // A drill has no verdict, below which the table would stand.
-      ...(drill ? impactBlocks(report) : []),
+      ...(drill ? [...impactGrid(report), ...impactRemarks(report)] : []),
       table('by-request', columnsOf(say.columns, { ...figures, ...times, errors: null }), whole, say.wholeRun),
       byFault.length > 0 &&
         table(

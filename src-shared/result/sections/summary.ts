@@ -37,7 +37,7 @@ import {
 } from '../outcome'
 import { findingList } from './call-by-call'
 import { loggedTrouble } from './course'
-import { impactBlocks } from './impact'
+import { impactGrid, impactRemarks } from './impact'
 import { interventionBlocks } from './interventions'
 import { timeouts } from './links'
 
@@ -63,23 +63,33 @@ export function verdict(model: ReportModel): Section | null {
   ])
 }
 
-/** What to do, and then the evidence for the verdict. */
+/** What to do, and the figures that are read at one look. */
 export function conclusion(model: ReportModel): Section | null {
   const { report, drill } = model
   if (drill) return null
-  const objectives = report.valid ? missedObjectives(report).map((one) => translated(one)) : []
   return section('conclusion', say.title, [
     advice(translated(adviceFor(model))),
-    ...unmet(report),
     ...interventionBlocks(report),
-    ...impactBlocks(report),
+    ...impactGrid(report),
+    { kind: 'figures', figures: keyFigures(report) },
+  ])
+}
+
+/** What the verdict rests on. In the window, it follows the timeline. */
+export function evidence(model: ReportModel): Section | null {
+  const { report, drill } = model
+  if (drill) return null
+  const objectives = report.valid ? missedObjectives(report).map((one) => translated(one)) : []
+  const blocks = [
+    ...unmet(report),
+    ...impactRemarks(report),
     timeouts(report),
     loggedTrouble(model, mainFault(model)?.id),
     powerCuts(report),
-    { kind: 'figures', figures: keyFigures(report) },
     objectives.length > 0 &&
       facts([[words.objectives.columns.objective, grammar.sentences([...objectives, say.unexpected])]]),
-  ])
+  ]
+  return section('evidence', say.title, blocks, { isBelow: true })
 }
 
 function tallyOf({ expectations: all, valid }: Report): string {

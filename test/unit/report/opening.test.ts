@@ -110,7 +110,7 @@ describe('the advice', () => {
 
 it('the picture and the advice follow the account, and the expectations that were met are folded', () => {
   const [first, next] = describeRun(crashed).parts
-  expect(first!.sections.map(({ id }) => id)).toEqual(['verdict', 'timeline', 'conclusion'])
+  expect(first!.sections.map(({ id }) => id)).toEqual(['verdict', 'timeline', 'conclusion', 'evidence'])
   expect(next!.sections[0]).toMatchObject({ id: 'expectations', summary: '4 of 4 expectations met' })
   expect(renderHtml(crashed)).not.toContain('COMPLETED')
 })
