@@ -118,6 +118,7 @@ const RUNS = ['p50', 'p99', 'leader', 'unknown', 'resource', 'traffic']
 const CHART = `
 figure { margin: 0 }
 .map { max-width: 820px }
+.map svg .on-mark { fill: #fff }
 .titled > figure, .titled > ul { margin-bottom: 12px }
 details.page { margin-bottom: 12px; border: 0; color: var(--accent) }
 details.page > iframe { width: 100%; height: 680px; margin-left: 0; border: 1px solid var(--line); border-radius: 6px }

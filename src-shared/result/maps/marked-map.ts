@@ -53,6 +53,6 @@ function drawNumbers(marks: MarkedMap['marks'], { x, y }: Point): Markup[] {
   const text = `${numbers.join(', ')}${marks.length > NUMBERS_MAX ? ' …' : ''}`
   const widthPx = 10 + DIGIT_PX * text.length
   return [
-    markup`<g transform="translate(${x} ${y})"><rect x="${-widthPx / 2}" y="-8" width="${widthPx}" height="16" rx="8" fill="${colourOf(marks)}"/><text y="4" font-weight="700" style="fill: #fff">${text}</text></g>`,
+    markup`<g transform="translate(${x} ${y})"><rect x="${-widthPx / 2}" y="-8" width="${widthPx}" height="16" rx="8" fill="${colourOf(marks)}"/><text y="4" font-weight="700" fill="#fff" class="on-mark">${text}</text></g>`,
   ]
 }
