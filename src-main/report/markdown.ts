@@ -125,7 +125,8 @@ const text = (whole: Text): string =>
 
 function inline(part: Inline): string {
   if (typeof part === 'string') return escaped(part)
-  if (part.kind === 'strong') return `**${escaped(part.text)}**`
+  // A space before the closing mark would make it no mark.
+  if (part.kind === 'strong') return escaped(part.text).replace(/\S(?:.*\S)?/, (words) => `**${words}**`)
   return part.kind === 'code' && !/[`|\n]/.test(part.text) ? `\`${part.text}\`` : escaped(plain(part))
 }
 

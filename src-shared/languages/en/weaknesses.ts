@@ -161,7 +161,7 @@ export const weaknesses = {
     'dead-connections':
       'Give each call a timeout, and close the connection when it expires. Turn on keepalive probes, and check idle connections before using them.',
     'never-calls-again':
-      'Let a circuit breaker try a call again after a few seconds. Reconnect with a limited backoff, and release a slot of a pool also when its call fails.',
+      'Look for a pool whose slots are not released after a failed call, a circuit breaker that never tries again, or a client that doesn’t reconnect.',
     blocked:
       'Release each slot of a pool, semaphore or lock also when its call fails. Limit how long a request waits for a slot.',
     'lasting-overload':

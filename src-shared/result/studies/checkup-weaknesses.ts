@@ -50,7 +50,7 @@ export function verdictOf(checkup: Checkup): Block {
   const [unconfirmed, accepted] = [open.length - confirmed.length, all.length - open.length]
   const [worst] = confirmed
   const sentence = grammar.sentences([
-    ...(worst ? [say.summary.worst(translated(worst.title), confirmed.length), shownBy(worst, checkup).noticed] : []),
+    ...(worst ? [say.summary.worst(translated(worst.title), confirmed.length), openingOf(worst, checkup)] : []),
     ...(unconfirmed > 0 ? [(worst ? say.summary.unconfirmed : say.summary.noneConfirmed)(unconfirmed)] : []),
     ...(accepted > 0 ? [say.summary.accepted(accepted)] : []),
     ...(worst && end !== 'COMPLETED' ? [say.summary.incomplete] : []),
@@ -65,6 +65,10 @@ export function verdictOf(checkup: Checkup): Block {
   if (checkup.left_out) return verdictBlock('open', say.summary.soFar, sentence)
   return verdictBlock('good', accepted > 0 ? say.summary.onlyAccepted : page.noFindings, sentence)
 }
+
+/** The symptom of a missing recovery names neither the requests nor their error, but its evidence does. */
+const openingOf = (worst: Weakness, checkup: Checkup): string =>
+  worst.finding === 'no-recovery' ? translated(worst.sentence) : shownBy(worst, checkup).noticed
 
 /** More weaknesses would push the rest off the first page. Each has its own section anyway. */
 const LISTED_MAX = 10

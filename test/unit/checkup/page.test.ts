@@ -32,5 +32,6 @@ it('the Markdown of many weaknesses stays short, and says what it leaves out', a
   const weaknesses = Array.from({ length: 40 }, () => result.weaknesses![0]!)
   const text = String(await renderCheckup({ ...result, weaknesses }, 'md', noPrinter, () => Promise.resolve(model)))
   expect(text).toMatch(/40 WEAKNESSES[^]*30 more follow below[^]*<details>[^]* more\b/)
+  expect(text).toContain('**Reproduce:** `faultline')
   expect(text.length).toBeLessThan(9_000)
 })

@@ -19,7 +19,8 @@ const wordsIn = (text: string): string[] => text.match(/\p{L}{2,}/gu) ?? []
 it('every word of a report comes from the catalogue, or was recorded', async () => {
   vi.resetModules()
   const { texts } = await import('@shared/languages')
-  for (const catalogue of [texts.results, texts.course, texts.opening, texts.toldFaults, texts.dataChecks]) empty(catalogue)
+  for (const catalogue of [texts.results, texts.course, texts.opening, texts.toldFaults, texts.dataChecks])
+    empty(catalogue)
   const { renderHtml } = await import('../../../src-main/report/html')
   const recorded = new Set(wordsIn(JSON.stringify(model).replaceAll('\\n', ' ')))
   const others = new Set(wordsIn(textOfHtml(renderHtml(model))).filter((word) => !recorded.has(word)))
