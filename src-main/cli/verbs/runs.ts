@@ -155,7 +155,7 @@ async function deleteRuns(
   }
   out.document({
     deleted: ids.length === 1 ? ids[0] : ids,
-    deleted_studies: gone.map(({ entry }) => entry.run),
+    ...(gone.length > 0 && { deleted_studies: gone.map(({ entry }) => entry.run) }),
     freed_bytes: freedBytes,
   })
 }

@@ -82,9 +82,9 @@ it('a study is one line, lists its runs by its id, and is deleted only by its id
     stderr: expect.stringContaining('check-up checkup has lost 1 of its 4 runs'),
   })
   expect(await sandbox.run('runs', 'repeat-0', '--delete')).toMatchObject({ code: 2 })
-  expect(await sandbox.run('runs', '--delete', '--older-than', '1d', '--search', '500ms')).toMatchObject({
+  expect(await sandbox.run('runs', '--delete', '--older-than', '1d', '--search', 'comparison-1')).toMatchObject({
     code: 0,
-    stderr: expect.stringContaining('comparison comparison has lost 3 of its 9 runs'),
+    stderr: expect.stringContaining('comparison comparison has lost 1 of its 9 runs'),
   })
   await sandbox.run('runs', '--delete', '--older-than', '1d')
   expect(await listed()).toEqual([])
