@@ -26,7 +26,7 @@ const ACTIONLINT = 'github.com/rhysd/actionlint/cmd/actionlint@v1.7.12'
 const FAST_BUILD = ['-gcflags=all=-N -l -dwarf=false', '-ldflags=-s -w']
 
 setPriority(constants.priority.PRIORITY_LOW) // the compiler must not delay the requests of other tests
-vi.setConfig({ testTimeout: 900_000 })
+vi.setConfig({ testTimeout: 1_500_000 }) // at that priority, the first compilation has taken 17 minutes
 
 const place = newFolder()
 
