@@ -139,7 +139,8 @@ describe('what a person accepts', () => {
       written: writtenVersionOf(before.description),
       services: { redis },
     })
-    expect(read(folder)).toMatchObject({ reviewed: before.reviewed, description: { compose: { isSurveyed: true } } })
+    const reviewed = { ...before.reviewed, equivalents: expect.any(Function) }
+    expect(read(folder)).toMatchObject({ reviewed, description: { compose: { isSurveyed: true } } })
     change(join(folder, '.env'), SECRETS.ofEnv, 'an0ther-passw0rd')
     expect(read(folder).description.compose.isSurveyed).toBe(true)
   })
