@@ -206,10 +206,13 @@ export function expectationName(expectation: Expected): Message {
 
 export const expectationLabel = (expectation: Expected): string => translated(expectationName(expectation))
 
+/** Whether a fault is this entry of the timeline, or one of its repetitions. */
+export const isOfEntry = (id: string, entry: string): boolean => id === entry || id.startsWith(`${entry}.`)
+
 /** Formats the observed value in its unit. For latencies and response times it adds the share of failures. */
 export function observedValue(expectation: ExpectationResult, report: Pick<Report, 'goodput' | 'faults'>): Text {
   const { metric, fault, observed, held } = expectation
-  const own = report.faults.filter(({ id }) => fault === undefined || id === fault || id.startsWith(`${fault}.`))
+  const own = report.faults.filter(({ id }) => fault === undefined || isOfEntry(id, fault))
   if (observed === null) {
     const unit = metrics[metric as Metric]?.unit
     const format = unit === 'count' ? count : unit === 'duration' ? message.numbers.duration : factor

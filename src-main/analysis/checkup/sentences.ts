@@ -138,7 +138,8 @@ export function noticedWithout(run: StudyRun, { demand, onlyReplica, knownFrom }
       return say.away(restoredMs - fault.onset_ms!, restoredMs - fault.undone_ms!)
     const isOneOutage = demand.kind !== 'rolling' && restoredMs < fault.undone_ms! && onsets.length <= 1
     if (isOneOutage) return say.back(restoredMs - fault.onset_ms!)
-    if (longestOutageMs(report) > 0) return say.gaps(longestOutageMs(report))
+    const outageMs = longestOutageMs(report)
+    if (outageMs > 0) return say.gaps(outageMs)
     const back = say.back(restoredMs - fault.onset_ms!)
     if (hurt.length === 0) return back
     return message.grammar.sentences([

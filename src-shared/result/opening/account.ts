@@ -4,7 +4,7 @@ import type { Message } from '../../languages/text'
 import { isProof } from '../../run/evidence'
 import { LATE, type RequestImpact } from '../../run/figures/impact'
 import { type FaultResult, hadLoad, type LoadReport, type Report, type ReportModel } from '../../run/report'
-import { atPrecision, headlineOf, reasonOf, recoveryOf, remarksOn, SLOW_MS, withoutEffect } from '../outcome'
+import { atPrecision, headlineOf, isOfEntry, reasonOf, recoveryOf, remarksOn, SLOW_MS, withoutEffect } from '../outcome'
 import { missedSentence } from './expectations'
 import { toldFault } from './told-fault'
 
@@ -49,7 +49,7 @@ export function mainFault({ report, badRequests = [] }: Pick<Told, 'report' | 'b
 }
 
 const isBlamed = ({ id }: FaultResult, { expectations }: Report): boolean =>
-  expectations.some(({ fault, held }) => held === false && (id === fault || id.startsWith(`${fault}.`)))
+  expectations.some(({ fault, held }) => held === false && fault !== undefined && isOfEntry(id, fault))
 
 function harmless(report: LoadReport, model: Told): Message[] {
   const faults = report.faults.filter(tookEffect).length
@@ -85,7 +85,7 @@ function whatBroke(main: FaultResult, { report, faults: records, timeline }: Tol
 function heirOf(fault: FaultResult, records: Told['faults'], { nodes }: Told['timeline']): string | undefined {
   const leader = records.find(({ id }) => id === fault.id)?.targets.find(({ role }) => role === 'leader')?.name
   if (leader === undefined) return undefined
-  const isNew = (ms: number): boolean => ms >= fault.effective_ms! && ms < (fault.undone_ms ?? Infinity)
+  const isNew = (ms: number): boolean => ms >= fault.effective_ms! && ms < endOf(fault)
   const terms = nodes.flatMap(({ id, spans }) =>
     spans.flatMap(({ state, fromMs }) => (id !== leader && state === 'leader' && isNew(fromMs) ? { id, fromMs } : [])),
   )

@@ -7,6 +7,7 @@ import { faultKinds } from '../../plan/faults'
 import { isAboutTwice } from '../../run/figures/declared-checks'
 import { endsOf, type LinkPeriod } from '../../run/figures/impact'
 import { type ExpectationResult, had, type Report } from '../../run/report'
+import { linkTitle } from '../charts/link-charts'
 import { failedToTheEnd, mainFault, type Told } from './account'
 
 const { actions } = message.results.summary
@@ -92,7 +93,7 @@ function forLinks(fault: string, { links = [] }: Report): Message | undefined {
   })
   const deepest = troubled.filter(({ link }) => !troubled.some((other) => endsOf(other.link)[0] === endsOf(link)[1]))
   const waiting = deepest.filter(({ period }) => hasWaited(period))
-  const named = (waiting.length > 0 ? waiting : deepest).slice(0, LINKS_MAX).map(({ link }) => link.replace('->', '→'))
+  const named = (waiting.length > 0 ? waiting : deepest).slice(0, LINKS_MAX).map(({ link }) => linkTitle(link))
   return named.length === 0 ? undefined : say.onLinks(named, waiting.length > 0 ? usual['long-wait'] : say.fallback)
 }
 

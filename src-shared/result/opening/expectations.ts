@@ -4,6 +4,7 @@ import type { Message, Text } from '../../languages/text'
 import { conditionOf } from '../../plan/expectations/condition'
 import { type Metric, metricNames } from '../../plan/expectations/metrics'
 import type { ExpectationResult, Report } from '../../run/report'
+import { linkTitle } from '../charts/link-charts'
 import { observedValue } from '../outcome'
 import { spaced } from '../words/numbers'
 
@@ -23,7 +24,7 @@ export function plainName(
   const time = during === 'fault' ? 'during' : metric === 'recovery.from_heal' ? 'afterEnd' : 'after'
   const scope = [
     check ?? slo,
-    link && about.link(link.replace('->', '→')),
+    link && about.link(linkTitle(link)),
     op && about.op(op),
     group && about.group(group),
     fault && say[time](namesFault ? fault : say.theFault),
