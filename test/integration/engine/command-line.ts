@@ -134,6 +134,13 @@ export function emptySandbox(): Sandbox {
   return sandbox
 }
 
+/** Resolves when the command has logged the text. If it never does, the error has its last lines. */
+export async function untilLogged({ child, stderr }: RunningCommand, text: string): Promise<void> {
+  await until(text, () => stderr().includes(text) || child.stderr!.closed).catch(() => undefined)
+  if (!stderr().includes(text))
+    throw new Error(`not logged: ${text}; ${stderr().trim().split('\n').slice(-12).join(' | ')}`)
+}
+
 export const isInstalled = (program: string): boolean =>
   findOnPath(program, [process.env['PATH'], '/usr/sbin'].join(delimiter)) !== null
 

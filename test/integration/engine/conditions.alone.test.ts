@@ -4,9 +4,8 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { substitute } from '@shared/plan/expand'
 import type { Call, Schedule } from '@shared/plan/schedule'
 import { type FaultEvent, recordedRun, type RecordedRun } from '../faults/run-plan'
-import { kill, Sandbox } from './command-line'
+import { kill, Sandbox, untilLogged } from './command-line'
 import { ledgerOf } from './mid-run'
-import { until } from '../../until'
 
 const sandbox = new Sandbox()
 /** for a second run at the same time */
@@ -37,6 +36,13 @@ expect:
   - { metric: linearizable, is: "ok" }
 `
 
+/** Labs that start at the same moment in one range can choose the same ports. */
+function halvesOfOwnPorts(): Record<string, string>[] {
+  const [first, last] = process.env['FAULTLINE_PORTS']!.split('-').map(Number) as [number, number]
+  const middle = Math.floor((first + last) / 2)
+  return [{ FAULTLINE_PORTS: `${first}-${middle}` }, { FAULTLINE_PORTS: `${middle + 1}-${last}` }]
+}
+
 interface LeaseLine {
   type: string
   id: string
@@ -50,9 +56,10 @@ describe('a plan with timed, conditional and random faults', () => {
   let leases: LeaseLine[]
   beforeAll(async () => {
     const file = sandbox.file('plan.yaml', PLAN)
-    const going = sandbox.start(['run', file, '--json', '--verbose'])
-    const otherEnd = other.run('run', file, '--json')
-    await until('the recovery phase begins', () => going.stderr().includes('Phase recovery begins'))
+    const [ports, otherPorts] = halvesOfOwnPorts()
+    const going = sandbox.start(['run', file, '--json', '--verbose'], ports)
+    const otherEnd = other.start(['run', file, '--json'], otherPorts).ended
+    await untilLogged(going, 'Phase recovery begins')
     leases = ledgerOf(sandbox)
       .text.trim()
       .split('\n')
@@ -154,7 +161,7 @@ guards:
 `,
     )
     const going = sandbox.start(['run', file, '--json', '--verbose'])
-    await until('load starts', () => going.stderr().includes('Load begins'))
+    await untilLogged(going, 'Load begins')
     const n3 = sandbox.byEntry('node.js').find((pid) => going.stderr().includes(`n3 was started (pid ${pid})`))!
     kill(n3, 'SIGKILL')
     const ended = await going.ended
