@@ -18,6 +18,7 @@ import { Archive } from './archive'
 import { checkupPlanText, checkupStudy, examineSystem, subjectOf, usableRemedies, wasStrict } from './checkup/checkups'
 import { Comparisons } from './comparison/comparisons'
 import { type Drill, DrillLibrary, drillOfText } from './drills/library'
+import { makeMasterMove, masterViewOf } from './drills/master'
 import { ReferenceMeasurement, sessionFor } from './drills/references'
 import type { DrillSession } from './drills/session'
 import { bundledPlans, portable, systemsFrom } from './plans'
@@ -178,10 +179,10 @@ async function boot(): Promise<void> {
         throw new FaultlineError('not-found', message.archive.window.planGone(id), message.archive.window.chooseAnother)
       return start(text)
     },
-    'drill:begin': async ({ source, seed, sealed, isTrial }) => {
+    'drill:begin': async ({ source, seed, sealed, isTrial, isGameDay }) => {
       requireIdle()
       if (sealed !== undefined) library.add(drillOfText(sealed))
-      const session = sessionFor(archive, drillOf(source), seed, onFrame, isTrial)
+      const session = sessionFor(archive, drillOf(source), { seed, onFrame, isTrial, isGameDay })
       const begun = await begin(session.run)
       drill = session
       return begun
@@ -198,6 +199,11 @@ async function boot(): Promise<void> {
     'drill:move': async (move) => {
       if (!drill || drill.hasEnded) throw new FaultlineError('not-found', message.archive.window.noDrill)
       return { text: await drill.move(move), command: drill.commandFor(move) }
+    },
+    'master:view': () => (drill?.isGameDay && !drill.hasEnded ? masterViewOf(drill) : null),
+    'master:move': (move) => {
+      if (!drill?.isGameDay || drill.hasEnded) throw new FaultlineError('not-found', message.archive.window.noDrill)
+      return makeMasterMove(drill, move)
     },
     'run:inject': async (fault) => {
       if (drill && !drill.hasEnded)

@@ -6,7 +6,8 @@ import { computed, ref, shallowRef } from 'vue'
 import type { ResponseOf } from '@shared/api/contract'
 import type { DrillBrief, DrillSource } from '@shared/api/drills'
 import { withShipped } from '@shared/languages/shipped'
-import type { DrillMove, Hypothesis } from '@shared/run/drills/drill'
+import type { DrillAction } from '@shared/plan/templates/drill-actions'
+import type { DrillMove, Hypothesis, Lookout } from '@shared/run/drills/drill'
 import type { Cause } from '@shared/run/figures/diagnosis'
 import { call, loadable } from './engine'
 import { live } from './live'
@@ -57,6 +58,7 @@ export const drills = createStore('drills', () => {
   const page = ref<'list' | 'writer' | 'team'>('list')
 
   const isOn = computed(() => live.isDrill && (live.isRunning || live.isStarting))
+  const lookout = ref<Lookout>('graphs')
   const answer = ref(noAnswer())
   /** the last recorded hypothesis, as JSON */
   const recorded = ref('')
@@ -79,6 +81,7 @@ export const drills = createStore('drills', () => {
   /** Starts a drill with a new seed. */
   async function start(source: DrillSource, { isTrial = false } = {}): Promise<void> {
     if (isOn.value) return navigation.go('drills') // its answer must stay
+    lookout.value = 'graphs'
     answer.value = noAnswer()
     recorded.value = ''
     isFinishing.value = false
@@ -100,6 +103,8 @@ export const drills = createStore('drills', () => {
   /** Returns what the move shows; null = nothing, or it failed. */
   const move = async (next: DrillMove): Promise<ResponseOf<'drill:move'> | null> =>
     valueOf(await call('drill:move', next))
+
+  const act = (action: DrillAction, node: string): void => void move({ kind: 'act', action, node })
 
   async function record(): Promise<void> {
     const now = hypothesis.value
@@ -126,7 +131,7 @@ export const drills = createStore('drills', () => {
   return {
     ...{ drills, unreadable, isKnown, isLoading, failure, load: () => load({}), attempts, attemptsAt },
     ...{ page, turnTo, chosen, show, start, again, after, seal, open },
-    ...{ isOn, answer, hypothesis, isRecorded, isFinishing, move, record, finish },
+    ...{ isOn, lookout, answer, hypothesis, isRecorded, isFinishing, move, act, record, finish },
   }
 })
 

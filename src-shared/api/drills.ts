@@ -1,9 +1,11 @@
 /** The messages about drills. The truth stays in the engine until the debrief. */
 import { z } from 'zod'
 import { textSchema } from '../languages/schema'
+import { controls } from '../plan/templates/drill-controls'
 import { documentFormatNames } from '../result/formats'
-import { drillAction, drillMove, drillReference } from '../run/drills/drill'
+import { drillAction, type DrillEntry, drillMove, drillReference } from '../run/drills/drill'
 import { drillResult, traineeName } from '../run/drills/drill-result'
+import { masterMove, roles, severity } from '../run/drills/game-day'
 import { nodeReading } from '../run/drills/node-readings'
 import { RESULTS_MAX } from '../run/drills/team'
 
@@ -44,6 +46,8 @@ const drillStart = z.object({
   seed: z.number().int().min(0).max(Number.MAX_SAFE_INTEGER).nullable(),
   /** its author tries it, and doesn't wait a minute for the fault */
   isTrial: z.boolean().optional(),
+  /** a team plays it, and a game master leads it */
+  isGameDay: z.boolean().optional(),
 })
 const startedRun = z.object({ run: z.string() })
 const savedFile = z.object({ path: z.string().nullable() })
@@ -58,6 +62,35 @@ export type OpenedResults = z.infer<typeof openedResults>
 /** How far the measuring of a drill's references is. Its times are since the load began. */
 const measuring = z.object({ which: z.enum(['unattended', 'by-the-book']), nowMs: z.number() })
 export type Measuring = z.infer<typeof measuring>
+
+/** What the game master knows. It never reaches the team's window. Times are since the load began. */
+const masterView = z.object({
+  /** of the plan, which tells what happens */
+  title: z.string(),
+  cause: z.string().nullable(),
+  remedy: z.string().nullable(),
+  lesson: z.string().nullable(),
+  isStarted: z.boolean(),
+  /** `fromMs` of one that is planned: null before the start */
+  faults: z.array(
+    z.object({
+      id: z.string(),
+      fault: z.string(),
+      targets: z.array(z.string()),
+      state: z.enum(['planned', 'active', 'over', 'failed']),
+      /** why it failed; '' = it didn't */
+      reason: textSchema,
+      fromMs: z.number().nullable(),
+      isAdded: z.boolean(),
+    }),
+  ),
+  /** the drill's own, which have not been given or sent yet. `afterMs` counts from the first fault */
+  hints: z.array(textSchema),
+  messages: z.array(z.object({ afterMs: z.number(), from: z.string(), text: z.string() })),
+  /** all that has been said and done, oldest first */
+  entries: z.array(z.custom<DrillEntry & { atMs: number }>()),
+})
+export type MasterView = z.infer<typeof masterView>
 
 export const drillChannels = {
   'drills:list': {
@@ -79,6 +112,9 @@ export const drillChannels = {
     request: drillMove,
     response: z.object({ text: textSchema.nullable(), command: z.string().nullable() }),
   },
+  /** null = no game day is on */
+  'master:view': { by: 'engine', request: z.object({}), response: masterView.nullable() },
+  'master:move': { by: 'engine', request: masterMove, response: z.void() },
   /** saves a drill as a sealed file, for somebody else to play; null = the dialog was canceled */
   'drill:seal': {
     by: 'shell',
@@ -149,6 +185,17 @@ export const drillChannels = {
 /** The state of a drill in a live frame. */
 export const liveDrill = z.object({
   brief: drillBrief,
+  /** the players have said so, or their time to look around is over */
+  isReady: z.boolean(),
+  /** null = one person plays */
+  team: z
+    .object({
+      roles,
+      severity: severity.nullable(),
+      updates: z.array(z.object({ atMs: z.number(), text: z.string() })),
+    })
+    .nullable(),
+  controls,
   messages: z.array(z.object({ atMs: z.number(), from: z.string(), text: z.string() })),
   declaredMs: z.number().nullable(),
   hints: z.array(textSchema),
@@ -168,6 +215,6 @@ export const liveDrill = z.object({
   /** the metrics of the nodes; null = none were read since the last frame */
   reading: nodeReading.nullable(),
   /** the trainee now says what it was, then finishes; null = the drill goes on */
-  over: z.enum(['held', 'time']).nullable(),
+  over: z.enum(['held', 'time', 'master']).nullable(),
 })
 export type LiveDrill = z.infer<typeof liveDrill>

@@ -370,6 +370,7 @@ function readPlan(map: PlanMap, given: Given): Plan {
     groups: loads.map(({ name }) => name),
   }
   const timeline = readTimeline(map, parts)
+  const entries = timeline.entries.map((entry) => entry.spec)
   const monkey = readMonkey(map, parts)
   const slos = readSlos(map)
   const written: Plan = {
@@ -383,7 +384,7 @@ function readPlan(map: PlanMap, given: Given): Plan {
     workload,
     loads,
     phases: readPhases(map),
-    timeline: timeline.entries.map((entry) => entry.spec),
+    timeline: entries,
     monkey,
     slos,
     alerts: readAlerts(map),
@@ -391,7 +392,7 @@ function readPlan(map: PlanMap, given: Given): Plan {
     guards: readGuards(map),
     observe: readObserve(map),
     traces: readTraces(map),
-    drill: readDrill(map, parts),
+    drill: readDrill(map, parts, entries, descriptionFor({ cluster }, given.systems)),
   }
   const plan = withCallByCall(written, map)
   const entryPaths = new Map([

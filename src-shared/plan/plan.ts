@@ -14,6 +14,8 @@ import type {
   drillFields,
   goodFields,
   loadFields,
+  answerFields,
+  changeFields,
   messageFields,
   nodeFields,
   planPhases,
@@ -229,6 +231,10 @@ export interface DrillSection extends ValuesOf<typeof drillFields> {
   hints: string[]
   /** the remedy as actions, which a reference run performs */
   steps: TimelineEntry[]
+  /** the list of recent changes. `was`: the settings before an earlier change, which its rollback restores */
+  changes: (ValuesOf<typeof changeFields> & { was: Record<string, string> })[]
+  /** diagnoses that are as right as the causes of the faults */
+  answers: ValuesOf<typeof answerFields>[]
 }
 
 /** The values that a plan gives to variables, by service and variable. */

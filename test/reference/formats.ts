@@ -54,6 +54,10 @@ const plans: Format = {
     'cluster.system': { type: [`${choices(systems)}, or a path`, { anyOf: [{ enum: systems }, FILE] }] },
     'cluster.nodes': { initial: '`5`, or the nodes of the description' },
     'cluster.settings': { ...SETTINGS, initial: 'those of the description' },
+    'drill.changes.was': SETTINGS,
+    'drill.scale': {
+      type: ['a number for each service', { type: 'object', additionalProperties: { type: 'integer' } }],
+    },
     'cluster.env': {
       type: [
         'map of services to maps of variables',

@@ -44,7 +44,9 @@ drill:
   service: a
   brief: a
   messages: [{ from: a, text: a }]
+  changes: [{ ago: 1h, service: a, text: a }]
   hints: [a]
+  answers: [{ cause: crash }]
   steps: *entries
 ---
 faultline: 1

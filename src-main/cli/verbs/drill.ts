@@ -9,7 +9,7 @@ import { translated } from '@shared/languages/translated'
 import { capabilitiesOf, type Capability, USUAL_CAPABILITIES } from '@shared/plan/capabilities'
 import { parsePlan } from '@shared/plan/parse'
 import { nearestWord } from '@shared/plan/reading/nearest'
-import { actionsFor, type DrillAction, drillActions } from '@shared/plan/templates/drill'
+import { type Action, actionsFor, type DrillAction, drillActions } from '@shared/plan/templates/drill-actions'
 import { namedServices } from '@shared/plan/topology/service-names'
 import { linkNames } from '@shared/plan/topology/services'
 import { alertOf } from '@shared/result/words/alert-text'
@@ -110,7 +110,7 @@ export const drill = verb({
       out.document(measured)
       return EXIT.held
     }
-    const session = sessionFor(archive, chosen, seed, statusPrinter(out.line))
+    const session = sessionFor(archive, chosen, { seed, allowConcurrent, onFrame: statusPrinter(out.line) })
     await session.run.begin()
     const { model } = await play(session, chosen, out.line)
     out.line(summaryOf(model))
@@ -194,27 +194,38 @@ function actionText({ id, action, node, state, reason }: LiveDrill['actions'][nu
   return state === 'done' ? say.action.done(name) : say.action.running(name)
 }
 
+const SUBJECTS = { change: 'CHANGE', setting: 'NAME=VALUE', feature: 'NAME', service: 'SERVICE' }
+
 /** Lists the commands that a system allows. */
 function commandsText(capabilities: readonly Capability[]): string {
   const { commands, ofServices } = say
   const isServices = capabilities.includes('services')
   const actions = actionsFor(capabilities)
-  const onNode = actions.filter((action) => drillActions[action].on === 'node')
-  const onAll = actions.filter((action) => !onNode.includes(action))
+  const on = (...what: Action['on'][]): DrillAction[] =>
+    actions.filter((action) => what.includes(drillActions[action].on))
+  const ofDeployments = Object.entries(SUBJECTS).flatMap(([what, subject]) =>
+    on(what as Action['on']).map((action): [string, string] => [
+      `${action} ${subject}`,
+      texts.window.drills.actionHelp[action],
+    ]),
+  )
   const causes = causesFor(capabilities)
   return [
     commands.heading,
     ...described([
       ['nodes', texts.training.nodes.command],
       isServices ? ['calls', ofServices.calls] : ['metrics NODE [WORD]', commands.metrics],
+      ...(isServices ? [['changes', ofServices.changes] as [string, string]] : []),
       ['status NODE', commands.status],
       ['log NODE [WORD]', commands.log],
+      ['ready', commands.ready],
       ['declare', commands.declare],
       isServices
         ? ['suspect CAUSE [PLACE…]', ofServices.suspect(causes)]
         : ['suspect CAUSE [NODE…]', commands.suspect(causes)],
-      ['ACTION NODE', (isServices ? ofServices : commands).onNode(onNode)],
-      ['ACTION', (isServices ? ofServices : commands).onAll(onAll)],
+      ['ACTION NODE', (isServices ? ofServices : commands).onNode(on('node'))],
+      ['ACTION', (isServices ? ofServices : commands).onAll(on('clients', 'cluster'))],
+      ...ofDeployments,
       ['end ID', commands.end],
       ['hint', commands.hint(HINT_POINTS)],
       ['done', commands.done],
@@ -295,7 +306,10 @@ export function moveOf(line: string, scene = CLUSTER): DrillMove {
   if (needsNode && ids.length > 0 && !ids.includes(node)) throw usageError(refusal.ofServices.whichNode(command, ids))
   if (['calls', 'metrics'].includes(command) && lookoutsFor(capabilities).includes('calls'))
     return { kind: 'look', at: 'calls', node: null }
+  if (command === 'changes' && lookoutsFor(capabilities).includes(command))
+    return { kind: 'look', at: command, node: null }
   switch (command) {
+    case 'ready':
     case 'declare':
     case 'hint':
       return { kind: command }
@@ -313,10 +327,14 @@ export function moveOf(line: string, scene = CLUSTER): DrillMove {
     case 'suspect':
       return { kind: 'hypothesis', hypothesis: hypothesisOf(words, scene) }
     default:
-      if (isAction) return { kind: 'act', action: command as DrillAction, node }
+      if (isAction)
+        return { kind: 'act', action: command as DrillAction, node: command === 'set' ? assignmentOf(words) : node }
       throw usageError(refusal.notCommand(command, commandsText(capabilities)))
   }
 }
+
+/** Reads `NAME=VALUE`, also with blanks or a colon. */
+const assignmentOf = (words: readonly string[]): string => words.join(' ').replace(/\s*[=:]\s*|\s+/, '=')
 
 function hypothesisOf(words: readonly string[], scene: Scene): Hypothesis {
   const split = words.indexOf('and')

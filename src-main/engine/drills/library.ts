@@ -14,8 +14,9 @@ import { capabilitiesOf } from '@shared/plan/capabilities'
 import { totalRatePerS } from '@shared/plan/load/loads'
 import { parsePlan } from '@shared/plan/parse'
 import type { Slo } from '@shared/plan/plan'
-import { actionsFor, drillPlan, drillSectionOf, HEALTHY_MS_MAX, withWholeIncident } from '@shared/plan/templates/drill'
-import { planDurationMs } from '@shared/plan/time/phases'
+import { drillPlan, drillSectionOf, SLOWEST_PACE, withWholeIncident } from '@shared/plan/templates/drill'
+import { actionsFor } from '@shared/plan/templates/drill-actions'
+import { longestDurationMs } from '@shared/plan/time/phases'
 import { namedServices } from '@shared/plan/topology/service-names'
 import { type DrillReference, drillReference } from '@shared/run/drills/drill'
 import { namedRequestsOf, servicesAndSteps } from '@shared/system/description'
@@ -186,7 +187,7 @@ function drillOf(written: string, id: string, folder = homedir()): Drill {
     const found = here(reference)
     return found && 'description' in found ? found : null
   }
-  const prepared = drillPlan(text, systems, 1, HEALTHY_MS_MAX)
+  const prepared = drillPlan(text, systems, 1, SLOWEST_PACE)
   if (!prepared) {
     const problem = parsePlan(text, here).problems.find(({ severity }) => severity === 'error')
     throw new FaultlineError(
@@ -211,7 +212,7 @@ function drillOf(written: string, id: string, folder = homedir()): Drill {
       actions: actionsFor(capabilitiesOf(plan)),
       requestsPerS: totalRatePerS(plan),
       objective: slo ? objectiveText(slo) : null,
-      durationMs: planDurationMs(plan) - plan.phases.recoveryMs,
+      durationMs: longestDurationMs(plan) - plan.phases.recoveryMs,
     },
   }
 }

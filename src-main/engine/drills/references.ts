@@ -10,7 +10,7 @@ import type { Measuring } from '@shared/api/drills'
 import { FaultlineError } from '@shared/failure'
 import { message } from '@shared/languages/message'
 import { parsePlan } from '@shared/plan/parse'
-import { drillTitle } from '@shared/plan/templates/drill'
+import { drillTitle, GAME_DAY_PACE, type Pace, playedPace } from '@shared/plan/templates/drill'
 import { type Debrief, type DrillReference, drillReference } from '@shared/run/drills/drill'
 import { replaceFile } from '../../output/write'
 import type { Archive } from '../archive'
@@ -26,7 +26,10 @@ const file = z.record(z.string(), z.array(drillReference))
 const ownFile = ({ data }: Archive): string => join(data.root, 'drill-references.json')
 
 /** The author of a drill knows what normal looks like. */
-const TRIAL_HEALTHY_MS = 10_000
+const TRIAL_CALM_MS = 10_000
+
+/** Tests can't wait for a minute. */
+const testCalmMs = (): number | null => Number(process.env['FAULTLINE_TEST_DRILL_HEALTHY_MS']) || null
 
 /** Returns the references of a drill by seed. One that was measured on this computer replaces those of others. */
 export function referencesOf(archive: Archive, { brief: { id }, references = [] }: Drill): DrillReference[] {
@@ -35,32 +38,34 @@ export function referencesOf(archive: Archive, { brief: { id }, references = [] 
   return [...new Map(all.map((one) => [one.seed, one])).values()].toSorted((a, b) => a.seed - b.seed)
 }
 
-/**
- * Prepares a drill for a trainee.
- *
- * @param seed null = a measured one that this drill was not yet played with, then a random one
- * @param isTrial its author tries it
- */
+/** How a drill is played. */
+export interface PlayOptions extends Pick<DrillRequest, 'onFrame' | 'allowConcurrent'> {
+  /** null = a measured one that this drill was not yet played with, then a random one */
+  seed: number | null
+  /** its author tries it */
+  isTrial?: boolean | undefined
+  isGameDay?: boolean | undefined
+}
+
+/** Prepares a drill for a trainee, or for a team. */
 export function sessionFor(
   archive: Archive,
   drill: Drill,
-  seed: number | null,
-  onFrame: DrillRequest['onFrame'],
-  isTrial = false,
+  { seed, isTrial = false, isGameDay = false, ...options }: PlayOptions,
 ): DrillSession {
-  const { service } = drill.brief
   const references = referencesOf(archive, drill)
-  const played = archive.list().filter(({ title }) => title === drillTitle(service)).length
-  const chosen = seed ?? references[played]?.seed ?? Math.floor(Math.random() * 1e6)
-  const reference = references.find((one) => one.seed === chosen) ?? references[0] ?? null
+  const played = archive.list().filter(({ title }) => title === drillTitle(drill.brief.service)).length
+  const random = Math.floor(Math.random() * 1e6)
+  const chosen = seed ?? references[played]?.seed ?? random
+  const measured = references.find((one) => one.seed === chosen) ?? references[0] ?? null
+  const calmMs = isTrial ? TRIAL_CALM_MS : testCalmMs()
+  // Everybody gets the same measured seeds, so these must not decide when the incident begins.
+  const pace = isGameDay ? GAME_DAY_PACE : calmMs === null ? playedPace(seed ?? random) : { waitMs: 0, calmMs }
+  const durationMs = isGameDay ? pace.waitMs + pace.calmMs + pace.incidentMs! : drill.brief.durationMs
   return new DrillSession({
-    ...drill,
-    seed: chosen,
-    store: archive.store,
-    data: archive.data,
-    reference,
-    onFrame,
-    ...(isTrial && { healthyMs: TRIAL_HEALTHY_MS }),
+    ...{ ...drill, ...options, brief: { ...drill.brief, durationMs } },
+    ...{ seed: chosen, pace, isGameDay, store: archive.store, data: archive.data },
+    reference: isGameDay ? null : measured, // its master decides what happens, and for how long
   })
 }
 
@@ -90,7 +95,7 @@ function read(path: string): z.infer<typeof file> {
   }
 }
 
-const HEALTHY_MS = 5_000
+const MEASURING_PACE: Pace = { waitMs: 0, calmMs: 5_000 }
 
 export interface MeasuringOptions extends Pick<DrillRequest, 'allowConcurrent' | 'onFrame'> {
   /** is called before each of the runs starts */
@@ -115,7 +120,7 @@ export async function measureReference(
       store: archive.store,
       data: archive.data,
       reference: null,
-      healthyMs: HEALTHY_MS,
+      pace: MEASURING_PACE,
       unplayed,
     })
     await session.run.begin()

@@ -4,67 +4,65 @@
  */
 import type { DrillBrief, LiveDrill } from '@shared/api/drills'
 import type { LiveFrame } from '@shared/api/live'
-import { FaultlineError, messageOf } from '@shared/failure'
+import { FaultlineError } from '@shared/failure'
 import { message } from '@shared/languages/message'
 import type { Text } from '@shared/languages/text'
+import { parsePlan } from '@shared/plan/parse'
 import type { DrillSection, Plan } from '@shared/plan/plan'
-import {
-  ACTION_ID,
-  type DrillAction,
-  drillActions,
-  drillPlan,
-  drillSectionOf,
-  onsetMsOf,
-} from '@shared/plan/templates/drill'
-import { phaseTimes } from '@shared/plan/time/phases'
+import { drillPlan, drillSectionOf, onsetMsOf, type Pace } from '@shared/plan/templates/drill'
+import { controlsText } from '@shared/result/live/controls'
 import { nodesText } from '@shared/result/live/node-graphs'
 import { servicesText } from '@shared/result/live/services'
 import { hintsFor } from '@shared/result/words/drill-words'
-import type { DrillMove, DrillReference, Lookout } from '@shared/run/drills/drill'
+import { type DrillEntry, type DrillMove, type DrillReference, entriesOf, type Entry } from '@shared/run/drills/drill'
 import type { NodeReading } from '@shared/run/drills/node-readings'
-import { objectiveOf } from '@shared/run/figures/slo'
+import { descriptionFor } from '@shared/system/in-plan'
 import { systemsFrom } from '../plans'
-import { readableLog } from '../processes/logs'
 import { Run, type RunRequest } from '../run/run'
 import { Dashboard } from './dashboard'
+import { Incident } from './incident'
+import { commandToLookAt, lookAt } from './looks'
+import { Operator } from './operator'
 
-const ANSWER_WITHIN_MS = 2_000
-const LOG_CHARACTERS = 40_000
+const { errors } = message.debriefs
+
+/** Every frame repeats what has been said, so there is a limit. */
+const SAID_MAX = 200
 
 export interface DrillRequest extends Pick<RunRequest, 'store' | 'data' | 'allowConcurrent'> {
   brief: DrillBrief
   /** the plan as its author wrote it */
   text: string
   seed: number
+  pace: Pace
   /** null = not measured yet */
   reference: DrillReference | null
   onFrame: (frame: LiveFrame) => void
-  /** shorter for reference runs */
-  healthyMs?: number
+  /** a game master starts and ends the incident */
+  isGameDay?: boolean
   /** a reference run, which ends by itself: nobody acts, or the drill's remedy is applied */
   unplayed?: 'unattended' | 'by-the-book'
 }
 
-/** Tests can't wait for a minute. */
-const testHealthyMs = (): number | undefined => Number(process.env['FAULTLINE_TEST_DRILL_HEALTHY_MS']) || undefined
-
-type ActionRecord = LiveDrill['actions'][number]
-
 export class DrillSession {
   /** its result has the debrief */
   readonly run: Run
-  private readonly plan: Plan
-  private readonly section: DrillSection
-  private readonly hintTexts: Text[]
-  private readonly incident: Incident
-  private readonly messages: LiveDrill['messages'] = []
-  private readonly hints: Text[] = []
-  private readonly actions: ActionRecord[] = []
-  /** the faults of each action by its id, which is that of the first one */
-  private readonly faults = new Map<string, string[]>()
-  private waiting: DrillSection['messages']
-  private declaredMs: number | null = null
-  private over: LiveDrill['over'] = null
+  readonly plan: Plan
+  /** as its author wrote it */
+  readonly title: string
+  readonly section: DrillSection
+  readonly entries: (DrillEntry & { atMs: number })[] = []
+  /** the drill's own, in the order in which they come */
+  readonly hintsLeft: Text[]
+  readonly messagesLeft: DrillSection['messages']
+  /** the wait for the players is over */
+  isStarted = false
+  /** no more moves are possible */
+  hasEnded = false
+  private readonly operator: Operator
+  private readonly dashboard = new Dashboard()
+  /** null until the time of the first fault is known */
+  private incident: Incident | null = null
   private nowMs = -1
   private seen: Pick<LiveFrame, 'requests' | 'calls' | 'nodes' | 'services'> = {
     requests: [],
@@ -72,25 +70,22 @@ export class DrillSession {
     nodes: [],
     services: [],
   }
-  private readonly dashboard = new Dashboard()
   private newest: NodeReading | null = null
-  /** no more moves are possible */
-  hasEnded = false
 
   /** @throws FaultlineError for a plan with errors */
   constructor(private readonly request: DrillRequest) {
-    const prepared = drillPlan(request.text, systemsFrom('.'), request.seed, request.healthyMs ?? testHealthyMs())
-    if (!prepared)
-      throw new FaultlineError('usage', message.debriefs.errors.planErrors, message.debriefs.errors.openInPlanner)
+    const { text, store, data, seed, pace, allowConcurrent = false } = request
+    const systems = systemsFrom('.')
+    const prepared = drillPlan(text, systems, seed, pace)
+    if (!prepared) throw new FaultlineError('usage', errors.planErrors, errors.openInPlanner)
+    this.title = parsePlan(text, systems).plan!.title
     this.section = drillSectionOf(prepared.plan)
     this.plan =
       request.unplayed === 'by-the-book'
         ? { ...prepared.plan, timeline: [...prepared.plan.timeline, ...this.section.steps] }
         : prepared.plan
-    this.hintTexts = hintsFor(prepared.plan)
-    this.waiting = this.section.messages.toSorted((a, b) => a.afterMs - b.afterMs)
-    this.incident = new Incident(this.plan)
-    const { store, data, seed, allowConcurrent = false } = request
+    this.hintsLeft = [...hintsFor(prepared.plan)]
+    this.messagesLeft = this.section.messages.toSorted((a, b) => a.afterMs - b.afterMs)
     this.run = new Run({
       plan: this.plan,
       planText: prepared.text,
@@ -103,6 +98,11 @@ export class DrillSession {
       observer: this.dashboard,
       onFrame: (frame) => request.onFrame(this.follow(frame)),
     })
+    this.operator = new Operator(this.run, this.plan, descriptionFor(this.plan, systems), (entry) => this.record(entry))
+  }
+
+  get isGameDay(): boolean {
+    return this.request.isGameDay ?? false
   }
 
   /**
@@ -112,111 +112,106 @@ export class DrillSession {
    * @throws FaultlineError when the drill has not begun, or the move is not possible
    */
   async move(move: DrillMove): Promise<Text | null> {
-    if (this.nowMs < 0) throw new FaultlineError('busy', message.debriefs.errors.starting)
-    const { run } = this
+    this.expectBegun()
     switch (move.kind) {
+      case 'ready':
+        if (!this.last('ready')) this.record({ what: 'ready' })
+        if (!this.isGameDay) this.start()
+        return null
       case 'declare':
-        if (this.declaredMs !== null) return null
-        this.declaredMs = this.nowMs
-        run.record({ what: 'declared' })
+        if (!this.last('declared')) this.record({ what: 'declared' })
         return null
       case 'hypothesis':
-        run.record({ what: 'hypothesis', hypothesis: move.hypothesis })
+        this.record({ what: 'hypothesis', hypothesis: move.hypothesis })
+        return null
+      case 'roles':
+        this.record({ what: 'roles', roles: move.roles })
+        return null
+      case 'severity':
+        this.record({ what: 'severity', severity: move.severity })
+        return null
+      case 'status':
+        this.expectRoomFor('status')
+        this.record({ what: 'status', text: move.text })
         return null
       case 'act':
-        await this.act(move.action, move.node)
+        if (this.isGameDay && !this.isStarted) throw new FaultlineError('busy', errors.waitForMaster)
+        await this.operator.act(move.action, move.node, this.nowMs)
         return null
       case 'end-action':
-        for (const fault of this.faults.get(move.id) ?? [move.id]) await run.endFault(fault)
-        run.record({ what: 'action-ended', id: move.id })
-        this.change(move.id, { state: 'done' })
+        await this.operator.end(move.id)
         return null
       case 'look':
-        run.record({ what: 'look', at: move.at, node: move.node })
-        if (move.at === 'calls') return servicesText(this.seen)
-        if (move.at === 'nodes') return this.newest ? nodesText(this.newest, this.seen) : message.training.nodes.waiting
-        return move.node === null ? null : this.look(move.at, move.node)
-      case 'hint': {
-        if (this.declaredMs === null)
-          throw new FaultlineError('usage', message.debriefs.errors.notDeclared, message.debriefs.errors.declareFirst)
-        const text = this.hintTexts[this.hints.length]
-        if (text === undefined) throw new FaultlineError('usage', message.debriefs.errors.noMoreHints)
-        this.hints.push(text)
-        run.record({ what: 'hint', number: this.hints.length, text })
-        return text
-      }
+        this.record({ what: 'look', at: move.at, node: move.node })
+        return this.look(move)
+      case 'hint':
+        if (!this.last('declared')) throw new FaultlineError('usage', errors.notDeclared, errors.declareFirst)
+        return this.giveHint(null)
       case 'finish':
-        if (this.over === null) run.record({ what: 'over', why: 'trainee' })
-        run.stop('person')
+        this.endIncident('trainee')
+        this.run.stop('person')
         return null
     }
   }
 
   /** Returns the command that shows in a terminal what the trainee looks at; null = there is none. */
   commandFor(move: DrillMove): string | null {
-    if (move.kind !== 'look' || move.node === null) return null
-    const { http, logFile } = this.run.nodeAccess(move.node)
-    if (move.at === 'node-log') return `tail -f '${logFile}'`
-    const ofSystem = this.run.statusOf(move.node)
-    if (ofSystem) return ofSystem.command || null
-    const { url, isPost } = this.requestFor(move.at, http)
-    return `curl ${isPost ? "-d '{}' " : ''}${url}`
+    return move.kind === 'look' && move.node !== null ? commandToLookAt(this.run, this.plan, move.at, move.node) : null
   }
 
-  /**
-   * Performs an action through the engine's faults, so that it is recorded and undone like one. A refusal is an
-   * outcome, not an error.
-   */
-  private async act(action: DrillAction, node: string): Promise<void> {
-    const known = this.plan.cluster.nodes.some(({ id }) => id === node)
-    if (drillActions[action].on === 'node' ? !known && !(action === 'transfer' && node === '') : node !== '')
-      throw new FaultlineError('usage', message.debriefs.errors.wrongTarget(action, drillActions[action].on === 'node'))
-    const entry = { action, node, atMs: this.nowMs }
-    const faults: string[] = []
-    try {
-      for (const fault of drillActions[action].faults(node, this.plan))
-        faults.push(await this.run.inject(fault, ACTION_ID))
-      const id = faults[0]!
-      this.faults.set(id, faults)
-      this.actions.push({ ...entry, id, state: drillActions[action].lasts ? 'on' : 'done', reason: '' })
-      this.run.record({ what: 'action', id, action, node, refused: null })
-    } catch (error) {
-      if (!(error instanceof FaultlineError)) throw error
-      for (const fault of faults) await this.run.endFault(fault)
-      const id = `${ACTION_ID}refused-${this.actions.length + 1}`
-      this.actions.push({ ...entry, id, state: 'failed', reason: error.text })
-      this.run.record({ what: 'action', id, action, node, refused: error.text })
-    }
+  /** @throws FaultlineError while the system starts */
+  expectBegun(): void {
+    if (this.nowMs < 0) throw new FaultlineError('busy', errors.starting)
   }
 
-  private change(id: string, change: Partial<ActionRecord>): void {
-    const found = this.actions.find((one) => one.id === id)
-    if (found) Object.assign(found, change)
+  /** Ends the wait for the players. The first fault follows after the calm time. */
+  start(): void {
+    this.isStarted = true
+    this.run.cutWarmUp()
   }
 
-  private async look(at: Lookout, node: string): Promise<Text> {
-    const { http, logFile } = this.run.nodeAccess(node)
-    if (at === 'node-log') return readableLog(logFile).slice(-LOG_CHARACTERS)
-    const ofSystem = this.run.statusOf(node)
-    if (ofSystem) return ofSystem.answer
-    try {
-      const { url, isPost } = this.requestFor(at, http)
-      const response = await fetch(url, {
-        ...(isPost ? { method: 'POST', body: '{}' } : {}),
-        signal: AbortSignal.timeout(ANSWER_WITHIN_MS),
-      })
-      return await response.text()
-    } catch (error) {
-      return error instanceof DOMException
-        ? message.debriefs.errors.noAnswerWithin(node, ANSWER_WITHIN_MS / 1000)
-        : message.debriefs.errors.noAnswer(node, messageOf(error instanceof Error && error.cause ? error.cause : error))
-    }
+  record(entry: DrillEntry): void {
+    this.entries.push({ ...entry, atMs: Math.max(0, this.nowMs) })
+    this.run.record(entry)
   }
 
-  /** Returns how to ask a node for its metrics or status. The status of etcd needs a POST request. */
-  private requestFor(at: Lookout, http: number): { url: string; isPost: boolean } {
-    const isPost = at === 'status' && this.plan.cluster.system === 'etcd'
-    return { url: `http://127.0.0.1:${http}/${isPost ? 'v3/maintenance/status' : at}`, isPost }
+  deliver({ from, text }: { from: string; text: string }): void {
+    this.expectRoomFor('message')
+    this.record({ what: 'message', from, text })
+  }
+
+  /** @param own null = the drill's next hint. @throws FaultlineError if there is none */
+  giveHint(own: string | null): Text {
+    this.expectRoomFor('hint')
+    const text = own ?? this.hintsLeft.shift()
+    if (text === undefined) throw new FaultlineError('usage', errors.noMoreHints)
+    this.record({ what: 'hint', number: this.all('hint').length + 1, text })
+    return text
+  }
+
+  /** Only the first end counts. */
+  endIncident(why: Entry<'over'>['why']): void {
+    if (!this.last('over')) this.record({ what: 'over', why })
+    if (this.request.unplayed) this.run.stop('person') // there is nobody to say what it was
+  }
+
+  private expectRoomFor(what: DrillEntry['what']): void {
+    if (this.all(what).length >= SAID_MAX) throw new FaultlineError('usage', errors.tooMuchSaid(SAID_MAX))
+  }
+
+  private all<W extends DrillEntry['what']>(what: W): Entry<W>[] {
+    return entriesOf(this.entries, what)
+  }
+
+  private last<W extends DrillEntry['what']>(what: W): Entry<W> | undefined {
+    return this.all(what).at(-1)
+  }
+
+  private look({ at, node }: Extract<DrillMove, { kind: 'look' }>): Text | Promise<Text> | null {
+    if (at === 'calls') return servicesText(this.seen)
+    if (at === 'changes') return controlsText(this.operator.controls, this.nowMs)
+    if (at === 'nodes') return this.newest ? nodesText(this.newest, this.seen) : message.training.nodes.waiting
+    return node === null ? null : lookAt(this.run, this.plan, at, node)
   }
 
   /** Follows the run by its frames, and adds the state of the drill to them. */
@@ -229,106 +224,57 @@ export class DrillSession {
       this.seen = frame
       reading = this.dashboard.read(frame)
       this.newest = reading ?? this.newest
-      this.deliverMessages()
-      if (this.over === null) this.watchIncident(frame)
+      this.watchIncident(frame)
     }
-    for (const action of this.actions) {
-      const reason = this.faults
-        .get(action.id)
-        ?.map((fault) => this.run.refusalOf(fault))
-        .find((one) => one !== null)
-      if (reason !== undefined) Object.assign(action, { state: 'failed', reason })
-    }
-    const { request, messages, declaredMs, hints, actions, over } = this
-    const totalMs = request.brief.durationMs // the end of the plan would tell when the first fault begins
+    const totalMs = this.request.brief.durationMs // the end of the plan would tell when the first fault begins
     return {
       ...frame,
       totalMs,
       phases: frame.phases.map((phase) => ({ ...phase, toMs: totalMs })),
-      drill: {
-        brief: request.brief,
-        messages: [...messages],
-        declaredMs,
-        hints: [...hints],
-        hintsLeft: this.hintTexts.length - hints.length,
-        actions: actions.map((one) => ({ ...one })),
-        reading,
-        over,
-      },
+      drill: { ...this.shown(), actions: this.operator.follow(frame.nodes), reading },
+    }
+  }
+
+  /** A team isn't told when its game master has started the incident. */
+  private shown(): Omit<LiveDrill, 'actions' | 'reading'> {
+    const why = this.last('over')?.why
+    const team = {
+      roles: this.last('roles')?.roles ?? { commander: '', operator: '', communicator: '' },
+      severity: this.last('severity')?.severity ?? null,
+      updates: this.all('status').map(({ atMs, text }) => ({ atMs, text })),
+    }
+    return {
+      brief: this.request.brief,
+      isReady: this.isGameDay ? this.last('ready') !== undefined : this.isStarted,
+      team: this.isGameDay ? team : null,
+      controls: this.operator.controls,
+      messages: this.all('message').map(({ atMs, from, text }) => ({ atMs, from, text })),
+      declaredMs: this.last('declared')?.atMs ?? null,
+      hints: this.all('hint').map(({ text }) => text),
+      hintsLeft: this.hintsLeft.length,
+      over: why === undefined || why === 'trainee' ? null : why,
     }
   }
 
   private recordBeginning(): void {
-    const { brief, reference } = this.request
+    const { brief, reference, isGameDay } = this.request
     const { service, level } = this.section
-    this.run.record({ what: 'begun', drill: brief.id, service, level, onsetMs: onsetMsOf(this.plan), reference })
-  }
-
-  private deliverMessages(): void {
-    if (this.incident.isMended) return // users notice nothing any more
-    const fromMs = onsetMsOf(this.plan) ?? phaseTimes(this.plan).find(({ phase }) => phase === 'faults')!.fromMs
-    while (this.waiting.length > 0 && fromMs + this.waiting[0]!.afterMs <= this.nowMs) {
-      const { from, text } = this.waiting.shift()!
-      this.messages.push({ atMs: this.nowMs, from, text })
-      this.run.record({ what: 'message', from, text })
-    }
+    const onsetMs = onsetMsOf(this.plan)
+    this.record({ what: 'begun', drill: brief.id, service, level, onsetMs, reference, ...(isGameDay && { isGameDay }) })
   }
 
   private watchIncident({ nowMs, load: { availability: good } }: LiveFrame): void {
-    this.over = this.incident.update(nowMs, good, this.declaredMs !== null)
-    if (this.over === null) return
-    this.run.record({ what: 'over', why: this.over })
-    if (this.request.unplayed) this.run.stop('person') // there is nobody to say what it was
-  }
-}
-
-// Decides when an incident is over: the service has been within its objective for a while, or time is up.
-/** A single slow request is no incident: the mean over this time counts. */
-const FELT_MS = 3_000
-/** The service has held when the mean over this time meets the objective. */
-const HELD_MS = 25_000
-/** Nobody writes about a problem that has been gone for this long. */
-const FORGOTTEN_MS = 10_000
-/** Without a declaration, the trainee gets more time to notice what happened. */
-const UNDECLARED_HELD_MS = 60_000
-
-export class Incident {
-  private readonly readings: { atMs: number; good: number }[] = []
-  private hasBegun = false
-  private readonly objective: number
-  private readonly fromMs: number
-  private readonly untilMs: number
-
-  constructor(plan: Plan) {
-    const faults = phaseTimes(plan).find(({ phase }) => phase === 'faults')!
-    this.objective = objectiveOf(plan)
-    this.fromMs = onsetMsOf(plan) ?? faults.fromMs
-    this.untilMs = faults.toMs
-  }
-
-  /**
-   * @param nowMs since load start
-   * @param good ratio of good requests in the last second; null = there were none
-   * @returns why the incident is over; null = it isn't
-   */
-  update(nowMs: number, good: number | null, isDeclared: boolean): 'held' | 'time' | null {
-    if (nowMs >= this.untilMs) return 'time'
-    if (good === null || nowMs < this.fromMs) return null
-    this.readings.push({ atMs: nowMs, good })
-    this.hasBegun ||= this.meanOver(FELT_MS) < this.objective
-    const heldMs = isDeclared ? HELD_MS : UNDECLARED_HELD_MS
-    const isLong = nowMs - this.readings[0]!.atMs >= heldMs
-    return this.hasBegun && isLong && this.meanOver(heldMs) >= this.objective ? 'held' : null
-  }
-
-  /** Whether users were affected, and no longer are. */
-  get isMended(): boolean {
-    return this.hasBegun && this.meanOver(FORGOTTEN_MS) >= this.objective
-  }
-
-  private meanOver(ms: number): number {
-    const newestMs = this.readings.at(-1)!.atMs
-    const recent = this.readings.filter(({ atMs }) => atMs > newestMs - ms)
-    return recent.reduce((sum, { good }) => sum + good, 0) / recent.length
+    const { timedPlan } = this.run
+    if (!timedPlan || this.last('over')) return
+    this.isStarted = true
+    const incident = (this.incident ??= new Incident(timedPlan))
+    const { messagesLeft } = this
+    // Nobody writes about a problem that users no longer notice.
+    while (!incident.isMended && messagesLeft[0] && incident.fromMs + messagesLeft[0].afterMs <= nowMs) {
+      const { from, text } = messagesLeft.shift()!
+      this.record({ what: 'message', from, text })
+    }
+    const why = incident.update(nowMs, good, this.last('declared') !== undefined)
+    if (why === 'time' || (why === 'held' && !this.isGameDay)) this.endIncident(why)
   }
 }

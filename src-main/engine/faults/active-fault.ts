@@ -49,6 +49,8 @@ export class ActiveFault {
   /** why it could not be applied or undone; null = no failure */
   failure: Text | null = null
   isUndone = false
+  /** all calls that apply it have been made */
+  isPerformed = false
   private size: FaultSize | null = null
   private sizedNs = -Infinity
   private undo: Call[] = []
@@ -186,6 +188,7 @@ export class ActiveFault {
         return
       }
     }
+    this.isPerformed = true
   }
 
   private make(call: Call): Promise<void> {

@@ -105,7 +105,7 @@ export class Experiment {
     this.cluster = testbed.cluster
     this.linkUse = testbed.linkUse
     this.clientLoad = new ClientLoad(plan.loads)
-    this.warmUp = plan.phases.steadyWithinMs === undefined ? null : new OpenWarmUp(plan, isWarm)
+    this.warmUp = plan.phases.steadyWithinMs === undefined ? null : new OpenWarmUp(plan, isWarm, source.isDrill)
     if (!this.warmUp) this.follow(plan)
     this.tracing =
       plan.traces &&
@@ -280,6 +280,16 @@ export class Experiment {
     Object.assign(source, { plan, phases: phaseTimes(plan), alerts: this.alerts.recent })
   }
 
+  /** Whether the times of the phases are known, which they are not during a warm-up of unknown length. */
+  get isTimed(): boolean {
+    return this.timeline !== null
+  }
+
+  /** Ends a warm-up of unknown length. */
+  cutWarmUp(): void {
+    this.warmUp?.cut()
+  }
+
   /**
    * Resolves when a person's fault can begin, in this phase or later. That ends the wait for a steady system.
    *
@@ -287,7 +297,7 @@ export class Experiment {
    */
   async untilPhase(earliest: PlanPhase): Promise<boolean> {
     const { halt, source } = this.context
-    this.warmUp?.cut()
+    this.cutWarmUp()
     while (!this.timeline && !halt.reason && !this.loadFinished) await halt.orAfter(TIMELINE_EVERY_MS)
     await this.until(source.phases.find(({ phase }) => phase === earliest)!.fromMs)
     return this.timeline !== null && !halt.reason

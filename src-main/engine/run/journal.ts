@@ -26,7 +26,8 @@ export interface AttemptProgress {
 }
 
 /** Whether an operator could read of the event, in a node's log or from the monitoring. */
-const isObservable = ({ kind }: RunEvent): boolean => observable.has(kind)
+const isObservable = (event: RunEvent): boolean =>
+  observable.has(event.kind) && !(event.kind === 'drill' && event.entry.what === 'note')
 
 const observable: ReadonlySet<RunEvent['kind']> = new Set([
   'node-started',

@@ -1,10 +1,9 @@
 /** The faults that a person injects into a run, and the text of the plan that has them all. */
 import { FaultlineError } from '@shared/failure'
 import { message } from '@shared/languages/message'
-import type { Text } from '@shared/languages/text'
 import { has } from '@shared/plan/capabilities'
 import { faultKinds } from '@shared/plan/faults'
-import type { Plan } from '@shared/plan/plan'
+import type { Plan, PlanPhase } from '@shared/plan/plan'
 import { byRole, endedAt, type ManualFault, withFault } from '@shared/plan/templates/playground'
 import { phaseTimes } from '@shared/plan/time/phases'
 import { noDescriptions } from '@shared/system/in-plan'
@@ -35,10 +34,10 @@ export class ManualFaults {
   ) {}
 
   /** See `Run.inject`. @param experiment null = the run has not begun */
-  async inject(experiment: Experiment | null, fault: ManualFault, prefix: string): Promise<string> {
+  async inject(experiment: Experiment | null, fault: ManualFault, prefix: string, from?: PlanPhase): Promise<string> {
     const { plan, isOpenEnded, isDrill } = this.run
     const firstAllowed = plan.phases.steadyWithinMs === undefined ? 'warmup' : 'baseline'
-    const earliest = isOpenEnded && !isDrill ? 'faults' : firstAllowed
+    const earliest = from ?? (isOpenEnded && !isDrill ? 'faults' : firstAllowed)
     const earliestMs = phaseTimes(plan).find(({ phase }) => phase === earliest)!.fromMs
     const hasLoad = has(plan, 'load') && experiment && experiment.nowMs >= 0 && (await experiment.untilPhase(earliest))
     if (!hasLoad) throw new FaultlineError('busy', say.needsLoad)
@@ -56,16 +55,16 @@ export class ManualFaults {
     return id
   }
 
+  has(id: string): boolean {
+    return this.injected.has(id)
+  }
+
   /** @param nowMs since load start */
   async end(id: string, nowMs: number): Promise<void> {
     const found = this.injected.get(id)
     if (!found) throw new FaultlineError('not-found', say.notManual(id))
     found.planned.toMs = Math.min(found.planned.toMs, nowMs)
     await found.planned.active.end()
-  }
-
-  refusalOf(id: string): Text | null {
-    return this.injected.get(id)?.planned.active.failure ?? null
   }
 
   /** Returns the text of the plan that the run has followed until now; null = the one that it was given. */

@@ -10,7 +10,7 @@ import type { Text } from '@shared/languages/text'
 import { has } from '@shared/plan/capabilities'
 import { longestSettlingMs } from '@shared/plan/load/loads'
 import { parsePlan } from '@shared/plan/parse'
-import type { Plan } from '@shared/plan/plan'
+import type { Plan, PlanPhase } from '@shared/plan/plan'
 import type { ManualFault } from '@shared/plan/templates/playground'
 import { phaseTimes } from '@shared/plan/time/phases'
 import { reasonOf } from '@shared/result/outcome'
@@ -278,11 +278,31 @@ export class Run {
    * seconds of a playground it waits for the faults phase, since a fault ends with its phase.
    *
    * @param prefix of its id
+   * @param from the phase for which it waits; absent = the first that can have faults
    * @returns its id
    * @throws FaultlineError when it doesn't fit the cluster or the faults that are active
    */
-  inject(fault: ManualFault, prefix = ''): Promise<string> {
-    return this.manual.inject(this.experiment, fault, prefix)
+  inject(fault: ManualFault, prefix = '', from?: PlanPhase): Promise<string> {
+    return this.manual.inject(this.experiment, fault, prefix, from)
+  }
+
+  isInjected(id: string): boolean {
+    return this.manual.has(id)
+  }
+
+  /** Ends a warm-up that waits for the players of a drill. */
+  cutWarmUp(): void {
+    this.experiment?.cutWarmUp()
+  }
+
+  /** The plan with the warm-up that the run had; null = that is not over. */
+  get timedPlan(): Plan | null {
+    return this.experiment?.isTimed ? this.source.plan : null
+  }
+
+  /** those of the plan, and those that were injected */
+  get faults(): LiveSource['faults'] {
+    return this.source.faults
   }
 
   /** Adds an entry to the record of a drill. */
@@ -308,13 +328,6 @@ export class Run {
   /** Ends an injected fault before its phase ends. */
   endFault(id: string): Promise<void> {
     return this.manual.end(id, this.experiment?.nowMs ?? 0)
-  }
-
-  /**
-   * Returns why a fault that was injected by hand could not be applied; null = it could, or it has not been tried yet.
-   */
-  refusalOf(id: string): Text | null {
-    return this.manual.refusalOf(id)
   }
 
   /** Stores the plan that a run with faults injected by hand has followed, and returns it. */

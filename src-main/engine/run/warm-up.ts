@@ -33,17 +33,21 @@ export class OpenWarmUp {
   /** as the load generator has them */
   private rates: WarmUp['rates']
 
-  /** @param wasSteady the system has just been steady in another run */
+  /**
+   * @param wasSteady the system has just been steady in another run
+   * @param isHeld it waits for people, not for the system: it keeps the plan's rates until it is cut, or until its limit
+   */
   constructor(
     private readonly plan: Plan,
     private readonly wasSteady: boolean,
+    private readonly isHeld = false,
   ) {
     this.watch = new WarmUpWatch(plan, wasSteady)
     this.rates = this.watch.rates
   }
 
   add(report: LoadReport): void {
-    this.result ??= this.watch.add(report)
+    if (!this.isHeld) this.result ??= this.watch.add(report)
   }
 
   /** Ends the warm-up as soon as it has had its least length. */
@@ -59,15 +63,15 @@ export class OpenWarmUp {
     for (;;) {
       const nowMs = conditions.nowMs()
       if (conditions.isHalted()) return this.result ?? watch.cutAt(nowMs)
-      if (nowMs >= limitMs!) this.result ??= watch.atLimit()
+      if (nowMs >= limitMs!) this.result ??= this.isHeld ? watch.cutAt(nowMs) : watch.atLimit()
       if (this.isCut && nowMs >= leastMs) this.result ??= watch.cutAt(nowMs)
       if (this.wasSteady && nowMs >= STEADY_AGAIN_WITHIN_MS) this.result ??= watch.cutAt(nowMs)
       if (this.result) break
       if (nowMs > leastMs) {
         source.phases = phaseTimes(warmedUp(plan, { ms: nowMs, rates: {} }))
-        source.step = say.waiting(limitMs!, watch.awaited) // only for the live view: it changes several times a second
+        if (!this.isHeld) source.step = say.waiting(limitMs!, watch.awaited) // only for the live view: it changes several times a second
       }
-      if (nowMs >= noteAtMs) {
+      if (nowMs >= noteAtMs && !this.isHeld) {
         journal.note('info', source.step)
         noteAtMs += NOTED_EVERY_MS
       }

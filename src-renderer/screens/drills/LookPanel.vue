@@ -1,7 +1,7 @@
 <!-- What a trainee can look at: graphs of the service and of its nodes, the metrics, status and log of each node, and the handbook. The engine records each look. -->
 <script setup lang="ts">
 import { TabsContent, TabsList, TabsRoot, TabsTrigger } from 'reka-ui'
-import { computed, ref, useTemplateRef, watch } from 'vue'
+import { computed, ref, toRef, useTemplateRef, watch } from 'vue'
 import type { LiveFrame } from '@shared/api/live'
 import { texts } from '@shared/languages'
 import { translated } from '@shared/languages/translated'
@@ -11,6 +11,7 @@ import { t } from '../../i18n'
 import { drills } from '../../stores/drills'
 import LiveCharts from '../live/LiveCharts.vue'
 import LiveTable from '../live/LiveTable.vue'
+import ChangesTab from './ChangesTab.vue'
 import NodeGraphs from './NodeGraphs.vue'
 import OperatorHandbook from './OperatorHandbook.vue'
 
@@ -20,7 +21,7 @@ const say = texts.liveServices
 const WIDTHS = ['34%', '18%', '15%', '17%', '16%']
 const lookouts = lookoutsFor(props.frame.capabilities)
 const ofNodes = ['metrics', 'status', 'node-log'] as const satisfies readonly Lookout[]
-const tab = ref<Lookout>('graphs')
+const tab = toRef(drills, 'lookout')
 const node = ref(props.frame.leader?.node ?? props.frame.nodes[0]!.id)
 const text = ref('')
 const command = ref<string | null>(null)
@@ -59,7 +60,7 @@ function copy(): void {
     </TabsList>
     <TabsContent value="graphs" class="content in-column gap-2 grow"><LiveCharts :frame="frame" /></TabsContent>
     <TabsContent value="nodes" class="content in-column gap-1 grow"><NodeGraphs :frame="frame" /></TabsContent>
-    <TabsContent value="calls" class="content calls in-column gap-2 grow">
+    <TabsContent value="calls" class="content scrolling in-column gap-2 grow">
       <LiveTable class="rigid" :table="callsTable(frame.calls)" :name="say.links" :widths="WIDTHS" />
       <LiveTable
         class="rigid"
@@ -68,6 +69,9 @@ function copy(): void {
         :widths="WIDTHS.slice(0, 3)"
       />
       <p class="soft small rigid">{{ say.caption }}</p>
+    </TabsContent>
+    <TabsContent value="changes" class="content scrolling in-column gap-3 grow">
+      <ChangesTab :controls="frame.drill!.controls" :now-ms="frame.nowMs" />
     </TabsContent>
     <TabsContent v-for="name in ofNodes" :key="name" :value="name" class="content in-column gap-2 grow">
       <div class="in-row gap-1 rigid">
@@ -113,7 +117,7 @@ function copy(): void {
   padding-top: var(--gap-2);
 }
 
-.calls {
+.scrolling {
   overflow-y: auto;
 }
 

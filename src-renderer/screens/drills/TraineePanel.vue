@@ -2,16 +2,13 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import type { LiveFrame } from '@shared/api/live'
-import { drillWords, grammar } from '@shared/languages'
 import { translated } from '@shared/languages/translated'
-import type { DrillAction } from '@shared/plan/templates/drill'
 import { alertOf } from '@shared/result/words/alert-text'
 import { clock } from '@shared/result/words/numbers'
 import { HINT_POINTS } from '@shared/run/drills/drill'
 import { t } from '../../i18n'
-import MenuBox from '../../parts/MenuBox.vue'
 import { drills } from '../../stores/drills'
-import { actionsOn, helpOf } from './actions'
+import ActionButtons from './ActionButtons.vue'
 import HypothesisForm from './HypothesisForm.vue'
 
 const NEW_MS = 15_000
@@ -20,10 +17,11 @@ const props = defineProps<{ frame: LiveFrame | null; isPreparing: boolean }>()
 defineEmits<{ finish: [] }>()
 
 const drill = computed(() => props.frame?.drill ?? null)
-const nodes = computed(() => props.frame?.nodes.map(({ id }) => id) ?? [])
+const isLearning = computed(() => drill.value?.isReady === false && drill.value.declaredMs === null)
 const guide = computed(() => {
   if (drill.value?.over) return t.drills.guide.over[drill.value.over]
   if (props.isPreparing) return t.drills.guide.starting
+  if (isLearning.value) return t.drills.guide.learn
   if (drill.value?.declaredMs === null) return inbox.value.length === 0 ? t.drills.guide.watch : t.drills.guide.judge
   return drills.isRecorded ? t.drills.guide.act : t.drills.guide.explain
 })
@@ -61,15 +59,7 @@ const inbox = computed(() => {
   ]
 })
 
-/** Those in effect first, then the newest ones. */
-const performed = computed(() =>
-  (drill.value?.actions ?? []).toReversed().toSorted((a, b) => Number(b.state === 'on') - Number(a.state === 'on')),
-)
 const isOff = computed(() => props.isPreparing || drills.isFinishing)
-
-const actionLabel = (action: DrillAction, node: string): string =>
-  node === '' ? drillWords.actions[action] : grammar.labelled(drillWords.actions[action], node)
-const act = (action: DrillAction, node: string): void => void drills.move({ kind: 'act', action, node })
 </script>
 
 <template>
@@ -103,6 +93,14 @@ const act = (action: DrillAction, node: string): void => void drills.move({ kind
     </ol>
     <p v-if="drill && drill.declaredMs !== null" class="declared">✓ {{ t.drills.declared(clock(drill.declaredMs)) }}</p>
     <button
+      v-else-if="isLearning && !isPreparing"
+      type="button"
+      class="action primary declare"
+      @click="drills.move({ kind: 'ready' })"
+    >
+      {{ t.drills.ready }}
+    </button>
+    <button
       v-else
       type="button"
       class="action primary declare"
@@ -126,55 +124,7 @@ const act = (action: DrillAction, node: string): void => void drills.move({ kind
       </HypothesisForm>
     </div>
 
-    <div>
-      <h2>{{ t.drills.act }}</h2>
-      <div class="actions flexible wrap gap-1">
-        <MenuBox
-          v-for="action in actionsOn('node', frame?.capabilities)"
-          :key="action"
-          align="start"
-          :items="nodes.map((node) => ({ text: node, run: () => act(action, node) }))"
-        >
-          <button type="button" class="action" :disabled="isOff" :title="helpOf(action, drill?.brief)">
-            {{ drillWords.actions[action] }}
-          </button>
-        </MenuBox>
-        <button
-          v-for="action in actionsOn('service', frame?.capabilities)"
-          :key="action"
-          type="button"
-          class="action"
-          :disabled="isOff"
-          :title="helpOf(action, drill?.brief)"
-          @click="act(action, '')"
-        >
-          {{ drillWords.actions[action] }}
-        </button>
-      </div>
-      <ul v-if="performed.length > 0" class="performed small" tabindex="0" :aria-label="t.drills.performed">
-        <li
-          v-for="{ id, action, node, state, reason } in performed"
-          :key="id"
-          class="flexible gap-2"
-          :title="translated(reason)"
-          :data-action="action"
-          :data-state="state"
-        >
-          <span class="rigid one-line">{{ actionLabel(action, node) }}</span>
-          <button
-            v-if="state === 'on'"
-            type="button"
-            class="action inline"
-            :disabled="isOff"
-            :aria-label="t.drills.endAction(actionLabel(action, node))"
-            @click="drills.move({ kind: 'end-action', id })"
-          >
-            {{ t.drills.end }}
-          </button>
-          <span class="cut-off soft">{{ translated(reason) || t.drills.actionStates[state] }}</span>
-        </li>
-      </ul>
-    </div>
+    <ActionButtons :frame="frame" :is-off="isOff" />
 
     <footer class="in-row">
       <button
@@ -240,19 +190,6 @@ const act = (action: DrillAction, node: string): void => void drills.move({ kind
 
 h2 {
   margin-bottom: 4px;
-}
-
-.actions button {
-  height: 26px;
-  padding: 0 8px;
-  font-size: var(--text-small);
-}
-
-.performed {
-  max-height: 54px;
-  margin-top: 4px;
-  overflow-y: auto;
-  line-height: 18px;
 }
 
 footer {

@@ -86,6 +86,7 @@ export const commands = {
       metrics: 'show the metrics of a node; WORD filters the lines, e.g. metrics n1 fsync',
       status: 'show the status of a node',
       log: 'show the log of a node',
+      ready: 'say that you know what normal looks like; otherwise nothing happens for a minute',
       declare: 'declare an incident',
       suspect: (causes: readonly string[]) =>
         `say what is wrong, and where: ${causes.join(', ')}, or nothing. Join several causes with "and"`,
@@ -99,6 +100,7 @@ export const commands = {
       count: (services: number) => plural(services, 'service'),
       service: (name: string, nodes: readonly string[], links: readonly string[], rate: number) =>
         `${name}: ${rate} requests per second\nNodes: ${nodes.join(', ')}\nLinks: ${links.join(', ') || 'none'}`,
+      changes: 'show the recent changes, and the settings',
       calls: 'show each request of the users, and the calls on each link',
       suspect: (causes: readonly string[]) =>
         `say what is wrong, and at which service, node or link: ${causes.join(', ')}, or nothing. Join several causes with "and"`,

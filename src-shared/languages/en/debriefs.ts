@@ -1,8 +1,12 @@
 /** The texts of a drill's debrief, the trainee's actions, and the hints for drills without hints of their own. */
 import type { FaultFamily } from '../../plan/faults/fault'
-import type { DrillAction } from '../../plan/templates/drill'
+import type { DrillAction } from '../../plan/templates/drill-actions'
 import type { DrillPart, Lookout, Signal } from '../../run/drills/drill'
+import type { Roles } from '../../run/drills/game-day'
+import { listed } from './grammar'
 import { duration } from './numbers'
+
+const AGO = new Intl.RelativeTimeFormat('en')
 
 export const debriefs = {
   title: 'Debrief',
@@ -23,6 +27,7 @@ export const debriefs = {
     held: 'The service is stable again.',
     time: 'Time was up.',
     trainee: 'You ended the drill.',
+    master: 'The game master ended the incident.',
     null: 'The run ended early.',
   },
   parts: {
@@ -61,7 +66,12 @@ export const debriefs = {
     } satisfies Record<Signal['kind'], (text: string) => string>,
     entries: {
       message: (from: string, text: string) => `${from}: “${text}”`,
+      ready: 'You said that you are ready',
       declared: 'You declared an incident',
+      roles: (roles: string[]) => (roles.length === 0 ? 'Nobody has a role' : roles.join(', ')),
+      severity: (severity: number) => `Severity set to SEV${severity}`,
+      status: (text: string) => `Status update: “${text}”`,
+      note: (text: string) => `Note of the game master: ${text}`,
       nothingWrong: 'You: nothing is wrong',
       hypothesis: (what: string, text: string) => `You suspected: ${what}${text === '' ? '' : `. “${text}”`}`,
       action: (name: string, node: string, refused: string | null) =>
@@ -80,10 +90,18 @@ export const debriefs = {
     },
   },
   lane: 'You',
+  roles: { commander: 'Commander', operator: 'Operator', communicator: 'Communicator' } satisfies Roles,
+  controls: {
+    changes: 'Recent changes',
+    noChanges: 'Nothing has been changed recently.',
+    settings: 'Settings',
+    ago: (amount: number, unit: Intl.RelativeTimeFormatUnit) => AGO.format(-amount, unit),
+  },
   looks: {
     graphs: 'the graphs',
     nodes: 'the graphs of the nodes',
     calls: 'the calls on the links',
+    changes: 'the recent changes',
     metrics: 'the metrics',
     status: 'the status',
     'node-log': 'the log',
@@ -98,6 +116,10 @@ export const debriefs = {
     'shed-load': 'Shed half the load',
     'stop-retries': 'Stop retries',
     'longer-timeouts': 'Longer timeouts',
+    rollback: 'Roll back',
+    set: 'Change a setting',
+    'switch-off': 'Switch off',
+    scale: 'Add replicas',
   } satisfies Record<DrillAction, string>,
 
   /** from vague to clear */
@@ -137,7 +159,13 @@ export const debriefs = {
     unreadable: (file: string, reason: string) => `${file} can't be read: ${reason}.`,
     notPlayable: (line: number, problem: string) => `This plan can't be played: line ${line}: ${problem}`,
     notMeasured: (reason: string) => `The drill could not be measured: ${reason}`,
-    wrongTarget: (action: string, needsNode: boolean) => `“${action}” ${needsNode ? 'needs a node' : 'takes no node'}.`,
+    takesNothing: (action: string) => `“${action}” acts on the whole system. Name nothing after it.`,
+    takesOneOf: (action: string, choices: string[]) =>
+      choices.length === 0 ? `There is nothing here for “${action}”.` : `“${action}” needs ${listed(choices, 'or')}.`,
+    notInEffect: (id: string) => `No action “${id}” is in effect.`,
+    waitForMaster: 'The game day has not begun. Until then, you can only look.',
+    startFirst: 'Start the incident first.',
+    tooMuchSaid: (most: number) => `A drill has room for ${most} of these.`,
     openInPlanner: 'Open it in the planner, which shows its errors.',
     newerVersion: 'This drill was made with a newer version of Faultline.',
     update: 'Update Faultline.',

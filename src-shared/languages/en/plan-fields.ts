@@ -119,6 +119,14 @@ export const planFields = {
     after: 'time from the first fault to the message',
     from: 'who writes, e.g. from: Customer support',
     text: 'what they write',
+    by: 'who made the change, e.g. by: Search team',
+    change: 'what its author says about the change',
+    deployment: 'id of the fault `deploy` that this entry describes',
+    ago: 'how long before the drill the change was made',
+    changed: 'the service that was changed',
+    answer: 'a cause that is as right as that of the fault',
+    at: 'the service, replica or link that has this cause',
+    scale: 'the most replicas that the trainee can run',
   },
 
   raft: {

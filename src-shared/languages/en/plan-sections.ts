@@ -132,5 +132,8 @@ export const planSections = {
 
   drill: {
     tooManyHints: (hintsMax: number) => `more than ${hintsMax} hints`,
+    whichChange: 'a change needs either `ago` and `service`, or only the `fault` that deploys it',
+    notAmong: (name: string, known: string[]) =>
+      known.length === 0 ? `this plan has no “${name}”` : `“${name}” is none of ${known.join(', ')}`,
   },
 }

@@ -83,6 +83,7 @@ export const commands: typeof en.commands = {
       metrics: '查看节点的指标；WORD 用来筛选，例如 metrics n1 fsync',
       status: '查看节点的状态',
       log: '查看节点的日志',
+      ready: '表示已熟悉正常时的样子；否则头一分钟不会出事',
       declare: '通报故障',
       suspect: (causes) => `指出原因和节点：${causes.join(', ')}；一切正常则写 nothing。多个原因用 and 连接`,
       onNode: (actions) => `操作某个节点，例如 restart n2：${actions.join(', ')}`,
@@ -95,6 +96,7 @@ export const commands: typeof en.commands = {
       count: (services) => `${services} 个服务`,
       service: (name, nodes, links, rate) =>
         `${name}：每秒 ${rate} 个请求\n节点：${nodes.join('、')}\n链路：${links.join('、') || '无'}`,
+      changes: '查看近期变更和当前设置',
       calls: '查看用户的各类请求和各条链路上的调用',
       suspect: (causes) =>
         `指出原因和出问题的服务、节点或链路：${causes.join(', ')}；一切正常则写 nothing。多个原因用 and 连接`,

@@ -2,6 +2,8 @@
 import type * as en from '../en/debriefs'
 import { duration } from './numbers'
 
+const AGO = new Intl.RelativeTimeFormat('zh')
+
 export const debriefs: typeof en.debriefs = {
   title: '复盘',
   named: (service) => `演练：${service}`,
@@ -14,7 +16,13 @@ export const debriefs: typeof en.debriefs = {
   harmed: '本来不用处理，但你的操作影响了用户。',
   felt: (cause, where, at) => `${at} 起，${where === '' ? '' : `${where} `}出现${cause}。`,
   unknownCause: '少见的故障',
-  over: { held: '服务已稳定。', time: '时间到。', trainee: '你结束了演练。', null: '运行提前结束。' },
+  over: {
+    held: '服务已稳定。',
+    time: '时间到。',
+    trainee: '你结束了演练。',
+    master: '主持人结束了这次故障。',
+    null: '运行提前结束。',
+  },
   parts: { declare: '及时通报故障', diagnosis: '定位准确', damage: '减少损失', process: '先假设后动手' },
   of: (of) => `满分 ${of}`,
   notMeasured: '未测量，不计入',
@@ -46,7 +54,12 @@ export const debriefs: typeof en.debriefs = {
     },
     entries: {
       message: (from, text) => `${from}：${text}`,
+      ready: '你表示已准备好',
       declared: '你通报了故障',
+      roles: (roles) => (roles.length === 0 ? '还没有分工' : roles.join('，')),
+      severity: (severity) => `故障等级定为 SEV${severity}`,
+      status: (text) => `进展通报：“${text}”`,
+      note: (text) => `主持人笔记：${text}`,
       nothingWrong: '你的判断：一切正常',
       hypothesis: (what, text) => `你的怀疑：${what}${text === '' ? '' : `。“${text}”`}`,
       action: (name, node, refused) =>
@@ -65,10 +78,18 @@ export const debriefs: typeof en.debriefs = {
     },
   },
   lane: '你',
+  roles: { commander: '指挥', operator: '操作', communicator: '对外沟通' },
+  controls: {
+    changes: '近期变更',
+    noChanges: '近期没有变更。',
+    settings: '设置',
+    ago: (amount, unit) => AGO.format(-amount, unit),
+  },
   looks: {
     graphs: '监控图',
     nodes: '各节点的监控图',
     calls: '链路上的调用',
+    changes: '近期变更',
     metrics: '指标',
     status: '状态',
     'node-log': '日志',
@@ -83,6 +104,10 @@ export const debriefs: typeof en.debriefs = {
     'shed-load': '限流一半',
     'stop-retries': '关闭重试',
     'longer-timeouts': '调大超时',
+    rollback: '回滚',
+    set: '修改设置',
+    'switch-off': '关闭功能',
+    scale: '扩容',
   },
   hints: {
     calm: '和第一分钟的监控图比一比：有异常吗？',
@@ -118,7 +143,15 @@ export const debriefs: typeof en.debriefs = {
     unreadable: (file, reason) => `无法读取 ${file}：${reason}。`,
     notPlayable: (line, problem) => `这个计划不能用来演练：第 ${line} 行：${problem}`,
     notMeasured: (reason) => `无法测量这场演练：${reason}`,
-    wrongTarget: (action, needsNode) => `“${action}”${needsNode ? '需要' : '不需要'}指定节点。`,
+    takesNothing: (action) => `“${action}”作用于整个系统，后面不用写对象。`,
+    takesOneOf: (action, choices) =>
+      choices.length === 0
+        ? `这里没有可供“${action}”操作的对象。`
+        : `“${action}”需要指定其中之一：${choices.join('、')}。`,
+    notInEffect: (id) => `没有正在生效的操作“${id}”。`,
+    waitForMaster: '团队演练还没开始，现在只能查看。',
+    startFirst: '请先开始故障。',
+    tooMuchSaid: (most) => `一场演练最多容纳 ${most} 条。`,
     openInPlanner: '请在计划编辑器中打开，会标出错误。',
     newerVersion: '这场演练由更新版本的 Faultline 制作。',
     update: '请升级 Faultline。',

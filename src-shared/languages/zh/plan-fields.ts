@@ -117,6 +117,14 @@ export const planFields: typeof en.planFields = {
     after: '从第一个故障到这条消息的时间',
     from: '谁发来的，例如 from: 客服',
     text: '消息内容',
+    by: '谁做的变更，例如 by: 搜索团队',
+    change: '变更说明',
+    deployment: '这一条所描述的 `deploy` 故障的 id',
+    ago: '变更发生在演练开始前多久',
+    changed: '被变更的服务',
+    answer: '与故障本身的原因同样算对的原因',
+    at: '出现这个原因的服务、副本或链路',
+    scale: '学员最多可以运行的副本数',
   },
 
   raft: {

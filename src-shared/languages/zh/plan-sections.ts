@@ -124,5 +124,8 @@ export const planSections: typeof en.planSections = {
 
   drill: {
     tooManyHints: (hintsMax) => `超过 ${hintsMax} 条提示`,
+    whichChange: '变更要么写 `ago` 和 `service`，要么只写部署它的 `fault`',
+    notAmong: (name, known) =>
+      known.length === 0 ? `这个计划里没有“${name}”` : `“${name}”不是 ${known.join('、')} 之一`,
   },
 }

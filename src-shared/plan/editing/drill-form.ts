@@ -5,11 +5,14 @@
 import { isScalar, parse, parseDocument, stringify } from 'yaml'
 import { z } from 'zod'
 import { translated } from '../../languages/translated'
-import { noDescriptions, type Systems } from '../../system/in-plan'
+import { descriptionFor, noDescriptions, type Systems } from '../../system/in-plan'
 import type { CatalogueFault } from '../faults/catalogue'
 import { outlineOf } from '../parse'
+import type { Plan } from '../plan'
 import { votersOf } from '../targets/outage'
-import { type DrillAction, drillActions, drillPlan } from '../templates/drill'
+import { drillPlan } from '../templates/drill'
+import { type DrillAction, drillActions, subjectsOf } from '../templates/drill-actions'
+import { controlsOf, NO_CONTROLS } from '../templates/drill-controls'
 import { independentNodes } from '../topology/services'
 import { applyEdits, asYaml, removeValue, setValue, valueAt } from './edit'
 import { withFittingTarget, withSystem } from './fitting'
@@ -33,6 +36,10 @@ export const drillForm = z.object({
   remedy: z.string(),
   steps: z.array(entry),
   lesson: z.string(),
+  /** each as in a plan. Forms that earlier versions have stored lack these */
+  changes: z.array(entry).default([]),
+  answers: z.array(entry).default([]),
+  scale: entry.default({}),
 })
 export type DrillForm = z.infer<typeof drillForm>
 
@@ -55,7 +62,13 @@ export function drillFormOf(text: string, systems: Systems): DrillForm | null {
   const { drill, slos } = prepared.plan
   const written = parse(prepared.text, { merge: true }) as {
     timeline?: Written[] | null
-    drill?: { steps?: Written[] | null; messages?: Written[] | null }
+    drill?: {
+      steps?: Written[] | null
+      messages?: Written[] | null
+      changes?: Written[] | null
+      answers?: Written[] | null
+      scale?: Written | null
+    }
   }
   const own = (value: string | null = null): string => translated(value ?? '')
   return {
@@ -80,6 +93,12 @@ export function drillFormOf(text: string, systems: Systems): DrillForm | null {
     remedy: own(drill?.remedy),
     steps: (written.drill?.steps ?? []).map(entryOf),
     lesson: own(drill?.lesson),
+    changes: (drill?.changes ?? []).map(({ by, text: said }, i) => ({
+      ...entryOf(written.drill!.changes![i]!),
+      ...{ by: own(by), text: own(said) },
+    })),
+    answers: (written.drill?.answers ?? []).map(entryOf),
+    scale: entryOf(written.drill?.scale ?? {}),
   }
 }
 
@@ -101,13 +120,20 @@ export function drillText(form: DrillForm, systems: Systems): string {
     ({ after, from, text }) =>
       `{ ${[...pairsOf({ after }), `from: ${quoted(from)}`, `text: ${quoted(text)}`].join(', ')} }`,
   )
+  const changes = form.changes.map(
+    ({ by = '', text = '', ...when }) =>
+      `{ ${[...pairsOf(when), ...(by.trim() === '' ? [] : [`by: ${quoted(by)}`]), `text: ${quoted(text)}`].join(', ')} }`,
+  )
   const section = [
     ...sentence('service', true),
     `level: ${form.level}`,
     ...sentence('brief', true),
     ...listOf('messages', messages),
+    ...listOf('changes', changes),
+    ...(pairsOf(form.scale).length > 0 ? [`scale: ${itemOf(form.scale)}`] : []),
     ...listOf('hints', form.hints.map(quoted)),
     ...sentence('cause'),
+    ...listOf('answers', form.answers.map(itemOf)),
     ...sentence('remedy'),
     ...listOf('steps', form.steps.map(itemOf)),
     ...sentence('lesson'),
@@ -146,7 +172,7 @@ export function withDrillSystem(form: DrillForm, system: string, systems: System
   const text = withSystem(planText(form, systems), system, systems)
   const { timeline } = parse(text) as { timeline?: Written[] | null }
   const rest = applyEdits(text, [(now) => removeValue(now, 'timeline')])
-  return { ...form, rest, faults: (timeline ?? []).map(entryOf), steps: [] }
+  return { ...form, rest, faults: (timeline ?? []).map(entryOf), steps: [], changes: [], answers: [], scale: {} }
 }
 
 /** Returns an entry for a fault that lasts until time is up, with a target that the system has. */
@@ -162,21 +188,38 @@ export function newFaultEntry(
   return entryOf((parse(fitted) as { timeline: Written[] }).timeline[0]!)
 }
 
-/** Returns the entries that perform a trainee's action in the reference run, where possible on the first fault's node. */
+/**
+ * Returns the entries that perform a trainee's action in the reference run, where possible on the first fault's node.
+ * None = the system has nothing for this action.
+ */
 export function newSteps(form: DrillForm, action: DrillAction, systems: Systems): Entry[] {
   const plan = outlineOf(planText(form, systems), systems)?.plan ?? undefined
-  const ids = plan?.cluster.nodes.map(({ id }) => id) ?? []
   const { on, lasts, faults } = drillActions[action]
+  const deployed = (plan?.timeline ?? []).map((spec) => ({
+    ...{ spec: { ...spec, entry: spec.id }, nodes: [] },
+    ...{ atMs: spec.atMs, isUndone: false, isOwn: false },
+  }))
+  const scalable = (plan?.cluster.services ?? []).map(({ name, nodes }) => ({ service: name, most: nodes.length + 1 }))
+  const controls = plan ? { ...controlsOf(plan, descriptionFor(plan, systems), deployed), scalable } : NO_CONTROLS
+  const [first = ''] = subjectsOf(action, [], controls) ?? []
+  const ofOthers = on === 'setting' ? `${first}=${controls.settings[0]?.value ?? ''}` : first
+  const subject = on === 'node' && action !== 'transfer' ? nodeToMend(action, plan) : ofOthers
+  const steps = [...form.steps]
+  for (const { fault, target, values } of faults(subject, plan, controls)) {
+    const stays = lasts || fault === 'deploy'
+    steps.push({ id: unusedId(steps, 'remedy'), at: REMEDY_AT, for: stays ? '' : '10s', fault, target, ...values })
+  }
+  return steps.slice(form.steps.length)
+}
+
+function nodeToMend(action: DrillAction, plan: Plan | undefined): string {
+  const ids = plan?.cluster.nodes.map(({ id }) => id) ?? []
   const hit = plan?.timeline[0]
   const hasReplicas = plan !== undefined && independentNodes(plan.cluster).length > 0
   const isLink = hit === undefined || /->/.test(hit.target.text) || ['none', 'groups'].includes(hit.target.kind)
   // What isolates a replica depends on its callers, so it needs a name.
   const named = ids.find((id) => hit?.target.text.includes(id.replace(/\d+$/, ''))) ?? ids[0] ?? ''
-  const node = isLink || (action === 'isolate' && hasReplicas) ? named : `same as ${hit.id}`
-  const steps = [...form.steps]
-  for (const { fault, target, values } of faults(on === 'node' && action !== 'transfer' ? node : '', plan))
-    steps.push({ id: unusedId(steps, 'remedy'), at: REMEDY_AT, for: lasts ? '' : '10s', fault, target, ...values })
-  return steps.slice(form.steps.length)
+  return isLink || (action === 'isolate' && hasReplicas) ? named : `same as ${hit.id}`
 }
 
 function unusedId(entries: readonly Entry[], stem: string): string {

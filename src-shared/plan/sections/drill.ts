@@ -1,18 +1,36 @@
 /** Reads `drill`: what a trainee is told before, during and after the plan is played as a drill. */
 import { message } from '../../languages/message'
+import type { Description } from '../../system/description'
+import { fieldOf } from '../../system/sections/settings'
 import type { DrillSection, TimelineEntry } from '../plan'
+import { integer } from '../reading/field'
 import type { PlanMap } from '../reading/map'
+import { nearestWord } from '../reading/nearest'
+import { writtenText } from '../reading/source'
+import { namedServices } from '../topology/service-names'
+import { linkNames } from '../topology/services'
 import { namedTargets, type Parts } from './entry'
-import { drillFields, hintField, messageFields } from './fields'
+import { answerFields, changeFields, drillFields, hintField, messageFields } from './fields'
 import { readTimeline } from './timeline'
 
 export const HINTS_MAX = 3
 
-/** Returns null if the plan has no such section, or after reporting a problem. */
-export function readDrill(plan: PlanMap, parts: Parts): DrillSection | null {
+const say = message.planSections.drill
+
+/**
+ * Returns null if the plan has no such section, or after reporting a problem.
+ *
+ * @param description null = the system has none, or it isn't at hand
+ */
+export function readDrill(
+  plan: PlanMap,
+  parts: Parts,
+  timeline: readonly TimelineEntry[],
+  description: Description | null,
+): DrillSection | null {
   if (!plan.has('drill')) return null
   const map = plan.map('drill', {
-    known: ['service', 'level', 'brief', 'messages', 'hints', 'cause', 'remedy', 'steps', 'lesson'],
+    known: [...Object.keys(drillFields), 'messages', 'changes', 'scale', 'hints', 'answers', 'steps'],
   })
   const values = map.values(drillFields)
   const steps = readTimeline(
@@ -25,9 +43,58 @@ export function readDrill(plan: PlanMap, parts: Parts): DrillSection | null {
     if (!reading.ok) plan.source.error(path, reading.message, reading.suggestion, node)
     return reading.ok ? [reading.value] : []
   })
-  if (hints.length > HINTS_MAX) plan.source.error(map.at('hints'), message.planSections.drill.tooManyHints(HINTS_MAX))
-  const messages = map
-    .maps('messages', Object.keys(messageFields))
-    .flatMap((message) => message.values(messageFields) ?? [])
-  return values && { ...values, messages, hints, steps }
+  if (hints.length > HINTS_MAX) plan.source.error(map.at('hints'), say.tooManyHints(HINTS_MAX))
+  const messages = map.maps('messages', Object.keys(messageFields)).flatMap((one) => one.values(messageFields) ?? [])
+  const changes = map
+    .maps('changes', [...Object.keys(changeFields), 'was'])
+    .flatMap((one) => readChange(one, parts, timeline, description) ?? [])
+  const answers = map.maps('answers', Object.keys(answerFields)).flatMap((one) => readAnswer(one, parts) ?? [])
+  checkScale(map, parts)
+  return values && { ...values, messages, hints, steps, changes, answers }
+}
+
+function readChange(
+  map: PlanMap,
+  parts: Parts,
+  timeline: readonly TimelineEntry[],
+  description: Description | null,
+): DrillSection['changes'][number] | null {
+  const values = map.values(changeFields)
+  if (!values) return null
+  const isEarlier = map.has('ago') && map.has('service') && !map.has('fault')
+  const isDeployment = map.has('fault') && !['ago', 'service', 'was'].some((key) => map.has(key))
+  if (!isEarlier && !isDeployment) map.source.error(map.path, say.whichChange)
+  const deployments = timeline.flatMap(({ id, fault }) => (String(fault) === 'deploy' ? id : []))
+  const services = namedServices(parts).map(({ name }) => name)
+  expectAmong(map, 'fault', values.fault, deployments)
+  expectAmong(map, 'service', values.service, services)
+  const was = description ? map.map('was', { known: Object.keys(description.settings) }) : map.openMap('was')
+  for (const [name, setting] of Object.entries(description?.settings ?? {})) was!.readOr(name, fieldOf(name, setting))
+  return { ...values, was: Object.fromEntries(was?.keys.map((key) => [key, writtenText(was.node(key)) ?? '']) ?? []) }
+}
+
+function readAnswer(map: PlanMap, parts: Parts): DrillSection['answers'][number] | null {
+  const values = map.values(answerFields)
+  const services = namedServices(parts)
+  const places = [...services.map(({ name }) => name), ...parts.nodes.map(({ id }) => id), ...linkNames({ services })]
+  expectAmong(map, 'at', values?.at ?? null, [...new Set(places)])
+  return values
+}
+
+/** `services.ts` has turned these numbers into spare nodes, as far as a service can have them. */
+function checkScale(drill: PlanMap, parts: Parts): void {
+  const services = namedServices(parts).filter(({ control, hasPeers }) => control === 'signals' && !hasPeers)
+  const map = drill.map('scale', { known: services.map(({ name }) => name) })
+  for (const { name, nodes } of services) {
+    const least = parts.nodes.filter(({ id, spare }) => nodes.includes(id) && !spare).length + 1
+    map.readOptional(
+      name,
+      integer({ help: message.planFields.drill.scale, min: least, max: Math.max(least, nodes.length) }),
+    )
+  }
+}
+
+function expectAmong(map: PlanMap, key: string, name: string | null, known: readonly string[]): void {
+  if (name !== null && !known.includes(name))
+    map.source.error(map.at(key), say.notAmong(name, [...known]), nearestWord(name, known), map.node(key))
 }

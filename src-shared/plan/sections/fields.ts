@@ -4,6 +4,7 @@
  */
 import { message } from '../../languages/message'
 import type { Message } from '../../languages/text'
+import { causes } from '../../run/figures/diagnosis'
 import { RETRIES_MAX, RETRY_DEFAULTS } from '../load/retries'
 import { choice, duration, factor, flag, integer, optional, percentage, rate, size, text } from '../reading/field'
 import { orUpTo } from './open-rate'
@@ -267,4 +268,18 @@ export const messageFields = {
   },
   from: text({ help: message.planFields.drill.from, maxLength: 60 }),
   text: sentence(message.planFields.drill.text),
+}
+
+export const changeFields = {
+  by: optional(text({ help: message.planFields.drill.by, maxLength: 60 })),
+  text: sentence(message.planFields.drill.change),
+  // Either it describes a fault `deploy`, or it was made before the drill.
+  fault: optional(text({ help: message.planFields.drill.deployment, maxLength: 100 })),
+  ago: optional(duration({ help: message.planFields.drill.ago, min: 1_000, max: 30 * 86_400_000 })),
+  service: optional(text({ help: message.planFields.drill.changed, maxLength: 100 })),
+}
+
+export const answerFields = {
+  cause: choice({ help: message.planFields.drill.answer, options: causes }),
+  at: optional(text({ help: message.planFields.drill.at, maxLength: 100 })),
 }

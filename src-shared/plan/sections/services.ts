@@ -171,11 +171,12 @@ export function readNamedServices(
   return { services, nodes }
 }
 
-/** Returns the most replicas that the timeline gives each service. */
+/** Returns the most replicas that the timeline, or the trainee of a drill, gives each service. */
 function scaledServices(plan: PlanMap): Map<string, number> {
-  const timeline = plan.node('timeline')
-  const most = new Map<string, number>()
-  for (const item of isSeq(timeline) ? timeline.items : []) {
+  const drill = valuesIn(plan.source, plan.node('drill'))
+  const ofDrill = valuesIn(plan.source, drill.get('scale') ?? null)
+  const most = new Map([...ofDrill].map(([service, to]) => [service, Math.floor(Number(writtenText(to))) || 0]))
+  for (const item of [plan.node('timeline'), drill.get('steps')].flatMap((list) => (isSeq(list) ? list.items : []))) {
     const entry = valuesIn(plan.source, plan.source.resolve(item))
     const [fault, service = UNNAMED, to] = ['fault', 'target', 'to'].map(
       (key) => writtenText(entry.get(key) ?? null) ?? undefined,

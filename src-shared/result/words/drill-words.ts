@@ -8,6 +8,7 @@ import { faultOf } from '../../plan/faults'
 import type { Plan } from '../../plan/plan'
 import { hiddenFaults } from '../../plan/templates/drill'
 import type { DrillEntry, Hypothesis } from '../../run/drills/drill'
+import { roleNames } from '../../run/drills/game-day'
 
 const { entries } = drillWords.story
 const { hints } = message.debriefs
@@ -27,6 +28,7 @@ export function hintsFor(plan: Plan): Text[] {
 const texts: { [W in DrillEntry['what']]: (entry: Extract<DrillEntry, { what: W }>) => string | null } = {
   begun: () => null,
   message: ({ from, text }) => entries.message(translated(from), translated(text)),
+  ready: () => entries.ready,
   declared: () => entries.declared,
   hypothesis: ({ hypothesis }) =>
     hypothesis.causes.length === 0
@@ -37,6 +39,13 @@ const texts: { [W in DrillEntry['what']]: (entry: Extract<DrillEntry, { what: W 
   'action-ended': () => entries.actionEnded,
   look: ({ at, node }) => entries.look(drillWords.looks[at], node),
   hint: ({ text }) => entries.hint(translated(text)),
+  roles: ({ roles }) =>
+    entries.roles(
+      roleNames.flatMap((role) => (roles[role] ? grammar.labelled(drillWords.roles[role], roles[role]) : [])),
+    ),
+  severity: ({ severity }) => entries.severity(severity),
+  status: ({ text }) => entries.status(text),
+  note: ({ text }) => entries.note(text),
   over: () => null,
 }
 

@@ -2,8 +2,9 @@
 import { z } from 'zod'
 import type { Text } from '../../languages/text'
 import type { Capability } from '../../plan/capabilities'
-import { type DrillAction, drillActions } from '../../plan/templates/drill'
+import { type DrillAction, drillActions } from '../../plan/templates/drill-actions'
 import { type Cause, causes, type Evidence, type Incident } from '../figures/diagnosis'
+import { type Roles, roles, type Severity, severity, typedText } from './game-day'
 
 /**
  * What the trainee believes: what is wrong, and where. No causes = nothing is wrong. Among services, `nodes` can also
@@ -16,12 +17,12 @@ export const hypothesis = z.object({
 export type Hypothesis = z.infer<typeof hypothesis>
 
 /** What a trainee can look at, apart from the map and the log that are always visible. */
-export const lookouts = ['graphs', 'nodes', 'calls', 'metrics', 'status', 'node-log', 'handbook'] as const
+export const lookouts = ['graphs', 'nodes', 'calls', 'changes', 'metrics', 'status', 'node-log', 'handbook'] as const
 export type Lookout = (typeof lookouts)[number]
 
-/** Services have links with calls, but no metrics that Faultline knows. */
+/** Services have links with calls, and deployments, but no metrics that Faultline knows. */
 export const lookoutsFor = (capabilities: readonly Capability[]): Lookout[] =>
-  lookouts.filter((at) => at !== (capabilities.includes('services') ? 'metrics' : 'calls'))
+  lookouts.filter((at) => (capabilities.includes('services') ? at !== 'metrics' : at !== 'calls' && at !== 'changes'))
 
 export const serviceCauses = [
   'crash',
@@ -50,15 +51,20 @@ export const drillAction = z.enum(Object.keys(drillActions) as [DrillAction, ...
 
 /** A move of the trainee. */
 export const drillMove = z.discriminatedUnion('kind', [
+  /** the players know what normal looks like */
+  z.object({ kind: z.literal('ready') }),
   z.object({ kind: z.literal('declare') }),
   z.object({ kind: z.literal('hypothesis'), hypothesis }),
-  /** `node`: '' if the action needs none */
-  z.object({ kind: z.literal('act'), action: drillAction, node: z.string().max(40) }),
+  /** `node`: the subject of the action, which need not be a node; '' if it takes none */
+  z.object({ kind: z.literal('act'), action: drillAction, node: z.string().max(200) }),
   /** ends an action that lasts */
   z.object({ kind: z.literal('end-action'), id: z.string().max(100) }),
   /** `node`: whose metrics, status or log; null = the others */
   z.object({ kind: z.literal('look'), at: z.enum(lookouts), node: z.string().max(40).nullable() }),
   z.object({ kind: z.literal('hint') }),
+  z.object({ kind: z.literal('roles'), roles }),
+  z.object({ kind: z.literal('severity'), severity }),
+  z.object({ kind: z.literal('status'), text: typedText }),
   /** ends the drill; the debrief follows */
   z.object({ kind: z.literal('finish') }),
 ])
@@ -88,19 +94,34 @@ export type DrillEntry =
       drill: string
       service: string
       level: number
+      /** as the plan's text has it, without the wait for the players */
       onsetMs: number | null
       reference: DrillReference | null
+      isGameDay?: true
     }
+  | { what: 'ready' }
   | { what: 'message'; from: string; text: string }
   | { what: 'declared' }
   | { what: 'hypothesis'; hypothesis: Hypothesis }
-  /** `id` of its fault; `refused`: why it could not be carried out */
+  /** `id` of its fault; `node`: its subject; `refused`: why it could not be carried out */
   | { what: 'action'; id: string; action: DrillAction; node: string; refused: Text | null }
   | { what: 'action-ended'; id: string }
   | { what: 'look'; at: Lookout; node: string | null }
   | { what: 'hint'; number: number; text: Text }
+  | { what: 'roles'; roles: Roles }
+  | { what: 'severity'; severity: Severity }
+  /** what the team told the others */
+  | { what: 'status'; text: string }
+  /** of the game master; the team sees it only in the debrief */
+  | { what: 'note'; text: string }
   /** held: the service has been within its objective for a while after the incident */
-  | { what: 'over'; why: 'held' | 'time' | 'trainee' }
+  | { what: 'over'; why: 'held' | 'time' | 'trainee' | 'master' }
+
+/** An entry of one kind, with its time. */
+export type Entry<W extends DrillEntry['what']> = Extract<DrillEntry, { what: W }> & { atMs: number }
+
+export const entriesOf = <W extends DrillEntry['what']>(entries: Debrief['entries'], what: W): Entry<W>[] =>
+  entries.filter((entry) => entry.what === what) as Entry<W>[]
 
 /** what each hint costs */
 export const HINT_POINTS = 5
@@ -159,6 +180,8 @@ export interface Debrief {
   drill: string
   service: string
   level: number
+  /** present if a team played it with a game master */
+  isGameDay?: true
   /** the first fault; null = nothing happened */
   onsetMs: number | null
   /** end of the incident: the service had held, time was up, or the trainee ended it */

@@ -13,7 +13,8 @@ import {
 import { faultOf } from '@shared/plan/faults'
 import { catalogue } from '@shared/plan/faults/catalogue'
 import { parsePlan } from '@shared/plan/parse'
-import { actionsFor, drillPlan } from '@shared/plan/templates/drill'
+import { drillPlan } from '@shared/plan/templates/drill'
+import { actionsFor } from '@shared/plan/templates/drill-actions'
 import { bundledDrills } from '../../../src-main/engine/drills/library'
 import { bundledPlans, systemsFrom } from '../../../src-main/engine/plans'
 

@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest'
 import { parsePlan } from '@shared/plan/parse'
 import { noDescriptions } from '@shared/system/in-plan'
-import { Incident } from '../../../src-main/engine/drills/session'
+import { Incident } from '../../../src-main/engine/drills/incident'
 
 const { plan } = parsePlan(
   `faultline: 1

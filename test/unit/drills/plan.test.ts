@@ -1,7 +1,9 @@
 /** Plans as drills: what the trainee may not know is hidden, and an incident lasts. */
 import { describe, expect, it } from 'vitest'
+import { USUAL_CAPABILITIES } from '@shared/plan/capabilities'
 import { parsePlan } from '@shared/plan/parse'
-import { drillPlan, drillSectionOf, type DrillAction, drillActions, onsetMsOf } from '@shared/plan/templates/drill'
+import { drillPlan, drillSectionOf, onsetMsOf, playedPace } from '@shared/plan/templates/drill'
+import { actionsFor, drillActions } from '@shared/plan/templates/drill-actions'
 import { withFault } from '@shared/plan/templates/playground'
 import { noDescriptions } from '@shared/system/in-plan'
 
@@ -24,11 +26,13 @@ describe('a plan as a drill', () => {
     expect(text).not.toMatch(/crashes|Writes come back|expect|guards/)
   })
 
-  it('is healthy for one to two minutes, which the seed determines', () => {
-    const onsets = [1, 2, 3, 4, 5].map((seed) => onsetMsOf(drillPlan(OWN, noDescriptions, seed)!.plan)!)
+  it('waits for its players, and then stays calm for a time that the seed determines', () => {
+    const played = (seed: number) => drillPlan(OWN, noDescriptions, seed, playedPace(seed))!.plan
+    const onsets = [1, 2, 3, 4, 5].map((seed) => onsetMsOf(played(seed))!)
+    expect(played(1).phases.steadyWithinMs).toBe(60_000)
     expect(new Set(onsets).size).toBe(5)
-    for (const onset of onsets) expect(onset).toSatisfy((ms: number) => ms >= 63_000 && ms < 123_000) // 1 s of warm-up, and the fault comes 2 s into its phase
-    expect(onsetMsOf(drillPlan(OWN, noDescriptions, 3)!.plan)).toBe(onsets[2])
+    for (const onset of onsets) expect(onset).toSatisfy((ms: number) => ms >= 11_000 && ms <= 38_000) // 1 s of warm-up, and the fault comes 2 s into its phase
+    expect(onsetMsOf(played(3))).toBe(onsets[2])
   })
 
   it('keeps its faults until somebody acts, even if they cost the majority', () => {
@@ -69,7 +73,7 @@ describe('a plan as a drill', () => {
   })
 })
 
-it.each(Object.keys(drillActions) as DrillAction[])('the action %s consists of faults that fit any plan', (action) => {
+it.each(actionsFor(USUAL_CAPABILITIES))('the action %s consists of faults that fit any plan', (action) => {
   const { text } = drillPlan(
     OWN.replace('nodes: 5', 'nodes: [{ id: n1 }, { id: n2 }, { id: n3 }, { id: n4, spare: true }]'),
     noDescriptions,

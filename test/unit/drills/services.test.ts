@@ -4,7 +4,8 @@ import { describe, expect, it } from 'vitest'
 import { liveFrame } from '@shared/api/live'
 import { capabilitiesOf } from '@shared/plan/capabilities'
 import { parsePlan } from '@shared/plan/parse'
-import { drillActions, drillPlan } from '@shared/plan/templates/drill'
+import { drillPlan } from '@shared/plan/templates/drill'
+import { drillActions } from '@shared/plan/templates/drill-actions'
 import { withFault } from '@shared/plan/templates/playground'
 import { phaseTimes } from '@shared/plan/time/phases'
 import { servicesText } from '@shared/result/live/services'
@@ -33,8 +34,17 @@ const capabilities = capabilitiesOf(plan)
 
 it('a trainee is offered nothing of a cluster', () => {
   expect(brief).toMatchObject({ service: 'Web service', services: 5, nodes: 6 })
-  expect(brief.actions).toEqual(['restart', 'isolate', 'shed-load', 'stop-retries'])
-  expect(lookoutsFor(capabilities)).toEqual(['graphs', 'nodes', 'calls', 'status', 'node-log', 'handbook'])
+  expect(brief.actions).toEqual([
+    'restart',
+    'isolate',
+    'shed-load',
+    'stop-retries',
+    'rollback',
+    'set',
+    'switch-off',
+    'scale',
+  ])
+  expect(lookoutsFor(capabilities)).toEqual(['graphs', 'nodes', 'calls', 'changes', 'status', 'node-log', 'handbook'])
   expect(causesFor(capabilities)).not.toContain('membership')
   expect(hintsFor(plan).join()).not.toMatch(/leader|election|quorum|cluster/)
 })

@@ -5,10 +5,13 @@
 import { message } from '@shared/languages/message'
 import { totalRatePerS } from '@shared/plan/load/loads'
 import type { Plan } from '@shared/plan/plan'
-import { ACTION_ID, drillSectionOf, SHED_FACTOR } from '@shared/plan/templates/drill'
+import { drillSectionOf } from '@shared/plan/templates/drill'
+import { ACTION_ID, SHED_FACTOR } from '@shared/plan/templates/drill-actions'
+import { WARM_UP_MS_MIN } from '@shared/plan/time/until-steady'
 import {
   type Debrief,
   type DrillEntry,
+  entriesOf,
   HINT_POINTS,
   type Hypothesis,
   isVisibleToUsers,
@@ -43,7 +46,10 @@ export function debriefOf(
   const begun = entries.find((entry): entry is Timed & Begun => entry.what === 'begun')
   if (!begun) return null
   const over = entries.findLast((entry) => entry.what === 'over')
-  const { onsetMs, reference, drill, service, level } = begun
+  const { reference, drill, service, level, isGameDay } = begun
+  const waitedMs =
+    (run.events.find((event) => event.kind === 'warmed-up')?.warmUp.ms ?? WARM_UP_MS_MIN) - WARM_UP_MS_MIN
+  const onsetMs = begun.onsetMs === null ? null : begun.onsetMs + waitedMs
   const incident = { fromMs: onsetMs ?? run.phases.faults.fromMs, toMs: over?.atMs ?? run.horizonMs }
   // Faults of earlier phases, such as narrow lines, belong to the healthy service.
   const hidden = diagnosis.truth.filter(
@@ -65,6 +71,7 @@ export function debriefOf(
     drill,
     service,
     level,
+    ...(isGameDay && { isGameDay }),
     onsetMs,
     overMs: incident.toMs,
     why: over?.what === 'over' ? over.why : null,
@@ -197,7 +204,7 @@ type Known = Pick<Debrief, 'truth' | 'signals' | 'entries' | 'damage' | 'onsetMs
 
 function scoreOf(drill: Known, plan: Plan, { incidents }: ScoredDiagnosis): PartScore[] {
   const felt = drill.truth.filter(({ isFelt }) => isFelt)
-  const hypothesis = last(drill.entries, 'hypothesis')?.hypothesis ?? null
+  const hypothesis = entriesOf(drill.entries, 'hypothesis').at(-1)?.hypothesis ?? null
   return [
     { part: 'declare', earned: declarePoints(drill, felt.length > 0), of: OF.declare },
     {
@@ -210,18 +217,12 @@ function scoreOf(drill: Known, plan: Plan, { incidents }: ScoredDiagnosis): Part
   ]
 }
 
-type Entry<W extends DrillEntry['what']> = Extract<DrillEntry, { what: W }> & { atMs: number }
-const all = <W extends DrillEntry['what']>(entries: Known['entries'], what: W): Entry<W>[] =>
-  entries.filter((entry) => entry.what === what) as Entry<W>[]
-const last = <W extends DrillEntry['what']>(entries: Known['entries'], what: W): Entry<W> | undefined =>
-  all(entries, what).at(-1)
-
 /**
  * Without an incident, not declaring one is right. An alarm before the first fault is a false one, whatever comes
  * later.
  */
 function declarePoints({ entries, signals, onsetMs }: Known, isFelt: boolean): number {
-  const declared = all(entries, 'declared')[0]
+  const declared = entriesOf(entries, 'declared')[0]
   if (!isFelt) return declared ? 0 : OF.declare
   if (!declared || (onsetMs !== null && declared.atMs < onsetMs)) return 0
   const visibleMs = signals.find(isVisibleToUsers)?.atMs ?? onsetMs ?? 0
@@ -274,9 +275,9 @@ function damagePoints({ damage: { trainee, reference } }: Known, plan: Plan): nu
 
 /** Points for a hypothesis before the first action; each hint costs some. */
 function processPoints({ entries }: Known): number {
-  const firstAction = all(entries, 'action')[0]
-  const firstHypothesis = all(entries, 'hypothesis')[0]
+  const firstAction = entriesOf(entries, 'action')[0]
+  const firstHypothesis = entriesOf(entries, 'hypothesis')[0]
   const isPlanned =
     firstAction === undefined || (firstHypothesis !== undefined && firstHypothesis.atMs <= firstAction.atMs)
-  return (isPlanned ? OF.process : 0) - HINT_POINTS * all(entries, 'hint').length
+  return (isPlanned ? OF.process : 0) - HINT_POINTS * entriesOf(entries, 'hint').length
 }

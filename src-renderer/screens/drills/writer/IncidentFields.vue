@@ -6,7 +6,7 @@ import { capabilitiesOf, lacking, USUAL_CAPABILITIES } from '@shared/plan/capabi
 import { newFaultEntry, newSteps } from '@shared/plan/editing/drill-form'
 import { faultOf } from '@shared/plan/faults'
 import { catalogue } from '@shared/plan/faults/catalogue'
-import { actionsFor } from '@shared/plan/templates/drill'
+import { actionsFor } from '@shared/plan/templates/drill-actions'
 import { isFileReference } from '@shared/system/in-plan'
 import { t } from '../../../i18n'
 import MenuBox from '../../../parts/MenuBox.vue'

@@ -1,5 +1,5 @@
 /** Texts of drills. The debrief is part of the result, so its texts are in `../debriefs.ts`. */
-import type { DrillAction } from '../../../plan/templates/drill'
+import type { DrillAction } from '../../../plan/templates/drill-actions'
 import type { ServiceCause } from '../../../run/drills/drill'
 import type { Cause } from '../../../run/figures/diagnosis'
 import { plural } from '../grammar'
@@ -47,7 +47,7 @@ export const drills = {
     durationText: (time: string) => `at most ${time}`,
     course: 'How it works',
     steps: [
-      'For about a minute, the service is healthy. Learn what normal looks like.',
+      'At first, the service is healthy. Learn what normal looks like, and say when you are ready.',
       'Then something happens, or nothing does. Declare an incident as soon as you believe that users are affected.',
       'Write down what you think is wrong, then act. You can change your mind at any time.',
       'The drill ends when the service has held for a while. The debrief follows.',
@@ -66,17 +66,19 @@ export const drills = {
   endDrill: 'End the drill…',
   guide: {
     starting: 'The system is starting.',
-    watch: 'Learn what normal looks like. Declare an incident when users are affected.',
+    learn: 'Learn what normal looks like. Nothing happens until you are ready, or for a minute.',
+    watch: 'Watch the service. Declare an incident when users are affected.',
     judge: 'Are users affected? If you believe so, declare an incident.',
     explain: 'What do you think is wrong? Write it down, then act.',
     act: 'Act, and watch whether the service recovers.',
-    over: { held: 'The service has held.', time: 'Time is up.' },
+    over: { held: 'The service has held.', time: 'Time is up.', master: 'The game master has ended the incident.' },
   },
   inbox: 'Messages',
   inboxEmpty: 'Pages and messages from users appear here.',
   page: 'Pager',
   resolved: (time: string) => `Resolved at ${time}`,
   hintFrom: (n: number) => `Hint ${n}`,
+  ready: 'Ready',
   declare: 'Declare an incident',
   declared: (time: string) => `Incident declared at ${time}`,
   hypothesis: {
@@ -103,8 +105,17 @@ export const drills = {
     'shed-load': 'Rejects half of the requests until you end it.',
     'stop-retries': 'Clients don’t repeat failed requests until you end it.',
     'longer-timeouts': 'Makes the election timeouts of all nodes three times as long.',
+    rollback: 'Deploys a service as it was before a recent change, one replica after the other.',
+    set: 'Restarts the services that use a setting with its new value.',
+    'switch-off': 'Restarts the services that have a feature without it.',
+    scale: 'Starts the spare replicas of a service, until you end it.',
   } satisfies Record<DrillAction, string>,
   actionStates: { running: 'running', on: 'in effect', done: 'done', failed: 'failed' },
+  controls: {
+    columns: { when: 'When', where: 'Where', what: 'Change', setting: 'Setting', value: 'Value', usedBy: 'Used by' },
+    valueOf: (setting: string) => `Value of ${setting}`,
+    deploy: 'Deploy',
+  },
   end: 'End',
   endAction: (action: string) => `End: ${action}`,
   hint: (n: number) => `Hint (costs ${n} points)`,
@@ -113,6 +124,7 @@ export const drills = {
     graphs: 'Graphs',
     nodes: 'Nodes',
     calls: 'Calls',
+    changes: 'Changes',
     metrics: 'Metrics',
     status: 'Status',
     'node-log': 'Log',
@@ -127,7 +139,12 @@ export const drills = {
   nothing: 'No line matches.',
 
   final: {
-    title: { held: 'The service has held', time: 'Time is up', trainee: 'End the drill?' },
+    title: {
+      held: 'The service has held',
+      time: 'Time is up',
+      master: 'The incident is over',
+      trainee: 'End the drill?',
+    },
     text: 'What was wrong? Your last answer counts. Then the debrief shows what really happened.',
     finish: 'See the debrief',
     lookAgain: 'Look again',
@@ -148,6 +165,7 @@ export const drills = {
       'the map of services, events and alerts',
       'graphs of requests and latency, and of each replica',
       'the calls on each link, and each request of the users',
+      'the recent changes, and the settings',
       'the status and the log of each replica',
       'the handbook: signs and remedies of each cause',
     ],

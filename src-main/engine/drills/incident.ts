@@ -1,0 +1,56 @@
+/** Decides when an incident is over: the service has been within its objective for a while, or time is up. */
+import type { Plan } from '@shared/plan/plan'
+import { onsetMsOf } from '@shared/plan/templates/drill'
+import { phaseTimes } from '@shared/plan/time/phases'
+import { objectiveOf } from '@shared/run/figures/slo'
+
+/** A single slow request is no incident: the mean over this time counts. */
+const FELT_MS = 3_000
+/** The service has held when the mean over this time meets the objective. */
+const HELD_MS = 25_000
+/** Nobody writes about a problem that has been gone for this long. */
+const FORGOTTEN_MS = 10_000
+/** Without a declaration, the trainee gets more time to notice what happened. */
+const UNDECLARED_HELD_MS = 60_000
+
+export class Incident {
+  private readonly readings: { atMs: number; good: number }[] = []
+  private hasBegun = false
+  private readonly objective: number
+  /** the first fault, or the time at which it could have come */
+  readonly fromMs: number
+  private readonly untilMs: number
+
+  constructor(plan: Plan) {
+    const faults = phaseTimes(plan).find(({ phase }) => phase === 'faults')!
+    this.objective = objectiveOf(plan)
+    this.fromMs = onsetMsOf(plan) ?? faults.fromMs
+    this.untilMs = faults.toMs
+  }
+
+  /**
+   * @param nowMs since load start
+   * @param good ratio of good requests in the last second; null = there were none
+   * @returns why the incident is over; null = it isn't
+   */
+  update(nowMs: number, good: number | null, isDeclared: boolean): 'held' | 'time' | null {
+    if (nowMs >= this.untilMs) return 'time'
+    if (good === null || nowMs < this.fromMs) return null
+    this.readings.push({ atMs: nowMs, good })
+    this.hasBegun ||= this.meanOver(FELT_MS) < this.objective
+    const heldMs = isDeclared ? HELD_MS : UNDECLARED_HELD_MS
+    const isLong = nowMs - this.readings[0]!.atMs >= heldMs
+    return this.hasBegun && isLong && this.meanOver(heldMs) >= this.objective ? 'held' : null
+  }
+
+  /** Whether users were affected, and no longer are. */
+  get isMended(): boolean {
+    return this.hasBegun && this.meanOver(FORGOTTEN_MS) >= this.objective
+  }
+
+  private meanOver(ms: number): number {
+    const newestMs = this.readings.at(-1)!.atMs
+    const recent = this.readings.filter(({ atMs }) => atMs > newestMs - ms)
+    return recent.reduce((sum, { good }) => sum + good, 0) / recent.length
+  }
+}

@@ -1,0 +1,97 @@
+/** What a trainee knows of how the services are deployed: recent changes, settings, and room for more replicas. */
+import { z } from 'zod'
+import type { Description } from '../../system/description'
+import { settingValue } from '../../system/sections/settings'
+import { servicesUsing } from '../../system/setting-use'
+import type { FaultSpec, Plan } from '../plan'
+import { namedServices } from '../topology/service-names'
+import { serviceOf } from '../topology/services'
+
+const change = z.object({
+  /** `c1` is the oldest */
+  id: z.string(),
+  /** since load start; negative before it */
+  atMs: z.number(),
+  /** the service, or the replicas if they are not all */
+  place: z.string(),
+  /** the same as the target of a fault */
+  target: z.string(),
+  /** null = its author is unknown, or has said nothing */
+  by: z.string().nullable(),
+  text: z.string().nullable(),
+  /** the trainee made it */
+  isOwn: z.boolean(),
+  settings: z.array(z.object({ name: z.string(), from: z.string(), to: z.string() })),
+})
+export type Change = z.infer<typeof change>
+
+export const controls = z.object({
+  /** oldest first */
+  changes: z.array(change),
+  /** `value` is the one that was deployed last. `options`: empty = it is typed. `isOn`: it is a flag that is true */
+  settings: z.array(
+    z.object({
+      name: z.string(),
+      value: z.string(),
+      options: z.array(z.string()),
+      isOn: z.boolean(),
+      services: z.array(z.string()),
+    }),
+  ),
+  scalable: z.array(z.object({ service: z.string(), most: z.number() })),
+})
+export type Controls = z.infer<typeof controls>
+
+export const NO_CONTROLS: Controls = { changes: [], settings: [], scalable: [] }
+
+/** A fault that has begun. */
+export interface BegunFault {
+  spec: Pick<FaultSpec, 'entry' | 'fault' | 'values'>
+  nodes: readonly string[]
+  atMs: number
+  isUndone: boolean
+  isOwn: boolean
+}
+
+/** @param faults oldest first. Only deployments show: people announce them, which they don't do with other faults */
+export function controlsOf(plan: Plan, description: Description | null, faults: readonly BegunFault[]): Controls {
+  if (!description) return NO_CONTROLS
+  const values = { ...plan.cluster.described?.settings }
+  const told = plan.drill?.changes ?? []
+  const earlier = told.flatMap(({ agoMs, service, by, text, was }) => {
+    if (agoMs === null || service === null) return []
+    const settings = Object.entries(was).map(([name, from]) => ({ name, from, to: values[name]! }))
+    return { atMs: -agoMs, place: service, target: service, by, text, isOwn: false, settings }
+  })
+  const deployed = faults.flatMap(({ spec, nodes, atMs, isUndone, isOwn }) => {
+    if (String(spec.fault) !== 'deploy') return []
+    const given = spec.values['settings'] as unknown as Record<string, string>
+    const settings = Object.entries(given).map(([name, to]) => ({ name, from: values[name]!, to }))
+    if (!isUndone) Object.assign(values, given)
+    const { by = null, text = null } = told.find(({ fault }) => fault === spec.entry) ?? {}
+    return { atMs, place: placeOf(nodes, plan), target: `same as ${spec.entry}`, by, text, isOwn, settings }
+  })
+  return {
+    changes: [...earlier.toSorted((a, b) => a.atMs - b.atMs), ...deployed].map((one, i) => ({
+      id: `c${i + 1}`,
+      ...one,
+    })),
+    settings: Object.entries(description.settings).flatMap(([name, setting]) => {
+      const [services, value] = [servicesUsing(description, name), values[name] ?? setting.text]
+      const options = setting.kind === 'flag' ? ['true', 'false'] : setting.options
+      const isOn = settingValue(name, setting, value) === true
+      return services.length === 0 ? [] : { name, value, options, isOn, services }
+    }),
+    scalable: namedServices(plan.cluster).flatMap(({ name, nodes }) =>
+      plan.cluster.nodes.some(({ id, spare }) => spare && nodes.includes(id))
+        ? { service: name, most: nodes.length }
+        : [],
+    ),
+  }
+}
+
+function placeOf(nodes: readonly string[], { cluster }: Plan): string {
+  const service = serviceOf(cluster, nodes[0] ?? '')
+  const running = cluster.nodes.filter(({ id, spare }) => service?.nodes.includes(id) && !spare)
+  return service && running.every(({ id }) => nodes.includes(id)) ? service.name : nodes.join(', ')
+}
