@@ -1,6 +1,7 @@
 /** Names of the descriptions in `resources/systems`, so that a plan can be checked without the file system. */
 export const SHIPPED_SYSTEMS = [
   'api-behind-haproxy',
+  'bookshop',
   'http-service',
   'nats-jetstream',
   'postgresql-patroni',

@@ -9,7 +9,7 @@ export const failure = (status, message) => Object.assign(new Error(message), { 
 
 /** Serves JSON. Routes have names such as `GET /orders`, and get the rest of the path, the body and the headers. */
 export function serve(routes) {
-  createServer(async (incoming, response) => {
+  return createServer(async (incoming, response) => {
     const [, first, rest = ''] = incoming.url.split('/')
     const answer = (status, body) =>
       response.writeHead(status, { 'content-type': 'application/json' }).end(JSON.stringify(body))

@@ -245,7 +245,7 @@ async function play(
 ) {
   const plan = parsePlan(planText, systemsFrom('.')).plan!
   const [capabilities, services] = [capabilitiesOf(plan), namedServices(plan.cluster)]
-  const ids = services.flatMap((one) => one.nodes)
+  const ids = plan.cluster.nodes.flatMap(({ id, spare }) => (spare ? [] : id))
   print(
     [
       services.length > 0

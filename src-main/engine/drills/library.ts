@@ -18,6 +18,7 @@ import { drillPlan, drillSectionOf, SLOWEST_PACE, withWholeIncident } from '@sha
 import { actionsFor } from '@shared/plan/templates/drill-actions'
 import { longestDurationMs } from '@shared/plan/time/phases'
 import { namedServices } from '@shared/plan/topology/service-names'
+import { independentNodes } from '@shared/plan/topology/services'
 import { type DrillReference, drillReference } from '@shared/run/drills/drill'
 import { namedRequestsOf, servicesAndSteps } from '@shared/system/description'
 import { type Systems, withReferences } from '@shared/system/in-plan'
@@ -207,7 +208,8 @@ function drillOf(written: string, id: string, folder = homedir()): Drill {
       level,
       brief,
       system: plan.cluster.system,
-      nodes: plan.cluster.nodes.length,
+      nodes: plan.cluster.nodes.filter(({ id, spare }) => !spare || !independentNodes(plan.cluster).includes(id))
+        .length,
       services: namedServices(plan.cluster).length,
       actions: actionsFor(capabilitiesOf(plan)),
       requestsPerS: totalRatePerS(plan),

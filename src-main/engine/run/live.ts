@@ -120,7 +120,7 @@ export class LiveView {
         ...(has(source.plan, 'node-reports') ? this.logOf(innerOf(node.sample)) : { commit: null, lag: null }),
         pid: node.pid,
       })),
-      services: namedServices(source.plan.cluster),
+      services: servicesOf(source),
       links: linksOf(source),
       ...source.load.services.now(),
       load: {
@@ -223,10 +223,24 @@ function asObserved(source: LiveSource): LiveSource {
   const whole = { phase: 'baseline' as const, fromMs: 0, toMs: phases.at(-1)!.toMs }
   return {
     ...source,
+    nodes: source.nodes.filter((node) => !isUnusedSpare(node, source)),
     faults: [],
     phases: [whole],
     phase: phase === 'preflight' || phase === 'cleanup' ? phase : whole.phase,
   }
+}
+
+/** A replica that nobody has added isn't down: it doesn't exist for an operator. */
+function isUnusedSpare({ id, state }: NodeProcess, { plan, faults }: LiveSource): boolean {
+  if (state !== 'down' || !plan.cluster.nodes.some((node) => node.id === id && node.spare)) return false
+  const isAdded = acting(faults).some(({ spec, drawn }) => spec.fault === 'scale' && drawn.nodes.includes(id))
+  return !isAdded && independentNodes(plan.cluster).includes(id)
+}
+
+/** Returns the services with the nodes that the view shows. Before the cluster exists, those are the plan's. */
+function servicesOf({ plan, nodes }: LiveSource): LiveFrame['services'] {
+  const isShown = (id: string): boolean => nodes.length === 0 || nodes.some((node) => node.id === id)
+  return namedServices(plan.cluster).map((service) => ({ ...service, nodes: service.nodes.filter(isShown) }))
 }
 
 /** Without acknowledgements of a quorum, the node counts that claims to lead. */

@@ -1,6 +1,7 @@
-<!-- All drills by level, with one's own attempts. -->
+<!-- All drills by course and level, with one's own attempts. -->
 <script setup lang="ts">
 import { computed, onMounted } from 'vue'
+import type { DrillBrief } from '@shared/api/drills'
 import { texts } from '@shared/languages'
 import { translated } from '@shared/languages/translated'
 import { t } from '../../i18n'
@@ -9,6 +10,7 @@ import FailureNotice from '../../parts/FailureNotice.vue'
 import NoticeBar from '../../parts/NoticeBar.vue'
 import PanelBox from '../../parts/PanelBox.vue'
 import UnreadableFiles from '../../parts/UnreadableFiles.vue'
+import { course } from '../../stores/course'
 import { drills } from '../../stores/drills'
 import { live } from '../../stores/live'
 import { result } from '../../stores/result'
@@ -21,9 +23,7 @@ onMounted(() => {
   void runs.load()
 })
 
-const levels = computed(() =>
-  ([1, 2, 3, 4] as const).map((level) => ({ level, drills: drills.drills.filter((drill) => drill.level === level) })),
-)
+const levelsOf = (own: readonly DrillBrief[]) => Map.groupBy(own, ({ level }) => level as 1 | 2 | 3 | 4)
 /** The debrief of a drill that ended early doesn't open by itself. */
 const endedEarly = computed(() =>
   live.isDrill && live.frame?.ended && live.frame.ended.end !== 'COMPLETED' ? live.frame : null,
@@ -52,13 +52,13 @@ const endedEarly = computed(() =>
       <p>{{ t.drills.intro }}</p>
       <AttemptTrend v-if="drills.attempts.length > 0" :attempts="drills.attempts" />
       <button
-        v-else-if="drills.drills[0]"
+        v-if="course.next"
         type="button"
         class="action primary large"
         :disabled="!live.canStart"
-        @click="drills.show(drills.drills[0])"
+        @click="drills.show(course.next)"
       >
-        {{ t.drills.playFirst }}
+        {{ drills.attempts.length === 0 ? t.drills.playFirst : t.drills.playNamed(course.next.service) }}
       </button>
     </section>
     <EmptyState
@@ -66,19 +66,29 @@ const endedEarly = computed(() =>
       :title="t.drills.empty"
       :text="t.drills.emptyText"
     />
-    <div v-else class="ladder">
-      <PanelBox
-        v-for="{ level, drills: own } in levels"
-        :key="level"
-        :title="t.drills.levels[level]"
-        :data-level="level"
-      >
-        <template #aside
-          ><span class="soft small">{{ t.drills.level(level) }}</span></template
+    <section
+      v-for="{ name, drills: all, played } in course.all"
+      :key="name"
+      class="in-column gap-2"
+      :data-course="name"
+    >
+      <h2>
+        {{ t.drills.courses[name] }} <span class="soft small">{{ t.drills.played(played, all.length) }}</span>
+      </h2>
+      <div class="ladder">
+        <PanelBox
+          v-for="[level, own] in levelsOf(all)"
+          :key="level"
+          :title="t.drills.levels[level]"
+          :data-level="level"
         >
-        <DrillCard v-for="drill in own" :key="drill.id" :drill="drill" />
-      </PanelBox>
-    </div>
+          <template #aside
+            ><span class="soft small">{{ t.drills.level(level) }}</span></template
+          >
+          <DrillCard v-for="drill in own" :key="drill.id" :drill="drill" />
+        </PanelBox>
+      </div>
+    </section>
   </div>
 </template>
 
@@ -94,14 +104,8 @@ const endedEarly = computed(() =>
 
 .ladder {
   display: grid;
-  grid-template-columns: repeat(4, minmax(0, 1fr));
+  grid-template-columns: repeat(auto-fit, minmax(240px, 1fr));
   align-items: start;
   gap: var(--gap-3);
-}
-
-@media (max-width: 1200px) {
-  .ladder {
-    grid-template-columns: repeat(2, minmax(0, 1fr));
-  }
 }
 </style>

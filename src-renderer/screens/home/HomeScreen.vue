@@ -6,6 +6,8 @@ import ChoiceCard from '../../parts/ChoiceCard.vue'
 import FailureNotice from '../../parts/FailureNotice.vue'
 import NoticeBar from '../../parts/NoticeBar.vue'
 import UnreadableFiles from '../../parts/UnreadableFiles.vue'
+import { course } from '../../stores/course'
+import { drills } from '../../stores/drills'
 import { engine } from '../../stores/engine'
 import { doctor, examples } from '../../stores/lists'
 import { live } from '../../stores/live'
@@ -24,7 +26,7 @@ const failure = computed(() => examples.failure ?? runs.failure)
 onMounted(() => {
   if (engine.status?.state !== 'running') return
   void runs.load()
-  void examples.load()
+  void examples.load().then(drills.load) // the examples are needed first
 })
 
 async function start(plan: string): Promise<void> {
@@ -82,7 +84,10 @@ async function start(plan: string): Promise<void> {
         <button type="button" class="action" @click="navigation.go('compare')">{{ uses.compare.open }}</button>
       </ChoiceCard>
       <ChoiceCard :title="uses.drills.title" :text="uses.drills.text" :icon="iconOf('drills')">
-        <button type="button" class="action" @click="navigation.go('drills')">{{ uses.drills.open }}</button>
+        <button v-if="course.next" type="button" class="action" @click="drills.show(course.next)">
+          {{ uses.drills.next(course.next.service) }}
+        </button>
+        <button type="button" class="link" @click="drills.show(null)">{{ uses.drills.open }}</button>
         <button type="button" class="link" @click="navigation.go('scenarios')">{{ t.app.nav.scenarios }}</button>
       </ChoiceCard>
     </div>

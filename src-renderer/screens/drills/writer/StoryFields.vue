@@ -5,6 +5,7 @@ import { HINTS_MAX } from '@shared/plan/sections/drill'
 import { t } from '../../../i18n'
 import PanelBox from '../../../parts/PanelBox.vue'
 import { writer } from '../../../stores/drillWriter'
+import ChangeFields from './ChangeFields.vue'
 import FormField from './FormField.vue'
 
 const say = texts.training.writer
@@ -105,6 +106,7 @@ const debriefLabels = { cause: drillWords.happened, remedy: say.remedy, lesson: 
       </div>
     </div>
   </PanelBox>
+  <ChangeFields />
   <PanelBox :title="drillWords.title" :caption="say.afterCaption">
     <div class="in-column gap-2">
       <FormField

@@ -14,6 +14,8 @@ export const drills = {
   empty: 'No drills found',
   emptyText: 'No drill could be read.',
   levels: { 1: 'Single fault', 2: 'Combined faults', 3: 'Misleading', 4: 'Two at once' },
+  courses: { services: 'On services', clusters: 'On clusters' },
+  played: (played: number, all: number) => `${played} of ${all} played`,
   level: (n: number) => `Level ${n}`,
   facts: (system: string, nodes: number, minutes: number) => `${system} · ${nodes} nodes · up to ${minutes} min`,
   play: 'Play',

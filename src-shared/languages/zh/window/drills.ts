@@ -10,6 +10,8 @@ export const drills: typeof en.drills = {
   empty: '没有找到演练',
   emptyText: '没有可读取的演练。',
   levels: { 1: '单一故障', 2: '组合故障', 3: '有误导', 4: '同时两处' },
+  courses: { services: '服务类演练', clusters: '集群类演练' },
+  played: (played, all) => `已完成 ${played} 场，共 ${all} 场`,
   level: (n) => `难度 ${n}`,
   facts: (system, nodes, minutes) => `${system} · ${nodes} 个节点 · 最长 ${minutes} 分钟`,
   play: '开始',

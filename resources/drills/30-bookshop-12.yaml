@@ -1,0 +1,34 @@
+faultline: 1
+title: Payments is slow for a while, and the keys of orders hold
+cluster: { system: bookshop, settings: { idempotencyKeys: true, catalogVersion: "7.3" } }
+load: { rate: 30/s, mix: { browse: 50, order: 38, view: 12 } }
+phases: { warmup: 1s, baseline: 60s, faults: 120s, recovery: 60s }
+timeline:
+  - { id: slow, at: 0s, for: 60s, fault: latency, latency: 2500ms, target: payments->orders }
+slos:
+  - { name: availability, objective: 99%, good: { outcome: ok, within: 1s } }
+drill:
+  service: "Bookshop, day 12"
+  level: 3
+  brief: >-
+    Customers browse books, order them, and view their orders. Each order is charged once, and its receipt is mailed
+    within 10 s. Of the two replicas of stock, one is the primary.
+  changes:
+    - { ago: 70h, service: orders, by: Orders team, text: "Send a key with each charge", was: { idempotencyKeys: false } }
+    - { ago: 5h, service: catalog, by: Catalog team, text: "Sort the reviews by date", was: { catalogVersion: "7.2" } }
+    - { ago: 10m, service: payments, by: Payments team, text: "Renew the certificate" }
+  scale: { catalog: 6 }
+  messages:
+    - { after: 15s, from: Payments team, text: "You are sending us three times as many charges as usual. Did orders change lately? Please check, and roll back if need be." }
+  hints:
+    - Compare what users get now with the first minute.
+    - Read what payments does with a charge that it gets again.
+    - No customer waits for a charge, and none is charged twice.
+  cause: >-
+    For a minute, the answers of payments came too late, so orders sent each charge three times. Payments knew them by
+    their keys, and charged once.
+  remedy: >-
+    Check that nobody is charged twice, and wait. A rollback of orders removes the keys, and causes the double
+    charges.
+  lesson: >-
+    A red link is no harm to users yet. A rollback is a change too, so find out what it takes away.
