@@ -7,8 +7,6 @@ import { pool, priceOf, serveGracefully } from './parts.mjs'
 /** With two workers, that is ten queries with reviews a second. */
 const QUERY_MS = { plain: 2, withReviews: 200 }
 const LEASE_MS = 3000
-/** The bookshop promises a receipt within this time. */
-const RECEIPT_MS = 10_000
 
 const workers = pool(2, 'query workers', { waitingMax: 40 })
 const query = (answer, ms = QUERY_MS.plain) => workers.use(() => delay(ms).then(answer))
@@ -20,24 +18,21 @@ const lease = { holder: 'stock1', renewedMs: Date.now() + LEASE_MS }
 
 /** Each change is written to the journal, from which a restart rebuilds the data. */
 const changes = {
-  order({ order, atMs }) {
-    orders.set(order.id, { ...order, orderedMs: atMs, mailedMs: null, charges: 0 })
+  order({ order }) {
+    orders.set(order.id, { ...order, charges: 0 })
     unmailed.add(order.id)
   },
   charge({ order, key }) {
     orders.get(order).charges++
     if (key) keys.add(key)
   },
-  receipts({ orders: ids, atMs }) {
-    for (const id of ids) if (unmailed.delete(id)) orders.get(id).mailedMs = atMs
-  },
+  receipts: ({ orders: ids }) => ids.forEach((id) => unmailed.delete(id)),
   lease: ({ holder }) => (lease.holder = holder),
 }
 const journal = existsSync(env.JOURNAL) ? readFileSync(env.JOURNAL, 'utf8').split('\n').slice(0, -1) : []
 for (const [kind, values] of journal.map((line) => JSON.parse(line))) changes[kind](values)
 
-function change(kind, given) {
-  const values = { ...given, atMs: Date.now() }
+function change(kind, values) {
   changes[kind](values)
   appendFileSync(env.JOURNAL, `${JSON.stringify([kind, values])}\n`)
   return { isNew: true }
@@ -61,6 +56,5 @@ serveGracefully({
 
 function stateOf(id) {
   if (!orders.has(id)) throw failure(404, 'no such order')
-  const { book, charges, orderedMs, mailedMs } = orders.get(id)
-  return { id, book, chargedTwice: charges > 1, receiptLate: (mailedMs ?? Date.now()) - orderedMs > RECEIPT_MS }
+  return { ...orders.get(id), mailed: !unmailed.has(id) }
 }
