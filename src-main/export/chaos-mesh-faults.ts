@@ -30,6 +30,7 @@ const translations: Record<string, Translate<any>> = {
     return onPods(scene, 'PodChaos', { action: 'pod-failure' }, ...changed)
   },
   'power-cut': () => message.powerCut.notExported,
+  deploy: () => message.deployments.notExported,
   restart: ({ disk, grace }: { disk: string; grace: number | null }, scene) =>
     disk === 'empty'
       ? say.noEmptyDisk

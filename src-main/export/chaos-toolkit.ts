@@ -167,6 +167,7 @@ function reasonAgainst(
         : message.links.calls.notInToxiproxy
     if (call.method === 'STOP' && call.body !== null) return message.interventions.grace.notExported
     if (call.method === 'NAMES') return message.containerLinks.unresolvable.notInToxiproxy
+    if (call.method === 'SETTINGS') return message.deployments.notExported
     if (call.method === 'LOAD') return say.changesLoad
     const name = call.method === 'SIGNAL' ? String(call.body) : call.method
     if (call.method !== 'SIGNAL' && call.body !== null) return say.insideNodes

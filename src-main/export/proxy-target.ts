@@ -36,12 +36,14 @@ const address = text({
   like: say.addressLike,
 })
 const command = text({ help: say.command, maxLength: 2_000 })
+/** No command can stand in for these calls. */
+const ONLY_IN_LAB: readonly string[] = ['DISCARD', 'NAMES', 'SETTINGS', 'DEPLOY']
 
 export function parseProxyTarget(written: string): Opened<ProxyTarget> {
   return readFormat(written, targetFormat('toxiproxy', 'status', 'commands'), (root) => {
     const status = root.openMap('status')
     const commands = root.map('commands', {
-      known: ['leader', ...signals, ...nodeMethods.filter((method) => method !== 'DISCARD' && method !== 'NAMES')],
+      known: ['leader', ...signals, ...nodeMethods.filter((method) => !ONLY_IN_LAB.includes(method))],
     })
     return {
       toxiproxy: (root.read('toxiproxy', address) ?? '').replace(/\/$/, ''),

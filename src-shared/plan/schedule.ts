@@ -9,7 +9,19 @@ import type { FaultSpec, PlanPhase } from './plan'
 import { formatDuration } from './reading/units'
 
 /** Methods that act on a node; the path is its id. */
-export const nodeMethods = ['SIGNAL', 'START', 'STOP', 'AWAIT', 'NODE', 'ADMIN', 'BURN', 'DISCARD', 'NAMES'] as const
+export const nodeMethods = [
+  'SIGNAL',
+  'START',
+  'STOP',
+  'AWAIT',
+  'NODE',
+  'ADMIN',
+  'BURN',
+  'DISCARD',
+  'NAMES',
+  'SETTINGS',
+  'DEPLOY',
+] as const
 export const callMethods = ['GET', 'POST', 'PATCH', 'DELETE', ...nodeMethods, 'LOAD', 'TAP'] as const
 
 /**
@@ -30,6 +42,10 @@ export const callMethods = ['GET', 'POST', 'PATCH', 'DELETE', ...nodeMethods, 'L
  * - `BURN` starts a process that uses CPU time beside the node; the body is `{ id, share, cores }`. `share` 0 ends it.
  * - `DISCARD` removes from the folder of a killed node what has not reached the disk.
  * - `NAMES` takes away the names of the node's service, or gives them back; the body is `{ id, isResolvable }`.
+ * - `SETTINGS` sets the values that the node gets at every later start; the body is `{ id, settings }`. `settings` null
+ *   removes them.
+ * - `DEPLOY` restarts the node if its process lacks the settings of the fault `id`, and waits until it is ready. With
+ *   `id` null, it does so if any of the node's values has changed. It starts no spare node.
  * - `LOAD` changes the load of the client group in the path; the body is `{ id, change }`. `change` null ends it.
  * - `TAP` makes the tap on the link in the path answer calls with errors; the body is `{ id, error }`. `error` null
  *   ends that. With `{ id, silence: true }`, the tap makes the open connections dead. `silence: false` does nothing.

@@ -71,6 +71,8 @@ export class Cluster implements ClusterContext {
   gracePeriods = new GracePeriods()
   readonly restarts = new Restarts((id) => this.startNode(id))
   isUp = false
+  /** The run that uses the cluster sets it. */
+  isRunOver = (): boolean => false
   private readonly runners = new Map<string, Runner>()
   private planned: Mesh | null = null
   private startup: Startup | null = null
@@ -336,6 +338,13 @@ export class Cluster implements ClusterContext {
   isSuspended(id: string): boolean {
     const { pid } = this.node(id)
     return this.runnerOf(id).isSuspended?.() ?? (pid !== null && isStopped(pid))
+  }
+
+  /** Whether a spare node isn't meant to run: it was never started, or it was stopped again. */
+  isIdleSpare(id: string): boolean {
+    const life = this.node(id).lives.list.at(-1)
+    const isIdle = life === undefined || (life.toldNs !== undefined && life.exitedNs !== null)
+    return isIdle && this.settings.nodes.some((node) => node.id === id && node.spare)
   }
 
   /** Whether the node was killed or told to stop, and its process has not exited yet. */

@@ -12,6 +12,7 @@ import type { RaftSettings } from '@shared/raft'
 import type { ClosedConnections } from '@shared/run/figures/interventions'
 import type { Failpoint } from '@shared/run/records/failpoint'
 import type { DescribedClient } from '@shared/system/client/client'
+import type { SettingTexts } from '@shared/system/sections/settings'
 import type { Monitoring, NodeReport } from '../../node/protocol'
 import type { Lab } from '../lab'
 import type { PingProtocol, Way } from '../probes/round-trips'
@@ -54,6 +55,8 @@ export interface System<R extends Running = Running> {
   readonly failpoints?: Failpoints
   /** with the capability `commands` */
   readonly commands?: Commands
+  /** with the capability `commands` */
+  readonly deployments?: Deployments
   /** with the capability `services` */
   readonly serviceLinks?: ServiceLinks | undefined
   /** with the capability `services`; it is known once the system is open */
@@ -117,6 +120,28 @@ export interface Commands {
   hasSeveralProcesses: boolean
   /** Asks a node for its status as its description says, for people. Other systems answer `/status` and `/metrics`. */
   status(node: string): { command: string; answer: Promise<Text> }
+}
+
+/** The settings that faults give to nodes. A node gets them at every start, until the fault takes them back. */
+export interface Deployments {
+  /**
+   * Lays a fault's settings over those that a node has so far, or removes them with null.
+   * @throws FaultlineError `usage` for a setting or a value that the description doesn't allow
+   */
+  set(node: string, fault: string, settings: SettingTexts | null): void
+  /** Returns the last start of a node; null = there was none, or the lab runs no commands for it. */
+  launchOf(node: string): Launch | null
+  /** Whether the next start of a node would give it other values than its last one did. */
+  isOutdated(node: string): boolean
+}
+
+export interface Launch {
+  pid: number
+  /** the faults whose settings it has got */
+  faults: string[]
+  settings: SettingTexts
+  /** names of the variables, commands and files that differ from those of the start before */
+  changed: string[]
 }
 
 /** The links from callers to the services that they call. */

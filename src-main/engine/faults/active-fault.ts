@@ -37,7 +37,7 @@ const SIZE_EVERY_NS = 1e9
 /** A change is visible after this many reports of a node, even if the reports are rare. */
 const REPORTS_TO_OBSERVE = 5
 /** A fault is acknowledged before these calls, because it acts already while they take their time. */
-const SLOW_METHODS: readonly Call['method'][] = ['AWAIT', 'DISCARD']
+const SLOW_METHODS: readonly Call['method'][] = ['AWAIT', 'DISCARD', 'DEPLOY']
 
 export class ActiveFault {
   state: FaultState = 'planned'
@@ -63,7 +63,7 @@ export class ActiveFault {
   private isDeclined = false
   private acknowledgedNs = 0
   private script: Promise<void> = Promise.resolve()
-  /** the `STOP` calls that have not been made yet */
+  /** the calls that stop a node and have not been made yet */
   private readonly stops = new Set<Call>()
   private observer: FaultObserver
   /** the links to services on which it acts */
@@ -101,7 +101,7 @@ export class ActiveFault {
     this.undo = undo
     this.untilNs = (untilWallMs - this.cluster.clock.startedWallMs) * 1e6
     this.state = 'applying'
-    for (const call of calls) if (call.method === 'STOP') this.stops.add(call)
+    for (const call of calls) if (this.stopsNode(call)) this.stops.add(call)
     this.findWays(calls, drawn)
     this.cluster.lab.faultRecorded(this.spec.id, this.spec.fault, undo, untilWallMs)
     this.requestedNs = this.emit('requested', { calls, undo })
@@ -136,6 +136,10 @@ export class ActiveFault {
     this.script = this.perform(calls.slice(atOnce.length))
     void this.watch('observed', this.acknowledgedNs)
     return null
+  }
+
+  private stopsNode({ method, path }: Call): boolean {
+    return method === 'STOP' || (method === 'DEPLOY' && !this.cluster.isIdleSpare(path))
   }
 
   private findWays(calls: readonly Call[], drawn: DrawnTarget): void {

@@ -4,8 +4,9 @@ import { FaultlineError } from '@shared/failure'
 import { message } from '@shared/languages/message'
 import type { Text } from '@shared/languages/text'
 import type { TapBody } from '@shared/plan/faults/call-hook'
+import type { DeployBody, SettingsBody } from '@shared/plan/faults/deploy'
 import type { NamesBody } from '@shared/plan/faults/names'
-import type { StopBody } from '@shared/plan/faults/node-calls'
+import { type StopBody, stopWithin } from '@shared/plan/faults/node-calls'
 import type { AdminBody } from '@shared/plan/faults/operator'
 import { type AwaitedState, type Call, isOnProxy } from '@shared/plan/schedule'
 import { serviceOf } from '@shared/plan/topology/services'
@@ -62,6 +63,14 @@ export class CallPerformer {
       }
       case 'STOP':
         return this.stop(call)
+      case 'SETTINGS': {
+        const { id, settings } = call.body as SettingsBody
+        return this.cluster.system.deployments!.set(call.path, id, settings)
+      }
+      case 'DEPLOY': {
+        const { id, graceMs = null } = call.body as DeployBody
+        return id === null ? this.rollBack(call.path, graceMs) : this.deploy(call.path, id, graceMs, isCanceled)
+      }
       case 'AWAIT':
         return awaitNode(this.cluster, call.path, call.body as AwaitedState, isCanceled)
       case 'ADMIN':
@@ -113,6 +122,33 @@ export class CallPerformer {
     if (kill) this.kills.push({ node, ...kill })
   }
 
+  /** A node that never gets ready holds up the rollout, until the fault ends or another one revives the node. */
+  private async deploy(id: string, fault: string, graceMs: number | null, isCanceled: () => boolean): Promise<void> {
+    const { cluster } = this
+    if (cluster.isIdleSpare(id)) return
+    if (!cluster.system.deployments!.launchOf(id)?.faults.includes(fault)) await this.stopOnce(id, graceMs)
+    await this.start(id, null)
+    await awaitNode(cluster, id, 'ready', () => isCanceled() || cluster.isIdleSpare(id))
+  }
+
+  /** At the end of the run, a node that serves keeps its settings: the system is then stopped, and never reused. */
+  private async rollBack(id: string, graceMs: number | null): Promise<void> {
+    const { cluster } = this
+    const node = cluster.node(id)
+    if (cluster.isIdleSpare(id) || !cluster.system.deployments!.isOutdated(id)) return
+    if (cluster.isRunOver() && node.state === 'running') return
+    await this.stopOnce(id, graceMs)
+    await this.start(id, null)
+    const deadlineNs = cluster.clock.nowNs() + cluster.system.readiness.withinMs * 1e6
+    const isInVain = (): boolean => node.state === 'down' || cluster.isRunOver() || cluster.clock.nowNs() > deadlineNs
+    await awaitNode(cluster, id, 'ready', isInVain)
+  }
+
+  /** Leaves a node alone that another fault is stopping, since many programs take a second SIGTERM as an order to abort. */
+  private async stopOnce(id: string, graceMs: number | null): Promise<void> {
+    if (!this.cluster.isEnding(id)) await this.stop(stopWithin(id, graceMs))
+  }
+
   private burn(node: string, { id, share, cores }: { id: string; share: number; cores: number }): Promise<void> {
     const { burners } = this.cluster
     return share === 0 ? burners.end(id, node) : burners.start(id, node, { share, cores })
@@ -138,11 +174,13 @@ export class CallPerformer {
   }
 
   private async untilExited(id: string, isThere: () => boolean): Promise<void> {
-    const { clock } = this.cluster
+    const { clock, gracePeriods } = this.cluster
     const { endsWithinMs, killedWithinMs } = this.cluster.runnerOf(id)
-    const deadlineNs = clock.nowNs() + (endsWithinMs ?? killedWithinMs ?? EXIT_WITHIN_MS) * 1e6
+    const withinNs = (endsWithinMs ?? killedWithinMs ?? EXIT_WITHIN_MS) * 1e6
+    let sinceNs = clock.nowNs()
     while (isThere()) {
-      if (clock.nowNs() > deadlineNs) throw new FaultlineError('instrument', message.lab.cluster.notExited(id))
+      if (gracePeriods.isAnyRunning) sinceNs = clock.nowNs() // another fault may be stopping it gracefully
+      if (clock.nowNs() > sinceNs + withinNs) throw new FaultlineError('instrument', message.lab.cluster.notExited(id))
       await delay(CHECK_EVERY_MS)
     }
   }

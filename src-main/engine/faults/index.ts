@@ -2,6 +2,7 @@
 import type { faultDefinitions, FaultKind } from '@shared/plan/faults'
 import { clockObservers } from './clock'
 import { connectionObservers } from './connection'
+import { deployObservers } from './deploy'
 import type { FaultObserver, ObserversOf } from './fault'
 import { messageObservers } from './message'
 import { nameObservers } from './names'
@@ -16,6 +17,7 @@ import { trafficObservers } from './traffic'
 
 const observers: ObserversOf<typeof faultDefinitions> = {
   ...processObservers,
+  ...deployObservers,
   ...slowLinkObservers,
   ...partitionObservers,
   ...connectionObservers,

@@ -14,7 +14,7 @@ const { containerNodes } = message
 type Where = Pick<Observation, 'cluster' | 'drawn' | 'requestedNs'> & { values?: unknown }
 
 /** On a busy machine, a process that was started serves only after seconds. */
-const RETURN_MS_MAX = 5_000
+export const RETURN_MS_MAX = 5_000
 
 export const processObservers: ObserversOf<typeof processFaults> = {
   crash: {

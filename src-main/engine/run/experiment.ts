@@ -48,6 +48,8 @@ const LINKS_CHECKED_BEFORE_MS = 400
 /** The first requests have had time to reach a stand-in, and few can have reached the real host. */
 const STAND_INS_CHECKED_AT_MS = 2_000
 const TIMELINE_EVERY_MS = 20
+/** The timer of a fault that lasts until the end of the run can fire this much earlier. */
+const END_TOLERANCE_MS = 50
 
 /** Follows what monitoring would collect, while it is recorded. */
 export interface Observer {
@@ -103,6 +105,7 @@ export class Experiment {
   constructor(private readonly context: ExperimentContext) {
     const { plan, clock, journal, recorder, source, testbed, isWarm } = context
     this.cluster = testbed.cluster
+    this.cluster.isRunOver = () => this.isOver
     this.linkUse = testbed.linkUse
     this.clientLoad = new ClientLoad(plan.loads)
     this.warmUp = plan.phases.steadyWithinMs === undefined ? null : new OpenWarmUp(plan, isWarm, source.isDrill)
@@ -391,6 +394,12 @@ export class Experiment {
     const planned = this.add(spec)
     performFault(planned, this.timeline).catch((error: unknown) => this.context.fail(errorText(error)))
     return planned
+  }
+
+  private get isOver(): boolean {
+    const { halt, source } = this.context
+    const isTimeUp = this.nowMs >= planDurationMs(source.plan) - END_TOLERANCE_MS
+    return halt.reason !== null || this.loadFinished !== null || isTimeUp
   }
 
   /** ms since load start; negative before it */

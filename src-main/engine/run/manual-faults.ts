@@ -89,8 +89,8 @@ export class ManualFaults {
    * which ends the run.
    */
   private expectRunning({ fault, target, values }: ManualFault): void {
-    const family = faultKinds.find(({ kind }) => kind === fault)?.family
-    if (family === undefined || family === 'network' || family === 'operator' || fault === 'restart') return
+    const { family, revives } = faultKinds.find(({ kind }) => kind === fault) ?? {}
+    if (family === undefined || family === 'network' || family === 'operator' || revives) return
     const stopped = this.source.nodes.find(
       ({ id, state }) => state === 'down' && (id === target || id === values['to']),
     )

@@ -104,9 +104,10 @@ export class Testbed {
 
   /** Whether all processes run, and no fault or failure has left a trace in the lab. */
   get isIntact(): boolean {
-    const { nodes, relay, settings } = this.cluster
+    const { nodes, relay, settings, system } = this.cluster
     const isAsStarted = ({ id, state }: (typeof nodes)[number]): boolean =>
-      state === (settings.nodes.some((node) => node.id === id && node.spare) ? 'down' : 'running')
+      state === (settings.nodes.some((node) => node.id === id && node.spare) ? 'down' : 'running') &&
+      (state === 'down' || !system.deployments?.isOutdated(id))
     const hasGenerator = this.generator?.hasExited === false
     return !this.isDamaged && hasGenerator && !relay.hasSilentConnections && nodes.every(isAsStarted)
   }

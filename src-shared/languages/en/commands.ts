@@ -152,6 +152,7 @@ export const commands = {
       throughput: 'throughput',
       percentage: 'percentage',
       factor: 'factor',
+      map: 'map',
     },
   },
   gate: {

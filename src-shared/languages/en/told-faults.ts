@@ -48,6 +48,7 @@ export const toldFaults = {
       `The lab restarted ${process ? `the process ${process} of ${at}` : at}${disk && disk !== 'kept' ? ', and erased its data' : ''}.`,
     'crash-loop': (at, ms, { period }) => `${at} crashed every ${period}${lasting(ms)}.`,
     'rolling-restart': (at) => `The lab began a rolling restart of ${at}.`,
+    deploy: (at, _, { settings }) => `The lab began to deploy ${settings} to ${at}.`,
     'slow-start': (at, _, { delay }) => `${at} restarted, and took ${delay} longer to start.`,
     pause: (at, ms, { process }) => `${process ? `The process ${process} of ${at}` : at} froze${lasting(ms)}.`,
     latency: (at, ms, { latency }) => `Traffic ${at} had ${latency} of extra delay${lasting(ms)}.`,

@@ -145,6 +145,7 @@ export const commands: typeof en.commands = {
       throughput: '带宽',
       percentage: '百分比',
       factor: '倍数',
+      map: '映射',
     },
   },
   gate: {

@@ -23,6 +23,7 @@ import { dataChecks } from './data-checks'
 import { database } from './database'
 import { debriefs } from './debriefs'
 import { declaredChecks } from './declared-checks'
+import { deployments } from './deployments'
 import { descriptions } from './descriptions'
 import { doctor } from './doctor'
 import { drafts } from './drafts'
@@ -124,6 +125,7 @@ export const texts: typeof en.texts = {
   database,
   debriefs,
   declaredChecks,
+  deployments,
   descriptions,
   doctor,
   drafts,

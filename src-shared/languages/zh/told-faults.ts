@@ -38,6 +38,7 @@ export const toldFaults: typeof en.toldFaults = {
     restart: (at, _, { process, disk }) => `${part(at, process)} 被重启${erased(disk)}。`,
     'crash-loop': (at, ms, { period }) => `${at} 每 ${period} 崩溃一次${lasting(ms)}。`,
     'rolling-restart': (at) => `${at} 开始滚动重启。`,
+    deploy: (at, _, { settings }) => `开始向 ${at} 部署 ${settings}。`,
     'slow-start': (at, _, { delay }) => `${at} 重启，启动慢了 ${delay}。`,
     pause: (at, ms, { process }) => `${part(at, process)} 被冻结${lasting(ms)}。`,
     latency: (at, ms, { latency }) => `${at}流量多了 ${latency} 延迟${lasting(ms)}。`,

@@ -84,6 +84,6 @@ function exampleOf(fault: Fault, parameters: readonly CatalogueParameter[]): str
 
 /** Returns the value after `e.g.` in the help text, else the first accepted word, else the smallest value. */
 function valueFor({ name, help, options, least }: CatalogueParameter): string {
-  const named = new RegExp(String.raw`e\.g\. (?:${name}: )?([^\s,;]+)`).exec(String(help))?.[1]
+  const named = new RegExp(String.raw`e\.g\. (?:${name}: )?(\{.*\}|[^\s,;]+)`).exec(String(help))?.[1]
   return named ?? options[0] ?? least ?? 'n1'
 }

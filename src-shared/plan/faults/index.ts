@@ -2,6 +2,7 @@
 import { editDistance, nearestWord } from '../reading/nearest'
 import { clockFaults } from './clock'
 import { connectionFaults } from './connection'
+import { deployFaults } from './deploy'
 import type { FaultDefinition } from './fault'
 import { messageFaults } from './message'
 import { nameFaults } from './names'
@@ -20,6 +21,7 @@ import { trafficFaults } from './traffic'
  */
 export const faultDefinitions = {
   ...processFaults,
+  ...deployFaults,
   ...slowLinkFaults,
   ...partitionFaults,
   ...connectionFaults,

@@ -41,7 +41,7 @@ const process = optional(
   }),
 )
 
-const grace = optional(duration({ help: message.interventions.grace.help, min: 0, max: 3_600_000, usual: 's' }))
+export const grace = optional(duration({ help: message.interventions.grace.help, min: 0, max: 3_600_000, usual: 's' }))
 
 const restartAfter = (help: Message) => optional(duration({ help, min: 100, max: 3_600_000, usual: 's' }))
 
@@ -222,7 +222,7 @@ export const processFaults = {
     help: message.faultHelp.rollingRestart.help,
     everyday: message.faultHelp.rollingRestart.everyday,
     caution: message.faultHelp.rollingRestart.caution,
-    alsoCalled: ['rolling', 'rollout', 'rolling-update', 'upgrade', 'deploy'],
+    alsoCalled: ['rolling', 'rollout', 'rolling-update', 'upgrade'],
     parameters: {
       down: duration({ help: message.faultHelp.restart.down, initial: 500, min: 0, max: 600_000, usual: 's' }),
       pause: duration({ help: message.faultHelp.rollingRestart.pause, initial: 0, min: 0, max: 600_000, usual: 's' }),

@@ -3,7 +3,7 @@
  * help.
  * The reader of plans, help texts, forms and docs all use the same fields.
  */
-import { isScalar, isSeq, type Node } from 'yaml'
+import { isMap, isScalar, isSeq, type Node } from 'yaml'
 import { message } from '../../languages/message'
 import type { Message } from '../../languages/text'
 import { anyOf, choicesOf, nearestWord } from './nearest'
@@ -28,7 +28,7 @@ import {
 export type Reading<T> = { ok: true; value: T } | { ok: false; message: Message; suggestion: string | null }
 
 type Kind =
-  'duration' | 'size' | 'rate' | 'throughput' | 'percentage' | 'factor' | 'integer' | 'flag' | 'text' | 'choice'
+  'duration' | 'size' | 'rate' | 'throughput' | 'percentage' | 'factor' | 'integer' | 'flag' | 'text' | 'choice' | 'map'
 
 export interface Field<T, K extends Kind = Kind> {
   kind: K
@@ -194,6 +194,39 @@ export function text(of: {
   }
 }
 
+/** Names with their values as they are written, such as `{ timeout: 100ms }`. Other code knows which of them are valid. */
+export function textMap({ help }: { help: Message }): Field<Record<string, string>> {
+  const say = message.deployments.map
+  const refuse = (why: Message, suggestion: string | null = null) => ({ ok: false, message: why, suggestion }) as const
+  return {
+    kind: 'map',
+    help,
+    format: flowMap,
+    read(node) {
+      if (!isMap(node)) {
+        const pairs = [...(writtenText(node) ?? '').matchAll(/(\w+)\s*[:=]\s*([^\s,{}]+)/g)]
+        const meant = Object.fromEntries(pairs.map(([, name, value]) => [name!, value!]))
+        return refuse(say.notMap(described(node)), pairs.length > 0 ? flowMap(meant) : null)
+      }
+      const texts = new Map<string, string>()
+      for (const pair of node.items) {
+        const [name, value] = [writtenText(pair.key as Node | null), writtenText(pair.value as Node | null)]
+        if (name === null || value === null) return refuse(say.noValue(described(pair.key as Node | null)))
+        if (texts.has(name)) return refuse(say.twice(described(pair.key as Node)))
+        texts.set(name, value)
+      }
+      return texts.size === 0 ? refuse(say.empty) : { ok: true, value: Object.fromEntries(texts) }
+    },
+  }
+}
+
+/** Writes names and their texts in one line of YAML. */
+export function flowMap(texts: Readonly<Record<string, string>>): string {
+  const scalar = (word: string): string => (/^(?!null$)-?\w[\w.-]*$/i.test(word) ? word : JSON.stringify(word))
+  const pairs = Object.entries(texts).map(([name, value]) => `${scalar(name)}: ${scalar(value)}`)
+  return `{ ${pairs.join(', ')} }`
+}
+
 /** A longer list is named only if no word in it is similar. */
 const OPTIONS_LISTED_MAX = 12
 
@@ -258,7 +291,7 @@ export function described(node: Node | null): Message {
   return isSeq(node) ? message.planValues.field.list : message.planValues.field.map
 }
 
-function quantity<K extends Exclude<Kind, 'integer' | 'flag' | 'text' | 'choice'>>(
+function quantity<K extends Exclude<Kind, 'integer' | 'flag' | 'text' | 'choice' | 'map'>>(
   kind: K,
   of: Bounds,
   parse: (text: string) => Quantity,

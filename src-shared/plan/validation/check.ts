@@ -34,6 +34,7 @@ import { longestRoundTripMs } from '../topology/base-network'
 import { checkDrops } from '../topology/drops'
 import { checkBlastRadius, excess, worstMoments } from './blast-radius'
 import { checkCapacity } from './capacity'
+import { checkDeployments } from './deployments'
 import { checkDescribed } from './described'
 import { checkEtcd } from './etcd'
 import { checkHypothesis } from './hypothesis'
@@ -74,6 +75,7 @@ export function checkPlan(
   OWN_CHECKS[plan.cluster.system]?.(plan, source, description)
   checkNeeds(plan, entryPaths, source, description?.name ?? plan.cluster.described?.reference ?? plan.cluster.system)
   if (has(plan, 'services')) checkServices(plan, entryPaths, source, description)
+  checkDeployments(plan, entryPaths, source, description)
   checkHypothesis(plan, source)
 }
 

@@ -45,6 +45,7 @@ import { CommandRunner } from './nodes/command-runner'
 import { givenPorts } from './nodes/commands'
 import { nodeFolder } from './nodes/folders'
 import { NodeProcesses } from './nodes/node-processes'
+import { NodeSettings } from './nodes/node-settings'
 import { runCommandStep, startOrderOf } from './nodes/one-time-steps'
 import { Roles, type WatchedNode } from './nodes/roles'
 import { seedFilesOf } from './nodes/seed-files'
@@ -66,6 +67,7 @@ export class Described implements System<WatchedNode> {
   readonly isSlowToShutDown = false
   readonly readiness: Readiness
   readonly commands: Commands
+  readonly deployments: NodeSettings
   readonly serviceLinks: ServiceLinks | undefined
   readonly peerLinks: PeerLinks = {
     processes: () => (this.router.child ? this.router.processes() : {}),
@@ -100,6 +102,10 @@ export class Described implements System<WatchedNode> {
       hasSeveralProcesses: groups.some((group) => nodes.some(({ id }) => processesOf(group, id).length > 1)),
       status: (node) => this.status(node),
     }
+    this.deployments = new NodeSettings(configured, (node, settings) => {
+      const isPlanned = settings === configured.settings
+      return sceneOf(isPlanned ? this.scenes : scenesOf({ ...configured, settings }, services, this.layout()), node)
+    })
     const lasting = servicesOf(description).filter(({ kind }) => kind !== 'step')
     this.readiness = {
       withinMs: Math.max(...lasting.map((service) => service.description.readyWithinMs)),
@@ -130,7 +136,7 @@ export class Described implements System<WatchedNode> {
     )
     this.router = new LinkProcess(cluster, 'router')
     this.roles = new Roles(cluster, {
-      sceneOf: (node) => sceneOf(this.scenes, node),
+      sceneOf: (node) => this.deployments.launchOf(node)?.scene ?? sceneOf(this.scenes, node),
       usageOf: (node) => this.nodeProcesses.usageOf(node),
       linksOf: (node) => this.router.linksOf(node),
     })
@@ -188,7 +194,7 @@ export class Described implements System<WatchedNode> {
     if (isContainer(scene.service)) return this.containers!.createRunner(node, scene)
     if (scene.service?.at) return new AddressRunner(this.cluster, node, scene, () => this.readiness.waitsFor(node.id))
     const seed = scene.places[0]!.id === node.id ? seedFilesOf(scene.service!, this.configured.home) : []
-    return new CommandRunner(this.cluster, node, scene, this.nodeProcesses, this.router, seed)
+    return new CommandRunner(this.cluster, node, this.deployments, this.nodeProcesses, this.router, seed)
   }
 
   watch(node: NodeProcess, running: WatchedNode, report: (report: NodeReport) => void): void {

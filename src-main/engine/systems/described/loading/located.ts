@@ -3,16 +3,13 @@ import { dirname, resolve } from 'node:path'
 import type { SystemEntry, SystemUse } from '@shared/api/systems'
 import { FaultlineError } from '@shared/failure'
 import { message } from '@shared/languages/message'
-import type { Message } from '@shared/languages/text'
 import type { Mixes } from '@shared/plan/load/workload'
 import type { Plan } from '@shared/plan/plan'
-import { nearestWord } from '@shared/plan/reading/nearest'
 import type { Search } from '@shared/plan/variants/run-comparison'
 import { withLinksOf } from '@shared/system/compose/survey'
 import { type Description, withSendable } from '@shared/system/description'
 import { isFileReference } from '@shared/system/in-plan'
 import { entriesOf, problemWith, withEnv } from '@shared/system/plan-env'
-import { readSetting, type SettingTexts, settingText } from '@shared/system/sections/settings'
 import { SHIPPED_SYSTEMS } from '@shared/system/shipped'
 import { type Configured, scenesOf } from '@shared/system/texts/scenes'
 import { Secrets } from '@shared/system/texts/secrets'
@@ -25,6 +22,7 @@ import { findPrograms, provideEtcd, replacementsIn } from '../nodes/commands'
 import { otherFoldersOf } from '../nodes/folders'
 import { describedSystem } from '../system'
 import { disclosureOf } from './disclosure'
+import { mistake, settingsOf } from './setting-texts'
 import { lastShown, mayRun, newValuesIn, rememberShown, type Reviewed, reviewedOf, trust, versionOf } from './trust'
 import { expectVersions } from './versions'
 
@@ -125,13 +123,6 @@ export function configure(
   }
 }
 
-const mistake = (problem: Message, suggestion: string | null): FaultlineError =>
-  new FaultlineError(
-    'usage',
-    message.systems.sentence(problem),
-    suggestion ? message.systems.didYouMean(suggestion) : null,
-  )
-
 /**
  * Returns the paths of the programs that a system runs.
  * @throws FaultlineError `missing` that says how to get the first one that is not installed
@@ -139,36 +130,6 @@ const mistake = (problem: Message, suggestion: string | null): FaultlineError =>
 export function programsOf(reference: string): string[] {
   const { description, home, settings } = descriptionFor({ reference, settings: {} })
   return [...findPrograms({ description, home, settings }).values()]
-}
-
-/**
- * Returns the text of every setting.
- *
- * @param written the values that differ from the defaults
- * @param settingLabel how a message names a setting
- * @throws FaultlineError for an unknown setting or a wrong value
- */
-export function settingsOf(
-  { settings }: Description,
-  written: Readonly<Record<string, string>>,
-  settingLabel: (setting: string) => string,
-): SettingTexts {
-  const texts = Object.fromEntries(Object.entries(settings).map(([name, { text }]) => [name, text]))
-  for (const [name, value] of Object.entries(written)) {
-    const setting = Object.hasOwn(settings, name) ? settings[name] : undefined
-    if (!setting) {
-      const near = nearestWord(name, Object.keys(settings))
-      throw new FaultlineError(
-        'usage',
-        message.systems.noSuchSetting(settingLabel(name)),
-        near ? message.systems.didYouMean(near) : message.systems.settingsAre(Object.keys(settings)),
-      )
-    }
-    const reading = readSetting(name, setting, value)
-    if (!reading.ok) throw mistake(message.grammar.labelled(settingLabel(name), reading.message), reading.suggestion)
-    texts[name] = settingText(setting, value, reading.value)
-  }
-  return texts
 }
 
 /**

@@ -1,7 +1,6 @@
 /** Runs a node as the commands that its description gives. */
 import { FaultlineError } from '@shared/failure'
 import { message } from '@shared/languages/message'
-import type { Scene } from '@shared/system/texts/placeholders'
 import { NewLines } from '../../../../janitor/new-lines'
 import type { NodeProcess } from '../../../cluster/node-process'
 import type { Runner } from '../../../cluster/runner'
@@ -9,9 +8,10 @@ import type { ClusterContext } from '../../../cluster/system'
 import { hasExited, tell } from '../../../processes/processes'
 import type { LinkProcess } from '../../links/link-process'
 import type { RouterOrder } from '../links/router'
-import { commandsOf } from './commands'
-import { hasFolder, prepareFolder } from './folders'
+import { changesBetween, commandsOf } from './commands'
+import { hasFolder, prepareFolder, writeFiles } from './folders'
 import type { NodeProcesses } from './node-processes'
+import type { NodeSettings } from './node-settings'
 import { preparationOf } from './preparation'
 import { type Part, RunningNode } from './running-node'
 import type { SeedFile } from './seed-files'
@@ -30,7 +30,7 @@ export class CommandRunner implements Runner<RunningNode> {
   constructor(
     private readonly cluster: ClusterContext,
     private readonly node: NodeProcess,
-    private readonly scene: Scene,
+    private readonly settings: NodeSettings,
     private readonly processes: NodeProcesses,
     private readonly router: LinkProcess,
     private readonly seed: readonly SeedFile[],
@@ -42,11 +42,13 @@ export class CommandRunner implements Runner<RunningNode> {
 
   launch(): RunningNode {
     const { lab, clock } = this.cluster
-    const { scene } = this
     const { id, lives } = this.node
+    const scene = this.settings.sceneOf(id)
+    const before = this.settings.launchOf(id)?.scene ?? scene
     const isFirst = lives.list.length === 0
-    // Programs such as Sentinel keep their state in their config files, so a restart must not write these again.
+    // Programs such as Sentinel keep their state in their config files, so a restart writes only those that have changed.
     if (isFirst || !hasFolder(lab, id)) prepareFolder(lab, scene, id)
+    const files = writeFiles(scene, id, before)
     const commands = commandsOf(scene, id)
     if (commands.length === 0) throw new FaultlineError('usage', say.noCommand(id), say.addCommand)
     const running: RunningNode = new RunningNode(
@@ -63,6 +65,8 @@ export class CommandRunner implements Runner<RunningNode> {
       scene.description.children,
     )
     this.running = running
+    const changed = before === scene ? [] : [...changesBetween(commandsOf(before, id), commands), ...files]
+    this.settings.launched(id, { scene, pid: running.pid!, changed })
     this.tellRouter({ type: 'started', node: id, pids: running.children.map(({ pid }) => pid!) })
     running.once('exit', () => {
       this.tellRouter({ type: 'exited', node: id })
@@ -103,7 +107,8 @@ export class CommandRunner implements Runner<RunningNode> {
     this.cluster.note('info', (isStarted ? say.node.processStarted : say.node.processExited)(name, node.id))
     const pids = child ? [child.pid!] : []
     this.tellRouter({ node: node.id, ports, ...(isStarted ? { type: 'started', pids } : { type: 'exited' }) })
-    if (ports.includes(this.scene.description.client.port)) this.cluster.clientPortChanged(node, isStarted)
+    const { client } = this.settings.launchOf(node.id)!.scene.description
+    if (ports.includes(client.port)) this.cluster.clientPortChanged(node, isStarted)
   }
 
   private tellRouter(order: RouterOrder): void {

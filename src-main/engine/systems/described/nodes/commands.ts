@@ -1,6 +1,7 @@
 /** What a description makes of a node: its config files, and the commands of its processes. */
 import { statSync } from 'node:fs'
 import { basename, delimiter, dirname, resolve } from 'node:path'
+import { isDeepStrictEqual } from 'node:util'
 import { quote } from 'shlex'
 import { FaultlineError } from '@shared/failure'
 import { message } from '@shared/languages/message'
@@ -77,6 +78,16 @@ export function commandFrom(name: string, text: string, scene: Scene, node: stri
   }
   const isUnprivileged = description.unprivileged.includes(name)
   return { node, name, program: found.program, args, env, dir: isUsers ? folderOf(scene) : place.dir, isUnprivileged }
+}
+
+/** Returns the names of the variables that differ between two starts of a node, and of the commands whose words do. */
+export function changesBetween(before: readonly Command[], after: readonly Command[]): string[] {
+  const changes = after.flatMap(({ name, program, args, env }) => {
+    const old = before.find((command) => command.name === name)
+    const variables = Object.keys(env).filter((variable) => old?.env[variable] !== env[variable])
+    return old?.program === program && isDeepStrictEqual(old.args, args) ? variables : [...variables, `run.${name}`]
+  })
+  return [...new Set(changes)]
 }
 
 /** Writes a command for people. */

@@ -1,5 +1,5 @@
 /** The folders of nodes, with their config files. */
-import { chmodSync, chownSync, existsSync, mkdirSync, symlinkSync, writeFileSync } from 'node:fs'
+import { chmodSync, chownSync, existsSync, lchownSync, mkdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { type Description, groupsOf } from '@shared/system/description'
 import { type Scene, filledTextFor } from '@shared/system/texts/placeholders'
@@ -33,13 +33,33 @@ export function prepareFolder(lab: Lab, scene: Scene, node: string): void {
     symlinkSync(dir, join(lab.nodesDir, node))
   }
   mkdirSync(dir, { recursive: true, mode: 0o700 })
-  const files = Object.entries(scene.description.files).map(
-    ([name, by]) => [name, filledTextFor(by, scene, node)] as const,
-  )
-  for (const [name, text] of [...files, ...cannedFiles(scene, node)]) {
-    if (text === null) continue
-    writeFileSync(join(dir, name), text, { mode: 0o600, flush: true }) // a power cut must not take it
-    if (owner) chownSync(join(dir, name), owner.uid, owner.gid)
-  }
+  writeFiles(scene, node)
   if (owner) chownSync(dir, owner.uid, owner.gid)
+}
+
+/**
+ * Writes the files of a node, and returns their names.
+ * @param before the scene of its last start: files whose text is the same in both are left as they are
+ */
+export function writeFiles(scene: Scene, node: string, before?: Scene): string[] {
+  if (before === scene) return []
+  const { dir } = scene.places.find(({ id }) => id === node)!
+  const owner = ownerOf(scene.description)
+  const old = new Map(before && filesOf(before, node))
+  const changed = filesOf(scene, node).filter(([name, text]) => old.get(name) !== text)
+  for (const [name, text] of changed) {
+    const path = join(dir, name)
+    rmSync(path, { force: true }) // the node may have replaced the file with a link
+    writeFileSync(path, text, { mode: 0o600, flag: 'wx', flush: true }) // a power cut must not take it
+    if (owner) lchownSync(path, owner.uid, owner.gid)
+  }
+  return changed.map(([name]) => name)
+}
+
+function filesOf(scene: Scene, node: string): [name: string, text: string][] {
+  const files = Object.entries(scene.description.files).flatMap(([name, by]): [string, string][] => {
+    const text = filledTextFor(by, scene, node)
+    return text === null ? [] : [[name, text]]
+  })
+  return [...files, ...cannedFiles(scene, node)]
 }

@@ -1,0 +1,31 @@
+/** The observer of `deploy`. It sees with which settings the processes of its nodes were started. */
+import { message } from '@shared/languages/message'
+import type { deployFaults } from '@shared/plan/faults/deploy'
+import { flowMap } from '@shared/plan/reading/field'
+import type { ObserversOf } from './fault'
+import { RETURN_MS_MAX } from './process'
+
+const say = message.deployments
+
+export const deployObservers: ObserversOf<typeof deployFaults> = {
+  deploy: {
+    withinMs: () => RETURN_MS_MAX,
+    isThere({ id, cluster, drawn, values }) {
+      for (const node of drawn.nodes) {
+        const launch = cluster.system.deployments!.launchOf(node)
+        if (!launch?.faults.includes(id)) continue
+        const settings = Object.fromEntries(Object.keys(values.settings).map((name) => [name, launch.settings[name]!]))
+        return say.started(node, launch.pid, flowMap(settings), launch.changed)
+      }
+      return null
+    },
+    isGone({ cluster, drawn }) {
+      const { series } = message.grammar
+      const nodes = drawn.nodes.filter((node) => !cluster.isIdleSpare(node))
+      // The undo restarts every outdated node, except at the end of the run.
+      const outdated = nodes.filter((node) => cluster.system.deployments!.isOutdated(node))
+      if (outdated.length > 0) return cluster.isRunOver() ? say.notRolledBack(series(outdated)) : null
+      return nodes.every((node) => cluster.node(node).state === 'running') ? say.rolledBack(series(nodes)) : null
+    },
+  },
+}
