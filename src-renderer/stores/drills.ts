@@ -8,7 +8,7 @@ import type { DrillBrief, DrillSource } from '@shared/api/drills'
 import { withShipped } from '@shared/languages/shipped'
 import type { DrillAction } from '@shared/plan/templates/drill-actions'
 import type { DrillMove, Hypothesis, Lookout } from '@shared/run/drills/drill'
-import type { Cause } from '@shared/run/figures/diagnosis'
+import type { DrillCause } from '@shared/run/figures/diagnosis'
 import { call, loadable } from './engine'
 import { live } from './live'
 import { navigation } from './navigation'
@@ -30,7 +30,7 @@ export interface Attempt {
 
 /** What the trainee has entered so far. `''`: not chosen yet. */
 export interface Answer {
-  causes: { cause: Cause | 'nothing' | ''; nodes: string[] }[]
+  causes: { cause: DrillCause | 'nothing' | ''; nodes: string[] }[]
   text: string
 }
 

@@ -3,7 +3,7 @@ import { drillWords, grammar, texts, words } from '../languages'
 import { translated } from '../languages/translated'
 import type { DrillResult } from '../run/drills/drill-result'
 import { byDrill, firstAttempts, type Team } from '../run/drills/team'
-import type { Cause } from '../run/figures/diagnosis'
+import type { DrillCause } from '../run/figures/diagnosis'
 import { median } from '../stats/quantiles'
 import {
   type Cell,
@@ -25,7 +25,7 @@ import { count, duration, type Quantity } from './words/numbers'
 
 const say = texts.training.team
 
-const causeName = (cause: Cause): string => words.diagnosis.causes[cause]
+const causeName = (cause: DrillCause): string => words.diagnosis.causes[cause]
 
 /** @param team has at least one result, which may be void */
 export function describeTeam(team: Team): Document {

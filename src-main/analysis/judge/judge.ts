@@ -172,7 +172,7 @@ function judgeLoad(records: LongRecords, written: Plan, options: JudgeOptions): 
   }
   report.summary = summaryOf(report)
   const diagnosis = diagnosisOf(run, plan, good, { results: report.faults, records: faults }, alerts)
-  const drill = debriefOf(run, plan, good, report, diagnosis)
+  const drill = debriefOf(run, plan, good, report, diagnosis, faults)
   const timeline = buildTimeline({
     plan,
     run,

@@ -17,7 +17,7 @@ const entries = causesFor(props.capabilities).map((cause) => ({
   name: words.diagnosis.causes[cause],
   ...(props.capabilities.includes('services')
     ? t.drills.ofServices.handbook[cause as ServiceCause]
-    : { signs: t.drills.handbook.signs[cause], remedy: remedyOf(cause) }),
+    : { signs: t.drills.handbook.signs[cause as Cause], remedy: remedyOf(cause as Cause) }),
 }))
 </script>
 

@@ -1,9 +1,9 @@
-/** The texts about the causes that the diagnosis knows: their names, and their remedies. */
+/** The texts about causes: their names, and the remedies for those that the diagnosis can find. */
 import { ROUND_TRIPS_MIN } from '../../plan/topology/round-trips'
-import type { Cause, Finding } from '../../run/figures/diagnosis'
+import type { Cause, DrillCause, Finding } from '../../run/figures/diagnosis'
 import { listed } from './grammar'
 
-export const causeNames: Record<Cause, string> = {
+export const causeNames: Record<DrillCause, string> = {
   'disk-full': 'Disk full',
   'disk-error': 'Disk error',
   crash: 'Crash',
@@ -23,6 +23,11 @@ export const causeNames: Record<Cause, string> = {
   'retry-storm': 'Retry storm',
   overload: 'Overload',
   metastable: 'Metastable overload',
+  'bad-change': 'Bad change',
+  'exhausted-pool': 'Exhausted pool',
+  'cold-cache': 'Cold cache',
+  'stuck-worker': 'Stuck worker',
+  duplicates: 'Duplicate work',
 }
 
 const linksText = (links: readonly string[]): string =>

@@ -1,4 +1,4 @@
-/** The texts about the causes that the diagnosis knows: their names, and their remedies. */
+/** The texts about causes: their names, and the remedies for those that the diagnosis can find. */
 import { ROUND_TRIPS_MIN } from '../../plan/topology/round-trips'
 import type { Finding } from '../../run/figures/diagnosis'
 import type * as en from '../en/causes'
@@ -24,6 +24,11 @@ export const causeNames: typeof en.causeNames = {
   'retry-storm': '重试风暴',
   overload: '过载',
   metastable: '亚稳态过载',
+  'bad-change': '有问题的变更',
+  'exhausted-pool': '连接池耗尽',
+  'cold-cache': '缓存未预热',
+  'stuck-worker': '后台任务卡住',
+  duplicates: '重复处理',
 }
 
 const linksText = (links: readonly string[]): string =>

@@ -4,7 +4,7 @@
  */
 import { message } from '../../languages/message'
 import type { Message } from '../../languages/text'
-import { causes } from '../../run/figures/diagnosis'
+import { drillCauses } from '../../run/figures/diagnosis'
 import { RETRIES_MAX, RETRY_DEFAULTS } from '../load/retries'
 import { choice, duration, factor, flag, integer, optional, percentage, rate, size, text } from '../reading/field'
 import { orUpTo } from './open-rate'
@@ -280,6 +280,6 @@ export const changeFields = {
 }
 
 export const answerFields = {
-  cause: choice({ help: message.planFields.drill.answer, options: causes }),
+  cause: choice({ help: message.planFields.drill.answer, options: drillCauses }),
   at: optional(text({ help: message.planFields.drill.at, maxLength: 100 })),
 }

@@ -16,13 +16,16 @@ export function debrief({ drill }: ReportModel): Section | null {
   if (!drill) return null
   const { total, why, parts, cause, remedy, lesson } = drill
   const felt = drill.truth.filter(({ isFelt }) => isFelt)
+  // An author's answer names the problem, and the faults may only have triggered it.
+  const answer = drill.answers?.[0]
+  const problems = answer ? [{ ...answer, fromMs: Math.min(...felt.map(({ fromMs }) => fromMs)) }] : felt
   const happened =
     felt.length === 0
       ? drill.damage.trainee > 0 && drill.entries.some(({ what }) => what === 'action')
         ? say.harmed
         : say.calm
       : grammar.sentences(
-          felt.map((fault) => say.felt(causeText(fault.cause), grammar.and(fault.nodes), moment(fault.fromMs))),
+          problems.map((one) => say.felt(causeText(one.cause), grammar.and(one.nodes), moment(one.fromMs))),
         )
   const known = (
     [

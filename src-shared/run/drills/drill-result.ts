@@ -3,7 +3,7 @@
  * come from other people, so every value has a bound, and texts lose their control characters.
  */
 import { z } from 'zod'
-import { causes, isRightFor } from '../figures/diagnosis'
+import { drillCauses, isRightFor } from '../figures/diagnosis'
 import type { ReportModel } from '../report'
 import { type Debrief, declaredAfterMs, drillParts, meantCause } from './drill'
 
@@ -46,9 +46,9 @@ export const drillResult = z.object({
   /** from the first visible sign; null unless it was `declared` */
   declared_ms: amount.nullable(),
   /** the faults that users felt, and whether the last hypothesis named their cause; null = no cause fits */
-  failures: z.array(z.object({ cause: z.enum(causes).nullable(), named: z.boolean() })).max(FAILURES_MAX),
+  failures: z.array(z.object({ cause: z.enum(drillCauses).nullable(), named: z.boolean() })).max(FAILURES_MAX),
   /** the last hypothesis; no causes = nothing is wrong; null = there was none */
-  suspected: z.object({ causes: z.array(z.enum(causes)).max(2), text: line(500) }).nullable(),
+  suspected: z.object({ causes: z.array(z.enum(drillCauses)).max(2), text: line(500) }).nullable(),
   /** in user-seconds; `unattended` is null if it was not measured */
   damage: z.object({ trainee: amount, unattended: amount.nullable() }),
   hints: z.number().int().min(0).max(100),
@@ -64,6 +64,7 @@ export function drillResultOf(
   const hypothesis = drill.entries.findLast((entry) => entry.what === 'hypothesis')?.hypothesis
   const suspected = hypothesis?.causes.map(({ cause }) => cause) ?? []
   const felt = drill.truth.filter(({ isFelt }) => isFelt && drill.total !== null)
+  const answers = drill.answers?.map(({ cause }) => cause) ?? []
   const declaration = declarationOf(drill, felt.length > 0)
   return drillResult.parse({
     faultlineDrillResult: RESULT_VERSION,
@@ -75,9 +76,11 @@ export function drillResultOf(
     parts: Object.fromEntries(drill.parts.map(({ part, earned }) => [part, earned])) as DrillResult['parts'],
     declaration,
     declared_ms: declaration === 'declared' ? declaredAfterMs(drill) : null,
-    failures: felt.slice(0, FAILURES_MAX).map(({ cause }) => ({
-      cause,
-      named: suspected.some((said) => isRightFor(said, meantCause(said, cause, diagnosis?.incidents ?? []))),
+    failures: felt.slice(0, FAILURES_MAX).map((fault) => ({
+      cause: fault.cause,
+      named: suspected.some((said) =>
+        [meantCause(said, fault, diagnosis?.incidents ?? []), ...answers].some((right) => isRightFor(said, right)),
+      ),
     })),
     suspected: hypothesis ? { causes: suspected, text: hypothesis.text } : null,
     damage: { trainee: drill.damage.trainee, unattended: drill.damage.reference?.unattended ?? null },

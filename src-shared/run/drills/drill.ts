@@ -3,7 +3,7 @@ import { z } from 'zod'
 import type { Text } from '../../languages/text'
 import type { Capability } from '../../plan/capabilities'
 import { type DrillAction, drillActions } from '../../plan/templates/drill-actions'
-import { type Cause, causes, type Evidence, type Incident } from '../figures/diagnosis'
+import { causes, type DrillCause, drillCauses, type Evidence, type Incident } from '../figures/diagnosis'
 import { type Roles, roles, type Severity, severity, typedText } from './game-day'
 
 /**
@@ -11,7 +11,7 @@ import { type Roles, roles, type Severity, severity, typedText } from './game-da
  * name a service, or a link such as `web->db`.
  */
 export const hypothesis = z.object({
-  causes: z.array(z.object({ cause: z.enum(causes), nodes: z.array(z.string().max(100)).max(50) })).max(2),
+  causes: z.array(z.object({ cause: z.enum(drillCauses), nodes: z.array(z.string().max(100)).max(50) })).max(2),
   text: z.string().max(500),
 })
 export type Hypothesis = z.infer<typeof hypothesis>
@@ -38,11 +38,17 @@ export const serviceCauses = [
   'retry-storm',
   'overload',
   'metastable',
-] as const satisfies readonly Cause[]
+  'exhausted-pool',
+  'cold-cache',
+  'bad-change',
+  'stuck-worker',
+  'stuck-clients',
+  'duplicates',
+] as const satisfies readonly DrillCause[]
 export type ServiceCause = (typeof serviceCauses)[number]
 
 /** Returns the causes that a trainee can choose from. */
-export const causesFor = (capabilities: readonly Capability[]): readonly Cause[] =>
+export const causesFor = (capabilities: readonly Capability[]): readonly DrillCause[] =>
   capabilities.includes('services')
     ? serviceCauses
     : causes.filter((one) => one !== 'error-answers' && one !== 'no-answer')
@@ -156,13 +162,20 @@ export function declaredAfterMs({ entries, signals }: Debrief): number | null {
   return visibleMs === undefined || declaredMs === undefined ? null : Math.max(0, Math.round(declaredMs - visibleMs))
 }
 
+/** A right diagnosis. Without `nodes`, any place is right. */
+export type Answer = Hypothesis['causes'][number]
+
 /**
- * Returns the cause with which an answer is compared. No fault makes clients stay with a former leader, so if they did,
- * that answer stands for the faults that led to it.
+ * Returns the cause with which an answer is compared: the answer itself if it looks the same as the fault. No fault
+ * makes clients stay with a former leader, so if they did, that answer stands for the faults that led to it.
  */
-export function meantCause(said: Cause, actual: Cause | null, incidents: readonly Incident[]): Cause | null {
-  const isStuck = incidents.some(({ findings }) => findings.some(({ cause }) => cause === 'stuck-clients'))
-  return isStuck && said === 'stuck-clients' ? said : actual
+export function meantCause(
+  said: DrillCause,
+  { cause, alike = [] }: Debrief['truth'][number],
+  incidents: readonly Incident[],
+): DrillCause | null {
+  const isStuck = incidents.some(({ findings }) => findings.some((found) => found.cause === 'stuck-clients'))
+  return alike.includes(said) || (isStuck && said === 'stuck-clients') ? said : cause
 }
 
 /** The key figures of a drill, for lists. */
@@ -191,13 +204,17 @@ export interface Debrief {
   truth: {
     id: string
     fault: string
-    cause: Cause | null
+    cause: DrillCause | null
+    /** other causes that look the same with a trainee's tools */
+    alike?: DrillCause[]
     /** as in a hypothesis */
     nodes: string[]
     fromMs: number
     toMs: number
     isFelt: boolean
   }[]
+  /** those of the drill's author. Each is as right as the causes of all faults together */
+  answers?: Answer[]
   signals: Signal[]
   /** everything that the trainee was told and did, oldest first */
   entries: (DrillEntry & { atMs: number })[]

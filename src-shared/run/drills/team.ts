@@ -2,7 +2,7 @@
  * Combines the results of a team. Whoever repeats a drill has read its debrief, so only each person's first attempt at
  * a drill says what they find unaided. The later ones show progress.
  */
-import type { Cause } from '../figures/diagnosis'
+import type { DrillCause } from '../figures/diagnosis'
 import type { DrillResult } from './drill-result'
 
 export const RESULTS_MAX = 2_000
@@ -26,13 +26,13 @@ export interface Person {
 
 /** A cause in the first attempts. An attempt counts once for it, however many of its faults have this cause. */
 export interface FailureTally {
-  cause: Cause
+  cause: DrillCause
   met: number
   undeclared: number
   /** who did not name it, once for each such attempt */
   missedBy: string[]
   /** the wrong causes that they named, each once */
-  takenFor: Cause[]
+  takenFor: DrillCause[]
 }
 
 /** Names that differ only in case or in the width of their letters are one person. */
@@ -88,5 +88,5 @@ function failuresOf(people: readonly Person[]): FailureTally[] {
     .toSorted((a, b) => b.missedBy.length - a.missedBy.length || a.met - b.met)
 }
 
-const wrongCauses = ({ suspected, failures }: DrillResult): Cause[] =>
+const wrongCauses = ({ suspected, failures }: DrillResult): DrillCause[] =>
   (suspected?.causes ?? []).filter((said) => failures.every(({ cause }) => cause !== said))

@@ -4,6 +4,7 @@
  */
 import type { Text } from '../../languages/text'
 
+/** The causes that the diagnosis can find. */
 export const causes = [
   'disk-full',
   'disk-error',
@@ -28,27 +29,40 @@ export const causes = [
 
 export type Cause = (typeof causes)[number]
 
+/** What a person can name. The diagnosis has no rules for the further ones. */
+export const drillCauses = [
+  ...causes,
+  'bad-change',
+  'exhausted-pool',
+  'cold-cache',
+  'stuck-worker',
+  'duplicates',
+] as const
+export type DrillCause = (typeof drillCauses)[number]
+
 /** Related causes. Whoever names the right kind has understood half of a problem. */
 export const causeKinds = {
-  process: ['crash', 'pause'],
+  process: ['crash', 'pause', 'stuck-worker'],
   computer: ['cpu', 'machine'],
   storage: ['slow-disk', 'disk-full', 'disk-error'],
   network: ['partition', 'flapping', 'latency', 'jitter', 'bandwidth', 'no-answer'],
   dependency: ['error-answers'],
   members: ['membership', 'stuck-clients'],
-  load: ['overload', 'retry-storm', 'metastable'],
-} as const satisfies Record<string, readonly Cause[]>
+  load: ['overload', 'retry-storm', 'metastable', 'exhausted-pool', 'cold-cache'],
+  change: ['bad-change'],
+  data: ['duplicates'],
+} as const satisfies Record<string, readonly DrillCause[]>
 
 export type CauseKind = keyof typeof causeKinds
 
-export const kindOf = (cause: Cause): CauseKind =>
-  (Object.keys(causeKinds) as CauseKind[]).find((kind) => (causeKinds[kind] as readonly Cause[]).includes(cause))!
+export const kindOf = (cause: DrillCause): CauseKind =>
+  (Object.keys(causeKinds) as CauseKind[]).find((kind) => (causeKinds[kind] as readonly DrillCause[]).includes(cause))!
 
 /**
  * Whether naming one cause is the right answer for another. A caller that gets no answer can't tell why, so
  * `no-answer` is right for everything that holds its calls back.
  */
-export const isRightFor = (said: Cause, actual: Cause | null): boolean =>
+export const isRightFor = (said: DrillCause, actual: DrillCause | null): boolean =>
   said === actual || (said === 'no-answer' && actual !== null && kindOf(actual) === 'network')
 
 /** A measured value that supports a finding, with its baseline. */

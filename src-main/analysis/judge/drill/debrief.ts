@@ -8,26 +8,17 @@ import type { Plan } from '@shared/plan/plan'
 import { drillSectionOf } from '@shared/plan/templates/drill'
 import { ACTION_ID, SHED_FACTOR } from '@shared/plan/templates/drill-actions'
 import { WARM_UP_MS_MIN } from '@shared/plan/time/until-steady'
-import {
-  type Debrief,
-  type DrillEntry,
-  entriesOf,
-  HINT_POINTS,
-  type Hypothesis,
-  isVisibleToUsers,
-  meantCause,
-  type PartScore,
-  type Signal,
-} from '@shared/run/drills/drill'
-import { isRightFor, kindOf, type ScoredDiagnosis, type TruthRow } from '@shared/run/figures/diagnosis'
+import type { Debrief, DrillEntry, Signal } from '@shared/run/drills/drill'
+import type { ScoredDiagnosis, TruthRow } from '@shared/run/figures/diagnosis'
 import { objectiveOf } from '@shared/run/figures/slo'
-import type { Report } from '@shared/run/report'
+import type { FaultRecord, Report } from '@shared/run/report'
 import { binService, goodRatio } from '../bins'
 import type { Interval } from '../intervals'
 import { newLeaders } from '../leadership'
 import { type Good, type Request, requestsIn } from '../requests'
 import type { TimedRun } from '../timed-run'
-import { placeShare, placesOf } from './places'
+import { scoreOf, totalOf } from './score'
+import { answersOf, truthOf } from './truth'
 
 type Timed = DrillEntry & { atMs: number }
 type Begun = Extract<DrillEntry, { what: 'begun' }>
@@ -39,6 +30,7 @@ export function debriefOf(
   good: Good,
   { alerts = [], end, invalid }: Pick<Report, 'alerts' | 'end' | 'invalid'>,
   diagnosis: ScoredDiagnosis,
+  faults: readonly FaultRecord[],
 ): Debrief | null {
   const entries = run.events.flatMap((event): Timed[] =>
     event.kind === 'drill' ? [{ ...event.entry, atMs: Math.max(0, event.atMs) }] : [],
@@ -75,29 +67,16 @@ export function debriefOf(
     onsetMs,
     overMs: incident.toMs,
     why: over?.what === 'over' ? over.why : null,
-    truth: truth.map(({ id, fault, cause: is, nodes, links, fromMs, toMs, isFelt }) => ({
-      id,
-      fault,
-      cause: is,
-      nodes: placesOf({ nodes, links }, plan),
-      fromMs,
-      toMs,
-      isFelt,
-    })),
+    truth: truth.map((fault) => truthOf(fault, faults, plan)),
+    ...(!isEarly && { answers: answersOf(plan) }),
     signals: signalsOf(run, firstBadMs, alerts, diagnosis, incident),
     entries: entries.filter((entry) => entry !== begun),
     damage: { trainee, reference },
     void: reasonVoid,
     ...(isEarly ? { cause: null, remedy: null, lesson: null } : { cause, remedy, lesson }),
   }
-  const parts = scoreOf(known, plan, diagnosis)
-  const judged = parts.filter(({ earned }) => earned !== null)
-  const sum = (of: (part: (typeof parts)[number]) => number): number => judged.reduce((all, part) => all + of(part), 0)
-  return {
-    ...known,
-    parts,
-    total: reasonVoid !== null ? null : Math.round((100 * sum(({ earned }) => earned!)) / sum((part) => part.of)),
-  }
+  const parts = scoreOf(known, plan, diagnosis.incidents)
+  return { ...known, parts, total: reasonVoid === null ? totalOf(parts) : null }
 }
 
 /** Users notice more damage than an outage of this length. */
@@ -184,100 +163,4 @@ function turnedAway(run: TimedRun, plan: Plan, { fromMs, toMs }: Interval): numb
     const lastsMs = Math.min(toMs, ended.get(event.entry.id) ?? toMs) - Math.max(fromMs, event.atMs)
     return sum + (Math.max(0, lastsMs) / SECOND_MS) * totalRatePerS(plan) * (1 - SHED_FACTOR)
   }, 0)
-}
-
-// The score of a drill. Each part is judged apart, so that a wrong diagnosis doesn't spoil the rest. The damage counts
-// most, because clicks can't improve it: it compares the trainee with the same drill in which nobody acted, and with
-// the remedy by the book.
-const OF = { declare: 20, diagnosis: 30, damage: 40, process: 10 } as const
-
-/** A declaration this soon after the first visible sign gets all points, and none after the later time. */
-const [PROMPT_MS, LATE_MS] = [30_000, 180_000]
-/**
- * If acting could save less than an outage of this length, the drill is calm, and only what the trainee adds counts.
- */
-const NEGLIGIBLE_OUTAGE_S = 5
-/** In a calm drill, damage like an outage of this length loses all points. */
-const NEEDLESS_OUTAGE_S = 30
-
-type Known = Pick<Debrief, 'truth' | 'signals' | 'entries' | 'damage' | 'onsetMs'>
-
-function scoreOf(drill: Known, plan: Plan, { incidents }: ScoredDiagnosis): PartScore[] {
-  const felt = drill.truth.filter(({ isFelt }) => isFelt)
-  const hypothesis = entriesOf(drill.entries, 'hypothesis').at(-1)?.hypothesis ?? null
-  return [
-    { part: 'declare', earned: declarePoints(drill, felt.length > 0), of: OF.declare },
-    {
-      part: 'diagnosis',
-      earned: diagnosisPoints(hypothesis, felt.length > 0 ? felt : drill.truth, felt.length > 0, incidents, plan),
-      of: OF.diagnosis,
-    },
-    { part: 'damage', earned: damagePoints(drill, plan), of: OF.damage },
-    { part: 'process', earned: processPoints(drill), of: OF.process },
-  ]
-}
-
-/**
- * Without an incident, not declaring one is right. An alarm before the first fault is a false one, whatever comes
- * later.
- */
-function declarePoints({ entries, signals, onsetMs }: Known, isFelt: boolean): number {
-  const declared = entriesOf(entries, 'declared')[0]
-  if (!isFelt) return declared ? 0 : OF.declare
-  if (!declared || (onsetMs !== null && declared.atMs < onsetMs)) return 0
-  const visibleMs = signals.find(isVisibleToUsers)?.atMs ?? onsetMs ?? 0
-  const left = 1 - (declared.atMs - visibleMs - PROMPT_MS) / (LATE_MS - PROMPT_MS)
-  return Math.round(OF.declare * Math.min(1, Math.max(0, left)))
-}
-
-/**
- * A third each for the kind of the problem, its place and its cause. With several faults, each counts equally. If users
- * felt nothing, "nothing is wrong" is right too.
- */
-function diagnosisPoints(
-  hypothesis: Hypothesis | null,
-  faults: Known['truth'],
-  isFelt: boolean,
-  incidents: ScoredDiagnosis['incidents'],
-  plan: Plan,
-): number {
-  if (hypothesis === null) return 0
-  if (hypothesis.causes.length === 0) return isFelt ? 0 : OF.diagnosis
-  if (faults.length === 0) return 0
-  const shareOf = (said: Hypothesis['causes'][number], fault: Known['truth'][number]): number =>
-    rightShare(said, { ...fault, cause: meantCause(said.cause, fault.cause, incidents) }, plan)
-  const shares = faults.map((fault) => Math.max(0, ...hypothesis.causes.map((said) => shareOf(said, fault))))
-  return Math.round((OF.diagnosis * shares.reduce((sum, share) => sum + share, 0)) / faults.length)
-}
-
-function rightShare(said: Hypothesis['causes'][number], { cause, nodes }: Known['truth'][number], plan: Plan): number {
-  if (cause === null) return 0
-  const place = placeShare(said.nodes, nodes, plan)
-  const isKind = kindOf(said.cause) === kindOf(cause)
-  return ((isKind ? 1 : 0) + (isRightFor(said.cause, cause) ? 1 : 0) + place) / 3
-}
-
-/**
- * All points for the damage of the remedy by the book, none for that of an unattended cluster, and less than none for
- * more.
- */
-function damagePoints({ damage: { trainee, reference } }: Known, plan: Plan): number | null {
-  if (reference === null) return null
-  const { unattended, byTheBook } = reference
-  const avoidable = unattended - (byTheBook ?? 0)
-  const perSecond = totalRatePerS(plan)
-  const isCalm = avoidable < perSecond * NEGLIGIBLE_OUTAGE_S
-  const share = isCalm
-    ? 1 - Math.max(0, trainee - unattended) / (perSecond * NEEDLESS_OUTAGE_S)
-    : (unattended - trainee) / avoidable
-  return Math.round(OF.damage * Math.min(1, Math.max(-1, share)))
-}
-
-/** Points for a hypothesis before the first action; each hint costs some. */
-function processPoints({ entries }: Known): number {
-  const firstAction = entriesOf(entries, 'action')[0]
-  const firstHypothesis = entriesOf(entries, 'hypothesis')[0]
-  const isPlanned =
-    firstAction === undefined || (firstHypothesis !== undefined && firstHypothesis.atMs <= firstAction.atMs)
-  return (isPlanned ? OF.process : 0) - HINT_POINTS * entriesOf(entries, 'hint').length
 }

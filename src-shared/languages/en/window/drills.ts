@@ -222,6 +222,32 @@ export const drills = {
         signs: 'A service stays slow although the cause is gone.',
         remedy: 'Shed load, or restart the service to empty its queue.',
       },
+      'exhausted-pool': {
+        signs:
+          'Requests wait in a service with an idle CPU, also those that need nothing slow. Its log may name a pool.',
+        remedy:
+          'Find what holds the connections or workers, and switch it off. A larger pool or more replicas buy time.',
+      },
+      'cold-cache': {
+        signs: 'The cache runs, but the service behind it gets far more calls than before, for the same requests.',
+        remedy: 'Shed load until the cache has filled. Don’t restart the cache: that empties it again.',
+      },
+      'bad-change': {
+        signs: 'The trouble began with a deployment or a changed setting, and only where that change arrived.',
+        remedy: 'Roll it back first, and find the bug later. Compare times and places: most changes are innocent.',
+      },
+      'stuck-worker': {
+        signs: 'Requests succeed, but the work that follows them isn’t done. A worker’s log and links are quiet.',
+        remedy: 'Restart the worker. Don’t restart its queue, which may lose the waiting jobs.',
+      },
+      'stuck-clients': {
+        signs: 'After a failover, callers still use the former primary. Writes fail, and reads may work.',
+        remedy: 'Restart the callers, or close their connections, so that they look for the new primary.',
+      },
+      duplicates: {
+        signs: 'Requests succeed, but users report that something happened twice. A link has more calls than requests.',
+        remedy: 'Stop the retries of the call that writes, or give it an idempotency key.',
+      },
     } satisfies Record<ServiceCause, { signs: string; remedy: string }>,
   },
 

@@ -1,0 +1,116 @@
+/**
+ * The score of a drill. Each part is judged apart, so that a wrong diagnosis doesn't spoil the rest. The damage counts
+ * most, because clicks can't improve it: it compares the trainee with the same drill in which nobody acted, and with
+ * the remedy by the book.
+ */
+import { totalRatePerS } from '@shared/plan/load/loads'
+import type { Plan } from '@shared/plan/plan'
+import {
+  type Answer,
+  type Debrief,
+  entriesOf,
+  HINT_POINTS,
+  isVisibleToUsers,
+  meantCause,
+  type PartScore,
+} from '@shared/run/drills/drill'
+import { type DrillCause, type Incident, isRightFor, kindOf } from '@shared/run/figures/diagnosis'
+import { placeShare } from './places'
+
+const OF = { declare: 20, diagnosis: 30, damage: 40, process: 10 } as const
+
+/** A declaration this soon after the first visible sign gets all points, and none after the later time. */
+const [PROMPT_MS, LATE_MS] = [30_000, 180_000]
+/**
+ * If acting could save less than an outage of this length, the drill is calm, and only what the trainee adds counts.
+ */
+const NEGLIGIBLE_OUTAGE_S = 5
+/** In a calm drill, damage like an outage of this length loses all points. */
+const NEEDLESS_OUTAGE_S = 30
+
+type Known = Pick<Debrief, 'truth' | 'answers' | 'signals' | 'entries' | 'damage' | 'onsetMs'>
+
+export function scoreOf(drill: Known, plan: Plan, incidents: readonly Incident[]): PartScore[] {
+  const isFelt = drill.truth.some((fault) => fault.isFelt)
+  return [
+    { part: 'declare', earned: declarePoints(drill, isFelt), of: OF.declare },
+    { part: 'diagnosis', earned: diagnosisPoints(drill, isFelt, incidents, plan), of: OF.diagnosis },
+    { part: 'damage', earned: damagePoints(drill, plan), of: OF.damage },
+    { part: 'process', earned: processPoints(drill), of: OF.process },
+  ]
+}
+
+/** Returns the points out of 100. Parts that can't be judged don't count. */
+export function totalOf(parts: readonly PartScore[]): number {
+  const judged = parts.filter(({ earned }) => earned !== null)
+  const sum = (of: (part: PartScore) => number): number => judged.reduce((all, part) => all + of(part), 0)
+  return Math.round((100 * sum(({ earned }) => earned!)) / sum((part) => part.of))
+}
+
+/**
+ * Without an incident, not declaring one is right. An alarm before the first fault is a false one, whatever comes
+ * later.
+ */
+function declarePoints({ entries, signals, onsetMs }: Known, isFelt: boolean): number {
+  const declared = entriesOf(entries, 'declared')[0]
+  if (!isFelt) return declared ? 0 : OF.declare
+  if (!declared || (onsetMs !== null && declared.atMs < onsetMs)) return 0
+  const visibleMs = signals.find(isVisibleToUsers)?.atMs ?? onsetMs ?? 0
+  const left = 1 - (declared.atMs - visibleMs - PROMPT_MS) / (LATE_MS - PROMPT_MS)
+  return Math.round(OF.declare * Math.min(1, Math.max(0, left)))
+}
+
+/**
+ * A third each for the kind of the problem, its place and its cause. With several faults, each counts equally, and one
+ * of the author's answers counts for all of them. If users felt nothing, "nothing is wrong" is right too.
+ */
+function diagnosisPoints(
+  { entries, truth, answers = [] }: Known,
+  isFelt: boolean,
+  incidents: readonly Incident[],
+  plan: Plan,
+): number {
+  const suspected = entriesOf(entries, 'hypothesis').at(-1)?.hypothesis.causes
+  if (suspected === undefined) return 0
+  if (suspected.length === 0) return isFelt ? 0 : OF.diagnosis
+  const shareOf = (causeFor: (said: DrillCause) => DrillCause | null, nodes: readonly string[]): number =>
+    Math.max(...suspected.map((said) => rightShare(said, causeFor(said.cause), nodes, plan)))
+  const shares = truth
+    .filter((fault) => fault.isFelt || !isFelt)
+    .map((fault) => shareOf((said) => meantCause(said, fault, incidents), fault.nodes))
+  const ofFaults = shares.reduce((sum, share) => sum + share, 0) / Math.max(1, shares.length)
+  return Math.round(
+    OF.diagnosis * Math.max(ofFaults, ...answers.map(({ cause, nodes }) => shareOf(() => cause, nodes))),
+  )
+}
+
+function rightShare(said: Answer, cause: DrillCause | null, nodes: readonly string[], plan: Plan): number {
+  if (cause === null) return 0
+  const isKind = kindOf(said.cause) === kindOf(cause)
+  return ((isKind ? 1 : 0) + (isRightFor(said.cause, cause) ? 1 : 0) + placeShare(said.nodes, nodes, plan)) / 3
+}
+
+/**
+ * All points for the damage of the remedy by the book, none for that of an unattended cluster, and less than none for
+ * more.
+ */
+function damagePoints({ damage: { trainee, reference } }: Known, plan: Plan): number | null {
+  if (reference === null) return null
+  const { unattended, byTheBook } = reference
+  const avoidable = unattended - (byTheBook ?? 0)
+  const perSecond = totalRatePerS(plan)
+  const isCalm = avoidable < perSecond * NEGLIGIBLE_OUTAGE_S
+  const share = isCalm
+    ? 1 - Math.max(0, trainee - unattended) / (perSecond * NEEDLESS_OUTAGE_S)
+    : (unattended - trainee) / avoidable
+  return Math.round(OF.damage * Math.min(1, Math.max(-1, share)))
+}
+
+/** Points for a hypothesis before the first action; each hint costs some. */
+function processPoints({ entries }: Known): number {
+  const firstAction = entriesOf(entries, 'action')[0]
+  const firstHypothesis = entriesOf(entries, 'hypothesis')[0]
+  const isPlanned =
+    firstAction === undefined || (firstHypothesis !== undefined && firstHypothesis.atMs <= firstAction.atMs)
+  return (isPlanned ? OF.process : 0) - HINT_POINTS * entriesOf(entries, 'hint').length
+}

@@ -1,0 +1,47 @@
+/** The right diagnoses of a drill: the causes of its faults, those that look the same, and its author's answers. */
+import { has } from '@shared/plan/capabilities'
+import type { Plan } from '@shared/plan/plan'
+import { serviceOf } from '@shared/plan/topology/services'
+import type { Answer, Debrief } from '@shared/run/drills/drill'
+import type { DrillCause, TruthRow } from '@shared/run/figures/diagnosis'
+import type { FaultRecord } from '@shared/run/report'
+import { placesOf } from './places'
+
+export function truthOf(row: TruthRow, records: readonly FaultRecord[], plan: Plan): Debrief['truth'][number] {
+  const { id, fault, fromMs, toMs, isFelt } = row
+  const parameters = records.find((record) => record.id === id)?.parameters ?? []
+  const written = Object.fromEntries(parameters.map(({ name, value }) => [name, value]))
+  const alike = has(plan, 'services') ? alikeOf(row, written, plan) : []
+  // The diagnosis can't find a bad change, so the catalogue has no cause for a deployment.
+  const cause = fault === 'deploy' ? 'bad-change' : row.cause
+  return { id, fault, cause, ...(alike.length > 0 && { alike }), nodes: placesOf(row, plan), fromMs, toMs, isFelt }
+}
+
+export const answersOf = ({ drill }: Plan): Answer[] =>
+  (drill?.answers ?? []).map(({ cause, at }) => ({ cause, nodes: at === null ? [] : [at] }))
+
+/**
+ * Returns the other causes whose signs a trainee on services sees too. The calls, status, log and CPU of a service tell
+ * all further pairs apart: a busy one answers late for its status, and one behind a slow link doesn't.
+ */
+function alikeOf({ cause, nodes }: TruthRow, written: Record<string, string>, { cluster }: Plan): DrillCause[] {
+  switch (cause) {
+    case 'pause':
+      return nodes.some((node) => serviceOf(cluster, node)?.isWorker) ? ['no-answer', 'stuck-worker'] : ['no-answer']
+    case 'no-answer':
+      return ['partition']
+    // A caller can't tell whether the service or the network has reset its connection.
+    case 'partition':
+      return written['mode'] === 'refuse' ? ['error-answers'] : []
+    case 'error-answers':
+      return written['as'] === 'reset' ? ['partition'] : []
+    // No tool shows the size of an answer.
+    case 'bandwidth':
+      return ['latency']
+    // No tool shows the other processes of the machine.
+    case 'machine':
+      return ['cpu']
+    default:
+      return []
+  }
+}
