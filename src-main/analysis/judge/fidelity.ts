@@ -150,14 +150,32 @@ function stallMsMax(run: TimedRun, process: string, fromMs: number): number | nu
 
 /** Returns the largest change between two samples of the clocks' difference, while load ran; null without samples. */
 function suspendedMsMax(run: TimedRun): number | null {
-  let [longest, before] = [null as number | null, null as number | null]
-  for (const sample of run.labSamples) {
-    const { skewMs } = sample
-    if (skewMs === undefined) continue
-    if (before !== null && isDuringLoad(sample, run)) longest = Math.max(longest ?? 0, Math.abs(skewMs - before))
-    before = skewMs
-  }
-  return longest
+  return skewChanges(run).reduce<number | null>((longest, { ms }) => Math.max(longest ?? 0, ms), null)
+}
+
+/** A time in which the lab did nothing, and the sample that reports it. */
+interface Stall {
+  atMs: number
+  ms: number
+}
+
+function skewChanges(run: TimedRun): Stall[] {
+  const samples = run.labSamples.filter(({ skewMs }) => skewMs !== undefined)
+  return samples.flatMap((sample, i) =>
+    i > 0 && isDuringLoad(sample, run)
+      ? { atMs: sample.atMs, ms: Math.abs(sample.skewMs! - samples[i - 1]!.skewMs!) }
+      : [],
+  )
+}
+
+/** Returns the stalls of the lab's processes and of the host that exceed their limits. */
+export function stallsOf(run: TimedRun): Stall[] {
+  const isGated = (process: string): boolean =>
+    process === 'engine' || process === 'generator' || FORWARDER.test(process)
+  const stalls = run.labSamples.flatMap(({ process, atMs, loopLagMsMax: ms }) =>
+    ms !== null && ms > STALL_LIMIT_MS && isGated(process) ? { atMs, ms } : [],
+  )
+  return [...stalls, ...skewChanges(run).filter(({ ms }) => ms > SUSPENDED_LIMIT_MS)]
 }
 
 const isDuringLoad = ({ atMs }: TimedLabSample, { hasLoad, horizonMs }: TimedRun): boolean =>

@@ -7,6 +7,7 @@ import type { WorkloadConfig } from '../../workload/protocol'
 import { KeysToRead, readKeys } from './keys'
 import { type ReadingContext, readChecks } from './readings'
 import { Subjects } from './subjects'
+import { CheckWatch, isWatched } from './watch'
 
 export interface ReadBackContext extends Omit<ReadingContext, 'nodes'> {
   /** the node to ask for keys; null = any that answers */
@@ -19,6 +20,7 @@ export interface ReadBackContext extends Omit<ReadingContext, 'nodes'> {
 export class ReadBack {
   private readonly keys: KeysToRead
   private readonly subjects: Subjects | null
+  private watching: CheckWatch | null = null
 
   constructor(
     capabilities: readonly Capability[],
@@ -43,14 +45,28 @@ export class ReadBack {
     }
   }
 
+  /** Reads the checks of single requests during the load, instead of afterwards. `endWatch` returns their readings. */
+  watch(context: ReadBackContext): void {
+    if (this.subjects?.workload.checks!.some(isWatched))
+      this.watching = new CheckWatch(this.subjects, { ...context, nodes: this.nodesOf(context) })
+  }
+
+  async endWatch(): Promise<CheckReading[]> {
+    return (await this.watching?.finish()) ?? []
+  }
+
   /** Call it when the last request has settled. */
   async read(context: ReadBackContext): Promise<{ operations: OperationRecord[]; readings: CheckReading[] }> {
     const { config, keys, subjects } = this
-    const ofLoad = config.groups[0]!.nodes
-    const nodes = [...ofLoad, ...context.nodes.filter(({ id }) => !ofLoad.some((node) => node.id === id))]
+    const checks = subjects?.workload.checks!.filter((check) => !this.watching || !isWatched(check))
     return {
       operations: await readKeys(config, keys.all(), context.now, context.leader, context.onBroken),
-      readings: subjects ? await readChecks(subjects, { ...context, nodes }) : [],
+      readings: subjects ? await readChecks(subjects, { ...context, nodes: this.nodesOf(context) }, checks) : [],
     }
+  }
+
+  private nodesOf({ nodes }: ReadBackContext): ReadBackContext['nodes'] {
+    const ofLoad = this.config.groups[0]!.nodes
+    return [...ofLoad, ...nodes.filter(({ id }) => !ofLoad.some((node) => node.id === id))]
   }
 }

@@ -3,23 +3,18 @@
  * the end of the load, and once more then. So the last reading of a violation always begins after that time.
  */
 import { setTimeout as delay } from 'node:timers/promises'
-import { message } from '@shared/languages/message'
 import type { Message } from '@shared/languages/text'
 import { EXPIRY_MARGIN_MS } from '@shared/plan/expectations/plan-check'
 import type { CheckReading } from '@shared/run/records/check-reading'
-import { addressOf, type DeclaredCheck, placeholdersIn } from '@shared/system/checks/check'
+import type { DeclaredCheck } from '@shared/system/checks/check'
 import type { Secrets } from '@shared/system/texts/secrets'
 import type { ClientNode } from '../../workload/client'
-import { type Finding, NamedReader } from '../../workload/named/reader'
-import { valueText } from '../../workload/named/template'
+import { NamedReader } from '../../workload/named/reader'
 import type { Data } from '../cluster/data'
-import { withoutSecrets } from '../processes/logs'
-import { Questions } from './questions'
-import type { RequestCheck, Subject, Subjects } from './subjects'
+import { Asker, type Item, type ReadCheck } from './asker'
+import type { Subjects } from './subjects'
 
-const say = message.declaredChecks.found
-
-const AT_ONCE = 8
+export const AT_ONCE = 8
 const PAUSE_MS = 250
 const THROTTLED_PAUSE_MS = 1_000
 /** A service may still be starting, so what is unreadable is tried for this much longer. */
@@ -30,7 +25,6 @@ const UNREADABLE_MAX = 16
 const READING_MS_MAX = 30_000
 /** how long a check that nobody has written may wait to tell a loss from an expiry */
 const AGEING_MS_MAX = 15_000
-const LABEL_CHARS = 80
 
 export interface ReadingContext {
   /** where the requests of checks go */
@@ -62,21 +56,9 @@ export async function readChecks(
   }
 }
 
-/** One thing to ask about. `finally` has one without a subject. */
-interface Item {
-  subject: Subject | null
-  /** null = it was not asked yet */
-  last: CheckReading | null
-  /** Each of its readings goes to the next replica, since one of them may lack what another one has. */
-  turn: number
-  /** its last reading got a 429 */
-  isThrottled: boolean
-}
-
 class CheckReader {
-  private readonly questions: Questions
+  private readonly asker: Asker
   private readonly items: Item[]
-  private readonly isDoubtful: boolean
   /** Nobody has asked for an implied check, so it gives up sooner, and at the first 429. */
   private readonly isImplied: boolean
   /** until when, after the load, what is unreadable is tried again */
@@ -85,13 +67,13 @@ class CheckReader {
   private wasThrottled = false
 
   constructor(
-    private readonly check: Exclude<DeclaredCheck, { kind: 'one-call' }>,
+    private readonly check: ReadCheck,
     subjects: Subjects,
-    private readonly reader: NamedReader,
+    reader: NamedReader,
     private readonly context: ReadingContext,
     private readonly endNs: number,
   ) {
-    this.questions = new Questions(reader, context.data)
+    this.asker = new Asker(check, subjects, reader, context.data)
     this.items = (check.kind === 'finally' ? [null] : subjects.of(check)).map((subject, turn) => ({
       subject,
       last: null,
@@ -100,7 +82,6 @@ class CheckReader {
     }))
     this.isImplied = check.kind === 'effect' && check.isImplied === true
     this.patienceMs = (this.isImplied ? 0 : check.withinMs) + PATIENCE_MS
-    this.isDoubtful = check.kind === 'effect' && subjects.isDoubtful(check)
   }
 
   async readAll(): Promise<CheckReading[]> {
@@ -136,44 +117,10 @@ class CheckReader {
   }
 
   private async read(item: Item): Promise<void> {
-    const { check, context } = this
-    const { subject, last } = item
-    const [atNs, waitedMs] = [Math.round(context.now()), this.waitedMs()]
-    const { found, why, rows, isDoubled, isThrottled = false } = await this.find(subject, item.turn++)
-    item.isThrottled = isThrottled
-    this.wasThrottled ||= isThrottled
-    if (isThrottled) await delay(THROTTLED_PAUSE_MS)
+    const { found } = await this.asker.read(item, Math.round(this.context.now()), this.waitedMs())
+    this.wasThrottled ||= item.isThrottled
+    if (item.isThrottled) await delay(THROTTLED_PAUSE_MS)
     else this.unreadableInRow = found === 'unreadable' ? this.unreadableInRow + 1 : 0
-    const missedNs = last?.missedNs ?? (found === 'fails' ? atNs : undefined)
-    item.last = {
-      name: check.name,
-      atNs,
-      waitedMs,
-      found,
-      ...(why !== undefined && { why: typeof why === 'string' ? withoutSecrets(why) : why }),
-      ...(subject && { request: last?.request ?? this.requestOf(subject) }),
-      ...(missedNs !== undefined && { missedNs }),
-      ...(isDoubled && { isDoubled }),
-      ...(rows !== undefined && { rows }),
-      ...(subject?.reissuedNs !== undefined && { reissuedNs: subject.reissuedNs }),
-    }
-  }
-
-  private async find(
-    subject: Subject | null,
-    turn: number,
-  ): Promise<Pick<CheckReading, 'found' | 'why' | 'rows'> & Pick<Finding, 'isDoubled' | 'isThrottled'>> {
-    const { check, questions } = this
-    const values = subject?.values ?? new Map()
-    if (check.kind === 'one-row')
-      return subject!.isReplaced ? { found: 'unreadable', why: say.sharedValues } : questions.count(check.asks, values)
-    if (subject?.isDeleted) return { found: 'excused' }
-    const finding: Finding = await questions.ask(check.asks, values, turn)
-    if (finding.found !== 'fails' || check.kind !== 'effect') return finding
-    if (subject!.isReplaced && !finding.isGone) return { found: 'excused' }
-    if (this.isDoubtful) return { found: 'unreadable', why: say.tooMany }
-    // Nobody has said that the content stays as it is.
-    return this.isImplied && !finding.isGone ? { found: 'excused' } : finding
   }
 
   /**
@@ -189,17 +136,6 @@ class CheckReader {
     if (dueNs <= left.last!.atNs || dueNs - this.context.now() > AGEING_MS_MAX * 1e6) return
     await this.until((dueNs - this.endNs) / 1e6 + 1)
     if (!this.context.isHalted()) await this.read(left)
-  }
-
-  private requestOf({ values, outcome, startNs, settledNs }: Subject): NonNullable<CheckReading['request']> {
-    const { asks } = this.check as RequestCheck
-    const { requests } = this.reader
-    const telling = (names: string[]): string[] => names.filter((one) => values.has(one) && !requests.isCredential(one))
-    const [names = []] = [addressOf(asks), placeholdersIn(asks)].map(telling).filter((some) => some.length > 0)
-    const text = names.map((name) => `${name}=${valueText(values.get(name)!)}`).join(', ')
-    // It is shortened only afterwards, because half a secret would not be recognized.
-    const label = withoutSecrets(requests.secrets.scrub(text)).replace(/\p{Cc}+/gu, ' ')
-    return { label: label.slice(0, LABEL_CHARS), outcome, startNs, settledNs }
   }
 
   private waitedMs(): number {

@@ -28,7 +28,9 @@ export interface Subject extends Sent {
 }
 
 export class Subjects {
-  private readonly sent: Sent[] = []
+  private sent: Sent[] = []
+  /** what the forgotten requests were looked up by, for the checks that count rows */
+  private readonly forgotten = new Set<string>()
   private chars = 0
   /** some requests were left out, so it is unknown what they have deleted */
   private isFull = false
@@ -40,8 +42,19 @@ export class Subjects {
     this.isFull ||= this.sent.length >= REQUESTS_MAX || this.chars >= CHARS_MAX
     if (this.isFull) return
     const values = valuesFrom(remembered)
-    for (const value of values.values()) this.chars += valueText(value).length
+    this.chars += charsOf(values)
     this.sent.push({ op, outcome, startNs, settledNs, values })
+  }
+
+  /** Drops the requests that have settled before this time. */
+  forget(beforeNs: number): void {
+    const counting = (this.workload.checks ?? []).filter((check) => check.kind === 'one-row')
+    for (const sent of this.sent.filter(({ settledNs }) => settledNs < beforeNs)) {
+      this.chars -= charsOf(sent.values)
+      for (const check of counting)
+        if (check.each === sent.op) this.forgotten.add(keyOf(check, addressOf(check.asks), sent))
+    }
+    this.sent = this.sent.filter(({ settledNs }) => settledNs >= beforeNs)
   }
 
   /** Whether a request that was left out may have deleted or replaced something. */
@@ -59,12 +72,11 @@ export class Subjects {
     const address = addressOf(check.asks)
     const needed = placeholdersIn(check.asks).filter((name) => Object.hasOwn(request.keep, name))
     const own = this.sent.filter(({ op, values }) => op === check.each && needed.every((name) => values.has(name)))
-    const keyOf = ({ values }: Sent): string => JSON.stringify(address.map((name) => values.get(name) ?? null))
-    const alike = Map.groupBy(own, keyOf)
+    const alike = Map.groupBy(own, (sent) => keyOf(check, address, sent))
     const deleted = this.deleted(check)
     const isIssued = address.some((name) => Object.hasOwn(request.keep, name) && request.keep[name]!.kind !== 'sent')
     const isLogin = (name: string): boolean => isOfSetup(name, requests) && !address.includes(name)
-    const subjects = [...alike.values()].flatMap((group) => {
+    const subjects = [...alike].flatMap(([key, group]) => {
       const acting = group.filter(({ outcome }) => outcome !== 'fail')
       // A PUT replaces what was there, unless it had certainly ended before the other one began.
       const ends = acting.map((one) => ({ one, ns: one.outcome === 'ok' ? one.settledNs : Infinity }))
@@ -76,7 +88,7 @@ export class Subjects {
         )
         const isReplaced =
           check.kind === 'one-row'
-            ? group.length > 1
+            ? group.length > 1 || this.forgotten.has(key)
             : request.http?.method === 'PUT' && latest.some(({ one, ns }) => one !== sent && ns >= sent.startNs)
         return [{ ...sent, isDeleted, isReplaced, reissuedNs: isIssued ? group[index + 1]?.settledNs : undefined }]
       })
@@ -116,3 +128,9 @@ export class Subjects {
     return new Map(others.map((one) => [one.name, usedUpBy(one)] as const).filter(([, names]) => names.length > 0))
   }
 }
+
+const charsOf = (values: Values): number =>
+  [...values.values()].reduce<number>((sum, value) => sum + valueText(value).length, 0)
+
+const keyOf = (check: RequestCheck, address: readonly string[], { values }: Sent): string =>
+  JSON.stringify([check.name, ...address.map((name) => values.get(name) ?? null)])

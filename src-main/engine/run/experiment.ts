@@ -15,7 +15,7 @@ import type { OperationRecord } from '@shared/run/records/operation'
 import { HELD_BACK } from '../../workload/api'
 import { keepsCredentials } from '../../workload/named/credentials'
 import type { WorkloadConfig } from '../../workload/protocol'
-import { ReadBack } from '../checks/read-back'
+import { ReadBack, type ReadBackContext } from '../checks/read-back'
 import type { Cluster } from '../cluster/cluster'
 import type { LinkUse } from '../cluster/link-use'
 import type { ClusterListener } from '../cluster/listener'
@@ -233,6 +233,7 @@ export class Experiment {
     })
     const loadStartNs = this.generator!.start(clock, this.context.plan.phases.warmupMs)
     source.loadStartNs = loadStartNs
+    if (source.isDrill) this.toRead!.watch(this.readingContext())
     await this.until(0)
     if (!halt.reason) journal.event({ atNs: loadStartNs, kind: 'load-start' })
   }
@@ -311,11 +312,19 @@ export class Experiment {
 
   /** Reads what the checks ask for, and records it. */
   async readBack(): Promise<void> {
-    const { cluster, toRead } = this
-    const { fail, halt, journal, lab, plan, recorder } = this.context
+    const { toRead } = this
+    const { journal, plan, recorder } = this.context
     if (!toRead?.isNeeded) return
     journal.step(has(plan, 'register') ? say.steps.readBack : message.declaredChecks.reading)
-    const { operations, readings } = await toRead.read({
+    const { operations, readings } = await toRead.read(this.readingContext())
+    recorder.add('operations', operations)
+    recorder.add('readings', readings)
+  }
+
+  private readingContext(): ReadBackContext {
+    const { cluster } = this
+    const { fail, halt, lab } = this.context
+    return {
       nodes: cluster.nodes.map(({ id, http }) => ({ id, port: http })),
       leader: cluster.leader()?.id ?? null,
       data: cluster.system.data,
@@ -323,17 +332,16 @@ export class Experiment {
       isHalted: () => halt.reason !== null,
       onBroken: fail,
       onCredential: lab.hide,
-    })
-    recorder.add('operations', operations)
-    recorder.add('readings', readings)
+    }
   }
 
   /** Undoes all faults and ends the load, at the same time: requests in flight settle sooner without faults. */
   async breakOff(): Promise<void> {
-    const { source } = this.context
+    const { recorder, source } = this.context
     this.monitor?.stop()
     const undone = endTogether(source.faults.map(({ active }) => active))
-    if (source.loadStartNs !== null) await this.finishLoad()
+    if (source.loadStartNs !== null)
+      await this.finishLoad().finally(async () => recorder.add('readings', await this.toRead!.endWatch()))
     await undone
   }
 

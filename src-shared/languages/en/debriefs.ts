@@ -3,7 +3,7 @@ import type { FaultFamily } from '../../plan/faults/fault'
 import type { DrillAction } from '../../plan/templates/drill-actions'
 import type { DrillPart, Lookout, Signal } from '../../run/drills/drill'
 import type { Roles } from '../../run/drills/game-day'
-import { listed } from './grammar'
+import { listed, plural } from './grammar'
 import { duration } from './numbers'
 
 const AGO = new Intl.RelativeTimeFormat('en')
@@ -18,6 +18,11 @@ export const debriefs = {
   points: (total: number) => `${total} of 100 points`,
   void: 'VOID',
   voidSentence: (reason: string) => `The lab failed, not you. ${reason} This drill doesn’t count.`,
+  noEffect: 'The fault had no effect.',
+  disturbed: (reason: string, points: number) =>
+    `The lab was disturbed. ${reason} The drill counts, because that ${points === 0 ? 'doesn’t change your score' : `changes your score by at most ${plural(points, 'point')}`}.`,
+  notYetFelt: 'Users had noticed nothing yet.',
+  unfinished: 'You ended the drill before the problem was over, so you get no points for damage avoided.',
   early: 'You ended the drill before anything could happen, so it doesn’t count.',
   calm: 'No action was needed: users noticed nothing.',
   harmed: 'No action was needed, and what you did affected users.',
@@ -48,7 +53,7 @@ export const debriefs = {
     you: 'You',
     nobody: 'Nobody',
     byTheBook: 'The known remedy, at its planned time',
-    note: 'Each request that was not good, in a second outside the objective, is one user who waited for a second. The two references were measured with the same drill beforehand.',
+    note: 'Each request that was not good, in a second outside the objective, is one user who waited for a second. So is each request that violates a check of the data. The two references were measured with the same drill beforehand.',
     none: (run: string) =>
       `What would have happened without you was not measured for this drill, so the damage doesn’t count. \`faultline drill ${run} --measure\` measures it for the next time.`,
   },
@@ -58,6 +63,7 @@ export const debriefs = {
     fault: (fault: string, where: string) => `: ${fault}${where === '' ? '' : ` on ${where}`} begins`,
     signals: {
       requests: () => 'Requests are outside the objective',
+      harm: (check) => `A request succeeds, but violates the check ${check}. No graph shows this`,
       page: (slo) => `Page: ${slo}`,
       ticket: (slo) => `Ticket: ${slo}`,
       leader: (node) => `${node} becomes leader`,

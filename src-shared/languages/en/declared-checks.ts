@@ -78,6 +78,10 @@ export const declaredChecks = {
     notTimed: 'The time that each one took was not measured.',
     missing: (missing: number, of: number, each: string, waitedMs: number, found: string) =>
       `${count(missing)} of ${plural(of, `acknowledged ${each} request`)} still lacked ${missing === 1 ? 'its' : 'their'} effect ${duration(waitedMs)} after the load (${found}).`,
+    late: (late: number, of: number, each: string, waitedMs: number, found: string) =>
+      `${count(late)} of ${plural(of, `acknowledged ${each} request`)} still lacked ${late === 1 ? 'its' : 'their'} effect ${duration(waitedMs)} after the answer (${found}).`,
+    allWhenRead: (requests: number, each: string) =>
+      `No effect was missing for ${plural(requests, `acknowledged ${each} request`)}.`,
     countedTwice: (doubled: number, of: number, each: string, found: string) =>
       `For ${count(doubled)} of ${plural(of, `acknowledged ${each} request`)}, a count that should be 1 was higher (${found}).`,
     mayExpire: (missing: number, of: number, each: string) =>

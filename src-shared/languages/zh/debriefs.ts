@@ -11,6 +11,11 @@ export const debriefs: typeof en.debriefs = {
   points: (total) => `${total} 分（满分 100）`,
   void: '作废',
   voidSentence: (reason) => `实验环境出了问题，与你无关。${reason}本次演练不计分。`,
+  noEffect: '故障没有生效。',
+  disturbed: (reason, points) =>
+    `实验环境受到了干扰。${reason}这${points === 0 ? '不影响你的得分' : `对得分的影响不超过 ${points} 分`}，因此本次演练有效。`,
+  notYetFelt: '用户当时还没有受到影响。',
+  unfinished: '问题还没解决你就结束了演练，因此“减少损失”不得分。',
   early: '还没等到事情发生，你就结束了演练，因此不计分。',
   calm: '本来就不用处理：用户没有受到影响。',
   harmed: '本来不用处理，但你的操作影响了用户。',
@@ -36,7 +41,7 @@ export const debriefs: typeof en.debriefs = {
     you: '你的处理',
     nobody: '无人处理',
     byTheBook: '在预定时间按标准做法处理',
-    note: '在服务不达标的每一秒里，每个异常请求算一位用户白等了一秒。两个参照值是事先用同一场演练测出来的。',
+    note: '在服务不达标的每一秒里，每个异常请求算一位用户白等了一秒。违反数据检查的请求也同样计算。两个参照值是事先用同一场演练测出来的。',
     none: (run) =>
       `这场演练还没测过“无人处理”时的损失，所以这一项不计分。运行 \`faultline drill ${run} --measure\` 测一次，下次就有了。`,
   },
@@ -46,6 +51,7 @@ export const debriefs: typeof en.debriefs = {
     fault: (fault, where) => `：${fault}${where === '' ? '' : ` 在 ${where} 上`}开始生效`,
     signals: {
       requests: () => '请求开始不达标',
+      harm: (check) => `有请求成功了，却违反了检查 ${check}。图表上看不出来`,
       page: (slo) => `紧急告警：${slo}`,
       ticket: (slo) => `工单告警：${slo}`,
       leader: (node) => `${node} 成为 leader`,

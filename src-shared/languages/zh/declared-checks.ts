@@ -74,6 +74,9 @@ export const declaredChecks: typeof en.declaredChecks = {
     notTimed: '没有测量每个请求各用了多久。',
     missing: (missing, of, each, waitedMs, found) =>
       `${count(of)} 个已确认的 ${each} 请求中，有 ${count(missing)} 个在负载结束 ${duration(waitedMs)} 后仍未生效（${found}）。`,
+    late: (late, of, each, waitedMs, found) =>
+      `${count(of)} 个已确认的 ${each} 请求中，有 ${count(late)} 个在响应 ${duration(waitedMs)} 后仍未生效（${found}）。`,
+    allWhenRead: (requests, each) => `${count(requests)} 个已确认的 ${each} 请求都已生效。`,
     countedTwice: (doubled, of, each, found) =>
       `${count(of)} 个已确认的 ${each} 请求中，有 ${count(doubled)} 个的计数本应为 1，实际却更大（${found}）。`,
     mayExpire: (missing, of, each) =>

@@ -14,7 +14,7 @@ const causeText = (cause: Debrief['truth'][number]['cause']): string =>
 
 export function debrief({ drill }: ReportModel): Section | null {
   if (!drill) return null
-  const { total, why, parts, cause, remedy, lesson } = drill
+  const { total, why, parts, cause, remedy, lesson, disturbance } = drill
   const felt = drill.truth.filter(({ isFelt }) => isFelt)
   // An author's answer names the problem, and the faults may only have triggered it.
   const answer = drill.answers?.[0]
@@ -23,7 +23,9 @@ export function debrief({ drill }: ReportModel): Section | null {
     felt.length === 0
       ? drill.damage.trainee > 0 && drill.entries.some(({ what }) => what === 'action')
         ? say.harmed
-        : say.calm
+        : drill.damage.isUnfinished
+          ? say.notYetFelt
+          : say.calm
       : grammar.sentences(
           problems.map((one) => say.felt(causeText(one.cause), grammar.and(one.nodes), moment(one.fromMs))),
         )
@@ -62,6 +64,10 @@ export function debrief({ drill }: ReportModel): Section | null {
           end: say.over[why ?? 'null'],
         },
     drill.void?.kind !== 'early' && { kind: 'figures', figures },
+    total !== null && drill.damage.isUnfinished && drill.damage.reference && note(say.unfinished),
+    total !== null &&
+      disturbance &&
+      note(say.disturbed(words.outcome.asSentences([translated(disturbance.reason)]), disturbance.points)),
     known.length > 0 && facts(known),
   ])
 }
@@ -136,7 +142,7 @@ function entryMoment(entry: Debrief['entries'][number], isFirst: boolean): Momen
 const UNSEEN_MS = 60_000
 
 function unseen({ signals, entries }: Debrief): Moment[] {
-  const first = signals.find(({ kind }) => kind !== 'leader')
+  const first = signals.find(({ kind }) => kind !== 'leader' && kind !== 'harm')
   if (!first) return []
   const reactedMs =
     entries.find(

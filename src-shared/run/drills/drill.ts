@@ -145,19 +145,27 @@ export interface PartScore {
 /** When something could first be noticed, and where. */
 export interface Signal {
   atMs: number
-  kind: 'requests' | 'page' | 'ticket' | 'leader' | 'node-down' | 'evidence'
-  /** node or alert; '' = the kind is enough */
+  /** `harm`: a request got a good answer, but a check found its data wrong. No graph shows that */
+  kind: 'requests' | 'harm' | 'page' | 'ticket' | 'leader' | 'node-down' | 'evidence'
+  /** node, alert or check; '' = the kind is enough */
   text: Text
   /** only for the kind `evidence` */
   evidence?: Evidence
 }
 
-/** Whether the signal tells that users are affected. */
-export const isVisibleToUsers = ({ kind }: Signal): boolean => kind === 'requests' || kind === 'page'
+/** Returns when a trainee could first know that users are affected. Of harm to data, only their messages tell. */
+export function firstSignMs({ entries, signals }: Pick<Debrief, 'entries' | 'signals'>): number | undefined {
+  const harmMs = signals.find(({ kind }) => kind === 'harm')?.atMs
+  const signs = [
+    ...signals.filter(({ kind }) => kind === 'requests' || kind === 'page'),
+    ...entriesOf(entries, 'message').filter(({ atMs }) => atMs >= (harmMs ?? Infinity)),
+  ]
+  return signs.length > 0 ? Math.min(...signs.map(({ atMs }) => atMs)) : harmMs
+}
 
 /** Returns the time from the first visible sign to the declaration; null = either is missing. */
 export function declaredAfterMs({ entries, signals }: Debrief): number | null {
-  const visibleMs = signals.find(isVisibleToUsers)?.atMs
+  const visibleMs = firstSignMs({ entries, signals })
   const declaredMs = entries.find(({ what }) => what === 'declared')?.atMs
   return visibleMs === undefined || declaredMs === undefined ? null : Math.max(0, Math.round(declaredMs - visibleMs))
 }
@@ -176,6 +184,32 @@ export function meantCause(
 ): DrillCause | null {
   const isStuck = incidents.some(({ findings }) => findings.some((found) => found.cause === 'stuck-clients'))
   return alike.includes(said) || (isStuck && said === 'stuck-clients') ? said : cause
+}
+
+/** A drill counts if a disturbance can have changed its total by at most this. */
+export const UNCERTAIN_POINTS_MAX = 5
+
+/**
+ * Returns why the two runs of a reference can't be used; null = they can. A disturbance may leave a tenth of the
+ * avoidable damage uncertain, which is 4 points, or as much as the users of two seconds.
+ *
+ * @param tolerated a reason for a void run that doesn't count here
+ */
+export function whyNoReference(
+  unattended: Debrief,
+  byTheBook: Debrief | null,
+  ratePerS: number,
+  tolerated: Text,
+): Text | null {
+  const runs = byTheBook ? [unattended, byTheBook] : [unattended]
+  const failures = runs.flatMap((run) => (run.void?.kind === 'lab' ? [run.void.reason] : []))
+  const disturbances = runs.flatMap((run) => run.disturbance ?? []).sort((a, b) => b.damage - a.damage)
+  const uncertain = disturbances.reduce((sum, { damage }) => sum + damage, 0)
+  const avoidable = unattended.damage.trainee - (byTheBook?.damage.trainee ?? 0)
+  const isUncertain = uncertain > Math.max(avoidable / 10, 2 * ratePerS)
+  return (
+    failures.find((reason) => String(reason) !== String(tolerated)) ?? (isUncertain ? disturbances[0]!.reason : null)
+  )
 }
 
 /** The key figures of a drill, for lists. */
@@ -218,7 +252,14 @@ export interface Debrief {
   signals: Signal[]
   /** everything that the trainee was told and did, oldest first */
   entries: (DrillEntry & { atMs: number })[]
-  damage: { trainee: number; reference: DrillReference | null }
+  damage: {
+    trainee: number
+    reference: DrillReference | null
+    /** present if the trainee ended the drill while users were affected, or before that could show */
+    isUnfinished?: true
+  }
+  /** present if the lab disturbed the run: by how much its delays can have changed the damage and the total */
+  disturbance?: { reason: Text; damage: number; points: number }
   parts: PartScore[]
   /** 0…100, or below zero; null = the drill is void */
   total: number | null

@@ -19,6 +19,8 @@ export interface CheckReading {
   atNs: number
   /** the time from the end of the load until then */
   waitedMs: number
+  /** present in a drill, which doesn't wait for the end of the load: `waitedMs` counts from the request's answer */
+  isDuringLoad?: true
   found: Found
   /** what was found instead, or why nothing was */
   why?: Text

@@ -7,11 +7,13 @@ import { parseDescription } from '@shared/system/parse'
 import { Questions } from '../../../src-main/engine/checks/questions'
 import { readChecks } from '../../../src-main/engine/checks/readings'
 import { Subjects } from '../../../src-main/engine/checks/subjects'
+import { CheckWatch } from '../../../src-main/engine/checks/watch'
 import type { Data } from '../../../src-main/engine/cluster/data'
 import { parseReadings, readingLines } from '../../../src-main/engine/elsewhere/readings'
 import { prepareNamed } from '../../../src-main/workload/named/prepare'
 import type { NamedReader } from '../../../src-main/workload/named/reader'
 import { NamedSender } from '../../../src-main/workload/named/sender'
+import { until } from '../../until'
 import { type Reply, serviceOf } from '../workload/named-setup'
 import { judged } from './judged'
 
@@ -35,6 +37,11 @@ async function runOf(text: string, reply: Reply) {
     nodes,
     async send(...names: string[]) {
       for (const name of names) await sender.send(name, 20_000)
+    },
+    watch() {
+      const now = () => operations.at(-1)!.settled_ns + (performance.now() - beganMs) * 1e6
+      const beganMs = performance.now()
+      return new CheckWatch(subjects, { nodes, now, onBroken: () => undefined })
     },
     async check(isHalted = () => false) {
       const now = () => performance.now() * 1e6
@@ -73,6 +80,27 @@ it('names the acknowledged request whose effect is gone, and no other', async ()
   const { readings, ...result } = await run.check()
   expect(result).toMatchObject({ verdict: 'violated', violations: 1, examples: [{ request: 'id=2' }] })
   expect(readings.find(({ found }) => found === 'fails')!.waitedMs).toBeGreaterThanOrEqual(100)
+})
+
+it('during the load, finds an effect that was late although it is there in the end', async () => {
+  const { stored, reply } = orders()
+  let reads = 0
+  const run = await runOf(ORDERS, (...request) => {
+    if (request[0].method === 'GET') reads++
+    return reply(...request)
+  })
+  await run.send('order', 'order')
+  stored.delete('/orders/1')
+  const watch = run.watch()
+  await until('both were read', () => reads === 2)
+  stored.add('/orders/1')
+  await run.send('order')
+  const readings = await watch.finish()
+  expect(Object.fromEntries(readings.map(({ request, found }) => [request!.label, found]))).toEqual({
+    'id=1': 'fails',
+    'id=2': 'holds',
+    'id=3': 'holds',
+  })
 })
 
 it('waits for an effect that comes late, and asks with the values that the request has sent', async () => {

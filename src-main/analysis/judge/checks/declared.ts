@@ -30,7 +30,7 @@ const readingsOf = ({ name }: PlanCheck, { run }: History): CheckReading[] =>
   run.readings.filter((reading) => reading.name === name)
 
 /** A reading before `within` has passed proves nothing: the run was stopped before the next one. */
-const isViolation = ({ found, waitedMs }: CheckReading, { withinMs }: PlanCheck): boolean =>
+export const isViolation = ({ found, waitedMs }: CheckReading, { withinMs }: PlanCheck): boolean =>
   found === 'fails' && waitedMs >= withinMs
 
 function judgeFinally(check: PlanCheck, history: History): Conclusion {
@@ -47,6 +47,7 @@ function judgeEffects(check: PlanCheck, history: History): Conclusion {
   const acknowledged = history.run.requests.filter(({ op, outcome }) => op === each && outcome === 'ok').length
   const of = Math.max(acknowledged, readings.length)
   const spans = faultSpans(history)
+  const isDuringLoad = readings.some((one) => one.isDuringLoad)
   // A service that gave the same id twice even before the first fault does so on purpose.
   const firstFaultNs = (spans[0]?.fromMs ?? Infinity) * 1e6
   const isReissueUsual = readings.some(({ reissuedNs = Infinity }) => reissuedNs < firstFaultNs)
@@ -71,7 +72,7 @@ function judgeEffects(check: PlanCheck, history: History): Conclusion {
     const byDoubling = Map.groupBy(missing, ({ isDoubled }) => isDoubled === true)
     const [lost, doubled] = [byDoubling.get(false), byDoubling.get(true)]
     const summary = sentences([
-      ...(lost ? [say.missing(lost.length, of, each, waitedMs, commonest(lost)!)] : []),
+      ...(lost ? [(isDuringLoad ? say.late : say.missing)(lost.length, of, each, waitedMs, commonest(lost)!)] : []),
       ...(doubled ? [say.countedTwice(doubled.length, of, each, commonest(doubled)!)] : []),
       ...where,
       ...rest,
@@ -80,7 +81,9 @@ function judgeEffects(check: PlanCheck, history: History): Conclusion {
   }
   if (of === 0) return { ...counts, verdict: 'unknown', summary: say.noneAcknowledged(each) }
   if (counts.unread > 0 || holding.length === 0) return { ...counts, verdict: 'unknown', summary: sentences(rest) }
-  const all = [say.all(holding.length, each, lateMsOf(holding)), ...(check.later ? [say.notTimed] : [])]
+  const all = isDuringLoad
+    ? [say.allWhenRead(holding.length, each)]
+    : [say.all(holding.length, each, lateMsOf(holding)), ...(check.later ? [say.notTimed] : [])]
   return { ...counts, verdict: 'ok', summary: sentences([...all, ...rest]) }
 }
 
@@ -124,7 +127,7 @@ const lateMsOf = (holding: readonly CheckReading[]): number | null =>
   holding.reduce<number | null>((ms, one) => (one.missedNs === undefined ? ms : Math.max(ms ?? 0, one.waitedMs)), null)
 
 function whyUnread(readings: readonly CheckReading[], { run }: History): Text {
-  const isStopped = run.closing?.end !== 'COMPLETED'
+  const isStopped = run.closing?.end !== 'COMPLETED' || readings.some(({ isDuringLoad }) => isDuringLoad)
   const otherwise: Message = isStopped ? say.stopped : readings.length === 0 ? say.noReadings : say.noTime
   return commonest(readings.filter(({ found }) => found === 'unreadable')) ?? otherwise
 }

@@ -13,7 +13,7 @@ import { ranElsewhere } from '@shared/run/report'
 import { firstIndex } from '@shared/stats/search'
 import type { Interval } from '../intervals'
 import type { Request } from '../requests'
-import type { TimedCall } from '../timed-run'
+import type { TimedCall, TimedRun } from '../timed-run'
 import type { Conclusion, History } from './checker'
 import { faultSpans, placed } from './near-faults'
 
@@ -23,16 +23,10 @@ const { sentences } = message.grammar
 export function judgeCalls(check: PlanCheck, history: History): Conclusion {
   const { run, completeUntilNs } = history
   const [each, link, name] = [check.each!, check.link!, check.call!]
-  const requests = run.requests.filter(({ op, attempts }) => op === each && attempts > 0)
+  const requests = sentFor(check, run)
   const of = requests.length
   if (ranElsewhere(run.header)) return { of, unread: of, verdict: 'unknown', summary: say.callsElsewhere }
-  const matches = isRoute(name) ? routeMatcher(name) : statementMatcher(name)
-  const all: TimedCall[] = []
-  for (const call of run.calls) {
-    const isCounted = call.link === link && call.atMs >= 0 && call.atMs * 1e6 <= completeUntilNs
-    if (isCounted && call.request !== undefined && matches(call.request)) all.push(call)
-  }
-  all.sort((a, b) => a.atMs - b.atMs)
+  const all = callsOf(check, run, completeUntilNs)
   const done = onceForEachKey(all.filter(isAccepted))
   const possible = onceForEachKey(all.filter((call) => !isRefused(call)))
   const sentMs = requests.map((one) => one.dueMs).sort((a, b) => a - b)
@@ -74,6 +68,29 @@ export function judgeCalls(check: PlanCheck, history: History): Conclusion {
     )
   })
   return mayHide ? unknown(sentences([counted, say.someMadeNone])) : { ...counts, verdict: 'ok', summary: counted }
+}
+
+/** Returns the calls that were one too many, of a check that is violated. */
+export function excessCalls(check: PlanCheck, run: TimedRun): TimedCall[] {
+  const sentMs = sentFor(check, run).map(({ dueMs }) => dueMs)
+  return beyond(
+    onceForEachKey(callsOf(check, run, Infinity).filter(isAccepted)),
+    sentMs.sort((a, b) => a - b),
+  )
+}
+
+const sentFor = ({ each }: PlanCheck, { requests }: TimedRun): Request[] =>
+  requests.filter(({ op, attempts }) => op === each && attempts > 0)
+
+/** Returns the calls that the check counts, in order. */
+function callsOf({ link, call: name }: PlanCheck, run: TimedRun, untilNs: number): TimedCall[] {
+  const matches = isRoute(name!) ? routeMatcher(name!) : statementMatcher(name!)
+  const all: TimedCall[] = []
+  for (const call of run.calls) {
+    const isCounted = call.link === link && call.atMs >= 0 && call.atMs * 1e6 <= untilNs
+    if (isCounted && call.request !== undefined && matches(call.request)) all.push(call)
+  }
+  return all.sort((a, b) => a.atMs - b.atMs)
 }
 
 /**

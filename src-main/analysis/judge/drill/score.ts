@@ -8,9 +8,10 @@ import type { Plan } from '@shared/plan/plan'
 import {
   type Answer,
   type Debrief,
+  type DrillReference,
   entriesOf,
   HINT_POINTS,
-  isVisibleToUsers,
+  firstSignMs,
   meantCause,
   type PartScore,
 } from '@shared/run/drills/drill'
@@ -55,7 +56,7 @@ function declarePoints({ entries, signals, onsetMs }: Known, isFelt: boolean): n
   const declared = entriesOf(entries, 'declared')[0]
   if (!isFelt) return declared ? 0 : OF.declare
   if (!declared || (onsetMs !== null && declared.atMs < onsetMs)) return 0
-  const visibleMs = signals.find(isVisibleToUsers)?.atMs ?? onsetMs ?? 0
+  const visibleMs = firstSignMs({ entries, signals }) ?? onsetMs ?? 0
   const left = 1 - (declared.atMs - visibleMs - PROMPT_MS) / (LATE_MS - PROMPT_MS)
   return Math.round(OF.declare * Math.min(1, Math.max(0, left)))
 }
@@ -90,20 +91,21 @@ function rightShare(said: Answer, cause: DrillCause | null, nodes: readonly stri
   return ((isKind ? 1 : 0) + (isRightFor(said.cause, cause) ? 1 : 0) + placeShare(said.nodes, nodes, plan)) / 3
 }
 
+/** Whether acting could save next to nothing. */
+export const isCalm = ({ unattended, byTheBook }: DrillReference, plan: Plan): boolean =>
+  unattended - (byTheBook ?? 0) < totalRatePerS(plan) * NEGLIGIBLE_OUTAGE_S
+
 /**
  * All points for the damage of the remedy by the book, none for that of an unattended cluster, and less than none for
- * more.
+ * more. Ending the drill avoids no damage.
  */
-function damagePoints({ damage: { trainee, reference } }: Known, plan: Plan): number | null {
+function damagePoints({ damage: { trainee, reference, isUnfinished } }: Known, plan: Plan): number | null {
   if (reference === null) return null
   const { unattended, byTheBook } = reference
-  const avoidable = unattended - (byTheBook ?? 0)
-  const perSecond = totalRatePerS(plan)
-  const isCalm = avoidable < perSecond * NEGLIGIBLE_OUTAGE_S
-  const share = isCalm
-    ? 1 - Math.max(0, trainee - unattended) / (perSecond * NEEDLESS_OUTAGE_S)
-    : (unattended - trainee) / avoidable
-  return Math.round(OF.damage * Math.min(1, Math.max(-1, share)))
+  const share = isCalm(reference, plan)
+    ? 1 - Math.max(0, trainee - unattended) / (totalRatePerS(plan) * NEEDLESS_OUTAGE_S)
+    : (unattended - trainee) / (unattended - (byTheBook ?? 0))
+  return Math.round(OF.damage * Math.min(isUnfinished ? 0 : 1, Math.max(-1, share)))
 }
 
 /** Points for a hypothesis before the first action; each hint costs some. */

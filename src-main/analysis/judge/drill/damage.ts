@@ -1,0 +1,85 @@
+/**
+ * The damage that users felt, in user-seconds: in each second outside the objective, every request that was not good
+ * stands for a user who waited for that second. A request whose data was harmed is not good. Requests that were never
+ * sent because the trainee reduced the load count too: those users were turned away.
+ */
+import { totalRatePerS } from '@shared/plan/load/loads'
+import type { Plan } from '@shared/plan/plan'
+import { SHED_FACTOR } from '@shared/plan/templates/drill-actions'
+import { objectiveOf } from '@shared/run/figures/slo'
+import { binService, goodRatio } from '../bins'
+import type { Interval } from '../intervals'
+import { type Good, type Request, requestsIn } from '../requests'
+import type { TimedRun } from '../timed-run'
+import type { Harm } from './harm'
+
+const SECOND_MS = 1_000
+/** The end of a drill is judged by this time before it. */
+export const ENDING_MS = 3_000
+
+export interface Damage {
+  userSeconds: number
+  /** the due time of the first bad answer that counts; null = there was none */
+  firstBadMs: number | null
+  /** in the order in which they were due */
+  harmed: (Harm & { dueMs: number })[]
+  /** users were still affected at the end of the incident */
+  isLasting: boolean
+}
+
+export function damageOf(
+  run: TimedRun,
+  plan: Plan,
+  good: Good,
+  harm: ReadonlyMap<Request, Harm>,
+  incident: Interval,
+): Damage {
+  const requests = requestsIn(run.requests, incident)
+  const bad = badOutsideObjective(requests, plan, good, incident)
+  // A user notices a double charge however well the others were served in that second.
+  const harmed = requests
+    .flatMap((request) => (harm.has(request) ? { ...harm.get(request)!, dueMs: request.dueMs } : []))
+    .sort((a, b) => a.dueMs - b.dueMs)
+  const ending = { fromMs: Math.max(incident.fromMs, incident.toMs - ENDING_MS), toMs: incident.toMs }
+  const lastBad = requestsIn(bad, ending).length + turnedAway(run, plan, ending)
+  const tolerated = (1 - objectiveOf(plan)) * requestsIn(requests, ending).length
+  return {
+    userSeconds: Math.round(bad.length + harmed.length + turnedAway(run, plan, incident)),
+    firstBadMs: bad.length === 0 ? null : bad.reduce((first, { dueMs }) => Math.min(first, dueMs), Infinity),
+    harmed,
+    isLasting: lastBad > tolerated || harmed.some(({ sinceMs }) => sinceMs >= ending.fromMs),
+  }
+}
+
+/** Returns the bad requests of the seconds in which less than the objective's ratio of the requests was good. */
+function badOutsideObjective(requests: readonly Request[], plan: Plan, good: Good, interval: Interval): Request[] {
+  const seconds = binService(requests, good, SECOND_MS, interval)
+  return requests.filter(
+    (request) =>
+      !good(request) &&
+      goodRatio(seconds, Math.floor((request.dueMs - interval.fromMs) / SECOND_MS))! < objectiveOf(plan),
+  )
+}
+
+/**
+ * Returns how many requests the trainee kept from being sent: the share by which the load was reduced, for as long as
+ * that lasted.
+ */
+function turnedAway(run: TimedRun, plan: Plan, { fromMs, toMs }: Interval): number {
+  const ended = new Map(
+    run.events.flatMap((event) =>
+      event.kind === 'drill' && event.entry.what === 'action-ended' ? [[event.entry.id, event.atMs] as const] : [],
+    ),
+  )
+  return run.events.reduce((sum, event) => {
+    if (
+      event.kind !== 'drill' ||
+      event.entry.what !== 'action' ||
+      event.entry.action !== 'shed-load' ||
+      event.entry.refused !== null
+    )
+      return sum
+    const lastsMs = Math.min(toMs, ended.get(event.entry.id) ?? toMs) - Math.max(fromMs, event.atMs)
+    return sum + (Math.max(0, lastsMs) / SECOND_MS) * totalRatePerS(plan) * (1 - SHED_FACTOR)
+  }, 0)
+}
