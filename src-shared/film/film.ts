@@ -13,6 +13,7 @@ import { nearFaultText } from '../result/sections/declared-checks'
 import { type LogLine, logLines } from '../result/words/events'
 import { omissionsOf, reasonText, whyNoLogs } from '../result/words/logs'
 import { byteCount, factor } from '../result/words/numbers'
+import { withoutActions } from '../run/drills/without-actions'
 import { hasCalls } from '../run/figures/impact'
 import type { BadRequests } from '../run/figures/bad-requests'
 import { failedShareOf } from '../run/figures/response'
@@ -82,7 +83,7 @@ export interface FilmServices {
 
 /** @param logs more lines than the result has */
 export function filmOf(model: ReportModel, logs = model.logs): Film {
-  const { report, timeline, faults, planText, badRequests } = model
+  const { report, timeline, faults, planText, badRequests } = withoutActions(model)
   const { fromMs, toMs, nodes, leadership, bins } = timeline
   const ids = nodes.map(({ id }) => id)
   const services = filmServicesOf(timeline, planText)

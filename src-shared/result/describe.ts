@@ -4,6 +4,7 @@
  */
 import { words } from '../languages'
 import { translated } from '../languages/translated'
+import { withoutActions } from '../run/drills/without-actions'
 import { had, ranElsewhere, type ShownCapability } from '../run/report'
 import { code, type Document, partsOf, type Section } from './document'
 import { deletedRecords, judgedAgain } from './sections/afterwards'
@@ -92,7 +93,8 @@ const parts: readonly (readonly [id: string, question: string | null, sections: 
   ['records', words.questions.records, [faultDetails, events]],
 ]
 
-export function describeRun(model: ShownModel): Document {
+export function describeRun(recorded: ShownModel): Document {
+  const model = withoutActions(recorded)
   const { report, startedAt } = model
   return {
     title: translated(report.plan.title),

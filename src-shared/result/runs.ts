@@ -7,6 +7,7 @@ import { inBoth } from '../languages/shipped'
 import type { Message } from '../languages/text'
 import { translated } from '../languages/translated'
 import { declaredAfterMs } from '../run/drills/drill'
+import { isAction } from '../run/drills/without-actions'
 import { hadLoad, type ReportModel, type RunFigures, type RunSummary, type Verdict } from '../run/report'
 import type { StudyKind } from '../run/studies/study'
 import { type Cell, plain, cellText, type Tone, toneSigns } from './document'
@@ -52,7 +53,8 @@ export const systemText = (system = 'faultline'): string =>
 
 /** Returns the key figures that the list keeps of a report. */
 export function figuresOf({ report, drill }: Pick<ReportModel, 'report' | 'drill'>): RunFigures {
-  const longest = headlineRecovery(report)
+  const faults = report.faults.filter(({ id }) => !drill || !isAction(id))
+  const longest = headlineRecovery({ ...report, faults })
   return {
     availability: report.availability?.requests ?? null,
     p99_ms: report.latency_ms?.p99 ?? null,
@@ -60,7 +62,7 @@ export function figuresOf({ report, drill }: Pick<ReportModel, 'report' | 'drill
     recovery: longest?.kind ?? (hadLoad(report) ? 'no faults' : 'not measured'),
     recovery_ms:
       longest?.kind === 'restored' ? longest.ms : longest?.kind === 'not restored' ? longest.atLeastMs : null,
-    faults: [...new Set(report.faults.map(({ fault }) => fault))],
+    faults: [...new Set(faults.map(({ fault }) => fault))],
     drill: drill ? { drill: drill.drill, points: drill.total, declared_ms: declaredAfterMs(drill) } : null,
   }
 }

@@ -94,7 +94,7 @@ describe('a project with a page', () => {
     const going = sandbox.start(['drill', plan, '--trust', '--json'], { FAULTLINE_TEST_DRILL_HEALTHY_MS: '2000' })
     await until(
       'the outage shows',
-      () => going.stderr().includes('no answer from pay') || going.child.exitCode !== null,
+      () => /NOT SERVING|DEGRADED/.test(going.stderr()) || going.child.exitCode !== null,
     )
     going.child.stdin!.write('declare\nsuspect crash pay\nrestart pay\ndone\n')
     const { stdout, stderr } = await going.ended

@@ -31,6 +31,8 @@ interface WatchedObjective {
 interface WatchedRule {
   rule: AlertRule
   isFiring: boolean
+  /** the last step at which both windows exceeded its burn rate */
+  burningStep: number
   /** highest burn rate over the long window; null = the window was never full */
   peak: number | null
   /**
@@ -39,13 +41,21 @@ interface WatchedRule {
   lackedRequests: boolean
 }
 
+/**
+ * A person reads the alerts of a drill, so one that burns again within this time is the same alert. It keeps firing for
+ * this long, as with `keep_firing_for` in Prometheus.
+ */
+const KEEP_FIRING_MS = 10_000
+
 export class AlertWatch {
+  private readonly keepFiringMs: number
   private readonly fromMs: number
   private readonly objectives: WatchedObjective[]
   /** number of steps that were evaluated */
   private done = 0
 
-  constructor(plan: Plan) {
+  constructor(plan: Plan, isDrill = false) {
+    this.keepFiringMs = isDrill ? KEEP_FIRING_MS : 0
     this.fromMs = plan.phases.warmupMs
     this.objectives = plan.slos.map((slo) => ({
       slo: slo.name,
@@ -53,7 +63,13 @@ export class AlertWatch {
       good: goodBySlo(slo),
       valid: [0],
       bad: [0],
-      rules: rulesFor(slo, plan).map((rule) => ({ rule, isFiring: false, peak: null, lackedRequests: false })),
+      rules: rulesFor(slo, plan).map((rule) => ({
+        rule,
+        isFiring: false,
+        burningStep: -Infinity,
+        peak: null,
+        lackedRequests: false,
+      })),
     }))
   }
 
@@ -106,8 +122,9 @@ export class AlertWatch {
       const long = burnOver(settled, step, rule.longMs, objective)
       const short = burnOver(settled, step, rule.shortMs, objective)
       const isLongBurning = (long.rate ?? 0) > rule.burn
-      const isFiring = isLongBurning && (short.rate ?? 0) > rule.burn
       const hasFewRequests = short.valid < ALERT_EVENTS_MIN
+      if (!hasFewRequests && isLongBurning && (short.rate ?? 0) > rule.burn) watched.burningStep = step
+      const isFiring = (step - watched.burningStep) * ALERT_STEP_MS <= this.keepFiringMs
       watched.peak = Math.max(watched.peak ?? 0, long.rate ?? 0)
       watched.lackedRequests ||= hasFewRequests && isLongBurning
       if (hasFewRequests || isFiring === watched.isFiring) return []
@@ -155,8 +172,9 @@ interface JudgedAlerts {
 }
 
 /** Determines from the records which alerts fired, in the same way as the engine does during the run. */
-export function judgeAlerts(plan: Plan, { requests, horizonMs }: TimedRun): JudgedAlerts {
-  const watch = new AlertWatch(plan)
+export function judgeAlerts(plan: Plan, { requests, events, horizonMs }: TimedRun): JudgedAlerts {
+  const isDrill = events.some(({ kind }) => kind === 'drill')
+  const watch = new AlertWatch(plan, isDrill)
   watch.add(requests)
   const alerts: AlertResult[] = []
   for (const { atMs, slo, rule, severity, state } of watch.judgeUntil(horizonMs)) {

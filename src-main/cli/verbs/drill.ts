@@ -145,13 +145,13 @@ export function findDrill(
 
 /**
  * Prints what an operator can see: each message, alert and outcome of an action, and a line whenever the state changes,
- * and regularly.
+ * and regularly. That line says only what users see.
  */
 function statusPrinter(print: (line: string) => void): (frame: LiveFrame) => void {
   let nextMs = 0
   let last = ''
   const told = new Set<string>()
-  return ({ nowMs, state, reason, isLed, leader, load, requests, nodes, alerts, drill: live, ended }) => {
+  return ({ nowMs, state, reason, load, requests, alerts, drill: live, ended }) => {
     if (ended || nowMs < 0) return
     const news = [
       ...(live?.messages ?? []).map(({ from, text }) =>
@@ -169,21 +169,18 @@ function statusPrinter(print: (line: string) => void): (frame: LiveFrame) => voi
     ]
     for (const line of news.filter((one) => !told.has(one) && told.add(one)))
       print(`${moment(nowMs).padStart(8)}  ${line}`)
-    const down = nodes.filter((node) => node.state === 'down').map(({ id }) => id)
-    const now = `${state}${leader?.node ?? ''}${down.join()}`
-    if (now === last && nowMs < nextMs) return
-    last = now
+    if (state === last && nowMs < nextMs) return
+    last = state
     nextMs = nowMs + STATUS_EVERY_MS
     const { status } = texts.story
     const parts = [
       stateOf({ state, reason }),
-      ...(isLed ? [leader ? say.leads(leader.node) : status.noLeader] : []),
       ...(load.availability === null ? [] : [say.good(share(load.availability))]),
       ...requests.flatMap(({ name, availability, error }) => (error === null ? [] : `${name} ${share(availability)}`)),
       `p99 ${load.p99 === null ? duration(load.max) : liveP99Text(load)}`,
       ...(load.failedP50 === null ? [] : [status.failedAfter(duration(load.failedP50))]),
     ]
-    print(`${moment(nowMs).padStart(8)}  ${[...parts, ...(down.length > 0 ? [say.noAnswer(down)] : [])].join('  ')}`)
+    print(`${moment(nowMs).padStart(8)}  ${parts.join('  ')}`)
   }
 }
 

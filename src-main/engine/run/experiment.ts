@@ -278,7 +278,7 @@ export class Experiment {
   /** Sets the plan that the run follows, with the final length of its warm-up and its final rates. */
   private follow(plan: Plan): void {
     const { journal, source } = this.context
-    this.alerts = new Alerts(plan, planDurationMs(plan), (event) => journal.event(event))
+    this.alerts = new Alerts(plan, planDurationMs(plan), (event) => journal.event(event), source.isDrill)
     this.recovery = plan.phases.untilRecovered ? new RecoveryWatch(plan, this.settledRequests) : null
     this.clientLoad.configure(plan.loads)
     Object.assign(source, { plan, phases: phaseTimes(plan), alerts: this.alerts.recent })

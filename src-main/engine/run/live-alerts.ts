@@ -21,8 +21,9 @@ export class Alerts {
     /** end of the load; later results are ignored */
     private readonly endMs: number,
     private readonly onEvent: (event: RunEvent) => void,
+    isDrill = false,
   ) {
-    this.watch = new AlertWatch(plan)
+    this.watch = new AlertWatch(plan, isDrill)
     this.read = requestReader(plan)
   }
 

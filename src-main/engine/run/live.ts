@@ -186,6 +186,9 @@ export class LiveView {
     const { servedMs } = source.load
     const unservedMs = servedMs === null ? null : nowMs - servedMs
     const objective = objectiveOf(source.plan)
+    // A trainee is told what users see, and has to find the reason.
+    if (source.isDrill)
+      return this.held.update(nowMs, stateOfServices({ down: [], leaderless: null, availability, objective }))
     if (!has(source.plan, 'quorum'))
       return this.held.update(
         nowMs,

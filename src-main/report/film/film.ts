@@ -8,6 +8,7 @@ import { Markup, markup } from '@shared/markup'
 import { inBrief, timelineChart, type TimelineChart } from '@shared/result/charts/timeline'
 import { describeRun } from '@shared/result/describe'
 import { blocksOf, type Document } from '@shared/result/document'
+import { withoutActions } from '@shared/run/drills/without-actions'
 import type { ReportModel } from '@shared/run/report'
 import { htmlOf, type Opening } from '../html'
 import { legend, timelineSvg } from '../timeline-svg'
@@ -18,7 +19,7 @@ const CHART_HEIGHTS = { requests: 50, latency: 64 }
 /** Without load there is nothing to play, so the file has only the report. */
 export function renderFilm(model: ReportModel): string {
   const document = describeRun(model)
-  const chart = timelineChart(model.timeline)
+  const chart = timelineChart(withoutActions(model).timeline, model.drill)
   return htmlOf(document, false, chart && openingOf(model, document, chart, true))
 }
 

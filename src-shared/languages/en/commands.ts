@@ -71,9 +71,7 @@ export const commands = {
       `${name}: ${nodes} nodes (${system}), ${rate} requests per second`,
     objective: (objective: string) => `Objective: ${objective}.`,
     whenOver: 'If you haven’t named the cause yet, do so with `suspect`. `done` shows the debrief.',
-    leads: (node: string) => `${node} leads`,
     good: (share: string) => `${share} good`,
-    noAnswer: (nodes: readonly string[]) => `no answer from ${nodes.join(', ')}`,
     ok: 'OK',
     action: {
       failed: (name: string, reason: string) => `${name}: not possible: ${reason}`,

@@ -8,6 +8,8 @@ export const training = {
     title: 'Graphs of the nodes',
     waiting: 'The first values come in a moment.',
     leader: 'Leader',
+    leads: (node: string) => `${node} leads`,
+    down: (nodes: readonly string[]) => `no answer from ${nodes.join(', ')}`,
     noAnswer: 'no answer',
     scale: (top: string) => `0 to ${top}`,
     caption: (from: string, to: string, at: string) => `From ${from} to ${to}, with the values at ${at}.`,

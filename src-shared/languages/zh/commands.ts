@@ -68,9 +68,7 @@ export const commands: typeof en.commands = {
     service: (name, nodes, system, rate) => `${name}：${nodes} 个节点（${system}），每秒 ${rate} 个请求`,
     objective: (objective) => `SLO：${objective}。`,
     whenOver: '如果还没指出原因，请用 `suspect` 指出。用 `done` 查看复盘。',
-    leads: (node) => `leader ${node}`,
     good: (share) => `可用率 ${share}`,
-    noAnswer: (nodes) => `${nodes.join('、')} 没有响应`,
     ok: '已收到',
     action: {
       failed: (name, reason) => `${name}：无法执行：${reason}`,

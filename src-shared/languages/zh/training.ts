@@ -7,6 +7,8 @@ export const training: typeof en.training = {
     title: '各节点的监控图',
     waiting: '数据马上就到。',
     leader: 'leader',
+    leads: (node) => `leader ${node}`,
+    down: (nodes) => `${nodes.join('、')} 没有响应`,
     noAnswer: '无响应',
     scale: (top) => `0 至 ${top}`,
     caption: (from, to, at) => `时间范围 ${from} 至 ${to}，数值取自 ${at}。`,

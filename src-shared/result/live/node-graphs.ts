@@ -61,7 +61,7 @@ export function readingText({ values, silent }: NodeReading, metric: NodeMetric,
   return metric === 'health' && silent.includes(place) ? say.noAnswer : NONE
 }
 
-/** Returns a reading as aligned lines. The value of a service is below its first replica. */
+/** Returns a reading as aligned lines, and what the window's map shows. The value of a service is below its first replica. */
 export function nodesText(reading: NodeReading, layout: Layout): string {
   const rows = metricRows([reading], layout).map(({ metric, places }) => ({
     id: metric,
@@ -74,5 +74,11 @@ export function nodesText(reading: NodeReading, layout: Layout): string {
     ],
     isBad: false,
   }))
-  return tableText({ head: ['', ...nodeColumns(layout)], rows })
+  const idsOf = (state: string): string[] => layout.nodes.flatMap((node) => (node.state === state ? node.id : []))
+  const down = idsOf('down')
+  return [
+    tableText({ head: ['', ...nodeColumns(layout)], rows }),
+    ...idsOf('leader').map(say.leads),
+    ...(down.length > 0 ? [say.down(down)] : []),
+  ].join('\n')
 }

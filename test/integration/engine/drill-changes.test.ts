@@ -27,12 +27,12 @@ it('begins when its player is ready; a restart does not mend it, and the rollbac
   await say('status orders', /"version":"4\.0"/)
   await say('rollback c3', /Roll back c3 \(orders\): done/)
   await say('status orders', /"version":"3\.8"/)
+  expect(await say('nodes', /Memory.*\n/)).not.toContain('no answer from')
   await say('scale catalog', /Add replicas catalog: in effect/)
   await say('status catalog6', /"ok":true/)
   going.child.stdin!.write('done\n')
 
-  const { stdout, stderr } = await going.ended
-  expect(stderr).not.toMatch(/no answer from catalog4.*\n[^]*Add replicas/)
+  const { stdout } = await going.ended
   const { truth, parts, entries, onsetMs } = JSON.parse(stdout) as Debrief
   expect(truth).toMatchObject([{ id: 'release', cause: 'bad-change', nodes: ['orders'], isFelt: true }])
   expect(parts).toContainEqual({ part: 'diagnosis', earned: 30, of: 30 })

@@ -27,18 +27,22 @@ it('is found, mended, explained and handed back', async () => {
     FAULTLINE_TEST_DRILL_HEALTHY_MS: '3000',
   })
   const say = (command: string): void => void going.child.stdin!.write(`${command}\n`)
-  await until('the outage shows', () => /no answer from n\d, n\d/.test(going.stderr()) || going.child.exitCode !== null)
+  await until('the outage shows', () => going.stderr().includes('NOT SERVING') || going.child.exitCode !== null)
+  expect(going.stderr()).not.toMatch(/no answer from|voters|leads/)
+  await until('the trainee sees the dead nodes', () => {
+    say('nodes')
+    return /no answer from n\d, n\d/.test(going.stderr()) || going.child.exitCode !== null
+  })
   const dead = /no answer from (n\d), (n\d)/.exec(going.stderr())!.slice(1)
   expect(going.stderr()).not.toMatch(/dead-nodes|Two nodes die|majority\./)
   say('declare')
-  say('nodes')
   say(`metrics ${dead[0]}`)
   say(`suspect crash ${dead.join(' ')}`)
   const told = going.stderr().length
   say(`restart ${dead[0]}`)
   await until(
     'the service is back',
-    () => / s {2}SERVING {2}n/.test(going.stderr().slice(told)) || going.child.exitCode !== null,
+    () => / s {2}SERVING {2}/.test(going.stderr().slice(told)) || going.child.exitCode !== null,
   )
   say('done')
   const { stdout, stderr } = await going.ended

@@ -170,6 +170,15 @@ describe('a live frame', () => {
     expect(String(view.frame(2e9).reason)).toBe('50 % of requests failed or are slow; not running: cache')
   })
 
+  it('of a drill says what users see, and not what is down', () => {
+    const { source, view } = started(true)
+    const cache = source.nodes.at(-1)!
+    cache.lives.started(0)
+    cache.state = 'down'
+    source.load.add([operation('browse', 20), operation('browse', 900)], backlog)
+    expect(String(view.frame(1e9).reason)).toBe('50 % of requests failed or are slow')
+  })
+
   it('of a drill doesn’t tell that a replica is paused', () => {
     const { source, view } = started(true)
     source.nodes[3]!.state = 'paused'

@@ -7,9 +7,9 @@ import type { Text } from '@shared/languages/text'
 import { totalRatePerS } from '@shared/plan/load/loads'
 import type { Plan } from '@shared/plan/plan'
 import { drillSectionOf } from '@shared/plan/templates/drill'
-import { ACTION_ID } from '@shared/plan/templates/drill-actions'
 import { WARM_UP_MS_MIN } from '@shared/plan/time/until-steady'
 import { type Debrief, type DrillEntry, entriesOf, type Signal, UNCERTAIN_POINTS_MAX } from '@shared/run/drills/drill'
+import { isAction } from '@shared/run/drills/without-actions'
 import type { ScoredDiagnosis, TruthRow } from '@shared/run/figures/diagnosis'
 import type { FaultRecord, Report } from '@shared/run/report'
 import { disturbancesOf } from '../fidelity'
@@ -47,9 +47,7 @@ export function debriefOf(
   const incident = { fromMs: onsetMs ?? run.phases.faults.fromMs, toMs: over?.atMs ?? run.horizonMs }
   const isEarly = incident.toMs <= incident.fromMs
   // Faults of earlier phases, such as narrow lines, belong to the healthy service.
-  const hidden = diagnosis.truth.filter(
-    ({ id, fromMs }) => fromMs >= run.phases.faults.fromMs && !id.startsWith(ACTION_ID),
-  )
+  const hidden = diagnosis.truth.filter(({ id, fromMs }) => fromMs >= run.phases.faults.fromMs && !isAction(id))
   const isDamaging = reference !== null && !isCalm(reference, plan)
   const showsByMs = incident.fromMs + (reference?.visibleMs ?? 0) + patienceMsOf(plan) + ENDING_MS
 
@@ -71,10 +69,10 @@ export function debriefOf(
   const result = scored(measured, hidden)
 
   const disturbanceOf = (reason: Text): NonNullable<Debrief['disturbance']> => {
-    const isDisturbed = disturbedBy(run, plan, report.fidelity)
+    const isDisturbed = disturbedBy(run, plan, report.fidelity!)
     const undisturbed = new Map([...harm].filter(([request]) => !isDisturbed(request)))
     const least = damageOf(run, plan, (request) => good(request) || isDisturbed(request), undisturbed, incident)
-    const most = { ...measured, userSeconds: measured.userSeconds + report.fidelity.not_sent }
+    const most = { ...measured, userSeconds: measured.userSeconds + report.fidelity!.not_sent }
     const isExplained = least.userSeconds < measured.userSeconds && !isNoticed(least, plan)
     const unfelt = hidden.map((fault) => ({ ...fault, isFelt: false }))
     const bounds = [scored(least, isExplained ? unfelt : hidden), result, scored(most, hidden)]
@@ -113,7 +111,7 @@ const isNoticed = ({ userSeconds }: Damage, plan: Plan): boolean => userSeconds 
  * The analysis of a fault sees no harm to data, and an action can follow a fault so soon that the effect of the fault
  * alone isn't known. Then those faults count that were active when the damage began.
  */
-function withFelt(truth: readonly TruthRow[], damage: Damage, entries: readonly Timed[], plan: Plan): TruthRow[] {
+function withFelt(truth: readonly TruthRow[], damage: Damage, entries: Timed[], plan: Plan): TruthRow[] {
   const actions = entriesOf(entries, 'action')
   const isUnexplained = isNoticed(damage, plan) && !truth.some(({ isFelt }) => isFelt)
   const harm = damage.harmed.find(({ dueMs }) => actions.every(({ atMs }) => Math.abs(atMs - dueMs) > NEAR_ACTION_MS))
