@@ -4,6 +4,7 @@
  */
 import { ACTION_ID } from '../../plan/templates/drill-actions'
 import type { DeclaredResult } from '../figures/declared-checks'
+import type { ImpactRow } from '../figures/impact'
 import type { LogEntry, Report, ReportModel } from '../report'
 
 export const isAction = (id: string | null): boolean => id?.startsWith(ACTION_ID) ?? false
@@ -35,7 +36,7 @@ function reportWithout(report: Report): Report {
   return {
     ...report,
     faults: report.faults.filter(isFault),
-    ...(impact && { impact: impact.filter(isOfFault) }),
+    ...(impact && { impact: impact.filter(isOfFault).map(rowWithout) }),
     ...(aftermath && { aftermath: aftermath.filter(isOfFault) }),
     ...(links && { links: links.map((link) => ({ ...link, periods: link.periods.filter(isOfFault) })) }),
     ...(goodput && { goodput: { ...goodput, stretches: goodput.stretches.filter(isOfFault) } }),
@@ -44,6 +45,11 @@ function reportWithout(report: Report): Report {
     ...(skipped_stops && { skipped_stops: skipped_stops.filter(isOfFault) }),
     ...(lab_failovers && { lab_failovers: lab_failovers.filter(isOfFault) }),
   }
+}
+
+function rowWithout({ with: all = [], ...row }: ImpactRow): ImpactRow {
+  const others = all.filter((id) => !isAction(id))
+  return others.length > 0 ? { ...row, with: others } : row
 }
 
 const checkWithout = (check: DeclaredResult): DeclaredResult => ({
