@@ -9,9 +9,10 @@ import { z } from 'zod'
 import type { Measuring } from '@shared/api/drills'
 import { FaultlineError } from '@shared/failure'
 import { message } from '@shared/languages/message'
+import type { Text } from '@shared/languages/text'
 import { parsePlan } from '@shared/plan/parse'
 import { drillTitle, GAME_DAY_PACE, type Pace, playedPace } from '@shared/plan/templates/drill'
-import { type Debrief, type DrillReference, drillReference } from '@shared/run/drills/drill'
+import { type Debrief, type DrillReference, drillReference, whyNoReference } from '@shared/run/drills/drill'
 import { replaceFile } from '../../output/write'
 import type { Archive } from '../archive'
 import { systemsFrom } from '../plans'
@@ -127,19 +128,15 @@ export async function measureReference(
     onRun?.(session.run, unplayed)
     const { model } = await session.run.execute()
     await archive.delete([session.run.id]).catch(() => undefined) // another run may be measuring; then it stays in the list
-    const failure = model.report.invalid.find((reason) => String(reason) !== String(CONCURRENT))
-    if (!model.drill?.why || model.report.end === 'ERRORED' || failure !== undefined)
-      throw new FaultlineError(
-        'instrument',
-        message.debriefs.errors.notMeasured(failure ?? message.judging.runFailed),
-        message.debriefs.errors.closePrograms,
-      )
+    if (!model.drill?.why) throw notMeasured(message.judging.runFailed)
     return model.drill
   }
   const unattended = await play('unattended')
   const { plan } = parsePlan(drill.text, systemsFrom('.'))
   const hasRemedy = (plan?.drill?.steps.length ?? 0) > 0
   const byTheBook = hasRemedy ? await play('by-the-book') : null
+  const failure = whyNoReference(unattended, byTheBook, drill.brief.requestsPerS, CONCURRENT)
+  if (failure !== null) throw notMeasured(failure)
   const onsetMs = unattended.onsetMs ?? 0
   const since = (kind: 'requests' | 'page'): number | null => {
     const signal = unattended.signals.find((one) => one.kind === kind)
@@ -153,6 +150,9 @@ export async function measureReference(
     pageMs: since('page'),
   }
 }
+
+const notMeasured = (reason: Text): FaultlineError =>
+  new FaultlineError('instrument', message.debriefs.errors.notMeasured(reason), message.debriefs.errors.closePrograms)
 
 /** Measures and stores a reference for the window, which shows its progress and can stop it. */
 export class ReferenceMeasurement {

@@ -4,11 +4,14 @@
  */
 import { readdirSync, readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import { has } from '@shared/plan/capabilities'
+import { capabilitiesOf, has } from '@shared/plan/capabilities'
 import { totalRatePerS } from '@shared/plan/load/loads'
 import { parsePlan } from '@shared/plan/parse'
-import { drillActions } from '@shared/plan/templates/drill-actions'
+import type { Plan } from '@shared/plan/plan'
+import { actionsFor, drillActions, subjectsOf } from '@shared/plan/templates/drill-actions'
+import { controlsOf } from '@shared/plan/templates/drill-controls'
 import type { DrillReference } from '@shared/run/drills/drill'
+import { descriptionFor } from '@shared/system/in-plan'
 import { systemsFrom } from '../../../src-main/engine/plans'
 import { mistakesIn } from '../plan/mistakes'
 
@@ -24,8 +27,15 @@ const drills = readdirSync(folder)
   })
 const needAction = drills.filter(({ drill }) => drill.steps.length > 0)
 
-/** Faults that a trainee can use. */
-const remedies = new Set(Object.values(drillActions).flatMap((action) => action.faults('n1').map(({ fault }) => fault)))
+/** Returns the faults that a trainee can use. */
+function remediesIn(plan: Plan): string[] {
+  const controls = controlsOf(plan, descriptionFor(plan, systemsFrom(folder)), [])
+  return actionsFor(capabilitiesOf(plan)).flatMap((action) =>
+    (subjectsOf(action, ['n1'], controls) ?? ['']).flatMap((subject) =>
+      drillActions[action].faults(subject, undefined, controls).map(({ fault }) => fault),
+    ),
+  )
+}
 
 it('are twelve or more on four levels, on both systems, and a third of them needs no action', () => {
   expect(drills.length).toBeGreaterThanOrEqual(12)
@@ -53,7 +63,7 @@ describe.each(drills)('$id', ({ plan, drill }) => {
   it('has a remedy that the trainee could apply, and leaves time to find it', () => {
     const onsetMs = Math.min(...plan.timeline.map(({ atMs }) => atMs))
     for (const { fault, atMs } of drill.steps) {
-      expect([...remedies]).toContain(fault)
+      expect(remediesIn(plan)).toContain(fault)
       expect(atMs - onsetMs).toBeGreaterThanOrEqual(25_000)
     }
   })

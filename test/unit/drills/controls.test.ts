@@ -84,7 +84,7 @@ it.each([
 })
 
 it('every drill that ships can wait for its players, and be a game day', () => {
-  const { found, unreadable } = bundledDrills()
+  const { found, unreadable } = bundledDrills('resources/drills')
   expect(unreadable).toEqual([])
   for (const { brief, text: own } of found)
     for (const pace of [SLOWEST_PACE, GAME_DAY_PACE]) expect(drillPlan(own, systems, 1, pace), brief.id).not.toBeNull()
