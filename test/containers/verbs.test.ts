@@ -92,10 +92,7 @@ describe('a project with a page', () => {
       'timeline: [{ id: dead, at: 0s, for: 60s, fault: crash, target: pay }]',
     )
     const going = sandbox.start(['drill', plan, '--trust', '--json'], { FAULTLINE_TEST_DRILL_HEALTHY_MS: '2000' })
-    await until(
-      'the outage shows',
-      () => /NOT SERVING|DEGRADED/.test(going.stderr()) || going.child.exitCode !== null,
-    )
+    await until('the outage shows', () => /NOT SERVING|DEGRADED/.test(going.stderr()) || going.child.exitCode !== null)
     going.child.stdin!.write('declare\nsuspect crash pay\nrestart pay\ndone\n')
     const { stdout, stderr } = await going.ended
     expect(JSON.parse(stdout), stderr).toMatchObject({

@@ -35,6 +35,22 @@ it('a trainee’s restart is no fault in the timeline, the film, the tables or t
   expect(shown(ordinary)).toEqual([true, true, true, true, true])
 })
 
+it.each([
+  ['cache', 25_000],
+  ['orders', 50_190],
+])('a crash of the cache is drawn, after a restart of %s, until %d ms', (node, toMs) => {
+  const { model } = played(planWith(['fault: crash, target: cache']), { hit: [['cache']] })
+  const [crash] = model.timeline.faults
+  model.timeline.faults.push({
+    ...crash!,
+    id: 'action-1',
+    fault: 'restart',
+    targets: [node],
+    effective: [25_000, 26_000],
+  })
+  expect(filmOf(model).faults).toMatchObject([{ fromMs: 20_000, toMs }])
+})
+
 it('a page that fires again within 10 s is the same page, but only in a drill', () => {
   const plan = planWith(['fault: crash, target: cache'])
   const burstsMs = [20_000, 22_000, 24_000, 26_000, 40_000]
