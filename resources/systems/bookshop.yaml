@@ -75,5 +75,5 @@ requests:
   order: { http: POST /orders, json: { book: "${counter}" }, ok: 201, has: { status: confirmed }, keep: id }
   view: { http: "GET /orders/${id}", has: { id: "${id}" } }
 checks:
-  charged-once: { each: order, then: { http: "GET /orders/${id}", has: { charges: 1 } }, within: 5s }
+  charged-once: { each: order, then: { http: "GET /orders/${id}", has: { charges: 1 } }, within: 4s }
   receipt-is-mailed: { each: order, then: { http: "GET /orders/${id}", has: { mailed: true } }, within: 10s, by: mailer }

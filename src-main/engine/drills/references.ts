@@ -12,7 +12,7 @@ import { message } from '@shared/languages/message'
 import type { Text } from '@shared/languages/text'
 import { parsePlan } from '@shared/plan/parse'
 import { drillTitle, GAME_DAY_PACE, type Pace, playedPace } from '@shared/plan/templates/drill'
-import { type Debrief, type DrillReference, drillReference, whyNoReference } from '@shared/run/drills/drill'
+import { type Debrief, type DrillReference, drillReference, type Signal, whyNoReference } from '@shared/run/drills/drill'
 import { replaceFile } from '../../output/write'
 import type { Archive } from '../archive'
 import { systemsFrom } from '../plans'
@@ -138,15 +138,15 @@ export async function measureReference(
   const failure = whyNoReference(unattended, byTheBook, drill.brief.requestsPerS, CONCURRENT)
   if (failure !== null) throw notMeasured(failure)
   const onsetMs = unattended.onsetMs ?? 0
-  const since = (kind: 'requests' | 'page'): number | null => {
-    const signal = unattended.signals.find((one) => one.kind === kind)
+  const since = (...kinds: Signal['kind'][]): number | null => {
+    const signal = unattended.signals.find(({ kind }) => kinds.includes(kind))
     return signal ? Math.round(signal.atMs - onsetMs) : null
   }
   return {
     seed,
     unattended: unattended.damage.trainee,
     byTheBook: byTheBook?.damage.trainee ?? null,
-    visibleMs: since('requests'),
+    visibleMs: since('requests', 'harm'),
     pageMs: since('page'),
   }
 }
