@@ -22,6 +22,7 @@ import { fileNameOf, proposedPath, reportFileName, saveAs } from '../report/save
 import type { Backend } from './backend'
 import { chooseFile, choosePath, openFile, openResults, openSources } from './dialogs'
 import type { ShellHandlers } from './ipc'
+import type { MasterWindow } from './master-window'
 import { paperIn, printPdf } from './pdf'
 import { SavedFiles } from './saved-files'
 
@@ -32,6 +33,7 @@ import { SavedFiles } from './saved-files'
 export function shellHandlers(
   engine: Backend,
   window: () => BrowserWindow | null,
+  master: MasterWindow,
   settings: Pick<ShellHandlers, 'settings:read' | 'settings:change' | 'settings:restart' | 'settings:choose'>,
 ): ShellHandlers {
   const print: Printer = (html) => printPdf(html, paperIn(app.getLocaleCountryCode()))
@@ -86,9 +88,13 @@ export function shellHandlers(
     },
     'drill:start': async (request) => {
       const { source } = request
-      if (!('drill' in source && openedDrills.has(source.drill))) return ask('drill:begin', request)
-      return ask('drill:begin', { ...request, sealed: (await ask('drill:sealed', { source })).content })
+      const isOpened = 'drill' in source && openedDrills.has(source.drill)
+      const sealed = isOpened ? (await ask('drill:sealed', { source })).content : undefined
+      const started = await ask('drill:begin', { ...request, sealed })
+      if (request.isGameDay) master.show()
+      return started
     },
+    'master:hide': () => master.hide(),
     'drill:seal': async (request) => {
       const { name, content } = await ask('drill:sealed', request)
       return save(`${fileNameOf(name)}.${SEALED_EXTENSION}`, (path) => replaceFile(path, content))

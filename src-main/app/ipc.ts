@@ -1,6 +1,6 @@
 /**
- * Answers the page. A request must come from the main frame of the app's own window and page, name a channel that pages
- * can use, and match its schema. The shell handles requests about windows and dialogs, and passes all others on.
+ * Answers the page. A request must come from the main frame of the app's own window and page, name a channel that this
+ * window can use, and match its schema. The shell handles requests about windows and dialogs, and passes all others on.
  */
 import { ipcMain, type BrowserWindow, type IpcMainInvokeEvent } from 'electron'
 import {
@@ -16,6 +16,7 @@ import {
 import { message } from '@shared/languages/message'
 import type { Text } from '@shared/languages/text'
 import { logError } from '../engine/processes/error-log'
+import { mayCall, type WindowName } from './access'
 import type { Backend } from './backend'
 import { CALL_IPC } from './bridge-channels'
 import { ORIGIN } from './pages'
@@ -23,15 +24,18 @@ import { ORIGIN } from './pages'
 /** What the shell itself handles. */
 export type ShellHandlers = Omit<Handlers<'shell'>, 'engine:shutdown'>
 
-/** @param ownWindow the window that may call, or null while there is none */
+/** @param ownWindows returns the windows that may call; null = this one isn't open */
 export function handle(
-  ownWindow: () => BrowserWindow | null,
+  ownWindows: () => Record<WindowName, BrowserWindow | null>,
   handlers: ShellHandlers,
   engine: Pick<Backend, 'call'>,
 ): void {
   ipcMain.handle(CALL_IPC, async (event, channel: unknown, request: unknown): Promise<Result<unknown>> => {
-    if (!isOurs(event, ownWindow())) return refused('forbidden', message.shell.forbidden)
+    const windows = ownWindows()
+    const caller = (Object.keys(windows) as WindowName[]).find((name) => isOurs(event, windows[name]))
+    if (!caller) return refused('forbidden', message.shell.forbidden)
     if (!isChannel(channel)) return refused('unknown-channel', message.shell.noChannel(JSON.stringify(channel)))
+    if (!mayCall(caller, channel)) return refused('forbidden', message.shell.otherWindow(channel))
     const parsed = contract[channel].request.safeParse(request)
     if (!parsed.success) return refused('bad-request', `${channel}: ${parsed.error.message}`)
     if (!(channel in handlers)) return engine.call(channel, parsed.data as RequestOf<Channel>)

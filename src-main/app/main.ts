@@ -18,12 +18,13 @@ import { Backend } from './backend'
 import { EngineLink, type EngineLinkOptions } from './engine-link'
 import { Exit, type InProgress } from './exit'
 import { handle } from './ipc'
-import { ORIGIN, SCHEME, servePage } from './pages'
+import { MasterWindow } from './master-window'
+import { ORIGIN, SCHEME } from './pages'
 import { printReport } from './pdf'
 import { engineRuntime } from './runtime'
 import { applyToEnvironment, readSettings } from './settings'
 import { smokeTest } from './smoke'
-import { builtPage, openWindow, restrictPages, setMenu } from './window'
+import { openMainWindow, restrictPages, setMenu } from './window'
 
 async function boot(): Promise<void> {
   prepareEnvironment()
@@ -37,8 +38,9 @@ async function boot(): Promise<void> {
   protocol.registerSchemesAsPrivileged([{ scheme: SCHEME, privileges }])
 
   let window: BrowserWindow | null = null
-  const sendToPage = (channel: string, value: unknown): void => {
-    if (window && !window.isDestroyed()) window.webContents.send(channel, value)
+  const master = new MasterWindow(() => window!)
+  const send = (to: readonly (BrowserWindow | null)[], channel: string, value: unknown): void => {
+    for (const one of to) if (one && !one.isDestroyed()) one.webContents.send(channel, value)
   }
   let lastFrame: unknown = null
   const settingsPath = join(app.getPath('userData'), 'settings.json')
@@ -59,10 +61,10 @@ async function boot(): Promise<void> {
     ...(process.env.FAULTLINE_ENGINE_SCRIPT && { entry: resolve(process.env.FAULTLINE_ENGINE_SCRIPT) }),
     onLive: (frame) => {
       lastFrame = frame
-      sendToPage(LIVE_IPC, frame)
+      send([window, master.window], LIVE_IPC, frame)
     },
-    onStudy: (progress) => sendToPage(STUDY_IPC, progress),
-    onStatus: (status) => sendToPage(ENGINE_IPC, status),
+    onStudy: (progress) => send([window], STUDY_IPC, progress),
+    onStatus: (status) => send([window, master.window], ENGINE_IPC, status),
   })
   const engine = new Backend(measuring, linkTo('files', {}))
   let restarts = false
@@ -87,9 +89,8 @@ async function boot(): Promise<void> {
   // Replaces Electron's own handlers, which would show a dialog. Nobody can answer it at a shutdown or in a terminal.
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal, () => exit.now())
   engine.start()
-  setMenu(process.platform)
+  setMenu(process.platform, master.menu())
   restrictPages()
-  protocol.handle(SCHEME, (request) => servePage(request, builtPage()))
   const active = {
     language: settings.language,
     dataFolder: dataDir,
@@ -119,15 +120,12 @@ async function boot(): Promise<void> {
     },
   }
   handle(
-    () => window,
-    shellHandlers(engine, () => window, settingsHandlers),
+    () => ({ main: window, master: master.window }),
+    shellHandlers(engine, () => window, master, settingsHandlers),
     engine,
   )
 
-  window = openWindow(
-    join(app.getAppPath(), 'out', 'preload', 'preload.cjs'),
-    join(app.getPath('userData'), 'window.json'),
-  )
+  window = openMainWindow(join(app.getPath('userData'), 'window.json'))
   window.on('close', requestExit)
   await window.loadURL(`${ORIGIN}/index.html`)
   if (app.commandLine.hasSwitch('smoke')) {

@@ -1,4 +1,4 @@
-/** Restores the position of the window. A missing or invalid file results in the default position. */
+/** Decides where windows open. The main one gets its last position; without a valid file, the default position. */
 import { readFileSync } from 'node:fs'
 import type { Rectangle } from 'electron'
 import { z } from 'zod'
@@ -44,6 +44,15 @@ export function placeWindow(
     width: Math.max(SIZE_MIN.width, Math.min(saved.width, screen.width)),
     height: Math.max(SIZE_MIN.height, Math.min(saved.height, screen.height)),
   }
+}
+
+/** @returns the bounds for a second window: in the middle of another screen than that of the first, if there is one */
+export function placeApart(first: Rectangle, screens: readonly Rectangle[]): Rectangle {
+  const area = screens.toSorted((a, b) => overlap(first, a) - overlap(first, b))[0]!
+  const width = Math.max(SIZE_MIN.width, Math.min(SIZE_DEFAULT.width, area.width))
+  const height = Math.max(SIZE_MIN.height, Math.min(SIZE_DEFAULT.height, area.height))
+  const margin = (free: number): number => Math.max(0, Math.floor(free / 2))
+  return { x: area.x + margin(area.width - width), y: area.y + margin(area.height - height), width, height }
 }
 
 /** @returns the shorter side of the common part of two areas; 0 or less when they don't overlap */

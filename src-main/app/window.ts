@@ -1,33 +1,55 @@
-/** The app's window and menu, and the restrictions for its pages. */
+/** The app's windows and menu, and the restrictions for its pages. */
 import { join } from 'node:path'
-import { app, BrowserWindow, Menu, nativeTheme, screen, session } from 'electron'
+import {
+  app,
+  BrowserWindow,
+  Menu,
+  type MenuItemConstructorOptions,
+  nativeTheme,
+  type Rectangle,
+  screen,
+  session,
+  type Session,
+} from 'electron'
 import { texts } from '@shared/languages'
 import { message } from '@shared/languages/message'
 import { logError } from '../engine/processes/error-log'
 import { replaceFile } from '../output/write'
-import { ORIGIN } from './pages'
+import { ORIGIN, SCHEME, servePage } from './pages'
 import { placeWindow, readWindowState, SIZE_MIN } from './window-state'
 
 /** Returns the folder of the built page. */
 export const builtPage = (): string => join(app.getAppPath(), 'out', 'renderer')
 
-/** Opens the window at its last position. */
-export function openWindow(preload: string, statePath: string): BrowserWindow {
+/** Opens the main window at its last position. */
+export function openMainWindow(statePath: string): BrowserWindow {
   const saved = readWindowState(statePath)
+  const screens = screen.getAllDisplays().map((display) => display.workArea)
+  const window = openWindow(placeWindow(saved, screens), session.defaultSession)
+  if (saved?.maximized) window.maximize()
+  window.on('close', () =>
+    replaceFile(statePath, JSON.stringify({ ...window.getNormalBounds(), maximized: window.isMaximized() })),
+  )
+  return window
+}
+
+/** Opens a sandboxed window without a page. Its session denies all permissions, and serves the page's files. */
+export function openWindow(bounds: Partial<Rectangle>, own: Session): BrowserWindow {
+  own.setPermissionRequestHandler((_contents, _permission, answer) => answer(false))
+  own.setPermissionCheckHandler(() => false)
+  if (!own.protocol.isProtocolHandled(SCHEME)) own.protocol.handle(SCHEME, (request) => servePage(request, builtPage()))
   // Without a display, Chromium can only create offscreen windows.
   const offscreen = app.commandLine.getSwitchValue('ozone-platform') === 'headless'
   const window = new BrowserWindow({
-    ...placeWindow(
-      saved,
-      screen.getAllDisplays().map((display) => display.workArea),
-    ),
+    ...bounds,
     minWidth: SIZE_MIN.width,
     minHeight: SIZE_MIN.height,
     show: false,
     autoHideMenuBar: true,
     backgroundColor: nativeTheme.shouldUseDarkColors ? '#14171A' : '#F6F7F8', // no flash before the first paint
     webPreferences: {
-      preload,
+      preload: join(app.getAppPath(), 'out', 'preload', 'preload.cjs'),
+      session: own,
       offscreen,
       sandbox: true,
       contextIsolation: true,
@@ -36,11 +58,7 @@ export function openWindow(preload: string, statePath: string): BrowserWindow {
       spellcheck: false,
     },
   })
-  if (saved?.maximized) window.maximize()
   if (!offscreen) window.once('ready-to-show', () => window.show())
-  window.on('close', () =>
-    replaceFile(statePath, JSON.stringify({ ...window.getNormalBounds(), maximized: window.isMaximized() })),
-  )
   window.webContents.on('render-process-gone', (_event, details) => {
     process.stderr.write(`${texts.shell.log.pageEnded(details.reason)}\n`)
     if (details.reason === 'clean-exit') return
@@ -50,10 +68,8 @@ export function openWindow(preload: string, statePath: string): BrowserWindow {
   return window
 }
 
-/** Denies all permissions, new windows, embedded pages and navigation to other origins. */
+/** Denies new windows, embedded pages and navigation to other origins. */
 export function restrictPages(): void {
-  session.defaultSession.setPermissionRequestHandler((_contents, _permission, answer) => answer(false))
-  session.defaultSession.setPermissionCheckHandler(() => false)
   app.on('web-contents-created', (_event, contents) => {
     const keepOnOwnPages = (event: { preventDefault(): void }, address: string): void => {
       if (!isOwnAddress(address)) event.preventDefault()
@@ -76,8 +92,10 @@ function isOwnAddress(address: string): boolean {
 /**
  * Sets the application menu. It has the standard entries for copy, zoom and quit, but none that reloads the page, which
  * would forget what was done by hand.
+ *
+ * @param more menus of the app itself
  */
-export function setMenu(platform: NodeJS.Platform): void {
+export function setMenu(platform: NodeJS.Platform, ...more: MenuItemConstructorOptions[]): void {
   Menu.setApplicationMenu(
     Menu.buildFromTemplate([
       ...(platform === 'darwin' ? [{ role: 'appMenu' as const }] : [{ role: 'fileMenu' as const }]),
@@ -92,6 +110,7 @@ export function setMenu(platform: NodeJS.Platform): void {
           { role: 'togglefullscreen' },
         ],
       },
+      ...more,
       { role: 'windowMenu' },
     ]),
   )

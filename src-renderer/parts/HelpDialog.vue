@@ -1,5 +1,6 @@
 <!-- The list of keyboard shortcuts, and the way to the catalogue of faults. -->
 <script setup lang="ts">
+import { MASTER_KEYS } from '@shared/run/drills/game-day'
 import { t } from '../i18n'
 import { navigation, shortcuts } from '../stores/navigation'
 import DialogBox from './DialogBox.vue'
@@ -10,6 +11,8 @@ const KEYS = [
   { keys: ['Ctrl', 'K'], text: t.app.palette.title },
   { keys: ['Ctrl', 'Enter'], text: t.app.help.run },
   { keys: ['Ctrl', 'Shift', '.'], text: t.app.help.stop },
+  { keys: MASTER_KEYS.show, text: t.gameDay.menu.show },
+  { keys: MASTER_KEYS.hide, text: t.gameDay.menu.hide },
   { keys: ['Esc'], text: t.app.help.zoom },
   { keys: ['?'], text: t.app.help.help },
 ]

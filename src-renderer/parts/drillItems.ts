@@ -13,6 +13,11 @@ export function drillItems(source: () => Promise<DrillSource | null>): MenuItem[
   }
   return [
     { text: t.drills.playThis, isApart: true, isDisabled: !live.canStart, run: () => void use(drills.start) },
+    {
+      text: t.gameDay.start,
+      isDisabled: !live.canStart,
+      run: () => void use((found) => drills.start(found, { isGameDay: true })),
+    },
     { text: t.drills.sealThis, run: () => void use(drills.seal) },
   ]
 }

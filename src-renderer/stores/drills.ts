@@ -79,14 +79,14 @@ export const drills = createStore('drills', () => {
   }
 
   /** Starts a drill with a new seed. */
-  async function start(source: DrillSource, { isTrial = false } = {}): Promise<void> {
+  async function start(source: DrillSource, { isTrial = false, isGameDay = false } = {}): Promise<void> {
     if (isOn.value) return navigation.go('drills') // its answer must stay
     lookout.value = 'graphs'
     answer.value = noAnswer()
     recorded.value = ''
     isFinishing.value = false
     navigation.go('drills')
-    if (await live.start({ source, seed: null, isTrial })) chosen.value = null
+    if (await live.start({ source, seed: null, isTrial, isGameDay })) chosen.value = null
   }
 
   /** Plays the drill of a result again. One that isn't in the list was made from a plan or a run. */

@@ -76,6 +76,8 @@ const masterView = z.object({
     z.object({
       id: z.string(),
       fault: z.string(),
+      /** its most important parameter; '' = it has none */
+      label: z.string(),
       targets: z.array(z.string()),
       state: z.enum(['planned', 'active', 'over', 'failed']),
       /** why it failed; '' = it didn't */
@@ -115,6 +117,7 @@ export const drillChannels = {
   /** null = no game day is on */
   'master:view': { by: 'engine', request: z.object({}), response: masterView.nullable() },
   'master:move': { by: 'engine', request: masterMove, response: z.void() },
+  'master:hide': { by: 'shell', request: z.object({}), response: z.void() },
   /** saves a drill as a sealed file, for somebody else to play; null = the dialog was canceled */
   'drill:seal': {
     by: 'shell',

@@ -93,10 +93,7 @@ async function withWindow(use: (lab: Lab) => Promise<void>, language = 'en'): Pr
   const complaints: string[] = []
   try {
     const page = await app.firstWindow({ timeout: 0 })
-    page.on('console', (message) => {
-      if (message.type() === 'error') complaints.push(message.text())
-    })
-    page.on('pageerror', (error) => complaints.push(error.message))
+    collectComplaints(page, complaints)
     await isOpen(page)
     await use({ app, shell, page, data, complaints })
   } finally {
@@ -104,6 +101,13 @@ async function withWindow(use: (lab: Lab) => Promise<void>, language = 'en'): Pr
   }
   await expect.poll(() => processesOf(data)).toEqual([])
   await rm(data, { recursive: true, force: true })
+}
+
+export function collectComplaints(page: Page, complaints: string[]): void {
+  page.on('console', (message) => {
+    if (message.type() === 'error') complaints.push(message.text())
+  })
+  page.on('pageerror', (error) => complaints.push(error.message))
 }
 
 /** Takes a screenshot for a person to look at, if `FAULTLINE_SCREENSHOTS` is set. */

@@ -1,12 +1,13 @@
 /** Checks whether everything important is visible at a given size of the window. */
 import { expect, type Page } from '@playwright/test'
+import type { BrowserWindow } from 'electron'
 import { isShooting, type Lab, shoot } from './lab'
 
 /** @param zoom factor of the page; 1 = normal */
 export async function resize({ app, page }: Lab, width: number, height: number, zoom = 1): Promise<void> {
-  await app.evaluate(
-    ({ BrowserWindow }, to) => {
-      const window = BrowserWindow.getAllWindows()[0]!
+  const own = await app.browserWindow(page)
+  await own.evaluate(
+    (window: BrowserWindow, to) => {
       window.setContentSize(to.width, to.height)
       window.webContents.setZoomFactor(to.zoom)
     },

@@ -2,7 +2,8 @@
 import { readFileSync } from 'node:fs'
 import type { Page } from '@playwright/test'
 import { inRoot } from '../../src-main/setup/places.mjs'
-import { expect, startSample, testInSharedWindow as test } from '../e2e/lab'
+import { playUntilUpdate } from '../e2e/game-day'
+import { expect, startSample, test as testInOwnWindow, testInSharedWindow as test } from '../e2e/lab'
 
 async function take(page: Page, name: string): Promise<void> {
   await page.mouse.move(0, 0)
@@ -43,4 +44,12 @@ test('planner: a slow leader, then a crash', async ({ lab: { page } }) => {
   await page.getByRole('button', { name: 'Use same as latency-1' }).click()
   await expect(page.locator('.cm-content')).toContainText('same as latency-1')
   await take(page, 'planner')
+})
+
+testInOwnWindow('game-day: the windows of the master and of the team', async ({ lab }) => {
+  const master = await playUntilUpdate(lab)
+  await expect(lab.page.getByRole('list', { name: 'Messages' })).toContainText('Customer support')
+  await master.emulateMedia({ colorScheme: 'dark' })
+  await take(master, 'game-day-master')
+  await take(lab.page, 'game-day-team')
 })

@@ -2,6 +2,7 @@
 import type { MasterView } from '@shared/api/drills'
 import { FaultlineError } from '@shared/failure'
 import { message } from '@shared/languages/message'
+import { shortText } from '@shared/plan/faults/configured'
 import { ACTION_ID } from '@shared/plan/templates/drill-actions'
 import { ADDED_ID, type MasterMove } from '@shared/run/drills/game-day'
 import type { FaultState } from '../faults/active-fault'
@@ -27,14 +28,14 @@ export function masterViewOf(session: DrillSession): MasterView {
 
 function faultsOf({ run, plan }: DrillSession): ShownFault[] {
   if (!run.timedPlan)
-    return plan.timeline.map(({ id, fault, target }) => ({
-      ...{ id, fault, targets: [target.text] },
+    return plan.timeline.map(({ id, fault, target, values }) => ({
+      ...{ id, fault, label: shortText(fault, values), targets: [target.text] },
       ...{ state: 'planned', reason: '', fromMs: null, isAdded: false },
     }))
   return run.faults
     .filter(({ active }) => !active.spec.id.startsWith(ACTION_ID))
     .map(({ active: { spec, targets, state, failure }, fromMs }) => ({
-      ...{ id: spec.id, fault: spec.fault, targets },
+      ...{ id: spec.id, fault: spec.fault, label: shortText(spec.fault, spec.values), targets },
       ...{ state: STATES[state], reason: failure ?? '', fromMs, isAdded: run.isInjected(spec.id) },
     }))
 }
@@ -52,6 +53,7 @@ export async function makeMasterMove(session: DrillSession, move: MasterMove): P
       return void (await run.inject({ fault, target, values }, ADDED_ID, 'faults'))
     }
     case 'end-fault':
+      if (!move.id.startsWith(ADDED_ID)) throw new FaultlineError('not-found', message.lab.fault.notManual(move.id))
       return run.endFault(move.id)
     case 'message':
       return session.deliver(move)

@@ -5,6 +5,7 @@ import type { DrillBrief } from '@shared/api/drills'
 import { drillWords, grammar, texts } from '@shared/languages'
 import { translated } from '@shared/languages/translated'
 import { clock, count } from '@shared/result/words/numbers'
+import { MASTER_KEYS } from '@shared/run/drills/game-day'
 import { t } from '../../i18n'
 import PanelBox from '../../parts/PanelBox.vue'
 import { drills } from '../../stores/drills'
@@ -51,15 +52,27 @@ const tools = computed(() => (props.drill.services > 0 ? t.drills.ofServices : t
           >
         </dl>
       </div>
-      <button
-        type="button"
-        class="action primary large"
-        data-start
-        :disabled="!live.canStart"
-        @click="drills.start({ drill: drill.id })"
-      >
-        {{ t.drills.start }}
-      </button>
+      <div class="starts in-column gap-2 rigid">
+        <button
+          type="button"
+          class="action primary large"
+          data-start
+          :disabled="!live.canStart"
+          @click="drills.start({ drill: drill.id })"
+        >
+          {{ t.drills.start }}
+        </button>
+        <button
+          type="button"
+          class="action"
+          aria-describedby="game-day"
+          :disabled="!live.canStart"
+          @click="drills.start({ drill: drill.id }, { isGameDay: true })"
+        >
+          {{ t.gameDay.start }}
+        </button>
+        <p id="game-day" class="soft small">{{ t.gameDay.what(MASTER_KEYS.show.join('+')) }}</p>
+      </div>
     </section>
     <div class="columns">
       <PanelBox :title="t.drills.brief.course">
@@ -90,6 +103,10 @@ const tools = computed(() => (props.drill.services > 0 ? t.drills.ofServices : t
   margin: var(--gap-2) 0 var(--gap-4);
   font-size: 15px;
   line-height: 22px;
+}
+
+.starts {
+  width: 240px;
 }
 
 .columns {

@@ -1,4 +1,4 @@
-<!-- The trainee's part of a drill: messages, the incident, a hypothesis, actions and hints. The first line says what to do next. -->
+<!-- The trainee's part of a drill: messages, the incident, a hypothesis, actions, and hints or the parts of a team. The first line says what to do next. -->
 <script setup lang="ts">
 import { computed } from 'vue'
 import type { LiveFrame } from '@shared/api/live'
@@ -10,6 +10,8 @@ import { t } from '../../i18n'
 import { drills } from '../../stores/drills'
 import ActionButtons from './ActionButtons.vue'
 import HypothesisForm from './HypothesisForm.vue'
+import SeverityMenu from './SeverityMenu.vue'
+import TeamTabs from './TeamTabs.vue'
 
 const NEW_MS = 15_000
 
@@ -17,11 +19,13 @@ const props = defineProps<{ frame: LiveFrame | null; isPreparing: boolean }>()
 defineEmits<{ finish: [] }>()
 
 const drill = computed(() => props.frame?.drill ?? null)
+/** null = one person plays */
+const team = computed(() => drill.value?.team ?? null)
 const isLearning = computed(() => drill.value?.isReady === false && drill.value.declaredMs === null)
 const guide = computed(() => {
   if (drill.value?.over) return t.drills.guide.over[drill.value.over]
   if (props.isPreparing) return t.drills.guide.starting
-  if (isLearning.value) return t.drills.guide.learn
+  if (isLearning.value) return team.value ? t.gameDay.learn : t.drills.guide.learn
   if (drill.value?.declaredMs === null) return inbox.value.length === 0 ? t.drills.guide.watch : t.drills.guide.judge
   return drills.isRecorded ? t.drills.guide.act : t.drills.guide.explain
 })
@@ -63,7 +67,7 @@ const isOff = computed(() => props.isPreparing || drills.isFinishing)
 </script>
 
 <template>
-  <section class="trainee panel in-column gap-2" :aria-label="t.drills.drill">
+  <section class="trainee panel in-column gap-2" :class="{ shared: team }" :aria-label="t.drills.drill">
     <p class="guide in-row gap-2" role="status">
       <span class="grow">{{ guide }}</span>
       <button
@@ -91,42 +95,49 @@ const isOff = computed(() => props.isPreparing || drills.isFinishing)
         >
       </li>
     </ol>
-    <p v-if="drill && drill.declaredMs !== null" class="declared">✓ {{ t.drills.declared(clock(drill.declaredMs)) }}</p>
-    <button
-      v-else-if="isLearning && !isPreparing"
-      type="button"
-      class="action primary declare"
-      @click="drills.move({ kind: 'ready' })"
-    >
-      {{ t.drills.ready }}
-    </button>
-    <button
-      v-else
-      type="button"
-      class="action primary declare"
-      :disabled="isOff"
-      @click="drills.move({ kind: 'declare' })"
-    >
-      {{ t.drills.declare }}
-    </button>
-
-    <div>
-      <h2>{{ t.drills.hypothesis.title }}</h2>
-      <HypothesisForm :frame="frame">
-        <button
-          type="button"
-          class="action"
-          :disabled="isOff || drills.hypothesis === null || drills.isRecorded"
-          @click="drills.record()"
-        >
-          {{ drills.isRecorded ? t.drills.hypothesis.saved : t.drills.hypothesis.save }}
-        </button>
-      </HypothesisForm>
+    <div class="incident in-row gap-2">
+      <p v-if="drill && drill.declaredMs !== null" class="declared grow">
+        ✓ {{ t.drills.declared(clock(drill.declaredMs)) }}
+      </p>
+      <button
+        v-else-if="isLearning && !isPreparing"
+        type="button"
+        class="action primary declare grow"
+        @click="drills.move({ kind: 'ready' })"
+      >
+        {{ t.drills.ready }}
+      </button>
+      <button
+        v-else
+        type="button"
+        class="action primary declare grow"
+        :disabled="isOff"
+        @click="drills.move({ kind: 'declare' })"
+      >
+        {{ t.drills.declare }}
+      </button>
+      <SeverityMenu v-if="team && !isLearning" :severity="team.severity" :is-off="isOff" />
     </div>
 
-    <ActionButtons :frame="frame" :is-off="isOff" />
+    <TeamTabs :frame="frame" :is-off="isOff">
+      <div>
+        <h2>{{ t.drills.hypothesis.title }}</h2>
+        <HypothesisForm :frame="frame">
+          <button
+            type="button"
+            class="action"
+            :disabled="isOff || drills.hypothesis === null || drills.isRecorded"
+            @click="drills.record()"
+          >
+            {{ drills.isRecorded ? t.drills.hypothesis.saved : t.drills.hypothesis.save }}
+          </button>
+        </HypothesisForm>
+      </div>
 
-    <footer class="in-row">
+      <ActionButtons :frame="frame" :is-off="isOff" />
+    </TeamTabs>
+
+    <footer v-if="!team" class="in-row">
       <button
         type="button"
         class="action quiet"
@@ -146,7 +157,7 @@ const isOff = computed(() => props.isPreparing || drills.isFinishing)
   padding: var(--gap-3);
 }
 
-.trainee > * {
+.trainee > :deep(*) {
   flex: none;
 }
 
@@ -155,7 +166,7 @@ const isOff = computed(() => props.isPreparing || drills.isFinishing)
   font-weight: 500;
 }
 
-.trainee > .inbox {
+section.trainee > .inbox {
   flex: 1 1 60px;
   min-height: 44px;
   overflow-y: auto;
@@ -163,6 +174,12 @@ const isOff = computed(() => props.isPreparing || drills.isFinishing)
   border-radius: 4px;
   background: var(--ground);
   line-height: 18px;
+}
+
+/* A team reads these from a distance. */
+section.shared > :is(.guide, .inbox, .incident) {
+  font-size: 14px;
+  line-height: 20px;
 }
 
 .inbox li {

@@ -23,7 +23,11 @@ const explanation = computed(() => {
   return translated(reason) || (step === '' ? t.live.stateFor(seconds(stateForMs, 0)) : translated(step))
 })
 const progress = computed(() => (props.frame.totalMs > 0 ? elapsedMs.value / props.frame.totalMs : 0))
-const phase = computed(() => (props.frame.drill ? t.drills.drill : words.timeline.phases[props.frame.phase]))
+/** Its game master ends it, so its time limit is no plan. */
+const isGameDay = computed(() => Boolean(props.frame.drill?.team))
+const phase = computed(() =>
+  isGameDay.value ? t.gameDay.name : props.frame.drill ? t.drills.drill : words.timeline.phases[props.frame.phase],
+)
 const title = computed(() => props.frame.drill?.brief.service ?? props.frame.title)
 const fault = computed(() => currentOrNextFault(props.frame))
 const faultName = computed(() =>
@@ -74,7 +78,8 @@ const stopText = computed(() => {
         <p class="line">
           <strong>{{ phase }}</strong><span class="soft title" :title="title">{{ title }}</span>
         </p>
-        <ProgressRoot class="bar" :model-value="Math.round(progress * 100)" :max="100" :aria-label="phase">
+        <p v-if="isGameDay" class="clock" role="timer">{{ clock(elapsedMs) }}</p>
+        <ProgressRoot v-else class="bar" :model-value="Math.round(progress * 100)" :max="100" :aria-label="phase">
           <ProgressIndicator class="done" :style="{ width: `${progress * 100}%` }" />
           <i
             v-for="part in frame.phases.slice(1)"
@@ -82,7 +87,7 @@ const stopText = computed(() => {
             :style="{ left: `${(part.fromMs / frame.totalMs) * 100}%` }"
           />
         </ProgressRoot>
-        <p class="note">
+        <p v-if="!isGameDay" class="note">
           {{
             frame.drill || frame.mayEndEarly
               ? t.drills.elapsed(clock(elapsedMs), clock(frame.totalMs))

@@ -2,6 +2,7 @@
  * What can be done to a node or a link of the running cluster. The engine injects each action as a fault: it is
  * measured, shown on the timeline, and undone when the run ends.
  */
+import type { RequestOf } from '@shared/api/contract'
 import type { LiveFrame } from '@shared/api/live'
 import { lacking } from '@shared/plan/capabilities'
 import { faultOf } from '@shared/plan/faults'
@@ -16,13 +17,11 @@ import { type Action, serviceActions } from './serviceActions'
 export function faultMenu(at: Place): MenuItem[] {
   const { frame } = live
   if (!frame || !live.canInject) return []
-  const isPossible = (fault: string): boolean => lacking(frame.capabilities, faultOf(fault).needs) === null
-  const actions = actionsAt(frame, at).filter(({ fault }) => isPossible(fault))
   const active = frame.faults.filter(
     (fault) => fault.state === 'active' && live.manual.includes(fault.id) && actsAt(fault, at, frame),
   )
   return [
-    ...actions.map(({ label, ...fault }) => ({ text: t.live.actions[label], run: () => void live.inject(fault) })),
+    ...offeredFaults(frame, at, live.inject),
     ...active.map(({ id }, i) => ({
       text: t.live.actions.end(id),
       isApart: i === 0,
@@ -30,6 +29,16 @@ export function faultMenu(at: Place): MenuItem[] {
     })),
   ]
 }
+
+/** Lists the faults that the system allows at a place. */
+export const offeredFaults = (
+  frame: LiveFrame,
+  at: Place,
+  inject: (fault: RequestOf<'run:inject'>) => unknown,
+): MenuItem[] =>
+  actionsAt(frame, at)
+    .filter(({ fault }) => lacking(frame.capabilities, faultOf(fault).needs) === null)
+    .map(({ label, ...fault }) => ({ text: t.live.actions[label], run: () => void inject(fault) }))
 
 function actionsAt(frame: LiveFrame, at: Place): Action[] {
   if (frame.capabilities.includes('services')) return serviceActions(frame, at)

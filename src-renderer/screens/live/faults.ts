@@ -62,7 +62,8 @@ export function currentOrNextFault({
 }
 
 /** Returns the kind and the main parameter, for example `fsync-slow 200ms`. */
-export const faultText = ({ fault, label }: Fault): string => (label === '' ? fault : `${fault} ${label}`)
+export const faultText = ({ fault, label }: Pick<Fault, 'fault' | 'label'>): string =>
+  label === '' ? fault : `${fault} ${label}`
 
 /** Returns the affected links if there are only a few; otherwise the targets. */
 export function targetText({ at, targets }: Fault): string {

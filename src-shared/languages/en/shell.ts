@@ -49,5 +49,6 @@ export const shell = {
       `The engine needs Node ${oldestNode} or newer: install it, or set FAULTLINE_NODE_PATH.`,
   },
   forbidden: 'This page may not send requests to Faultline.',
+  otherWindow: (channel: string) => `This window may not use ${channel}.`,
   noChannel: (channel: string) => `There is no channel ${channel}.`,
 }

@@ -46,5 +46,6 @@ export const shell: typeof en.shell = {
     noNode: (oldestNode) => `引擎需要 Node ${oldestNode} 或更高版本：请安装，或设置 FAULTLINE_NODE_PATH。`,
   },
   forbidden: '这个页面无权向 Faultline 发送请求。',
+  otherWindow: (channel) => `这个窗口不能使用 ${channel}。`,
   noChannel: (channel) => `没有通道 ${channel}。`,
 }

@@ -18,6 +18,11 @@ export const severities = [1, 2, 3, 4] as const
 export const severity = z.literal(severities)
 export type Severity = z.infer<typeof severity>
 
+/** The address of the game master's page ends with this. */
+export const MASTER_PAGE = '#master'
+/** The keys of the game master's window. They differ, so that a second press can't show it by accident. */
+export const MASTER_KEYS = { show: ['Ctrl', 'Shift', 'G'], hide: ['F9'] } as const
+
 /** The ids of the faults that the game master adds begin with this. */
 export const ADDED_ID = 'added-'
 

@@ -1,9 +1,11 @@
-/** Which file an address serves, where the window opens, and which Node runs the engine. */
+/** Which file an address serves, what each window may call, where it opens, and which Node runs the engine. */
 import { sep } from 'node:path'
 import { describe, expect, it } from 'vitest'
+import { type Channel, contract } from '@shared/api/contract'
+import { mayCall } from '../../../src-main/app/access'
 import { locate } from '../../../src-main/app/pages'
 import { engineRuntime } from '../../../src-main/app/runtime'
-import { placeWindow, SIZE_DEFAULT } from '../../../src-main/app/window-state'
+import { placeApart, placeWindow, SIZE_DEFAULT } from '../../../src-main/app/window-state'
 
 describe('the custom protocol', () => {
   const root = `${sep}app${sep}renderer`
@@ -22,6 +24,26 @@ describe('the custom protocol', () => {
   ])('refuses %s', (address) => expect(locate(address, root)).toBeNull())
   it('refuses a folder whose name only starts like its own', () => {
     expect(locate('app://lab/..%2frenderer-evil%2fx.js', root)).toBeNull()
+  })
+})
+
+describe('the game master’s window', () => {
+  const channels = (Object.keys(contract) as Channel[]).toSorted()
+  const own = ['master:hide', 'master:move', 'master:view']
+  it('is the only one that may call the master’s channels', () => {
+    expect(channels.filter((channel) => !mayCall('main', channel))).toEqual(own)
+  })
+  it('may otherwise only follow the run and report errors', () => {
+    const allowed = channels.filter((channel) => mayCall('master', channel))
+    expect(allowed).toEqual(['app:error', 'engine:status', ...own, 'run:current'])
+  })
+  it('opens on another screen than the team’s window, if there is one', () => {
+    const laptop = { x: 0, y: 0, width: 1200, height: 700 }
+    const projector = { x: 1200, y: 0, width: 1920, height: 1080 }
+    const centered = { x: 1520, y: 140, ...SIZE_DEFAULT }
+    expect(placeApart(projector, [projector, laptop])).toEqual(laptop)
+    expect(placeApart(laptop, [laptop, projector])).toEqual(centered)
+    expect(placeApart(projector, [projector])).toEqual(centered)
   })
 })
 

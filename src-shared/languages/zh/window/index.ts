@@ -1,6 +1,7 @@
 /** The texts of the window. Texts that reports need too are in `../results.ts`. */
 import { app } from './app'
 import { drills } from './drills'
+import { gameDay } from './game-day'
 import { live } from './live'
 import { ownSystems } from './own-systems'
 import { repeat } from './repeat'
@@ -16,6 +17,7 @@ export const window = {
   compare,
   drills,
   faults,
+  gameDay,
   home,
   live,
   ownSystems,
