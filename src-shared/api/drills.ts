@@ -201,7 +201,7 @@ export const liveDrill = z.object({
   controls,
   messages: z.array(z.object({ atMs: z.number(), from: z.string(), text: z.string() })),
   declaredMs: z.number().nullable(),
-  hints: z.array(textSchema),
+  hints: z.array(z.object({ atMs: z.number(), text: textSchema })),
   hintsLeft: z.number(),
   actions: z.array(
     z.object({

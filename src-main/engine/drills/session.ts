@@ -250,7 +250,7 @@ export class DrillSession {
       controls: this.operator.controls,
       messages: this.all('message').map(({ atMs, from, text }) => ({ atMs, from, text })),
       declaredMs: this.last('declared')?.atMs ?? null,
-      hints: this.all('hint').map(({ text }) => text),
+      hints: this.all('hint').map(({ atMs, text }) => ({ atMs, text })),
       hintsLeft: this.hintsLeft.length,
       over: why === undefined || why === 'trainee' ? null : why,
     }

@@ -30,37 +30,27 @@ const guide = computed(() => {
   return drills.isRecorded ? t.drills.guide.act : t.drills.guide.explain
 })
 
-/**
- * Hints first, then messages and pages, the newest first. A resolved page stays, because it belongs to what happened.
- */
+/** Hints, messages and pages, the newest first. A resolved page stays, because it belongs to what happened. */
 const inbox = computed(() => {
   const { nowMs = 0, alerts = [] } = props.frame ?? {}
-  const hints = (drill.value?.hints ?? []).map((text, i) => ({
-    key: `hint-${i}`,
-    from: t.drills.hintFrom(i + 1),
-    text: translated(text),
-    time: '',
-    resolvedMs: null,
-    isNew: false,
-  }))
+  const { hints = [], messages = [] } = drill.value ?? {}
+  const said = [
+    ...messages,
+    ...hints.map(({ atMs, text }, i) => ({ atMs, from: t.drills.hintFrom(i + 1), text: translated(text) })),
+  ]
   const pages = alerts
     .filter(({ severity }) => severity === 'page')
     .map((page) => ({ atMs: page.firedMs, from: t.drills.page, text: alertOf(page), resolvedMs: page.resolvedMs }))
-  const messages = [
-    ...(drill.value?.messages ?? []).map((message) => ({ ...message, resolvedMs: null })),
-    ...pages,
-  ].toSorted((a, b) => b.atMs - a.atMs)
-  return [
-    ...hints.toReversed(),
-    ...messages.map(({ atMs, from, text, resolvedMs }) => ({
+  return [...said.map((one) => ({ ...one, resolvedMs: null })), ...pages]
+    .toSorted((a, b) => b.atMs - a.atMs)
+    .map(({ atMs, from, text, resolvedMs }) => ({
       key: `${atMs} ${from} ${text}`,
       from,
       text,
       time: clock(atMs),
       resolvedMs,
       isNew: nowMs - atMs < NEW_MS,
-    })),
-  ]
+    }))
 })
 
 const isOff = computed(() => props.isPreparing || drills.isFinishing)
