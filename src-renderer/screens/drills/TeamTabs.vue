@@ -13,8 +13,8 @@ const props = defineProps<{ frame: LiveFrame | null; isOff: boolean }>()
 const drill = computed(() => props.frame?.drill ?? null)
 const tab = ref<keyof typeof t.gameDay.tabs>('roles')
 watch(
-  () => drill.value?.isReady,
-  (isReady) => (tab.value = isReady ? 'response' : 'roles'),
+  () => drill.value?.isReady || drill.value?.declaredMs != null,
+  (isPlaying) => (tab.value = isPlaying ? 'response' : 'roles'),
   { immediate: true },
 )
 </script>
@@ -37,6 +37,9 @@ watch(
 <style scoped>
 /* The tabs stay in place when another one is chosen. */
 .content {
-  min-height: 224px;
+  height: clamp(216px, 100vh - 424px, 296px);
+  margin: -4px;
+  padding: 4px; /* room for the outline of the focus */
+  overflow-y: auto;
 }
 </style>

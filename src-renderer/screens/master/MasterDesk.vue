@@ -82,16 +82,18 @@ const menuOf = (at: Place): MenuItem[] =>
 
 .map {
   flex-grow: 1;
+  flex-shrink: 0;
   overflow-y: auto;
 }
 
 .below {
-  flex: 2 0 300px;
-  min-height: 0;
+  flex: 2 1 300px;
+  min-height: 240px;
   padding: 4px var(--gap-4) var(--gap-3);
 }
 
 .scrolling {
+  padding-right: var(--gap-1);
   overflow-y: auto;
 }
 </style>

@@ -64,7 +64,7 @@ function textOf(entry: DrillEntry): string | null {
       :send="(text) => master.move({ kind: 'note', text })"
     />
     <ol class="grow selectable" tabindex="0" :aria-label="say.title">
-      <li v-for="{ key, what, atMs, text } in lines" :key="key" class="flexible gap-2" :class="what">
+      <li v-for="{ key, what, atMs, text } in lines" :key="key" class="flexible gap-2" :data-what="what">
         <span class="soft rigid">{{ clock(atMs) }}</span><span class="grow">{{ text }}</span>
       </li>
     </ol>
@@ -82,15 +82,19 @@ li {
   margin-bottom: 2px;
 }
 
-.look {
+[data-what='look'] {
   color: var(--text-soft);
 }
 
-.fault {
+[data-what='action'] {
+  font-weight: 600;
+}
+
+[data-what='fault'] {
   color: var(--warning);
 }
 
-.note {
+[data-what='note'] {
   color: var(--accent);
 }
 </style>

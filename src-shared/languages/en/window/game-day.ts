@@ -72,7 +72,7 @@ export const gameDay = {
     /** @param at when it begins; null = that depends on the start */
     faultStates: {
       planned: (at: string | null) => (at === null ? 'planned' : `planned for ${at}`),
-      active: (at: string | null) => `since ${at}`,
+      active: (at: string | null) => `began at ${at}`,
       over: (_at: string | null) => 'ended',
       failed: (_at: string | null) => 'failed',
     },

@@ -8,7 +8,7 @@ export const gameDay: typeof en.gameDay = {
   menu: { show: '显示主持人窗口', hide: '隐藏主持人窗口' },
 
   team: '团队',
-  learn: '先分好角色，熟悉正常时的样子，再点“准备好了”。',
+  learn: '先分好角色，熟悉正常时的样子。准备好之后，点下面的按钮告诉主持人。',
   tabs: { roles: '角色', response: '处置', updates: '进展通报' },
   person: '姓名',
   nobody: '未指定',
@@ -18,7 +18,7 @@ export const gameDay: typeof en.gameDay = {
     communicator: '向客户和管理层通报进展。',
   },
   severity: {
-    title: '故障级别',
+    title: '故障等级',
     name: (severity) => `SEV${severity}`,
     meanings: {
       1: '多数用户无法使用服务',
@@ -70,7 +70,7 @@ export const gameDay: typeof en.gameDay = {
     noFaults: '没有预设的故障。',
     faultStates: {
       planned: (at) => (at === null ? '待触发' : `将于 ${at} 触发`),
-      active: (at) => `${at} 起生效`,
+      active: (at) => `${at} 开始`,
       over: () => '已结束',
       failed: () => '失败',
     },
