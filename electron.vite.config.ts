@@ -1,9 +1,13 @@
 // How the three parts are built: main-side processes (one entry file each), the preload bridge, the renderer.
+import { readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
+import { brotliCompressSync, constants } from 'node:zlib'
 import vue from '@vitejs/plugin-vue'
 import { parse, type Token } from 'acorn'
 import { defineConfig } from 'electron-vite'
 import type { Plugin } from 'vite'
+import { COMPRESSED_SUFFIX, isCompressed } from './src-main/app/page-files'
 import { mainConstants } from './src-main/setup/inline-script.mjs'
 
 const here = (path: string) => fileURLToPath(new URL(path, import.meta.url))
@@ -22,19 +26,26 @@ const quickHttp = {
     ),
 }
 
-/** Leaves the alphabets out of the Chinese font. Other fonts come first for them, so they would only take space. */
-const onlyChinese = {
-  name: 'only-chinese',
-  enforce: 'pre' as const,
-  transform: (css: string, id: string): string | undefined =>
-    id.includes('noto-sans-sc/index.css')
-      ? css.replace(/@font-face \{[^}]*noto-sans-sc-(?:latin|cyrillic|vietnamese)[^}]*\}/g, '')
+/** Returns a plugin that leaves some alphabets out of a font of Fontsource. */
+const withoutAlphabets = (font: string, alphabets: readonly string[]): Plugin => ({
+  name: `without-alphabets-of-${font}`,
+  enforce: 'pre',
+  transform: (css, id) =>
+    id.includes(`${font}/index.css`)
+      ? css.replace(new RegExp(String.raw`@font-face \{[^}]*${font}-(?:${alphabets.join('|')})[^}]*\}`, 'g'), '')
       : undefined,
-}
+})
+/** Other fonts come first for these alphabets, so they would only take space. */
+const onlyChinese = withoutAlphabets('noto-sans-sc', ['latin', 'cyrillic', 'vietnamese'])
+/** No language of the window needs these. The system's font shows them in a user's own text. */
+const onlyLatinAndGreek = withoutAlphabets('inter', ['cyrillic', 'greek-ext', 'vietnamese'])
 
-/** Removes the indentation of the bundles, which takes 3 % of their packed size. Lines and template literals stay. */
-const unindented: Plugin = {
-  name: 'unindented',
+/** Two tokens that would become another one without a blank between them, as in `let a`, `a + +b` or `1 .toFixed`. */
+const JOINING = /^(?:[\w$\P{ASCII}][\w$\P{ASCII}]|\+\+|--|\/[/*\w]|\d\.|<!)$/u
+
+/** Removes the indentation and the needless blanks of the bundles. Lines and template literals stay. */
+const withoutBlanks: Plugin = {
+  name: 'without-blanks',
   generateBundle(_, bundle) {
     for (const chunk of Object.values(bundle)) {
       if (chunk.type !== 'chunk') continue
@@ -42,7 +53,9 @@ const unindented: Plugin = {
       const parts: string[] = []
       let end = 0
       const onToken = (token: Token): void => {
-        parts.push(code.slice(end, token.start).replace(/\n\t+/g, '\n'), code.slice(token.start, token.end))
+        const gap = code.slice(end, token.start)
+        const isNeedless = gap === ' ' && !JOINING.test(code[end - 1]! + code[token.start]!)
+        parts.push(isNeedless ? '' : gap.replace(/\n\t+/g, '\n'), code.slice(token.start, token.end))
         end = token.end
       }
       parse(code, { ecmaVersion: 'latest', sourceType: 'module', onToken })
@@ -51,9 +64,22 @@ const unindented: Plugin = {
   },
 }
 
+/** Stores the page's scripts and styles with Brotli, which makes them a fifth smaller than the package's gzip does. */
+const compressed: Plugin = {
+  name: 'compressed',
+  writeBundle({ dir }, bundle) {
+    const params = { [constants.BROTLI_PARAM_QUALITY]: 10 } // 11 takes twice the time for another 2 %
+    for (const name of Object.keys(bundle).filter(isCompressed)) {
+      const path = join(dir!, name)
+      writeFileSync(path + COMPRESSED_SUFFIX, brotliCompressSync(readFileSync(path), { params }))
+      rmSync(path)
+    }
+  },
+}
+
 export default defineConfig({
   main: {
-    plugins: [quickHttp, onlyChinese, unindented],
+    plugins: [quickHttp, onlyChinese, withoutBlanks],
     resolve: { alias },
     define: await mainConstants(),
     build: {
@@ -118,7 +144,7 @@ export default defineConfig({
       __VUE_PROD_DEVTOOLS__: 'false',
       __VUE_PROD_HYDRATION_MISMATCH_DETAILS__: 'false',
     },
-    plugins: [vue(), onlyChinese],
+    plugins: [vue(), onlyChinese, onlyLatinAndGreek, compressed],
     build: {
       outDir: 'out/renderer',
       target: 'chrome130',
@@ -127,9 +153,9 @@ export default defineConfig({
       rolldownOptions: {
         input: here('src-renderer/index.html'),
         output: {
-          assetFileNames: ({ names }) =>
-            names[0]?.endsWith('.woff2') ? 'fonts/[name][extname]' : 'assets/[name]-[hash][extname]',
-        }, // a PDF finds its font by name
+          // A PDF finds the style sheet by its name.
+          assetFileNames: ({ names }) => `${names[0]?.endsWith('.woff2') ? 'fonts' : 'assets'}/[name][extname]`,
+        },
       },
     },
   },

@@ -1,9 +1,10 @@
 /** Prints HTML pages as PDF in a hidden window. */
 import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { app, BrowserWindow, protocol, session } from 'electron'
 import { writeNew } from '../output/write'
-import chineseFont from '@fontsource-variable/noto-sans-sc/index.css?raw'
 import { CONTENT_SECURITY_POLICY } from '../report/html'
+import { readPageFile } from './page-files'
 import { ORIGIN, SCHEME, servePage } from './pages'
 import { builtPage } from './window'
 
@@ -31,15 +32,18 @@ let printed = 0
  * Adds the window's Chinese font: a PDF contains its fonts, and not every computer has one. Users' text is escaped, so
  * these are the report's own tags.
  */
-const withFont = (html: string): string =>
-  html
+async function withFont(html: string): Promise<string> {
+  const styles = String(await readPageFile(join(builtPage(), 'assets', 'index.css')))
+  const faces = styles.match(/@font-face\{[^}]*Noto Sans SC[^}]*\}/g)!
+  return html
     .replace(/<meta http-equiv="Content-Security-Policy"[^>]*>/, '')
-    .replace('</head>', `<style>${chineseFont.replaceAll('./files/', '/fonts/')}</style></head>`)
+    .replace('</head>', `<style>${faces.join('')}</style></head>`)
+}
 
 export async function printPdf(html: string, pageSize: Paper): Promise<Uint8Array> {
   // A session in memory, in which this page is the only one.
   const own = session.fromPartition(`print-${++printed}`)
-  const page = new Response(withFont(html), {
+  const page = new Response(await withFont(html), {
     headers: {
       'Content-Security-Policy': `${CONTENT_SECURITY_POLICY}; font-src 'self'`,
       'Content-Type': 'text/html; charset=utf-8',
