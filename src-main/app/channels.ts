@@ -5,7 +5,7 @@ import type { Channel, RequestOf, ResponseOf } from '@shared/api/contract'
 import { SEALED_EXTENSION } from '@shared/api/drills'
 import { FaultlineError, type FailureCode } from '@shared/failure'
 import { texts } from '@shared/languages'
-import { asMessage } from '@shared/languages/message'
+import { asMessage, message } from '@shared/languages/message'
 import type { Document } from '@shared/result/document'
 import type { ReportFormat } from '@shared/result/formats'
 import { describeComparison } from '@shared/result/studies/comparison'
@@ -20,7 +20,7 @@ import { replaceFile } from '../output/write'
 import { type Printer, render, renderCheckup, renderDocument, renderRepeat } from '../report/formats'
 import { fileNameOf, proposedPath, reportFileName, saveAs } from '../report/save'
 import type { Backend } from './backend'
-import { chooseFile, choosePath, openFile, openResults, openSources } from './dialogs'
+import { chooseFile, choosePath, openFile, openResults, openSources, openSystemOfDrill } from './dialogs'
 import type { ShellHandlers } from './ipc'
 import { paperIn, printPdf } from './pdf'
 import { SavedFiles } from './saved-files'
@@ -39,10 +39,10 @@ export function shellHandlers(
   async function ask<C extends Channel>(channel: C, request: RequestOf<C>): Promise<ResponseOf<C>> {
     const result = await engine.call(channel, request)
     if (result.ok) return result.value
-    const { code, message, remedy, file, use } = result.error
+    const { code, message: text, remedy, file, use } = result.error
     throw new FaultlineError(
       code as FailureCode,
-      asMessage(message),
+      asMessage(text),
       remedy === null ? null : asMessage(remedy),
       file === undefined ? undefined : { file, ...(use && { use }) },
     )
@@ -96,9 +96,17 @@ export function shellHandlers(
     'drill:choose': async () => {
       const path = await openFile(window(), 'drill')
       if (path === null) return null
-      const brief = await ask('drill:open', { path })
-      openedDrills.add(brief.id)
-      return brief
+      let opened = await ask('drill:open', { path })
+      if ('missing' in opened) {
+        const system = await openSystemOfDrill(window(), opened.missing)
+        if (system !== null) opened = await ask('drill:open', { path, system })
+      }
+      if ('missing' in opened) {
+        const { missing, openAgain } = message.ownDrills.system
+        throw new FaultlineError('not-found', missing(opened.missing.name, opened.missing.path), openAgain)
+      }
+      openedDrills.add(opened.brief.id)
+      return opened.brief
     },
     'drill:hand-back': async (request) => {
       const { name, content } = await ask('drill:result-file', request)

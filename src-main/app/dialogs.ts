@@ -1,6 +1,6 @@
 /** The native dialogs. */
 import { extname } from 'node:path'
-import { SEALED_EXTENSION } from '@shared/api/drills'
+import { type MissingSystem, SEALED_EXTENSION } from '@shared/api/drills'
 import { texts } from '@shared/languages'
 import { reportFormats } from '@shared/result/formats'
 import { RESULT_EXTENSION } from '@shared/run/drills/drill-result'
@@ -115,6 +115,12 @@ export type OpenedKind = keyof typeof opened
 /** Asks for a plan or a sealed drill. @returns null when the dialog was canceled */
 export const openFile = (window: BrowserWindow | null, kind: OpenedKind): Promise<string | null> =>
   open(window, { ...opened[kind], properties: ['openFile'] })
+
+/** Asks for the description that a sealed drill needs. macOS shows only the message. */
+export function openSystemOfDrill(window: BrowserWindow | null, { name, path }: MissingSystem): Promise<string | null> {
+  const title = texts.ownDrills.system.choose(name ?? path)
+  return open(window, { ...opened.system, title, message: title, properties: ['openFile'] })
+}
 
 /** Asks for the files to draft from. A Procfile has no extension, so no filter would find it. */
 export const openSources = (window: BrowserWindow | null): Promise<string[]> =>

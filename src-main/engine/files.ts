@@ -20,6 +20,7 @@ import { callByCallPlanText } from './system-plan'
 import { examineSystem, listCheckups, previewOf, storedCheckup } from './checkup/checkups'
 import { Comparisons } from './comparison/comparisons'
 import { examine, MEASURED } from './doctor'
+import { findingDrills } from './drills/findings'
 import { bundledDrillNamed, DrillLibrary } from './drills/library'
 import { referencesOf } from './drills/references'
 import { resultFileOf, TeamResults } from './drills/results'
@@ -45,7 +46,7 @@ function boot(): void {
   library.emptyTrash()
   const systems = new SystemLibrary(archive.data)
   const comparisons = new Comparisons(archive.store, archive.data, () => undefined)
-  const drills = new DrillLibrary((run) => archive.planOf(run))
+  const drills = new DrillLibrary(archive)
   const team = new TeamResults(join(archive.data.root, 'team'))
   const isMeasuring = (): boolean => otherMeasuringPids().length > 0
 
@@ -101,7 +102,11 @@ function boot(): void {
     'library:open': ({ path }) => library.open(path),
     'drills:list': () => drills.list(),
     'drill:sealed': ({ source }) => drills.seal(source, (drill) => referencesOf(archive, drill)),
-    'drill:open': ({ path }) => drills.open(path),
+    'drill:open': ({ path, system }) => {
+      const opened = drills.open(path, { folder: process.cwd(), opened: systems.files(), named: system })
+      if (system !== undefined) systems.open(system) // the next drill on it finds it
+      return opened
+    },
     'drill:plan': (source) => ({
       text:
         'drill' in source
@@ -168,6 +173,8 @@ function boot(): void {
     'comparison:result': ({ comparison }) => comparisons.result(comparison),
     'call-by-call:plan': (chosen) => ({ text: callByCallPlanText(chosen, homedir()) }),
     'checkup:preview': async (subject) => previewOf(await examineSystem(subject, homedir(), archive.data)),
+    'checkup:drills': ({ checkup }) =>
+      findingDrills(archive.store, checkup).map((one) => ('refusal' in one ? one.refusal : null)),
     'checkups:list': () => listCheckups(archive.store),
     'checkup:result': ({ checkup }) => {
       const result = storedCheckup(archive.store, checkup)

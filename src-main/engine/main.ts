@@ -62,7 +62,7 @@ async function boot(): Promise<void> {
   const turns = new Turns(() => current === null && study.kind === null)
 
   const onFrame = (live: LiveFrame): void => send({ live })
-  const library = new DrillLibrary((run) => archive.planOf(run))
+  const library = new DrillLibrary(archive)
   let drill: DrillSession | null = null
   let measurement: ReferenceMeasurement | null = null
   let trial: WindowTrial | null = null

@@ -78,6 +78,7 @@ provide(LINKS, {
       <section v-for="section in titled" :id="section.id" :key="section.id" class="titled in-column gap-3 rigid">
         <h2>{{ section.title }}</h2>
         <BlockView v-for="(block, i) in section.blocks" :key="i" :block="block" />
+        <slot :id="section.id" name="section" />
       </section>
     </div>
     <section v-for="(part, i) in questions" :key="part.id" :aria-label="part.question ?? undefined">

@@ -51,6 +51,8 @@ export const checkupChannels = {
     request: z.object({ checkup: id }),
     response: z.custom<Checkup>((value) => typeof value === 'object' && value !== null && 'rows' in value),
   },
+  /** for each weakness in the order of the page, why it can't be played as a drill; null = it can */
+  'checkup:drills': { by: 'files', request: z.object({ checkup: id }), response: z.array(textSchema.nullable()) },
   'checkup:save': {
     by: 'shell',
     request: z.object({ checkup: id, format: z.enum(repeatFormatNames) }),

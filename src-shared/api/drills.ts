@@ -30,9 +30,19 @@ export const drillBrief = z.object({
 })
 export type DrillBrief = z.infer<typeof drillBrief>
 
-/** The drill to play: one that ships with Faultline or was opened from a file, a recorded run, or any plan. */
+/** The system of a sealed drill that is not on this computer. `path` is the author's; `name` null = it isn't known. */
+const missingSystem = z.object({ name: z.string().nullable(), path: z.string() })
+export type MissingSystem = z.infer<typeof missingSystem>
+const openedDrill = z.union([z.object({ brief: drillBrief }), z.object({ missing: missingSystem })])
+export type OpenedDrill = z.infer<typeof openedDrill>
+
+/**
+ * The drill to play: one that ships with Faultline or was opened from a file, the weakness with this number in a
+ * check-up, a recorded run, or any plan.
+ */
 export const drillSource = z.union([
   z.object({ drill: z.string().max(128) }),
+  z.object({ checkup: z.string().max(64), finding: z.number().int().min(1) }),
   z.object({ run: z.string().max(64) }),
   z.object({ text: z.string().max(1024 * 1024) }),
 ])
@@ -137,7 +147,13 @@ export const drillChannels = {
     request: z.object({ source: drillSource }),
     response: namedFile,
   },
-  'drill:open': { by: 'files', isPrivate: true, request: z.object({ path: z.string().min(1) }), response: drillBrief },
+  /** `system`: the description that the user has chosen for it */
+  'drill:open': {
+    by: 'files',
+    isPrivate: true,
+    request: z.object({ path: z.string().min(1), system: z.string().min(1).optional() }),
+    response: openedDrill,
+  },
   /** returns the plan of a drill that ships, or of one of the user's own plans, with whole paths. A sealed one stays secret */
   'drill:plan': {
     by: 'files',

@@ -70,6 +70,9 @@ test('a check-up finds that users of a shop without a timeout hang, and the next
   await page.getByRole('button', { name: 'Save report' }).click()
   await page.getByRole('menuitem', { name: 'HTML' }).click()
   await expect.poll(() => readdirSync(folder)).toHaveLength(2)
+  await weakness.getByRole('button', { name: 'Save as a sealed drill file…' }).click()
+  await expect.poll(() => readdirSync(folder)).toContain('Shop.drill')
+  await shoot(page, 'checkup-drill')
   const opening = app.waitForEvent('window')
   await app.evaluate(
     ({ BrowserWindow }, file) => new BrowserWindow({ width: 1100, height: 900 }).loadFile(file),

@@ -19,6 +19,7 @@ import {
   previewOf,
   usableRemedies,
 } from '../../engine/checkup/checkups'
+import { findingDrills } from '../../engine/drills/findings'
 import { dataFolder } from '../../engine/processes/paths'
 import { projectIn } from '../../engine/systems/described/projects/prepare'
 import { requireOutput } from '../../output/write'
@@ -101,6 +102,8 @@ export const checkup = verb({
     const saved = await saveCheckup(result, dir, modelOf)
     const exported = await exportTo({ result, modelOf }, result.title, id, dir)
     for (const file of [...saved.slice(0, CHECKUP_FILES.length), ...exported]) out.line(file)
+    const playable = findingDrills(store, id).findIndex((one) => 'text' in one)
+    if (playable >= 0) out.line(`\n${texts.ownDrills.finding.hint(id, playable + 1)}`)
     // The first page can be longer than the terminal.
     if (result.weaknesses?.length) out.line(`\n${linesOf(verdictOf(result))[0]}`)
     if (result.end === 'CANCELED') note(say.continue)

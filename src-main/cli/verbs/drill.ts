@@ -1,4 +1,3 @@
-import { existsSync } from 'node:fs'
 import { createInterface } from 'node:readline'
 import type { LiveDrill } from '@shared/api/drills'
 import type { LiveFrame } from '@shared/api/live'
@@ -24,30 +23,21 @@ import {
   lookoutsFor,
 } from '@shared/run/drills/drill'
 import { Archive } from '../../engine/archive'
-import {
-  bundledDrills,
-  type Drill,
-  drillIn,
-  drillOfRun,
-  type PlanChange,
-  planOfDrillIn,
-} from '../../engine/drills/library'
+import { bundledDrills, type Drill, type PlanChange } from '../../engine/drills/library'
 import { measureReference, saveReference, sessionFor } from '../../engine/drills/references'
 import type { DrillSession } from '../../engine/drills/session'
 import { systemsFrom } from '../../engine/plans'
-import { projectIn } from '../../engine/systems/described/projects/prepare'
 import { EXIT } from '../../setup/exit-codes.mjs'
+import { chosenDrill, isCheckup, listFindings } from '../chosen-drill'
 import { onInterrupt } from '../interrupt'
 import { aligned, described } from '../layout'
 import { flag, optional, optionalWord } from '../options'
-import { note } from '../output'
 import { planOptions, withValues } from '../plan-file'
 import { stateOf } from '../progress'
-import { prepareForLoad } from '../projects'
 import { summaryOf } from '../summary'
 import { trustOption, trustSystemOf } from '../trust'
 import { takeTurn, waitOption } from '../turn'
-import { integer, path, suggesting, usageError } from '../values'
+import { integer, path, usageError } from '../values'
 import { verb } from '../verb'
 import { saveResult, trainee } from './team'
 
@@ -59,9 +49,11 @@ const refusal = message.commands.drill
 
 export const drill = verb({
   example: 'faultline drill 01-carts',
-  argument: optionalWord('NAME|FILE|RUN', help.argument, 'plan', 'run'),
+  argument: optionalWord('NAME|FILE|RUN|CHECKUP', help.argument, 'plan', 'run'),
   options: {
     set: { ...planOptions.set, help: help.set },
+    finding: optional(integer(1), texts.ownDrills.finding.option),
+    system: optional(path('FILE'), texts.ownDrills.system.option),
     seed: optional(integer(0), help.seed),
     name: optional(trainee, texts.training.help.nameOfDrill),
     measure: flag(help.measure),
@@ -86,14 +78,13 @@ export const drill = verb({
     }
     const seed = options.seed ?? null
     using archive = await Archive.open()
+    if (options.finding === undefined && isCheckup(name, archive.store)) {
+      listFindings(name, archive.store, out)
+      return EXIT.held
+    }
     const allowConcurrent = options['allow-concurrent']
     const change: PlanChange = (text, systems) => withValues(text, options.set, systems)
-    const { text, folder, taken } = existsSync(name)
-      ? planOfDrillIn(name, change)
-      : { ...findDrill(name, archive, change), folder: '.', taken: [] }
-    for (const file of taken) note(say.takesSystem(file))
-    await prepareForLoad(projectIn(text, folder), options)
-    const chosen = findDrill(name, archive, change)
+    const chosen = await chosenDrill(name, archive, change, options)
     const { plan } = parsePlan(chosen.text, systemsFrom('.'))
     if (plan) await trustSystemOf(plan, options.trust) // otherwise, its start says what is missing
     using _turn = await takeTurn('faultline drill', options)
@@ -120,28 +111,6 @@ export const drill = verb({
     return model.drill?.void === null ? EXIT.held : EXIT.inconclusive
   },
 })
-
-/** @param change is applied to a plan, but not to a bundled or sealed drill */
-export function findDrill(
-  name: string,
-  archive: Pick<Archive, 'planOf'> & { store: Pick<Archive['store'], 'hasRun'> },
-  change: PlanChange,
-): Drill {
-  if (existsSync(name)) return drillIn(name, change)
-  if (archive.store.hasRun(name)) {
-    const { text, drill } = archive.planOf(name)
-    const changed = change(text, systemsFrom('.'))
-    return drillOfRun({ text: changed, drill: changed === text ? drill : null })
-  }
-  const { found } = bundledDrills()
-  const drill = found.find(({ brief }) => brief.id === name)
-  if (drill) return drill
-  const near = nearestWord(
-    name,
-    found.map(({ brief }) => brief.id),
-  )
-  throw usageError(refusal.unknown(name), suggesting(near, refusal.areListed))
-}
 
 /**
  * Prints what an operator can see: each message, alert and outcome of an action, and a line whenever the state changes,

@@ -1,10 +1,12 @@
 <!-- Check-up: the choice of a system, the page that fills in while it runs, and earlier check-ups. -->
 <script setup lang="ts">
-import { computed, onMounted } from 'vue'
+import { computed, onMounted, shallowRef, watchEffect } from 'vue'
 import { texts } from '@shared/languages'
+import type { Text } from '@shared/languages/text'
 import { translated } from '@shared/languages/translated'
 import { repeatFormatNames } from '@shared/result/formats'
 import { describeCheckup } from '@shared/result/studies/checkup'
+import { weaknessSectionId } from '@shared/result/studies/checkup-weaknesses'
 import { localTime } from '@shared/result/words/numbers'
 import { type CheckupRow, worstFirst } from '@shared/run/studies/checkup'
 import DocumentView from '../../document/DocumentView.vue'
@@ -15,10 +17,12 @@ import MenuBox from '../../parts/MenuBox.vue'
 import NoticeBar from '../../parts/NoticeBar.vue'
 import SaveMenu from '../../parts/SaveMenu.vue'
 import { canContinue, checkup } from '../../stores/checkup'
+import { call } from '../../stores/engine'
 import { navigation } from '../../stores/navigation'
 import { planner } from '../../stores/planner'
 import CheckupForm from './CheckupForm.vue'
 import EarlierCheckups from './EarlierCheckups.vue'
+import WeaknessDrill from './WeaknessDrill.vue'
 
 const say = texts.checkups.screen
 
@@ -39,6 +43,19 @@ const plans = computed(() =>
     .filter(({ plan }) => plan !== null)
     .map((row) => ({ text: translated(row.name), run: () => openPlan(row) })),
 )
+
+const drillsBySection = shallowRef(new Map<string, { checkup: string; finding: number; refusal: Text | null }>())
+
+watchEffect(async () => {
+  const { shown, isMeasuring } = checkup
+  drillsBySection.value = new Map()
+  if (!shown || isMeasuring) return
+  const refusals = await call('checkup:drills', { checkup: shown.checkup })
+  if (!refusals.ok || checkup.shown !== shown) return
+  drillsBySection.value = new Map(
+    refusals.value.map((refusal, i) => [weaknessSectionId(i + 1), { checkup: shown.checkup, finding: i + 1, refusal }]),
+  )
+})
 
 function openPlan({ id, plan }: CheckupRow): void {
   planner.openCopy(id, plan!)
@@ -73,6 +90,9 @@ function openPlan({ id, plan }: CheckupRow): void {
             <button type="button" class="action">{{ say.openPlan }}</button>
           </MenuBox>
           <SaveMenu :formats="repeatFormatNames" @save="checkup.save" />
+        </template>
+        <template #section="{ id }">
+          <WeaknessDrill v-if="drillsBySection.has(id)" v-bind="drillsBySection.get(id)!" />
         </template>
       </DocumentView>
     </div>

@@ -184,7 +184,8 @@ export const help = {
     },
     drill: {
       summary: 'practice an incident: find and fix a hidden fault in a real cluster',
-      argument: 'a built-in drill, a sealed drill file, any plan, or a recorded run; without it, the drills are listed',
+      argument:
+        'a built-in drill, a sealed drill file, any plan, a recorded run or a check-up; without it, the drills are listed',
       set: 'override a value of a plan or a recorded run, e.g. cluster.nodes=3; built-in and sealed drills stay as they are',
       seed: 'replay the drill with this seed instead of a new one',
       measure: 'measure the two references for the debrief: nobody acts, and the known remedy is applied',

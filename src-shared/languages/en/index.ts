@@ -5,6 +5,7 @@ import { callReport } from './call-report'
 import { causeNames, remedies, remediesAfterwards, remediesWithoutRaft } from './causes'
 import { checkupAgenda } from './checkup-agenda'
 import { checkupCalls } from './checkup-calls'
+import { ownDrills } from './own-drills'
 import { checkupReport } from './checkup-report'
 import { checkups } from './checkups'
 import { commands } from './commands'
@@ -109,6 +110,7 @@ export const texts = {
   causeNames,
   checkupAgenda,
   checkupCalls,
+  ownDrills,
   checkupReport,
   checkups,
   commands,

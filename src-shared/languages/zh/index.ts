@@ -6,6 +6,7 @@ import { callReport } from './call-report'
 import { causeNames, remedies, remediesAfterwards, remediesWithoutRaft } from './causes'
 import { checkupAgenda } from './checkup-agenda'
 import { checkupCalls } from './checkup-calls'
+import { ownDrills } from './own-drills'
 import { checkupReport } from './checkup-report'
 import { checkups } from './checkups'
 import { commands } from './commands'
@@ -108,6 +109,7 @@ export const texts: typeof en.texts = {
   causeNames,
   checkupAgenda,
   checkupCalls,
+  ownDrills,
   checkupReport,
   checkups,
   commands,

@@ -236,13 +236,16 @@ export const alertFields = {
 
 // `drill`
 
-const sentence = (help: Message) => text({ help, maxLength: 1_000 })
+export const SENTENCE_CHARS_MAX = 1_000
+export const SERVICE_CHARS_MAX = 60
+
+const sentence = (help: Message) => text({ help, maxLength: SENTENCE_CHARS_MAX })
 
 export const drillFields = {
   // the only name that a trainee sees before the debrief
   service: text({
     help: message.planFields.drill.service,
-    maxLength: 60,
+    maxLength: SERVICE_CHARS_MAX,
   }),
   level: {
     ...integer({

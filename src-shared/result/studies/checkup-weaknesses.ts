@@ -38,7 +38,7 @@ export interface Reach {
 }
 
 /** Returns the weaknesses with the worst first, and the accepted ones last. */
-const weaknessesOf = ({ weaknesses = [] }: Checkup): Weakness[] =>
+export const weaknessesOf = ({ weaknesses = [] }: Checkup): Weakness[] =>
   weaknesses.toSorted((a, b) => Number(a.accepted !== undefined) - Number(b.accepted !== undefined))
 
 /** Counts the confirmed weaknesses that are not accepted, and names the worst. */
@@ -168,6 +168,8 @@ export function symptomOf({ kind, finding, confirmed, accepted }: Weakness): Inl
   return signed(finding !== null && isSevere(finding) ? 'bad' : 'weak', name)
 }
 
+export const weaknessSectionId = (number: number): string => `weakness-${number}`
+
 export function weaknessSections(checkup: Checkup, { pathOf, evidenceOf }: Reach): Section[] {
   const words = say.weakness
   return weaknessesOf(checkup).map((weakness, i, all) => {
@@ -194,7 +196,7 @@ export function weaknessSections(checkup: Checkup, { pathOf, evidenceOf }: Reach
       paragraph([strong(words.again), code(commandFor(row, checkup, pathOf))]),
     ]
     const title = words.title(all.length > 1 ? i + 1 : null, translated(weakness.title))
-    return section(`weakness-${i + 1}`, title, blocks, { isBelow: true, isTitled: true })
+    return section(weaknessSectionId(i + 1), title, blocks, { isBelow: true, isTitled: true })
   })
 }
 

@@ -4,7 +4,8 @@ import { describe, expect, it } from 'vitest'
 import { parsePlan } from '@shared/plan/parse'
 import { drillPlan } from '@shared/plan/templates/drill'
 import { noDescriptions } from '@shared/system/in-plan'
-import { findDrill, moveOf } from '../../../src-main/cli/verbs/drill'
+import { findDrill } from '../../../src-main/cli/chosen-drill'
+import { moveOf } from '../../../src-main/cli/verbs/drill'
 import { inRoot } from '../../../src-main/setup/places.mjs'
 
 it.each([

@@ -1,10 +1,12 @@
 /** Sealed drill files. */
-import { rmSync } from 'node:fs'
+import { rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
-import { drillIn, drillOfText, planOfDrillIn, sealed, unsealed } from '../../../src-main/engine/drills/library'
+import { drillIn, DrillLibrary, drillOfText, planOfDrillIn, sealed } from '../../../src-main/engine/drills/library'
+import { readSealed } from '../../../src-main/engine/drills/sealed'
 import { folderWith } from '../../folder'
 
+const unsealed = (text: string) => readSealed(text)?.plan ?? null
 const plan = 'faultline: 1\ntitle: The disk of the leader is slow\n# Grüße 🐢\n'
 
 it('opens to the same plan, and tells nothing before', () => {
@@ -68,6 +70,39 @@ it.each([
   ['home', 'cart'],
 ])('takes no description in which %s is %s', (own, other) => {
   const folder = folderWith({ 'system.yaml': SHOP.replace(own, other), 'a.drill': sealedElsewhere() })
-  const { text, taken } = planOfDrillIn(join(folder, 'a.drill'))
-  expect([text.includes(folder), taken]).toEqual([false, []])
+  const { text, taken, missing } = planOfDrillIn(join(folder, 'a.drill'))
+  expect([text.includes(folder), taken, missing?.name]).toEqual([false, [], 'Shop'])
+})
+
+it('finds its system above the file, around the current folder, and among the opened ones', () => {
+  const file = sealedElsewhere()
+  const clone = folderWith({ 'deploy/system.yaml': SHOP, 'docs/drills/a.drill': file })
+  const [own, download] = [join(clone, 'deploy/system.yaml'), join(folderWith({ 'a.drill': file }), 'a.drill')]
+  expect(planOfDrillIn(join(clone, 'docs/drills/a.drill')).taken).toEqual([own])
+  expect(planOfDrillIn(download, undefined, { folder: join(clone, 'docs') }).taken).toEqual([own])
+  expect(planOfDrillIn(download, undefined, { opened: ['/gone/system.yaml', own] }).taken).toEqual([own])
+})
+
+it('takes a named system that has changed, but doesn’t tell the fault if it doesn’t fit', () => {
+  const folder = folderWith({
+    'newer.yaml': SHOP.replace('home', 'cart'),
+    'other.yaml': SHOP.replace('web', 'api'),
+    'a.drill': sealedElsewhere(),
+  })
+  const withSystem = (name: string) => drillIn(join(folder, 'a.drill'), undefined, { named: join(folder, name) })
+  expect(withSystem('newer.yaml').text).toContain(join(folder, 'newer.yaml'))
+  expect(() => withSystem('other.yaml')).toThrow(/other.yaml doesn’t describe the system that this drill needs\.$/)
+  expect(() => withSystem('absent.yaml')).toThrow('absent.yaml')
+})
+
+it('keeps its author’s id in another clone, also when it is sealed again for the engine', () => {
+  const library = new DrillLibrary(null!)
+  const plan = 'faultline: 1\ntitle: Calm\ncluster: { system: ./system.yaml }\n'
+  const [home, clone] = [folderWith({ 'system.yaml': SHOP, 'plan.yaml': plan }), folderWith({ 'system.yaml': SHOP })]
+  const { id } = library.add(drillIn(join(home, 'plan.yaml')))
+  writeFileSync(join(clone, 'a.drill'), library.seal({ drill: id }, () => []).content)
+  rmSync(join(home, 'system.yaml'))
+  expect(library.open(join(clone, 'a.drill'), {})).toMatchObject({ brief: { id } })
+  const started = drillOfText(library.seal({ drill: id }, () => []).content)
+  expect([started.brief.id, started.text.includes(clone)]).toEqual([id, true])
 })

@@ -71,6 +71,11 @@ export class SystemLibrary {
     })
   }
 
+  /** Returns the paths of the descriptions, which may be gone. */
+  files(): string[] {
+    return this.entries().map(({ file }) => file)
+  }
+
   read(id: string): OwnSystemText {
     const file = this.pathOf(id)
     return descriptionBeside(file) === null ? withText(file) : this.open(file)

@@ -1,0 +1,246 @@
+/** Turns a weakness into a drill: the experiment that showed it, with a fault that lasts, a story and a remedy. */
+import { stringify } from 'yaml'
+import { texts } from '@shared/languages'
+import { message } from '@shared/languages/message'
+import type { Message } from '@shared/languages/text'
+import { translated } from '@shared/languages/translated'
+import { applyEdits, removeValue, setValue } from '@shared/plan/editing/edit'
+import { parsePlan } from '@shared/plan/parse'
+import type { Plan, TimelineEntry } from '@shared/plan/plan'
+import { formatDuration } from '@shared/plan/reading/units'
+import { SENTENCE_CHARS_MAX, SERVICE_CHARS_MAX } from '@shared/plan/sections/fields'
+import { preventedBy } from '@shared/result/studies/checkup-rows'
+import { endsOf, type RequestImpact } from '@shared/run/figures/impact'
+import { objectiveOf } from '@shared/run/figures/slo'
+import { isWrongAnswer } from '@shared/run/figures/wrong-answer'
+import type { Report } from '@shared/run/report'
+import type { Checkup, CheckupRow, Finding, FindingKind } from '@shared/run/studies/checkup'
+import type { Weakness, WeaknessKind } from '@shared/run/studies/weaknesses'
+import { descriptionFor, type Systems } from '@shared/system/in-plan'
+import { servicesUsing } from '@shared/system/setting-use'
+import { inLine } from './base-plan'
+import { duringFault, judgedFault } from './judged'
+import { aftermathIn, endingOf, isHurt } from './weaknesses/evidence'
+
+const { refusals } = message.ownDrills
+const { story } = texts.ownDrills
+
+/** The plan of the drill, or why there is none. */
+export type WeaknessDrill = { text: string } | { refusal: Message }
+
+export interface Sources {
+  checkup: Checkup
+  /** returns null for a run that is gone */
+  reportOf: (run: string) => Report | null
+  systems: Systems
+}
+
+/** Only a check of the data shows these, after the run. */
+const IN_DATA: readonly (FindingKind | null)[] = ['lost-writes', 'done-twice', 'half-done', 'stale-reads']
+/** Users would notice the fault of these experiments, but they would notice the same without the weakness. */
+const BETWEEN_SERVICES: readonly WeaknessKind[] = [
+  'inner-timeout',
+  'retry-storm',
+  'reconnect-storm',
+  'retry-after-ignored',
+  'ignores-stop',
+]
+/** Bad requests have to exceed the error budget by this factor, so that every few seconds miss the objective. */
+const BURN_MIN = 3
+/** Settings help in a drill if they were seen to save this ratio of the bad requests. */
+const SAVED_MIN = 0.2
+const INCIDENT_MS = 150_000
+/** A fault that is in force this long before the judged one ends lasts as long as that one. */
+const WITH_JUDGED_MS = 500
+/** from the start of the symptom */
+const [MESSAGE_MS, REMEDY_MS] = [12_000, 25_000]
+
+/** Takes the first experiment that makes a drill, beginning with the one that the weakness describes. */
+export function drillOfWeakness(weakness: Weakness, sources: Sources): WeaknessDrill {
+  if (BETWEEN_SERVICES.includes(weakness.kind)) return { refusal: refusals.betweenServices }
+  const drills = weakness.shown_by
+    .map(({ row, finding }) => ({ row: sources.checkup.rows.find(({ id }) => id === row)!, finding }))
+    .toSorted((a, b) => Number(b.row.runs.includes(weakness.run)) - Number(a.row.runs.includes(weakness.run)))
+    .map(({ row, finding }) => {
+      const trial = trialOf(weakness, row, finding, sources)
+      return 'refusal' in trial ? trial : { text: planOf(trial, sources) }
+    })
+  return drills.find((one) => 'text' in one) ?? drills[0]!
+}
+
+/** An experiment whose symptom a trainee would see. */
+interface Trial {
+  weakness: Weakness
+  row: CheckupRow
+  found: Finding | undefined
+  plan: Plan
+  report: Report
+  /** the symptom outlasts the fault, which therefore ends as in the experiment */
+  isAftermath: boolean
+  /** the faults that last for the whole incident */
+  lasting: TimelineEntry[]
+  /** when the symptom begins, since the first fault */
+  fromMs: number
+}
+
+function trialOf(
+  weakness: Weakness,
+  row: CheckupRow,
+  finding: FindingKind | null,
+  { reportOf, systems }: Sources,
+): Trial | { refusal: Message } {
+  const found = row.findings.find((one) => one.finding === finding)
+  const report = reportOf(found?.run ?? row.runs[0] ?? weakness.run)
+  if (report === null || row.plan === null) return { refusal: refusals.noRun }
+  if (report.effects) return { refusal: refusals.singleCall }
+  if (IN_DATA.includes(finding)) return { refusal: refusals.inData }
+  if (found?.only_warm) return { refusal: refusals.onlyWarm }
+  const { plan, problems } = parsePlan(row.plan, systems)
+  if (!plan) return { refusal: refusals.changed(problems.find(({ severity }) => severity === 'error')!.message) }
+  const fault = judgedFault(report)
+  const judged = plan.timeline.find(({ id }) => id === fault?.id)
+  if (!fault || !judged) return { refusal: refusals.noFault }
+
+  const isAftermath = finding === 'no-recovery'
+  const isNoticed = report.impact?.some(({ requests }) => requests.length > 0)
+    ? badShareIn(report, isAftermath) >= BURN_MIN * (1 - objectiveOf(plan))
+    : fault.onset_ms !== null
+  if (!isNoticed) return { refusal: refusals.unnoticed }
+  const endMs = endOf(judged)
+  const lasting = isAftermath
+    ? []
+    : plan.timeline.filter((one) => endOf(one) > endMs - WITH_JUDGED_MS && !endsByItself(one))
+  const hasHealed =
+    weakness.kind === 'slow-failover' || (fault.restored_ms ?? Infinity) < (fault.undone_ms ?? 0) - WITH_JUDGED_MS
+  if (!isAftermath && (!lasting.length || hasHealed)) return { refusal: refusals.brief }
+  return { weakness, row, found, plan, report, isAftermath, lasting, fromMs: isAftermath ? endMs : judged.atMs }
+}
+
+const endOf = ({ atMs, forMs }: TimelineEntry): number => (typeof forMs === 'number' ? atMs + forMs : atMs)
+
+/** Whether a fault is over after a moment, however long its entry lasts. */
+const endsByItself = ({ fault, values }: TimelineEntry): boolean =>
+  fault === 'rolling-restart' || typeof values['restart'] === 'number'
+
+const requestsIn = (report: Report, isAftermath: boolean): RequestImpact[] =>
+  isAftermath ? (aftermathIn(report)?.requests ?? []) : duringFault(report)
+
+/** Returns the ratio of all requests that missed the objective during the fault, or after it. */
+function badShareIn(report: Report, isAftermath: boolean): number {
+  const requests = requestsIn(report, isAftermath)
+  const sum = (key: 'good' | 'total'): number => requests.reduce((all, one) => all + one[key], 0)
+  return sum('total') === 0 ? 0 : 1 - sum('good') / sum('total')
+}
+
+/** The objective stays that of the check-up, which the requests were seen to miss. */
+function planOf(trial: Trial, sources: Sources): string {
+  const { weakness, row, plan, report, lasting, fromMs } = trial
+  const values = {
+    title: inLine(translated(weakness.title)),
+    phases: inLine({ warmup: '1s', baseline: '60s', faults: formatDuration(fromMs + INCIDENT_MS), recovery: '60s' }),
+    'slos[0].name': 'availability',
+    // A drill has no warm-up that could find the rates again.
+    ...Object.fromEntries(
+      plan.loads.map(({ name, ratePerS }, i) => [`load[${i}].rate`, `${report.warm_up?.rates[name] ?? ratePerS}/s`]),
+    ),
+  }
+  const removed = ['expect', 'alerts', ...lasting.map((one) => `timeline[${plan.timeline.indexOf(one)}].for`)]
+  const text = applyEdits(row.plan!, [
+    ...Object.entries(values).map(
+      ([path, value]) =>
+        (now: string) =>
+          setValue(now, path, value),
+    ),
+    ...removed.map((path) => (now: string) => removeValue(now, path)),
+  ])
+  const withRemedy = (remedy: Remedy | null): string =>
+    text + stringify({ drill: sectionOf(trial, remedy, sources) }, { lineWidth: 0 })
+  // Not every system allows every action.
+  const allowed = remediesOf(trial, sources).find((one) => parsePlan(withRemedy(one), sources.systems).plan)
+  return withRemedy(allowed ?? null)
+}
+
+function sectionOf(trial: Trial, remedy: Remedy | null, { checkup, systems }: Sources): object {
+  const { weakness, row, found, plan, isAftermath, fromMs } = trial
+  const { sentences, labelled } = texts.grammar
+  const advice = weakness.advice === undefined ? [] : [translated(weakness.advice)]
+  const mends = [...(remedy ? [remedy.sentence] : []), ...(found ? preventedBy(found) : []), ...advice]
+  const at = formatDuration(fromMs + REMEDY_MS)
+  return {
+    service: (descriptionFor(plan, systems)?.name ?? checkup.system).slice(0, SERVICE_CHARS_MAX),
+    level: isAftermath || plan.timeline.length > 1 ? 2 : 1,
+    brief: story.brief,
+    messages: [{ after: formatDuration(fromMs + MESSAGE_MS), from: story.support, text: cut(complaintOf(trial)) }],
+    cause: cut(
+      sentences([
+        story.fault(translated(row.name)),
+        labelled(translated(weakness.title), translated(weakness.sentence)),
+      ]),
+    ),
+    ...(mends.length > 0 && { remedy: cut(sentences(mends)) }),
+    ...(advice.length > 0 && { lesson: cut(sentences(advice)) }),
+    ...(remedy && { steps: remedy.faults.map((keys, i) => ({ id: `remedy-${i + 1}`, at, ...keys })) }),
+  }
+}
+
+const cut = (text: string): string => text.slice(0, SENTENCE_CHARS_MAX)
+
+/** Says what users notice, and nothing about the services. */
+function complaintOf({ report, isAftermath }: Trial): string {
+  const hurt = requestsIn(report, isAftermath).filter(isHurt)
+  const symptomOf = (one: RequestImpact) => (one.error && isWrongAnswer(one.error) ? 'wrong' : endingOf(one))
+  const complaints = [...Map.groupBy(hurt, symptomOf)].map(([symptom, some]) =>
+    story.complaints[symptom](some.map(({ name }) => name)),
+  )
+  return complaints.length === 0 ? story.complaint : texts.grammar.sentences(complaints)
+}
+
+/** What a trainee can do while the incident lasts. */
+interface Remedy {
+  sentence: string
+  faults: object[]
+}
+
+/** Returns the remedies that are known to help, the best first. */
+function remediesOf(trial: Trial, sources: Sources): Remedy[] {
+  const { weakness, lasting, isAftermath } = trial
+  const restart = (target: string) => ({ for: '5s', fault: 'restart', down: '0s', target })
+  const stopped = lasting.filter(({ fault }) => fault === 'crash' || fault === 'pause')
+  const stuck = isAftermath ? (weakness.service ?? (weakness.link && endsOf(weakness.link)[0])) : undefined
+  return [
+    ...(stopped.length > 0 && stopped.length === lasting.length
+      ? [
+          {
+            sentence: story.restart(stopped.map(({ target }) => target.text)),
+            faults: stopped.map(({ id }) => restart(`same as ${id}`)),
+          },
+        ]
+      : []),
+    ...(stuck ? [{ sentence: story.restart([stuck]), faults: [restart(stuck)] }] : []),
+    ...deploymentsOf(trial, sources),
+  ]
+}
+
+/** Settings that only turn a long wait into a quick error prevent a finding, but save no request. */
+function deploymentsOf({ found, plan, report, isAftermath }: Trial, { reportOf, systems }: Sources): Remedy[] {
+  const description = descriptionFor(plan, systems)
+  const savesRequests = (run: string): boolean => {
+    const mended = reportOf(run)
+    return mended !== null && badShareIn(mended, isAftermath) < badShareIn(report, isAftermath) * (1 - SAVED_MIN)
+  }
+  if (!found || !description) return []
+  return found.remedies
+    .filter(({ prevents, runs }) => prevents && runs.every(savesRequests))
+    .flatMap(({ settings }) => {
+      const uses = Object.entries(settings).flatMap((setting) =>
+        servicesUsing(description, setting[0]).map((service) => ({ service, setting })),
+      )
+      const faults = [...Map.groupBy(uses, ({ service }) => service)].map(([target, own]) => ({
+        fault: 'deploy',
+        target,
+        settings: Object.fromEntries(own.map(({ setting }) => setting)),
+      }))
+      const sentence = story.deploy(Object.entries(settings).map((one) => one.join('=')))
+      return faults.length === 0 ? [] : { sentence, faults }
+    })
+}

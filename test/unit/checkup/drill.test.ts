@@ -1,0 +1,70 @@
+/** The drills that the weaknesses of drawn check-ups become. */
+import { expect, it } from 'vitest'
+import { parsePlan } from '@shared/plan/parse'
+import { drillPlan, SLOWEST_PACE } from '@shared/plan/templates/drill'
+import type { RequestImpact } from '@shared/run/figures/impact'
+import type { Weakness } from '@shared/run/studies/weaknesses'
+import { drillOfWeakness } from '../../../src-main/analysis/checkup/drill'
+import { systemsFrom } from '../../../src-main/engine/plans'
+import { checkedUp, type Drawn } from './drawn'
+
+const systems = systemsFrom('.')
+const failing = (error: string, good = 0) => ({ good, error: { error, requests: 45 - good } })
+const HANGS: Drawn = { requests: { browse: failing('timeout'), view: {} }, values: { 'response.p90 browse': 2_500 } }
+
+/** Returns the drill of the worst weakness, or why there is none. @param mended the runs with a remedy's settings */
+async function drillOf(system: string, only: string, drawn: Drawn, more: Partial<Weakness> = {}, mended: Drawn = drawn) {
+  const { result, runs } = await checkedUp(
+    system,
+    (id, _round, { cluster }) =>
+      id !== only ? undefined : cluster.described?.settings['gatewayTimeout'] === '1500ms' ? mended : drawn,
+    { only: [only] },
+  )
+  const reportOf = (id: string) => runs.find(({ report }) => report.run === id)?.report ?? null
+  const drill = drillOfWeakness({ ...result.weaknesses![0]!, ...more }, { checkup: result, reportOf, systems })
+  if ('refusal' in drill) return { refusal: String(drill.refusal) }
+  expect(drillPlan(drill.text, systems, 1, SLOWEST_PACE)).not.toBeNull()
+  return parsePlan(drill.text, systems).plan!
+}
+
+it('lets the fault last, tells only the symptom, and has a restart for a crash', async () => {
+  expect(await drillOf('shop', 'stock-down', HANGS)).toMatchObject({
+    timeline: [{ fault: 'crash', forMs: null }],
+    slos: [{ objective: 0.99, good: { withinMs: 500 } }],
+    drill: {
+      service: 'Shop',
+      brief: expect.not.stringContaining('stock'),
+      messages: [{ text: 'Customers wait in vain for answers to their browse requests.' }],
+      cause: expect.stringContaining('stock is down'),
+      steps: [{ fault: 'restart', target: { text: 'same as stock-down' } }],
+    },
+  })
+})
+
+it('ends the fault as in the experiment if the recovery is missing, and restarts what is stuck', async () => {
+  const requests = [{ name: 'order', total: 45, availability: 0, response_ms: { p50: 3 }, ...failing('503 busy') }] as RequestImpact[]
+  const stuck: Drawn = {
+    requests: { order: failing('503 busy') },
+    values: { 'recovery.from_heal': 13_000 },
+    more: { aftermath: [{ fault: 'payments-down', from_ms: 6_000, to_ms: 19_000, requests, links: [] }] },
+  }
+  expect(await drillOf('shop', 'payments-down', stuck, { service: 'orders' })).toMatchObject({
+    timeline: [{ forMs: 3_000 }],
+    drill: { steps: [{ fault: 'restart', target: { text: 'orders' } }] },
+  })
+})
+
+it('has no steps for settings that prevent the finding but save no request', async () => {
+  expect(await drillOf('shop', 'stock-silent', HANGS, {}, { requests: HANGS.requests! })).toMatchObject({
+    drill: { steps: [], remedy: expect.stringContaining('gatewayTimeout') },
+  })
+})
+
+it.each([
+  ['an inner timeout', 'shop', 'stock-down', HANGS, { kind: 'inner-timeout' }, /behaviour of the services/],
+  ['a few bad requests', 'shop', 'stock-down', { ...HANGS, requests: { browse: failing('late', 44) } }, {}, /Too few/],
+  ['a moment', 'shop', 'cache-restarts', { ...HANGS, values: { 'unavailability.longest': 9_000 } }, {}, /by itself/],
+  ['a lost write', 'faultline', 'power-cut', { values: { lost_writes: 1 } }, {}, /check of the data/],
+] as const)('refuses %s', async (_what, system, only, drawn, more, reason) => {
+  expect(await drillOf(system, only, drawn, more)).toEqual({ refusal: expect.stringMatching(reason) })
+})
