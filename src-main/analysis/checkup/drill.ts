@@ -162,7 +162,8 @@ function planOf(trial: Trial, sources: Sources): string {
 
 function sectionOf(trial: Trial, remedy: Remedy | null, { checkup, systems }: Sources): object {
   const { weakness, row, found, plan, isAftermath, fromMs } = trial
-  const { sentences, labelled } = texts.grammar
+  const { sentences } = texts.grammar
+  const [experiment, evidence] = [translated(row.name), translated(weakness.sentence)]
   const advice = weakness.advice === undefined ? [] : [translated(weakness.advice)]
   const mends = [...(remedy ? [remedy.sentence] : []), ...(found ? preventedBy(found) : []), ...advice]
   const at = formatDuration(fromMs + REMEDY_MS)
@@ -171,12 +172,7 @@ function sectionOf(trial: Trial, remedy: Remedy | null, { checkup, systems }: So
     level: isAftermath || plan.timeline.length > 1 ? 2 : 1,
     brief: story.brief,
     messages: [{ after: formatDuration(fromMs + MESSAGE_MS), from: story.support, text: cut(complaintOf(trial)) }],
-    cause: cut(
-      sentences([
-        story.fault(translated(row.name)),
-        labelled(translated(weakness.title), translated(weakness.sentence)),
-      ]),
-    ),
+    cause: cut(story.cause(translated(weakness.title), evidence.includes(experiment) ? null : experiment, evidence)),
     ...(mends.length > 0 && { remedy: cut(sentences(mends)) }),
     ...(advice.length > 0 && { lesson: cut(sentences(advice)) }),
     ...(remedy && { steps: remedy.faults.map((keys, i) => ({ id: `remedy-${i + 1}`, at, ...keys })) }),
@@ -188,7 +184,9 @@ const cut = (text: string): string => text.slice(0, SENTENCE_CHARS_MAX)
 /** Says what users notice, and nothing about the services. */
 function complaintOf({ report, isAftermath }: Trial): string {
   const hurt = requestsIn(report, isAftermath).filter(isHurt)
-  const symptomOf = (one: RequestImpact) => (one.error && isWrongAnswer(one.error) ? 'wrong' : endingOf(one))
+  // An answer that was only late in the experiment may never come while the fault lasts, so both are a wait.
+  const symptomOf = (one: RequestImpact) =>
+    one.error && isWrongAnswer(one.error) ? 'wrong' : endingOf(one) === 'error' ? 'error' : 'wait'
   const complaints = [...Map.groupBy(hurt, symptomOf)].map(([symptom, some]) =>
     story.complaints[symptom](some.map(({ name }) => name)),
   )

@@ -31,12 +31,12 @@ export const ownDrills = {
     support: 'Customer support',
     complaint: 'Customers report that their requests fail or take too long.',
     complaints: {
-      late: (requests: string[]) => `Customers say that their ${listed(requests)} requests are slow.`,
-      unanswered: (requests: string[]) => `Customers wait in vain for answers to their ${listed(requests)} requests.`,
+      wait: (requests: string[]) => `Customers wait too long for answers to their ${listed(requests)} requests.`,
       error: (requests: string[]) => `Customers get errors for their ${listed(requests)} requests.`,
       wrong: (requests: string[]) => `Customers get wrong answers to their ${listed(requests)} requests.`,
     },
-    fault: (experiment: string) => `The fault was “${experiment}”.`,
+    cause: (title: string, experiment: string | null, evidence: string) =>
+      `The check-up found: ${title}. ${experiment === null ? '' : `Experiment: ${experiment}. `}${evidence}`,
     restart: (targets: string[]) => `Restart ${listed(targets)}.`,
     deploy: (settings: string[]) => `Set ${listed(settings)}.`,
   },

@@ -13,7 +13,13 @@ const failing = (error: string, good = 0) => ({ good, error: { error, requests: 
 const HANGS: Drawn = { requests: { browse: failing('timeout'), view: {} }, values: { 'response.p90 browse': 2_500 } }
 
 /** Returns the drill of the worst weakness, or why there is none. @param mended the runs with a remedy's settings */
-async function drillOf(system: string, only: string, drawn: Drawn, more: Partial<Weakness> = {}, mended: Drawn = drawn) {
+async function drillOf(
+  system: string,
+  only: string,
+  drawn: Drawn,
+  more: Partial<Weakness> = {},
+  mended: Drawn = drawn,
+) {
   const { result, runs } = await checkedUp(
     system,
     (id, _round, { cluster }) =>
@@ -34,7 +40,7 @@ it('lets the fault last, tells only the symptom, and has a restart for a crash',
     drill: {
       service: 'Shop',
       brief: expect.not.stringContaining('stock'),
-      messages: [{ text: 'Customers wait in vain for answers to their browse requests.' }],
+      messages: [{ text: 'Customers wait too long for answers to their browse requests.' }],
       cause: expect.stringContaining('stock is down'),
       steps: [{ fault: 'restart', target: { text: 'same as stock-down' } }],
     },
@@ -42,7 +48,9 @@ it('lets the fault last, tells only the symptom, and has a restart for a crash',
 })
 
 it('ends the fault as in the experiment if the recovery is missing, and restarts what is stuck', async () => {
-  const requests = [{ name: 'order', total: 45, availability: 0, response_ms: { p50: 3 }, ...failing('503 busy') }] as RequestImpact[]
+  const requests = [
+    { name: 'order', total: 45, availability: 0, response_ms: { p50: 3 }, ...failing('503 busy') },
+  ] as RequestImpact[]
   const stuck: Drawn = {
     requests: { order: failing('503 busy') },
     values: { 'recovery.from_heal': 13_000 },
@@ -57,6 +65,14 @@ it('ends the fault as in the experiment if the recovery is missing, and restarts
 it('has no steps for settings that prevent the finding but save no request', async () => {
   expect(await drillOf('shop', 'stock-silent', HANGS, {}, { requests: HANGS.requests! })).toMatchObject({
     drill: { steps: [], remedy: expect.stringContaining('gatewayTimeout') },
+  })
+})
+
+it('deploys settings that were seen to save requests', async () => {
+  expect(await drillOf('shop', 'stock-silent', HANGS, {}, { requests: { browse: {} } })).toMatchObject({
+    drill: {
+      steps: [{ fault: 'deploy', target: { text: 'gateway' }, values: { settings: { gatewayTimeout: '1500ms' } } }],
+    },
   })
 })
 
