@@ -27,7 +27,8 @@ const engineLayers = [
   ['faults', 'telemetry', 'call-by-call'],
   ['run'],
   ['study'],
-  ['scenarios', 'comparison', 'elsewhere', 'repeat', 'drills', 'checkup'],
+  ['scenarios', 'comparison', 'elsewhere', 'repeat', 'checkup'],
+  ['drills'],
 ]
 const analysisLayers = [['diagnosis', 'comparison', 'checkup', 'call-by-call'], ['judge']]
 

@@ -4,7 +4,6 @@ import { texts } from '@shared/languages'
 import { message } from '@shared/languages/message'
 import { translated } from '@shared/languages/translated'
 import { nearestWord } from '@shared/plan/reading/nearest'
-import { visible } from '@shared/visible'
 import type { Archive } from '../engine/archive'
 import { findingDrills, findingPlan } from '../engine/drills/findings'
 import {

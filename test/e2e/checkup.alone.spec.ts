@@ -115,4 +115,12 @@ test('a check-up finds that users of a shop without a timeout hang, and the next
   await expect(row).toContainText(/better.*(Outage|Degraded).*Within limits/i)
   await expectAccessible(page)
   await expectToFit(lab, 'checkup-changes')
+
+  await page.keyboard.press('Control+u')
+  await page
+    .getByRole('button', { name: /^Check-up of Shop/ })
+    .nth(1)
+    .click()
+  await weakness.getByRole('button', { name: 'Play as a drill' }).click()
+  await expect(page.getByRole('button', { name: 'Declare an incident' })).toBeVisible()
 })

@@ -24,7 +24,7 @@ test('a sealed drill asks for its system, starts in the clone, and finds it by i
 
   await page.keyboard.press('Control+7')
   await open(file)
-  await expect(page.getByRole('alert')).toContainText('needs the system “Shop”')
+  await expect(page.getByText('needs the system “Shop”')).toBeVisible()
   await open(file, join(clone, 'ours.yaml'))
   await page.getByRole('button', { name: /^‹/ }).click()
   await open(file)

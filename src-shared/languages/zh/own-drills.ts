@@ -33,7 +33,8 @@ export const ownDrills: typeof en.ownDrills = {
       error: (requests) => `客户的 ${listed(requests)} 请求报错。`,
       wrong: (requests) => `客户的 ${listed(requests)} 请求得到了错误的结果。`,
     },
-    cause: (title, experiment, evidence) => `体检发现：${title}。${experiment === null ? '' : `实验：${experiment}。`}${evidence}`,
+    cause: (title, experiment, evidence) =>
+      `体检发现：${title}。${experiment === null ? '' : `实验：${experiment}。`}${evidence}`,
     restart: (targets) => `重启 ${listed(targets)}。`,
     deploy: (settings) => `设置 ${listed(settings)}。`,
   },

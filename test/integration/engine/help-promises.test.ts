@@ -8,6 +8,7 @@ import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { join } from 'node:path'
 import { afterAll, describe, expect, it } from 'vitest'
+import { sealed } from '../../../src-main/engine/drills/library'
 import { joinQueue, runtimeFolder } from '../../../src-main/janitor/measuring'
 import { inRoot } from '../../../src-main/setup/places.mjs'
 import { until } from '../../until'
@@ -282,6 +283,20 @@ timeline: [{ id: dead, at: 0s, for: 5s, fault: crash, target: web }]
   expect(refused).toMatchObject({ code: 2, stderr: expect.stringMatching(/node web\.js[^]*--trust/) })
   await stoppedInQueue(['drill', 'on-theirs.yaml', '--trust', '--wait'])
   await stoppedInQueue(['drill', 'on-theirs.yaml', '--wait'])
+})
+
+it('drill says which system a sealed file needs, and takes it from --system', async () => {
+  const system = sandbox.file(
+    'moved.yaml',
+    'system: 1\nname: Ours\nservices: { web: { run: ./web } }\nrequests: { home: GET / }\n',
+  )
+  const file = sandbox.file('moved.drill', sealed('faultline: 1\ntitle: Calm\ncluster: { system: /gone/ours.yaml }\n'))
+  expect(await sandbox.run('drill', file)).toMatchObject({
+    code: 2,
+    stderr: expect.stringContaining('/gone/ours.yaml'),
+  })
+  expect((await sandbox.run('drill', file, '--system', system)).stderr).toContain(`accepted the commands of ${system}`)
+  expect((await sandbox.run('drill', file, '--finding', '1')).stderr).toContain('needs the id of a check-up')
 })
 
 it('compare --add-missing adds something slow to a comparison of timeouts', async () => {
