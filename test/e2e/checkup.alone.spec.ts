@@ -70,6 +70,9 @@ test('a check-up finds that users of a shop without a timeout hang, and the next
   await page.getByRole('button', { name: 'Save report' }).click()
   await page.getByRole('menuitem', { name: 'HTML' }).click()
   await expect.poll(() => readdirSync(folder)).toHaveLength(2)
+  await weakness.getByRole('button', { name: 'Save as a sealed drill file…' }).click()
+  await expect.poll(() => readdirSync(folder)).toContain('Shop.drill')
+  await shoot(page, 'checkup-drill')
   const opening = app.waitForEvent('window')
   await app.evaluate(
     ({ BrowserWindow }, file) => new BrowserWindow({ width: 1100, height: 900 }).loadFile(file),
@@ -112,4 +115,12 @@ test('a check-up finds that users of a shop without a timeout hang, and the next
   await expect(row).toContainText(/better.*(Outage|Degraded).*Within limits/i)
   await expectAccessible(page)
   await expectToFit(lab, 'checkup-changes')
+
+  await page.keyboard.press('Control+u')
+  await page
+    .getByRole('button', { name: /^Check-up of Shop/ })
+    .nth(1)
+    .click()
+  await weakness.getByRole('button', { name: 'Play as a drill' }).click()
+  await expect(page.getByRole('button', { name: 'Declare an incident' })).toBeVisible()
 })
