@@ -41,6 +41,7 @@ export function fieldSchema(field: Field<unknown>): Schema {
   if (options && !isOpen(field))
     return { enum: [...options, ...options.filter((one) => /^\d+$/.test(one)).map(Number)] }
   if (kind === 'flag') return { type: 'boolean' }
+  if (kind === 'map') return { type: 'object', minProperties: 1, additionalProperties: TEXT }
   if (kind === 'text' || kind === 'choice') return TEXT
   // A word can go on: `until recovered or 20s`.
   if (kind !== 'integer') return words.length > 0 ? { type: 'string', examples: words } : QUANTITY

@@ -74,6 +74,8 @@ export class Cluster implements ClusterContext {
   /** The run that uses the cluster sets it. */
   isRunOver = (): boolean => false
   private readonly runners = new Map<string, Runner>()
+  /** the nodes that the lab has started and not told to stop since, also if they have exited */
+  private readonly wanted = new Set<string>()
   private planned: Mesh | null = null
   private startup: Startup | null = null
   private stopping = false
@@ -262,6 +264,7 @@ export class Cluster implements ClusterContext {
     const node = this.node(id)
     if (node.state !== 'down') throw new FaultlineError('usage', say.notDown(id, states[node.state]))
     this.restarts.cancel(id)
+    this.wanted.add(id)
     const child = this.runnerOf(id).launch()
     this.system.watch(node, child, (report) => this.report(node, report))
     const pid = child.pid ?? null // a container has none, nor has a service that the lab didn't start
@@ -342,9 +345,7 @@ export class Cluster implements ClusterContext {
 
   /** Whether a spare node isn't meant to run: it was never started, or it was stopped again. */
   isIdleSpare(id: string): boolean {
-    const life = this.node(id).lives.list.at(-1)
-    const isIdle = life === undefined || (life.toldNs !== undefined && life.exitedNs !== null)
-    return isIdle && this.settings.nodes.some((node) => node.id === id && node.spare)
+    return !this.wanted.has(id) && this.settings.nodes.some((node) => node.id === id && node.spare)
   }
 
   /** Whether the node was killed or told to stop, and its process has not exited yet. */
@@ -361,6 +362,7 @@ export class Cluster implements ClusterContext {
     const node = this.node(id)
     const { child } = node
     this.restarts.cancel(id)
+    this.wanted.delete(id)
     if (!child) return null
     this.expectedExits.add(id)
     const runner = this.runnerOf(id)

@@ -1,9 +1,12 @@
 /** Keeps a plan valid when a person gives it another system, or adds a fault without choosing a target. */
-import type { Systems } from '../../system/in-plan'
+import { servicesOf } from '../../system/description'
+import { descriptionFor, type Systems } from '../../system/in-plan'
+import { settingsUsedBy } from '../../system/setting-use'
 import { has } from '../capabilities'
 import { faultKinds } from '../faults'
 import { outlineOf, parsePlan } from '../parse'
 import { type Plan, SYSTEMS } from '../plan'
+import { flowMap } from '../reading/field'
 import { namedServices } from '../topology/service-names'
 import { linkNames, SERVICES_RATE_PER_S } from '../topology/services'
 import { addItem, applyEdits, asYaml, type EditResult, removeValue, setValue, valueAt } from './edit'
@@ -71,15 +74,39 @@ function withoutMisfits(text: string, systems: Systems): string {
   return now
 }
 
-/** Returns the plan with the first target that an entry of the timeline accepts; unchanged if there is none. */
+/**
+ * Returns the plan with the first target that an entry of the timeline accepts; unchanged if there is none. A deployment
+ * also gets a setting that this target uses, unless its own settings fit.
+ */
 export function withFittingTarget(text: string, entry: string, systems: Systems): string {
   const plan = outlineOf(text, systems)?.plan
   const targets = faultKinds.find(({ kind }) => kind === valueAt(text, `${entry}.fault`))?.targets
-  for (const target of plan ? usualTargets(plan, targets === 'nodes or links') : []) {
-    const changed = applyEdits(text, [(now) => setValue(now, `${entry}.target`, target)])
+  if (!plan) return text
+  const isDeployment = valueAt(text, `${entry}.settings`) !== null
+  const choices: Record<string, string>[] = [
+    ...usualTargets(plan, targets === 'nodes or links').map((target) => ({ target })),
+    ...(isDeployment ? usualDeployments(plan, systems) : []),
+  ]
+  for (const values of choices) {
+    const changed = applyEdits(
+      text,
+      Object.entries(values).map(([key, value]) => (now) => setValue(now, `${entry}.${key}`, value)),
+    )
     if (!errorPaths(changed, systems).some((path) => path.startsWith(`${entry}.`))) return changed
   }
   return text
+}
+
+/** Returns each setting that a service uses, with the value that it has in the plan. */
+function usualDeployments(plan: Plan, systems: Systems): { target: string; settings: string }[] {
+  const description = descriptionFor(plan, systems)
+  if (!description) return []
+  return servicesOf(description).flatMap((service) =>
+    settingsUsedBy(service, description).map((name) => ({
+      target: service.name || 'all',
+      settings: flowMap({ [name]: plan.cluster.described!.settings[name]! }),
+    })),
+  )
 }
 
 /** Dependencies come first, because they are what people want to break. */

@@ -55,8 +55,12 @@ export function newFault(
   }
 }
 
-/** The examples of faults act on the leader of a cluster. Others name a link or a service, and `scale` needs one. */
+/**
+ * The examples of faults act on the leader of a cluster. Others name a link or a service, and `scale` needs one.
+ * What `deploy` can hit depends on its settings.
+ */
 function needsOtherTarget(plan: Plan, chosen: string | null, fault: string, item: string): boolean {
+  if (fault === 'deploy') return true
   if (!item.includes('target: leader'))
     return has(plan, 'services') && (fault === 'scale' || /->|target: payments/.test(item))
   return !has(plan, 'leader') || (has(plan, 'services') && chosen === null)

@@ -41,6 +41,8 @@ function anyValue(field: Field<unknown>): fc.Arbitrary<string | null> {
       return written(fc.boolean())
     case 'text':
       return fc.constantFrom(null, ...IDS, 'n6', ...IDS.map((id) => `[${id}]`))
+    case 'map':
+      return written(fc.constantFrom({ timeout: '1s' }, { mode: 'a, b', retries: '2' }))
     case 'percentage':
       return written(
         fc.integer({ min: Math.ceil(min * 100), max: Math.floor(max * 100) }).map((percent) => percent / 100),
