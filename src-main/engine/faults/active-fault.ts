@@ -293,6 +293,7 @@ export class ActiveFault {
     while (this.cluster.clock.nowNs() < deadlineNs) {
       if (stage === 'observed' && this.undoing) return
       if (this.observe(stage, acknowledgedNs)) return
+      if (this.undoing && this.observer.outlastsRun && this.cluster.isRunOver()) return
       await delay(Math.max(CHECK_EVERY_MS, (this.cluster.clock.nowNs() - acknowledgedNs) / 1e6 / CHECKS))
     }
   }

@@ -20,12 +20,11 @@ export const deployObservers: ObserversOf<typeof deployFaults> = {
       return null
     },
     isGone({ cluster, drawn }) {
-      const { series } = message.grammar
       const nodes = drawn.nodes.filter((node) => !cluster.isIdleSpare(node))
-      // The undo restarts every outdated node, except at the end of the run.
-      const outdated = nodes.filter((node) => cluster.system.deployments!.isOutdated(node))
-      if (outdated.length > 0) return cluster.isRunOver() ? say.notRolledBack(series(outdated)) : null
-      return nodes.every((node) => cluster.node(node).state === 'running') ? say.rolledBack(series(nodes)) : null
+      const isBack = (node: string): boolean =>
+        cluster.node(node).state === 'running' && !cluster.system.deployments!.isOutdated(node)
+      return nodes.every(isBack) ? say.rolledBack(message.grammar.series(nodes)) : null
     },
+    outlastsRun: true,
   },
 }

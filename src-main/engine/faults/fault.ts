@@ -37,6 +37,8 @@ export interface FaultObserver<V = FaultValues> {
   probes?(scene: Pick<Observation<V>, 'cluster' | 'values' | 'drawn' | 'responderPaths'>): Probe[]
   isThere(observation: Observation<V>): Evidence
   isGone(observation: Observation<V>): Evidence
+  /** its undo leaves the effect in place when the run is over, so nothing waits for its end then */
+  outlastsRun?: true
   /**
    * compares the configured with the measured size, from all readings since the acknowledgement. Called every second
    * and just before the undo. Null without readings

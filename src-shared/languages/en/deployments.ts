@@ -31,6 +31,5 @@ export const deployments = {
   started: (node: string, pid: number, settings: string, changed: string[]) =>
     `${node} was started with ${settings} (pid ${pid}${changed.length === 0 ? '' : `; changed: ${changed.join(', ')}`})`,
   rolledBack: (nodes: string) => `${nodes} serving without the settings of this deployment`,
-  notRolledBack: (nodes: string) => `the run is over, so the lab did not restart ${nodes}`,
   notExported: 'only Faultline can restart a node with other settings of its description',
 }

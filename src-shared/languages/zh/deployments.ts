@@ -26,6 +26,5 @@ export const deployments: typeof en.deployments = {
   started: (node, pid, settings, changed) =>
     `${node} 已用 ${settings} 启动（pid ${pid}${changed.length === 0 ? '' : `；有变化：${changed.join('、')}`}）`,
   rolledBack: (nodes) => `${nodes} 正在服务，不再使用这次部署的设置`,
-  notRolledBack: (nodes) => `运行已结束，因此没有重启 ${nodes}`,
   notExported: '只有 Faultline 能用系统描述中的另一组设置重启节点',
 }

@@ -90,7 +90,11 @@ export function withFittingTarget(text: string, entry: string, systems: Systems)
   for (const values of choices) {
     const changed = applyEdits(
       text,
-      Object.entries(values).map(([key, value]) => (now) => setValue(now, `${entry}.${key}`, value)),
+      Object.entries(values).map(
+        ([key, value]) =>
+          (now) =>
+            setValue(now, `${entry}.${key}`, value),
+      ),
     )
     if (!errorPaths(changed, systems).some((path) => path.startsWith(`${entry}.`))) return changed
   }

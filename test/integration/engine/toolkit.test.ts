@@ -42,6 +42,7 @@ const FAULTS = [
 
 /** Their examples need spare nodes, or another system. `toolkit-systems.test.ts` runs `scale`. */
 const NEED_OTHER_CLUSTERS = [
+  'deploy',
   'dead-connections',
   'unresolvable',
   ...Object.keys(singleCallFaults),

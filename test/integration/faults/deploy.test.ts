@@ -98,6 +98,7 @@ it('deployments are layers that outlast restarts, reach new replicas, and are no
     '{ id: more, at: 5s, for: 2s, fault: scale, target: web, to: 3 }',
   ])
   expect(modes).toEqual({ web1: ['old', 'new', 'canary', 'canary', 'new'], web2: ['old', 'new'], web3: ['new'] })
+  expect(run.stages('all').at(-1)).toBe('undone')
   const changes = run.events.flatMap((event) =>
     event.kind === 'node-exited' || event.kind === 'node-ready' ? `${event.node} ${event.kind}` : [],
   )

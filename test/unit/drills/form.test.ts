@@ -58,7 +58,9 @@ describe.each(['faultline', 'etcd', 'shop'])('on the system %s', (system) => {
 
   it('each fault that a trainee can name is valid as it is added', () => {
     const [empty, own] = [form(), capabilities()]
-    const offered = catalogue().filter(({ fault }) => faultOf(fault).cause && !lacking(own, faultOf(fault).needs))
+    const offered = catalogue().filter(
+      ({ fault }) => (faultOf(fault).cause || fault === 'deploy') && !lacking(own, faultOf(fault).needs),
+    )
     const errors = offered.flatMap((fault) =>
       errorsOf({ ...empty, faults: [newFaultEntry(empty, fault, systems)] }).map((error) => `${fault.fault} ${error}`),
     )

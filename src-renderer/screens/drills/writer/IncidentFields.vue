@@ -22,10 +22,12 @@ const say = texts.training.writer
 
 const system = computed(() => writer.plan?.cluster.described?.reference ?? writer.plan?.cluster.system ?? 'faultline')
 const capabilities = computed(() => (writer.plan ? capabilitiesOf(writer.plan) : USUAL_CAPABILITIES))
-/** A trainee can't name a fault without a cause, so the form offers none. */
+/** A trainee can't name a fault without a cause, so the form offers none. A deployment counts as a bad change. */
 const offered = computed(() =>
   catalogue().filter(
-    ({ fault }) => faultOf(fault).cause !== null && lacking(capabilities.value, faultOf(fault).needs) === null,
+    ({ fault }) =>
+      (faultOf(fault).cause !== null || fault === 'deploy') &&
+      lacking(capabilities.value, faultOf(fault).needs) === null,
   ),
 )
 const families = computed(() => Map.groupBy(offered.value, ({ family }) => family))

@@ -158,7 +158,8 @@ describe('the planner', () => {
   })
 
   it.each(['{ workers: 2 }', 'workers: 2', 'workers=2'])('understands %j, also in place of a block', (typed) => {
-    const block = 'id: d\n    at: 0s\n    fault: deploy\n    settings:\n      workers: 5\n      breaker: true\n    target: orders'
+    const block =
+      'id: d\n    at: 0s\n    fault: deploy\n    settings:\n      workers: 5\n      breaker: true\n    target: orders'
     const text = applyEdits(textOf([block], 'shop'), [(now) => setTyped(now, 'timeline[0].settings', typed, systems)])
     expect(valueAt(text, 'timeline[0].settings')).toBe('{ workers: 2 }')
     expect(errorsIn(parsePlan(text, systems))).toEqual([])
