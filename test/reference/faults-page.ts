@@ -12,7 +12,7 @@ const en = {
   /** splits a caution into its sentences */
   sentenceEnd: /\. (?=[A-Z])/,
   /** The range of a parameter already shows how its values are written. */
-  example: /, e\.g\. (?:\w+: )?(?:\{.*\}|[^\s,;]+)(?:, or [^\s,;]+)?/,
+  example: /, e\.g\. (?:\w+: )?[^\s,;{]+(?:, or [^\s,;]+)?/,
   family: (family: CatalogueFault['family']): string => family,
   targets: (targets: CatalogueFault['targets']) => `Target: ${targets}`,
   also: (names: string) => `Also ${names}`,
@@ -23,7 +23,7 @@ const en = {
 const zh: typeof en = {
   stop: '。',
   sentenceEnd: /。/,
-  example: /，例如 (?:\w+: )?(?:\{.*\}|[^\s，；]+)(?=$|[，；])/,
+  example: /，例如 (?:\w+: )?[^\s，；]+(?=$|[，；])/,
   family: (family) => all.zh.window.faults.families[family],
   targets: (targets) => all.zh.commands.faults.targets[targets],
   also: (names) => `另有 ${names}`,
