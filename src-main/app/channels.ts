@@ -18,6 +18,7 @@ import { logError } from '../engine/processes/error-log'
 import { dataFolder } from '../engine/processes/paths'
 import { replaceFile } from '../output/write'
 import { type Printer, render, renderCheckup, renderDocument, renderRepeat } from '../report/formats'
+import { postmortemOf, renderPostmortem } from '../report/postmortem'
 import { fileNameOf, proposedPath, reportFileName, saveAs } from '../report/save'
 import type { Backend } from './backend'
 import { chooseFile, choosePath, openFile, openResults, openSources } from './dialogs'
@@ -103,6 +104,10 @@ export function shellHandlers(
     'drill:hand-back': async (request) => {
       const { name, content } = await ask('drill:result-file', request)
       return save(name, (path) => replaceFile(path, content))
+    },
+    'postmortem:save': async ({ run, format }) => {
+      const document = postmortemOf(await ask('run:result', { run }), await ask('postmortem:read', { run }))
+      return saveReport(document.title, run, format, () => renderPostmortem(document, format, print))
     },
     'team:choose': async () => {
       const paths = await openResults(window())

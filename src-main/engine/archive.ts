@@ -15,6 +15,7 @@ import { type RepeatModel, type RepeatTrack, trackOf } from '@shared/result/stud
 import { repeatOf } from '@shared/result/studies/repeat-summary'
 import { type Found, toldApart } from '@shared/result/telling-apart'
 import { megabytes } from '@shared/result/words/numbers'
+import type { Postmortem } from '@shared/run/drills/postmortem'
 import type { ProcessLogs } from '@shared/run/records/logs'
 import { type Report, type ReportModel, type RunLabels, type RunSummary, withoutNegativeTime } from '@shared/run/report'
 import { withRepeats } from '@shared/run/studies/repeat-entries'
@@ -129,6 +130,18 @@ export class Archive {
       this.store.saveLabels(id, labels)
     }
     return labels
+  }
+
+  /** Returns what people wrote about a drill. @throws FaultlineError when there is no such run */
+  postmortem(run: string): Postmortem {
+    this.requireRun(run)
+    return this.store.loadPostmortem(run)
+  }
+
+  /** @throws FaultlineError when there is no such run */
+  writePostmortem(run: string, written: Postmortem): void {
+    this.requireRun(run)
+    this.store.savePostmortem(run, written)
   }
 
   /**

@@ -110,6 +110,8 @@ function boot(): void {
     }),
     'drill:references': ({ source }) => referencesOf(archive, drills.find(source)),
     'drill:result-file': async ({ run, trainee }) => resultFileOf(await archive.model(run), trainee),
+    'postmortem:read': ({ run }) => archive.postmortem(run),
+    'postmortem:write': ({ run, postmortem }) => archive.writePostmortem(run, postmortem),
     'team:list': () => team.list(),
     'team:add': ({ paths }) => team.add(paths),
     'team:remove': ({ runs }) => team.remove(runs),

@@ -71,9 +71,9 @@ function block(one: Block): string {
     case 'verdict':
       return `## ${one.sign} ${one.headline}\n\n**${escaped(one.sentence)}**${one.end === '' ? '' : ` (${escaped(one.end)})`}`
     case 'text':
-      return one.look === 'quote' || one.look === 'warning' ? `> ${text(one.text)}` : text(one.text)
+      return one.look === 'quote' || one.look === 'warning' ? `> ${opening(one.text)}` : opening(one.text)
     case 'list':
-      return one.items.map((item, i) => `${markOf(one, i)} ${text(item)}`).join('\n')
+      return one.items.map((item, i) => `${markOf(one, i)} ${opening(item)}`).join('\n')
     case 'code':
       return one.title === undefined ? fenced(one.text) : `**${escaped(one.title)}**\n\n${fenced(one.text)}`
     case 'figures':
@@ -122,6 +122,9 @@ function folded(summary: readonly Text[], blocks: readonly Block[]): string {
 
 const text = (whole: Text): string =>
   typeof whole !== 'string' && 'length' in whole ? whole.map(inline).join('') : inline(whole)
+
+/** A text at the start of a line must not look like an item of a list, or like a rule. */
+const opening = (whole: Text): string => text(whole).replace(/^(\d+(?=[.)](?: |$))|(?=[-+](?:[- ]|$)))/, '$1\\')
 
 function inline(part: Inline): string {
   if (typeof part === 'string') return escaped(part)

@@ -289,4 +289,9 @@ CREATE INDEX attempt_run ON attempt (run_id);`,
   body TEXT NOT NULL
 ) STRICT;
 CREATE INDEX check_reading_run ON check_reading (run_id, at_ns);`,
+  // What people wrote in the postmortem of a drill, as JSON.
+  `CREATE TABLE postmortem (
+  run_id INTEGER PRIMARY KEY REFERENCES run (id) ON DELETE CASCADE,
+  body TEXT NOT NULL
+) STRICT;`,
 ]

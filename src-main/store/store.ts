@@ -3,6 +3,7 @@
  *
  * When an append returns, its records are in the file. So a killed run loses only records that were not yet appended.
  */
+import type { Postmortem } from '@shared/run/drills/postmortem'
 import type { JudgedAgain, ReportModel, RunLabels, RunSummary } from '@shared/run/report'
 import type Database from 'better-sqlite3'
 import { message } from '@shared/languages/message'
@@ -11,6 +12,7 @@ import { explained } from './failure'
 import { writeHistoryFile } from './history'
 import { toJson } from './json'
 import { openDatabase, type OpenOptions } from './open'
+import { loadPostmortem, savePostmortem } from './postmortems'
 import { recordReader } from './reading'
 import type { Appended, RunClosing, RunHeader } from './records'
 import {
@@ -113,6 +115,9 @@ export function openStore(path: string, options: OpenOptions = {}) {
       attempt(doing.savingFigures, () => saveFigures(database, idOf(run), model)),
     saveLabels: (run: string, labels: RunLabels): void =>
       attempt(doing.savingNote, () => saveLabels(database, idOf(run), labels)),
+    loadPostmortem: (run: string): Postmortem => attempt(doing.readingRun, () => loadPostmortem(database, idOf(run))),
+    savePostmortem: (run: string, written: Postmortem): void =>
+      attempt(doing.savingPostmortem, () => savePostmortem(database, idOf(run), written)),
     /** Deletes the records of a run and keeps its result. */
     deleteRecords: (run: string, nowMs: number): void =>
       attempt(doing.deletingRecords, () => deleteRecords(database, idOf(run), nowMs)),

@@ -7,7 +7,7 @@ import type { ResponseOf } from '@shared/api/contract'
 import type { DrillBrief, DrillSource } from '@shared/api/drills'
 import { withShipped } from '@shared/languages/shipped'
 import type { DrillAction } from '@shared/plan/templates/drill-actions'
-import type { DrillMove, Hypothesis, Lookout } from '@shared/run/drills/drill'
+import type { Debrief, DrillMove, Hypothesis, Lookout } from '@shared/run/drills/drill'
 import type { DrillCause } from '@shared/run/figures/diagnosis'
 import { call, loadable } from './engine'
 import { live } from './live'
@@ -42,11 +42,13 @@ export const drills = createStore('drills', () => {
   const unreadable = computed(() => value.value?.unreadable ?? [])
   const isKnown = computed(() => value.value !== null)
 
-  /** newest first */
+  /** newest first. A game day is the team's, and not one's own attempt */
   const attempts = computed((): Attempt[] =>
     runs.runs.flatMap(({ run, started, figures }) => {
       const drill = figures?.drill
-      return drill ? [{ run, started, drill: drill.drill, points: drill.points, declaredMs: drill.declared_ms }] : []
+      return drill && !drill.game_day
+        ? [{ run, started, drill: drill.drill, points: drill.points, declaredMs: drill.declared_ms }]
+        : []
     }),
   )
   const attemptsAt = (id: string): Attempt[] => attempts.value.filter(({ drill }) => drill === id)
@@ -79,19 +81,19 @@ export const drills = createStore('drills', () => {
   }
 
   /** Starts a drill with a new seed. */
-  async function start(source: DrillSource, { isTrial = false } = {}): Promise<void> {
+  async function start(source: DrillSource, { isTrial = false, isGameDay = false } = {}): Promise<void> {
     if (isOn.value) return navigation.go('drills') // its answer must stay
     lookout.value = 'graphs'
     answer.value = noAnswer()
     recorded.value = ''
     isFinishing.value = false
     navigation.go('drills')
-    if (await live.start({ source, seed: null, isTrial })) chosen.value = null
+    if (await live.start({ source, seed: null, isTrial, isGameDay })) chosen.value = null
   }
 
-  /** Plays the drill of a result again. One that isn't in the list was made from a plan or a run. */
-  const again = (drill: string, run: string): Promise<void> =>
-    start(drills.value.some(({ id }) => id === drill) ? { drill } : { run })
+  /** Plays the drill of a result again, alone or as a team as before. One that isn't in the list was made from a plan or a run. */
+  const again = ({ drill, isGameDay }: Debrief, run: string): Promise<void> =>
+    start(drills.value.some(({ id }) => id === drill) ? { drill } : { run }, { isGameDay: isGameDay === true })
 
   /** Returns the next drill in the list that was never played, or else the next one. */
   function after(id: string): DrillBrief | null {

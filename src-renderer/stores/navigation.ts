@@ -20,6 +20,7 @@ const screens = {
   faults: { key: '8', parent: 'plans' },
   runs: { key: '4', icon: 'M4 5h12M4 10h12M4 15h12' },
   result: { parent: 'runs' },
+  postmortem: { parent: 'runs' },
   repeat: { parent: 'runs' },
   sideBySide: { parent: 'runs' },
   drills: { key: '7', icon: 'M5 14V9a5 5 0 0 1 10 0v5M3 14h14M8.5 17h3M10 2v2' },

@@ -3,7 +3,7 @@ import { computed, ref, shallowRef } from 'vue'
 import type { OpenedResults } from '@shared/api/drills'
 import type { DocumentFormat } from '@shared/result/formats'
 import { describeTeam } from '@shared/result/team'
-import type { DrillResult } from '@shared/run/drills/drill-result'
+import type { HandedResult } from '@shared/run/drills/game-day-result'
 import { teamOf } from '@shared/run/drills/team'
 import { call, loadable } from './engine'
 import { saveFile, valueOf } from './notice'
@@ -26,7 +26,7 @@ export const team = createStore('team', () => {
     await load()
   }
 
-  async function remove(removed: readonly DrillResult[]): Promise<void> {
+  async function remove(removed: readonly HandedResult[]): Promise<void> {
     valueOf(await call('team:remove', { runs: removed.map(({ run }) => run) }))
     opened.value = null
     await load()
@@ -36,9 +36,9 @@ export const team = createStore('team', () => {
 
   const trainee = ref(localStorage.getItem(NAME) ?? '')
 
-  function handBack(run: string): Promise<void> {
+  function handBack(run: string, isGameDay: boolean): Promise<void> {
     localStorage.setItem(NAME, trainee.value)
-    return saveFile(() => call('drill:hand-back', { run, trainee: trainee.value }))
+    return saveFile(() => call('drill:hand-back', isGameDay ? { run } : { run, trainee: trainee.value }))
   }
 
   return {

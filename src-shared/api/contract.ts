@@ -18,6 +18,7 @@ import type { ComparisonOutcome, ComparisonProgress } from '../run/studies/compa
 import { REPEATS_MAX } from '../run/studies/repeat'
 import { checkupChannels } from './checkups'
 import { drillChannels } from './drills'
+import { postmortemChannels } from './postmortems'
 import type { LiveFrame } from './live'
 import { planChannels } from './plans'
 import { settingsChannels } from './settings'
@@ -228,6 +229,7 @@ export const contract = {
   ...planChannels,
   ...checkupChannels,
   ...drillChannels,
+  ...postmortemChannels,
   ...systemChannels,
   ...settingsChannels,
   /**

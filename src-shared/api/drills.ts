@@ -6,6 +6,7 @@ import { documentFormatNames } from '../result/formats'
 import { drillAction, type DrillEntry, drillMove, drillReference } from '../run/drills/drill'
 import { drillResult, traineeName } from '../run/drills/drill-result'
 import { masterMove, roles, severity } from '../run/drills/game-day'
+import { handedResult } from '../run/drills/game-day-result'
 import { nodeReading } from '../run/drills/node-readings'
 import { RESULTS_MAX } from '../run/drills/team'
 
@@ -53,7 +54,8 @@ const startedRun = z.object({ run: z.string() })
 const savedFile = z.object({ path: z.string().nullable() })
 const namedFile = z.object({ name: z.string(), content: z.string() })
 const unreadable = z.array(z.object({ file: z.string(), reason: textSchema }))
-const handedBack = z.object({ run: drillResult.shape.run, trainee: traineeName })
+/** `trainee`: absent for a game day, which has the names of its team */
+const handedBack = z.object({ run: drillResult.shape.run, trainee: traineeName.optional() })
 
 /** What became of the result files that a trainer opened. `known`: these attempts had been opened before. */
 const openedResults = z.object({ added: z.number(), known: z.number(), unreadable })
@@ -162,7 +164,7 @@ export const drillChannels = {
   'team:list': {
     by: 'files',
     request: z.object({}),
-    response: z.object({ results: z.array(drillResult), unreadable }),
+    response: z.object({ results: z.array(handedResult), unreadable }),
   },
   /** opens the result files that the user chooses; null = the dialog was canceled */
   'team:choose': { by: 'shell', request: z.object({}), response: openedResults.nullable() },

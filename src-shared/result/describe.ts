@@ -30,6 +30,7 @@ import { limits, overhead, plan, reproduce, terms, validity } from './sections/m
 import { intervals, objectives, service } from './sections/service'
 import { checkDetails, checkVerdicts } from './sections/declared-checks'
 import { serviceFacts } from './sections/services'
+import { statusUpdates } from './sections/status-updates'
 import { conclusion, evidence, expectations, timeline, verdict } from './sections/summary'
 
 /** Returns a section, or one for each of several things; null if it doesn't apply to this run. */
@@ -59,6 +60,7 @@ const parts: readonly (readonly [id: string, question: string | null, sections: 
       needing('services', calls),
       damage,
       story,
+      statusUpdates,
     ],
   ],
   [

@@ -63,7 +63,14 @@ export function figuresOf({ report, drill }: Pick<ReportModel, 'report' | 'drill
     recovery_ms:
       longest?.kind === 'restored' ? longest.ms : longest?.kind === 'not restored' ? longest.atLeastMs : null,
     faults: [...new Set(faults.map(({ fault }) => fault))],
-    drill: drill ? { drill: drill.drill, points: drill.total, declared_ms: declaredAfterMs(drill) } : null,
+    drill: drill
+      ? {
+          drill: drill.drill,
+          points: drill.total,
+          declared_ms: declaredAfterMs(drill),
+          ...(drill.isGameDay && { game_day: true }),
+        }
+      : null,
   }
 }
 

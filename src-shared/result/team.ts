@@ -20,6 +20,7 @@ import {
   table,
   toned,
 } from './document'
+import { gameDays, rotation } from './game-days'
 import { scoreTone } from './runs'
 import { count, duration, type Quantity } from './words/numbers'
 
@@ -30,7 +31,7 @@ const causeName = (cause: DrillCause): string => words.diagnosis.causes[cause]
 /** @param team has at least one result, which may be void */
 export function describeTeam(team: Team): Document {
   const attempts = team.people.flatMap((person) => person.attempts)
-  const starts = attempts.map(({ started }) => started).toSorted()
+  const starts = [...attempts, ...team.gameDays].map(({ started }) => started).toSorted()
   const time = (iso: string): Inline => ({ kind: 'time', iso })
   const details = attempts.length > 0 ? [declaring(team), diagnosis(team), damage(team), progress(team)] : []
   return {
@@ -42,7 +43,11 @@ export function describeTeam(team: Team): Document {
           ? [time(starts[0]!)]
           : [[time(starts[0]!), ' – ', time(starts.at(-1)!)]],
     parts: partsOf([
-      ['summary', null, [summary(team, attempts.length), attempts.length > 0 ? failures(team) : null]],
+      [
+        'summary',
+        null,
+        [summary(team, attempts.length), attempts.length > 0 ? failures(team) : null, gameDays(team), rotation(team)],
+      ],
       ['drills', say.questions.drills, details],
       ['people', say.questions.people, attempts.length > 0 ? [people(team), allAttempts(team)] : []],
     ]),
@@ -51,7 +56,9 @@ export function describeTeam(team: Team): Document {
 
 function summary(team: Team, attempts: number): Section {
   const sentences = [
-    attempts > 0 ? say.played(team.people.length, team.drills.length, attempts) : say.noneCounts,
+    ...(attempts > 0 ? [say.played(team.people.length, team.drills.length, attempts)] : []),
+    ...(team.gameDays.length > 0 ? [texts.postmortems.gameDays.played(team.gameDays.length)] : []),
+    ...(attempts + team.gameDays.length === 0 ? [say.noneCounts] : []),
     ...(team.void > 0 ? [say.void(team.void)] : []),
     ...missedMost(team),
   ]

@@ -5,6 +5,7 @@ import { type CheckName, type CheckResults, checks } from '../plan/expectations/
 import type { FaultFamily } from '../plan/faults/fault'
 import type { Violation } from '../result/charts/violation-lanes'
 import type { Debrief, DrillFigures } from './drills/drill'
+import type { RequestCounts } from './drills/outages'
 import type { BadRequests } from './figures/bad-requests'
 import type { ScoredDiagnosis } from './figures/diagnosis'
 import type { Effects } from './figures/effects'
@@ -419,6 +420,8 @@ export interface ReportModel {
   logs?: ProcessLogs
   /** only for a drill */
   drill?: Debrief
+  /** the requests of a drill by the second; absent in results of earlier versions */
+  drillSeconds?: RequestCounts
 }
 
 /** What people write about a run. */

@@ -22,6 +22,7 @@ import { badRequestsOf } from './bad-requests'
 import { judgeChecks } from './checks'
 import { diagnosisOf } from './diagnosis-truth'
 import { debriefOf } from './drill/debrief'
+import { drillSecondsOf } from './drill/seconds'
 import { unusedLinks, withExercise } from './exercise'
 import { type Findings, judgeExpectations } from './expectations'
 import { faultRecords } from './fault-records'
@@ -199,7 +200,7 @@ function judgeLoad(records: LongRecords, written: Plan, options: JudgeOptions): 
     diagnosis,
     badRequests: badRequestsOf(run.requests, good, { report, timeline }),
     logs: logsOfResult(...logged),
-    ...(drill === null ? {} : { drill }),
+    ...(drill === null ? {} : { drill, drillSeconds: drillSecondsOf(run, good, drill) }),
   }
 }
 

@@ -32,6 +32,7 @@ const groups = {
   },
   learn: {
     drill: async () => (await import('./drill')).drill,
+    postmortem: async () => (await import('./postmortem')).postmortem,
     team: async () => (await import('./team')).team,
     scenarios: async () => (await import('./scenarios')).scenarios,
     up: async () => (await import('./up')).up,

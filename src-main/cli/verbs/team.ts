@@ -13,7 +13,7 @@ import { readResults, resultFileOf, resultFilesIn } from '../../engine/drills/re
 import { writeNew } from '../../output/write'
 import { renderDocument } from '../../report/formats'
 import { exporter, exportOptions } from '../export'
-import { oneWord, required, withDefault, words } from '../options'
+import { oneWord, optional, withDefault, words } from '../options'
 import { linesOf } from '../summary'
 import { path, usageError, type ValueType } from '../values'
 import { form, type Verb } from '../verb'
@@ -31,7 +31,7 @@ export const trainee: ValueType<string> = {
 }
 
 /** Writes the file that a trainee hands back, and returns its path. */
-export function saveResult(model: ReportModel, name: string, dir: string): string {
+export function saveResult(model: ReportModel, name: string | undefined, dir: string): string {
   const file = resultFileOf(model, name)
   return writeNew(join(dir, file.name), file.content)
 }
@@ -67,7 +67,7 @@ const result = form({
   action: 'result',
   help: help.result,
   argument: oneWord('RUN', help.run, 'run'),
-  options: { name: required(trainee, help.name), out: withDefault(path('DIR'), '.', help.out) },
+  options: { name: optional(trainee, help.name), out: withDefault(path('DIR'), '.', help.out) },
   async run({ argument: run, options, out }) {
     using archive = await Archive.open()
     const file = saveResult(await archive.model(run), options.name, options.out)

@@ -5,16 +5,18 @@ import { z } from 'zod'
 import type { UnreadableFile } from '@shared/api/contract'
 import type { OpenedResults } from '@shared/api/drills'
 import { FaultlineError, errorText } from '@shared/failure'
+import { texts } from '@shared/languages'
 import { message } from '@shared/languages/message'
 import type { Message } from '@shared/languages/text'
+import { drillResultOf, RESULT_BYTES_MAX, RESULT_EXTENSION } from '@shared/run/drills/drill-result'
 import {
-  type DrillResult,
-  drillResult,
-  drillResultOf,
-  RESULT_BYTES_MAX,
-  RESULT_EXTENSION,
-  RESULT_VERSION,
-} from '@shared/run/drills/drill-result'
+  GAME_DAY_VERSION,
+  gameDayResultOf,
+  type HandedResult,
+  handedResult,
+  isGameDayResult,
+} from '@shared/run/drills/game-day-result'
+import { type DrillModel, isDrill } from '@shared/run/drills/outages'
 import { RESULTS_MAX } from '@shared/run/drills/team'
 import type { ReportModel } from '@shared/run/report'
 import { decodeText, jsonOf } from '@shared/text'
@@ -26,15 +28,28 @@ import { fileErrorText } from '../plans'
 
 const say = message.training.files
 
-/** Returns the file that a trainee hands back. @throws FaultlineError if the run was no drill */
-export function resultFileOf(model: ReportModel, trainee: string): { name: string; content: string } {
-  if (!model.drill) throw new FaultlineError('usage', say.noDrill(model.report.run))
-  const result = drillResultOf(model.drill, model, trainee)
-  const stem = [fileNameOf(`${result.trainee} ${result.drill.service}`), result.run].filter(Boolean).join('-')
+/**
+ * Returns the file that a trainee or a team hands back.
+ *
+ * @param trainee a game day needs none
+ * @throws FaultlineError if the run was no drill, or the name is missing
+ */
+export function resultFileOf(model: ReportModel, trainee?: string): { name: string; content: string } {
+  if (!isDrill(model)) throw new FaultlineError('usage', say.noDrill(model.report.run))
+  const result = resultOf(model, trainee)
+  const who = isGameDayResult(result) ? texts.postmortems.gameDay : result.trainee
+  const stem = [fileNameOf(`${who} ${result.drill.service}`), result.run].filter(Boolean).join('-')
   return { name: `${stem}.${RESULT_EXTENSION}`, content: contentOf(result) }
 }
 
-const contentOf = (result: DrillResult): string => `${JSON.stringify(result, null, 2)}\n`
+function resultOf(model: DrillModel, trainee: string | undefined): HandedResult {
+  if (model.drill.isGameDay) return gameDayResultOf(model)
+  const { needsName, addName } = message.postmortems.gameDays
+  if (trainee === undefined) throw new FaultlineError('usage', needsName(model.report.run), addName)
+  return drillResultOf(model.drill, model, trainee)
+}
+
+const contentOf = (result: HandedResult): string => `${JSON.stringify(result, null, 2)}\n`
 
 /** Returns the result files in a folder, by name. */
 export const resultFilesIn = (folder: string): string[] =>
@@ -44,9 +59,9 @@ export const resultFilesIn = (folder: string): string[] =>
     .map((name) => join(folder, name))
 
 /** Reads result files, and says of the others why they are none. */
-export function readResults(paths: readonly string[]): { results: DrillResult[]; unreadable: UnreadableFile[] } {
+export function readResults(paths: readonly string[]): { results: HandedResult[]; unreadable: UnreadableFile[] } {
   if (paths.length > RESULTS_MAX) throw new FaultlineError('usage', say.tooMany(RESULTS_MAX))
-  const results: DrillResult[] = []
+  const results: HandedResult[] = []
   const unreadable: UnreadableFile[] = []
   for (const path of paths)
     try {
@@ -60,7 +75,7 @@ export function readResults(paths: readonly string[]): { results: DrillResult[];
 
 const marks = z.object({ faultlineDrillResult: z.number().optional(), faultlineDrill: z.number().optional() })
 
-function resultIn(path: string): DrillResult {
+function resultIn(path: string): HandedResult {
   const refused = (reason: Message): FaultlineError => new FaultlineError('usage', reason)
   const stats = statSync(path)
   if (!stats.isFile()) throw refused(say.notResult)
@@ -69,8 +84,8 @@ function resultIn(path: string): DrillResult {
   const json = 'text' in decoded ? jsonOf(decoded.text) : null
   const { faultlineDrillResult: version, faultlineDrill } = marks.safeParse(json).data ?? {}
   if (version === undefined) throw refused(faultlineDrill === undefined ? say.notResult : say.isDrill)
-  if (version > RESULT_VERSION) throw refused(say.newerVersion)
-  const result = drillResult.safeParse(json)
+  if (version > GAME_DAY_VERSION) throw refused(say.newerVersion)
+  const result = handedResult.safeParse(json)
   if (!result.success) throw refused(say.damaged(visible(result.error.issues[0]!.path.join('.'))))
   return result.data
 }

@@ -4,6 +4,7 @@ import { computed, onMounted } from 'vue'
 import { texts } from '@shared/languages'
 import { translated } from '@shared/languages/translated'
 import { documentFormatNames } from '@shared/result/formats'
+import { isGameDayResult } from '@shared/run/drills/game-day-result'
 import { personKey } from '@shared/run/drills/team'
 import DocumentView from '../../document/DocumentView.vue'
 import { t } from '../../i18n'
@@ -25,9 +26,14 @@ onMounted(() => {
   void team.load()
 })
 
+const days = computed(() => team.results.filter(isGameDayResult))
+const attempts = computed(() => team.results.flatMap((result) => (isGameDayResult(result) ? [] : result)))
 const removals = computed((): MenuItem[] => [
   { text: say.removeAll, run: () => void team.remove(team.results) },
-  ...[...Map.groupBy(team.results, ({ trainee }) => personKey(trainee)).values()].map((own, i) => ({
+  ...(days.value.length > 0
+    ? [{ text: texts.postmortems.gameDays.removeAll, run: () => void team.remove(days.value) }]
+    : []),
+  ...[...Map.groupBy(attempts.value, ({ trainee }) => personKey(trainee)).values()].map((own, i) => ({
     text: say.removeOf(own[0]!.trainee),
     isApart: i === 0,
     run: () => void team.remove(own),

@@ -5,6 +5,7 @@ import { filmWords, words } from '@shared/languages'
 import { describeRun } from '@shared/result/describe'
 import { reportFormatNames } from '@shared/result/formats'
 import { partsOf } from '@shared/result/runs'
+import { isDrill } from '@shared/run/drills/outages'
 import { had } from '@shared/run/report'
 import DocumentView from '../../document/DocumentView.vue'
 import { t } from '../../i18n'
@@ -86,7 +87,7 @@ async function showStory(): Promise<void> {
         <PlanMenu :model="result.model!" />
         <SaveMenu :formats="reportFormatNames" @save="result.save" />
       </template>
-      <div v-if="result.model?.drill" class="drill flexible gap-2">
+      <div v-if="result.model && isDrill(result.model)" class="drill flexible gap-2">
         <button v-if="next" type="button" class="action primary" @click="drills.show(next)">
           {{ t.drills.next }}
         </button>
@@ -94,11 +95,11 @@ async function showStory(): Promise<void> {
           type="button"
           class="action"
           :disabled="!live.canStart"
-          @click="drills.again(result.model.drill.drill, result.model.report.run)"
+          @click="drills.again(result.model.drill, result.model.report.run)"
         >
           {{ t.drills.again }}
         </button>
-        <DebriefButtons :run="result.model.report.run" />
+        <DebriefButtons :model="result.model" />
       </div>
     </DocumentView>
     <FilmPlayer v-if="timeView.hasPlayer && result.model" :model="result.model">

@@ -10,6 +10,7 @@ export const database = {
     markingBlock: 'marking a block',
     storingElections: 'storing elections',
     storingRun: 'storing a run',
+    savingPostmortem: 'saving a postmortem',
     savingNote: 'saving a note',
     storingRecords: 'storing records',
     readingTraces: 'reading traces',

@@ -191,6 +191,7 @@ export const help = {
       out: 'with --measure: store the references in FILE instead of the data folder',
       allowConcurrent: 'with --measure: start even if another run is measuring',
     },
+    postmortem: { summary: 'export the blameless postmortem of a drill or a game day' },
     team: { summary: 'report on the drills of a team, from the result files of its members' },
     scenarios: {
       summary: 'list real incidents, and reproduce each with a bad and a good configuration',

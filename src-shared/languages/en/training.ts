@@ -176,7 +176,7 @@ export const training = {
     out: 'write the files into DIR',
     result: 'save the result of a recorded drill as a file for your trainer',
     run: 'a recorded drill',
-    name: 'your name, as the trainer will see it',
+    name: 'your name, as the trainer will see it; a game day has the names of its team',
     nameOfDrill: 'afterwards, save the result under this name in the current folder, for your trainer',
   },
 

@@ -11,6 +11,7 @@ export const database: typeof en.database = {
     markingBlock: '标记一轮试验',
     storingElections: '保存选举结果',
     storingRun: '保存运行',
+    savingPostmortem: '保存复盘报告',
     savingNote: '保存备注',
     storingRecords: '写入记录',
     readingTraces: '读取链路追踪',

@@ -180,6 +180,7 @@ export const help: typeof en.help = {
       out: '配合 --measure：把参照存到 FILE，而不是数据目录',
       allowConcurrent: '配合 --measure：即使另一次运行正在测量也启动',
     },
+    postmortem: { summary: '导出一次演练的复盘报告' },
     team: { summary: '根据成员交回的成绩文件，生成团队的演练报告' },
     scenarios: {
       summary: '列出真实事故，并分别用有问题的和正确的配置复现',

@@ -71,6 +71,7 @@ import { planSyntax } from './plan-syntax'
 import { planValues } from './plan-values'
 import { planning } from './planning'
 import { platform } from './platform'
+import { postmortems } from './postmortems'
 import { powerCut } from './power-cut'
 import { processes } from './processes'
 import { reading } from './reading'
@@ -174,6 +175,7 @@ export const texts: typeof en.texts = {
   planValues,
   planning,
   platform,
+  postmortems,
   powerCut,
   processes,
   reading,

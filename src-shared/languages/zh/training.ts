@@ -165,7 +165,7 @@ export const training: typeof en.training = {
     out: '把文件写到 DIR',
     result: '把某次演练的成绩存为文件，交给教练',
     run: '一次已记录的演练',
-    name: '你的姓名，教练会看到',
+    name: '你的姓名，教练会看到；团队演练使用分工里的姓名',
     nameOfDrill: '结束后以这个姓名把成绩存到当前目录，交给教练',
   },
 

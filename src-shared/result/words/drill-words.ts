@@ -52,7 +52,7 @@ const texts: { [W in DrillEntry['what']]: (entry: Extract<DrillEntry, { what: W 
 /** Returns what the trainee was told or did; null for the frame of the drill. */
 export const entryText = (entry: DrillEntry): string | null => texts[entry.what](entry as never)
 
-const hypothesisText = ({ causes }: Hypothesis): string =>
+export const hypothesisText = ({ causes }: Hypothesis): string =>
   causes
     .map(({ cause, nodes }) =>
       nodes.length === 0

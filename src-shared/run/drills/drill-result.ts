@@ -88,7 +88,7 @@ export function drillResultOf(
   } satisfies DrillResult)
 }
 
-function declarationOf({ entries, onsetMs }: Debrief, isFelt: boolean): DrillResult['declaration'] {
+export function declarationOf({ entries, onsetMs }: Debrief, isFelt: boolean): DrillResult['declaration'] {
   const declared = entries.find(({ what }) => what === 'declared')
   if (!declared) return isFelt ? 'missed' : 'calm'
   return isFelt && declared.atMs >= (onsetMs ?? 0) ? 'declared' : 'false-alarm'

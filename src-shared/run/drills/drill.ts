@@ -219,6 +219,8 @@ export const drillFigures = z.object({
   points: z.number().nullable(),
   /** from the first visible sign to the declaration; null = nothing was declared, or there was nothing to see */
   declared_ms: z.number().nullable(),
+  /** present if a team played it */
+  game_day: z.literal(true).optional(),
 })
 export type DrillFigures = z.infer<typeof drillFigures>
 

@@ -4,6 +4,7 @@
  */
 import type { DrillCause } from '../figures/diagnosis'
 import type { DrillResult } from './drill-result'
+import { type GameDayResult, type HandedResult, isGameDayResult } from './game-day-result'
 
 export const RESULTS_MAX = 2_000
 
@@ -14,7 +15,9 @@ export interface Team {
   people: Person[]
   /** the most often missed first */
   failures: FailureTally[]
-  /** attempts that don't count */
+  /** oldest first. They are nobody's attempts */
+  gameDays: GameDayResult[]
+  /** attempts that don't count, and game days that ended before their incident */
   void: number
 }
 
@@ -39,16 +42,23 @@ export interface FailureTally {
 export const personKey = (name: string): string => name.normalize('NFKC').toLowerCase()
 
 /** @param results an attempt counts once; of several copies, the last one */
-export function teamOf(results: readonly DrillResult[]): Team {
+export function teamOf(results: readonly HandedResult[]): Team {
   const distinct = [...new Map(results.map((result) => [result.run, result])).values()]
-  const counting = distinct.filter(({ points }) => points !== null).toSorted(byStart)
+  const gameDays = distinct
+    .filter(isGameDayResult)
+    .filter((day) => day.void !== 'early')
+    .toSorted(byStart)
+  const counting = distinct
+    .filter((result): result is DrillResult => !isGameDayResult(result) && result.points !== null)
+    .toSorted(byStart)
   const people = [...Map.groupBy(counting, ({ trainee }) => personKey(trainee)).values()]
     .map((attempts): Person => ({ name: attempts.at(-1)!.trainee, attempts }))
     .toSorted((a, b) => a.name.localeCompare(b.name))
   const drills = [...new Map(counting.map(({ drill }) => [drill.id, drill])).values()].toSorted(
     (a, b) => a.level - b.level || a.service.localeCompare(b.service),
   )
-  return { drills, people, failures: failuresOf(people), void: distinct.length - counting.length }
+  const left = distinct.length - counting.length - gameDays.length
+  return { drills, people, failures: failuresOf(people), gameDays, void: left }
 }
 
 /** Returns a person's attempts at each drill, by its id. */
@@ -57,14 +67,14 @@ export const byDrill = ({ attempts }: Person): Map<string, DrillResult[]> =>
 
 export const firstAttempts = (person: Person): DrillResult[] => [...byDrill(person).values()].map(([first]) => first!)
 
-/** Returns the day of the newest attempt, such as `2026-11-23`, for the name of a report. */
-export const newestDay = ({ people }: Team): string =>
-  people
-    .map(({ attempts }) => attempts.at(-1)!.started.slice(0, 'YYYY-MM-DD'.length))
+/** Returns the day of the newest result, such as `2026-11-23`, for the name of a report. */
+export const newestDay = ({ people, gameDays }: Team): string =>
+  [...people.flatMap(({ attempts }) => attempts), ...gameDays]
+    .map(({ started }) => started.slice(0, 'YYYY-MM-DD'.length))
     .toSorted()
     .at(-1) ?? 'void'
 
-const byStart = (a: DrillResult, b: DrillResult): number => a.started.localeCompare(b.started, 'en')
+const byStart = (a: HandedResult, b: HandedResult): number => a.started.localeCompare(b.started, 'en')
 
 function failuresOf(people: readonly Person[]): FailureTally[] {
   const meetings = people.flatMap((person) =>

@@ -114,7 +114,7 @@ describe('a result file', () => {
     ['empty', '', /not the result of a drill/],
     ['cut off', changed({}).slice(0, 99), /not the result of a drill/],
     ['a sealed drill', sealed('faultline: 1'), /a drill to play/],
-    ['newer', changed({ faultlineDrillResult: 2 }), /newer version/],
+    ['newer', changed({ faultlineDrillResult: 3 }), /newer version/],
     ['too large', changed({ more: 'x'.repeat(70_000) }), /larger than 64 KiB/],
     ['without a name', changed({ trainee: ' \u200b' }), /“trainee”/],
     ['of a run whose id is a path', changed({ run: '../x' }), /“run”/],

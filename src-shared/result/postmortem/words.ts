@@ -1,0 +1,25 @@
+/** Phrases that the parts of a postmortem share. */
+import { drillWords, grammar, texts, words } from '../../languages'
+import type { Entry } from '../../run/drills/drill'
+import { ADDED_ID } from '../../run/drills/game-day'
+import type { TrueFault } from '../../run/drills/outages'
+import { duration } from '../words/numbers'
+
+const say = texts.postmortems
+
+/** Requests are counted by the second, so a duration has no fractions of one. */
+export const roughly = (ms: number): string =>
+  ms < 1_000 ? say.underASecond : duration(Math.round(ms / 1_000) * 1_000)
+
+/** Rounds a moment to a tenth of a second: moves are recorded with the frames of the window. */
+export const tenths = (ms: number): number => Math.round(ms / 100) * 100
+
+/** Returns for example "Crash on cache". */
+export function faultText({ id, fault, cause, nodes }: TrueFault): string {
+  const kind = cause === null ? fault : words.diagnosis.causes[cause]
+  const named = nodes.length === 0 ? kind : drillWords.on(kind, grammar.and(nodes))
+  return id.startsWith(ADDED_ID) ? grammar.noted(named, say.added) : named
+}
+
+/** Returns for example "Restart cache". */
+export const actionName = ({ action, node }: Entry<'action'>): string => `${drillWords.actions[action]} ${node}`.trim()

@@ -1,0 +1,168 @@
+/** What was true for the users of a drill's service, and when. Times `*Ms` count from load start. */
+import { objectiveOf } from '../figures/slo'
+import type { ReportModel } from '../report'
+import type { Debrief } from './drill'
+
+/** The requests of each name, in bins by the time at which they were due. */
+export interface RequestCounts {
+  fromMs: number
+  widthMs: number
+  /** `name`: '' = all requests together */
+  requests: { name: string; due: number[]; bad: number[] }[]
+}
+
+export interface Tally {
+  due: number
+  bad: number
+}
+
+type NamedTally = Tally & { name: string }
+
+/** A time in which requests missed the objective. */
+export interface Outage {
+  fromMs: number
+  toMs: number
+  /** the objective was then met for `SETTLED_MS`; false = the records or the incident ended before that */
+  isOver: boolean
+}
+
+export type TrueFault = Debrief['truth'][number]
+export type DrillModel = ReportModel & { drill: Debrief }
+
+export const isDrill = (model: ReportModel): model is DrillModel => model.drill !== undefined
+
+/** An outage is over when the objective has been met for this long. The same time is looked at for "now". */
+export const SETTLED_MS = 5_000
+/** Fewer bad requests are no outage. */
+const BAD_REQUESTS_MIN = 3
+
+export const goodShare = ({ due, bad }: Tally): number | null => (due === 0 ? null : 1 - bad / due)
+
+export class ServiceHistory {
+  readonly objective: number
+  /** the earliest time of a hidden fault */
+  readonly fromMs: number
+  /** those of the incident, which ends at the debrief's `overMs` */
+  readonly outages: Outage[]
+  /** the hidden faults, each for as long as it had an effect */
+  readonly faults: TrueFault[]
+  private readonly counts: RequestCounts
+  /** also those after the incident, while the team gave its last answer */
+  private readonly allOutages: Outage[]
+
+  constructor(private readonly model: DrillModel) {
+    const { drill, report, timeline } = model
+    this.counts = model.drillSeconds ?? countsOfTimeline(model)
+    this.objective = objectiveOf(report)
+    this.fromMs = timeline.phases.find(({ phase }) => phase === 'faults')?.fromMs ?? drill.overMs
+    this.outages = this.outagesUntil(drill.overMs)
+    this.allOutages = this.outagesUntil(timeline.toMs)
+    this.faults = drill.truth.map((fault) => ({ ...fault, toMs: Math.min(fault.toMs, restartedMs(fault, model)) }))
+  }
+
+  /** From the first outage to the end of the last one; null = users were not affected. */
+  get impact(): Outage | null {
+    const last = this.outages.at(-1)
+    return last ? { ...last, fromMs: this.outages[0]!.fromMs } : null
+  }
+
+  /** what the checks of the system's data found in the whole run */
+  get violations(): { check: string; count: number }[] {
+    return [...Map.groupBy(this.model.timeline.violations ?? [], ({ check }) => check)].map(([check, groups]) => ({
+      check,
+      count: groups.reduce((sum, { count }) => sum + count, 0),
+    }))
+  }
+
+  /** the length of all outages together */
+  get affectedMs(): number {
+    return this.outages.reduce((sum, { fromMs, toMs }) => sum + toMs - fromMs, 0)
+  }
+
+  /** the requests of each name in all outages together */
+  get affectedRequests(): NamedTally[] {
+    const each = this.outages.map(({ fromMs, toMs }) => this.byRequest(this.binStart(fromMs), toMs))
+    return this.counts.requests.map(({ name }, i) => ({ name, ...totalOf(each.map((all) => all[i]!)) }))
+  }
+
+  /** Counts the requests of each name in the bins whose middle lies in this time. */
+  byRequest(fromMs: number, toMs: number): NamedTally[] {
+    const { counts } = this
+    const binOf = (ms: number): number => Math.max(0, Math.round((ms - counts.fromMs) / counts.widthMs))
+    const sum = (values: number[]): number => values.slice(binOf(fromMs), binOf(toMs)).reduce((a, b) => a + b, 0)
+    return counts.requests.map(({ name, due, bad }) => ({ name, due: sum(due), bad: sum(bad) }))
+  }
+
+  tally(fromMs: number, toMs: number): Tally {
+    return totalOf(this.byRequest(fromMs, toMs))
+  }
+
+  /**
+   * Returns what was true at a moment. `outage` is the one that went on, or else the last one before. `requests` are
+   * the recent ones since it began or ended.
+   */
+  at(atMs: number): { outage: Outage | null; requests: NamedTally[]; faults: TrueFault[] } {
+    const outage = this.allOutages.findLast(({ fromMs }) => fromMs <= atMs) ?? null
+    const changedMs = outage === null ? 0 : outage.isOver && outage.toMs <= atMs ? outage.toMs : outage.fromMs
+    const fromMs = Math.max(atMs - SETTLED_MS, this.binStart(changedMs))
+    return {
+      outage,
+      requests: this.byRequest(fromMs, Math.max(atMs, fromMs + this.counts.widthMs)),
+      faults: this.faults.filter((fault) => fault.fromMs <= atMs && atMs < fault.toMs),
+    }
+  }
+
+  private binStart(ms: number): number {
+    const { fromMs, widthMs } = this.counts
+    return fromMs + Math.floor((ms - fromMs + 0.5) / widthMs) * widthMs
+  }
+
+  private outagesUntil(untilMs: number): Outage[] {
+    const { widthMs } = this.counts
+    const found: { fromMs: number; toMs: number; bad: number }[] = []
+    for (let fromMs = this.binStart(this.fromMs); fromMs + widthMs / 2 < untilMs; fromMs += widthMs) {
+      const tally = this.tally(fromMs, fromMs + widthMs)
+      if ((goodShare(tally) ?? 1) >= this.objective) continue
+      const [last, toMs] = [found.at(-1), Math.min(untilMs, fromMs + widthMs)]
+      if (last && fromMs - last.toMs < SETTLED_MS) Object.assign(last, { toMs, bad: last.bad + tally.bad })
+      else found.push({ fromMs, toMs, bad: tally.bad })
+    }
+    const firstBadMs = this.model.drill.signals.find(({ kind }) => kind === 'requests')?.atMs ?? -Infinity
+    return found
+      .filter(({ bad }) => bad >= BAD_REQUESTS_MIN)
+      .map(({ fromMs, toMs }) => ({
+        fromMs: firstBadMs >= fromMs && firstBadMs < Math.min(toMs, fromMs + widthMs) ? firstBadMs : fromMs,
+        toMs,
+        isOver: untilMs - toMs >= SETTLED_MS,
+      }))
+  }
+}
+
+export const totalOf = (tallies: readonly Tally[]): Tally =>
+  tallies.reduce((sum, { due, bad }) => ({ due: sum.due + due, bad: sum.bad + bad }), { due: 0, bad: 0 })
+
+/**
+ * Returns when a process that the fault had killed or paused ran again; Infinity = never, or it is another fault. The
+ * fault itself lasts as planned, also if the players have restarted its targets.
+ */
+function restartedMs({ id, fault, fromMs }: TrueFault, { timeline }: ReportModel): number {
+  const targets = timeline.faults.find((one) => one.id === id)?.targets ?? []
+  if ((fault !== 'crash' && fault !== 'pause') || targets.length === 0) return Infinity
+  const endOf = (node: string): number =>
+    timeline.nodes
+      .find((one) => one.id === node)
+      ?.spans.find(({ state, toMs }) => (state === 'down' || state === 'paused') && toMs > fromMs)?.toMs ?? Infinity
+  return Math.max(...targets.map(endOf))
+}
+
+/** The result of an earlier version has only the bins of its timeline. They are joined to a second or more. */
+function countsOfTimeline({ timeline: { fromMs, bins } }: ReportModel): RequestCounts {
+  const joined = Math.ceil(1_000 / bins.widthMs)
+  const sums = (of: (bin: number) => number): number[] =>
+    [...Map.groupBy(bins.startMs.keys(), (bin) => Math.floor(bin / joined)).values()].map((own) =>
+      own.reduce((sum, bin) => sum + of(bin), 0),
+    )
+  const dueIn = (bin: number): number => bins.ok[bin]! + bins.fail[bin]! + bins.unknown[bin]!
+  const bad = sums((bin) => dueIn(bin) - (bins.good ?? bins.ok)[bin]!)
+  return { fromMs, widthMs: joined * bins.widthMs, requests: [{ name: '', due: sums(dueIn), bad }] }
+}
