@@ -5,7 +5,7 @@ import { type CheckName, type CheckResults, checks } from '../plan/expectations/
 import type { FaultFamily } from '../plan/faults/fault'
 import type { Violation } from '../result/charts/violation-lanes'
 import type { Debrief, DrillFigures } from './drills/drill'
-import type { RequestCounts } from './drills/outages'
+import type { RequestCounts } from './figures/request-counts'
 import type { BadRequests } from './figures/bad-requests'
 import type { ScoredDiagnosis } from './figures/diagnosis'
 import type { Effects } from './figures/effects'

@@ -31,7 +31,7 @@ test('a postmortem keeps what is typed, returns to its draft, and is exported', 
   async function open(): Promise<void> {
     await page.reload()
     await entry(page, 'Results').click()
-    await page.getByText(header.title).first().click()
+    await page.getByText(header.title).filter({ visible: true }).first().click()
     await expect(page.locator('[data-table="updates"]')).toContainText('Users had been affected for 5 s.')
     await button('Postmortem').click()
   }

@@ -12,7 +12,7 @@ export const postmortems: typeof en.postmortems = {
   added: '主持人追加',
   labFailed: (reason) => `演练期间实验环境出了问题，数据可能不准。${reason}`,
   noDrill: (run) => `运行 ${run} 不是演练，没有复盘报告。`,
-  useReport: '`faultline report` 可以导出任何运行的结果。',
+  useReport: '`faultline report ID` 可以导出任何运行的结果。',
   notes: '报告包含在窗口里（复盘页的“复盘报告”）写下的文字，没写过的部分使用草稿。',
 
   titles: {
@@ -20,7 +20,7 @@ export const postmortems: typeof en.postmortems = {
     impact: '影响',
     causes: '原因',
     detection: '发现过程',
-    timeline: '时间线',
+    chronicle: '时间线',
     helped: '哪些有帮助',
     unhelpful: '哪些没有帮助',
     actions: '改进事项',
@@ -59,8 +59,10 @@ export const postmortems: typeof en.postmortems = {
     },
     actors: { team: '团队', commander: '指挥', operator: '操作人', communicator: '对外沟通人' },
     note: '时间从负载开始时算起。团队当时看不到真相和主持人笔记。',
+    caption: '上方是故障、告警以及团队的通报和操作，下方是用户的请求。',
     faultBegan: (fault) => `故障开始：${fault}。`,
     faultEnded: (fault) => `故障结束：${fault}。`,
+    faultUndone: (fault) => `团队的操作结束了故障：${fault}。`,
     outageBegan: '请求开始不达标。',
     outageEnded: '请求恢复达标。',
     roles: (roles) => `团队确定了分工：${roles.join('、')}。`,

@@ -22,7 +22,9 @@ export function chronicle(drill: Debrief, { faults, outages }: ServiceHistory): 
   const lines: (readonly [atMs: number, ...Line])[] = [
     ...faults.flatMap((fault) => [
       [fault.fromMs, 'truth', say.faultBegan(faultText(fault))] as const,
-      ...(fault.toMs < drill.overMs ? [[fault.toMs, 'truth', say.faultEnded(faultText(fault))] as const] : []),
+      ...(fault.toMs < drill.overMs
+        ? [[fault.toMs, 'truth', say[fault.endedBy ? 'faultUndone' : 'faultEnded'](faultText(fault))] as const]
+        : []),
     ]),
     ...outages.flatMap(({ fromMs, toMs, isOver }) => [
       [fromMs, 'signal', say.outageBegan] as const,
@@ -100,8 +102,16 @@ export function picture({ timeline, drill }: DrillModel, history: ServiceHistory
   )
   const chart = timelineChart(since({ ...timeline, faults }, history.fromMs - LEAD_MS))
   if (chart === null) return null
-  const lanes = chart.lanes.filter(({ group }) => group === 'faults' || group === 'alerts')
-  return { kind: 'timeline', chart: { ...chart, lanes: [...lanes, teamLane(drill, chart.timeline)] } }
+  const named = (span: LaneSpan): LaneSpan => ({
+    ...span,
+    label: faultText(history.faults.find(({ id }) => id === span.key)!),
+  })
+  const lanes = [
+    ...chart.lanes.filter(({ group }) => group === 'faults').map((lane) => ({ ...lane, spans: lane.spans.map(named) })),
+    ...chart.lanes.filter(({ group }) => group === 'alerts'),
+    teamLane(drill, chart.timeline),
+  ]
+  return { kind: 'timeline', chart: { ...chart, lanes, caption: say.caption } }
 }
 
 /** Returns the timeline from the bin of this moment on, without its nodes and links. */

@@ -49,7 +49,7 @@ export function outlineOf(model: DrillModel): Outline {
     impact: () => [...impact(model, history), ...violationTexts(history).map(paragraph), picture(model, history)],
     causes: () => [],
     detection: () => [detection(drill, history)],
-    timeline: () => [chronicle(drill, history), note(say.timeline.note)],
+    chronicle: () => [chronicle(drill, history), note(say.timeline.note)],
     helped: () => [],
     unhelpful: () => [],
     actions: () => [],
@@ -121,15 +121,16 @@ function impact({ drill, badRequests = [] }: DrillModel, history: ServiceHistory
 }
 
 function detection({ signals, entries }: Debrief, { impact: whole, fromMs }: ServiceHistory): Block {
+  const signMs = whole?.fromMs ?? signals.find(({ kind }) => kind === 'harm')?.atMs
   const timed = (atMs: number | undefined): Text => {
     if (atMs === undefined) return say.detection.none
     const at = { kind: 'moment', atMs: tenths(atMs) } as const
-    if (whole === null || atMs === whole.fromMs) return at
-    const relation = atMs > whole.fromMs ? say.detection.after : say.detection.before
-    return [at, grammar.noted('', relation(roughly(Math.abs(atMs - whole.fromMs))))]
+    if (signMs === undefined || atMs === signMs) return at
+    const relation = atMs > signMs ? say.detection.after : say.detection.before
+    return [at, grammar.noted('', relation(roughly(Math.abs(atMs - signMs))))]
   }
   return facts([
-    [say.detection.sign, timed(whole?.fromMs)],
+    [say.detection.sign, timed(signMs)],
     [say.detection.page, timed(signals.find(({ kind }) => kind === 'page')?.atMs)],
     [say.detection.message, timed(entriesOf(entries, 'message').find(({ atMs }) => atMs >= fromMs)?.atMs)],
     [say.detection.declaration, timed(entriesOf(entries, 'declared')[0]?.atMs)],

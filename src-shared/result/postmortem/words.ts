@@ -2,7 +2,7 @@
 import { drillWords, grammar, texts, words } from '../../languages'
 import type { Entry } from '../../run/drills/drill'
 import { ADDED_ID } from '../../run/drills/game-day'
-import type { TrueFault } from '../../run/drills/outages'
+import type { TrueFault } from '../../run/drills/true-faults'
 import { duration } from '../words/numbers'
 
 const say = texts.postmortems

@@ -4,7 +4,8 @@
  */
 import { drillActions } from '../../plan/templates/drill-actions'
 import { type Debrief, entriesOf, type Entry } from './drill'
-import { goodShare, type Outage, type ServiceHistory, SETTLED_MS, totalOf, type TrueFault } from './outages'
+import { goodShare, type Outage, type ServiceHistory, SETTLED_MS, totalOf } from './outages'
+import type { TrueFault } from './true-faults'
 
 /** What happens later than this after an action is not put beside it. */
 export const WATCHED_MS = 30_000
@@ -58,12 +59,17 @@ export function observationsOf(drill: Debrief, history: ServiceHistory): Observa
     .map(({ actions, seen }): Observation => {
       const fromMs = actions[0]?.atMs ?? seen.atMs - WATCHED_MS
       const isMeanwhile = (ms: number): boolean => ms >= fromMs - SETTLED_MS && ms <= seen.atMs + EARLY_MS
+      // A recovery can follow the end of a fault as late as it can follow an action.
+      const isRecent = (ms: number): boolean =>
+        ms < drill.overMs && (isMeanwhile(ms) || (ms <= seen.atMs && ms >= seen.atMs - WATCHED_MS))
       return {
         actions,
         seen,
         lasting: taken.filter((one) => one.atMs < fromMs && isInEffect(one, seen.atMs, drill)),
         begun: history.faults.filter((fault) => isMeanwhile(fault.fromMs) && !wasThereFirst(fault, actions, history)),
-        ended: history.faults.filter(({ toMs }) => toMs < drill.overMs && isMeanwhile(toMs)),
+        ended: history.faults.filter(
+          (fault) => isRecent(fault.toMs) && !actions.some(({ id }) => id === fault.endedBy),
+        ),
       }
     })
 }

@@ -1,15 +1,9 @@
 /** What was true for the users of a drill's service, and when. Times `*Ms` count from load start. */
+import type { RequestCounts } from '../figures/request-counts'
 import { objectiveOf } from '../figures/slo'
 import type { ReportModel } from '../report'
 import type { Debrief } from './drill'
-
-/** The requests of each name, in bins by the time at which they were due. */
-export interface RequestCounts {
-  fromMs: number
-  widthMs: number
-  /** `name`: '' = all requests together */
-  requests: { name: string; due: number[]; bad: number[] }[]
-}
+import { type TrueFault, trueFaultsOf } from './true-faults'
 
 export interface Tally {
   due: number
@@ -26,7 +20,6 @@ export interface Outage {
   isOver: boolean
 }
 
-export type TrueFault = Debrief['truth'][number]
 export type DrillModel = ReportModel & { drill: Debrief }
 
 export const isDrill = (model: ReportModel): model is DrillModel => model.drill !== undefined
@@ -57,7 +50,7 @@ export class ServiceHistory {
     this.fromMs = timeline.phases.find(({ phase }) => phase === 'faults')?.fromMs ?? drill.overMs
     this.outages = this.outagesUntil(drill.overMs)
     this.allOutages = this.outagesUntil(timeline.toMs)
-    this.faults = drill.truth.map((fault) => ({ ...fault, toMs: Math.min(fault.toMs, restartedMs(fault, model)) }))
+    this.faults = trueFaultsOf(drill, model)
   }
 
   /** From the first outage to the end of the last one; null = users were not affected. */
@@ -140,20 +133,6 @@ export class ServiceHistory {
 
 export const totalOf = (tallies: readonly Tally[]): Tally =>
   tallies.reduce((sum, { due, bad }) => ({ due: sum.due + due, bad: sum.bad + bad }), { due: 0, bad: 0 })
-
-/**
- * Returns when a process that the fault had killed or paused ran again; Infinity = never, or it is another fault. The
- * fault itself lasts as planned, also if the players have restarted its targets.
- */
-function restartedMs({ id, fault, fromMs }: TrueFault, { timeline }: ReportModel): number {
-  const targets = timeline.faults.find((one) => one.id === id)?.targets ?? []
-  if ((fault !== 'crash' && fault !== 'pause') || targets.length === 0) return Infinity
-  const endOf = (node: string): number =>
-    timeline.nodes
-      .find((one) => one.id === node)
-      ?.spans.find(({ state, toMs }) => (state === 'down' || state === 'paused') && toMs > fromMs)?.toMs ?? Infinity
-  return Math.max(...targets.map(endOf))
-}
 
 /** The result of an earlier version has only the bins of its timeline. They are joined to a second or more. */
 function countsOfTimeline({ timeline: { fromMs, bins } }: ReportModel): RequestCounts {

@@ -8,7 +8,7 @@ import type { Channel, ProcessMessage, RequestOf } from '@shared/api/contract'
 import type { LiveFrame } from '@shared/api/live'
 import type { Team } from '@shared/run/drills/team'
 import { until } from '../../until'
-import { emptySandbox } from './command-line'
+import { emptySandbox, type Ended } from './command-line'
 import { expectNothingLeft } from './mid-run'
 
 const ENGINE = fileURLToPath(new URL('../../../out/main/engine.js', import.meta.url))
@@ -60,14 +60,12 @@ it('has its updates beside the truth, a postmortem, and a place in the team’s 
   engine.disconnect()
   await once(engine, 'exit')
 
-  const exported = async (verb: string): Promise<string> => {
-    const { stdout } = await sandbox.run(verb, run, '--format', 'md', '--out', sandbox.dir)
-    return readFileSync(stdout.trim(), 'utf8')
-  }
-  const debrief = await exported('report')
+  const asMarkdown = ['--format', 'md', '--out', sandbox.dir]
+  const textOf = ({ stdout }: Ended): string => readFileSync(stdout.trim(), 'utf8')
+  const debrief = textOf(await sandbox.run('report', run, ...asMarkdown))
   expect(debrief).toMatch(/into it\.” .*Users had been affected for .*Bad: .*browse.*Active fault: .* on cache/)
   expect(debrief).toMatch(/It is over\.” .*The service had recovered .*No fault was active/)
-  const postmortem = await exported('postmortem')
+  const postmortem = textOf(await sandbox.run('postmortem', run, ...asMarkdown))
   expect(postmortem).toContain('The operator took the action “Restart cache”.')
   expect(postmortem).toContain('They saw the cache at once.')
   // A busy machine makes a drill void, and its draft then has no observations.

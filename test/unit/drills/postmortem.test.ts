@@ -11,6 +11,7 @@ import { drillResult } from '@shared/run/drills/drill-result'
 import { type GameDayResult, gameDayResultOf } from '@shared/run/drills/game-day-result'
 import { type Postmortem, postmortem, unwritten } from '@shared/run/drills/postmortem'
 import { teamOf } from '@shared/run/drills/team'
+import { trueFaultsOf } from '@shared/run/drills/true-faults'
 import { readResults, resultFileOf } from '../../../src-main/engine/drills/results'
 import { htmlOf } from '../../../src-main/report/html'
 import { markdownOf } from '../../../src-main/report/markdown'
@@ -62,7 +63,7 @@ describe('the debrief of a game day', () => {
       ['70 s', '“Still working on it.”', '40 s', `The service had recovered 8 s before. ${up}`],
     ])
     expect(markdownOf(describeRun(day))).toMatch(
-      /3 status updates.*came 10 s after.*without one was 32 s.*came 8 s later/,
+      /3 status updates.*10 s after the first sign.*without one was 32 s.*8 s after the recovery/,
     )
   })
 
@@ -200,6 +201,31 @@ describe('a postmortem', () => {
     expect(markdown).toContain('\n\n\\---\n\n1\\. one\n\n- item\n')
     expect(markdown).toContain('| \\<b\\> | 2026-12-01 |')
     expect(rowsOf(own, 'action-items')).toHaveLength(1)
+  })
+
+  it.each([
+    ['crash', '', 'restart', '', 'n1', 50_000],
+    ['crash', '', 'restart', '', 'n2', 120_000],
+    ['fsync-slow', '', 'restart', '', 'n1', 120_000],
+    ['deploy', '{ pool: 2 }', 'deploy', '{ pool: 20 }', 'n1', 50_000],
+    ['deploy', '{ pool: 2 }', 'deploy', '{ retries: 0 }', 'n1', 120_000],
+  ])('knows whether %s %s on n1 is ended by %s %s on %s', (fault, bad, remedy, good, node, toMs) => {
+    const applied = (id: string, kind: string, target: string, fromMs: number) => ({
+      ...day.timeline.faults[0]!,
+      ...{ id, fault: kind, targets: [target], effective: [fromMs, 120_000] as [number, number] },
+    })
+    const record = (id: string, value: string) => ({
+      ...day.faults[0]!,
+      id,
+      parameters: [{ name: 'settings', value, help: '' }],
+    })
+    const faults = [applied('slow', fault, 'n1', 20_000), applied('action-1', remedy, node, 50_000)]
+    const model = {
+      ...day,
+      timeline: { ...day.timeline, faults },
+      faults: [record('slow', bad), record('action-1', good)],
+    }
+    expect(trueFaultsOf(day.drill, model)).toMatchObject([{ toMs }])
   })
 
   it('is refused for a run that was no drill, and with a date that is none', () => {

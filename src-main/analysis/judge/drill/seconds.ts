@@ -1,6 +1,6 @@
 /** Counts the requests of a drill by the second. The bins of its timeline are too wide for that in a long game day. */
 import type { Debrief } from '@shared/run/drills/drill'
-import type { RequestCounts } from '@shared/run/drills/outages'
+import type { RequestCounts } from '@shared/run/figures/request-counts'
 import { binService } from '../bins'
 import type { Good } from '../requests'
 import type { TimedRun } from '../timed-run'
