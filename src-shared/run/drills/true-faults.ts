@@ -14,16 +14,21 @@ type Applied = Timeline['faults'][number]
 export const trueFaultsOf = (drill: Debrief, model: ReportModel): TrueFault[] =>
   drill.truth.map((fault) => {
     const own = model.timeline.faults.find(({ id }) => id === fault.id)
-    const later = model.timeline.faults.filter(
-      ({ id, effective }) => id.startsWith(ACTION_ID) && effective !== null && effective[0] >= fault.fromMs,
-    )
-    const ends = (own?.targets ?? []).map((node) =>
-      later.find((action) => action.targets.includes(node) && undoes(action, own!, model)),
-    )
-    if (ends.length === 0 || ends.includes(undefined)) return fault
-    const { id, effective } = ends.toSorted((a, b) => a!.effective![0] - b!.effective![0]).at(-1)!
-    return effective![0] < fault.toMs ? { ...fault, toMs: effective![0], endedBy: id } : fault
+    const end = own && earlyEndOf(own, model)
+    return end ? { ...fault, toMs: end.atMs, endedBy: end.action } : fault
   })
+
+/** Returns when the players had undone a fault on all its targets, and with which action; null = they didn't. */
+export function earlyEndOf(fault: Applied, model: ReportModel): { atMs: number; action: string } | null {
+  const [fromMs, toMs] = fault.effective ?? [0, 0]
+  const undoing = model.timeline.faults
+    .flatMap((one) => (one.id.startsWith(ACTION_ID) && one.effective ? { ...one, atMs: one.effective[0] } : []))
+    .filter((action) => action.atMs > fromMs && action.atMs < toMs && undoes(action, fault, model))
+    .toSorted((a, b) => a.atMs - b.atMs)
+  const ends = fault.targets.map((node) => undoing.find(({ targets }) => targets.includes(node)))
+  const last = undoing.findLast((action) => ends.includes(action))
+  return last && !ends.includes(undefined) ? { atMs: last.atMs, action: last.id } : null
+}
 
 /** These leave a new process behind. */
 const RESTARTS = ['restart', 'rolling-restart', 'deploy']

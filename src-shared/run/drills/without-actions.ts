@@ -6,6 +6,7 @@ import { ACTION_ID } from '../../plan/templates/drill-actions'
 import type { DeclaredResult } from '../figures/declared-checks'
 import type { ImpactRow } from '../figures/impact'
 import type { LogEntry, Report, ReportModel, Timeline } from '../report'
+import { earlyEndOf, trueFaultsOf } from './true-faults'
 
 export const isAction = (id: string | null): boolean => id?.startsWith(ACTION_ID) ?? false
 
@@ -15,11 +16,12 @@ export function withoutActions<Model extends ReportModel>(model: Model): Model {
   if (!drill) return model
   return {
     ...model,
+    drill: { ...drill, truth: trueFaultsOf(drill, model) },
     report: reportWithout(report),
     faults: faults.filter(isFault),
     timeline: {
       ...timeline,
-      faults: timeline.faults.filter(isFault).map((fault) => untilRestarted(fault, timeline)),
+      faults: timeline.faults.filter(isFault).map((fault) => untilUndone(fault, model)),
       log: timeline.log.filter(isNotOfAction),
     },
     ...(diagnosis && { diagnosis: { ...diagnosis, truth: diagnosis.truth.filter(isFault) } }),
@@ -29,18 +31,9 @@ export function withoutActions<Model extends ReportModel>(model: Model): Model {
 const isFault = ({ id }: { id: string }): boolean => !isAction(id)
 const isOfFault = ({ fault }: { fault: string | null }): boolean => !isAction(fault)
 
-/** The engine undoes a crash or a pause only at its planned end, although the trainee's restart has ended its effect. */
-function untilRestarted(fault: Timeline['faults'][number], { faults }: Timeline): Timeline['faults'][number] {
-  if (fault.effective === null || (fault.fault !== 'crash' && fault.fault !== 'pause')) return fault
-  const [fromMs, toMs] = fault.effective
-  const restartsMs = (node: string): number[] =>
-    faults.flatMap(({ id, fault: kind, targets, effective }) =>
-      isAction(id) && kind === 'restart' && targets.includes(node) && effective && effective[0] > fromMs
-        ? effective[0]
-        : [],
-    )
-  const lastMs = Math.max(fromMs, ...fault.targets.map((node) => Math.min(toMs, ...restartsMs(node))))
-  return { ...fault, effective: [fromMs, lastMs] }
+function untilUndone(fault: Timeline['faults'][number], model: ReportModel): Timeline['faults'][number] {
+  const end = earlyEndOf(fault, model)
+  return end && fault.effective ? { ...fault, effective: [fault.effective[0], end.atMs] } : fault
 }
 
 function isNotOfAction(entry: LogEntry): boolean {

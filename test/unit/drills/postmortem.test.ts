@@ -226,6 +226,7 @@ describe('a postmortem', () => {
       faults: [record('slow', bad), record('action-1', good)],
     }
     expect(trueFaultsOf(day.drill, model)).toMatchObject([{ toMs }])
+    expect(rowsOf(describeRun(model), 'updates')!.at(-1)!.at(-1)).toMatch(toMs < 70_000 ? 'No fault' : 'Active fault')
   })
 
   it('is refused for a run that was no drill, and with a date that is none', () => {
