@@ -79,7 +79,7 @@ const compressed: Plugin = {
 
 export default defineConfig({
   main: {
-    plugins: [quickHttp, onlyChinese, withoutBlanks],
+    plugins: [quickHttp, withoutBlanks],
     resolve: { alias },
     define: await mainConstants(),
     build: {

@@ -14,7 +14,7 @@ drill:
   messages:
     - { after: 30s, from: Mobile team, text: "We are switching on the new checkout for 5 % of users. Does everything look OK on your side?" }
   hints:
-    - Compare the graphs with the first minute.
+    - Compare the graphs with the start of the drill.
     - No node has restarted, the leader is the same, and clients get the same answers in the same time.
     - Nothing is wrong.
   cause: Nothing happened. The new checkout caused no more requests than the old one.

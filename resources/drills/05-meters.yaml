@@ -16,7 +16,7 @@ drill:
   messages:
     - { after: 25s, from: Data centre operations, text: "One of your servers has a broken mainboard. A replacement arrives tomorrow morning." }
   hints:
-    - Compare the errors and response times of the clients with the first minute.
+    - Compare the errors and response times of the clients with the start of the drill.
     - Four of five nodes are left, and three are enough.
     - Clients notice nothing. The cluster can lose one more node.
   cause: One follower died. A cluster of five needs three nodes, so no request failed.

@@ -26,7 +26,7 @@ drill:
     - Compare the time of the first error with the recent changes.
     - The errors began with version 4.0 of orders.
   cause: >-
-    Version 4.0 of orders read the code of a coupon that most customers don't have, so every order failed.
+    Version 4.0 of orders expected a coupon in each order. No customer had one, so every order failed.
   remedy: >-
     Roll back the release. A restart starts the same code again.
   steps:

@@ -22,7 +22,7 @@ drill:
     - { after: 12s, from: Customer support, text: "The pages of our books take seconds to load, or they show an error." }
     - { after: 30s, from: Head of sales, text: "This is the best hour of our year. Please don't turn customers away!" }
   hints:
-    - Compare the rate of requests with the first minute.
+    - Compare the rate of requests with the start of the drill.
     - Find the service that is slow while its own calls are fast, and ask it for its status.
     - All replicas of catalog are busy, and there are spare ones.
   cause: >-

@@ -29,7 +29,7 @@ drill:
     The answers of the recommender took 1.5 s on their way. Catalog waited for them on every page, although a page is
     complete without them.
   remedy: >-
-    Switch recommendations off. More replicas of catalog only wait side by side.
+    Switch recommendations off. More replicas of catalog would only wait too.
   steps:
     - { id: remedy-1, at: 25s, fault: deploy, target: catalog, settings: { recommendations: false } }
   lesson: >-

@@ -19,10 +19,10 @@ drill:
     - { fault: release, by: Catalog team, text: "Sort the reviews by date" }
   scale: { catalog: 6 }
   messages:
-    - { after: 15s, from: Head of sales, text: "A friend of mine says that the shop feels slow. Did you deploy something? Take it back!" }
+    - { after: 15s, from: Head of sales, text: "A friend of mine says that the shop feels slow. Did you deploy something? Roll it back!" }
     - { after: 40s, from: Colleague on call, text: "The log shows that processes of catalog have ended. Should we declare an incident?" }
   hints:
-    - Compare what users get now with the first minute.
+    - Compare what users get now with the start of the drill.
     - The replicas of catalog restarted one after the other, as they do in every release.
     - Nothing is wrong.
   cause: >-
@@ -30,4 +30,4 @@ drill:
   remedy: >-
     Check the graphs, answer the question, and do nothing.
   lesson: >-
-    A change and a complaint are no incident yet. Look at what users get before you act.
+    A change and a complaint are not yet an incident. Look at what users get before you act.

@@ -22,12 +22,12 @@ drill:
     - { after: 15s, from: Platform team, text: "One of your machines has just failed. We will replace it tomorrow." }
     - { after: 40s, from: Colleague on call, text: "Catalog was released less than an hour ago. Shall we roll it back, to be safe?" }
   hints:
-    - Compare what users get now with the first minute.
+    - Compare what users get now with the start of the drill.
     - Two replicas of catalog render 33 pages a second. Compare that with what readers ask for.
     - Users notice nothing.
   cause: >-
-    One of three replicas of catalog died. The other two had room for its pages.
+    One of three replicas of catalog died. The other two had the capacity for its pages.
   remedy: >-
     Declare no incident. Start the replica again, or write a ticket for it.
   lesson: >-
-    Know how much room your replicas have. Then you can tell a ticket from an incident.
+    Know how much spare capacity your replicas have. Then you can tell a ticket from an incident.

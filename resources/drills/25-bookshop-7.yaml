@@ -35,4 +35,4 @@ drill:
   steps:
     - { id: remedy-1, at: 25s, for: 5s, fault: restart, down: 0s, target: mailer }
   lesson: >-
-    A worker that runs need not work. Alert on the age of the oldest job.
+    A running worker can still be stuck. Alert on the age of the oldest job.

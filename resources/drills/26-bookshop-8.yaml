@@ -24,7 +24,7 @@ drill:
     - { after: 30s, from: Platform team, text: "A switch has failed, so some traffic takes a detour until tonight. Nothing is lost, it is only a little slower." }
   hints:
     - Read the log of orders, and look at how long its calls take before they fail.
-    - Stock is well, and users would wait for a second. Find out why orders doesn't.
+    - Stock is healthy, and users would wait for a second. Find out why orders doesn't.
     - Orders gives up on stock after 200 ms. It used to wait for 2 s.
   cause: >-
     The answers of stock took 350 ms on a detour. That would have harmed nobody, but three days earlier, the timeout
@@ -36,4 +36,4 @@ drill:
   steps:
     - { id: remedy-1, at: 25s, fault: deploy, target: orders, settings: { stockTimeout: 2s } }
   lesson: >-
-    A change can sleep for days. Choose a timeout by what users can wait for, not by a good day's latency.
+    A change can go unnoticed for days. Choose a timeout by what users can wait for, not by a good day's latency.

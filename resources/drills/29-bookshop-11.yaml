@@ -24,10 +24,10 @@ drill:
   hints:
     - Compare the requests of users with the calls that catalog gets.
     - Users send no more than before, and they don't retry. Read the log of the gateway.
-    - The gateway sends each page four times, and catalog renders pages that nobody waits for.
+    - The gateway requests each page four times, and catalog renders pages that nobody waits for.
   cause: >-
-    A rush of 6 s filled the queues of catalog. From then on, every call timed out and was sent three more times,
-    which kept the queues full.
+    A rush of 6 s filled the queues of catalog. From then on, every call timed out or was refused, and was sent three
+    more times, which kept the queues full.
   answers:
     - { cause: retry-storm, at: catalog }
     - { cause: retry-storm, at: gateway }

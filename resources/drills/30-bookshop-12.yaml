@@ -1,5 +1,5 @@
 faultline: 1
-title: Payments is slow for a while, and the keys of orders hold
+title: Payments is slow for a while, and idempotency keys prevent double charges
 cluster: { system: bookshop, settings: { idempotencyKeys: true, catalogVersion: "7.3" } }
 load: { rate: 30/s, mix: { browse: 50, order: 38, view: 12 } }
 phases: { warmup: 1s, baseline: 60s, faults: 120s, recovery: 60s }
@@ -21,14 +21,14 @@ drill:
   messages:
     - { after: 15s, from: Payments team, text: "You are sending us three times as many charges as usual. Did orders change lately? Please check, and roll back if need be." }
   hints:
-    - Compare what users get now with the first minute.
+    - Compare what users get now with the start of the drill.
     - Read what payments does with a charge that it gets again.
     - No customer waits for a charge, and none is charged twice.
   cause: >-
-    For a minute, the answers of payments came too late, so orders sent each charge three times. Payments knew them by
-    their keys, and charged once.
+    For a minute, the answers of payments came too late, so orders sent each charge three times. Payments recognized
+    them by their keys, and charged once.
   remedy: >-
     Check that nobody is charged twice, and wait. A rollback of orders removes the keys, and causes the double
     charges.
   lesson: >-
-    A red link is no harm to users yet. A rollback is a change too, so find out what it takes away.
+    A red link doesn't always harm users. A rollback is a change too, so find out what it takes away.

@@ -20,7 +20,7 @@ drill:
   scale: { catalog: 6 }
   messages:
     - { after: 15s, from: Customer support, text: "A customer says that her bank shows the same payment more than once." }
-    - { after: 35s, from: Colleague on call, text: "No page, and every request is good. Payments got a new certificate today, so I would roll that back." }
+    - { after: 35s, from: Colleague on call, text: "Nobody was paged, and every request is good. Payments got a new certificate today, so I would roll that back." }
   hints:
     - Compare the rate of orders with the calls that payments gets.
     - Read the logs of orders and payments, and search for the id of one order.

@@ -1,5 +1,6 @@
 /** The drills as two courses, on services and on clusters, and where the trainee is in them. */
 import { computed } from 'vue'
+import type { DrillBrief } from '@shared/api/drills'
 import { drills } from './drills'
 import { createStore } from './store'
 
@@ -13,15 +14,16 @@ export const course = createStore('course', () => {
     }),
   )
 
-  /** The first drill that was never played, in the course of the last attempt if that has one. Null = none is left. */
-  const next = computed(() => {
-    const isCurrent = ({ drills: own }: (typeof all.value)[number]): number =>
-      Number(own.some(({ id }) => id === drills.attempts[0]?.drill))
-    const ordered = all.value.toSorted((a, b) => isCurrent(b) - isCurrent(a)).flatMap((one) => one.drills)
-    return ordered.find(({ id }) => !isPlayed(id)) ?? null
-  })
+  /** Returns the first other drill that was never played, if possible in the same course; null = none is left. */
+  function after(id: string | undefined): DrillBrief | null {
+    const isSame = ({ drills: own }: { drills: DrillBrief[] }): number => Number(own.some((drill) => drill.id === id))
+    const ordered = all.value.toSorted((a, b) => isSame(b) - isSame(a)).flatMap((one) => one.drills)
+    return ordered.find((drill) => drill.id !== id && !isPlayed(drill.id)) ?? null
+  }
 
-  return { all, next }
+  const next = computed(() => after(drills.attempts.find(({ points }) => points !== null)?.drill))
+
+  return { all, after, next }
 })
 
 const isPlayed = (id: string): boolean => drills.attemptsAt(id).some(({ points }) => points !== null)

@@ -95,18 +95,12 @@ export const drills = createStore('drills', () => {
   const again = ({ drill, isGameDay }: Debrief, run: string): Promise<void> =>
     start(drills.value.some(({ id }) => id === drill) ? { drill } : { run }, { isGameDay: isGameDay === true })
 
-  /** Returns the next drill in the list that was never played, or else the next one. */
-  function after(id: string): DrillBrief | null {
-    const place = drills.value.findIndex((drill) => drill.id === id) + 1
-    const others = [...drills.value.slice(place), ...drills.value.slice(0, place)].filter((drill) => drill.id !== id)
-    return others.find((drill) => attemptsAt(drill.id).length === 0) ?? others[0] ?? null
-  }
-
   /** Returns what the move shows; null = nothing, or it failed. */
   const move = async (next: DrillMove): Promise<ResponseOf<'drill:move'> | null> =>
     valueOf(await call('drill:move', next))
 
-  const act = (action: DrillAction, node: string): void => void move({ kind: 'act', action, node })
+  /** Resolves with whether the engine has taken the action. */
+  const act = async (action: DrillAction, node: string): Promise<boolean> => (await move({ kind: 'act', action, node })) !== null
 
   async function record(): Promise<void> {
     const now = hypothesis.value
@@ -132,7 +126,7 @@ export const drills = createStore('drills', () => {
 
   return {
     ...{ drills, unreadable, isKnown, isLoading, failure, load: () => load({}), attempts, attemptsAt },
-    ...{ page, turnTo, chosen, show, start, again, after, seal, open },
+    ...{ page, turnTo, chosen, show, start, again, seal, open },
     ...{ isOn, lookout, answer, hypothesis, isRecorded, isFinishing, move, act, record, finish },
   }
 })

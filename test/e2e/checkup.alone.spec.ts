@@ -122,5 +122,5 @@ test('a check-up finds that users of a shop without a timeout hang, and the next
     .nth(1)
     .click()
   await weakness.getByRole('button', { name: 'Play as a drill' }).click()
-  await expect(page.getByRole('button', { name: 'Declare an incident' })).toBeVisible()
+  await expect(page.getByRole('button', { name: 'Ready' })).toBeVisible()
 })

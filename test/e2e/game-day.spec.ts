@@ -1,7 +1,7 @@
 /** A game day in two real windows. */
 import type { Page } from '@playwright/test'
 import { expectAccessible } from './axe'
-import { masterPage, NOTE, playUntilUpdate, UPDATE } from './game-day'
+import { endTheIncident, masterPage, mendTheShop, NOTE, playUntilUpdate, UPDATE } from './game-day'
 import { expect, type Lab, newestResult, shoot, test } from './lab'
 import { cutOff, resize } from './layout'
 
@@ -43,12 +43,7 @@ test('a master leads a team through an incident, and truth and notes reach the t
   await master.getByRole('button', { name: 'Give (3 left)' }).click()
   await expect(team.getByRole('list', { name: 'Messages' })).toContainText('Follow the slow calls')
 
-  await team.getByRole('tab', { name: 'Response' }).click()
-  await team.getByLabel('What is wrong?').selectOption('crash')
-  await team.getByLabel('Where?').selectOption('cache')
-  await team.getByRole('button', { name: 'Save', exact: true }).click()
-  await team.getByRole('button', { name: 'Restart', exact: true }).click()
-  await team.getByRole('menuitem', { name: 'cache' }).click()
+  await mendTheShop(team)
   const timeline = master.getByRole('list', { name: 'Timeline' })
   for (const text of ['Fault: crash on cache', 'SEV1', NOTE, UPDATE, 'Fault: latency', 'Action: Restart cache'])
     await expect(timeline).toContainText(text)
@@ -63,8 +58,7 @@ test('a master leads a team through an incident, and truth and notes reach the t
     await shoot(page, `game-day-${name}`)
   }
 
-  await master.getByRole('button', { name: 'End the incident…' }).click()
-  await master.getByRole('alertdialog').getByRole('button', { name: 'End the incident' }).click()
+  await endTheIncident(master)
   const question = team.getByRole('dialog', { name: 'The incident is over' })
   await expect(question).toBeVisible()
   const stored = await team.evaluate(async () => {

@@ -50,3 +50,17 @@ export async function playUntilUpdate(lab: Lab): Promise<Page> {
   await expect(team.getByRole('list', { name: 'Status updates' })).toContainText(UPDATE)
   return master
 }
+
+export async function mendTheShop(team: Page): Promise<void> {
+  await team.getByRole('tab', { name: 'Response' }).click()
+  await team.getByLabel('What is wrong?').selectOption('crash')
+  await team.getByLabel('Where?').selectOption('cache')
+  await team.getByRole('button', { name: 'Save', exact: true }).click()
+  await team.getByRole('button', { name: 'Restart', exact: true }).click()
+  await team.getByRole('menuitem', { name: 'cache' }).click()
+}
+
+export async function endTheIncident(master: Page): Promise<void> {
+  await master.getByRole('button', { name: 'End the incident…' }).click()
+  await master.getByRole('alertdialog').getByRole('button', { name: 'End the incident' }).click()
+}

@@ -49,3 +49,9 @@ test('the window brings its own fonts, which the content policy lets load', asyn
     await page.evaluate(async () => (await document.fonts.load("13px 'Noto Sans SC Variable'", '选举')).length),
   ).toBeGreaterThan(0)
 })
+
+test('Home shows which drill comes next, and opens its brief', async ({ lab: { page } }) => {
+  await page.reload()
+  await page.getByRole('button', { name: 'Next: Tea shop' }).click()
+  await expect(page.getByRole('button', { name: 'Start', exact: true })).toBeFocused()
+})

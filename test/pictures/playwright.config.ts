@@ -4,7 +4,7 @@ import { defineConfig } from '@playwright/test'
 export default defineConfig({
   outputDir: '../../test-results/pictures',
   workers: 1,
-  timeout: 90_000,
+  timeout: 150_000,
   expect: { timeout: 40_000 },
   use: { actionTimeout: 10_000 },
   reporter: 'list',

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs'
 import type { Page } from '@playwright/test'
 import { inRoot } from '../../src-main/setup/places.mjs'
-import { playUntilUpdate } from '../e2e/game-day'
+import { endTheIncident, mendTheShop, playUntilUpdate, write } from '../e2e/game-day'
 import { expect, startSample, test as testInOwnWindow, testInSharedWindow as test } from '../e2e/lab'
 
 async function take(page: Page, name: string): Promise<void> {
@@ -46,10 +46,20 @@ test('planner: a slow leader, then a crash', async ({ lab: { page } }) => {
   await take(page, 'planner')
 })
 
-testInOwnWindow('game-day: the windows of the master and of the team', async ({ lab }) => {
+testInOwnWindow('game-day: the windows of the master and of the team, and the postmortem', async ({ lab }) => {
   const master = await playUntilUpdate(lab)
   await expect(lab.page.getByRole('list', { name: 'Messages' })).toContainText('Customer support')
   await master.emulateMedia({ colorScheme: 'dark' })
   await take(master, 'game-day-master')
   await take(lab.page, 'game-day-team')
+
+  await mendTheShop(lab.page)
+  await expect(lab.page.getByRole('list', { name: 'Messages' })).toContainText('Resolved at')
+  await lab.page.getByRole('tab', { name: 'Updates' }).click()
+  await write(lab.page, 'Status update', 'The cache was down. It is back, and customers can order again.')
+  await endTheIncident(master)
+  await lab.page.getByRole('button', { name: 'See the debrief' }).click()
+  await lab.page.getByRole('button', { name: 'Postmortem', exact: true }).click()
+  await expect(lab.page.getByRole('textbox', { name: 'What helped' })).toHaveValue(/Restart cache/)
+  await take(lab.page, 'game-day-postmortem')
 })

@@ -18,7 +18,7 @@ serveGracefully({
   'GET /health': () => ({ ok: true, version: env.VERSION, stock: primary, ...connections.state() }),
   'GET /orders': (id) => connections.use(() => db('GET', `/orders/${id}`)),
   'POST /orders': async (_, wanted) => {
-    // Version 4.0 expects a coupon, which most customers don't have.
+    // Version 4.0 expects a coupon, which no customer has yet.
     const coupon = env.VERSION === '4.0' ? wanted.coupon.code : null
     const order = { id: randomUUID(), coupon, ...(await stock('POST', '/reservations', wanted)) }
     await connections.use(() => db('POST', '/orders', order))

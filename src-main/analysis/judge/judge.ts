@@ -200,7 +200,7 @@ function judgeLoad(records: LongRecords, written: Plan, options: JudgeOptions): 
     diagnosis,
     badRequests: badRequestsOf(run.requests, good, { report, timeline }),
     logs: logsOfResult(...logged),
-    ...(drill === null ? {} : { drill, drillSeconds: drillSecondsOf(run, good, drill) }),
+    ...(drill === null ? {} : { drill, drillSeconds: drillSecondsOf(run, plan, good, report, drill) }),
   }
 }
 

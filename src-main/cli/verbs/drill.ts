@@ -133,10 +133,11 @@ function statusPrinter(print: (line: string) => void): (frame: LiveFrame) => voi
           ...(alert.resolvedMs === null ? [] : [drillWords.resolved(...about, alert.slo)]),
         ]
       }),
-      ...(live?.actions ?? []).map(actionText),
       ...(live?.over ? [texts.grammar.sentences([drillWords.over[live.over], say.whenOver])] : []),
     ]
-    for (const line of news.filter((one) => !told.has(one) && told.add(one)))
+    const isNew = (key: string): boolean => !told.has(key) && Boolean(told.add(key))
+    const actions = (live?.actions ?? []).filter(({ id, state: now }) => isNew(`${id} ${now}`))
+    for (const line of [...actions.map(actionText), ...news.filter(isNew)])
       print(`${moment(nowMs).padStart(8)}  ${line}`)
     if (state === last && nowMs < nextMs) return
     last = state

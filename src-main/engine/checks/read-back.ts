@@ -51,6 +51,10 @@ export class ReadBack {
       this.watching = new CheckWatch(this.subjects, { ...context, nodes: this.nodesOf(context) })
   }
 
+  get isFailing(): boolean {
+    return this.watching?.isFailing ?? false
+  }
+
   async endWatch(): Promise<CheckReading[]> {
     return (await this.watching?.finish()) ?? []
   }

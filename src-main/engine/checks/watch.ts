@@ -11,6 +11,7 @@ import { AT_ONCE, type ReadingContext } from './readings'
 import type { RequestCheck, Subjects } from './subjects'
 
 const EVERY_MS = 1_000
+const FAILING_MS = 2 * EVERY_MS
 /** What is unreadable is tried again for this long. */
 const PATIENCE_MS = 60_000
 /** No reading begins later than this after the end of the load. */
@@ -25,6 +26,7 @@ export class CheckWatch {
   private readonly ending = new AbortController()
   private readonly watching: Promise<CheckReading[][]>
   private endedNs = Infinity
+  private failedNs = -Infinity
 
   /** Begins at once. */
   constructor(
@@ -35,6 +37,11 @@ export class CheckWatch {
     const checks = (subjects.workload.checks ?? []).filter(isWatched)
     const keptMs = Math.max(...checks.map(({ withinMs }) => withinMs)) + PATIENCE_MS
     this.watching = Promise.all(checks.map((check) => this.watch(check, keptMs)))
+  }
+
+  /** Whether one of the newest readings has failed. */
+  get isFailing(): boolean {
+    return this.context.now() - this.failedNs < FAILING_MS * 1e6
   }
 
   /** Reads the requests that are left, and returns the last reading of each. Call it when the last one has settled. */
@@ -79,6 +86,7 @@ export class CheckWatch {
       for (let item = left.pop(); item && !isOver(); item = left.pop()) {
         const atNs = Math.round(now())
         const { found } = await asker.read(item, atNs, Math.floor((atNs - item.subject!.settledNs) / 1e6))
+        if (found === 'fails') this.failedNs = now()
         unreadable = found === 'unreadable' ? unreadable + 1 : 0
       }
     }

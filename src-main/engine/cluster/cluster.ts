@@ -358,11 +358,11 @@ export class Cluster implements ClusterContext {
    * Resolves when it has exited, with the reason if it was killed.
    * @throws FaultlineError `instrument` if it is still there
    */
-  async stopNode(id: string, grace = this.graceOf(id)): Promise<Kill | null> {
+  async stopNode(id: string, grace = this.graceOf(id), isRestart = false): Promise<Kill | null> {
     const node = this.node(id)
     const { child } = node
     this.restarts.cancel(id)
-    this.wanted.delete(id)
+    if (!isRestart) this.wanted.delete(id)
     if (!child) return null
     this.expectedExits.add(id)
     const runner = this.runnerOf(id)

@@ -9,13 +9,14 @@ const FELT_MS = 3_000
 /** The service has held when the mean over this time meets the objective. */
 const HELD_MS = 25_000
 /** Nobody writes about a problem that has been gone for this long. */
-const FORGOTTEN_MS = 10_000
+const FORGOTTEN_MS = 4_000
 /** Without a declaration, the trainee gets more time to notice what happened. */
 const UNDECLARED_HELD_MS = 60_000
 
 export class Incident {
   private readonly readings: { atMs: number; good: number }[] = []
-  private hasBegun = false
+  /** when users were first affected */
+  private begunMs: number | null = null
   private readonly objective: number
   /** the first fault, or the time at which it could have come */
   readonly fromMs: number
@@ -37,15 +38,19 @@ export class Incident {
     if (nowMs >= this.untilMs) return 'time'
     if (good === null || nowMs < this.fromMs) return null
     this.readings.push({ atMs: nowMs, good })
-    this.hasBegun ||= this.meanOver(FELT_MS) < this.objective
+    if (this.begunMs === null && this.meanOver(FELT_MS) < this.objective) this.begunMs = nowMs
     const heldMs = isDeclared ? HELD_MS : UNDECLARED_HELD_MS
-    const isLong = nowMs - this.readings[0]!.atMs >= heldMs
-    return this.hasBegun && isLong && this.meanOver(heldMs) >= this.objective ? 'held' : null
+    return this.hasHeldFor(heldMs) ? 'held' : null
   }
 
   /** Whether users were affected, and no longer are. */
   get isMended(): boolean {
-    return this.hasBegun && this.meanOver(FORGOTTEN_MS) >= this.objective
+    return this.hasHeldFor(FORGOTTEN_MS)
+  }
+
+  /** The good time before the incident doesn't count, or a short one would be over as soon as it begins. */
+  private hasHeldFor(ms: number): boolean {
+    return this.begunMs !== null && this.readings.at(-1)!.atMs - this.begunMs >= ms && this.meanOver(ms) >= this.objective
   }
 
   private meanOver(ms: number): number {

@@ -3,7 +3,7 @@ import type { MasterView } from '@shared/api/drills'
 import { FaultlineError } from '@shared/failure'
 import { message } from '@shared/languages/message'
 import { shortText } from '@shared/plan/faults/configured'
-import { ACTION_ID } from '@shared/plan/templates/drill-actions'
+import { isAction } from '@shared/plan/templates/drill-actions'
 import { ADDED_ID, type MasterMove } from '@shared/run/drills/game-day'
 import type { FaultState } from '../faults/active-fault'
 import type { DrillSession } from './session'
@@ -33,7 +33,7 @@ function faultsOf({ run, plan }: DrillSession): ShownFault[] {
       ...{ state: 'planned', reason: '', fromMs: null, isAdded: false },
     }))
   return run.faults
-    .filter(({ active }) => !active.spec.id.startsWith(ACTION_ID))
+    .filter(({ active }) => !isAction(active.spec.id))
     .map(({ active: { spec, targets, state, failure }, fromMs }) => ({
       ...{ id: spec.id, fault: spec.fault, label: shortText(spec.fault, spec.values), targets },
       ...{ state: STATES[state], reason: failure ?? '', fromMs, isAdded: run.isInjected(spec.id) },

@@ -4,7 +4,7 @@ import type { LiveFrame } from '@shared/api/live'
 import { FaultlineError } from '@shared/failure'
 import { message } from '@shared/languages/message'
 import type { Plan } from '@shared/plan/plan'
-import { ACTION_ID, type DrillAction, drillActions, subjectsOf } from '@shared/plan/templates/drill-actions'
+import { ACTION_ID, type DrillAction, drillActions, isAction, subjectsOf } from '@shared/plan/templates/drill-actions'
 import { type Controls, controlsOf } from '@shared/plan/templates/drill-controls'
 import type { DrillEntry } from '@shared/run/drills/drill'
 import type { Description } from '@shared/system/description'
@@ -13,7 +13,7 @@ import type { Run } from '../run/run'
 type Shown = LiveDrill['actions'][number]
 
 /** These faults are over when their nodes serve again. Others would take their effect with them. */
-const RESTARTS = ['restart', 'rolling-restart']
+const MOMENTARY_FAULTS = ['restart', 'rolling-restart']
 
 export class Operator {
   /** `faults`: their ids. The id of an action is that of its first fault */
@@ -32,7 +32,7 @@ export class Operator {
     const faults = this.run.faults
       .flatMap(({ active: { spec, drawn, state, isUndone }, fromMs: atMs }) =>
         drawn && state !== 'failed'
-          ? { spec, nodes: drawn.nodes, atMs, isUndone, isOwn: spec.id.startsWith(ACTION_ID) }
+          ? { spec, nodes: drawn.nodes, atMs, isUndone, isOwn: isAction(spec.id) }
           : [],
       )
       .toSorted((a, b) => a.atMs - b.atMs)
@@ -42,9 +42,9 @@ export class Operator {
   }
 
   /** A refusal is an outcome, not an error. @throws FaultlineError if the action has no such subject */
-  async act(action: DrillAction, subject: string, atMs: number): Promise<void> {
+  async act(action: DrillAction, subject: string, { nodes, nowMs: atMs }: Pick<LiveFrame, 'nodes' | 'nowMs'>): Promise<void> {
     const { run, plan, controls } = this
-    this.expectSubject(action, subject)
+    this.expectSubject(action, subject, nodes.map(({ id }) => id))
     const node =
       action === 'rollback' ? `${subject} (${controls.changes.find(({ id }) => id === subject)!.place})` : subject
     const faults: string[] = []
@@ -86,14 +86,13 @@ export class Operator {
       )
       if (isBusy) continue
       action.state = drillActions[action.action].lasts ? 'on' : 'done'
-      for (const { spec } of faults) if (RESTARTS.includes(spec.fault)) void this.run.endFault(spec.id)
+      for (const { spec } of faults) if (MOMENTARY_FAULTS.includes(spec.fault)) void this.run.endFault(spec.id)
     }
     return this.actions.map(({ faults: _, ...shown }) => shown)
   }
 
-  private expectSubject(action: DrillAction, subject: string): void {
+  private expectSubject(action: DrillAction, subject: string, nodes: readonly string[]): void {
     const { plan, controls } = this
-    const nodes = plan.cluster.nodes.map(({ id }) => id)
     const subjects = subjectsOf(action, nodes, controls)
     const { on, faults } = drillActions[action]
     const fits =

@@ -52,18 +52,20 @@ export function relocated(plan: string, { marks, names }: SealedSystems, folder:
     const description = existsSync(path) ? descriptionAt(path) : null
     return description !== null && marks.includes(markOf(description))
   }
+  // Another project of the user may have services of the same names.
+  const opened = (search.opened ?? []).filter((path) => names.length === 0 || names.includes(descriptionAt(path)?.name ?? ''))
   const found = new Map(
     paths.map((path, i): [string, string | null] => {
       if (i === 0 && search.named !== undefined) return [path, checkedDescription(search.named)]
       const near = [...folders].flatMap((one) => endsOf(path).map((end) => join(one, end)))
-      return [path, [path, ...near, ...(search.opened ?? [])].find(fits) ?? (existsSync(path) ? path : null)]
+      return [path, [path, ...near, ...opened].find(fits) ?? (existsSync(path) ? path : null)]
     }),
   )
-  const lost = paths.findIndex((path) => found.get(path) === null)
+  const [ofPlan] = paths // the others belong to variants, which a drill doesn't run
   return {
     text: withReferences(plan, (path) => found.get(path) ?? path),
     taken: search.named === undefined ? [...found].flatMap(([path, own]) => (own === path ? [] : (own ?? []))) : [],
-    missing: lost < 0 ? null : { name: names[lost] ?? null, path: paths[lost]! },
+    missing: ofPlan !== undefined && found.get(ofPlan) === null ? { name: names[0] ?? null, path: ofPlan } : null,
   }
 }
 

@@ -136,7 +136,7 @@ export class DrillSession {
         return null
       case 'act':
         if (this.isGameDay && !this.isStarted) throw new FaultlineError('busy', errors.waitForMaster)
-        await this.operator.act(move.action, move.node, this.nowMs)
+        await this.operator.act(move.action, move.node, { nodes: this.seen.nodes, nowMs: this.nowMs })
         return null
       case 'end-action':
         await this.operator.end(move.id)
@@ -235,7 +235,6 @@ export class DrillSession {
     }
   }
 
-  /** A team isn't told when its game master has started the incident. */
   private shown(): Omit<LiveDrill, 'actions' | 'reading'> {
     const why = this.last('over')?.why
     const team = {
@@ -274,7 +273,7 @@ export class DrillSession {
       const { from, text } = messagesLeft.shift()!
       this.record({ what: 'message', from, text })
     }
-    const why = incident.update(nowMs, good, this.last('declared') !== undefined)
+    const why = incident.update(nowMs, this.run.isHarmingData ? 0 : good, this.last('declared') !== undefined)
     if (why === 'time' || (why === 'held' && !this.isGameDay)) this.endIncident(why)
   }
 }

@@ -116,9 +116,9 @@ export class CallPerformer {
   }
 
   /** @param part the process to stop; absent = the whole node */
-  private async stop({ path: node, body }: Call, part?: NodePart): Promise<void> {
+  private async stop({ path: node, body }: Call, part?: NodePart, isRestart = false): Promise<void> {
     const grace = this.cluster.graceOf(node, (body as StopBody)?.graceMs)
-    const kill = await (part ? part.stop(grace) : this.cluster.stopNode(node, grace))
+    const kill = await (part ? part.stop(grace) : this.cluster.stopNode(node, grace, isRestart))
     if (kill) this.kills.push({ node, ...kill })
   }
 
@@ -127,7 +127,7 @@ export class CallPerformer {
     const { cluster } = this
     if (cluster.isIdleSpare(id)) return
     if (!cluster.system.deployments!.launchOf(id)?.faults.includes(fault)) await this.stopOnce(id, graceMs)
-    await this.start(id, null)
+    await this.startUnlessRemoved(id)
     await awaitNode(cluster, id, 'ready', () => isCanceled() || cluster.isIdleSpare(id))
   }
 
@@ -138,15 +138,21 @@ export class CallPerformer {
     if (cluster.isIdleSpare(id) || !cluster.system.deployments!.isOutdated(id)) return
     if (cluster.isRunOver() && node.state === 'running') return
     await this.stopOnce(id, graceMs)
-    await this.start(id, null)
+    await this.startUnlessRemoved(id)
     const deadlineNs = cluster.clock.nowNs() + cluster.system.readiness.withinMs * 1e6
     const isInVain = (): boolean => node.state === 'down' || cluster.isRunOver() || cluster.clock.nowNs() > deadlineNs
     await awaitNode(cluster, id, 'ready', isInVain)
   }
 
+  /** The end of `scale` may remove a spare replica while a deployment restarts it. */
+  private async startUnlessRemoved(id: string): Promise<void> {
+    await this.untilExited(id, () => this.cluster.isEnding(id))
+    if (!this.cluster.isIdleSpare(id)) await this.start(id, null)
+  }
+
   /** Leaves a node alone that another fault is stopping, since many programs take a second SIGTERM as an order to abort. */
   private async stopOnce(id: string, graceMs: number | null): Promise<void> {
-    if (!this.cluster.isEnding(id)) await this.stop(stopWithin(id, graceMs))
+    if (!this.cluster.isEnding(id)) await this.stop(stopWithin(id, graceMs), undefined, true)
   }
 
   private burn(node: string, { id, share, cores }: { id: string; share: number; cores: number }): Promise<void> {

@@ -289,6 +289,11 @@ export class Experiment {
     return this.timeline !== null
   }
 
+  /** Whether a check that is read during the load is failing now. */
+  get isHarmingData(): boolean {
+    return this.toRead?.isFailing ?? false
+  }
+
   /** Ends a warm-up of unknown length. */
   cutWarmUp(): void {
     this.warmUp?.cut()

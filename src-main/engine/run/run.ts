@@ -300,6 +300,11 @@ export class Run {
     return this.experiment?.isTimed ? this.source.plan : null
   }
 
+  /** A drill's checks of the data are failing now, although the requests may look good. */
+  get isHarmingData(): boolean {
+    return this.experiment?.isHarmingData ?? false
+  }
+
   /** those of the plan, and those that were injected */
   get faults(): LiveSource['faults'] {
     return this.source.faults

@@ -22,13 +22,13 @@ const buttons = computed(() => {
   const nodes = props.frame?.nodes.map(({ id }) => id) ?? []
   return actionsFor(props.frame?.capabilities ?? []).map((action) => {
     const subjects = isInTab(action) ? null : subjectsOf(action, nodes, drill.value?.controls ?? NO_CONTROLS)
-    return { action, items: subjects?.map((subject) => ({ text: subject, run: () => drills.act(action, subject) })) }
+    return { action, items: subjects?.map((subject) => ({ text: subject, run: () => void drills.act(action, subject) })) }
   })
 })
 
 function press(action: DrillAction): void {
   if (isInTab(action)) drills.lookout = 'changes'
-  else drills.act(action, '')
+  else void drills.act(action, '')
 }
 
 /** Those in effect first, then the newest ones. */

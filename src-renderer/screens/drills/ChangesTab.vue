@@ -21,9 +21,8 @@ const typed = reactive(new Map<string, string>())
 const type = (name: string, event: Event): void => void typed.set(name, (event.target as HTMLInputElement).value)
 const isChanged = (name: string, value: string): boolean => !['', value].includes(typed.get(name)?.trim() ?? '')
 
-function set(name: string): void {
-  drills.act('set', `${name}=${typed.get(name)!.trim()}`)
-  typed.delete(name)
+async function set(name: string): Promise<void> {
+  if (await drills.act('set', `${name}=${typed.get(name)!.trim()}`)) typed.delete(name)
 }
 </script>
 
@@ -39,7 +38,7 @@ function set(name: string): void {
     </thead>
     <tbody>
       <tr v-for="{ id, when, place, who, what, settings } in changes" :key="id" :data-change="id">
-        <td class="one-line">{{ when }}</td>
+        <td class="one-line"><span class="mono soft">{{ id }}</span> {{ when }}</td>
         <th scope="row">{{ place }}</th>
         <td class="what selectable">
           {{ what }} <span class="soft">{{ who }}</span>

@@ -41,7 +41,7 @@ function menuOf(at: Place): MenuItem[] {
   if (!live.frame?.nodes.some(({ id }) => id === at.node)) return [] // a service with several replicas
   return actionsOn('node', live.frame.capabilities).map((action) => ({
     text: drillWords.actions[action],
-    run: () => drills.act(action, at.node),
+    run: () => void drills.act(action, at.node),
   }))
 }
 </script>

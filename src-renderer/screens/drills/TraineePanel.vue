@@ -69,6 +69,9 @@ const isOff = computed(() => props.isPreparing || drills.isFinishing)
       >
         {{ t.drills.final.finish }}
       </button>
+      <button v-else-if="isLearning && !isPreparing" type="button" class="action primary" @click="drills.move({ kind: 'ready' })">
+        {{ t.drills.ready }}
+      </button>
     </p>
     <ol class="inbox selectable" tabindex="0" :aria-label="t.drills.inbox" aria-live="polite">
       <li v-if="inbox.length === 0" class="soft">
@@ -90,17 +93,10 @@ const isOff = computed(() => props.isPreparing || drills.isFinishing)
         ✓ {{ t.drills.declared(clock(drill.declaredMs)) }}
       </p>
       <button
-        v-else-if="isLearning && !isPreparing"
-        type="button"
-        class="action primary declare grow"
-        @click="drills.move({ kind: 'ready' })"
-      >
-        {{ t.drills.ready }}
-      </button>
-      <button
         v-else
         type="button"
-        class="action primary declare grow"
+        class="action declare grow"
+        :class="{ primary: !isLearning }"
         :disabled="isOff"
         @click="drills.move({ kind: 'declare' })"
       >

@@ -13,6 +13,7 @@ import EmptyState from '../../parts/EmptyState.vue'
 import FailureNotice from '../../parts/FailureNotice.vue'
 import RunLabels from '../../parts/RunLabels.vue'
 import SaveMenu from '../../parts/SaveMenu.vue'
+import { course } from '../../stores/course'
 import { drills } from '../../stores/drills'
 import { expanded } from '../../stores/expanded'
 import { live } from '../../stores/live'
@@ -35,7 +36,7 @@ watch(
   },
   { immediate: true },
 )
-const next = computed(() => (result.model?.drill ? drills.after(result.model.drill.drill) : null))
+const next = computed(() => (result.model?.drill ? course.after(result.model.drill.drill) : null))
 const document = computed(() => (result.model === null ? null : describeRun(result.model)))
 const hasStory = computed(() => (result.model?.report.faults.length ?? 0) > 0)
 

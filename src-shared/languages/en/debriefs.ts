@@ -54,6 +54,7 @@ export const debriefs = {
     nobody: 'Nobody',
     byTheBook: 'The known remedy, at its planned time',
     note: 'Each request that was not good, in a second outside the objective, is one user who waited for a second. So is each request that violates a check of the data. The two references were measured with the same drill beforehand.',
+    ofGameDay: 'The damage of a game day isn’t scored, because its master decides what happens and for how long.',
     none: (run: string) =>
       `What would have happened without you was not measured for this drill, so the damage doesn’t count. \`faultline drill ${run} --measure\` measures it for the next time.`,
   },
@@ -130,7 +131,7 @@ export const debriefs = {
 
   /** from vague to clear */
   hints: {
-    calm: 'Compare the graphs with the first minute: is anything out of the ordinary?',
+    calm: 'Compare the graphs with the start of the drill: is anything out of the ordinary?',
     where: {
       process: 'Compare the nodes: does each of them answer, and since when has it been running?',
       network: 'Compare the round trips and the silence between the nodes, in both directions.',
@@ -147,7 +148,7 @@ export const debriefs = {
       storage: 'Read the logs of the services that store data.',
       clock: 'Compare the times in the logs of the services.',
       resource: 'Find the service whose answers are slow while its own calls are fast.',
-      traffic: 'Compare the rates of requests and calls with those of the first minute.',
+      traffic: 'Compare the rates of requests and calls with those at the start.',
       operator: 'Compare the replicas that run now with those at the start.',
     } satisfies Record<FaultFamily, string>,
     /** @param help of the fault, such as "ends the process" */

@@ -13,6 +13,8 @@ export const postmortems = {
   underASecond: 'less than 1 s',
   added: 'added by the game master',
   labFailed: (reason: string) => `The lab failed during this drill, so its figures may be wrong. ${reason}`,
+  disturbed: (requests: number, reason: string) =>
+    `Up to ${requests} of the bad requests may be due to this computer, not to the service. ${reason}`,
   noDrill: (run: string) => `The run ${run} was not a drill, so it has no postmortem.`,
   useReport: '`faultline report ID` exports the result of any run.',
   notes:
@@ -38,7 +40,7 @@ export const postmortems = {
     userSeconds: 'user-seconds',
     columns: { name: 'Request', due: 'Requests', bad: 'Bad', share: 'Share', reason: 'Commonest reason' },
     note: (objective: string) =>
-      `A bad request failed or took too long. Users count as affected while less than ${objective} of the requests in a second are good.`,
+      `A bad request failed, took too long, or had data that a check found wrong. Users count as affected while less than ${objective} of the requests in a second are good.`,
   },
   detection: {
     sign: 'First sign for users',

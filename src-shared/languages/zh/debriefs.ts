@@ -42,6 +42,7 @@ export const debriefs: typeof en.debriefs = {
     nobody: '无人处理',
     byTheBook: '在预定时间按标准做法处理',
     note: '在服务不达标的每一秒里，每个异常请求算一位用户白等了一秒。违反数据检查的请求也同样计算。两个参照值是事先用同一场演练测出来的。',
+    ofGameDay: '团队演练的损失不计分，因为发生什么、持续多久都由主持人决定。',
     none: (run) =>
       `这场演练还没测过“无人处理”时的损失，所以这一项不计分。运行 \`faultline drill ${run} --measure\` 测一次，下次就有了。`,
   },
@@ -116,7 +117,7 @@ export const debriefs: typeof en.debriefs = {
     scale: '扩容',
   },
   hints: {
-    calm: '和第一分钟的监控图比一比：有异常吗？',
+    calm: '和刚开始时的监控图比一比：有异常吗？',
     where: {
       process: '逐个节点对比：都有响应吗？进程是什么时候启动的？',
       network: '对比节点之间的往返时间和静默时间，两个方向都要看。',
@@ -132,7 +133,7 @@ export const debriefs: typeof en.debriefs = {
       storage: '看看存数据的那些服务的日志。',
       clock: '对比各服务日志里的时间。',
       resource: '找出自己响应慢、对下游的调用却很快的服务。',
-      traffic: '对比现在和第一分钟的请求量、调用量。',
+      traffic: '对比现在和刚开始时的请求量、调用量。',
       operator: '对比现在和开始时在运行的副本。',
     },
     what: (help) => `故障现象：${help}。`,

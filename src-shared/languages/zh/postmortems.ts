@@ -11,6 +11,7 @@ export const postmortems: typeof en.postmortems = {
   underASecond: '不到 1 s',
   added: '主持人追加',
   labFailed: (reason) => `演练期间实验环境出了问题，数据可能不准。${reason}`,
+  disturbed: (requests, reason) => `异常请求中最多有 ${requests} 个可能是这台电脑造成的，与服务无关。${reason}`,
   noDrill: (run) => `运行 ${run} 不是演练，没有复盘报告。`,
   useReport: '`faultline report ID` 可以导出任何运行的结果。',
   notes: '报告包含在窗口里（复盘页的“复盘报告”）写下的文字，没写过的部分使用草稿。',
@@ -34,7 +35,7 @@ export const postmortems: typeof en.postmortems = {
     of: (all, share) => `期间共 ${all} 个请求，占 ${share}`,
     userSeconds: '用户·秒',
     columns: { name: '请求', due: '请求数', bad: '异常', share: '占比', reason: '最常见的原因' },
-    note: (objective) => `异常请求指失败或过慢的请求。一秒内正常请求不足 ${objective}，即算用户受影响。`,
+    note: (objective) => `异常请求指失败、过慢，或数据未通过检查的请求。一秒内正常请求不足 ${objective}，即算用户受影响。`,
   },
   detection: {
     sign: '用户开始受影响',

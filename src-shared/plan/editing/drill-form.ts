@@ -2,7 +2,7 @@
  * A drill as the values of a form, and back as a plan. The form has what a trainer writes, as it was typed. The rest of
  * the plan, such as its load and its objective, stays text.
  */
-import { isScalar, parse, parseDocument, stringify } from 'yaml'
+import { isScalar, parseDocument, stringify, visit } from 'yaml'
 import { z } from 'zod'
 import { translated } from '../../languages/translated'
 import { descriptionFor, noDescriptions, type Systems } from '../../system/in-plan'
@@ -60,7 +60,7 @@ export function drillFormOf(text: string, systems: Systems): DrillForm | null {
   const prepared = drillPlan(text, systems, 1)
   if (!prepared) return null
   const { drill, slos } = prepared.plan
-  const written = parse(prepared.text, { merge: true }) as {
+  const written = parseAsTyped(prepared.text) as {
     timeline?: Written[] | null
     drill?: {
       steps?: Written[] | null
@@ -102,13 +102,20 @@ export function drillFormOf(text: string, systems: Systems): DrillForm | null {
   }
 }
 
+/** Keeps each number as it was typed: the version 4.0 isn't 4. */
+function parseAsTyped(text: string): unknown {
+  const document = parseDocument(text, { merge: true })
+  visit(document, { Scalar: (_, node) => void (typeof node.value === 'number' && (node.value = node.source)) })
+  return document.toJS()
+}
+
 type Written = Record<string, unknown>
 
 const entryOf = (written: Written): Entry =>
   Object.fromEntries(
     Object.entries(written).map(([key, value]) => [
       key,
-      typeof value === 'object' ? stringify(value, { collectionStyle: 'flow', lineWidth: 0 }).trim() : String(value),
+      typeof value === 'object' ? stringify(value, { collectionStyle: 'flow', lineWidth: 0, schema: 'core', customTags: (tags) => tags.filter((tag) => typeof tag === 'string' || !/:(int|float)$/.test(tag.tag)) }).trim() : String(value),
     ]),
   )
 
@@ -170,7 +177,7 @@ const itemOf = (values: Entry): string => `{ ${pairsOf(values).join(', ')} }`
 /** Returns the form with another system. Faults get targets that exist there, or are removed. */
 export function withDrillSystem(form: DrillForm, system: string, systems: Systems): DrillForm {
   const text = withSystem(planText(form, systems), system, systems)
-  const { timeline } = parse(text) as { timeline?: Written[] | null }
+  const { timeline } = parseAsTyped(text) as { timeline?: Written[] | null }
   const rest = applyEdits(text, [(now) => removeValue(now, 'timeline')])
   return { ...form, rest, faults: (timeline ?? []).map(entryOf), steps: [], changes: [], answers: [], scale: {} }
 }
@@ -182,10 +189,10 @@ export function newFaultEntry(
   systems: Systems,
   id = unusedId(form.faults, 'fault'),
 ): Entry {
-  const added: Entry = { ...entryOf(parse(example) as Written), id, at: '0s', for: '' }
+  const added: Entry = { ...entryOf(parseAsTyped(example) as Written), id, at: '0s', for: '' }
   if (!('target' in added)) return added
   const fitted = withFittingTarget(planText({ ...form, faults: [added] }, systems), 'timeline[0]', systems)
-  return entryOf((parse(fitted) as { timeline: Written[] }).timeline[0]!)
+  return entryOf((parseAsTyped(fitted) as { timeline: Written[] }).timeline[0]!)
 }
 
 /**

@@ -2,6 +2,7 @@
 import { message } from '../../languages/message'
 import type { Description } from '../../system/description'
 import { fieldOf } from '../../system/sections/settings'
+import { servicesUsing } from '../../system/setting-use'
 import type { DrillSection, TimelineEntry } from '../plan'
 import { integer } from '../reading/field'
 import type { PlanMap } from '../reading/map'
@@ -64,12 +65,13 @@ function readChange(
   const isEarlier = map.has('ago') && map.has('service') && !map.has('fault')
   const isDeployment = map.has('fault') && !['ago', 'service', 'was'].some((key) => map.has(key))
   if (!isEarlier && !isDeployment) map.source.error(map.path, say.whichChange)
-  const deployments = timeline.flatMap(({ id, fault }) => (String(fault) === 'deploy' ? id : []))
+  const deployments = timeline.flatMap(({ id, fault }) => (fault === 'deploy' ? id : []))
   const services = namedServices(parts).map(({ name }) => name)
   expectAmong(map, 'fault', values.fault, deployments)
   expectAmong(map, 'service', values.service, services)
-  const was = description ? map.map('was', { known: Object.keys(description.settings) }) : map.openMap('was')
-  for (const [name, setting] of Object.entries(description?.settings ?? {})) was!.readOr(name, fieldOf(name, setting))
+  const used = Object.entries(description?.settings ?? {}).filter(([name]) => servicesUsing(description!, name).includes(values.service ?? ''))
+  const was = description ? map.map('was', { known: used.map(([name]) => name) }) : map.openMap('was')
+  for (const [name, setting] of used) was!.readOr(name, fieldOf(name, setting))
   return { ...values, was: Object.fromEntries(was?.keys.map((key) => [key, writtenText(was.node(key)) ?? '']) ?? []) }
 }
 

@@ -1,8 +1,8 @@
 /** What a trainee can do. Actions are faults of the catalogue too, so they are recorded, measured and can be repeated. */
 import { type Capability, lacking } from '../capabilities'
-import { asYaml } from '../editing/edit'
 import { faultOf } from '../faults'
 import type { Plan } from '../plan'
+import { flowMap } from '../reading/field'
 import { hasClientPath, serviceOf } from '../topology/services'
 import type { Controls } from './drill-controls'
 import type { ManualFault } from './playground'
@@ -108,11 +108,11 @@ const featuresOf = (controls?: Controls): string[] =>
 
 /** The code of a change without settings is the same before and after it, so its rollback only restarts the service. */
 function rollback(id: string, controls?: Controls): ManualFault[] {
-  const change = controls?.changes.find((one) => one.id === id)
-  if (!change) return []
-  const { target, settings } = change
-  if (settings.length === 0) return [{ fault: 'rolling-restart', target, values: { down: '0s', wait: 'ready' } }]
-  return [deployment(target, Object.fromEntries(settings.map(({ name, from }) => [name, from])))]
+  return (controls?.changes.find((one) => one.id === id)?.undo ?? []).map(({ target, settings }) =>
+    Object.keys(settings).length === 0
+      ? { fault: 'rolling-restart', target, values: { down: '0s', wait: 'ready' } }
+      : deployment(target, settings),
+  )
 }
 
 function setting(assignment: string, controls?: Controls): ManualFault[] {
@@ -121,10 +121,7 @@ function setting(assignment: string, controls?: Controls): ManualFault[] {
   return services.map((service) => deployment(service, { [name]: value }))
 }
 
-function deployment(target: string, settings: Record<string, string>): ManualFault {
-  const pairs = Object.entries(settings).map(([name, value]) => `${name}: ${asYaml(value)}`)
-  return { fault: 'deploy', target, values: { settings: `{ ${pairs.join(', ')} }` } }
-}
+const deployment = (target: string, settings: Record<string, string>): ManualFault => ({ fault: 'deploy', target, values: { settings: flowMap(settings) } })
 
 /** The replica of a service refuses its callers, so that they use the other replicas, or fail at once. */
 function isolation(node: string, plan?: Plan): ManualFault[] {
@@ -143,3 +140,4 @@ function isolation(node: string, plan?: Plan): ManualFault[] {
 
 /** The ids of a trainee's actions begin with this, which tells them from the faults of the drill. */
 export const ACTION_ID = 'action-'
+export const isAction = (id: string | null): boolean => id?.startsWith(ACTION_ID) ?? false

@@ -1,7 +1,7 @@
 /** What a trainee knows of how the services are deployed: recent changes, settings, and room for more replicas. */
 import { z } from 'zod'
 import type { Description } from '../../system/description'
-import { settingValue } from '../../system/sections/settings'
+import { type SettingTexts, settingValue } from '../../system/sections/settings'
 import { servicesUsing } from '../../system/setting-use'
 import type { FaultSpec, Plan } from '../plan'
 import { namedServices } from '../topology/service-names'
@@ -14,14 +14,15 @@ const change = z.object({
   atMs: z.number(),
   /** the service, or the replicas if they are not all */
   place: z.string(),
-  /** the same as the target of a fault */
-  target: z.string(),
   /** null = its author is unknown, or has said nothing */
   by: z.string().nullable(),
   text: z.string().nullable(),
   /** the trainee made it */
   isOwn: z.boolean(),
+  /** `from` names all values that the replicas had */
   settings: z.array(z.object({ name: z.string(), from: z.string(), to: z.string() })),
+  /** what a rollback deploys, and where. No settings = only the code has changed */
+  undo: z.array(z.object({ target: z.string(), settings: z.record(z.string(), z.string()) })),
 })
 export type Change = z.infer<typeof change>
 
@@ -61,15 +62,31 @@ export function controlsOf(plan: Plan, description: Description | null, faults: 
   const earlier = told.flatMap(({ agoMs, service, by, text, was }) => {
     if (agoMs === null || service === null) return []
     const settings = Object.entries(was).map(([name, from]) => ({ name, from, to: values[name]! }))
-    return { atMs: -agoMs, place: service, target: service, by, text, isOwn: false, settings }
+    const undo = [{ target: service, settings: was }]
+    return { atMs: -agoMs, place: service, by, text, isOwn: false, settings, undo }
   })
+  const planned = { ...values }
+  const ofNodes = new Map<string, SettingTexts>()
   const deployed = faults.flatMap(({ spec, nodes, atMs, isUndone, isOwn }) => {
-    if (String(spec.fault) !== 'deploy') return []
-    const given = spec.values['settings'] as unknown as Record<string, string>
-    const settings = Object.entries(given).map(([name, to]) => ({ name, from: values[name]!, to }))
-    if (!isUndone) Object.assign(values, given)
+    if (spec.fault !== 'deploy') return []
+    const given = spec.values['settings'] as SettingTexts
+    const before = (node: string): SettingTexts =>
+      Object.fromEntries(Object.keys(given).map((name) => [name, ofNodes.get(node)?.[name] ?? planned[name]!]))
+    // The form of a drill doesn't know which nodes a fault will hit.
+    const groups = [...Map.groupBy(nodes, (node) => JSON.stringify(before(node))).values()]
+    const undo = groups.length === 0
+        ? [{ target: `same as ${spec.entry}`, settings: before('') }]
+        : groups.map((alike) => ({ target: placesOf(alike, plan).join(' or '), settings: before(alike[0]!) }))
+    const settings = Object.entries(given).map(([name, to]) => {
+      const from = [...new Set(undo.map((one) => one.settings[name]))].join(' / ')
+      return { name, from, to }
+    })
+    if (!isUndone) {
+      Object.assign(values, given)
+      for (const node of nodes) ofNodes.set(node, { ...ofNodes.get(node), ...given })
+    }
     const { by = null, text = null } = told.find(({ fault }) => fault === spec.entry) ?? {}
-    return { atMs, place: placeOf(nodes, plan), target: `same as ${spec.entry}`, by, text, isOwn, settings }
+    return { atMs, place: placesOf(nodes, plan).join(', '), by, text, isOwn, settings, undo }
   })
   return {
     changes: [...earlier.toSorted((a, b) => a.atMs - b.atMs), ...deployed].map((one, i) => ({
@@ -90,8 +107,10 @@ export function controlsOf(plan: Plan, description: Description | null, faults: 
   }
 }
 
-function placeOf(nodes: readonly string[], { cluster }: Plan): string {
+/** Returns the service if these are all of its usual replicas, and otherwise the nodes. */
+function placesOf(nodes: readonly string[], { cluster }: Plan): readonly string[] {
   const service = serviceOf(cluster, nodes[0] ?? '')
-  const running = cluster.nodes.filter(({ id, spare }) => service?.nodes.includes(id) && !spare)
-  return service && running.every(({ id }) => nodes.includes(id)) ? service.name : nodes.join(', ')
+  const usual = cluster.nodes.filter(({ id, spare }) => service?.nodes.includes(id) && !spare)
+  const isWhole = service?.name && usual.every(({ id }) => nodes.includes(id)) && nodes.every((id) => service.nodes.includes(id))
+  return isWhole ? [service.name] : nodes
 }

@@ -2,6 +2,7 @@
  * Turns any plan into a drill: the first fault comes at a time that the trainee can't know, lasts until somebody acts
  * or time is up, and may be as bad as it gets.
  */
+import { isAdded } from '../../run/drills/game-day'
 import { seededRandom } from '../../stats/random'
 import { noDescriptions, type Systems } from '../../system/in-plan'
 import { has } from '../capabilities'
@@ -12,7 +13,7 @@ import { formatDuration } from '../reading/units'
 import { openText } from '../sections/open-phase'
 import { votersOf } from '../targets/outage'
 import { phaseTimes } from '../time/phases'
-import { ACTION_ID } from './drill-actions'
+import { isAction } from './drill-actions'
 
 /** The times of a drill that its author doesn't choose. */
 export interface Pace {
@@ -55,25 +56,26 @@ export function drillPlan(
 ): { text: string; plan: Plan } | null {
   const written = parsePlan(text, systems).plan
   if (!written) return null
+  // A wait of unknown length can't have faults. Moving them makes the system change when the wait ends, so only a game
+  // day does that.
+  const ofWarmUp = [
+    ...written.timeline.flatMap(({ phase }, i) => (phase === 'warmup' ? `timeline[${i}]` : [])),
+    ...(written.monkey?.phase === 'warmup' ? ['monkey'] : []),
+  ]
+  const waits = waitMs > 0 && (ofWarmUp.length === 0 || incidentMs > 0)
+  const earlyEndsMs = written.timeline.flatMap(({ phase, atMs, forMs }) =>
+    phase === 'warmup' || phase === 'baseline' ? atMs + (forMs ?? 1_000) : [],
+  )
   const phases = {
-    warmup: waitMs > 0 ? openText('warmup', formatDuration(waitMs)) : '1s',
-    baseline: formatDuration(calmMs),
+    warmup: waits ? openText('warmup', formatDuration(waitMs)) : '1s',
+    baseline: formatDuration(Math.max(calmMs + (waits ? 0 : waitMs), ...earlyEndsMs)),
     faults: formatDuration(Math.max(written.phases.faultsMs, incidentMs, written.drill ? 0 : INCIDENT_MS)),
     recovery: formatDuration(CLOSING_MS),
   }
-  // A wait of unknown length can't have faults.
-  const early = [
-    ...written.timeline.map(({ phase }, i) => ({ phase, path: `timeline[${i}]` })),
-    { ...written.monkey, path: 'monkey' },
-  ].filter(({ phase }) => waitMs > 0 && phase === 'warmup')
-  const actions = written.timeline.flatMap(({ id }, i) => (id.startsWith(ACTION_ID) ? [i] : [])).toReversed()
+  const played = written.timeline.flatMap(({ id }, i) => (isAction(id) || isAdded(id) ? i : [])).toReversed()
   const common = applyEdits(text, [
-    ...early.map(
-      ({ path }) =>
-        (now: string) =>
-          setValue(now, `${path}.phase`, 'baseline'),
-    ),
-    ...actions.map((i) => (now: string) => removeValue(now, `timeline[${i}]`)), // those of the trainee in a recorded drill
+    ...(waits ? ofWarmUp : []).map((path) => (now: string) => setValue(now, `${path}.phase`, 'baseline')),
+    ...played.map((i) => (now: string) => removeValue(now, `timeline[${i}]`)), // what people did in a recorded drill
     (now) => setValue(now, 'title', asYaml(drillTitle(drillSectionOf(written).service))), // the plan's own title tells what happens
     (now) => setValue(now, 'seed', String(seed)),
     ...Object.entries(phases).map(

@@ -41,6 +41,10 @@ export function checkDeployments(
     const refusal = refusalOfTarget(plan, spec) ?? (description && refusalOfSettings(plan, spec, description))
     if (refusal) report(spec.id, refusal)
   }
+  for (const [i, step] of source.isBroken('drill.steps') ? [] : (plan.drill?.steps ?? []).entries()) {
+    const refusal = isDeployment(step) && description && refusalOfSettings(plan, step, description)
+    if (refusal) source.error(`drill.steps[${i}].${refusal.key}`, refusal.why, refusal.suggestion)
+  }
   if (!description || source.hasErrors() || !written.some(isDeployment)) return
   for (const [entry, why] of brokenByLayers(plan, description))
     report(entry, { key: 'settings', why, suggestion: null })

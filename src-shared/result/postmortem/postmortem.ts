@@ -1,7 +1,8 @@
 /** The blameless postmortem of a drill: what was measured, and what people wrote about it. */
 import { drillWords, grammar, texts, words } from '../../languages'
+import type { Text as StoredText } from '../../languages/text'
 import { translated } from '../../languages/translated'
-import { type Debrief, entriesOf } from '../../run/drills/drill'
+import { type Debrief, entriesOf, firstSignMs } from '../../run/drills/drill'
 import { type DrillModel, ServiceHistory, totalOf } from '../../run/drills/outages'
 import { type ActionItem, type Postmortem, type WrittenPart, writtenParts } from '../../run/drills/postmortem'
 import { holdersOf } from '../../run/drills/teamwork'
@@ -45,7 +46,7 @@ export function outlineOf(model: DrillModel): Outline {
   const { drill, report, startedAt } = model
   const history = new ServiceHistory(model)
   const measured: Record<keyof typeof say.titles, () => (Block | null | false)[]> = {
-    summary: () => [drill.void?.kind === 'lab' && warning(labFailure(translated(drill.void.reason)))],
+    summary: () => [labWarning(drill)],
     impact: () => [...impact(model, history), ...violationTexts(history).map(paragraph), picture(model, history)],
     causes: () => [],
     detection: () => [detection(drill, history)],
@@ -80,7 +81,11 @@ export function describePostmortem(model: DrillModel, { texts: written, actionIt
   return { ...head, parts: partsOf([['postmortem', null, filled]]) }
 }
 
-const labFailure = (reason: string): string => say.labFailed(words.outcome.asSentences([reason]))
+function labWarning({ void: isVoid, disturbance }: Debrief): Block | null {
+  const sentence = (reason: StoredText): string => words.outcome.asSentences([translated(reason)])
+  if (isVoid?.kind === 'lab') return warning(say.labFailed(sentence(isVoid.reason)))
+  return disturbance?.damage ? warning(say.disturbed(disturbance.damage, sentence(disturbance.reason))) : null
+}
 
 function impact({ drill, badRequests = [] }: DrillModel, history: ServiceHistory): Block[] {
   const { impact: whole, outages } = history
@@ -121,7 +126,7 @@ function impact({ drill, badRequests = [] }: DrillModel, history: ServiceHistory
 }
 
 function detection({ signals, entries }: Debrief, { impact: whole, fromMs }: ServiceHistory): Block {
-  const signMs = whole?.fromMs ?? signals.find(({ kind }) => kind === 'harm')?.atMs
+  const signMs = whole ? (firstSignMs({ entries, signals }) ?? whole.fromMs) : undefined
   const timed = (atMs: number | undefined): Text => {
     if (atMs === undefined) return say.detection.none
     const at = { kind: 'moment', atMs: tenths(atMs) } as const

@@ -1,7 +1,7 @@
 /** Phrases that the parts of a postmortem share. */
 import { drillWords, grammar, texts, words } from '../../languages'
 import type { Entry } from '../../run/drills/drill'
-import { ADDED_ID } from '../../run/drills/game-day'
+import { isAdded } from '../../run/drills/game-day'
 import type { TrueFault } from '../../run/drills/true-faults'
 import { duration } from '../words/numbers'
 
@@ -18,7 +18,7 @@ export const tenths = (ms: number): number => Math.round(ms / 100) * 100
 export function faultText({ id, fault, cause, nodes }: TrueFault): string {
   const kind = cause === null ? fault : words.diagnosis.causes[cause]
   const named = nodes.length === 0 ? kind : drillWords.on(kind, grammar.and(nodes))
-  return id.startsWith(ADDED_ID) ? grammar.noted(named, say.added) : named
+  return isAdded(id) ? grammar.noted(named, say.added) : named
 }
 
 /** Returns for example "Restart cache". */

@@ -2,6 +2,7 @@
 import { drillWords as say, grammar, words } from '../../languages'
 import { translated } from '../../languages/translated'
 import type { Debrief } from '../../run/drills/drill'
+import { isAdded } from '../../run/drills/game-day'
 import type { ReportModel } from '../../run/report'
 import { type Cell, columnsOf, facts, type Figure, note, type Section, section, table, type Text } from '../document'
 import { scoreTone } from '../runs'
@@ -18,7 +19,9 @@ export function debrief({ drill }: ReportModel): Section | null {
   const felt = drill.truth.filter(({ isFelt }) => isFelt)
   // An author's answer names the problem, and the faults may only have triggered it.
   const answer = drill.answers?.[0]
-  const problems = answer ? [{ ...answer, fromMs: Math.min(...felt.map(({ fromMs }) => fromMs)) }] : felt
+  const { added = [], planned = [] } = Object.groupBy(felt, ({ id }) => (isAdded(id) ? 'added' : 'planned'))
+  const fromMs = Math.min(...planned.map((fault) => fault.fromMs))
+  const problems = answer && planned.length > 0 ? [{ ...answer, fromMs }, ...added] : felt
   const happened =
     felt.length === 0
       ? drill.damage.trainee > 0 && drill.entries.some(({ what }) => what === 'action')
@@ -88,7 +91,7 @@ export function damage({ drill, report }: ReportModel): Section | null {
     say.damage.title,
     [
       reference && table('damage', [say.damage.who, { name: say.damage.userSeconds, quantity: 'count' }], rows),
-      note(reference ? say.damage.note : say.damage.none(report.run)),
+      note(reference ? say.damage.note : drill.isGameDay ? say.damage.ofGameDay : say.damage.none(report.run)),
     ],
     { isBelow: true },
   )
@@ -115,7 +118,8 @@ export function story({ drill }: ReportModel): Section | null {
       question: '',
     })),
     ...drill.entries.flatMap((entry, i) =>
-      entryMoment(entry, drill.entries.findIndex(({ what }) => what === entry.what) === i),
+      entryMoment(
+ entry, drill.entries.findIndex(({ what }) => what === entry.what) === i && !(drill.isGameDay && entry.what === 'hint')),
     ),
     ...unseen(drill),
   ]
@@ -128,13 +132,13 @@ export function story({ drill }: ReportModel): Section | null {
   )
 }
 
-/** Only the first move of each kind has a question. */
-function entryMoment(entry: Debrief['entries'][number], isFirst: boolean): Moment[] {
+/** Only the first move of each kind has a question. A team doesn't ask for its hints. */
+function entryMoment(entry: Debrief['entries'][number], hasQuestion: boolean): Moment[] {
   const what = entryText(entry)
   if (what === null) return []
   const { questions } = say.story
   const question =
-    isFirst && entry.what in questions ? questions[entry.what as Exclude<keyof typeof questions, 'unseen'>] : ''
+    hasQuestion && entry.what in questions ? questions[entry.what as Exclude<keyof typeof questions, 'unseen'>] : ''
   return [{ atMs: entry.atMs, what, question }]
 }
 

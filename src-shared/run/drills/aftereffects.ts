@@ -11,7 +11,7 @@ import type { TrueFault } from './true-faults'
 export const WATCHED_MS = 30_000
 /** Actions that follow each other within this time are looked at together. */
 const TOGETHER_MS = 10_000
-/** A request counts when it was due, so an outage can seem to end this much before the action that ended it. */
+/** A request counts when it was due, so an outage can seem to begin or end this much before the action that led to that. */
 const EARLY_MS = 1_000
 /** The share of good requests has changed if it differs by this much. */
 const CHANGE_MIN = 0.1
@@ -49,10 +49,12 @@ export function observationsOf(drill: Debrief, history: ServiceHistory): Observa
       : seenAfter(actions, outage, untilMs, history)
     return { actions, seen }
   })
+  const moves = [...taken, ...entriesOf(drill.entries, 'action-ended')]
   const unprompted = history.outages
     .filter(
       ({ isOver, toMs }) => isOver && !followed.some(({ seen }) => seen.kind === 'recovered' && seen.atMs === toMs),
     )
+    .filter(({ toMs }) => !moves.some(({ atMs }) => atMs <= toMs + EARLY_MS && toMs - atMs <= WATCHED_MS))
     .map(({ toMs }) => ({ actions: [], seen: { kind: 'recovered', atMs: toMs } as const }))
   return [...followed, ...unprompted]
     .toSorted((a, b) => a.seen.atMs - b.seen.atMs)
@@ -75,7 +77,7 @@ export function observationsOf(drill: Debrief, history: ServiceHistory): Observa
 }
 
 const outageAt = (atMs: number, outages: readonly Outage[]): Outage | undefined =>
-  outages.find(({ fromMs, toMs, isOver }) => fromMs <= atMs && (!isOver || atMs < toMs + EARLY_MS))
+  outages.find(({ fromMs, toMs, isOver }) => fromMs <= atMs - EARLY_MS && (!isOver || atMs < toMs + EARLY_MS))
 
 /** Whether the fault began before the outage to which the actions respond, or that ended without any. */
 function wasThereFirst({ fromMs }: TrueFault, actions: readonly Action[], { outages }: ServiceHistory): boolean {
@@ -98,8 +100,8 @@ function groupsOf(taken: readonly Action[], outages: readonly Outage[]): { actio
 function seenAfter(actions: Action[], outage: Outage | undefined, untilMs: number, history: ServiceHistory): Seen {
   const [firstMs, lastMs] = [actions[0]!.atMs, actions.at(-1)!.atMs]
   if (!outage) {
-    const next = history.outages.find(({ fromMs }) => fromMs > firstMs && fromMs <= untilMs)
-    return next ? { kind: 'broke', atMs: next.fromMs } : { kind: 'healthy', atMs: untilMs }
+    const next = history.outages.find(({ fromMs }) => fromMs > firstMs - EARLY_MS && fromMs <= untilMs)
+    return next ? { kind: 'broke', atMs: Math.max(firstMs, next.fromMs) } : { kind: 'healthy', atMs: untilMs }
   }
   const endMs = Math.min(untilMs, outage.isOver ? outage.toMs : Infinity)
   const before = goodShare(totalOf(history.at(firstMs).requests))

@@ -76,8 +76,9 @@ export function drillResultOf(
     parts: Object.fromEntries(drill.parts.map(({ part, earned }) => [part, earned])) as DrillResult['parts'],
     declaration,
     declared_ms: declaration === 'declared' ? declaredAfterMs(drill) : null,
+    // An author's first answer names the problem, which the faults may only have triggered.
     failures: felt.slice(0, FAILURES_MAX).map((fault) => ({
-      cause: fault.cause,
+      cause: answers[0] ?? fault.cause,
       named: suspected.some((said) =>
         [meantCause(said, fault, diagnosis?.incidents ?? []), ...answers].some((right) => isRightFor(said, right)),
       ),

@@ -25,6 +25,7 @@ export const MASTER_KEYS = { show: ['Ctrl', 'Shift', 'G'], hide: ['F9'] } as con
 
 /** The ids of the faults that the game master adds begin with this. */
 export const ADDED_ID = 'added-'
+export const isAdded = (id: string): boolean => id.startsWith(ADDED_ID)
 
 /** A move of the game master. */
 export const masterMove = z.discriminatedUnion('kind', [

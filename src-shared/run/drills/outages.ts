@@ -27,7 +27,7 @@ export const isDrill = (model: ReportModel): model is DrillModel => model.drill 
 /** An outage is over when the objective has been met for this long. The same time is looked at for "now". */
 export const SETTLED_MS = 5_000
 /** Fewer bad requests are no outage. */
-const BAD_REQUESTS_MIN = 3
+export const BAD_REQUESTS_MIN = 3
 
 export const goodShare = ({ due, bad }: Tally): number | null => (due === 0 ? null : 1 - bad / due)
 

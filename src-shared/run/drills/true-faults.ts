@@ -2,7 +2,7 @@
  * The hidden faults of a drill, each for as long as it had an effect. The engine keeps a fault as planned, also when
  * the players have restarted its process or replaced its settings.
  */
-import { ACTION_ID } from '../../plan/templates/drill-actions'
+import { isAction } from '../../plan/templates/drill-actions'
 import type { ReportModel, Timeline } from '../report'
 import type { Debrief } from './drill'
 
@@ -22,7 +22,7 @@ export const trueFaultsOf = (drill: Debrief, model: ReportModel): TrueFault[] =>
 export function earlyEndOf(fault: Applied, model: ReportModel): { atMs: number; action: string } | null {
   const [fromMs, toMs] = fault.effective ?? [0, 0]
   const undoing = model.timeline.faults
-    .flatMap((one) => (one.id.startsWith(ACTION_ID) && one.effective ? { ...one, atMs: one.effective[0] } : []))
+    .flatMap((one) => (isAction(one.id) && one.effective ? { ...one, atMs: one.effective[0] } : []))
     .filter((action) => action.atMs > fromMs && action.atMs < toMs && undoes(action, fault, model))
     .toSorted((a, b) => a.atMs - b.atMs)
   const ends = fault.targets.map((node) => undoing.find(({ targets }) => targets.includes(node)))
@@ -30,11 +30,10 @@ export function earlyEndOf(fault: Applied, model: ReportModel): { atMs: number; 
   return last && !ends.includes(undefined) ? { atMs: last.atMs, action: last.id } : null
 }
 
-/** These leave a new process behind. */
-const RESTARTS = ['restart', 'rolling-restart', 'deploy']
+const NEW_PROCESS_FAULTS = ['restart', 'rolling-restart', 'deploy']
 
 function undoes(action: Applied, fault: Applied, model: ReportModel): boolean {
-  if (fault.fault === 'crash' || fault.fault === 'pause') return RESTARTS.includes(action.fault)
+  if (fault.fault === 'crash' || fault.fault === 'pause') return NEW_PROCESS_FAULTS.includes(action.fault)
   if (fault.fault !== 'deploy' || action.fault !== 'deploy') return false
   const [bad, replacing] = [settingsOf(fault, model), settingsOf(action, model)]
   return bad.size > 0 && [...bad].every(([name, value]) => (replacing.get(name) ?? value) !== value)

@@ -2,13 +2,11 @@
  * A trainee's actions are performed and recorded as faults, but they are none. The debrief shows them, so the rest of a
  * drill's result leaves them out.
  */
-import { ACTION_ID } from '../../plan/templates/drill-actions'
+import { isAction } from '../../plan/templates/drill-actions'
 import type { DeclaredResult } from '../figures/declared-checks'
 import type { ImpactRow } from '../figures/impact'
 import type { LogEntry, Report, ReportModel, Timeline } from '../report'
 import { earlyEndOf, trueFaultsOf } from './true-faults'
-
-export const isAction = (id: string | null): boolean => id?.startsWith(ACTION_ID) ?? false
 
 /** Returns a result as it is shown. That of another run stays as it is, whatever its faults are called. */
 export function withoutActions<Model extends ReportModel>(model: Model): Model {

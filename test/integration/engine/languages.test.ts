@@ -112,7 +112,10 @@ describe.each([
       FAULTLINE_TEST_DRILL_HEALTHY_MS: '3000',
     })
     const twoNodes = /n\d(, |、)n\d/
-    await until('the outage shows', () => twoNodes.test(going.stderr()) || going.child.exitCode !== null)
+    await until('the outage shows', () => {
+      going.child.stdin!.write('nodes\n')
+      return twoNodes.test(going.stderr()) || going.child.exitCode !== null
+    })
     going.child.stdin!.write('declare\nhint\nhint\nhint\nsuspect crash n1\nremove n1\ndone\n')
     expect(chineseIn((await going.ended).stdout)).toEqual([])
     const { runs } = await record<{ runs: RunSummary[] }>('runs')

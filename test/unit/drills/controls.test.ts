@@ -36,6 +36,17 @@ it('a setting has the value that was deployed last, unless that deployment has e
   expect([before, after, ended].map(versionIn)).toEqual(['7.3', '7.4', '7.3'])
 })
 
+it('the rollback of a full rollout after a canary gives each replica what it had', () => {
+  const rollout = { ...canary, nodes: ['catalog1', 'catalog2', 'catalog3'], atMs: 70_000 }
+  const controls = controlsOf(plan, description, [canary, rollout].map((one) => ({ ...one, isUndone: false })))
+  const faults = drillActions.rollback.faults('c4', plan, controls)
+  expect(faults.map(({ target, values }) => `${target} ${values.settings}`)).toEqual([
+    'catalog1 or catalog3 { catalogVersion: 7.3 }',
+    'catalog2 { catalogVersion: 7.4 }',
+  ])
+  expect(withFault(text, faults[0]!, 'action-1', 80_000, 'end', systems)).toHaveProperty('entry')
+})
+
 it('other faults are no changes', () => {
   const crash = { ...canary, spec: { ...canary.spec, fault: 'crash' }, isUndone: false }
   expect(controlsOf(plan, description, [crash])).toEqual(before)
@@ -45,7 +56,7 @@ describe('an action', () => {
   const faultsOf = (action: DrillAction, subject: string) => drillActions[action].faults(subject, plan, after)
 
   it.each([
-    ['rollback', 'c3', 'deploy', 'same as canary', { settings: '{ catalogVersion: 7.3 }' }],
+    ['rollback', 'c3', 'deploy', 'catalog2', { settings: '{ catalogVersion: 7.3 }' }],
     ['rollback', 'c1', 'deploy', 'catalog', { settings: '{ catalogVersion: 7.2 }' }],
     ['rollback', 'c2', 'rolling-restart', 'payments', { down: '0s', wait: 'ready' }],
     ['set', 'payTimeout=5s', 'deploy', 'orders', { settings: '{ payTimeout: 5s }' }],
@@ -77,6 +88,8 @@ it.each([
   ['ago: 6h, service: payments', 'ago: 6h', /either `ago` and `service`/],
   ['service: payments', 'service: payment', /“payment” is none of/],
   ['was: { catalogVersion: "7.2" }', 'was: { catalogVersion: "6" }', /7\.2/],
+  ['was: { catalogVersion: "7.2" }', 'was: { payRetries: 1 }', /payRetries/],
+  ['same as canary, settings: { catalogVersion', 'same as canary, settings: { catalogVersoin', /catalogVersoin/],
   ['scale: { catalog: 6 }', 'scale: { catalog: 2 }', /4/],
 ])('a drill with %s written as %s has an error', (right, wrong, error) => {
   const { problems } = parsePlan(written.replace(right, wrong), systems)

@@ -36,6 +36,11 @@ it('gives more time to notice an incident that heals itself', () => {
   expect(atS).toBeGreaterThan(115)
 })
 
+it('is not over at once if a few requests fail after a long good time', () => {
+  const [atS] = play((s) => (s > 80 && s < 81 ? 0.85 : 1), 30)
+  expect(atS).toBeGreaterThanOrEqual(105)
+})
+
 it.each([
   ['nobody mends it', (s: number) => (s > 20 ? 0.3 : 1)],
   ['nothing happens', () => 1],

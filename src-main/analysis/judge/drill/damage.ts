@@ -6,6 +6,7 @@
 import { totalRatePerS } from '@shared/plan/load/loads'
 import type { Plan } from '@shared/plan/plan'
 import { SHED_FACTOR } from '@shared/plan/templates/drill-actions'
+import { BAD_REQUESTS_MIN } from '@shared/run/drills/outages'
 import { objectiveOf } from '@shared/run/figures/slo'
 import { binService, goodRatio } from '../bins'
 import type { Interval } from '../intervals'
@@ -41,13 +42,14 @@ export function damageOf(
     .flatMap((request) => (harm.has(request) ? { ...harm.get(request)!, dueMs: request.dueMs } : []))
     .sort((a, b) => a.dueMs - b.dueMs)
   const ending = { fromMs: Math.max(incident.fromMs, incident.toMs - ENDING_MS), toMs: incident.toMs }
-  const lastBad = requestsIn(bad, ending).length + turnedAway(run, plan, ending)
+  const lastHarmed = harmed.filter(({ sinceMs }) => sinceMs >= ending.fromMs)
+  const lastBad = requestsIn(bad, ending).length + lastHarmed.length + turnedAway(run, plan, ending)
   const tolerated = (1 - objectiveOf(plan)) * requestsIn(requests, ending).length
   return {
     userSeconds: Math.round(bad.length + harmed.length + turnedAway(run, plan, incident)),
     firstBadMs: bad.length === 0 ? null : bad.reduce((first, { dueMs }) => Math.min(first, dueMs), Infinity),
     harmed,
-    isLasting: lastBad > tolerated || harmed.some(({ sinceMs }) => sinceMs >= ending.fromMs),
+    isLasting: lastBad > tolerated && lastBad >= BAD_REQUESTS_MIN,
   }
 }
 

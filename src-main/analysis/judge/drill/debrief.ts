@@ -7,9 +7,10 @@ import type { Text } from '@shared/languages/text'
 import { totalRatePerS } from '@shared/plan/load/loads'
 import type { Plan } from '@shared/plan/plan'
 import { drillSectionOf } from '@shared/plan/templates/drill'
+import { isAction } from '@shared/plan/templates/drill-actions'
 import { WARM_UP_MS_MIN } from '@shared/plan/time/until-steady'
 import { type Debrief, type DrillEntry, entriesOf, type Signal, UNCERTAIN_POINTS_MAX } from '@shared/run/drills/drill'
-import { isAction } from '@shared/run/drills/without-actions'
+import { isAdded } from '@shared/run/drills/game-day'
 import type { ScoredDiagnosis, TruthRow } from '@shared/run/figures/diagnosis'
 import type { FaultRecord, Report } from '@shared/run/report'
 import { disturbancesOf } from '../fidelity'
@@ -19,8 +20,8 @@ import type { TimedRun } from '../timed-run'
 import { type Damage, damageOf, ENDING_MS } from './damage'
 import { disturbedBy } from './disturbance'
 import { harmOf, patienceMsOf } from './harm'
-import { isCalm, scoreOf, totalOf } from './score'
-import { answersOf, truthOf } from './truth'
+import { isCalm, scoreOf, pointsOf } from './score'
+import { answersOf, trueCauseOf } from './truth'
 
 type Timed = DrillEntry & { atMs: number }
 
@@ -43,11 +44,17 @@ export function debriefOf(
   const { reference, drill, service, level, isGameDay } = begun
   const waitedMs =
     (run.events.find((event) => event.kind === 'warmed-up')?.warmUp.ms ?? WARM_UP_MS_MIN) - WARM_UP_MS_MIN
-  const onsetMs = begun.onsetMs === null ? null : begun.onsetMs + waitedMs
-  const incident = { fromMs: onsetMs ?? run.phases.faults.fromMs, toMs: over?.atMs ?? run.horizonMs }
-  const isEarly = incident.toMs <= incident.fromMs
   // Faults of earlier phases, such as narrow lines, belong to the healthy service.
   const hidden = diagnosis.truth.filter(({ id, fromMs }) => fromMs >= run.phases.faults.fromMs && !isAction(id))
+  const onsetsMs = [
+    ...(begun.onsetMs === null ? [] : [begun.onsetMs + waitedMs]),
+    ...hidden.flatMap(({ id, fromMs }) => (isAdded(id) ? fromMs : [])),
+  ]
+  const onsetMs = onsetsMs.length === 0 ? null : Math.min(...onsetsMs)
+  const incident = { fromMs: onsetMs ?? run.phases.faults.fromMs, toMs: over?.atMs ?? run.horizonMs }
+  const isEarly = incident.toMs <= incident.fromMs
+  // If users notice nothing while nobody acts, any damage is the trainee's.
+  const isHarmless = reference !== null && !isNoticed({ userSeconds: reference.unattended }, plan)
   const isDamaging = reference !== null && !isCalm(reference, plan)
   const showsByMs = incident.fromMs + (reference?.visibleMs ?? 0) + patienceMsOf(plan) + ENDING_MS
 
@@ -56,7 +63,8 @@ export function debriefOf(
     const isUnfinished = (over?.why ?? 'trainee') === 'trainee' && (damage.isLasting || isTooSoon)
     const known = {
       onsetMs,
-      truth: withFelt(truth, damage, entries, plan).map((fault) => truthOf(fault, faults, plan)),
+      ...(isGameDay && { isGameDay }),
+      truth: (isHarmless ? truth : withFelt(truth, damage, entries, plan)).map((one) => trueCauseOf(one, faults, plan)),
       ...(!isEarly && { answers: answersOf(plan) }),
       signals: signalsOf(run, damage, report.alerts ?? [], diagnosis, incident),
       entries,
@@ -76,7 +84,7 @@ export function debriefOf(
     const isExplained = least.userSeconds < measured.userSeconds && !isNoticed(least, plan)
     const unfelt = hidden.map((fault) => ({ ...fault, isFelt: false }))
     const bounds = [scored(least, isExplained ? unfelt : hidden), result, scored(most, hidden)]
-    const totals = bounds.map(({ parts }) => totalOf(parts))
+    const totals = bounds.map(({ parts }) => pointsOf(parts))
     return { reason, damage: most.userSeconds - least.userSeconds, points: Math.max(...totals) - Math.min(...totals) }
   }
   const disturbance = report.invalid[0] === undefined ? undefined : disturbanceOf(report.invalid[0])
@@ -89,14 +97,14 @@ export function debriefOf(
   ].find((reason): reason is Text => Boolean(reason))
   const { cause, remedy, lesson } = drillSectionOf(plan)
   return {
-    ...{ drill, service, level, ...(isGameDay && { isGameDay }) },
+    ...{ drill, service, level },
     overMs: incident.toMs,
     why: over?.why ?? null,
     ...result,
     ...(disturbance && { disturbance }),
     void: isEarly ? { kind: 'early' } : failure === undefined ? null : { kind: 'lab', reason: failure },
     ...(isEarly ? { cause: null, remedy: null, lesson: null } : { cause, remedy, lesson }),
-    total: isEarly || failure !== undefined ? null : totalOf(result.parts),
+    total: isEarly || failure !== undefined ? null : pointsOf(result.parts),
   }
 }
 
@@ -105,7 +113,7 @@ const FELT_S = 1
 /** An action such as a restart may itself harm the requests of this time before and after it. */
 const NEAR_ACTION_MS = 3_000
 
-const isNoticed = ({ userSeconds }: Damage, plan: Plan): boolean => userSeconds > totalRatePerS(plan) * FELT_S
+const isNoticed = ({ userSeconds }: Pick<Damage, 'userSeconds'>, plan: Plan): boolean => userSeconds > totalRatePerS(plan) * FELT_S
 
 /**
  * The analysis of a fault sees no harm to data, and an action can follow a fault so soon that the effect of the fault

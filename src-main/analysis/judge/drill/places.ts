@@ -1,17 +1,19 @@
 /** Where the faults of a drill acted, and how well a trainee has named these places. */
 import type { Plan } from '@shared/plan/plan'
 import { namedServices } from '@shared/plan/topology/service-names'
-import { callLinks, entryNodes, memberLinks } from '@shared/plan/topology/services'
+import { callLinks, entryNodes, independentNodes, memberLinks } from '@shared/plan/topology/services'
 import type { TruthRow } from '@shared/run/figures/diagnosis'
 import { endsOf } from '@shared/run/figures/impact'
 
 const CLIENT = 'client'
 
 /** Returns nodes. Among services, it also returns whole services, and links such as `web->db`. */
-export function placesOf({ nodes, links }: Pick<TruthRow, 'nodes' | 'links'>, plan: Plan): string[] {
+export function placesOf(row: Pick<TruthRow, 'nodes' | 'links'>, plan: Plan): string[] {
+  const nodes = row.nodes.filter((id) => !isSpareReplica(id, plan))
+  const links = row.links.filter((link) => !endsOf(link).some((end) => isSpareReplica(end, plan)))
   const ends = links.map((link) => endsOf(link).filter((end) => end !== CLIENT))
   const all = [...new Set(ends.flat())]
-  const services = namedServices(plan.cluster)
+  const services = withoutSpares(plan)
   const named = (ids: readonly string[]): string[] => [
     ...new Set(ids.map((id) => services.find((one) => isWhole(one.nodes, id, ids))?.name ?? id)),
   ]
@@ -28,6 +30,13 @@ export function placesOf({ nodes, links }: Pick<TruthRow, 'nodes' | 'links'>, pl
   const shared = named(all).filter((name) => pairs.every((pair) => endsOf(pair).includes(name)))
   return pairs.length > 1 && shared.length === 1 ? shared : pairs.toSorted()
 }
+
+/** A trainee doesn't know of these. */
+const isSpareReplica = (node: string, { cluster }: Plan): boolean =>
+  cluster.nodes.some(({ id, spare }) => id === node && spare) && independentNodes(cluster).includes(node)
+
+const withoutSpares = (plan: Plan): Plan['cluster']['services'] =>
+  namedServices(plan.cluster).map((one) => ({ ...one, nodes: one.nodes.filter((id) => !isSpareReplica(id, plan)) }))
 
 const isWhole = (replicas: readonly string[], id: string, among: readonly string[]): boolean =>
   replicas.includes(id) && replicas.every((replica) => among.includes(replica))
@@ -48,7 +57,7 @@ export function placeShare(said: readonly string[], actual: readonly string[], p
 }
 
 function connectionsInto(place: string, plan: Plan): string[] {
-  const cluster = { services: namedServices(plan.cluster) }
+  const cluster = { services: withoutSpares(plan) }
   const nodesOf = (end: string): string[] => cluster.services.find(({ name }) => name === end)?.nodes ?? [end]
   const [called, caller] = place.split('->').toReversed().map(nodesOf)
   const entries = entryNodes({ ...plan, cluster })

@@ -29,7 +29,7 @@ const NEGLIGIBLE_OUTAGE_S = 5
 /** In a calm drill, damage like an outage of this length loses all points. */
 const NEEDLESS_OUTAGE_S = 30
 
-type Known = Pick<Debrief, 'truth' | 'answers' | 'signals' | 'entries' | 'damage' | 'onsetMs'>
+type Known = Pick<Debrief, 'truth' | 'answers' | 'signals' | 'entries' | 'damage' | 'onsetMs' | 'isGameDay'>
 
 export function scoreOf(drill: Known, plan: Plan, incidents: readonly Incident[]): PartScore[] {
   const isFelt = drill.truth.some((fault) => fault.isFelt)
@@ -42,7 +42,7 @@ export function scoreOf(drill: Known, plan: Plan, incidents: readonly Incident[]
 }
 
 /** Returns the points out of 100. Parts that can't be judged don't count. */
-export function totalOf(parts: readonly PartScore[]): number {
+export function pointsOf(parts: readonly PartScore[]): number {
   const judged = parts.filter(({ earned }) => earned !== null)
   const sum = (of: (part: PartScore) => number): number => judged.reduce((all, part) => all + of(part), 0)
   return Math.round((100 * sum(({ earned }) => earned!)) / sum((part) => part.of))
@@ -108,11 +108,11 @@ function damagePoints({ damage: { trainee, reference, isUnfinished } }: Known, p
   return Math.round(OF.damage * Math.min(isUnfinished ? 0 : 1, Math.max(-1, share)))
 }
 
-/** Points for a hypothesis before the first action; each hint costs some. */
-function processPoints({ entries }: Known): number {
+/** Points for a hypothesis before the first action; each hint costs some, unless a game master gave it. */
+function processPoints({ entries, isGameDay }: Known): number {
   const firstAction = entriesOf(entries, 'action')[0]
   const firstHypothesis = entriesOf(entries, 'hypothesis')[0]
   const isPlanned =
     firstAction === undefined || (firstHypothesis !== undefined && firstHypothesis.atMs <= firstAction.atMs)
-  return (isPlanned ? OF.process : 0) - HINT_POINTS * entriesOf(entries, 'hint').length
+  return (isPlanned ? OF.process : 0) - (isGameDay ? 0 : HINT_POINTS * entriesOf(entries, 'hint').length)
 }

@@ -2,18 +2,17 @@
 import { has } from '@shared/plan/capabilities'
 import type { Plan } from '@shared/plan/plan'
 import { serviceOf } from '@shared/plan/topology/services'
-import type { Answer, Debrief } from '@shared/run/drills/drill'
+import { type Answer, causeWithoutRule, type Debrief } from '@shared/run/drills/drill'
 import type { DrillCause, TruthRow } from '@shared/run/figures/diagnosis'
 import type { FaultRecord } from '@shared/run/report'
 import { placesOf } from './places'
 
-export function truthOf(row: TruthRow, records: readonly FaultRecord[], plan: Plan): Debrief['truth'][number] {
+export function trueCauseOf(row: TruthRow, records: readonly FaultRecord[], plan: Plan): Debrief['truth'][number] {
   const { id, fault, fromMs, toMs, isFelt } = row
   const parameters = records.find((record) => record.id === id)?.parameters ?? []
   const written = Object.fromEntries(parameters.map(({ name, value }) => [name, value]))
   const alike = has(plan, 'services') ? alikeOf(row, written, plan) : []
-  // The diagnosis can't find a bad change, so the catalogue has no cause for a deployment.
-  const cause = fault === 'deploy' ? 'bad-change' : row.cause
+  const cause = (isFelt ? causeWithoutRule(fault) : null) ?? row.cause
   return { id, fault, cause, ...(alike.length > 0 && { alike }), nodes: placesOf(row, plan), fromMs, toMs, isFelt }
 }
 

@@ -7,6 +7,7 @@ import { newFaultEntry, newSteps } from '@shared/plan/editing/drill-form'
 import { faultOf } from '@shared/plan/faults'
 import { catalogue } from '@shared/plan/faults/catalogue'
 import { actionsFor } from '@shared/plan/templates/drill-actions'
+import { causeWithoutRule } from '@shared/run/drills/drill'
 import { isFileReference } from '@shared/system/in-plan'
 import { t } from '../../../i18n'
 import MenuBox from '../../../parts/MenuBox.vue'
@@ -22,13 +23,10 @@ const say = texts.training.writer
 
 const system = computed(() => writer.plan?.cluster.described?.reference ?? writer.plan?.cluster.system ?? 'faultline')
 const capabilities = computed(() => (writer.plan ? capabilitiesOf(writer.plan) : USUAL_CAPABILITIES))
-/** A trainee can't name a fault without a cause, so the form offers none. A deployment counts as a bad change. */
+const causeOf = (fault: string) => faultOf(fault).cause ?? causeWithoutRule(fault)
+/** A trainee can't name a fault without a cause, so the form offers none. */
 const offered = computed(() =>
-  catalogue().filter(
-    ({ fault }) =>
-      (faultOf(fault).cause !== null || fault === 'deploy') &&
-      lacking(capabilities.value, faultOf(fault).needs) === null,
-  ),
+  catalogue().filter(({ fault }) => causeOf(fault) !== null && lacking(capabilities.value, faultOf(fault).needs) === null),
 )
 const families = computed(() => Map.groupBy(offered.value, ({ family }) => family))
 
@@ -72,7 +70,7 @@ const actions = computed(() =>
         <option value="">{{ say.addFault }}</option>
         <optgroup v-for="[family, faults] in families" :key="family" :label="t.faults.families[family]">
           <option v-for="{ fault } in faults" :key="fault" :value="fault">
-            {{ say.choice(fault, texts.causeNames[faultOf(fault).cause!]) }}
+            {{ say.choice(fault, texts.causeNames[causeOf(fault)!]) }}
           </option>
         </optgroup>
       </select>

@@ -45,7 +45,7 @@ export const drills: Readonly<Record<string, string>> = {
   'Mobile team': '移动端团队',
   'We are switching on the new checkout for 5 % of users. Does everything look OK on your side?':
     '我们正在给 5% 的用户放量新的结账页，你们那边看着正常吗？',
-  'Compare the graphs with the first minute.': '和第一分钟的监控图比一比。',
+  'Compare the graphs with the start of the drill.': '和演练刚开始时的监控图比一比。',
   'No node has restarted, the leader is the same, and clients get the same answers in the same time.':
     '没有节点重启过，leader 没变，客户端拿到的响应和耗时也都没变。',
   'Nothing is wrong.': '一切正常。',
@@ -80,8 +80,8 @@ export const drills: Readonly<Record<string, string>> = {
     '电表每 15 分钟上报一次读数，计费系统夜里来取。通报故障会把整个团队叫醒，所以只有电表或计费受影响时才通报。',
   'One of your servers has a broken mainboard. A replacement arrives tomorrow morning.':
     '你们有台服务器主板坏了，备件明天上午到。',
-  'Compare the errors and response times of the clients with the first minute.':
-    '把客户端的错误和响应时间与第一分钟对比。',
+  'Compare the errors and response times of the clients with the start of the drill.':
+    '把客户端的错误和响应时间与演练刚开始时对比。',
   'Four of five nodes are left, and three are enough.': '五个节点还剩四个，三个就够了。',
   'Clients notice nothing. The cluster can lose one more node.': '客户端没有感觉，集群还能再坏一个节点。',
   'One follower died. A cluster of five needs three nodes, so no request failed.':
