@@ -70,7 +70,7 @@ function searchInChinese(characters: readonly string[], search: string): FoundFa
   }
 }
 
-/** Returns the faults that all words apply to. Those with the words in one of their names come first. */
+/** Returns the faults that all words apply to. The one of that name comes first, then those with the words in a name. */
 function matches(words: readonly string[]): CatalogueFault[] {
   const ranked = ALL.map((fault) => {
     const { help, family, everyday } = fault
@@ -90,7 +90,7 @@ function matches(words: readonly string[]): CatalogueFault[] {
           : has([...names.flat(), family, ...String(help).toLowerCase().split(/\W+/)])
             ? 3
             : null
-    return { fault, rank }
+    return { fault, rank: fault.fault === words.join('-') ? -1 : rank }
   })
   return ranked
     .filter(({ rank }) => rank !== null)

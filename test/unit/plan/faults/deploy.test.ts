@@ -9,6 +9,7 @@ import { setTyped } from '@shared/plan/editing/typed'
 import { expand } from '@shared/plan/expand'
 import { catalogue } from '@shared/plan/faults/catalogue'
 import { configuredText } from '@shared/plan/faults/configured'
+import { searchFaults } from '@shared/plan/faults/search'
 import { parsePlan } from '@shared/plan/parse'
 import { descriptionFor, noDescriptions } from '@shared/system/in-plan'
 import { servicesUsing } from '@shared/system/setting-use'
@@ -149,6 +150,10 @@ it('a plan without its description keeps the texts, and the engine refuses what 
 describe('the planner', () => {
   const systems = systemsFrom('.')
   const fault = catalogue().find((one) => one.fault === 'deploy')!
+
+  it('finds it first by its name', () => {
+    expect(searchFaults('deploy').faults[0]).toEqual(fault)
+  })
 
   it.each(['shop', 'valkey-sentinel'])('adds a valid deployment to a plan on %s', (system) => {
     const text = textOf([], system)
