@@ -100,7 +100,8 @@ export const drills = createStore('drills', () => {
     valueOf(await call('drill:move', next))
 
   /** Resolves with whether the engine has taken the action. */
-  const act = async (action: DrillAction, node: string): Promise<boolean> => (await move({ kind: 'act', action, node })) !== null
+  const act = async (action: DrillAction, node: string): Promise<boolean> =>
+    (await move({ kind: 'act', action, node })) !== null
 
   async function record(): Promise<void> {
     const now = hypothesis.value

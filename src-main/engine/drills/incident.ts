@@ -50,7 +50,9 @@ export class Incident {
 
   /** The good time before the incident doesn't count, or a short one would be over as soon as it begins. */
   private hasHeldFor(ms: number): boolean {
-    return this.begunMs !== null && this.readings.at(-1)!.atMs - this.begunMs >= ms && this.meanOver(ms) >= this.objective
+    return (
+      this.begunMs !== null && this.readings.at(-1)!.atMs - this.begunMs >= ms && this.meanOver(ms) >= this.objective
+    )
   }
 
   private meanOver(ms: number): number {

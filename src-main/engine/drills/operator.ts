@@ -31,9 +31,7 @@ export class Operator {
   get controls(): Controls {
     const faults = this.run.faults
       .flatMap(({ active: { spec, drawn, state, isUndone }, fromMs: atMs }) =>
-        drawn && state !== 'failed'
-          ? { spec, nodes: drawn.nodes, atMs, isUndone, isOwn: isAction(spec.id) }
-          : [],
+        drawn && state !== 'failed' ? { spec, nodes: drawn.nodes, atMs, isUndone, isOwn: isAction(spec.id) } : [],
       )
       .toSorted((a, b) => a.atMs - b.atMs)
     const begun = faults.map(({ spec, isUndone }) => `${spec.id} ${isUndone}`).join()
@@ -42,9 +40,17 @@ export class Operator {
   }
 
   /** A refusal is an outcome, not an error. @throws FaultlineError if the action has no such subject */
-  async act(action: DrillAction, subject: string, { nodes, nowMs: atMs }: Pick<LiveFrame, 'nodes' | 'nowMs'>): Promise<void> {
+  async act(
+    action: DrillAction,
+    subject: string,
+    { nodes, nowMs: atMs }: Pick<LiveFrame, 'nodes' | 'nowMs'>,
+  ): Promise<void> {
     const { run, plan, controls } = this
-    this.expectSubject(action, subject, nodes.map(({ id }) => id))
+    this.expectSubject(
+      action,
+      subject,
+      nodes.map(({ id }) => id),
+    )
     const node =
       action === 'rollback' ? `${subject} (${controls.changes.find(({ id }) => id === subject)!.place})` : subject
     const faults: string[] = []

@@ -53,7 +53,9 @@ export function relocated(plan: string, { marks, names }: SealedSystems, folder:
     return description !== null && marks.includes(markOf(description))
   }
   // Another project of the user may have services of the same names.
-  const opened = (search.opened ?? []).filter((path) => names.length === 0 || names.includes(descriptionAt(path)?.name ?? ''))
+  const opened = (search.opened ?? []).filter(
+    (path) => names.length === 0 || names.includes(descriptionAt(path)?.name ?? ''),
+  )
   const found = new Map(
     paths.map((path, i): [string, string | null] => {
       if (i === 0 && search.named !== undefined) return [path, checkedDescription(search.named)]

@@ -12,7 +12,13 @@ import { message } from '@shared/languages/message'
 import type { Text } from '@shared/languages/text'
 import { parsePlan } from '@shared/plan/parse'
 import { drillTitle, GAME_DAY_PACE, type Pace, playedPace } from '@shared/plan/templates/drill'
-import { type Debrief, type DrillReference, drillReference, type Signal, whyNoReference } from '@shared/run/drills/drill'
+import {
+  type Debrief,
+  type DrillReference,
+  drillReference,
+  type Signal,
+  whyNoReference,
+} from '@shared/run/drills/drill'
 import { replaceFile } from '../../output/write'
 import type { Archive } from '../archive'
 import { systemsFrom } from '../plans'

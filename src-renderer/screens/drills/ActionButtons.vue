@@ -22,7 +22,10 @@ const buttons = computed(() => {
   const nodes = props.frame?.nodes.map(({ id }) => id) ?? []
   return actionsFor(props.frame?.capabilities ?? []).map((action) => {
     const subjects = isInTab(action) ? null : subjectsOf(action, nodes, drill.value?.controls ?? NO_CONTROLS)
-    return { action, items: subjects?.map((subject) => ({ text: subject, run: () => void drills.act(action, subject) })) }
+    return {
+      action,
+      items: subjects?.map((subject) => ({ text: subject, run: () => void drills.act(action, subject) })),
+    }
   })
 })
 

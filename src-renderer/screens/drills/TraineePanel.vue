@@ -69,7 +69,12 @@ const isOff = computed(() => props.isPreparing || drills.isFinishing)
       >
         {{ t.drills.final.finish }}
       </button>
-      <button v-else-if="isLearning && !isPreparing" type="button" class="action primary" @click="drills.move({ kind: 'ready' })">
+      <button
+        v-else-if="isLearning && !isPreparing"
+        type="button"
+        class="action primary"
+        @click="drills.move({ kind: 'ready' })"
+      >
         {{ t.drills.ready }}
       </button>
     </p>

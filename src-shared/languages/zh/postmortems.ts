@@ -35,7 +35,8 @@ export const postmortems: typeof en.postmortems = {
     of: (all, share) => `期间共 ${all} 个请求，占 ${share}`,
     userSeconds: '用户·秒',
     columns: { name: '请求', due: '请求数', bad: '异常', share: '占比', reason: '最常见的原因' },
-    note: (objective) => `异常请求指失败、过慢，或数据未通过检查的请求。一秒内正常请求不足 ${objective}，即算用户受影响。`,
+    note: (objective) =>
+      `异常请求指失败、过慢，或数据未通过检查的请求。一秒内正常请求不足 ${objective}，即算用户受影响。`,
   },
   detection: {
     sign: '用户开始受影响',

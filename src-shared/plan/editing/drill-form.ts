@@ -115,7 +115,14 @@ const entryOf = (written: Written): Entry =>
   Object.fromEntries(
     Object.entries(written).map(([key, value]) => [
       key,
-      typeof value === 'object' ? stringify(value, { collectionStyle: 'flow', lineWidth: 0, schema: 'core', customTags: (tags) => tags.filter((tag) => typeof tag === 'string' || !/:(int|float)$/.test(tag.tag)) }).trim() : String(value),
+      typeof value === 'object'
+        ? stringify(value, {
+            collectionStyle: 'flow',
+            lineWidth: 0,
+            schema: 'core',
+            customTags: (tags) => tags.filter((tag) => typeof tag === 'string' || !/:(int|float)$/.test(tag.tag)),
+          }).trim()
+        : String(value),
     ]),
   )
 

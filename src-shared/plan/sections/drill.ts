@@ -69,7 +69,9 @@ function readChange(
   const services = namedServices(parts).map(({ name }) => name)
   expectAmong(map, 'fault', values.fault, deployments)
   expectAmong(map, 'service', values.service, services)
-  const used = Object.entries(description?.settings ?? {}).filter(([name]) => servicesUsing(description!, name).includes(values.service ?? ''))
+  const used = Object.entries(description?.settings ?? {}).filter(([name]) =>
+    servicesUsing(description!, name).includes(values.service ?? ''),
+  )
   const was = description ? map.map('was', { known: used.map(([name]) => name) }) : map.openMap('was')
   for (const [name, setting] of used) was!.readOr(name, fieldOf(name, setting))
   return { ...values, was: Object.fromEntries(was?.keys.map((key) => [key, writtenText(was.node(key)) ?? '']) ?? []) }

@@ -121,7 +121,11 @@ function setting(assignment: string, controls?: Controls): ManualFault[] {
   return services.map((service) => deployment(service, { [name]: value }))
 }
 
-const deployment = (target: string, settings: Record<string, string>): ManualFault => ({ fault: 'deploy', target, values: { settings: flowMap(settings) } })
+const deployment = (target: string, settings: Record<string, string>): ManualFault => ({
+  fault: 'deploy',
+  target,
+  values: { settings: flowMap(settings) },
+})
 
 /** The replica of a service refuses its callers, so that they use the other replicas, or fail at once. */
 function isolation(node: string, plan?: Plan): ManualFault[] {

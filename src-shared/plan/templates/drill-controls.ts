@@ -74,7 +74,8 @@ export function controlsOf(plan: Plan, description: Description | null, faults: 
       Object.fromEntries(Object.keys(given).map((name) => [name, ofNodes.get(node)?.[name] ?? planned[name]!]))
     // The form of a drill doesn't know which nodes a fault will hit.
     const groups = [...Map.groupBy(nodes, (node) => JSON.stringify(before(node))).values()]
-    const undo = groups.length === 0
+    const undo =
+      groups.length === 0
         ? [{ target: `same as ${spec.entry}`, settings: before('') }]
         : groups.map((alike) => ({ target: placesOf(alike, plan).join(' or '), settings: before(alike[0]!) }))
     const settings = Object.entries(given).map(([name, to]) => {
@@ -111,6 +112,7 @@ export function controlsOf(plan: Plan, description: Description | null, faults: 
 function placesOf(nodes: readonly string[], { cluster }: Plan): readonly string[] {
   const service = serviceOf(cluster, nodes[0] ?? '')
   const usual = cluster.nodes.filter(({ id, spare }) => service?.nodes.includes(id) && !spare)
-  const isWhole = service?.name && usual.every(({ id }) => nodes.includes(id)) && nodes.every((id) => service.nodes.includes(id))
+  const isWhole =
+    service?.name && usual.every(({ id }) => nodes.includes(id)) && nodes.every((id) => service.nodes.includes(id))
   return isWhole ? [service.name] : nodes
 }

@@ -64,7 +64,7 @@ export function drillPlan(
   ]
   const waits = waitMs > 0 && (ofWarmUp.length === 0 || incidentMs > 0)
   const earlyEndsMs = written.timeline.flatMap(({ phase, atMs, forMs }) =>
-    phase === 'warmup' || phase === 'baseline' ? atMs + (forMs ?? 1_000) : [],
+    phase === 'warmup' || phase === 'baseline' ? atMs + (typeof forMs === 'number' ? forMs : 1_000) : [],
   )
   const phases = {
     warmup: waits ? openText('warmup', formatDuration(waitMs)) : '1s',

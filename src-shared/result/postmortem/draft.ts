@@ -27,7 +27,7 @@ export function draftOf(drill: Debrief, history: ServiceHistory): Record<Written
     causes: causes(drill, history),
     detection: '',
     helped: items(helpful.map(observationText)),
-    unhelpful: items([...observations.filter((one) => !helpful.includes(one) && one.seen.kind !== 'unseen').map(observationText), ...refused]),
+    unhelpful: items([...observations.filter((one) => !helpful.includes(one)).map(observationText), ...refused]),
   }
 }
 

@@ -19,7 +19,7 @@ export function debrief({ drill }: ReportModel): Section | null {
   const felt = drill.truth.filter(({ isFelt }) => isFelt)
   // An author's answer names the problem, and the faults may only have triggered it.
   const answer = drill.answers?.[0]
-  const { added = [], planned = [] } = Object.groupBy(felt, ({ id }) => (isAdded(id) ? 'added' : 'planned'))
+  const [added, planned] = [felt.filter(({ id }) => isAdded(id)), felt.filter(({ id }) => !isAdded(id))]
   const fromMs = Math.min(...planned.map((fault) => fault.fromMs))
   const problems = answer && planned.length > 0 ? [{ ...answer, fromMs }, ...added] : felt
   const happened =
@@ -119,7 +119,9 @@ export function story({ drill }: ReportModel): Section | null {
     })),
     ...drill.entries.flatMap((entry, i) =>
       entryMoment(
- entry, drill.entries.findIndex(({ what }) => what === entry.what) === i && !(drill.isGameDay && entry.what === 'hint')),
+        entry,
+        drill.entries.findIndex(({ what }) => what === entry.what) === i && !(drill.isGameDay && entry.what === 'hint'),
+      ),
     ),
     ...unseen(drill),
   ]

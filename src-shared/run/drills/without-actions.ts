@@ -2,7 +2,7 @@
  * A trainee's actions are performed and recorded as faults, but they are none. The debrief shows them, so the rest of a
  * drill's result leaves them out.
  */
-import { isAction } from '../../plan/templates/drill-actions'
+import { ACTION_ID, isAction } from '../../plan/templates/drill-actions'
 import type { DeclaredResult } from '../figures/declared-checks'
 import type { ImpactRow } from '../figures/impact'
 import type { LogEntry, Report, ReportModel, Timeline } from '../report'

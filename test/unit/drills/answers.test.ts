@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { debrief } from '@shared/result/sections/debrief'
 import { drillResultOf } from '@shared/run/drills/drill-result'
 import type { DrillCause } from '@shared/run/figures/diagnosis'
-import { truthOf } from '../../../src-main/analysis/judge/drill/truth'
+import { trueCauseOf } from '../../../src-main/analysis/judge/drill/truth'
 import { planWith, played, suspects } from './played'
 
 const FROZEN = 'fault: pause, target: cache'
@@ -62,6 +62,7 @@ describe('an answer of the author', () => {
 it('a deployment is a bad change at the replicas that it hit', () => {
   const row = { id: 'd', cause: null, nodes: ['orders'], links: [], fromMs: 0, toMs: 1, isFelt: true, said: null }
   const plan = planWith([FROZEN])
-  expect(truthOf({ ...row, fault: 'deploy' }, [], plan)).toMatchObject({ cause: 'bad-change', nodes: ['orders'] })
-  expect(truthOf({ ...row, fault: 'scale' }, [], plan).cause).toBeNull()
+  expect(trueCauseOf({ ...row, fault: 'deploy' }, [], plan)).toMatchObject({ cause: 'bad-change', nodes: ['orders'] })
+  expect(trueCauseOf({ ...row, fault: 'deploy', isFelt: false }, [], plan).cause).toBeNull()
+  expect(trueCauseOf({ ...row, fault: 'scale' }, [], plan).cause).toBeNull()
 })

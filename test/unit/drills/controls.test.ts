@@ -38,7 +38,11 @@ it('a setting has the value that was deployed last, unless that deployment has e
 
 it('the rollback of a full rollout after a canary gives each replica what it had', () => {
   const rollout = { ...canary, nodes: ['catalog1', 'catalog2', 'catalog3'], atMs: 70_000 }
-  const controls = controlsOf(plan, description, [canary, rollout].map((one) => ({ ...one, isUndone: false })))
+  const controls = controlsOf(
+    plan,
+    description,
+    [canary, rollout].map((one) => ({ ...one, isUndone: false })),
+  )
   const faults = drillActions.rollback.faults('c4', plan, controls)
   expect(faults.map(({ target, values }) => `${target} ${values.settings}`)).toEqual([
     'catalog1 or catalog3 { catalogVersion: 7.3 }',

@@ -113,7 +113,8 @@ const FELT_S = 1
 /** An action such as a restart may itself harm the requests of this time before and after it. */
 const NEAR_ACTION_MS = 3_000
 
-const isNoticed = ({ userSeconds }: Pick<Damage, 'userSeconds'>, plan: Plan): boolean => userSeconds > totalRatePerS(plan) * FELT_S
+const isNoticed = ({ userSeconds }: Pick<Damage, 'userSeconds'>, plan: Plan): boolean =>
+  userSeconds > totalRatePerS(plan) * FELT_S
 
 /**
  * The analysis of a fault sees no harm to data, and an action can follow a fault so soon that the effect of the fault

@@ -26,7 +26,9 @@ const capabilities = computed(() => (writer.plan ? capabilitiesOf(writer.plan) :
 const causeOf = (fault: string) => faultOf(fault).cause ?? causeWithoutRule(fault)
 /** A trainee can't name a fault without a cause, so the form offers none. */
 const offered = computed(() =>
-  catalogue().filter(({ fault }) => causeOf(fault) !== null && lacking(capabilities.value, faultOf(fault).needs) === null),
+  catalogue().filter(
+    ({ fault }) => causeOf(fault) !== null && lacking(capabilities.value, faultOf(fault).needs) === null,
+  ),
 )
 const families = computed(() => Map.groupBy(offered.value, ({ family }) => family))
 
