@@ -69,6 +69,9 @@ describe.each(drills)('$id', ({ plan, drill }) => {
   })
 })
 
+/** Only the checks of the data show their damage. */
+const BEHIND_GREEN_GRAPHS = ['25-bookshop-7', '32-bookshop-14']
+
 describe('the references', () => {
   const measured = drills.flatMap((one) =>
     (references[one.id] ?? []).map((reference) => ({
@@ -83,13 +86,18 @@ describe('the references', () => {
     expect(drills.map(({ id }) => id)).toEqual(expect.arrayContaining(Object.keys(references)))
   })
 
+  it('exist for every drill on services', () => {
+    expect(drills.filter(({ id, plan }) => has(plan, 'services') && !references[id]).map(({ id }) => id)).toEqual([])
+  })
+
   it.each(measured.filter(({ drill }) => drill.steps.length > 0))(
     '$id: clients feel it soon, and the remedy avoids most of the damage',
-    ({ reference, outageS }) => {
+    ({ id, reference, outageS }) => {
       expect(outageS).toBeGreaterThan(30)
       expect(reference.byTheBook).toBeLessThan(reference.unattended / 4)
       expect(reference.visibleMs).toBeLessThan(10_000)
-      expect(reference.pageMs).toBeLessThan(20_000)
+      if (BEHIND_GREEN_GRAPHS.includes(id)) expect(reference.pageMs).toBeNull()
+      else expect(reference.pageMs).toBeLessThan(20_000)
     },
   )
 
