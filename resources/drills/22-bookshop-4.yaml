@@ -12,8 +12,11 @@ drill:
   level: 1
   brief: >-
     Customers browse books, order them, and view their orders. Each order is charged once, and its receipt is mailed
-    within 10 s. Of the two replicas of stock, one is the primary.
+    within 10 s. Of the two replicas of stock, one is the primary. An audit views each order twice, so orders gets
+    more calls than customers make.
   changes:
+    - { ago: 58h, service: orders, by: Orders team, text: "Halve the pool, to spare the database", was: { connections: 20 } }
+    - { ago: 11h, service: orders, by: Payments team, text: "Retry charges that get no answer", was: { payRetries: 0 } }
     - { ago: 28h, service: orders, by: Orders team, text: "Report purchases to the recommender", was: { ordersVersion: "3.8" } }
     - { ago: 2h, service: mailer, by: Marketing, text: "Receipts with pictures of the covers", was: { mailTemplate: plain } }
     - { fault: release, by: Catalog team, text: "Sort the reviews by date" }

@@ -13,7 +13,8 @@ drill:
   level: 2
   brief: >-
     Customers browse books, order them, and view their orders. Each order is charged once, and its receipt is mailed
-    within 10 s. Of the two replicas of stock, one is the primary.
+    within 10 s. Of the two replicas of stock, one is the primary. An audit views each order twice, so orders gets
+    more calls than customers make.
   changes:
     - { ago: 75h, service: catalog, by: Catalog team, text: "Sort the reviews by date", was: { catalogVersion: "7.2" } }
     - { ago: 6h, service: payments, by: Payments team, text: "Renew the certificate" }

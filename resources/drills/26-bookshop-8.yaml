@@ -12,8 +12,11 @@ drill:
   level: 2
   brief: >-
     Customers browse books, order them, and view their orders. Each order is charged once, and its receipt is mailed
-    within 10 s. Of the two replicas of stock, one is the primary.
+    within 10 s. Of the two replicas of stock, one is the primary. An audit views each order twice, so orders gets
+    more calls than customers make.
   changes:
+    - { ago: 11h, service: orders, by: Payments team, text: "Retry charges that get no answer", was: { payRetries: 0 } }
+    - { ago: 96h, service: catalog, by: Catalog team, text: "Fail fast when db hangs", was: { dbTimeout: 5s } }
     - { ago: 74h, service: orders, by: Orders team, text: "Fail fast when a dependency hangs", was: { stockTimeout: 2s } }
     - { ago: 22h, service: db, by: Platform team, text: "Add an index on orders" }
     - { ago: 2h, service: payments, by: Payments team, text: "Renew the certificate" }
@@ -31,6 +34,7 @@ drill:
     of orders had been cut to 200 ms.
   answers:
     - { cause: bad-change, at: orders }
+    - { cause: no-answer, at: stock }
   remedy: >-
     Raise stockTimeout, or roll back the change of three days ago.
   steps:

@@ -12,8 +12,11 @@ drill:
   level: 3
   brief: >-
     Customers browse books, order them, and view their orders. Each order is charged once, and its receipt is mailed
-    within 10 s. Of the two replicas of stock, one is the primary.
+    within 10 s. Of the two replicas of stock, one is the primary. An audit views each order twice, so orders gets
+    more calls than customers make.
   changes:
+    - { ago: 11h, service: orders, by: Payments team, text: "Retry charges that get no answer", was: { payRetries: 0 } }
+    - { ago: 96h, service: catalog, by: Catalog team, text: "Fail fast when db hangs", was: { dbTimeout: 5s } }
     - { ago: 52h, service: gateway, by: Platform team, text: "Hide short blips from readers", was: { catalogRetries: 0, catalogTimeout: 2s } }
     - { ago: 8h, service: mailer, by: Marketing, text: "Receipts with pictures of the covers", was: { mailTemplate: plain } }
     - { ago: 35m, service: catalog, by: Catalog team, text: "Sort the reviews by date", was: { catalogVersion: "7.2" } }

@@ -12,8 +12,11 @@ drill:
   level: 3
   brief: >-
     Customers browse books, order them, and view their orders. Each order is charged once, and its receipt is mailed
-    within 10 s. Of the two replicas of stock, one is the primary.
+    within 10 s. Of the two replicas of stock, one is the primary. An audit views each order twice, so orders gets
+    more calls than customers make.
   changes:
+    - { ago: 96h, service: catalog, by: Catalog team, text: "Fail fast when db hangs", was: { dbTimeout: 5s } }
+    - { ago: 58h, service: orders, by: Orders team, text: "Halve the pool, to spare the database", was: { connections: 20 } }
     - { ago: 70h, service: orders, by: Orders team, text: "Send a key with each charge", was: { idempotencyKeys: false } }
     - { ago: 5h, service: catalog, by: Catalog team, text: "Sort the reviews by date", was: { catalogVersion: "7.2" } }
     - { ago: 10m, service: payments, by: Payments team, text: "Renew the certificate" }
@@ -27,6 +30,9 @@ drill:
   cause: >-
     For a minute, the answers of payments came too late, so orders sent each charge three times. Payments recognized
     them by their keys, and charged once.
+  answers:
+    - { cause: latency, at: payments }
+    - { cause: no-answer, at: payments }
   remedy: >-
     Check that nobody is charged twice, and wait. A rollback of orders removes the keys, and causes the double
     charges.

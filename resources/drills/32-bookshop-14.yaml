@@ -12,14 +12,17 @@ drill:
   level: 3
   brief: >-
     Customers browse books, order them, and view their orders. Each order is charged once, and its receipt is mailed
-    within 10 s. Of the two replicas of stock, one is the primary.
+    within 10 s. Of the two replicas of stock, one is the primary. An audit views each order twice, so orders gets
+    more calls than customers make.
   changes:
+    - { ago: 11h, service: orders, by: Payments team, text: "Retry charges that get no answer", was: { payRetries: 0 } }
+    - { ago: 96h, service: catalog, by: Catalog team, text: "Fail fast when db hangs", was: { dbTimeout: 5s } }
     - { ago: 49h, service: gateway, by: Platform team, text: "Update the base image" }
     - { ago: 6h, service: mailer, by: Marketing, text: "Receipts with pictures of the covers", was: { mailTemplate: plain } }
     - { ago: 14m, service: payments, by: Payments team, text: "Renew the certificate" }
   scale: { catalog: 6 }
   messages:
-    - { after: 15s, from: Customer support, text: "A customer says that her bank shows the same payment more than once." }
+    - { after: 15s, from: Customer support, text: "Two customers say that we took more money than their books cost." }
     - { after: 35s, from: Colleague on call, text: "Nobody was paged, and every request is good. Payments got a new certificate today, so I would roll that back." }
   hints:
     - Compare the rate of orders with the calls that payments gets.
@@ -31,6 +34,7 @@ drill:
   answers:
     - { cause: duplicates, at: payments }
     - { cause: duplicates, at: orders }
+    - { cause: no-answer, at: payments }
   remedy: >-
     Switch idempotencyKeys on. A longer payTimeout or no retries also stop it. Then refund the customers.
   steps:

@@ -12,7 +12,7 @@ for (; ; await delay(POLL_EVERY_MS)) {
     const orders = await db('GET', '/unmailed')
     if (orders.length === 0) continue
     await db('POST', '/receipts', { orders })
-    log('mailed', orders.length, env.TEMPLATE, 'receipts')
+    log(env.TEMPLATE, 'receipts mailed:', orders.length)
   } catch (error) {
     log('mailing failed:', error.message)
   }

@@ -14,6 +14,7 @@ export function serveGracefully(routes) {
   })
 }
 
+const LONG_QUEUE = 10
 const WARN_EVERY_MS = 2000
 
 /** Lends `size` things, such as connections. A caller is refused if too many wait, or if it has waited too long. */
@@ -23,7 +24,7 @@ export function pool(size, name, { waitingMax = Infinity, waitMs = 60_000 } = {}
 
   async function take() {
     if (busy < size) return void busy++
-    if (waiting.size >= 5 && performance.now() - warnedMs > WARN_EVERY_MS) {
+    if (waiting.size >= LONG_QUEUE && performance.now() - warnedMs > WARN_EVERY_MS) {
       warnedMs = performance.now()
       log('warning: all', size, name, 'are in use, and', waiting.size, 'requests are waiting')
     }

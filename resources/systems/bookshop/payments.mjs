@@ -8,7 +8,7 @@ serveGracefully({
   'GET /health': () => ({ ok: true }),
   'POST /charges': async (_, { order, price }, { 'idempotency-key': key }) => {
     const { isNew } = await db('POST', '/charges', { order, key })
-    log(isNew ? `charged ${price} for order` : 'ignored a repeated charge for order', order)
+    log(isNew ? `charged ${price} EUR for order` : 'ignored a repeated charge for order', order)
     return { status: 'paid' }
   },
 })

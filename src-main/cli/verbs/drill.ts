@@ -11,7 +11,9 @@ import { nearestWord } from '@shared/plan/reading/nearest'
 import { type Action, actionsFor, type DrillAction, drillActions } from '@shared/plan/templates/drill-actions'
 import { namedServices } from '@shared/plan/topology/service-names'
 import { linkNames } from '@shared/plan/topology/services'
+import { debrief } from '@shared/result/sections/debrief'
 import { alertOf } from '@shared/result/words/alert-text'
+import { actionHelp } from '@shared/result/words/drill-words'
 import { duration, moment, share } from '@shared/result/words/numbers'
 import { liveP99Text } from '@shared/result/words/times'
 import {
@@ -22,6 +24,7 @@ import {
   type Lookout,
   lookoutsFor,
 } from '@shared/run/drills/drill'
+import type { ReportModel } from '@shared/run/report'
 import { Archive } from '../../engine/archive'
 import { bundledDrills, type Drill, type PlanChange } from '../../engine/drills/library'
 import { measureReference, saveReference, sessionFor } from '../../engine/drills/references'
@@ -42,6 +45,7 @@ import { verb } from '../verb'
 import { saveResult, trainee } from './team'
 
 const STATUS_EVERY_MS = 10_000
+const LOG_LINES = 30
 
 const help = texts.help.verbs.drill
 const say = texts.commands.drill
@@ -105,12 +109,19 @@ export const drill = verb({
     await session.run.begin()
     const { model } = await play(session, chosen, out.line)
     out.line(summaryOf(model))
+    out.line(closingOf(model))
     if (options.name !== undefined && model.drill)
       out.line(texts.training.files.saved(saveResult(model, options.name, process.cwd())))
     out.document(model.drill ?? null)
     return model.drill?.void === null ? EXIT.held : EXIT.inconclusive
   },
 })
+
+/** Repeats the verdict, which the long debrief has pushed off the screen. */
+function closingOf(model: ReportModel): string {
+  const verdict = debrief(model)?.blocks.find((block) => block.kind === 'verdict')
+  return verdict ? `\n${texts.grammar.labelled(verdict.headline, verdict.sentence)}` : ''
+}
 
 /**
  * Prints what an operator can see: each message, alert and outcome of an action, and a line whenever the state changes,
@@ -155,27 +166,25 @@ function statusPrinter(print: (line: string) => void): (frame: LiveFrame) => voi
 }
 
 function actionText({ id, action, node, state, reason }: LiveDrill['actions'][number]): string {
-  const name = `${drillWords.actions[action]}${node === '' ? '' : ` ${node}`}`
+  const name = `${action} ${node}`.trim()
   if (state === 'failed') return say.action.failed(name, translated(reason ?? ''))
   if (state === 'on') return say.action.on(name, id)
   return state === 'done' ? say.action.done(name) : say.action.running(name)
 }
 
-const SUBJECTS = { change: 'CHANGE', setting: 'NAME=VALUE', feature: 'NAME', service: 'SERVICE' }
+const SUBJECTS: Record<Action['on'], string> = {
+  ...{ node: 'NODE', change: 'CHANGE', setting: 'NAME=VALUE', feature: 'NAME', service: 'SERVICE' },
+  ...{ clients: '', cluster: '' },
+}
 
 /** Lists the commands that a system allows. */
 function commandsText(capabilities: readonly Capability[]): string {
   const { commands, ofServices } = say
   const isServices = capabilities.includes('services')
-  const actions = actionsFor(capabilities)
-  const on = (...what: Action['on'][]): DrillAction[] =>
-    actions.filter((action) => what.includes(drillActions[action].on))
-  const ofDeployments = Object.entries(SUBJECTS).flatMap(([what, subject]) =>
-    on(what as Action['on']).map((action): [string, string] => [
-      `${action} ${subject}`,
-      texts.window.drills.actionHelp[action],
-    ]),
-  )
+  const actions = actionsFor(capabilities).map((action): [string, string] => [
+    `${action} ${SUBJECTS[drillActions[action].on]}`.trim(),
+    actionHelp(action, isServices),
+  ])
   const causes = causesFor(capabilities)
   return [
     commands.heading,
@@ -190,13 +199,12 @@ function commandsText(capabilities: readonly Capability[]): string {
       isServices
         ? ['suspect CAUSE [PLACE…]', ofServices.suspect(causes)]
         : ['suspect CAUSE [NODE…]', commands.suspect(causes)],
-      ['ACTION NODE', (isServices ? ofServices : commands).onNode(on('node'))],
-      ['ACTION', (isServices ? ofServices : commands).onAll(on('clients', 'cluster'))],
-      ...ofDeployments,
       ['end ID', commands.end],
       ['hint', commands.hint(HINT_POINTS)],
       ['done', commands.done],
     ]),
+    commands.actions,
+    ...described(actions),
   ].join('\n')
 }
 
@@ -251,15 +259,13 @@ async function play(
 
 /** Returns what a command shows. An action shows its outcome with the next status. */
 function outcomeOf(move: DrillMove, text: string | null, line: string): string {
-  const word = move.kind === 'look' && move.node !== null ? line.trim().split(/\s+/)[2] : undefined
-  if (text !== null)
-    return word === undefined
-      ? text
-      : text
-          .split('\n')
-          .filter((one) => one.toLowerCase().includes(word.toLowerCase()))
-          .join('\n')
-  return move.kind === 'declare' ? drillWords.story.entries.declared : say.ok
+  if (text === null) return move.kind === 'declare' ? drillWords.story.entries.declared : say.ok
+  if (move.kind !== 'look' || move.node === null) return text
+  const word = (line.trim().split(/\s+/)[2] ?? '').toLowerCase()
+  const lines = text.split('\n').filter((one) => one !== '' && one.toLowerCase().includes(word))
+  if (lines.length === 0) return texts.window.drills.nothing
+  const leftOut = move.at === 'node-log' ? Math.max(0, lines.length - LOG_LINES) : 0
+  return [...(leftOut > 0 ? [say.earlierLines(leftOut)] : []), ...lines.slice(leftOut)].join('\n')
 }
 
 /** @throws FaultlineError for a line that is not a command */

@@ -102,8 +102,9 @@ function insideOf(reports: readonly NodeSample[], earlier: NodeSample | null): V
 function callsTo(service: string, calls: LiveFrame['calls']): Values {
   const links = calls.filter(({ link }) => link.endsWith(`->${service}`))
   if (links.length === 0) return {}
+  const isUncounted = links.some(({ perS, bytesPerS }) => perS === null && bytesPerS > 0)
   return {
-    calls: links.some(({ perS }) => perS === null) ? null : links.reduce((sum, { perS }) => sum + perS!, 0),
+    calls: isUncounted ? null : links.reduce((sum, { perS }) => sum + (perS ?? 0), 0),
     'failed-calls': links.reduce((sum, { failedPerS, givenUpPerS }) => sum + failedPerS + givenUpPerS, 0),
     'call-time': largest(links.map(({ medianMs }) => medianMs)),
   }

@@ -80,6 +80,7 @@ async function set(name: string): Promise<void> {
               :aria-label="valueOf(name)"
               @change="type(name, $event)"
             >
+              <option v-if="!options.includes(value)" disabled>{{ value }}</option>
               <option v-for="option in options" :key="option">{{ option }}</option>
             </select>
             <input

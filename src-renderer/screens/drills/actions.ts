@@ -2,10 +2,10 @@
 import type { DrillBrief } from '@shared/api/drills'
 import type { Capability } from '@shared/plan/capabilities'
 import { type Action, actionsFor, type DrillAction, drillActions } from '@shared/plan/templates/drill-actions'
-import { t } from '../../i18n'
+import { actionHelp } from '@shared/result/words/drill-words'
 
 export const actionsOn = (what: Action['on'], capabilities: readonly Capability[] = []): DrillAction[] =>
   actionsFor(capabilities).filter((action) => drillActions[action].on === what)
 
 export const helpOf = (action: DrillAction, drill: DrillBrief | undefined): string =>
-  action === 'isolate' && drill?.services ? t.drills.ofServices.isolate : t.drills.actionHelp[action]
+  actionHelp(action, Boolean(drill?.services))

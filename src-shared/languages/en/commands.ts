@@ -70,7 +70,8 @@ export const commands = {
     service: (name: string, nodes: number, system: string, rate: number) =>
       `${name}: ${nodes} nodes (${system}), ${rate} requests per second`,
     objective: (objective: string) => `Objective: ${objective}.`,
-    whenOver: 'If you haven’t named the cause yet, do so with `suspect`. `done` shows the debrief.',
+    whenOver: '`suspect` still changes your answer, and `done` shows the debrief.',
+    earlierLines: (lines: number) => `(${plural(lines, 'earlier line')} left out; add a word to search all)`,
     good: (share: string) => `${share} good`,
     ok: 'OK',
     action: {
@@ -84,12 +85,11 @@ export const commands = {
       metrics: 'show the metrics of a node; WORD filters the lines, e.g. metrics n1 fsync',
       status: 'show the status of a node',
       log: 'show the log of a node',
-      ready: 'say that you know what normal looks like; otherwise nothing happens for a minute',
+      ready: 'say that you know what normal looks like; after a minute, the drill goes on without it',
       declare: 'declare an incident',
       suspect: (causes: readonly string[]) =>
         `say what is wrong, and where: ${causes.join(', ')}, or nothing. Join several causes with "and"`,
-      onNode: (actions: readonly string[]) => `act on a node, e.g. restart n2: ${actions.join(', ')}`,
-      onAll: (actions: readonly string[]) => `act on the clients or on all nodes: ${actions.join(', ')}`,
+      actions: 'Actions:',
       end: 'end an action that is still in effect',
       hint: (points: number) => `get a hint, only after \`declare\`; costs ${points} points`,
       done: 'end the drill and read the debrief',
@@ -102,8 +102,6 @@ export const commands = {
       calls: 'show each request of the users, and the calls on each link',
       suspect: (causes: readonly string[]) =>
         `say what is wrong, and at which service, node or link: ${causes.join(', ')}, or nothing. Join several causes with "and"`,
-      onNode: (actions: readonly string[]) => `act on a node: ${actions.join(', ')}`,
-      onAll: (actions: readonly string[]) => `act on the clients: ${actions.join(', ')}`,
       whichNode: (command: string, nodes: readonly string[]) =>
         `\`${command}\` needs one of these nodes: ${nodes.join(', ')}.`,
       notPlace: (word: string, places: readonly string[]) =>

@@ -53,7 +53,7 @@ export const debriefs = {
     you: 'You',
     nobody: 'Nobody',
     byTheBook: 'The known remedy, at its planned time',
-    note: 'Each request that was not good, in a second outside the objective, is one user who waited for a second. So is each request that violates a check of the data. The two references were measured with the same drill beforehand.',
+    note: 'A request counts as one user-second if it failed or was too slow while the objective was missed, or if a check found its data wrong. The other rows were measured beforehand, in runs of their own.',
     ofGameDay: 'The damage of a game day isn’t scored, because its master decides what happens and for how long.',
     none: (run: string) =>
       `What would have happened without you was not measured for this drill, so the damage doesn’t count. \`faultline drill ${run} --measure\` measures it for the next time.`,
@@ -106,7 +106,7 @@ export const debriefs = {
   },
   looks: {
     graphs: 'the graphs',
-    nodes: 'the graphs of the nodes',
+    nodes: 'the metrics of the nodes',
     calls: 'the calls on the links',
     changes: 'the recent changes',
     metrics: 'the metrics',
@@ -179,7 +179,7 @@ export const debriefs = {
     damaged: 'This drill file is damaged.',
     askAgain: 'Ask its author for another copy.',
     planErrors: 'The plan of this drill has errors.',
-    starting: 'The system is still starting.',
+    starting: 'The system is still starting. Try again in a moment.',
     notDeclared: 'Colleagues help only with a declared incident.',
     declareFirst: 'Declare it first.',
     noMoreHints: 'There are no more hints.',

@@ -57,7 +57,7 @@ export const systems = {
     processStarted: (process: string, node: string) => `${process} on ${node} was started again.`,
     processExited: (process: string, node: string) =>
       `${process} on ${node} exited; the other processes of ${node} keep running.`,
-    noStatus: (node: string) => `The description has no status for ${node}.`,
+    noStatus: (node: string) => `${node} has no status to ask for. Its log may tell more.`,
     notListening: (ports: string) => `nothing listens on port ${ports}`,
     unmet: (request: string, pattern: string, answer: string) =>
       `the answer to ${request} should match ${pattern}, but was: ${answer}`,

@@ -41,7 +41,7 @@ export const debriefs: typeof en.debriefs = {
     you: '你的处理',
     nobody: '无人处理',
     byTheBook: '在预定时间按标准做法处理',
-    note: '在服务不达标的每一秒里，每个异常请求算一位用户白等了一秒。违反数据检查的请求也同样计算。两个参照值是事先用同一场演练测出来的。',
+    note: '请求在服务不达标期间失败或过慢，或者数据未通过检查，就算一个用户·秒。其他各行是事先单独测出来的。',
     ofGameDay: '团队演练的损失不计分，因为发生什么、持续多久都由主持人决定。',
     none: (run) =>
       `这场演练还没测过“无人处理”时的损失，所以这一项不计分。运行 \`faultline drill ${run} --measure\` 测一次，下次就有了。`,
@@ -94,7 +94,7 @@ export const debriefs: typeof en.debriefs = {
   },
   looks: {
     graphs: '监控图',
-    nodes: '各节点的监控图',
+    nodes: '各节点的指标',
     calls: '链路上的调用',
     changes: '近期变更',
     metrics: '指标',
@@ -165,7 +165,7 @@ export const debriefs: typeof en.debriefs = {
     damaged: '演练文件已损坏。',
     askAgain: '请重新索取。',
     planErrors: '这场演练的计划有错误。',
-    starting: '系统还在启动。',
+    starting: '系统还在启动，请稍后再试。',
     notDeclared: '通报故障后，同事才会来帮忙。',
     declareFirst: '请先通报故障。',
     noMoreHints: '没有更多提示了。',

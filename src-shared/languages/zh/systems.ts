@@ -54,7 +54,7 @@ export const systems: typeof en.systems = {
   node: {
     processStarted: (process, node) => `${node} 上的 ${process} 已重新启动。`,
     processExited: (process, node) => `${node} 上的 ${process} 已退出，${node} 的其他进程继续运行。`,
-    noStatus: (node) => `描述文件中没有 ${node} 的 status。`,
+    noStatus: (node) => `${node} 没有可查询的状态，可以看看它的日志。`,
     notListening: (ports) => `没有程序监听端口 ${ports}`,
     unmet: (request, pattern, answer) => `${request} 的响应应匹配 ${pattern}，实际为：${answer}`,
     notKilled: (process, node) => `${node} 上的 ${process} 在收到 SIGKILL 后没有退出`,

@@ -29,7 +29,7 @@ export type Change = z.infer<typeof change>
 export const controls = z.object({
   /** oldest first */
   changes: z.array(change),
-  /** `value` is the one that was deployed last. `options`: empty = it is typed. `isOn`: it is a flag that is true */
+  /** `value` names all that its replicas have. `options`: empty = it is typed. `isOn`: it is a flag that is true */
   settings: z.array(
     z.object({
       name: z.string(),
@@ -57,15 +57,14 @@ export interface BegunFault {
 /** @param faults oldest first. Only deployments show: people announce them, which they don't do with other faults */
 export function controlsOf(plan: Plan, description: Description | null, faults: readonly BegunFault[]): Controls {
   if (!description) return NO_CONTROLS
-  const values = { ...plan.cluster.described?.settings }
+  const planned = plan.cluster.described?.settings ?? {}
   const told = plan.drill?.changes ?? []
   const earlier = told.flatMap(({ agoMs, service, by, text, was }) => {
     if (agoMs === null || service === null) return []
-    const settings = Object.entries(was).map(([name, from]) => ({ name, from, to: values[name]! }))
+    const settings = Object.entries(was).map(([name, from]) => ({ name, from, to: planned[name]! }))
     const undo = [{ target: service, settings: was }]
     return { atMs: -agoMs, place: service, by, text, isOwn: false, settings, undo }
   })
-  const planned = { ...values }
   const ofNodes = new Map<string, SettingTexts>()
   const deployed = faults.flatMap(({ spec, nodes, atMs, isUndone, isOwn }) => {
     if (spec.fault !== 'deploy') return []
@@ -82,10 +81,7 @@ export function controlsOf(plan: Plan, description: Description | null, faults: 
       const from = [...new Set(undo.map((one) => one.settings[name]))].join(' / ')
       return { name, from, to }
     })
-    if (!isUndone) {
-      Object.assign(values, given)
-      for (const node of nodes) ofNodes.set(node, { ...ofNodes.get(node), ...given })
-    }
+    for (const node of isUndone ? [] : nodes) ofNodes.set(node, { ...ofNodes.get(node), ...given })
     const { by = null, text = null } = told.find(({ fault }) => fault === spec.entry) ?? {}
     return { atMs, place: placesOf(nodes, plan).join(', '), by, text, isOwn, settings, undo }
   })
@@ -95,10 +91,14 @@ export function controlsOf(plan: Plan, description: Description | null, faults: 
       ...one,
     })),
     settings: Object.entries(description.settings).flatMap(([name, setting]) => {
-      const [services, value] = [servicesUsing(description, name), values[name] ?? setting.text]
+      const services = servicesUsing(description, name)
+      const nodes = plan.cluster.nodes.filter(
+        ({ id, spare }) => !spare && services.includes(serviceOf(plan.cluster, id)!.name),
+      )
+      const values = [...new Set(nodes.map(({ id }) => ofNodes.get(id)?.[name] ?? planned[name] ?? setting.text))]
       const options = setting.kind === 'flag' ? ['true', 'false'] : setting.options
-      const isOn = settingValue(name, setting, value) === true
-      return services.length === 0 ? [] : { name, value, options, isOn, services }
+      const isOn = values.some((value) => settingValue(name, setting, value) === true)
+      return services.length === 0 ? [] : { name, value: values.toSorted().join(' / '), options, isOn, services }
     }),
     scalable: namedServices(plan.cluster).flatMap(({ name, nodes }) =>
       plan.cluster.nodes.some(({ id, spare }) => spare && nodes.includes(id))

@@ -131,14 +131,17 @@ export function lanesOf(timeline: Timeline, faultLanesMax = FAULT_LANES_MAX): La
             })),
           ),
         ]),
-    ...timeline.nodes.map(({ id, spans }) =>
-      lane(
-        'nodes',
-        id,
-        id,
-        spans.map((span, i) => nodeSpan(id, span, String(i))),
+    // A spare node that never ran wasn't down.
+    ...timeline.nodes
+      .filter(({ spans }) => spans.some(({ state }) => state !== 'down'))
+      .map(({ id, spans }) =>
+        lane(
+          'nodes',
+          id,
+          id,
+          spans.map((span, i) => nodeSpan(id, span, String(i))),
+        ),
       ),
-    ),
   ]
 }
 

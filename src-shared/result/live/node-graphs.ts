@@ -61,24 +61,22 @@ export function readingText({ values, silent }: NodeReading, metric: NodeMetric,
   return metric === 'health' && silent.includes(place) ? say.noAnswer : NONE
 }
 
-/** Returns a reading as aligned lines, and what the window's map shows. The value of a service is below its first replica. */
+/** Returns a reading as a table of the services and one of the nodes, and what the window's map shows. */
 export function nodesText(reading: NodeReading, layout: Layout): string {
-  const rows = metricRows([reading], layout).map(({ metric, places }) => ({
-    id: metric,
-    cells: [
-      say.metrics[metric].name,
-      ...places.flatMap(({ place, span }) => [
-        readingText(reading, metric, place),
-        ...Array.from({ length: span - 1 }, () => ''),
-      ]),
-    ],
-    isBad: false,
-  }))
+  const tables = [...Map.groupBy(metricRows([reading], layout), ({ metric }) => isOfService(metric)).values()].map(
+    (rows) =>
+      tableText({
+        head: ['', ...rows[0]!.places.map(({ place }) => place)],
+        rows: rows.map(({ metric, places }) => ({
+          id: metric,
+          cells: [say.metrics[metric].name, ...places.map(({ place }) => readingText(reading, metric, place))],
+          isBad: false,
+        })),
+      }),
+  )
   const idsOf = (state: string): string[] => layout.nodes.flatMap((node) => (node.state === state ? node.id : []))
   const down = idsOf('down')
-  return [
-    tableText({ head: ['', ...nodeColumns(layout)], rows }),
-    ...idsOf('leader').map(say.leads),
-    ...(down.length > 0 ? [say.down(down)] : []),
-  ].join('\n')
+  return [tables.join('\n\n'), ...idsOf('leader').map(say.leads), ...(down.length > 0 ? [say.down(down)] : [])].join(
+    '\n',
+  )
 }

@@ -1,7 +1,7 @@
 /** The first part of a drill's result: what happened, how the trainee did, and questions to think about. */
 import { drillWords as say, grammar, words } from '../../languages'
 import { translated } from '../../languages/translated'
-import type { Debrief } from '../../run/drills/drill'
+import type { Debrief, DrillEntry } from '../../run/drills/drill'
 import { isAdded } from '../../run/drills/game-day'
 import type { ReportModel } from '../../run/report'
 import { type Cell, columnsOf, facts, type Figure, note, type Section, section, table, type Text } from '../document'
@@ -117,12 +117,7 @@ export function story({ drill }: ReportModel): Section | null {
       what: say.story.signals[kind](evidence ? evidenceText(evidence) : translated(text)),
       question: '',
     })),
-    ...drill.entries.flatMap((entry, i) =>
-      entryMoment(
-        entry,
-        drill.entries.findIndex(({ what }) => what === entry.what) === i && !(drill.isGameDay && entry.what === 'hint'),
-      ),
-    ),
+    ...drill.entries.flatMap((entry) => entryMoment(entry, entry === firstOf(entry.what, drill))),
     ...unseen(drill),
   ]
   const rows = moments.toSorted((a, b) => a.atMs - b.atMs).map((one): Cell[] => [one.atMs, one.what, one.question])
@@ -134,7 +129,12 @@ export function story({ drill }: ReportModel): Section | null {
   )
 }
 
-/** Only the first move of each kind has a question. A team doesn't ask for its hints. */
+/** Returns the move of a kind that gets its question. The first looks are routine, and a team doesn't ask for its hints. */
+const firstOf = (kind: DrillEntry['what'], { entries, onsetMs, isGameDay }: Debrief): DrillEntry | undefined =>
+  kind === 'hint' && isGameDay
+    ? undefined
+    : entries.find(({ what, atMs }) => what === kind && (kind !== 'look' || atMs >= (onsetMs ?? 0)))
+
 function entryMoment(entry: Debrief['entries'][number], hasQuestion: boolean): Moment[] {
   const what = entryText(entry)
   if (what === null) return []
@@ -147,13 +147,14 @@ function entryMoment(entry: Debrief['entries'][number], hasQuestion: boolean): M
 /** A sign that the trainee did not react to for this long was probably not on the screen. */
 const UNSEEN_MS = 60_000
 
-function unseen({ signals, entries }: Debrief): Moment[] {
+function unseen({ signals, entries, onsetMs, overMs }: Debrief): Moment[] {
   const first = signals.find(({ kind }) => kind !== 'leader' && kind !== 'harm')
   if (!first) return []
   const reactedMs =
     entries.find(
-      ({ what, atMs }) => atMs >= first.atMs && (what === 'declared' || what === 'hypothesis' || what === 'action'),
-    )?.atMs ?? Infinity
+      ({ what, atMs }) =>
+        atMs >= (onsetMs ?? first.atMs) && (what === 'declared' || what === 'hypothesis' || what === 'action'),
+    )?.atMs ?? overMs
   return reactedMs - first.atMs < UNSEEN_MS
     ? []
     : [{ atMs: first.atMs + UNSEEN_MS, what: '', question: say.story.questions.unseen(moment(first.atMs)) }]

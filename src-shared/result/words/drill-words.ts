@@ -1,5 +1,5 @@
 /** Describes a drill's entries, and derives hints for drills without hints of their own. */
-import { drillWords, grammar, words } from '../../languages'
+import { drillWords, grammar, texts as allTexts, words } from '../../languages'
 import { message } from '../../languages/message'
 import type { Text } from '../../languages/text'
 import { translated } from '../../languages/translated'
@@ -7,10 +7,12 @@ import { has } from '../../plan/capabilities'
 import { faultOf } from '../../plan/faults'
 import type { Plan } from '../../plan/plan'
 import { hiddenFaults } from '../../plan/templates/drill'
+import type { DrillAction } from '../../plan/templates/drill-actions'
 import type { DrillEntry, Hypothesis } from '../../run/drills/drill'
 import { roleNames } from '../../run/drills/game-day'
 
 const { entries } = drillWords.story
+const { drills: ofWindow } = allTexts.window
 const { hints } = message.debriefs
 
 /**
@@ -24,6 +26,10 @@ export function hintsFor(plan: Plan): Text[] {
   const where = has(plan, 'services') ? hints.amongServices : hints.where
   return [where[family], hints.what(help), hints.target(first.target.text)]
 }
+
+/** Returns what an action does. */
+export const actionHelp = (action: DrillAction, isOfServices: boolean): string =>
+  action === 'isolate' && isOfServices ? ofWindow.ofServices.isolate : ofWindow.actionHelp[action]
 
 const texts: { [W in DrillEntry['what']]: (entry: Extract<DrillEntry, { what: W }>) => string | null } = {
   begun: () => null,

@@ -31,9 +31,9 @@ it('a deployment is listed only once it has begun, after the earlier changes', (
   expect(controlsText(after, 75_000)).toContain('c3  14 seconds ago  catalog2  Catalog team  Show the covers of books')
 })
 
-it('a setting has the value that was deployed last, unless that deployment has ended', () => {
+it('a setting shows the values of all its replicas', () => {
   const ended = controlsOf(plan, description, [{ ...canary, isUndone: true }])
-  expect([before, after, ended].map(versionIn)).toEqual(['7.3', '7.4', '7.3'])
+  expect([before, after, ended].map(versionIn)).toEqual(['7.3', '7.3 / 7.4', '7.3'])
 })
 
 it('the rollback of a full rollout after a canary gives each replica what it had', () => {

@@ -1,12 +1,15 @@
 /** The texts of the drills on the bookshop. */
 export const bookshop: Readonly<Record<string, string>> = {
-  'Customers browse books, order them, and view their orders. Each order is charged once, and its receipt is mailed within 10 s. Of the two replicas of stock, one is the primary.':
-    '顾客在这里浏览图书、下单、查看订单。每笔订单只扣一次款，收据在 10 秒内寄出。stock 有两个副本，其中一个是主节点。',
+  'Customers browse books, order them, and view their orders. Each order is charged once, and its receipt is mailed within 10 s. Of the two replicas of stock, one is the primary. An audit views each order twice, so orders gets more calls than customers make.':
+    '顾客在这里浏览图书、下单、查看订单。每笔订单只扣一次款，收据在 10 秒内寄出。stock 有两个副本，其中一个是主节点。审计程序会把每笔订单查看两次，所以 orders 收到的调用比顾客发出的多。',
   'Head of sales': '销售负责人',
   'Catalog team': '图书目录团队',
   'Orders team': '订单团队',
   'Sort the reviews by date': '评论按日期排序',
   'Receipts with pictures of the covers': '收据附上封面图片',
+  'Fail fast when db hangs': 'db 卡住时快速失败',
+  'Halve the pool, to spare the database': '连接池减半，减轻数据库的负担',
+  'Retry charges that get no answer': '扣款没有响应时重试',
   'Customers can browse, but they get an error when they order.': '顾客能浏览，但一下单就报错。',
   'The pages of our books take seconds to load, or they show an error.': '图书页面要好几秒才打开，或者直接报错。',
   'Compare what users get now with the start of the drill.': '把用户现在得到的结果和演练刚开始时比一比。',
@@ -205,8 +208,7 @@ export const bookshop: Readonly<Record<string, string>> = {
     '缓存在运行，也可能是空的。要事先想好，流量不停的情况下怎么把它填满。',
   'Bookshop, day 13': '书店：第 13 天',
   'Customers are charged three times behind green graphs': '监控一片绿，顾客却被扣了三次款',
-  'A customer says that her bank shows the same payment more than once.':
-    '有位顾客说，她的银行账单上同一笔付款出现了不止一次。',
+  'Two customers say that we took more money than their books cost.': '有两位顾客说，我们扣的钱比书价多。',
   'Nobody was paged, and every request is good. Payments got a new certificate today, so I would roll that back.':
     '没有告警，请求也全都正常。payments 今天换过证书，我觉得可以回滚试试。',
   'Compare the rate of orders with the calls that payments gets.': '对比下单的速率和 payments 收到的调用量。',
