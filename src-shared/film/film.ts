@@ -18,7 +18,7 @@ import { hasCalls } from '../run/figures/impact'
 import type { BadRequests } from '../run/figures/bad-requests'
 import { failedShareOf } from '../run/figures/response'
 import type { ProcessLine } from '../run/records/logs'
-import type { FaultRecord, NodeState, ReportModel, Span, Timeline } from '../run/report'
+import { hasRun, type FaultRecord, type NodeState, type ReportModel, type Span, type Timeline } from '../run/report'
 import { noDescriptions } from '../system/in-plan'
 
 export interface FilmFault {
@@ -140,8 +140,10 @@ function filmServicesOf({ links, nodes }: Timeline, planText: string): FilmServi
   const plan = links && nodes.length > 0 ? outlineOf(planText, noDescriptions)?.plan : null
   const graph = plan && callGraphOf(plan)
   if (!links || !graph) return null
+  const ran = nodes.filter(hasRun).map(({ id }) => id)
+  const services = graph.services.map((one) => ({ ...one, nodes: one.nodes.filter((id) => ran.includes(id)) }))
   return {
-    graph,
+    graph: { ...graph, services },
     links: links.map((series) => ({
       link: series.link,
       labels: series.perRequest.map((value) =>

@@ -367,6 +367,9 @@ export interface Timeline {
   log: LogEntry[]
 }
 
+/** A spare node that was never started is not shown, since it wasn't down either. */
+export const hasRun = ({ spans }: Timeline['nodes'][number]): boolean => spans.some(({ state }) => state !== 'down')
+
 /** An event of the log. Results of earlier versions have a sentence instead. */
 export type LogEntry = { atMs: number } & ({ event: EventDetails } | { source: string; text: string })
 

@@ -30,10 +30,12 @@ const groups = {
     gate: async () => (await import('./gate')).gate,
     baseline: async () => (await import('./baseline')).baseline,
   },
-  learn: {
+  train: {
     drill: async () => (await import('./drill')).drill,
     postmortem: async () => (await import('./postmortem')).postmortem,
     team: async () => (await import('./team')).team,
+  },
+  learn: {
     scenarios: async () => (await import('./scenarios')).scenarios,
     up: async () => (await import('./up')).up,
     sim: async () => (await import('./sim')).sim,

@@ -6,7 +6,7 @@ import { drillWords, grammar, texts, words } from '../../languages'
 import { translated } from '../../languages/translated'
 import type { FaultFamily } from '../../plan/faults/fault'
 import type { Debrief } from '../../run/drills/drill'
-import type { NodeState, Span, Timeline } from '../../run/report'
+import { hasRun, type NodeState, type Span, type Timeline } from '../../run/report'
 import { alertOf } from '../words/alert-text'
 import { entryText } from '../words/drill-words'
 import { faultName } from '../words/fault-name'
@@ -131,17 +131,14 @@ export function lanesOf(timeline: Timeline, faultLanesMax = FAULT_LANES_MAX): La
             })),
           ),
         ]),
-    // A spare node that never ran wasn't down.
-    ...timeline.nodes
-      .filter(({ spans }) => spans.some(({ state }) => state !== 'down'))
-      .map(({ id, spans }) =>
-        lane(
-          'nodes',
-          id,
-          id,
-          spans.map((span, i) => nodeSpan(id, span, String(i))),
-        ),
+    ...timeline.nodes.filter(hasRun).map(({ id, spans }) =>
+      lane(
+        'nodes',
+        id,
+        id,
+        spans.map((span, i) => nodeSpan(id, span, String(i))),
       ),
+    ),
   ]
 }
 

@@ -25,6 +25,7 @@ it.each([
     runnerOf: () => ({ endsWithinMs: null, stopSignal: 'SIGINT', shutDown: nothing }),
     restarts: { cancel: nothing },
     expectedExits: new Set(),
+    wanted: new Set(),
   }
   const grace = async () => ({ reason: 'grace' as const, afterMs: 1 })
   expect(await Cluster.prototype.stopNode.call(cluster, 'app', grace)).toEqual(expected)

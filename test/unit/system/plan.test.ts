@@ -55,7 +55,7 @@ it.each([
   [
     'a misspelt name',
     planWith('{ system: http-servise }'),
-    'cluster.system: "http-servise" is not one of faultline, etcd, api-behind-haproxy, http-service, nats-jetstream, postgresql-patroni, shop, shop-valkey-postgresql, ticket-shop, valkey-sentinel (http-service)',
+    'cluster.system: "http-servise" is not one of faultline, etcd, api-behind-haproxy, bookshop, http-service, nats-jetstream, postgresql-patroni, shop, shop-valkey-postgresql, ticket-shop, valkey-sentinel (http-service)',
   ],
   [
     'settings of another system',
