@@ -3,7 +3,7 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, describe, expect, it } from 'vitest'
 import { folderWith } from '../folder'
-import { Sandbox } from '../integration/engine/command-line'
+import { Sandbox, untilLogged } from '../integration/engine/command-line'
 import { smallProject } from '../small-project'
 import { until } from '../until'
 
@@ -92,7 +92,8 @@ describe('a project with a page', () => {
       'timeline: [{ id: dead, at: 0s, for: 60s, fault: crash, target: pay }]',
     )
     const going = sandbox.start(['drill', plan, '--trust', '--json'], { FAULTLINE_TEST_DRILL_HEALTHY_MS: '2000' })
-    await until('the outage shows', () => /NOT SERVING|DEGRADED/.test(going.stderr()) || going.child.exitCode !== null)
+    // A single slow request degrades the service too, also before the fault.
+    await untilLogged(going, 'Page at')
     going.child.stdin!.write('declare\nsuspect crash pay\nrestart pay\ndone\n')
     const { stdout, stderr } = await going.ended
     expect(JSON.parse(stdout), stderr).toMatchObject({

@@ -159,6 +159,7 @@ test('three drills: found and mended though nothing tells what fails, a wrong di
   await page.getByRole('button', { name: 'Make leader' }).click()
   await page.getByRole('menuitem').filter({ hasNotText: leader! }).first().click()
   await expect(page.locator('[data-action="transfer"][data-state="done"]')).toBeVisible()
+  await page.getByRole('tab', { name: 'Graphs' }).click()
   await resize(lab, 1280, 720)
   expect(
     await cutOff(page, [

@@ -98,8 +98,8 @@ export const postmortems = {
     violated: (check: string, n: number) => `The check “${check}” found ${plural(n, 'violation')} in the data.`,
     affected: (service: string, time: string, outages: number) =>
       `Users of “${service}” were affected for ${time}${outages > 1 ? `, in ${outages} separate outages` : ''}.`,
-    bad: (bad: number, all: number, share: string) =>
-      `${bad.toLocaleString('en')} of ${plural(all, 'request')} (${share}) failed or took too long.`,
+    bad: (bad: number, all: number, share: string, hasHarm: boolean) =>
+      `${bad.toLocaleString('en')} of ${plural(all, 'request')} (${share}) ${hasHarm ? 'failed, took too long or had wrong data' : 'failed or took too long'}.`,
     declared: 'The team declared an incident.',
     notDeclared: 'The team declared no incident.',
     declaredBefore: 'The team declared an incident before the first sign.',

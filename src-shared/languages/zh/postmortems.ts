@@ -89,8 +89,8 @@ export const postmortems: typeof en.postmortems = {
     violated: (check, n) => `检查“${check}”在数据中发现 ${n} 处违规。`,
     affected: (service, time, outages) =>
       `“${service}”的用户受影响 ${time}${outages > 1 ? `，共 ${outages} 段` : ''}。`,
-    bad: (bad, all, share) =>
-      `${all.toLocaleString('en')} 个请求中有 ${bad.toLocaleString('en')} 个（${share}）失败或过慢。`,
+    bad: (bad, all, share, hasHarm) =>
+      `${all.toLocaleString('en')} 个请求中有 ${bad.toLocaleString('en')} 个（${share}）${hasHarm ? '失败、过慢或数据有误' : '失败或过慢'}。`,
     declared: '团队通报了故障。',
     notDeclared: '团队没有通报故障。',
     declaredBefore: '团队在用户受影响之前就通报了故障。',

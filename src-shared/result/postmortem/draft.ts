@@ -49,7 +49,7 @@ function summary(drill: Debrief, history: ServiceHistory): string {
   const { due, bad } = totalOf(history.affectedRequests)
   return grammar.sentences([
     say.affected(service, roughly(history.affectedMs), outages.length),
-    say.bad(bad, due, roughShare(bad / due)),
+    say.bad(bad, due, roughShare(bad / due), history.violations.length > 0),
     ...violationTexts(history),
     declaredMs === undefined
       ? say.notDeclared
