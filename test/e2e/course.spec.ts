@@ -20,6 +20,7 @@ test('a trainee finds a bad release among the recent changes, rolls it back, and
   const release = page.getByRole('row').filter({ hasText: 'Support coupons' })
   await expect(release).toContainText('ordersVersion 3.8 → 4.0')
   await expect(page.getByRole('list', { name: 'Messages' })).toContainText('Pager')
+  expect(await cutOff(page, ['.trainee button'])).toEqual([])
   await shoot(page, 'course-changes')
   await release.getByRole('button').click()
   await expect(page.locator('[data-action="rollback"][data-state="done"]')).toBeVisible()

@@ -127,6 +127,9 @@ function menuOf(at: Place): MenuItem[] {
 }
 
 .of-services > :last-child {
+  position: sticky;
+  top: 0;
   grid-area: 1 / 2 / 3 / 3;
+  height: calc(100vh - 156px);
 }
 </style>
