@@ -28,13 +28,13 @@ drill:
     - Read what payments does with a charge that it gets again.
     - No customer waits for a charge, and none is charged twice.
   cause: >-
-    For a minute, the answers of payments came too late, so orders sent each charge three times. Payments recognized
-    them by their keys, and charged once.
+    For a minute, the answers of payments came too late, so orders sent each charge three times. As long as they had
+    their keys, payments recognized them, and charged once.
   answers:
     - { cause: latency, at: payments }
     - { cause: no-answer, at: payments }
   remedy: >-
-    Check that nobody is charged twice, and wait. A rollback of orders removes the keys, and causes the double
-    charges.
+    Check that nobody is charged twice, and wait. Without the keys, as after a rollback of their change, every order
+    is charged three times.
   lesson: >-
     A red link doesn't always harm users. A rollback is a change too, so find out what it takes away.

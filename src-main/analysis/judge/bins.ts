@@ -1,6 +1,6 @@
 /** Counts requests in bins of equal width, by the time at which they were due. */
 import type { Interval } from './intervals'
-import type { Good, Request } from './requests'
+import type { Request } from './requests'
 
 /** Bin i covers [i·widthMs, (i+1)·widthMs) from the start of the binned interval. */
 export interface ServiceBins {
@@ -14,7 +14,12 @@ export function recoveryBinMs(ratePerS: number): number {
   return Math.max(100, 20_000 / ratePerS)
 }
 
-export function binService(requests: readonly Request[], good: Good, widthMs: number, interval: Interval): ServiceBins {
+export function binService<R extends Pick<Request, 'dueMs'>>(
+  requests: readonly R[],
+  good: (request: R) => boolean,
+  widthMs: number,
+  interval: Interval,
+): ServiceBins {
   const count = Math.max(0, Math.ceil((interval.toMs - interval.fromMs) / widthMs))
   const bins: ServiceBins = { widthMs, due: new Uint32Array(count), good: new Uint32Array(count) }
   for (const request of requests) {

@@ -2,7 +2,7 @@
 import { drillWords, grammar, texts, words } from '../../languages'
 import type { Text as StoredText } from '../../languages/text'
 import { translated } from '../../languages/translated'
-import { type Debrief, entriesOf, firstSignMs } from '../../run/drills/drill'
+import { type Debrief, entriesOf } from '../../run/drills/drill'
 import { type DrillModel, ServiceHistory, totalOf } from '../../run/drills/outages'
 import { type ActionItem, type Postmortem, type WrittenPart, writtenParts } from '../../run/drills/postmortem'
 import { holdersOf } from '../../run/drills/teamwork'
@@ -96,7 +96,11 @@ function impact({ drill, badRequests = [] }: DrillModel, history: ServiceHistory
     .filter(({ name }) => name !== '')
     .toSorted((a, b) => b.bad - a.bad)
     .map((one): Cell[] => {
-      const commonest = one.bad > 0 && badRequests.find(({ op }) => op === one.name)
+      // Requests with wrong data were answered well, so a rare error must not stand for them.
+      const least = history.violations.length > 0 ? one.bad / 2 : 0
+      const commonest =
+        one.bad > 0 &&
+        badRequests.find(({ op, bins }) => op === one.name && bins.reduce((sum, [, n]) => sum + n, 0) >= least)
       return [
         one.name,
         one.due,
@@ -126,7 +130,7 @@ function impact({ drill, badRequests = [] }: DrillModel, history: ServiceHistory
 }
 
 function detection({ signals, entries }: Debrief, { impact: whole, fromMs }: ServiceHistory): Block {
-  const signMs = whole ? (firstSignMs({ entries, signals }) ?? whole.fromMs) : undefined
+  const signMs = whole?.fromMs
   const timed = (atMs: number | undefined): Text => {
     if (atMs === undefined) return say.detection.none
     const at = { kind: 'moment', atMs: tenths(atMs) } as const

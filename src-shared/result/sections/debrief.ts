@@ -67,7 +67,11 @@ export function debrief({ drill }: ReportModel): Section | null {
           end: say.over[why ?? 'null'],
         },
     drill.void?.kind !== 'early' && { kind: 'figures', figures },
-    total !== null && drill.damage.isUnfinished && drill.damage.reference && note(say.unfinished),
+    total !== null &&
+      drill.damage.isUnfinished &&
+      drill.damage.reference &&
+      happened !== say.harmed &&
+      note(say.unfinished),
     total !== null &&
       disturbance &&
       note(say.disturbed(words.outcome.asSentences([translated(disturbance.reason)]), disturbance.points)),

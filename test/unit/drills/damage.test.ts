@@ -33,6 +33,8 @@ describe('a request with a good answer', () => {
     expect(drill).toMatchObject({ damage: { trainee: 700 }, truth: [{ isFelt: true }] })
     expect(drill.signals).toEqual([{ atMs: 21_000, kind: 'harm', text: 'charged-once' }])
     expect(JSON.stringify(story(model))).toContain('violates the check charged-once')
+    const harmed = model.drillSeconds!.requests.filter(({ bad }) => bad.some(Boolean))
+    expect(harmed.map(({ name }) => name)).toEqual(['order'])
     const once = readingsOf('charged-once', 21_000, 28_000, { found: 'holds', rows: 1 })
     expect(play(once).drill).toMatchObject({ damage: { trainee: 0 }, truth: [{ isFelt: false }], signals: [] })
   })

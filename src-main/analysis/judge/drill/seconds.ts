@@ -14,17 +14,19 @@ const SECOND_MS = 1_000
 export function drillSecondsOf(
   run: TimedRun,
   plan: Plan,
-  answered: Good,
+  good: Good,
   { checks }: Report,
   { onsetMs, overMs }: Debrief,
 ): RequestCounts {
-  const harm = harmOf(run, plan, answered, checks, overMs)
-  const harmed = new Set([...harm].map(([request, { sinceMs }]) => ({ ...request, dueMs: sinceMs })))
-  const good: Good = (request) => answered(request) && !harmed.has(request)
-  const all = [...run.requests.filter((request) => !harm.has(request)), ...harmed]
+  const harm = harmOf(run, plan, good, checks, overMs)
+  const all = run.requests.map((request) => ({
+    op: request.op,
+    dueMs: harm.get(request)?.sinceMs ?? request.dueMs,
+    isGood: good(request) && !harm.has(request),
+  }))
   const interval = { fromMs: (onsetMs ?? run.phases.faults.fromMs) % SECOND_MS, toMs: run.horizonMs }
   const requests = [...Map.groupBy(all, ({ op }) => op)].map(([name, own]) => {
-    const bins = binService(own, good, SECOND_MS, interval)
+    const bins = binService(own, ({ isGood }) => isGood, SECOND_MS, interval)
     return { name, due: Array.from(bins.due), bad: Array.from(bins.due, (due, i) => due - bins.good[i]!) }
   })
   return { fromMs: interval.fromMs, widthMs: SECOND_MS, requests }

@@ -184,10 +184,10 @@ export const bookshop: Readonly<Record<string, string>> = {
     '你们发来的扣款请求是平时的三倍。orders 最近改过吗？请查一下，必要时回滚。',
   'Read what payments does with a charge that it gets again.': '看看 payments 收到重复的扣款请求时是怎么处理的。',
   'No customer waits for a charge, and none is charged twice.': '没有顾客在等扣款，也没有人被重复扣款。',
-  'For a minute, the answers of payments came too late, so orders sent each charge three times. Payments recognized them by their keys, and charged once.':
-    '有一分钟，payments 的响应来得太晚，orders 把每笔扣款发了三次。payments 凭幂等键认出了它们，只扣了一次。',
-  'Check that nobody is charged twice, and wait. A rollback of orders removes the keys, and causes the double charges.':
-    '确认没人被重复扣款，然后等待。回滚 orders 会去掉幂等键，反而造成重复扣款。',
+  'For a minute, the answers of payments came too late, so orders sent each charge three times. As long as they had their keys, payments recognized them, and charged once.':
+    '有一分钟，payments 的响应来得太晚，orders 把每笔扣款发了三次。只要带着幂等键，payments 就能认出它们，只扣一次。',
+  'Check that nobody is charged twice, and wait. Without the keys, as after a rollback of their change, every order is charged three times.':
+    '确认没人被重复扣款，然后等待。一旦去掉幂等键（比如回滚那次变更），每笔订单都会被扣三次款。',
   "A red link doesn't always harm users. A rollback is a change too, so find out what it takes away.":
     '链路变红，还不等于用户受损。回滚也是变更，先弄清它会拿掉什么。',
   'Bookshop, day 12': '书店：第 12 天',
