@@ -8,7 +8,7 @@ import { message } from '@shared/languages/message'
 import type { Text } from '@shared/languages/text'
 import type { PlanService } from '@shared/plan/plan'
 import { learnersOf, votersOf } from '@shared/plan/targets/outage'
-import { serviceOf } from '@shared/plan/topology/services'
+import { isSpare, serviceOf } from '@shared/plan/topology/services'
 import type { ClosedConnections, Kill } from '@shared/run/figures/interventions'
 import type { NodeExit } from '@shared/run/records/event'
 import { isStopped } from '../../janitor/identity'
@@ -345,7 +345,7 @@ export class Cluster implements ClusterContext {
 
   /** Whether a spare node isn't meant to run: it was never started, or it was stopped again. */
   isIdleSpare(id: string): boolean {
-    return !this.wanted.has(id) && this.settings.nodes.some((node) => node.id === id && node.spare)
+    return !this.wanted.has(id) && isSpare(this.settings, id)
   }
 
   /** Whether the node was killed or told to stop, and its process has not exited yet. */

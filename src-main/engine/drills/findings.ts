@@ -16,21 +16,24 @@ const say = message.ownDrills.finding
  * @throws FaultlineError if there is no such check-up, or it has no result
  */
 export function findingDrills(store: Store, id: string): ({ weakness: Weakness } & WeaknessDrill)[] {
-  const checkup = storedCheckup(store, id)
-  if (!checkup) throw new FaultlineError('not-found', message.checkups.errors.notFound(id))
-  const systems = systemsFrom(homedir())
-  const reportOf = (run: string) => (store.hasRun(run) ? (store.loadModel(run)?.report ?? null) : null)
-  return weaknessesOf(checkup).map((weakness) => ({
-    weakness,
-    ...drillOfWeakness(weakness, { checkup, reportOf, systems }),
-  }))
+  const sources = sourcesOf(store, id)
+  return weaknessesOf(sources.checkup).map((weakness) => ({ weakness, ...drillOfWeakness(weakness, sources) }))
 }
 
 /** Returns the plan of a drill. @throws FaultlineError also if there is no such weakness, or it makes no drill */
 export function findingPlan(store: Store, id: string, number: number): string {
-  const all = findingDrills(store, id)
-  const found = all[number - 1]
-  if (!found) throw new FaultlineError('usage', say.noSuch(number, all.length))
-  if ('refusal' in found) throw new FaultlineError('usage', say.refused(found.weakness.title, found.refusal))
-  return found.text
+  const sources = sourcesOf(store, id)
+  const weaknesses = weaknessesOf(sources.checkup)
+  const weakness = weaknesses[number - 1]
+  if (!weakness) throw new FaultlineError('usage', say.noSuch(number, weaknesses.length))
+  const drill = drillOfWeakness(weakness, sources)
+  if ('refusal' in drill) throw new FaultlineError('usage', say.refused(weakness.title, drill.refusal))
+  return drill.text
+}
+
+function sourcesOf(store: Store, id: string): Parameters<typeof drillOfWeakness>[1] {
+  const checkup = storedCheckup(store, id)
+  if (!checkup) throw new FaultlineError('not-found', message.checkups.errors.notFound(id))
+  const reportOf = (run: string) => (store.hasRun(run) ? (store.loadModel(run)?.report ?? null) : null)
+  return { checkup, reportOf, systems: systemsFrom(homedir()) }
 }

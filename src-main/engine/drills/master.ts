@@ -4,7 +4,7 @@ import { FaultlineError } from '@shared/failure'
 import { message } from '@shared/languages/message'
 import { shortText } from '@shared/plan/faults/configured'
 import { isAction } from '@shared/plan/templates/drill-actions'
-import { ADDED_ID, type MasterMove } from '@shared/run/drills/game-day'
+import { ADDED_ID, isAdded, type MasterMove } from '@shared/run/drills/game-day'
 import type { FaultState } from '../faults/active-fault'
 import type { DrillSession } from './session'
 
@@ -36,7 +36,7 @@ function faultsOf({ run, plan }: DrillSession): ShownFault[] {
     .filter(({ active }) => !isAction(active.spec.id))
     .map(({ active: { spec, targets, state, failure }, fromMs }) => ({
       ...{ id: spec.id, fault: spec.fault, label: shortText(spec.fault, spec.values), targets },
-      ...{ state: STATES[state], reason: failure ?? '', fromMs, isAdded: run.isInjected(spec.id) },
+      ...{ state: STATES[state], reason: failure ?? '', fromMs, isAdded: isAdded(spec.id) },
     }))
 }
 
@@ -53,7 +53,7 @@ export async function makeMasterMove(session: DrillSession, move: MasterMove): P
       return void (await run.inject({ fault, target, values }, ADDED_ID, 'faults'))
     }
     case 'end-fault':
-      if (!move.id.startsWith(ADDED_ID)) throw new FaultlineError('not-found', message.lab.fault.notManual(move.id))
+      if (!isAdded(move.id)) throw new FaultlineError('not-found', message.lab.fault.notManual(move.id))
       return run.endFault(move.id)
     case 'message':
       return session.deliver(move)

@@ -8,7 +8,7 @@ import type { Plan } from '@shared/plan/plan'
 import type { PhaseTimes } from '@shared/plan/time/phases'
 import { baseDelay } from '@shared/plan/topology/base-network'
 import { namedServices } from '@shared/plan/topology/service-names'
-import { carriesData, dials, independentNodes } from '@shared/plan/topology/services'
+import { carriesData, dials, independentNodes, isSpare } from '@shared/plan/topology/services'
 import { Elections } from '@shared/run/figures/elections'
 import { objectiveOf } from '@shared/run/figures/slo'
 import { innerOf, type InnerSample, type Phase, type RunEvent } from '@shared/run/records/event'
@@ -235,7 +235,7 @@ function asObserved(source: LiveSource): LiveSource {
 
 /** A replica that nobody has added isn't down: it doesn't exist for an operator. */
 function isUnusedSpare({ id, state }: NodeProcess, { plan, faults }: LiveSource): boolean {
-  if (state !== 'down' || !plan.cluster.nodes.some((node) => node.id === id && node.spare)) return false
+  if (state !== 'down' || !isSpare(plan.cluster, id)) return false
   const isAdded = acting(faults).some(({ spec, drawn }) => spec.fault === 'scale' && drawn.nodes.includes(id))
   return !isAdded && independentNodes(plan.cluster).includes(id)
 }

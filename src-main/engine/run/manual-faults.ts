@@ -55,10 +55,6 @@ export class ManualFaults {
     return id
   }
 
-  has(id: string): boolean {
-    return this.injected.has(id)
-  }
-
   /** @param nowMs since load start */
   async end(id: string, nowMs: number): Promise<void> {
     const found = this.injected.get(id)

@@ -286,10 +286,6 @@ export class Run {
     return this.manual.inject(this.experiment, fault, prefix, from)
   }
 
-  isInjected(id: string): boolean {
-    return this.manual.has(id)
-  }
-
   /** Ends a warm-up that waits for the players of a drill. */
   cutWarmUp(): void {
     this.experiment?.cutWarmUp()

@@ -2,6 +2,7 @@
  * A running system with all that belongs to it and not to a run: the lab, the clock, the cluster and the process of the
  * load generator. Runs use it one after the other. Most testbeds have a single run; `reuse.ts` says when one gets more.
  */
+import { isSpare } from '@shared/plan/topology/services'
 import { message } from '@shared/languages/message'
 import type { Text } from '@shared/languages/text'
 import type { Plan } from '@shared/plan/plan'
@@ -106,7 +107,7 @@ export class Testbed {
   get isIntact(): boolean {
     const { nodes, relay, settings, system } = this.cluster
     const isAsStarted = ({ id, state }: (typeof nodes)[number]): boolean =>
-      state === (settings.nodes.some((node) => node.id === id && node.spare) ? 'down' : 'running') &&
+      state === (isSpare(settings, id) ? 'down' : 'running') &&
       (state === 'down' || !system.deployments?.isOutdated(id))
     const hasGenerator = this.generator?.hasExited === false
     return !this.isDamaged && hasGenerator && !relay.hasSilentConnections && nodes.every(isAsStarted)

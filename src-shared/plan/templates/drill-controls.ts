@@ -5,7 +5,7 @@ import { type SettingTexts, settingValue } from '../../system/sections/settings'
 import { servicesUsing } from '../../system/setting-use'
 import type { FaultSpec, Plan } from '../plan'
 import { namedServices } from '../topology/service-names'
-import { serviceOf } from '../topology/services'
+import { isSpare, serviceOf } from '../topology/services'
 
 const change = z.object({
   /** `c1` is the oldest */
@@ -101,9 +101,7 @@ export function controlsOf(plan: Plan, description: Description | null, faults: 
       return services.length === 0 ? [] : { name, value: values.toSorted().join(' / '), options, isOn, services }
     }),
     scalable: namedServices(plan.cluster).flatMap(({ name, nodes }) =>
-      plan.cluster.nodes.some(({ id, spare }) => spare && nodes.includes(id))
-        ? { service: name, most: nodes.length }
-        : [],
+      nodes.some((id) => isSpare(plan.cluster, id)) ? { service: name, most: nodes.length } : [],
     ),
   }
 }

@@ -99,3 +99,7 @@ export const entryServices = (
   services: readonly { name: string }[],
   requests: readonly { to: string | null }[],
 ): string[] => services.flatMap(({ name }) => (requests.some(({ to }) => (to ?? UNNAMED) === name) ? [name] : []))
+
+/** Whether a node doesn't run from the start. */
+export const isSpare = ({ nodes }: { nodes: readonly { id: string; spare: boolean }[] }, node: string): boolean =>
+  nodes.some(({ id, spare }) => id === node && spare)

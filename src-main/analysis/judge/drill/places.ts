@@ -1,7 +1,7 @@
 /** Where the faults of a drill acted, and how well a trainee has named these places. */
 import type { Plan } from '@shared/plan/plan'
 import { namedServices } from '@shared/plan/topology/service-names'
-import { callLinks, entryNodes, independentNodes, memberLinks } from '@shared/plan/topology/services'
+import { callLinks, entryNodes, independentNodes, isSpare, memberLinks } from '@shared/plan/topology/services'
 import type { TruthRow } from '@shared/run/figures/diagnosis'
 import { endsOf } from '@shared/run/figures/impact'
 
@@ -33,7 +33,7 @@ export function placesOf(row: Pick<TruthRow, 'nodes' | 'links'>, plan: Plan): st
 
 /** A trainee doesn't know of these. */
 const isSpareReplica = (node: string, { cluster }: Plan): boolean =>
-  cluster.nodes.some(({ id, spare }) => id === node && spare) && independentNodes(cluster).includes(node)
+  isSpare(cluster, node) && independentNodes(cluster).includes(node)
 
 const withoutSpares = (plan: Plan): Plan['cluster']['services'] =>
   namedServices(plan.cluster).map((one) => ({ ...one, nodes: one.nodes.filter((id) => !isSpareReplica(id, plan)) }))
