@@ -9,6 +9,7 @@ import { translated } from '../languages/translated'
 import { type Metric, metrics } from '../plan/expectations/metrics'
 import { faultKinds } from '../plan/faults'
 import { PLAYGROUND_TITLE } from '../plan/templates/playground'
+import { tellWithBlindSpots } from '../run/blind-spots'
 import type { Effects } from '../run/figures/effects'
 import { GOOD_ANSWER, type SloResult } from '../run/figures/slo'
 import { hasViolation } from '../run/evidence'
@@ -84,8 +85,10 @@ export const summaryOf = (report: Report): Message =>
 
 /** Returns the reason for the verdict, and the objectives that were missed although no expectation says so. */
 export function reasonOf(report: Report): Message {
-  if (report.valid)
-    return message.grammar.sentences([decisionOf(report), ...missedObjectives(report), ...remarksOn(report)])
+  if (report.valid) {
+    const news = [decisionOf(report), ...missedObjectives(report), ...remarksOn(report)]
+    return tellWithBlindSpots(report, news, report.verdict === 'HELD')
+  }
   const violations = report.expectations.filter((one) => hasViolation([one])).map((one) => missedText(one, report))
   return message.grammar.sentences([
     tell.asSentences(report.invalid),

@@ -4,6 +4,7 @@ import type { Capability } from '../plan/capabilities'
 import { type CheckName, type CheckResults, checks } from '../plan/expectations/data-checks'
 import type { FaultFamily } from '../plan/faults/fault'
 import type { Violation } from '../result/charts/violation-lanes'
+import type { WithBlindSpots } from './blind-spots'
 import type { Debrief, DrillFigures } from './drills/drill'
 import type { RequestCounts } from './figures/request-counts'
 import type { BadRequests } from './figures/bad-requests'
@@ -164,7 +165,7 @@ export type RequestResult = GroupResult & { errors: ErrorCount[] }
  * The content of `report.json` and the output of `run --json`. Ratios are 0…1. Times of faults are in ms since load
  * start.
  */
-export interface Report extends Interventions, CheckResults, Partial<LoadFigures> {
+export interface Report extends Interventions, CheckResults, WithBlindSpots, Partial<LoadFigures> {
   faultline: 1
   run: string
   /**

@@ -3,8 +3,11 @@ import { message } from '@shared/languages/message'
 import type { Text } from '@shared/languages/text'
 import { calleeOf, callerOf } from '@shared/plan/call-by-call'
 import type { Plan } from '@shared/plan/plan'
+import type { BlindSpot, BlindSpotKind } from '@shared/run/blind-spots'
 import type { Attempt } from '@shared/run/records/attempt'
 import { briefName, isHttp } from './calls'
+import type { Footprint } from './footprint'
+import type { Incidental } from './incidental'
 import { isMisleading } from './outcome'
 import { conditionsOf } from './sentences'
 import type { RequestSurvey, Survey } from './survey'
@@ -14,40 +17,56 @@ const say = message.footprints.notSeen
 
 const NAMED_MAX = 5
 
-export function notSeenIn(plan: Plan, survey: Survey, attempts: readonly Attempt[], unread: readonly string[]): Text[] {
-  const footprints = survey.requests.flatMap(({ footprint }) => footprint ?? [])
+/** Returns the gaps in which a lost or doubled effect would go unnoticed. */
+export function blindSpotsIn({ requests }: Survey, unreadLinks: readonly string[]): BlindSpot[] {
+  const footprints = requests.flatMap(({ footprint }) => footprint ?? [])
   const unreadStores = footprints.flatMap(({ calls, example }) =>
     calls
       .filter((call) => !isHttp(call) && call.isChanging)
       .map(({ link }) => calleeOf(link))
       .filter((store) => !example.stores.includes(store) && !example.unseen.some((one) => one.store === store)),
   )
-  const leaves = footprints.flatMap(({ effects }) => effects.filter(({ kind }) => kind === 'calls'))
+  const withoutEffects = requests.filter(({ isRead, footprint }) => !isRead && footprint?.effects.length === 0)
   const unseen = footprints.flatMap(({ example }) => example.unseen)
-  const ignored = footprints.flatMap((footprint) => footprint.ignored)
-  const crashed = attempts.flatMap((attempt) => (attempt.kind === 'request' ? attempt.crashed : []))
-  const named = (names: readonly string[], sentence: (all: string[]) => Text): Text[] =>
-    names.length > 0 ? [sentence([...new Set(names)])] : []
+  const spot = (kind: BlindSpotKind, names: readonly string[], sentenceOf: (all: string[]) => Text): BlindSpot[] =>
+    named(names, sentenceOf).map((sentence) => ({ kind, names: [...new Set(names)], sentence }))
   return [
+    ...spot('unread-links', unreadLinks, say.unreadLinks),
+    ...spot('unseen-effects', unreadStores, say.unreadStores),
+    ...withoutEffects.flatMap(({ name }) => spot('unseen-effects', [name], () => say.noEffects(name))),
+    ...unseen.flatMap(({ store, table, why }) => spot('unseen-effects', [store], () => say.unseen(store, table, why))),
+    // Only a name says that these don't matter.
+    ...spot('unseen-effects', ignoredAs('named', footprints), say.ignored.named),
+  ]
+}
+
+export function notSeenIn(plan: Plan, survey: Survey, attempts: readonly Attempt[], unread: readonly string[]): Text[] {
+  const footprints = survey.requests.flatMap(({ footprint }) => footprint ?? [])
+  const leaves = footprints.flatMap(({ effects }) => effects.filter(({ kind }) => kind === 'calls'))
+  const reasons = new Set(footprints.flatMap(({ ignored }) => ignored.map(({ why }) => why)))
+  const crashed = attempts.flatMap((attempt) => (attempt.kind === 'request' ? attempt.crashed : []))
+  const all = [
     ...survey.requests.flatMap((request) => ofRequest(request, plan)),
-    ...named(unread, say.unreadLinks),
-    ...named(unreadStores, say.unreadStores),
+    ...blindSpotsIn(survey, unread).map(({ sentence }) => sentence),
     ...named(
       leaves.map(({ at }) => calleeOf(at)),
       say.onlyCalls,
     ),
-    ...new Map(unseen.map((one) => [`${one.store} ${one.table}`, say.unseen(one.store, one.table, one.why)])).values(),
-    ...[...Map.groupBy(ignored, ({ why }) => why)].flatMap(([why, same]) =>
-      named(
-        same.map(({ effect: { kind, at, name } }) => `${name} (${kind === 'calls' ? calleeOf(at) : at})`),
-        say.ignored[why],
-      ),
-    ),
+    ...[...reasons].flatMap((why) => named(ignoredAs(why, footprints), say.ignored[why])),
     ...named(crashed, say.crashed),
   ]
+  return [...new Map(all.map((sentence) => [String(sentence), sentence])).values()]
 }
 
-function ofRequest({ name, isRead, learning, footprint, trials }: RequestSurvey, plan: Plan): Text[] {
+const named = (names: readonly string[], sentence: (all: string[]) => Text): Text[] =>
+  names.length > 0 ? [sentence([...new Set(names)])] : []
+
+const ignoredAs = (reason: Incidental, footprints: readonly Footprint[]): string[] =>
+  footprints
+    .flatMap(({ ignored }) => ignored.filter(({ why }) => why === reason))
+    .map(({ effect: { kind, at, name } }) => `${name} (${kind === 'calls' ? calleeOf(at) : at})`)
+
+function ofRequest({ name, learning, footprint, trials }: RequestSurvey, plan: Plan): Text[] {
   if (learning.state === 'failing') {
     const { first, unprepared } = learning.attempt
     if (unprepared) return [say.unprepared(name, unprepared.request, unprepared.error)]
@@ -65,7 +84,6 @@ function ofRequest({ name, isRead, learning, footprint, trials }: RequestSurvey,
   const gone = similar.length > 0 ? given!.faults[0] : undefined
   return [
     ...(footprint.calls.length === 0 ? [say.noCalls(name)] : []),
-    ...(!isRead && footprint.effects.length === 0 ? [say.noEffects(name)] : []),
     ...(gone ? [say.gone(briefName(gone.call), callerOf(gone.link), similar.length)] : []),
     ...unconfirmed
       .slice(0, NAMED_MAX)

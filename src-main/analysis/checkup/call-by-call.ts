@@ -7,6 +7,7 @@ import type { Text } from '@shared/languages/text'
 import { applyEdits, setValue, valueAt } from '@shared/plan/editing/edit'
 import { findingPlan } from '@shared/plan/templates/finding-plan'
 import { reasonOf } from '@shared/result/outcome'
+import type { BlindSpot } from '@shared/run/blind-spots'
 import { isUsable } from '@shared/run/evidence'
 import type { EffectFinding, Effects, FindingKind as EffectKind } from '@shared/run/figures/effects'
 import type { Report } from '@shared/run/report'
@@ -72,6 +73,7 @@ export interface SearchResult {
   rows: CheckupRow[]
   weaknesses: Weakness[]
   notExamined: NotExamined[]
+  blindSpots: BlindSpot[]
 }
 
 /** @param forPeople returns the text of a plan as people get it */
@@ -80,7 +82,7 @@ export function resultOfSearch(
   all: readonly Replay[],
   forPeople: PlanWriter['forPeople'],
 ): SearchResult {
-  if (search === undefined) return { rows: [], weaknesses: [], notExamined: [] }
+  if (search === undefined) return { rows: [], weaknesses: [], notExamined: [], blindSpots: [] }
   const report = search.runs[0]?.report
   const planOf = (text: string): string => forPeople(text, search.basis.plan.seed)
   const replays = all.filter((one) => !isDismissed(one))
@@ -88,20 +90,21 @@ export function resultOfSearch(
     ...(report?.effects && report.effects.faults_hit > 0 ? gapsIn(report.effects) : []),
     ...all.filter(isDismissed).map(noteOf),
   ]
+  const gaps = { notExamined, blindSpots: report?.effects ? doubtsAbout(report.effects) : [] }
   if (replays.length > 0) {
     const rows = replays.map((replay) => ({
       ...rowOf(replay, report!),
       experiment: search.id,
       plan: planOf(replay.text),
     }))
-    return { rows, weaknesses: rows.map((row, at) => weaknessOf(row, at, replays)), notExamined }
+    return { rows, weaknesses: rows.map((row, at) => weaknessOf(row, at, replays)), ...gaps }
   }
   const [state, sentence] = withoutFinding(search)
   const row = {
     ...{ id: search.id, name: search.name, fault: search.experiment.kind, target: null, state, sentence },
     ...{ finding: null, confirmed: false, findings: [], runs: report ? [report.run] : [] },
   }
-  return { rows: [{ ...row, plan: state === 'not-tried' ? null : planOf(search.text) }], weaknesses: [], notExamined }
+  return { rows: [{ ...row, plan: state === 'not-tried' ? null : planOf(search.text) }], weaknesses: [], ...gaps }
 }
 
 function withoutFinding({ runs: [run], skipped }: Attempt): [RowState, Text] {
@@ -112,8 +115,20 @@ function withoutFinding({ runs: [run], skipped }: Attempt): [RowState, Text] {
   if (hit === 0) return ['not-exercised', inconclusive ?? reasonOf(report)]
   if (isAborted(report.effects) || isUnclear(report.effects)) return ['unknown', reasonOf(report)]
   const judged = requests.filter(({ footprint }) => footprint !== null).map(({ name }) => name)
-  return ['survived', say.nothingFound(hit, judged)]
+  if (inconclusive === null) return ['survived', say.nothingFound(hit, judged)]
+  return ['unverified', message.grammar.sentences([say.inconclusive(inconclusive), say.nothingFound(hit, judged)])]
 }
+
+const doubtsAbout = ({ inconclusive, requests }: Effects): BlindSpot[] =>
+  inconclusive === null
+    ? []
+    : [
+        {
+          kind: 'inconclusive-search',
+          names: requests.map(({ name }) => name),
+          sentence: say.inconclusive(inconclusive),
+        },
+      ]
 
 const isAborted = ({ inconclusive }: Effects): boolean =>
   inconclusive !== null && isAbout(inconclusive, 'footprints.inconclusive.broken')

@@ -3,11 +3,13 @@ import { message } from '@shared/languages/message'
 import { has } from '@shared/plan/capabilities'
 import type { Plan } from '@shared/plan/plan'
 import { callGraphOf } from '@shared/result/maps/call-graph'
+import { blindSpotsField } from '@shared/run/blind-spots'
 import { withAccepted } from '@shared/run/studies/accepted'
 import type { Checkup } from '@shared/run/studies/checkup'
 import type { Agenda, Design, StudyHeader, StudyRuns } from '@shared/run/studies/study'
 import type { Remedy } from '@shared/system/sections/promises'
 import { promisesOf } from './base-plan'
+import { blindSpotsIn } from './blind-spots'
 import { isSearch, resultOfSearch } from './call-by-call'
 import { expectedChecks } from './experiments/expectations'
 import type { Experiment } from './experiments/experiment'
@@ -109,6 +111,7 @@ export class CheckupDesign implements Design<Checkup> {
     const judged = {
       ...withAccepted(rows, diagnosis.weaknesses ?? [], basis.description?.accepted ?? []),
       ...(this.examined.isStrict && { strict: true as const }),
+      ...blindSpotsField([...attempts.flatMap(({ runs }) => blindSpotsIn(runs, basis)), ...searched.blindSpots]),
     }
     const graph = callGraphOf(basis.plan)
     const unused = basis.control?.unused_links ?? []

@@ -125,11 +125,11 @@ function settled(sources: Sources): Battery {
 }
 
 function rowsOf(seen: Seen, sources: Sources): Battery {
-  const { text, plan, systems, subject } = sources.examined
+  const { text, plan, systems, subject, isStrict } = sources.examined
   const { experiments, probe, gone, asked } = selectionOf(plan, subject.only, seen)
   const description = descriptionFor(plan, systems)
   const promises = promisesOf(description)
-  const shortest = { text, plan, description, control: seen.control, faultMs: shortestFaultMs(promises) }
+  const shortest = { text, plan, description, isStrict, control: seen.control, faultMs: shortestFaultMs(promises) }
   const context = { ...sources, seen, probe }
   const probes = experiments.filter(({ id }) => id === probe).flatMap((one) => attemptsAt(one, shortest, context))
   const probed = probes.at(-1)?.runs.find(isUsableRun)

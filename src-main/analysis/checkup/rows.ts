@@ -1,6 +1,7 @@
 /** Turns the runs of each experiment into its row, and the rows into the answer of the check-up. */
 import { message } from '@shared/languages/message'
 import type { Text } from '@shared/languages/text'
+import { blindSpotsField } from '@shared/run/blind-spots'
 import { isFailing } from '@shared/run/studies/accepted'
 import {
   type Checkup,
@@ -13,6 +14,7 @@ import {
   type TriedRemedy,
 } from '@shared/run/studies/checkup'
 import type { StudyRun } from '@shared/run/studies/study'
+import { blindSpotsIn, leavesUnverified } from './blind-spots'
 import { type Basis, type Experiment, judgedKeys } from './experiments/experiment'
 import {
   type Count,
@@ -116,11 +118,19 @@ function withoutFinding({ experiment, basis, runs, skipped }: Attempt): [RowStat
   if (unmet) return ['not-exercised', unmet]
   if (isDoubtfulSinglePoint(experiment, runs, basis) && runs.some(isFresh))
     return ['unknown', doubtOf(runs.findLast(isFresh)!)]
-  if (clean) return [stateOf(clean, experiment), noticedWithout(clean, experiment, basis)]
+  if (clean) return withDoubts(stateOf(clean, experiment), noticedWithout(clean, experiment, basis), runs, basis)
   if (skipped !== null) return [skipped.state, skipped.why]
   const last = runs.at(-1)
   if (last === undefined) return ['waiting', '']
   return [isUnexercised(last) ? 'not-exercised' : 'unknown', doubtOf(last)]
+}
+
+/** Good answers alone don't show that the system has survived a fault that may have lost its writes. */
+function withDoubts(state: RowState, sentence: Text, runs: readonly StudyRun[], basis: Basis): [RowState, Text] {
+  const { blind_spots: doubts } = blindSpotsField(blindSpotsIn(runs, basis).filter(leavesUnverified))
+  if (doubts === undefined) return [state, sentence]
+  const sentences = [...doubts.map((one) => one.sentence), sentence]
+  return [state === 'survived' ? 'unverified' : state, message.grammar.sentences(sentences)]
 }
 
 /** No request is sent to a worker, so failures during its crash may be chance, or the damage of an earlier fault. */
@@ -145,7 +155,7 @@ function stateOf(run: StudyRun, { demand, kind, knownFrom, onlyReplica }: Experi
  * @param cut the budget that has ended the check-up, and the ids of the rows that it left out; null = none has
  */
 export function conclusionOf(
-  { rows, ...terms }: Pick<Checkup, 'rows' | 'weaknesses' | 'strict'>,
+  { rows, ...terms }: Pick<Checkup, 'rows' | 'weaknesses' | 'strict' | 'blind_spots'>,
   isControlBroken: boolean,
   isComplete: boolean,
   cut: { budgetMs: number; leftOut: readonly string[] } | null,
@@ -166,7 +176,8 @@ export function conclusionOf(
       ? { answer: 'passed', summary: say.summary.onlyControl(control.sentence) }
       : { answer: 'open', summary: say.summary.noRun }
   const inState = (state: RowState): number => faults.filter((row) => row.state === state).length
-  const isOpen = !isComplete || severe.length > 0 || inState('unknown') > 0 || !faults.some(isJudged)
+  const hasDoubts = inState('unknown') > 0 || (terms.strict && terms.blind_spots?.some(leavesUnverified))
+  const isOpen = !isComplete || severe.length > 0 || hasDoubts || !faults.some(isJudged)
   const found = Map.groupBy(
     faults.filter(({ confirmed }) => confirmed),
     ({ finding }) => finding!,

@@ -1,10 +1,13 @@
 /** The result of a run that has gone call by call. It has no load, so the figures of a load are absent. */
 import type { Plan } from '@shared/plan/plan'
 import { summaryOf } from '@shared/result/outcome'
+import { blindSpotsField } from '@shared/run/blind-spots'
 import { verdictOfRun } from '@shared/run/evidence'
 import type { Report, ReportModel } from '@shared/run/report'
 import type { LongRecords } from '../../store/records'
 import { judgeEffects } from '../call-by-call/effects'
+import { blindSpotsIn } from '../call-by-call/not-seen'
+import { surveyOf } from '../call-by-call/survey'
 import { aboutModel, countCleanup, isoOf, originOf } from './about-run'
 import { judgeEffectExpectations } from './expectations'
 import { disturbancesOf } from './fidelity'
@@ -18,7 +21,8 @@ import { buildTimeline } from './timeline'
 export function judgeAttempts(records: LongRecords, plan: Plan): ReportModel {
   const run = timedRun(records, plan)
   const { header, closing, events } = run
-  const effects = judgeEffects(plan, records.attempts ?? [], unreadLinks(run))
+  const [attempts, unread] = [records.attempts ?? [], unreadLinks(run)]
+  const effects = judgeEffects(plan, attempts, unread)
   const expectations = judgeEffectExpectations(plan.expect, effects)
   const end = closing?.end ?? 'ERRORED'
   const invalid = disturbancesOf(run, plan)
@@ -34,6 +38,7 @@ export function judgeAttempts(records: LongRecords, plan: Plan): ReportModel {
     ...originOf(run, plan),
     expectations,
     effects,
+    ...blindSpotsField(blindSpotsIn(surveyOf(plan, attempts), unread)),
     faults: [],
     cpu: [],
     cleanup: countCleanup(events),

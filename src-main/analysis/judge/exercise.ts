@@ -175,7 +175,7 @@ function workersShownBy({ name, verdict }: DeclaredResult, { workload }: Plan, u
   return possible.length === 1 ? possible : []
 }
 
-function reachFrom(first: readonly string[], used: readonly SeenLink[]): Reach {
+export function reachFrom(first: readonly string[], used: readonly SeenLink[]): Reach {
   const [services, links] = [new Set(first), new Set<SeenLink>()]
   // A set is iterated in the order of insertion, including what is added on the way.
   for (const service of services)

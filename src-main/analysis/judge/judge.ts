@@ -19,6 +19,7 @@ import { judgeAlerts, silentObjectives } from './alerts'
 import { judgeAttempts } from './attempts'
 import { unavailability, uptimeWindows, userSegments } from './availability'
 import { badRequestsOf } from './bad-requests'
+import { blindSpotsOf } from './blind-spots'
 import { judgeChecks } from './checks'
 import { diagnosisOf } from './diagnosis-truth'
 import { debriefOf } from './drill/debrief'
@@ -163,6 +164,7 @@ function judgeLoad(records: LongRecords, written: Plan, options: JudgeOptions): 
       elections: countElections(events, measured),
     }),
     ...checks,
+    ...blindSpotsOf({ plan, run, links, spans, faults: faultResults, checks: checks.checks ?? [] }),
     fidelity: fidelity.figures,
     ...calibrationOf(events),
     cpu: processUse(run),

@@ -3,6 +3,7 @@ import { texts } from '@shared/languages'
 import { message } from '@shared/languages/message'
 import { translated } from '@shared/languages/translated'
 import { violationLines } from '@shared/result/charts/violation-lanes'
+import { tellWithBlindSpots } from '@shared/run/blind-spots'
 import { checkHistory } from '../../analysis/judge/linearizability/check'
 import { shippedNamed } from '../../engine/shipped'
 import { EXIT } from '../../setup/exit-codes.mjs'
@@ -23,11 +24,13 @@ export const check = verb({
     if (!existsSync(file) && shippedNamed(file)) throw usageError(say.isPlan(file), say.checkPlan(file))
     const checked = checkHistory(readInPieces(file), options.budget)
     if ('error' in checked) throw usageError(message.input.atLine(file, checked.error.line, checked.error.message))
-    out.line(texts.commands.check.result(checked.verdict, checked.operations, checked.keys, checked.seconds.toFixed(2)))
+    const { verdict, operations, keys, seconds } = checked
+    const result = say.result(verdict, operations, keys, seconds.toFixed(2))
+    out.line(translated(verdict === 'ok' ? tellWithBlindSpots(checked, [result], true) : result))
     if (checked.reason !== undefined) out.line(translated(checked.reason))
     if (checked.violation !== undefined)
       for (const line of violationLines(checked.violation)) out.line(translated(line))
     out.document(checked)
-    return checked.verdict === 'ok' ? EXIT.held : checked.verdict === 'violated' ? EXIT.notHeld : EXIT.inconclusive
+    return verdict === 'ok' ? EXIT.held : verdict === 'violated' ? EXIT.notHeld : EXIT.inconclusive
   },
 })

@@ -8,6 +8,7 @@ import { localTime } from '@shared/result/words/numbers'
 import { isDisturbed } from '@shared/run/evidence'
 import type { Checkup } from '@shared/run/studies/checkup'
 import type { StudyRun } from '@shared/run/studies/study'
+import { leavesUnverified } from '../../analysis/checkup/blind-spots'
 import type { Examined } from '../../analysis/checkup/design'
 import { countsOf, doubtOf, isClean, isUnexercised, wasNoticed } from '../../analysis/checkup/findings'
 import { Archive } from '../../engine/archive'
@@ -137,8 +138,10 @@ function inShort(run: StudyRun): string {
   if (effects) return texts.checkupCalls.ran(effects.faults_hit, effects.findings.length)
   const findings = countsOf([run]).map(({ finding }) => page.findings[finding])
   if (findings.length > 0) return texts.grammar.series(findings)
-  if (isClean(run))
-    return run.report.faults.length === 0 ? page.works : wasNoticed(run) ? say.noticed : page.states.survived
+  if (isClean(run)) {
+    const state = run.report.blind_spots?.some(leavesUnverified) ? 'unverified' : 'survived'
+    return run.report.faults.length === 0 ? page.works : wasNoticed(run) ? say.noticed : page.states[state]
+  }
   if (isUnexercised(run)) return translated(doubtOf(run))
   return texts.grammar.noted(isDisturbed(run.report) ? say.disturbed : page.states.unknown, translated(doubtOf(run)))
 }

@@ -20,6 +20,7 @@ export const checkupReport = {
     headline: (count: number) => weaknesses(count).toUpperCase(),
     unconfirmedOnly: 'NOTHING CONFIRMED',
     soFar: 'NOTHING NEW SO FAR',
+    partlyJudged: 'PARTLY JUDGED',
     onlyAccepted: 'NO NEW WEAKNESSES',
     worst: (title: string, count: number) => (count > 1 ? `The worst is “${title}”.` : `${title}.`),
     unconfirmed: (count: number) => `${count} more ${count === 1 ? 'is' : 'are'} not confirmed.`,
@@ -70,6 +71,7 @@ export const checkupReport = {
       needless: 'fails needlessly',
       needed: 'needed',
       optional: 'optional',
+      unverified: 'not judged',
       'not-seen': 'not seen',
     } as Record<Reliance, string>,
     legend:

@@ -153,7 +153,8 @@ export const checkups = {
     onlyControl: (what: string) => `Only the run without a fault was selected. ${what}`,
     noRun: 'The run without a fault has not been judged yet.',
     tally: ({ faults, states, found, unconfirmed }: Counts) => {
-      const { survived = 0, promised = 0, unavoidable = 0, unknown = 0, waiting = 0 } = states
+      const { survived = 0, promised = 0, unavoidable = 0, waiting = 0 } = states
+      const unknown = (states.unknown ?? 0) + (states.unverified ?? 0)
       const { 'single-point': single = 0, 'not-exercised': unexercised = 0, 'not-tried': notTried = 0 } = states
       const { 'nothing-new': nothingNew = 0 } = states
       const met = faults - waiting - unexercised
@@ -167,7 +168,7 @@ export const checkups = {
           ? `No weakness was found, but users noticed ${noticed} of ${plural(survived + noticed, 'fault')}.`
           : `${waiting > 0 ? 'So far, the' : 'The'} system survived ${survived} of ${plural(met, 'fault')}.`
       return [
-        met > 0 && outcome,
+        met > (states.unverified ?? 0) && outcome,
         findings.length > 0 && `Confirmed findings: ${findings.join(', ')}.`,
         unconfirmed > 0 && `${plural(unconfirmed, 'finding is', 'findings are')} not confirmed.`,
         single > 0 && `${plural(single, 'crash', 'crashes')} hit a single point of failure.`,
@@ -202,6 +203,7 @@ export const checkups = {
     states: {
       'single-point': 'Single point of failure',
       unknown: 'Inconclusive',
+      unverified: 'Not judged',
       unavoidable: 'Unavoidable outage',
       'nothing-new': 'Nothing new',
       promised: 'Within limits',

@@ -1,6 +1,7 @@
 /** All English texts. A text with values is a function of them. */
 import { archive } from './archive'
 import { attempts } from './attempts'
+import { blindSpots } from './blind-spots'
 import { callReport } from './call-report'
 import { causeNames, remedies, remediesAfterwards, remediesWithoutRaft } from './causes'
 import { checkupAgenda } from './checkup-agenda'
@@ -107,6 +108,7 @@ const shipped: Readonly<Record<string, string>> = {}
 export const texts = {
   archive,
   attempts,
+  blindSpots,
   callReport,
   causeNames,
   checkupAgenda,

@@ -131,7 +131,8 @@ export const checkups: typeof en.checkups = {
     onlyControl: (what) => `只选择了无故障的运行。${what}`,
     noRun: '无故障的运行尚未判定。',
     tally: ({ faults, states, found, unconfirmed }) => {
-      const { survived = 0, promised = 0, unavoidable = 0, unknown = 0, waiting = 0 } = states
+      const { survived = 0, promised = 0, unavoidable = 0, waiting = 0 } = states
+      const unknown = (states.unknown ?? 0) + (states.unverified ?? 0)
       const { 'single-point': single = 0, 'not-exercised': unexercised = 0, 'not-tried': notTried = 0 } = states
       const { 'nothing-new': nothingNew = 0 } = states
       const met = faults - waiting - unexercised
@@ -145,7 +146,7 @@ export const checkups: typeof en.checkups = {
           ? `未发现弱点，但 ${survived + noticed} 种故障中有 ${noticed} 种被用户察觉。`
           : `${waiting > 0 ? '已尝试的 ' : ''}${met} 种故障中，系统经受住了 ${survived} 种。`
       return [
-        met > 0 && outcome,
+        met > (states.unverified ?? 0) && outcome,
         confirmed.length > 0 && `已确认：${confirmed.join('，')}。`,
         unconfirmed > 0 && `${unconfirmed} 项发现未确认。`,
         single > 0 && `${single} 种崩溃击中了单点。`,
@@ -170,6 +171,7 @@ export const checkups: typeof en.checkups = {
     states: {
       'single-point': '单点故障',
       unknown: '无法判定',
+      unverified: '未判定',
       unavoidable: '不可避免的中断',
       'nothing-new': '没有新发现',
       promised: '在限度内',

@@ -2,6 +2,7 @@
 import type * as en from '../en'
 import { archive } from './archive'
 import { attempts } from './attempts'
+import { blindSpots } from './blind-spots'
 import { callReport } from './call-report'
 import { causeNames, remedies, remediesAfterwards, remediesWithoutRaft } from './causes'
 import { checkupAgenda } from './checkup-agenda'
@@ -106,6 +107,7 @@ import { window } from './window'
 export const texts: typeof en.texts = {
   archive,
   attempts,
+  blindSpots,
   callReport,
   causeNames,
   checkupAgenda,

@@ -1,6 +1,7 @@
 /** Tells what happened in a run: what was broken, what users noticed, and what became of the data. */
 import { message } from '../../languages/message'
 import type { Message } from '../../languages/text'
+import { tellWithBlindSpots } from '../../run/blind-spots'
 import { isProof } from '../../run/evidence'
 import { LATE, type RequestImpact } from '../../run/figures/impact'
 import { type FaultResult, hadLoad, type LoadReport, type Report, type ReportModel } from '../../run/report'
@@ -19,7 +20,7 @@ export function accountOf(model: Told): Message {
   if (!report.valid || !isTold || !hadLoad(report) || report.requests.total === 0) return reasonOf(report)
   const main = mainFault(model)
   const unconfirmed = withoutEffect(report.faults)
-  return message.grammar.sentences([
+  const news = [
     ...(main
       ? [...whatBroke(main, model), usersDuring(main, report) ?? usersInAll(report, model)]
       : harmless(report, model)),
@@ -28,7 +29,8 @@ export function accountOf(model: Told): Message {
     ...missed(report),
     ...(unconfirmed.length > 0 ? [say.unconfirmed(unconfirmed)] : []),
     ...remarksOn(report),
-  ])
+  ]
+  return tellWithBlindSpots(report, news, report.verdict === 'HELD')
 }
 
 const tookEffect = ({ effective_ms, not_shown }: FaultResult): boolean => effective_ms !== null && !not_shown

@@ -4,6 +4,7 @@ import type { Message } from '../../languages/text'
 import { verdictsIn } from '../../plan/expectations/data-checks'
 import type { Metric } from '../../plan/expectations/metrics'
 import { faultKinds } from '../../plan/faults'
+import { blindSpotAdvice } from '../../run/blind-spots'
 import { isAboutTwice } from '../../run/figures/declared-checks'
 import { endsOf, type LinkPeriod } from '../../run/figures/impact'
 import { type ExpectationResult, had, type Report } from '../../run/report'
@@ -20,7 +21,9 @@ export function adviceFor(model: Told): Message {
   if (!report.valid) return actions.invalid
   if (report.effects?.findings.length) return message.callReport.next.found
   if (report.effects && report.end === 'COMPLETED')
-    return message.callReport.next[report.verdict === 'HELD' ? 'none' : 'open']
+    return report.verdict === 'HELD'
+      ? (blindSpotAdvice(report) ?? message.callReport.next.none)
+      : message.callReport.next.open
   const steps = afterViolation(report) ?? afterMiss(model)
   return steps ? message.grammar.sentences(steps) : withoutMiss(report)
 }
@@ -97,12 +100,14 @@ function forLinks(fault: string, { links = [] }: Report): Message | undefined {
   return named.length === 0 ? undefined : say.onLinks(named, waiting.length > 0 ? usual['long-wait'] : say.fallback)
 }
 
-function withoutMiss({ end, warm_up, faults, verdict }: Report): Message {
+function withoutMiss(report: Report): Message {
+  const { end, warm_up, faults, verdict } = report
   if (end === 'ERRORED') return actions.errored
   if (end !== 'COMPLETED') return actions.unfinished
   if (warm_up?.end === 'bad') return message.warming.next
   if (faults.some(({ unexercised }) => unexercised)) return message.exercise.next
   if (faults.some(({ not_shown }) => not_shown !== undefined)) return actions.noEffect
-  if (verdict !== 'INCONCLUSIVE') return faults.some(failedToTheEnd) ? say.notExpected : actions.none
+  if (verdict !== 'INCONCLUSIVE')
+    return faults.some(failedToTheEnd) ? say.notExpected : (blindSpotAdvice(report) ?? actions.none)
   return faults.some(({ good_before }) => good_before !== undefined) ? actions.badBefore : actions.inconclusive
 }

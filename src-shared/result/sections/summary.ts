@@ -1,6 +1,7 @@
 /** The first part of a result: what happened, its timeline, what to do, and the evidence. */
 import { grammar, texts, words } from '../../languages'
 import { translated } from '../../languages/translated'
+import { toneWithBlindSpots } from '../../run/blind-spots'
 import { isAboutTwice } from '../../run/figures/declared-checks'
 import { type ExpectationResult, type Report, type ReportModel } from '../../run/report'
 import { guardOf } from '../../run/studies/repeat'
@@ -52,7 +53,7 @@ export function verdict(model: ReportModel): Section | null {
     {
       kind: 'verdict',
       headline: words.headlines[headline],
-      tone: headlineTones[headline],
+      tone: toneWithBlindSpots(report, headlineTones[headline]),
       sign: headlineSigns[headline],
       sentence: translated(accountOf(model)),
       end: report.end === 'COMPLETED' ? tallyOf(report) : say.run(report.end, stoppedBy(report)),

@@ -28,7 +28,12 @@ export function resultOf({ state, finding, fault }: Pick<CheckupRow, 'state' | '
   return tone === undefined ? { kind: 'note', text } : signed(tone, text)
 }
 
-const TONES: Partial<Record<RowState, Tone>> = { survived: 'good', 'single-point': 'weak', unknown: 'open' }
+const TONES: Partial<Record<RowState, Tone>> = {
+  survived: 'good',
+  'single-point': 'weak',
+  unknown: 'open',
+  unverified: 'open',
+}
 
 /** Returns what users would notice in an experiment, and the settings that were seen to prevent it. */
 export function noticedOf({ findings, sentence }: CheckupRow): string {

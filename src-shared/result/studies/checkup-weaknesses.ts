@@ -1,7 +1,9 @@
 /** The weaknesses on the first page of a check-up: the headline, a section for each, and the lines that accept them. */
 import { grammar, texts } from '../../languages'
+import { message } from '../../languages/message'
 import { translated } from '../../languages/translated'
 import { editDistance } from '../../plan/reading/nearest'
+import { blindSpotAdvice, tellWithBlindSpots } from '../../run/blind-spots'
 import { type Checkup, type CheckupRow, isJudged, isSevere, isWeakness } from '../../run/studies/checkup'
 import type { Weakness } from '../../run/studies/weaknesses'
 import { isFileReference } from '../../system/in-plan'
@@ -50,6 +52,7 @@ export function verdictOf(checkup: Checkup): Block {
   const [unconfirmed, accepted] = [open.length - confirmed.length, all.length - open.length]
   const [worst] = confirmed
   const sentence = grammar.sentences([
+    ...(worst ? [] : blindSpotsIn(checkup)),
     ...(worst ? [say.summary.worst(translated(worst.title), confirmed.length), openingOf(worst, checkup)] : []),
     ...(unconfirmed > 0 ? [(worst ? say.summary.unconfirmed : say.summary.noneConfirmed)(unconfirmed)] : []),
     ...(accepted > 0 ? [say.summary.accepted(accepted)] : []),
@@ -63,7 +66,18 @@ export function verdictOf(checkup: Checkup): Block {
   if (!checkup.weaknesses && checkup.rows.some(isWeakness)) return verdictBlock('weak', page.headlines.passed, sentence)
   if (unconfirmed > 0) return verdictBlock('weak', say.summary.unconfirmedOnly, sentence)
   if (checkup.left_out) return verdictBlock('open', say.summary.soFar, sentence)
+  if (checkup.blind_spots) return verdictBlock('weak', say.summary.partlyJudged, sentence)
   return verdictBlock('good', accepted > 0 ? say.summary.onlyAccepted : page.noFindings, sentence)
+}
+
+/** Further blind spots stand with what was not examined. */
+export const BLIND_SPOTS_MAX = 3
+
+function blindSpotsIn({ blind_spots: all = [] }: Checkup): string[] {
+  const more = all.length > BLIND_SPOTS_MAX ? [message.blindSpots.more(all.length - BLIND_SPOTS_MAX)] : []
+  return all.length === 0
+    ? []
+    : [translated(tellWithBlindSpots({ blind_spots: all.slice(0, BLIND_SPOTS_MAX) }, more, true))]
 }
 
 /** The symptom of a missing recovery names neither the requests nor their error, but its evidence does. */
@@ -78,10 +92,13 @@ export function overviewOf(checkup: Checkup): Block[] {
   const all = weaknessesOf(checkup)
   const tally = [checkup.summary, ...loweredLoad(checkup.warm_up)].map((text) => translated(text))
   const next = adviceFor(checkup)
+  // Without a weakness to name, the headline has begun with the blind spots.
+  const hasNews = all.some(({ confirmed, accepted }) => confirmed && accepted === undefined)
   const rows = all.slice(0, LISTED_MAX).map((one, i) => [String(i + 1), symptomOf(one), translated(one.title)])
   return present<Block>([
     mapOf(checkup),
     next !== '' && advice(next),
+    ...(hasNews ? blindSpotsIn(checkup) : []).map(warning),
     ...idleEntries(checkup).map(warning),
     all.length > 1 && table('weaknesses', Object.values(say.summary.columns), rows),
     all.length > LISTED_MAX && note(say.summary.more(all.length - LISTED_MAX)),
@@ -107,16 +124,18 @@ function adviceFor(checkup: Checkup): string {
   const open = weaknessesOf(checkup).filter(({ accepted }) => accepted === undefined)
   const worst = open.find(({ confirmed }) => confirmed)
   if (worst === undefined && checkup.end !== 'COMPLETED') return ''
-  if (worst === undefined)
-    return say.next[
-      open.length > 0 ? 'unconfirmed' : checkup.answer === 'passed' && !checkup.left_out ? 'none' : 'open'
-    ]
+  if (worst === undefined) return open.length > 0 ? say.next.unconfirmed : withoutWeakness(checkup)
   const { remedies } = shownBy(worst, checkup)
   const general = worst.advice === undefined ? [] : [texts.opening.advice.general(translated(worst.advice))]
   return grammar.sentences([
     ...(open.length > 1 ? [say.next.worst] : []),
     ...(remedies.length > 0 ? remedies : general),
   ])
+}
+
+function withoutWeakness(checkup: Checkup): string {
+  const usual = checkup.answer === 'passed' && !checkup.left_out ? say.next.none : say.next.open
+  return translated(blindSpotAdvice(checkup) ?? usual)
 }
 
 /** Returns the experiments that show a weakness, what users noticed in the worst of them, and what was seen to prevent it. */

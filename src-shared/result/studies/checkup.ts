@@ -32,7 +32,14 @@ import {
 } from '../document'
 import { duration } from '../words/numbers'
 import { detailsOf, tableOf } from './checkup-rows'
-import { acceptingSection, overviewOf, type Reach, verdictOf, weaknessSections } from './checkup-weaknesses'
+import {
+  acceptingSection,
+  BLIND_SPOTS_MAX,
+  overviewOf,
+  type Reach,
+  verdictOf,
+  weaknessSections,
+} from './checkup-weaknesses'
 
 const say = texts.checkups.page
 const { summary, matrix: needs, others } = texts.checkupReport
@@ -101,7 +108,12 @@ export const roughTime = (ms: number): string => duration(Math.ceil(ms / 10_000)
 
 const remedyRuns = ({ remedies }: Finding): string[] => remedies.flatMap(({ runs }) => runs)
 
-const TONES: Partial<Record<Reliance, Tone>> = { 'wrong-answers': 'bad', hangs: 'bad', needless: 'weak' }
+const TONES: Partial<Record<Reliance, Tone>> = {
+  'wrong-answers': 'bad',
+  hangs: 'bad',
+  needless: 'weak',
+  unverified: 'open',
+}
 
 /** The matrix of requests and dependencies. */
 function needsOf({ matrix }: Checkup): Section {
@@ -151,8 +163,9 @@ function othersOf(rows: readonly CheckupRow[], checkup: Checkup): Section {
 const limitOf = ({ promises }: Checkup): Block => note(say.limit(duration(promises.within_ms)))
 
 /** Earlier versions recorded only the unused links. */
-function notExaminedIn({ not_examined: gaps, unused_links: unused }: Checkup): Section {
-  const items = gaps?.map(({ sentence }) => translated(sentence)) ?? (unused ? [say.unused(unused)] : [])
+function notExaminedIn({ not_examined: gaps, unused_links: unused, blind_spots: spots = [] }: Checkup): Section {
+  const all = gaps && [...spots.slice(BLIND_SPOTS_MAX), ...gaps]
+  const items = all?.map(({ sentence }) => translated(sentence)) ?? (unused ? [say.unused(unused)] : [])
   return section('not-examined', others.notExamined, [items.length > 0 && list(items)], TITLED)
 }
 

@@ -3,6 +3,7 @@ import { configurationWords, gateWords as say, grammar, repeatWords, texts } fro
 import { message } from '../../languages/message'
 import type { Message } from '../../languages/text'
 import { translated } from '../../languages/translated'
+import { blindSpotAdvice, joinBlindSpots, tellWithBlindSpots, toneWithBlindSpots } from '../../run/blind-spots'
 import { isMost } from '../../run/evidence'
 import type { Gate, GatedExpectation, GatedPlan, GateAnswer } from '../../run/studies/gate'
 import type { FailedPercentile } from '../../run/studies/repeat'
@@ -32,11 +33,16 @@ export function gateSummary(plans: readonly GatedPlan[]): Message {
   const { summary, notCompared } = message.gates
   const unknown = plans.filter(({ not_compared }) => not_compared !== null).map(({ title }) => title)
   const added = plans.flatMap(({ expectations }) => expectations.filter(({ not_compared }) => not_compared)).length
-  return message.grammar.sentences([
+  const news = [
     summary(titlesOf(plans, 'failed'), titlesOf(plans, 'open'), plans.length),
     ...(unknown.length === 0 ? [] : [notCompared.plans(unknown.length === plans.length ? null : unknown)]),
     ...(added === 0 ? [] : [notCompared.expectations(added)]),
-  ])
+  ]
+  return tellWithBlindSpots(
+    joinBlindSpots(plans),
+    news,
+    plans.every(({ answer }) => answer === 'passed'),
+  )
 }
 
 const titlesOf = (plans: readonly GatedPlan[], wanted: GateAnswer): string[] =>
@@ -147,9 +153,13 @@ function openingOf(
   const plot = isTold && runsPlot(model.result, model.tracks)
   // Runs that have held say nothing about a value that is only worse than before.
   const example = isTold && plan!.runs === answer ? exampleOf(model, VERDICTS[answer]) : null
-  const account = example?.account ?? (plan && reasonsOf(plan, plainly)[0]?.text)
+  // The summary has the blind spots, which the account of a run would repeat.
+  const account =
+    (plan?.blind_spots && answer === 'passed' ? undefined : example?.account) ??
+    (plan && reasonsOf(plan, plainly)[0]?.text)
   const isWorse = plan?.expectations.some(({ baseline }) => baseline?.answer === 'worse')
-  const step = example?.advice ?? (answer === 'passed' ? next.gatePassed : isWorse ? next.regression : next.gateOpen)
+  const ifPassed = translated(blindSpotAdvice(joinBlindSpots(plans)) ?? next.gatePassed)
+  const step = example?.advice ?? (answer === 'passed' ? ifPassed : isWorse ? next.regression : next.gateOpen)
   const named = account && (plans.length > 1 && example ? grammar.labelled(translated(plan!.title), account) : account)
   return {
     sentence: grammar.sentences([translated(summary), ...(named ? [named] : [])]),
@@ -196,7 +206,7 @@ export function describeGate(gate: Gate, models: readonly RepeatModel[] = []): D
         [
           section('answer', say.title, [
             verdictBlock(
-              gateTones[answer],
+              toneWithBlindSpots(joinBlindSpots(plans), gateTones[answer]),
               say.headline[answer],
               opening.sentence,
               say.end(plans.length, runs, duration(1_000 * seconds)),

@@ -2,6 +2,7 @@
 import { message } from '../../languages/message'
 import type { Text } from '../../languages/text'
 import { type Condition, conditionOf } from '../../plan/expectations/condition'
+import { joinBlindSpots, tellWithBlindSpots } from '../../run/blind-spots'
 import { countedAnswer, countedVerdict, isDisturbed, isUsable, verdictOfAll } from '../../run/evidence'
 import { failedShareOf } from '../../run/figures/response'
 import type { ExpectationResult, Report } from '../../run/report'
@@ -34,17 +35,20 @@ export function repeatOf({ repeat, title, started, end, seeds, failure }: Header
   const decided = tally.held + tally.not_held
   const expectations = expectationsOf(counted)
   const unusable = counted.find((report) => !isUsable(report))
+  const verdict = verdictOfAll(tally)
+  const misses = expectations
+    .filter(({ missed }) => missed > 0)
+    .map((one) => say.missed(expectationName(one), one.missed))
+  const blindSpots = joinBlindSpots(counted.filter(isUsable))
   const { sha256 } = reports[0]!.plan
   return {
     repeat,
     title,
-    summary: say.summary(
-      tally,
-      expectations.filter(({ missed }) => missed > 0).map((one) => say.missed(expectationName(one), one.missed)),
-    ),
+    summary: tellWithBlindSpots(blindSpots, [say.summary(tally, misses)], verdict === 'HELD'),
+    ...blindSpots,
     started,
     end: end ?? 'CANCELED',
-    verdict: verdictOfAll(tally),
+    verdict,
     valid: counted.length === 0 || counted.some((report) => !isDisturbed(report)),
     usable: counted.filter(isUsable).length,
     problem: failure ?? (unusable ? summaryOf(unusable) : null),

@@ -8,6 +8,7 @@ import { translated } from '../../languages/translated'
 import { valueAt } from '../../plan/editing/edit'
 import { metrics, type MetricUnit } from '../../plan/expectations/metrics'
 import type { Metric } from '../../plan/plan'
+import { toneWithBlindSpots } from '../../run/blind-spots'
 import type { Verdict } from '../../run/report'
 import type { Repeat, RepeatedExpectation, RepeatedRun } from '../../run/studies/repeat'
 import { timeLabel, timeTicks } from '../charts/chart'
@@ -144,7 +145,7 @@ function verdict(result: Repeat, account = translated(result.summary)): Block {
   return {
     kind: 'verdict',
     headline: headline === 'INVALID' ? say.invalidHeadline : say.headline(result),
-    tone: headlineTones[headline],
+    tone: toneWithBlindSpots(result, headlineTones[headline]),
     sign: headlineSigns[headline],
     sentence: account,
     end: say.end(result.runs.length, say.seeds(Math.min(...seeds), Math.max(...seeds))),

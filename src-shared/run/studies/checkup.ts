@@ -1,6 +1,7 @@
 /** The result of a check-up: `checkup.json`, and what the window and the reports are made from. */
 import type { Text } from '../../languages/text'
 import type { CallGraph } from '../../result/maps/call-layers'
+import type { WithBlindSpots } from '../blind-spots'
 import type { WarmUp } from '../records/warm-up'
 import type { RunEnd } from '../report'
 import { type FindingKind, FINDINGS } from './findings'
@@ -57,6 +58,7 @@ export interface TriedRemedy {
  * - `single-point`: requests failed while one node was down, and no other took over.
  * - `nothing-new`: requests failed, and the limits that a milder fault had broken were not judged again.
  * - `unknown`: its runs allow no conclusion.
+ * - `unverified`: users noticed nothing, but the run could not see whether their requests had their effects.
  * - `unavoidable`: requests failed while all nodes were down.
  * - `promised`: requests failed, but no more than the promises allow.
  * - `survived`: requests met the fault, and users didn't notice it.
@@ -69,6 +71,7 @@ const STATES = [
   'single-point',
   'nothing-new',
   'unknown',
+  'unverified',
   'unavoidable',
   'promised',
   'survived',
@@ -80,7 +83,7 @@ export type RowState = (typeof STATES)[number]
 
 /** Whether the row says how the system deals with its fault. */
 export const isJudged = ({ state }: Pick<CheckupRow, 'state'>): boolean =>
-  !['unknown', 'not-exercised', 'waiting', 'not-tried'].includes(state)
+  !['unknown', 'unverified', 'not-exercised', 'waiting', 'not-tried'].includes(state)
 
 /** Whether the row shows something that its owner may want to mend. */
 export const isWeakness = ({ state }: Pick<CheckupRow, 'state'>): boolean =>
@@ -116,7 +119,7 @@ export interface CheckupRow {
 /** failed: a row `isFailing`. passed: no severe finding but accepted ones. open: the evidence for either is missing. */
 export type CheckupAnswer = 'passed' | 'failed' | 'open'
 
-export interface Checkup {
+export interface Checkup extends WithBlindSpots {
   checkup: string
   title: string
   /** with its version */

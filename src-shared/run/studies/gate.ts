@@ -12,6 +12,7 @@ import { RESOLUTION } from '../../plan/variants/run-comparison'
 import { pairedDifferenceOf, pairedNotAboveP, PAIRS_MIN, type Samples } from '../../stats/pairs'
 import { ascending, finite, median } from '../../stats/quantiles'
 import { fewestValues, holm, minus, valuesNeeded } from '../../stats/ranks'
+import { joinBlindSpots } from '../blind-spots'
 import { isDisturbed, isProof, verdictOfMost } from '../evidence'
 import type { Host, Verdict } from '../report'
 import { type FailedPercentile, guardOf, type Repeat, type RepeatedExpectation } from './repeat'
@@ -53,7 +54,7 @@ export interface Gate {
 
 export interface GatedPlan extends Pick<
   Repeat,
-  'repeat' | 'title' | 'end' | 'valid' | 'held' | 'not_held' | 'of' | 'planned' | 'usable'
+  'repeat' | 'title' | 'end' | 'valid' | 'held' | 'not_held' | 'of' | 'planned' | 'usable' | 'blind_spots'
 > {
   /** as on the command line */
   plan: string
@@ -149,6 +150,7 @@ export function gatePlan(
     usable,
     runs,
     problem: result.problem,
+    ...joinBlindSpots([result]),
     guard: stopped[0] ? { runs: stopped.length, when: guardOf(stopped[0].stopped_by)! } : null,
     not_compared: given === null ? 'no baseline' : given === 'not in baseline' ? given : null,
     answer: worst([

@@ -3,6 +3,7 @@
  * runs, and this file decides which of them count.
  */
 import type { Text } from '../../languages/text'
+import type { WithBlindSpots } from '../blind-spots'
 import { countedVerdict, hasViolation, isDisturbed, type RunStatus } from '../evidence'
 import type { ExpectationResult, Report, RunEnd, RunFigures, Tally, Verdict } from '../report'
 
@@ -100,7 +101,7 @@ export interface FailedPercentile {
 }
 
 /** What `run PLAN --repeat N --json` prints. */
-export interface Repeat extends Tally {
+export interface Repeat extends Tally, WithBlindSpots {
   repeat: string
   title: string
   /** the outcome in one sentence */

@@ -94,9 +94,10 @@ export type AppliedAcceptance = Acceptance & { state: 'applied' | 'exceeded' | '
  * - `needless`: it failed, although it doesn't call the service, or got by without it in another fault.
  * - `needed`: it failed, in time.
  * - `optional`: it went on working while calls to the service failed. It may not use the service at all.
+ * - `unverified`: as `optional`, but it writes, and no check shows that its effects exist.
  * - `not-seen`: no judged run tells.
  */
-export type Reliance = 'wrong-answers' | 'hangs' | 'needless' | 'needed' | 'optional' | 'not-seen'
+export type Reliance = 'wrong-answers' | 'hangs' | 'needless' | 'needed' | 'optional' | 'unverified' | 'not-seen'
 
 /** Requests × dependencies, as observed. */
 export interface Matrix {

@@ -122,6 +122,8 @@ export interface Basis {
   faultMs: number
   /** the run without a fault; null = there is none yet */
   control: Report | null
+  /** only a finished search call by call lets it pass */
+  isStrict?: boolean | undefined
 }
 
 /** An experiment whose times are settled. */

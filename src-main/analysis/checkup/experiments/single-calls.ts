@@ -37,7 +37,8 @@ export function onSingleCalls(plan: Plan, { control }: Seen): Experiment[] {
 
 function planText(basis: Basis): string {
   const requests = requestsSent(basis.plan).map(({ name }) => name)
-  const section = { requests, budget: { time: formatDuration(SEARCH.lengthMs(basis)) } }
+  // A strict check-up can't pass with an unfinished search, so it allows the time that `faultline calls` has.
+  const section = { requests, ...(!basis.isStrict && { budget: { time: formatDuration(SEARCH.lengthMs(basis)) } }) }
   return applyEdits(basis.text, [
     ...OF_LOAD.map((key) => (now: string) => removeValue(now, key)),
     (now) => setValue(now, 'title', inLine(texts.callReport.title(basis.description!.name))),

@@ -1,11 +1,13 @@
 /** How each request fares without each service: the matrix of a check-up, and what `promises.needs` may list. */
 import { requestsSent } from '@shared/plan/load/workload'
 import { linkNames } from '@shared/plan/topology/services'
+import type { BlindSpot } from '@shared/run/blind-spots'
 import { isUsable } from '@shared/run/evidence'
 import { endsOf, type RequestImpact } from '@shared/run/figures/impact'
 import type { StudyRun } from '@shared/run/studies/study'
 import type { Matrix, Reliance } from '@shared/run/studies/weaknesses'
 import { needsOf, promisesOf } from '../base-plan'
+import { blindSpotsIn } from '../blind-spots'
 import { type Basis, type Experiment, type ExperimentKind, isPlain, missingIn } from '../experiments/experiment'
 import { missedFor } from '../findings'
 import { duringFault } from '../judged'
@@ -34,6 +36,7 @@ const FAILING_SHARE_MIN = 0.2
 /** What all experiments have shown about requests and the services that they call. */
 export class Observed {
   private readonly sightings: Map<string, Sighting[]>
+  private readonly undelivered: BlindSpot[]
 
   constructor(
     attempts: readonly Attempt[],
@@ -41,6 +44,8 @@ export class Observed {
   ) {
     const all = attempts.filter(({ experiment }) => isPlain(experiment)).flatMap(sightingsOf)
     this.sightings = Map.groupBy(all, ({ impact, experiment }) => `${impact.name} ${missingIn(experiment)}`)
+    const spots = attempts.flatMap(({ runs }) => blindSpotsIn(runs, basis))
+    this.undelivered = spots.filter(({ kind }) => kind === 'undelivered-writes')
   }
 
   of(request: string, service: string): Sighting[] {
@@ -88,7 +93,9 @@ export class Observed {
     const fares = this.of(request, service).map(({ fare }) => fare)
     const isCrowdedOut = fares.includes('late') && this.isBystander(request, service)
     const worst = (['wrong-answers', 'hangs'] as const).find((one) => fares.includes(one))
-    return worst ?? (isCrowdedOut ? 'needless' : this.dependence(request, service))
+    const reliance = worst ?? (isCrowdedOut ? 'needless' : this.dependence(request, service))
+    const isDoubt = ({ names, link }: BlindSpot): boolean => names.includes(request) && endsOf(link!)[1] === service
+    return reliance === 'optional' && this.undelivered.some(isDoubt) ? 'unverified' : reliance
   }
 
   /** Returns undefined for a system without named requests, or without a service that another one calls. */

@@ -9,6 +9,7 @@ import { message } from '@shared/languages/message'
 import type { Text } from '@shared/languages/text'
 import type { CheckVerdict } from '@shared/plan/expectations/plan-check'
 import type { Violation } from '@shared/result/charts/violation-lanes'
+import { type BlindSpot, blindSpotsField, type WithBlindSpots } from '@shared/run/blind-spots'
 import { type HistoryError, readHistory, sortByStart } from '@shared/run/records/history'
 import { groupedByKey, type Operation, type OperationsByKey } from '@shared/run/records/operation'
 import { step, type Value } from './register'
@@ -161,7 +162,7 @@ function unwrittenViolation(
   }
 }
 
-export type HistoryCheck = LinearizabilityResult | { error: HistoryError }
+export type HistoryCheck = (LinearizabilityResult & WithBlindSpots) | { error: HistoryError }
 
 /**
  * Checks the text of a `history.jsonl` file, for `faultline check`.
@@ -179,7 +180,21 @@ export function checkHistory(
   if (error) return { error }
   const byKey = groupedByKey(all)
   for (const operations of byKey.values()) sortByStart(operations)
-  return checkKeys(byKey, { budgetMs, now })
+  return { ...checkKeys(byKey, { budgetMs, now }), ...blindSpotsField(unreadKeys(byKey)) }
+}
+
+const KEYS_NAMED_MAX = 10
+
+/** Any order explains the writes of a key if no answer shows its value. */
+function unreadKeys(keys: OperationsByKey<Operation>): BlindSpot[] {
+  const showsValue = ({ op, prior }: Operation): boolean => op === 'get' || op === 'cas' || prior !== undefined
+  const unread = [...keys].flatMap(([key, operations]) => {
+    const answered = operations.filter(({ outcome }) => outcome === 'ok')
+    return answered.length > 0 && !answered.some(showsValue) ? key : []
+  })
+  if (unread.length === 0) return []
+  const sentence = message.blindSpots.unreadKeys(unread.length, unread[0]!)
+  return [{ kind: 'unchecked-writes', names: unread.slice(0, KEYS_NAMED_MAX), sentence }]
 }
 
 /**

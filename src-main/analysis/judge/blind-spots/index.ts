@@ -1,0 +1,9 @@
+/** Finds what a run with a load could not judge. */
+import { type BlindSpot, blindSpotsField, type WithBlindSpots } from '@shared/run/blind-spots'
+import type { RunRecords } from './records'
+import { unverifiedWrites } from './writes'
+
+const FINDERS: readonly ((records: RunRecords) => BlindSpot[])[] = [unverifiedWrites]
+
+export const blindSpotsOf = (records: RunRecords): WithBlindSpots =>
+  blindSpotsField(FINDERS.flatMap((find) => find(records)))

@@ -1,0 +1,25 @@
+/** What a result could not judge, and how to let it judge that. */
+import type * as en from '../en/blind-spots'
+import { listed } from './grammar'
+
+const declareChecks =
+  '请为每个这样的请求声明一项能找到其效果的检查，写法见 `faultline handbook effects`。不改变任何数据的请求请标上 `read: true`。'
+
+export const blindSpots: typeof en.blindSpots = {
+  notJudged: (sentences) => `有些方面未能判定。${sentences}`,
+  more: (count) => `另有 ${count} 项列在“未检查的内容”中。`,
+  undelivered: (requests, caller, called) =>
+    `${caller} 对 ${called} 的调用失败或没有得到应答时，${listed(requests)} 请求仍被确认，而没有检查能说明它们的效果存在。`,
+  unchecked: (requests, service) =>
+    `没有检查能说明已确认的 ${listed(requests)} 请求的效果在 ${service} 停机之后仍然存在。`,
+  unreadKeys: (keys, example) =>
+    `有 ${keys} 个被写入的键（例如 ${example}）的值没有出现在任何应答中，因此无法发现那里的写入丢失。`,
+  next: {
+    'undelivered-writes': declareChecks,
+    'unchecked-writes': declareChecks,
+    'unseen-effects': '如果这些数据很重要，请为它声明检查，然后运行体检。',
+    'unread-links': '请在体检或计划中对这些链路整体注入故障，并声明对数据的检查。',
+    'inconclusive-search': '请对这个系统运行 `faultline calls`，它会详细说明哪些无法判定。',
+    other: '依赖这个结果之前，请先阅读未能判定的内容。',
+  },
+}
