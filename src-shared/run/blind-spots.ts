@@ -13,15 +13,15 @@ import type { Message, Text } from '../languages/text'
  *
  * - `undelivered-writes`: writes were confirmed while their calls to a service failed.
  * - `unchecked-writes`: nothing has read whether confirmed writes still exist.
- * - `unseen-effects`: call by call could not see what a request leaves, or has left it out because of its name.
  * - `unread-links`: single calls on a link could not be told apart, so none was broken.
+ * - `unseen-effects`: call by call could not see what a request leaves, or has left it out because of its name.
  * - `inconclusive-search`: in a check-up, call by call could not show that there are no further findings.
  */
 export const BLIND_SPOT_KINDS = [
   'undelivered-writes',
   'unchecked-writes',
-  'unseen-effects',
   'unread-links',
+  'unseen-effects',
   'inconclusive-search',
 ] as const
 export type BlindSpotKind = (typeof BLIND_SPOT_KINDS)[number]

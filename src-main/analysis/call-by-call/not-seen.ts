@@ -27,14 +27,16 @@ export function blindSpotsIn({ requests }: Survey, unreadLinks: readonly string[
       .filter((store) => !example.stores.includes(store) && !example.unseen.some((one) => one.store === store)),
   )
   const withoutEffects = requests.filter(({ isRead, footprint }) => !isRead && footprint?.effects.length === 0)
-  const unseen = footprints.flatMap(({ example }) => example.unseen)
+  // The calls that arrive at a service stand for its data.
+  const counted = servicesWithCalls(footprints)
+  const unseen = footprints.flatMap(({ example }) => example.unseen).filter(({ store }) => !counted.includes(store))
   const spot = (kind: BlindSpotKind, names: readonly string[], sentenceOf: (all: string[]) => Text): BlindSpot[] =>
     named(names, sentenceOf).map((sentence) => ({ kind, names: [...new Set(names)], sentence }))
   return [
     ...spot('unread-links', unreadLinks, say.unreadLinks),
     ...spot('unseen-effects', unreadStores, say.unreadStores),
     ...withoutEffects.flatMap(({ name }) => spot('unseen-effects', [name], () => say.noEffects(name))),
-    ...unseen.flatMap(({ store, table, why }) => spot('unseen-effects', [store], () => say.unseen(store, table, why))),
+    ...unseen.flatMap((one) => spot('unseen-effects', [one.store], () => unseenSentence(one))),
     // Only a name says that these don't matter.
     ...spot('unseen-effects', ignoredAs('named', footprints), say.ignored.named),
   ]
@@ -42,16 +44,13 @@ export function blindSpotsIn({ requests }: Survey, unreadLinks: readonly string[
 
 export function notSeenIn(plan: Plan, survey: Survey, attempts: readonly Attempt[], unread: readonly string[]): Text[] {
   const footprints = survey.requests.flatMap(({ footprint }) => footprint ?? [])
-  const leaves = footprints.flatMap(({ effects }) => effects.filter(({ kind }) => kind === 'calls'))
   const reasons = new Set(footprints.flatMap(({ ignored }) => ignored.map(({ why }) => why)))
   const crashed = attempts.flatMap((attempt) => (attempt.kind === 'request' ? attempt.crashed : []))
   const all = [
     ...survey.requests.flatMap((request) => ofRequest(request, plan)),
     ...blindSpotsIn(survey, unread).map(({ sentence }) => sentence),
-    ...named(
-      leaves.map(({ at }) => calleeOf(at)),
-      say.onlyCalls,
-    ),
+    ...named(servicesWithCalls(footprints), say.onlyCalls),
+    ...footprints.flatMap(({ example }) => example.unseen.map(unseenSentence)),
     ...[...reasons].flatMap((why) => named(ignoredAs(why, footprints), say.ignored[why])),
     ...named(crashed, say.crashed),
   ]
@@ -60,6 +59,12 @@ export function notSeenIn(plan: Plan, survey: Survey, attempts: readonly Attempt
 
 const named = (names: readonly string[], sentence: (all: string[]) => Text): Text[] =>
   names.length > 0 ? [sentence([...new Set(names)])] : []
+
+const servicesWithCalls = (footprints: readonly Footprint[]): string[] =>
+  footprints.flatMap(({ effects }) => effects.flatMap(({ kind, at }) => (kind === 'calls' ? calleeOf(at) : [])))
+
+const unseenSentence = ({ store, table, why }: Footprint['example']['unseen'][number]): Text =>
+  message.systems.sentence(say.unseen(store, table, why))
 
 const ignoredAs = (reason: Incidental, footprints: readonly Footprint[]): string[] =>
   footprints

@@ -26,7 +26,7 @@ const found = recorded()
 const nothing = { ...found, findings: [] }
 
 /** @param comesAgain whether the plan of a finding shows it */
-const searched = (search: Effects, comesAgain = true) =>
+const searched = (search: Effects, comesAgain = true, isStrict = false) =>
   checkedUp(
     'ticket-shop',
     (_id, _round, { callByCall }) => {
@@ -40,7 +40,7 @@ const searched = (search: Effects, comesAgain = true) =>
         )
       return { more: { effects: callByCall.faults ? { ...search, findings: search.findings.filter(isOwn) } : search } }
     },
-    { only: ['call-by-call'] },
+    { only: ['call-by-call'], isStrict },
   )
 
 it('each finding is a weakness, which its own plan confirms on a fresh system', async () => {
@@ -98,4 +98,13 @@ it('a search that could see no effect says so', async () => {
   const inconclusive = message.footprints.inconclusive.nothingVisible(['order'])
   const { result } = await searched({ ...nothing, inconclusive })
   expect(result.not_examined!.map(({ sentence }) => sentence).join()).toContain('no effect of order can be seen')
+})
+
+it('an inconclusive search is not survived, and does not pass a strict check-up', async () => {
+  const inconclusive = message.footprints.inconclusive.nothingVisible(['order'])
+  const { result, row, plans } = await searched({ ...nothing, inconclusive }, true, true)
+  expect([row('call-by-call').state, result.answer]).toEqual(['unverified', 'open'])
+  expect(result.blind_spots).toMatchObject([{ kind: 'inconclusive-search' }])
+  expect(plans[1]!.callByCall!.budget.timeMs).toBe(600_000)
+  expect((await searched(nothing, true, true)).result.answer).toBe('passed')
 })
