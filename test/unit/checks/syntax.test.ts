@@ -79,12 +79,22 @@ describe('that an id stays readable', () => {
     expect(implied(REQUESTS)).toEqual(['order-stays'])
   })
 
+  it.each(['authors', 'blocks', 'releases'])(
+    'follows for %s, whose name only contains that of a short-lived thing',
+    (things) => {
+      expect(implied(` { add: { http: POST /${things}, keep: id }, view: "GET /${things}/\${id}" }`)).toEqual([
+        'add-stays',
+      ])
+    },
+  )
+
   it('does not follow if the description says the same', () => {
     expect(implied(REQUESTS, 'mine: { each: order, then: view }')).toEqual([])
   })
 
   it.each([
     ['a session', '{ start: { http: POST /sessions, keep: id }, look: "GET /sessions/${id}" }'],
+    ['a lock', '{ take: { http: POST /fileLocks, keep: id }, look: "GET /fileLocks/${id}" }'],
     ['a token', '{ share: { http: POST /shares, keep: token }, open: "GET /shares/${token}" }'],
     ['a value of a read', '{ list: { http: GET /items, keep: id }, view: "GET /items/${id}" }'],
     [
