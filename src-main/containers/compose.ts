@@ -8,6 +8,7 @@ import type { ResolvedProject } from '@shared/system/compose/resolved'
 import { findOnPath, reasonOf, run } from '../setup/run.mjs'
 import { dockerFolder, environmentFor } from './address'
 import type { Engine } from './engine'
+import { writeProject } from './round-trip'
 
 const say = message.containerEngine
 
@@ -69,10 +70,12 @@ export const askCompose = (
   args: readonly string[],
   env: NodeJS.ProcessEnv,
   cwd?: string,
+  input?: string,
 ): SpawnSyncReturns<string> =>
   // Unlike DOCKER_HOST, the option can't end up among the variables of a project.
   spawnSync(compose.program, ['--host', NO_ENGINE, ...compose.args, ...args], {
     cwd,
+    input,
     env: { ...env, ...NO_REMOTE_FILES },
     timeout: ANSWER_WITHIN_MS,
     maxBuffer: PRINTED_BYTES_MAX,
@@ -110,7 +113,7 @@ export async function runCompose(
   const ended = await run(compose.program, [...compose.args, ...choice, ...args], {
     // Podman builds by itself, where Compose would start a container for BuildKit.
     env: { ...environmentFor(engine.address), ...(engine.name === 'Podman' && { DOCKER_BUILDKIT: '0' }) },
-    input: JSON.stringify(project, (_, value) => (typeof value === 'string' ? value.split('$').join('$$') : value)),
+    input: writeProject(project),
     timeoutMs: COMPOSE_WITHIN_MS,
     ownGroup: true,
     outlastsCtrlC,

@@ -31,6 +31,7 @@ const greeting = z.object({
   Version: z.string(),
   ApiVersion: z.string(),
   MinAPIVersion: z.string().default(API_VERSION),
+  Arch: z.string().nullish(),
   Components: z.array(z.object({ Name: z.string() })).nullish(),
 })
 
@@ -59,15 +60,19 @@ export const isEngineInstalled = (): boolean => ['docker', 'podman'].some((progr
 
 export class Engine {
   readonly endpoint: string
+  readonly version: string
+  /** that of its processor, such as `arm64`; null = it doesn't say */
+  readonly architecture: string | null
 
   private constructor(
     readonly address: EngineAddress,
     readonly name: 'Docker' | 'Podman',
-    readonly version: string,
+    private readonly reported: z.infer<typeof greeting>,
     private readonly http: EngineHttp,
-    private readonly prefix: string,
   ) {
     this.endpoint = address.endpoint
+    this.version = reported.Version
+    this.architecture = reported.Arch || null
   }
 
   /** @throws FaultlineError `missing` if no engine answers there, or if it is too old */
@@ -82,23 +87,32 @@ export class Engine {
     const name = found.Components?.some(({ Name }) => Name.includes('Podman')) ? 'Podman' : 'Docker'
     if (!isAtLeast(found.ApiVersion, API_VERSION))
       throw new FaultlineError('missing', say.tooOld(name, found.Version), say.update)
-    const apiVersion = isAtLeast(API_VERSION, found.MinAPIVersion) ? API_VERSION : found.MinAPIVersion
-    return new Engine(address, name, found.Version, http, `/v${apiVersion}`)
+    return new Engine(address, name, found, http)
+  }
+
+  /** Whether the engine has this version of the API, or a later one. */
+  serves(apiVersion: string): boolean {
+    return isAtLeast(this.reported.ApiVersion, apiVersion)
   }
 
   /**
-   * Makes a call, such as `call('POST', '/containers/ID/kill')`. With a schema, it returns the answer.
+   * Makes a call, such as `call('POST', '/containers/ID/kill')`. With a schema, it returns the answer. `since` is the
+   * version of the API that the call needs, if that is later than 1.41.
    *
    * @throws EngineError for a status from 400 on, an answer that doesn't fit the schema, or none in time
    */
-  call<T = void>(method: Method, path: string, request: Request & { schema?: z.ZodType<T> } = {}): Promise<T> {
+  call<T = void>(
+    method: Method,
+    path: string,
+    request: Request & { schema?: z.ZodType<T>; since?: string } = {},
+  ): Promise<T> {
     const schema = request.schema ?? z.unknown().transform(() => undefined as T)
-    return this.http.send(method, this.prefix + path, request, readerOf(`${method} ${path}`, schema))
+    return this.http.send(method, this.prefix(request.since) + path, request, readerOf(`${method} ${path}`, schema))
   }
 
   /** Resolves when the answer begins. `streams.ts` reads it; destroying it ends the request. @throws EngineError */
   stream(method: Method, path: string, request: Request = {}): Promise<IncomingMessage> {
-    return this.http.send(method, this.prefix + path, request, (response) => response)
+    return this.http.send(method, this.prefix() + path, request, (response) => response)
   }
 
   /**
@@ -120,7 +134,7 @@ export class Engine {
     const schema = z.object({ Id: z.string() })
     const { Id } = await this.call('POST', `/containers/${container}/exec`, { body, schema })
     const start = { body: { Detach: false, Tty: false } }
-    return this.http.send('POST', `${this.prefix}/exec/${Id}/start`, start, ({ socket }) => socket, true)
+    return this.http.send('POST', `${this.prefix()}/exec/${Id}/start`, start, ({ socket }) => socket, true)
   }
 
   /** The same for the main process of a container, which need not have started yet. */
@@ -128,11 +142,16 @@ export class Engine {
     const request = { query: { stream: true, stdin: true, stdout: true, stderr: true } }
     return this.http.send(
       'POST',
-      `${this.prefix}/containers/${container}/attach`,
+      `${this.prefix()}/containers/${container}/attach`,
       request,
       ({ socket }) => socket,
       true,
     )
+  }
+
+  private prefix(apiVersion = API_VERSION): string {
+    const oldest = this.reported.MinAPIVersion
+    return `/v${isAtLeast(apiVersion, oldest) ? apiVersion : oldest}`
   }
 }
 

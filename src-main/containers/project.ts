@@ -10,15 +10,16 @@ import { type ProjectInputs, withoutValues } from '@shared/system/compose/secret
 import { resolveFiles } from '@shared/system/draft/compose/resolve'
 import { SOURCE_BYTES_MAX } from '@shared/system/draft/types'
 import { type OnUse, type Variables, variablesIn } from '@shared/system/draft/variables'
-import { jsonOf } from '@shared/text'
 import { z } from 'zod'
 import { askCompose, findCompose } from './compose'
+import { type PrintedFormat, readProject } from './round-trip'
 
 export type { ResolvedProject }
 
 const say = message.containerEngine
 
 const REMEMBERED_MAX = 16
+const ASKING_SERVICE = 'faultline-variables'
 /** After the place, Compose quotes the text that it can't read in a file of variables, which may be any file. */
 const BAD_VARIABLES = /failed to (?:read|load|parse) (.+?): (?:line (\d+): |Invalid template|unterminated|unexpected)/i
 
@@ -53,7 +54,7 @@ export function resolveWithInputs(
   profiles: readonly string[],
 ): { resolved: ResolvedProject; inputs: ProjectInputs } {
   const paths = files.map((file) => resolve(file))
-  const env = { ...process.env, PWD: dirname(paths[0]!) }
+  const env = environmentOf(paths)
   const key = JSON.stringify([paths, profiles, env])
   let known = remembered.get(key)
   if (!known || [...known.stamps].some(([path, stamp]) => stampOf(path) !== stamp)) {
@@ -66,22 +67,53 @@ export function resolveWithInputs(
   return { resolved: known.result, inputs: known.inputs }
 }
 
-/** Returns Compose's own refusal, since that lasts until a file changes, and throws other failures. */
+/**
+ * Returns variables as Compose has them for a project, from this process or from `.env`; null = it is not set.
+ * `compose config` prints them only in a service's `environment`, so the project gets one more service.
+ *
+ * @throws FaultlineError as `resolveProject`
+ */
+export function projectVariables(
+  files: readonly string[],
+  profiles: readonly string[],
+  names: readonly string[],
+): Record<string, string | null> {
+  const paths = files.map((file) => resolve(file))
+  const asking = JSON.stringify({ services: { [ASKING_SERVICE]: { image: 'none', environment: names } } })
+  const result = configOf(paths, profiles, environmentOf(paths), resolveWithInputs(files, profiles).inputs, asking)
+  if (result instanceof FaultlineError) throw result
+  return result.services[ASKING_SERVICE]!.environment ?? {}
+}
+
+const environmentOf = (paths: readonly string[]) => ({ ...process.env, PWD: dirname(paths[0]!) })
+
+/**
+ * Returns Compose's own refusal, since that lasts until a file changes, and throws other failures.
+ *
+ * @param override the text of one more file. It goes through stdin, since a snap can't read Faultline's data folder
+ */
 function configOf(
   paths: string[],
   profiles: readonly string[],
   env: Variables,
   inputs: ProjectInputs,
+  override?: string,
 ): Remembered['result'] {
-  const choice = [...paths.flatMap((path) => ['--file', path]), ...profiles.map((profile) => `--profile=${profile}`)]
+  const files = override === undefined ? paths : [...paths, '-']
+  const choice = [...files.flatMap((path) => ['--file', path]), ...profiles.map((profile) => `--profile=${profile}`)]
   const cwd = stampOf(paths[0]!) === '' ? undefined : dirname(paths[0]!) // Compose says that the file is missing
-  const ended = askCompose(findCompose(), [...choice, 'config', '--format', 'json'], env, cwd)
+  const printAs = (format: PrintedFormat) => ({
+    format,
+    ...askCompose(findCompose(), [...choice, 'config', '--format', format], env, cwd, override),
+  })
+  // Trust and surveys belong to hashes of the JSON. Some valid projects have none, such as one with a key in `build.ssh`.
+  const asJson = printAs('json')
+  const ended = asJson.status === 0 || asJson.status === null ? asJson : printAs('yaml')
   const refusal = (reason: Text) => new FaultlineError('usage', say.invalidProject(paths[0]!, reason))
   if (ended.status === null) throw refusal(ended.error?.message ?? `${ended.signal}`)
   if (/COMPOSE_EXPERIMENTAL_\w+_REMOTE/.test(ended.stderr) && ended.status !== 0)
     return new FaultlineError('usage', say.remoteFiles(paths[0]!), say.copyRemoteFiles)
-  // Compose prints each `$` twice, in keys too.
-  const project = resolvedProject.safeParse(jsonOf(ended.stdout.split('$$').join('$'))).data
+  const project = resolvedProject.safeParse(readProject(ended.stdout, ended.format)).data
   return ended.status === 0 && project ? project : refusal(reasonIn(ended.stderr, inputs))
 }
 

@@ -4,6 +4,7 @@ import { message } from '@shared/languages/message'
 import type { Text } from '@shared/languages/text'
 import { findCompose } from '../containers/compose'
 import { type Engine, findEngine, ignoring, STAND_IN_IMAGE } from '../containers/engine'
+import { emulationWarning, inspectedImage } from '../containers/platforms'
 import type { Check } from './doctor'
 
 const say = message.containerEngine.doctor
@@ -43,9 +44,11 @@ export async function checkContainers(needed: boolean): Promise<{ engine: Check;
 
 /** The first run pulls the image, so it is never a problem if it is missing. */
 async function checkImage(engine: Engine): Promise<Check> {
-  const isThere = (await engine.call('GET', `/images/${STAND_IN_IMAGE}/json`).catch(ignoring(404))) !== null
-  const finding = isThere
-    ? { found: STAND_IN_IMAGE, remedy: null }
+  const image = await engine
+    .call('GET', `/images/${STAND_IN_IMAGE}/json`, { schema: inspectedImage })
+    .catch(ignoring(404))
+  const finding = image
+    ? { found: STAND_IN_IMAGE, remedy: emulationWarning(engine, image) }
     : { found: null, remedy: say.pulled(STAND_IN_IMAGE) }
   return { name: say.image, ok: true, problem: null, needed: false, ...finding }
 }

@@ -28,7 +28,7 @@ import { forgetImages, provideImages } from '../../src-main/engine/systems/descr
 import { LabProject } from '../../src-main/engine/systems/described/containers/lab-project'
 import { descriptionFor } from '../../src-main/engine/systems/described/loading/located'
 import { BASE_IMAGE } from '../container-engine/images.mjs'
-import { folderWith, newFolder } from '../folder'
+import { folderWith } from '../folder'
 import { namesWith, newLabId, removeImagesOf, startContainer } from './things'
 
 const engine = await findEngine()
@@ -49,7 +49,7 @@ function projectWith(compose: string, files: Record<string, string> = {}, choice
 }
 
 function create({ configured }: ReturnType<typeof projectWith>): Promise<LabProject> {
-  const lab = { id: newLabId(engine), dir: newFolder(), usesEngine() {} }
+  const lab = { id: newLabId(engine), usesEngine() {} }
   return LabProject.create({ lab }, engine, configured(), scenesOf(configured()))
 }
 
@@ -133,6 +133,43 @@ describe('mounted paths', () => {
     expect(await run(project, 'reader')).toEqual(['not copied', 'changed', 'pid'])
   })
 
+  it('that are files or parts are subpaths of a volume where that works, and arrive on an engine that ignores subpaths', async () => {
+    const written = projectWith(
+      `services:
+  web:
+    image: BASE
+    volumes: ["./site:/site", "./site/www:/www", "./group:/etc/group"]
+    configs: [{ source: inline, target: /inline }]
+    command: [sh, -c, "echo new > /www/index; cat /site/www/index /etc/group /inline"]
+configs: { inline: { content: written } }
+`,
+      { 'site/www/index': 'old', group: 'mine:x:5:\n' },
+    )
+    const hasSubpaths = engine.name === 'Docker' && engine.serves('1.45')
+    const serves = vi.spyOn(engine, 'serves').mockReturnValue(true)
+    onTestFinished(() => serves.mockRestore())
+    const project = await create(written)
+    expect(await run(project, 'web')).toEqual(['new', 'mine:x:5:', 'written'])
+    const { Mounts } = await engine.call('GET', `/containers/${project.containerOf('web')}/json`, { schema: z.any() })
+    if (hasSubpaths) expect(Mounts.map(({ Type }) => Type)).toEqual(['volume', 'volume', 'volume'])
+  })
+
+  it('that are private belong to the container’s user, if the engine’s mounts have no owners', async () => {
+    const reading = (file: string) => `volumes: ["./${file}:/key"], command: [stat, -c, "%u %a", /key]`
+    const written = projectWith(
+      `services:
+  named: { build: ., ${reading('one')} }
+  numbered: { image: BASE, user: "1234:5", ${reading('two')} }
+`,
+      { Dockerfile: `FROM ${BASE_IMAGE}\nUSER node\n`, one: '', two: '' },
+    )
+    for (const file of ['one', 'two']) chmodSync(join(written.folder, file), 0o600)
+    await provideImages(written.configured(), { onProgress: () => {} })
+    const platform = vi.spyOn(process, 'platform', 'get').mockReturnValue('darwin')
+    const project = await create(written).finally(() => platform.mockRestore())
+    expect([await run(project, 'named'), await run(project, 'numbered')]).toEqual([['1000 600'], ['1234 600']])
+  })
+
   it('that are too large are refused, and the remedy names the largest part', async () => {
     const written = projectWith('services: { web: { image: BASE, volumes: [".:/app"] } }')
     mkdirSync(join(written.folder, 'dumps'))
@@ -170,6 +207,7 @@ it('a container has its variables, configs and secrets, can bind to its names, a
     image: BASE
     command: [sleep, "60"]
     stop_signal: SIGINT
+    ulimits: { core: 0 }
     stop_grace_period: 3s
     deploy: { restart_policy: { condition: on-failure, max_attempts: 2 } }
     post_start: [{ command: [sh, -c, "sleep 0.2; echo $$CODE > /code"], environment: { CODE: 7 } }]
@@ -251,7 +289,7 @@ describe('images', () => {
   it('that the engine has for another platform are not replaced', async () => {
     const { configured } = projectWith('services: { web: { image: BASE, platform: linux/s390x } }')
     const { DriverStatus } = await engine.call('GET', '/info', { schema: z.any() })
-    if (!String(DriverStatus).includes('containerd'))
+    if (engine.serves('1.47') || !String(DriverStatus).includes('containerd'))
       await expect(provideImages(configured(), quietly)).rejects.toThrow('the project asks for s390x')
   })
 

@@ -106,6 +106,7 @@ describe('a stand-in', () => {
     const { HostConfig, Mounts, NetworkSettings, Config } = await inspectStandIn('vault')
     expect([HostConfig.ReadonlyRootfs, Config.User, Mounts]).toEqual([true, '65534:65534', []])
     expect(HostConfig.CapDrop).not.toEqual([])
+    expect(`${HostConfig.SecurityOpt}`).not.toContain('no-new-privileges') // Ubuntu's snap would not start it
     expect(Object.values(NetworkSettings.Ports).flat()).toMatchObject([{ HostIp: '127.0.0.1' }])
   })
 

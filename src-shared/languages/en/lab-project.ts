@@ -9,6 +9,8 @@ export const labProject = {
   otherPlatform: (image: string, found: string, wanted: string) =>
     `The engine has ${image} for ${found}, and the project asks for ${wanted}. A pull would replace your image, so Faultline leaves that to you.`,
   pullPlatform: (image: string, platform: string) => `Run \`docker pull --platform ${platform} ${image}\`.`,
+  emulated: (image: string, found: string, own: string) =>
+    `The engine runs on ${own}, but has ${image} only for ${found}. Faultline's own containers then need emulation, which slows down every link. Run \`docker pull --platform linux/${own} ${image}\`, or set FAULTLINE_STAND_IN_IMAGE to another image with Node.`,
   builtOnOthers: (services: readonly string[]) =>
     `Other images are built on the image of ${listed(services)}. The lab doesn't move your tags, so for that it needs Docker with buildx, and Compose 2.33 or later. Without them, use stages of one Dockerfile.`,
   otherStandInImage: (image: string) =>

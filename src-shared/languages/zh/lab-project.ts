@@ -9,6 +9,8 @@ export const labProject: typeof en.labProject = {
   otherPlatform: (image, found, wanted) =>
     `容器引擎中的 ${image} 是 ${found} 平台的，而项目要求 ${wanted}。拉取会替换你的镜像，因此 Faultline 不会自动拉取。`,
   pullPlatform: (image, platform) => `请运行 \`docker pull --platform ${platform} ${image}\`。`,
+  emulated: (image, found, own) =>
+    `容器引擎运行在 ${own} 上，但其中的 ${image} 只有 ${found} 版本。Faultline 自己的容器因此需要模拟运行，每条链路都会变慢。请运行 \`docker pull --platform linux/${own} ${image}\`，或把 FAULTLINE_STAND_IN_IMAGE 设为其他带 Node 的镜像。`,
   builtOnOthers: (services) =>
     `有其他镜像基于 ${listed(services)} 的镜像构建。实验室不会改动你的标签，因此这需要带 buildx 的 Docker，以及 Compose 2.33 或更高版本。否则请改用同一个 Dockerfile 的多个阶段。`,
   otherStandInImage: (image) =>

@@ -79,8 +79,9 @@ export const keysThatAre = (treatment: Treatment, service: ResolvedService): [ke
 export const isKnownKey = (key: string): boolean => Object.hasOwn(RULES, key)
 
 function treatmentOf(key: string, value: unknown): Treatment {
-  if (key.startsWith('x-') || value === null || value === undefined || value === false) return 'dropped'
+  if (key.startsWith('x-') || value === null || value === undefined) return 'dropped'
   const rule = isKnownKey(key) ? RULES[key]! : 'refused'
+  if (value === false) return rule === 'kept' ? rule : 'dropped' // `init: false` overrides the engine's default
   return typeof rule === 'function' ? rule(value) : rule
 }
 

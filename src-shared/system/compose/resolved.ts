@@ -16,6 +16,7 @@ export interface ResolvedService {
   build?: { labels?: Record<string, string>; additional_contexts?: Record<string, string>; [key: string]: unknown }
   platform?: string
   pull_policy?: string
+  user?: string
   /** null = the variable has no value */
   environment?: Record<string, string | null>
   labels?: Record<string, string>

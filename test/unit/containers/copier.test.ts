@@ -1,7 +1,7 @@
 /** The program that copies mounted paths, and the look at them that comes first. */
 import { execFileSync } from 'node:child_process'
 import { once } from 'node:events'
-import { chmodSync, readFileSync, statSync } from 'node:fs'
+import { chmodSync, chownSync, readdirSync, readFileSync, statSync } from 'node:fs'
 import { createServer } from 'node:net'
 import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
@@ -10,12 +10,53 @@ import { folderWith, newFolder } from '../../folder'
 
 declare const COPIER_SCRIPT: string
 
-function copy(from: string, { isForAnyUser = false, mounted = ['.'] } = {}): string {
+const isRoot = process.getuid!() === 0
+
+/** Returns the outcome. @param before code that runs before the program */
+function runCopier(from: string, to: string, { isForAnyUser = false, mounted = ['.'], users = [] }, before = '') {
+  const copies = [{ path: from, from, to, empty: [], mounted, users }]
+  const order = { copies, bytesMax: 100, filesMax: 100, isForAnyUser, hostUid: 501 }
+  return JSON.parse(`${execFileSync(process.execPath, ['-e', before + COPIER_SCRIPT, JSON.stringify(order)])}`).outcome
+}
+
+function copy(from: string, options = {}): string {
   const to = join(newFolder(), 'copy')
-  const order = { copies: [{ path: from, from, to, empty: [], mounted }], bytesMax: 100, filesMax: 100, isForAnyUser }
-  execFileSync(process.execPath, ['-e', COPIER_SCRIPT, JSON.stringify(order)])
+  expect(runCopier(from, to, options)).toBe('copied')
   return to
 }
+
+// Only root can act as another user, or give a file away.
+it.skipIf(!isRoot)('the copier notices an engine that shows files as those of their reader, and copies nothing', () => {
+  const [from, to] = [folderWith({ key: '' }), newFolder()]
+  const asReaders = `{ const { statSync } = fs; fs.statSync = (path) => ({ ...statSync(path), uid: process.geteuid() }) };`
+  expect([runCopier(from, to, {}, asReaders), readdirSync(to)]).toEqual(['owned-by-reader', []])
+})
+
+it.skipIf(!isRoot)('a private file goes to the user of the nearest mount, and is opened only for several', () => {
+  const owners = { key: 0, mine: 501, theirs: 999, 'pg/base': 0, pgpass: 0, 'both/key': 0 }
+  const from = folderWith(Object.fromEntries(Object.keys(owners).map((path) => [path, ''])))
+  for (const [path, uid] of Object.entries(owners)) {
+    chownSync(join(from, path), uid, 0)
+    chmodSync(join(from, path), 0o600)
+  }
+  const users = Object.entries({ 1000: '.', 1001: 'pg', 1002: 'both', 1003: 'both' }).map(([uid, below]) => ({
+    below,
+    uid: Number(uid),
+  }))
+  const attributesIn = (folder: string) =>
+    Object.keys(owners)
+      .map((path) => statSync(join(folder, path)))
+      .map(({ uid, mode }) => `${uid} ${(mode & 0o777).toString(8)}`)
+  expect(attributesIn(copy(from, { isForAnyUser: true, users }))).toEqual([
+    '1000 600',
+    '1000 600',
+    '999 600',
+    '1001 600',
+    '1000 600',
+    '1002 666',
+  ])
+  expect(attributesIn(copy(from, { users }))).toEqual(attributesIn(from))
+})
 
 it('a copy for any user is writable for all, except what is private or must not be', () => {
   const from = folderWith({ 'src/app.js': '', 'pg/PG_VERSION': '', 'my.cnf': '' })

@@ -29,6 +29,7 @@ function generated(services: Record<string, ResolvedService>): ResolvedService[]
     networks: { default: 'lab_default', back: 'lab_back' },
     volumes: {},
     copies: new Map(),
+    usesSubpaths: false,
   }
   return Object.values(generatedProject(project, nodes, prepared).services)
 }
@@ -58,6 +59,10 @@ describe('the keys of a service', () => {
   ])('%j is passed on, and the trust question names it', (service) => {
     expect(keysThatAre('asked', service)).toEqual(Object.entries(service))
     expect(generated({ web: service })[0]).toMatchObject(service)
+  })
+
+  it('that switch off a default of the engine are passed on', () => {
+    expect(generated({ web: { init: false } })[0]).toMatchObject({ init: false })
   })
 
   it('that give no access are not asked about', () => {
@@ -166,6 +171,12 @@ describe('the images', () => {
     expect(planImages(shop({ web: { image: 'shop/web', build } }), ['web'], marks).built).toEqual({
       web: { image: 'lab:web', build: { context: '/p', target: 'dev', labels: marks.labels } },
     })
+  })
+
+  it('are built for the only platform that the build names, and otherwise for the engine’s', () => {
+    const builtFor = (...platforms: string[]) =>
+      planImages(shop({ web: { build: { platforms } } }), ['web'], marks).built['web']!.build!['platforms']
+    expect([builtFor('linux/amd64'), builtFor('linux/amd64', 'linux/arm64')]).toEqual([['linux/amd64'], undefined])
   })
 
   it('are built on the lab’s build of another service that their Dockerfile names', () => {

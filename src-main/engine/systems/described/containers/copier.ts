@@ -7,16 +7,29 @@ import type { Copy } from '@shared/system/compose/mounts'
 
 export interface CopyOrder {
   /** `from` is the user's path, mounted read-only, and `to` is in a new volume */
-  copies: (Pick<Copy, 'path' | 'empty' | 'mounted'> & { from: string; to: string })[]
+  copies: (Pick<Copy, 'path' | 'empty' | 'mounted'> & { from: string; to: string; users: CopyUser[] })[]
   bytesMax: number
   filesMax: number
-  /** the owners of the originals mean nothing, so every user may write what every user may read */
+  /**
+   * The engine shows mounted files as those of whoever reads them, which a volume can't do. So they go to the `users`,
+   * and every user may write what every user may read.
+   */
   isForAnyUser: boolean
+  /** that of the person whose files these are */
+  hostUid: number
+}
+
+/** A container that doesn't run as root, and the part of a copy that it mounts. */
+export interface CopyUser {
+  below: string
+  uid: number
 }
 
 /** The last line that it prints. `copy` is an index, and `below` is relative to that copy's path. */
 export type CopyReport =
   | { outcome: 'copied'; files: number; bytes: number }
+  /** nothing was copied, because the order has to be for any user */
+  | { outcome: 'owned-by-reader' }
   | { outcome: 'too-large'; copy: number; below: string }
   | { outcome: 'failed'; copy: number; below: string; code: string }
 
@@ -28,12 +41,16 @@ interface Entry {
   size: number
 }
 
+/** No image or computer is likely to have this user. */
+const STRANGER = 54_321
+
 const fs = process.getBuiltinModule('node:fs')
 // All paths are read as Latin-1, which keeps the bytes of any name.
 const order = JSON.parse(Buffer.from(process.argv[1]!).toString('latin1')) as CopyOrder
 const entries: Entry[] = []
 let bytes = 0
 
+if (!order.isForAnyUser && order.copies.some(({ from }) => isOwnedByReader(from))) end({ outcome: 'owned-by-reader' })
 // All is listed first, so that too much is refused before anything is written.
 for (const [copy, { from }] of order.copies.entries()) if (fs.existsSync(from)) list(copy, '.', false)
 for (const entry of entries) attempt(entry, () => create(entry))
@@ -45,6 +62,18 @@ for (const [copy, { mounted }] of order.copies.entries())
 // A folder gets its time after its content.
 for (const entry of entries.toReversed()) attempt(entry, () => keepAttributes(entry))
 end({ outcome: 'copied', files: entries.length, bytes })
+
+function isOwnedByReader(path: string): boolean {
+  const own = process.geteuid!()
+  try {
+    process.seteuid!(STRANGER)
+    return fs.statSync(path).uid === STRANGER
+  } catch {
+    return false // the path is missing, or a rootless engine doesn't have that user
+  } finally {
+    process.seteuid!(own)
+  }
+}
 
 function list(copy: number, below: string, isInEmpty: boolean): void {
   const { empty, mounted } = order.copies[copy]!
@@ -59,7 +88,7 @@ function list(copy: number, below: string, isInEmpty: boolean): void {
     entries.push({ copy, below, stats, size })
     bytes += size
     if (bytes > order.bytesMax || entries.length > order.filesMax) end({ outcome: 'too-large', ...largestPart() })
-    const inside = below === '.' ? '' : `${below}/`
+    const inside = prefixOf(below)
     if (!stats.isDirectory() || (isEmpty && !mounted.some((path) => path !== '.' && path.startsWith(inside)))) return
     for (const name of fs.readdirSync(source, 'latin1')) list(copy, inside + name, isEmpty)
   })
@@ -77,7 +106,7 @@ function keepAttributes(entry: Entry): void {
   const { stats } = entry
   const target = pathOf('to', entry)
   try {
-    fs.lchownSync(target, stats.uid, stats.gid)
+    fs.lchownSync(target, ownersOf(entry)[0] ?? stats.uid, stats.gid)
   } catch (error) {
     if (codeOf(error) !== 'EINVAL') throw error // a rootless engine can't name every owner
   }
@@ -85,8 +114,25 @@ function keepAttributes(entry: Entry): void {
   fs.lutimesSync(target, stats.atimeMs / 1000, stats.mtimeMs / 1000)
 }
 
-/** Programs refuse private files that others can use: PostgreSQL its folder, and many a key. MySQL skips such settings. */
-function modeOf({ copy, below, stats }: Entry): number {
+/**
+ * Returns the users that would see an entry as their own: those of the nearest mount around it. An owner that a container
+ * has set, as a database does, stays.
+ */
+function ownersOf({ copy, below, stats }: Entry): number[] {
+  if (!order.isForAnyUser || ![0, STRANGER, order.hostUid].includes(stats.uid)) return []
+  const around = order.copies[copy]!.users.filter((user) => `${below}/`.startsWith(prefixOf(user.below)))
+  const nearest = Math.max(...around.map((user) => prefixOf(user.below).length))
+  return [...new Set(around.filter((user) => prefixOf(user.below).length === nearest).map(({ uid }) => uid))]
+}
+
+/**
+ * Programs refuse private files that others can use: PostgreSQL its folder, and many a key. So these stay private, unless
+ * several users need them. MySQL skips settings that all can write.
+ */
+function modeOf(entry: Entry): number {
+  const { copy, below, stats } = entry
+  const ofOwner = (stats.mode & 0o700) >> 6
+  if ((stats.mode & 0o004) === 0 && ownersOf(entry).length > 1) return stats.mode | (ofOwner * 0o011)
   const isPublic = (stats.mode & 0o004) !== 0 && !(below === '.' ? order.copies[copy]!.path : below).endsWith('.cnf')
   return order.isForAnyUser && isPublic && stats.mode & 0o200 ? stats.mode | 0o022 : stats.mode
 }
@@ -117,6 +163,11 @@ function attempt({ copy, below }: Pick<Entry, 'copy' | 'below'>, act: () => void
 function pathOf(side: 'from' | 'to', { copy, below }: Pick<Entry, 'copy' | 'below'>): Buffer {
   const root = order.copies[copy]![side]
   return Buffer.from(below === '.' ? root : `${root}/${below}`, 'latin1')
+}
+
+/** Returns what the paths inside a folder begin with. */
+function prefixOf(below: string): string {
+  return below === '.' ? '' : `${below}/`
 }
 
 function codeOf(error: unknown): string {

@@ -8,7 +8,7 @@ import { type Copy, fillsVolume } from '@shared/system/compose/mounts'
 import { jsonOf } from '@shared/text'
 import { z } from 'zod'
 import { type Engine, STAND_IN_IMAGE } from '../../../../containers/engine'
-import type { CopyOrder, CopyReport } from './copier'
+import type { CopyOrder, CopyReport, CopyUser } from './copier'
 import { KEEP_AWAY, type PlacedCopy } from './generated-project'
 
 /** `copier.ts`, bundled by `mainConstants` */
@@ -22,7 +22,7 @@ export const COPIED_FILES_MAX = 200_000
 
 const COPIED_WITHIN_MS = 15 * 60_000
 /** A volume is a folder, so it holds a copied file under this name. */
-const FILE = '/file'
+const FILE = 'file'
 
 export interface CreatedVolume {
   Name: string
@@ -36,6 +36,8 @@ export interface CopyOptions {
   written(path: string): string
   /** returns what helps if this path of a copy can't be copied */
   remedyFor(path: string, copy: Copy): Message
+  /** It is called only for an engine that shows mounted files as those of whoever reads them. */
+  findUsers(): Promise<ReadonlyMap<Copy, CopyUser[]>>
   signal: AbortSignal | undefined
 }
 
@@ -48,8 +50,11 @@ export async function makeCopies(
   if (copies.length === 0) return new Map()
   const volumes: CreatedVolume[] = []
   for (const i of copies.keys()) volumes.push(await options.createVolume(`copy-${i + 1}`))
-  const report = await runCopier(engine, copies, volumes, options)
-  if (report.outcome !== 'copied') {
+  // On macOS, each engine is in a virtual machine, whose shared files have no reliable owner. Elsewhere the copier looks.
+  let report = process.platform === 'darwin' ? null : await runCopier(engine, copies, volumes, null, options)
+  if (report === null || report.outcome === 'owned-by-reader')
+    report = await runCopier(engine, copies, volumes, await options.findUsers(), options)
+  if ('copy' in report) {
     const copy = copies[report.copy]!
     const part = join(copy.path, report.below)
     const path = options.written(part)
@@ -60,24 +65,34 @@ export async function makeCopies(
     throw new FaultlineError('usage', problem, options.remedyFor(part, copy))
   }
   return new Map(
-    copies.map((copy, i) => [copy, { volume: volumes[i]!.Name, path: placeIn(volumes[i]!.Mountpoint, copy) }]),
+    copies.map((copy, i) => [
+      copy,
+      { volume: volumes[i]!.Name, mountpoint: volumes[i]!.Mountpoint, path: placeOf(copy) },
+    ]),
   )
 }
 
-const placeIn = (folder: string, copy: Copy): string => (fillsVolume(copy) ? folder : folder + FILE)
+const placeOf = (copy: Copy): string => (fillsVolume(copy) ? '.' : FILE)
 
+/** @param users null = the copies keep their owners */
 async function runCopier(
   engine: Engine,
   copies: readonly Copy[],
   volumes: readonly CreatedVolume[],
+  users: ReadonlyMap<Copy, CopyUser[]> | null,
   { labels, signal }: CopyOptions,
 ): Promise<CopyReport> {
   const order: CopyOrder = {
-    copies: copies.map((copy, i) => ({ ...copy, from: `/from/${i}`, to: placeIn(`/to/${i}`, copy) })),
+    copies: copies.map((copy, i) => ({
+      ...copy,
+      from: `/from/${i}`,
+      to: join(`/to/${i}`, placeOf(copy)),
+      users: users?.get(copy) ?? [],
+    })),
     bytesMax: COPIED_BYTES_MAX,
     filesMax: COPIED_FILES_MAX,
-    // There the engine is in a virtual machine, which shows shared files as those of whoever reads them.
-    isForAnyUser: process.platform === 'darwin',
+    isForAnyUser: users !== null,
+    hostUid: process.getuid?.() ?? 0,
   }
   const mounts = copies.flatMap(({ path, kind }, i) => [
     ...(kind === 'missing' ? [] : [{ Type: 'bind', Source: path, Target: `/from/${i}`, ReadOnly: true }]),

@@ -2,8 +2,9 @@
  * Turns the user's project into the lab's, which has one service for each node. Of the user's keys it takes only those
  * that `isolation.ts` keeps, so a key that nobody has thought about never reaches the engine.
  */
+import { join } from 'node:path'
 import { keysThatAre, ownerOf } from '@shared/system/compose/isolation'
-import { type Copy, fillsVolume, type Mount, type Mounts, reachesEngine } from '@shared/system/compose/mounts'
+import { type Copy, type Mount, type Mounts, reachesEngine } from '@shared/system/compose/mounts'
 import { hostNamesOf, networkKeysOf } from '@shared/system/compose/networks'
 import type { FileUse, ResolvedMount, ResolvedProject, ResolvedService } from '@shared/system/compose/resolved'
 
@@ -27,11 +28,15 @@ export interface Prepared {
   networks: Record<string, string>
   volumes: Record<string, string>
   copies: ReadonlyMap<Copy, PlacedCopy>
+  /** false = a part of a volume is bound from the volume's place on the engine's computer */
+  usesSubpaths: boolean
 }
 
 export interface PlacedCopy {
   volume: string
-  /** where the copied folder or file is on the engine's computer */
+  /** where the volume is on the engine's computer */
+  mountpoint: string
+  /** of the copied folder or file in the volume; `.` = all of it */
   path: string
 }
 
@@ -126,7 +131,7 @@ function networkingOf(project: ResolvedProject, key: string, prepared: Prepared)
   }
 }
 
-function volumeOf(mount: Mount, { volumes, copies }: Prepared): ResolvedMount {
+function volumeOf(mount: Mount, { volumes, copies, usesSubpaths }: Prepared): ResolvedMount {
   const { written } = mount
   const { target, read_only = false } = written
   switch (mount.kind) {
@@ -142,12 +147,11 @@ function volumeOf(mount: Mount, { volumes, copies }: Prepared): ResolvedMount {
       return { ...written, bind: { ...bind, create_host_path: false } }
     }
     case 'copy': {
-      const { volume, path } = copies.get(mount.copy)!
-      if (mount.below === '.' && fillsVolume(mount.copy))
-        return { type: 'volume', source: volume, target, read_only, volume: { nocopy: true } }
-      // Engines before Docker 26 can't mount a part of a volume.
-      const source = mount.below === '.' ? path : `${path}/${mount.below}`
-      return { type: 'bind', source, target, read_only, bind: { create_host_path: false } }
+      const { volume: source, mountpoint, path } = copies.get(mount.copy)!
+      const subpath = join(path, mount.below)
+      if (subpath === '.') return { type: 'volume', source, target, read_only, volume: { nocopy: true } }
+      if (usesSubpaths) return { type: 'volume', source, target, read_only, volume: { nocopy: true, subpath } }
+      return { type: 'bind', source: join(mountpoint, subpath), target, read_only, bind: { create_host_path: false } }
     }
   }
 }

@@ -37,7 +37,10 @@ export function planImages(project: ResolvedProject, keys: readonly string[], ma
     const { build: written, platform } = project.services[key]!
     const image = `${marks.repository}:${key.replace(/^[.-]/, '_')}`
     if (Object.hasOwn(plan.built, key)) return image
-    const kept = Object.entries(written!).filter(([name]) => BUILD_KEYS.has(name))
+    // A single platform is the one that `compose up` builds for. Of several, it takes the engine's own.
+    const kept = Object.entries(written!).filter(
+      ([name, value]) => BUILD_KEYS.has(name) || (name === 'platforms' && [value].flat().length === 1),
+    )
     const labels = { ...written!.labels, ...marks.labels }
     const contexts = { ...contextsForBases(project, key), ...written!.additional_contexts }
     const own = { labels, ...(Object.keys(contexts).length > 0 && { additional_contexts: contexts }) }

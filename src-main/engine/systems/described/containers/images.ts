@@ -9,6 +9,8 @@ import { z } from 'zod'
 import { type ComposeOptions, runCompose } from '../../../../containers/compose'
 import { type Engine, findEngine, ignoring, STAND_IN_IMAGE } from '../../../../containers/engine'
 import { IMAGE_LABELS, IMAGE_PREFIX } from '../../../../containers/labels'
+import { architectureOf, emulationWarning, inspectedImage, lacksArchitecture } from '../../../../containers/platforms'
+import { projectVariables } from '../../../../containers/project'
 import { identify } from '../../../../janitor/identity'
 import { basesOf, type ImagePlan, planImages } from './image-plan'
 import { type Composing, type UserProject, userProjectOf } from './user-project'
@@ -33,10 +35,9 @@ const PROJECT_LABEL = 'dev.faultline.project'
 const LINE_EVERY_MS = 1_000
 const LINE_CHARS_MAX = 76
 const PRUNED_WITHIN_MS = 120_000
-/** Other names that `platform` may have for them. */
-const ARCHITECTURES: Record<string, string> = { x86_64: 'amd64', 'x86-64': 'amd64', aarch64: 'arm64', i386: '386' }
+const DEFAULT_PLATFORM = 'DOCKER_DEFAULT_PLATFORM'
 
-const image = z.object({ Id: z.string(), RootFS: z.unknown(), Config: z.unknown(), Architecture: z.string() })
+const image = inspectedImage.extend({ RootFS: z.unknown(), Config: z.unknown() })
 
 /** by the engine and the plan */
 const provided = new Map<string, Images>()
@@ -57,8 +58,10 @@ export async function provideImages(configured: Composing, options: ImageOptions
   const plan = planImages(user.project, user.keys, marks)
   const known = hashOf([engine.endpoint, plan])
   if (!provided.has(known)) {
-    await pullMissing(engine, plan, options)
+    await pullMissing(engine, user, plan, options)
     await build(engine, user, plan, id, options)
+    const warning = emulationWarning(engine, await inspect(engine, STAND_IN_IMAGE))
+    if (warning) (options.onProgress ?? toStderr)(warning)
     provided.set(known, await imagesOf(engine, plan))
   }
   return provided.get(known)!
@@ -68,15 +71,25 @@ export async function provideImages(configured: Composing, options: ImageOptions
 export const forgetImages = (): void => provided.clear()
 
 /** An image that is there stays as it is, whatever its `pull_policy` says. Compose pulls, since it has the user's logins. */
-async function pullMissing(engine: Engine, { pulled }: ImagePlan, options: ImageOptions): Promise<void> {
+async function pullMissing(engine: Engine, user: UserProject, { pulled }: ImagePlan, options: ImageOptions) {
   const missing = new Map<string, ResolvedService>()
-  for (const { pull_policy, ...service } of [...Object.values(pulled), { image: STAND_IN_IMAGE }]) {
-    const found = await inspect(engine, service.image!).catch(ignoring(404))
-    if (found) await checkPlatform(engine, service, found.Architecture)
+  const byDefault = defaultPlatformOf(user)
+  for (const { image: name, platform = byDefault, pull_policy } of Object.values(pulled)) {
+    const found = await inspect(engine, name!).catch(ignoring(404))
+    const wanted = architectureOf(platform)
+    // A pull for another platform would move the user's tag, in containerd's store too.
+    if (found && wanted !== null && (await lacksArchitecture(engine, found, wanted))) {
+      const problem = say.otherPlatform(name!, found.Architecture, wanted)
+      throw new FaultlineError('missing', problem, say.pullPlatform(name!, platform))
+    }
     if (found) continue
-    if (pull_policy === 'never') throw new FaultlineError('missing', say.neverPulled(service.image!))
-    missing.set(service.image!, service)
+    if (pull_policy === 'never') throw new FaultlineError('missing', say.neverPulled(name!))
+    missing.set(name!, { image: name!, ...(platform && { platform }) })
   }
+  // The default platform is meant for the user's services. Emulated stand-ins would slow down every link.
+  const own = engine.architecture && { platform: `linux/${engine.architecture}` }
+  if (!missing.has(STAND_IN_IMAGE) && !(await inspect(engine, STAND_IN_IMAGE).catch(ignoring(404))))
+    missing.set(STAND_IN_IMAGE, { image: STAND_IN_IMAGE, ...own })
   if (missing.size === 0) return
   const services = Object.fromEntries([...missing.values()].map((service, i) => [`image-${i + 1}`, service]))
   const remedy = missing.has(STAND_IN_IMAGE) ? say.otherStandInImage(STAND_IN_IMAGE) : null
@@ -85,16 +98,9 @@ async function pullMissing(engine: Engine, { pulled }: ImagePlan, options: Image
   ).catch(asMissing(remedy))
 }
 
-/** @throws FaultlineError if the engine has the image only for another processor, since a pull would move the user's tag */
-async function checkPlatform(engine: Engine, { image: name, platform }: ResolvedService, found: string): Promise<void> {
-  const wanted = platform?.split('/')[1]
-  if (wanted === undefined || (ARCHITECTURES[wanted] ?? wanted) === found) return
-  // In containerd's store, one tag has several platforms, and we are shown only one of them.
-  const { DriverStatus } = await engine.call('GET', '/info', {
-    schema: z.object({ DriverStatus: z.unknown().optional() }),
-  })
-  if (String(DriverStatus).includes('io.containerd.snapshotter')) return
-  throw new FaultlineError('missing', say.otherPlatform(name!, found, wanted), say.pullPlatform(name!, platform!))
+/** Returns the platform of the services that name none; empty = the engine's own. Compose also reads it from `.env`. */
+function defaultPlatformOf({ files, profiles }: UserProject): string {
+  return projectVariables(files, profiles, [DEFAULT_PLATFORM])[DEFAULT_PLATFORM] ?? ''
 }
 
 /** Each image gets a Compose of its own, so that its lines have a name. Images that need each other share one. */
@@ -167,10 +173,12 @@ async function imagesOf(engine: Engine, { names }: ImagePlan): Promise<Images> {
 
 const inspect = (engine: Engine, name: string) => engine.call('GET', `/images/${name}/json`, { schema: image })
 
+const toStderr = (text: Text): void => void process.stderr.write(`${translated(text)}\n`)
+
 /** Shows the title, and then the latest line of `work` once a second. */
 async function withProgress(
   title: Text,
-  { onProgress = (text) => process.stderr.write(`${translated(text)}\n`) }: ImageOptions,
+  { onProgress = toStderr }: ImageOptions,
   work: (onLine: (line: string) => void) => Promise<void>,
 ): Promise<void> {
   let latest = ''

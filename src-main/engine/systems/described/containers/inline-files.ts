@@ -2,19 +2,17 @@
  * Writes the configs and secrets that come from a `content` or a variable into a created container. Compose does that
  * only when it starts a container itself.
  */
-import { writeFileSync } from 'node:fs'
 import { FaultlineError } from '@shared/failure'
 import { message } from '@shared/languages/message'
 import { targetOf } from '@shared/system/compose/mounts'
 import type { FileUse, ResolvedFile, ResolvedProject } from '@shared/system/compose/resolved'
 import type { Engine } from '../../../../containers/engine'
-import { resolveProject } from '../../../../containers/project'
+import { projectVariables } from '../../../../containers/project'
 import { isInline } from './generated-project'
 
 export type InlineFile = FileUse & ResolvedFile & { target: string }
 
 const READABLE_BY_ALL = 0o444
-const ASKING_SERVICE = 'faultline-variables'
 
 export const inlineFilesOf = (project: ResolvedProject, key: string): InlineFile[] =>
   (['configs', 'secrets'] as const).flatMap((kind) =>
@@ -25,21 +23,17 @@ export const inlineFilesOf = (project: ResolvedProject, key: string): InlineFile
   )
 
 /**
- * Returns the values of the variables that these files come from. `compose config` prints them only in a service's
- * `environment`, so it gets one more service.
+ * Returns the values of the variables that these files come from.
  *
- * @param scratch the path for the file with that service, which has no values
  * @throws FaultlineError for a variable that is not set
  */
 export function variablesFor(
   inline: readonly InlineFile[],
   { files, profiles }: { files: readonly string[]; profiles: readonly string[] },
-  scratch: string,
 ): Record<string, string | null> {
   const names = [...new Set(inline.flatMap(({ content, environment }) => (content ? [] : (environment ?? []))))]
   if (names.length === 0) return {}
-  writeFileSync(scratch, JSON.stringify({ services: { [ASKING_SERVICE]: { image: 'none', environment: names } } }))
-  const values = resolveProject([...files, scratch], profiles).services[ASKING_SERVICE]!.environment ?? {}
+  const values = projectVariables(files, profiles, names)
   const unset = names.find((name) => typeof values[name] !== 'string')
   if (unset !== undefined) throw new FaultlineError('usage', message.labProject.unsetVariable(unset))
   return values

@@ -2,12 +2,13 @@
  * The lab's copy of a compose project in the engine: networks, volumes, and a created container for each node and step.
  * All of it is new and has the lab's label, so it can run beside the user's own.
  */
-import { join, relative } from 'node:path'
+import { relative } from 'node:path'
+import { FaultlineError } from '@shared/failure'
 import { message } from '@shared/languages/message'
 import type { Message } from '@shared/languages/text'
 import { contains, type Copy, type Mounts } from '@shared/system/compose/mounts'
 import { hostNamesOf, networkKeysOf } from '@shared/system/compose/networks'
-import type { Hook, ResolvedService } from '@shared/system/compose/resolved'
+import type { Hook, ResolvedProject, ResolvedService } from '@shared/system/compose/resolved'
 import { changedVariablesOf } from '@shared/system/compose/variables'
 import { isContainer, type Service, servicesAndSteps } from '@shared/system/description'
 import type { Scene } from '@shared/system/texts/placeholders'
@@ -16,9 +17,11 @@ import { runCompose } from '../../../../containers/compose'
 import type { Engine } from '../../../../containers/engine'
 import { labelsOf } from '../../../../containers/labels'
 import type { Lab } from '../../../lab'
+import type { CopyUser } from './copier'
 import { type CreatedVolume, makeCopies } from './copies'
-import { generatedProject, type LabNode, NODE_LABEL } from './generated-project'
+import { generatedProject, KEEP_AWAY, type LabNode, NODE_LABEL, type Prepared } from './generated-project'
 import type { HookTime } from './hooks'
+import { uidOf } from './image-users'
 import { provideImages } from './images'
 import { inlineFilesOf, variablesFor, writeInlineFiles } from './inline-files'
 import { refuseNeighbours } from './neighbours'
@@ -41,7 +44,7 @@ export interface ContainerSpec {
   startRemedy: Message | null
 }
 
-type Owner = Pick<Lab, 'id' | 'dir' | 'usesEngine'>
+type Owner = Pick<Lab, 'id' | 'usesEngine'>
 
 const STOP_GRACE_S = 10
 /** Podman reports a stop signal by its number on Linux. */
@@ -55,11 +58,15 @@ const SIGNALS: Record<string, string> = {
   15: 'SIGTERM',
   28: 'SIGWINCH',
 }
+/** The version of the API from which a container can mount a part of a volume (Docker 26). */
+const SUBPATHS_SINCE = '1.45'
 const MTU = 'com.docker.network.driver.mtu'
 
 const created = z.object({ Id: z.string() })
+const mount = z.object({ VolumeOptions: z.object({ Subpath: z.string().nullish() }).nullish() })
 const inspected = z.object({
   Id: z.string(),
+  HostConfig: z.object({ Mounts: z.array(mount).nullish() }),
   Config: z.object({
     Labels: z.record(z.string(), z.string()),
     StopSignal: z.union([z.string(), z.number()]).nullish(),
@@ -207,7 +214,7 @@ export class LabProject {
     await refuseNeighbours(engine, user, mounts)
     const { ids: images } = (await provideImages(this.configured, { signal }))!
     const inline = new Map(user.keys.map((key) => [key, inlineFilesOf(user.project, key)]))
-    const variables = variablesFor([...inline.values()].flat(), user, join(this.lab.dir, 'variables.json'))
+    const variables = variablesFor([...inline.values()].flat(), user)
     this.lab.usesEngine(engine)
     const copies = await makeCopies(engine, mounts.copies, {
       labels,
@@ -215,21 +222,48 @@ export class LabProject {
       createVolume: (name) => this.createVolume(name),
       written: (path) => this.asWritten(path),
       remedyFor: (path, copy) => this.remedyForPart(path, copy),
+      findUsers: () => this.findUsers(images),
     })
     const prepared = { networks: await this.createNetworks(), volumes: await this.createVolumes() }
     signal?.throwIfAborted()
     if (nodes.length === 0) return
-    const generated = generatedProject(user.project, nodes, {
-      name: this.name,
-      labels,
-      images,
-      mounts,
-      copies,
-      ...prepared,
-    })
-    await runCompose(engine, generated, ['create'], { outlastsCtrlC: true, folder: user.folder })
-    await this.findContainers()
+    await this.createContainers({ name: this.name, labels, images, mounts, copies, ...prepared })
     for (const { id, key } of nodes) await writeInlineFiles(engine, this.containerOf(id), inline.get(key)!, variables)
+  }
+
+  /** Returns the users other than root whose containers mount each copy. */
+  private async findUsers(images: Record<string, string>): Promise<Map<Copy, CopyUser[]>> {
+    const users = new Map(this.mounts.copies.map((copy) => [copy, [] as CopyUser[]]))
+    for (const [key, mounts] of Object.entries(this.mounts.services)) {
+      const copied = mounts.filter((one) => one.kind === 'copy')
+      if (copied.length === 0) continue
+      const { user } = this.user.project.services[key]!
+      const uid = await uidOf(this.engine, images[key]!, user, { ...KEEP_AWAY, ...this.labels })
+      if (uid) for (const { copy, below } of copied) users.get(copy)!.push({ below, uid })
+    }
+    return users
+  }
+
+  /**
+   * Mounts the parts of copies as subpaths, if that works. Compose refuses them before 2.26, and Podman may mount the
+   * whole volume without a word. The containers are then created again, with binds into the engine's own folder.
+   */
+  private async createContainers(prepared: Omit<Prepared, 'usesSubpaths'>): Promise<void> {
+    const [withSubpaths, withBinds] = [true, false].map((usesSubpaths) =>
+      generatedProject(this.user.project, this.nodes, { ...prepared, usesSubpaths }),
+    ) as [ResolvedProject, ResolvedProject]
+    const subpaths = countSubpaths(withSubpaths)
+    if (subpaths > countSubpaths(withBinds) && this.engine.serves(SUBPATHS_SINCE)) {
+      const isCreated = await this.createWithCompose(withSubpaths).then(
+        () => true,
+        (error: unknown) => (error instanceof FaultlineError ? false : Promise.reject(error)), // another cause recurs below
+      )
+      const mounts = [...this.containers.values()].flatMap(({ HostConfig }) => HostConfig.Mounts ?? [])
+      if (isCreated && mounts.filter(({ VolumeOptions }) => VolumeOptions?.Subpath).length >= subpaths) return
+      for (const { Id } of await this.listContainers())
+        await this.engine.call('DELETE', `/containers/${Id}`, { query: { v: true } })
+    }
+    await this.createWithCompose(withBinds)
   }
 
   /** Each is a plain bridge with addresses that the engine chooses, also in place of an external one. Returns their names. */
@@ -266,14 +300,22 @@ export class LabProject {
     return this.engine.call('POST', '/volumes/create', { body, schema })
   }
 
-  private async findContainers(): Promise<void> {
+  private listContainers(): Promise<{ Id: string }[]> {
     const query = { all: true, filters: { label: [`com.docker.compose.project=${this.name}`] } }
-    for (const { Id } of await this.engine.call('GET', '/containers/json', { query, schema: z.array(created) })) {
+    return this.engine.call('GET', '/containers/json', { query, schema: z.array(created) })
+  }
+
+  private async createWithCompose(generated: ResolvedProject): Promise<void> {
+    await runCompose(this.engine, generated, ['create'], { outlastsCtrlC: true, folder: this.user.folder })
+    for (const { Id } of await this.listContainers()) {
       const container = await this.engine.call('GET', `/containers/${Id}/json`, { schema: inspected })
       this.containers.set(container.Config.Labels[NODE_LABEL]!, container)
     }
   }
 }
+
+const countSubpaths = ({ services }: ResolvedProject): number =>
+  Object.values(services).flatMap(({ volumes = [] }) => volumes.filter(({ volume }) => volume?.subpath)).length
 
 /** `deploy.restart_policy` comes before `restart`, as in Compose. */
 function restartOf({ restart = 'no', deploy }: ResolvedService): string {

@@ -127,8 +127,7 @@ const containerOn = (network: string, controlPort: number, token: string): objec
   HostConfig: {
     NetworkMode: network,
     PortBindings: { [`${controlPort}/tcp`]: [{ HostIp: '127.0.0.1', HostPort: '' }] },
-    CapDrop: ['ALL'],
-    SecurityOpt: ['no-new-privileges'],
+    CapDrop: ['ALL'], // but not `no-new-privileges`, under which Ubuntu's snap of Docker starts no program
     ReadonlyRootfs: true,
     Sysctls: {
       'net.ipv4.ip_unprivileged_port_start': '0', // for port 80; Docker's default, but not Podman's
