@@ -53,7 +53,8 @@ function onCalls(
   // Without a route, a lost message also hits the statements on the links of its target.
   const hitsStatements = 'abort' in action && route === null && calls.length < links.length
   if (statement !== null || hitsStatements) return say.onlyHttp
-  const { method, segments } = parseRoute(route ?? '/*')
+  const { method, segments, operations } = parseRoute(route ?? '/*')
+  if (operations.length > 0) return say.noOperations
   const path = segments.map((segment) => segment ?? '*').join('/')
   const rule = { target, ...(method && { method }), path, ...action }
   const objects = pods.byService(calls.flatMap(({ to }) => to.nodes)).map(({ service, selected, changed }) => {

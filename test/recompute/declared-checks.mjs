@@ -44,7 +44,8 @@ function ofReadings({ kind, withinMs }, requests, readings) {
 }
 
 function ofCalls({ link, call }, requests, all) {
-  const answered = all.filter((one) => one.link === link && one.request === call && one.isAnswered && one.ns >= 0)
+  const isCall = (name) => name === call || name?.startsWith(`${call} `) // an operation may follow the path
+  const answered = all.filter((one) => one.link === link && isCall(one.request) && one.isAnswered && one.ns >= 0)
   const calls = answered.filter(({ key }, at) => !key || answered.findIndex((one) => one.key === key) === at)
   const steps = [...requests.map((one) => [one.intended_ns, -1]), ...calls.map(({ ns }) => [ns, 1])]
   let [lead, violations] = [0, 0]
@@ -54,13 +55,21 @@ function ofCalls({ link, call }, requests, all) {
 
 /** A row has one list for each field, and each time as the step from the one before. */
 function callsIn(body, loadStartNs) {
-  const { atNs, link, request = [], status = [], lostAnswer = [], keyHash = [] } = JSON.parse(inflateRawSync(body))
+  const {
+    atNs,
+    link,
+    request = [],
+    status = [],
+    error = [],
+    lostAnswer = [],
+    keyHash = [],
+  } = JSON.parse(inflateRawSync(body))
   let ns = -loadStartNs
   return atNs.map((step, at) => ({
     ns: (ns += step),
     link: link[at],
     request: request[at],
     key: keyHash[at],
-    isAnswered: (lostAnswer[at]?.status ?? status[at] ?? NaN) < 400,
+    isAnswered: (lostAnswer[at]?.status ?? status[at] ?? NaN) < 400 && !(lostAnswer[at]?.error ?? error[at]),
   }))
 }

@@ -32,6 +32,8 @@ requests:
     ok: 200
     contains: a
     has: a
+    lacks: a
+    okErrors: a
     keep:
       NAME6: a
       NAME7: { header: a }
@@ -45,19 +47,19 @@ requests:
       NAME18: { following: a }
     forget: []
     intended: [{ finding: lost, effect: a, call: a, undoneBy: a, because: a }]
-  NAME2: { to: NAME2, http: POST /, json: a, ok: [200], contains: [a], keep: a }
+  NAME2: { to: NAME2, http: POST /, json: a, ok: [200], contains: [a], lacks: [a], okErrors: [a], keep: a }
   NAME3: { to: NAME2, http: 'POST /${a}', form: { NAME1: a, NAME2: [a] }, keep: [b], forget: a, after: NAME1 }
   NAME4: { to: NAME2, http: 'POST /${b}', forget: [b], after: [NAME1] }
 lists: { NAME9: a.csv, NAME10: [a], NAME11: [{ NAME: a }] }
 checks:
-  NAME1: { each: NAME3, then: { to: NAME2, http: 'GET /${b}', headers: { NAME: a }, basicAuth: a, body: a, ok: 200, contains: a, has: a } }
-  NAME2: { each: NAME3, then: { to: NAME2, http: 'GET /${b}', json: a, ok: [200], contains: [a] } }
+  NAME1: { each: NAME3, then: { to: NAME2, http: 'GET /${b}', headers: { NAME: a }, basicAuth: a, body: a, ok: 200, contains: a, has: a, lacks: a, okErrors: a } }
+  NAME2: { each: NAME3, then: { to: NAME2, http: 'GET /${b}', json: a, ok: [200], contains: [a], lacks: [a], okErrors: [a] } }
   NAME3: { each: NAME3, then: { to: NAME2, http: 'GET /${b}', form: { NAME1: a, NAME2: [a] } } }
   NAME4: { each: NAME3, then: { sql: 'a ${b}', in: NAME2, is: a } }
   NAME5: { each: NAME3, then: { redis: 'a ${b}', in: NAME2 } }
   NAME6: { each: NAME3, then: 'GET /${b}', by: a }
-  NAME7: { finally: { to: NAME2, http: GET /, headers: { NAME: a }, basicAuth: a, body: a, ok: 200, contains: a, has: a } }
-  NAME8: { finally: { to: NAME2, http: GET /, json: a, ok: [200], contains: [a] } }
+  NAME7: { finally: { to: NAME2, http: GET /, headers: { NAME: a }, basicAuth: a, body: a, ok: 200, contains: a, has: a, lacks: a, okErrors: a } }
+  NAME8: { finally: { to: NAME2, http: GET /, json: a, ok: [200], contains: [a], lacks: [a], okErrors: [a] } }
   NAME9: { finally: { to: NAME2, http: GET /, form: { NAME1: a, NAME2: [a] } } }
   NAME10: { finally: { sql: a, in: NAME2, is: a } }
   NAME11: { finally: { redis: a, in: NAME2 } }

@@ -5,6 +5,7 @@
 import { calleeOf, callerOf } from '@shared/plan/call-by-call'
 import { type Effect, FINDING_KINDS } from '@shared/run/figures/effects'
 import type { SeenCall, Try } from '@shared/run/records/attempt'
+import { meantStatus } from '@shared/run/rpc/errors'
 import { isCommit, isHttp, nameKey, writesTo } from './calls'
 import type { Footprint } from './footprint'
 import { effectKey } from './leavings'
@@ -119,7 +120,7 @@ function outermostFailure(failed: SeenCall, calls: readonly SeenCall[]): SeenCal
     .findLast(
       (one) => isHttp(one) && calleeOf(one.link) === callerOf(failed.link) && one.atMs + one.tookMs >= failed.atMs,
     )
-  const hasFailed = outer !== undefined && (outer.ending !== 'answered' || (outer.status ?? 0) >= 400)
+  const hasFailed = outer !== undefined && (outer.ending !== 'answered' || meantStatus(outer) >= 400)
   return hasFailed ? outermostFailure(outer, calls) : failed
 }
 

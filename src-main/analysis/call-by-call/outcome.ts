@@ -14,6 +14,7 @@ import type { WorkloadRequest } from '@shared/plan/load/workload'
 import type { TableChange } from '@shared/run/data/changes'
 import type { Effect, EffectDifference, FindingKind } from '@shared/run/figures/effects'
 import type { RequestAttempt, SeenAnswer, Try } from '@shared/run/records/attempt'
+import { meantStatus } from '@shared/run/rpc/errors'
 import { briefName, mayUpdate, nameKey, wasAccepted, writesTo } from './calls'
 import type { Footprint } from './footprint'
 import { canDouble, canLack, effectsOf, netCount } from './leavings'
@@ -174,8 +175,10 @@ export function isReadable({ stores, unseen, leftOut }: Try, { effects }: Footpr
 export const isSuccess = ({ outcome, status }: SeenAnswer): boolean => outcome === 'ok' || status === ACCEPTED
 
 /** Whether an answer that is not good claims success, or blames the user. */
-export const isMisleading = ({ status = 0 }: SeenAnswer): boolean =>
-  (status >= 200 && status < 300) || (status >= 400 && status < 500 && !TRY_LATER.includes(status))
+export function isMisleading(answer: SeenAnswer): boolean {
+  const status = meantStatus(answer)
+  return (status >= 200 && status < 300) || (status >= 400 && status < 500 && !TRY_LATER.includes(status))
+}
 
 /** In a pattern, `*` stands for any text. */
 function matches(pattern: string, name: string): boolean {

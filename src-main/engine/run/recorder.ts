@@ -2,6 +2,7 @@
  * Records a run in the database. Records are collected in memory and written every 200 ms. An event that must be
  * durable before the run continues, such as the request of a fault, is written at once.
  */
+import { splitOperations } from '@shared/run/records/call-name'
 import { CALL_NAME_CHARS_MAX, type LinkCall } from '@shared/run/records/calls'
 import type { RunEvent } from '@shared/run/records/event'
 import type { Secrets } from '@shared/system/texts/secrets'
@@ -12,6 +13,8 @@ import { withoutSecrets } from '../processes/logs'
 const FLUSH_EVERY_MS = 200
 /** for each link. A program that builds its statements can have any number of shapes */
 const SHAPES_MAX = 5_000
+/** the same for operations of GraphQL and JSON-RPC */
+const OPERATIONS_MAX = 200
 /** During a login, a service may pass its new token on in a path. The lab learns the token only from the answer. */
 const LOGIN_WITHIN_MS = 10_000
 
@@ -97,7 +100,7 @@ export class Recorder {
       this.add(
         'calls',
         calls.map((call) =>
-          call.request ? { ...call, request: call.protocol ? this.shapeOf(call) : stored(call.request) } : call,
+          call.request ? { ...call, request: call.protocol ? this.shapeOf(call) : stored(this.routeOf(call)) } : call,
         ),
       )
     }
@@ -105,9 +108,19 @@ export class Recorder {
 
   /** Returns the name of a statement, or only its first word once its link has too many different ones. */
   private shapeOf({ link, request = '' }: LinkCall): string {
+    return this.admits(link, request, SHAPES_MAX) ? request : `${/^[A-Z]*/.exec(request)![0]} …`
+  }
+
+  /** Returns the name of an HTTP call, without its operations once its link has too many different ones. */
+  private routeOf({ link, request = '' }: LinkCall): string {
+    const { route, operations } = splitOperations(request)
+    return operations.length === 0 || this.admits(link, operations.join(), OPERATIONS_MAX) ? request : route
+  }
+
+  private admits(link: string, name: string, most: number): boolean {
     const known = this.shapes.get(link) ?? this.shapes.set(link, new Set()).get(link)!
-    if (known.size < SHAPES_MAX) known.add(request)
-    return known.has(request) ? request : `${/^[A-Z]*/.exec(request)![0]} …`
+    if (known.size < most) known.add(name)
+    return known.has(name)
   }
 
   /** A batch that can't be written stays. */

@@ -4,6 +4,7 @@ import { message } from '@shared/languages/message'
 import type { Message, Text } from '@shared/languages/text'
 import { isWrongAnswer } from '@shared/run/figures/wrong-answer'
 import type { Found } from '@shared/run/records/check-reading'
+import { meantStatus } from '@shared/run/rpc/errors'
 import { addressOf, type AskedRequest, questionOf } from '@shared/system/checks/check'
 import { isOfSetup } from '@shared/system/checks/values'
 import type { NamedWorkload } from '@shared/system/named/request'
@@ -155,9 +156,11 @@ export const textsOf = (values: Values): Record<string, string> =>
   Object.fromEntries([...values].map(([name, value]) => [name, valueText(value)]))
 
 /** Only an answer about the data refutes a check. An error of the server, or a refused request, says nothing. */
-function findingOf({ outcome, status, error = outcome, isDoubled }: Answered): Finding {
+function findingOf(answer: Answered): Finding {
+  const { outcome, error = outcome, isDoubled } = answer
+  const status = meantStatus(answer)
   if (outcome === 'ok') return { found: 'holds' }
-  const isGone = GONE.includes(status ?? 0)
+  const isGone = GONE.includes(status)
   const isOther = status === 409 || isWrongAnswer({ status, error })
   return {
     found: isGone || isOther ? 'fails' : 'unreadable',

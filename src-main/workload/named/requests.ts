@@ -33,8 +33,6 @@ import {
 import { tlsOptionsOf } from './tls'
 import { Judge } from './verdict'
 
-/** Enough for the message of an error. */
-const UNCHECKED_BYTES = 64 * 1024
 /** A service may log rows that were never sent, such as its test users. Later rows are hidden when they are drawn. */
 const HIDDEN_ROWS = 1_000
 /** Some services and firewalls refuse a request without them. */
@@ -150,16 +148,12 @@ export class NamedRequests {
           }
         }
       },
-      exchangeOf: request.http ? this.overHttp(request, endpoint, judge.readsBody) : this.toProgram(request),
+      exchangeOf: request.http ? this.overHttp(request, endpoint, judge) : this.toProgram(request),
       judge,
     }
   }
 
-  private overHttp(
-    { http, body }: NamedRequest,
-    endpoint: Endpoint,
-    readsBody: boolean,
-  ): PreparedRequest['exchangeOf'] {
+  private overHttp({ http, body }: NamedRequest, endpoint: Endpoint, judge: Judge): PreparedRequest['exchangeOf'] {
     const { fixed } = this
     const { method, basicAuth } = http!
     const usual = { ...(endpoint.host !== null && { Host: endpoint.host }), ...USUAL_HEADERS, ...contentTypeOf(body) }
@@ -172,14 +166,23 @@ export class NamedRequests {
     const templates = written.map(([name, text]): [string, Template] => [name, headerTemplate(name, text, fixed)])
     if (basicAuth !== null) templates.push(['Authorization', this.basicAuthOf(basicAuth)])
     const path = pathTemplate(http!.path, fixed)
-    const content = body && bodyTemplate(body, valueOf('content-type') ?? '', fixed)
+    const contentType = valueOf('content-type') ?? ''
+    const content = body && bodyTemplate(body, contentType, fixed)
     const host = [valueOf('host'), endpoint.host].find((text) => text && this.isFixed(text))
     const tls = endpoint.isHttps ? this.tlsFor(host ? template(host, fixed)(new Map()) : null) : undefined
-    const keptBytes = readsBody ? Infinity : UNCHECKED_BYTES
     return (values, signal) => {
       const headers: Record<string, string> = {}
       for (const [name, filled] of templates) headers[name] = filled(values)
-      return { method, path: path(values), headers, body: content && content(values), tls, keptBytes, signal }
+      const sent = { path: path(values), body: content && content(values) }
+      return {
+        method,
+        path: sent.path,
+        headers,
+        body: sent.body,
+        tls,
+        keptBytes: judge.bytesNeeded(sent, contentType),
+        signal,
+      }
     }
   }
 

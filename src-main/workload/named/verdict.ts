@@ -1,11 +1,27 @@
 /** Decides whether the answer to a named request is good, and says in a few words why it isn't. */
 import { STATUS_CODES } from 'node:http'
 import { wrongAnswerError } from '@shared/run/figures/wrong-answer'
+import {
+  findRpcErrors,
+  gravestError,
+  isGraphqlAnswer,
+  meantStatus,
+  type RpcError,
+  rpcErrorText,
+} from '@shared/run/rpc/errors'
+import { recognizeRpc, type RpcKind } from '@shared/run/rpc/request'
 import { leadsTo } from '@shared/system/named/pages'
-import { type FieldPath, type KeptFrom, type NamedRequest, pathText } from '@shared/system/named/request'
+import {
+  checksContent,
+  type FieldCheck,
+  type FieldPath,
+  type KeptFrom,
+  type NamedRequest,
+  pathText,
+} from '@shared/system/named/request'
 import { literally, namesIn } from '@shared/system/texts/placeholders'
 import type { Secrets } from '@shared/system/texts/secrets'
-import type { Attempt } from '../attempt'
+import type { Attempt, Exchange } from '../attempt'
 import type { Verdict } from '../outcome'
 import { Answer } from './answer'
 import type { Credentials } from './credentials'
@@ -20,6 +36,8 @@ export interface NamedVerdict extends Verdict {
   isDoubled?: true
 }
 
+/** Enough for the message of an error, and for the form of most answers. */
+const UNCHECKED_BYTES = 64 * 1024
 const ERROR_CHARS = 80
 /** Only the start of a long error page is searched for its message. */
 const SEARCHED_CHARS = 4_000
@@ -46,9 +64,13 @@ const VARYING =
 const isWithoutEffect = (status: number): boolean =>
   (status >= 400 && status < 499) || [301, 307, 308, 501, 503].includes(status)
 
+const blamesRequest = (status: number): boolean => status < 500 && status !== 408 && status !== 429
+
 export class Judge {
   /** whether a good status is not enough, so that the whole body is needed */
-  readonly readsBody: boolean
+  private readonly readsBody: boolean
+  /** null = it is neither GraphQL nor JSON-RPC; undefined = it was not sent yet */
+  private rpc: RpcKind | null | undefined
   private readonly contains: { text: string; filled: Template }[]
   private readonly has: { path: FieldPath; is: string | null; filled: Template }[]
   private readonly keep: { name: string; from: KeptFrom; sent: Template }[]
@@ -70,8 +92,13 @@ export class Judge {
       from,
       sent: template(from.kind === 'sent' ? from.text : from.kind === 'cookies' ? cookies : '', fixed),
     }))
-    this.readsBody =
-      this.contains.length + this.has.length > 0 || this.keep.some(({ from }) => IN_BODY.includes(from.kind))
+    this.readsBody = checksContent(request) || this.keep.some(({ from }) => IN_BODY.includes(from.kind))
+  }
+
+  /** Returns how many bytes of the answer to this sending it needs. The first one shows what kind of request it is. */
+  bytesNeeded({ path, body }: Pick<Exchange, 'path' | 'body'>, contentType: string): number {
+    if (this.rpc === undefined) this.rpc = recognizeRpc({ target: path, contentType, body: body ?? '' })?.kind ?? null
+    return this.readsBody || this.rpc !== null ? Infinity : UNCHECKED_BYTES
   }
 
   verdictOf(attempt: Attempt, values: Values): NamedVerdict {
@@ -88,7 +115,7 @@ export class Judge {
     const location = status >= 300 && status < 400 ? (answer.header('location') ?? '') : null
     const isMisled = redirect !== null && location !== null && !leadsTo(location, redirect)
     if (!ofProgram && (isMisled || !ok.some(([from, to]) => status >= from && status <= to))) {
-      const isRequestError = status < 500 && status !== 408 && status !== 429
+      const isRequestError = blamesRequest(status)
       const isToLogin = location !== null && this.loginPaths.some((path) => leadsTo(location, path))
       return {
         outcome: isWithoutEffect(status) ? 'fail' : open,
@@ -99,6 +126,13 @@ export class Judge {
       }
     }
     const found = this.keptFrom(answer, values) // first, because it hides the credentials even of a wrong answer
+    const reported = status < 300 ? this.reportedError(answer, status, values) : null
+    if (reported !== null) {
+      const meant = meantStatus({ error: reported })
+      const isRequestError = blamesRequest(meant)
+      const isLoggedOut = meant === 401 || (isSetup && isRequestError)
+      return { outcome: open, isTimedOut: false, error: reported, isRequestError, isLoggedOut }
+    }
     const kept = this.wrongContent(answer, values) ?? found
     if (typeof kept !== 'string') return { outcome: 'ok', isTimedOut: false, kept }
     const errorOf = (why: string): string => wrongAnswerError(ofProgram ? null : status, why)
@@ -110,6 +144,24 @@ export class Judge {
       isLoggedOut: status === 401,
       ...(this.isDoubled(answer) && { isDoubled: true }),
     }
+  }
+
+  /** Returns the error of GraphQL or JSON-RPC in an answer; null = it has none that the request doesn't expect. */
+  private reportedError(answer: Answer, status: number, values: Values): string | null {
+    const type = answer.header('content-type') ?? ''
+    if (!this.rpc && !isGraphqlAnswer(type)) return null
+    const error = gravestError(findRpcErrors(this.rpc ?? null, type, answer.text).filter((one) => !this.expects(one)))
+    if (!error) return null
+    return this.limited(rpcErrorText(status, error, this.quoted(error.message, values)), rpcErrorText(status, error))
+  }
+
+  /** A request allows an error with `okErrors`, and requires one with a `has` such as `errors[0].message`. */
+  private expects({ code, field, at }: RpcError): boolean {
+    const { okErrors = [], has } = this.request
+    const isAllowed = okErrors.some((one) => one === 'any' || one === code || `${field}.`.startsWith(`${one}.`))
+    const requiresError = ({ path, is }: FieldCheck): boolean =>
+      at.every((step, index) => path[index] === step) && is !== 'null' && !(path.at(-1) === 'length' && is === '0')
+    return isAllowed || has.some(requiresError)
   }
 
   private isDoubled(answer: Answer): boolean {
@@ -130,12 +182,17 @@ export class Judge {
   private wrongContent(answer: Answer, values: Values): string | null {
     for (const { path, is, filled } of this.has) {
       const found = answer.field(path)
+      if (found === undefined && is === 'null' && answer.field(path.slice(0, -1)) instanceof Json) continue
       if (found === undefined || (found === null && is === null)) return lacking(answer, path)
       if (is === null || isEqual(found, filled(values))) continue
       // The value is that of another request, so it would be different each time.
       if (namesIn(is).length > 0) return `${pathText(path)} is not ${is}`
       const shown = this.quoted(found === null ? 'null' : valueText(found), values)
       return `${pathText(path)} is ${typeof found === 'string' ? `"${shown}"` : shown}`
+    }
+    for (const path of this.request.lacks ?? []) {
+      if (answer.json === undefined && (answer.text !== '' || answer.problem)) return lacking(answer, path)
+      if (answer.field(path) !== undefined) return `${pathText(path) || 'the value'} is present`
     }
     const absent = this.contains.find(({ filled }) => !answer.text.includes(filled(values)))
     return absent ? `the answer lacks "${absent.text.slice(0, ERROR_CHARS)}"` : null

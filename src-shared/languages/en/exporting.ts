@@ -55,6 +55,7 @@ export const exporting = {
     noCounting: 'HTTPChaos hits every matching call, and has nothing like first or nth',
     noOtherBody: 'only the status of an answer is exported, so 200 would change nothing: use "as: 504"',
     noSilence: 'HTTPChaos can only delay a message, and passes it on in the end: use "as: reset"',
+    noOperations: 'HTTPChaos can’t choose calls by their operation of GraphQL or JSON-RPC',
     onlyHttp: 'HTTPChaos acts only on HTTP calls, not on the statements of a database',
     aborts: 'HTTPChaos aborts the connection, which the caller may see as a close instead of a reset',
     keepsBody: 'only the status of the answer is replaced: its headers and body still arrive',

@@ -4,7 +4,7 @@ import { listed, plural } from './grammar'
 export const links = {
   calls: {
     share: 'probability for each call',
-    route: 'only calls of this path, such as /charges or GET /orders/*; default: all',
+    route: 'only calls of this path, such as /charges, GET /orders/* or POST /graphql Gene; default: all',
     statement: 'only statements that begin like this, such as COMMIT or INSERT INTO orders; default: all',
     first: 'only the first calls that fit, counted over all replicas of a link',
     nth: 'only one of the calls that fit: 2 is the second, counted over all replicas of a link',

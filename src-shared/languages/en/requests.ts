@@ -6,7 +6,7 @@ export const requests = {
     requests: 'the requests of users, each with a name',
     http: 'the method and the path of the request',
     to: 'the service that gets the request',
-    read: 'whether the request changes nothing; by default true for GET, HEAD and OPTIONS',
+    read: 'whether the request changes nothing; by default true for GET, HEAD, OPTIONS and GraphQL queries',
     idempotent: 'whether the request may be repeated while its outcome is unknown',
     setup: 'whether the request is sent only when another one needs a value that it keeps, as a login is',
     weight: 'its share of the load if a plan has no mix; with 0, it is sent only if a mix names it',
@@ -17,6 +17,7 @@ export const requests = {
   },
 
   read: {
+    notRpcError: (value: string) => `${value} is neither the code of an error nor the path of a field`,
     notName: (name: string) => `"${name}" is not a valid name: use a letter, then letters, digits, _ and -`,
     unknownPlaceholder: (name: string) =>
       `\${${name}} has no value: no request keeps it, and there is no such list or setting`,

@@ -49,6 +49,7 @@ export const exporting: typeof en.exporting = {
     noCounting: 'HTTPChaos 会影响所有匹配的调用，没有与 first 或 nth 对应的设置',
     noOtherBody: '导出时只替换响应的状态码，200 不会有任何效果：请改用“as: 504”',
     noSilence: 'HTTPChaos 只能延迟消息，最终仍会转发：请改用“as: reset”',
+    noOperations: 'HTTPChaos 无法按 GraphQL 或 JSON-RPC 的操作选择调用',
     onlyHttp: 'HTTPChaos 只作用于 HTTP 调用，不作用于数据库语句',
     aborts: 'HTTPChaos 会中止连接，调用方看到的可能是连接关闭而不是重置',
     keepsBody: '被替换的只是响应的状态码，响应头和响应体仍会到达',

@@ -5,7 +5,7 @@ import { listed } from './grammar'
 export const links: typeof en.links = {
   calls: {
     share: '每次调用受影响的概率',
-    route: '只影响这个路径的调用，如 /charges 或 GET /orders/*；默认影响全部调用',
+    route: '只影响这个路径的调用，如 /charges、GET /orders/* 或 POST /graphql Gene；默认影响全部调用',
     statement: '只影响以此开头的语句，如 COMMIT 或 INSERT INTO orders；默认影响全部语句',
     first: '只影响符合条件的前几次调用，按链路的所有副本合并计数',
     nth: '只影响符合条件的某一次调用：2 表示第二次，按链路的所有副本合并计数',

@@ -6,7 +6,7 @@ export const requests: typeof en.requests = {
     requests: '用户发出的请求，每个都有名称',
     http: '请求的方法和路径',
     to: '接收请求的服务',
-    read: '请求是否只读；GET、HEAD 和 OPTIONS 默认为 true',
+    read: '请求是否只读；GET、HEAD、OPTIONS 和 GraphQL 查询默认为 true',
     idempotent: '结果未知时是否可以重发这个请求',
     setup: '是否只在其他请求需要它保存的值时才发送，例如登录',
     weight: '计划没有 mix 时它在负载中的权重；为 0 时，只有 mix 指定它才会发送',
@@ -17,6 +17,7 @@ export const requests: typeof en.requests = {
   },
 
   read: {
+    notRpcError: (value) => `${value} 既不是错误码，也不是字段路径`,
     notName: (name) => `“${name}”不是有效的名称：请以字母开头，后面使用字母、数字、_ 和 -`,
     unknownPlaceholder: (name) => `\${${name}} 没有取值：没有请求保存它，也没有这个列表或设置`,
     notList: (value) => `${value} 既不是非空列表，也不是文件名`,

@@ -1,5 +1,9 @@
 /** A wrong answer claims success, but is not what the request expects. Users take it for a good one. */
+import { meantStatus } from '../rpc/errors'
 import { LATE } from './impact'
+
+/** Each answer that a fault makes up has these words, so they show where it has gone. */
+export const INJECTED = 'injected by Faultline'
 
 /**
  * Returns the error that is recorded for a wrong answer, such as `200, but id is missing`.
@@ -8,7 +12,15 @@ import { LATE } from './impact'
  */
 export const wrongAnswerError = (status: number | null, why: string): string => `${status ?? 'ok'}, but ${why}`
 
-/** @param failure of a request that was not good */
-export const isWrongAnswer = ({ status = 0, error }: { status?: number | undefined; error?: unknown }): boolean =>
-  (status >= 200 && status < 300 && error !== undefined && error !== LATE) ||
-  String(error).startsWith(wrongAnswerError(null, ''))
+/**
+ * An error of GraphQL or JSON-RPC claims no success, although its status is 200.
+ *
+ * @param failure of a request that was not good
+ */
+export function isWrongAnswer(failure: { status?: number | undefined; error?: unknown }): boolean {
+  const [status, { error }] = [meantStatus(failure), failure]
+  return (
+    (status >= 200 && status < 300 && error !== undefined && error !== LATE) ||
+    String(error).startsWith(wrongAnswerError(null, ''))
+  )
+}

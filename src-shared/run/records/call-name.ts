@@ -4,7 +4,9 @@
 const FIXED = /^(?:v\d(?:\.\d+)?(?:(?:alpha|beta)\d*)?|oauth[12]|2fa|s3|ec2|i18n|k8s)$/i
 /** Has a digit, an `@` or an escape, is a long hexadecimal word, or is a long token in mixed case. */
 const ID = /[\d@%]|^[a-f-]{8,}$|^(?=.*[a-z])(?=(?:.*[A-Z]){5})[\w-]{16,}$/
-const HTTP_CALL = /^([A-Z-]+) (\/.*)$/
+const HTTP_CALL = /^([A-Z-]+) (\/\S*)( .*)?$/
+/** A batch with more different operations is named by the first ones. */
+const OPERATIONS_MAX = 3
 const SEGMENT_CHARS_MAX = 100
 /** a command of Redis with the pattern of its key, such as `HGET user:alice` */
 const REDIS_CALL = /^[A-Z.]+(?: [A-Z]+)? [^\s?()]+(?: #\w+)?$/
@@ -19,11 +21,24 @@ const NO_WORDS: ReadonlySet<string> = new Set()
  *   `GET /users/{id}`, and `GET user:alice` becomes `GET user:*`. The first segment is never taken for one of them
  */
 export function callName(request: string, words = NO_WORDS): string {
-  const [, method, path] = HTTP_CALL.exec(request) ?? []
+  const [, method, path, operations = ''] = HTTP_CALL.exec(request) ?? []
   if (path === undefined) return words.size > 0 && REDIS_CALL.test(request) ? withoutWords(request, words) : request
   const named = (segment: string, at: number): string =>
     looksLikeId(segment) || (at > 1 && words.has(segment.toLowerCase())) ? '{id}' : segment
-  return `${method} ${path.replace(/[^/]+/g, named)}`
+  return `${method} ${path.replace(/[^/]+/g, named)}${operations}`
+}
+
+/** Adds the operations of GraphQL or JSON-RPC to the name of an HTTP call: `POST /graphql Gene`, `POST /rpc get+put`. */
+export function withOperations(route: string, operations: readonly string[]): string {
+  const named = operations.toSorted().slice(0, OPERATIONS_MAX)
+  return named.length === 0 ? route : `${route} ${named.join('+')}${operations.length > named.length ? '+…' : ''}`
+}
+
+/** Splits the name of an HTTP call into its method with its path, and its operations. */
+export function splitOperations(name: string): { route: string; operations: string[] } {
+  const [, method, path, operations] = HTTP_CALL.exec(name) ?? []
+  if (operations === undefined) return { route: name, operations: [] }
+  return { route: `${method} ${path}`, operations: operations.slice(1).split('+') }
 }
 
 /** Replaces these words in the pattern of a Redis key, as `keyPattern` does with other values. */

@@ -1,4 +1,5 @@
 /** What the record of a call says about the service that was called. */
+import { meantStatus } from '../rpc/errors'
 import type { CallAnswer, LinkCall } from './calls'
 
 const anyOf = (codes: readonly number[]): RegExp => new RegExp(`^(?:${codes.join('|')})$`)
@@ -23,7 +24,8 @@ const FAILURES: Record<NonNullable<LinkCall['protocol']>, RegExp> = {
 
 /** Whether the answer says that the called service could not do its work. Others, such as 404, are its answer. */
 export function isErrorAnswer(call: Omit<LinkCall, 'atNs'>): boolean {
-  const { protocol, status = 0, error, ending } = call
+  const { protocol, error, ending } = call
+  const status = meantStatus(call)
   if (protocol === undefined) return status >= 500 || status === 429
   return error !== undefined && (ending === 'injected' || FAILURES[protocol].test(error))
 }

@@ -24,7 +24,10 @@ export interface LinkCall extends CallAnswer {
   atNs: number
   tookMs: number
   ending: CallEnding
-  /** The method and the path without its query, such as `POST /charges`, or a statement without its values. */
+  /**
+   * The method and the path without its query, such as `POST /charges`, or a statement without its values. An operation
+   * of GraphQL or JSON-RPC follows the path: `POST /graphql Gene`.
+   */
   request?: string
   /** of a statement; absent = HTTP */
   protocol?: Exclude<ProtocolName, 'http'>
@@ -48,7 +51,7 @@ export interface LinkCall extends CallAnswer {
 export interface CallAnswer {
   /** HTTP only */
   status?: number
-  /** the code of a statement's error, such as `40P01`, or `SKIPPED` */
+  /** the code of a statement's error, such as `40P01`, or `SKIPPED`. HTTP: an error of GraphQL or JSON-RPC */
   error?: string
   /** the statement has found or changed nothing: no rows, or a nil */
   isEmpty?: true

@@ -1,4 +1,5 @@
 /** Finds what a request asks for beyond its path, since many applications have one path for everything. */
+import { graphqlOperations } from '../../run/rpc/graphql-document'
 import { PLACEHOLDER } from '../texts/names'
 import { keysTo, leavesOf } from './json-leaves'
 import type { DraftRequest } from './types'
@@ -25,8 +26,6 @@ const ACTION = /^(?:action|method|op|operation|cmd|command|do)$/i
 const PAGE = /^(?:page|view|route|controller|module|task)$/i
 const WORD = /^[a-z][\w./-]{0,59}$/i
 const MULTIPART_FIELD = /; name="([^"\r\n]*)"\r\n(?:[^\r\n]+\r\n){0,3}\r\n([^\r\n]*)/g
-const GRAPHQL_START = /^(?:\s|#.*\n)*(?:(?:query|mutation|subscription|fragment)\b|\{\s*[a-z_])/i
-const GRAPHQL_TOKEN = /"[^"\\]*(?:\\.[^"\\]*)*"?|#.*|[{}()]|@?\w+(?:\s*:)?/g
 
 export function operationOf({ method, path, headers, body }: Asking): Operation {
   const query = queryOf(path)
@@ -34,14 +33,16 @@ export function operationOf({ method, path, headers, body }: Asking): Operation 
   const valuesOf = (pairs: readonly Pair[], wanted: RegExp): string[] =>
     pairs.flatMap(([name, value]) => (wanted.test(name) && WORD.test(value) && !looksRandom(value) ? value : []))
   const documents = fields.flatMap(([name, value]) => (name === 'query' ? value : []))
-  const selected = [...documents, body && 'body' in body ? body.body : ''].flatMap(selectionsOf)
+  const selected = [...documents, body && 'body' in body ? body.body : ''].flatMap((text) =>
+    graphqlOperations(text.replace(PLACEHOLDER, '_')),
+  )
   const actions = [...valuesOf(fields, ACTION), ...valuesOf(query, PAGE)]
   const isRpc = fields.some(([name]) => name === 'jsonrpc')
   return {
     method: (valuesOf([...Object.entries(headers), ...fields], OVERRIDE)[0] ?? method).toUpperCase(),
     procedures: [
       ...fields.flatMap(([name, value]) => (name === 'operationName' && WORD.test(value) ? value : [])),
-      ...selected.map(({ field }) => field),
+      ...selected.flatMap((one) => one.fields),
       ...(isRpc ? actions : []),
     ],
     actions: isRpc ? [] : actions,
@@ -70,21 +71,4 @@ export function fieldsOf(body: Asking['body']): Pair[] {
   if (leaves) return leaves.map((leaf) => [keysTo(leaf).at(-1) ?? '', leaf.value])
   if (!text.startsWith('--')) return [...new URLSearchParams(text)]
   return Array.from(text.matchAll(MULTIPART_FIELD), ([, name, value]) => [name!, value!])
-}
-
-/** Returns the outermost fields of a document of GraphQL, without their aliases; none for another text. */
-function selectionsOf(text: string): { kind: string; field: string }[] {
-  if (!GRAPHQL_START.test(text)) return []
-  const selections: { kind: string; field: string }[] = []
-  let [kind, braces, parentheses] = ['', 0, 0]
-  for (const [token] of text.matchAll(GRAPHQL_TOKEN)) {
-    if (token === '(' || token === ')') parentheses += token === '(' ? 1 : -1
-    else if (parentheses > 0) continue
-    else if (token === '{') braces++
-    else if (token === '}') kind = --braces === 0 ? '' : kind
-    else if (!/^\w+$/.test(token)) continue
-    else if (braces === 0) kind ||= token
-    else if (braces === 1 && kind !== 'fragment') selections.push({ kind: kind || 'query', field: token })
-  }
-  return selections
 }

@@ -8,6 +8,7 @@ import { DEPTH_MAX } from '../../plan/reading/yaml'
 import { namesIn, PLACEHOLDER } from '../texts/names'
 import { looksDestructive } from './destructive'
 import { placeholderName } from './imported'
+import { operationOf } from './operation'
 import type { DraftRequest, FoundRequests } from './types'
 
 /** All requests together. A description may have 1 MiB, and YAML takes more room than JSON. */
@@ -96,7 +97,8 @@ export function namesOf(requests: readonly DraftRequest[], taken: readonly strin
   })
 }
 
-function wordFor({ name = '', method, path }: DraftRequest): string {
+function wordFor(request: DraftRequest): string {
+  const { name = operationOf(request).procedures[0] ?? '', method, path } = request
   const own = /[a-z].{0,34}/i.exec(name.replace(/[^\w-]+/g, '_'))?.[0].replace(/_$/, '')
   return own ?? nameByPath(method, path)
 }

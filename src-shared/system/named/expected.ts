@@ -1,4 +1,4 @@
-/** Reads what a named request does with its answer: `ok`, `redirect`, `contains`, `has` and `keep`. */
+/** Reads what a named request does with its answer: `ok`, `redirect`, `okErrors`, `contains`, `has`, `lacks` and `keep`. */
 import { isMap, isScalar, isSeq, type Node } from 'yaml'
 import { message } from '../../languages/message'
 import { described, text } from '../../plan/reading/field'
@@ -74,6 +74,17 @@ export function readHas(map: PlanMap, names: RequestNames): FieldCheck[] {
   if (isTooLarge) source.error(map.at('has'), say.tooLarge)
   return checks
 }
+
+export const readLacks = (map: PlanMap): FieldPath[] =>
+  oneOrMore(map, 'lacks').map(({ path, node }) => readPath(map.source, path, node))
+
+export const readOkErrors = (map: PlanMap): string[] =>
+  oneOrMore(map, 'okErrors').map(({ path, node }) => {
+    const written = writtenText(node) ?? ''
+    if (!/^[\w.-]+$/.test(written) || /^(?:true|false)$/.test(written))
+      map.source.error(path, say.notRpcError(described(node)), 'NOT_FOUND | -32001 | any', node)
+    return written
+  })
 
 /** Returns the names under `keep`, before any request is read: each request can use those of all others. */
 export function keptNamesIn(source: Source, request: Node | null): string[] {

@@ -49,6 +49,10 @@ export interface NamedRequest {
   /** texts that a good answer contains */
   contains: string[]
   has: FieldCheck[]
+  /** fields that a good answer doesn't have; absent = none */
+  lacks?: FieldPath[]
+  /** the errors of GraphQL or JSON-RPC that a good answer may have: codes, fields that fail, or `any`; absent = none */
+  okErrors?: string[]
   /** by the name of the placeholder */
   keep: Record<string, KeptFrom>
   /** kept values that no later request may use, because this one deletes what they name */
@@ -68,7 +72,7 @@ export type FieldPath = string[]
 
 export interface FieldCheck {
   path: FieldPath
-  /** the expected value as a text, without quotes; null = any value but null */
+  /** the expected value as a text, without quotes; null = any value but null. A missing field counts as `null` */
   is: string | null
 }
 
@@ -148,6 +152,10 @@ export function placeholdersOf({ http, body, contains, has, keep, after }: Named
   ]
   return [...new Set([...texts.flatMap((text) => namesIn(text ?? '')), ...after.map(successOf)])]
 }
+
+/** Whether a request says itself what the content of a good answer is. */
+export const checksContent = ({ contains, has, lacks = [] }: NamedRequest): boolean =>
+  contains.length + has.length + lacks.length > 0
 
 /** Returns the kept values that a request needs. */
 export const keptValuesOf = (request: NamedRequest, all: readonly NamedRequest[]): string[] =>

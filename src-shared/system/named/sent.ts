@@ -4,6 +4,7 @@ import { message } from '../../languages/message'
 import { described } from '../../plan/reading/field'
 import { openAnyMap, openList, type PlanMap } from '../../plan/reading/map'
 import { writtenText } from '../../plan/reading/source'
+import { recognizeRpc, type RpcRequest } from '../../run/rpc/request'
 import { jsonOf } from '../../text'
 import { namesIn, PLACEHOLDER } from '../texts/placeholders'
 import type { Body, NamedRequest } from './request'
@@ -81,6 +82,20 @@ export function readBody(map: PlanMap, names: RequestNames): Body | null {
   if (/^\s*[[{]/.test(written) && jsonOf(written.replace(PLACEHOLDER, '1')) !== null)
     map.source.error(path, say.jsonInQuotes, 'body', map.keyNode(key))
   return { kind: 'json', parts: jsonPartsOf(path, node, names) }
+}
+
+/** Returns what a request is as GraphQL or JSON-RPC, whatever values its placeholders get; null = neither. */
+export function recognizeWritten(http: NamedRequest['http'], body: Body | null): RpcRequest | null {
+  if (http === null) return null
+  const [, contentType = ''] = Object.entries(http.headers).find(([name]) => /^content-type$/i.test(name)) ?? []
+  const filled = (text: string): string => text.replace(PLACEHOLDER, '0')
+  const written =
+    body?.kind === 'json'
+      ? body.parts.map((part, index) => (index % 2 === 0 ? part : JSON.stringify(filled(part)))).join('')
+      : body?.kind === 'form'
+        ? String(new URLSearchParams(body.fields.map(([name, value]) => [name, filled(value)])))
+        : filled(body?.text ?? '')
+  return recognizeRpc({ target: filled(http.path), contentType, body: written })
 }
 
 /** A list repeats its field. */

@@ -9,7 +9,17 @@ import { PlanMap } from '../../plan/reading/map'
 import { nearestWord } from '../../plan/reading/nearest'
 import { writtenText } from '../../plan/reading/source'
 import type { Service } from '../description'
-import { keptNamesIn, oneOrMore, readContains, readHas, readKeep, readRedirect, readStatuses } from '../named/expected'
+import {
+  keptNamesIn,
+  oneOrMore,
+  readContains,
+  readHas,
+  readKeep,
+  readLacks,
+  readOkErrors,
+  readRedirect,
+  readStatuses,
+} from '../named/expected'
 import { namesOfLists, readLists } from '../named/lists'
 import {
   BUILT_IN,
@@ -20,7 +30,7 @@ import {
   type NamedRequest,
   successOf,
 } from '../named/request'
-import { type Common, readBody, readCommon, readLine } from '../named/sent'
+import { type Common, readBody, readCommon, readLine, recognizeWritten } from '../named/sent'
 import type { RequestNames } from '../named/texts'
 import { namesIn } from '../texts/placeholders'
 import type { Names } from '../texts/texts'
@@ -42,10 +52,11 @@ const { help, read: say } = message.requests
 
 const CLIENT_KEYS = ['headers', 'basicAuth', 'https', 'ca', 'insecure', 'program', 'copies', 'atOnce']
 const SENT_KEYS = ['to', 'http', 'headers', 'basicAuth', 'body', 'json', 'form']
-const ANSWER_KEYS = ['ok', 'redirect', 'contains', 'has', 'keep', 'forget']
+const GOOD_KEYS = ['ok', 'okErrors', 'redirect', 'contains', 'has', 'lacks']
+const ANSWER_KEYS = [...GOOD_KEYS, 'keep', 'forget']
 const REQUEST_KEYS = [...SENT_KEYS, ...ANSWER_KEYS, 'read', 'idempotent', 'setup', 'after', 'weight', 'intended']
 /** of a request that only a check sends */
-export const READER_KEYS = [...SENT_KEYS, 'ok', 'redirect', 'contains', 'has']
+export const READER_KEYS = [...SENT_KEYS, ...GOOD_KEYS]
 /** They differ between the nodes, and a request is the same for all of them. So `id` is free for a kept value. */
 const OF_NODE = ['id', 'number', 'dir', 'port']
 const REQUEST_NAME = /^[A-Za-z][\w-]{0,39}$/
@@ -151,13 +162,16 @@ function requestIn(requests: PlanMap, name: string, opened: PlanMap | null, cont
   if (line === null && hasProgram) checkForProgram(map, keep)
 
   const http = line && { ...line, ...readCommon(map, names, withoutOwnValues(context.common, keep)) }
-  const isRead = map.readOptional('read', flag({ help: help.read })) ?? READS.includes(line?.method ?? '')
+  const body = readBody(map, names)
+  const isQuery = recognizeWritten(http, body)?.isRead === true
+  const isRead = map.readOptional('read', flag({ help: help.read })) ?? (isQuery || READS.includes(line?.method ?? ''))
   const isRepeatable =
     ['PUT', 'DELETE'].includes(line?.method ?? '') ||
     Object.keys(http?.headers ?? {}).some((header) => /^(?:x-)?idempotency-key$/i.test(header))
   const isSetup = map.readOptional('setup', flag({ help: help.setup })) ?? false
   if (isSetup && map.has('weight')) source.error(map.at('weight'), say.weightOfSetup, null, map.keyNode('weight'))
   const intended = readIntended(map)
+  const [lacks, okErrors] = [readLacks(map), readOkErrors(map)]
   return {
     name,
     to: readService(map, context.services),
@@ -167,11 +181,13 @@ function requestIn(requests: PlanMap, name: string, opened: PlanMap | null, cont
     weight: map.readOptional('weight', WEIGHT) ?? 1,
     after: oneOrMore(map, 'after').map(({ node }) => writtenText(node) ?? ''),
     http,
-    body: readBody(map, names),
+    body,
     ok: readStatuses(map),
     redirect: readRedirect(map),
     contains: readContains(map, names),
     has: readHas(map, names),
+    ...(lacks.length > 0 && { lacks }),
+    ...(okErrors.length > 0 && { okErrors }),
     keep,
     forget: oneOrMore(map, 'forget').map(({ node }) => writtenText(node) ?? ''),
     ...(intended.length > 0 && { intended }),
@@ -204,7 +220,9 @@ function withoutOwnValues({ headers, basicAuth }: Common, keep: NamedRequest['ke
 }
 
 function checkForProgram(map: PlanMap, keep: NamedRequest['keep']): void {
-  for (const key of ['headers', 'basicAuth', 'body', 'form', 'ok', 'redirect'].filter((one) => map.has(one)))
+  for (const key of ['headers', 'basicAuth', 'body', 'form', 'ok', 'okErrors', 'redirect'].filter((one) =>
+    map.has(one),
+  ))
     map.source.error(map.at(key), say.onlyForHttp(key), null, map.keyNode(key))
   for (const [name, { kind }] of Object.entries(keep))
     if (kind !== 'field' && kind !== 'sent') map.source.error(`${map.at('keep')}.${name}`, say.onlyForHttp(kind))

@@ -10,6 +10,7 @@ import { isRoute, routeMatcher } from '@shared/plan/faults/route'
 import { statementMatcher } from '@shared/plan/faults/statement'
 import { serviceAnswerOf } from '@shared/run/records/call-outcomes'
 import { ranElsewhere } from '@shared/run/report'
+import { meantStatus } from '@shared/run/rpc/errors'
 import { firstIndex } from '@shared/stats/search'
 import type { Interval } from '../intervals'
 import type { Request } from '../requests'
@@ -144,7 +145,7 @@ function periodAt(periods: readonly BusyPeriod[], atMs: number): BusyPeriod | un
 /** Whether the called service has answered without refusing it, even if a fault has taken that answer. */
 function isAccepted(call: TimedCall): boolean {
   const answer = serviceAnswerOf(call)
-  return answer !== null && !isRefused(call) && (answer.status ?? 0) < 500
+  return answer !== null && !isRefused(call) && meantStatus(answer) < 500
 }
 
 /** These can write and still return nothing: scripts and procedures, and `GETSET` for a new key. */
@@ -153,8 +154,9 @@ const WRITES_UNSEEN = /^(?:EVAL|EVALSHA|FCALL|GETSET|CALL)\b/
 /** Whether it certainly had no effect, as an INSERT that has met a conflict and done nothing. */
 function isRefused(call: TimedCall): boolean {
   if (call.isWithheld) return true
-  const { status = 0, error, isEmpty } = serviceAnswerOf(call) ?? {}
-  const isRefusal = error !== undefined || (status >= 400 && status < 500) || [501, 503].includes(status)
+  const answer = serviceAnswerOf(call) ?? {}
+  const [status, { error, isEmpty }] = [meantStatus(answer), answer]
+  const isRefusal = status === 0 ? error !== undefined : (status >= 400 && status < 500) || [501, 503].includes(status)
   return isRefusal || (isEmpty === true && call.isChanging === true && !WRITES_UNSEEN.test(call.request!))
 }
 

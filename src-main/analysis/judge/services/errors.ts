@@ -31,7 +31,11 @@ export function answersToUsers(scene: Scene): ServiceFact[] {
 export const answersToCallers = (scene: Scene): ServiceFact[] =>
   [...scene.calls].flatMap(([link, { errors }]) => {
     const [caller, service] = endsOf(link)
-    const answers = errors.map(({ atMs, request, status }) => ({ atMs, request: request!, error: String(status) }))
+    const answers = errors.map(({ atMs, request, status, error }) => ({
+      atMs,
+      request: request!,
+      error: error ? `${status} with ${error}` : String(status),
+    }))
     return commonest({ service, caller }, answers, scene)
   })
 

@@ -1,4 +1,5 @@
 /** When the HTTP calls of each link were open, and which of them the called service answered with an error. */
+import { meantStatus } from '@shared/run/rpc/errors'
 import { ascending } from '@shared/stats/quantiles'
 import { countIn, type SeenLink } from '../links/seen'
 import type { TimedCall, TimedRun } from '../timed-run'
@@ -11,7 +12,7 @@ export interface OpenTimes {
 
 export interface HttpCalls extends OpenTimes {
   /** without those that a fault made up */
-  errors: Pick<TimedCall, 'atMs' | 'request' | 'status'>[]
+  errors: Pick<TimedCall, 'atMs' | 'request' | 'status' | 'error'>[]
 }
 
 /** Includes health checks. */
@@ -21,12 +22,13 @@ export function httpCallsOf(links: readonly SeenLink[], { calls }: TimedRun): Ma
       .filter(({ isHttp }) => isHttp)
       .map(({ link }) => [link, { starts: [] as number[], ends: [] as number[], errors: [] as HttpCalls['errors'] }]),
   )
-  for (const { link, atMs, tookMs, ending, request, status = 0 } of found.size > 0 ? calls : []) {
+  for (const { link, atMs, tookMs, ending, request, status = 0, error } of found.size > 0 ? calls : []) {
     const own = found.get(link)
     if (own === undefined || request === undefined) continue
     own.starts.push(atMs)
     own.ends.push(atMs + tookMs)
-    if (ending === 'answered' && status >= 400) own.errors.push({ atMs: atMs + tookMs, request, status })
+    if (ending === 'answered' && meantStatus({ status, error }) >= 400)
+      own.errors.push({ atMs: atMs + tookMs, request, status, ...(error && { error }) })
   }
   return new Map(
     [...found].map(([link, { starts, ends, errors }]) => [

@@ -146,6 +146,7 @@ export class CallFilter implements Filter {
 
   callerClosed(ending: Ending): void {
     if (this.other) return this.other.callerClosed()
+    this.announce()
     this.requests.release()
     // A caller that shares one connection among its requests goes on sending until its oldest call times out.
     const isOverdue = this.calls.length > 1 && msSince(this.calls[0]!.atNs) >= GOODBYE_WITHIN_MS
@@ -175,10 +176,12 @@ export class CallFilter implements Filter {
 
   cut(): void {
     this.other?.cut()
+    this.announce()
     for (const call of this.calls.splice(0)) this.settle(call, 'cut')
   }
 
   finish(): void {
+    this.announce()
     for (const call of this.calls) this.settle(call, 'open')
   }
 
@@ -191,6 +194,11 @@ export class CallFilter implements Filter {
   private get awaited(): OpenCall | undefined {
     const call = this.calls[this.calls[0]?.isAnswered ? 1 : 0]
     return call?.isWithheld && !call.isSubstituted ? undefined : call
+  }
+
+  /** Makes a call of a request whose body is incomplete, so that it is recorded. */
+  private announce(): void {
+    if (!this.other) this.conversation.announce?.()
   }
 
   private beginRequest(): void {

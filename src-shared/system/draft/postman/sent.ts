@@ -4,6 +4,7 @@ import { jsonOf } from '../../../text'
 import { PLACEHOLDER } from '../../texts/names'
 import { bodyOf, headersOf } from '../curl'
 import { emptyRequest, multipartOf, queryOf } from '../imported'
+import { operationOf } from '../operation'
 import { hidden, withoutSecret, withoutSecretFields } from '../secrets'
 import type { DraftRequest } from '../types'
 import type { Item, ItemBody, Pairs } from './collection'
@@ -102,7 +103,7 @@ function addBody(request: DraftRequest, body: ItemBody, fill: Fill): void {
       'application/json',
     )
     if (!isValid && variables !== '') request.doubts.push(say.graphqlVariables)
-    request.isRead = !/^\s*(?:mutation|subscription)\b/m.test(body.query)
+    request.isRead = operationOf(request).isQuery
   } else if (body.mode !== 'file') {
     const fields = body.fields.map(([name, value]): Pairs[number] => [fill(name), withoutSecret(name, fill(value))])
     delete headers[typeHeader]

@@ -34,6 +34,8 @@ export interface Conversation<R extends Request = Request> {
    * answers that it has buffered, and is not answered itself.
    */
   flush?: Buffer
+  /** Reports a request that is only waiting for the rest of its name, because that will not come. */
+  announce?(): void
   /** Whether the next request may have `mend`, so that the tap has to hold its head back. */
   mayMend?(): boolean
 }
@@ -115,7 +117,7 @@ export interface Request {
 export const LOGIN: Request = { name: 'LOGIN', isChanging: false, isLogin: true }
 
 export interface Outcome {
-  /** the code of a statement's error, such as `40P01`, `1213` or `READONLY`; never its text, which may hold values */
+  /** the code of a statement's error, such as `40P01`, `1213` or `READONLY`, or an error of GraphQL or JSON-RPC; never its text, which may hold values */
   error?: string
   /** it has found or changed nothing: no rows, or a nil */
   isEmpty?: boolean

@@ -4,6 +4,8 @@ import { existsSync, readFileSync, renameSync, writeFileSync } from 'node:fs'
 import { createServer, type ServerResponse } from 'node:http'
 import { unescape } from 'node:querystring'
 import { routeReader } from '@shared/plan/faults/route'
+import { withOperations } from '@shared/run/records/call-name'
+import { recognizeRpc } from '@shared/run/rpc/request'
 import { namesIn } from '@shared/system/texts/names'
 import { Secrets } from '@shared/system/texts/secrets'
 import { contentTypeOf, fixedValues } from '../../../../workload/named/requests'
@@ -13,6 +15,8 @@ import type { CannedConfig } from './canned'
 
 const COUNTER_FILE = 'counter'
 const COUNTER_BLOCK = 1_000
+/** Only so much of a body is searched for an operation of GraphQL or JSON-RPC. */
+const BODY_CHARS_MAX = 256 * 1024
 const BACKLOG = 4_096
 
 const { service, port, answers, constants } = JSON.parse(readFileSync(process.argv[2]!, 'utf8')) as CannedConfig
@@ -22,8 +26,13 @@ let counter = existsSync(COUNTER_FILE) ? Number(readFileSync(COUNTER_FILE, 'utf8
 
 // Idle connections stay open. Closing one just as a caller reuses it would be a failure that no fault has caused.
 const server = createServer({ keepAliveTimeout: 0, noDelay: true }, (request, response) => {
-  const call = `${request.method} ${pathOf(request.url!)}`
-  request.resume().on('end', () => respond(call, response))
+  const target = request.url!
+  let body = ''
+  request.setEncoding('utf8').on('data', (piece: string) => body.length < BODY_CHARS_MAX && (body += piece))
+  request.on('end', () => {
+    const rpc = recognizeRpc({ target, contentType: request.headers['content-type'] ?? '', body })
+    respond(withOperations(`${request.method} ${pathOf(target)}`, rpc?.operations ?? []), response)
+  })
 })
 server.listen({ host: '127.0.0.1', port, backlog: BACKLOG })
 process.on('SIGTERM', () => server.close())
