@@ -18,6 +18,7 @@ import { LoadIntervals } from './intervals'
 import type { LongWaits } from './long-waits'
 import { NamedLoad } from './named/load'
 import { type Draws, NamedRequests } from './named/requests'
+import type { UsualAnswers } from './named/usual-answers'
 import type { GeneratorHealth, Outbox } from './outbox'
 import { programApi } from './program-api'
 import type { GroupConfig, WorkloadConfig } from './protocol'
@@ -37,13 +38,18 @@ export function apiOf({ described, system, reads }: WorkloadConfig): ServiceApi 
 export type WorkloadOf = (group: GroupConfig) => Workload
 
 /** Reads all that the workload needs, so that none of it delays a request. */
-export function loadWorkload(config: WorkloadConfig, secrets?: Secrets, draws?: Draws): WorkloadOf {
+export function loadWorkload(
+  config: WorkloadConfig,
+  secrets?: Secrets,
+  draws?: Draws,
+  usual?: UsualAnswers,
+): WorkloadOf {
   const { described, seed } = config
   if (described?.kind !== 'named') {
     const api = apiOf(config)
     return () => new RegisterWorkload(api)
   }
-  const requests = new NamedRequests(described, seed, secrets, draws)
+  const requests = new NamedRequests(described, seed, secrets, draws, usual)
   return ({ load, nodes }) => new NamedLoad(requests, nodes, seededRandom(seed, `kept/${load.name}`))
 }
 

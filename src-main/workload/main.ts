@@ -13,6 +13,7 @@ import { ClientGroups, loadWorkload, type WorkloadOf } from './groups'
 import { LongWaits } from './long-waits'
 import { LoopLag } from './loop-lag'
 import { newDraws, secretsOf } from './named/requests'
+import { UsualAnswers } from './named/usual-answers'
 import { Outbox } from './outbox'
 import { createTimer, measureTimerLagsMs, type Timer } from './timer'
 
@@ -29,19 +30,28 @@ async function run(): Promise<void> {
   const { described } = first
   const secrets = described?.kind === 'named' ? secretsOf(described, reportCredential) : undefined
   const draws = newDraws(first.seed)
-  const workloadOf = loadWorkload(first, secrets, draws)
+  const loadOf = (config: WorkloadConfig): Load => {
+    const usual = new UsualAnswers()
+    return { config, usual, workloadOf: loadWorkload(config, secrets, draws, usual) }
+  }
+  const firstLoad = loadOf(first)
   let onWake = (): void => undefined
   const setOnWake = (wake: () => void): void => void (onWake = wake)
   const timer = await createTimer(() => onWake())
   if (first.isEarly) await toldToPrepare()
   const timerLagsMs = await measureTimerLagsMs(timer, setOnWake)
   const lasting: Lasting = { secrets, timer, setOnWake, timerLagsMs }
-  let carryOut = prepareLoad(first, workloadOf, lasting)
+  let carryOut = prepareLoad(firstLoad, lasting)
   process.on('message', (command: WorkloadCommand) => {
     if (command.type !== 'next') return carryOut(command)
-    const config = validated(command.config)
-    carryOut = prepareLoad(config, loadWorkload(config, secrets, draws), lasting)
+    carryOut = prepareLoad(loadOf(validated(command.config)), lasting)
   })
+}
+
+interface Load {
+  config: WorkloadConfig
+  workloadOf: WorkloadOf
+  usual: UsualAnswers
 }
 
 /** What all loads of the process share. */
@@ -53,11 +63,7 @@ interface Lasting {
 }
 
 /** Reports that a load is ready to start. @returns the function that carries out the commands for it */
-function prepareLoad(
-  config: WorkloadConfig,
-  workloadOf: WorkloadOf,
-  lasting: Lasting,
-): (command: WorkloadCommand) => void {
+function prepareLoad({ config, workloadOf, usual }: Load, lasting: Lasting): (command: WorkloadCommand) => void {
   const { secrets, timer, setOnWake, timerLagsMs } = lasting
   const { described } = config
   const loopLag = new LoopLag()
@@ -119,6 +125,7 @@ function prepareLoad(
     longWaits.end()
     running.close()
     await outbox.drain()
+    for (const result of usual.results()) await report({ type: 'answers', ...result })
     await report({ type: 'done', ...running.totals() })
   }
 
@@ -128,6 +135,7 @@ function prepareLoad(
       leader = command.node
       groups?.follow(leader)
     } else if (command.type === 'fault') {
+      usual.noteFault(command.id, command.isInForce)
       if (command.isInForce) longWaits.begin(command.id)
       else longWaits.end(command.id)
     } else if (command.type === 'stop') {

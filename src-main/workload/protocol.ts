@@ -5,6 +5,7 @@ import type { Text } from '@shared/languages/text'
 import type { LoadSettings, PlanSystem } from '@shared/plan/plan'
 import type { RaftSettings } from '@shared/raft'
 import type { LongWait } from '@shared/run/figures/impact'
+import type { ComparedAnswers } from '@shared/run/records/answers'
 import type { LoadInterval } from '@shared/run/records/event'
 import type { LoadChange } from '@shared/run/records/load-change'
 import type { OperationRecord } from '@shared/run/records/operation'
@@ -54,7 +55,7 @@ export type WorkloadCommand =
   | { type: 'start'; atNs: number }
   /** Names the node that leads now, for clients that follow the leader. */
   | { type: 'leader'; node: string }
-  /** Says that a fault begins or ends. Meanwhile a few requests wait beyond their timeout. */
+  /** Says that a fault begins or ends. Meanwhile a few requests wait beyond their timeout. The first one ends the learning of answers. */
   | { type: 'fault'; id: string; isInForce: boolean }
   /** Starts no further requests. Those in flight settle by their deadline, or are reported as unknown. */
   | { type: 'stop' }
@@ -113,6 +114,8 @@ export type WorkloadReport =
   | { type: 'changed'; order: number; failure: Text | null }
   /** a request that waited beyond its timeout has ended, at `endNs` since the start of the load */
   | { type: 'long-wait'; wait: LongWait; endNs: number }
+  /** how the answers to one request have differed since `firstNs`, sent before `done` */
+  | { type: 'answers'; compared: ComparedAnswers; firstNs: number }
   /** a complete second, sent once all requests intended in it have settled */
   | { type: 'interval'; interval: LoadInterval }
   /** All requests have settled and were reported. `notSent` counts those that were not sent in time. */

@@ -15,4 +15,4 @@ export function blindSpotsIn(runs: readonly StudyRun[], { description }: Pick<Ba
 
 /** Whether the fault of an experiment has left a doubt of its own, which the others don't have. */
 export const leavesUnverified = ({ kind }: BlindSpot): boolean =>
-  kind === 'undelivered-writes' || kind === 'inconclusive-search'
+  kind === 'undelivered-writes' || kind === 'unjudged-content' || kind === 'inconclusive-search'

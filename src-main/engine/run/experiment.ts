@@ -203,6 +203,8 @@ export class Experiment {
       interval: (interval) => recorder.add('intervals', [interval]),
       longWait: (wait, endNs) =>
         this.context.journal.event({ atNs: source.loadStartNs! + endNs, kind: 'long-wait', ...wait }),
+      answers: (compared, firstNs) =>
+        this.context.journal.event({ atNs: source.loadStartNs! + firstNs, kind: 'answers', ...compared }),
       broken: fail,
     })
     this.generator = generator

@@ -7,6 +7,7 @@ import { clientPrefix, longestSettlingMs } from '@shared/plan/load/loads'
 import type { Plan } from '@shared/plan/plan'
 import { longestDurationMs } from '@shared/plan/time/phases'
 import type { LongWait } from '@shared/run/figures/impact'
+import type { ComparedAnswers } from '@shared/run/records/answers'
 import type { RunEvent } from '@shared/run/records/event'
 import type { LoadChange } from '@shared/run/records/load-change'
 import { newRunValue } from '../../workload/named/requests'
@@ -36,6 +37,8 @@ export interface GeneratorListener {
   interval(interval: Interval): void
   /** @param endNs since the start of the load */
   longWait?(wait: LongWait, endNs: number): void
+  /** @param firstNs since the start of the load */
+  answers?(compared: ComparedAnswers, firstNs: number): void
   /** the generator ended unexpectedly or reported that it can't continue */
   broken(what: Message): void
 }
@@ -112,6 +115,8 @@ export class Generator {
           return this.listener.interval(report.interval)
         case 'long-wait':
           return this.listener.longWait?.(report.wait, report.endNs)
+        case 'answers':
+          return this.listener.answers?.(report.compared, report.firstNs)
         case 'done':
           this.notSent = report.notSent
           return

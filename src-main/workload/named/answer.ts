@@ -21,6 +21,15 @@ export class Answer {
 
   constructor(private readonly attempt: Answered) {}
 
+  get status(): number {
+    return this.attempt.status
+  }
+
+  /** when it was complete */
+  get endNs(): number {
+    return this.attempt.endNs
+  }
+
   /** the body, or the `value` of a client program */
   get text(): string {
     if (this.attempt.raw) return (this.decoded ??= this.decode(this.attempt.raw))

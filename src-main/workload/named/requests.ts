@@ -31,6 +31,7 @@ import {
   type Values,
 } from './template'
 import { tlsOptionsOf } from './tls'
+import type { UsualAnswers } from './usual-answers'
 import { Judge } from './verdict'
 
 /** A service may log rows that were never sent, such as its test users. Later rows are hidden when they are drawn. */
@@ -77,6 +78,7 @@ export class NamedRequests {
 
   /**
    * @param secrets gets the credentials of the requests too, each before it is sent
+   * @param usual compares the answers of a load with those before its faults
    * @throws FaultlineError if a secret is missing, or a file can't be used
    */
   constructor(
@@ -84,6 +86,7 @@ export class NamedRequests {
     seed: number,
     readonly secrets = secretsOf(workload),
     private readonly draws = newDraws(seed),
+    private readonly usual?: UsualAnswers,
   ) {
     this.credentials = new Credentials(workload.requests, secrets)
     this.remember = rememberFor(workload)
@@ -130,7 +133,7 @@ export class NamedRequests {
     const hasKey = placeholders.includes('key')
     const endpoint = this.workload.services[request.to ?? UNNAMED] ?? ANY_NODE
     const loginPaths = ordered.flatMap(({ isSetup, http }) => (isSetup && http ? http.path.split('?')[0]! : []))
-    const judge = new Judge(request, loginPaths, this.fixed, this.secrets, this.credentials)
+    const judge = new Judge(request, loginPaths, this.fixed, this.secrets, this.credentials, this.usual)
     return {
       request,
       endpoint,

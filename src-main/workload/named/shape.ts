@@ -7,7 +7,7 @@ const KEYS_MAX = 60
 const ITEMS_MAX = 20
 const SHAPE_CHARS_MAX = 4_000
 /** Any other key may be a value, such as an id or an address. */
-const FIELD_NAME = /^[$@]?[A-Za-z_][A-Za-z_-]{0,39}\d{0,3}$/
+export const FIELD_NAME = /^[$@]?[A-Za-z_][A-Za-z_-]{0,39}\d{0,3}$/
 
 /** Returns `{id:number,items:[{name:string}],tags:[]}` for JSON, and otherwise `html`, `text` or `empty`. */
 export function shapeOf(answer: Answer): string {

@@ -26,6 +26,7 @@ import type { Verdict } from '../outcome'
 import { Answer } from './answer'
 import type { Credentials } from './credentials'
 import { type Fixed, Json, template, type Template, valueText, type Value, type Values } from './template'
+import type { UsualAnswers } from './usual-answers'
 
 export interface NamedVerdict extends Verdict {
   /** of a good answer: the values for later requests */
@@ -83,6 +84,7 @@ export class Judge {
     fixed: Fixed,
     private readonly secrets: Secrets,
     private readonly credentials: Credentials,
+    private readonly usual?: UsualAnswers,
   ) {
     this.contains = request.contains.map((text) => ({ text, filled: template(text, fixed) }))
     this.has = request.has.map(({ path, is }) => ({ path, is, filled: template(is ?? '', fixed) }))
@@ -98,7 +100,7 @@ export class Judge {
   /** Returns how many bytes of the answer to this sending it needs. The first one shows what kind of request it is. */
   bytesNeeded({ path, body }: Pick<Exchange, 'path' | 'body'>, contentType: string): number {
     if (this.rpc === undefined) this.rpc = recognizeRpc({ target: path, contentType, body: body ?? '' })?.kind ?? null
-    return this.readsBody || this.rpc !== null ? Infinity : UNCHECKED_BYTES
+    return this.keptBytes
   }
 
   verdictOf(attempt: Attempt, values: Values): NamedVerdict {
@@ -133,7 +135,12 @@ export class Judge {
       const isLoggedOut = meant === 401 || (isSetup && isRequestError)
       return { outcome: open, isTimedOut: false, error: reported, isRequestError, isLoggedOut }
     }
-    const kept = this.wrongContent(answer, values) ?? found
+    const isWhole = (attempt.raw?.bytes.length ?? 0) < this.keptBytes
+    const isComparable = attempt.raw !== undefined && status < 300 && typeof found !== 'string'
+    const kept =
+      this.wrongContent(answer, values) ??
+      (isComparable ? this.usual?.judge(this.request, answer, isWhole) : null) ??
+      found
     if (typeof kept !== 'string') return { outcome: 'ok', isTimedOut: false, kept }
     const errorOf = (why: string): string => wrongAnswerError(ofProgram ? null : status, why)
     const error = this.limited(errorOf(answer.problem ?? kept), errorOf('the content is wrong'))
@@ -144,6 +151,10 @@ export class Judge {
       isLoggedOut: status === 401,
       ...(this.isDoubled(answer) && { isDoubled: true }),
     }
+  }
+
+  private get keptBytes(): number {
+    return this.readsBody || this.rpc ? Infinity : UNCHECKED_BYTES
   }
 
   /** Returns the error of GraphQL or JSON-RPC in an answer; null = it has none that the request doesn't expect. */

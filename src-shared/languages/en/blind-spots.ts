@@ -5,6 +5,9 @@ import { listed, plural } from './grammar'
 const declareChecks =
   'Declare a check that finds the effect of each such request; `faultline handbook effects` shows how. If a request changes nothing, mark it with `read: true`.'
 
+const declareContent =
+  'Say what a good answer has, with `has`, `lacks` or `contains`. A fallback that passes these checks counts as good.'
+
 export const blindSpots = {
   notJudged: (sentences: string) => `Not everything was judged. ${sentences}`,
   more: (count: number) => `${count} more ${count === 1 ? 'is' : 'are'} listed under “Not examined”.`,
@@ -14,7 +17,22 @@ export const blindSpots = {
     `No check shows that the effects of confirmed ${listed(requests)} requests still existed after ${service} had been down.`,
   unreadKeys: (keys: number, example: string) =>
     `No answer shows the value of ${plural(keys, 'written key')}, such as ${example}, so a lost write there would go unnoticed.`,
+  changed: (request: string, how: string) =>
+    `Successful answers to ${request} changed after a fault began: ${how}. That may be a fallback or a wrong answer; they counted as good.`,
+  uncompared: (request: string, link: string) =>
+    `Calls on ${link} got an error in a 200, and the content of the answers to ${request} could not be compared with earlier ones.`,
+  departed: (request: string, departed: number, answers: number, how: string) =>
+    `In ${departed} of ${plural(answers, 'successful answer')} to ${request}, ${how}, unlike before the faults.`,
+  departures: {
+    missing: (field: string) => `${field} was missing`,
+    type: (field: string) => `${field || 'the body'} had another type`,
+    null: (field: string) => `${field || 'the body'} was null`,
+    undefined: (field: string) => `${field || 'the body'} showed a word such as undefined or NaN`,
+    blank: (field: string) => `${field || 'the body'} was 0 or empty`,
+  },
   next: {
+    'unjudged-content': declareContent,
+    'changed-answers': declareContent,
     'undelivered-writes': declareChecks,
     'unchecked-writes': declareChecks,
     'unseen-effects': 'If this data matters, declare a check of it, and run a check-up.',

@@ -5,6 +5,8 @@ import { listed } from './grammar'
 const declareChecks =
   '请为每个这样的请求声明一项能找到其效果的检查，写法见 `faultline handbook effects`。不改变任何数据的请求请标上 `read: true`。'
 
+const declareContent = '请用 `has`、`lacks` 或 `contains` 写明正常响应应有的内容。通过这些检查的降级响应算作正常。'
+
 export const blindSpots: typeof en.blindSpots = {
   notJudged: (sentences) => `有些方面未能判定。${sentences}`,
   more: (count) => `另有 ${count} 项列在“未检查的内容”中。`,
@@ -14,7 +16,21 @@ export const blindSpots: typeof en.blindSpots = {
     `没有检查能说明已确认的 ${listed(requests)} 请求的效果在 ${service} 停机之后仍然存在。`,
   unreadKeys: (keys, example) =>
     `有 ${keys} 个被写入的键（例如 ${example}）的值没有出现在任何应答中，因此无法发现那里的写入丢失。`,
+  changed: (request, how) =>
+    `故障开始后，${request} 的成功响应变了：${how}。这可能是降级，也可能是错误的响应；它们被算作正常。`,
+  uncompared: (request, link) => `${link} 上的调用收到了内容为错误的 200，而 ${request} 的响应内容无法与之前的比较。`,
+  departed: (request, departed, answers, how) =>
+    `${request} 的 ${answers} 个成功响应中，有 ${departed} 个与故障前不同：${how}。`,
+  departures: {
+    missing: (field) => `缺少 ${field}`,
+    type: (field) => `${field ? `${field} ` : '响应体'}的类型变了`,
+    null: (field) => `${field ? `${field} ` : '响应体'}为 null`,
+    undefined: (field) => `${field ? `${field} ` : '响应体'}中出现了 undefined 或 NaN 之类的词`,
+    blank: (field) => `${field ? `${field} ` : '响应体'}为 0 或为空`,
+  },
   next: {
+    'unjudged-content': declareContent,
+    'changed-answers': declareContent,
     'undelivered-writes': declareChecks,
     'unchecked-writes': declareChecks,
     'unseen-effects': '如果这些数据很重要，请为它声明检查，然后运行体检。',

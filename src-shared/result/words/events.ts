@@ -56,6 +56,11 @@ const sentences: { [K in Exclude<RunEventKind, NodeEvent['kind']>]: (event: Of<K
   recovered: ({ steadyMs }) => lab(message.recovering.ended(steadyMs)),
   'load-end': () => ({ source: say.sources.load, text: say.loadEnd }),
   'long-wait': () => null,
+  answers: ({ op, fault, answers, departures: [first] }) => {
+    if (!first) return null
+    const how = message.blindSpots.departures[first.how](first.field)
+    return { source: fault, text: message.blindSpots.departed(op, first.answers, answers, how) }
+  },
   fault: (event) => ({ source: event.id, text: faultSentence(event) }),
   alert: (event) => ({ source: say.sources.alert, text: alertSentence(event) }),
   guard: (event) => ({

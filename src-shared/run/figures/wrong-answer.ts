@@ -4,6 +4,8 @@ import { LATE } from './impact'
 
 /** Each answer that a fault makes up has these words, so they show where it has gone. */
 export const INJECTED = 'injected by Faultline'
+/** The error in the body of a success that a fault makes up. */
+export const GARBLED = `Error (${INJECTED})`
 
 /**
  * Returns the error that is recorded for a wrong answer, such as `200, but id is missing`.

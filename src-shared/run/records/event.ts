@@ -12,6 +12,7 @@ import type { DrillEntry } from '../drills/drill'
 import type { LongWait } from '../figures/impact'
 import type { ClosedConnections, Kill } from '../figures/interventions'
 import type { AlertChange } from '../figures/slo'
+import type { ComparedAnswers } from './answers'
 import type { WarmUp } from './warm-up'
 
 /** `running`: no node of the system leads, or the node's status shows no known role */
@@ -77,6 +78,8 @@ export type RunEvent = { atNs: number } & (
   | { kind: 'recovered'; steadyMs: number }
   | { kind: 'load-end' }
   | ({ kind: 'long-wait' } & LongWait)
+  /** at the first of these answers; it is recorded when the load ends */
+  | ({ kind: 'answers' } & ComparedAnswers)
   /** a node process was spawned, is ready (log replayed, serving), or exited */
   | { kind: 'node-started'; node: string; pid: number | null; container?: string }
   | { kind: 'node-ready'; node: string; pid: number | null; boot: string }

@@ -18,6 +18,7 @@ import type { LongWaits } from '../../../src-main/workload/long-waits'
 import { NamedLoad } from '../../../src-main/workload/named/load'
 import { prepareNamed, type Surroundings } from '../../../src-main/workload/named/prepare'
 import { NamedRequests } from '../../../src-main/workload/named/requests'
+import type { UsualAnswers } from '../../../src-main/workload/named/usual-answers'
 
 const SETTINGS: Record<string, string> = { qty: '3', prefix: 'api/v1' }
 
@@ -86,11 +87,16 @@ export function usersOf(
   {
     seed = 1,
     longWaits,
+    usual,
     ...settings
-  }: ClientPolicies & { seed?: number; readTimeoutMs?: number; longWaits?: LongWaits } = {},
+  }: ClientPolicies & { seed?: number; readTimeoutMs?: number; longWaits?: LongWaits; usual?: UsualAnswers } = {},
 ) {
   const nodes = services.map(({ port }, index) => ({ id: `web${index + 1}`, port }))
-  const load = new NamedLoad(new NamedRequests(workload, seed), nodes, seededRandom(seed, 'kept'))
+  const load = new NamedLoad(
+    new NamedRequests(workload, seed, undefined, undefined, usual),
+    nodes,
+    seededRandom(seed, 'kept'),
+  )
   const limits = { connectTimeoutMs: 20_000, readTimeoutMs: 20_000, pool: null, ...settings }
   const client = createClient(
     nodes,

@@ -1,9 +1,10 @@
 /** Finds what a run with a load could not judge. */
 import { type BlindSpot, blindSpotsField, type WithBlindSpots } from '@shared/run/blind-spots'
+import { unjudgedAnswers } from './answers'
 import type { RunRecords } from './records'
 import { unverifiedWrites } from './writes'
 
-const FINDERS: readonly ((records: RunRecords) => BlindSpot[])[] = [unverifiedWrites]
+const FINDERS: readonly ((records: RunRecords) => BlindSpot[])[] = [unverifiedWrites, unjudgedAnswers]
 
 export const blindSpotsOf = (records: RunRecords): WithBlindSpots =>
   blindSpotsField(FINDERS.flatMap((find) => find(records)))

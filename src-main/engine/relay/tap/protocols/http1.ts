@@ -2,7 +2,7 @@
 import { hash } from 'node:crypto'
 import { STATUS_CODES } from 'node:http'
 import type { HttpError } from '@shared/plan/faults/call-hook'
-import { INJECTED } from '@shared/run/figures/wrong-answer'
+import { GARBLED, INJECTED } from '@shared/run/figures/wrong-answer'
 import type { RpcKind } from '@shared/run/rpc/request'
 import { withOperations } from '@shared/run/records/call-name'
 import { type HttpHead, HttpParser } from '../../../../workload/http-parser'
@@ -138,7 +138,7 @@ function requestOf(head: HttpHead): HttpRequest {
 
 function errorAnswer(method: string, { status, retryAfterMs = null }: HttpError, isLast: boolean): Buffer {
   const reason = STATUS_CODES[status] ?? 'Error'
-  const body = `${JSON.stringify({ error: `${status < 400 ? 'Error' : reason} (${INJECTED})` })}\n`
+  const body = `${JSON.stringify({ error: status < 400 ? GARBLED : `${reason} (${INJECTED})` })}\n`
   const head = [
     `HTTP/1.1 ${status} ${reason}`,
     'Content-Type: application/json',

@@ -1,0 +1,95 @@
+/** The load learns what a request's answers have in common before the faults, and compares later ones. */
+import { setImmediate as nextTurn } from 'node:timers/promises'
+import { describe, expect, it } from 'vitest'
+import { GARBLED, isWrongAnswer } from '@shared/run/figures/wrong-answer'
+import { UsualAnswers } from '../../../src-main/workload/named/usual-answers'
+import { serviceOf, usersOf, workloadOf } from './named-setup'
+
+type Body = unknown | ((count: number) => unknown)
+
+const UNAVAILABLE = 'Service Unavailable (injected by Faultline)'
+const TIDE = { metres: 1.4, station: { name: 'Dover' }, warnings: [{ text: 'fog' }], note: null }
+const EACH = 12
+
+/** Sends a request before and during a fault. A body that begins with `<` is a page. @param after null = no fault */
+async function compared(before: Body, after: Body, checks = '') {
+  let count = 0
+  const service = await serviceOf(() => {
+    const chosen = count < EACH || after === null ? before : after
+    const body: unknown = typeof chosen === 'function' ? chosen(count) : chosen
+    count++
+    return [200, body, { 'Content-Type': String(body).startsWith('<') ? 'text/html' : 'application/json' }]
+  })
+  const usual = new UsualAnswers()
+  const send = usersOf(workloadOf(`requests: { tide: { http: GET /, ${checks} } }`), [service], { usual })
+  const results = []
+  for (let sent = 0; sent < 2 * EACH; sent++) {
+    await nextTurn()
+    if (sent === EACH && after !== null) usual.noteFault('garbled', true)
+    results.push(await send('tide'))
+  }
+  const { departures = [], unjudged = 0 } = usual.results()[0]?.compared ?? {}
+  return {
+    wrong: results.filter(isWrongAnswer).length,
+    departures: departures.map(({ how, field, answers }) => `${how} ${field} ${answers}`),
+    unjudged,
+  }
+}
+
+const AS_USUAL = { wrong: 0, departures: [], unjudged: 0 }
+
+describe('an answer is wrong', () => {
+  it.each([
+    { error: GARBLED },
+    { error: UNAVAILABLE },
+    { error: GARBLED, station: { name: 'Dover' } },
+    { ...TIDE, station: { error: GARBLED } },
+    { ...TIDE, station: { name: `{"error":"${GARBLED}"}` } },
+    { ...TIDE, warnings: [{ error: GARBLED }] },
+    `<p>${GARBLED}</p>`,
+  ])('if the error of the lab stands in place of its content: %j', async (body) => {
+    expect((await compared(TIDE, body)).wrong).toBe(EACH)
+  })
+
+  it('even if the request checks another field', async () => {
+    expect((await compared(TIDE, { ...TIDE, station: { error: GARBLED } }, 'has: metres')).wrong).toBe(EACH)
+  })
+
+  it('if it is broken JSON', async () => expect((await compared(TIDE, '{"metres":undefined}')).wrong).toBe(EACH))
+})
+
+it.each([
+  [{ station: { name: 'Dover' }, warnings: [] }, 'missing metres 12'],
+  [{ ...TIDE, metres: null }, 'null metres 12'],
+  [{ ...TIDE, metres: 'high' }, 'type metres 12'],
+  [{ ...TIDE, metres: 0 }, 'blank metres 12'],
+  [{ ...TIDE, warnings: [{ text: 'wind NaN' }] }, 'undefined warnings[].text 12'],
+  [{ ...TIDE, metres: undefined, error: UNAVAILABLE }, 'missing metres 12'],
+  ['<h1>Back soon</h1>', 'type  12'],
+])('an answer that may be a fallback stays good, and is counted: %j', async (body, departure) => {
+  expect(await compared(TIDE, body)).toMatchObject({ wrong: 0, departures: [departure] })
+})
+
+describe('nothing is reported', () => {
+  it.each([
+    ['an empty list', TIDE, { ...TIDE, warnings: [] }],
+    ['a new field, and a value in place of null', TIDE, { ...TIDE, isStale: true, note: 'cached' }],
+    ['a fallback that quotes the error', TIDE, { ...TIDE, note: GARBLED, error: UNAVAILABLE }],
+    ['an optional field', (count: number) => (count % 3 ? TIDE : { metres: 2 }), { metres: 2 }],
+    ['a value that was null before', (count: number) => ({ metres: count % 4 || null }), { metres: null }],
+    ['a rare variation that was not seen before', TIDE, (count: number) => (count % 9 ? TIDE : { metres: null })],
+    ['keys that are ids', (count: number) => ({ [count]: true }), { 99: true }],
+    ['a text that is always the same', '<p>Thanks</p>', '<p>Thanks</p>'],
+    ['a change without a fault', (count: number) => (count < EACH ? TIDE : {}), null],
+  ])('for %s', async (_, before, after) => expect(await compared(before, after)).toEqual(AS_USUAL))
+
+  it('for a fallback that passes the checks of its request', async () => {
+    expect(await compared(TIDE, { station: {}, error: GARBLED }, 'has: station')).toEqual(AS_USUAL)
+    expect(await compared('<h1>Tides</h1>', `<h1>Tides</h1>${UNAVAILABLE}`, 'contains: Tides')).toEqual(AS_USUAL)
+  })
+})
+
+it('pages that vary count as not judged', async () => {
+  const page = (count: number): string => `<p>${count}</p>`
+  expect(await compared(page, page)).toEqual({ ...AS_USUAL, unjudged: EACH })
+})
