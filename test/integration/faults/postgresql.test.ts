@@ -204,6 +204,37 @@ describe.skipIf(['initdb', 'psql', 'pgbench'].some((name) => !programOf(name)))(
     })
   })
 
+  it.each([
+    ['deadlock', 'BEGIN; FAIL; COMMIT'],
+    ['deadlock', "BEGIN ISOLATION LEVEL SERIALIZABLE; SET LOCAL application_name = '茶;'; SAVEPOINT s; FAIL"],
+    ['deadlock', 'SET lock_timeout = 7; FAIL; BEGIN'],
+    ['read-only', 'BEGIN; SELECT 1; SAVEPOINT s; FAIL'],
+    ['read-only', "BEGIN; SELECT repeat('x', 1000) FROM generate_series(1, 500); FAIL"],
+  ])('%s in one query %j leaves what a real error leaves', async (error, text) => {
+    const { client, begin } = await link()
+    const outcomeOf = (db: pg.Client, sql: string): Promise<unknown> =>
+      db.query(sql).then(
+        ({ command, rows: found }) => [command, found],
+        ({ code }) => code,
+      )
+    const after = async (statement: string): Promise<unknown[]> => {
+      const db = await client()
+      const results: unknown[] = []
+      const later = [
+        'INSERT INTO orders VALUES (5)',
+        'ROLLBACK TO s',
+        'SHOW transaction_isolation',
+        'SHOW lock_timeout',
+      ]
+      await expect(db.query(text.replace('FAIL', statement))).rejects.toHaveProperty('code')
+      for (const one of [...later, 'COMMIT']) results.push(await outcomeOf(db, one))
+      return [...results, (await direct.query('DELETE FROM orders')).rowCount]
+    }
+    const real = await after('INSERT INTO orders VALUES (1 / 0)')
+    await begin('database-error', { error, first: 1 })
+    expect(await after('INSERT INTO orders VALUES (1)')).toEqual(real)
+  })
+
   describe('in a pipeline', () => {
     const batch = ['INSERT INTO orders VALUES (1)', 'UPDATE orders SET id = 2', 'INSERT INTO orders VALUES (3)']
 

@@ -97,6 +97,26 @@ export function mysqlWires(portOf: (context: TestContext) => number): void {
     expect(await direct.rows('SELECT note FROM items ORDER BY id')).toEqual([['other'], ['timeout']])
   })
 
+  it.for([
+    ['timeout', 'START TRANSACTION; INSERT INTO items VALUES (1, NULL); COMMIT', 1205],
+    ['deadlock', 'SET autocommit = 0; INSERT INTO items VALUES (1, NULL)', 1213],
+    ['read-only', 'BEGIN; SELECT 1; SELECT * FROM items FOR UPDATE', 1290],
+    ['read-only', "BEGIN; SELECT repeat('x', 200000); DELETE FROM items", 1290],
+  ] as const)(
+    'has run the statements before %s in %j, so that a later write is not committed',
+    async ([error, text, errno], context) => {
+      const { tap, client, rows, direct } = await through(context, { multipleStatements: true })
+      const warnings: unknown[] = []
+      client.connection.on('warn', (warning: unknown) => warnings.push(warning)) // of packets out of order
+      await tap.once('database-error', { error })
+      await expect(rows(text)).rejects.toMatchObject({ errno })
+      await rows('INSERT INTO items VALUES (2, NULL)')
+      expect(await direct.rows('SELECT id FROM items')).toEqual([])
+      await rows('COMMIT')
+      expect([await direct.rows('SELECT id FROM items'), warnings]).toEqual([[[2]], []])
+    },
+  )
+
   it('counts the real errors of a lock, a read-only transaction, a timeout and a kill as failures', async (context) => {
     const { tap, rows, direct } = await through(context)
     const isMariadb = String(await rows('SELECT version()')).includes('MariaDB')

@@ -2,7 +2,12 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { CALL_NAME_CHARS_MAX } from '@shared/run/records/calls'
-import { canFail, STATEMENT_BYTES_MAX, statementOf } from '../../../src-main/engine/relay/tap/protocols/sql/statement'
+import { failingIn } from '../../../src-main/engine/relay/tap/protocols/sql/kinds'
+import {
+  STATEMENT_BYTES_MAX,
+  statementOf,
+  textBefore,
+} from '../../../src-main/engine/relay/tap/protocols/sql/statement'
 import type { Dialect } from '../../../src-main/engine/relay/tap/protocols/sql/tokens'
 import '../../seed'
 
@@ -123,21 +128,68 @@ describe('the shape of a statement', () => {
 })
 
 it.each([
-  ['SELECT * FROM t FOR UPDATE', 'read', false],
-  ['WITH a AS (SELECT 1 FOR UPDATE) SELECT * FROM a', 'read', false],
+  ['SELECT * FROM t FOR UPDATE', 'primary-read', false],
+  ['WITH a AS (SELECT 1 FROM t FOR UPDATE) SELECT * FROM a', 'primary-read', false],
   ['WITH a AS (DELETE FROM t RETURNING *) SELECT * FROM a', 'write', true],
   ['with a as (select 1) merge into t using a on true when matched then delete', 'write', true],
   ['COPY t FROM STDIN', 'write', true],
   ['COPY (SELECT * FROM t) TO STDOUT', 'read', false],
   ['start transaction', 'control', false],
-  ['BEGIN; SELECT 1; UPDATE t SET a = 1', 'read', true],
+  ['BEGIN; SELECT 1; UPDATE t SET a = 1', 'control read write', true],
   ['end', 'commit', true],
-])('%j is a %s', (text, kind, isChanging) => expect(statementOf(text, POSTGRES)).toMatchObject({ kind, isChanging }))
+])('%j is a %s', (text, kinds, isChanging) =>
+  expect(statementOf(text, POSTGRES)).toMatchObject({ kinds: kinds.split(' '), isChanging }),
+)
 
 it('a statement fails only with errors that a server has for it', () => {
-  const failing = (error: Parameters<typeof canFail>[1]): string[] =>
-    ['ROLLBACK', 'SELECT 1', 'DELETE FROM t', 'COMMIT'].filter((text) => canFail(statementOf(text, POSTGRES), error))
+  const failing = (error: Parameters<typeof failingIn>[1]): string[] =>
+    ['ROLLBACK', 'SELECT 1', 'DELETE FROM t', 'COMMIT'].filter(
+      (text) => failingIn(statementOf(text, POSTGRES).kinds, error) !== null,
+    )
   expect(failing('deadlock')).toEqual(['SELECT 1', 'DELETE FROM t', 'COMMIT'])
   expect(failing('read-only')).toEqual(['DELETE FROM t'])
   expect(failing('too-many-connections')).toEqual([])
+})
+
+// As answered by a standby of PostgreSQL 15, and by MySQL and MariaDB with `read_only`.
+it.each<[string, boolean | null, boolean | null]>([
+  ['select * from t for update', true, true],
+  ['select * from t for share', true, false],
+  ['select * from t for key share', true, null],
+  ['select * from t for no key update', true, null],
+  ['select * from t lock in share mode', null, false],
+  ['select 1 for update', false, false],
+  ["select * from t where note = 'for update'", false, false],
+  ["select nextval('s')", true, null],
+  ['select next value for s', null, true],
+  ['select nextval from t', false, false],
+  ['select * into u from t', true, null],
+  ['select id into @a from t', null, false],
+  ['select txid_current()', true, null],
+  ['select pg_advisory_lock(1)', false, null],
+  ['listen jobs', true, null],
+  ['lock table t', true, null],
+  ['lock t in row exclusive mode', false, null],
+  ['lock tables t write', null, true],
+  ['lock tables t read', null, false],
+  ['vacuum t', true, null],
+  ['analyze table t', null, true],
+  ['explain delete from t', false, true],
+  ['explain select * from t for update', false, null],
+  ['explain analyze delete from t', true, null],
+  ['declare c cursor for select * from t for update', true, null],
+  ['copy (delete from t returning *) to stdout', true, null],
+  ['create temporary table u (a int)', true, false],
+  ['start transaction read write', null, true],
+])('a read-only server refuses %j: %s in PostgreSQL, %s in MySQL', (text, ...expected) => {
+  for (const [at, dialect] of [POSTGRES, MYSQL].entries())
+    if (expected[at] !== null)
+      expect(failingIn(statementOf(text, dialect).kinds, 'read-only') !== null).toBe(expected[at])
+})
+
+it('finds the statements before the one that fails, past strings, comments and empty statements', () => {
+  const before = `; BEGIN; /* ; */ SET a = '茶;' ;; SELECT $$;$$;`
+  const text = `${before} DELETE FROM t; COMMIT`
+  const index = failingIn(statementOf(text, POSTGRES).kinds, 'read-only')!
+  expect(String(textBefore(Buffer.from(text), index, POSTGRES))).toBe(before)
 })

@@ -1,8 +1,5 @@
 /** Passes on the messages of one direction. If a fault may hit a message, its head waits for the fault's decision. */
-import type { MessageReader } from './protocols/protocol'
-
-/** Of a message that a fault takes, this much is kept. The reply to a substitute is far shorter. */
-const KEPT_BYTES_MAX = 65_536
+import { KEPT_BYTES_MAX, type MessageReader } from './protocols/protocol'
 
 export class MessageValve {
   /** the pieces of the head; null = they pass at once */

@@ -40,6 +40,9 @@ export interface Conversation<R extends Request = Request> {
   mayMend?(): boolean
 }
 
+/** Of a message that a fault takes, the tap keeps about this much. A reply of this length may lack its end. */
+export const KEPT_BYTES_MAX = 65_536
+
 /** An error that leaves the caller and the service in the state which the real error would leave. */
 export interface Failure {
   /**
@@ -51,7 +54,7 @@ export interface Failure {
   /**
    * Returns what the caller gets.
    *
-   * @param reply all bytes of the service's reply to the substitute; empty without one
+   * @param reply the service's reply to the substitute, up to `KEPT_BYTES_MAX`; empty without one
    * @param isLast the connection is closed after it
    */
   answer(reply: Buffer, isLast: boolean): Buffer

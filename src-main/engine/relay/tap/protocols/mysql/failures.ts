@@ -1,11 +1,14 @@
 /**
  * Makes MySQL's errors. In place of the statement, the server gets one that leaves the state of the real error: a deadlock
  * rolls the transaction back and releases its locks, while most other errors undo only their own statement.
+ *
+ * In a query with several statements, those before the failing one run. So `BEGIN; INSERT …` opens its transaction.
  */
 import type { DatabaseError } from '@shared/run/records/protocols'
-import type { Failure } from '../protocol'
-import { canFail } from '../sql/statement'
-import { frame } from './packets'
+import { type Failure, KEPT_BYTES_MAX } from '../protocol'
+import { failingIn } from '../sql/kinds'
+import { textBefore } from '../sql/statement'
+import { frame, HEADER_BYTES } from './packets'
 import type { Sending } from './requests'
 import { CAN, COMMAND, type MysqlRequest, type Session } from './session'
 
@@ -57,22 +60,38 @@ export function failureOf(
   error: DatabaseError,
 ): Failure | null {
   const { isHandshake = false, isReplaceable } = sending
-  const fits = 'kind' in request ? canFail(request, error) : isHandshake && error === 'too-many-connections'
+  const kinds = 'kinds' in request ? request.kinds : null
+  const failing = failingIn(kinds ?? [], error)
+  const fits = kinds ? failing !== null : isHandshake && error === 'too-many-connections'
   if (!fits || !isReplaceable) return null
   const { code, sqlState, text, ends } = ERRORS[error]
-  const answer = (): Buffer => frame(isHandshake ? 2 : 1, Buffer.of(0xff, code, code >> 8), `#${sqlState}${text}`)
-  if (ends === 'connection') return { code: String(code), isLast: true, answer }
+  const report = (sequence: number): Buffer => frame(sequence, Buffer.of(0xff, code, code >> 8), `#${sqlState}${text}`)
+  if (ends === 'connection') return { code: String(code), isLast: true, answer: () => report(isHandshake ? 2 : 1) }
 
-  const isCommit = 'kind' in request && request.kind === 'commit'
+  const index = sending.text ? failing! : 0
+  const isCommit = kinds![failing!] === 'commit'
   // With earlier statements on their way, the state of the transaction is not known yet.
   if (isCommit && !session.isInTransaction && session.steps.length === 1) return null
   const statement = isCommit || ends === 'transaction' ? ROLLBACK : NOTHING
-  return { code: String(code), answer, substitute: () => substitute(session, sending, statement) }
+  return {
+    code: String(code),
+    substitute: () => substitute(session, sending, index, statement),
+    answer: (reply) => (index === 0 || reply.length >= KEPT_BYTES_MAX ? report(1) : withLastFrame(reply, report)),
+  }
 }
 
-function substitute(session: Session, { execution }: Sending, statement: string): Buffer {
+/** Returns the results of the earlier statements, and then the error in place of the substitute's OK. */
+function withLastFrame(reply: Buffer, report: (sequence: number) => Buffer): Buffer {
+  let last = 0
+  for (let at = 0; at + HEADER_BYTES <= reply.length; at += HEADER_BYTES + reply.readUIntLE(at, 3)) last = at
+  return Buffer.concat([reply.subarray(0, last), report(reply[last + 3] ?? 1)])
+}
+
+/** @param index of the statement that fails, among those of the query */
+function substitute(session: Session, { execution, text }: Sending, index: number, statement: string): Buffer {
   const noAttributes = session.can(CAN.queryAttributes) ? [0, 1] : []
-  const query = frame(0, Buffer.of(COMMAND.query, ...noAttributes), statement)
+  const earlier = text ? [textBefore(text, index, session.dialect)] : []
+  const query = frame(0, Buffer.of(COMMAND.query, ...noAttributes), ...earlier, statement)
   const step = session.steps.at(-1)!
   step.reply = 'results'
   if (execution?.types) {

@@ -13,6 +13,8 @@ export interface Sending {
   /** false = the tap has not read enough of it to stand in for the server */
   isReplaceable: boolean
   isHandshake?: true
+  /** of a query; it is there only within `requestBegan` */
+  text?: Buffer
   execution?: { id: number; prepared: Prepared; types: Buffer | null; hasLongData: boolean }
 }
 
@@ -23,13 +25,13 @@ const LAST_PREPARED = 0xffffffff
 /** A caller that sends more without reading the answers is no longer followed. */
 const STEPS_MAX = 10_000
 
-const control = (name: string): Statement => ({ name, kind: 'control', isChanging: false })
+const control = (name: string): Statement => ({ name, kinds: ['control'], isChanging: false })
 const SIMPLE_CALLS = new Map([
   [COMMAND.initDb, control('USE ?')],
   [COMMAND.ping, control('PING')],
   [COMMAND.resetConnection, control('RESET CONNECTION')],
 ])
-const FETCH: Statement = { name: 'FETCH ?', kind: 'read', isChanging: false }
+const FETCH: Statement = { name: 'FETCH ?', kinds: ['read'], isChanging: false }
 /** the commands that are no calls, and whose reply is more than one packet */
 const LONG_REPLIES = new Map<number, Step['reply']>([
   [COMMAND.fieldList, 'rows'],
@@ -110,6 +112,7 @@ export class RequestReader implements MessageReader, PayloadListener {
         return
       case COMMAND.query: {
         const at = session.can(CAN.queryAttributes) ? textAfterAttributes(start) : 1
+        if (at !== null) this.sending.text = start.subarray(at)
         return this.call('results', at === null ? UNKNOWN_STATEMENT : this.statementAt(start, at, isCut))
       }
       case COMMAND.prepare: {
@@ -164,6 +167,7 @@ export class RequestReader implements MessageReader, PayloadListener {
     this.session.steps.push({ reply, isCall: true })
     this.isInCall = true
     this.listener.requestBegan(request)
+    delete this.sending.text
   }
 
   private preparedWith(id: number): Prepared | undefined {

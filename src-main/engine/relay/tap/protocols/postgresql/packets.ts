@@ -84,9 +84,10 @@ export class PacketReader {
   }
 }
 
-/** Returns a packet. @param body text, in which the caller writes the closing zeros itself */
-export function packet(type: string, body = ''): Buffer {
-  const bytes = Buffer.from(`${type}\0\0\0\0${body}`)
+/** Returns a packet. @param body its parts, in which the caller writes the closing zeros itself */
+export function packet(type: string, ...body: (string | Buffer)[]): Buffer {
+  const parts = [`${type}\0\0\0\0`, ...body].map((part) => (typeof part === 'string' ? Buffer.from(part) : part))
+  const bytes = Buffer.concat(parts)
   bytes.writeUInt32BE(bytes.length - 1, 1)
   return bytes
 }

@@ -72,7 +72,7 @@ export class RequestReader implements MessageReader, PacketListener {
       case UNTYPED:
         return this.open(body.readUInt32BE(0))
       case 'Q':
-        return this.call('query', this.statementAt(body, 0))
+        return this.call('query', this.statementAt(body, 0), body)
       case 'P':
         return remember(prepared, nameAt(body, 0), this.statementAt(body, endOfString(body, 0) + 1))
       case 'B': {
@@ -108,10 +108,12 @@ export class RequestReader implements MessageReader, PacketListener {
     this.call('login', LOGIN)
   }
 
-  private call(type: Step['type'], request: PostgresRequest): void {
+  private call(type: Step['type'], request: PostgresRequest, text?: Buffer): void {
     this.session.steps.push({ type })
     this.isInCall = true
+    this.session.text = text
     this.listener.requestBegan(request)
+    this.session.text = undefined
   }
 
   private statementAt(body: Buffer, from: number): Statement {

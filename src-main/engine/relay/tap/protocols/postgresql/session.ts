@@ -19,6 +19,8 @@ export class Session {
   /** oldest first */
   readonly steps: Step[] = []
   readonly dialect: Dialect = { name: 'postgresql', hasBackslashEscapes: false }
+  /** the text of the Query that is being reported; it is there only within `requestBegan` */
+  text: Buffer | undefined
   /** the caller has asked for TLS or GSSAPI, and the server answers with a single byte */
   isNegotiating = false
   isEncrypted = false

@@ -4,24 +4,23 @@
  */
 import { hash } from 'node:crypto'
 import { CALL_NAME_CHARS_MAX } from '@shared/run/records/calls'
-import type { DatabaseError } from '@shared/run/records/protocols'
 import type { Request } from '../protocol'
+import { isChanging, type Kind, kindOf } from './kinds'
 import { type Dialect, isKeyword, MORE, tokensOf, VALUE, wordsOf } from './tokens'
 
 export interface Statement extends Request {
-  /** `control` works only on the session or the transaction, as `BEGIN`, `ROLLBACK` and `SET` do */
-  kind: 'read' | 'write' | 'commit' | 'control'
+  /** of each statement of its text, in order */
+  kinds: readonly Kind[]
 }
 
 /** A reader keeps this much of a statement's text. */
 export const STATEMENT_BYTES_MAX = 64 * 1024
 
 /** A prepared statement whose text the reader has not seen, or has forgotten. */
-export const UNKNOWN_STATEMENT: Statement = { name: `EXECUTE ${VALUE}`, kind: 'write', isChanging: true }
+export const UNKNOWN_STATEMENT: Statement = { name: `EXECUTE ${VALUE}`, kinds: ['write'], isChanging: true }
 
 /**
- * Returns the shape of a text, which may have several statements. Its `kind` is that of the first one that is more than
- * `control`.
+ * Returns the shape of a text, which may have several statements.
  *
  * @param isCut the text is only the beginning of what was sent
  */
@@ -46,7 +45,7 @@ function shapeOf(text: string, dialect: Dialect, isCut: boolean): Statement {
   const statements = split(tokensOf(text, dialect, isCut)).map((tokens) =>
     withoutRepeats(withoutBareValues(withoutSettings(tokens))),
   )
-  const kinds = statements.map(kindOf)
+  const kinds = statements.map((tokens) => kindOf(tokens, dialect))
   const tokens = statements
     .filter((one, index) => !isSame(one, statements[index - 1] ?? []))
     .flatMap((one, index) => (index === 0 ? one : [';', ...one]))
@@ -54,35 +53,23 @@ function shapeOf(text: string, dialect: Dialect, isCut: boolean): Statement {
   return {
     // A slice of a string keeps the whole string in memory, and a copy doesn't.
     name: tokens.length === 0 ? ';' : Buffer.from(shortened(tokens)).toString(),
-    kind: kinds.find((kind) => kind !== 'control') ?? 'control',
-    isChanging: kinds.includes('write') || kinds.includes('commit'),
+    kinds,
+    isChanging: kinds.some(isChanging),
   }
 }
 
-/** Whether a real server can answer such a statement with this error. `ROLLBACK` never meets a deadlock. */
-export function canFail({ kind }: Statement, error: DatabaseError): boolean {
-  switch (error) {
-    case 'too-many-connections':
-      return false
-    case 'shutdown':
-      return true
-    case 'read-only':
-      return kind === 'write'
-    case 'disk-full':
-      return kind === 'write' || kind === 'commit'
-    default:
-      return kind !== 'control'
-  }
+/**
+ * Returns the statements of a text that stand before one of them, each with its semicolon.
+ *
+ * @param index of that statement in `kinds`
+ */
+export function textBefore(text: Buffer, index: number, dialect: Dialect): Buffer {
+  const ends: number[] = []
+  // In Latin-1, the position of a character is that of its byte.
+  if (index > 0) tokensOf(text.toString('latin1'), dialect, true, ends)
+  return text.subarray(0, ends[index - 1] ?? 0)
 }
 
-const CHANGES = wordsOf('INSERT UPDATE DELETE MERGE')
-/** What a procedure or a prepared statement does can't be seen, so it counts as a write. */
-const WRITES = wordsOf(
-  'REPLACE TRUNCATE CREATE ALTER DROP RENAME GRANT REVOKE COMMENT REFRESH LOAD IMPORT NOTIFY CALL DO EXECUTE',
-)
-const CONTROLS = wordsOf(
-  'BEGIN START ROLLBACK ABORT SAVEPOINT RELEASE SET RESET SHOW USE DISCARD DEALLOCATE PREPARE CLOSE LISTEN UNLISTEN UNLOCK XA',
-)
 /** Drivers number their savepoints, cursors and prepared statements. */
 const BEFORE_MADE_UP_NAME = wordsOf('SAVEPOINT RELEASE DEALLOCATE PREPARE DECLARE CLOSE FETCH MOVE ROLLBACK')
 const FETCH_WORDS = /^(?:FORWARD|BACKWARD|NEXT|PRIOR|FIRST|LAST|ABSOLUTE|RELATIVE|WORK|PREPARED|NO|CHAIN|\W)$/i
@@ -95,18 +82,6 @@ function split(tokens: readonly string[]): string[][] {
     if (token === ';') statements.push([])
     else statements.at(-1)!.push(token)
   return statements.filter((one) => one.length > 0)
-}
-
-function kindOf(tokens: readonly string[]): Statement['kind'] {
-  const [verb, second] = tokens as [string, string?]
-  if (verb === 'COMMIT' || verb === 'END' || (verb === 'XA' && second === 'COMMIT')) return 'commit'
-  if (verb === 'PREPARE' && second === 'TRANSACTION') return 'commit'
-  if (CHANGES.has(verb) || WRITES.has(verb)) return 'write'
-  if (verb === 'COPY') return tokens.includes('TO') ? 'read' : 'write'
-  // In `FOR UPDATE`, no parenthesis stands before the word.
-  const isChange = (token: string, at: number): boolean => CHANGES.has(token) && /^[()]$/.test(tokens[at - 1]!)
-  if (verb === 'WITH' && tokens.some(isChange)) return 'write'
-  return CONTROLS.has(verb) ? 'control' : 'read'
 }
 
 /** MariaDB's drivers give a statement its timeout with `SET STATEMENT max_statement_time = 5 FOR …`. */

@@ -49,8 +49,9 @@ const NAME_CHARS_MAX = 66
  * Returns the tokens of one or more statements.
  *
  * @param isCut the text is only their beginning
+ * @param ends gets the position after the semicolon of each statement that isn't empty
  */
-export function tokensOf(text: string, dialect: Dialect, isCut: boolean): string[] {
+export function tokensOf(text: string, dialect: Dialect, isCut: boolean, ends?: number[]): string[] {
   const isMysql = dialect.name === 'mysql'
   const tokens: string[] = []
   /** how many tokens stand before the first quote */
@@ -87,7 +88,11 @@ export function tokensOf(text: string, dialect: Dialect, isCut: boolean): string
     const [sign, next] = [text[at]!, text[at + 1]]
     if (sign <= ' ') at++
     else if (sign === '-' && next === '-' && (!isMysql || (text[at + 2] ?? ' ') <= ' ')) take(LINE[dialect.name])
-    else if (sign === '#' && isMysql) take(LINE.mysql)
+    else if (sign === ';') {
+      isEscapeString = false
+      if ((tokens.at(-1) ?? ';') !== ';') ends?.push(at + 1)
+      tokens.push(text[at++]!)
+    } else if (sign === '#' && isMysql) take(LINE.mysql)
     else if (sign === '/' && next === '*') {
       if (isMysql && take(VERSIONED_COMMENT)) isInVersionedComment = true
       else at = endOfComment(text, at, !isMysql)
