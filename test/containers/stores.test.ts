@@ -49,7 +49,7 @@ it('reads the servers of a compose project with their own passwords, and says wh
     for (const name of names.slice(0, 4)) {
       const app = new Redis(cluster.node(name).http, '127.0.0.1', { password: PASSWORD })
       expect(await changesOf(() => app.rpush('jobs', 'a'))).toEqual([`${name} jobs +1 -0 ~0`])
-      expect(await data.query(name, 'LLEN jobs')).toEqual({ kind: 'rows', rows: [['1']] })
+      expect(await data.query(name, 'LLEN jobs')).toMatchObject({ kind: 'rows', rows: [['1']] })
       app.disconnect()
     }
     expect(unseenIn(await data.snapshot()).map(({ store, why }) => `${store}: ${why}`)).toEqual([

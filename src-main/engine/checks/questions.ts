@@ -2,10 +2,9 @@
 import { message } from '@shared/languages/message'
 import { isMet } from '@shared/plan/expectations/condition'
 import {
-  answerKindOf,
+  addressOf,
   type Command,
   type ExpectedValue,
-  isYesOrNo,
   placeholdersIn,
   type Query,
   type Question,
@@ -13,16 +12,25 @@ import {
 import { PLACEHOLDER } from '@shared/system/texts/names'
 import { type Finding, type NamedReader, textsOf } from '../../workload/named/reader'
 import type { Values } from '../../workload/named/template'
-import type { Data, NoAnswer } from '../cluster/data'
+import type { Data, NoAnswer, QueryAnswer, QueryValues } from '../cluster/data'
+import { meaningOfRedis } from './redis-answers'
+import { type Meaning, meaningOfSql, needsControl } from './sql-answers'
 
 const say = message.declaredChecks.found
+const { oneValue } = message.declaredChecks.read
 
 /** As with `test`, `grep` and `diff`, higher exit codes mean that the command itself has failed. */
 const VIOLATED_CODE = 1
 
 type Texts = Record<string, string>
 
+/** What a query has answered. `doubt`: why its control could not be read. */
+type Answer = (Meaning & { kind: 'read'; first: string | null; isBoolean: boolean; doubt?: NoAnswer['why'] }) | NoAnswer
+
 export class Questions {
+  /** by query: see `meaningOfSql` */
+  private readonly controls = new Map<Query, QueryAnswer>()
+
   /** @param data absent = the system runs elsewhere */
   constructor(
     private readonly reader: NamedReader,
@@ -40,26 +48,52 @@ export class Questions {
     if (question.kind === 'command') return this.run(question, texts)
     const answer = await this.query(question, texts)
     if (answer.kind === 'unknown') return { found: 'unreadable', why: answer.why }
-    const { rows } = answer
-    const value = rows[0]?.[0] ?? null
-    const isFound = question.is ? isExpected(value, question.is, texts) : countOf(question, rows) > 0
-    if (isFound) return { found: 'holds' }
-    const expectsOne = question.is !== null && answerKindOf(question) === 'count' && isExpected('1', question.is, texts)
-    if (expectsOne && Number(value) > 1) return { found: 'fails', why: say.rows(Number(value)), isDoubled: true }
-    const isGone = value === null || countOf(question, rows) === 0
-    return { found: 'fails', why: isGone && !isYesOrNo(question) ? say.noRow : say.otherValue, isGone }
+    const { first, presence, isCount } = answer
+    const isGone = first === null || presence === 'nothing'
+    const { is } = question
+    if (is ? isExpected(first, is, texts) : presence === 'there') return { found: 'holds' }
+    if (!is && presence === 'unclear') return { found: 'unreadable', why: say.unclear }
+    if (!is && answer.isBoolean && first !== null) return { found: 'fails', why: say.isFalse, isGone }
+    if (is && isCount && isExpected('1', is, texts) && Number(first) > 1)
+      return { found: 'fails', why: say.rows(Number(first)), isDoubled: true }
+    return { found: 'fails', why: first === null || (isGone && !answer.isBoolean) ? say.noRow : say.otherValue, isGone }
   }
 
   /** Counts the rows that a query finds, of which there may be one. */
   async count(query: Query, values: Values): Promise<Finding & { rows?: number }> {
     const answer = await this.query(query, this.textsFor(query, values))
     if (answer.kind === 'unknown') return { found: 'unreadable', why: answer.why }
-    const rows = countOf(query, answer.rows)
+    const { rows, doubt } = answer
+    if (doubt !== undefined) return { found: 'unreadable', why: doubt }
+    if (typeof rows !== 'number') return { found: 'unreadable', why: rows === 'single' ? oneValue : say.unclearRows }
     return rows > 1 ? { found: 'fails', why: say.rows(rows), rows } : { found: 'holds', rows }
   }
 
-  private async query({ store, text }: Query, texts: Texts) {
-    return (await this.data?.query(store, text, texts)) ?? ELSEWHERE
+  private async query(query: Query, texts: Texts): Promise<Answer> {
+    const answer = await this.send(query, texts)
+    if (answer.kind === 'unknown') return answer
+    const read = {
+      kind: 'read',
+      first: answer.rows[0]?.[0] ?? null,
+      isBoolean: answer.columns[0]?.type === 'boolean',
+    } as const
+    if (query.language === 'redis') return { ...read, ...meaningOfRedis(query.text, answer) }
+    const control = needsControl(answer) ? await this.controlOf(query, texts) : undefined
+    if (control?.kind === 'unknown') return { ...read, ...meaningOfSql(answer), doubt: control.why }
+    return { ...read, ...meaningOfSql(answer, control) }
+  }
+
+  /** Returns the answer when no row matches; undefined = the query has no values that could be left out. */
+  private async controlOf(query: Query, texts: Texts): Promise<QueryAnswer | undefined> {
+    const names = addressOf(query).filter((name) => Object.hasOwn(texts, name))
+    if (names.length === 0) return undefined
+    if (this.controls.get(query)?.kind !== 'rows')
+      this.controls.set(query, await this.send(query, Object.fromEntries(names.map((name) => [name, null]))))
+    return this.controls.get(query)
+  }
+
+  private async send({ store, text }: Query, values: QueryValues): Promise<QueryAnswer> {
+    return (await this.data?.query(store, text, values)) ?? ELSEWHERE
   }
 
   private async run({ text, is }: Command, texts: Texts): Promise<Finding> {
@@ -81,19 +115,6 @@ export class Questions {
 }
 
 const ELSEWHERE: NoAnswer = { kind: 'unknown', why: say.elsewhere }
-
-/** What the commands of Redis that never answer with nil say about a missing key. */
-const MISSING_KEY: Record<string, string> = { STRLEN: '0', TTL: '-2', PTTL: '-2', TYPE: 'none' }
-
-/** A missing key of Redis is one nil, and the `sum` of no rows is one NULL. Neither is a row. */
-function countOf(query: Query, rows: readonly (string | null)[][]): number {
-  const first = rows[0]?.[0] ?? null
-  if (isYesOrNo(query)) return first === 'true' || first === '1' ? 1 : 0
-  if (query.language === 'redis' && first === MISSING_KEY[query.text.trim().split(/\s/)[0]!.toUpperCase()]) return 0
-  const kind = answerKindOf(query)
-  if (kind === 'count') return Number(first)
-  return kind === 'one' || query.language === 'redis' ? rows.filter(([value]) => value !== null).length : rows.length
-}
 
 /** MySQL has 1 and 0 for true and false. A decimal column pads its values, so 9.5 is also `9.50`. */
 function isExpected(value: string | null, is: ExpectedValue, texts: Texts): boolean {

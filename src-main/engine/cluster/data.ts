@@ -9,9 +9,9 @@ export interface Data {
   /**
    * Runs one statement that only reads, in the store that has this service's name. For Redis it is a command.
    *
-   * @param values those of its `${name}`. They are passed as parameters, so that they stay values
+   * @param values those of its `${name}`. They are passed as parameters, so that they stay values. Only SQL takes null
    */
-  query(store: string, statement: string, values?: Values): Promise<QueryAnswer>
+  query(store: string, statement: string, values?: QueryValues): Promise<QueryAnswer>
   /**
    * Runs a command of the description in its folder. `${db.url}` and the like lead directly to that service.
    *
@@ -24,8 +24,32 @@ export interface Data {
 
 export type Values = Readonly<Record<string, string>>
 
-/** Each value is the text that the server has sent, or null for NULL. Of many rows, only the first are kept. */
-export type QueryAnswer = { kind: 'rows'; rows: (string | null)[][] } | NoAnswer
+export type QueryValues = Readonly<Record<string, string | null>>
+
+export type QueryAnswer = ({ kind: 'rows' } & Table) | NoAnswer
+
+/** Of many rows, only so many are kept. */
+export const ANSWER_ROWS_MAX = 10_000
+
+export interface Table {
+  columns: Column[]
+  /** each value is the text that the server has sent, or null for NULL */
+  rows: (string | null)[][]
+  /** Redis has replied with an array, whose elements are the rows */
+  isList?: true
+}
+
+/** A column of an answer, as the server describes it. */
+export interface Column {
+  /**
+   * - `boolean`: its values are `true` and `false`, or in MySQL 1 and 0.
+   * - `tiny`: MySQL's `tinyint`, which often stands for a boolean.
+   * - `count`: what `count(…)` returns. An `integer` may be a count too, and a `number` is a sum or the like.
+   */
+  type: 'boolean' | 'tiny' | 'count' | 'integer' | 'number' | 'other'
+  /** it is a column of a table or a view, and no expression of the query */
+  isStored: boolean
+}
 
 /** `output` is the beginning of its standard output. A command that was killed has no answer. */
 export type CommandAnswer = { kind: 'exited'; code: number; output: string } | NoAnswer

@@ -58,6 +58,11 @@ export const declaredChecks = {
   found: {
     noRow: 'the query finds nothing',
     otherValue: 'the query returns another value',
+    isFalse: 'the query returns false',
+    unclear:
+      'the query returns a value such as 0, NULL or false, which may or may not count as found. Add is to say what you expect',
+    unclearRows:
+      'the query returns a computed value that may stand for several rows. Select a column of the table, or only count(*)',
     rows: (rows: number) => plural(rows, 'row'),
     exited: (code: number) => `the command exited with ${code}`,
     otherOutput: 'the command prints something else',

@@ -54,6 +54,9 @@ export const declaredChecks: typeof en.declaredChecks = {
   found: {
     noRow: '查询没有结果',
     otherValue: '查询返回了其他值',
+    isFalse: '查询返回了 false',
+    unclear: '查询返回了 0、NULL 或 false 这样的值，无法判断算不算找到了结果。请用 is 写明期望的值',
+    unclearRows: '查询返回了一个计算出的值，它可能代表多行数据。请查询表中的一列，或者只查询 count(*)',
     rows: (rows) => `${count(rows)} 行`,
     exited: (code) => `命令的退出码为 ${code}`,
     otherOutput: '命令输出了其他内容',

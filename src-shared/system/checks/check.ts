@@ -27,34 +27,11 @@ export function addressOf(question: Question): string[] {
   return placeholdersOf({ ...request, http, contains: [], has: [], keep: {}, after: [] })
 }
 
-/**
- * How a query says what it has found.
- * - `count`: its first value is a number of rows.
- * - `one`: it has at most one value, however many rows there are, as `select exists(…)` and `GET` have.
- * - `rows`: each row of the answer is one that it has found.
- */
-export function answerKindOf({ language, text }: Query): 'count' | 'one' | 'rows' {
-  const [count, one] = ANSWER_KINDS[language].map((form) => form.test(language === 'sql' ? outermost(text) : text))
-  return count ? 'count' : one ? 'one' : 'rows'
-}
+/** Returns the words of a Redis command, in capitals. */
+export const redisWordsOf = (command: string): string[] => command.trim().toUpperCase().split(/\s+/)
 
-/** Whether the first value of a query's answer is true or false, as for `exists(…)` and `count(*) = 0`. */
-export const isYesOrNo = ({ language, text }: Query): boolean =>
-  language === 'sql'
-    ? /\bselect\s+(?:(?:not\s+)?exists\b|(?:count|sum|min|max|avg)\s*#\s*[<>=!])/i.test(outermost(text))
-    : /^\s*(?:hexists|sismember)\b/i.test(text)
+const OF_ONE_VALUE = new Set('GET HGET HEXISTS SISMEMBER ZSCORE ZRANK LINDEX STRLEN TTL PTTL TYPE'.split(' '))
 
-const ANSWER_KINDS = {
-  sql: [/\bselect\s+count\s*#(?!\s*[<>=!])/i, /\bselect\s+(?:(?:not\s+)?exists|count|sum|min|max|avg)\s*#/i],
-  redis: [
-    /^\s*(?:exists|[hlx]len|[sz]card|zcount|dbsize)\b/i,
-    /^\s*(?:h?get|hexists|sismember|zscore|zrank|lindex|strlen|p?ttl|type)\s/i,
-  ],
-}
-
-/** Returns a statement without its comments and strings, and with `#` for each pair of parentheses. */
-function outermost(statement: string): string {
-  let text = statement.replace(/--.*|\/\*[^]*?\*\/|'[^']*'/g, ' ')
-  while (/\([^()]*\)/.test(text)) text = text.replace(/\([^()]*\)/g, '#')
-  return text
-}
+/** Whether it is known without a server that a query has only one value. For SQL, only the answer shows that. */
+export const hasOneValue = ({ language, text }: Query): boolean =>
+  language === 'redis' && OF_ONE_VALUE.has(redisWordsOf(text)[0]!)

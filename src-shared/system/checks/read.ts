@@ -6,7 +6,7 @@ import { missing } from '../../plan/reading/format'
 import type { PlanMap } from '../../plan/reading/map'
 import { nearestWord } from '../../plan/reading/nearest'
 import type { NamedRequest } from '../named/request'
-import { addressOf, answerKindOf, type DeclaredCheck, placeholdersIn, type Question } from './check'
+import { addressOf, type DeclaredCheck, hasOneValue, placeholdersIn, type Question } from './check'
 import { impliedChecks } from './implied'
 import { type CheckContext, QUERY_KEYS, readQuery, readQuestion } from './questions'
 import { headOf, isOfSetup, OWN_VALUES, valuesLeftBy } from './values'
@@ -64,7 +64,7 @@ function readCheck(map: PlanMap, name: string, context: CheckContext): DeclaredC
   }
   const asks = readQuery(once, context)
   if (!each || !asks) return null
-  if (answerKindOf(asks) === 'one') source.error(once.at(language), say.oneValue)
+  if (hasOneValue(asks)) source.error(once.at(language), say.oneValue)
   checkValues(once.path, asks, each, map, context)
   return { ...common, kind: 'one-row', each: each.name, asks, ...readLaterWork(map, asks, context) }
 }

@@ -14,6 +14,7 @@ import { condaFolderOf } from '../../../src-main/setup/conda.mjs'
 import { inRoot } from '../../../src-main/setup/places.mjs'
 import { findOnPath } from '../../../src-main/setup/run.mjs'
 import { until } from '../../until'
+import { CHARGES, expectAnswers, REDIS_CHECKS, REDIS_KEYS, SQL_CHECKS } from './check-answers'
 import { emptySandbox } from './command-line'
 import { withStores } from './stores'
 
@@ -152,6 +153,9 @@ it.for(SQL_SERVERS)('$name shows each committed change, and no other', TIME, asy
     expect(await first(data, 'select count(*) from log')).toEqual(['2'])
     expect(await first(data, 'select 1 from nothing')).toMatch(/^the statement has failed: .*nothing/)
 
+    await app.run(CHARGES)
+    await expectAnswers(data, 'sql', SQL_CHECKS[server.use as keyof typeof SQL_CHECKS])
+
     await app.run(`insert into log values ('y')`)
     await app.run(server.lock[0]!)
     expect((await unseen(data)).join()).toMatch(/^db (orders|null) all: .*lock/i)
@@ -219,6 +223,8 @@ it('Redis shows the members of its keys by pattern, and takes only commands that
     expect(await first(data, 'GET nothing')).toEqual([null])
     expect(await first(data, 'LPOP jobs')).toBe('LPOP is not a command of Redis that only reads')
     expect(await first(data, 'GET jobs')).toMatch(/WRONGTYPE/)
+    await after(...REDIS_KEYS)
+    await expectAnswers(data, 'redis', REDIS_CHECKS)
 
     await app.rpush('jobs', ...Array.from({ length: 10_000 }, String))
     expect(await unseen(data)).toEqual([expect.stringMatching(/^db jobs updates: .* only counted/)])

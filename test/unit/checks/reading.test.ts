@@ -8,7 +8,7 @@ import { Questions } from '../../../src-main/engine/checks/questions'
 import { readChecks } from '../../../src-main/engine/checks/readings'
 import { Subjects } from '../../../src-main/engine/checks/subjects'
 import { CheckWatch } from '../../../src-main/engine/checks/watch'
-import type { Data } from '../../../src-main/engine/cluster/data'
+import { ANSWER_ROWS_MAX, type Column, type Data } from '../../../src-main/engine/cluster/data'
 import { parseReadings, readingLines } from '../../../src-main/engine/elsewhere/readings'
 import { prepareNamed } from '../../../src-main/workload/named/prepare'
 import type { NamedReader } from '../../../src-main/workload/named/reader'
@@ -207,26 +207,61 @@ it('reads on more slowly after a 429', async () => {
   expect(await run.check()).toMatchObject({ verdict: 'ok' })
 })
 
-it.each<[string, string | null, string, string?]>([
-  ['select exists(select 1 from mails)', 'false', 'fails'],
-  ['select exists(select 1 from mails)', '1', 'holds'],
-  ['select max(id) from mails', null, 'fails'],
-  ['select count(*) = 0 from mails', 'true', 'holds'],
-  ['select sum(amount) = 0 from ledger', 'false', 'fails'],
-  ['TYPE order:1', 'none', 'fails'],
-  ['TTL order:1', '-2', 'fails'],
-  ['TTL order:1', '-1', 'holds'],
-  ['STRLEN order:1', '0', 'fails'],
-  ['GET order:1', '0', 'holds'],
-  ['with m as (select id from mails) /* all */ select count(*) from m', '0', 'fails'],
-  ['select retries from mails where id in (select count(*) from others)', '0', 'holds'],
-  ['select price from orders', '9.50', 'holds', '9.5'],
-  ['select price from orders', '100', 'fails', '1'],
-])('reads the answer to %s, %s, as one that %s', async (text, value, found, is) => {
-  const data = { query: async () => ({ kind: 'rows', rows: [[value]] }) } as unknown as Data
-  const language = /^[A-Z]/.test(text) ? 'redis' : 'sql'
-  const query: Query = { kind: 'query', language, store: 'db', text, is: is ? { kind: 'text', text: is } : null }
-  expect(await new Questions({} as NamedReader, data).ask(query, new Map(), 0)).toMatchObject({ found })
+const answering = (type: Column['type'], isStored: boolean, ...values: (string | null)[]): Questions => {
+  const answer = { kind: 'rows', columns: [{ type, isStored }], rows: values.map((value) => [value]) }
+  return new Questions({} as NamedReader, { query: async () => answer } as unknown as Data)
+}
+const queryOf = (language: Query['language'], text: string, is?: string): Query => ({
+  kind: 'query',
+  language,
+  store: 'db',
+  text,
+  is: is ? { kind: 'text', text: is } : null,
+})
+
+it.each<['stored' | 'computed', Column['type'], string | null, string, string?]>([
+  ['computed', 'boolean', 'false', 'fails'],
+  ['computed', 'boolean', '1', 'holds'],
+  ['computed', 'boolean', null, 'fails'],
+  ['stored', 'boolean', '0', 'fails'],
+  ['stored', 'tiny', '0', 'unreadable'],
+  ['stored', 'integer', '0', 'holds'],
+  ['stored', 'other', null, 'unreadable'],
+  ['computed', 'other', 'false', 'unreadable'],
+  ['computed', 'count', '0', 'fails'],
+  ['computed', 'integer', '0', 'fails'],
+  ['computed', 'integer', '-1', 'unreadable'],
+  ['computed', 'number', null, 'fails'],
+  ['computed', 'number', '0.00', 'unreadable'],
+  ['computed', 'number', '-1', 'holds'],
+  ['computed', 'number', '0.00', 'holds', '0'],
+  ['stored', 'number', '9.50', 'holds', '9.5'],
+  ['stored', 'number', '100', 'fails', '1'],
+])('reads a %s %s of SQL, %s, as an answer that %s', async (origin, type, value, found, is) => {
+  const finding = await answering(type, origin === 'stored', value).ask(queryOf('sql', 'select x', is), new Map(), 0)
+  expect(finding).toMatchObject({ found })
+})
+
+it('takes only a count above 1 for work that was done twice', async () => {
+  const ask = (type: Column['type']) => answering(type, false, '2').ask(queryOf('sql', 'select x', '1'), new Map(), 0)
+  expect(await ask('count')).toMatchObject({ found: 'fails', isDoubled: true })
+  expect(await ask('number')).not.toHaveProperty('isDoubled')
+})
+
+it('does not call a condition true for all rows if only the first ones were kept', async () => {
+  const questions = answering('boolean', false, ...Array<string>(ANSWER_ROWS_MAX).fill('true'))
+  expect(await questions.ask(queryOf('sql', 'select x'), new Map(), 0)).toMatchObject({ found: 'unreadable' })
+})
+
+it.each<[string, Column['type'], string, string]>([
+  ['TYPE order:1', 'other', 'none', 'fails'],
+  ['TTL order:1', 'integer', '-2', 'fails'],
+  ['TTL order:1', 'integer', '-1', 'holds'],
+  ['STRLEN order:1', 'integer', '0', 'fails'],
+  ['BF.EXISTS orders 1', 'integer', '0', 'fails'],
+  ['GET order:1', 'other', '0', 'holds'],
+])('reads the reply to %s, the %s %s, as one that %s', async (text, type, value, found) => {
+  expect(await answering(type, true, value).ask(queryOf('redis', text), new Map(), 0)).toMatchObject({ found })
 })
 
 it('does not ask about a request whose outcome is unknown', async () => {

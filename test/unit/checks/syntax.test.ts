@@ -59,7 +59,6 @@ it.each([
   ['{ finally: { sql: select 1, in: db, has: id } }', /has can't be used together with sql/],
   ['{ finally: { sql: select 1, in: db, is: "> many" } }', /many/],
   ['{ each: order, atMostOnce: { redis: "GET charges:${id}", in: db } }', /returns a single value/],
-  ['{ each: order, atMostOnce: { sql: "select exists(select 1 from c where id = ${id})", in: db } }', /single value/],
   ['{ each: order, then: view, by: db }', /db is not a worker/],
   ['{ each: order, atMostOnce: { link: db->web, call: POST /a } }', /no link db->web/],
   ['{ each: order, atMostOnce: { link: web->db } }', /call is missing/],

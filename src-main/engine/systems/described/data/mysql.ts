@@ -1,10 +1,10 @@
 /** Reads MySQL and MariaDB: all databases of a server that the account may see, over one connection. */
 import { connect } from 'node:net'
-import type { Connection, QueryError } from 'mysql2'
+import type { Connection, FieldPacket, QueryError } from 'mysql2'
 import { message } from '@shared/languages/message'
+import { ANSWER_ROWS_MAX, type Column, type Table } from '../../../cluster/data'
 import { MYSQL_QUOTING, withParameters } from './parameters'
 import {
-  ANSWER_ROWS_MAX,
   failedStatement,
   type Login,
   type Reader,
@@ -26,6 +26,14 @@ const READING = /^(?:\s|\(|\/\*(?!M?!)[^]*?\*\/|(?:--\s|#).*\n)*(?:select|with|s
 const OTHER_DATABASES = '*.*'
 /** These engines fetch their rows from another server. */
 const REMOTE = /^(?:federated|connect|spider|s3|sphinx)$/i
+
+/** the ids of types */
+const [TINY, BIT] = [1, 16]
+const INTEGERS = [TINY, 2, 3, 8, 9]
+const FRACTIONS = [0, 4, 5, 246]
+/** `count(…)` has this width, which is one more than that of a `bigint` column. A condition has the width 1. */
+const COUNT_WIDTH = 21
+const NOT_NULL = 1
 
 const OF_APPLICATIONS = `table_schema not in ('mysql', 'sys', 'information_schema', 'performance_schema')`
 const TABLES = `select table_schema, table_name, engine, data_length from information_schema.tables
@@ -96,9 +104,9 @@ export class MysqlReader implements Reader {
         if (!READING.test(statement)) throw new Unreadable(say.query.notSelect)
         const { text, values } = withParameters(statement, MYSQL_QUOTING, valueOf)
         await select('start transaction read only')
-        const rows = await execute(connection, text, values)
+        const table = await execute(connection, text, values)
         await select('rollback')
-        return rows
+        return table
       },
     }
   }
@@ -108,20 +116,38 @@ export class MysqlReader implements Reader {
   }
 }
 
-function execute(connection: Connection, sql: string, values: string[]): Promise<Rows> {
+function execute(connection: Connection, sql: string, values: (string | null)[]): Promise<Table> {
   const rows: Rows = []
+  let columns: Column[] = []
+  // A `bit(1)` comes as a byte. MariaDB sends a digit for one that it has computed.
+  const withoutBits = (row: unknown[]): unknown[] =>
+    row.map((value, at) => (columns[at]?.type === 'boolean' && Buffer.isBuffer(value) ? value[0]! & 1 : value))
   return new Promise((resolve, reject) => {
     // Without a callback, the driver reports a lost connection only there.
     connection.once('error', reject)
     connection
       .execute({ sql, values })
-      .on('result', (row) => Array.isArray(row) && rows.length < ANSWER_ROWS_MAX && rows.push(textsOf(row)))
+      .on('fields', (fields: FieldPacket[] | undefined) => (columns = fields?.map(columnOf) ?? []))
+      .on(
+        'result',
+        (row) => Array.isArray(row) && rows.length < ANSWER_ROWS_MAX && rows.push(textsOf(withoutBits(row))),
+      )
       .on('error', (error) => reject(failureOf(error)))
       .on('end', () => {
         connection.off('error', reject)
-        resolve(rows)
+        resolve({ columns, rows })
       })
   })
+}
+
+function columnOf({ columnType: id = -1, columnLength: width, flags, orgTable }: FieldPacket): Column {
+  const isStored = orgTable !== ''
+  const isInteger = INTEGERS.includes(id)
+  if (width === 1 && (id === TINY || id === BIT || (isInteger && !isStored))) return { type: 'boolean', isStored }
+  if (!isInteger) return { type: FRACTIONS.includes(id) ? 'number' : 'other', isStored }
+  if (id === TINY) return { type: 'tiny', isStored }
+  // Unlike `min(…)` and `max(…)`, a count is never NULL.
+  return { type: width === COUNT_WIDTH ? 'count' : Number(flags) & NOT_NULL ? 'integer' : 'number', isStored }
 }
 
 const failureOf = (error: QueryError): Error =>

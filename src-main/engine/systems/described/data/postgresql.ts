@@ -2,9 +2,9 @@
 import type pg from 'pg'
 import { message } from '@shared/languages/message'
 import type { Tables } from '@shared/run/data/snapshot'
+import { ANSWER_ROWS_MAX, type Column, type Table } from '../../../cluster/data'
 import { POSTGRESQL_QUOTING, withParameters } from './parameters'
 import {
-  ANSWER_ROWS_MAX,
   failedStatement,
   type Login,
   type Reader,
@@ -19,8 +19,12 @@ const say = message.stores
 
 const DATABASES_MAX = 16
 const PREPARED_MAX = 20
-/** the id of that type */
-const BOOLEAN = 16
+/** the ids of types */
+const [BOOLEAN, BIT] = [16, 1560]
+const INTEGERS = [20, 21, 23]
+const FRACTIONS = [700, 701, 1700]
+/** `count(…)` and `sum(…)` can have the same type. Without an alias, the server names a column after its function. */
+const OF_VALUES = ['sum', 'min', 'max']
 const BEGIN = 'begin isolation level repeatable read read only'
 /** A commit of the application waits for no reader, but its `ALTER TABLE` does, so no lock is awaited for long. */
 const SETTINGS = {
@@ -124,6 +128,13 @@ function tableOf([members, schema, name, from, obstacle, key, serial]: Rows[numb
   } satisfies SqlTable
 }
 
+function columnOf({ name, tableID, dataTypeID: id, dataTypeModifier }: pg.FieldDef): Column {
+  const isStored = tableID !== 0
+  if (id === BOOLEAN || (id === BIT && dataTypeModifier === 1)) return { type: 'boolean', isStored }
+  if (!INTEGERS.includes(id)) return { type: FRACTIONS.includes(id) ? 'number' : 'other', isStored }
+  return { type: name === 'count' ? 'count' : OF_VALUES.includes(name) ? 'number' : 'integer', isStored }
+}
+
 class Connection {
   /** the names of prepared statements, by their text */
   private readonly prepared = new Map<string, string>()
@@ -167,18 +178,18 @@ class Connection {
   }
 
   /** The extended protocol takes only one statement, so the text can't end the transaction and then write. */
-  async query({ text, values }: { text: string; values: string[] }): Promise<Rows> {
+  async query({ text, values }: { text: string; values: (string | null)[] }): Promise<Table> {
     await this.select(BEGIN)
     const rows: Rows = []
     const config = { text, values, rowMode: 'array', queryMode: 'extended' }
-    await new Promise((resolve, reject) => {
+    const { fields } = await new Promise<pg.ResultBuilder>((resolve, reject) => {
       const query = this.client.query(new this.driver.Query<Rows[number]>(config))
       query.on('row', (row) => rows.length < ANSWER_ROWS_MAX && rows.push(row))
       query.on('end', resolve)
       query.on('error', (error) => reject(this.failureOf(error)))
     })
     await this.select('rollback')
-    return rows
+    return { columns: fields.map(columnOf), rows }
   }
 
   private failureOf(error: Error): Error {

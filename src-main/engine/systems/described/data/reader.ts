@@ -2,10 +2,10 @@
 import { message } from '@shared/languages/message'
 import type { Message } from '@shared/languages/text'
 import type { Tables } from '@shared/run/data/snapshot'
+import type { Table } from '../../../cluster/data'
 
 /** The server ends a statement after this time. */
 export const STATEMENT_WITHIN_MS = 5_000
-export const ANSWER_ROWS_MAX = 10_000
 
 /** SQLSTATE of errors in the statement itself, such as an unknown column, and of its limits. They quote no values. */
 const OF_STATEMENT = /^(?:08|0A|21|25|3D|3F|42|5|70)/
@@ -23,11 +23,13 @@ export interface Reader {
 /** It gets one call at a time, and none after it has thrown. */
 export interface Session {
   tables(): Promise<Tables>
-  /** @param valueOf returns the value of a placeholder in the statement */
-  query(statement: string, valueOf: (name: string) => string): Promise<Rows>
+  query(statement: string, valueOf: ValueOf): Promise<Table>
 }
 
-export type Rows = (string | null)[][]
+/** Returns the value of a placeholder in a statement; null = NULL. */
+export type ValueOf = (name: string) => string | null
+
+export type Rows = Table['rows']
 
 /** An empty text stands for none. */
 export interface Login {

@@ -6,7 +6,8 @@ import { message } from '@shared/languages/message'
 import { keyPattern } from '@shared/run/data/key-pattern'
 import type { RowHash, Tables, TableSnapshot } from '@shared/run/data/snapshot'
 import { PLACEHOLDER } from '@shared/system/texts/names'
-import { ANSWER_ROWS_MAX, type Login, type Reader, type Rows, type Session, Unreadable } from './reader'
+import { ANSWER_ROWS_MAX, type Table } from '../../../cluster/data'
+import { type Login, type Reader, type Session, Unreadable, type ValueOf } from './reader'
 
 const say = message.stores
 
@@ -133,14 +134,18 @@ function tableOf(keys: readonly Key[], askedMs: number): TableSnapshot {
 }
 
 /** The words are separated before they are filled in, so a value never adds one. The server says which commands only read. */
-async function query(client: Redis, statement: string, valueOf: (name: string) => string): Promise<Rows> {
+async function query(client: Redis, statement: string, valueOf: ValueOf): Promise<Table> {
   const [command = '', ...written] = split(statement)
-  const args = written.map((word) => word.replace(PLACEHOLDER, (_, name: string) => valueOf(name)))
+  const args = written.map((word) => word.replace(PLACEHOLDER, (_, name: string) => valueOf(name) ?? ''))
   const known = (await client.call('COMMAND', 'INFO', command, `${command}|${written[0]}`)) as (unknown[][] | null)[]
   if (!known.some((one) => one?.[2]?.includes('readonly'))) throw new Unreadable(say.query.writes(command))
   const answer = await client.call(command, ...args).catch((error: Error) => {
     throw error.name === 'ReplyError' ? new Unreadable(say.query.failed(error.message)) : error
   })
   const rows = (Array.isArray(answer) ? answer : [answer]).slice(0, ANSWER_ROWS_MAX)
-  return rows.map((row) => [row].flat(Infinity).map((value) => (value === null ? null : String(value))))
+  return {
+    columns: [{ type: rows.some((row) => typeof row === 'number') ? 'integer' : 'other', isStored: true }],
+    rows: rows.map((row) => [row].flat(Infinity).map((value) => (value === null ? null : String(value)))),
+    ...(Array.isArray(answer) && { isList: true }),
+  }
 }

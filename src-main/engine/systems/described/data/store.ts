@@ -5,7 +5,7 @@ import type { Message, Text } from '@shared/languages/text'
 import type { StoreSnapshot } from '@shared/run/data/snapshot'
 import type { QueryAnswer } from '../../../cluster/data'
 import { withoutSecrets } from '../../../processes/logs'
-import { type Login, type Reader, type Session, STATEMENT_WITHIN_MS, Unreadable } from './reader'
+import { type Login, type Reader, type Session, STATEMENT_WITHIN_MS, Unreadable, type ValueOf } from './reader'
 
 const say = message.stores.store
 
@@ -14,7 +14,7 @@ const WITHIN_MS = STATEMENT_WITHIN_MS + 3_000
 export interface Store {
   /** Resolves with null if the service has no data of its own. */
   snapshot(): Promise<StoreSnapshot | null>
-  query(statement: string, valueOf: (name: string) => string): Promise<QueryAnswer>
+  query(statement: string, valueOf: ValueOf): Promise<QueryAnswer>
   close(): void
 }
 
@@ -46,9 +46,9 @@ export class ServerStore implements Store {
     )
   }
 
-  query(statement: string, valueOf: (name: string) => string): Promise<QueryAnswer> {
+  query(statement: string, valueOf: ValueOf): Promise<QueryAnswer> {
     return this.use((session) => session.query(statement, valueOf)).then(
-      (rows) => ({ kind: 'rows', rows }),
+      (table) => ({ kind: 'rows', ...table }),
       (error) => ({ kind: 'unknown', why: whyOf(error) }),
     )
   }

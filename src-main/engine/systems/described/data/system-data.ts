@@ -4,7 +4,7 @@ import { message } from '@shared/languages/message'
 import type { Snapshot } from '@shared/run/data/snapshot'
 import { fill, type Scene } from '@shared/system/texts/placeholders'
 import { type Configured, directScene } from '@shared/system/texts/scenes'
-import type { CommandAnswer, Data, QueryAnswer, Values } from '../../../cluster/data'
+import type { CommandAnswer, Data, QueryAnswer, QueryValues, Values } from '../../../cluster/data'
 import { currentLeader } from '../../../cluster/node-process'
 import type { ClusterContext } from '../../../cluster/system'
 import type { Containers } from '../containers/containers'
@@ -35,12 +35,14 @@ export class SystemData implements Data {
     return Object.fromEntries((await Promise.all(entries)).flat())
   }
 
-  async query(name: string, statement: string, values: Values = {}): Promise<QueryAnswer> {
+  async query(name: string, statement: string, values: QueryValues = {}): Promise<QueryAnswer> {
     const own = this.scenes.find(({ service }) => service!.name === name)
     const store = own && (await this.storeOf(own))
     if (!store) return { kind: 'unknown', why: say.query.noStore(name) }
     const scene = this.sceneWith(values)
-    return store.query(statement, (word) => fill(`\${${word}}`, scene, scene.places[0]!.id))
+    return store.query(statement, (word) =>
+      values[word] === null ? null : fill(`\${${word}}`, scene, scene.places[0]!.id),
+    )
   }
 
   run(command: string, values: Values = {}): Promise<CommandAnswer> {
@@ -68,11 +70,14 @@ export class SystemData implements Data {
   }
 
   /** The address of a service is that of its primary, or else of a node that runs. */
-  private sceneWith(values: Values): Scene {
+  private sceneWith(values: QueryValues): Scene {
     const scene = directScene(this.configured, this.scenes, ({ places }) => {
       const nodes = this.cluster.nodes.filter(({ id }) => places.some((place) => place.id === id))
       return (currentLeader(nodes) ?? nodes.find(({ state }) => state === 'running') ?? places[0]!).id
     })
-    return { ...scene, given: (name, node) => (Object.hasOwn(values, name) ? values[name] : scene.given!(name, node)) }
+    return {
+      ...scene,
+      given: (name, node) => (Object.hasOwn(values, name) ? (values[name] ?? undefined) : scene.given!(name, node)),
+    }
   }
 }
