@@ -122,6 +122,8 @@ export interface FaultResult {
   size?: FaultSize
   /** only for a power cut that took effect: unsynced bytes that its targets have lost */
   dropped_bytes?: number
+  /** the disk was flushed shortly before that cut, and `not_shown` says so */
+  flushed?: true
   /** why the fault has no confirmed effect, which makes the verdict inconclusive; absent if it has one */
   not_shown?: Text
   /** no request has met the fault, and `not_shown` says how that is known */

@@ -120,6 +120,11 @@ function stagesOf({ events }, { id, fault, plannedMs }, { outages }) {
     ...(reached('observed')?.droppedBytes !== undefined && { dropped_bytes: reached('observed').droppedBytes }),
     ...(reached('measured') && { size: figuresOf(reached('measured').size) }),
     ...(reached('measured')?.size.isWeaker && { not_shown: 'it was weaker than configured' }),
+    ...(reached('observed')?.wasFlushed && {
+      flushed: true,
+      not_shown:
+        'another program or the kernel flushed the disk just before the cut, which also saved data that was never synced',
+    }),
     ...(refused && { not_shown: refused.detail }),
   }
 }

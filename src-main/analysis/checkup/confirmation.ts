@@ -50,4 +50,7 @@ function needWithoutFinding(runs: readonly StudyRun[]): Need | null {
 
 /** Whether a run told nothing for a reason that lies before its fault, or outside the system. */
 const wasUnlucky = ({ report }: StudyRun): boolean =>
-  isDisturbed(report) || report.bad_baseline === true || judgedFault(report)?.good_before !== undefined
+  isDisturbed(report) ||
+  report.bad_baseline === true ||
+  judgedFault(report)?.flushed === true ||
+  judgedFault(report)?.good_before !== undefined

@@ -52,6 +52,7 @@ interface FaultTimes {
   undoneMs: number | null
   size: FaultSize | undefined
   droppedBytes: number | undefined
+  wasFlushed: boolean
   notShown: Text | null
 }
 
@@ -118,6 +119,7 @@ export function analyseFaults(plan: Plan, run: TimedRun, good: Good, alerts: rea
         ...(plan.slos.some((slo) => rulesFor(slo, plan).length > 0) && { alert_ms: pageWithin(alerts, window) }),
         ...(times.size && { size: times.size }),
         ...(times.droppedBytes !== undefined && { dropped_bytes: times.droppedBytes }),
+        ...(times.wasFlushed && { flushed: true }),
         ...(times.notShown !== null && { not_shown: times.notShown }),
         ...(goodBefore !== null && { good_before: goodBefore }),
       },
@@ -182,6 +184,7 @@ function timesOf(spec: FaultSpec, plan: Plan, events: readonly TimedEvent[], out
     undoneMs: at('undone') ?? at('observed-gone'),
     size: own.findLast((event) => event.size !== undefined)?.size,
     droppedBytes: own.find(({ stage }) => stage === 'observed')?.droppedBytes,
+    wasFlushed: own.some(({ wasFlushed }) => wasFlushed),
     notShown: whyNotShown(own),
   }
 }
@@ -213,6 +216,7 @@ function plannedFor(spec: FaultSpec, plan: Plan, cameTrueMs: number | null): Int
 function whyNotShown(own: readonly FaultEvent[]): Text | null {
   const has = (stage: FaultStage): boolean => own.some((event) => event.stage === stage)
   const size = own.findLast((event) => event.size !== undefined)?.size
+  if (own.some(({ wasFlushed }) => wasFlushed)) return message.powerCut.flushed
   if (has('observed')) return size?.isWeaker ? message.judging.notShown.weaker : null
   const failed = own.find((event) => event.stage === 'failed')
   if (failed) return failed.detail ?? message.judging.notShown.failed

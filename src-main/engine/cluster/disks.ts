@@ -5,8 +5,15 @@ import { message } from '@shared/languages/message'
 import type { Message } from '@shared/languages/text'
 import { OPEN_PARENT, openFolderOf } from '../../janitor/unprivileged'
 import { powerCutRefusal } from '../disk/extents'
+import { FlushWatch } from '../disk/flush-watch'
 import { DiskFolder } from '../disk/folder'
 import type { ClusterContext } from './system'
+
+export interface Cut {
+  droppedBytes: number
+  /** the file system was flushed shortly before, which has also saved what the node never synced */
+  wasFlushed: boolean
+}
 
 export class Disks {
   /** why the power can't be cut; null = it can */
@@ -16,23 +23,32 @@ export class Disks {
   /** by node: its cut in progress */
   private readonly cutting = new Map<string, Promise<number>>()
   /** by node: its last finished cut, in ns since the origin */
-  private readonly cuts = new Map<string, { atNs: number; droppedBytes: number }>()
+  private readonly cuts = new Map<string, Cut & { atNs: number }>()
+  /** one for each folder in which nodes keep their data */
+  private watches: FlushWatch[] = []
 
   constructor(private readonly cluster: Pick<ClusterContext, 'lab' | 'clock' | 'nodes'>) {}
 
   /**
    * Syncs all folders, or sets `refusal`. A real deployment would long have on its disks what the nodes wrote while they
-   * were set up.
+   * were set up. From then until `release`, it watches for flushes.
    *
    * @param otherFolders where nodes keep their data, beside the lab's folder
    */
   async prepare(otherFolders: readonly string[]): Promise<void> {
     const { lab, nodes } = this.cluster
-    for (const folder of [lab.nodesDir, ...otherFolders]) {
+    const folders = [lab.nodesDir, ...otherFolders]
+    for (const folder of folders) {
       this.refusal = await powerCutRefusal(folder)
       if (this.refusal) return
     }
     await Promise.all(nodes.map(({ id }) => this.folderOf(id).sync()))
+    this.watches = folders.map((folder) => new FlushWatch(folder))
+    await Promise.all(this.watches.map((watch) => watch.start()))
+  }
+
+  async release(): Promise<void> {
+    await Promise.all(this.watches.map((watch) => watch.stop()))
   }
 
   /** Discards the unsynced data of a node. All of its processes must have exited. */
@@ -41,7 +57,9 @@ export class Disks {
     this.cutting.set(node, cutting)
     try {
       const droppedBytes = await cutting
-      this.cuts.set(node, { atNs: this.cluster.clock.nowNs(), droppedBytes })
+      // A flush also counts if it came between the kill and the examination of the files.
+      const wasFlushed = (await Promise.all(this.watches.map((watch) => watch.wasFlushed()))).includes(true)
+      this.cuts.set(node, { atNs: this.cluster.clock.nowNs(), droppedBytes, wasFlushed })
     } finally {
       this.cutting.delete(node)
     }
@@ -52,10 +70,10 @@ export class Disks {
     await Promise.allSettled([this.cutting.get(node)])
   }
 
-  /** Returns the bytes that a node lost in its last cut; null = it had none since this moment. */
-  droppedBytes(node: string, sinceNs: number): number | null {
+  /** Returns the last cut of a node; null = it had none since this moment. */
+  cutSince(node: string, sinceNs: number): Cut | null {
     const cut = this.cuts.get(node)
-    return cut && cut.atNs >= sinceNs ? cut.droppedBytes : null
+    return cut && cut.atNs >= sinceNs ? cut : null
   }
 
   /** The lab's folder has only a link to the folder of an unprivileged node. No link is trusted, not even that one. */

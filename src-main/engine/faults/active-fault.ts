@@ -305,8 +305,7 @@ export class ActiveFault {
     if (measured === null) return false
     if (stage === 'observed') this.effectiveNs = acknowledgedNs
     this.measured = measured
-    const droppedBytes = stage === 'observed' ? this.observer.droppedBytes?.(observation) : null
-    this.emit(stage, { detail: measured, ...(droppedBytes != null && { droppedBytes }) })
+    this.emit(stage, { detail: measured, ...(stage === 'observed' && this.observer.facts?.(observation)) })
     return true
   }
 
@@ -351,7 +350,16 @@ export class ActiveFault {
     stage: FaultStage,
     facts: Pick<
       RunEvent & { kind: 'fault' },
-      'calls' | 'undo' | 'detail' | 'size' | 'droppedBytes' | 'connectionsOpen' | 'unexercised' | 'kills' | 'notStopped'
+      | 'calls'
+      | 'undo'
+      | 'detail'
+      | 'size'
+      | 'droppedBytes'
+      | 'wasFlushed'
+      | 'connectionsOpen'
+      | 'unexercised'
+      | 'kills'
+      | 'notStopped'
     > = {},
     actedNs: number | null = null,
   ): number {

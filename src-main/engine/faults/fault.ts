@@ -7,7 +7,7 @@ import type { Message } from '@shared/languages/text'
 import type { FaultDefinition } from '@shared/plan/faults/fault'
 import type { FaultValues } from '@shared/plan/plan'
 import type { DrawnTarget } from '@shared/plan/schedule'
-import { type FaultSize, innerOf, type InnerSample, type NodeSample } from '@shared/run/records/event'
+import { type FaultSize, innerOf, type InnerSample, type NodeSample, type RunEvent } from '@shared/run/records/event'
 import type { FailpointKind, FailpointOf } from '@shared/run/records/failpoint'
 import { meanOf, medianOf } from '@shared/stats/quantiles'
 import type { Cluster } from '../cluster/cluster'
@@ -44,9 +44,11 @@ export interface FaultObserver<V = FaultValues> {
    * and just before the undo. Null without readings
    */
   size?(observation: Observation<V>): FaultSize | null
-  /** returns the unsynced bytes that the targets have lost; called when the effect is there */
-  droppedBytes?(observation: Observation<V>): number | null
+  /** returns what is recorded together with the evidence; called when the effect is there */
+  facts?(observation: Observation<V>): ObservedFacts | null
 }
+
+export type ObservedFacts = Pick<RunEvent & { kind: 'fault' }, 'droppedBytes' | 'wasFlushed'>
 
 /** What was observed, for the log; null = nothing yet. */
 export type Evidence = Message | null

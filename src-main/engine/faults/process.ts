@@ -6,7 +6,15 @@ import type { FaultSize } from '@shared/run/records/event'
 import { platform } from '../../platform'
 import type { NodeProcess } from '../cluster/node-process'
 import type { NodePart } from '../cluster/runner'
-import { allNodes, type Evidence, type Observation, type ObserversOf, sizeOf, type ValuesOf } from './fault'
+import {
+  allNodes,
+  type Evidence,
+  type Observation,
+  type ObservedFacts,
+  type ObserversOf,
+  sizeOf,
+  type ValuesOf,
+} from './fault'
 
 const { process: say, quantities } = message.effects
 const { containerNodes } = message
@@ -27,12 +35,12 @@ export const processObservers: ObserversOf<typeof processFaults> = {
   'power-cut': {
     withinMs: () => RETURN_MS_MAX,
     isThere(observation) {
-      const bytes = droppedBytes(observation)
-      return bytes === null ? null : message.powerCut.dropped(message.grammar.series(observation.drawn.nodes), bytes)
+      const cut = cutOfAll(observation)
+      return cut && message.powerCut.dropped(message.grammar.series(observation.drawn.nodes), cut.droppedBytes)
     },
     isGone: allServe,
     size: earlyRestart,
-    droppedBytes,
+    facts: cutOfAll,
   },
 
   restart: {
@@ -174,10 +182,14 @@ function earlyRestart(observation: Observation<{ restart: number | null }>): Fau
   return restart === null ? null : downTime(observation, restart)
 }
 
-/** Returns the bytes that all targets have lost in a power cut; null = it is not complete yet. */
-function droppedBytes({ cluster, drawn, requestedNs }: Where): number | null {
-  const bytes = drawn.nodes.flatMap((id) => cluster.disks.droppedBytes(id, requestedNs) ?? [])
-  return bytes.length < drawn.nodes.length ? null : bytes.reduce((sum, one) => sum + one, 0)
+/** Returns what all targets have lost in a power cut; null = it is not complete yet. */
+function cutOfAll({ cluster, drawn, requestedNs }: Where): (ObservedFacts & { droppedBytes: number }) | null {
+  const cuts = drawn.nodes.flatMap((id) => cluster.disks.cutSince(id, requestedNs) ?? [])
+  if (cuts.length < drawn.nodes.length) return null
+  return {
+    droppedBytes: cuts.reduce((sum, { droppedBytes }) => sum + droppedBytes, 0),
+    ...(cuts.some(({ wasFlushed }) => wasFlushed) && { wasFlushed: true }),
+  }
 }
 
 type SlowStart = Observation<ValuesOf<(typeof processFaults)['slow-start']>>

@@ -216,7 +216,9 @@ export class Run {
     const { plan, isOpenEnded, calibration } = this.request
     return [
       ...opening([{ do: () => experiment.launchGenerator() }, { do: () => writePrometheus(this.dir, plan, cluster) }]),
-      ...(cutsPower(plan) || isOpenEnded ? [{ do: () => this.prepareDisks(cluster.disks) }] : []),
+      ...(cutsPower(plan) || isOpenEnded
+        ? [{ do: () => this.prepareDisks(cluster.disks), undo: () => [{ act: () => cluster.disks.release() }] }]
+        : []),
       { shows: say.steps.startGenerator, do: () => experiment.prepareGenerator() },
       { ...(!calibration && { shows: say.steps.calibrate }), do: () => experiment.calibrate(calibration) },
       {

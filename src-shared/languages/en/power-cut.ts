@@ -13,6 +13,9 @@ export const powerCut = {
     `${cuts === 1 ? 'The power cut' : `The ${cuts} power cuts`} dropped ${plural(bytes, 'unsynced byte')}.${hasLoss ? '' : ' A run without lost writes is no proof of safety: a real power cut can take more, such as unsynced overwrites and file names.'}`,
   plainCrash: (cuts: number) =>
     `${cuts === 1 ? 'The power cut found no unsynced data to discard, so it was a plain crash' : `The ${cuts} power cuts found no unsynced data to discard, so they were plain crashes`}. A real power cut can take more, such as unsynced overwrites and data outside the node’s folder.`,
+  flushed:
+    'another program or the kernel flushed the disk just before the cut, which also saved data that was never synced',
+  afterFlush: 'Run it again while no other program calls sync or writes much data to this disk.',
   droppedLabel: 'Unsynced bytes dropped',
   running: (node: string) => `${node} was started again before its unsynced data could be dropped`,
   notOurs: (service: string) => `Faultline didn’t start ${service}, so it can’t cut its power.`,

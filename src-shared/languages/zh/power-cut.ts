@@ -13,6 +13,8 @@ export const powerCut: typeof en.powerCut = {
     `${cuts === 1 ? '断电' : `${cuts} 次断电共`}丢弃了 ${bytes.toLocaleString('zh')} 字节未同步的数据。${hasLoss ? '' : '没有丢数据并不能证明安全：真实断电可能丢得更多，例如未同步的原地覆盖和文件名。'}`,
   plainCrash: (cuts) =>
     `${cuts === 1 ? '断电' : `${cuts} 次断电都`}没有发现可丢弃的未同步数据，因此只相当于普通的崩溃。真实断电可能丢得更多，例如未同步的原地覆盖和节点目录之外的数据。`,
+  flushed: '断电前不久，其他程序或内核刷写了整个磁盘，从未同步过的数据也因此保存了下来',
+  afterFlush: '请在没有其他程序调用 sync 或向这块磁盘大量写入时重新运行。',
   droppedLabel: '丢弃的未同步字节数',
   running: (node) => `还没来得及丢弃未同步的数据，${node} 就被重新启动了`,
   notOurs: (service) => `${service} 不是由 Faultline 启动的，因此无法让它断电。`,

@@ -106,6 +106,7 @@ function withoutMiss(report: Report): Message {
   if (end !== 'COMPLETED') return actions.unfinished
   if (warm_up?.end === 'bad') return message.warming.next
   if (faults.some(({ unexercised }) => unexercised)) return message.exercise.next
+  if (faults.some(({ flushed }) => flushed)) return message.powerCut.afterFlush
   if (faults.some(({ not_shown }) => not_shown !== undefined)) return actions.noEffect
   if (verdict !== 'INCONCLUSIVE')
     return faults.some(failedToTheEnd) ? say.notExpected : (blindSpotAdvice(report) ?? actions.none)

@@ -144,6 +144,8 @@ export type RunEvent = { atNs: number } & (
       size?: FaultSize
       /** only in the stage `observed` of a power cut: unsynced bytes that its targets have lost */
       droppedBytes?: number
+      /** only there too: the whole file system was flushed shortly before the cut */
+      wasFlushed?: true
       /** only in the stage `observed`: it ran elsewhere, and the user vouches for its effect */
       isStated?: true
       /** only in the stage `acknowledged`: the fault drops data, but new connections still open */

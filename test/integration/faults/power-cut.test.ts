@@ -7,48 +7,25 @@ import { powerCutRefusal } from '../../../src-main/engine/faults/power-cut'
 import { programsOf } from '../../../src-main/engine/systems/described/loading/located'
 import { newFolder } from '../../folder'
 import { emptySandbox } from '../engine/command-line'
-import { recordedRun, type RecordedRun } from './run-plan'
+import { ledger, planOf, runDown } from './ledger'
+import type { RecordedRun } from './run-plan'
 
 const refusal = await powerCutRefusal(newFolder())
 const sandbox = emptySandbox()
 
-const LEDGER = `
-system: 1
-name: Ledger
-nodes: 1
-ports: [http]
-settings: { sync: false }
-env: { ADDRESS: "\${http}", SYNC: "\${sync}" }
-files: { ledger.conf: complete }
-run: { server: 'node "${join(import.meta.dirname, '../../services/ledger.mjs')}"' }
-client:
-  write: { http: "PUT /\${key}", body: "\${value}", ok: "^200" }
-  read: { http: "GET /\${key}", ok: "^200 (.*)$", absent: "^404" }
-`
-
-const planOf = (cluster: string, nodes: number, fault: string): string => `
-faultline: 1
-title: All nodes go down
-cluster: { nodes: ${nodes}, ${cluster} }
-load: { rate: 50/s, mix: { put: 100 }, keys: 100000 }
-phases: { warmup: 0s, baseline: 1s, faults: 5s, recovery: 8s }
-blastRadius: { nodes: ${nodes}, allowQuorumLoss: true }
-timeline:
-  - { id: down, at: 0s, for: 5s, fault: ${fault}, restart: 100ms, target: all }
-expect:
-  - { metric: lost_writes, is: "== 0" }
-`
-
-async function run(cluster: string, nodes: number, fault = 'power-cut'): Promise<RecordedRun> {
-  sandbox.file('ledger.yaml', LEDGER)
-  const plan = sandbox.file('plan.yaml', planOf(cluster, nodes, fault))
-  return recordedRun(sandbox, await sandbox.run('run', plan, '--trust', '--json'))
+/** Any program can flush the disk. The result then says so, and the cut is tried again. */
+async function unflushed<T extends { report: Pick<Report, 'faults'> }>(attempt: () => Promise<T>): Promise<T> {
+  for (let attempts = 1; ; attempts++) {
+    const result = await attempt()
+    if (attempts === 3 || !result.report.faults?.some(({ flushed }) => flushed)) return result
+  }
 }
 
-const ledger = (sync: boolean): string => `system: ./ledger.yaml, settings: { sync: ${sync} }`
+const run = (cluster: string, nodes: number, fault?: string): Promise<RecordedRun> =>
+  unflushed(() => runDown(sandbox, cluster, nodes, fault))
 const lostWrites = ({ report }: RecordedRun) => report.expectations[0]!.observed
 
-describe('on ext4', () => {
+describe('on ext4', { timeout: 240_000 }, () => {
   beforeEach(({ skip }) => skip(refusal !== null, String(refusal)))
 
   it('a program that answers before it syncs loses writes, and keeps its config file', async () => {
@@ -66,9 +43,10 @@ describe('on ext4', () => {
     expect(crashed.report.faults[0]).not.toHaveProperty('dropped_bytes')
   })
 
-  it('it loses none if it syncs', async () => {
+  it('it loses none if it syncs, and its own syncs are not taken for a flush', async () => {
     const cut = await run(ledger(true), 1)
     expect(cut.stages('down')).toContain('observed')
+    expect(cut.report.verdict).toBe('HELD')
     expect(lostWrites(cut)).toBe(0)
   })
 
@@ -127,7 +105,7 @@ it.for([
   ['power-cut', 'violated'],
 ])(
   'after a %s, the check of a part that does not sync is %s, and the user’s files keep all',
-  { timeout: 120_000 },
+  { timeout: 240_000 },
   async ([fault, verdict], { skip }) => {
     skip(refusal !== null, String(refusal))
     try {
@@ -148,10 +126,12 @@ ${['lax', 'safe', 'db', 'users'].map((node) => `  - { id: ${node}, at: 0s, for: 
 expect:
 ${forStores((name) => `- { metric: check, check: ${name}, is: ok }`)}
 `
-    const { stdout, stderr } = await sandbox.run('run', sandbox.file('plan.yaml', plan), '--trust', '--json')
-    const { expectations } = JSON.parse(stdout) as Report
+    const { report, stdout, stderr } = await unflushed(async () => {
+      const ended = await sandbox.run('run', sandbox.file('plan.yaml', plan), '--trust', '--json')
+      return { ...ended, report: JSON.parse(ended.stdout) as Report }
+    })
     expect(
-      expectations?.map(({ observed }) => observed),
+      report.expectations?.map(({ observed }) => observed),
       stdout + stderr,
     ).toEqual([verdict, 'ok', verdict, 'ok'])
   },

@@ -4,6 +4,7 @@ import * as fs from 'node:fs'
 import { join } from 'node:path'
 import { beforeEach, describe, expect, it, vi } from 'vitest'
 import { extentsOf, powerCutRefusal } from '../../../src-main/engine/disk/extents'
+import { FlushWatch } from '../../../src-main/engine/disk/flush-watch'
 import { DiskFolder } from '../../../src-main/engine/disk/folder'
 import { lossOf } from '../../../src-main/engine/disk/loss'
 import { removeOwnFolder } from '../../../src-main/janitor/own-folder'
@@ -31,6 +32,22 @@ async function cutAfter(write: (folder: string, disk: DiskFolder) => unknown, ex
 
 describe('on ext4', () => {
   beforeEach(({ skip }) => skip(refusal !== null, String(refusal)))
+
+  it('a flush of the file system is noticed, and an fsync of another file is not', { timeout: 120_000 }, async () => {
+    const folder = newFolder()
+    const isNoticed = async (act: () => unknown): Promise<boolean> => {
+      const watch = new FlushWatch(folder)
+      await watch.start()
+      expect(fs.readdirSync(folder).filter((name) => name !== 'other')).toEqual([])
+      act()
+      return watch.wasFlushed().finally(() => watch.stop())
+    }
+    const afterFsync: boolean[] = []
+    while (afterFsync.length < 5 && !afterFsync.includes(false))
+      afterFsync.push(await isNoticed(() => fs.writeFileSync(join(folder, 'other'), DATA, { flush: true })))
+    expect(afterFsync).toContain(false)
+    expect(await isNoticed(() => spawnSync('sync', ['-f', folder]))).toBe(true)
+  })
 
   it.each(writePatterns)('synced bytes and lengths stay: $name', async ({ write, left, droppedBytes }) => {
     const folder = await cutAfter((dir) => write(join(dir, 'file')), droppedBytes)
