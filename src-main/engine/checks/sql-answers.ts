@@ -26,7 +26,12 @@ export const needsControl = ({ columns: [first], rows }: Table): boolean =>
  */
 export function meaningOfSql(answer: Table, control?: Table): Meaning {
   const form = formOf(answer.columns[0], control)
-  return { presence: presenceIn(answer, form), rows: rowsIn(answer, form), isCount: form === 'count' }
+  // A view may count for the query. Then its only column is no proof of one row.
+  const columns = answer.columns.map((one, _, all) =>
+    all.length === 1 && one.type === 'count' ? { ...one, isStored: false } : one,
+  )
+  const table = { ...answer, columns }
+  return { presence: presenceIn(table, form), rows: rowsIn(table, form), isCount: form === 'count' }
 }
 
 function formOf(first: Column | undefined, control: Table | undefined): Form {

@@ -210,7 +210,7 @@ describe.skipIf(['initdb', 'psql', 'pgbench'].some((name) => !programOf(name)))(
     ['deadlock', 'SET lock_timeout = 7; FAIL; BEGIN'],
     ['read-only', 'BEGIN; SELECT 1; SAVEPOINT s; FAIL'],
     ['read-only', "BEGIN; SELECT repeat('x', 1000) FROM generate_series(1, 500); FAIL"],
-  ])('%s in one query %j leaves what a real error leaves', async (error, text) => {
+  ])('%s in one query %j leaves what a real error leaves', async (injected, text) => {
     const { client, begin } = await link()
     const outcomeOf = (db: pg.Client, sql: string): Promise<unknown> =>
       db.query(sql).then(
@@ -231,7 +231,7 @@ describe.skipIf(['initdb', 'psql', 'pgbench'].some((name) => !programOf(name)))(
       return [...results, (await direct.query('DELETE FROM orders')).rowCount]
     }
     const real = await after('INSERT INTO orders VALUES (1 / 0)')
-    await begin('database-error', { error, first: 1 })
+    await begin('database-error', { error: injected, first: 1 })
     expect(await after('INSERT INTO orders VALUES (1)')).toEqual(real)
   })
 

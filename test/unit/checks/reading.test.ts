@@ -229,6 +229,7 @@ it.each<['stored' | 'computed', Column['type'], string | null, string, string?]>
   ['stored', 'other', null, 'unreadable'],
   ['computed', 'other', 'false', 'unreadable'],
   ['computed', 'count', '0', 'fails'],
+  ['stored', 'count', '0', 'unreadable'],
   ['computed', 'integer', '0', 'fails'],
   ['computed', 'integer', '-1', 'unreadable'],
   ['computed', 'number', null, 'fails'],
@@ -246,6 +247,11 @@ it('takes only a count above 1 for work that was done twice', async () => {
   const ask = (type: Column['type']) => answering(type, false, '2').ask(queryOf('sql', 'select x', '1'), new Map(), 0)
   expect(await ask('count')).toMatchObject({ found: 'fails', isDoubled: true })
   expect(await ask('number')).not.toHaveProperty('isDoubled')
+})
+
+it('takes neither one row nor two from a count in a view', async () => {
+  const finding = await answering('count', true, '2').count(queryOf('sql', 'select x'), new Map())
+  expect(finding).toMatchObject({ found: 'unreadable' })
 })
 
 it('does not call a condition true for all rows if only the first ones were kept', async () => {
