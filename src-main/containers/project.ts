@@ -82,7 +82,8 @@ export function projectVariables(
   const asking = JSON.stringify({ services: { [ASKING_SERVICE]: { image: 'none', environment: names } } })
   const result = configOf(paths, profiles, environmentOf(paths), resolveWithInputs(files, profiles).inputs, asking)
   if (result instanceof FaultlineError) throw result
-  return result.services[ASKING_SERVICE]!.environment ?? {}
+  const { environment = {} } = result.services[ASKING_SERVICE]!
+  return Object.fromEntries(names.map((name) => [name, environment[name] ?? null]))
 }
 
 const environmentOf = (paths: readonly string[]) => ({ ...process.env, PWD: dirname(paths[0]!) })
