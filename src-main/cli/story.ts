@@ -158,6 +158,6 @@ function isTrouble(event: EventDetails): boolean {
     case 'cleanup':
       return !event.ok
     default:
-      return ['last-words', 'guard', 'instrument', 'leak'].includes(event.kind)
+      return ['port-closed', 'port-opened', 'last-words', 'guard', 'instrument', 'leak'].includes(event.kind)
   }
 }

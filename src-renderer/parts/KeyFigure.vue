@@ -23,7 +23,7 @@ defineProps<{ name: string; value: string; note?: string }>()
   white-space: nowrap;
 }
 
-/* Texts such as "no impact" are longer than numbers and may wrap. */
+/* Texts such as "no outage" are longer than numbers and may wrap. */
 .words {
   line-height: 24px;
   white-space: normal;

@@ -21,7 +21,10 @@ export const isAbout = (
       typeof english,
       | 'containerLinks'
       | 'containerNodes'
+      | 'exercise'
       | 'footprints'
+      | 'interventions'
+      | 'links'
       | 'planSyntax'
       | 'processes'
       | 'recovering'

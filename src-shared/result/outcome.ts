@@ -250,6 +250,7 @@ export const observedText = (expectation: ExpectationResult, report: Pick<Report
 export type Recovery =
   /** the fault never took effect, or too little was observed to show an impact */
   | { kind: 'not measured' }
+  /** no outage began. Single requests may have failed all the same */
   | { kind: 'no impact' }
   /**
    * `atLeastMs`: service was back by then, but not for long enough until the observation ended; null = requests failed
@@ -280,7 +281,7 @@ export const atLeastText = (recovery: { atLeastMs: number | null }): string => t
 export const lowerBound = ({ atLeastMs }: { atLeastMs: number | null }): Message =>
   atLeastMs === null ? tell.notRestored : tell.atLeast(message.numbers.duration(atLeastMs))
 
-/** Formats a recovery time; 0 = requests never failed. */
+/** Formats a recovery time; 0 = there was no outage. */
 const recoveryTime = (ms: number, report: Pick<Report, 'goodput'>): Message =>
   ms === 0 ? tell.noImpact : message.numbers.duration(atPrecision(ms, report))
 
@@ -362,9 +363,11 @@ function isFromEnd(id: string, { faults }: Report): boolean {
   return startOf(fault) !== fault.effective_ms
 }
 
-function noImpactNote({ requests, response_ms: times }: LoadReport): string {
+function noImpactNote({ requests, slos, response_ms: times }: LoadReport): string {
+  const bad = requests.total - (slos?.[0]?.good ?? requests.ok)
+  if (bad > 0) return say.scattered(bad)
   const slowestMs = times?.ok.max ?? 0
-  return slowestMs >= SLOW_MS && requests.ok === requests.total ? say.slow(duration(slowestMs)) : say.continued
+  return slowestMs >= SLOW_MS ? say.slow(duration(slowestMs)) : say.continued
 }
 
 function recoveryFigure(report: LoadReport): Pick<Figure, 'value' | 'note'> {

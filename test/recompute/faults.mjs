@@ -15,6 +15,7 @@
  * take effect within one bin share their window.
  */
 import { newLeaders } from './leadership.mjs'
+import { afterLuck } from './luck.mjs'
 import { badBefore, beginsToFail, recoveryOf, yardstick } from './recovery.mjs'
 
 /** What operators do to restore service. While service fails, it is no new fault. */
@@ -72,7 +73,11 @@ export function faultsOf(run, window, alerts) {
     const goodBefore = REMEDIES.includes(fault.fault) ? null : badBefore(measure, fromMs)
     const service =
       goodBefore === null
-        ? recoveryOf(measure, scope, observedToMs)
+        ? afterLuck(recoveryOf(measure, scope, observedToMs), measure, {
+            ...scope,
+            undoneMs: fault.undone_ms,
+            observedToMs,
+          })
         : { onsetMs: null, restoredMs: null, recoveredMs: null, censoredAtMs: fromMs }
     return {
       ...fault,

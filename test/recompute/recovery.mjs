@@ -56,6 +56,7 @@ export function yardstick({ plan, operations }, window, known = null) {
     intendedMs,
     settledMs,
     latencyMs,
+    op,
     isRead: op === 'get',
     isGood: isGood({ latencyMs, ...rest }, slo),
   }))

@@ -4,6 +4,7 @@ import type { Message } from '@shared/languages/text'
 import type { LifeCycleMetric } from '@shared/plan/expectations/life-cycle'
 import { serviceOf } from '@shared/plan/topology/services'
 import { LATE } from '@shared/run/figures/impact'
+import { deathsIn } from '@shared/run/figures/service-facts'
 import type { ExpectationResult, Report } from '@shared/run/report'
 import type { Basis } from './experiments/experiment'
 import { startMsOf } from './experiments/lengths'
@@ -42,9 +43,7 @@ export function lifeCycleSentence(
   }
 }
 
-function exitOf(node: string, { service_facts: episodes = [] }: Report): Message {
-  const exit = episodes
-    .flatMap(({ facts }) => facts.filter((fact) => fact.kind === 'exited'))
-    .findLast((fact) => fact.node === node && !fact.by_lab)
-  return say.exited(node, exit?.code ?? null, exit?.signal ?? null)
+function exitOf(node: string, report: Report): Message {
+  const exit = deathsIn(report.service_facts).findLast((fact) => fact.node === node)
+  return exit?.port_closed ? say.closedPort(node) : say.exited(node, exit?.code ?? null, exit?.signal ?? null)
 }

@@ -16,12 +16,13 @@ import type { FaultSize, FaultStage } from '@shared/run/records/event'
 import type { FaultResult, StrayFailures } from '@shared/run/report'
 import { pageWithin } from './alerts'
 import { recoveryBinMs } from './bins'
+import { withoutChanceReturn } from './chance-return'
 import type { Outage } from './due-requests'
 import { hitOf } from './in-flight'
 import { type Interval, roundToUs } from './intervals'
 import { newLeaders } from './leadership'
 import { badBefore, beginsToFail, findRecovery, type ObservedService, observeService, type Recovery } from './recovery'
-import { observeRequests, withEachRequest } from './request-recovery'
+import { observeRequests, UNCLEAR_FROM, withEachRequest } from './request-recovery'
 import type { Good, Request } from './requests'
 import type { TimedEvent, TimedRun } from './timed-run'
 
@@ -65,12 +66,15 @@ export function analyseFaults(plan: Plan, run: TimedRun, good: Good, alerts: rea
   )
   const leaders = newLeaders(events)
   const named = has(plan, 'named-requests') ? observeRequests(run, good) : []
+  const working =
+    named.length > 0 ? named.flatMap((one) => (one.usualBad < UNCLEAR_FROM ? one.requests : [])) : requests
   const recoveryFrom = (times: FaultTimes, window: Interval, observed: ObservedService): Recovery => {
     const observedUntilMs = observationOf(times, all, observed, horizonMs).toMs
     const force = { fromMs: window.fromMs, toMs: Math.min(times.undoneMs ?? Infinity, window.toMs) }
     const whole = findRecovery(observed, window, observedUntilMs)
     const hit = hitOf(Math.min(times.requestedMs ?? Infinity, window.fromMs), window.fromMs, requests, good)
-    return withEachRequest(whole, observed, named, { hit, force, window, observedUntilMs })
+    const span = { hit, force, window, observedUntilMs }
+    return withoutChanceReturn(withEachRequest(whole, observed, named, span), working, good, span)
   }
 
   return all.map((times) => {

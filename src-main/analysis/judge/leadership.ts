@@ -63,8 +63,10 @@ function spansOf(node: string, first: Role, events: readonly TimedEvent[], endMs
 function statusAfter(known: NodeStatus, node: string, first: Role, event: TimedEvent): NodeStatus {
   switch (event.kind) {
     case 'node-started':
+    case 'port-opened':
       return event.node === node ? { role: first, term: known.term, isDown: false, isPaused: false } : known
     case 'node-exited':
+    case 'port-closed':
       return event.node === node ? { role: null, term: known.term, isDown: true, isPaused: false } : known
     case 'role':
       // A report that was still in transit when the process died doesn't bring the node back.

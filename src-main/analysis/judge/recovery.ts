@@ -23,7 +23,7 @@
  * result is censored there. Without an onset, the same applies if the window is shorter than two bins, or has less than
  * half of the planned requests.
  *
- * A fault has no recovery if the service was bad before it (see `badBefore`).
+ * `request-recovery.ts` and `chance-return.ts` can make these moments later. A fault has no recovery if the service was bad before it (see `badBefore`).
  */
 import { totalRatePerS } from '@shared/plan/load/loads'
 import type { Plan } from '@shared/plan/plan'

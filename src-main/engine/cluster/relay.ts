@@ -23,6 +23,7 @@ import {
   type TapRoute,
 } from '../relay/tap/messages'
 import { BorrowedPorts } from './borrowed-ports'
+import { ClosedPorts } from './closed-ports'
 import { Forwarder } from './forwarder'
 import { type LinkAddress, linkName, type Mesh } from './mesh'
 import type { ClusterContext, ServiceLinks } from './system'
@@ -37,6 +38,7 @@ type Tap = Pick<BorrowedPorts, 'order'>
 export class Relay {
   /** whether a fault has left open connections silent; it is known after `finish` */
   hasSilentConnections = false
+  readonly closedPorts: ClosedPorts
   private readonly own: Forwarder<RelayReport>
   private readonly borrowed: BorrowedPorts[] = []
   private readonly addresses = new Map<TapAddress, Tap>()
@@ -55,6 +57,7 @@ export class Relay {
     private readonly onEvent: (event: RunEvent) => void,
   ) {
     this.own = new Forwarder(cluster, 'relay')
+    this.closedPorts = new ClosedPorts(cluster, (node) => this.links?.isHidden(node) ?? false, onEvent)
   }
 
   /** @throws FaultlineError if another program has a fixed port, or the process does not start */
@@ -217,6 +220,7 @@ export class Relay {
       this.counts.set(proxy, now)
     }
     if (report.hasSilent) this.hasSilentConnections = true
+    this.closedPorts.read(report.ports ?? [], atNs)
     this.onRecords(calls, traffic)
     for (const listener of this.listeners) listener(report)
   }

@@ -57,6 +57,8 @@ export interface Runner<R extends Running = Running> {
 export interface NodePart extends Pick<NodeProcess, 'state' | 'lives'> {
   /** names of the ports on which it listened when a fault began */
   readonly ports: readonly string[]
+  /** a fault has killed it or told it to stop, and it has not exited yet */
+  readonly isEnding: boolean
   /** Returns its pid and those of the processes that it has started. */
   pids(): number[]
   /** Resolves with whether it was there to get the signal. */

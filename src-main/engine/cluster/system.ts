@@ -151,6 +151,8 @@ export interface ServiceLinks {
   portOf(node: string, name: string): number
   /** Returns the pids of the HTTPS proxy and the bridge by name, if they run. */
   processes(): Record<string, number | null>
+  /** Whether a fault has taken the names of a node away. Its ports look closed meanwhile. */
+  isHidden(node: string): boolean
   /** Makes the ports that containers dial follow an order to the taps. */
   follow(order: FollowedOrder): Promise<void>
   /** Warns of stand-ins that get no calls, and breaks the run if the load seems to reach the real host. `check` does so too. */
@@ -213,6 +215,8 @@ export interface ClusterContext {
   readonly nodes: readonly NodeProcess[]
   readonly mesh: Mesh
   runnerOf(node: string): Runner
+  /** whether the lab has killed a node or told it to stop, and it has not exited yet */
+  isEnding(node: string): boolean
   /** adds a line to the log of the run */
   note(level: 'info' | 'error', text: Text): void
   /** reports that the process behind a node's client port has exited or started, while the node keeps running */

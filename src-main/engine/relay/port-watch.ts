@@ -22,7 +22,7 @@ export class PortWatch {
   /** @param isLocal false = the port is on another computer, so the pause is always the longest */
   constructor(
     private readonly host: string,
-    protected readonly port: number,
+    readonly port: number,
     private readonly onChange: () => void,
     protected readonly isLocal = true,
   ) {

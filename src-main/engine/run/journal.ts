@@ -33,6 +33,8 @@ const observable: ReadonlySet<RunEvent['kind']> = new Set([
   'node-started',
   'node-ready',
   'node-exited',
+  'port-closed',
+  'port-opened',
   'last-words',
   'role',
   'campaign',

@@ -187,7 +187,8 @@ function stateOf({ cluster, source, conditions }: WatchedRun): SystemState {
     lastFaultMs: areOver ? Math.max(0, ...effectsMs) : null,
     nodes: expected.map(({ id, role, leader, term, hasVote, state, lives, sample }) => {
       const parts = [...cluster.runnerOf(id).parts.values()]
-      const isRunning = state === 'running' && parts.every((part) => part.state === 'running')
+      const areAllRunning = state === 'running' && parts.every((part) => part.state === 'running')
+      const isRunning = areAllRunning && !cluster.relay.closedPorts.has(id)
       const inner = innerOf(sample)
       const log = inner && { atMs: sinceLoadMs(inner.atNs), commit: inner.commit, applied: inner.applied }
       return { id, role, leader, term, hasVote, isRunning, starts: lives.list.length, log }

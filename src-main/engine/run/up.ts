@@ -79,6 +79,7 @@ export class UpSession {
           files?.event(event)
           if (event.kind === 'note') warn(event.text)
           if (event.kind === 'last-words') warn(message.events.lastWords(event.node, event.text))
+          if (event.kind === 'port-closed') warn(message.events.portClosed(event.node))
           if (event.kind === 'leak') warn(event.what)
           if (event.kind === 'instrument') warn(message.lab.run.toxicsLost(event.what))
         },

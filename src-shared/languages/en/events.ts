@@ -24,6 +24,8 @@ export const events = {
     `${node} was killed${expected ? '' : ' unexpectedly'} (${signal}).`,
   exited: (node: string, code: number | null, expected: boolean) =>
     `${node} exited${expected ? '' : ' unexpectedly'} with code ${code ?? 'unknown'}.`,
+  portClosed: (node: string) => `${node} closed its port unexpectedly, although its process or container still runs.`,
+  portOpened: (node: string) => `${node} accepts connections again.`,
   lastWords: (node: string, text: string) => `${node} stopped itself: ${text}`,
   elected: (node: string, term: number) => `${node} is elected leader of term ${term}.`,
   follows: (node: string, leader: string | null, term: number) =>

@@ -14,5 +14,7 @@ export const exercise = {
     `Not exercised: no call on ${link} was seen to come from a request. Health checks and calls at fixed intervals don’t count`,
   notFelt:
     'clients saw no effect, and Faultline sees no calls between services that run elsewhere; if you know that calls met it, list the faults in a journal of your own',
+  nextIfUsed:
+    'The fault found nothing to act on. If the system is meant to behave so, remove the fault. Otherwise, change it and run the plan again.',
   next: 'Add a request that uses what the fault breaks, or remove the fault. For a worker, declare a check of its work, and name it under by. Then run the plan again.',
 }

@@ -5,7 +5,7 @@ import { duration } from './numbers'
 export const lifeCycle = {
   metrics: {
     failures: 'requests that failed or timed out; a late answer is no failure',
-    exits: 'processes that exited by themselves, and that no restart policy started again',
+    exits: 'processes that exited or closed their port by themselves, and that no restart policy started again',
     finalExits: 'those of them that stayed down',
     dropped: 'failed requests that a service was working on at SIGTERM, or answered with 500 until it exited',
     killed: 'processes that were killed because they had not exited within their grace period',
@@ -33,6 +33,7 @@ export const lifeCycle = {
       `${plural(count, 'request')} failed${error === null ? '' : `, most often with “${error}”`}.`,
     exited: (node: string, code: number | null, signal: string | null) =>
       `${node} exited${code !== null ? ` with code ${code}` : signal !== null ? ` on ${signal}` : ''}`,
+    closedPort: (node: string) => `${node} closed its port`,
     staysDown: (exit: string) => `${exit}, and nothing started it again.`,
     needsSupervisor: (exit: string) =>
       `${exit}. It came back because Faultline started it again, as a supervisor would.`,

@@ -47,6 +47,8 @@ export const opening = {
 
   recovery: {
     after: (ms: number) => `Service was back after ${duration(ms)}.`,
+    failedAgain: 'It failed again before the fault ended.',
+    strays: (bad: number) => `${plural(bad, 'more request')} got no good answer after that.`,
     withEnd: 'Service was back when the fault ended.',
     late: (ms: number) => `Service came back ${duration(ms)} after the fault had ended.`,
     never: (ms: number) => `Requests still failed ${duration(ms)} after the fault had ended.`,
@@ -134,8 +136,12 @@ export const opening = {
     again: 'After a change, run the plan again with the same seed.',
     general: (advice: string) => `${advice} (General advice, not tested here.)`,
     onLinks: (links: string[], advice: string) => `Look at the calls on ${listed(links)}. ${advice}`,
-    fallback:
-      'If the requests can do without what was broken, give the call a short timeout and a fallback. Otherwise, add a spare that can take over.',
+    fallback: 'If the requests can do without what was broken, give them a fallback.',
+    spare: 'Otherwise, add a spare that can take over.',
+    died: (nodes: string[]) => `Find out from the log why ${listed(nodes)} died.`,
+    heldButDied: (nodes: string[]) =>
+      `The plan held, but ${listed(nodes)} died and did not come back. Add an expectation about exits, and look for the cause in the log.`,
+    stopped: (caller: string, called: string) => `Find out why ${caller} no longer calls ${called}.`,
     failover:
       'Shorten the time until a failure is detected, and let clients find the new leader at once. A comparison shows which timeout is best.',
     overload: 'Reject requests beyond the capacity at once, bound the queues, and limit retries with a budget.',

@@ -78,7 +78,7 @@ export const results = {
     notMeasured: 'not measured',
     notReported: 'not reported by this system',
     notCaughtUp: 'not caught up',
-    noImpact: 'no impact',
+    noImpact: 'no outage',
     availability: 'Availability',
     p99: 'P99 response time',
     recovery: 'Recovery',
@@ -89,6 +89,7 @@ export const results = {
     fromEnd: (fault: string) => `${fault}, from its end until requests succeeded again`,
     fromEffect: (fault: string) => `${fault}, from its effect until requests succeeded again`,
     strays: (n: number) => `${plural(n, 'stray failure')} later`,
+    scattered: (bad: number) => `even so, ${plural(bad, 'request')} got no good answer`,
     continued: 'requests continued to succeed',
     slow: (longest: string) =>
       `no request failed, but the slowest took ${longest}; an objective with \`within\` counts late answers as failures`,

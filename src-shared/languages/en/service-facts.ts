@@ -20,6 +20,8 @@ export const serviceFacts = {
     `${node} was ended by ${signal} at ${time}, not by Faultline.`,
   exited: (node: string, time: string, code: number | null) =>
     `${node} exited by itself at ${time}${code === null ? '' : ` with code ${code}`}.`,
+  closedPort: (node: string, time: string) =>
+    `${node} closed its port at ${time}, although its process or container kept running.`,
   back: (time: string) => `It was back at ${time}.`,
   notBack: 'It was not back by the end of the run.',
 
@@ -30,6 +32,8 @@ export const serviceFacts = {
     `${caller} could have called ${called} again from ${from}, but ${until === null ? 'never did before the run ended' : `did not until ${until}`}.`,
   noCallArrived: (caller: string, called: string, from: string, until: string | null) =>
     `No call of ${caller} reached ${called} from ${from} until ${until ?? 'the end of the run'}. The lab may not have seen its attempts to connect.`,
+  sentNothing: (caller: string, called: string, from: string, until: string) =>
+    `${caller} sent nothing to ${called} from ${from} until ${until}. The lab can’t read this link, so what followed may have been no call.`,
   waiting: (calls: number) => `${plural(calls, 'earlier call was', 'earlier calls were')} still waiting for an answer.`,
   onlyBackground: 'Its health checks and other periodic calls went on.',
   keptSending: (caller: string, called: string, from: string, until: string | null) =>

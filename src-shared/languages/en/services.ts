@@ -102,6 +102,8 @@ export const services = {
       `Check the addresses and settings that ${node} gets. Its output ends: ${output}`,
     needsCredentials: (name: string) =>
       `Give requests.${name} its credentials, for example headers: { Authorization: "Bearer \${env.TOKEN}" }.`,
+    refused: (name: string, node: string, output: string) =>
+      `${node} did not accept what requests.${name} sent. A service also answers so when it can't look up an account. Its output ends: ${output}`,
     wrongPath: (name: string) => `Check the method and the path of requests.${name}, and the service that it goes to.`,
     notExpected: (name: string, error: string) =>
       `The answer is not a good one (${error}). Correct requests.${name}, or what it expects: ok, contains, has and keep.`,

@@ -101,6 +101,8 @@ export const weaknesses = {
     logged: (service: string, line: string) => `${service} logged: “${line}”.`,
     exited: (node: string, ms: number, code: number | null, signal: string | null) =>
       `After ${duration(ms)}, ${node} ${signal ? `was ended by ${signal}, not by Faultline` : `exited by itself${code === null ? '' : ` with code ${code}`}`}.`,
+    closedPort: (node: string, ms: number) =>
+      `After ${duration(ms)}, ${node} closed its port, although its process or container kept running.`,
     outOfMemory: (node: string, ms: number) => `After ${duration(ms)}, ${node} ran out of memory and was killed.`,
     backBut: (service: string | null, ms: number, clause: string) =>
       `${service ? `${service} was back` : 'The fault was over'} after ${duration(ms)}, but ${clause}.`,

@@ -6,7 +6,7 @@ import { duration } from './numbers'
 export const lifeCycle: typeof en.lifeCycle = {
   metrics: {
     failures: '失败或超时的请求数；响应过慢不算失败',
-    exits: '自行退出、且没有被重启策略拉起的进程数',
+    exits: '自行退出或关闭端口、且没有被重启策略拉起的进程数',
     finalExits: '其中一直没有再启动的进程数',
     dropped: '服务收到 SIGTERM 时正在处理、最终失败的请求数，加上退出前返回 500 的请求数',
     killed: '因未在宽限期内退出而被强制结束的进程数',
@@ -33,6 +33,7 @@ export const lifeCycle: typeof en.lifeCycle = {
     failures: (count, error) => `${count} 个请求失败${error === null ? '' : `，最常见的错误是“${error}”`}。`,
     exited: (node, code, signal) =>
       code !== null ? `${node} 以退出码 ${code} 退出` : signal !== null ? `${node} 因 ${signal} 退出` : `${node} 退出`,
+    closedPort: (node) => `${node} 的端口关闭`,
     staysDown: (exit) => `${exit}，之后没有被重新拉起。`,
     needsSupervisor: (exit) => `${exit}。它能恢复，是因为 Faultline 像进程守护那样重新启动了它。`,
     dropped: (nodes, count) => `${listed(nodes)} 已接收的请求中，有 ${count} 个在停止过程中失败。`,

@@ -36,6 +36,8 @@ export const opening: typeof en.opening = {
 
   recovery: {
     after: (ms) => `服务在 ${duration(ms)} 后恢复。`,
+    failedAgain: '故障结束前它再次中断。',
+    strays: (bad) => `此后又有 ${bad.toLocaleString('en')} 个请求没有得到正常响应。`,
     withEnd: '故障结束时服务随即恢复。',
     late: (ms) => `故障结束 ${duration(ms)} 后服务才恢复。`,
     never: (ms) => `故障结束 ${duration(ms)} 后，请求仍在失败。`,
@@ -119,7 +121,12 @@ export const opening: typeof en.opening = {
     again: '改完之后，用同一个种子重跑计划。',
     general: (advice) => `${advice}（一般性建议，未在此验证。）`,
     onLinks: (links, advice) => `请检查 ${listed(links)} 上的调用。${advice}`,
-    fallback: '如果请求可以不依赖出故障的部分，就给调用加上较短的超时和降级方案；否则增加一个可以接替的备用实例。',
+    fallback: '如果请求可以不依赖出故障的部分，就给它们加上降级方案。',
+    spare: '否则，请增加一个可以接替的备用实例。',
+    died: (nodes) => `请从日志中查明 ${listed(nodes)} 崩溃的原因。`,
+    heldButDied: (nodes) =>
+      `计划虽然达标，但 ${listed(nodes)} 崩溃后没有恢复。请加上关于 exits 的期望，并从日志中查找原因。`,
+    stopped: (caller, called) => `请查明 ${caller} 为什么不再调用 ${called}。`,
     failover: '缩短发现故障的时间，并让客户端立即找到新的 leader。用对比可以找出最合适的超时。',
     overload: '立即拒绝超出容量的请求，限制队列长度，并给重试设置预算。',
     stale: '只从已向多数派确认过身份的 leader 读取。',

@@ -21,6 +21,7 @@ export const serviceFacts: typeof en.serviceFacts = {
     `Faultline 停止了 ${node}，它在 ${time} 退出${code === null ? '' : `，退出码 ${code}`}。`,
   killed: (node, time, signal) => `${node} 在 ${time} 被 ${signal} 终止，并非 Faultline 所为。`,
   exited: (node, time, code) => `${node} 在 ${time} 自行退出${code === null ? '' : `，退出码 ${code}`}。`,
+  closedPort: (node, time) => `${node} 的端口在 ${time} 关闭，但它的进程或容器仍在运行。`,
   back: (time) => `它在 ${time} 恢复就绪。`,
   notBack: '直到运行结束它都没有恢复。',
 
@@ -30,6 +31,8 @@ export const serviceFacts: typeof en.serviceFacts = {
     `${caller} 从 ${from} 起就可以再调用 ${called}，但${until === null ? '直到运行结束都没有调用' : `到 ${until} 才调用`}。`,
   noCallArrived: (caller, called, from, until) =>
     `从 ${from} 到${end(until)}，${caller} 没有任何调用到达 ${called}。它可能尝试过连接，只是 Faultline 看不到。`,
+  sentNothing: (caller, called, from, until) =>
+    `从 ${from} 到 ${until}，${caller} 没有向 ${called} 发送任何数据。Faultline 无法解析这条链路，之后的数据未必是调用。`,
   waiting: (calls) => `当时还有 ${number(calls)} 个先前的调用在等待响应。`,
   onlyBackground: '健康检查等定时调用仍在继续。',
   keptSending: (caller, called, from, until) =>

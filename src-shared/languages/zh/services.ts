@@ -93,6 +93,8 @@ export const services: typeof en.services = {
     serviceFails: (node, output) => `请检查传给 ${node} 的地址和设置。它的输出结尾：${output}`,
     needsCredentials: (name) =>
       `请为 requests.${name} 提供凭据，例如 headers: { Authorization: "Bearer \${env.TOKEN}" }。`,
+    refused: (name, node, output) =>
+      `${node} 没有接受 requests.${name} 发送的内容。服务无法查询账号时也会这样响应。它最后的输出是：${output}`,
     wrongPath: (name) => `请检查 requests.${name} 的方法、路径，以及它发往的服务。`,
     notExpected: (name, error) =>
       `响应不合格（${error}）。请改正 requests.${name}，或它的预期：ok、contains、has 和 keep。`,

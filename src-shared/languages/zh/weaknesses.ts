@@ -79,6 +79,7 @@ export const weaknesses: typeof en.weaknesses = {
     logged: (service, line) => `${service} 的日志：“${line}”。`,
     exited: (node, ms, code, signal) =>
       `${duration(ms)} 后，${node} ${signal ? `被 ${signal} 终止，并非 Faultline 所为` : `自行退出${code === null ? '' : `，退出码为 ${code}`}`}。`,
+    closedPort: (node, ms) => `${duration(ms)} 后，${node} 的端口关闭，但它的进程或容器仍在运行。`,
     outOfMemory: (node, ms) => `${duration(ms)} 后，${node} 因内存不足被终止。`,
     backBut: (service, ms, clause) =>
       `${service ? `${service} 在 ${duration(ms)} 后已恢复` : `故障在 ${duration(ms)} 后已结束`}，但 ${clause}。`,

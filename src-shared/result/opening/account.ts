@@ -143,11 +143,20 @@ function recovery(fault: FaultResult, report: Report): Message[] {
   if (found.kind === 'restored') {
     const beyondMs = found.ms - lengthMs
     if (beyondMs > WITH_END_MS) return [say.recovery.late(atPrecision(beyondMs, report))]
-    return [beyondMs < -WITH_END_MS ? say.recovery.after(atPrecision(found.ms, report)) : say.recovery.withEnd]
+    if (beyondMs >= -WITH_END_MS) return [say.recovery.withEnd]
+    return [say.recovery.after(atPrecision(found.ms, report)), ...relapse(fault, report)]
   }
   if (found.kind !== 'not restored') return []
   const beyondMs = failedToTheEnd(fault) ? (found.observedMs ?? 0) - lengthMs : 0
   return [beyondMs > WITH_END_MS ? say.recovery.never(beyondMs) : say.recovery.unconfirmed]
+}
+
+/** Tells of the requests that failed after service was back, while the fault was still in force. */
+function relapse(fault: FaultResult, { onsets_ms: onsets = [] }: Report): Message[] {
+  const isLater = (ms: number): boolean => ms > fault.restored_ms! && ms < endOf(fault)
+  if (onsets.some(isLater)) return [say.recovery.failedAgain]
+  const strays = fault.stray_failures
+  return strays && strays.first_ms < endOf(fault) ? [say.recovery.strays(strays.requests)] : []
 }
 
 const VIOLATIONS_MAX = 2

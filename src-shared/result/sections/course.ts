@@ -179,6 +179,8 @@ function requestSteps({ bad, result }: Story): Step[] {
 
 const TOLD: ReadonlySet<EventDetails['kind']> = new Set([
   'node-exited',
+  'port-closed',
+  'port-opened',
   'last-words',
   'node-ready',
   'suspected',

@@ -52,8 +52,9 @@ export function factText(fact: ServiceFact): Text {
   switch (fact.kind) {
     case 'exited': {
       const { node, signal, by_lab: isByLab, back_ms: backMs } = fact
-      const end =
-        signal === null
+      const end = fact.port_closed
+        ? say.closedPort(node, at)
+        : signal === null
           ? (isByLab ? say.stoppedByLab : say.exited)(node, at, fact.code)
           : (isByLab ? say.killedByLab : say.killed)(node, at, signal)
       const cause = fact.out_of_memory ? [texts.containerNodes.hadNoMemory] : []
@@ -62,7 +63,9 @@ export function factText(fact: ServiceFact): Text {
     case 'stopped-calling': {
       const silence = fact.may_have_tried ? say.noCallArrived : fact.after_unseen ? say.notCalling : say.stoppedCalling
       return grammar.sentences([
-        silence(service, fact.called, at, endText(fact.again_ms)),
+        fact.bytes_only && !fact.may_have_tried
+          ? say.sentNothing(service, fact.called, at, timeText(fact.again_ms!))
+          : silence(service, fact.called, at, endText(fact.again_ms)),
         ...(fact.waiting ? [say.waiting(fact.waiting)] : []),
         ...(fact.background ? [say.onlyBackground] : []),
       ])

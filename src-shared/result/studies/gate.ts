@@ -125,7 +125,7 @@ function valueText({ metric, expected }: GatedExpectation, value: number | null,
 const baselineText = (one: GatedExpectation): string | null =>
   one.baseline && valueText(one, one.baseline.median, one.baseline.failures)
 
-/** A difference of 0 between two recoveries is not "no impact". */
+/** A difference of 0 between two recoveries is not "no outage". */
 const differenceText = (one: GatedExpectation, value: number): string =>
   one.metric.startsWith('recovery') ? duration(value) : valueText(one, value)
 

@@ -94,6 +94,8 @@ const nodeSentences: { [K in NodeEvent['kind']]: (event: Of<K>) => Message | nul
     const end = isOutOfMemory ? message.containerNodes.killedForMemory(node) : ending
     return restarts ? message.grammar.sentences([end, message.containerNodes.restarts]) : end
   },
+  'port-closed': ({ node }) => say.portClosed(node),
+  'port-opened': ({ node }) => say.portOpened(node),
   'last-words': ({ node, text }) => say.lastWords(node, text),
   role: roleSentence,
   campaign: ({ node, term, pre }) => say.campaign(node, term, pre),

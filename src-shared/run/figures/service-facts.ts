@@ -39,14 +39,24 @@ export function rankOf(fact: ServiceFact): number {
   }
 }
 
+export type Exit = Extract<ServiceFact, Exited>
+
+/** Returns the processes that ended or closed their port, although the lab had not told them to. */
+export const deathsIn = (all: readonly ServiceFacts[] = []): Exit[] =>
+  all.flatMap(({ facts }) => facts.filter((fact) => fact.kind === 'exited')).filter(({ by_lab }) => !by_lab)
+
 interface Exited {
   kind: 'exited'
   node: string
-  /** both null: a command of the description stopped it */
+  /** both null: a command of the description stopped it, or only its port has closed */
   code: number | null
   signal: string | null
   /** the kernel has killed its container for lack of memory */
   out_of_memory?: true
+  /** its process or container kept running, as nodemon does when its server has died */
+  port_closed?: true
+  /** no request and no call goes to its service */
+  worker?: true
   by_lab: boolean
   /** when it was ready again; null = not until the end of the run */
   back_ms: number | null
@@ -58,6 +68,8 @@ interface Silence {
   called: string
   /** null = it did not call until the end of the run */
   again_ms: number | null
+  /** the calls on this link can't be read, so `again_ms` may be the time of a heartbeat or of a connection's end */
+  bytes_only?: true
   /** the silence may have begun before `at_ms`, while the lab could not see attempts to connect */
   after_unseen?: true
   /** attempts to connect may have been unseen even then: those to a replica that was down, or begun during a drop */

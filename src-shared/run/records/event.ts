@@ -84,6 +84,10 @@ export type RunEvent = { atNs: number } & (
   | { kind: 'node-started'; node: string; pid: number | null; container?: string }
   | { kind: 'node-ready'; node: string; pid: number | null; boot: string }
   | NodeExit
+  /** a node has stopped accepting connections although it still runs, and the lab has not caused that */
+  | { kind: 'port-closed'; node: string }
+  /** it accepts them again, without a new start */
+  | { kind: 'port-opened'; node: string }
   /** the last line in the log of a node that stopped itself, with the reason */
   | { kind: 'last-words'; node: string; text: Text }
   /** the role of a node or its known leader changed */

@@ -149,7 +149,7 @@ describe('an expectation about a fault that was not exercised', () => {
     expect(`${model.report.summary}`).not.toContain('no value')
     const page = markdownOf(describeRun(model))
     expect(page).toContain('not exercised')
-    expect(page).not.toMatch(/✓ met|no impact/)
+    expect(page).not.toMatch(/✓ met|no outage/)
   })
 
   it('is met if it is about the time before the fault', () => {

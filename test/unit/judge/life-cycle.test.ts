@@ -104,3 +104,10 @@ describe('a worker', () => {
   it('is not held to a link that it rarely used', () =>
     expect(working((ms) => ms < FROM_MS && ms % 1_000 === 0).observed).toBe(0))
 })
+
+it('a port that closes counts as an exit, unless it opens again', () => {
+  const closed: RunEvent = { kind: 'port-closed', atNs: atNs(FROM_MS + 500), node: 'web' }
+  const opened: RunEvent = { kind: 'port-opened', atNs: atNs(FROM_MS + 1_500), node: 'web' }
+  expect(judged('exits.final', { events: [closed] })).toMatchObject({ observed: 1, places: ['web'] })
+  expect(judged('exits', { events: [closed, opened] }).observed).toBe(0)
+})

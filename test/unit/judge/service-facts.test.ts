@@ -216,3 +216,44 @@ describe('the result of services', () => {
     expect(why({ ...model, report: { ...report, host } })[0]!.summary).toContain('ran elsewhere')
   })
 })
+
+describe('a port that closes', () => {
+  const port = (kind: 'port-closed' | 'port-opened', ms: number): RunEvent => ({ kind, atNs: atNs(ms), node: 'web' })
+
+  it('is a death, and the dead service is not said to have stopped calling', () => {
+    const shop = { events: [port('port-closed', 18_000)], course: between(18_000, Infinity, NO_CALL) }
+    expect(said(shop)).toEqual([
+      'web closed its port at 18.0 s, although its process or container kept running. It was not back by the end of the run.',
+    ])
+    expect(said({ events: [...shop.events, port('port-opened', 20_000)] })[0]).toContain('It was back at 20.0 s.')
+  })
+
+  it('is not told beside the exit that it belongs to', () => {
+    const own = exit(19_500, 'web', { code: 3, signal: null, expected: false })
+    expect(said({ events: [port('port-closed', 18_000), own] })).toEqual([expect.stringContaining('exited by itself')])
+  })
+})
+
+describe('a pool that closes an idle connection', () => {
+  const goodbye = (link: string): LinkTraffic => ({ ...opened(link, 0)(30_000), sentBytes: 5 })
+  const services = [service('web', ['payments', 'db']), service('payments'), service('db', [], 'postgresql')]
+  const statement = { link: 'web->db', protocol: 'postgresql', request: 'INSERT INTO mails' } as const
+  const course: Shop['course'] = (op, ms) => (op === 'order' && ms < FROM_MS ? { calls: [{}, statement] } : undefined)
+
+  it('has not called again', () => {
+    expect(said({ services, course, moreTraffic: [goodbye('web->db')] }, 'stopped-calling')).toEqual([
+      'web stopped calling db at 17.0 s, and never called it again before the run ended.',
+    ])
+  })
+
+  it('is not said to have called if its link can’t be read', () => {
+    const moreTraffic = [
+      ...every(200, 0, FROM_MS, (ms) => ({ ...goodbye('web->db'), atNs: atNs(ms) })),
+      goodbye('web->db'),
+    ]
+    const unread = [...services.slice(0, 2), service('db', [], 'tcp')]
+    const sentences = said({ services: unread, moreTraffic }, 'stopped-calling')
+    expect(sentences).toContainEqual(expect.stringMatching(/^web sent nothing to db from 17.0 s until 30.0 s\./))
+    expect(sentences.join()).not.toContain('called it again at')
+  })
+})

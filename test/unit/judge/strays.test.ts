@@ -7,6 +7,7 @@ import { describe, expect, it } from 'vitest'
 import { keyFigures } from '@shared/result/outcome'
 import { faults } from '@shared/result/sections/faults'
 import { judge } from '../../../src-main/analysis/judge/judge'
+import { afterLuck } from '../../recompute/luck.mjs'
 import { recoveryOf, yardstick } from '../../recompute/recovery.mjs'
 import { REFUSED, crash, expectation, fault, load, plan, records } from './run'
 
@@ -111,7 +112,8 @@ it('the second implementation finds the same recovery and strays after any burst
         })),
       }
       const measure = yardstick(run, { fromMs: 5_000, toMs: 34_190 })
-      const { restoredMs, strays } = recoveryOf(measure, { fromMs: 17_010, toMs: 34_190 }, 34_190)
+      const span = { fromMs: 17_010, toMs: 34_190, undoneMs: STAGES.undone, observedToMs: 34_190 }
+      const { restoredMs, strays } = afterLuck(recoveryOf(measure, span, span.toMs), measure, span)
       expect([found.restored_ms, found.stray_failures]).toEqual([restoredMs, strays])
     }),
     { numRuns: 25 },

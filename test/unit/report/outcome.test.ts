@@ -186,7 +186,7 @@ describe('recovery', () => {
     const never = { ...one, effective_ms: null, onset_ms: null, restored_ms: null }
     expect(of(never)).toMatchObject({ value: 'not measured', note: 'no fault took effect' })
     expect(of({ ...never, effective_ms: 1_000, censored_at_ms: 1_100 })).toMatchObject({ value: 'not measured' })
-    expect(of({ ...never, effective_ms: 1_000 })).toMatchObject({ value: 'no impact' })
+    expect(of({ ...never, effective_ms: 1_000 })).toMatchObject({ value: 'no outage' })
   })
 
   it('of a run that was canceled before its fault is written as 0 nowhere', () => {

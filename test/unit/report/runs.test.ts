@@ -67,7 +67,7 @@ it('sorts by a column, with missing values last in both directions', () => {
   expect(ids(sortRuns(all, { column: 'recovery', isDescending: true }))).toBe('2134')
   expect(ids(sortRuns(all, { column: 'recovery', isDescending: false }))).toBe('3124')
   expect(ids(sortRuns(all, { column: 'started', isDescending: true }))).toBe('4321')
-  expect(all.map((one) => runText('recovery', one))).toEqual(['310 ms', 'not restored', 'no impact', '–'])
+  expect(all.map((one) => runText('recovery', one))).toEqual(['310 ms', 'not restored', 'no outage', '–'])
 })
 
 it('says what a run came to, also if it has no verdict that says something', () => {

@@ -1,6 +1,7 @@
 /** Explains the findings of each row, and merges those with one cause into one weakness. */
 import { message } from '@shared/languages/message'
 import type { Text } from '@shared/languages/text'
+import { remedyFor } from '@shared/result/opening/remedies'
 import { isProof } from '@shared/run/evidence'
 import type { ExpectationResult } from '@shared/run/report'
 import { type Checkup, type CheckupRow, type FindingKind, FINDINGS } from '@shared/run/studies/checkup'
@@ -110,8 +111,10 @@ function partOf(kind: WeaknessKind, found: Explanation, { report }: StudyRun, ro
   const worst = countsIn(own).find(isConfirmed) ?? countsIn(own)[0]!
   const sufferers = sufferersOf(symptoms, report)
   const [error] = sufferers.flatMap((one) => one.error ?? []).sort((a, b) => b.requests - a.requests)
+  const advice = remedyFor(kind, report, found)
   return {
     ...named(kind, place, title),
+    ...(advice && { advice }),
     sentence: message.grammar.sentences(seen),
     finding: worst.finding,
     confirmed: isConfirmed(worst),
@@ -125,17 +128,17 @@ function partOf(kind: WeaknessKind, found: Explanation, { report }: StudyRun, ro
   }
 }
 
-const named = (kind: WeaknessKind, place: string, title: Text): Pick<Weakness, 'id' | 'kind' | 'title' | 'advice'> => ({
+const named = (kind: WeaknessKind, place: string, title: Text): Pick<Weakness, 'id' | 'kind' | 'title'> => ({
   id: `${kind}:${place}`,
   kind,
   title,
-  advice: say.advice[kind],
 })
 
 function singlePoint({ id, sentence, runs }: CheckupRow, { experiment }: Attempt): Part {
   const service = experiment.onlyReplica ?? experiment.entries[0]!.keys.target
   return {
     ...named('single-point', service, say.title.singlePoint(service)),
+    advice: say.advice['single-point'],
     ...{ sentence, finding: null, confirmed: true, shown_by: [{ row: id, finding: null }] },
     ...{ run: runs.at(-1)!, requests: [], service },
   }

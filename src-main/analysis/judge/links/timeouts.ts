@@ -50,7 +50,9 @@ export function ownGiveUps(
   const disturbed: Interval[] = [
     { fromMs: horizonMs, toMs: Infinity },
     ...events.flatMap((event) =>
-      event.kind === 'node-exited' && isOwn(event.node) ? [{ fromMs: event.atMs - REACTION_MS, toMs: event.atMs }] : [],
+      (event.kind === 'node-exited' || event.kind === 'port-closed') && isOwn(event.node)
+        ? [{ fromMs: event.atMs - REACTION_MS, toMs: event.atMs }]
+        : [],
     ),
     // A paused process notices all its timeouts when it resumes.
     ...faults

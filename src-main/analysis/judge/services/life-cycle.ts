@@ -10,7 +10,7 @@ import { type FaultResult, ranElsewhere } from '@shared/run/report'
 import { gapsBetween, type Interval, roundToUs } from '../intervals'
 import { isOk, type Request } from '../requests'
 import type { TimedCall, TimedEvent, TimedRun } from '../timed-run'
-import { timesAway } from './exits'
+import { endsIn, type NodeEnd, timesAway } from './exits'
 import { WorkerLinks } from './workers'
 
 export interface Measured {
@@ -90,11 +90,16 @@ const ofTargets = <K extends 'node-started' | 'node-ready' | 'node-exited'>(kind
       event.kind === kind && own.some(({ targets }) => targets.includes((event as EventOf<'node-ready'>).node)),
   )
 
-/** Returns the exits that no fault has caused, and that no restart policy follows. */
-const ownExits = ({ events }: Episode): EventOf<'node-exited'>[] =>
-  events.filter((event) => event.kind === 'node-exited').filter(({ expected, restarts }) => !expected && !restarts)
+/** Returns the ends that no fault has caused, and that no restart policy follows. A port that opens again had a supervisor. */
+function ownExits({ events, run }: Episode): NodeEnd[] {
+  const opensAgain = ({ node, atMs }: NodeEnd): boolean =>
+    run.events.some((event) => event.kind === 'port-opened' && event.node === node && event.atMs > atMs)
+  return endsIn(run)
+    .filter((end) => events.includes(end))
+    .filter((end) => (end.kind === 'port-closed' ? !opensAgain(end) : !end.expected && !end.restarts))
+}
 
-const isFinal = ({ node, atMs }: EventOf<'node-exited'>, { events }: Episode): boolean =>
+const isFinal = ({ node, atMs }: NodeEnd, { events }: Episode): boolean =>
   !events.some((event) => event.kind === 'node-started' && event.node === node && event.atMs > atMs)
 
 /** A graceful stop, from SIGTERM to the exit. */

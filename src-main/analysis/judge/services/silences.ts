@@ -2,7 +2,8 @@
  * Finds when a service stopped calling another one, and when it kept sending on connections that gave no answer.
  *
  * A silence counts only where a call would have been seen: the called service listened, no fault refused or dropped new
- * connections, and the caller ran. Traffic other than HTTP is read every 200 ms, which limits the precision of its times.
+ * connections, and the caller ran. Traffic that can't be read as calls is counted every 200 ms, which limits the precision
+ * of its times.
  */
 import { sendable } from '@shared/plan/load/workload'
 import type { PlanService } from '@shared/plan/plan'
@@ -34,7 +35,7 @@ export const silences = (scene: Scene): ServiceFact[] =>
   scene.links.flatMap((link) => {
     const hidden = hiddenTimes(link, scene)
     return [
-      ...stoppedCalling(link, seenSilences(usesOf(link), hidden, scene), scene),
+      ...stoppedCalling(link, seenSilences(usesOf(link), [...hidden, ...attemptsWithoutCall(link)], scene), scene),
       ...keptSending(link, seenSilences(readingsWith('receivedBytes', link), hidden, scene), scene),
     ]
   })
@@ -54,12 +55,14 @@ function stoppedCalling(link: SeenLink, all: readonly Silence[], scene: Scene): 
     .filter((silence) => hadWork(link.caller, silence, scene) && !hasUnreadCalls(link, silence))
     .map((silence) => {
       const waiting = calls ? openAt(calls, (silence.fromMs + silence.toMs) / 2) : 0
+      const againMs = endOf(silence, scene)
       return {
         service: link.caller.name,
         kind: 'stopped-calling',
         at_ms: silence.fromMs,
         called: called.name,
-        again_ms: endOf(silence, scene),
+        again_ms: againMs,
+        ...(againMs !== null && !hasReadCalls(link) && { bytes_only: true }),
         ...(silence.fromMs > silence.gapFromMs && { after_unseen: true }),
         ...(mayHaveTried(link, silence, scene) && { may_have_tried: true }),
         ...(waiting > 0 && { waiting }),
@@ -119,11 +122,26 @@ const readingsWith = (
     ({ atMs }) => atMs,
   )
 
-/** Returns when the caller used a link: its calls for users, or else any byte or connection. Ascending. */
-function usesOf({ isHttp, callsMs, traffic }: SeenLink): Float64Array {
-  if (isHttp) return callsMs
+const hasReadCalls = ({ isHttp, protocol, unread }: SeenLink): boolean =>
+  isHttp || (protocol !== null && unread === null)
+
+/**
+ * Returns when the caller used a link: its calls for users, or else any byte or connection. Ascending. Bytes are the
+ * weaker evidence, because a pool also sends some to close an idle connection.
+ */
+function usesOf(link: SeenLink): Float64Array {
+  const { callsMs, traffic } = link
+  if (hasReadCalls(link)) return callsMs
   const used = traffic.filter(({ sentBytes, connections }) => sentBytes + connections > 0)
   return Float64Array.from(used, ({ atMs }) => atMs)
+}
+
+/** Returns when the caller connected to a database, but sent no statement. It may have failed to log in. */
+function attemptsWithoutCall(link: SeenLink): Interval[] {
+  if (link.isHttp || !hasReadCalls(link)) return []
+  return [...readingsWith('connections', link)]
+    .filter((atMs) => countIn(link.callsMs, { fromMs: atMs - READING_MS, toMs: atMs + READING_MS }) === 0)
+    .map((atMs) => ({ fromMs: atMs - READING_MS, toMs: atMs }))
 }
 
 /** Returns the gaps that are much longer than those of the baseline, each from the end of its last hidden time. */

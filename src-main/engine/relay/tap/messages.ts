@@ -169,12 +169,22 @@ export interface TapReport {
   traffic: LinkTraffic[]
   /** by proxy; only those that have changed */
   counts: Record<string, RouteCounts>
+  /** absent = no replica has closed or opened a port */
+  ports?: PortChange[]
   /** an armed fault has just hit a call on this route */
   hits?: { id: string; proxy: string }[]
   /** only after the order `waiting` */
   waiting?: WaitingOnLink[]
   /** only after the order `finish`: a fault has left connections silent, and their callers still have them open */
   hasSilent?: boolean
+}
+
+/** A replica has begun or ceased to accept connections. */
+export interface PortChange {
+  node: string
+  port: number
+  isOpen: boolean
+  atNs: number
 }
 
 export type WaitingOnLink = Pick<LinkCall, 'link' | 'atNs' | 'request'>

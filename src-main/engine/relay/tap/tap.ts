@@ -10,6 +10,7 @@ import {
   type ArmedHook,
   type Effects,
   NO_EFFECTS,
+  type PortChange,
   type TapAddress,
   type TapConfig,
   type TapOrder,
@@ -41,6 +42,7 @@ export class Tap {
   /** the effects of a route without faults */
   private least = NO_EFFECTS
   private calls: LinkCall[] = []
+  private ports: PortChange[] = []
   /** by link, since the last report */
   private readonly traffic = new Map<string, LinkTraffic>()
   /** by proxy: its counts in the last report, as JSON */
@@ -73,6 +75,7 @@ export class Tap {
     this.originNs = originNs === null ? null : Number(originNs)
     this.least = isAlwaysProxied ? PROXIED : NO_EFFECTS
     this.calls = []
+    this.ports = []
     this.armed = []
     this.traffic.clear()
     this.reported.clear()
@@ -237,6 +240,10 @@ export class Tap {
   private follow(target: Target): void {
     for (const address of this.addresses.values())
       if (address.replicas.some((replica) => replica.target === target)) void address.update()
+    const replica = this.replicas().find((one) => one.target === target)
+    if (replica === undefined || this.originNs === null) return
+    const { port, isListening: isOpen } = target
+    this.ports.push({ node: replica.node, port, isOpen, atNs: monotonicNs() - this.originNs })
   }
 
   /** Returns the reading that the traffic of an address adds to; null = it is not recorded. */
@@ -263,6 +270,7 @@ export class Tap {
     }
     const traffic = Array.from(this.traffic.values(), (reading) => ({ ...reading, atNs }))
     this.traffic.clear()
-    this.listener.report({ type: 'tapped', atNs, calls: this.calls.splice(0), traffic, counts, ...more })
+    const ports = this.ports.length > 0 && { ports: this.ports.splice(0) }
+    this.listener.report({ type: 'tapped', atNs, calls: this.calls.splice(0), traffic, counts, ...ports, ...more })
   }
 }

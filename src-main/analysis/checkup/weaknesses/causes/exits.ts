@@ -37,11 +37,12 @@ function ofExit(one: Case, exit: ReturnType<typeof exitsIn>[number]): Omit<Expla
   const idle = backMs === null && isWorker(service, one.basis.plan) ? withMetric(one, 'workers.resumed') : []
   const jobs = idle.length > 0 ? undone(one) : []
   const afterMs = Math.round(Math.max(0, atMs - (judgedFault(one.report)?.requested_ms ?? 0)))
+  const ended = exit.out_of_memory ? say.outOfMemory(node, afterMs) : say.exited(node, afterMs, code, signal)
   return {
     symptoms: [...withMetric(one, 'exits', 'exits.final'), ...lasting, ...failed, ...idle, ...jobs],
     seen: [
       situationOf(one),
-      exit.out_of_memory ? say.outOfMemory(node, afterMs) : say.exited(node, afterMs, code, signal),
+      exit.port_closed ? say.closedPort(node, afterMs) : ended,
       ...newLineOf(service, one.report),
       ...(lasting.length > 0 ? aftermathOf(lasting, one) : sufferingOf([...failed, ...jobs], one)),
     ],

@@ -20,6 +20,7 @@ interface NamesSetting {
 export class ServiceNames implements Names {
   /** by service: the faults that keep its names away, and the addresses that they had */
   private readonly taken = new Map<string, { faults: Set<string>; addresses: string[] }>()
+  private readonly returning = new Set<string>()
   /** by service: what its stand-in was last asked to find, and whether it has */
   private readonly lookups = new Map<string, Lookup & { isConfirmed: boolean }>()
   /** Stand-ins move one after the other, or they would get each other's addresses. */
@@ -29,6 +30,11 @@ export class ServiceNames implements Names {
     private readonly cluster: Pick<ClusterContext, 'broken' | 'note'>,
     private readonly setting: NamesSetting,
   ) {}
+
+  /** Whether the names of a service are taken away, or not confirmed to be back yet. */
+  isAway(service: string): boolean {
+    return this.taken.has(service) || this.returning.has(service)
+  }
 
   async take(service: string, fault: string): Promise<void> {
     const { standInOf, order, closed } = this.setting
@@ -56,6 +62,7 @@ export class ServiceNames implements Names {
     const taken = this.taken.get(service)
     if (!taken?.faults.delete(fault) || taken.faults.size > 0) return
     this.taken.delete(service)
+    this.returning.add(service)
     const standIn = this.setting.standInOf(service)!
     await this.inTurn(async () => {
       // As at the start of a container. A caller that met a dropping port would try again only after a second.
@@ -65,7 +72,7 @@ export class ServiceNames implements Names {
       const hasMoved = (await standIn.addresses()).some((address) => !taken.addresses.includes(address))
       if (hasMoved) this.cluster.note('error', say.moved(standIn.hostName))
       await this.lookUp(standIn, { resolves: true, hasMoved })
-    })
+    }).finally(() => this.returning.delete(service))
   }
 
   lookupOf(service: string): Lookup | null {

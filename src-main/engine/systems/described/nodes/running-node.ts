@@ -135,6 +135,10 @@ export class Part implements NodePart {
     if (child) this.watch(child)
   }
 
+  get isEnding(): boolean {
+    return this.exiting !== null
+  }
+
   pids(): number[] {
     const { processes, place } = this.node.setting
     return processes.pidsOf(place.id, this.name)

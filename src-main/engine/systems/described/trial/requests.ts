@@ -92,7 +92,7 @@ export async function checkNamedRequests(
         if (!isGood || !nodes.some(({ id }) => id === node)) continue
         const sent = await send(sender, request, node, repeating)
         isGood = sent.outcome === 'ok'
-        const remedy = isGood ? null : (broken ?? remedyFor(sent, node, steps.outputOf(node)))
+        const remedy = isGood ? null : (broken ?? remedyFor(sent, ordered, node, steps.outputOf(node)))
         steps.report({
           step: 'request',
           node,
@@ -131,9 +131,24 @@ async function send(
   }
 }
 
-function remedyFor({ name, status, error = '', answer }: SentRequest, node: string, output: Text): Message {
+function remedyFor(sent: SentRequest, all: readonly NamedRequest[], node: string, output: Text): Message {
+  const { name, status, error = '', answer } = sent
   if (answer === '' || (status ?? 0) >= 500) return say.serviceFails(node, output)
-  if (status === 401 || status === 403) return say.needsCredentials(name)
+  if (status === 401 || status === 403)
+    return all.some((one) => one.name === name && isBare(one))
+      ? say.needsCredentials(name)
+      : say.refused(name, node, output)
   if (status === 404 || status === 405) return say.wrongPath(name)
   return say.notExpected(name, error)
 }
+
+/** These headers can't hold credentials. */
+const PLAIN_HEADERS = ['accept', 'accept-language', 'content-type', 'user-agent']
+
+/** Whether a request has no place for credentials: no login, other header, body, query or placeholder. */
+export const isBare = ({ http, body }: Pick<NamedRequest, 'http' | 'body'>): boolean =>
+  http !== null &&
+  body === null &&
+  http.basicAuth === null &&
+  !/\?|\$\{/.test(http.path) &&
+  Object.keys(http.headers).every((name) => PLAIN_HEADERS.includes(name.toLowerCase()))
