@@ -25,6 +25,8 @@ export const opening = {
   atOnce: (told: string) => `At the same time: ${told}`,
   alsoInForce: (faults: number) => `${plural(faults, 'further fault was', 'further faults were')} in force too.`,
   tookOver: (node: string) => `${node} took over as the leader.`,
+  exited: (node: string) => `${node} exited unexpectedly, and did not come back.`,
+  closedPort: (node: string) => `${node} closed its port unexpectedly, and did not come back.`,
   unconfirmed: (reasons: string[]) => `But ${reasons.join('; ')}.`,
   badBefore: 'Requests were already failing before that.',
   inRun: (seed: number, account: string) => `The run with seed ${seed}: ${account}`,

@@ -16,6 +16,8 @@ export const opening: typeof en.opening = {
   atOnce: (told) => `与此同时，${told}`,
   alsoInForce: (faults) => `同时还有 ${faults} 个故障。`,
   tookOver: (node) => `${node} 接任 leader。`,
+  exited: (node) => `${node} 意外退出，之后没有恢复。`,
+  closedPort: (node) => `${node} 的端口意外关闭，之后没有恢复。`,
   unconfirmed: (reasons) => `但是，${reasons.join('；')}。`,
   badBefore: '在此之前，请求已经在失败。',
   inRun: (seed, account) => `种子为 ${seed} 的那次运行：${account}`,

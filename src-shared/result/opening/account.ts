@@ -4,6 +4,7 @@ import type { Message } from '../../languages/text'
 import { tellWithBlindSpots } from '../../run/blind-spots'
 import { isProof } from '../../run/evidence'
 import { LATE, type RequestImpact } from '../../run/figures/impact'
+import { deathsIn } from '../../run/figures/service-facts'
 import { type FaultResult, hadLoad, type LoadReport, type Report, type ReportModel } from '../../run/report'
 import { atPrecision, headlineOf, isOfEntry, reasonOf, recoveryOf, remarksOn, SLOW_MS, withoutEffect } from '../outcome'
 import { missedSentence } from './expectations'
@@ -24,6 +25,7 @@ export function accountOf(model: Told): Message {
     ...(main
       ? [...whatBroke(main, model), usersDuring(main, report) ?? usersInAll(report, model)]
       : harmless(report, model)),
+    ...deaths(report),
     ...(main ? recovery(main, report) : []),
     ...data(report),
     ...missed(report),
@@ -125,6 +127,15 @@ function usersInAll({ requests, slos, response_ms: times }: LoadReport, { timeli
   const slowestMs = times?.ok.max ?? 0
   return slowestMs >= SLOW_MS ? say.users.onlySlow(total, slowestMs) : say.users.noneFailed(total)
 }
+
+const DEATHS_MAX = 2
+
+/** Tells of the servers that died for good. A worker is left out, because its death would seem to explain failed requests. */
+const deaths = ({ service_facts }: Report): Message[] =>
+  deathsIn(service_facts)
+    .filter(({ worker, back_ms }) => !worker && back_ms === null)
+    .slice(0, DEATHS_MAX)
+    .map(({ node, port_closed }) => (port_closed ? say.closedPort : say.exited)(node))
 
 /** Results of earlier versions don't tell whether service was back for a moment. */
 export const failedToTheEnd = ({

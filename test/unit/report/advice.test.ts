@@ -1,6 +1,7 @@
 /** Each piece of advice needs records that support it. The fault lasts from 17 s to 25 s. */
 import { describe, expect, it } from 'vitest'
 import { message } from '@shared/languages/message'
+import { accountOf } from '@shared/result/opening/account'
 import { adviceFor } from '@shared/result/opening/advice'
 import { remedyFor } from '@shared/result/opening/remedies'
 import type { DeclaredResult } from '@shared/run/figures/declared-checks'
@@ -51,6 +52,9 @@ describe('for failed requests', () => {
     const services = [service('web', ['payments']), service('payments'), { ...service('mailer'), isWorker: true }]
     const events: RunEvent[] = [exit('mailer', 17_100, false), { kind: 'port-closed', atNs: atNs(17_200), node: 'web' }]
     expect(forOrders(() => REFUSED, { services, events })).toMatch(/^Find out from the log why web died\. Handle/)
+    const told = String(accountOf(shop({ services, events, course: ofOrders(() => REFUSED) })))
+    expect(told).toContain('web closed its port unexpectedly')
+    expect(told).not.toContain('mailer')
     expect(advice(shop({ services, events }))).toMatch(/^The plan held, but mailer and web died/)
   })
 

@@ -131,7 +131,8 @@ const hasReadCalls = ({ isHttp, protocol, unread }: SeenLink): boolean =>
  */
 function usesOf(link: SeenLink): Float64Array {
   const { callsMs, traffic } = link
-  if (hasReadCalls(link)) return callsMs
+  // A worker may send a database nothing but its polls.
+  if (hasReadCalls(link)) return link.isHttp || callsMs.length > 0 ? callsMs : link.background.callsMs
   const used = traffic.filter(({ sentBytes, connections }) => sentBytes + connections > 0)
   return Float64Array.from(used, ({ atMs }) => atMs)
 }
@@ -140,7 +141,7 @@ function usesOf(link: SeenLink): Float64Array {
 function attemptsWithoutCall(link: SeenLink): Interval[] {
   if (link.isHttp || !hasReadCalls(link)) return []
   return [...readingsWith('connections', link)]
-    .filter((atMs) => countIn(link.callsMs, { fromMs: atMs - READING_MS, toMs: atMs + READING_MS }) === 0)
+    .filter((atMs) => countIn(usesOf(link), { fromMs: atMs - READING_MS, toMs: atMs + READING_MS }) === 0)
     .map((atMs) => ({ fromMs: atMs - READING_MS, toMs: atMs }))
 }
 
