@@ -42,7 +42,7 @@ export function markdownOf({ title, facts, parts }: Document, bytesMax = BYTES_M
   const leftOut: string[] = []
   let bytes = 0
   for (const { question, sections } of parts) {
-    let heading = question === null ? '' : `## ${question}\n\n`
+    let heading = question === null ? '' : `## ${escaped(question)}\n\n`
     for (const { title: name, summary = '', isTitled, blocks } of sections) {
       const open = (): string => `${isTitled ? `### ${escaped(name)}\n\n` : ''}${drawn(blocks)}`
       const page = `${heading}${question === null ? open() : folded([{ kind: 'strong', text: name }, summary], blocks)}`
@@ -69,7 +69,7 @@ const drawn = (blocks: readonly Block[]): string => blocks.map(block).filter(Boo
 function block(one: Block): string {
   switch (one.kind) {
     case 'verdict':
-      return `## ${one.sign} ${one.headline}\n\n**${escaped(one.sentence)}**${one.end === '' ? '' : ` (${escaped(one.end)})`}`
+      return `## ${one.sign} ${escaped(one.headline)}\n\n**${escaped(one.sentence)}**${one.end === '' ? '' : ` (${escaped(one.end)})`}`
     case 'text':
       return one.look === 'quote' || one.look === 'warning' ? `> ${opening(one.text)}` : opening(one.text)
     case 'list':
@@ -80,13 +80,13 @@ function block(one: Block): string {
       return one.figures
         .map(
           ({ name, value, quantity, note }) =>
-            `- ${texts.grammar.labelled(name, texts.grammar.noted(`**${text(cellText(value, quantity))}**`, escaped(note)))}`,
+            `- ${texts.grammar.labelled(escaped(name), texts.grammar.noted(`**${text(cellText(value, quantity))}**`, escaped(note)))}`,
         )
         .join('\n')
     case 'facts':
       return one.facts.map(({ name, value }) => `- ${texts.grammar.labelled(escaped(name), text(value))}`).join('\n')
     case 'table':
-      return one.title === undefined ? markdownTable(one) : `**${one.title}**\n\n${markdownTable(one)}`
+      return one.title === undefined ? markdownTable(one) : `**${escaped(one.title)}**\n\n${markdownTable(one)}`
     case 'details':
       return folded(one.summary, one.blocks)
     case 'timeline':
@@ -106,7 +106,7 @@ function block(one: Block): string {
 export function markdownTable({ columns, rows }: Table): string {
   const line = (cells: readonly string[]): string => `| ${cells.join(' | ')} |`
   return [
-    line(columns.map(({ name }) => name.replaceAll('_', '\\_'))),
+    line(columns.map(({ name }) => escaped(name))),
     `|${columns.map(({ quantity }) => (quantity === undefined ? '---' : '--:')).join('|')}|`,
     ...rows.map((row) => line(row.map((cell, i) => text(cellText(cell, columns[i]!.quantity))))),
   ].join('\n')
@@ -115,7 +115,7 @@ export function markdownTable({ columns, rows }: Table): string {
 /** A summary is HTML: Markdown has no effect there. */
 function folded(summary: readonly Text[], blocks: readonly Block[]): string {
   const [first = '', ...others] = summary
-    .map((part) => escapeText(plain(part)).replaceAll('\n', ' '))
+    .map((part) => inert(plain(part), escapeText, (word) => `<code>${escapeText(word)}</code>`))
     .filter((part) => part !== '')
   return `<details>\n<summary><b>${first}</b> ${others.join(' · ')}</summary>\n\n${drawn(blocks)}\n\n</details>`
 }
@@ -124,16 +124,43 @@ const text = (whole: Text): string =>
   typeof whole !== 'string' && 'length' in whole ? whole.map(inline).join('') : inline(whole)
 
 /** A text at the start of a line must not look like an item of a list, or like a rule. */
-const opening = (whole: Text): string => text(whole).replace(/^(\d+(?=[.)](?: |$))|(?=[-+](?:[- ]|$)))/, '$1\\')
+const opening = (whole: Text): string =>
+  text(whole)
+    .trimStart()
+    .replace(/^(\d+(?=[.)](?: |$))|(?=[-+](?:[- ]|$)))/, '$1\\')
 
 function inline(part: Inline): string {
   if (typeof part === 'string') return escaped(part)
   // A space before the closing mark would make it no mark.
   if (part.kind === 'strong') return escaped(part.text).replace(/\S(?:.*\S)?/, (words) => `**${words}**`)
-  return part.kind === 'code' && !/[`|\n]/.test(part.text) ? `\`${part.text}\`` : escaped(plain(part))
+  return part.kind === 'code' && /^[^`|\r\n]+$/.test(part.text) ? `\`${part.text}\`` : escaped(plain(part))
 }
 
-const escaped = (value: string): string => value.replace(/[\\`*_~[\]<>|#&]/g, '\\$&').replace(/\s*\n\s*/g, ' ')
+const escaped = (value: string): string =>
+  inert(
+    value,
+    (other) => other.replace(/[\\`*_~[\]<>|#&]/g, '\\$&'),
+    (word) => `\`${word}\``,
+  )
+
+/** printable ASCII without the backtick and the bar, which would end a code span or a cell */
+const WORD = /([!-_a-{}~]+)/
+/** A mention or an e-mail address, an issue or a merge request, a URL, an emoji, or a formula. */
+const LIVE = /@\w|[#!]\d|\bGH-\d|:\/\/|\bwww\.|(?<![\w:]):[a-z_+-][\w+-]{0,40}:|\$(?!\{)/i
+
+/**
+ * Returns a text as one line in which nothing notifies a person or becomes a link. GitHub looks for `@name` and `#123`
+ * after it has rendered the Markdown, so a backslash doesn't stop it. It skips only code.
+ */
+function inert(value: string, asText: (other: string) => string, asCode: (word: string) => string): string {
+  const line = value.replace(/\s+/g, (blanks) => (/[\r\n]/.test(blanks) ? ' ' : blanks))
+  const pieces = line.split(WORD).map((piece) => {
+    if (!LIVE.test(piece)) return asText(piece)
+    const word = piece.replace(/[.,;]$/, '')
+    return asCode(word) + piece.slice(word.length)
+  })
+  return pieces.join('')
+}
 
 /** The fence is longer than any in the text. */
 function fenced(value: string): string {

@@ -7,7 +7,7 @@ import { completed } from '../../../src-main/engine/archive'
 import { renderCsv } from '../../../src-main/report/csv'
 import { type Printer, render, renderJson, type TextFormat, textFormats } from '../../../src-main/report/formats'
 import { renderJunit } from '../../../src-main/report/junit'
-import { renderMarkdown } from '../../../src-main/report/markdown'
+import { markdownOf, renderMarkdown } from '../../../src-main/report/markdown'
 import { writeFiles, writeNew } from '../../../src-main/output/write'
 import { proposedPath, reportFileName, saveAs, saveReport } from '../../../src-main/report/save'
 import { schemaProblems } from './junit-schema'
@@ -93,8 +93,36 @@ describe('Markdown', () => {
         copy.planText = 'title: "```"'
       }),
     )
-    expect(text).toContain('# a \\| b \\<img\\> \\*c\\* \\#7\n')
+    expect(text).toContain('# a \\| b \\<img\\> \\*c\\* `#7`\n')
     expect(text).toContain('````\ntitle: "```"\n````')
+  })
+
+  it.each([
+    '@ann',
+    '@acme/on-call',
+    '#123',
+    'acme/shop#1',
+    'GH-7',
+    '!12',
+    'https://a.example/b',
+    'www.a.example',
+    ':tada:',
+  ])('has %s only as code, in every place of a document', (word) => {
+    const said = `错误${word} <img src=x>\r# \`${word}|[a](b)`
+    const blocks = [
+      { kind: 'verdict', tone: 'bad', sign: '✕', headline: said, sentence: said, end: said },
+      { kind: 'text', text: [said, { kind: 'strong', text: said }, { kind: 'code', text: said }] },
+      { kind: 'figures', figures: [{ name: said, value: said, note: said }] },
+      { kind: 'facts', facts: [{ name: said, value: said }] },
+      { kind: 'table', id: 't', title: said, columns: [{ name: said }], rows: [[said]] },
+    ] as const
+    const sections = [{ id: 's', title: said, summary: said, isTitled: true, blocks }] as const
+    const parts = [null, said].map((question) => ({ id: 'p', question, sections }))
+    const text = markdownOf({ title: said, facts: [said], parts })
+    expect(text).toContain(`\`${word}\``)
+    const outsideCode = text.replace(/\\.|`[^`]+`|<code>.*?<\/code>/g, '')
+    expect(outsideCode).not.toContain(word)
+    expect(outsideCode.replace(/<summary>.*/g, '')).not.toMatch(/<img|\r|\[a\]/)
   })
 })
 
