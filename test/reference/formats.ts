@@ -9,7 +9,7 @@ import { servicesIn } from '@shared/system/compose/found'
 import { ProjectSecrets } from '@shared/system/compose/secrets'
 import { helpOfKey as helpInDescription } from '@shared/system/editing/key-help'
 import { outlineOfDescription } from '@shared/system/parse'
-import { withOwnParts } from '@shared/system/sections/parts'
+import { partsByName, withOwnParts } from '@shared/system/sections/parts'
 import { SHIPPED_SYSTEMS } from '@shared/system/shipped'
 import { shippedParts } from '../../src-main/engine/plans'
 import { inRoot } from '../../src-main/setup/places.mjs'
@@ -27,7 +27,12 @@ const FIGURE: Remark['type'] = [
 const PAIR = { type: 'array', items: QUANTITY, minItems: 2, maxItems: 2 }
 const SPAN: Remark = { type: ['duration, or `[shortest, longest]`', { anyOf: [QUANTITY, PAIR] }] }
 const systems = [...new Set([...SYSTEMS, ...SHIPPED_SYSTEMS])]
-const parts = Object.keys(shippedParts())
+const parts = [...partsByName(shippedParts()).keys()]
+/** A pattern of JSON Schema has no flag for ignoring case. */
+const PART_IN_ANY_CASE = {
+  type: 'string',
+  pattern: `^(${parts.join('|').replace(/[a-z]/g, (letter) => `[${letter}${letter.toUpperCase()}]`)})$`,
+}
 const FILE = { type: 'string', pattern: String.raw`[\\/.]` }
 
 const entryRemarks = (path: string): Record<string, Remark> => ({
@@ -145,7 +150,9 @@ const descriptions: Format = {
     'client.https': { initial: '`false`' },
     'client.insecure': { initial: '`false`' },
     'services.NAME': { ignored: '^x-' },
-    'services.NAME.use': { type: [`${choices(parts)}, or a path`, { anyOf: [{ enum: parts }, FILE] }] },
+    'services.NAME.use': {
+      type: [`${choices(parts)}, or a path`, { anyOf: [{ enum: parts }, PART_IN_ANY_CASE, FILE] }],
+    },
     'services.NAME.settings': { ...SETTINGS, initial: 'those of the part' },
     'services.NAME.cwd': { initial: '`.`' },
     'services.NAME.port': { initial: 'a free port; for a container, the one that it listens on' },

@@ -36,7 +36,7 @@ export const keyHelp = {
   },
 
   knownAs: {
-    names: 'other names that people write after `use`; the error then suggests this part',
+    names: 'other names that `use` accepts for this part',
     images: 'images in a compose file, without registry and tag',
     programs: 'programs in a Procfile, without their folder',
     schemes: 'schemes of its URLs; postgres* stands for all that begin with postgres',

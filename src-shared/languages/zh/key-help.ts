@@ -37,7 +37,7 @@ export const keyHelp: typeof en.keyHelp = {
   },
 
   knownAs: {
-    names: '人们可能写在 `use` 之后的其他名称；错误信息会建议改用此组件',
+    names: '`use` 接受的此组件的其他名称',
     images: 'compose 文件中的镜像，不含仓库地址和标签',
     programs: 'Procfile 中的程序，不含所在文件夹',
     schemes: '其 URL 的协议名；postgres* 表示所有以 postgres 开头的协议名',

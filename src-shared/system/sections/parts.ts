@@ -69,16 +69,23 @@ function findPart(map: PlanMap, parts: Parts): [name: string, Part] | null {
     return own && [written, own]
   }
   const all = parts()
-  const options = Object.keys(all)
-  const synonyms = Object.fromEntries(
-    options.flatMap((name) => (all[name]?.description.knownAs?.names ?? []).map((other) => [other, name])),
-  )
+  const names = partsByName(all)
   const help = say.help.use
-  const name = map.read('use', options.length > 0 ? choice({ help, options, synonyms }) : text({ help, maxLength: 60 }))
-  if (name === undefined) return null
-  const part = options.includes(name) ? all[name] : null
-  if (!part) map.source.error(map.at('use'), say.partNotHere(name))
-  return part ? [name, part] : null
+  const inLowerCase = written.toLowerCase()
+  const options = [...names.keys()].map((one) => (one === inLowerCase ? written : one))
+  const word = map.read('use', options.length > 0 ? choice({ help, options }) : text({ help, maxLength: 60 }))
+  if (word === undefined) return null
+  const name = names.get(inLowerCase)
+  const part = name === undefined ? null : all[name]
+  if (!part) map.source.error(map.at('use'), say.partNotHere(word))
+  return part ? [name!, part] : null
+}
+
+/** Returns the name of each part by all that `use` accepts for it, in lower case: `valkey` for `redis`. */
+export function partsByName(all: ReturnType<Parts>): Map<string, string> {
+  const own = Object.keys(all)
+  const others = own.flatMap((name) => (all[name]?.description.knownAs?.names ?? []).map((other) => [other, name]))
+  return new Map([...own.map((name) => [name, name]), ...others].map(([word, name]) => [word!.toLowerCase(), name!]))
 }
 
 /**

@@ -28,12 +28,17 @@ describe('the parts that ship', () => {
     ['redis', 'valkey'],
     ['postgres', 'postgresql'],
     ['pg', 'postgresql'],
+    ['PostgreSQL', 'postgresql'],
+    ['MariaDB', 'mysql'],
+    ['mongo', 'mongodb'],
     ['patroni', 'postgresql-patroni'],
     ['sentinel', 'valkey-sentinel'],
     ['redis-sentinel', 'valkey-sentinel'],
     ['nats', 'nats-jetstream'],
-  ])('for `use: %s`, the error suggests %s', (written, suggestion) => {
-    expect(parseDescription(using(written), shippedParts).problems).toMatchObject([{ line: 5, suggestion }])
+  ])('take `use: %s` for %s', (written, name) => {
+    const { description, problems } = parseDescription(using(written), shippedParts)
+    expect(problems).toEqual([])
+    expect(description!.services).toEqual(parseDescription(using(name), shippedParts).description!.services)
   })
 })
 
@@ -58,9 +63,9 @@ knownAs:
   const servicesOf = (text: string) =>
     parse(draftDescription('T', [{ name: 'input', text, folder: '.', read: () => null }], parts).text).services
 
-  it('can be used, and is suggested for its other name', () => {
+  it('can be used, also by its other name', () => {
     expect(parseDescription(using('burrow'), parts).problems).toEqual([])
-    expect(parseDescription(using('warren'), parts).problems).toMatchObject([{ suggestion: 'burrow' }])
+    expect(parseDescription(using('warren'), parts).problems).toEqual([])
   })
 
   it('replaces its image, with the user that the variables name', () => {

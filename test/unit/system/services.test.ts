@@ -92,7 +92,7 @@ describe('a description', () => {
     ['  web: { run: a, env: { PORT: ${port} } }', /quote/i, '"${port}"'],
     ['  web: { run: "a ${cahce}" }\n  cache: { use: valkey }', /has no value/, '${cache}'],
     ['  web: { run: "a ${API_KEY}" }', /has no value/, '${env.API_KEY}'],
-    ['  web: { run: a }\n  cache: { use: redis }', /redis/, 'valkey'],
+    ['  web: { run: a }\n  cache: { use: rediss }', /rediss/, 'redis'],
     ['  web: { run: a, environment: { A: 1 } }', /environment/, 'env'],
     ['  web: node web.mjs', /not a service/, '{ run: "node web.mjs" }'],
     ['  web: { at: 8080 }', /host and a port/, '"127.0.0.1:8080"'],
