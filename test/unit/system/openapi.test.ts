@@ -1,4 +1,6 @@
 import { describe, expect, it } from 'vitest'
+import { OpenApiDocument } from '@shared/system/draft/openapi/document'
+import { schemaOf } from '@shared/system/draft/openapi/schemas'
 import { drafted, expectAnyChangeToBeHandled, source } from './imported'
 
 const json = (schema) => ({ content: { 'application/json': { schema } } })
@@ -359,4 +361,58 @@ it('any value in any place gives a valid draft or a refusal', () => {
     },
   )
   expectAnyChangeToBeHandled(whole)
+})
+
+describe('an example', () => {
+  const withField = (field: string) =>
+    drafted(
+      source(`openapi: 3.0
+paths:
+  /things: { post: { requestBody: { content: { application/json: { schema: { properties: { a: { ${field} } } } } } } } }`),
+    ).text
+
+  it.each([
+    ['type: string, example: 01234', '"01234"'],
+    ['type: string, example: +491701234567', '"+491701234567"'],
+    ['type: string, example: 1.10', '"1.10"'],
+    ['type: string, enum: [12e3]', '"12e3"'],
+    ['type: string, default: 7', '"7"'],
+    ['type: string, example: true', '"true"'],
+    ['type: integer, example: 9007199254740993', '9007199254740993'],
+    ['type: integer, example: "12"', '12'],
+    ['type: number, example: 1.10', '1.10'],
+    ['type: number, minimum: 2.0', '2'],
+    ['example: 01234', '"01234"'],
+  ])('keeps its digits, and has the type of its schema: %s', (field, sent) =>
+    expect(withField(field)).toContain(`{ a: ${sent} }`),
+  )
+
+  it('keeps its digits in a query, also in JSON of Swagger 2.0', () => {
+    const parameter = '{"name": "n", "in": "query", "required": true, "type": "integer", "default": 9007199254740993}'
+    const { requests } = drafted(
+      source(`{"swagger": "2.0", "paths": {"/a": {"parameters": [${parameter}], "get": {}}}}`),
+    )
+    expect(requests.get_a.http).toBe('GET /a?n=9007199254740993')
+  })
+})
+
+it.each([
+  ['localhost:3000/api', 'http://localhost:3000', '/api/a'],
+  ['//127.0.0.1:3000', 'http://127.0.0.1:3000', '/a'],
+  ['api.example.com/v1', '', '/v1/a'],
+  ['api/v1.2', '', '/api/v1.2/a'],
+])('the server %s is read without a scheme', (url, at, path) => {
+  const { services, requests } = drafted(source(api({ '/a': reads() }, { servers: [{ url }] })))
+  expect([services.api.at, requests.get_a.http]).toEqual([at, `GET ${path}`])
+})
+
+it('a schema in a cycle of allOf is merged once, with the fields of all members', () => {
+  const ref = (name: string) => ({ $ref: `#/components/schemas/${name}` })
+  const schemas = {
+    A: { allOf: [ref('B'), ref('A')], required: ['a'] },
+    B: { allOf: [ref('A')], ...object({ b: text }) },
+  }
+  const document = new OpenApiDocument(source(''), api({}, { components: { schemas } }))
+  expect(schemaOf(document, ref('A'))).toMatchObject({ required: ['a', 'b'], properties: { b: text } })
+  expect(schemaOf(document, ref('A'))).toBe(schemaOf(document, ref('A')))
 })

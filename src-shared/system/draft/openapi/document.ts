@@ -2,7 +2,7 @@
 import { upgradeFromTwoToThree } from '@scalar/openapi-upgrader/2.0-to-3.0'
 import { FaultlineError } from '../../../failure'
 import { message } from '../../../languages/message'
-import { dataOf, type Fields, fieldsOf, isFields } from '../data'
+import { dataOf, type Fields, fieldsOf, isFields, textOf } from '../data'
 import { IMPORTED_CHARS_MAX } from '../imported'
 import { folderOf, pathIn } from '../paths'
 import type { DraftSource } from '../types'
@@ -24,6 +24,8 @@ export class OpenApiDocument {
   private readonly files = new Map<string, unknown>()
   /** the file of each reference outside the first file */
   private readonly fileOf = new WeakMap<object, string>()
+  /** by file and reference */
+  private readonly targets = new Map<string, Fields>()
   private charsLeft: number
 
   /** @throws FaultlineError `usage` for a version that is not supported, or a file that can't be converted */
@@ -31,7 +33,7 @@ export class OpenApiDocument {
     private readonly source: DraftSource,
     written: Fields,
   ) {
-    const version = String(written.openapi ?? written.swagger)
+    const version = textOf(written.openapi ?? written.swagger)
     if (!/^[23](?:\.|$)/.test(version))
       throw new FaultlineError('usage', say.openApiVersion(source.name, version.slice(0, 20)))
     this.root = version.startsWith('2') ? upgraded(source.name, written) : written
@@ -52,6 +54,12 @@ export class OpenApiDocument {
   }
 
   private targetOf(reference: string, from: string): Fields {
+    const key = `${from}\n${reference}`
+    if (!this.targets.has(key)) this.targets.set(key, this.find(reference, from))
+    return this.targets.get(key)!
+  }
+
+  private find(reference: string, from: string): Fields {
     const [path = '', pointer = ''] = decoded(reference).split('#')
     const file =
       path === ''

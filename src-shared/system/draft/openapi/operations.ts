@@ -83,5 +83,13 @@ function bestOf(content: unknown): { type: string; media: Fields } | null {
 
 export const urlsOf = (servers: unknown): string[] => listOf(servers).map((server) => urlOf(fieldsOf(server)))
 
-const urlOf = ({ url, variables }: Fields): string =>
-  textOf(url).replace(/\{([^{}]*)\}/g, (_, name: string) => textOf(fieldsOf(fieldsOf(variables)[name]).default) || name)
+/** `localhost:3000/api`, `api.example.com` and `//example.com` begin with a host, unlike `api/v1` and `v1.2`. */
+const WITHOUT_SCHEME = /^(?:\/\/|(?=(?:localhost|[\w.-]+\.[a-z]{2,}|\d+(?:\.\d+){3}|[^/]+:\d+)(?:\/|$)))/i
+
+function urlOf({ url, variables }: Fields): string {
+  const valueOf = (_: string, name: string): string => textOf(fieldsOf(fieldsOf(variables)[name]).default) || name
+  return textOf(url)
+    .trim()
+    .replace(/\{([^{}]*)\}/g, valueOf)
+    .replace(WITHOUT_SCHEME, 'http://')
+}

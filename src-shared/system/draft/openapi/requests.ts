@@ -3,7 +3,7 @@ import { message } from '../../../languages/message'
 import { pathText } from '../../named/request'
 import { isPasswordName } from '../../texts/secret-names'
 import { accountRoleOf, USER_FIELD } from '../accounts'
-import { dataOf, fieldsOf, textOf } from '../data'
+import { dataOf, fieldsOf, isWrittenNumber, textOf } from '../data'
 import { looksDestructive } from '../destructive'
 import {
   emptyRequest,
@@ -197,7 +197,7 @@ class Drafter {
     if (sampler.isCut) request.doubts.push(say.cutBody)
 
     const base = URL.parse(bestOf(operation.servers), 'http://localhost')?.pathname ?? ''
-    request.path = `${base.replace(/\/+$/, '')}${path}${request.path}`
+    request.path = `${base.replace(/^[^/].*|\/+$/, '')}${path}${request.path}`
     request.name = nameOf(operation)
     request.ok = operation.statuses.includes('2xx') ? [] : operation.statuses.map((one) => Number(one) || one)
     const source = this.subjects.get(operation)
@@ -295,7 +295,7 @@ class Drafter {
     const field = {
       name,
       value: textOf(value),
-      isNumber: typeof value === 'number',
+      isNumber: typeof value === 'number' || isWrittenNumber(value),
       parent: depth > 1 ? 'other' : undefined,
     }
     const made = madeFor(

@@ -3,7 +3,7 @@ import { sample } from 'openapi-sampler'
 import { isPasswordName } from '../../texts/secret-names'
 import { USER_FIELD } from '../accounts'
 import { isIdName } from '../words'
-import { type Fields, isFields, listOf } from '../data'
+import { type Fields, isFields, isWrittenNumber, listOf, textOf } from '../data'
 import { withoutPlaceholders } from '../../texts/names'
 import type { OpenApiDocument } from './document'
 import { type Schema, schemaOf } from './schemas'
@@ -24,6 +24,7 @@ const DEPTH_MAX = 8
 const TEXT_CHARS_MAX = 2_000
 /** The sampler knows only sequences of characters and classes, and can take long on others. They match quickly too. */
 const SIMPLE_PATTERN = /^\^?(?:(?:\[[\w .-]{1,30}\]|[\w-])(?:\{\d{1,2}(?:,\d{1,3})?\}|[+*?])?){1,8}\$?$/
+const JSON_NUMBER = /^-?(?:0|[1-9]\d*)(?:\.\d+)?(?:e[+-]?\d+)?$/i
 const FORMAT = /^(?:date|time|date-time|email|uuid|uri|hostname|ipv[46])$/
 
 /** One sampler makes the values of one request, which share its bounds. */
@@ -60,7 +61,7 @@ export class Sampler {
         ]),
       )
     }
-    const value = example ?? madeUp(name, schema)
+    const value = example === undefined ? madeUp(name, schema) : withType(example, schema)
     const text = typeof value === 'string' ? withoutPlaceholders(value.slice(0, TEXT_CHARS_MAX)) : value
     this.isCut ||= typeof value === 'string' && value.length > TEXT_CHARS_MAX
     return this.replaced({ name, schema, value: text, isMadeUp: example === undefined, depth })
@@ -89,6 +90,20 @@ export function fits(text: string, schema: Fields): boolean {
   const pattern = patternOf(schema)
   if (text.length > Number(schema.maxLength ?? Infinity) || text.length < Number(schema.minLength ?? 0)) return false
   return schema.pattern === undefined || (pattern !== null && text.length <= 20 && new RegExp(pattern).test(text))
+}
+
+/**
+ * Gives an example the type of its schema, since YAML reads `zip: 01234` as a number. Without a type, it is a text
+ * unless JSON can write it as a number.
+ */
+function withType(example: unknown, { type }: Schema): unknown {
+  const text = textOf(example)
+  if (type === 'string') return text
+  const isNumeric = type === 'integer' || type === 'number'
+  if (!isNumeric && !isWrittenNumber(example)) return example
+  const digits = isNumeric ? text.replace(/^\+?0*(?=\d)/, '') : text
+  if (JSON_NUMBER.test(digits)) return String(Number(digits)) === digits ? Number(digits) : { $digits: digits }
+  return isNumeric && isWrittenNumber(example) && Number.isFinite(Number(text)) ? Number(text) : text
 }
 
 const exampleIn = (schema: Schema): unknown => schema.const ?? schema.example ?? listOf(schema.examples)[0] ?? undefined

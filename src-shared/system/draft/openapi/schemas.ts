@@ -1,5 +1,5 @@
 /** Reads the JSON Schemas of a document. Schemas can be cyclic or branch without end, so each walk has a bound. */
-import { type Fields, fieldsOf, isFields, listOf } from '../data'
+import { type Fields, fieldsOf, isFields, isWrittenNumber, listOf } from '../data'
 import type { FieldPath } from '../../named/request'
 import type { OpenApiDocument } from './document'
 
@@ -17,43 +17,71 @@ const MEMBERS_MAX = 30
 const PATH_STEPS_MAX = 4
 const FIELDS_MAX = 300
 
+/** such as `minimum` and `maxLength` */
+const LIMIT = /^(?:min|max|exclusive)/
+
+/** by the object in the file */
+const merged = new WeakMap<Fields, Schema>()
+
+/** Each schema is merged once, and its properties only when they are read. */
 export function schemaOf(document: OpenApiDocument, written: unknown): Schema {
-  const schema: Schema = { properties: {}, required: [] }
-  const members = [written]
-  for (const member of members) {
-    const { allOf, oneOf, anyOf, properties, required, type, ...others } = document.at(member)
-    for (const [key, value] of Object.entries(others)) schema[key] ??= value
-    schema.type ??= [type].flat().find((one): one is string => typeof one === 'string' && one !== 'null')
-    schema.properties = { ...schema.properties, ...fieldsOf(properties) }
-    schema.required.push(...listOf(required))
+  const own = document.at(written)
+  const schema = merged.get(fieldsOf(written)) ?? merged.get(own) ?? merge(membersOf(document, own))
+  merged.set(own, schema).set(fieldsOf(written), schema)
+  return schema
+}
+
+/** Returns a schema and those of which it consists, each once. */
+function membersOf(document: OpenApiDocument, own: Fields): Fields[] {
+  const members = new Set([own])
+  for (const { allOf, oneOf, anyOf } of members) {
     const chosen = listOf(oneOf ?? anyOf).find((one) => document.at(one).type !== 'null')
-    members.push(...[...listOf(allOf), ...(chosen ? [chosen] : [])].slice(0, MEMBERS_MAX - members.length))
+    for (const one of [...listOf(allOf), ...(chosen ? [chosen] : [])].slice(0, MEMBERS_MAX - members.size))
+      members.add(document.at(one))
   }
-  if (Object.keys(schema.properties).length > 0) schema.type ??= 'object'
-  if (schema.items) schema.type ??= 'array'
+  return [...members]
+}
+
+function merge(members: readonly Fields[]): Schema {
+  let all: Fields | undefined
+  const schema: Schema = {
+    get properties() {
+      return (all ??= Object.fromEntries(members.flatMap(({ properties }) => Object.entries(fieldsOf(properties)))))
+    },
+    required: members.flatMap(({ required }) => listOf(required)),
+    type: members.flatMap(({ type }) => type).find((one): one is string => typeof one === 'string' && one !== 'null'),
+  }
+  for (const member of members)
+    for (const [key, value] of Object.entries(member))
+      if (key !== 'type' && key !== 'properties')
+        schema[key] ??= isWrittenNumber(value) && LIMIT.test(key) ? Number(value.$digits) : value
+  schema.type ??= Object.keys(schema.properties).length > 0 ? 'object' : schema.items ? 'array' : undefined
   return schema
 }
 
 /** Returns the paths of the texts and numbers in an answer, the shortest first. Of a list, it has the first item. */
 export function pathsInSchema(document: OpenApiDocument, written: unknown): FieldPath[] {
   return pathsIn(written, (one) => {
-    const { type, items, properties } = schemaOf(document, one)
-    return type === 'array' ? [['0', items]] : type === 'object' ? Object.entries(properties) : null
+    const schema = schemaOf(document, one)
+    if (schema.type === 'array') return () => [['0', schema.items]]
+    return schema.type === 'object' ? () => Object.entries(schema.properties) : null
   })
 }
 
 export const pathsInExample = (example: unknown): FieldPath[] =>
-  pathsIn(example, (one) => (Array.isArray(one) ? [['0', one[0]]] : isFields(one) ? Object.entries(one) : null))
+  pathsIn(example, (one) =>
+    Array.isArray(one) ? () => [['0', one[0]]] : isFields(one) ? () => Object.entries(one) : null,
+  )
 
-/** @param partsOf returns null for a value that has no parts */
-function pathsIn(root: unknown, partsOf: (value: unknown) => [string, unknown][] | null): FieldPath[] {
+/** @param partsOf returns a function that lists the parts of a value; null = it has none */
+function pathsIn(root: unknown, partsOf: (value: unknown) => (() => [string, unknown][]) | null): FieldPath[] {
   const open = [{ path: [] as FieldPath, value: root }]
   const paths: FieldPath[] = []
   for (const { path, value } of open) {
     const parts = partsOf(value)
     if (parts === null && path.length > 0) paths.push(path)
-    if (parts === null || path.length === PATH_STEPS_MAX) continue
-    for (const [step, part] of parts.slice(0, FIELDS_MAX - open.length))
+    if (parts === null || path.length === PATH_STEPS_MAX || open.length === FIELDS_MAX) continue
+    for (const [step, part] of parts().slice(0, FIELDS_MAX - open.length))
       open.push({ path: [...path, step], value: part })
   }
   return paths

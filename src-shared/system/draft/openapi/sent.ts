@@ -23,7 +23,7 @@ export function serialized(
   value: unknown,
   { style, explode, content, in: place = 'query' }: Fields,
 ): [string, string][] {
-  const text = (one: unknown): string => (typeof one === 'object' && one !== null ? JSON.stringify(one) : textOf(one))
+  const text = (one: unknown): string => (isFields(one) || Array.isArray(one) ? asJson(one) : textOf(one))
   if (content !== undefined) return [[name, text(value)]]
   if (isFields(value))
     return Object.entries(value).map(([key, one]) => [style === 'deepObject' ? `${name}[${key}]` : key, text(one)])
@@ -33,6 +33,9 @@ export function serialized(
   return isExploded ? value.map((one) => [name, text(one)]) : [[name, value.map(text).join(separator)]]
 }
 
+/** Numbers keep their digits. A quote inside a text has a backslash before it, so no text can look like such a number. */
+const asJson = (value: unknown): string => JSON.stringify(value).replace(/\{"\$digits":"([\d.e+-]+)"\}/gi, '$1')
+
 export function addBody(request: DraftRequest, type: string, value: unknown): void {
   const fields = Object.entries(fieldsOf(value))
     .filter(([, one]) => one !== undefined)
@@ -41,7 +44,7 @@ export function addBody(request: DraftRequest, type: string, value: unknown): vo
   else if (type.startsWith('multipart/')) multipartOf(request, fields)
   else {
     const isJson = /json|^\*\/\*/.test(type)
-    const text = typeof value === 'string' && (!isJson || /^\s*[[{]/.test(value)) ? value : JSON.stringify(value ?? {})
+    const text = typeof value === 'string' && (!isJson || /^\s*[[{]/.test(value)) ? value : asJson(value ?? {})
     request.body = isJson && text !== value ? { json: text } : { body: text }
     if (!('json' in request.body) || !/^application\/json|\*/.test(type))
       put(request, 'header', 'Content-Type', withoutPlaceholders(type))
