@@ -15,6 +15,8 @@ export const recordings = {
     otherHosts: (names: string[], more: number) => `Left out the requests to other hosts: ${some(names, more)}.`,
     failed: (names: string[], more: number) => `Left out requests that did not succeed: ${some(names, more)}.`,
     streams: (names: string[], more: number) => `Left out WebSockets and event streams: ${some(names, more)}.`,
+    polling: (names: string[], more: number) =>
+      `Left out the polling of socket.io or SockJS, which stands in for a WebSocket: ${some(names, more)}.`,
     uploads: (names: string[], more: number) =>
       `Left out requests whose body is binary, larger than 32 KiB or not recorded: ${some(names, more)}.`,
     laterPages: (names: string[], more: number) => `Left out the later pages of lists: ${some(names, more)}.`,

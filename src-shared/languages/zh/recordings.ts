@@ -15,6 +15,7 @@ export const recordings: typeof en.recordings = {
     otherHosts: (names, more) => `已略去发往其他主机的请求：${some(names, more)}。`,
     failed: (names, more) => `已略去没有成功的请求：${some(names, more)}。`,
     streams: (names, more) => `已略去 WebSocket 和事件流：${some(names, more)}。`,
+    polling: (names, more) => `已略去 socket.io 或 SockJS 用来代替 WebSocket 的轮询：${some(names, more)}。`,
     uploads: (names, more) => `已略去请求体为二进制、超过 32 KiB 或没有录下的请求：${some(names, more)}。`,
     laterPages: (names, more) => `已略去列表的后续分页：${some(names, more)}。`,
     noCookies:

@@ -6,6 +6,26 @@ import { serviceOf, usersOf, workloadOf } from '../workload/named-setup'
 import { drafted, draftOf, entry, FORM, redirect, TOKEN, UUID } from './recorded-setup'
 
 describe('a HAR file', () => {
+  it('leaves out the polling of socket.io, whose session no load can share', () => {
+    const path = '/live/?EIO=4&transport=polling'
+    const { requests, leftOut, variables } = drafted(
+      entry(`GET ${path}`, { answer: `0{"sid":"${TOKEN}"}` }),
+      entry(`POST ${path}&sid=${TOKEN}`, { answer: 'ok' }),
+      entry('GET /notes'),
+    )
+    expect([Object.keys(requests), variables]).toEqual([['get_notes'], []])
+    expect(leftOut).toEqual([expect.stringContaining('WebSocket: GET /live/ and POST /live/')])
+  })
+
+  it.each([
+    [`0{"sid":"${TOKEN}"}`, '"sid":"'],
+    [`)]}'\n{"sid": "${TOKEN}"}`, '"sid": "'],
+    [`ok=1&sid=${TOKEN}&ttl=60`, 'sid='],
+  ])('keeps a token from the text %s', (answer, following) => {
+    const { requests } = drafted(entry('GET /hello', { answer }), entry(`GET /news?sid=${TOKEN}`))
+    expect([requests.get_hello.keep.sid, requests.get_news.http]).toEqual([{ following }, 'GET /news?sid=${sid}'])
+  })
+
   it('names what it leaves out', () => {
     const { requests, leftOut, text } = drafted(
       entry('GET /', { answer: '<p>', headers: { ':authority': 'x', 'sec-ch-ua': 'x', 'If-None-Match': '"1"' } }),

@@ -39,6 +39,8 @@ const LINK_CHARS_MAX = 300
 const WRAPPER = /^(?:|data|result|item|record|row|content|node|payload|value|attribute|hit|doc|entry)$/
 /** as in `data-csrf-token="` and `csrfToken: '` */
 const BEFORE_TOKEN = /(?:[cx]srf|token|nonce)[\w-]{0,20}["']? ?[:=] ?["']/gi
+/** `<sid>`, `"sid":"` and `sid=` */
+const LABEL = /<([a-z][\w:-]{0,40})>|(?<![\w-])"?([a-z][\w-]{0,40})(?:" ?: ?"|="?)/gi
 const TOKENS_MAX = 10
 
 /** Returns the offers in the order in which they are preferred. */
@@ -48,7 +50,7 @@ export function offersOf(answer: Answer, asked: Asked): Offer[] {
   return [
     ...(leaves ? inJson(leaves, asked) : []),
     ...inAddress(locationOf(answer) ?? '', 'location', asked),
-    ...(!leaves && isPage(answer) ? inPage(body, asked) : []),
+    ...(leaves ? [] : isPage(answer) ? inPage(body, asked) : inText(body)),
     ...inHeaders(answer),
   ]
 }
@@ -141,6 +143,21 @@ function inPage(html: string, asked: Asked): Offer[] {
   const starts = [...new Set(html.match(BEFORE_TOKEN))].slice(0, TOKENS_MAX)
   const inScripts = starts.map((following) => token(following, wordFollowing(html, following)!, { following }))
   return [...offers, ...inScripts.filter(({ value }) => value.length >= 8)]
+}
+
+/** Finds the random values in another text, such as XML, or JSON behind a prefix. Of those with one label, `keep` gets the first. */
+function inText(text: string): Offer[] {
+  const labels = new Map<string, Offer>()
+  for (const { 0: following, 1: tag, 2: key, index } of text.matchAll(LABEL)) {
+    const value = wordFollowing(text.slice(index, index + LINK_CHARS_MAX), following)!
+    if (labels.has(following) || !looksRandom(value)) continue
+    const name = tag ?? key!
+    const isId = isIdName(name) && !isCredentialName(name)
+    const offer = token(name, value, { following })
+    labels.set(following, isId ? { ...offer, kind: 'id' } : offer)
+    if (labels.size === TOKENS_MAX) break
+  }
+  return [...labels].flatMap(([following, offer]) => (wordFollowing(text, following) === offer.value ? offer : []))
 }
 
 function inHeaders(answer: Answer): Offer[] {

@@ -15,12 +15,14 @@ const STATIC_FILE =
   /\.(?:[cm]?js|[jt]sx|ts|vue|s?css|png|jpe?g|gif|svg|ico|webp|avif|woff2?|[ot]tf|eot|mp[34]|webm|wasm)$/i
 /** These are static even if they are JSON. */
 const STATIC_PATH = /\.(?:map|webmanifest)$|^\/(?:@vite|@fs|_next\/static|__webpack|\.well-known\/appspecific)/i
+/** a server, a session and a transport */
+const SOCKJS_POLLING = /\/\d{1,3}\/[\w-]+\/(?:xhr|jsonp)(?:_send|_streaming)?$/
 /** A fresh database has no second page. */
 const NEXT_PAGE = /[?&](?:cursor|(?:next_?)?page_?token|starting_after)=[^&]/i
 /** All requests together have to fit into the configuration of the load generator. */
 const BODY_CHARS_MAX = 32 * 1024
 
-type Reason = 'static' | 'preflights' | 'otherHosts' | 'failed' | 'streams' | 'uploads' | 'laterPages'
+type Reason = 'static' | 'preflights' | 'otherHosts' | 'failed' | 'streams' | 'polling' | 'uploads' | 'laterPages'
 
 /** @param hasOtherSites whether only the requests to one site count */
 export function relevantOf(
@@ -40,6 +42,7 @@ export function relevantOf(
     if (method === 'OPTIONS' && headerOf(one, 'access-control-request-method') !== undefined) return 'preflights'
     if (url.protocol.startsWith('ws') || answer?.status === 101 || (answer && typeOf(answer) === 'text/event-stream'))
       return 'streams'
+    if (isPolling(url)) return 'polling'
     if (!hasSucceeded(one) || !METHODS.includes(method)) return 'failed'
     if (isFormShownAgain(one) && accepted.has(lineOf(one))) return 'failed'
     const hasBody = Number(headerOf(one, 'content-length')) > 0 || headerOf(one, 'transfer-encoding') !== undefined
@@ -60,6 +63,7 @@ export function relevantOf(
       ...listed('otherHosts', ({ url }) => url.host),
       ...listed('failed', (one) => `${lineOf(one)}${one.answer ? ` (${one.answer.status})` : ''}`),
       ...listed('streams'),
+      ...listed('polling'),
       ...listed('uploads'),
       ...listed('laterPages'),
     ],
@@ -82,6 +86,10 @@ function isStatic({ method, url: { pathname }, answer }: Seen): boolean {
   const isFile = STATIC_FILE.test(pathname) && !type.includes('json')
   return method === 'GET' && (isFile || STATIC_PATH.test(pathname) || STATIC_TYPE.test(type))
 }
+
+/** Polling stands in for a WebSocket: it belongs to one connection, and its answer waits until the server has news. */
+const isPolling = ({ searchParams, pathname }: URL): boolean =>
+  (searchParams.has('EIO') && searchParams.has('transport')) || SOCKJS_POLLING.test(pathname)
 
 const isFormShownAgain = ({ method, url, answer }: Seen): boolean =>
   method === 'POST' && answer !== null && (answer.status === 200 || leadsTo(locationOf(answer) ?? '', url.pathname))
