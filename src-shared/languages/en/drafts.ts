@@ -100,6 +100,10 @@ export const drafts = {
       `It may call ${host}, which then gets real traffic during a run. To inject faults there, add a service with \`at\`.`,
     freshPart: (address: string) =>
       `No process starts this server, so a fresh, empty one is used. To use yours, write \`at: ${address}\` instead.`,
+    guessedProcess: (variable: string, address: string) =>
+      `${variable} had ${address}, and now leads to this process, which is a guess. Check that, and that the process listens on PORT.`,
+    maybeProcess: (address: string, processes: string[]) =>
+      `No file says what listens at ${address}. If it is one of your processes (${processes.join(', ')}), use that name in the variables, and delete this service. Otherwise it must already be running.`,
     unlisted: (address: string) =>
       `No process starts a server at ${address}, so it must already be running. Rename this service.`,
     remote: (host: string) => `The load goes to ${host}. Make sure that this is a system that you may test.`,

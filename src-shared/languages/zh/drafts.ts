@@ -89,6 +89,10 @@ export const drafts: typeof en.drafts = {
       `它可能会调用 ${host}，运行期间该主机会收到真实流量。要在那里注入故障，请用 \`at\` 添加一个服务。`,
     freshPart: (address) =>
       `没有进程启动这个服务器，因此使用一个全新的空实例。要使用你自己的，请改写为 \`at: ${address}\`。`,
+    guessedProcess: (variable, address) =>
+      `${variable} 原来是 ${address}，现在指向此进程，这是猜测的。请确认这一点，并确认此进程监听 PORT。`,
+    maybeProcess: (address, processes) =>
+      `没有文件说明谁在监听 ${address}。如果是你的某个进程（${processes.join('、')}），请在变量中改用它的名称，并删除此服务；否则它必须已经在运行。`,
     unlisted: (address) => `没有进程在 ${address} 启动服务器，所以它必须已经在运行。请为此服务改名。`,
     remote: (host) => `负载会发往 ${host}。请确认你有权测试这个系统。`,
     otherTarget: (host) => `${host} 上没有已知的服务。请检查 \`to\`。`,

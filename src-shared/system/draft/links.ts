@@ -4,6 +4,7 @@ import { serviceName } from '../sections/services'
 import { companionsOf, type Link, withLinkedFields, withLinkedOptions, withLinkedUrls } from './addresses'
 import { filledLine } from './commands'
 import { type KnownPart, partKnownAs, partOf } from './known-parts'
+import { processMeantBy, processesWithoutPort } from './meant-process'
 import { isSecret, withoutPasswords, withoutSecret, withoutSecretSettings } from './secrets'
 import { DRAFTED_MAX, type DraftService, draftService } from './types'
 import { withoutUnnamedSecrets } from './unnamed-secrets'
@@ -62,7 +63,7 @@ class Caller {
     const { env, doubts } = this.caller
     const links: Link[] = []
     const link = (host: string, port: number | null, scheme?: string): Link | null => {
-      const found = this.linkTo(!FOR_BROWSERS.test(name), host, port, scheme)
+      const found = this.linkTo(!FOR_BROWSERS.test(name), host, port, scheme, name)
       if (found) links.push(found)
       return found
     }
@@ -85,8 +86,11 @@ class Caller {
     if (companions.password !== undefined && to.password !== null) env[companions.password] = to.password
   }
 
-  /** @param mayAdd whether a server of this computer that no file starts becomes a service */
-  private linkTo(mayAdd: boolean, host: string, written: number | null, scheme?: string): Link | null {
+  /**
+   * @param mayAdd whether a server of this computer that no file starts becomes a service
+   * @param variable that has the address; empty = a command has it
+   */
+  private linkTo(mayAdd: boolean, host: string, written: number | null, scheme?: string, variable = ''): Link | null {
     const { caller, services, parts } = this
     const isLocal = LOCAL_HOSTS.includes(host)
     const ofScheme = partKnownAs(parts, 'schemes', scheme?.split('+')[0] ?? '')
@@ -95,7 +99,8 @@ class Caller {
     const others = services.filter((one) => one !== caller && !one.isStep)
     const to = isOwn
       ? caller
-      : (serviceAt([...others, caller], host, dialled) ?? (mayAdd ? this.unlistedAt(host, dialled, ofScheme) : null))
+      : (serviceAt([...others, caller], host, dialled) ??
+        (mayAdd ? this.unlistedAt(host, dialled, ofScheme, variable) : null))
     if (!to && scheme !== undefined && !isLocal) caller.doubts.push(say.outside(host))
     if (to === caller && isLocal && caller.ports.length === 0) caller.port ??= caller.published.get(dialled) ?? null
     if (!to || to === caller) return null
@@ -111,16 +116,24 @@ class Caller {
     return linkOf(to, part)
   }
 
-  /** Adds the server that a process of this computer expects at a port, although no file starts it. */
-  private unlistedAt(host: string, port: number, ofScheme: KnownPart | null): DraftService | null {
+  /** Returns the server that a process expects at a port that no file names. It is added, unless a process is meant. */
+  private unlistedAt(host: string, port: number, ofScheme: KnownPart | null, variable: string): DraftService | null {
     const isOfThisComputer = host === 'host.docker.internal' || (!this.caller.isIsolated && LOCAL_HOSTS.includes(host))
     if (!isOfThisComputer || port === 0 || this.services.length >= DRAFTED_MAX) return null
     const part = ofScheme ?? this.parts.find((one) => one.port === port)
     const at = `127.0.0.1:${port}`
+    const meant = part ? undefined : processMeantBy(variable, this.caller.env, this.services)
+    if (meant) {
+      meant.published.set(port, port)
+      meant.doubts.push(say.guessedProcess(variable, at))
+      return meant
+    }
+    const others = processesWithoutPort(this.services).filter((one) => one !== this.caller)
+    const unlisted = others.length > 0 ? say.maybeProcess(at, others.map(serviceName)) : say.unlisted(at)
     return addService(this.services, part ? (part.service ?? part.use) : `port_${port}`, {
       is: part ? { use: part.use } : { at },
       published: new Map([[port, port]]),
-      doubts: [part ? say.freshPart(at) : say.unlisted(at)],
+      doubts: [part ? say.freshPart(at) : unlisted],
     })
   }
 }

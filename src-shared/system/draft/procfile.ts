@@ -1,6 +1,6 @@
 /** Reads the processes of a Procfile, with the variables of the `.env` beside it. */
 import { message } from '../../languages/message'
-import { withoutAssignments } from './commands'
+import { filledLine, withoutAssignments } from './commands'
 import { type KnownPart, partKnownAs } from './known-parts'
 import { portOptionsIn } from './own-port'
 import { nameOf } from './paths'
@@ -41,7 +41,10 @@ export function servicesOfProcfile(source: DraftSource, parts: readonly KnownPar
   return processes.map(([, name, line], index) => {
     count(JSON.stringify(common).length)
     const { rest, assigned } = withoutAssignments(line!, common)
-    const numbers = [assigned['PORT'], ...(rest.match(NUMBER) ?? [])].map(Number).filter(Boolean)
+    const ofVariables = portOptionsIn(filledLine(rest, common)).filter(
+      (port) => !parts.some((one) => one.port === port),
+    )
+    const numbers = [assigned['PORT'], ...(rest.match(NUMBER) ?? []), ...ofVariables].map(Number).filter(Boolean)
     const part = partKnownAs(parts, 'programs', nameOf(rest.split(' ')[0]!))
     if (part)
       return draftService(name!, {

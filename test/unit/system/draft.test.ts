@@ -156,6 +156,26 @@ describe('a draft from a Procfile', () => {
     expect(errorsIn(draft)).toEqual([])
   })
 
+  it.each([
+    ['node api.js', 'API_URL=http://localhost:5001'],
+    ['node api.js', 'BACKEND=http://localhost:5001/v1'],
+    ['node api.js', 'API_HOST=localhost\nAPI_PORT=5001'],
+    ['serve --port $OTHER_PORT', 'OTHER_PORT=5001\nOTHER=http://localhost:5001'],
+  ])('links an address in .env to the process `%s`, and adds no service: %s', (command, env) => {
+    const draft = drafted(source(`web: node web.js\napi: ${command}\nworker: node jobs.js`, { '.env': env }))
+    expect(Object.keys(draft.services)).toEqual(['web', 'api', 'worker'])
+    expect(JSON.stringify(draft.services.web.env)).toContain('${api')
+    expect(draft.services.api.port).toBeUndefined()
+    expect(draft.text.includes('which is a guess')).toBe(!command.includes('--port'))
+    expect(errorsIn(draft)).toEqual([])
+  })
+
+  it('asks which process an address means, if it could be one of several', () => {
+    const procfile = 'web: node web.js\nstock: node a.js\ntax: node b.js'
+    const { text } = drafted(source(procfile, { '.env': 'BACKEND=http://localhost:5001' }))
+    expect(text).toContain('No file says what listens at 127.0.0.1:5001. If it is one of your processes (stock, tax)')
+  })
+
   it('takes no port of .env for that of the process which is given it', () => {
     const env = 'BROKER=redis://localhost:6379/0\nBROKER_PORT=6379'
     const { services } = drafted(
