@@ -9,9 +9,20 @@ export const drafts = {
   copied: 'Secrets that were not recognized may have been copied, so read the draft before you share it.',
   paste: 'Paste the text, then press Ctrl-D.',
   input: 'standard input',
-  destructive:
-    'It removes, overwrites or revokes something, so it is not sent. Remove `weight: 0` to add it to the mix.',
+  withheld: {
+    remark: (reason: string) => `Not sent: ${reason}. Remove \`weight: 0\` to add it to the mix.`,
+    deletes: 'its method is DELETE',
+    named: (word: string) => `the word "${word}" suggests that it removes or ends something`,
+    password: 'it seems to change a password',
+    statement: (words: string) => `its body has the statement "${words}"`,
+    existing: 'it may change something that the load has not created',
+    forOperators: (word: string) => `"${word}" in its path suggests a command for operators`,
+    unknown: 'it is a command without data, and nothing shows what it changes',
+    needsWithheld: 'it needs another request that is not sent',
+  },
   leftOut: {
+    withheld: (names: string[], more: number) =>
+      `The load leaves out requests that may harm your data: ${grammar.and(more > 0 ? [...names, `${more} more`] : names)}. Check each one that has the weight 0.`,
     existing: (names: string[], more: number) =>
       `Left out requests that the description already has: ${grammar.and(more > 0 ? [...names, `${more} more`] : names)}.`,
     profiles: (services: string[], profiles: string[]) =>
@@ -104,6 +115,8 @@ export const drafts = {
       `${variable} had ${address}, and now leads to this process, which is a guess. Check that, and that the process listens on PORT.`,
     maybeProcess: (address: string, processes: string[]) =>
       `No file says what listens at ${address}. If it is one of your processes (${processes.join(', ')}), use that name in the variables, and delete this service. Otherwise it must already be running.`,
+    random: (name: string | null) =>
+      `${name === null ? 'A value in this request' : `The value of ${name}`} looks random. If it is a secret, replace it with \${env.NAME}. If it is valid only once, remove the request.`,
     unlisted: (address: string) =>
       `No process starts a server at ${address}, so it must already be running. Rename this service.`,
     remote: (host: string) => `The load goes to ${host}. Make sure that this is a system that you may test.`,

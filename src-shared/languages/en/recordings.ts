@@ -34,8 +34,6 @@ export const recordings = {
       `\${${name}} comes from a list that no recorded request fills. If that list is empty at the start, seed it.`,
     lost: (placeholder: string) =>
       `${placeholder} stands for a value of the recorded session that no answer has. Record again, starting before the login.`,
-    random: (name: string | null) =>
-      `${name === null ? 'A value in this request' : `The value of ${name}`} looks random, and no recorded answer has it. If it is a secret, replace it with \${env.NAME}. If it is valid only once, remove the request.`,
     earlierLogin:
       'This request used a session that began before the recording. Record again in a private window, starting before the login.',
     file: 'The file in this form was not copied.',

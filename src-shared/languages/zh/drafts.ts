@@ -10,8 +10,20 @@ export const drafts: typeof en.drafts = {
   copied: '未被识别的密钥可能已被复制，分享草稿前请先读一遍。',
   paste: '请粘贴文本，然后按 Ctrl-D。',
   input: '标准输入',
-  destructive: '它会删除、覆盖或撤销某些内容，因此不会被发送。删掉 `weight: 0` 即可把它加入负载。',
+  withheld: {
+    remark: (reason) => `不会发送：${reason}。删掉 \`weight: 0\` 即可把它加入负载。`,
+    deletes: '它的方法是 DELETE',
+    named: (word) => `“${word}”一词表明它可能删除或终止某些内容`,
+    password: '它似乎会修改密码',
+    statement: (words) => `它的请求体中有语句“${words}”`,
+    existing: '它可能修改并非由负载创建的数据',
+    forOperators: (word) => `路径中的“${word}”表明它可能是运维命令`,
+    unknown: '它是不带数据的命令，看不出它会修改什么',
+    needsWithheld: '它依赖另一个不会发送的请求',
+  },
   leftOut: {
+    withheld: (names, more) =>
+      `负载不包含可能损坏数据的请求：${grammar.and(more > 0 ? [...names, `另外 ${more} 个`] : names)}。请逐个检查权重为 0 的请求。`,
     existing: (names, more) =>
       `已略去描述中已有的请求：${names.join('、')}${more > 0 ? `，以及另外 ${more} 个` : ''}。`,
     profiles: (services, profiles) =>
@@ -93,6 +105,8 @@ export const drafts: typeof en.drafts = {
       `${variable} 原来是 ${address}，现在指向此进程，这是猜测的。请确认这一点，并确认此进程监听 PORT。`,
     maybeProcess: (address, processes) =>
       `没有文件说明谁在监听 ${address}。如果是你的某个进程（${processes.join('、')}），请在变量中改用它的名称，并删除此服务；否则它必须已经在运行。`,
+    random: (name) =>
+      `${name === null ? '此请求中的一个值' : `${name} 的值`}看起来是随机的。如果它是密钥，请换成 \${env.NAME}；如果它只能用一次，请删除此请求。`,
     unlisted: (address) => `没有进程在 ${address} 启动服务器，所以它必须已经在运行。请为此服务改名。`,
     remote: (host) => `负载会发往 ${host}。请确认你有权测试这个系统。`,
     otherTarget: (host) => `${host} 上没有已知的服务。请检查 \`to\`。`,

@@ -2,12 +2,12 @@
 import { FaultlineError } from '../../failure'
 import { message } from '../../languages/message'
 import { jsonOf } from '../../text'
-import { SCHEME } from '../texts/secret-names'
 import { type CurlOptions, curlOptionsOf, urlsIn } from './curl-options'
 import { LOCAL_HOSTS } from './links'
 import { firstCommandIn } from './pasted-command'
-import { hidden, isSecret, secretFor, withoutInnerSecrets, withoutSecret, withoutSecretFields } from './secrets'
+import { secretFor } from './secrets'
 import type { DraftRequest, DraftSource } from './types'
+import { withoutWrittenSecrets } from './written-secrets'
 
 const { doubts: say, problems } = message.drafts
 
@@ -106,22 +106,20 @@ function requestOf(url: string, options: CurlOptions, source: DraftSource): Draf
   const path = `${target.startsWith('/') ? '' : '/'}${target}${query}`
   const headers = withOwnHost(headersOf(options), origin)
   const body = isGet || data.length === 0 ? null : bodyOf(data.join('&'), headers, last('json') !== undefined)
-  const [user, password] = (last('user') ?? account)?.split(':') ?? []
-  // Without a password, the name is a key.
-  const basicAuth =
-    user === undefined ? null : password === '' ? `${hidden('api_key', user)}:` : `${user}:${secretFor('password')}`
+  // Without a colon, curl asks for the password of `--user`.
+  const basicAuth = last('user')?.replace(/^[^:]*$/, (user) => `${user}:${secretFor('password')}`) ?? account ?? null
   if (/\/(?:\d+|[\da-f-]{32,36})(?:[/?]|$)/i.test(path)) doubts.push(say.fixedId)
   const implied = all(/^(?:head|upload-file|form.*)$/)[0]?.[0]
-  return {
+  return withoutWrittenSecrets({
     method: last('request')?.toUpperCase() ?? METHODS[implied ?? ''] ?? (body ? 'POST' : 'GET'),
     origin,
-    path: withoutSecretFields(path),
+    path,
     headers,
     basicAuth,
     body,
     isInsecure: last('insecure') !== undefined,
     doubts,
-  }
+  })
 }
 
 /** Encodes what follows the name in `name=value`, but no placeholder. */
@@ -150,10 +148,8 @@ export function headersOf(options: CurlOptions): Record<string, string> {
   return Object.fromEntries(
     lines.flatMap((line) => {
       const [, name, written = ''] = /^([\w-]+):\s*(\S.*)$/s.exec(line) ?? []
-      const [scheme = ''] = SCHEME.exec(written) ?? []
-      const value = written.slice(scheme.length)
-      if (name === undefined || isNoise(name, value)) return []
-      return [[name, scheme + withoutSecret(scheme === '' ? name : 'token', value)]]
+      if (name === undefined || isNoise(name, written)) return []
+      return [[name, written]]
     }),
   )
 }
@@ -164,23 +160,9 @@ export function bodyOf(data: string, headers: Record<string, string>, isJson: bo
   const type = headers[header] ?? (isJson ? 'application/json' : 'application/x-www-form-urlencoded')
   const fields = [...new URLSearchParams(data)]
   const isForm = /^[^\s={[]+=/.test(data) && new Set(fields.map(([name]) => name)).size === fields.length
-  const masked = data.replace(
-    /"([\w-]+)"(\s*:\s*)("(?!\$\{)(?:[^"\\]|\\.)+")/g,
-    (_, name: string, colon: string, quoted: string) => `"${name}"${colon}${withoutSecretsInJson(name, quoted)}`,
-  )
   delete headers[header]
-  if (type.startsWith('application/json') && /^\s*[[{]/.test(data) && jsonOf(data) !== null) return { json: masked }
-  if (type.includes('x-www-form-urlencoded') && isForm)
-    return { form: Object.fromEntries(fields.map(([name, value]) => [name, withoutSecret(name, value)])) }
+  if (type.startsWith('application/json') && /^\s*[[{]/.test(data) && jsonOf(data) !== null) return { json: data }
+  if (type.includes('x-www-form-urlencoded') && isForm) return { form: Object.fromEntries(fields) }
   headers[header] = type
-  return {
-    body: type.includes('x-www-form-urlencoded') ? withoutSecretFields(masked) : withoutInnerSecrets('url', masked),
-  }
-}
-
-/** @param quoted a string of JSON, which stays as it is written unless it has a secret */
-function withoutSecretsInJson(name: string, quoted: string): string {
-  const value = String(jsonOf(quoted) ?? quoted.slice(1, -1))
-  const safe = isSecret(name, value) ? secretFor(name) : withoutInnerSecrets(name, value)
-  return safe === value ? quoted : JSON.stringify(safe)
+  return { body: data }
 }

@@ -1,24 +1,72 @@
-/** Recognizes the requests that a load must not repeat unasked, because they delete something or lock a user out. */
+/** Recognizes the requests whose method or name says that they delete something or lock a user out. */
+import { message } from '../../languages/message'
+import type { Message } from '../../languages/text'
 import { PLACEHOLDER } from '../texts/names'
 import { isPasswordName } from '../texts/secret-names'
 import { type Asking, fieldsOf, operationOf } from './operation'
+import type { DraftRequest } from './types'
 import { isLoginName, wordsOf } from './words'
 
-export const isDestructiveVerb = (word: string): boolean =>
-  /^(?:delete|destroy|remove|purge|wipe|erase|truncate|clear|empty|flush|reset|revoke|deactivate|unsubscribe|shutdown|logout|logoff|signout)$/.test(
-    word,
-  )
+const say = message.drafts.withheld
 
-export function looksDestructive(request: Asking): boolean {
+type Named = Asking & Pick<DraftRequest, 'titles'>
+
+/** These count anywhere in the name of a write, also with their object attached, as in `dropdb`. */
+const REMOVES =
+  /^(?:delete|destroy|remove|purge|wipe|erase|truncate|drop|nuke|prune)(?:all\w*|db|database|data|users?)?$/
+/** These count only at the start or the end of a name, unlike in `orderWithEmptyCart`. */
+const UNDOES =
+  /^(?:(?:clear|flush|reset)(?:all\w*|db|database|data)?|empty|reseed|cleanup|teardown|revoke|deactivate|unsubscribe|shutdown|logout|logoff|signout)$/
+
+export const isDestructiveVerb = (word: string): boolean => REMOVES.test(word) || UNDOES.test(word)
+
+export const isReadMethod = (method: string): boolean => ['GET', 'HEAD', 'OPTIONS'].includes(method)
+
+export const looksDestructive = (request: Named): boolean => destructionBy(request) !== null
+
+/** Says what shows that a request is destructive; null = nothing does. */
+export function destructionBy(request: Named): Message | null {
   const { method, procedures, actions, isQuery } = operationOf(request)
-  if (method === 'DELETE' || request.method === 'DELETE') return true
-  const segments = request.path.split('?')[0]!.replace(PLACEHOLDER, '').split('/')
-  const names = [...segments, ...(isQuery ? [] : [...procedures, ...actions])]
-    .map((name) => wordsOf(name.replace(/\.[a-z]{2,4}$/, '')))
-    .filter((words) => words.length <= 3) // a longer name is a slug, such as `how-to-delete-a-branch`
-  if (names.some((words) => [words[0] ?? '', words.at(-1) ?? '', words.join('')].some(isDestructiveVerb))) return true
-  return !['GET', 'HEAD', 'OPTIONS'].includes(method) && changesPassword(request, method, names.flat())
+  if (method === 'DELETE' || request.method === 'DELETE') return say.deletes
+  const isWrite = !isReadMethod(method) && !isQuery
+  const segments = segmentsOf(request.path)
+  const operations = isQuery ? [] : [...procedures, ...actions]
+  const names = [...segments, ...operations].map((name, index) => {
+    const words = wordsOf(name)
+    // A long name with hyphens may be a slug, such as `how-to-delete-a-branch`.
+    const isSlug = words.length > 3 && name.includes('-') && !(isWrite && index >= segments.length - 1)
+    return { words, isSlug }
+  })
+  const inNames = names.flatMap(({ words, isSlug }) =>
+    isSlug ? words.slice(0, 1).filter((word) => REMOVES.test(word)) : verbsIn(words, isWrite, endsOf(words)),
+  )
+  const inTitles = (request.titles ?? []).flatMap((title) => {
+    const words = wordsOf(title)
+    if (!isWrite) return words.slice(0, 1).filter((word) => REMOVES.test(word))
+    return verbsIn(words, true, title.includes(' ') ? [words[0] ?? '', words.slice(0, 2).join('')] : endsOf(words))
+  })
+  const [verb] = [...inNames, ...inTitles]
+  if (verb !== undefined) return say.named(verb)
+  const words = names.flatMap((name) => (name.isSlug ? [] : name.words))
+  return !isReadMethod(method) && changesPassword(request, method, words) ? say.password : null
 }
+
+/** Returns the segments of a path, without placeholders and extensions. */
+export const segmentsOf = (path: string): string[] =>
+  path
+    .replace(PLACEHOLDER, '')
+    .split('?')[0]!
+    .split('/')
+    .map((segment) => segment.replace(/\.(?:json|xml|html?|php|aspx?|jsp|do)$/, ''))
+    .filter(Boolean)
+
+/** Returns the words that can be the verb of a name: `log-out` has `log`, `out` and `logout`. */
+export const endsOf = (words: readonly string[]): string[] => [words[0] ?? '', words.at(-1) ?? '', words.join('')]
+
+const verbsIn = (words: readonly string[], isWrite: boolean, ends: readonly string[]): string[] => [
+  ...ends.filter(isDestructiveVerb),
+  ...words.filter((word) => isWrite && REMOVES.test(word)),
+]
 
 /** @param words those of its path and its operation */
 function changesPassword({ body }: Asking, method: string, words: readonly string[]): boolean {

@@ -24,7 +24,17 @@ import { harReader } from './recorded/har'
 import { entrance } from './roles'
 import { connectServices } from './services'
 import type { DraftRequest, DraftService, DraftSource, Findings, Reader } from './types'
-import { commentOf, lacksLoad, namesOf, remarksOn, requestOf, withinLimit, withOwnValues } from './writing'
+import { markWithheld } from './withheld'
+import {
+  commentOf,
+  lacksLoad,
+  namesOf,
+  remarksOn,
+  requestOf,
+  withheldAmong,
+  withinLimit,
+  withOwnValues,
+} from './writing'
 
 export type { DraftSource }
 
@@ -85,7 +95,8 @@ export function draftDescription(
   const origins = found.flatMap((one) => one.requests.flatMap(({ origin }) => origin ?? []))
   const { services, ...connected } = connectServices(joined, known, origins)
   const kept = new Set<string>()
-  const { requests, leftOut } = withinLimit({
+  for (const one of found) markWithheld(one.requests)
+  const { requests, leftOut: omitted } = withinLimit({
     requests: found.flatMap((one) => withOwnValues(one.requests, kept)),
     leftOut: [...found, connected].flatMap((one) => one.leftOut),
   })
@@ -102,6 +113,7 @@ export function draftDescription(
   }
   for (const service of services) add('services', serviceName(service), entryOf(service), service.doubts)
   const names = namesOf(requests)
+  const leftOut = [...omitted, ...withheldAmong(requests, names)]
   requests.forEach((request, index) =>
     add(
       'requests',

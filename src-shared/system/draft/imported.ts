@@ -4,7 +4,6 @@ import { message } from '../../languages/message'
 import type { Message } from '../../languages/text'
 import { BUILT_IN } from '../named/request'
 import { isReserved } from '../sections/services'
-import { nounOfPath } from './words'
 import type { DraftRequest, DraftSource, Findings } from './types'
 
 /** of a file, with those to which it refers */
@@ -30,20 +29,6 @@ export function findingsIn({ name }: DraftSource, requests: DraftRequest[], left
   if (requests.length > 0) return { services: [], requests, leftOut }
   const why = leftOut.length > 0 ? message.grammar.sentences(leftOut) : null
   throw new FaultlineError('usage', message.importers.problems.noRequests(name), why)
-}
-
-/**
- * Whether a request overwrites something that the run has not created.
- * @param isCreated whether the run has created the thing that the request names by an id; null = it names none
- * @param hasOwnAccount whether the run signs up
- */
-export function overwritesExisting(
-  { method, path }: Pick<DraftRequest, 'method' | 'path'>,
-  isCreated: boolean | null,
-  hasOwnAccount: boolean,
-): boolean {
-  const isAboutUser = /^(?:user|account|profile)$/.test(nounOfPath(path.split('?')[0]!))
-  return /^(?:PUT|PATCH)$/.test(method) && !(isCreated ?? (hasOwnAccount && isAboutUser))
 }
 
 /** Returns a sentence that names the first of some things and counts the others, or none if there are none. */

@@ -12,7 +12,18 @@ import { findingsOf } from './draft'
 import { type Existing, existingIn, matchExisting } from './existing'
 import { named } from './imported'
 import type { DraftRequest, DraftSource, FoundRequests } from './types'
-import { commentOf, lacksLoad, namesOf, remarksOn, requestOf, withinLimit, withOwnValues } from './writing'
+import { markWithheld } from './withheld'
+import { isLoginName } from './words'
+import {
+  commentOf,
+  lacksLoad,
+  namesOf,
+  remarksOn,
+  requestOf,
+  withheldAmong,
+  withinLimit,
+  withOwnValues,
+} from './writing'
 
 /** The request of a draft or a template that only stands for real ones. */
 const STAND_IN = /^ *# TODO .*\n(?= *home:(?: GET \/|\n *to: \w+\n *http: GET \/)\n(?! {3}))/m
@@ -83,9 +94,14 @@ export function withDrafted(
   const existing = existingIn(text)
   const taken = existing.map(({ name }) => name)
   const own = withOwnValues(found.requests, valueNamesIn(text, existing))
+  const creating = existing.filter(({ route }) => route.startsWith('POST ') && !isLoginName(route))
+  markWithheld(
+    own,
+    creating.flatMap(({ keep }) => Object.keys(keep)),
+  )
   const real = existing.filter(({ name }) => name !== 'home' || !STAND_IN.test(text))
   const { requests: all, known } = matchExisting(own, mayRepeat ? [] : real, targetOf)
-  const { requests, leftOut } = withinLimit(
+  const { requests, leftOut: omitted } = withinLimit(
     {
       requests: all.filter((request) => !known.has(request)),
       leftOut: [...found.leftOut, ...named(message.drafts.leftOut.existing, [...known.values()])],
@@ -93,6 +109,7 @@ export function withDrafted(
     Math.max(0, KEYS_MAX - taken.length),
   )
   const names = namesOf(requests, taken)
+  const leftOut = [...omitted, ...withheldAmong(requests, names)]
   const nameOf = (request: DraftRequest): string | undefined => known.get(request) ?? names[requests.indexOf(request)]
   const edits = requests.flatMap((request, index) => {
     const path = `requests.${names[index]}`

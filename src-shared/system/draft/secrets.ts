@@ -1,6 +1,7 @@
 /** Replaces the secrets in other tools' files with placeholders, so that a draft can be shared. */
 import { PLACEHOLDER } from '../texts/names'
 import { isSecretName, SCHEME } from '../texts/secret-names'
+import { isCredentialName } from './words'
 
 /** `USE_SECRETS_MANAGER=false` only switches something off. */
 const SWITCH = /^(?:true|false|yes|no|on|off|)$/i
@@ -12,8 +13,6 @@ const PASSWORD_IN_ADDRESS =
   /(?<=:\/\/[^\s/:"<>]{0,200}:)(?!\d+["<])(?:[^\s/?#]+|(?!\d+[/?#])[^\s@]{1,200})(?=@)|(?<=https?:\/\/)[^\s/@:?#]+(?=@[^\s/@]*(?:[\s/]|$))|(?<=(?:^|[\s='"])[^\s/@:='"]{1,200}:)\S{1,200}(?=@(?:tcp|unix)\()/g
 /** `--password `, `password=`, or before a quoted value `"password": ` and `password: ` */
 const LABEL = /(?<![\w.-])(?:--([\w-]{1,60}) +(?!-)|([\w.-]{1,60})(?:=|"?:\s{0,9}(?=")))/g
-/** an opening tag, its name without a prefix, and the text up to the closing tag */
-const XML_ELEMENT = /(<(?:[\w.-]{1,60}:)?([\w.-]{1,60})(?:\s[^<>]*)?(?<!\/)>)([^<]+|<!\[CDATA\[[^<]*)(?=<\/)/g
 const QUOTED = /'[^']*'|"[^"\\]*(?:\\.[^"\\]*)*"/sy
 const WORD = /(?:(?!,[\w-]{1,60}=)[^\s;&'"])+/y
 /** A connection string of .NET ends each value with a semicolon, so a value can have blanks. */
@@ -41,38 +40,24 @@ export const hidden = (name: string, value: string): string =>
 export const withoutSecret = (name: string, value: string): string =>
   isSecret(name, value) ? hidden(name, value) : value
 
-/** Replaces the secrets among fields such as `a=1&b=2`, in a query or a form. */
-export const withoutSecretFields = (text: string): string =>
-  text.replace(
-    /(?<=^|[?&])([^=&?/]+)=([^&]*)/g,
-    (_, name: string, value: string) => `${name}=${withoutSecret(name, value)}`,
-  )
-
 /** @param owner the variable or service that has this text; the placeholder is named after it */
 export const withoutPasswords = (owner: string, text: string): string =>
   text.replace(PASSWORD_IN_ADDRESS, (password) => hidden(`${owner}_password`, password))
-
-/** Replaces the secrets inside a value or a body: in an address, in the arguments of GraphQL, or in elements of XML. */
-export const withoutInnerSecrets = (owner: string, text: string): string =>
-  withoutSecretSettings(withoutPasswords(owner, text), null).replace(
-    XML_ELEMENT,
-    (_, tag: string, name: string, value: string) => tag + withoutSecret(name, value),
-  )
 
 /**
  * Replaces the secrets among the options of a command, or the fields of a connection string.
  * @param variable that has this text, and after which the placeholders are named; null = the text is a command or a path
  */
-export function withoutSecretSettings(text: string, variable: string | null): string {
+export function withoutSecretSettings(text: string, variable: string | null, isHidden = isSecret): string {
   const unquoted = variable !== null && /;[\w ]{1,60}=/.test(text) ? UP_TO_SEMICOLON : WORD
   let [result, copied] = ['', 0]
   for (const label of text.matchAll(LABEL)) {
     const [name, end] = [(label[1] ?? label[2]!).replace(/^-+/, ''), label.index + label[0].length]
-    if (label.index < copied || !isSecretName(name)) continue
+    if (label.index < copied || !isCredentialName(name)) continue
     const at = end + schemeAt(text, end).length
     const quoted = matchAt(QUOTED, text, at)
     const value = quoted?.slice(1, -1) ?? matchAt(unquoted, text, at) ?? ''
-    if (!isSecret(name, value)) continue
+    if (!isHidden(name, value)) continue
     const from = quoted === undefined ? at : at + 1
     result += text.slice(copied, from) + hidden(variable === null ? name : `${variable}_${name}`, value)
     copied = from + value.length

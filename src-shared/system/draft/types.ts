@@ -120,8 +120,12 @@ export interface DraftRequest {
   isSetup?: boolean
   /** whether it changes nothing, although its method says otherwise */
   isRead?: boolean
-  /** whether it stays out of the mix; absent = method, path and body tell */
-  isDestructive?: boolean
+  /** whether its recorded answer has named something new */
+  creates?: boolean
+  /** what its file calls it, such as "Delete all users" */
+  titles?: string[]
+  /** why it stays out of the mix; absent = it is sent */
+  withheld?: Message
 }
 
 export const draftService = (name: string, known: Pick<DraftService, 'is'> & Partial<DraftService>): DraftService => ({

@@ -14,18 +14,28 @@ const CLIENTS: Record<string, [program: RegExp, password: RegExp]> = {
 /** One command of a line, which ends at an operator outside quotes. */
 const COMMAND = /(?:'[^\s']{0,200}'|"[^\s"]{0,200}"|[^;&|\n])+/g
 
+export const JWT = /(?<![\w-])eyJ[\w-]{5,}\.[\w-]+\.[\w-]*/g
+
 /** By the name of the variable. */
 const KEYS: Record<string, RegExp> = {
   stripe_key: /\b(?:[sr]k_(?:live|test)|whsec)_\w+/g,
   slack_token: /\bxox[abeprs]-[\w-]{10,}/g,
   github_token: /\b(?:gh[opsur]|github_pat)_\w{20,}/g,
   api_key: /\b(?:sk-[\w-]{20,}|glpat-[\w-]{20,}|AIza[\w-]{35})/g,
+  token: JWT,
+  aws_access_key_id: /\b(?:AKIA|ASIA)[A-Z\d]{16}\b/g,
+  sendgrid_key: /\bSG\.[\w-]{22}\.[\w-]{43}/g,
+  private_key: /-----BEGIN [A-Z ]{0,20}PRIVATE KEY-----[^-]+-----END [A-Z ]{0,20}PRIVATE KEY-----/g,
   webhook_url: /https:\/\/(?:hooks\.slack\.com|discord(?:app)?\.com\/api\/webhooks)\/[\w/-]+/g,
 }
 
 /** @param variable that has this text; null = the text is a command */
-export function withoutUnnamedSecrets(text: string, variable: string | null): string {
-  let result = text.replace(COMMAND, withoutClientPassword)
+export const withoutUnnamedSecrets = (text: string, variable: string | null): string =>
+  withoutKeys(text.replace(COMMAND, withoutClientPassword), variable)
+
+/** @param variable after which the placeholder is named, if the whole text is a key */
+export function withoutKeys(text: string, variable: string | null): string {
+  let result = text
   for (const [name, form] of Object.entries(KEYS))
     result = result.replace(form, (key) => secretFor(key === text ? (variable ?? name) : name))
   return result

@@ -6,8 +6,7 @@ import { translated } from '../../languages/translated'
 import { ITEMS_MAX, KEYS_MAX } from '../../plan/reading/map'
 import { DEPTH_MAX } from '../../plan/reading/yaml'
 import { namesIn, PLACEHOLDER } from '../texts/names'
-import { looksDestructive } from './destructive'
-import { placeholderName } from './imported'
+import { named, placeholderName } from './imported'
 import { operationOf } from './operation'
 import type { DraftRequest, FoundRequests } from './types'
 
@@ -135,16 +134,21 @@ export function requestOf(request: DraftRequest, to: string | null, after?: stri
   }
 }
 
-/** Whether a request gets the weight 0. One for setup is not in the mix anyway. */
-const isWithheld = (request: DraftRequest): boolean =>
-  !request.isSetup && (request.isDestructive ?? looksDestructive(request))
+const isWithheld = (request: DraftRequest): boolean => request.withheld !== undefined
 
 /** Whether a load would send nothing, so that a description needs the sample request. */
 export const lacksLoad = (requests: readonly DraftRequest[]): boolean =>
   requests.every((request) => request.isSetup || isWithheld(request))
 
 /** Returns what a comment says about a request, beside its doubts. */
-export const remarksOn = (request: DraftRequest): Message[] => (isWithheld(request) ? [message.drafts.destructive] : [])
+export const remarksOn = ({ withheld }: DraftRequest): Message[] =>
+  withheld ? [message.drafts.withheld.remark(withheld)] : []
+
+/** Names the requests that the load will not send. @param names one for each request */
+export function withheldAmong(requests: readonly DraftRequest[], names: readonly string[]): Message[] {
+  const withheld = names.filter((_, index) => isWithheld(requests[index]!))
+  return named(message.drafts.leftOut.withheld, withheld)
+}
 
 /** Returns the lines of a comment, without their `#`. */
 export function commentOf(remarks: readonly Message[], doubts: readonly Message[] = []): string[] {

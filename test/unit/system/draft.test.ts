@@ -253,7 +253,7 @@ describe('requests from curl commands', () => {
 
   it.each([
     ['$ curl -s localhost:8080 | jq .', { http: 'GET /' }],
-    ['curl -sSXPUT http://localhost/a -o out -m 3', { http: 'PUT /a' }],
+    ['curl -sSXPUT http://localhost/a -o out -m 3', { http: 'PUT /a', weight: 0 }],
     ['curl -I localhost/a#top', { http: 'HEAD /a' }],
     [
       'curl -G localhost/s --data-urlencode "q=green tea" -d api_key=k',
@@ -287,7 +287,7 @@ describe('requests from curl commands', () => {
     ['curl localhost/r --range 0-99', { http: 'GET /r', headers: { Range: 'bytes=0-99' } }],
     ['curl --from-the-future 7 localhost/r --other x.y', { http: 'GET /r' }],
     ['curl localhost/s --url-query "q=a=b $WORD"', { http: 'GET /s?q=a%3Db%20${env.WORD}' }],
-    ["curl -X PUT^\n 'localhost/a' ^\n -d 'a=1';", { http: 'PUT /a', form: { a: '1' } }],
+    ["curl -X PUT^\n 'localhost/a' ^\n -d 'a=1';", { http: 'PUT /a', form: { a: '1' }, weight: 0 }],
     ['curl "localhost/a"|jq .', { http: 'GET /a' }],
     ['curl localhost/a -d "q=a^&b=$ID"', { http: 'POST /a', form: { q: 'a^', b: '${env.ID}' } }],
     [
@@ -298,7 +298,7 @@ describe('requests from curl commands', () => {
     ['curl localhost/s --url-query +a=b%20c', { http: 'GET /s?a=b%20c' }],
     ['curl -u sk_1: localhost', { http: 'GET /', basicAuth: '${env.API_KEY}:' }],
     [String.raw`curl localhost --json "{\"q\":\"^[a-z]\"}"`, { http: 'POST /', json: { q: '^[a-z]' } }],
-    ['curl -T notes.txt localhost/up', { http: 'PUT /up' }],
+    ['curl -T notes.txt localhost/up', { http: 'PUT /up', weight: 0 }],
     [`curl localhost/a -H 'X-Form: ^"a^"' -d '#1'`, expect.objectContaining({ body: '#1' })],
     [
       `curl http://localhost:8000/o -H 'Origin: http://localhost:8000'`,

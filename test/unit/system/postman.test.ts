@@ -126,7 +126,7 @@ describe('servers', () => {
     drafted(
       source(
         collection(
-          urls.map((url, index) => item(`r${index}`, `POST ${url}`)),
+          urls.map((url, index) => item(`r${index}`, `GET ${url}`)),
           { variable: pairs({ base }) },
         ),
       ),

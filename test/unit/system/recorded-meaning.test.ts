@@ -1,9 +1,7 @@
 import { describe, expect, it } from 'vitest'
-import { parse } from 'yaml'
 import { requestsOfExchanges } from '@shared/system/draft/recorded/requests'
-import { parseDescription } from '@shared/system/parse'
 import { serviceOf, usersOf, workloadOf } from '../workload/named-setup'
-import { drafted, draftOf, entry, redirect, TOKEN, UUID } from './recorded-setup'
+import { drafted, entry, redirect, TOKEN, UUID } from './recorded-setup'
 
 const posted = (line, mimeType, text) => {
   const one = entry(line)
@@ -134,37 +132,4 @@ describe('the requests that count', () => {
     expect(requests.map(({ path }) => path)).toEqual(['/a', '/b'])
     expect(leftOut.map(String)).toEqual([expect.stringContaining('not recorded: POST /c and POST /d')])
   })
-})
-
-describe('a destructive request', () => {
-  const weightOf = (command) => {
-    const { text } = draftOf(`curl ${command}`)
-    expect(parseDescription(text).description).not.toBeNull()
-    return Object.values(parse(text).requests)[0].weight
-  }
-
-  it.each([
-    '-X DELETE localhost/orders/1',
-    'localhost/notes/1/delete/',
-    '-X POST localhost/users/sign_out',
-    'localhost/index.php?action=logout',
-    '-d _method=delete localhost/notes/1',
-    '-d old_password=a -d new_password=b localhost/settings',
-    '-d a=1 localhost/account/change-password',
-    `--json '{"query": "mutation { deleteNote(id: 1) }"}' localhost/graphql`,
-    `--json '{"query": "mutation { add(a: {b: 1}) { id } r: deleteNote(id: 1) }"}' localhost/graphql`,
-    `--json '[{"jsonrpc": "2.0", "method": "note.delete"}]' localhost/rpc`,
-    '-X POST -H "X-HTTP-Method-Override: DELETE" localhost/notes/1',
-    '-d a=1 localhost/cart/clear',
-    '-d password=a localhost/auth/password',
-    '-d password=a localhost/login/change-password',
-  ])('gets the weight 0: %s', (command) => expect(weightOf(command)).toBe(0))
-
-  it.each([
-    'localhost/blog/how-to-delete-a-branch',
-    'localhost/search?q=delete',
-    '-d password=a localhost/login',
-    '-d password=a localhost/login/password',
-    `--json '{"query": "{ resetAt }"}' localhost/graphql`,
-  ])('is not %s', (command) => expect(weightOf(command)).toBeUndefined())
 })

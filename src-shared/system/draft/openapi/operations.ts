@@ -7,6 +7,7 @@ import { pathsInExample, pathsInSchema } from './schemas'
 export interface Operation {
   /** its `operationId`, or an empty text */
   id: string
+  summary: string
   method: string
   /** as written, such as `/pets/{petId}` */
   path: string
@@ -62,6 +63,7 @@ function operationOf(document: OpenApiDocument, path: string, method: string, it
   const servers = [own.servers, item.servers, document.root.servers].map(listOf).find((some) => some.length > 0)
   return {
     id: textOf(own.operationId),
+    summary: textOf(own.summary),
     method: method.toUpperCase(),
     path,
     parameters: [...new Map(parameters.map((one) => [`${textOf(one.in)} ${textOf(one.name)}`, one])).values()],

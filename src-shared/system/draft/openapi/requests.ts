@@ -3,19 +3,12 @@ import { message } from '../../../languages/message'
 import { pathText } from '../../named/request'
 import { isPasswordName } from '../../texts/secret-names'
 import { accountRoleOf, USER_FIELD } from '../accounts'
+import { mayBeSecret, withoutCredentials, withoutInnerCredentials } from '../credentials'
 import { dataOf, fieldsOf, isWrittenNumber, textOf } from '../data'
 import { looksDestructive } from '../destructive'
-import {
-  emptyRequest,
-  findingsIn,
-  IMPORTED_MAX,
-  named,
-  overwritesExisting,
-  placeholderName,
-  queryOf,
-} from '../imported'
+import { emptyRequest, findingsIn, IMPORTED_MAX, named, placeholderName, queryOf } from '../imported'
 import { Needs } from '../needs'
-import { isSecret, secretFor, withoutInnerSecrets, withoutSecret } from '../secrets'
+import { isSecret, secretFor } from '../secrets'
 import { isLocal, isOtherServer, mainServerOf, originOf, remoteHostOf } from '../servers'
 import type { DraftRequest, DraftSource, Findings } from '../types'
 import { nameByPath } from '../writing'
@@ -110,8 +103,6 @@ class Drafter {
   private readonly names = new Set([TOKEN])
   /** the fields that each operation sends, by name, with their values */
   private readonly sent = new Map<Operation, Map<string, unknown>>()
-  /** where each operation gets the id of the thing that it is about */
-  private readonly subjects = new Map<Operation, IdSource | undefined>()
   /** what is kept as it was sent, which is known only when all requests are drafted */
   private readonly keptAsSent: { operation: Operation; field: string; name: string }[] = []
 
@@ -123,8 +114,9 @@ class Drafter {
     this.fields = new Map(operations.filter(isCreating).map((one) => [one, this.fieldsSentBy(one)]))
     // A request that may never be sent can't give an id.
     const givers = operations.filter(
-      ({ method, path }) =>
-        /^(?:GET|POST)$/.test(method) && !looksDestructive({ method, path, headers: {}, body: null }),
+      (one) =>
+        /^(?:GET|POST)$/.test(one.method) &&
+        !looksDestructive({ ...one, headers: {}, body: null, titles: titlesOf(one) }),
     )
     this.ids = new IdSources(givers, (one) => this.fields.get(one) ?? [])
     const login = loginOf(document, operations, (one) => this.fields.get(one) ?? [])
@@ -199,10 +191,8 @@ class Drafter {
     const base = URL.parse(bestOf(operation.servers), 'http://localhost')?.pathname ?? ''
     request.path = `${base.replace(/^[^/].*|\/+$/, '')}${path}${request.path}`
     request.name = nameOf(operation)
+    request.titles = titlesOf(operation)
     request.ok = operation.statuses.includes('2xx') ? [] : operation.statuses.map((one) => Number(one) || one)
-    const source = this.subjects.get(operation)
-    const isCreated = source ? isCreating(source.operation) : operation.path.includes('{') ? false : null
-    if (overwritesExisting(operation, isCreated, Boolean(this.login?.signUp))) request.isDestructive = true
   }
 
   /** @param values gets the value of each parameter, by its plain name; `id` is the last one */
@@ -213,7 +203,6 @@ class Drafter {
         const sources = [...this.ids.ofPath(operation, name), ...this.accountSources(name)]
         const source = sources.find((one) => this.needs.add(operation, one.operation))
         const value = source ? this.placeholderFor(source) : this.fixedValue(operation, name)
-        this.subjects.set(operation, source)
         values.set(plain(name), value).set('id', value)
         return value
       },
@@ -232,7 +221,7 @@ class Drafter {
   private fixedValue(operation: Operation, name: string): string {
     const parameter = operation.parameters.find((one) => one.in === 'path' && one.name === name) ?? {}
     const sampler = new Sampler(this.document, false, ({ value, isMadeUp }) =>
-      isMadeUp ? value : withoutSecrets(name, textOf(value)),
+      isMadeUp ? value : withoutCredentials(name, textOf(value)),
     )
     const value = textOf(sampler.valueOf(parameter.schema, name, exampleOf(this.document, parameter)))
     if (schemaOf(this.document, parameter.schema).enum === undefined)
@@ -282,12 +271,12 @@ class Drafter {
     if (repeated !== undefined) return repeated.startsWith('${') ? repeated : value
     const sources = this.ids.ofField(operation, isSubject ? `${nounOfPath(operation.path)}Id` : name)
     const source = sources.find((one) => this.needs.add(operation, one.operation))
-    if (isSubject) this.subjects.set(operation, source)
     return source ? this.placeholderFor(source) : isSubject ? value : undefined
   }
 
   private ownValueFor({ name, schema, value, isMadeUp, depth }: Leaf, operation: Operation): unknown {
-    if (schema.enum !== undefined || schema.const !== undefined) return value
+    if (schema.enum !== undefined || schema.const !== undefined)
+      return typeof value === 'string' ? withoutInnerCredentials(name, value) : value
     const { doubts } = this.drafts.get(operation)!
     const isWrite = /^(?:POST|PUT|PATCH)$/.test(operation.method)
     // An update of one thing must not give it the name of another, so it gets fresh values too.
@@ -305,7 +294,11 @@ class Drafter {
     if (made && (field.isNumber || schema.format === 'uuid' || fits(filled(made.text), schema))) return made.text
     if (made) doubts.push(say.notUnique(name))
     if (typeof value !== 'string') return value
-    if (!isMadeUp) return withoutSecrets(name, value)
+    if (!isMadeUp) {
+      const safe = withoutCredentials(name, value)
+      if (mayBeSecret(name, safe)) doubts.push(message.drafts.doubts.random(name || null))
+      return safe
+    }
     if (isSecret(name, value)) {
       doubts.push(say.sampleSecret(name))
       return SAMPLE_SECRET
@@ -315,8 +308,7 @@ class Drafter {
   }
 }
 
-const withoutSecrets = (name: string, example: string): string =>
-  withoutInnerSecrets(name, withoutSecret(name, example))
+const titlesOf = (operation: Operation): string[] => [...(operation.id ? [nameOf(operation)] : []), operation.summary]
 
 /** FastAPI appends the path and the method to the name of the function. */
 function nameOf({ id, method, path }: Operation): string {

@@ -2,12 +2,12 @@
 import { message } from '../../../languages/message'
 import { pathText } from '../../named/request'
 import { isSecretName } from '../../texts/secret-names'
+import { withoutCredentials } from '../credentials'
 import { looksDestructive } from '../destructive'
-import { overwritesExisting, placeholderName } from '../imported'
+import { placeholderName } from '../imported'
 import { Needs } from '../needs'
-import { looksLikeId } from '../words'
-import { withoutSecret } from '../secrets'
 import type { DraftRequest } from '../types'
+import { reasonsToWithhold } from '../withheld'
 import type { Item } from './collection'
 import type { ScriptValue } from './scripts'
 import { sentBy } from './sent'
@@ -18,8 +18,6 @@ const say = message.importers.doubts
 
 /** A script can set a variable from one that another script has set. */
 const DEPTH_MAX = 5
-/** the field `id` of a query or of JSON */
-const ID_FIELD = /(?:[?&]id=|"id"\s*:\s*"?)(\$\{[^{}]*\}|[\w-]+)/
 
 export class Chain {
   /** by variable, in the order of the collection; empty if only running a script would tell its value */
@@ -50,34 +48,22 @@ export class Chain {
 
   requests(): DraftRequest[] {
     const requests = this.drafts()
-    const withheld = this.items.filter((_, index) => requests[index]!.isDestructive)
+    const reasons = reasonsToWithhold(requests)
+    const withheld = this.items.filter((_, index) => reasons.has(requests[index]!))
     if (withheld.every((item) => Object.keys(this.keeps.get(item)!).length === 0)) return requests
     return new Chain(this.items, this.variables, new Set([...this.withheld, ...withheld])).requests()
   }
 
   private drafts(): DraftRequest[] {
     const requests = this.items.map((item) => this.requestOf(item))
-    const hasOwnAccount = this.items.some(isSignUp)
-    const created = this.createdIds(hasOwnAccount)
     return requests.map((request, index) => {
       const item = this.items[index]!
       const keep = this.keeps.get(item)!
       const names = Object.keys(keep)
-      const id = subjectOf(request)
-      const isDestructive =
-        looksDestructive(request) ||
-        overwritesExisting(request, id === undefined ? null : created.has(id), hasOwnAccount)
       const isAboutAccount = roleOf(item) === 'login' || isSignUp(item) || names.every(isSecretName)
-      const isSetup = item.method !== 'GET' && names.length > 0 && isAboutAccount && !isDestructive
-      return { ...request, keep, isSetup, isDestructive }
+      const isSetup = item.method !== 'GET' && names.length > 0 && isAboutAccount && !looksDestructive(request)
+      return { ...request, keep, isSetup }
     })
-  }
-
-  /** Returns the placeholders that name what the run has created. Without a sign-up, a login names an existing user. */
-  private createdIds(hasOwnAccount: boolean): Set<string> {
-    const creating = this.items.filter((item) => item.method === 'POST' && (hasOwnAccount || roleOf(item) !== 'login'))
-    const names = creating.flatMap((item) => Object.keys(this.keeps.get(item)!))
-    return new Set(['uuid', ...names].map((name) => `\${${name}}`))
   }
 
   private requestOf(item: Item): DraftRequest {
@@ -94,7 +80,7 @@ export class Chain {
       request.doubts.push(say.sameAccount)
     const statuses = new Set(item.after.findLast((script) => script.statuses.length > 0)?.statuses)
     statuses.delete('2xx')
-    return { ...request, name: item.name, ok: [...statuses] }
+    return { ...request, name: item.name, titles: [item.name], ok: [...statuses] }
   }
 
   /** A login inherits the header with the token that it is about to get, and goes without it. */
@@ -121,7 +107,7 @@ export class Chain {
       if ('field' in value) return pathText(value.field) || '$'
       if (!('text' in value)) return value
       const text = this.variables.fill(value.text, item, (name) => this.valueOf(name, item, depth + 1))
-      return withoutSecret(variable, text)
+      return withoutCredentials(variable, text)
     }
     const isKept = (from: unknown, value: ScriptValue): boolean =>
       !('text' in value) || /\$\{(?!env\.)/.test(String(from))
@@ -138,12 +124,4 @@ export class Chain {
     }
     return `\${${this.placeholders.get(variable)}}`
   }
-}
-
-/** Returns the id of the thing that a request is about: the last one in its path, or else its field `id`. */
-function subjectOf({ path, body }: DraftRequest): string | undefined {
-  const segments = path.split('?')[0]!.split('/')
-  const inPath = segments.findLast((segment) => segment.includes('${') || looksLikeId(segment))
-  const content = body === null || 'form' in body ? '' : 'json' in body ? body.json : body.body
-  return inPath?.replace(/\.[a-z]+$/, '') ?? ID_FIELD.exec(`${path} ${content}`)?.[1]
 }

@@ -2,11 +2,13 @@
 import { message } from '../../../languages/message'
 import { jsonOf } from '../../../text'
 import { PLACEHOLDER } from '../../texts/names'
+import { withoutCredentials } from '../credentials'
 import { bodyOf, headersOf } from '../curl'
 import { emptyRequest, multipartOf, queryOf } from '../imported'
 import { operationOf } from '../operation'
-import { hidden, withoutSecret, withoutSecretFields } from '../secrets'
+import { hidden } from '../secrets'
 import type { DraftRequest } from '../types'
+import { withoutWrittenSecrets } from '../written-secrets'
 import type { Item, ItemBody, Pairs } from './collection'
 
 const say = message.importers.doubts
@@ -35,7 +37,7 @@ export function sentBy(item: Item, fill: Fill): DraftRequest {
   const url = item.url
     .split(PATH_VARIABLE)
     .map((part, index) =>
-      index % 2 === 0 ? fill(part) : withoutSecret(part, fill(item.pathValues.get(part) || `{{${part}}}`)),
+      index % 2 === 0 ? fill(part) : withoutCredentials(part, fill(item.pathValues.get(part) || `{{${part}}}`)),
     )
   const { account, target } = partsOfUrl(url.join(''))
   const credentials = credentialsOf(item, fill, request)
@@ -44,11 +46,11 @@ export function sentBy(item: Item, fill: Fill): DraftRequest {
     ...item.headers.map(([name, value]): Pairs[number] => [fill(name), fill(value)]),
     ...credentials.headers,
   ]
-  request.path = withoutSecretFields(`${target}${query}`).replace(/\p{Cc}/gu, '')
+  request.path = `${target}${query}`.replace(/\p{Cc}/gu, '')
   request.headers = headersOf(headers.map(([name, value]) => ['header', `${name}: ${value.replace(/[\r\n]+/g, ' ')}`]))
-  if (account !== undefined) request.basicAuth ??= basicAuthOf(account.split(':')[0]!, account.split(':')[1] ?? '')
+  if (account !== undefined) request.basicAuth ??= account
   if (item.body) addBody(request, item.body, fill)
-  return request
+  return withoutWrittenSecrets(request)
 }
 
 /** Sets `basicAuth` itself. */
@@ -73,17 +75,13 @@ function credentialsOf({ auth }: Item, fill: Fill, request: DraftRequest): { hea
       return at(setting('in') === 'query', name, hidden(name, setting('value', `{{${name}}}`)))
     }
     case 'basic':
-      request.basicAuth = basicAuthOf(setting('username', '{{api_user}}'), setting('password'))
+      request.basicAuth = `${setting('username', '{{api_user}}')}:${setting('password')}`
       break
     default:
       request.doubts.push(say.otherAuth(auth!.type))
   }
   return { headers: [], query: [] }
 }
-
-/** Without a password, the name is a key. */
-const basicAuthOf = (user: string, password: string): string =>
-  password === '' ? `${hidden('api_key', user)}:` : `${user}:${hidden('password', password)}`
 
 function addBody(request: DraftRequest, body: ItemBody, fill: Fill): void {
   const { headers } = request
@@ -105,7 +103,7 @@ function addBody(request: DraftRequest, body: ItemBody, fill: Fill): void {
     if (!isValid && variables !== '') request.doubts.push(say.graphqlVariables)
     request.isRead = operationOf(request).isQuery
   } else if (body.mode !== 'file') {
-    const fields = body.fields.map(([name, value]): Pairs[number] => [fill(name), withoutSecret(name, fill(value))])
+    const fields = body.fields.map(([name, value]): Pairs[number] => [fill(name), fill(value)])
     delete headers[typeHeader]
     if (body.mode === 'formdata') multipartOf(request, fields)
     else asBody(queryOf(fields), 'application/x-www-form-urlencoded')

@@ -1,7 +1,8 @@
 /** Fills in Postman's `{{variables}}`: with their values, or with placeholders for what is kept, fresh or secret. */
 import { FaultlineError } from '../../../failure'
 import { message } from '../../../languages/message'
-import { isSecret, secretFor } from '../secrets'
+import { isWhollySecret } from '../credentials'
+import { secretFor } from '../secrets'
 import { withoutPlaceholders } from '../../texts/names'
 import { PASSWORD, UNIQUE } from '../recorded/made'
 import type { Item, Variable } from './collection'
@@ -59,7 +60,7 @@ export class Variables {
       const kept = computed === undefined ? keptAs(name) : undefined
       if (kept !== undefined) return kept
       if (name.startsWith('$') && value === '') return this.dynamic(name)
-      const isHidden = (written?.isSecret || isSecret(name, value)) && value.replace(VARIABLE, '') !== ''
+      const isHidden = (written?.isSecret || isWhollySecret(name, value)) && value.replace(VARIABLE, '') !== ''
       if (value === '' || isHidden || depth === DEPTH_MAX) return secretFor(name.replace(/^vault:/, ''))
       return this.fill(value, item, keptAs, depth + 1)
     }

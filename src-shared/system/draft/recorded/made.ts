@@ -40,7 +40,7 @@ export function madeFor(field: Field, { role, noun, method, last }: Making): Fil
   if (isOwnId && /^\d+$/.test(value)) return value === '0' ? undefined : { text: '${counter}', isNumber: true }
   if (isNumber) return undefined
 
-  const [, domain] = /^[^\s@]+(@[\w.-]+)$/.exec(value) ?? []
+  const [, domain] = /^[^\s@:/]+(@[\w.-]+)$/.exec(value) ?? []
   const isUserName = (role === 'signUp' || PERSON.test(noun)) && LOGIN_NAME.test(word)
   if (domain || isUserName) return { text: `${/^[a-z]{0,6}/i.exec(value)![0].toLowerCase()}${UNIQUE}${domain ?? ''}` }
   return isOwnId || isTitle ? extended : undefined

@@ -115,7 +115,7 @@ function requestOf(flow: Flow, isSetup: boolean, context: Context): DraftRequest
     forget: usedUpBy(flow, context),
     ...(step.role === 'read' && method === 'POST' && { isRead: true }),
     isSetup,
-    isDestructive: step.isDestructive,
+    creates: step.role === 'creation',
   }
 }
 
@@ -145,7 +145,7 @@ function usedUpBy(flow: Flow, { names, usesOf }: Context): string[] {
 function doubtsAbout({ step, keeps, after }: Flow, { names }: Context): Message[] {
   const ofFields = [...step.origins].flatMap(([{ place, name }, origin]) => {
     if (origin.kind === 'fixed') return [place === 'path' ? say.fixedPath : say.fixedField(name)]
-    if (origin.kind === 'random') return [say.random(place === 'path' || name === '' ? null : name)]
+    if (origin.kind === 'random') return [message.drafts.doubts.random(place === 'path' || name === '' ? null : name)]
     return origin.kind === 'lost' ? [say.lost(origin.filling.text)] : []
   })
   const listed = [...keeps.values()].filter((kept) => kept.kind === 'listed' && names.has(kept))

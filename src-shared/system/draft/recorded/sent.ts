@@ -2,9 +2,9 @@
 import { decoded, piecesOf, targetOf } from '../../named/pages'
 import { PLACEHOLDER, withoutPlaceholders } from '../../texts/names'
 import { SCHEME } from '../../texts/secret-names'
+import { labelledCredentialsIn, withoutInnerCredentials } from '../credentials'
 import { isNoise, withOwnHost } from '../curl'
 import { multipartOf } from '../imported'
-import { withoutPasswords, withoutSecretSettings } from '../secrets'
 import type { DraftRequest } from '../types'
 import { type Answered, headerOf, typeOf } from './exchange'
 import { keysTo, type Leaf, leavesOf } from '../json-leaves'
@@ -46,17 +46,6 @@ type Parts = (string | Field)[]
 /** They are about one connection, one cache or one trace. Cookies are kept as a whole. */
 const OF_ONE_TIME =
   /^(?::.*|host|cookie|content-type|content-encoding|transfer-encoding|expect|keep-alive|proxy-.*|if-(?!match).*|range|purpose|traceparent|tracestate|baggage|sentry-trace|x-forwarded-.*|postman-token)$/i
-/** What comes before a value in a text: `<name attribute="a">`, `name=`, `name: ` or `"name": `, and its quote */
-const LABEL =
-  /<(?:[\w.-]{1,60}:)?([\w.-]{1,60})(?:\s[^<>]{0,300})?(?<!\/)>(<!\[CDATA\[)?|(?<![\w.-])([\w.-]{1,60})["']?[ \t]{0,9}[=:][ \t]{0,9}(["']?)/g
-/** by what has opened a value */
-const VALUE: Record<string, RegExp> = {
-  '>': /^\s*([^<]*)/,
-  '<![CDATA[': /^(.*?)(?=\]\]>|$)/s,
-  '"': /^((?:[^"\\]|\\.)*)/s,
-  "'": /^([^']*)/,
-  '': /^((?:(?!&[\w.-]{1,60}=).)*)/,
-}
 
 export function sentOf(exchange: Answered): Sent {
   const target = partsOfTarget(targetOf(exchange.url.pathname + exchange.url.search))
@@ -84,9 +73,7 @@ function textOf(parts: Parts, fill: Fill): string {
   const pieces = parts.map((part) =>
     typeof part === 'string' ? withoutPlaceholders(part) : (fill(part)?.text ?? withoutPlaceholders(part.value)),
   )
-  // A value can have secrets inside: it may be an address, JSON, or a query of GraphQL.
-  const owner = parts.find((part) => typeof part !== 'string')?.name || 'url'
-  return withoutSecretSettings(withoutPasswords(owner, pieces.join('')), null)
+  return withoutInnerCredentials(parts.find((part) => typeof part !== 'string')?.name ?? '', pieces.join(''))
 }
 
 const targetTextOf = (parts: Parts, fill: Fill): string =>
@@ -201,22 +188,13 @@ function bodyOf(exchange: Answered): Body {
   }
 }
 
-/** In XML and other texts, each word is a field. A credential is one up to its closing tag, quote or line end. */
+/** In XML and other texts, each word is a field. So is each credential. */
 function partsOfText(text: string): Parts {
   const parts: Parts[] = []
-  const labels = new RegExp(LABEL)
   let taken = 0
-  for (let label = labels.exec(text); label; label = labels.exec(text)) {
-    const name = label[1] ?? label[3]!
-    if (!isCredentialName(name)) {
-      if (label[1]) labels.lastIndex = label.index + 1 + name.length // its attributes are labels too
-      continue
-    }
-    const [whole, written] = VALUE[label[2] ?? label[4] ?? '>']!.exec(text.slice(labels.lastIndex))!
-    const value = written!.replace(SCHEME, '')
-    const from = labels.lastIndex + whole.length - value.length
-    parts.push(wordsIn(text.slice(taken, from)), [{ place: 'text', name, value: value.trimEnd() }])
-    labels.lastIndex = taken = from + value.trimEnd().length
+  for (const { name, value, from } of labelledCredentialsIn(text)) {
+    parts.push(wordsIn(text.slice(taken, from)), [{ place: 'text', name, value }])
+    taken = from + value.length
   }
   return [...parts.flat(), ...wordsIn(text.slice(taken))]
 }

@@ -1,9 +1,11 @@
 /** Follows a recording from its start, and finds for each value of each request where it came from. */
 import { cookiesIn, setCookieOf } from '../../named/cookies'
 import { isPasswordName } from '../../texts/secret-names'
+import { isOfSession, isWhollySecret, mayBeSecret } from '../credentials'
 import { looksDestructive } from '../destructive'
 import { type Operation, operationOf, routeOf } from '../operation'
-import { isSecret, secretFor } from '../secrets'
+import { secretFor } from '../secrets'
+import { JWT } from '../unnamed-secrets'
 import { type Answered, headersOf, isPage } from './exchange'
 import { madeFor, type Making } from './made'
 import { type Offer, offersOf } from './offers'
@@ -61,7 +63,6 @@ export const placeOf = ({ from, name }: Pick<Offer, 'from' | 'name'>): string =>
 
 /** Who else a user is called in the name of a field. */
 const USER = /^(?:author|owner|assignee|creator|sender|recipient|customer|account|member)$/
-const JWT = /^eyJ[\w-]+\.[\w-]+\./
 
 export class Trace {
   readonly steps: Step[] = []
@@ -195,13 +196,12 @@ export class Trace {
       (known !== undefined && isPasswordName(known) && place === 'body' && !/user|login|mail/i.test(own))
     if (isTyped && !/^(?:true|false|on|off)$/.test(value))
       return { kind: 'secret', filling: { text: secretFor(known ?? own) } }
-    const isOfSession = (isCsrfName(own) || isSessionName(own)) && value.length >= 8
-    if (isOfSession || JWT.test(value) || (known !== undefined && !isPasswordName(known)))
+    if (isOfSession(own, value) || value.search(JWT) === 0 || (known !== undefined && !isPasswordName(known)))
       return { kind: 'lost', filling: { text: secretFor(own || known || 'token') } }
-    if (isSecret(own, value)) return { kind: 'secret', filling: { text: secretFor(own) } }
+    if (isWhollySecret(own, value)) return { kind: 'secret', filling: { text: secretFor(own || 'api_key') } }
     const isNamedAsId = place === 'path' || (place !== 'header' && isIdName(name))
     if (isNamedAsId && looksLikeId(value) && !isDate(value)) return role === 'login' ? undefined : { kind: 'fixed' }
-    return looksRandom(value) && !isSlug(value) ? { kind: 'random' } : undefined
+    return mayBeSecret('', value) ? { kind: 'random' } : undefined
   }
 
   private cookiesSetBy({ answer }: Answered): string[] {
@@ -262,10 +262,6 @@ export class Trace {
     if (!isPassword && slugOf(field.value) !== '') this.slugs.add(slugOf(field.value))
   }
 }
-
-/** Words and short numbers, as in `summer-sale-2024`. */
-const isSlug = (value: string): boolean =>
-  value.split(/[_./:-]/).every((word) => /^(?:[a-z]{0,15}|\d{1,4})$/i.test(word))
 
 /** A test user often has its name as its password. */
 const madeKeyOf = ({ name, value }: Field): string => `${isPasswordName(name)}:${value}`
