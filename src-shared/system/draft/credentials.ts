@@ -52,9 +52,9 @@ export const withoutCredentialsInText = (text: string): string =>
 export const mayBeSecret = (name: string, value: string): boolean =>
   !isIdName(name) && looksRandom(value) && !isSlug(value)
 
-/** Words and short numbers, as in `summer-sale-2024`. */
+/** Words and short numbers, as in `summer-sale-2024` and `listAllUserAccounts`. */
 const isSlug = (value: string): boolean =>
-  value.split(/[_./:-]/).every((word) => /^(?:[a-z]{0,15}|\d{1,4})$/i.test(word))
+  value.split(/[_./:-]|(?<=[a-z]{2})(?=[A-Z][a-z]{2})/).every((word) => /^(?:[a-z]{0,15}|\d{1,4})$/i.test(word))
 
 export interface Labelled {
   name: string
