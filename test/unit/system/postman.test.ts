@@ -166,7 +166,7 @@ describe('servers', () => {
     const { services, requests } = sending(['http://localhost:3000?email=a@b.com'], '')
     expect([services.api.at, requests.r0]).toEqual([
       'http://localhost:3000',
-      { to: 'api', http: 'POST /?email=a@b.com' },
+      { to: 'api', http: 'GET /?email=a@b.com' },
     ])
   })
 })
