@@ -139,7 +139,7 @@ function withoutWeakness(checkup: Checkup): string {
 }
 
 /** Returns the experiments that show a weakness, what users noticed in the worst of them, and what was seen to prevent it. */
-function shownBy(weakness: Weakness, { rows }: Checkup) {
+function shownBy(weakness: Weakness, { rows, weaknesses = [] }: Checkup) {
   const shown = weakness.shown_by.map(({ row: id, finding }) => {
     const row = rows.find((one) => one.id === id)!
     return { row, found: row.findings.find((one) => one.finding === finding) }
@@ -150,7 +150,13 @@ function shownBy(weakness: Weakness, { rows }: Checkup) {
   const { row, found } = worst.find((one) => one.row.runs.includes(weakness.run)) ?? worst[0] ?? shown[0]!
   const [experiment, symptom] = [translated(row.name), translated(found?.sentence ?? row.sentence)]
   const remedies = [...new Set(shown.flatMap((one) => (one.found ? preventedBy(one.found) : [])))]
-  return { shown, row, experiment, symptom, noticed: say.weakness.inExperiment(experiment, symptom), remedies }
+  // The sentence of a finding also has the symptoms of the other weaknesses behind it.
+  const isShared = weaknesses.some(
+    ({ id, shown_by }) =>
+      id !== weakness.id && shown_by.some((one) => one.row === row.id && one.finding === found?.finding),
+  )
+  const noticed = say.weakness.inExperiment(experiment, symptom)
+  return { shown, row, experiment, symptom, noticed, isShared, remedies }
 }
 
 /** Says which entries of `accepted` had no effect. */
@@ -193,7 +199,7 @@ export function weaknessSections(checkup: Checkup, { pathOf, evidenceOf }: Reach
   const words = say.weakness
   return weaknessesOf(checkup).map((weakness, i, all) => {
     const { id, run, advice: usual, accepted } = weakness
-    const { shown, row, experiment, symptom, noticed, remedies } = shownBy(weakness, checkup)
+    const { shown, row, experiment, symptom, noticed, isShared, remedies } = shownBy(weakness, checkup)
     const evidence = translated(weakness.sentence)
     const experiments = [...Map.groupBy(shown, (one) => one.row.id)].map(([rowId, [first]]) =>
       first!.found ? grammar.noted(rowId, page.seen(first!.found.seen, first!.found.of)) : rowId,
@@ -203,7 +209,7 @@ export function weaknessSections(checkup: Checkup, { pathOf, evidenceOf }: Reach
         [words.symptom, symptomOf(weakness)],
         accepted !== undefined && [words.accepted, accepted],
         // What the evidence says is not repeated.
-        !evidence.includes(symptom) && [words.noticed, evidence.includes(experiment) ? symptom : noticed],
+        !isShared && !evidence.includes(symptom) && [words.noticed, evidence.includes(experiment) ? symptom : noticed],
         [words.evidence, evidence],
         remedies.length > 0 && [words.measured, grammar.sentences(remedies)],
         usual !== undefined && [words.advice, texts.opening.advice.general(translated(usual))],

@@ -35,3 +35,13 @@ it('the Markdown of many weaknesses stays short, and says what it leaves out', a
   expect(text).toContain('**Reproduce:** `faultline')
   expect(text.length).toBeLessThan(9_000)
 })
+
+it('a symptom that several weaknesses share is put down to none of them', async () => {
+  const own = { ...result.weaknesses![0]!, sentence: 'mailer exited.' }
+  const textOf = async (...ids: string[]): Promise<string> => {
+    const weaknesses = ids.map((id) => ({ ...own, id }))
+    return String(await renderCheckup({ ...result, weaknesses }, 'md', noPrinter, () => Promise.resolve(model)))
+  }
+  expect(await textOf('died:mailer->payments')).toContain('Users notice')
+  expect(await textOf('died:mailer->payments', 'died:orders->payments')).not.toContain('Users notice')
+})

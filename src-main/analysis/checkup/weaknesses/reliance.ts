@@ -11,6 +11,7 @@ import { blindSpotsIn } from '../blind-spots'
 import { type Basis, type Experiment, type ExperimentKind, isPlain, missingIn } from '../experiments/experiment'
 import { missedFor } from '../findings'
 import { duringFault } from '../judged'
+import { canReach } from '../paths'
 import type { Attempt } from '../rows'
 import { badShareOf, endingOf, factsOf, isHurt, MOST } from './evidence'
 
@@ -127,15 +128,15 @@ export class Observed {
 }
 
 /** As for a finding, two runs have to show what is bad, unless there is only one. */
-function sightingsOf({ experiment, runs }: Attempt): Sighting[] {
-  // When a caller has died, all its requests fail, whatever they need.
-  const telling = runs.filter(
-    ({ report }) =>
-      isUsable(report) && report.faults.length === 1 && factsOf(report, 'exited').every(({ by_lab }) => by_lab),
-  )
+function sightingsOf({ experiment, runs, basis }: Attempt): Sighting[] {
+  const telling = runs.filter(({ report }) => isUsable(report) && report.faults.length === 1)
   const all = telling.flatMap((run) =>
     duringFault(run.report).flatMap((impact) => {
-      const fare = fareOf(impact, run)
+      // When a service on its way has died, a request fails whatever it needs.
+      const hasMetDeath = factsOf(run.report, 'exited').some(
+        ({ by_lab, service }) => !by_lab && canReach(impact.name, service, basis.plan),
+      )
+      const fare = hasMetDeath ? null : fareOf(impact, run)
       return fare === null ? [] : [{ experiment, fare, impact }]
     }),
   )
