@@ -24,15 +24,20 @@ export class ClosedPorts {
   /** by node */
   private readonly closures = new Map<string, Closure>()
 
-  /** @param isHidden whether a fault has made a node unreachable, so that its ports look closed */
+  /** @param mayClose whether the ports of a node can close now without a death */
   constructor(
     private readonly cluster: Pick<ClusterContext, 'isUp' | 'nodes' | 'runnerOf' | 'isEnding'>,
-    private readonly isHidden: (node: string) => boolean,
+    private readonly mayClose: (node: string) => boolean,
     private readonly onEvent: (event: RunEvent) => void,
   ) {}
 
   has(node: string): boolean {
     return this.closures.has(node)
+  }
+
+  /** The taps report nothing between two runs, so a port may have opened since. */
+  forget(): void {
+    this.closures.clear()
   }
 
   /** Reads the report of a tap. */
@@ -82,6 +87,6 @@ export class ClosedPorts {
     const areAllRunning = [...cluster.runnerOf(id).parts.values()].every(
       (part) => part.state === 'running' && !part.isEnding && part.lives.list.at(-1)!.startedNs <= sinceNs,
     )
-    return cluster.isUp && isReady && areAllRunning && !cluster.isEnding(id) && !this.isHidden(id)
+    return cluster.isUp && isReady && areAllRunning && !cluster.isEnding(id) && !this.mayClose(id)
   }
 }

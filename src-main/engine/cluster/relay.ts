@@ -57,7 +57,7 @@ export class Relay {
     private readonly onEvent: (event: RunEvent) => void,
   ) {
     this.own = new Forwarder(cluster, 'relay')
-    this.closedPorts = new ClosedPorts(cluster, (node) => this.links?.isHidden(node) ?? false, onEvent)
+    this.closedPorts = new ClosedPorts(cluster, (node) => this.links?.mayClosePorts(node) ?? false, onEvent)
   }
 
   /** @throws FaultlineError if another program has a fixed port, or the process does not start */
@@ -153,6 +153,7 @@ export class Relay {
 
   /** Lets the taps record again after `finish`. */
   resume(): Promise<void> {
+    this.closedPorts.forget()
     this.uses.clear()
     return this.tellAll({ type: 'resume', originNs: this.cluster.clock.originNs })
   }

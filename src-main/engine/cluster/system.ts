@@ -151,8 +151,11 @@ export interface ServiceLinks {
   portOf(node: string, name: string): number
   /** Returns the pids of the HTTPS proxy and the bridge by name, if they run. */
   processes(): Record<string, number | null>
-  /** Whether a fault has taken the names of a node away. Its ports look closed meanwhile. */
-  isHidden(node: string): boolean
+  /**
+   * Whether the ports of a node can close without a death: a fault has taken its names away, or it is a member of a
+   * cluster, which may restart its server to change its role.
+   */
+  mayClosePorts(node: string): boolean
   /** Makes the ports that containers dial follow an order to the taps. */
   follow(order: FollowedOrder): Promise<void>
   /** Warns of stand-ins that get no calls, and breaks the run if the load seems to reach the real host. `check` does so too. */

@@ -5,7 +5,7 @@ import { ClosedPorts } from '../../../src-main/engine/cluster/closed-ports'
 import { freshNode } from '../../../src-main/engine/cluster/node-process'
 import { processRunner } from '../../../src-main/engine/cluster/runner'
 
-function watched({ isEnding = false, isHidden = false } = {}) {
+function watched({ isEnding = false, mayClose = false } = {}) {
   const node = freshNode('web', { http: 1, peer: 2, client: 3 }, false)
   node.state = 'running'
   node.lives.started(0)
@@ -18,7 +18,7 @@ function watched({ isEnding = false, isHidden = false } = {}) {
   const events: RunEvent[] = []
   const ports = new ClosedPorts(
     cluster,
-    () => isHidden,
+    () => mayClose,
     (event) => events.push(event),
   )
   const change = (isOpen: boolean, ms: number) =>
@@ -46,7 +46,7 @@ it('records nothing if the node exits, or one connection has failed', () => {
   expect([...exiting.recordedBy(9_000), ...busy.recordedBy(9_000)]).toEqual([])
 })
 
-it.each([{ isEnding: true }, { isHidden: true }])('records nothing that the lab has caused: %o', (state) => {
+it.each([{ isEnding: true }, { mayClose: true }])('records nothing that the lab has caused: %o', (state) => {
   const { change, recordedBy } = watched(state)
   change(false, 5_000)
   expect(recordedBy(9_000)).toEqual([])

@@ -122,7 +122,9 @@ export class Described implements System<WatchedNode> {
           ...(this.httpsProxy.child && this.httpsProxy.processes()),
           ...this.containers?.processes(),
         }),
-        isHidden: (node) => this.containers?.links.names.isAway(serviceOf(cluster.settings, node)!.name) ?? false,
+        mayClosePorts: (node) =>
+          this.isMember(node) ||
+          (this.containers?.links.names.isAway(serviceOf(cluster.settings, node)!.name) ?? false),
         follow: async (order) => this.containers?.follow(order),
         checkStandIns: (use) => this.checkStandIns(use),
         check: (use) => this.checkLinks(use),
