@@ -2,6 +2,7 @@
  * What a check-up makes of its search call by call. The search is one run, on a system that has had many faults by its
  * end. So each finding gets a row of its own, and is confirmed by its own plan on a fresh system.
  */
+import { createHash } from 'node:crypto'
 import { isAbout, message } from '@shared/languages/message'
 import type { Text } from '@shared/languages/text'
 import { applyEdits, setValue, valueAt } from '@shared/plan/editing/edit'
@@ -9,11 +10,12 @@ import { findingPlan } from '@shared/plan/templates/finding-plan'
 import { reasonOf } from '@shared/result/outcome'
 import type { BlindSpot } from '@shared/run/blind-spots'
 import { isUsable } from '@shared/run/evidence'
-import type { EffectFinding, Effects, FindingKind as EffectKind } from '@shared/run/figures/effects'
+import type { BrokenCall, EffectFinding, Effects, FindingKind as EffectKind } from '@shared/run/figures/effects'
 import type { Report } from '@shared/run/report'
 import type { CheckupRow, FindingKind, RowState } from '@shared/run/studies/checkup'
 import type { StudyRuns } from '@shared/run/studies/study'
 import type { NotExamined, Weakness } from '@shared/run/studies/weaknesses'
+import { slugOf } from '@shared/system/draft/words'
 import { CHANCES } from './confirmation'
 import type { Attempt } from './rows'
 import type { PlanWriter, Variant } from './variants'
@@ -97,7 +99,7 @@ export function resultOfSearch(
       experiment: search.id,
       plan: planOf(replay.text),
     }))
-    return { rows, weaknesses: rows.map((row, at) => weaknessOf(row, at, replays)), ...gaps }
+    return { rows, weaknesses: rows.map((row, at) => weaknessOf(row, replays[at]!)), ...gaps }
   }
   const [state, sentence] = withoutFinding(search)
   const row = {
@@ -156,19 +158,27 @@ function rowOf(replay: Replay, search: Report): Omit<CheckupRow, 'plan'> {
   }
 }
 
-/** Its id names the request and the link, and has a number if an earlier finding has the same ones. */
-function weaknessOf(row: CheckupRow, at: number, replays: readonly Replay[]): Weakness {
-  const idOf = ({ finding: { kind, request, faults } }: Replay): string =>
-    `${SYMPTOMS[kind]}:${request}:${faults[0]!.link}`
-  const id = idOf(replays[at]!)
-  const twins = replays.slice(0, at).filter((one) => idOf(one) === id).length
-  const { headline, remedy, request, also_in: others = [] } = replays[at]!.finding
+/** Its id names the request, the link and the faults with their calls, so it is the same whatever else was found. */
+function weaknessOf(row: CheckupRow, { finding: found }: Replay): Weakness {
+  const { kind, faults, headline, remedy, request, also_in: others = [] } = found
+  const formerId = `${SYMPTOMS[kind]}:${request}:${faults[0]!.link}`
   const { finding, confirmed, sentence, run } = row.findings[0]!
   return {
-    ...{ id: twins === 0 ? id : `${id}:${twins + 1}`, kind: finding, title: headline, sentence, advice: remedy },
+    ...{ id: `${formerId}:${faults.map((one) => placeOf(one, faults[0]!.link)).join('+')}`, former_id: formerId },
+    ...{ kind: finding, title: headline, sentence, advice: remedy },
     ...{ finding, confirmed, shown_by: [{ row: row.id, finding }], run },
     ...{ requests: [request, ...others], link: row.target! },
   }
+}
+
+const CALL_CHARS_MAX = 40
+
+/** Returns a fault on a call as a part of an id, such as `lost-answer@post-charges`. A long name ends in its hash. */
+function placeOf({ fault, link, call, nth }: BrokenCall, firstLink: string): string {
+  const slug = slugOf(call)
+  const hash = createHash('sha256').update(call).digest('hex').slice(0, 6)
+  const name = slug.length > CALL_CHARS_MAX ? `${slug.slice(0, CALL_CHARS_MAX)}.${hash}` : slug
+  return `${fault}@${link === firstLink ? '' : `${link}/`}${name}${nth > 1 ? `.call-${nth}` : ''}`
 }
 
 function gapsIn(effects: Effects): NotExamined[] {

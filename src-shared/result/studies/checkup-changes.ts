@@ -1,6 +1,7 @@
 /** Two check-ups side by side. Only confirmed findings count as a change. */
 import { texts } from '../../languages'
 import { translated } from '../../languages/translated'
+import { formerIdAmong } from '../../run/studies/accepted'
 import { type Checkup, type CheckupRow, FINDINGS, isJudged, isWeakness } from '../../run/studies/checkup'
 import type { Weakness } from '../../run/studies/weaknesses'
 import {
@@ -54,11 +55,11 @@ const worseFirst = <T extends { change: Change }>(all: readonly T[]): T[] =>
   all.toSorted((a, b) => CHANGES.indexOf(a.change) - CHANGES.indexOf(b.change))
 
 function compareWeaknesses(before: Checkup, after: Checkup): NonNullable<CheckupChanges['weaknesses']> {
-  const ids = new Set([...after.weaknesses!, ...before.weaknesses!].map(({ id }) => id))
+  const ids = new Set([...idsOf(after, before), ...idsOf(before, after)])
   const sideOf = (one?: Weakness): Symptom | null =>
     one ? { finding: one.finding, confirmed: one.confirmed, ...(one.accepted && { accepted: one.accepted }) } : null
   return [...ids].map((id) => {
-    const [a, b] = [weaknessIn(before, id), weaknessIn(after, id)]
+    const [a, b] = sidesOf(id, before, after)
     const rank = (one?: Weakness): number =>
       !one ? Infinity : one.finding ? FINDINGS.indexOf(one.finding) : FINDINGS.length
     const [worse, other, change] =
@@ -73,6 +74,12 @@ function compareWeaknesses(before: Checkup, after: Checkup): NonNullable<Checkup
   })
 }
 
+/** Returns the id of each weakness of a check-up. If an earlier version made it, the other one may know today's id. */
+function idsOf({ weaknesses: own = [] }: Checkup, { weaknesses: others = [] }: Checkup): string[] {
+  const ids = own.map(({ id }) => id)
+  return ids.map((id) => others.find((one) => formerIdAmong(ids, one, others) === id)?.id ?? id)
+}
+
 /** Whether a check-up has judged the experiments that show the worst symptom of a weakness, and none of them had it. */
 function lacksSymptom(checkup: Checkup, { shown_by, finding }: Weakness): boolean {
   const rows = shown_by.filter((one) => one.finding === finding).map(({ row }) => rowIn(checkup, row))
@@ -81,8 +88,10 @@ function lacksSymptom(checkup: Checkup, { shown_by, finding }: Weakness): boolea
   return rows.every((row) => row !== undefined && isJudged(row) && !hasIt(row))
 }
 
-const weaknessIn = ({ weaknesses }: Checkup, id: string): Weakness | undefined =>
-  weaknesses?.find((one) => one.id === id)
+const sidesOf = (id: string, before: Checkup, after: Checkup): (Weakness | undefined)[] => [
+  before.weaknesses?.[idsOf(before, after).indexOf(id)],
+  after.weaknesses?.[idsOf(after, before).indexOf(id)],
+]
 
 const rowIn = ({ rows }: Checkup, id: string): CheckupRow | undefined => rows.find((row) => row.id === id)
 
@@ -130,7 +139,7 @@ export function describeCheckupChanges(before: Checkup, after: Checkup): Documen
     ]
   })
   const ofWeaknesses = weaknesses.map(({ id, change }): Cell[] => {
-    const [a, b] = [weaknessIn(before, id), weaknessIn(after, id)]
+    const [a, b] = sidesOf(id, before, after)
     const text = change === 'unclear' || (a && b) ? say.kinds[change] : a ? named.gone : named.new
     return [id, wordFor(change, text), a ? symptomOf(a) : null, b ? symptomOf(b) : null, translated((b ?? a)!.title)]
   })

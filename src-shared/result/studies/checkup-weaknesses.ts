@@ -4,6 +4,7 @@ import { message } from '../../languages/message'
 import { translated } from '../../languages/translated'
 import { editDistance } from '../../plan/reading/nearest'
 import { blindSpotAdvice, tellWithBlindSpots } from '../../run/blind-spots'
+import { formerIdAmong } from '../../run/studies/accepted'
 import { type Checkup, type CheckupRow, isJudged, isSevere, isWeakness } from '../../run/studies/checkup'
 import type { Weakness } from '../../run/studies/weaknesses'
 import { isFileReference } from '../../system/in-plan'
@@ -162,9 +163,12 @@ function shownBy(weakness: Weakness, { rows, weaknesses = [] }: Checkup) {
 /** Says which entries of `accepted` had no effect. */
 function idleEntries({ accepted = [], weaknesses = [], subject, rows }: Checkup): string[] {
   const idsIn = (state: string): string[] => accepted.filter((one) => one.state === state).map((one) => one.weakness)
-  const exceeded = weaknesses.filter(({ id }) => idsIn('exceeded').includes(id))
+  const written = accepted.map(({ weakness }) => weakness)
+  const entryOf = (one: Weakness): string | null =>
+    written.includes(one.id) ? one.id : formerIdAmong(written, one, weaknesses)
+  const exceeded = weaknesses.filter((one) => idsIn('exceeded').some((id) => id === entryOf(one)))
   const isWhole = subject.only.length === 0 && rows.every((row) => isJudged(row) || row.state === 'not-exercised')
-  const open = weaknesses.filter(({ id }) => !accepted.some(({ weakness }) => weakness === id))
+  const open = weaknesses.filter((one) => entryOf(one) === null)
   const unmatched = idsIn('unmatched').map((typed) => ({ typed, meant: meantBy(typed, open) }))
   const absent = unmatched.flatMap(({ typed, meant }) => (meant === null ? typed : []))
   return [
@@ -177,10 +181,12 @@ function idleEntries({ accepted = [], weaknesses = [], subject, rows }: Checkup)
 /** An id that differs by more than this is probably that of another weakness. */
 const TYPOS_MAX = 2
 
-/** Returns the id of the weakness that an entry names by its experiment, by its kind alone, or with a typo. */
+/** Returns the id of the weakness that an entry names by its experiment, by its kind alone, by a former id, or with a typo. */
 function meantBy(typed: string, weaknesses: readonly Weakness[]): string | null {
-  const isMeant = ({ id, kind, shown_by }: Weakness): boolean =>
-    typed === kind || shown_by.some(({ row }) => row === typed) || editDistance(typed, id) <= TYPOS_MAX
+  const isMeant = ({ id, former_id: former, kind, shown_by }: Weakness): boolean =>
+    [kind, former].includes(typed.replace(/:\d+$/, '')) ||
+    shown_by.some(({ row }) => row === typed) ||
+    editDistance(typed, id) <= TYPOS_MAX
   return weaknesses.find(isMeant)?.id ?? null
 }
 

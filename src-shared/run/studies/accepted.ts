@@ -11,14 +11,17 @@ export function withAccepted(
   weaknesses: readonly Weakness[],
   entries: readonly Acceptance[],
 ): Required<Pick<Checkup, 'rows' | 'weaknesses'>> & Pick<Checkup, 'accepted'> {
-  const entryFor = ({ id, kind }: Weakness, symptom: FindingKind | null): Acceptance | undefined =>
-    entries.find((entry) => entry.weakness === id && covers(entry, kind, symptom))
+  const written = entries.map(({ weakness }) => weakness)
+  const isNamedBy = ({ weakness: id }: Acceptance, weakness: Weakness): boolean =>
+    id === weakness.id || id === formerIdAmong(written, weakness, weaknesses)
+  const entryFor = (weakness: Weakness, symptom: FindingKind | null): Acceptance | undefined =>
+    entries.find((entry) => isNamedBy(entry, weakness) && covers(entry, weakness.kind, symptom))
   const isAccepted = (row: string, finding: FindingKind): boolean => {
     const own = weaknesses.filter(({ shown_by }) => shown_by.some((one) => one.row === row && one.finding === finding))
     return own.length > 0 && own.every((weakness) => entryFor(weakness, finding))
   }
   const accepted = entries.map((entry): AppliedAcceptance => {
-    const found = weaknesses.find(({ id }) => id === entry.weakness)
+    const found = weaknesses.find((one) => isNamedBy(entry, one))
     return { ...entry, state: !found ? 'unmatched' : entryFor(found, found.finding) ? 'applied' : 'exceeded' }
   })
   return {
@@ -32,6 +35,18 @@ export function withAccepted(
       findings: row.findings.map((one) => (isAccepted(row.id, one.finding) ? { ...one, accepted: true } : one)),
     })),
   }
+}
+
+/**
+ * Returns the id among `written` that an earlier version gave to a weakness; null = none certainly means it. The order
+ * of numbered ids can change, so they count only if all of them are there.
+ */
+export function formerIdAmong(written: readonly string[], weakness: Weakness, all: readonly Weakness[]): string | null {
+  const { former_id: former } = weakness
+  if (former === undefined) return null
+  const alike = all.filter((one) => one.former_id === former)
+  const ids = alike.map((_, at) => (at === 0 ? former : `${former}:${at + 1}`))
+  return ids.every((id) => written.includes(id)) ? ids[alike.indexOf(weakness)]! : null
 }
 
 function covers({ finding }: Acceptance, kind: Weakness['kind'], symptom: FindingKind | null): boolean {

@@ -47,6 +47,8 @@ export type WeaknessKind = CauseKind | FindingKind
 export interface Weakness {
   /** its kind and its place, such as `long-wait:orders->payments`. It is the same in the next check-up */
   id: string
+  /** the id that earlier versions gave it. They numbered further weaknesses with the same one: `ID:2`, `ID:3` */
+  former_id?: string
   kind: WeaknessKind
   /** what is wrong, in a few words */
   title: Text

@@ -159,3 +159,26 @@ it('a new single point of failure makes a comparison worse', async () => {
   const changes = describeCheckupChanges(await shop({}, '', options), await shop(dies, '', options))
   expect(summaryOfDocument(changes)).toContain('WORSE: Weaknesses: 1 new, 0 gone.')
 })
+
+describe('too many calls on two links', () => {
+  const LINKS = ['gateway->orders', 'orders->payments', 'orders->stock']
+  const periods = [{ fault: null, from_ms: 0, to_ms: 1, calls: 45, requests: 45 }]
+  const links = LINKS.map((link) => ({ link, speaks: 'http', used_by: null, periods }))
+  const control = { requests: { order: {} }, more: { links } } as Drawn
+  const storms = (...some: string[]): Record<string, Drawn> => ({
+    'no-fault': control,
+    'payments-failing': { values: Object.fromEntries(some.map((link) => [`calls ${link}`, 9])) },
+  })
+  const options = { only: ['payments-failing'], isStrict: true }
+
+  it.each([
+    ['orders->payments', 'gateway->orders', 'retry-storm:gateway->orders'],
+    ['gateway->orders', 'orders->payments', 'retry-storm:orders->payments'],
+    ['orders->payments', 'orders->stock', 'degraded:orders->stock@payments-failing'],
+  ])('are two weaknesses, so accepting that on %s does not hide that on %s', async (known, other, id) => {
+    const lines = pasted(await shop(storms(known), '', options))
+    expect((await shop(storms(known), lines, options)).answer).toBe('passed')
+    const { answer, weaknesses } = await shop(storms(known, other), lines, options)
+    expect([answer, weaknesses!.filter((one) => !one.accepted).map((one) => one.id)]).toEqual(['failed', [id]])
+  })
+})

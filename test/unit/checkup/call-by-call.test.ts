@@ -1,10 +1,13 @@
 /** How a check-up confirms and reports what its search call by call has found. The search is a recorded one. */
 import { parse } from 'yaml'
-import { expect, it } from 'vitest'
+import { describe, expect, it } from 'vitest'
 import { message } from '@shared/languages/message'
 import { translated } from '@shared/languages/translated'
 import { parsePlan } from '@shared/plan/parse'
 import type { Effects } from '@shared/run/figures/effects'
+import { compareCheckups } from '@shared/result/studies/checkup-changes'
+import { withAccepted } from '@shared/run/studies/accepted'
+import type { Checkup } from '@shared/run/studies/checkup'
 import { noDescriptions } from '@shared/system/in-plan'
 import { judge } from '../../../src-main/analysis/judge/judge'
 import { openStore } from '../../../src-main/store/store'
@@ -52,7 +55,7 @@ it('each finding is a weakness, which its own plan confirms on a fresh system', 
   expect(result.answer).toBe('failed')
   expect(new Set(result.weaknesses!.map(({ id }) => id)).size).toBe(4)
   expect(result.weaknesses).toContainEqual(
-    expect.objectContaining({ id: 'done-twice:order:orders->payments', confirmed: true }),
+    expect.objectContaining({ id: 'done-twice:order:orders->payments:lost-answer@post-charges', confirmed: true }),
   )
   const { plan, experiment } = row('call-by-call-order-done-twice')
   expect(experiment).toBe('call-by-call')
@@ -107,4 +110,39 @@ it('an inconclusive search is not survived, and does not pass a strict check-up'
   expect(result.blind_spots).toMatchObject([{ kind: 'inconclusive-search' }])
   expect(plans[1]!.callByCall!.budget.timeMs).toBe(600_000)
   expect((await searched(nothing, true, true)).result.answer).toBe('passed')
+})
+
+describe('two findings of one request on one link', () => {
+  const FORMER = 'done-twice:order:orders->payments'
+  const charge = found.findings.find(({ id }) => id === 'order-done-twice')!
+  const refund = { ...charge, id: 'order-done-twice-2', faults: [{ ...charge.faults[0]!, call: 'POST /refunds' }] }
+  const resultOf = async (...findings: Effects['findings']) => (await searched({ ...found, findings })).result
+  const acceptedBy = ({ rows, weaknesses }: Checkup, ...ids: string[]): boolean[] =>
+    withAccepted(
+      rows,
+      weaknesses!,
+      ids.map((weakness) => ({ weakness, because: 'known' })),
+    ).weaknesses.map((one) => one.accepted !== undefined)
+
+  it('keep their ids when the other one is gone', async () => {
+    const [both, one] = [await resultOf(charge, refund), await resultOf({ ...refund, id: charge.id })]
+    expect(one.weaknesses![0]!.id).toBe(both.weaknesses![1]!.id)
+    expect(acceptedBy(one, both.weaknesses![0]!.id)).toEqual([false])
+  })
+
+  it('are accepted by the ids of earlier versions only where those can mean nothing else', async () => {
+    const both = await resultOf(refund, charge)
+    expect(acceptedBy(await resultOf(charge), FORMER)).toEqual([true])
+    expect(acceptedBy(both, FORMER, `${FORMER}:2`)).toEqual([true, true])
+    expect(acceptedBy(both, FORMER)).toEqual([false, false])
+  })
+
+  it('are the same as in a check-up that an earlier version has stored', async () => {
+    const now = await resultOf(charge, refund)
+    const weaknesses = now.weaknesses!.map(({ former_id: id, ...one }, at) => ({ ...one, id: at ? `${id}:2` : id! }))
+    expect(compareCheckups({ ...now, weaknesses }, now).weaknesses!.map(({ change }) => change)).toEqual([
+      'same',
+      'same',
+    ])
+  })
 })

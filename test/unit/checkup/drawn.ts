@@ -143,7 +143,7 @@ function runOf(variant: string, run: string, seed: number, plan: Plan, drawn: Dr
   const outage = backMs === undefined ? {} : { 'unavailability.longest': backMs }
   const values: Record<string, number | string> = { ...UNNOTICED, ...outage, ...drawn.values }
   const expectations = plan.expect.map((one) => {
-    const observed = values[`${one.metric} ${one.op ?? one.check}`] ?? values[one.metric] ?? 0
+    const observed = values[`${one.metric} ${one.op ?? one.check ?? one.link}`] ?? values[one.metric] ?? 0
     const scope = {
       ...(one.fault && { fault: one.fault }),
       ...(one.op && { op: one.op }),

@@ -113,15 +113,15 @@ export const stuckWorker: Cause = {
   kind: 'stuck-worker',
   explain(one) {
     const idle = withMetric(one, 'workers.resumed')
-    const links = idle.flatMap(({ places = [] }) => places)
-    const broken = one.experiment.link ?? links.find((name) => endsOf(name)[1] === one.experiment.service)
-    const link = broken !== undefined && links.includes(broken) ? broken : links[0]
-    if (link === undefined) return []
-    const [service] = endsOf(link)
-    const symptoms = [...idle, ...undone(one)]
-    const seen = [...plainly(symptoms, one), ...newLineOf(service, one.report)]
-    const place = link === broken ? link : `${service}@${one.experiment.service ?? one.experiment.id}`
-    return [{ place, symptoms, title: title.stuckWorker(service, one.experiment.name), seen, link, service }]
+    const all = idle.flatMap(({ places = [] }) => places)
+    return [...Map.groupBy(all, (name) => endsOf(name)[0])].map(([service, links]) => {
+      const broken = one.experiment.link ?? links.find((name) => endsOf(name)[1] === one.experiment.service)
+      const link = broken !== undefined && links.includes(broken) ? broken : links[0]!
+      const symptoms = [...idle.map((symptom) => ({ ...symptom, places: links })), ...undone(one)]
+      const seen = [...plainly(symptoms, one), ...newLineOf(service, one.report)]
+      const place = link === broken ? link : `${service}@${one.experiment.service ?? one.experiment.id}`
+      return { place, symptoms, title: title.stuckWorker(service, one.experiment.name), seen, link, service }
+    })
   },
 }
 

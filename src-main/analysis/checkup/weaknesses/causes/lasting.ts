@@ -34,15 +34,16 @@ export const deadConnections: Cause = {
       onLink(link, title.deadConnections(...endsOf(link)), what, one),
     ]
     // A service that is stuck itself leaves its callers waiting too, so only the broken links count.
-    const fact = [...sending, ...waiting].find(({ called }) => called === experiment.service)
-    if (fact !== undefined) {
-      const { service, called } = fact
-      const what =
-        fact.kind === 'kept-sending'
-          ? say.keptSending(service, called)
-          : say.keptWaiting(service, called, fact.waiting!)
-      return found(`${service}->${called}`, what)
-    }
+    const facts = [...sending, ...waiting].filter(({ called }) => called === experiment.service)
+    if (facts.length > 0)
+      return [...Map.groupBy(facts, ({ service }) => service).values()].flatMap(([fact]) => {
+        const { service, called } = fact!
+        const what =
+          fact!.kind === 'kept-sending'
+            ? say.keptSending(service, called)
+            : say.keptWaiting(service, called, fact!.waiting!)
+        return found(`${service}->${called}`, what)
+      })
     if (experiment.kind !== 'dead-connections') return []
     // A caller that has closed its connections is stuck for another reason.
     const kept = inUse(experiment.links ?? [], { control: basis.control, runs: new Map() }).filter((link) => {
@@ -117,7 +118,9 @@ function ofSilence(one: Case, titleOf: (caller: string, called: string) => Messa
   })
   // The links that a request uses after its failing step fall silent too, and nothing tells them apart under load.
   if (one.experiment.service === null && silent.length > 1) return []
-  return silent.slice(0, 1).map(({ link, what }) => onLink(link, titleOf(...endsOf(link)), what, one))
+  // Each caller of the same service is stuck by itself.
+  const deepest = silent.filter(({ link }) => endsOf(link)[1] === endsOf(silent[0]!.link)[1])
+  return deepest.map(({ link, what }) => onLink(link, titleOf(...endsOf(link)), what, one))
 }
 
 /** With fewer calls in the run without a fault, a link may be idle by chance. */

@@ -28,28 +28,23 @@ export const reconnectStorm = onEachLink('reconnect-storm', 'connections', title
 
 export const retryAfterIgnored = onEachLink('retry-after-ignored', 'early_retries', title.retryAfterIgnored)
 
-/** Calls multiply on a link towards the broken service. Retries of several layers are one storm, on the deepest link. */
+/** Calls multiply on a link towards the broken service. Each link is a storm of its own, so accepting one hides no other. */
 export const retryStorm: Cause = {
   kind: 'retry-storm',
   explain(one) {
     const { experiment, basis } = one
     const towards = experiment.service === null ? [] : linksTowards(experiment.service, basis.plan)
-    const symptoms = withMetric(one, 'calls').filter(({ link }) => towards.includes(link!))
-    const link = towards.find((name) => symptoms.some((symptom) => symptom.link === name))
-    if (link === undefined) return []
-    const above = linksTowards(endsOf(link)[0], basis.plan).flatMap((name) => {
-      const factor = factorOn(name, one)
-      return factor >= RETRIED_FACTOR_MIN ? [say.retriesAbove(name, Math.round(factor))] : []
+    return withMetric(one, 'calls').flatMap((symptom) => {
+      const link = symptom.link!
+      if (!towards.includes(link)) return []
+      const above = linksTowards(endsOf(link)[0], basis.plan).flatMap((name) => {
+        const factor = factorOn(name, one)
+        return factor >= RETRIED_FACTOR_MIN ? [say.retriesAbove(name, Math.round(factor))] : []
+      })
+      const seen = [...plainly([symptom], one), ...above]
+      const service = above.length === 0 ? endsOf(link)[0] : undefined
+      return [{ place: link, symptoms: [symptom], title: title.retryStorm(...endsOf(link)), seen, link, service }]
     })
-    const seen = [
-      ...plainly(
-        symptoms.filter((it) => it.link === link),
-        one,
-      ),
-      ...above,
-    ]
-    const service = above.length === 0 ? endsOf(link)[0] : undefined
-    return [{ place: link, symptoms, title: title.retryStorm(...endsOf(link)), seen, link, service }]
   },
 }
 

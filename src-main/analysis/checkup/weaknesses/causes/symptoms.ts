@@ -20,20 +20,24 @@ export const SYMPTOMS: Cause[] = FINDINGS.map((finding) => ({
   kind: finding,
   explain(one) {
     const own = one.symptoms.filter((symptom) => findingOf(symptom, one.report) === finding)
-    return byLoss(own, one.report).map((symptoms, at) => {
-      const { check } = symptoms[0]!
-      const following = check && finding === 'lost-writes' && at === 0 ? stillMissing(one) : []
-      const { name } = one.experiment
-      // A step that isn't idempotent is the same one, whichever fault makes it repeat.
-      const where = finding === 'done-twice' ? null : placeOf(finding, symptoms, one)
-      return {
-        place: [check, where].filter(Boolean).join('@'),
-        symptoms,
-        following,
-        title: check && finding === 'lost-writes' ? title.missingEffects(check, name) : title.ofSymptom(finding, name),
-        seen: [...seenOf(finding, symptoms, one), ...(following.length > 0 ? aftermathOf(following, one) : [])],
-      }
-    })
+    const byLink = [...Map.groupBy(own, ({ link }) => link).values()]
+    return byLink
+      .flatMap((alike) => byLoss(alike, one.report))
+      .map((symptoms, at) => {
+        const { check, link } = symptoms[0]!
+        const following = check && finding === 'lost-writes' && at === 0 ? stillMissing(one) : []
+        const { name } = one.experiment
+        // A step that isn't idempotent is the same one, whichever fault makes it repeat.
+        const where = finding === 'done-twice' ? null : placeOf(finding, symptoms, one)
+        return {
+          place: [check ?? link, where].filter(Boolean).join('@'),
+          symptoms,
+          following,
+          title:
+            check && finding === 'lost-writes' ? title.missingEffects(check, name) : title.ofSymptom(finding, name),
+          seen: [...seenOf(finding, symptoms, one), ...(following.length > 0 ? aftermathOf(following, one) : [])],
+        }
+      })
   },
 }))
 
