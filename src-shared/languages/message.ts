@@ -19,6 +19,7 @@ export const isAbout = (
   id: Id<
     Pick<
       typeof english,
+      | 'checkups'
       | 'containerLinks'
       | 'containerNodes'
       | 'exercise'

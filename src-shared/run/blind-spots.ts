@@ -14,6 +14,7 @@ import type { Message, Text } from '../languages/text'
  * - `undelivered-writes`: writes were confirmed while their calls to a service failed.
  * - `unjudged-content`: a service got an error in a 200, and nothing shows that its own answers were right.
  * - `unchecked-writes`: nothing has read whether confirmed writes still exist.
+ * - `unsent-requests`: requests were never sent, because a login had failed.
  * - `unread-links`: single calls on a link could not be told apart, so none was broken.
  * - `changed-answers`: successful answers had another form after a fault. That is a fallback, or a wrong answer.
  * - `unseen-effects`: call by call could not see what a request leaves, or has left it out because of its name.
@@ -23,6 +24,7 @@ export const BLIND_SPOT_KINDS = [
   'undelivered-writes',
   'unjudged-content',
   'unchecked-writes',
+  'unsent-requests',
   'unread-links',
   'changed-answers',
   'unseen-effects',

@@ -12,7 +12,7 @@ import type { ScoredDiagnosis } from './figures/diagnosis'
 import type { Effects } from './figures/effects'
 import type { Fidelity } from './figures/fidelity'
 import type { DegradedReads, Goodput, PoolAdvice } from './figures/goodput'
-import type { Aftermath, ErrorCount, ImpactRow, LinkResult, LinkSeries } from './figures/impact'
+import type { Aftermath, ErrorCount, ImpactRow, LinkResult, LinkSeries, RequestImpact } from './figures/impact'
 import type { Interventions } from './figures/interventions'
 import type { LatencyMs } from './figures/latency'
 import type { ResponseFigures, ResponseMs } from './figures/response'
@@ -75,6 +75,11 @@ export interface ExpectationResult {
   early_ms?: number
   /** the value is within its limit, but no request has met the fault, so `held` is null */
   unexercised?: true
+  /**
+   * with `op`, if some of these requests were never sent because a login had failed: their number, and the result that
+   * their users had. Unless that result is good too, the expectation is not met
+   */
+  with_unsent?: { requests: number; login: string; observed: number | string | null; held: boolean | null }
 }
 
 /** Returns the result with 0 in place of a negative time. Only one since the fault's end says how early service was back. */
@@ -161,7 +166,7 @@ export type GroupResult = { name: string } & Pick<
 >
 
 /** The same of one named request, with the commonest reasons for bad answers. */
-export type RequestResult = GroupResult & { errors: ErrorCount[] }
+export type RequestResult = GroupResult & { errors: ErrorCount[] } & Pick<RequestImpact, 'unsent'>
 
 /**
  * The content of `report.json` and the output of `run --json`. Ratios are 0…1. Times of faults are in ms since load

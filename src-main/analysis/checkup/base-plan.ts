@@ -87,8 +87,16 @@ export function loweredRates({ loads }: Plan, control: Report | null): Record<st
 /** The least requests from which a baseline shows what is usual. */
 const BASELINE_REQUESTS_MIN = 40
 
-/** Returns the shorter baseline of a plan with a fault, if the rate allows one. The run without a fault shows the rest. */
-export function shortBaseline(plan: Plan, control: Report | null): Record<string, string> {
+/** Returns the links on which the called service sends by itself. */
+export const feedsIn = (control: Report | null): string[] =>
+  (control?.links ?? []).flatMap(({ link, feed }) => (feed ? link : []))
+
+/**
+ * Returns the baseline of a plan with a fault, if it differs from the usual one. It is shorter if the rate allows that,
+ * because the run without a fault shows the rest. It is longer if it has to show a feed.
+ */
+export function baselineOf(plan: Plan, control: Report | null): Record<string, string> {
+  if (feedsIn(control).length > 0) return { 'phases.baseline': '3s' }
   const perS = control?.warm_up ? totalPerS(control.warm_up.rates) : totalRatePerS(plan)
   // A warm run records nothing before its baseline, which has to show the pace of a worker.
   const hasWorker = plan.cluster.services.some(({ isWorker }) => isWorker)

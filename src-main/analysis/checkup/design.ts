@@ -7,12 +7,15 @@ import { blindSpotsField } from '@shared/run/blind-spots'
 import { withAccepted } from '@shared/run/studies/accepted'
 import type { Checkup } from '@shared/run/studies/checkup'
 import type { Agenda, Design, StudyHeader, StudyRuns } from '@shared/run/studies/study'
+import { descriptionFor } from '@shared/system/in-plan'
 import type { Remedy } from '@shared/system/sections/promises'
-import { promisesOf } from './base-plan'
+import { needsOf, promisesOf } from './base-plan'
+import { batteryOf } from './battery'
 import { blindSpotsIn } from './blind-spots'
 import { isSearch, resultOfSearch } from './call-by-call'
 import { expectedChecks } from './experiments/expectations'
-import type { Experiment } from './experiments/experiment'
+import { type Experiment, missingIn } from './experiments/experiment'
+import { withLimitsOfLogins } from './logins'
 import { type Wanted, wantedBy } from './order'
 import { type Pace, paceOf } from './pace'
 import { type Examined, isUsableRun, notTried, type Progress, progressOf } from './progress'
@@ -136,13 +139,21 @@ export class CheckupDesign implements Design<Checkup> {
     }
   }
 
+  /** Whether the description says that a request needs the service which an experiment takes away. */
+  private readonly mayFail = (request: string, id?: string): boolean => {
+    const { plan, systems } = this.examined
+    const missing = batteryOf(plan).flatMap((one) => (one.id === id && missingIn(one)) || [])
+    return needsOf(request, descriptionFor(plan, systems)).some((service) => missing.includes(service))
+  }
+
   private stateOf(soFar: StudyRuns): State {
     const { examined, remedies, writer, latest } = this
     const { runs } = soFar
     if (latest?.runs.length === runs.length && latest.runs.every((run, at) => run === runs[at])) return latest.state
-    const progress = progressOf({ examined, remedies, writer, soFar })
-    const wanted = wantedBy(progress, soFar)
-    const pace = paceOf(examined.plan, progress, soFar)
+    const judged = { ...soFar, runs: runs.map((run) => withLimitsOfLogins(run, this.mayFail)) }
+    const progress = progressOf({ examined, remedies, writer, soFar: judged })
+    const wanted = wantedBy(progress, judged)
+    const pace = paceOf(examined.plan, progress, judged)
     const state = { ...progress, wanted, pace, schedule: scheduleOf(wanted, pace, examined.subject.budgetMs) }
     this.latest = { runs: [...runs], state }
     return state

@@ -11,7 +11,8 @@ import type { StudyRun } from '@shared/run/studies/study'
 import { strayLimit } from './experiments/expectations'
 import { type CheckedMetric, checkOf, findingOf } from './experiments/metrics'
 import { duringFault, judgedFault } from './judged'
-import { stillFailing } from './weaknesses/evidence'
+import { isOnlySlow } from './slowness'
+import { namesOf, stillFailing } from './weaknesses/evidence'
 
 /** This many runs have to show a finding that chance can cause. */
 export const CONFIRMATIONS = 2
@@ -41,8 +42,8 @@ export const missedFor = (run: StudyRun, finding: FindingKind): ExpectationResul
 
 /** What has happened to one request explains nothing about another, and a few wrong answers explain no outage. */
 function isCause(cause: ExpectationResult, { metric, op }: ExpectationResult, { report }: StudyRun): boolean {
-  // While requests fail, a worker may have no jobs.
-  if (metric === 'workers.resumed') return cause.metric === 'recovery.from_heal'
+  // While requests fail, a worker may have no jobs, and a feed no events.
+  if (metric === 'workers.resumed' || metric === 'feeds.resumed') return cause.metric === 'recovery.from_heal'
   if (!CAUSES[metric as CheckedMetric]?.includes(findingOf(cause, report)) || (cause.op ?? op) !== op) return false
   if (cause.metric === 'recovery.from_heal') return op === undefined || !hasRecovered(op, report)
   const commonest = duringFault(report).find(({ name }) => name === op)?.error
@@ -69,7 +70,7 @@ const CAUSES: Partial<Record<CheckedMetric, FindingKind[]>> = {
 function answerOf(run: StudyRun, expectation: ExpectationResult): boolean | null {
   const { report } = run
   if (isProof(expectation) && expectation.held === false) return false
-  if (!isUsable(report)) return null
+  if (!isUsable(report) || isOnlySlow(expectation, report)) return null
   const isExcused = [isUnseenLink, isIdleGap, isOpenImplied, isHiccup].some((excuses) => excuses(expectation, report))
   const answer = isExcused ? true : countedAnswer(report, expectation)
   return answer === true && missedNodes(run).length > 0 ? null : answer
@@ -179,6 +180,8 @@ export function doubtOf(run: StudyRun): Text {
   const { sentence } = message.systems
   if (!report.valid) return message.results.outcome.asSentences(report.invalid.slice(0, 1))
   if (report.end !== 'COMPLETED' || report.warm_up?.end === 'bad') return reasonOf(report)
+  const slow = report.expectations.filter((one) => isOnlySlow(one, report))
+  if (slow.length > 0) return say.onlySlow(namesOf(slow), 1 - Math.min(...slow.map(({ observed }) => Number(observed))))
   const fault = judgedFault(report)
   if (fault?.not_shown !== undefined) return (fault.unexercised ? sentence : say.notShown)(fault.not_shown)
   if (fault?.good_before !== undefined) return say.badBefore(fault.good_before)

@@ -40,6 +40,8 @@ export function lifeCycleSentence(
         : say.slowStart(places, value, startMsOf(serviceOf(plan.cluster, places[0] ?? '')?.name ?? '', control))
     case 'workers.resumed':
       return say.stuck(places, value)
+    case 'feeds.resumed':
+      return say.feedStopped(places, value)
   }
 }
 

@@ -1,5 +1,5 @@
 /** Turns the runs of each experiment into its row, and the rows into the answer of the check-up. */
-import { message } from '@shared/languages/message'
+import { isAbout, message } from '@shared/languages/message'
 import type { Text } from '@shared/languages/text'
 import { blindSpotsField } from '@shared/run/blind-spots'
 import { isFailing } from '@shared/run/studies/accepted'
@@ -168,7 +168,8 @@ export function conclusionOf(
   const hasFailed = rows.some((row) => isFailing(row, terms))
   if (isControlBroken) {
     const summary = control.state === 'found' ? say.summary.failsAlone : say.summary.broken
-    return { answer: hasFailed ? 'failed' : 'open', summary: summary(control.sentence) }
+    const isOnlySlow = isAbout(control.sentence, 'checkups.rows.onlySlow')
+    return { answer: hasFailed ? 'failed' : 'open', summary: isOnlySlow ? control.sentence : summary(control.sentence) }
   }
   if (faults.length === 0 && cutShort) return { answer: 'open', summary: cutShort }
   if (faults.length === 0)

@@ -5,7 +5,7 @@ import { has } from '@shared/plan/capabilities'
 import { realEndSentences } from '@shared/result/words/real-ends'
 import { waitClause } from '@shared/result/words/waits'
 import { isAboutTwice } from '@shared/run/figures/declared-checks'
-import { endsOf } from '@shared/run/figures/impact'
+import { endsOf, keptWorking } from '@shared/run/figures/impact'
 import { isWrongAnswer } from '@shared/run/figures/wrong-answer'
 import type { ExpectationResult, Report } from '@shared/run/report'
 import type { FindingKind } from '@shared/run/studies/checkup'
@@ -93,6 +93,7 @@ function sentenceOf(alike: ExpectationResult[], report: Report, basis: Context):
     case 'startup.errors':
     case 'startup.time':
     case 'workers.resumed':
+    case 'feeds.resumed':
       return lifeCycleSentence(alike[0]!, report, basis)
     case 'calls': {
       const usual = new Map(usualCalls(basis))
@@ -238,7 +239,7 @@ function beyondFaultMs(report: Report, ms: number): number | null {
 const HEALING_MS = 500
 
 const unaffected = (report: Report): string[] =>
-  duringFault(report).flatMap(({ name, availability }) => (availability === 1 ? name : []))
+  duringFault(report).flatMap((one) => (keptWorking(one) ? one.name : []))
 
 /** Returns the requests with bad answers, and the ratio of those. */
 const affected = (report: Report): [string, number][] =>

@@ -35,7 +35,7 @@ export function aftermathOf(
   const aftermath = times.map((time, index): Aftermath => ({
     ...periodOf(time),
     fault: time.fault,
-    requests: names.map((name) => impactOn(name, requestsIn(run.requests, time, [name]), good)),
+    requests: names.map((name) => impactOn(name, requestsIn(run.requests, time), good)),
     links: results.map(({ link, periods: own }) => {
       const { fault: _fault, from_ms: _from, to_ms: _to, ...figures } = own[baseline.length + index]!
       return { link, ...figures }

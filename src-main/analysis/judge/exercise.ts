@@ -4,7 +4,7 @@
  * A request has met a fault if traffic has met it (`engine/faults/exercise.ts` records that), and if this traffic comes
  * from requests. Health checks don't, and neither does the work of a worker, unless requests show its fault, or a
  * check has read the work of that worker. A fault is also exercised if it has harmed a process, or if a process has
- * started while a link was broken that it uses for its start.
+ * started while a link was broken that it uses for its start. A feed counts like the calls of its subscriber.
  */
 import { message } from '@shared/languages/message'
 import type { Text } from '@shared/languages/text'
@@ -140,7 +140,7 @@ function whyNoRequest(name: string, { plan, run, links }: Records): Text {
 
 /** Whether a request may have caused a call during a fault, or one that was still open when it began. */
 function mayHaveCalls(link: SeenLink, { fromMs, toMs }: Interval): boolean {
-  if (!link.isHttp || unseenIn(link, [{ fromMs, toMs }]) !== undefined) return true
+  if (!link.isHttp || isStream(link) || unseenIn(link, [{ fromMs, toMs }]) !== undefined) return true
   const wasOpen = link.unusual.some(({ atMs, tookMs }) => atMs < fromMs && atMs + tookMs >= fromMs)
   return wasOpen || countIn(link.callsMs, { fromMs: fromMs - LONG_MS, toMs }) > 0
 }
@@ -154,7 +154,9 @@ function reachOf(plan: Plan, run: TimedRun, seen: readonly SeenLink[], checks: r
   const entries = workload.requests.flatMap(({ name, to }) => (to !== null && sent.includes(name) ? to : []))
   const load = { fromMs: 0, toMs: run.horizonMs }
   const mixed = dueMs.filter(([name]) => !workload.requests.find((one) => one.name === name)?.isSetup)
-  const used = seen.filter((link) => isUsedIn(link, load) && (link.isHttp || !isHeartbeat(link, mixed, load)))
+  const used = seen.filter(
+    (link) => isUsedIn(link, load) && (link.isHttp || link.isFeed || !isHeartbeat(link, mixed, load)),
+  )
   const workers = checks.flatMap((result) => workersShownBy(result, plan, used))
   return reachFrom([...entries, ...workers], used)
 }
@@ -186,14 +188,17 @@ export function reachFrom(first: readonly string[], used: readonly SeenLink[]): 
   return { services, links }
 }
 
-/** On an HTTP link, data alone may be health checks. It counts only while an upload from an earlier time is open. */
+/** Whether a link carries data beside its calls: a feed, or a protocol that a connection has changed to, such as WebSocket. */
+const isStream = ({ isFeed, unread }: SeenLink): boolean => isFeed || unread !== null
+
+/** On an HTTP link, data alone may be health checks. It counts only on a stream, or while an earlier upload is open. */
 function isUsedIn(link: SeenLink, interval: Interval): boolean {
-  if (link.isHttp && countIn(link.callsMs, interval) > 0) return true
+  if (link.isFeed || (link.isHttp && countIn(link.callsMs, interval) > 0)) return true
   const { fromMs } = interval
   const hasUpload = link.unusual.some(
     ({ atMs, tookMs, isChanging }) => isChanging && atMs < fromMs && atMs + tookMs > fromMs,
   )
-  return (!link.isHttp || hasUpload) && sendingMs(link, interval).length > 0
+  return (!link.isHttp || isStream(link) || hasUpload) && sendingMs(link, interval).length > 0
 }
 
 /** Returns the times of the readings that show data from the caller. */

@@ -21,7 +21,17 @@ import { countElections, hasLeaders } from './leadership'
 import { perRequest } from './links/links'
 import { abandonedCalls, earlyRetries } from './links/needless'
 import { countIn, type SeenLink, unseenIn } from './links/seen'
-import { type Good, isFailed, isOk, latency, percentileOf, type Request, requestsIn, responsesMs } from './requests'
+import {
+  type Good,
+  isFailed,
+  isOk,
+  isSent,
+  latency,
+  percentileOf,
+  type Request,
+  requestsIn,
+  responsesMs,
+} from './requests'
 import { measureLifeCycle } from './services/life-cycle'
 import type { TimedRun } from './timed-run'
 
@@ -41,8 +51,7 @@ export interface Findings {
 
 export function judgeExpectations(expectations: readonly Expectation[], findings: Findings): ExpectationResult[] {
   return expectations.map((expectation) => {
-    const observation = observe(expectation, findings)
-    const held = isHeld(observation, expectation)
+    const { observation, held, unsent } = judged(expectation, findings)
     const { metric, slo, check = null, fault, during, phase, op, group, link } = expectation
     return withoutNegativeTime({
       metric,
@@ -53,8 +62,40 @@ export function judgeExpectations(expectations: readonly Expectation[], findings
       observed: observation.value,
       ...(held === true && isAboutUnexercised(expectation, findings) ? { held: null, unexercised: true } : { held }),
       ...observation.coverage,
+      ...(unsent && { with_unsent: unsent }),
     })
   })
+}
+
+interface Judged {
+  observation: Observation
+  held: boolean | null
+  unsent?: ExpectationResult['with_unsent']
+}
+
+/** The time in which requests were not sent would count against them in these metrics, so they count as good. */
+const BY_TIME: readonly Metric[] = ['unavailability.longest', 'availability.uptime', 'goodput']
+
+/**
+ * A request that a failed login has kept from being sent says nothing about its route. So it can't miss a limit by `op`.
+ * But such a limit is met only if it also is with these requests as failures.
+ */
+function judged(expectation: Expectation, findings: Findings): Judged {
+  const verdictOf = (observation: Observation): Judged => ({ observation, held: isHeld(observation, expectation) })
+  const ofUsers = expectation.op === null ? [] : (scopeOf(expectation, findings, true)?.requests ?? [])
+  const unsent = ofUsers.filter((request) => !isSent(request) && request.op !== expectation.op)
+  if (unsent.length === 0) return verdictOf(observe(expectation, findings))
+  const excused = new Set(unsent)
+  const lenient = { ...findings, good: (request: Request) => excused.has(request) || findings.good(request) }
+  const isByTime = BY_TIME.includes(expectation.metric) && unsent.length < ofUsers.length
+  const own = verdictOf(isByTime ? observe(expectation, lenient, true) : observe(expectation, findings))
+  const worst = verdictOf(observe(expectation, findings, true))
+  const isKnown = own.held === false || (own.held === true && worst.held === true)
+  const held = worst.held === true && isAboutUnexercised(expectation, findings) ? null : worst.held
+  return {
+    ...(isKnown ? own : verdictOf(NO_VALUE)),
+    unsent: { requests: unsent.length, login: unsent[0]!.op, observed: worst.observation.value, held },
+  }
 }
 
 /** The kind of findings that each metric counts; null = all. */
@@ -110,7 +151,7 @@ interface Observation {
 
 const NO_VALUE: Observation = { value: null, atLeast: null }
 
-function observe(expectation: Expectation, findings: Findings): Observation {
+function observe(expectation: Expectation, findings: Findings, withUnsent = false): Observation {
   const { metric } = expectation
   if (isAboutFindings(metric)) return NO_VALUE
   if (isOfLifeCycle(metric)) return ofLifeCycle(metric, expectation, findings)
@@ -172,7 +213,7 @@ function observe(expectation: Expectation, findings: Findings): Observation {
   const hasWeakerFault =
     expectation.fault !== null && findingsOf(expectation.fault, findings).some(({ result }) => result.size?.isWeaker)
   if (hasWeakerFault) return NO_VALUE
-  const scope = scopeOf(expectation, findings)
+  const scope = scopeOf(expectation, findings, withUnsent)
   return scope === null && !needsNoScope ? NO_VALUE : measure[metric](scope ?? { intervals: [], requests: [] })
 }
 
@@ -227,9 +268,14 @@ interface Scope {
 /**
  * Returns the times of a plan entry's faults, or one phase, or the measured time.
  *
+ * @param withUnsent whether `op` also covers the requests that were due under this name, but were never sent
  * @returns null when nothing was measured there
  */
-function scopeOf({ metric, phase, fault, during, op, group }: Expectation, findings: Findings): Scope | null {
+function scopeOf(
+  { metric, phase, fault, during, op, group }: Expectation,
+  findings: Findings,
+  withUnsent: boolean,
+): Scope | null {
   const { measured, phases, requests: all } = findings.run
   const whole = phase === null ? measured : phases[phase]
   const intervals = (fault === null ? [whole] : timesOf(fault, during, findings)).filter(
@@ -242,7 +288,7 @@ function scopeOf({ metric, phase, fault, during, op, group }: Expectation, findi
     .flatMap((interval) =>
       isByStart ? requestsIn(all, interval) : requestsCountedIn(all, interval, findings.good, findings.hits),
     )
-    .filter((request) => names === null || names.includes(request.op))
+    .filter((request) => names === null || names.includes(request.op) || (withUnsent && names.includes(request.dueAs!)))
   return { intervals, requests: group === null ? requests : requestsOf(group, requests, findings.plan) }
 }
 
@@ -267,7 +313,7 @@ function perRequestOn(
   count: (link: SeenLink, interval: Interval) => number,
 ): Observation {
   if (link === undefined) return NO_VALUE
-  const value = perRequest(sum(intervals.map((interval) => count(link, interval))), requests.length)
+  const value = perRequest(sum(intervals.map((interval) => count(link, interval))), requests.filter(isSent).length)
   if (value === null || unseenIn(link, intervals) === undefined) return exactly(value)
   return { value: null, atLeast: value, coverage: { at_least: value } }
 }

@@ -22,9 +22,11 @@ export function namesSent(plan: Plan, { requests, measured }: TimedRun): string[
 
 export function judgeRequests(plan: Plan, run: TimedRun, good: Good): RequestResult[] {
   const { requests, measured } = run
+  const all = requestsIn(requests, measured)
   return namesSent(plan, run).map((name) => {
-    const own = requestsIn(requests, measured, [name])
-    return { name, ...serviceOf(own, good, measured, plan), errors: errorsOf(own, good).slice(0, ERRORS_MAX) }
+    const own = all.filter(({ op }) => op === name)
+    const errors = errorsOf(own, good).slice(0, ERRORS_MAX)
+    return { name, ...serviceOf(own, good, measured, plan), errors, ...unsentOf(name, all) }
   })
 }
 
@@ -58,7 +60,7 @@ export function judgeImpact(
 ): ImpactRow[] {
   const names = namesSent(plan, run)
   return periods.map((period) => {
-    const byName = Map.groupBy(requestsCountedIn(run.requests, period, good, hits), ({ op }) => op)
+    const counted = requestsCountedIn(run.requests, period, good, hits)
     const others = periods
       .filter((other) => other !== period && lengthMs(overlap(other, period)) > OVERLAP_SHARE_MIN * lengthMs(period))
       .flatMap(({ fault }) => fault ?? [])
@@ -67,13 +69,15 @@ export function judgeImpact(
       ...(others.length > 0 && { with: others }),
       requests: names.map((name) => {
         const ends = realEndsOf(run.events, period.fault, name)
-        return { ...impactOn(name, byName.get(name) ?? [], good), ...(ends.length > 0 && { real_ends: ends }) }
+        return { ...impactOn(name, counted, good), ...(ends.length > 0 && { real_ends: ends }) }
       }),
     }
   })
 }
 
-export function impactOn(name: string, requests: readonly Request[], good: Good): RequestImpact {
+/** @param all the requests of a period, of any name */
+export function impactOn(name: string, all: readonly Request[], good: Good): RequestImpact {
+  const requests = all.filter(({ op }) => op === name)
   const [total, goodCount] = [requests.length, requests.filter(good).length]
   const times = responsesMs(requests)
   const [error] = errorsOf(requests, good)
@@ -84,7 +88,13 @@ export function impactOn(name: string, requests: readonly Request[], good: Good)
     availability: total === 0 ? null : goodCount / total,
     response_ms: { p50: percentileOf(times, 'p50'), p99: percentileOf(times, 'p99'), max: percentileOf(times, 'max') },
     ...(error && { error }),
+    ...unsentOf(name, all),
   }
+}
+
+function unsentOf(name: string, all: readonly Request[]): Pick<RequestImpact, 'unsent'> {
+  const unsent = all.filter(({ dueAs }) => dueAs === name).length
+  return unsent === 0 ? {} : { unsent }
 }
 
 /** Returns why requests were bad, with the commonest reason first. */

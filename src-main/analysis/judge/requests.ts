@@ -3,7 +3,7 @@ import type { Plan, Slo } from '@shared/plan/plan'
 import { LATE } from '@shared/run/figures/impact'
 import { latencyOf, type LatencyMs, P99_REQUESTS_MIN } from '@shared/run/figures/latency'
 import { type Percentile, percentiles, type ResponseMs, type Times } from '@shared/run/figures/response'
-import type { OperationRecord } from '@shared/run/records/operation'
+import { type OperationRecord, unsentError } from '@shared/run/records/operation'
 import { ascending, finite, quantile } from '@shared/stats/quantiles'
 import type { Interval } from './intervals'
 
@@ -12,6 +12,11 @@ export interface Request extends Pick<
   OperationRecord,
   'client' | 'op' | 'outcome' | 'checked' | 'node' | 'attempts' | 'degraded' | 'status' | 'error'
 > {
+  /**
+   * Only if it was never sent, because a login had failed: the name under which it was due. Its user has met the login,
+   * so `op` is that of the login.
+   */
+  dueAs?: string | undefined
   isRead: boolean
   /** intended start */
   dueMs: number
@@ -40,6 +45,7 @@ export function requestReader(
 ): (operation: OperationRecord) => Request {
   const latencyMs = latencyOf(plan)
   const reads = new Set(plan.workload.requests.flatMap(({ name, isRead }) => (isRead ? [name] : [])))
+  const logins = plan.workload.requests.flatMap(({ name, isSetup }) => (isSetup ? name : []))
   const kinds = new Map<string, Kind>()
   let block = new Float64Array(0)
   let at = 0
@@ -50,7 +56,11 @@ export function requestReader(
     const name = `${client} ${op} ${outcome} ${checked} ${node} ${attempts} ${isTimed} ${status} ${error}`
     let kind = degraded === undefined ? kinds.get(name) : undefined
     if (kind === undefined) {
-      kind = { client, op, outcome, checked, node, attempts, degraded, status, error, isTimed, isRead: reads.has(op) }
+      // A history file doesn't have the number of attempts.
+      const mayBeUnsent = status === undefined && (attempts === 0 || isImported)
+      const login = mayBeUnsent ? logins.find((one) => error?.startsWith(unsentError(one, ''))) : undefined
+      const names = { op: login ?? op, dueAs: login && op, isRead: reads.has(login ?? op) }
+      kind = { client, ...names, outcome, checked, node, attempts, degraded, status, error, isTimed }
       if (degraded === undefined) kinds.set(name, kind)
     }
     if (at === block.length) [block, at] = [new Float64Array(BLOCK_REQUESTS * TIMES), 0]
@@ -83,6 +93,9 @@ class RecordedRequest implements Request {
   }
   get op() {
     return this.kind.op
+  }
+  get dueAs() {
+    return this.kind.dueAs
   }
   get outcome() {
     return this.kind.outcome
@@ -169,6 +182,7 @@ function percentilesOf(sorted: Float64Array): Times {
 export const errorOf = ({ outcome, error, status }: Request): string =>
   outcome === 'ok' ? LATE : String(error ?? status ?? outcome)
 
+export const isSent = ({ dueAs }: Pick<Request, 'dueAs'>): boolean => dueAs === undefined
 export const isOk = ({ outcome }: Pick<Request, 'outcome'>): boolean => outcome === 'ok'
 export const isFailed = (request: Pick<Request, 'outcome'>): boolean => !isOk(request)
 

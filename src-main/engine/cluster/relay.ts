@@ -48,7 +48,7 @@ export class Relay {
   private readonly routes = new Map<string, { address: TapAddress; route: TapRoute; tap: Tap }>()
   private readonly effects = new Map<string, string>()
   private readonly counts = new Map<string, RouteCounts>()
-  private readonly uses = new Map<string, number[]>()
+  private readonly uses = { caller: new Map<string, number[]>(), either: new Map<string, number[]>() }
   private readonly listeners = new Set<(report: TapReport) => void>()
 
   constructor(
@@ -95,9 +95,9 @@ export class Relay {
     return this.counts.get(proxy) ?? NO_COUNTS
   }
 
-  /** Returns the times of the last reports that showed traffic from the caller, oldest first. */
-  usesOf(proxy: string): readonly number[] {
-    return this.uses.get(proxy) ?? []
+  /** Returns the times of the last reports that showed traffic from this side, oldest first. */
+  usesOf(proxy: string, sender: 'caller' | 'either'): readonly number[] {
+    return this.uses[sender].get(proxy) ?? []
   }
 
   /** Returns the counts of the routes on which a fault has made connections dead, with their names. */
@@ -154,7 +154,7 @@ export class Relay {
   /** Lets the taps record again after `finish`. */
   resume(): Promise<void> {
     this.closedPorts.forget()
-    this.uses.clear()
+    for (const uses of Object.values(this.uses)) uses.clear()
     return this.tellAll({ type: 'resume', originNs: this.cluster.clock.originNs })
   }
 
@@ -212,7 +212,11 @@ export class Relay {
   private read(report: TapReport): void {
     const { atNs, calls, traffic, counts } = report
     for (const [proxy, now] of Object.entries(counts)) {
-      if (now.used > this.countsOf(proxy).used) this.uses.set(proxy, [...this.usesOf(proxy), atNs].slice(-USES_KEPT))
+      const { used, served } = this.countsOf(proxy)
+      const note = (sender: 'caller' | 'either') =>
+        this.uses[sender].set(proxy, [...this.usesOf(proxy, sender), atNs].slice(-USES_KEPT))
+      if (now.used > used) note('caller')
+      if (now.used > used || now.served > served) note('either')
       for (const reason of closingReasons) {
         const connections = (now.closedFor[reason] ?? 0) - (this.countsOf(proxy).closedFor[reason] ?? 0)
         const link = this.routes.get(proxy)?.address.link ?? proxy

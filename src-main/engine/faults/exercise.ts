@@ -45,12 +45,13 @@ export function exerciseOfNodes(
   const isHit = (node: string): boolean => nodes.includes(node) || (isMember(node) && nodes.some(isMember))
   const routes = mesh.addresses
     .flatMap(({ from, nodes: behind }) => behind.filter(isHit).map((node) => linkName(from, node)))
-    .map((proxy) => ({ proxy, used: relay.countsOf(proxy).used, usesNs: relay.usesOf(proxy) }))
+    .map((proxy) => ({ proxy, used: relay.countsOf(proxy).used, usesNs: usesOf(relay, proxy, true) }))
   if (routes.length === 0) return null
   return {
     whyNot(untilNs) {
       const wasMet = routes.some(
-        ({ proxy, used, usesNs }) => relay.countsOf(proxy).used > used || isRegular(usesNs, fromNs, untilNs),
+        ({ proxy, used, usesNs }) =>
+          relay.countsOf(proxy).used > used || usesNs.some((own) => isRegular(own, fromNs, untilNs)),
       )
       return wasMet ? null : message.exercise.noCallTo(nodes)
     },
@@ -59,7 +60,7 @@ export function exerciseOfNodes(
 
 export class LinkExercise implements Exercise {
   private readonly before: RouteCounts[]
-  private readonly usesBefore: (readonly number[])[]
+  private readonly usesBefore: (readonly number[])[][]
 
   constructor(
     private readonly relay: Pick<Relay, 'countsOf' | 'usesOf' | 'deadOf'>,
@@ -68,7 +69,7 @@ export class LinkExercise implements Exercise {
     private readonly fromNs: number,
   ) {
     this.before = ways.map(({ route }) => relay.countsOf(route.proxy))
-    this.usesBefore = ways.map(({ route }) => relay.usesOf(route.proxy))
+    this.usesBefore = ways.map(({ route }) => usesOf(relay, route.proxy, spec.values['mode'] === 'refuse'))
   }
 
   whyNot(untilNs: number): Message | null {
@@ -80,7 +81,8 @@ export class LinkExercise implements Exercise {
     const wasMet = this.hasGrown(({ stream }) => (stream === 'both' ? ['up', 'down'] : [stream]))
     // The kernel doesn't tell of connections that it refuses or ignores. The use until then has to stand for them.
     const wasInUse = this.ways.some(
-      (way, at) => closesAddress(way, this.ways) && isRegular(this.usesBefore[at]!, this.fromNs, untilNs),
+      (way, at) =>
+        closesAddress(way, this.ways) && this.usesBefore[at]!.some((own) => isRegular(own, this.fromNs, untilNs)),
     )
     return wasMet || wasInUse ? null : say.noData(names)
   }
@@ -109,6 +111,16 @@ export class LinkExercise implements Exercise {
     )
   }
 }
+
+/**
+ * Returns the series of times that can show the regular use of a route.
+ *
+ * @param stopsFeeds the fault also keeps the service from sending. A drop of the caller's data alone leaves a feed flowing
+ */
+const usesOf = (relay: Pick<Relay, 'usesOf'>, proxy: string, stopsFeeds: boolean): (readonly number[])[] => [
+  relay.usesOf(proxy, 'caller'),
+  ...(stopsFeeds ? [relay.usesOf(proxy, 'either')] : []),
+]
 
 /** Whether a link was used until the fault began, and so often that the caller must have tried it during the fault. */
 function isRegular(usesNs: readonly number[], fromNs: number, untilNs: number): boolean {

@@ -9,7 +9,7 @@ import { isErrorAnswer } from '@shared/run/records/call-outcomes'
 import type { LinkCall, LinkTraffic } from '@shared/run/records/calls'
 import { median } from '@shared/stats/quantiles'
 import { isOk, type Request } from '../../analysis/judge/requests'
-import { WorkerLinks } from '../../analysis/judge/services/workers'
+import { RegularLinks } from '../../analysis/judge/services/resumption'
 
 interface Bin {
   fromMs: number
@@ -21,7 +21,8 @@ interface Bin {
 
 export class ServiceWindow {
   /** with times in ms since the run's origin */
-  readonly workers: WorkerLinks
+  readonly workers: RegularLinks
+  readonly feeds: RegularLinks
   private readonly named: readonly WorkloadRequest[]
   private readonly links: readonly string[]
   /** links on which an HTTP call was seen. Others may carry TLS or another protocol */
@@ -33,7 +34,8 @@ export class ServiceWindow {
   constructor(plan: Plan) {
     this.named = has(plan, 'named-requests') ? requestsSent(plan) : []
     this.links = linkNames(plan.cluster)
-    this.workers = new WorkerLinks(plan)
+    this.workers = new RegularLinks(plan, 'workers.resumed')
+    this.feeds = new RegularLinks(plan, 'feeds.resumed')
   }
 
   addRequest(request: Request, isGood: boolean): void {
@@ -45,7 +47,8 @@ export class ServiceWindow {
   /** Leaves out what happened before the load began. */
   addLinks(calls: readonly LinkCall[], traffic: readonly LinkTraffic[]): void {
     for (const { link, request } of calls) if (request !== undefined) this.readable.add(link)
-    for (const reading of traffic) this.workers.add(reading, reading.atNs / 1e6)
+    for (const reading of traffic)
+      for (const links of [this.workers, this.feeds]) links.add(reading, reading.atNs / 1e6)
     if (this.bins.length === 0) return
     for (const call of calls) if (call.ending !== 'open') this.current.calls.push(call)
     this.current.traffic.push(...traffic)

@@ -2,7 +2,7 @@
  * Decides when a phase `recovery: until recovered` ends. Three things have to be true together:
  *
  *   settled   all faults are over, and every node runs, has caught up and follows the same leader. If the plan asks
- *             when workers resume, they have
+ *             when workers or feeds resume, they have
  *   calm      it has stayed so for `calmMsOf`, with the same processes and the same leader
  *   steady    the requests prove a recovery (`SteadyService`), and no alert or guard is about to act
  *
@@ -37,7 +37,7 @@ export interface SystemState {
   lastFaultMs: number | null
   /** the nodes that should run */
   nodes: readonly NodeState[]
-  /** the links that workers have not resumed using; absent = none */
+  /** the links of workers and feeds that are not in use again; absent = none */
   idleLinks?: readonly string[]
   isAlerting: boolean
   /** the condition of a guard holds, though not for long enough yet */
@@ -170,7 +170,9 @@ function endPhase(atMs: number, steadyMs: number, { journal, source }: WatchedRu
 function idleLinksOf({ faults, load, loadStartNs }: LiveSource): string[] {
   const firstMs = loadStartNs! / 1e6 + Math.min(...faults.map(({ fromMs }) => fromMs))
   const endMs = Math.max(...faults.map(({ active }) => (active.goneNs ?? 0) / 1e6))
-  return load.services.workers.resumed(firstMs, endMs).flatMap(({ link, atMs }) => (atMs === null ? link : []))
+  return [load.services.workers, load.services.feeds]
+    .flatMap((links) => links.resumed(firstMs, endMs))
+    .flatMap(({ link, atMs }) => (atMs === null ? link : []))
 }
 
 function stateOf({ cluster, source, conditions }: WatchedRun): SystemState {

@@ -5,7 +5,7 @@
  * that keeps the value is sent and recorded instead. So the rate stays, and no record blames the service for a value
  * that the client lacked. A login is sent only once: the other requests wait for it, and fail if it does.
  */
-import type { OperationRecord } from '@shared/run/records/operation'
+import { type OperationRecord, unsentError } from '@shared/run/records/operation'
 import type { ServiceApi } from '../api'
 import type { AnyRequest, Settled } from '../outcome'
 import type { RequestKinds, ScheduledRequest } from '../schedule'
@@ -111,7 +111,7 @@ export class NamedLoad implements Workload<NamedCall> {
         cells.get(name)!.isGone = true
         this.gateOf(name, prepared)?.refuse()
       }
-    call.gate?.end(outcome === 'ok' ? null : `${call.op} failed: ${error ?? outcome}`)
+    call.gate?.end(outcome === 'ok' ? null : unsentError(call.op, error ?? outcome))
     if (kept === undefined || kept.size === 0) return 'kept'
     for (const [name, value] of values)
       if (!cells.has(name) && !this.requests.isOwnValue(name)) cells.set(name, { value, users: 0, isGone: false })

@@ -15,6 +15,8 @@ export const blindSpots = {
     `${listed(requests)} requests were confirmed while calls from ${caller} to ${called} failed or got no answer, and no check shows that their effects exist.`,
   unchecked: (requests: readonly string[], service: string) =>
     `No check shows that the effects of confirmed ${listed(requests)} requests still existed after ${service} had been down.`,
+  unsent: (requests: readonly string[], login: string) =>
+    `While ${login} failed, ${listed(requests)} requests could not be sent. They count as failures of ${login}, and say nothing about their own routes.`,
   unreadKeys: (keys: number, example: string) =>
     `No answer shows the value of ${plural(keys, 'written key')}, such as ${example}, so a lost write there would go unnoticed.`,
   changed: (request: string, how: string) =>
@@ -36,6 +38,8 @@ export const blindSpots = {
     'undelivered-writes': declareChecks,
     'unchecked-writes': declareChecks,
     'unseen-effects': 'If this data matters, declare a check of it, and run a check-up.',
+    'unsent-requests':
+      'Find out why the login failed. A 401 logs users out, so answer 503 if a token can’t be checked.',
     'unread-links': 'Break these links as a whole, in a check-up or a plan, and declare checks of the data.',
     'inconclusive-search': 'Run `faultline calls` on this system. It says in detail what it can’t judge.',
     other: 'Read what was not judged before you rely on this result.',

@@ -139,6 +139,8 @@ export const checkups = {
   rows: {
     afterControl: 'The run without a fault did not pass.',
     unusedLinks: (links: string[]) => `No request used ${listed(links)} in the run without a fault.`,
+    onlySlow: (names: string[], ratio: number) =>
+      `Nothing could be measured: up to ${roughShare(ratio)} of the ${requestsOf(names)} took too long without a fault. Either this computer is too busy, or the system is too slow for its time limit. Close other programs, lower the load with --set "load[0].rate=10/s", or raise “promises.within”.`,
     noLinks: 'No request goes to this service, and it has no link to another one.',
     impossible: (why: string) => `Not possible on this system: ${why}.`,
     notShown: (why: string) => `The fault had no confirmed effect: ${why}`,

@@ -7,6 +7,7 @@ const TIMES = ['twice', 'three times', 'four times', 'five times']
 export const impact = {
   title: 'Faults and requests',
   noFault: 'baseline',
+  unsent: (requests: string) => `${requests} not sent`,
   notConfirmed: '(no confirmed effect)',
   together: (faults: readonly string[]) => `(with ${listed(faults)})`,
   failedWith: (request: string, error: string) => `${request} failed with “${error}”`,
@@ -44,6 +45,7 @@ export const impact = {
   links: {
     title: 'Calls between services',
     perRequest: 'Calls for each request of a user',
+    fed: (bytes: string) => `feed: ${bytes} in all`,
     calls: (n: string) => `${n} ${n === '1' ? 'call' : 'calls'}`,
     statements: (n: string) => `${n} ${n === '1' ? 'statement' : 'statements'}`,
     connections: (n: string) => `${n} ${n === '1' ? 'connection' : 'connections'}`,

@@ -12,6 +12,7 @@ export const lifeCycle = {
     startErrors: 'requests that failed with a 5xx answer of a restarted service, in its first 3 s after it was ready',
     startTime: 'time from the start of a restarted process until it is ready',
     resumed: 'time from the end of a fault until the workers use their links as regularly as before',
+    feedsResumed: 'time from the end of a fault until data arrives again on each link that had a feed before it',
   },
 
   waitsForWorkers: (links: string[]) => `waiting for traffic on ${listed(links)}`,
@@ -47,6 +48,8 @@ export const lifeCycle = {
       `${listed(nodes)} took ${duration(ms)} to be ready, instead of ${duration(usualMs)}.`,
     neverReady: (nodes: string[], ms: number) =>
       `${duration(ms)} after the start, ${listed(nodes)} still didn’t count as ready.`,
+    feedStopped: (links: string[], ms: number) =>
+      `The feed on ${listed(links)} sent data before the fault, but had not resumed ${duration(ms)} after it.`,
     stuck: (links: string[], ms: number) =>
       `The worker used ${listed(links)} regularly before the fault, but not in the ${duration(ms)} after it.`,
   },

@@ -121,6 +121,7 @@ export const opening = {
       'shutdown.killed': 'number of processes that had to be killed',
       'startup.errors': 'number of errors just after a start',
       'startup.time': 'time to start',
+      'feeds.resumed': 'time until the feeds resumed',
       'workers.resumed': 'time until the workers resumed',
       lost_writes: 'number of lost writes',
       linearizable: 'consistency of the data',

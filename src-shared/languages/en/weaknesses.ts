@@ -47,6 +47,7 @@ export const weaknesses = {
     noStart: (service: string, called: string) => `${service} doesn’t start without ${called}`,
     neverConnects: (service: string, called: string) =>
       `${service} doesn’t connect to ${called} if it has started without it`,
+    lostFeed: (caller: string, called: string) => `${caller} no longer gets the feed of ${called} after a fault`,
     stuckWorker: (service: string, experiment: string) =>
       `${service} stops working on its jobs (${inside(experiment)})`,
     lostJobs: (service: string) => `Jobs are lost when ${service} stops`,
@@ -138,6 +139,8 @@ export const weaknesses = {
   advice: {
     'no-start': 'Start without the dependency, connect in the background, and retry with a backoff.',
     'never-connects': 'Retry a connection that has failed at the start, instead of going on without it.',
+    'lost-feed':
+      'Subscribe again when the connection closes, and when nothing has arrived for longer than a heartbeat.',
     'stuck-worker':
       'Reconnect and subscribe again after an error, and give blocking reads a timeout or a heartbeat. Let the loop survive a job that fails.',
     'lost-jobs': 'Acknowledge a job only when it is done, and let the broker deliver it again after a timeout.',
@@ -207,6 +210,10 @@ export const weaknesses = {
     moreExperiments: (ids: string[]) => `${few(ids)}: No result either; the table of experiments says why.`,
     unread: (links: string[]) =>
       `Single calls on ${listed(links)} could not be read, because of TLS or an unknown protocol. Retries and wasted calls there went unnoticed.`,
+    onlyInFaults: (links: string[], ids: string[]) =>
+      `${listed(links)} carried traffic only during faults (${few(ids)}), so the usual faults were not tried there.`,
+    feeds: (links: string[]) =>
+      `${listed(links)} ${links.length === 1 ? 'carries a feed' : 'carry feeds'}. Whether users get outdated data while a feed is broken, or miss events afterwards, shows only if a request or a check tests that.`,
     unsent: (names: string[]) => `No ${listed(names, 'or')} request was sent.`,
     setup: (names: string[]) =>
       `${listed(names)} only prepared other requests, and got no load of ${names.length === 1 ? 'its' : 'their'} own.`,

@@ -14,6 +14,8 @@ export const blindSpots: typeof en.blindSpots = {
     `${caller} 对 ${called} 的调用失败或没有得到应答时，${listed(requests)} 请求仍被确认，而没有检查能说明它们的效果存在。`,
   unchecked: (requests, service) =>
     `没有检查能说明已确认的 ${listed(requests)} 请求的效果在 ${service} 停机之后仍然存在。`,
+  unsent: (requests, login) =>
+    `${login} 失败期间，${listed(requests)} 请求无法发出。它们计为 ${login} 的失败，不能说明各自路由的情况。`,
   unreadKeys: (keys, example) =>
     `有 ${keys} 个被写入的键（例如 ${example}）的值没有出现在任何应答中，因此无法发现那里的写入丢失。`,
   changed: (request, how) =>
@@ -34,6 +36,7 @@ export const blindSpots: typeof en.blindSpots = {
     'undelivered-writes': declareChecks,
     'unchecked-writes': declareChecks,
     'unseen-effects': '如果这些数据很重要，请为它声明检查，然后运行体检。',
+    'unsent-requests': '请查明登录失败的原因。401 会让用户退出登录，所以无法校验令牌时应返回 503。',
     'unread-links': '请在体检或计划中对这些链路整体注入故障，并声明对数据的检查。',
     'inconclusive-search': '请对这个系统运行 `faultline calls`，它会详细说明哪些无法判定。',
     other: '依赖这个结果之前，请先阅读未能判定的内容。',

@@ -117,6 +117,8 @@ export const checkups: typeof en.checkups = {
   rows: {
     afterControl: '无故障的运行没有通过。',
     unusedLinks: (links) => `在无故障的运行中，没有请求用到 ${listed(links)}。`,
+    onlySlow: (names, ratio) =>
+      `无法测量：没有故障时，也有多达 ${roughShare(ratio)} 的${names.length === 0 ? '' : ` ${listed(names)} `}请求耗时过长。可能是这台电脑太忙，也可能是系统达不到它的时限。请关闭其他程序，用 --set "load[0].rate=10/s" 降低负载，或调高“promises.within”。`,
     noLinks: '没有请求发往这个服务，它与其他服务之间也没有链路。',
     impossible: (why) => `无法在这个系统上进行：${why}。`,
     notShown: (why) => `未能确认故障生效：${why}`,

@@ -7,6 +7,7 @@ const joined = (names: readonly string[]): string => names.join('、')
 export const impact: typeof en.impact = {
   title: '故障对各请求的影响',
   noFault: '基线',
+  unsent: (requests) => `${requests} 个未发出`,
   notConfirmed: '（未确认生效）',
   together: (faults) => `（与 ${joined(faults)} 同时）`,
   failedWith: (request, error) => `${request} 失败，错误为“${error}”`,
@@ -42,6 +43,7 @@ export const impact: typeof en.impact = {
   links: {
     title: '服务间调用',
     perRequest: '每个用户请求引起的调用',
+    fed: (bytes) => `推送：共 ${bytes}`,
     calls: (n) => `${n} 次调用`,
     statements: (n) => `${n} 条语句`,
     connections: (n) => `${n} 个连接`,

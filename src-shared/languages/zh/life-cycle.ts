@@ -13,6 +13,7 @@ export const lifeCycle: typeof en.lifeCycle = {
     startErrors: '重启的服务就绪后 3 秒内，因它返回 5xx 而失败的请求数',
     startTime: '重启的进程从启动到就绪的时间',
     resumed: '从故障结束，到 worker 恢复像之前那样持续使用各条链路的时间',
+    feedsResumed: '从故障结束，到之前有推送的每条链路重新收到数据的时间',
   },
 
   waitsForWorkers: (links) => `等待 ${listed(links)} 恢复流量`,
@@ -41,6 +42,7 @@ export const lifeCycle: typeof en.lifeCycle = {
     startErrors: (nodes, count) => `${listed(nodes)} 已被视为就绪，却随后返回 5xx，导致 ${count} 个请求失败。`,
     slowStart: (nodes, ms, usualMs) => `${listed(nodes)} 用了 ${duration(ms)} 才就绪，平时只需 ${duration(usualMs)}。`,
     neverReady: (nodes, ms) => `${listed(nodes)} 启动 ${duration(ms)} 后仍未就绪。`,
+    feedStopped: (links, ms) => `故障前 ${listed(links)} 上有推送，故障结束 ${duration(ms)} 后仍未恢复。`,
     stuck: (links, ms) => `故障前 worker 一直在使用 ${listed(links)}，故障结束后的 ${duration(ms)} 内却没有恢复。`,
   },
 }

@@ -106,6 +106,7 @@ export const opening: typeof en.opening = {
       'shutdown.killed': '被强制结束的进程数',
       'startup.errors': '启动后的错误数',
       'startup.time': '启动用时',
+      'feeds.resumed': '推送恢复的用时',
       'workers.resumed': 'worker 恢复工作的用时',
       lost_writes: '丢失的写入数',
       linearizable: '数据一致性',

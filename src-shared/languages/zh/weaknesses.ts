@@ -33,6 +33,7 @@ export const weaknesses: typeof en.weaknesses = {
     stampede: (cache, store) => `${cache} 重启后，请求同时涌向 ${store}`,
     noStart: (service, called) => `没有 ${called} 时 ${service} 无法启动`,
     neverConnects: (service, called) => `${service} 先于 ${called} 启动后不再连接它`,
+    lostFeed: (caller, called) => `故障之后，${caller} 再也收不到 ${called} 的推送`,
     stuckWorker: (service, experiment) => `${service} 不再处理任务（${experiment}）`,
     lostJobs: (service) => `${service} 停止时任务丢失`,
     ignoresStop: (service) => `${service} 收到停止信号后不退出`,
@@ -104,6 +105,7 @@ export const weaknesses: typeof en.weaknesses = {
   advice: {
     'no-start': '没有该依赖也先启动，在后台连接，并带退避地重试。',
     'never-connects': '启动时连接失败要继续重试，而不是就此放弃。',
+    'lost-feed': '连接关闭时，或超过一个心跳周期没有收到数据时，重新订阅。',
     'stuck-worker': '出错后重新连接并重新订阅，为阻塞读取加上超时或心跳。单个任务失败不应终止消费循环。',
     'lost-jobs': '任务完成后再确认，并让消息队列在超时后重新投递。',
     'ignores-stop': '处理 SIGTERM：关闭监听和空闲连接，做完手头的工作，并在限定时间内退出。',
@@ -151,6 +153,9 @@ export const weaknesses: typeof en.weaknesses = {
     notRun: '尚未运行。',
     moreExperiments: (ids) => `${few(ids)}：同样没有结果，原因见实验表格。`,
     unread: (links) => `${listed(links)} 使用 TLS 或未知协议，读不到单次调用，因此发现不了其中的重试和无用调用。`,
+    onlyInFaults: (links, ids) => `${listed(links)} 只在故障期间（${few(ids)}）有流量，因此没有在那里尝试常规故障。`,
+    feeds: (links) =>
+      `${listed(links)} 上有推送。推送中断时用户是否读到过期数据、事后是否漏掉事件，只有请求或检查对此做了验证才看得出来。`,
     unsent: (names) => `没有发送过 ${listed(names)} 请求。`,
     setup: (names) => `${listed(names)} 只用于为其他请求做准备，本身没有承受负载。`,
     unchecked: (names) => `没有检查能说明 ${listed(names)} 的效果是否保留、是否重复。可以在系统描述中声明检查。`,

@@ -15,6 +15,7 @@ export const lifeCycleMetrics = {
   'startup.errors': of('count', say.startErrors),
   'startup.time': of('duration', say.startTime),
   'workers.resumed': of('duration', say.resumed),
+  'feeds.resumed': of('duration', say.feedsResumed),
 }
 export type LifeCycleMetric = keyof typeof lifeCycleMetrics
 

@@ -3,7 +3,7 @@ import { message } from '../../languages/message'
 import type { Message } from '../../languages/text'
 import { tellWithBlindSpots } from '../../run/blind-spots'
 import { isProof } from '../../run/evidence'
-import { LATE, type RequestImpact } from '../../run/figures/impact'
+import { keptWorking, LATE, type RequestImpact } from '../../run/figures/impact'
 import { deathsIn } from '../../run/figures/service-facts'
 import { type FaultResult, hadLoad, type LoadReport, type Report, type ReportModel } from '../../run/report'
 import { atPrecision, headlineOf, isOfEntry, reasonOf, recoveryOf, remarksOn, SLOW_MS, withoutEffect } from '../outcome'
@@ -105,7 +105,7 @@ function usersDuring({ id }: FaultResult, { impact = [] }: Report): Message | nu
   const all = impact.find(({ fault }) => fault === id)?.requests ?? []
   const hurt = all.filter(({ good, total }) => good < total).toSorted((a, b) => a.availability! - b.availability!)
   if (hurt.length === 0) return null
-  const working = all.filter(({ availability }) => availability === 1).map(({ name }) => name)
+  const working = all.filter(keptWorking).map(({ name }) => name)
   const more = hurt.length > HURT_MAX ? [say.users.others(hurt.length - HURT_MAX)] : []
   return say.users.meanwhile(
     [...hurt.slice(0, HURT_MAX).map(harmOf), ...more],

@@ -93,6 +93,7 @@ const BY_METRIC: Partial<Record<Metric, WeaknessKind>> = {
   'shutdown.dropped': 'no-drain',
   'shutdown.killed': 'ignores-stop',
   'startup.errors': 'ready-too-early',
+  'feeds.resumed': 'lost-feed',
   'workers.resumed': 'stuck-worker',
 }
 

@@ -93,13 +93,15 @@ const SLOW = { times: 3, moreMs: 100 }
 
 function cellOf(own: RequestImpact, usual: RequestImpact | undefined, objective: number): Text {
   const { availability, response_ms: times, error } = own
-  if (availability === null) return NONE
+  const unsent = own.unsent === undefined ? [] : [say.unsent(count(own.unsent))]
+  if (availability === null) return unsent[0] ?? NONE
   const usualMs = usual?.response_ms.p50 ?? Infinity
   const isSlow = (times.p50 ?? 0) >= Math.max(SLOW.times * usualMs, usualMs + SLOW.moreMs)
-  const tone = availability < MOSTLY ? 'bad' : availability < objective || isSlow ? 'weak' : 'good'
+  const tone = availability < MOSTLY ? 'bad' : availability < objective || isSlow || own.unsent ? 'weak' : 'good'
   // Whole percents are enough for one look. They are rounded down, so that only all requests are 100 %.
   const percent = Math.floor(Number((100 * availability).toFixed(6)))
-  return [signed(tone, `${percent}${PERCENT}`), ` · ${duration(times.p50)}`, ...(error ? [` · ${inShort(error)}`] : [])]
+  const details = [duration(times.p50), ...(error ? [inShort(error)] : []), ...unsent]
+  return [signed(tone, `${percent}${PERCENT}`), ...details.map((one) => ` · ${one}`)]
 }
 
 const errorText = (error: string): string => (error === LATE ? words.times.late : error)

@@ -55,6 +55,7 @@ function cellOf(period: LinkPeriod, link: LinkResult): Text {
   const { used_by: usedBy, periods } = link
   const { requests, connections, unseen: why } = period
   if (requests === 0) return NONE
+  if (link.feed && !(periods[0]!.calls ?? periods[0]!.sent_bytes)) return say.fed(byteCount(period.received_bytes))
   const valueOf = (one: LinkPeriod): number => (hasCalls(link) ? one.calls! : one.sent_bytes) / one.requests
   const value = valueOf(period)
   const baseline = periods.find(({ fault }) => fault === null) ?? period

@@ -49,9 +49,14 @@ export interface RequestImpact {
   response_ms: Pick<Times, 'p50' | 'p99' | 'max'>
   /** the commonest one; absent if all requests were good */
   error?: ErrorCount
+  /** those that were never sent, because a login had failed. They count only as failures of that login; absent = none */
+  unsent?: number
   /** of the few requests that waited beyond the read timeout; absent = none did. They count as timeouts above */
   real_ends?: RealEnd[]
 }
+
+/** Whether all requests of a name were sent, and were good. */
+export const keptWorking = ({ availability, unsent }: RequestImpact): boolean => availability === 1 && !unsent
 
 /** A request that timed out during a fault, and whose connection stayed open until it really ended. */
 export interface LongWait {
@@ -80,6 +85,8 @@ export interface LinkResult {
   protocol?: LinkCall['protocol']
   /** why the lab could not read its data, or a part of it if the link has calls */
   unread?: UnreadReason
+  /** the called service sends data on it without being asked, as on a subscription. Any request may depend on that */
+  feed?: true
   /** the requests that caused its calls in the baseline; null = that is not known, so all requests count */
   used_by: string[] | null
   /** the routes that the caller calls on its own clock, such as `GET /health`; absent = none were found */

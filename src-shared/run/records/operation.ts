@@ -45,6 +45,9 @@ export interface AnyOperation {
   error?: string
 }
 
+/** Returns the `error` of a request that was never sent, because the login that it waited for had failed. */
+export const unsentError = (login: string, error: string): string => `${login} failed: ${error}`
+
 /** An operation of the register. */
 export interface Operation extends AnyOperation {
   key: string

@@ -9,6 +9,7 @@ export const CAUSES = [
   'died',
   'forgets',
   'stuck-worker',
+  'lost-feed',
   'lost-jobs',
   'ignores-stop',
   'no-drain',

@@ -29,6 +29,8 @@ export interface Drawn extends Partial<Pick<Report, 'valid' | 'warm_up' | 'bad_b
   missed?: string[]
   /** for named requests: what the fault does to each one, of 45 */
   requests?: Record<string, Partial<RequestImpact>>
+  /** by metric: the values of limits by `op` that a failed login has left open, with the unsent requests */
+  withUnsent?: Record<string, number>
   more?: Partial<Report>
   unexercised?: true
 }
@@ -144,6 +146,7 @@ function runOf(variant: string, run: string, seed: number, plan: Plan, drawn: Dr
   const values: Record<string, number | string> = { ...UNNOTICED, ...outage, ...drawn.values }
   const expectations = plan.expect.map((one) => {
     const observed = values[`${one.metric} ${one.op ?? one.check ?? one.link}`] ?? values[one.metric] ?? 0
+    const unsent = drawn.withUnsent?.[one.metric]
     const scope = {
       ...(one.fault && { fault: one.fault }),
       ...(one.op && { op: one.op }),
@@ -157,6 +160,12 @@ function runOf(variant: string, run: string, seed: number, plan: Plan, drawn: Dr
       expected: one.is,
       observed,
       held: observed === 'unknown' ? null : isMet(one, observed, observed),
+      ...(one.op &&
+        unsent !== undefined && {
+          observed: null,
+          held: null,
+          with_unsent: { requests: 45, login: 'login', observed: unsent, held: isMet(one, unsent, unsent) },
+        }),
     }
   })
   const nodes = plan.cluster.nodes.map(({ id }) => id)

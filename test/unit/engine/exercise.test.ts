@@ -13,16 +13,28 @@ interface Case {
   counts?: Partial<RouteCounts>
   /** when the link was used before, in s */
   usedS?: number[]
+  /** only the service has sent at those times */
+  isFeed?: true
   replicas?: number
 }
 
-function whyNot({ fault = 'latency', values = {}, way, counts, usedS = [], replicas = 1 }: Case): string | null {
+function whyNot({
+  fault = 'latency',
+  values = {},
+  way,
+  counts,
+  usedS = [],
+  isFeed,
+  replicas = 1,
+}: Case): string | null {
   const routes = Array.from({ length: replicas }, () => ({ proxy: 'web-db' }))
   const ways = [
     { name: 'web->db', stream: 'up', turnsAway: false, address: { routes }, route: routes[0], ...way } as TappedWay,
   ]
   let now = NO_COUNTS
-  const relay = { countsOf: () => now, usesOf: () => usedS.map((seconds) => seconds * 1e9) }
+  const usesOf = (_: string, sender: string) =>
+    isFeed && sender === 'caller' ? [] : usedS.map((seconds) => seconds * 1e9)
+  const relay = { countsOf: () => now, usesOf }
   const exercise = new LinkExercise(relay, { id: 'f', fault, values }, ways, 20e9)
   now = { ...NO_COUNTS, ...counts }
   return exercise.whyNot(25e9)?.toString() ?? null
@@ -41,6 +53,7 @@ it.each<[string, Case]>([
   ['it refuses connections on a link that was busy until then', { ...refusal, usedS: BUSY }],
   ['it refuses connections on a link that was used every second', { ...refusal, usedS: [16.5, 17.5, 18.5] }],
   ['it has cut off a call that a pool was waiting for', { ...refusal, counts: { up: 1 } }],
+  ['it closes a feed', { ...refusal, values: { mode: 'refuse' }, usedS: BUSY, isFeed: true }],
   ['a call got its error', { fault: 'http-error', counts: errors(9, 1) }],
 ])('a fault was exercised if %s', (_, one) => expect(whyNot(one)).toBeNull())
 
@@ -50,6 +63,11 @@ it.each<[string, Case, RegExp]>([
   ['a breaker had opened two seconds before the refusal', { ...refusal, usedS: BUSY.map((s) => s - 2) }, /breaker/],
   ['the link is used more rarely than the refusal lasts', { ...refusal, usedS: [6, 12, 18] }, /no call used/],
   ['the calls went to another replica', { ...refusal, usedS: BUSY, replicas: 2 }, /no call used/],
+  [
+    'it drops only calls, and a feed flows on',
+    { ...refusal, values: { mode: 'drop' }, usedS: BUSY, isFeed: true },
+    /no call used/,
+  ],
   ['no connection closed', { fault: 'slow-close', counts: { up: 5 } }, /was closed/],
   ['no call was drawn', { fault: 'http-error', counts: errors(3, 0) }, /none of 3 calls/],
   ['its hook left all calls alone', { fault: 'http-error', counts: errors(0, 0, 5) }, /none of 5 calls met/],

@@ -23,7 +23,7 @@ export type Call = Partial<LinkCall> & { afterMs?: number }
 /** What becomes of a request. By default it succeeds after 4 ms, and an order makes one call. */
 export interface Course {
   tookMs?: number
-  failure?: Pick<OperationRecord, 'status' | 'error'>
+  failure?: Partial<Pick<OperationRecord, 'status' | 'error' | 'attempts'>>
   calls?: Call[]
   /** for a search: the cache gets its bytes, but doesn't answer */
   isCacheSilent?: boolean
@@ -107,7 +107,7 @@ function traffic({ course, orderEvery = 5, moreCalls = [], moreTraffic = [] }: S
     operations.push({
       ...{ client: 'c1', op, outcome: failure ? 'fail' : 'ok', ...(failure ?? { status: 200 }) },
       ...{ intended_ns: startNs, start_ns: startNs, end_ns: endNs, settled_ns: endNs },
-      ...{ censored: false, checked: true, node: 'web', attempts: 1 },
+      ...{ censored: false, checked: true, node: 'web', attempts: failure?.attempts ?? 1 },
     })
     for (const { afterMs = 1, ...call } of own) calls.push(callAt(ms + afterMs, call))
     if (op === 'search')

@@ -5,7 +5,7 @@ import type { Report } from '@shared/run/report'
 import { duringFault } from '../judged'
 import { CALLS_MIN, noAbandonedCalls, noEarlyRetries, noStorms } from './call-limits'
 import { callsTo, without } from './dependencies'
-import { beyond, firstRuns, hasMissed, inUse, linkDuring, linkIn } from './earlier'
+import { areOnlyFeeds, beyond, firstRuns, hasMissed, inUse, linkDuring, linkIn } from './earlier'
 import { always } from './expectations'
 import {
   type Experiment,
@@ -24,12 +24,13 @@ const RETRY_AFTER_MS = 1_000
 /** Outlasts the entries of a cache that lives for 10 s. */
 const PROLONGED_MS = 12_000
 
-export const withBadAnswers: Family = (subject, seen) =>
-  inUse(subject.inbound, seen).length === 0
-    ? []
-    : [deadConnections, throttled, stalled, cutShort, garbled, prolonged, refusedStatements].flatMap(
-        (one) => one(subject, seen) ?? [],
-      )
+export const withBadAnswers: Family = (subject, seen) => {
+  if (inUse(subject.inbound, seen).length === 0) return []
+  const onCalls = [throttled, stalled, cutShort, garbled, prolonged, refusedStatements]
+  return [deadConnections, ...(areOnlyFeeds(subject.inbound, seen) ? [] : onCalls)].flatMap(
+    (one) => one(subject, seen) ?? [],
+  )
+}
 
 /** null = it can teach nothing on this service */
 type Choice = (subject: Subject, seen: Seen) => Experiment | null
@@ -43,7 +44,7 @@ const deadConnections: Choice = (subject, seen) => {
     const usual = linkIn(seen.control, link)?.periods[0]
     const isPooled = usual === undefined || 2 * usual.connections <= (usual.calls ?? usual.requests)
     // An HTTP client that closes a connection when it gives up can't keep a dead one.
-    return isPooled && !linkDuring(silent, link)?.given_up
+    return linkIn(seen.control, link)?.feed === true || (isPooled && !linkDuring(silent, link)?.given_up)
   }
   if (!inUse(inbound, seen).some(mayKeepOne)) return null
   return {

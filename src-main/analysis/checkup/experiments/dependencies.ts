@@ -4,6 +4,7 @@ import { httpLinks } from '@shared/plan/capabilities'
 import { needsOf, promisesOf } from '../base-plan'
 import { noStorms } from './call-limits'
 import type { Terms } from './demands'
+import { areOnlyFeeds, linkIn } from './earlier'
 import { always, atMost, leastGood, shortOutages } from './expectations'
 import type { Written } from './metrics'
 import { type Experiment, type Family, single, type Subject, type Trial } from './experiment'
@@ -14,7 +15,7 @@ const say = message.checkups.experiments
 /** On the calls of a service. It stays below the common timeout of 1 s, so that calls pile up instead of failing. */
 export const SLOW_CALL_MS = 800
 
-export const asDependency: Family = (subject) => {
+export const asDependency: Family = (subject, seen) => {
   const {
     service: { name, control },
     nodes,
@@ -24,12 +25,14 @@ export const asDependency: Family = (subject) => {
   } = subject
   if (inbound.length === 0) return []
   const target = callsTo(subject)
-  const speaksHttp = httpLinks(plan.cluster).some((link) => inbound.includes(link))
+  // A fault on the calls alone would leave a feed flowing.
+  const whole = inbound.some((link) => linkIn(seen.control, link)?.feed) ? target.replace('->', '<->') : target
+  const speaksHttp = httpLinks(plan.cluster).some((link) => inbound.includes(link)) && !areOnlyFeeds(inbound, seen)
   const faults = {
     down: control === 'signals' ? { fault: 'crash', target: name } : { fault: 'partition', target, mode: 'refuse' },
-    silent: { fault: 'partition', mode: 'drop', target },
-    slow: { fault: 'latency', target, latency: `${SLOW_CALL_MS}ms` },
-    failing: speaksHttp ? { fault: 'http-error', target, status: '503' } : { fault: 'reset', target },
+    silent: { fault: 'partition', mode: 'drop', target: whole },
+    slow: { fault: 'latency', target: areOnlyFeeds(inbound, seen) ? whole : target, latency: `${SLOW_CALL_MS}ms` },
+    failing: speaksHttp ? { fault: 'http-error', target, status: '503' } : { fault: 'reset', target: whole },
   }
   return (Object.keys(faults) as (keyof typeof faults)[]).map((kind): Experiment => {
     const isCrash = faults[kind].fault === 'crash'

@@ -22,9 +22,17 @@ export const linkDuring = (report: Report | undefined, link: string): LinkPeriod
 export const inUse = (links: readonly string[], { control }: Seen): string[] =>
   links.filter((link) => !control?.unused_links?.includes(link))
 
+/** Whether the links in use carry only feeds. No fault on single calls can act on them. */
+export function areOnlyFeeds(links: readonly string[], seen: Seen): boolean {
+  const used = inUse(links, seen).map((link) => linkIn(seen.control, link))
+  return used.length > 0 && used.every((one) => one?.feed && !(one.periods[0]?.calls ?? one.periods[0]?.sent_bytes))
+}
+
 /** Returns the calls on a link for each request of any user, in the baseline or during a fault; null = none was due. */
 export function callsPerRequest(report: Report, link: string, fault: string | null): number | null {
-  const requests = report.impact?.find((one) => one.fault === fault)?.requests.reduce((sum, one) => sum + one.total, 0)
+  const requests = report.impact
+    ?.find((one) => one.fault === fault)
+    ?.requests.reduce((sum, one) => sum + one.total - (one.unsent ?? 0), 0)
   const calls = linkIn(report, link)?.periods.find((one) => one.fault === fault)?.calls
   return requests && calls !== undefined ? calls / requests : null
 }

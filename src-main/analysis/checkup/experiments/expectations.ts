@@ -4,7 +4,7 @@ import { totalRatePerS } from '@shared/plan/load/loads'
 import { requestsSent } from '@shared/plan/load/workload'
 import { formatDuration } from '@shared/plan/reading/units'
 import { isWrongAnswer } from '@shared/run/figures/wrong-answer'
-import { canRead, promisesOf } from '../base-plan'
+import { canRead, feedsIn, promisesOf } from '../base-plan'
 import type { Basis, Trial } from './experiment'
 import { checkOf, type Written } from './metrics'
 
@@ -47,7 +47,7 @@ export function always(trial: Trial): Written[] {
   ]
 }
 
-/** Users may not notice that a replica has died, or that a worker is stuck. */
+/** Users may not notice that a replica has died, that a worker is stuck, or that a feed has stopped. */
 function processesGoOn({ plan, control, fault, returnMs }: Trial): Written[] {
   if (!has(plan, 'services')) return []
   const exitsAnyway = control?.service_facts?.some(({ facts }) => facts.some(({ kind }) => kind === 'exited'))
@@ -55,6 +55,7 @@ function processesGoOn({ plan, control, fault, returnMs }: Trial): Written[] {
   return [
     ...(exitsAnyway ? [] : [{ metric: 'exits.final', fault, is: '== 0' } as const]),
     ...(hasWorker ? [{ metric: 'workers.resumed', fault, is: atMost(returnMs) } as const] : []),
+    ...(feedsIn(control).length > 0 ? [{ metric: 'feeds.resumed', fault, is: atMost(returnMs) } as const] : []),
   ]
 }
 

@@ -22,6 +22,7 @@ const FINDING_OF = {
   calls: 'degraded',
   'exits.final': 'no-recovery',
   'workers.resumed': 'no-recovery',
+  'feeds.resumed': 'no-recovery',
   exits: 'degraded',
   failures: 'degraded',
   'shutdown.dropped': 'degraded',

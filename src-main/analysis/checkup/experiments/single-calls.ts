@@ -11,6 +11,7 @@ import { NO_FINDING } from '@shared/plan/templates/call-by-call'
 import { linkNames } from '@shared/plan/topology/services'
 import { hasCalls } from '@shared/run/figures/impact'
 import { inLine } from '../base-plan'
+import { areOnlyFeeds } from './earlier'
 import type { Basis, Experiment, Seen } from './experiment'
 
 /** The search may take this long. It tries the cheapest faults first, and `faultline calls` does the rest. */
@@ -29,9 +30,10 @@ const SEARCH: Experiment = {
 }
 
 /** Returns the experiment, unless the system makes no call that the lab can read. */
-export function onSingleCalls(plan: Plan, { control }: Seen): Experiment[] {
+export function onSingleCalls(plan: Plan, seen: Seen): Experiment[] {
+  const { control } = seen
   if (!has(plan, 'services') || !has(plan, 'named-requests') || linkNames(plan.cluster).length === 0) return []
-  const isUsed = (link: string): boolean => !control?.unused_links?.includes(link)
+  const isUsed = (link: string): boolean => !control?.unused_links?.includes(link) && !areOnlyFeeds([link], seen)
   return control === null || control.links?.some((one) => hasCalls(one) && isUsed(one.link)) ? [SEARCH] : []
 }
 

@@ -1,13 +1,13 @@
 /** The experiments that delay the answers of a dependency to just below and just above the timeouts of its callers. */
 import { message } from '@shared/languages/message'
 import { formatDuration } from '@shared/plan/reading/units'
-import { endsOf } from '@shared/run/figures/impact'
+import { keptWorking, endsOf } from '@shared/run/figures/impact'
 import type { Report } from '@shared/run/report'
 import { duringFault, judgedFault } from '../judged'
 import { stalled } from './bad-answers'
 import { noAbandonedCalls } from './call-limits'
 import { SLOW_CALL_MS, without } from './dependencies'
-import { beyond, callsPerRequest, firstRuns, inUse, linkIn, timeoutMsIn } from './earlier'
+import { areOnlyFeeds, beyond, callsPerRequest, firstRuns, inUse, linkIn, timeoutMsIn } from './earlier'
 import type { Entry, Experiment, Family, Seen, Subject } from './experiment'
 import { wholeSeconds } from './lengths'
 
@@ -34,6 +34,7 @@ interface Delay {
 
 export const aroundTimeouts: Family = (subject, seen) => {
   const { name } = subject.service
+  if (areOnlyFeeds(subject.inbound, seen)) return []
   const links = inUse(subject.inbound, seen)
   const after = [`${name}-silent`, `${name}-slow`, ...(stalled(subject, seen) ? [`${name}-stalled`] : [])]
   const earlier = firstRuns(after, seen)
@@ -130,7 +131,7 @@ function usersOf(links: readonly string[], { control }: Seen, slow: Report | und
   if (!known.includes(null)) return known.flatMap((names) => names!)
   return (control?.impact?.[0]?.requests ?? []).flatMap(({ name, response_ms: usual }) => {
     const during = slow && duringFault(slow).find((one) => one.name === name)
-    const isSpared = during?.availability === 1 && (during.response_ms.max ?? 0) < (usual.max ?? 0) + SLOWER_MS
+    const isSpared = during && keptWorking(during) && (during.response_ms.max ?? 0) < (usual.max ?? 0) + SLOWER_MS
     return isSpared ? [] : name
   })
 }

@@ -4,18 +4,19 @@ import { has } from '@shared/plan/capabilities'
 import { requestsSent } from '@shared/plan/load/workload'
 import { type CheckupRow, isJudged } from '@shared/run/studies/checkup'
 import type { NotExamined } from '@shared/run/studies/weaknesses'
-import { promisesOf } from '../base-plan'
+import { feedsIn, promisesOf } from '../base-plan'
 import { dataKept } from '../experiments/expectations'
 import type { Basis } from '../experiments/experiment'
+import type { Attempt } from '../rows'
 
 const say = message.weaknesses.notExamined
 
 /** More reasons than this are left to the rows. */
 const REASONS_MAX = 6
 
-export const notExamined = (rows: readonly CheckupRow[], basis: Basis): NotExamined[] => [
+export const notExamined = (rows: readonly CheckupRow[], attempts: readonly Attempt[], basis: Basis): NotExamined[] => [
   ...experiments(rows),
-  ...links(basis),
+  ...links(attempts, basis),
   ...requests(basis),
   ...data(basis),
   { kind: 'faults', names: [], sentence: say.faults },
@@ -34,12 +35,23 @@ function experiments(rows: readonly CheckupRow[]): NotExamined[] {
   return [...explained, ...listed('experiments', idsOf(alike.slice(REASONS_MAX).flat()), say.moreExperiments)]
 }
 
-function links({ control }: Basis): NotExamined[] {
+function links(attempts: readonly Attempt[], { control }: Basis): NotExamined[] {
   const unused = control?.unused_links ?? []
   const unread = (control?.links ?? [])
     .filter((one) => one.unread && !unused.includes(one.link))
     .map(({ link }) => link)
-  return [...listed('links', unused, message.checkups.page.unused), ...listed('links', unread, say.unread)]
+  const usersOf = (link: string): string[] =>
+    attempts.flatMap(({ id, runs }) =>
+      runs.some(({ report }) => report.faults.length > 0 && report.unused_links?.includes(link) === false) ? id : [],
+    )
+  const fallbacks = unused.filter((link) => usersOf(link).length > 0)
+  const idle = unused.filter((link) => !fallbacks.includes(link))
+  return [
+    ...listed('links', idle, message.checkups.page.unused),
+    ...listed('links', fallbacks, (names) => say.onlyInFaults(names, [...new Set(names.flatMap(usersOf))])),
+    ...listed('links', feedsIn(control), say.feeds),
+    ...listed('links', unread, say.unread),
+  ]
 }
 
 function requests({ plan, control }: Basis): NotExamined[] {

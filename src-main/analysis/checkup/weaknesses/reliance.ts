@@ -31,6 +31,7 @@ export type Dependence = Extract<Reliance, 'needless' | 'needed' | 'optional' | 
 /** In these, no call to the service succeeds. A reset or a 503 may spare some, so they show no fallback. */
 const WITHOUT: readonly ExperimentKind[] = ['down', 'silent', 'power-cut']
 const REQUESTS_MIN = 5
+const UNAUTHORIZED = 401
 /** Fewer failures can be those of requests in flight, or of connections that were open. */
 const FAILING_SHARE_MIN = 0.2
 
@@ -105,7 +106,11 @@ export class Observed {
     const called = linkNames(plan.cluster).map((link) => endsOf(link)[1])
     const services = plan.cluster.services.map(({ name }) => name).filter((name) => called.includes(name))
     if (services.length === 0) return undefined
-    const requests = requestsSent(plan).map(({ name }) => ({
+    const sent = requestsSent(plan).map(({ name }) => name)
+    // A login has a row once it was needed during a fault.
+    const isSeen = (name: string): boolean => services.some((service) => this.of(name, service).length > 0)
+    const shown = plan.workload.requests.filter(({ name, isSetup }) => sent.includes(name) || (isSetup && isSeen(name)))
+    const requests = shown.map(({ name }) => ({
       name,
       cells: services.map((service) => this.reliance(name, service)),
     }))
@@ -152,8 +157,10 @@ function fareOf(impact: RequestImpact, run: StudyRun): Fare | null {
     missedFor(run, finding).some((one) => one.metric === metric && one.op === impact.name)
   if (has('wrong-answers', 'wrong_answers')) return 'wrong-answers'
   if (has('degraded', 'response.p90')) return 'hangs'
+  // One refusal logs its users out, so no further requests are sent.
+  if (impact.unsent && impact.error?.status === UNAUTHORIZED) return 'fails'
   if (impact.total < REQUESTS_MIN) return null
-  if (!isHurt(impact)) return 'works'
+  if (!isHurt(impact)) return (impact.unsent ?? 0) > impact.total ? null : 'works'
   if (endingOf(impact) === 'late') return 'late'
   return badShareOf(impact) >= FAILING_SHARE_MIN ? 'fails' : null
 }

@@ -40,7 +40,7 @@ export function diagnosisOf(
     ),
     ...(matrix && { matrix }),
     ...(needs && { likely_needs: needs }),
-    not_examined: [...searched.notExamined, ...notExamined(rows, basis)],
+    not_examined: [...searched.notExamined, ...notExamined(rows, attempts, basis)],
   }
 }
 

@@ -6,7 +6,7 @@ import { ascending } from '@shared/stats/quantiles'
 import type { FaultFinding } from '../faults'
 import { namesSent, periodOf, type TimedPeriod } from '../impact'
 import { type Interval, roundToUs } from '../intervals'
-import { type Request, requestsIn } from '../requests'
+import { isSent, type Request, requestsIn } from '../requests'
 import type { TimedCall, TimedRun } from '../timed-run'
 import { attemptsOf, onlyStatement } from './retries'
 import { blindShare, countIn, LONG_MS, type SeenLink, unseenIn } from './seen'
@@ -21,10 +21,10 @@ export function judgeLinks(
   periods: readonly TimedPeriod[],
 ): LinkResult[] {
   const baseline = periods.find(({ fault }) => fault === null)
-  const flights = baseline && flightsIn(run.requests, baseline)
+  const flights = baseline && flightsIn(run.requests.filter(isSent), baseline)
   const names = namesSent(plan, run)
   const withUsers = (seen: SeenLink) => {
-    const found = flights && seen.protocol ? usersOf(seen.callsMs, flights, baseline) : null
+    const found = flights && seen.protocol && !seen.isFeed ? usersOf(seen.callsMs, flights, baseline) : null
     const usedBy = found && names.filter((name) => found.includes(name))
     return { seen, usedBy, requests: requestsNamed(usedBy, run), areKnown: usedBy !== null }
   }
@@ -48,6 +48,7 @@ export function judgeLinks(
       speaks: seen.isHttp ? 'http' : 'tcp',
       ...(seen.protocol && seen.protocol !== 'http' && { protocol: seen.protocol }),
       ...(seen.unread && { unread: seen.unread }),
+      ...(seen.isFeed && { feed: true as const }),
       used_by: usedBy,
       ...(seen.background.routes.length > 0 && { background: seen.background.routes }),
       periods: periods.map((period) => {
@@ -59,7 +60,7 @@ export function judgeLinks(
 }
 
 const requestsNamed = (names: readonly string[] | null, { requests }: TimedRun): readonly Request[] =>
-  names === null ? requests : requests.filter(({ op }) => names.includes(op))
+  requests.filter((request) => isSent(request) && (names === null || names.includes(request.op)))
 
 export const perRequest = (count: number, requests: number): number | null =>
   requests === 0 ? null : Math.round((count / requests) * 1e3) / 1e3

@@ -14,6 +14,7 @@ import { clip, type Interval, lengthMs, merged } from '../intervals'
 import type { NodeSpan } from '../leadership'
 import type { TimedCall, TimedRun, TimedTraffic } from '../timed-run'
 import { backgroundTest, clocksOf, LEARNING_MS, presenceOf } from './background'
+import { PUSHES_MIN, pushTest } from './feeds'
 
 export interface SeenLink {
   link: string
@@ -37,6 +38,8 @@ export interface SeenLink {
   /** calls that got no complete answer, or took `LONG_MS` or more. Of statements that were given up together, the first */
   unusual: (TimedCall & { countedMs: number })[]
   traffic: TimedTraffic[]
+  /** the called service sent data by itself while no fault was in force, as on a subscription */
+  isFeed: boolean
   /** times in which attempts to connect never reached the lab */
   blind: (Interval & { why: NonNullable<LinkPeriod['unseen']> })[]
 }
@@ -96,6 +99,9 @@ export function seenLinks({ cluster: { services } }: Plan, run: TimedRun, around
     if (isError) addTo(own.errors, error, countedMs)
     if (isUnusual && !call.isBehind) own.unusual.push({ ...call, countedMs })
   }
+  // A fault delays answers, which then look like pushes.
+  const forces = around.faults.flatMap(({ result }) => inForce(result, run.horizonMs) ?? [])
+  const isCalm = (ms: number): boolean => forces.every(({ fromMs, toMs }) => ms < fromMs || ms > toMs + LONG_MS)
   return links.map(({ link, caller, called }) => {
     const { all, failed, background, clocks, unusual, errors, statements, protocols } = found.get(link)!
     const traffic = run.traffic.filter((reading) => reading.link === link)
@@ -114,12 +120,18 @@ export function seenLinks({ cluster: { services } }: Plan, run: TimedRun, around
       background: { routes: protocol ? [...clocks.keys()].sort() : [], callsMs: counted(background) },
       unusual,
       traffic,
+      isFeed: pushesMs(traffic).filter(isCalm).length >= PUSHES_MIN,
       blind: [
         ...timesDown(called, around.spans).map((interval) => ({ ...interval, why: 'refused' as const })),
         ...timesCut(caller, called, around, run.horizonMs),
       ],
     }
   })
+}
+
+function pushesMs(traffic: readonly TimedTraffic[]): number[] {
+  const isPush = pushTest()
+  return traffic.flatMap((reading) => (isPush(reading, reading.atMs) ? reading.atMs : []))
 }
 
 function addTo(timesMs: Map<string, number[]>, key: string, ms: number): void {

@@ -11,7 +11,7 @@ import { gapsBetween, type Interval, roundToUs } from '../intervals'
 import { isOk, type Request } from '../requests'
 import type { TimedCall, TimedEvent, TimedRun } from '../timed-run'
 import { endsIn, type NodeEnd, timesAway } from './exits'
-import { WorkerLinks } from './workers'
+import { RegularLinks, type Resumed } from './resumption'
 
 export interface Measured {
   /** null = the records don't tell, or only `atLeast` does */
@@ -66,7 +66,8 @@ const MEASURES: Record<LifeCycleMetric, (episode: Episode) => Measured> = {
       ? UNKNOWN
       : countOf(ofTargets('node-ready', episode).map((ready) => [ready.node, errorsAfter(ready, episode)])),
   'startup.time': startTime,
-  'workers.resumed': resumption,
+  'workers.resumed': (episode) => resumption('workers.resumed', episode),
+  'feeds.resumed': (episode) => resumption('feeds.resumed', episode),
 }
 
 function countOf(counts: readonly [place: string, count: number][]): Measured {
@@ -197,9 +198,9 @@ function startTime(episode: Episode): Measured {
   )
 }
 
-function resumption({ plan, run, faults, undoneMs, untilMs }: Episode): Measured {
+function resumption(metric: Resumed, { plan, run, faults, undoneMs, untilMs }: Episode): Measured {
   if (undoneMs > untilMs) return UNKNOWN
-  const links = new WorkerLinks(plan)
+  const links = new RegularLinks(plan, metric)
   for (const reading of run.traffic) links.add(reading, reading.atMs)
   const firstMs = Math.min(...faults.map(({ planned_ms }) => planned_ms ?? Infinity))
   return longestOf(

@@ -200,6 +200,7 @@ export class TappedConnection {
     service.on('connect', () => (hasOpened = true))
     service.on('data', (chunk: Buffer) => {
       this.answeredMs = performance.now()
+      listener.counts().served++
       this.send('down', chunk, service)
     })
     service.on('end', () => ended('end')).on('error', () => ended('reset'))

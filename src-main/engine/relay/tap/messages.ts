@@ -113,6 +113,8 @@ export type FollowedOrder = Extract<TapOrder, { type: 'effects' | 'node' }>
 export interface RouteCounts {
   /** connections and pieces of data from the caller */
   used: number
+  /** pieces of data from the service. On a feed, there are no others */
+  served: number
   /** pieces of data that met an effect in each direction; `up` includes connections and calls that were turned away */
   up: number
   down: number
@@ -152,6 +154,7 @@ export interface DeadCounts {
 
 export const NO_COUNTS: Readonly<RouteCounts> = {
   used: 0,
+  served: 0,
   up: 0,
   down: 0,
   closes: 0,

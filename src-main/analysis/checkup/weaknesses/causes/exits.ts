@@ -35,11 +35,13 @@ function ofExit(one: Case, exit: ReturnType<typeof exitsIn>[number]): Omit<Expla
   const failed = failures(one).filter(({ op }) => op === undefined || canReach(op, service, one.basis.plan))
   const lasting = backMs === null && !isWorker(service, one.basis.plan) ? unrecovered(one) : []
   const idle = backMs === null && isWorker(service, one.basis.plan) ? withMetric(one, 'workers.resumed') : []
+  const isOwn = (link: string): boolean => backMs === null && endsOf(link).includes(service)
+  const feeds = withMetric(one, 'feeds.resumed').filter(({ places = [] }) => places.every(isOwn))
   const jobs = idle.length > 0 ? undone(one) : []
   const afterMs = Math.round(Math.max(0, atMs - (judgedFault(one.report)?.requested_ms ?? 0)))
   const ended = exit.out_of_memory ? say.outOfMemory(node, afterMs) : say.exited(node, afterMs, code, signal)
   return {
-    symptoms: [...withMetric(one, 'exits', 'exits.final'), ...lasting, ...failed, ...idle, ...jobs],
+    symptoms: [...withMetric(one, 'exits', 'exits.final'), ...lasting, ...failed, ...idle, ...feeds, ...jobs],
     seen: [
       situationOf(one),
       exit.port_closed ? say.closedPort(node, afterMs) : ended,
@@ -123,6 +125,19 @@ export const stuckWorker: Cause = {
       return { place, symptoms, title: title.stuckWorker(service, one.experiment.name), seen, link, service }
     })
   },
+}
+
+/** A feed has not resumed, although its subscriber still runs. */
+export const lostFeed: Cause = {
+  kind: 'lost-feed',
+  explain: (one) =>
+    withMetric(one, 'feeds.resumed').flatMap((symptom) =>
+      (symptom.places ?? []).map((link) => {
+        const [symptoms, [service, called]] = [[{ ...symptom, places: [link] }], endsOf(link)]
+        const seen = [...plainly(symptoms, one), ...newLineOf(service, one.report)]
+        return { place: link, symptoms, title: title.lostFeed(service, called), seen, link, service }
+      }),
+    ),
 }
 
 /** A check misses effects after a worker was killed or stopped. */

@@ -1,7 +1,7 @@
 /** The causes in their order. Each sees only the symptoms that those before it have left unexplained. */
 import type { Cause } from '../cause'
 import { crowdsOut, fallbackGap, hardDependency, newDependency, spreads } from './coupling'
-import { DEPLOYMENT, died, forgets, lostJobs, noRestart, noStart, stuckWorker } from './exits'
+import { DEPLOYMENT, died, forgets, lostFeed, lostJobs, noRestart, noStart, stuckWorker } from './exits'
 import {
   abortedTransaction,
   blocked,
@@ -22,6 +22,7 @@ export const CAUSES: readonly Cause[] = [
   died,
   forgets,
   stuckWorker,
+  lostFeed,
   lostJobs,
   ...DEPLOYMENT,
   abortedTransaction,
