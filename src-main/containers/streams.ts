@@ -47,3 +47,12 @@ export async function* jsonLinesOf<T>(stream: Readable, schema: z.ZodType<T>): A
     stream.destroy()
   }
 }
+
+/** Returns what an attached container prints. Ends without an error if the connection breaks. */
+export async function* stdoutOf(attached: Parameters<typeof framesOf>[0]): AsyncGenerator<Buffer> {
+  try {
+    for await (const { stream, data } of framesOf(attached)) if (stream === 'stdout') yield data
+  } catch {
+    // The reader sees the end of the output.
+  }
+}

@@ -29,6 +29,9 @@ export async function bundledScript(entry, format = 'iife') {
 export const mainConstants = async () => ({
   FILM_PLAYER: JSON.stringify(await bundledScript('src-renderer/player/page.ts')),
   COPIER_SCRIPT: JSON.stringify(await bundledScript('src-main/engine/systems/described/containers/copier.ts')),
+  EGRESS_SCRIPT: JSON.stringify(
+    await bundledScript('src-main/engine/systems/described/containers/egress/program.ts', 'es'),
+  ),
   STAND_IN_SCRIPT: JSON.stringify(
     await bundledScript('src-main/engine/systems/described/containers/bridge/stand-in.ts', 'es'),
   ),

@@ -22,6 +22,7 @@ export const isAbout = (
       | 'checkups'
       | 'containerLinks'
       | 'containerNodes'
+      | 'egress'
       | 'exercise'
       | 'footprints'
       | 'interventions'

@@ -11,6 +11,7 @@ import type { Message, Text } from '../languages/text'
 /**
  * The gravest first.
  *
+ * - `stopped-calls`: the lab has kept a container from an outside host, so what needs that host was not tested.
  * - `undelivered-writes`: writes were confirmed while their calls to a service failed.
  * - `unjudged-content`: a service got an error in a 200, and nothing shows that its own answers were right.
  * - `unchecked-writes`: nothing has read whether confirmed writes still exist.
@@ -21,6 +22,7 @@ import type { Message, Text } from '../languages/text'
  * - `inconclusive-search`: in a check-up, call by call could not show that there are no further findings.
  */
 export const BLIND_SPOT_KINDS = [
+  'stopped-calls',
   'undelivered-writes',
   'unjudged-content',
   'unchecked-writes',

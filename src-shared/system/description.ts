@@ -95,6 +95,8 @@ export interface ComposeChoice {
   without: string[]
   /** mounted folders that begin empty, instead of as a copy */
   empty: string[]
+  /** the outside hosts that containers may reach, or `all`; absent = none */
+  allow?: string[]
 }
 
 /** The place of a service in a compose project. */

@@ -121,7 +121,7 @@ system: 1
 compose: a
 ---
 system: 1
-compose: { files: a, profiles: a, without: NAME2, empty: a }
+compose: { files: a, profiles: a, without: NAME2, empty: a, allow: a }
 ---
 system: 1
-compose: { files: [a], profiles: [a], without: [NAME2], empty: [a] }
+compose: { files: [a], profiles: [a], without: [NAME2], empty: [a], allow: [a] }

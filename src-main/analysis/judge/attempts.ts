@@ -9,6 +9,7 @@ import { judgeEffects } from '../call-by-call/effects'
 import { blindSpotsIn } from '../call-by-call/not-seen'
 import { surveyOf } from '../call-by-call/survey'
 import { aboutModel, countCleanup, isoOf, originOf } from './about-run'
+import { stoppedCalls } from './blind-spots/stopped-calls'
 import { judgeEffectExpectations } from './expectations'
 import { disturbancesOf } from './fidelity'
 import { nodeSpans } from './leadership'
@@ -38,7 +39,7 @@ export function judgeAttempts(records: LongRecords, plan: Plan): ReportModel {
     ...originOf(run, plan),
     expectations,
     effects,
-    ...blindSpotsField(blindSpotsIn(surveyOf(plan, attempts), unread)),
+    ...blindSpotsField([...stoppedCalls({ run }), ...blindSpotsIn(surveyOf(plan, attempts), unread)]),
     faults: [],
     cpu: [],
     cleanup: countCleanup(events),

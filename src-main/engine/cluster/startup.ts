@@ -62,6 +62,16 @@ export class Startup {
    *   node has exited that no restart policy brings up
    */
   async finish(isAborted: () => boolean): Promise<void> {
+    try {
+      await this.untilReady(isAborted)
+    } catch (error) {
+      const hindrance = this.cluster.system.readiness.hindrance?.()
+      if (!hindrance || !(error instanceof FaultlineError)) throw error
+      throw new FaultlineError(error.code, message.grammar.lines([error.text, hindrance]), error.remedy)
+    }
+  }
+
+  private async untilReady(isAborted: () => boolean): Promise<void> {
     const { readiness } = this.cluster.system
     let deadlineMs = Date.now() + readiness.withinMs
     while (!isAborted()) {

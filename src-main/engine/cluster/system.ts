@@ -75,6 +75,8 @@ export interface Readiness {
   waitsFor(node: string): Text | null
   /** Whether a client can use the node. */
   isServing(node: NodeProcess): Promise<boolean>
+  /** Returns what the lab has kept the nodes from doing, which may be why they don't start; null = nothing. */
+  hindrance?(): Text | null
 }
 
 /** What has to happen before a node starts for the first time. A restart waits for nothing. */

@@ -33,6 +33,8 @@ export const blindSpots = {
     blank: (field: string) => `${field || 'the body'} was 0 or empty`,
   },
   next: {
+    'stopped-calls':
+      'If the load may reach such a host, list it in `allow` under `compose` in the description. Otherwise give the service a test double; `faultline handbook compose` shows both.',
     'unjudged-content': declareContent,
     'changed-answers': declareContent,
     'undelivered-writes': declareChecks,

@@ -3,11 +3,12 @@ import { listed } from './grammar'
 
 export const composed = {
   help: {
-    compose: 'a compose file whose services run as containers, or a map with files, profiles, without and empty',
+    compose: 'a compose file whose services run as containers, or a map with files, profiles, without, empty and allow',
     files: 'the compose files, relative to this file. Later ones override earlier ones',
     profiles: 'the profiles of the project whose services start too',
     without: "the services of the project that don't start",
     empty: 'mounted folders that begin empty in each run, instead of as a copy, such as ./pgdata',
+    allow: 'the hosts outside the project that its containers may reach, each with or without a port, or all',
   },
 
   read: {
@@ -38,7 +39,7 @@ export const composed = {
     noProxy: (caller: string, called: string) =>
       `${caller} is a container, so its calls to the HTTPS address of ${called} would pass no link`,
     hostOfStandIn: (host: string, name: string) =>
-      `only local processes get these answers for ${host}; containers reach the real host. Give them \${${name}.url} in a variable instead`,
+      `only local processes get these answers for ${host}; containers don't. Give them \${${name}.url} in a variable instead`,
     namesItself: (name: string) =>
       `${name} tells its clients an address on 127.0.0.1, which containers can't reach. Run it as a container of the project`,
   },
@@ -99,9 +100,6 @@ export const composed = {
       "these names lead out of the project, and host-gateway is this computer. The lab can't protect the data there",
     buildAccess: 'the steps of the build get this',
     pages: 'to each service with a published port, and the path of its health check; this finds the pages to load',
-    networks: "its containers can reach this computer's networks and the internet, as under docker compose up",
-    thisComputer: "this computer. If the service uses a server here, the lab can't protect that server's data",
-    outsideHost: "outside the project. If the service calls it, the lab can't protect its data",
   },
 
   notExported: "The links of this compose project are not known yet, so the plan can't be exported.",

@@ -31,6 +31,8 @@ export const blindSpots: typeof en.blindSpots = {
     blank: (field) => `${field ? `${field} ` : '响应体'}为 0 或为空`,
   },
   next: {
+    'stopped-calls':
+      '如果允许负载访问这样的主机，请把它列在系统描述中 `compose` 的 `allow` 里；否则请为服务提供测试替身。两种做法见 `faultline handbook compose`。',
     'unjudged-content': declareContent,
     'changed-answers': declareContent,
     'undelivered-writes': declareChecks,

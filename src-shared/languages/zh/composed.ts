@@ -4,11 +4,12 @@ import { listed } from './grammar'
 
 export const composed: typeof en.composed = {
   help: {
-    compose: '一个 compose 文件，其中的服务以容器运行；也可以是包含 files、profiles、without 和 empty 的映射',
+    compose: '一个 compose 文件，其中的服务以容器运行；也可以是包含 files、profiles、without、empty 和 allow 的映射',
     files: 'compose 文件，路径相对于本文件。后面的文件覆盖前面的',
     profiles: '要启用的 profile，其中的服务也会启动',
     without: '项目中不启动的服务',
     empty: '每次运行时从空目录开始、而不是复制一份的挂载目录，例如 ./pgdata',
+    allow: '允许容器访问的项目之外的主机（可以带端口），或者 all',
   },
 
   read: {
@@ -33,7 +34,7 @@ export const composed: typeof en.composed = {
       `compose 文件没有写明 ${name} 的端口，所以容器通过 ${port} 端口访问它。如果容器使用其他端口，请写在 port 中`,
     noProxy: (caller, called) => `${caller} 是容器，它对 ${called} 的 HTTPS 地址的调用不会经过任何链路`,
     hostOfStandIn: (host, name) =>
-      `只有本地进程访问 ${host} 时会得到这些响应，容器会访问真实主机。请改为通过变量把 \${${name}.url} 传给容器`,
+      `只有本地进程访问 ${host} 时会得到这些响应，容器不会。请改为通过变量把 \${${name}.url} 传给容器`,
     namesItself: (name) => `${name} 告诉客户端的地址在 127.0.0.1 上，容器无法访问。请把它作为项目中的容器运行`,
   },
 
@@ -82,9 +83,6 @@ export const composed: typeof en.composed = {
     extraHosts: '这些名称指向项目之外，host-gateway 就是本机。实验室无法保护那里的数据',
     buildAccess: '构建步骤可以使用',
     pages: '发给每个发布了端口的服务，也会请求其健康检查的路径，用来找出可以施加负载的页面',
-    networks: '与 docker compose up 一样，其中的容器可以访问本机所在的网络和互联网',
-    thisComputer: '即本机。如果服务使用本机上的服务器，实验室无法保护那里的数据',
-    outsideHost: '位于项目之外。如果服务调用它，实验室无法保护那里的数据',
   },
 
   notExported: '这个 compose 项目的链路尚未确定，所以无法导出计划。',

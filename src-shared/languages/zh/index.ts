@@ -12,6 +12,7 @@ import { checkupReport } from './checkup-report'
 import { checkups } from './checkups'
 import { commands } from './commands'
 import { composed } from './composed'
+import { egress } from './egress'
 import { comparisonAnswers } from './comparison-answers'
 import { composeVerbs } from './compose-verbs'
 import { configurations } from './configurations'
@@ -118,6 +119,7 @@ export const texts: typeof en.texts = {
   commands,
   comparisonAnswers,
   composed,
+  egress,
   composeVerbs,
   configurations,
   containerEngine,

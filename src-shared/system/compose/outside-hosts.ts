@@ -1,52 +1,75 @@
-/** Finds the hosts outside a compose project that its variables and commands name, such as a real database in `.env`. */
-import { isPasswordName } from '../texts/secret-names'
+/** Finds the hosts outside a compose project that it names, such as a real database in `.env`, and which are allowed. */
+import { isFields } from '../../text'
+import { normalHost } from '../host-names'
+import { type Host, hostsIn, isLocal, parseHost, type WrittenHost } from '../texts/hosts'
 import { hostNamesOf, networkKeysOf } from './networks'
-import type { ResolvedProject } from './resolved'
+import type { ResolvedProject, ResolvedService } from './resolved'
 
-export interface OutsideHost {
-  /** with its port, if one is written */
-  host: string
-  /** the key of a service, and the variable or `command` */
+/** In `compose.allow`, this opens the networks of the lab's copy. */
+export const ALL_HOSTS = 'all'
+
+export interface OutsideHost extends WrittenHost {
+  /** that of the service */
+  key: string
+  /** a variable, `command`, or the name of a config */
   place: string
 }
 
-/** A name with a dot, or an address. Other names lead to containers. */
-const HOST = String.raw`((?:[\w-]{1,63}\.){1,9}[\w-]{1,63}|\[[\da-f:]{2,39}\])`
-const PORT = String.raw`(:\d{1,5})`
-/** in a URL, after an account, in Go's `tcp(…)`, and in a field such as `Server=` */
-const AFTER_SIGN = new RegExp(
-  String.raw`(?:://|@tcp\(|(?<=:[^\s@]{0,200})@|\b(?:host|server|data source)=(?:tcp:)?)${HOST}${PORT}?(?![\w.-]|[^\s/@,;]{0,200}@)`,
-  'gi',
-)
-const WITH_PORT = new RegExp(String.raw`(?<![^\s,;='"])${HOST}${PORT}(?![^\s,;/'"])`, 'gi')
-const ALONE = new RegExp(String.raw`(?<![^\s,])${HOST}${PORT}?(?![^\s,])`, 'gi')
-const NAME_OF_HOST = /(?:host(?:name)?|server|addr(?:ess)?|endpoint|broker|relay|ip)s?$/i
-/** These have the service's own names, or say who may call it. */
-const NAME_OF_OWN = /ALLOWED|ORIGIN|CORS|TRUSTED|VIRTUAL_HOST|LETSENCRYPT|NO_PROXY/i
-const INSIDE = /^(?:127\.[\d.]+|0\.0\.0\.0|\[::1?\]|.*\.localhost|\d+\.\d+(?:\.\d+)?)$/
+/** An entry of `extra_hosts`. The address may be `host-gateway`. */
+export interface ExtraHost {
+  name: string
+  address: string
+}
 
-export const isThisComputer = (host: string): boolean =>
-  /^(?:(?:host|gateway)\.(?:docker|containers|lima|orb)\.internal|172\.17\.0\.1)(?::|$)/.test(host)
+export const isThisComputer = (name: string): boolean =>
+  /^(?:(?:host|gateway)\.(?:docker|containers|lima|orb)\.internal|172\.17\.0\.1|host-gateway)$/.test(name)
+
+/** Returns the names that lead to the services of a project, also to those that don't start. */
+export const ownNamesOf = (project: ResolvedProject): Set<string> =>
+  new Set(
+    Object.keys(project.services)
+      .flatMap((key) => [key, ...networkKeysOf(project, key).flatMap((network) => hostNamesOf(project, key, network))])
+      .map(normalHost),
+  )
 
 /** A secret may name a host too, so the project isn't masked. @param keys of the services that run as containers */
 export function outsideHostsOf(project: ResolvedProject, keys: readonly string[]): OutsideHost[] {
-  const own = new Set(
-    Object.keys(project.services).flatMap((key) =>
-      networkKeysOf(project, key).flatMap((network) => hostNamesOf(project, key, network)),
+  const own = ownNamesOf(project)
+  return keys.flatMap((key) =>
+    textsOf(project, key).flatMap(([place, text]) =>
+      hostsIn(place, text).flatMap((host) => (own.has(host.name) || isLocal(host.name) ? [] : { ...host, key, place })),
     ),
   )
-  return keys.flatMap((key) => {
-    const { environment, entrypoint, command } = project.services[key]!
-    const texts = Object.entries({ ...environment, command: [entrypoint, command].flat().join(' ') })
-    return texts.flatMap(([name, text]) => {
-      const forms =
-        NAME_OF_OWN.test(name) || isPasswordName(name)
-          ? []
-          : [AFTER_SIGN, WITH_PORT, ...(NAME_OF_HOST.test(name) ? [ALONE] : [])]
-      const hosts = forms
-        .flatMap((form) => [...(text ?? '').matchAll(form)])
-        .flatMap(([, host, port = '']) => (own.has(host!) || INSIDE.test(host!) ? [] : host! + port))
-      return [...new Set(hosts)].map((host) => ({ host, place: `${key} ${name}` }))
-    })
+}
+
+/** Returns the texts of a service that may name a host, each with its place. */
+export function textsOf(project: ResolvedProject, key: string): [place: string, text: string][] {
+  const { environment, entrypoint, command, healthcheck, post_start, pre_stop, configs = [] } = project.services[key]!
+  const hooks = [...(post_start ?? []), ...(pre_stop ?? [])].map((hook) => hook.command)
+  const commands = [entrypoint, command, isFields(healthcheck) ? healthcheck['test'] : [], ...hooks]
+  return [
+    ...Object.entries(environment ?? {}).map(([name, text]): [string, string] => [name, text ?? '']),
+    ['command', commands.flat().join(' ')],
+    ...configs.map(({ source }): [string, string] => [source, project.configs?.[source]?.content ?? '']),
+  ]
+}
+
+export function extraHostsOf({ extra_hosts: hosts = [] }: ResolvedService): ExtraHost[] {
+  if (!Array.isArray(hosts))
+    return Object.entries(hosts).flatMap(([name, all]) => [all].flat().map((address) => ({ name, address })))
+  return hosts.map((entry) => {
+    const at = entry.search(/[=:]/)
+    return { name: entry.slice(0, at), address: entry.slice(at + 1) }
   })
 }
+
+/** Whether an entry of `extra_hosts` leads out of its container. */
+export const leadsOutside = ({ address }: ExtraHost): boolean => !isLocal(address) && !isLocal(`[${address}]`)
+
+/** Returns the hosts of `compose.allow`; null = all are allowed. */
+export const allowedHosts = (allow: readonly string[] = []): Host[] | null =>
+  allow.includes(ALL_HOSTS) ? null : allow.flatMap((text) => parseHost(text) ?? [])
+
+/** A host without a port matches each of its ports. */
+export const isAllowed = ({ name, port }: Host, allowed: readonly Host[] | null): boolean =>
+  allowed?.some((one) => one.name === name && (one.port === null || port === null || one.port === port)) ?? true

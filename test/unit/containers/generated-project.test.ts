@@ -110,7 +110,7 @@ describe('a service of the lab', () => {
       logging: expect.objectContaining({ driver: 'json-file' }),
       deploy: { resources: { limits: { memory: '1000000000' } } },
       networks: { lab_back: { priority: 0 } },
-      extra_hosts: ['www=10.0.0.1', 'web:0.0.0.0', 'shop-web:0.0.0.0', 'front:0.0.0.0'],
+      extra_hosts: ['www:10.0.0.1', 'web:0.0.0.0', 'shop-web:0.0.0.0', 'front:0.0.0.0'],
       ...{ volumes: [], volumes_from: [], configs: [], secrets: [] },
     })
   })

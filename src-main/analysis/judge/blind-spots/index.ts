@@ -2,10 +2,16 @@
 import { type BlindSpot, blindSpotsField, type WithBlindSpots } from '@shared/run/blind-spots'
 import { unjudgedAnswers } from './answers'
 import type { RunRecords } from './records'
+import { stoppedCalls } from './stopped-calls'
 import { unsentRequests } from './unsent'
 import { unverifiedWrites } from './writes'
 
-const FINDERS: readonly ((records: RunRecords) => BlindSpot[])[] = [unverifiedWrites, unjudgedAnswers, unsentRequests]
+const FINDERS: readonly ((records: RunRecords) => BlindSpot[])[] = [
+  stoppedCalls,
+  unverifiedWrites,
+  unjudgedAnswers,
+  unsentRequests,
+]
 
 export const blindSpotsOf = (records: RunRecords): WithBlindSpots =>
   blindSpotsField(FINDERS.flatMap((find) => find(records)))

@@ -111,6 +111,7 @@ export class Described implements System<WatchedNode> {
       withinMs: Math.max(...lasting.map((service) => service.description.readyWithinMs)),
       waitsFor: (node) => this.roles.unmet.get(node) ?? null,
       isServing: (node) => this.isServing(node),
+      hindrance: () => this.containers?.egress?.summary() ?? null,
     }
     if (description.services.length > 0) {
       const wiring = wiringOf(description, services)

@@ -17,7 +17,7 @@ export const systems = {
       settings: 'Settings',
       requests: 'Requests to the nodes',
       data: 'What the containers get in place of your data',
-      host: 'What the containers can reach on this computer and beyond',
+      host: 'What it can reach on this computer and beyond',
     },
     scope:
       'The remaining placeholders become the name, folder and ports of each node. Your answer covers this file in this folder, with any settings, and with other amounts for variables, such as timeouts and sizes. For a search, it also covers the values between its two ends. Faultline does not check the programs and scripts that it names.',

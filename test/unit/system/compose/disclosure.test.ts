@@ -2,6 +2,7 @@ import { expect, test } from 'vitest'
 import { planMounts } from '@shared/system/compose/mounts'
 import { outsideHostsOf } from '@shared/system/compose/outside-hosts'
 import { ProjectSecrets } from '@shared/system/compose/secrets'
+import { hostText } from '@shared/system/texts/hosts'
 import { disclosureOfProject } from '../../../../src-main/engine/systems/described/loading/project-disclosure'
 
 const UNPROTECTED = "can't protect"
@@ -76,7 +77,7 @@ test('it says what is copied and what begins empty, and warns of nothing else in
     expect.stringMatching(/^volumes: files \(each run gets new, empty ones/),
     expect.stringMatching(/^web: lan \(a new bridge network/),
   ])
-  expect(host).toEqual([expect.stringContaining("this computer's networks and the internet")])
+  expect(host).toEqual([expect.stringContaining('reach nothing outside the project')])
 })
 
 test.each([
@@ -103,7 +104,9 @@ test.each([
   [{ build: { context: '/shop', network: 'host' } }, 'web build: network: host', false],
   [{ build: { context: '/shop', secrets: [{ source: 'npm' }] } }, 'secrets: /home/me/.npmrc', false],
 ])('it names what a container can reach: %j', (keys, text, isUnprotected) => {
-  const { host } = shown({ web: { image: 'x', ...keys } }, { secrets: { npm: { file: '/home/me/.npmrc' } } })
+  const { host } = shown({ web: { image: 'x', ...keys } }, { secrets: { npm: { file: '/home/me/.npmrc' } } }, ['web'], {
+    allow: ['all'],
+  })
   const [line, ...more] = host.filter((one) => !one.startsWith('shop:'))
   expect(more).toEqual([])
   expect(line).toContain(text)
@@ -113,21 +116,46 @@ test.each([
 test.each([
   ['DB', 'postgres://first.last:${env.P}@db.prod.example/shop', ['db.prod.example']],
   ['DB', 'me:${env.P}@tcp(10.0.0.7:3306)/shop', ['10.0.0.7:3306']],
-  ['DB', 'Server=tcp:sql.example,1433;User=me', ['sql.example']],
+  ['DB', 'Server=tcp:sql.example,1433;User=me', ['sql.example:1433']],
   ['DB', 'mongodb://a.example:27017,b.example:27017/shop', ['a.example:27017', 'b.example:27017']],
   ['SMTP_HOST', 'smtp.example', ['smtp.example']],
-  ['BROKERS', 'kafka:9092,k.example:9092', ['k.example:9092']],
+  ['BROKERS', 'api:9092,k.example:9092', ['k.example:9092']],
   ['API', 'http://api.shop.test:8080', []],
-  ['API', 'http://localhost:3000 http://127.0.0.1 http://db:5432 0.0.0.0:80', []],
-  ['ALLOWED_HOSTS', 'shop.example', []],
+  ['API', 'http://localhost:3000 http://127.0.0.1 http://api:5432 0.0.0.0:80', []],
+  ['DB_HOST_PRIMARY', 'db.prod.example', ['db.prod.example']],
+  ['DB_HOST_PRIMARY', 'prod-db', ['prod-db']],
+  ['ORIGIN_DATABASE_URL', 'postgres://me:p/w@d@db.example/shop', ['db.example']],
+  ['ANY', '10.0.0.7', ['10.0.0.7']],
+  ['ANY', '["a.example", "b.example"]', ['a.example', 'b.example']],
+  ['ANY', 'jdbc:oracle:thin:me/pw@ora.example:1521:shop', ['ora.example:1521']],
+  ['ANY', 'jdbc:sqlserver://sql.example:1433;password=my.word', ['sql.example:1433']],
+  ['ANY', 'host=db.example port=5432 password=my.word', ['db.example']],
+  ['ANY', 'pgsql:host=prod-db;dbname=shop', ['prod-db']],
+  ['ANY', 'redis://[2001:db8::7]:6379', ['[2001:db8::7]:6379']],
+  ['ANY', 'https://a.example/x?to=me@b.example', ['a.example']],
+  ['ANY', 'psql -h db.example -f seed.sql --password my.word', ['db.example']],
+  ['ANY', 'gunicorn app.main:app -Dlog.level=info server.js com.shop.Main 1.2.3 10.0.0.0/8', []],
+  ['DB_PASSWORD', 'correct.horse', []],
+  ['API_TOKEN', 'abc.def', []],
   ['FROM', 'me@shop.example', []],
-  ['CONFIG', 'settings.prod', []],
+  ['CONFIG', 'settings.prod', ['settings.prod']],
 ])('the hosts outside the project in %s=%s are %j', (name, value, hosts) => {
   const services = {
     web: { environment: { [name]: value } },
     api: { networks: { default: { aliases: ['api.shop.test'] } } },
   }
-  expect(outsideHostsOf({ name: 'shop', services }, ['web']).map(({ host }) => host)).toEqual(hosts)
+  expect(outsideHostsOf({ name: 'shop', services }, ['web']).map(hostText)).toEqual(hosts)
+})
+
+test('it says of each outside host whether the containers can reach it', () => {
+  const environment = { A: 'a.example:5432', B: 'a.example:6379', C: 'http://host.docker.internal' }
+  expect(shown({ web: { image: 'x', environment } }, {}, ['web'], { allow: ['a.example:5432'] }).host).toEqual([
+    expect.stringMatching(/^shop: .*reach nothing outside/),
+    expect.stringMatching(/^allow: a.example:5432 .*can't protect/),
+    expect.stringMatching(/^web A: a.example:5432 .*can't protect/),
+    expect.stringMatching(/^web B: a.example:6379 .*stops calls/),
+    expect.stringMatching(/^web C: host.docker.internal \(this computer.*stops calls/),
+  ])
 })
 
 test.each([

@@ -132,12 +132,9 @@ describe('the key compose', () => {
     ['services: { web: { calls: [jobs] } }', undefined, /names no port of jobs/, 'services: { jobs: { port: 8080 } }'],
     ['services: { web: { calls: [migrate] } }', undefined, /migrate runs once/, null],
     ['services: { db: { after: web } }', undefined, /db would never start/, null],
-    [
-      'services: { pay: { host: pay.example, answers: { GET /: 200 } } }',
-      undefined,
-      /containers reach the real host/,
-      null,
-    ],
+    ['services: { pay: { host: pay.example, answers: { GET /: 200 } } }', undefined, /containers don't/, null],
+    ['', '{ files: a.yaml, allow: [localhost] }', /not a valid outside host/, null],
+    ['', '{ files: a.yaml, allow: ["https://me:pw@a.example/x"] }', /not a valid outside host/, 'a.example'],
     ['services: { db: { use: kafka } }', undefined, /which containers can't reach/, null],
   ])('explains a mistake: %s %s', (more, compose, problem, suggestion) => {
     expect(read(more, SHOP, compose).problems).toEqual([[expect.stringMatching(problem), suggestion]])

@@ -10,8 +10,10 @@ import type { NodeProcess } from '../../../cluster/node-process'
 import type { ClusterContext } from '../../../cluster/system'
 import { isAccepting } from '../../../processes/ports'
 import type { FollowedOrder } from '../../../relay/tap/messages'
+import { noteOf } from '../third-parties/findings'
 import { Container } from './container'
 import { ContainerRunner } from './container-runner'
+import type { Egress, EgressListener } from './egress/egress'
 import { EngineWatch } from './engine-watch'
 import { HealthCheck } from './health-check'
 import { LabProject } from './lab-project'
@@ -37,6 +39,11 @@ export class Containers {
     return this.opened.project!
   }
 
+  /** undefined until the project has been created */
+  get egress(): Egress | undefined {
+    return this.opened.project?.egress
+  }
+
   get links(): ContainerLinks {
     return this.opened.links!
   }
@@ -49,7 +56,11 @@ export class Containers {
   async open(scenes: readonly Scene[], signal: AbortSignal): Promise<void> {
     const { cluster, opened } = this
     const engine = await findEngine()
-    opened.project = await LabProject.create(cluster, engine, this.configured, scenes, signal)
+    const outside: EgressListener = {
+      stopped: (finding) => cluster.note('error', noteOf(finding)),
+      broken: (what) => cluster.broken(what),
+    }
+    opened.project = await LabProject.create({ lab: cluster.lab, outside }, engine, this.configured, scenes, signal)
     signal.throwIfAborted()
     opened.lookouts = new Lookouts(cluster, opened.project)
     opened.watch = new EngineWatch(cluster, engine)
@@ -92,6 +103,7 @@ export class Containers {
   async close(): Promise<Text[]> {
     const { watch, links, lookouts } = this.opened
     this.isClosing = true
+    this.egress?.close()
     await lookouts?.close()
     const [left = []] = await Promise.all([links?.close(), ...this.runners.map((runner) => runner.end())])
     watch?.close()

@@ -6,6 +6,7 @@ import { join } from 'node:path'
 import { keysThatAre, ownerOf } from '@shared/system/compose/isolation'
 import { type Copy, type Mount, type Mounts, reachesEngine } from '@shared/system/compose/mounts'
 import { hostNamesOf, networkKeysOf } from '@shared/system/compose/networks'
+import { extraHostsOf } from '@shared/system/compose/outside-hosts'
 import type { FileUse, ResolvedMount, ResolvedProject, ResolvedService } from '@shared/system/compose/resolved'
 
 export interface LabNode {
@@ -67,6 +68,27 @@ export function generatedProject(
   }
 }
 
+/** Returns the project with the variables that all nodes of a service have in common. */
+export function withCommonVariables(project: ResolvedProject, nodes: readonly LabNode[]): ResolvedProject {
+  const services = { ...project.services }
+  for (const node of nodes) {
+    const common = Object.entries(node.variables).filter(([name]) => isCommon(name, node, nodes))
+    const own = services[node.key]!
+    services[node.key] = { ...own, environment: { ...own.environment, ...Object.fromEntries(common) } }
+  }
+  return { ...project, services }
+}
+
+/** Returns the nodes with the rest of their variables. */
+export const withOwnVariables = (nodes: readonly LabNode[]): LabNode[] =>
+  nodes.map((node) => ({
+    ...node,
+    variables: Object.fromEntries(Object.entries(node.variables).filter(([name]) => !isCommon(name, node, nodes))),
+  }))
+
+const isCommon = (name: string, { key, variables }: LabNode, nodes: readonly LabNode[]): boolean =>
+  nodes.every((other) => other.key !== key || other.variables[name] === variables[name])
+
 /** The engine resolves this name to the container, so it must be one that no code dials. */
 const serviceKeyOf = ({ id }: LabNode): string => `faultline-node-${id}`
 
@@ -116,12 +138,11 @@ function userLabelsOf({ labels = {} }: ResolvedService, mounts: Mounts): Record<
 
 /** A service's names belong to its stand-in. Inside the container they mean 0.0.0.0, so it can still bind to them. */
 function networkingOf(project: ResolvedProject, key: string, prepared: Prepared): ResolvedService {
-  const { networks, extra_hosts: hosts = [] } = project.services[key]!
+  const { networks } = project.services[key]!
   const keys = networkKeysOf(project, key)
-  const written = Array.isArray(hosts)
-    ? hosts
-    : Object.entries(hosts).flatMap(([name, addresses]) => [addresses].flat().map((address) => `${name}:${address}`))
-  const taken = written.map((entry) => entry.split(/[=:]/)[0])
+  const extra = extraHostsOf(project.services[key]!)
+  const written = extra.map(({ name, address }) => `${name}:${address}`)
+  const taken = extra.map(({ name }) => name)
   const names = new Set(keys.flatMap((network) => hostNamesOf(project, key, network)))
   return {
     networks: Object.fromEntries(

@@ -17,9 +17,19 @@ import { runCompose } from '../../../../containers/compose'
 import type { Engine } from '../../../../containers/engine'
 import { labelsOf } from '../../../../containers/labels'
 import type { Lab } from '../../../lab'
+import { addressesOf } from './bridge/addresses'
 import type { CopyUser } from './copier'
 import { type CreatedVolume, makeCopies } from './copies'
-import { generatedProject, KEEP_AWAY, type LabNode, NODE_LABEL, type Prepared } from './generated-project'
+import { Egress, type EgressListener } from './egress/egress'
+import {
+  generatedProject,
+  KEEP_AWAY,
+  type LabNode,
+  NODE_LABEL,
+  type Prepared,
+  withCommonVariables,
+  withOwnVariables,
+} from './generated-project'
 import type { HookTime } from './hooks'
 import { uidOf } from './image-users'
 import { provideImages } from './images'
@@ -77,6 +87,7 @@ const inspected = z.object({
 
 export class LabProject {
   readonly labels: Record<string, string>
+  readonly egress: Egress
   private readonly name: string
   private readonly user: UserProject
   private readonly mounts: Mounts
@@ -89,11 +100,16 @@ export class LabProject {
     readonly engine: Engine,
     private readonly configured: Composing,
     private readonly nodes: readonly LabNode[],
+    listener: EgressListener | undefined,
   ) {
     this.labels = labelsOf(lab.id)
     this.name = `faultline-${lab.id}`
     this.user = userProjectOf(configured)
     this.mounts = mountsOf(configured)
+    const { name, labels } = this
+    const user = { ...this.user, project: withCommonVariables(this.user.project, nodes) }
+    const keyAt = (address: string): Promise<string | null> => this.keyAt(address)
+    this.egress = new Egress({ engine, description: configured.description, user, name, labels, keyAt }, listener)
   }
 
   /**
@@ -102,7 +118,7 @@ export class LabProject {
    * @param signal ends the copying. Compose is left to finish, so that nothing appears after the cleanup
    */
   static async create(
-    { lab }: { lab: Owner },
+    { lab, outside }: { lab: Owner; outside?: EgressListener },
     engine: Engine,
     configured: Composing,
     scenes: readonly Scene[],
@@ -117,8 +133,11 @@ export class LabProject {
           variables: changedVariablesOf(scene.service!, scene, id),
         })),
       )
-    const project = new LabProject(lab, engine, configured, nodes)
-    await project.create(signal)
+    const project = new LabProject(lab, engine, configured, nodes, outside)
+    await project.create(signal).catch((error: unknown) => {
+      project.egress.close()
+      throw error
+    })
     return project
   }
 
@@ -170,6 +189,14 @@ export class LabProject {
 
   private keyOf(node: string): string {
     return this.nodes.find(({ id }) => id === node)!.key
+  }
+
+  /** Returns the key of the service whose container has this address now; null = none has. */
+  private keyAt(address: string): Promise<string | null> {
+    const matches = this.nodes.map(async ({ id, key }) =>
+      (await addressesOf(this.engine, this.containerOf(id))).includes(address) ? key : Promise.reject(new Error(id)),
+    )
+    return Promise.any(matches).catch(() => null)
   }
 
   private writtenFor(node: string): ResolvedService {
@@ -228,6 +255,7 @@ export class LabProject {
     signal?.throwIfAborted()
     if (nodes.length === 0) return
     await this.createContainers({ name: this.name, labels, images, mounts, copies, ...prepared })
+    await this.egress.ready()
     for (const { id, key } of nodes) await writeInlineFiles(engine, this.containerOf(id), inline.get(key)!, variables)
   }
 
@@ -249,8 +277,9 @@ export class LabProject {
    * whole volume without a word. The containers are then created again, with binds into the engine's own folder.
    */
   private async createContainers(prepared: Omit<Prepared, 'usesSubpaths'>): Promise<void> {
+    const project = await this.egress.open(prepared.networks)
     const [withSubpaths, withBinds] = [true, false].map((usesSubpaths) =>
-      generatedProject(this.user.project, this.nodes, { ...prepared, usesSubpaths }),
+      generatedProject(project, withOwnVariables(this.nodes), { ...prepared, usesSubpaths }),
     ) as [ResolvedProject, ResolvedProject]
     const subpaths = countSubpaths(withSubpaths)
     if (subpaths > countSubpaths(withBinds) && this.engine.serves(SUBPATHS_SINCE)) {
@@ -275,7 +304,9 @@ export class LabProject {
     for (const key of new Set(keys)) {
       const { internal = false, driver_opts: { [MTU]: mtu } = {} } = project.networks?.[key] ?? {}
       const name = `${this.name}_${key}`
-      const body = { Name: name, Driver: 'bridge', Internal: internal, Labels: this.labels, Options: { [MTU]: mtu } }
+      const { isInternal, options } = this.egress.network
+      const Options = { [MTU]: mtu, ...options }
+      const body = { Name: name, Driver: 'bridge', Internal: internal || isInternal, Labels: this.labels, Options }
       const { Id } = await this.engine.call('POST', '/networks/create', { body, schema: created })
       this.networks.set(key, { id: Id, name })
     }

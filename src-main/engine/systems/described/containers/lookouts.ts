@@ -11,12 +11,12 @@ import { message } from '@shared/languages/message'
 import { serviceOf } from '@shared/plan/topology/services'
 import { z } from 'zod'
 import { STAND_IN_IMAGE } from '../../../../containers/engine'
-import { framesOf } from '../../../../containers/streams'
+import { stdoutOf } from '../../../../containers/streams'
 import type { NodeProcess } from '../../../cluster/node-process'
 import type { ClusterContext } from '../../../cluster/system'
 import { KEEP_AWAY } from './generated-project'
 import type { LabProject } from './lab-project'
-import { socketsIn, TABLES, type Tables, type WatchedContainer } from './sockets'
+import { hasTriedOutside, socketsIn, TABLES, type Tables, type WatchedContainer } from './sockets'
 
 /** The first answer includes the start of Node, beside containers that start too. */
 const ANSWER_WITHIN_MS = 20_000
@@ -74,10 +74,11 @@ export class Lookouts {
     return this.opening.get(child)!
   }
 
-  /** The same before the load of a run, which goes on without a lookout, and says so. A run without links needs none. */
+  /** The same before the load of a run, which goes on without a lookout, and says so. A run with nothing to watch needs none. */
   async prepare(node: NodeProcess): Promise<void> {
     const { nodes, settings } = this.cluster
-    if (nodes.length === 1 || settings.direct || this.opening.has(node.child ?? node)) return
+    const isAlone = nodes.length === 1 && !this.project.egress.network.isInternal
+    if (isAlone || settings.direct || this.opening.has(node.child ?? node)) return
     await this.open(node).catch((error: unknown) =>
       this.cluster.note('error', message.surveys.start.noLookout(node.id, errorText(error))),
     )
@@ -90,6 +91,7 @@ export class Lookouts {
       const tables = of === child && (await lookout!.ask())
       if (!tables) return []
       const service = serviceOf(this.cluster.settings, node)!.name
+      if (hasTriedOutside(tables)) this.project.egress.triedAddress(service)
       return [{ node, service, addresses: lookout!.addresses, sockets: socketsIn(tables) }]
     })
     return (await Promise.all(looks)).flat()
@@ -158,7 +160,7 @@ class Lookout {
     readonly addresses: readonly string[],
   ) {
     socket.on('error', () => socket.destroy())
-    this.answers = createInterface({ input: Readable.from(outputOf(socket)) })[Symbol.asyncIterator]()
+    this.answers = createInterface({ input: Readable.from(stdoutOf(socket)) })[Symbol.asyncIterator]()
   }
 
   /** Returns null if it has ended, or gives no answer in time. */
@@ -170,14 +172,5 @@ class Lookout {
 
   end(): void {
     this.socket.destroy()
-  }
-}
-
-/** Ends without an error if the connection breaks. */
-async function* outputOf(socket: Socket): AsyncGenerator<Buffer> {
-  try {
-    for await (const { stream, data } of framesOf(socket)) if (stream === 'stdout') yield data
-  } catch {
-    // The question that waits gets no answer.
   }
 }

@@ -7,7 +7,7 @@ import { type Row, rowsIn } from '../../../../platform/socket-tables'
 const say = message.surveys.direct
 
 /** the files in /proc/net that a lookout reads */
-export const TABLES = ['tcp', 'tcp6', 'udp', 'udp6', 'unix', 'snmp'] as const
+export const TABLES = ['tcp', 'tcp6', 'udp', 'udp6', 'unix', 'snmp', 'route', 'arp'] as const
 export type Tables = Record<(typeof TABLES)[number], string>
 
 /** Docker answers the name lookups of a container inside its network namespace. */
@@ -51,6 +51,18 @@ export function socketsIn(tables: Tables): Sockets {
     udp: udp.filter(({ remotePort }) => remotePort !== 0),
     ...pathsIn(tables.unix),
   }
+}
+
+/**
+ * Whether a container on internal networks has tried an address outside them. Either it had no route, or it has asked in vain
+ * for its gateway, as under Docker before 25. The kernel doesn't keep the address.
+ */
+export function hasTriedOutside({ snmp, route, arp }: Pick<Tables, 'snmp' | 'route' | 'arp'>): boolean {
+  const [names = [], counts = []] = (snmp.match(/^Ip: .*/gm) ?? []).map((line) => line.split(' '))
+  const gateway = /^\S+\s+0{8}\s+([\dA-F]{8})/m.exec(route)?.[1]
+  const address = gateway && Buffer.from(gateway, 'hex').reverse().join('.')
+  const unanswered: string[] = arp.match(/^\S+(?=\s+\S+\s+0x0\s)/gm) ?? []
+  return Number(counts[names.indexOf('OutNoRoutes')]) > 0 || unanswered.includes(address ?? '')
 }
 
 function portsIn(rows: readonly Row[], atLoopback: boolean): number[] {

@@ -35,6 +35,7 @@ import { visible, visibleLines } from '@shared/visible'
 import { lookAt, mountsOf, userProjectOf } from '../containers/user-project'
 import { locate } from '../nodes/commands'
 import { neededFor, seedNamesOf } from '../nodes/seed-files'
+import { hostsOfProcesses } from './process-hosts'
 import { disclosureOfProject } from './project-disclosure'
 
 /** Stands for a node that a plan may add. No real node can have this name. */
@@ -60,10 +61,9 @@ export function disclosureOf(given: Configured, nodes: readonly string[] = [], e
   // The answer also holds for the pages that a later survey finds.
   const pages = { name: visible(given.description.name), text: 'GET /', note: message.composed.disclosure.pages }
   const [containers, ...reached] = compose
-    ? disclosureOfProject({ ...userProjectOf(given), mounts: mountsOf(given), lookAt })
+    ? disclosureOfProject({ ...userProjectOf(given), mounts: mountsOf(given), lookAt, allow: compose.allow })
     : []
-  const all: Disclosure = [
-    ...(containers ? [containers] : []),
+  const own: Disclosure = [
     ...scenes
       .filter((scene) => scene !== whole)
       .flatMap((scene) => sectionsOfService(withNeeded(scene), given.description.services)),
@@ -71,8 +71,13 @@ export function disclosureOf(given: Configured, nodes: readonly string[] = [], e
     ...sectionsOf(withNeeded(whole)).map((one) =>
       one.section === 'requests' && compose?.hasOwnRequests === false ? { ...one, items: [pages] } : one,
     ),
+  ]
+  const all: Disclosure = [
+    ...(containers ? [containers] : []),
+    ...own,
     ...sectionsOfChecks(whole),
     ...reached, // last, so that it stands next to the question
+    { section: 'host', items: hostsOfProcesses(given, own) },
   ]
   const names = [...new Set(all.map(({ section }) => section))]
   return names.flatMap((section) => {

@@ -6,6 +6,7 @@ import { message } from '@shared/languages/message'
 import type { Mixes } from '@shared/plan/load/workload'
 import type { Plan } from '@shared/plan/plan'
 import type { Search } from '@shared/plan/variants/run-comparison'
+import { ALL_HOSTS } from '@shared/system/compose/outside-hosts'
 import { withLinksOf } from '@shared/system/compose/survey'
 import { type Description, withSendable } from '@shared/system/description'
 import { isFileReference } from '@shared/system/in-plan'
@@ -23,7 +24,18 @@ import { otherFoldersOf } from '../nodes/folders'
 import { describedSystem } from '../system'
 import { disclosureOf } from './disclosure'
 import { mistake, settingsOf } from './setting-texts'
-import { lastShown, mayRun, newValuesIn, rememberShown, type Reviewed, reviewedOf, trust, versionOf } from './trust'
+import {
+  allowsAllHosts,
+  isTrusted,
+  lastShown,
+  mayRun,
+  newValuesIn,
+  rememberShown,
+  type Reviewed,
+  reviewedOf,
+  trust,
+  versionOf,
+} from './trust'
 import { expectVersions } from './versions'
 
 /** @throws FaultlineError that says what to correct, in the plan or in the description */
@@ -115,11 +127,14 @@ export function configure(
     const wrong = problemWith(description, service, name, value)
     if (wrong) throw mistake(message.grammar.labelled(`${service}.${name}`, wrong.problem), wrong.suggestion)
   }
+  const reviewed = reviewedOf(own, description, env)
+  const { compose } = description
+  const isOpen = compose && allowsAllHosts(dataFolder(), reviewed)
   return {
-    description: withEnv(description, env),
+    description: withEnv(isOpen ? { ...description, compose: { ...compose, allow: [ALL_HOSTS] } } : description, env),
     home: dirname(resolve(own.file)),
     settings: settingsOf(description, settings, settingLabel),
-    reviewed: reviewedOf(own, description, env),
+    reviewed,
   }
 }
 
@@ -176,7 +191,7 @@ export function trustVersion(file: string, version: string, data: DataFolder, us
   const { text } = configured?.reviewed ?? own
   if (versionOf(file, text) !== version)
     throw new FaultlineError('untrusted', message.systems.changedMeanwhile(file), message.systems.reviewAgain, { file })
-  trust(data, file, text)
+  if (!isTrusted(data, file, text)) trust(data, file, text)
   if (configured && use) rememberShown(data, file, disclosureOf(configured, use.nodes, use.env))
 }
 

@@ -9,10 +9,11 @@ import type { Message } from '@shared/languages/text'
 import { keysThatAre } from '@shared/system/compose/isolation'
 import { contains, type Host, type Mount, type Mounts } from '@shared/system/compose/mounts'
 import { networkKeysOf } from '@shared/system/compose/networks'
-import { isThisComputer, outsideHostsOf } from '@shared/system/compose/outside-hosts'
+import { allowedHosts, isAllowed, isThisComputer, outsideHostsOf } from '@shared/system/compose/outside-hosts'
 import type { ResolvedProject, ResolvedService } from '@shared/system/compose/resolved'
 import { isRemote } from '@shared/system/draft/paths'
 import { quotedWord } from '@shared/system/texts/command'
+import { type Host as OutsideHost, hostText } from '@shared/system/texts/hosts'
 import { isFields } from '@shared/text'
 import { visible, visibleLines } from '@shared/visible'
 import { STAND_IN_IMAGE } from '../../../../containers/engine'
@@ -20,6 +21,7 @@ import { type ImagePlan, planImages } from '../containers/image-plan'
 import type { UserProject } from '../containers/user-project'
 
 const say = message.composed.disclosure
+const ofHosts = message.egress.disclosure
 
 /** With these, a container can get at everything on the computer. */
 const UNCONFINED = /^(?:privileged|devices|device_cgroup_rules|pid|post_start|pre_stop)$/
@@ -28,7 +30,8 @@ const UNCONFINED_CAPABILITY = /^(?:CAP_)?(?:ALL|SYS_ADMIN|SYS_MODULE|SYS_RAWIO|D
 const BUILD_ACCESS = ['ssh', 'secrets', 'network', 'extra_hosts', 'entitlements', 'privileged', 'additional_contexts']
 const STAND_INS = { name: 'Faultline', text: STAND_IN_IMAGE, note: say.standIns }
 
-export type DisclosedProject = Omit<UserProject, 'files' | 'profiles'> & Pick<Host, 'lookAt'> & { mounts: Mounts }
+export type DisclosedProject = Omit<UserProject, 'files' | 'profiles'> &
+  Pick<Host, 'lookAt'> & { mounts: Mounts; allow?: readonly string[] | undefined }
 
 export function disclosureOfProject(disclosed: DisclosedProject): Disclosure {
   const { project, keys, mounts, secrets, lookAt } = disclosed
@@ -36,6 +39,7 @@ export function disclosureOfProject(disclosed: DisclosedProject): Disclosure {
     const { path } = lookAt(item.text)
     return path === item.text ? item : { ...item, text: `${item.text} → ${path}` }
   }
+  const allowed = allowedHosts(disclosed.allow)
   const masked = secrets.without(project) as ResolvedProject
   const images = planImages(masked, keys, { repository: '', labels: {} })
   const sections: Disclosure = [
@@ -53,17 +57,12 @@ export function disclosureOfProject(disclosed: DisclosedProject): Disclosure {
         ...keys.flatMap((key) => mounts.services[key]!.flatMap((mount) => mountItems(key, mount, withTarget))),
         ...keys.flatMap((key) => [
           ...fileItems(masked, key).map(withTarget),
-          ...settingItems(key, masked.services[key]!),
+          ...settingItems(key, masked.services[key]!, allowed === null),
         ]),
         ...Object.entries(images.built).flatMap(([key, { build }]) => buildAccessItems(masked, key, build!)),
         ...shellItems(disclosed),
         ...envFileItems(disclosed).map(withTarget),
-        ...(keys.length > 0 ? [{ name: project.name, text: '', note: say.networks }] : []),
-        ...outsideHostsOf(project, keys).map(({ host, place }) => ({
-          name: place,
-          text: host,
-          note: isThisComputer(host) ? say.thisComputer : say.outsideHost,
-        })),
+        ...(keys.length > 0 ? outsideItems(project, keys, allowed) : []),
       ]),
     },
   ]
@@ -72,6 +71,25 @@ export function disclosureOfProject(disclosed: DisclosedProject): Disclosure {
     section,
     items: items.map((item) => ({ ...item, name: shown(item.name), text: shown(item.text) })),
   }))
+}
+
+/** Returns what the containers may reach, and the outside hosts that the project names. @param allowed null = all */
+function outsideItems(project: ResolvedProject, keys: string[], allowed: OutsideHost[] | null): DisclosedItem[] {
+  const noteOn = (host: OutsideHost): Message => {
+    const [reached, stopped] = isThisComputer(host.name)
+      ? [ofHosts.thisComputer, ofHosts.stoppedHere]
+      : [ofHosts.outside, ofHosts.stopped]
+    return isAllowed(host, allowed) ? reached : stopped
+  }
+  return [
+    { name: project.name, text: '', note: allowed ? ofHosts.closed : ofHosts.open },
+    ...(allowed ?? []).map((host) => ({ name: 'allow', text: hostText(host), note: ofHosts.allowed })),
+    ...outsideHostsOf(project, keys).map((host) => ({
+      name: `${host.key} ${host.place}`,
+      text: hostText(host),
+      note: noteOn(host),
+    })),
+  ]
 }
 
 const shellItems = ({ shellVariables: names }: DisclosedProject): DisclosedItem[] =>
@@ -171,7 +189,7 @@ const fileItems = (project: ResolvedProject, name: string): DisclosedItem[] =>
     }),
   )
 
-function settingItems(name: string, service: ResolvedService): DisclosedItem[] {
+function settingItems(name: string, service: ResolvedService, isOpen: boolean): DisclosedItem[] {
   const { reservations } = (service.deploy?.resources ?? {}) as { reservations?: { devices?: unknown } }
   const reserved = reservations?.devices
     ? [['deploy.resources.reservations.devices', reservations.devices] as const]
@@ -181,7 +199,7 @@ function settingItems(name: string, service: ResolvedService): DisclosedItem[] {
       key === 'cap_add' && (value as string[]).some((one) => UNCONFINED_CAPABILITY.test(one))
     const note =
       key === 'extra_hosts'
-        ? say.extraHosts
+        ? (isOpen ? say : ofHosts).extraHosts
         : hasUnconfinedCapability || UNCONFINED.test(key)
           ? say.unconfined
           : say.wider

@@ -2,6 +2,7 @@
 import { createHash } from 'node:crypto'
 import { existsSync, mkdirSync, readFileSync, realpathSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
+import { ALL_HOSTS } from '@shared/system/compose/outside-hosts'
 import { type Survey, surveySchema } from '@shared/system/compose/survey'
 import { type Description, isContainer, namedRequestsOf, servicesAndSteps } from '@shared/system/description'
 import type { Configured } from '@shared/system/texts/scenes'
@@ -28,6 +29,8 @@ export function currentSurvey(description: Description, home: string): Survey | 
 /** Changes with what a description sends, and with what decides where its services listen and whom they call. */
 export function writtenVersionOf(description: Description): string {
   const requests = description.compose!.hasOwnRequests ? namedRequestsOf(description) : []
+  // An earlier answer may allow all hosts without a change of the description.
+  const hosts = description.compose!.allow?.filter((host) => host !== ALL_HOSTS) ?? []
   const services = servicesAndSteps(description).map(({ name, composed, port, at, cwd, description: { env, run } }) =>
     JSON.stringify([
       name,
@@ -41,7 +44,7 @@ export function writtenVersionOf(description: Description): string {
     ]),
   )
   return createHash('sha256')
-    .update(JSON.stringify([requests, services.toSorted()]))
+    .update(JSON.stringify([requests, services.toSorted(), ...hosts]))
     .digest('hex')
 }
 

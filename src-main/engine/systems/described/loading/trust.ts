@@ -19,6 +19,9 @@ import type { DataFolder } from '../../../processes/paths'
 import { accessOf } from '../containers/user-project'
 import { seedNamesOf } from '../nodes/seed-files'
 
+/** The last line of a record. Earlier versions wrote none. */
+const ONLY_ALLOWED = 'containers reach only the allowed hosts\n'
+
 /** What a person accepts. */
 export interface Reviewed {
   file: string
@@ -70,10 +73,22 @@ export const versionOf = (file: string, text: string): string => sha256Of(`${pla
 export const isTrusted = (data: DataFolder, file: string, text: string): boolean =>
   existsSync(recordOf(data, versionOf(file, text))) || wasTrustedByText(data, file, text)
 
-/** The record has the path, for people who look into the data folder. */
-export function trust(data: DataFolder, file: string, text: string): void {
+/**
+ * Whether the answer is from a version in which containers could reach every host. They still can, until the project or its
+ * description changes. A plan's variables change neither.
+ */
+export function allowsAllHosts(data: DataFolder, reviewed: Reviewed): boolean {
+  const records = [reviewed, reviewed.ofPlan?.rest ?? []]
+    .flat()
+    .flatMap(({ text, equivalents }) => [text, ...(equivalents?.() ?? [])])
+    .map((text) => recordOf(data, versionOf(reviewed.file, text)))
+  return records.some((record) => existsSync(record) && !readFileSync(record, 'utf8').endsWith(ONLY_ALLOWED))
+}
+
+/** The record has the path, for people who look into the data folder. @param isOpen see `allowsAllHosts` */
+export function trust(data: DataFolder, file: string, text: string, isOpen = false): void {
   mkdirSync(dirname(recordOf(data, '-')), { recursive: true, mode: 0o700 })
-  replaceFile(recordOf(data, versionOf(file, text)), `${placeOf(file)}\n`)
+  replaceFile(recordOf(data, versionOf(file, text)), `${placeOf(file)}\n${isOpen ? '' : ONLY_ALLOWED}`)
 }
 
 /**
@@ -105,7 +120,7 @@ export function passTrustOn(data: DataFolder, file: string, before: string, afte
   const { description } = parseSystem(before, dirname(file))
   const reviewed = (text: string): Reviewed => reviewedOf({ file, text, isShipped: false }, description!)
   if (!description || !mayRun(data, reviewed(before))) return
-  trust(data, heir, reviewed(after).text)
+  trust(data, heir, reviewed(after).text, allowsAllHosts(data, reviewed(before)))
   const shown = heir === file ? null : lastShown(data, file)
   if (shown) rememberShown(data, heir, shown)
 }

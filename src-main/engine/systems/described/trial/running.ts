@@ -128,8 +128,12 @@ export class RunningTrial {
 
   readonly report: TrialSteps['report'] = (given) => {
     const step = stepOf(given)
-    this.hasFailed ||= !step.ok && !step.warning
-    this.options.onStep(step)
+    const isFirstFailure = !step.ok && !step.warning && !this.hasFailed
+    const hindrance = isFirstFailure && this.system.readiness.hindrance?.()
+    this.hasFailed ||= isFirstFailure
+    this.options.onStep(
+      hindrance ? { ...step, remedy: message.grammar.lines([step.remedy ?? [], hindrance].flat()) } : step,
+    )
   }
 
   isAborted(): boolean {
@@ -184,7 +188,8 @@ export class RunningTrial {
   async checkThirdParties(): Promise<void> {
     await this.cluster.relay.finish()
     const unanswered = unansweredCalls(this.options.description.services, this.useSinceStart)
-    for (const { service, what, remedy } of [...this.system.httpsProxy.findings, ...unanswered])
+    const stopped = this.system.containers?.egress?.findings ?? []
+    for (const { service, what, remedy } of [...stopped, ...this.system.httpsProxy.findings, ...unanswered])
       this.report({ step: 'link', node: service, answer: what, warning: true, remedy })
   }
 
