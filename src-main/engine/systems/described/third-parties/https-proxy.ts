@@ -10,6 +10,7 @@ import type { ClusterContext } from '../../../cluster/system'
 import type { Command } from '../nodes/commands'
 import { type Finding, findingOf, noteOf, unproxiedCallers } from './findings'
 import type { ProxyConfig, ProxyReport } from './proxy-process'
+import { rubyVariables } from './ruby'
 import type { Tunnel } from './tunnels'
 import { proxyVariables, trustVariables, withoutPlainProxy } from './variables'
 
@@ -47,7 +48,11 @@ export class HttpsProxy extends Forwarder<ProxyReport> {
     if (port === undefined) return {}
     const own = { ...process.env, ...env }
     const hosts = this.services.flatMap((service) => originOf(service)?.host ?? [])
-    const proxied = { ...withoutPlainProxy(process.env, env), ...proxyVariables(own, port, hosts) }
+    const proxied = {
+      ...withoutPlainProxy(process.env, env),
+      ...proxyVariables(own, port, hosts),
+      ...rubyVariables(own, join(this.cluster.lab.dir, 'ruby')),
+    }
     if (this.authority === null) return proxied
     return {
       ...proxied,
