@@ -31,7 +31,7 @@ const PASSWORD_FIELD = /(?:pass(?:word|wd)?|pwd|secret|token)(?:=|(?<=--[\w-]{1,
 const NAME_OF_HOST = /(?:^|[_.\s])\w*?(?:host(?:name)?|server|addr(?:ess)?|endpoint|broker)s?(?:_|$)/i
 const DOMAIN = /^(?:[\w-]+\.)+(?:[a-z][a-z\d-]+|[A-Z]{2,})\.?$/
 const FILE =
-  /^[^.]+\.(?:py|sh|rb|pl|rs|md|go)$|\.(?:[cm]?[jt]sx?|json|ya?ml|toml|ini|conf|cfg|cnf|env|txt|log|xml|html|css|php|jar|war|dll|exe|sql|sqlite3?|pem|crt|key|pid|sock|lock|csv|properties|[aw]sgi)$/
+  /^[^.]+\.(?:py|sh|rb|pl|rs|md|go)$|\.(?:[cm]?[jt]sx?|json|ya?ml|toml|ini|conf|cfg|cnf|env|txt|log|xml|html|css|php|java|lua|exs|jar|war|dll|exe|sql|sqlite3?|pem|crt|key|pid|sock|lock|csv|properties|[aw]sgi)$/
 const SWITCH = /^(?:true|false|yes|no|on|off|none|null|auto)$/i
 
 export const isAddress = (name: string): boolean => /^(?:\d{1,3}(?:\.\d{1,3}){3}|\[.*\])$/.test(name)
