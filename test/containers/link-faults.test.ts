@@ -47,6 +47,7 @@ timeline:
   - { id: death-names, at: 16s, for: 4s, fault: unresolvable, target: vault }
 `
 
+const isPodman = (await findEngine()).name === 'Podman'
 const sandbox = new Sandbox()
 let run: RecordedRun
 beforeAll(async () => {
@@ -138,12 +139,18 @@ describe('the only container that calls a service', () => {
 })
 
 describe('one of two containers that call a service', () => {
-  it('is reset instead of refused, and waits for an answer instead of a connection', () => {
-    expect(during('one-refused', 'shared')).toEqual(['ECONNRESET'])
-    expect(during('one-dropped', 'shared')).toEqual(['read timeout'])
+  // With Podman, all callers of a service share one address.
+  it.skipIf(isPodman)('is refused, and can’t connect during a drop', () => {
+    expect(during('one-refused', 'shared')).toEqual(['ECONNREFUSED'])
+    expect(during('one-dropped', 'shared')).toEqual(['connect timeout'])
   })
 
-  it('is named in the result', () => expect(intervened('web->shared')).toEqual(['not-refused', 'not-dropped']))
+  it.runIf(isPodman)('is reset or left waiting instead, and the result says so', () => {
+    expect(during('one-refused', 'shared')).toEqual(['ECONNRESET'])
+    expect(during('one-dropped', 'shared')).toEqual(['read timeout'])
+    expect(intervened('web->shared')).toEqual(['not-refused', 'not-dropped'])
+  })
+
   it('leaves the other one alone', () => expect(seen('other', null, ['names', 'requested'])).toEqual(['ok']))
 })
 

@@ -1,6 +1,7 @@
-/** Whether the one port that a stand-in has for all callers accepts, refuses or drops, and where its connections go. */
+/** Whether the port of a stand-in accepts, refuses or drops, and where its connections go. */
 import { once } from 'node:events'
 import { createServer } from 'node:net'
+import { text } from 'node:stream/consumers'
 import { setTimeout as delay } from 'node:timers/promises'
 import { expect, it, onTestFinished } from 'vitest'
 import { listening } from '../../../src-main/engine/processes/ports'
@@ -18,7 +19,7 @@ function stateOf(callers: string[], replicas: Record<string, boolean>, faults: R
   const nodes = Object.entries(replicas).map(([node, isListening]) => ({ address: { node }, isListening }))
   return new ServicePort('db', { number: 5432, replicas: [], links }, nodes, {
     routes: new Map(Object.entries(faults)),
-  }).state
+  }).stateAt(null)
 }
 
 it.each([
@@ -36,8 +37,8 @@ it.each([
 
 const containerOf = (node: string) => ({ node, service: node, id: node, isStep: node === 'migrate' })
 
-/** The port of `db`, to which only `web` has a link. A caller's address is its name. */
-async function portOfDb({ isLocal = false, fault = 'open' } = {}) {
+/** The port of `db`, to which only `web` and the `served` have a link. A caller's address is its name. */
+async function portOfDb({ isLocal = false, fault = 'open', served = [] } = {}) {
   const server = createServer((socket) => socket.on('error', () => undefined).destroy())
   const address = { node: 'db', host: '127.0.0.1', port: await listening(server) }
   const replica = isLocal ? new LocalReplica(address, () => undefined) : { address, isListening: true }
@@ -48,9 +49,13 @@ async function portOfDb({ isLocal = false, fault = 'open' } = {}) {
   await until('it listens', () => replica.isListening)
   const [reports, routes, changes] = [[], new Map([['web-db', fault]]), []]
   const addresses = { containerAt: async (name) => (name === 'nobody' ? null : containerOf(name)) }
-  const config = { number: 5432, replicas: [], links: [{ from: 'web', port: address.port, isStep: false }] }
+  const config = {
+    number: 5432,
+    replicas: [],
+    links: ['web', ...served].map((from) => ({ from, port: address.port, isStep: false })),
+  }
   const traffic = { routes, addresses, seen: new Seen((report) => reports.push(report)) }
-  const port = new ServicePort('db', config, [replica], traffic, () => changes.push(port.state))
+  const port = new ServicePort('db', config, [replica], traffic, () => changes.push(port.stateAt(null)), served)
   return { port, server, reports, routes, changes }
 }
 
@@ -77,23 +82,38 @@ it.each([
   expect(reports).toEqual([{ type: 'stranger', address: 'nobody', service: 'db', port: 5432 }])
 })
 
-it('a caller that half-closes during a drop hears nothing until the drop ends', async () => {
-  const { port, routes } = await portOfDb({ fault: 'dropping' })
+it('a connection that was accepted during a drop delivers its data and its close when the drop ends', async () => {
+  const { port, routes, server } = await portOfDb({ fault: 'dropping' })
+  server.removeAllListeners('connection')
+  const arrived = once(server, 'connection').then(([socket]) => text(socket))
   const call = newChannel()
-  const accepted = port.accept(call.channel, 'web')
+  void port.accept(call.channel, 'web')
+  call.channel.receive(DATA, Buffer.from('hello'))
   call.channel.receive(END, Buffer.alloc(0))
-  await accepted
   port.endSilences()
-  expect(call.isOver).toBe(false)
+  expect(await Promise.race([arrived, delay(50, 'nothing')])).toBe('nothing')
   routes.clear()
   port.endSilences()
-  expect(call.isOver).toBe(true)
+  expect(await arrived).toBe('hello')
+})
+
+it('a caller with a stand-in of its own is refused alone, and so is the one at the shared stand-in', async () => {
+  const { port, routes } = await portOfDb({ served: ['jobs'] })
+  const states = () => [port.stateAt(null), port.stateAt('jobs')]
+  routes.set('jobs-db', 'refusing')
+  expect(states()).toEqual(['open', 'refusing'])
+  routes.set('jobs-db', 'open').set('web-db', 'refusing')
+  expect(states()).toEqual(['refusing', 'open'])
+  await port.accept(newChannel().channel, 'jobs', 'jobs')
+  expect(states()).toEqual(['refusing', 'open'])
+  await port.accept(newChannel().channel, 'jobs', null)
+  expect(states()).toEqual(['open', 'open'])
 })
 
 it('a caller without a link opens the port at once, unless it is a step', async () => {
   const { port, changes } = await portOfDb({ fault: 'refusing' })
   await port.accept(newChannel().channel, 'migrate')
-  expect([port.state, changes]).toEqual(['refusing', []])
+  expect([port.stateAt(null), changes]).toEqual(['refusing', []])
   await port.accept(newChannel().channel, 'jobs')
   expect(changes).toEqual(['open'])
 })

@@ -8,6 +8,7 @@ import { type Copy, type Mount, type Mounts, reachesEngine } from '@shared/syste
 import { hostNamesOf, networkKeysOf } from '@shared/system/compose/networks'
 import { extraHostsOf } from '@shared/system/compose/outside-hosts'
 import type { FileUse, ResolvedMount, ResolvedProject, ResolvedService } from '@shared/system/compose/resolved'
+import type { OwnStandIn } from './own-stand-ins'
 
 export interface LabNode {
   id: string
@@ -31,6 +32,7 @@ export interface Prepared {
   copies: ReadonlyMap<Copy, PlacedCopy>
   /** false = a part of a volume is bound from the volume's place on the engine's computer */
   usesSubpaths: boolean
+  ownStandIns?: readonly OwnStandIn[]
 }
 
 export interface PlacedCopy {
@@ -118,6 +120,7 @@ function serviceOf(project: ResolvedProject, node: LabNode, nodes: readonly LabN
     environment: { ...(own.hostname && { HOSTNAME: own.hostname }), ...own.environment, ...node.variables },
     labels: { ...userLabelsOf(own, prepared.mounts), ...prepared.labels, [NODE_LABEL]: node.id },
     logging: LOGGING,
+    ...linksOf(node, prepared),
     volumes: prepared.mounts.services[node.key]!.map((mount) => volumeOf(mount, prepared)),
     volumes_from: (own.volumes_from ?? []).map((entry) => entry.replace(/^[^:]+/, renamed)),
     configs: mounted('configs'),
@@ -125,6 +128,12 @@ function serviceOf(project: ResolvedProject, node: LabNode, nodes: readonly LabN
     ...(own.deploy?.resources && { deploy: { resources: own.deploy.resources } }),
   }
   return service.network_mode ? service : { ...service, ...networkingOf(project, node.key, prepared) }
+}
+
+function linksOf({ id }: LabNode, { ownStandIns = [] }: Prepared): ResolvedService {
+  const own = ownStandIns.filter(({ caller }) => caller === id)
+  const links = own.flatMap(({ alias, names }) => names.map((name) => `${alias}:${name}`))
+  return links.length > 0 ? { external_links: links } : {}
 }
 
 /**

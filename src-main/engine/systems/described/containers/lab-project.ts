@@ -35,6 +35,7 @@ import { uidOf } from './image-users'
 import { provideImages } from './images'
 import { inlineFilesOf, variablesFor, writeInlineFiles } from './inline-files'
 import { refuseNeighbours } from './neighbours'
+import { type OwnStandIn, planOwnStandIns } from './own-stand-ins'
 import { type Composing, lookAt, mountsOf, type UserProject, userProjectOf } from './user-project'
 
 const say = message.labProject
@@ -88,6 +89,8 @@ const inspected = z.object({
 export class LabProject {
   readonly labels: Record<string, string>
   readonly egress: Egress
+  /** none with Podman, which has no links */
+  readonly ownStandIns: readonly OwnStandIn[]
   private readonly name: string
   private readonly user: UserProject
   private readonly mounts: Mounts
@@ -106,6 +109,7 @@ export class LabProject {
     this.name = `faultline-${lab.id}`
     this.user = userProjectOf(configured)
     this.mounts = mountsOf(configured)
+    this.ownStandIns = engine.name === 'Podman' ? [] : planOwnStandIns(this.user.project, this.services, nodes)
     const { name, labels } = this
     const user = { ...this.user, project: withCommonVariables(this.user.project, nodes) }
     const keyAt = (address: string): Promise<string | null> => this.keyAt(address)
@@ -279,7 +283,11 @@ export class LabProject {
   private async createContainers(prepared: Omit<Prepared, 'usesSubpaths'>): Promise<void> {
     const project = await this.egress.open(prepared.networks)
     const [withSubpaths, withBinds] = [true, false].map((usesSubpaths) =>
-      generatedProject(project, withOwnVariables(this.nodes), { ...prepared, usesSubpaths }),
+      generatedProject(project, withOwnVariables(this.nodes), {
+        ...prepared,
+        usesSubpaths,
+        ownStandIns: this.ownStandIns,
+      }),
     ) as [ResolvedProject, ResolvedProject]
     const subpaths = countSubpaths(withSubpaths)
     if (subpaths > countSubpaths(withBinds) && this.engine.serves(SUBPATHS_SINCE)) {

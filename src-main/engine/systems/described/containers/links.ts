@@ -63,7 +63,7 @@ export class ContainerLinks {
   ) {
     this.bridge = new Forwarder(cluster, 'bridge')
     this.names = new ServiceNames(cluster, {
-      standInOf: (service) => this.standInOf(service),
+      standInsOf: (service) => this.standInsOf(service),
       order: (order) => this.order(order),
       closed: this.closed.signal,
     })
@@ -120,12 +120,17 @@ export class ContainerLinks {
       this.numbers.set(service!.name, new Set([...Object.values(ports), ...declared]))
     }
     const wanted = Array.from(this.numbers, ([name, numbers]) => ({ name, ports: [...numbers] }))
-    const { token, standIns } = await startStandIns(project, this.cluster.lab.id, wanted)
+    const further = project.ownStandIns.map((own) => ({ ...wanted.find(({ name }) => name === own.service)!, own }))
+    const { token, standIns } = await startStandIns(project, this.cluster.lab.id, [...wanted, ...further])
     this.standIns = standIns
     const services = called.map(async (scene, at) => ({
       name: scene.service!.name,
       isContainer: isContainer(scene.service),
-      standIn: { id: standIns[at]!.id, controlPort: standIns[at]!.controlPort },
+      standIns: this.standInsOf(scene.service!.name).map(({ id, controlPort, caller = null }) => ({
+        id,
+        controlPort,
+        caller,
+      })),
       ports: await Promise.all(wanted[at]!.ports.map((number) => this.portOf(scene, number))),
     }))
     const config: BridgeConfig = {
@@ -148,8 +153,9 @@ export class ContainerLinks {
     )
   }
 
-  private standInOf(service: string): StandIn | undefined {
-    return this.standIns.find((standIn) => standIn.service === service)
+  /** The shared one comes first. */
+  private standInsOf(service: string): StandIn[] {
+    return this.standIns.filter((standIn) => standIn.service === service)
   }
 
   private containers(): { node: string; service: Service }[] {
@@ -206,7 +212,7 @@ export class ContainerLinks {
       case 'stranger':
         return cluster.leaked(say.stranger(report.address, report.service, report.port))
       case 'lost-stand-in':
-        return void this.standInLost(report.service)
+        return void this.standInLost(report.id)
       case 'lost-port':
         return cluster.broken(message.interventions.lostPort(report.port))
     }
@@ -222,8 +228,9 @@ export class ContainerLinks {
     if (leak) this.cluster.leaked(leak)
   }
 
-  private async standInLost(service: string): Promise<void> {
-    const standIn = this.standInOf(service)!
+  private async standInLost(id: string): Promise<void> {
+    const standIn = this.standIns.find((one) => one.id === id)!
+    const { service } = standIn
     const what = await this.endOf(standIn, AbortSignal.timeout(EXIT_WITHIN_MS)).catch(() => say.standInLost(service))
     if (!this.closed.signal.aborted) this.cluster.broken(what)
   }

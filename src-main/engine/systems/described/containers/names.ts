@@ -12,7 +12,8 @@ import type { StandIn } from './stand-ins'
 const say = message.containerLinks.unresolvable
 
 interface NamesSetting {
-  standInOf(service: string): StandIn | undefined
+  /** the shared one first, then those of single callers */
+  standInsOf(service: string): StandIn[]
   order(order: BridgeOrder): Promise<void>
   readonly closed: AbortSignal
 }
@@ -37,8 +38,9 @@ export class ServiceNames implements Names {
   }
 
   async take(service: string, fault: string): Promise<void> {
-    const { standInOf, order, closed } = this.setting
-    const standIn = standInOf(service)
+    const { standInsOf, order, closed } = this.setting
+    const standIns = standInsOf(service)
+    const [standIn] = standIns
     if (!standIn) throw new FaultlineError('usage', say.noPort(service))
     const outside = standIn.hostNames.find(mayResolveOutside)
     if (outside) throw new FaultlineError('usage', say.resolvesOutside(service, outside))
@@ -50,8 +52,8 @@ export class ServiceNames implements Names {
     const refusing = order({ type: 'absence', service, absence: 'refusing' })
     this.inTurn(async () => {
       await refusing
-      taken.addresses = await standIn.addresses()
-      await standIn.rejoin({ isNamed: false })
+      taken.addresses = await addressesOf(standIns)
+      for (const one of standIns) await one.rejoin({ isNamed: false })
       await order({ type: 'absence', service, absence: 'dropping' })
       await this.lookUp(standIn, { resolves: false, hasMoved: false })
     }).catch((error: unknown) => closed.aborted || this.cluster.broken(errorText(error)))
@@ -63,13 +65,14 @@ export class ServiceNames implements Names {
     if (!taken?.faults.delete(fault) || taken.faults.size > 0) return
     this.taken.delete(service)
     this.returning.add(service)
-    const standIn = this.setting.standInOf(service)!
+    const standIns = this.setting.standInsOf(service)
+    const standIn = standIns[0]!
     await this.inTurn(async () => {
       // As at the start of a container. A caller that met a dropping port would try again only after a second.
       await this.setting.order({ type: 'absence', service, absence: 'refusing' })
-      await standIn.rejoin({ isNamed: true })
+      for (const one of standIns) await one.rejoin({ isNamed: true })
       if (!this.taken.has(service)) await this.setting.order({ type: 'absence', service, absence: null })
-      const hasMoved = (await standIn.addresses()).some((address) => !taken.addresses.includes(address))
+      const hasMoved = (await addressesOf(standIns)).some((address) => !taken.addresses.includes(address))
       if (hasMoved) this.cluster.note('error', say.moved(standIn.hostName))
       await this.lookUp(standIn, { resolves: true, hasMoved })
     }).finally(() => this.returning.delete(service))
@@ -98,4 +101,10 @@ export class ServiceNames implements Names {
     this.moved = done.catch(() => undefined) // the caller gets the error
     return done
   }
+}
+
+/** Returns each address with the id of its stand-in, so that two which have swapped theirs count as moved. */
+async function addressesOf(standIns: readonly StandIn[]): Promise<string[]> {
+  const all = standIns.map(async (one) => (await one.addresses()).map((address) => `${one.id} ${address}`))
+  return (await Promise.all(all)).flat()
 }

@@ -7,6 +7,7 @@ import { addressesOf } from './bridge/addresses'
 import { STAND_IN_ENV } from './bridge/messages'
 import { KEEP_AWAY } from './generated-project'
 import type { LabProject } from './lab-project'
+import type { OwnStandIn } from './own-stand-ins'
 
 /** Above the ports that Linux gives to outgoing connections. */
 const CONTROL_PORT = 64_999
@@ -25,13 +26,13 @@ type Network = ReturnType<LabProject['networksOf']>[number]
  * Starts a stand-in for each service. Beside the service's networks it is on one that only stand-ins share, where its
  * control port is published. So that port works for internal networks too, and while the stand-in has left the others.
  *
- * @param services each with the ports that its stand-in will have
+ * @param services each with the ports that its stand-in will have. With `own`, that stand-in serves one caller
  * @throws EngineError
  */
 export async function startStandIns(
   project: LabProject,
   labId: string,
-  services: readonly { name: string; ports: readonly number[] }[],
+  services: readonly { name: string; ports: readonly number[]; own?: OwnStandIn }[],
 ): Promise<{ token: string; standIns: StandIn[] }> {
   const { engine, labels } = project
   const token = randomBytes(24).toString('base64url')
@@ -39,13 +40,14 @@ export async function startStandIns(
   const control = `0-faultline-${labId}`
   if (services.length > 0)
     await engine.call('POST', '/networks/create', { body: { Name: control, Labels: labels }, schema: created })
-  const starts = services.map(async ({ name, ports }) => {
+  const starts = services.map(async ({ name, ports, own }) => {
     let controlPort = CONTROL_PORT
     while (ports.includes(controlPort)) controlPort--
-    const query = { name: `faultline-${labId}-stand-in-${name}` }
+    const query = { name: `faultline-${labId}-stand-in-${name}${own ? `.${own.caller}` : ''}` }
     const body = { ...containerOn(control, controlPort, token), Labels: { ...KEEP_AWAY, ...labels } }
     const { Id } = await engine.call('POST', '/containers/create', { query, body, schema: created })
-    const standIn = new StandIn(engine, name, Id, controlPort, project.networksOf(name))
+    const networks = project.networksOf(name).map((network) => (own ? { ...network, aliases: [own.alias] } : network))
+    const standIn = new StandIn(engine, name, Id, controlPort, networks, own?.caller)
     await standIn.join()
     await engine.call('POST', `/containers/${Id}/start`, { withinMs: STARTED_WITHIN_MS })
     return standIn
@@ -61,6 +63,8 @@ export class StandIn {
     readonly id: string,
     readonly controlPort: number,
     private readonly networks: readonly Network[],
+    /** the only node that calls it; absent = it is the service's shared stand-in */
+    readonly caller?: string,
   ) {}
 
   get hostNames(): string[] {

@@ -3,7 +3,7 @@ import { once } from 'node:events'
 import type { Duplex } from 'node:stream'
 import { setTimeout as delay } from 'node:timers/promises'
 import type { Engine } from '../../../../../containers/engine'
-import { ALIVE_EVERY_MS, type FromBridge, type FromStandIn, type ServiceConfig } from './messages'
+import { ALIVE_EVERY_MS, type FromBridge, type FromStandIn, type StandInConfig } from './messages'
 import { type Channel, Tunnel, type TunnelListener } from './tunnel'
 
 const RETRY_AFTER_MS = 50
@@ -20,11 +20,13 @@ export class Control {
   private readonly waiting: (() => void)[] = []
   private heardMs = performance.now()
   private silenceMsMax = 0
+  /** the last state that the stand-in was sent, as JSON, and its confirmation */
+  private sent = { state: '', done: Promise.resolve() }
 
   /** Tries until the stand-in answers, since its port is published before it listens. Never resolves if it has exited. */
   static async connect(
     engine: Engine,
-    { id, controlPort }: ServiceConfig['standIn'],
+    { id, controlPort }: StandInConfig,
     token: string,
     listener: ControlListener,
   ): Promise<Control> {
@@ -54,6 +56,13 @@ export class Control {
   order(order: FromBridge['message']): Promise<void> {
     this.tunnel.send(order)
     return new Promise((resolve) => this.waiting.push(resolve))
+  }
+
+  /** The same for a state, which is sent only if it is new. */
+  become(order: Extract<FromBridge['message'], { type: 'state' }>): Promise<void> {
+    const state = JSON.stringify(order)
+    if (state !== this.sent.state) this.sent = { state, done: this.order(order) }
+    return this.sent.done
   }
 
   open(node: string, port: number): Channel {

@@ -25,8 +25,16 @@ export interface ServiceConfig {
   name: string
   /** false = its nodes listen on the host by themselves */
   isContainer: boolean
-  standIn: { id: string; controlPort: number }
+  /** the shared one first */
+  standIns: StandInConfig[]
   ports: PortConfig[]
+}
+
+export interface StandInConfig {
+  id: string
+  controlPort: number
+  /** the only node to which the service's names resolve as this stand-in; null = it is shared */
+  caller: string | null
 }
 
 export interface PortConfig {
@@ -79,7 +87,7 @@ export type BridgeReport =
   | { type: 'looked-up'; service: string; resolves: boolean }
   /** The first connection to a service from an address that no container of the lab has. */
   | { type: 'stranger'; address: string; service: string; port: number }
-  | { type: 'lost-stand-in'; service: string }
+  | { type: 'lost-stand-in'; id: string }
   | { type: 'lost-port'; port: number }
 
 /** The variables of a stand-in's container. */

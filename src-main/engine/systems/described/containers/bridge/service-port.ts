@@ -1,10 +1,10 @@
-/** One port of a stand-in: decides whether it accepts connections, and passes each on to the link of its caller. */
+/** One port of a service: decides whether each of its stand-ins accepts connections, and passes each on to the link of its caller. */
 import { connect } from 'node:net'
 import { setTimeout as delay } from 'node:timers/promises'
 import { linkName } from '../../../../cluster/mesh'
 import { type GateState, mildest, stateBefore } from '../../../../relay/gate'
 import type { Addresses } from './addresses'
-import type { ContainerConfig, PortConfig } from './messages'
+import type { PortConfig } from './messages'
 import { LocalReplica, type Replica } from './replicas'
 import { beginsHttp1, type Seen } from './seen'
 import type { Channel } from './tunnel'
@@ -21,32 +21,38 @@ export interface Traffic {
 }
 
 export class ServicePort {
-  /** a container without a link uses the port, and must not feel the faults of the others */
-  private hasUnlinkedCaller = false
-  /** the connections that were given up or half-closed during a drop, each with its caller */
-  private readonly silent = new Map<Channel, string>()
+  /** others that have come to the shared stand-in, and must not feel its callers' faults; null = one without a link */
+  private readonly guests = new Set<string | null>()
+  /** resumes the connections that wait for a drop to end */
+  private readonly silent: (() => void)[] = []
   private turn = 0
 
-  /** @param onChange a caller has changed `state` */
+  /** @param onChange a caller has changed a state @param served the callers with a stand-in of their own */
   constructor(
     private readonly service: string,
     private readonly config: PortConfig,
     readonly replicas: readonly Replica[],
     private readonly traffic: Traffic,
     private readonly onChange: () => void,
+    private readonly served: readonly string[] = [],
   ) {}
 
-  /** The port refuses or drops only if it does so for all callers. Steps have ended before the first fault. */
-  get state(): GateState {
-    const callers = this.config.links.flatMap(({ from, isStep }): (string | null)[] => (isStep ? [] : [from]))
-    if (this.hasUnlinkedCaller || callers.length === 0) callers.push(null)
-    return mildest(callers.map((from) => this.stateFor(from)))
+  /**
+   * Returns the state of the port at one stand-in. The shared one refuses or drops only if it does so for all its
+   * callers. Steps have ended before the first fault.
+   *
+   * @param caller that of the stand-in; null = the shared one
+   */
+  stateAt(caller: string | null): GateState {
+    if (caller !== null) return this.stateFor(this.config.links.some(({ from }) => from === caller) ? caller : null)
+    const linked = this.config.links.flatMap(({ from, isStep }) => (isStep || this.served.includes(from) ? [] : from))
+    const callers = [...linked, ...this.guests]
+    return callers.length > 0 ? mildest(callers.map((from) => this.stateFor(from))) : this.stateFor(null)
   }
 
-  /** @param address the IP address of the caller */
-  async accept(channel: Channel, address: string): Promise<void> {
+  /** @param address the IP address of the caller @param owner the caller of the stand-in; null = it is the shared one */
+  async accept(channel: Channel, address: string, owner: string | null = null): Promise<void> {
     const isHttp = new Promise((resolve) => channel.once('data', (first) => resolve(beginsHttp1(first))))
-    const ended = new Promise<void>((resolve) => channel.once('end', resolve))
     const caller = await this.traffic.addresses.containerAt(address)
     if (!caller) return this.acceptStranger(channel, address)
     const link = this.config.links.find(({ from }) => from === caller.node)
@@ -54,20 +60,21 @@ export class ServicePort {
     const way = { from: caller.service, to: this.service, port: this.config.number, isKnown: link !== undefined }
     const { speaksHttp, sent } = seen.connected(way)
     void isHttp.then((is) => is && speaksHttp())
+    if (owner === null && !caller.isStep && (!link || this.served.includes(link.from)))
+      this.keepOpenFor(link?.from ?? null)
     if (!link) {
       for (const chunk of channel.earlyData()) sent(chunk)
-      this.keepOpenFor(caller)
       return this.passUnchanged(channel.on('data', sent))
     }
 
-    const name = `${way.from}->${way.to}`
-    if (this.stateFor(link.from) === 'dropping') {
-      seen.wronglyAccepted(name, 'not-dropped')
-      // A caller that gives up would never have sent its request. One that half-closes looks the same, but still waits.
-      if (await attachTo(channel, '127.0.0.1', link.port, ended)) return
-      this.silent.set(channel, link.from)
-      return this.endSilences()
-    }
+    await this.passToLink(channel, link, `${way.from}->${way.to}`)
+  }
+
+  /** A connection that was accepted during a drop waits for its end, with all that its caller has sent. */
+  private async passToLink(channel: Channel, link: PortConfig['links'][number], name: string): Promise<void> {
+    const { seen } = this.traffic
+    if (this.stateFor(link.from) === 'dropping') seen.wronglyAccepted(name, 'not-dropped')
+    while (this.stateFor(link.from) === 'dropping') await new Promise<void>((resolve) => this.silent.push(resolve))
     const untilMs = performance.now() + TAP_OPEN_WITHIN_MS
     while (!(await attachTo(channel, '127.0.0.1', link.port))) {
       this.suspectLocals()
@@ -79,13 +86,9 @@ export class ServicePort {
     }
   }
 
-  /** Resets the silent connections whose drop has ended. */
+  /** Lets the connections go on whose drop has ended. */
   endSilences(): void {
-    for (const [channel, from] of this.silent)
-      if (this.stateFor(from) !== 'dropping') {
-        this.silent.delete(channel)
-        channel.abort()
-      }
+    for (const resume of this.silent.splice(0)) resume()
   }
 
   /** It could reach a container without the lab too, but not a process of this computer or a host elsewhere. */
@@ -95,9 +98,9 @@ export class ServicePort {
     else await this.passUnchanged(channel)
   }
 
-  private keepOpenFor({ isStep }: ContainerConfig): void {
-    if (isStep || this.hasUnlinkedCaller) return
-    this.hasUnlinkedCaller = true
+  private keepOpenFor(guest: string | null): void {
+    if (this.guests.has(guest)) return
+    this.guests.add(guest)
     this.onChange()
   }
 
@@ -124,10 +127,9 @@ export class ServicePort {
   }
 }
 
-/** Connects a channel with a port. Resolves with false if the port refuses, or `givenUp` comes first. */
-function attachTo(channel: Channel, host: string, port: number, givenUp?: Promise<void>): Promise<boolean> {
+/** Connects a channel with a port. Resolves with false if the port refuses. */
+function attachTo(channel: Channel, host: string, port: number): Promise<boolean> {
   const socket = connect({ host, port, noDelay: true, allowHalfOpen: true }).on('error', () => undefined)
-  void givenUp?.then(() => socket.connecting && socket.destroy())
   return new Promise((resolve) => {
     socket.once('close', () => resolve(false))
     socket.once('connect', () => {

@@ -1,8 +1,8 @@
-/** The bridge's side of one service: keeps its stand-in's ports, and the ports of its containers on the host, up to date. */
+/** The bridge's side of one service: keeps the ports of its stand-ins, and the ports of its containers on the host, up to date. */
 import { setTimeout as delay } from 'node:timers/promises'
 import type { Engine } from '../../../../../containers/engine'
 import { Control } from './control'
-import type { Absence, BridgeReport, FromBridge, LookUp, PortConfig, ServiceConfig } from './messages'
+import type { Absence, BridgeReport, LookUp, PortConfig, ServiceConfig } from './messages'
 import { ContainerReplica, LocalReplica, type Replica, type ReplicaAddress } from './replicas'
 import { ServicePort, type Traffic } from './service-port'
 
@@ -10,14 +10,13 @@ import { ServicePort, type Traffic } from './service-port'
 const PASSES_TAP_MS = 20
 
 export class BridgedService {
-  private control!: Control
+  /** by the caller of each stand-in; null = the shared one */
+  private readonly controls = new Map<string | null, Control>()
   /** by number */
   private readonly ports = new Map<number, ServicePort>()
   /** by running container: its IP address */
   private readonly nodes = new Map<string, string>()
   private absence: Absence = null
-  /** the last state that the stand-in was sent, as JSON, and its confirmation */
-  private sent = { state: '', done: Promise.resolve() }
 
   constructor(
     readonly config: ServiceConfig,
@@ -26,22 +25,27 @@ export class BridgedService {
   ) {}
 
   async connect(engine: Engine, token: string): Promise<void> {
-    this.control = await Control.connect(engine, this.config.standIn, token, {
-      opened: (channel, { address, port }) => void this.ports.get(port)!.accept(channel, address),
-      listening: (node, port, isListening) => {
-        const replica = this.ports.get(port)!.replicas.find(({ address }) => address.node === node)
-        void this.setListening(replica as ContainerReplica, isListening && this.nodes.has(node) && !this.absence)
-      },
-      lookedUp: (resolves) => this.report({ type: 'looked-up', service: this.config.name, resolves }),
-      lostPort: (port) => this.report({ type: 'lost-port', port }),
-      closed: () => this.report({ type: 'lost-stand-in', service: this.config.name }),
+    const connected = this.config.standIns.map(async (standIn) => {
+      const control = await Control.connect(engine, standIn, token, {
+        opened: (channel, { address, port }) => void this.ports.get(port)!.accept(channel, address, standIn.caller),
+        listening: (node, port, isListening) => {
+          const replica = this.ports.get(port)!.replicas.find(({ address }) => address.node === node)
+          void this.setListening(replica as ContainerReplica, isListening && this.nodes.has(node) && !this.absence)
+        },
+        lookedUp: (resolves) => this.report({ type: 'looked-up', service: this.config.name, resolves }),
+        lostPort: (port) => this.report({ type: 'lost-port', port }),
+        closed: () => this.report({ type: 'lost-stand-in', id: standIn.id }),
+      })
+      this.controls.set(standIn.caller, control)
     })
+    await Promise.all(connected)
     await Promise.all(this.config.ports.map((port) => this.addPort(port)))
   }
 
   addPort(config: PortConfig): Promise<void> {
     const replicas = config.replicas.map((address) => this.replicaAt(address, config.number))
-    const port = new ServicePort(this.config.name, config, replicas, this.traffic, () => void this.update())
+    const served = this.config.standIns.flatMap(({ caller }) => caller ?? [])
+    const port = new ServicePort(this.config.name, config, replicas, this.traffic, () => void this.update(), served)
     this.ports.set(config.number, port)
     return this.update()
   }
@@ -75,35 +79,37 @@ export class BridgedService {
     await this.closePorts(this.containers())
     for (const replica of this.containers()) replica.closeConnections()
     await delay(PASSES_TAP_MS)
-    await this.control.order({ type: 'close-connections' })
+    await Promise.all(Array.from(this.controls.values(), (control) => control.order({ type: 'close-connections' })))
   }
 
-  /** Resolves when the stand-in's ports are as its nodes and the faults on its links demand. */
-  update(): Promise<void> {
+  /** Resolves when the ports of its stand-ins are as its nodes and the faults on its links demand. */
+  async update(): Promise<void> {
     for (const port of this.ports.values()) port.endSilences()
-    const ports = Array.from(this.ports, ([number, port]) => [number, this.absence ?? port.state] as const)
-    const order: FromBridge['message'] = {
-      type: 'state',
-      ports: Object.fromEntries(ports),
-      nodes: this.absence ? {} : Object.fromEntries(this.nodes),
-    }
-    const state = JSON.stringify(order)
-    if (state !== this.sent.state) this.sent = { state, done: this.control.order(order) }
-    return this.sent.done
+    const changes = Array.from(this.controls, ([caller, control]) => {
+      const ports = Array.from(this.ports, ([number, port]) => [number, this.absence ?? port.stateAt(caller)] as const)
+      const nodes = this.absence || caller !== null ? [] : this.nodes
+      return control.become({ type: 'state', ports: Object.fromEntries(ports), nodes: Object.fromEntries(nodes) })
+    })
+    await Promise.all(changes)
   }
 
   lookUp(order: LookUp): Promise<void> {
-    return this.control.order(order)
+    return this.shared.order(order)
   }
 
   takeStallMs(): number {
-    return this.control.takeStallMs()
+    return Math.max(...Array.from(this.controls.values(), (control) => control.takeStallMs()))
+  }
+
+  /** Only the shared stand-in connects to the containers. */
+  private get shared(): Control {
+    return this.controls.get(null)!
   }
 
   private replicaAt(address: ReplicaAddress, number: number): Replica {
     const lostPort = (port: number): void => this.report({ type: 'lost-port', port })
     if (this.config.isContainer)
-      return new ContainerReplica(address, () => this.control.open(address.node, number), lostPort)
+      return new ContainerReplica(address, () => this.shared.open(address.node, number), lostPort)
     const replica: Replica = new LocalReplica(address, () => this.changed(replica))
     return replica
   }

@@ -109,8 +109,8 @@ export class Tunnel<Own extends Sent, Other extends Sent> {
   }
 }
 
-/** One connection in a tunnel. It emits `data` and `end` as they arrive, even before it has a socket. */
-export class Channel extends EventEmitter<{ data: [Buffer]; end: [] }> {
+/** One connection in a tunnel. It emits `data` as it arrives, even before it has a socket. */
+export class Channel extends EventEmitter<{ data: [Buffer] }> {
   private socket: Socket | null = null
   /** the frames that wait for the socket */
   private readonly early: [kind: number, payload: Buffer][] = []
@@ -165,7 +165,6 @@ export class Channel extends EventEmitter<{ data: [Buffer]; end: [] }> {
     if (this.socket) this.deliver(this.socket, kind, payload)
     else this.early.push([kind, payload])
     if (kind === DATA) this.emit('data', payload)
-    else if (kind !== CREDIT) this.emit('end')
   }
 
   private deliver(socket: Socket, kind: number, payload: Buffer): void {
