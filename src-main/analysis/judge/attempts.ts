@@ -13,6 +13,7 @@ import { stoppedCalls } from './blind-spots/stopped-calls'
 import { judgeEffectExpectations } from './expectations'
 import { disturbancesOf } from './fidelity'
 import { nodeSpans } from './leadership'
+import { interventionsOf } from './interventions'
 import { logsOfResult } from './logs'
 import { goodOf } from './requests'
 import { type TimedRun, timedRun } from './timed-run'
@@ -41,6 +42,8 @@ export function judgeAttempts(records: LongRecords, plan: Plan): ReportModel {
     effects,
     ...blindSpotsField([...stoppedCalls({ run }), ...blindSpotsIn(surveyOf(plan, attempts), unread)]),
     faults: [],
+    // The other closings are the faults that the attempts name.
+    ...interventionsOf(events.filter((event) => event.kind === 'connections-closed' && event.reason === 'silence')),
     cpu: [],
     cleanup: countCleanup(events),
   }

@@ -9,7 +9,8 @@ import type { FaultEvent, FaultFinding } from './faults'
 import { roundToUs } from './intervals'
 import type { TimedRun } from './timed-run'
 
-const CONNECTIONS_OPEN = 'New connections still opened, and only their data was lost. So no connect timeout was tested'
+const CONNECTIONS_OPEN =
+  'New connections still opened, and only their data didn’t get through. So no connect timeout was tested'
 
 export function faultRecords(plan: Plan, run: TimedRun, findings: readonly FaultFinding[]): FaultRecord[] {
   const events = faultEvents(plan, run)

@@ -23,8 +23,10 @@ export function interventionsOf(events: readonly EventDetails[]): Interventions 
     })),
   )
   const skipped = faults.flatMap(({ id, notStopped }) => (notStopped ? [{ fault: id, nodes: notStopped }] : []))
+  const drops = faults.flatMap(({ id, closesAtEnd }) => (closesAtEnd ? id : []))
   return {
     ...(closed.length > 0 && { closed_connections: closed }),
+    ...(drops.length > 0 && { closing_drops: drops }),
     ...(forced.length > 0 && { forced_stops: forced }),
     ...(skipped.length > 0 && { skipped_stops: skipped }),
   }

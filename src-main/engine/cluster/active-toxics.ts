@@ -5,6 +5,9 @@
  * time:
  * 80 ms and 40 ms make 81 ms on a busy link. So on each stream of a proxy the first latency toxic carries the sum of
  * all delays, and the others carry 0 ms. Each toxic keeps the name that the schedule gives it.
+ *
+ * Toxiproxy's own drop discards data, and closes the connections when it ends. Where a tap is in front of a proxy, the
+ * tap holds the data instead, so Toxiproxy never gets that toxic.
  */
 import { clientToxics } from '@shared/plan/faults/proxy-calls'
 import type { Call } from '@shared/plan/schedule'
@@ -31,7 +34,10 @@ export class ActiveToxics {
   private readonly stalled = new Map<string, StalledStream>()
   private readonly spent = new Map<string, SpentToxics>()
 
-  constructor(private readonly nowNs: () => number) {}
+  constructor(
+    private readonly nowNs: () => number,
+    private readonly hasTap: (proxy: string) => boolean = () => false,
+  ) {}
 
   /**
    * Records a call of the schedule, even if Toxiproxy does not answer it later: a restarted Toxiproxy has to get it
@@ -42,10 +48,11 @@ export class ActiveToxics {
    */
   take(call: Call): Call[] {
     const { proxy, toxic: name } = placeOf(call.path)
-    const stream = (call.method === 'POST' ? (call.body as Toxic) : this.on(proxy).find((one) => one.name === name))
-      ?.stream
+    const changed = call.method === 'POST' ? (call.body as Toxic) : this.on(proxy).find((one) => one.name === name)
     const calls = this.change(call)
-    if (stream === undefined) return [...this.spent.values()].some((spent) => spent.has(call.path)) ? [] : calls
+    if (!changed) return [...this.spent.values()].some((spent) => spent.has(call.path)) ? [] : calls
+    if (this.isLeftToTap(proxy, changed)) return []
+    const { stream } = changed
     const key = streamKey(proxy, stream)
     const stalled = this.stalled.get(key)
     if (!stalled) this.noteStall(proxy, stream)
@@ -87,7 +94,15 @@ export class ActiveToxics {
   }
 
   private onStream(proxy: string, stream: string): Toxic[] {
-    return summed(this.on(proxy)).filter((toxic) => toxic.stream === stream)
+    return this.inToxiproxy(proxy).filter((toxic) => toxic.stream === stream)
+  }
+
+  private inToxiproxy(proxy: string): Toxic[] {
+    return summed(this.on(proxy)).filter((toxic) => !this.isLeftToTap(proxy, toxic))
+  }
+
+  private isLeftToTap(proxy: string, toxic: Toxic): boolean {
+    return isDrop(toxic) && this.hasTap(proxy)
   }
 
   private noteStall(proxy: string, stream: string): void {
@@ -149,7 +164,7 @@ export class ActiveToxics {
     const closed = [...this.listening].flatMap(([proxy, isListening]) => (isListening ? [] : [proxy]))
     return [
       ...[...this.history.keys()].flatMap((proxy) =>
-        summed(this.on(proxy)).map((body): Call => ({ method: 'POST', path: `/proxies/${proxy}/toxics`, body })),
+        this.inToxiproxy(proxy).map((body): Call => ({ method: 'POST', path: `/proxies/${proxy}/toxics`, body })),
       ),
       ...[...new Set([...this.disabled, ...closed])].map((proxy) => enabling(proxy, false)),
     ]

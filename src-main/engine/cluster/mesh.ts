@@ -22,6 +22,8 @@ export interface Proxy {
   name: string
   listen: string
   upstream: string
+  /** a tap is on both sides of it */
+  hasTap?: true
 }
 
 export interface Mesh {
@@ -147,7 +149,7 @@ function meshWith({ ids, groups, direct, extra, relayed: relayedPaths, wiring }:
   const withTap = ({ from, to }: Link): Proxy => {
     const ports = { proxy: take(), end: take(), probe: take() }
     tapped.set(linkName(from, to), ports)
-    return proxyOf(linkName(from, to), ports.proxy, ports.end)
+    return { ...proxyOf(linkName(from, to), ports.proxy, ports.end), hasTap: true }
   }
   const paths = linksBetween(groups, entries)
   const proxies = direct

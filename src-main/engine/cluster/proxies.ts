@@ -71,7 +71,7 @@ export class Proxies {
     private readonly listener: ProxiesListener,
     nowNs: () => number,
   ) {
-    this.toxics = new ActiveToxics(nowNs)
+    this.toxics = new ActiveToxics(nowNs, (name) => this.proxies.some((proxy) => proxy.name === name && proxy.hasTap))
   }
 
   async start(apiPort: number, proxies: readonly Proxy[], standing: readonly Call[]): Promise<void> {

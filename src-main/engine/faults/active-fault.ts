@@ -119,9 +119,15 @@ export class ActiveFault {
       return this.isDeclined ? null : failure
     }
     if (this.undoing && actedNs === null) return null // the run was stopped in the meantime
+    const drops = atOnce.flatMap(({ method, path, body }) =>
+      method === 'POST' && isDrop(body as Toxic) ? placeOf(path).proxy : [],
+    )
     this.acknowledgedNs = this.emit(
       'acknowledged',
-      atOnce.some((call) => this.letsConnect(call)) ? { connectionsOpen: true } : {},
+      {
+        ...(drops.some((proxy) => this.letsConnect(proxy)) && { connectionsOpen: true }),
+        ...(drops.some((proxy) => !this.cluster.relay.routeOf(proxy)) && { closesAtEnd: true }),
+      },
       actedNs,
     )
     if (this.undoing) {
@@ -156,10 +162,8 @@ export class ActiveFault {
       this.exercise = new LinkExercise(cluster.relay, spec, this.ways, cluster.clock.nowNs())
   }
 
-  /** Whether a call drops the data of a link on which new connections can't be made to hang. */
-  private letsConnect({ method, path, body }: Call): boolean {
-    if (method !== 'POST' || !isDrop(body as Toxic)) return false
-    const { proxy } = placeOf(path)
+  /** Whether new connections can't be made to hang during a drop on this proxy. */
+  private letsConnect(proxy: string): boolean {
     const way = this.ways.find(({ route }) => route.proxy === proxy)
     return way ? !platform.canHangConnections || !closesAddress(way, this.ways) : !(proxy in this.cluster.mesh.relayed)
   }
@@ -357,6 +361,7 @@ export class ActiveFault {
       | 'droppedBytes'
       | 'wasFlushed'
       | 'connectionsOpen'
+      | 'closesAtEnd'
       | 'unexercised'
       | 'kills'
       | 'notStopped'

@@ -60,7 +60,7 @@ export class ToxiproxyApi {
 
   async populate(proxies: readonly { name: string; listen: string; upstream: string }[]): Promise<void> {
     if (proxies.length === 0) return // Toxiproxy would answer with null, which its client can't read
-    await this.client.populate(proxies.map((proxy) => ({ ...proxy, enabled: true })))
+    await this.client.populate(proxies.map(({ name, listen, upstream }) => ({ name, listen, upstream, enabled: true })))
   }
 
   async proxies(): Promise<ProxyState[]> {

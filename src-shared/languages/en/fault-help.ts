@@ -213,7 +213,7 @@ export const faultHelp = {
   partition: {
     help: 'cuts links until the fault ends',
     everyday: ['network outage', 'no connection', 'offline', 'cut off'],
-    mode: 'traffic waits (stall), is lost (drop), or connections are refused (refuse)',
+    mode: 'traffic waits (stall), packets are lost (drop), or connections are refused (refuse)',
     shape: 'which links between the target and the other nodes are cut',
     shapeOnClientPath: 'shape applies to peer links only, not to path: client',
   },

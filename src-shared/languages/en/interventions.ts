@@ -23,13 +23,17 @@ export const interventions = {
       `When the leader changed, Faultline closed ${plural(connections, 'connection')} on ${listed(links)} to the former leader, as a proxy would. To test a failover without this signal, add the fault dead-connections before it.`,
     fault: (connections: number, links: readonly string[]) =>
       `During a fault, Faultline closed or reset ${plural(connections, 'connection')} on ${listed(links)}.`,
+    silence: (connections: number, links: readonly string[]) =>
+      `When attempts ended, Faultline reset ${plural(connections, 'silent connection')} on ${listed(links)} that callers still had open. A real silence would not have reset them.`,
     'not-refused': (connections: number, links: readonly string[]) =>
-      `On ${listed(links)}, Faultline accepted and then reset ${plural(connections, 'connection')} that a network would have refused, so callers saw ECONNRESET instead of ECONNREFUSED. That happens while another container, or the service itself, can still use the same port, and at the moment when a port closes.`,
+      `On ${listed(links)}, Faultline accepted and then reset ${plural(connections, 'connection')} that a network would have refused, so callers saw ECONNRESET instead of ECONNREFUSED. That happens at the moment when a port closes, and where containers have to share an address, as with Podman.`,
     'not-dropped': (connections: number, links: readonly string[]) =>
-      `On ${listed(links)}, Faultline accepted ${plural(connections, 'connection')} during a drop and stayed silent, so callers waited for an answer instead of a connection. That happens while another container, or the service itself, can still use the same port, and at the moment when a drop begins.`,
+      `On ${listed(links)}, Faultline accepted ${plural(connections, 'connection')} during a drop and stayed silent, so callers waited for an answer instead of a connection. That happens at the moment when a drop begins, and where containers have to share an address, as with Podman.`,
   },
+  closingDrops: (faults: readonly string[]) =>
+    `At the end of ${listed(faults)}, Faultline closed the connections that had lost data. A real network might have delivered that data late instead, as mode: stall does.`,
   partitionCaution:
-    'Faultline closes open connections when refuse begins, and when drop ends, so callers know that they have to reconnect. Between services, dead-connections gives no such signal',
+    'Faultline closes open connections when refuse begins. On a link to a service, the data arrives when drop ends; in a cluster, Faultline then closes the connections',
   lostPort: (port: number) =>
     `Another program took port ${port} while Faultline was not listening on it, so the port could not be opened in time`,
   grace: {

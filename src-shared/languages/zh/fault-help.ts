@@ -209,7 +209,7 @@ export const faultHelp: typeof en.faultHelp = {
   partition: {
     help: '断开链路，直到故障结束',
     everyday: ['断网', '连不上', '离线', '失联'],
-    mode: '流量停住（stall）、丢弃（drop），或拒绝连接（refuse）',
+    mode: '流量停住（stall）、丢包（drop），或拒绝连接（refuse）',
     shape: '断开目标与其他节点之间的哪些链路',
     shapeOnClientPath: 'shape 只用于节点间链路，不能与 path: client 一起用',
   },

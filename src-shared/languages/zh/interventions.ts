@@ -19,13 +19,17 @@ export const interventions: typeof en.interventions = {
     leader: (connections, links) =>
       `Leader 切换时，Faultline 像代理那样关闭了 ${listed(links)} 上 ${connections} 个指向原 Leader 的连接。要测试没有这个信号的故障切换，请在切换之前加入 dead-connections 故障。`,
     fault: (connections, links) => `故障期间，Faultline 关闭或重置了 ${listed(links)} 上的 ${connections} 个连接。`,
+    silence: (connections, links) =>
+      `尝试结束时，Faultline 重置了 ${listed(links)} 上 ${connections} 个调用方仍未关闭的无响应连接。真实的无响应不会重置这些连接。`,
     'not-refused': (connections, links) =>
-      `${listed(links)} 上有 ${connections} 个连接本应被拒绝，Faultline 却先接受再重置，因此调用方看到的是 ECONNRESET 而不是 ECONNREFUSED。其他容器或该服务自己仍可使用同一端口时，或端口刚关闭的瞬间，会出现这种情况。`,
+      `${listed(links)} 上有 ${connections} 个连接本应被拒绝，Faultline 却先接受再重置，因此调用方看到的是 ECONNRESET 而不是 ECONNREFUSED。端口刚关闭的瞬间，或多个容器只能共用一个地址时（如使用 Podman），会出现这种情况。`,
     'not-dropped': (connections, links) =>
-      `drop 期间，Faultline 接受了 ${listed(links)} 上的 ${connections} 个连接但不作响应，因此调用方等待的是响应，而不是连接建立。其他容器或该服务自己仍可使用同一端口时，或 drop 刚开始的瞬间，会出现这种情况。`,
+      `drop 期间，Faultline 接受了 ${listed(links)} 上的 ${connections} 个连接但不作响应，因此调用方等待的是响应，而不是连接建立。drop 刚开始的瞬间，或多个容器只能共用一个地址时（如使用 Podman），会出现这种情况。`,
   },
+  closingDrops: (faults) =>
+    `${listed(faults)} 结束时，Faultline 关闭了丢过数据的连接。真实网络可能会像 mode: stall 那样，延后送达这些数据。`,
   partitionCaution:
-    'refuse 开始时和 drop 结束时，Faultline 会关闭已有连接，调用方因此知道需要重连。在服务之间，dead-connections 不会给出这样的信号',
+    'refuse 开始时，Faultline 会关闭已有连接。在通往服务的链路上，drop 结束后数据会送达；在集群中，Faultline 此时会关闭连接',
   lostPort: (port) => `Faultline 未监听端口 ${port} 期间，该端口被其他程序占用，因此未能及时打开`,
   grace: {
     help: '从 SIGTERM 到 SIGKILL 的时间；服务默认为 30s，集群成员默认为 5s，容器默认为 stop_grace_period',

@@ -109,8 +109,8 @@ export function addition(
 }
 
 /**
- * How a link is cut. `stall`: bytes wait and arrive when the link heals. `drop`: bytes are lost, and the connection
- * ends when the link heals. `refuse`: connections are closed and refused at once.
+ * How a link is cut. `stall`: bytes wait and arrive when the link heals. `drop`: the same, and new connections hang.
+ * In a cluster, its bytes are lost and the connection ends when the link heals. `refuse`: connections are closed and refused at once.
  */
 export type CutMode = 'stall' | 'drop' | 'refuse'
 

@@ -1,24 +1,19 @@
 /** The sentences of a summary about processes that the lab has killed, and connections that it has closed. */
 import { texts } from '../../languages'
-import { closingReasons, type Interventions } from '../../run/figures/interventions'
+import { translated } from '../../languages/translated'
+import { closingsOf, type Interventions } from '../../run/figures/interventions'
 import { type Block, paragraph, warning } from '../document'
 
 const say = texts.interventions
 
 export function interventionBlocks(report: Interventions): Block[] {
-  const { forced_stops: forced = [], skipped_stops: skipped = [], closed_connections: closed = [] } = report
+  const { forced_stops: forced = [], skipped_stops: skipped = [] } = report
   const alike = Map.groupBy(forced, ({ fault, reason, stop_signal: signal }) => `${fault} ${reason} ${signal}`)
   const kills = Array.from(alike.values(), (own) => {
     const { fault, reason, after_ms: afterMs, stop_signal: signal } = own[0]!
     const nodes = [...new Set(own.map(({ node }) => node))]
     if (signal && reason === 'grace') return texts.containerNodes.ignoredStop(fault, nodes, signal, afterMs)
     return say.killed[reason](fault, nodes, afterMs, signal ?? 'SIGTERM')
-  })
-  const closings = closingReasons.flatMap((reason) => {
-    const own = closed.filter((one) => one.reason === reason)
-    const total = own.reduce((sum, { connections }) => sum + connections, 0)
-    const links = own.map(({ link }) => link.replace('->', '→'))
-    return total === 0 ? [] : [say.closed[reason](total, links)]
   })
   const { lab_failovers: failovers = [] } = report
   const [faults, links] = (['fault', 'link'] as const).map((key) => [
@@ -27,6 +22,6 @@ export function interventionBlocks(report: Interventions): Block[] {
   return [
     ...(failovers.length > 0 ? [warning(texts.containerLinks.replicas.failedOver(faults!, links!))] : []),
     ...[...kills, ...skipped.map(({ fault, nodes }) => say.skipped(fault, nodes))].map((text) => warning(text)),
-    ...closings.map((text) => paragraph(text)),
+    ...closingsOf(report).map((closing) => paragraph(translated(closing))),
   ]
 }

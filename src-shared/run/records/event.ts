@@ -154,6 +154,8 @@ export type RunEvent = { atNs: number } & (
       isStated?: true
       /** only in the stage `acknowledged`: the fault drops data, but new connections still open */
       connectionsOpen?: true
+      /** only in the stage `acknowledged`: it drops data on a link without a tap, so its end closes the connections */
+      closesAtEnd?: true
       /** only in the stage `undone`: why no call of a service has met this fault on its links */
       unexercised?: Text
       /** only at the end of the undo, whether it succeeded or not: graceful stops that ended with SIGKILL */

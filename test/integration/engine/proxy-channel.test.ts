@@ -37,17 +37,48 @@ async function link({
   )
   onTestFinished(() => Promise.all([tap.close(), proxies.stop()]).then(ignore))
   await tap.configure({ originNs: null, addresses: [address], isAlwaysProxied })
-  await proxies.start(api, [{ name: PROXY, listen: `127.0.0.1:${proxy}`, upstream: `127.0.0.1:${end}` }], [])
+  await proxies.start(
+    api,
+    [{ name: PROXY, listen: `127.0.0.1:${proxy}`, upstream: `127.0.0.1:${end}`, hasTap: true }],
+    [],
+  )
   return { port, proxies }
 }
 
 const LATENCY: ToxicKind = { type: 'latency', attributes: { latency: 40, jitter: 20 } }
+const DROP: ToxicKind = { type: 'timeout', attributes: { timeout: 0 } }
 const TOXICS: ToxicKind[] = [
   LATENCY,
   { type: 'slicer', attributes: { average_size: 3, size_variation: 1, delay: 100 } },
   { type: 'bandwidth', attributes: { rate: 20 } },
   { type: 'bandwidth', attributes: { rate: 0 } },
+  DROP,
 ]
+
+it('a stream stays whole through drops that begin and end while its data is in the proxy', async () => {
+  const { port, proxies } = await link()
+  const { socket, seen } = await caller(port)
+  let [sent, lines] = ['', 0]
+  const timer = setInterval(() => {
+    sent += `${++lines}\n`
+    socket.write(`${lines}\n`)
+  }, 1)
+  onTestFinished(() => clearInterval(timer))
+  const sendsMore = (count: number, from = lines): Promise<void> => until('more lines', () => lines > from + count)
+  for (const stream of ['upstream', 'downstream'] as const) {
+    await proxies.perform(addition(PROXY, `late-${stream}`, stream, LATENCY).call)
+    for (const count of [5, 150]) {
+      const { call, undo } = addition(PROXY, 'drop', stream, DROP)
+      await sendsMore(60)
+      await proxies.perform(call)
+      await sendsMore(count)
+      await proxies.undo(undo)
+    }
+  }
+  clearInterval(timer)
+  await until('all of it', () => seen.text.length >= sent.length || seen.ending !== null)
+  expect(seen).toEqual({ text: sent, ending: null })
+})
 
 it('a stream stays whole while toxics come and go in both directions, and outlives Toxiproxy', async () => {
   const { port, proxies } = await link()

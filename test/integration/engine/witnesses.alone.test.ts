@@ -63,6 +63,7 @@ const PLAN = {
           { id: 'deadlock', at: '8s', for: '3s', fault: 'database-error', target: 'sql->db', share: '50%' },
         ]),
     { id: 'frozen', at: '8s', for: '3s', fault: 'pause', target: 'store' },
+    { id: 'reset', at: '8s', for: '3s', fault: 'reset', delay: '1500ms', target: 'patient->ledger' },
     { id: 'cut', at: '14s', for: '3s', fault: 'partition', mode: 'drop', target: 'patient->ledger' },
     { id: 'down', at: '14s', for: '3s', fault: 'crash', target: 'queue' },
     { id: 'restarted', at: '14s', fault: 'restart', target: 'spare' },

@@ -43,8 +43,9 @@ expect:
     expect(run.stages(id)).toContain('observed')
     expect(run.stages(id)).not.toContain('failed')
   })
-  it('records that connections between members still open under a drop', () => {
+  it('records that connections between members still open under a drop, and are closed at its end', () => {
     expect(run.event('cut', 'acknowledged').connectionsOpen).toBe(true)
+    expect(run.report.closing_drops).toEqual(['cut'])
   })
   it('measures the delay of the link and the time of the election', () => {
     expect(run.size('slow')).toMatchObject({ asked: 60, unit: 'ms' })

@@ -118,7 +118,7 @@ describe('a fault on a link between services', () => {
     const count = (service: string, ending?: string): number =>
       calls.filter((call) => call.link === `web->${service}` && call.ending === (ending ?? call.ending)).length
     expect(received.get('d')!.length).toBeGreaterThan(count('d', 'answered'))
-    expect(received.get('c')!.length).toBeLessThan(count('c'))
+    expect(during('lost-calls', 'c').filter(({ ending }) => ending === 'answered')).toEqual([])
   })
 
   // Only on Linux can a fault let new connections hang.

@@ -25,7 +25,7 @@ export async function startPlain(engine, folder) {
     throw error
   })
   const labelsFor = (service) => [`com.docker.compose.project=${name}`, `com.docker.compose.service=${service}`]
-  return { remove, callerIn: (service) => callerWith(engine, labelsFor(service)) }
+  return { name, remove, callerIn: (service) => callerWith(engine, labelsFor(service)) }
 }
 
 /** @param labId the name of the lab's folder */

@@ -224,7 +224,7 @@ describe('armed faults', () => {
   })
 
   it('hold an answer after the call has acted, and reset its connection when they are disarmed', async () => {
-    const { port, arm, sendAll, arrived, hits } = await payments()
+    const { port, arm, sendAll, arrived, hits, counts } = await payments()
     const watch = await arm(
       { id: 'held', call, nth: 1, fault: 'lost-answer' },
       { id: 'later', call, nth: 2, fault: 'lost-call' },
@@ -237,6 +237,7 @@ describe('armed faults', () => {
     await watch.disarm()
     expect([await ends(), seen.text, await sendAll('/orders/2')]).toEqual(['ECONNRESET', '', ['201']])
     expect(await watch.read()).toMatchObject({ calls: [{ ending: 'cut', fault: 'held' }, { status: 201 }], open: [] })
+    expect(counts['web-pay1']!.closedFor).toEqual({ silence: 1 })
   })
 
   it.each([

@@ -3,7 +3,8 @@ import { createHash, randomBytes } from 'node:crypto'
 import { createServer, type Socket } from 'node:net'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { freePorts } from '../../../src-main/engine/processes/ports'
-import { NO_EFFECTS } from '../../../src-main/engine/relay/tap/messages'
+import { GOODBYE_WITHIN_MS } from '../../../src-main/engine/relay/tap/filter'
+import { type Effects, NO_EFFECTS, type Way } from '../../../src-main/engine/relay/tap/messages'
 import { until } from '../../until'
 import { attempt, caller, served, tapped, waited } from './tapped'
 
@@ -136,19 +137,64 @@ describe('the address of a link', () => {
 })
 
 describe('a drop', () => {
-  it('of the answers lets calls arrive, and ends only the connections that have lost data', async () => {
-    let arrived = ''
-    const server = createServer((socket) => socket.on('data', (data) => (arrived += data)).pipe(socket))
-    const { port, order, counts } = await tapped([(await served(server)).port], 'tcp')
-    const [busy, idle] = [await caller(port), await caller(port)]
-    await order({ type: 'effects', proxy: 'web-pay1', effects: { ...NO_EFFECTS, down: 'dropping' } })
-    busy.socket.write('charge')
-    await until('a lost answer', () => counts['web-pay1']!.down > 0)
-    await order({ type: 'effects', proxy: 'web-pay1', effects: NO_EFFECTS })
-    expect([await busy.ends(), busy.seen.text, arrived]).toEqual(['end', '', 'charge'])
-    idle.socket.write('again')
-    await idle.reads(/again/)
-    expect(counts['web-pay1']!.closedFor).toEqual({ drop: 1 })
+  /** Starts a drop on an open connection to a service that echoes, and keeps what arrives there. */
+  async function dropped(effects: Partial<Effects>) {
+    const arrived = { text: '', hasEnded: false }
+    const server = createServer({ allowHalfOpen: true }, (socket) => {
+      socket.on('data', (data) => (arrived.text += data.toString('latin1'))).pipe(socket)
+      socket.on('close', () => (arrived.hasEnded ||= socket.bytesRead > 0))
+    })
+    const tap = await tapped([(await served(server)).port], 'tcp')
+    const busy = await caller(tap.port)
+    busy.socket.write('a')
+    await busy.reads(/a/)
+    const become = (now: Partial<Effects>) =>
+      tap.order({ type: 'effects', proxy: 'web-pay1', effects: { ...NO_EFFECTS, ...now } })
+    await become(effects)
+    const met = (way: Way) => until('data in the drop', () => tap.counts['web-pay1']?.[way] > 0)
+    return { ...tap, ...busy, arrived, become, met }
+  }
+
+  it('of the answers lets calls arrive, and the answers when it ends', async () => {
+    const { socket, seen, reads, arrived, become, met, counts } = await dropped({ down: 'dropping' })
+    socket.write('b')
+    await met('down')
+    expect([arrived.text, seen.text]).toEqual(['ab', 'a'])
+    await become({})
+    socket.write('c')
+    await reads(/abc/)
+    expect([seen.ending, counts['web-pay1']!.closedFor]).toEqual([null, {}])
+  })
+
+  it('makes a fast sender wait, and then passes on all its data and its close in order', async () => {
+    const { socket, seen, ends, arrived, become, met } = await dropped({ up: 'dropping', down: 'dropping' })
+    const data = randomBytes(24e6).toString('latin1')
+    socket.end(data, 'latin1')
+    await met('up')
+    expect([arrived.text, socket.writableFinished]).toEqual(['a', false])
+    await become({ down: 'dropping' })
+    await met('down')
+    expect(seen).toEqual({ text: 'a', ending: null })
+    await become({})
+    expect([await ends(), seen.text === `a${data}`]).toEqual(['end', true])
+  })
+
+  it.each([
+    ['delivers a call whose caller has closed the connection', 'closes', 'ab'],
+    ['loses a call whose caller has reset the connection', 'resets', 'a'],
+    ['loses a call whose caller has died', 'dies', 'a'],
+  ])('%s', async (_, how, expected) => {
+    const { socket, arrived, become, met, order, recorded } = await dropped({ up: 'dropping' })
+    socket.write('b')
+    await met('up')
+    await waited(GOODBYE_WITHIN_MS)
+    if (how === 'resets') socket.resetAndDestroy()
+    else socket.destroy()
+    if (how === 'dies') await order({ type: 'node', node: 'web', isStarted: false })
+    expect([await recorded(1), arrived.hasEnded]).toEqual([['given-up'], false])
+    await become({})
+    await until('its end', () => arrived.hasEnded)
+    expect(arrived.text).toBe(expected)
   })
 
   it('hides a new connection from the service until it ends', async () => {

@@ -1,6 +1,7 @@
 /** A summary says where the lab has killed a process or closed a connection. */
 import { expect, it } from 'vitest'
 import type { EventDetails } from '@shared/run/records/event'
+import { closedByLab } from '../../../src-main/analysis/checkup/weaknesses/wording'
 import { failoversOf, interventionsOf } from '../../../src-main/analysis/judge/interventions'
 import { summaryOf } from '../../../src-main/cli/summary'
 import { planOfContainers, planOfShop } from '../plan/faults/shop'
@@ -21,6 +22,22 @@ it('it adds up the connections that were closed for each reason', () => {
   )
   expect(summary).toMatch(/drop ended, Faultline closed 5 connections on web→db.*dead-connections/)
   expect(summary).toContain('leader changed, Faultline closed 1 connection on web→db')
+})
+
+it('it names a drop in a cluster, whose end closes connections that nobody counts', () => {
+  const summary = summaryWith({ ...undone, id: 'cut', stage: 'acknowledged', targets: [], closesAtEnd: true })
+  expect(summary).toContain('At the end of cut, Faultline closed the connections that had lost data')
+})
+
+it('a weakness names the closings that its real fault would not have caused', () => {
+  const closed = (reason: string) => ({ link: 'web->db', reason, connections: 2 })
+  const report = { closed_connections: [closed('fault'), closed('not-refused')], closing_drops: ['cut'] }
+  const said = (fault: string) => closedByLab({ experiment: { entries: [{ keys: { fault } }] }, report }).map(String)
+  expect(said('partition')).toEqual([
+    expect.stringContaining('instead of ECONNREFUSED'),
+    expect.stringContaining('end of cut'),
+  ])
+  expect(said('crash')).toEqual([])
 })
 
 it('it names the nodes that were killed, and those that a restart did not reach', () => {

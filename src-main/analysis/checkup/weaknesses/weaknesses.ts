@@ -17,6 +17,7 @@ import { CAUSES } from './causes'
 import { sufferersOf } from './evidence'
 import { notExamined } from './not-examined'
 import { Observed } from './reliance'
+import { closedByLab } from './wording'
 
 const say = message.weaknesses
 
@@ -73,7 +74,8 @@ function partsOf(attempt: Attempt, observed: Observed): Part[] {
       const one = { experiment, basis, report: run.report, longReport: longRun?.report, symptoms, observed }
       for (const found of explain(one).filter((it) => it.symptoms.length > 0)) {
         for (const symptom of [...found.symptoms, ...(found.following ?? [])]) open.delete(keyOf(symptom))
-        const part = partOf(kind, found, run, attempt.id, counts)
+        const seen = [...found.seen, ...closedByLab(one)]
+        const part = partOf(kind, { ...found, seen }, run, attempt.id, counts)
         const count = counts.find(({ finding }) => finding === part.finding)!
         // The fresh system may have confirmed the finding by other symptoms, such as another check.
         const isOnlyWarm = !found.symptoms.some((symptom) => onFresh.has(keyOf(symptom)))

@@ -2,6 +2,7 @@
 import { message } from '@shared/languages/message'
 import type { Message } from '@shared/languages/text'
 import type { RequestImpact } from '@shared/run/figures/impact'
+import { closingReasons, closingsOf } from '@shared/run/figures/interventions'
 import type { ExpectationResult, Report } from '@shared/run/report'
 import { judgedFault } from '../judged'
 import { noticedFor } from '../sentences'
@@ -53,6 +54,13 @@ export function newLineOf(service: string, report: Report): Message[] {
   if (text === undefined) return []
   return [say.logged(service, text.length > LINE_CHARS_MAX ? `${text.slice(0, LINE_CHARS_MAX)}…` : text)]
 }
+
+/** A crash closes connections anyway, and so does a fault that refuses or resets them. */
+const UNEXPECTED_CLOSINGS = closingReasons.filter((reason) => reason !== 'fault')
+
+/** Says which connections the lab has closed where the real fault might not have. */
+export const closedByLab = ({ experiment, report }: Pick<Case, 'experiment' | 'report'>): Message[] =>
+  experiment.entries.every(({ keys }) => keys.fault === 'crash') ? [] : closingsOf(report, UNEXPECTED_CLOSINGS)
 
 /** Returns a sentence that says which experiment the next ones are about. */
 export const situationOf = ({ experiment }: Pick<Case, 'experiment'>): Message => say.situation(experiment.name)

@@ -8,13 +8,24 @@
  * The service gets the connection at once only if no fault is in the way. Otherwise it gets it with the first data,
  * because a server with one worker would wait on an empty connection. A silent caller may be waiting for a greeting, so
  * its connection reaches the service when an empty channel has passed the proxy.
+ *
+ * A drop closes nothing. Data and the end of a direction wait in the tap until it is over, because TCP sends them again.
  */
 import type { Socket } from 'node:net'
 import type { ClosingReason } from '@shared/run/figures/interventions'
 import { close, type Ending, pass } from '../../processes/sockets'
 import type { ProxyLoops } from '../proxy-loops'
 import type { Filter, FilterOutput } from './filter'
-import { type DeadCounts, type Effects, isDropping, type RouteCounts, type RoutePorts, type Way } from './messages'
+import { HeldData } from './held-data'
+import {
+  type DeadCounts,
+  type Effects,
+  isDropping,
+  type RouteCounts,
+  type RoutePorts,
+  stateUnder,
+  type Way,
+} from './messages'
 import { ProxyChannel } from './proxy-channel'
 
 /** What a connection needs to know about its route. The values change while it is open. */
@@ -58,13 +69,16 @@ export class TappedConnection {
   private channel: ProxyChannel | null = null
   /** bytes that are in the channel */
   private readonly inFlight: Record<Way, number> = { up: 0, down: 0 }
-  /** ends that wait for those bytes */
+  /** data that waits for a drop to end. It is older than that in the channel */
+  private readonly held: Record<Way, HeldData> = { up: new HeldData(), down: new HeldData() }
+  /** ends that wait for all this data, or for a drop to end */
   private readonly endings: Record<Way, Ending | null> = { up: null, down: null }
   /** The proxy closes the connection, so the ends of its sockets are not passed on. */
   private isEndingInProxy = false
   /** nothing reaches the service any more */
   private isOver = false
-  private hasLostData = false
+  /** the caller's node has stopped while its data was held */
+  private isCallerGone = false
   /** the counts of the fault that has made it dead; null = it is alive */
   private dead: DeadCounts | null = null
   private answeredMs = -Infinity
@@ -99,12 +113,19 @@ export class TappedConnection {
   /** Is called when the effects of its route have changed. */
   follow(): void {
     const { effects } = this.route
-    if (this.dead || isDropping(effects)) return
-    if (effects.isRefusing && this.filter.isWaiting) this.listener.counts().up++
-    if (effects.isRefusing) return this.cut('fault')
-    if (this.hasLostData) return this.cut('drop')
+    if (this.dead) return
+    if (stateUnder(effects) === 'refusing') {
+      if (this.filter.isWaiting) this.listener.counts().up++
+      return this.cut('fault')
+    }
+    for (const way of ['up', 'down'] as const) if (effects[way] !== 'dropping') this.release(way)
     this.openIfSilent()
     this.leaveChannel()
+  }
+
+  /** The caller's node has exited, or has closed its port. */
+  callerExited(): void {
+    this.isCallerGone = !this.held.up.isEmpty
   }
 
   /** The service has exited, so it would have closed this connection if it had got it. */
@@ -222,17 +243,40 @@ export class TappedConnection {
   private send(way: Way, chunk: Buffer, source: Socket): void {
     if (this.dead) this.dead.met++
     if (this.isOver) return
+    if (this.route.effects[way] !== 'none') this.listener.counts()[way]++
+    this.forward(way, chunk, source)
+  }
+
+  private forward(way: Way, chunk: Buffer, source: Socket): void {
     const effect = this.route.effects[way]
-    if (effect !== 'none') this.listener.counts()[way]++
-    if (effect === 'dropping') this.hasLostData = true
-    else if (this.isOrphaned || (effect === 'none' && this.inFlight[way] === 0)) this.deliver(way, chunk, source)
+    const needsProxy = this.inFlight[way] > 0 || (effect !== 'none' && effect !== 'dropping')
+    if (this.isOrphaned || !needsProxy) this.deliver(way, chunk, source)
     else {
       this.inFlight[way] += chunk.length
       this.openChannel().write(way, chunk, source)
     }
   }
 
+  /** Whether a direction waits for a drop. Its data is released a moment after the effects have changed. */
+  private isHolding(way: Way): boolean {
+    return this.route.effects[way] === 'dropping' || !this.held[way].isEmpty
+  }
+
+  /** Passes on what has waited for a drop. Nobody sends data again after a reset, or for a node that has died. */
+  private release(way: Way): void {
+    const [pieces, ending] = [this.held[way].take(), this.endings[way]]
+    const hasLaterData = this.inFlight[way] > 0
+    const isAbandoned = ending === 'reset' || (ending !== null && way === 'up' && this.isCallerGone)
+    for (const { chunk, source } of pieces) {
+      if (this.isOver) return
+      if (hasLaterData) this.deliver(way, chunk, source)
+      else if (!isAbandoned) this.forward(way, chunk, source)
+    }
+    if (!this.isOver) this.passEnding(way)
+  }
+
   private deliver(way: Way, chunk: Buffer, source: Socket): void {
+    if (this.isHolding(way)) return this.held[way].add(chunk, source)
     if (way === 'up' && this.isOrphaned) return this.cut()
     if (way === 'up') return pass(chunk, source, this.service ?? this.openService())
     this.downSource = source
@@ -246,9 +290,7 @@ export class TappedConnection {
 
   private end(way: Way, ending: Ending): void {
     if (this.isEndingInProxy || this.isOver) return
-    const effect = this.route.effects[way]
-    if (effect === 'dropping') this.hasLostData = true
-    else if (effect === 'lingering' && ending === 'end') {
+    if (this.route.effects[way] === 'lingering' && ending === 'end' && !this.isHolding(way)) {
       this.listener.counts().closes++
       this.isEndingInProxy = true
       this.openChannel().end(way)
@@ -260,7 +302,7 @@ export class TappedConnection {
 
   private passEnding(way: Way): void {
     const ending = this.endings[way]
-    if (ending === null || this.inFlight[way] > 0 || this.isCallerSilent) return
+    if (ending === null || this.inFlight[way] > 0 || this.isHolding(way) || this.isCallerSilent) return
     this.endings[way] = null
     const sink = this.sinkOf(way)
     if (!sink && this.filter.isSilenced && this.filter.isWaiting) return // the caller has only half-closed
@@ -279,15 +321,14 @@ export class TappedConnection {
       opened: () => this.openIfSilent(),
       arrived: (way, chunk, source) => {
         this.inFlight[way] -= chunk.length
-        if (this.route.effects[way] === 'dropping') this.hasLostData = true
-        else this.deliver(way, chunk, source)
+        this.deliver(way, chunk, source)
         this.passEnding(way)
         this.leaveChannel()
       },
       closed: (way, ending) => {
         if (this.isCallerSilent) this.listener.counts().up++ // it has met the fault without any data
         this.endSilence()
-        this.countClosing(isDropping(this.route.effects) ? 'drop' : 'fault')
+        this.countClosing('fault')
         this.isEndingInProxy = true
         this.isOrphaned ||= this.service === null
         if (way === 'up') this.inFlight.up = 0
@@ -319,6 +360,7 @@ export class TappedConnection {
     this.endSilence()
     this.channel?.destroy()
     this.inFlight.up = this.inFlight.down = 0
+    for (const held of Object.values(this.held)) held.take()
   }
 
   /** A request that is on its way still reaches the service after the caller has gone. */

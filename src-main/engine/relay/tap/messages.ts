@@ -53,7 +53,7 @@ export type Way = 'up' | 'down'
  * What the toxics of a proxy do to one direction, from the mildest to the strictest.
  * - `toxic`: data has to pass the proxy.
  * - `lingering`: so does the end of a connection.
- * - `dropping`: nothing gets through.
+ * - `dropping`: nothing gets through until it ends. The tap holds the data, and Toxiproxy doesn't get this toxic.
  */
 export const EFFECTS = ['none', 'toxic', 'lingering', 'dropping'] as const
 export type Effect = (typeof EFFECTS)[number]

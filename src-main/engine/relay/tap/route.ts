@@ -108,7 +108,7 @@ export class Route implements RouteState {
 
   /** Resets the connections that a fault on a call has left silent. */
   endSilences(): void {
-    for (const connection of this.connections) if (connection.filter.isSilenced) connection.cut(undefined, 'reset')
+    for (const connection of this.connections) if (connection.filter.isSilenced) connection.cut('silence', 'reset')
   }
 
   waiting(): WaitingCall[] {
@@ -127,6 +127,10 @@ export class Route implements RouteState {
 
   serviceExited(): void {
     for (const connection of this.connections) if (!this.probes.has(connection)) connection.serviceExited()
+  }
+
+  callerExited(): void {
+    for (const connection of this.connections) if (!this.probes.has(connection)) connection.callerExited()
   }
 
   /** @param speaks null = its calls are of no interest */

@@ -27,7 +27,7 @@ timeline:
 ---
 timeline:
   - { id: a, at: 1s, fault: partition, target: leader }
-#   ^ error: mode is missing: traffic waits (stall), is lost (drop), or connections are refused (refuse) → mode: stall | drop | refuse
+#   ^ error: mode is missing: traffic waits (stall), packets are lost (drop), or connections are refused (refuse) → mode: stall | drop | refuse
   - { id: b, at: 3s, for: 1s, fault: partition, mode: blackhole, target: leader }
 #                                                     ^ error: "blackhole" is not one of stall, drop, refuse → drop
   - { id: c, at: 5s, for: 1s, fault: latency, latency: 5ms, jitter: 6ms, target: leader }
