@@ -159,7 +159,7 @@ export const textsOf = (values: Values): Record<string, string> =>
 function findingOf(answer: Answered): Finding {
   const { outcome, error = outcome, isDoubled } = answer
   const status = meantStatus(answer)
-  if (outcome === 'ok') return { found: 'holds' }
+  if (outcome === 'ok') return answer.isNull ? { found: 'unreadable', why: say.nullResult } : { found: 'holds' }
   const isGone = GONE.includes(status)
   const isOther = status === 409 || isWrongAnswer({ status, error })
   return {

@@ -74,12 +74,18 @@ export class UsualAnswers {
   /** Returns what the answers have shown for each fault and request, unless all were as usual. */
   results(): { compared: ComparedAnswers; firstNs: number }[] {
     return [...this.tallies.values()].flatMap(({ firstNs, departures: all, ...counts }) => {
-      const departures = [...all.values()]
-        .filter(({ answers, among, learned }) => byChance(answers, among, learned) < BY_CHANCE_MAX)
+      const seen = [...all.values()]
+      const sure = seen.filter(({ answers, among, learned }) => byChance(answers, among, learned) < BY_CHANCE_MAX)
+      // Most answers have departed, but they are too few to rule out chance.
+      const open = seen
+        .filter((one) => !sure.includes(one) && 2 * one.answers > one.among)
+        .map(({ answers }) => answers)
+      const unjudged = Math.max(counts.unjudged, ...open)
+      const departures = sure
         .sort((a, b) => Number(a.how === 'blank') - Number(b.how === 'blank') || b.answers - a.answers)
         .slice(0, REPORTED_MAX)
         .map(({ how, field, answers }) => ({ how, field, answers }))
-      return departures.length + counts.unjudged > 0 ? [{ compared: { ...counts, departures }, firstNs }] : []
+      return departures.length + unjudged > 0 ? [{ compared: { ...counts, unjudged, departures }, firstNs }] : []
     })
   }
 

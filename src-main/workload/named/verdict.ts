@@ -5,6 +5,7 @@ import {
   findRpcErrors,
   gravestError,
   isGraphqlAnswer,
+  isNullResult,
   meantStatus,
   type RpcError,
   rpcErrorText,
@@ -35,6 +36,8 @@ export interface NamedVerdict extends Verdict {
   isLoggedOut?: boolean
   /** a count that should be 1 is higher */
   isDoubled?: true
+  /** a good answer of GraphQL or JSON-RPC has only null as its result, and the request doesn't say what it expects */
+  isNull?: true
 }
 
 /** Enough for the message of an error, and for the form of most answers. */
@@ -141,7 +144,8 @@ export class Judge {
       this.wrongContent(answer, values) ??
       (isComparable ? this.usual?.judge(this.request, answer, isWhole) : null) ??
       found
-    if (typeof kept !== 'string') return { outcome: 'ok', isTimedOut: false, kept }
+    if (typeof kept !== 'string')
+      return { outcome: 'ok', isTimedOut: false, kept, ...(this.hasNullResult(answer) && { isNull: true }) }
     const errorOf = (why: string): string => wrongAnswerError(ofProgram ? null : status, why)
     const error = this.limited(errorOf(answer.problem ?? kept), errorOf('the content is wrong'))
     return {
@@ -173,6 +177,10 @@ export class Judge {
     const requiresError = ({ path, is }: FieldCheck): boolean =>
       at.every((step, index) => path[index] === step) && is !== 'null' && !(path.at(-1) === 'length' && is === '0')
     return isAllowed || has.some(requiresError)
+  }
+
+  private hasNullResult(answer: Answer): boolean {
+    return Boolean(this.rpc) && !checksContent(this.request) && isNullResult(answer.json)
   }
 
   private isDoubled(answer: Answer): boolean {

@@ -67,6 +67,7 @@ export const declaredChecks = {
     exited: (code: number) => `the command exited with ${code}`,
     otherOutput: 'the command prints something else',
     elsewhere: 'queries and commands run only on a system that Faultline has started',
+    nullResult: 'the result is null. Say with `has` what it has to be',
     neverSendable: 'its request needs a value that no request of this plan keeps',
     afterNewLogin: (answer: string) => `${answer}, but only after a new login, which may be that of another user`,
     sharedValues: 'several requests had the same values, so their rows can’t be told apart',

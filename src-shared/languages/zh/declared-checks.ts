@@ -61,6 +61,7 @@ export const declaredChecks: typeof en.declaredChecks = {
     exited: (code) => `命令的退出码为 ${code}`,
     otherOutput: '命令输出了其他内容',
     elsewhere: '查询和命令只能在由 Faultline 启动的系统上执行',
+    nullResult: '结果为 null。请用 `has` 写明它应该是什么',
     neverSendable: '它的请求需要一个值，但这个计划中没有请求保存该值',
     afterNewLogin: (answer) => `${answer}，但这是重新登录后的结果，登录的可能是另一个用户`,
     sharedValues: '多个请求使用了相同的值，无法区分各自的数据行',

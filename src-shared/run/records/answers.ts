@@ -21,7 +21,7 @@ export interface ComparedAnswers {
   /** the answers came during this fault, or after it and before the next one */
   fault: string
   answers: number
-  /** those that could not be compared: varying pages and texts, long bodies, and all if too few came before the faults */
+  /** those that could not be compared: varying pages and texts, long bodies, and departures among too few answers */
   unjudged: number
   /** those that are too frequent to be chance, the most telling first */
   departures: (Departure & { answers: number })[]

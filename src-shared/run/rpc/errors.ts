@@ -51,6 +51,13 @@ export function findRpcErrors(asked: RpcKind | null, contentType: string, body: 
 
 export const isGraphqlAnswer = (contentType: string): boolean => /^application\/graphql-response\b/i.test(contentType)
 
+/** Whether an answer has found nothing, as `{ "data": { "order": null } }` has, where another API would answer 404. */
+export function isNullResult(answer: unknown): boolean {
+  const isNull = (value: unknown): boolean =>
+    value === null || (isFields(value) && Object.keys(value).length > 0 && Object.values(value).every(isNull))
+  return isFields(answer) && isNull('data' in answer ? answer.data : answer.result)
+}
+
 /** Returns the error of a call on a link, such as `GraphQL error NOT_FOUND`. It has no message, which may hold values. */
 export const rpcErrorName = ({ kind, code }: Pick<RpcError, 'kind' | 'code'>): string =>
   `${kind} error${code === null ? '' : ` ${code}`}`

@@ -6,6 +6,10 @@ import { expect, it } from 'vitest'
 import { routeMatcher } from '@shared/plan/faults/route'
 import { callName, withOperations } from '@shared/run/records/call-name'
 import { isErrorAnswer } from '@shared/run/records/call-outcomes'
+import type { LinkCall } from '@shared/run/records/calls'
+import { Secrets } from '@shared/system/texts/secrets'
+import { Recorder } from '../../../src-main/engine/run/recorder'
+import type { Store } from '../../../src-main/store/store'
 import { until } from '../../until'
 import { caller, served, tapped } from './tapped'
 
@@ -89,6 +93,18 @@ it('records a call whose body never ends', async () => {
   await until('the second head', () => heads === 2)
   leaving.socket.resetAndDestroy()
   expect(await recorded(2)).toEqual(['answered POST /api 413', 'given-up POST /api'])
+})
+
+it('a link records only so many different operations, and further calls by their path', () => {
+  const stored: LinkCall[] = []
+  const store = { append: (_run: string, _kind: string, records: LinkCall[]) => stored.push(...records) }
+  const recorder = new Recorder(store as unknown as Store, 'run', () => undefined)
+  const call = { link: 'a->b', atNs: 0, tookMs: 1, ending: 'answered' } as const
+  const calls = [...Array(300).keys(), 0].map((number) => ({ ...call, request: `POST /rpc get${number}` }))
+  recorder.addCalls(calls, new Secrets(), false)
+  recorder.close()
+  expect(new Set(stored.map(({ request }) => request)).size).toBe(201)
+  expect(stored.slice(-2).map(({ request }) => request)).toEqual(['POST /rpc', 'POST /rpc get0'])
 })
 
 it('names stay short, keep their operation when ids are hidden, and fit the routes of their path', () => {

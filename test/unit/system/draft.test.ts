@@ -251,6 +251,12 @@ describe('requests from curl commands', () => {
     return request
   }
 
+  it('names a request of GraphQL or JSON-RPC by its operation', () => {
+    const commands = [`{"query":"{ gene { id } }"}`, `{"jsonrpc":"2.0","method":"pay","id":1}`]
+    const { requests } = drafted(source(commands.map((json) => `curl localhost/api --json '${json}'`).join('\n')))
+    expect(Object.keys(requests)).toEqual(['gene', 'pay'])
+  })
+
   it.each([
     ['$ curl -s localhost:8080 | jq .', { http: 'GET /' }],
     ['curl -sSXPUT http://localhost/a -o out -m 3', { http: 'PUT /a', weight: 0 }],

@@ -1,8 +1,9 @@
 /** GraphQL and JSON-RPC fail with the status 200. A request can also require that a field is absent. */
 import { gzipSync } from 'node:zlib'
-import { describe, expect, it } from 'vitest'
+import { describe, expect, it, onTestFinished } from 'vitest'
 import { isWrongAnswer } from '@shared/run/figures/wrong-answer'
 import { recognizeRpc } from '@shared/run/rpc/request'
+import { NamedReader } from '../../../src-main/workload/named/reader'
 import { read, type Reply, serviceOf, usersOf, workloadOf } from './named-setup'
 
 const recognized = (sent: unknown, target = '/api', contentType = 'application/json'): string | null => {
@@ -109,6 +110,22 @@ describe('an answer with the status 200', () => {
       expect(error).toMatch(/^200 with GraphQL error/)
     },
   )
+
+  it.each([
+    ['', { data: { order: { id: 1 } } }, 'holds'],
+    ['', { data: { me: { order: null } } }, 'unreadable'],
+    [', has: data.order', { data: { order: null } }, 'fails'],
+    [', has: { data.order: null }', { data: { order: null } }, 'holds'],
+    ['', { errors: [{ extensions: { code: 'NOT_FOUND' } }] }, 'fails'],
+    [', has: data.order', { errors: [DOWN] }, 'unreadable'],
+  ])('to a check%s, %j: the check %s', async (keys, body, found) => {
+    const workload = workloadOf(`requests: { one: { ${QUERY}${keys} } }`)
+    const { port } = await serviceOf(() => [200, body])
+    const reader = new NamedReader(workload, [{ id: 'web', port }], () => undefined)
+    onTestFinished(() => reader.close())
+    const finding = await reader.read({ kind: 'request', request: workload.requests[0]! }, new Map(), 0)
+    expect(finding.found).toBe(found)
+  })
 
   it('lets the user log in again after UNAUTHENTICATED', async () => {
     const body = { errors: [{ message: 'expired', extensions: { code: 'UNAUTHENTICATED' } }] }

@@ -89,6 +89,11 @@ describe('nothing is reported', () => {
   })
 })
 
+it('a departure that is too rare to rule out chance, but hits all answers until then, counts as not judged', async () => {
+  const after = (count: number) => (count < EACH + 2 ? { ...TIDE, metres: null } : TIDE)
+  expect(await compared(TIDE, after)).toEqual({ ...AS_USUAL, unjudged: 2 })
+})
+
 it('pages that vary count as not judged', async () => {
   const page = (count: number): string => `<p>${count}</p>`
   expect(await compared(page, page)).toEqual({ ...AS_USUAL, unjudged: EACH })

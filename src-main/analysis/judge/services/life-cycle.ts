@@ -7,6 +7,7 @@ import type { Plan } from '@shared/plan/plan'
 import { serviceOf } from '@shared/plan/topology/services'
 import { endsOf } from '@shared/run/figures/impact'
 import { type FaultResult, ranElsewhere } from '@shared/run/report'
+import { meantStatus } from '@shared/run/rpc/errors'
 import { gapsBetween, type Interval, roundToUs } from '../intervals'
 import { isOk, type Request } from '../requests'
 import type { TimedCall, TimedEvent, TimedRun } from '../timed-run'
@@ -129,13 +130,13 @@ function droppedAt({ node, fromMs, toMs }: Stop, episode: Episode): number {
   const isOpen = (sentMs: number, endMs: number): boolean => sentMs <= fromMs - ON_ITS_WAY_MS && endMs >= fromMs
   const isLater = (sentMs: number): boolean => sentMs >= fromMs && sentMs < toMs
   const open = noticedOf(node, episode, {
-    request: (request) => isOpen(request.sentMs, request.settledMs) && (request.status ?? 500) >= 500,
+    request: (request) => isOpen(request.sentMs, request.settledMs) && (meantStatus(request) || 500) >= 500,
     call: (call) => isOpen(call.atMs, call.atMs + call.tookMs) && (call.ending === 'cut' || isServerError(call)),
     caller: ({ sentMs, settledMs }) => isOpen(sentMs, settledMs),
   })
   const later = noticedOf(node, episode, {
-    request: (request) => request.node === node && isLater(request.sentMs) && request.status === 500,
-    call: ({ atMs, status }) => isLater(atMs) && status === 500,
+    request: (request) => request.node === node && isLater(request.sentMs) && meantStatus(request) === 500,
+    call: (call) => isLater(call.atMs) && meantStatus(call) === 500,
     caller: ({ sentMs }) => isLater(sentMs),
   })
   return open + later
@@ -157,13 +158,13 @@ function errorsAfter({ node, atMs }: EventOf<'node-ready'>, episode: Episode): n
   const isWithin = (sentMs: number, endMs: number): boolean =>
     times.some(({ fromMs, toMs }) => sentMs >= fromMs && endMs < toMs)
   return noticedOf(node, episode, {
-    request: (one) => one.node === node && one.sentMs >= atMs && one.sentMs < whole.toMs && (one.status ?? 0) >= 500,
+    request: (one) => one.node === node && one.sentMs >= atMs && one.sentMs < whole.toMs && meantStatus(one) >= 500,
     call: (call) => isWithin(call.atMs, call.atMs + call.tookMs) && isServerError(call),
     caller: ({ sentMs, settledMs }) => settledMs >= whole.fromMs && sentMs < whole.toMs,
   })
 }
 
-const isServerError = ({ ending, status = 0 }: TimedCall): boolean => ending === 'answered' && status >= 500
+const isServerError = (call: TimedCall): boolean => call.ending === 'answered' && meantStatus(call) >= 500
 
 interface Failures {
   /** selects among the failed requests that users sent to the service itself */

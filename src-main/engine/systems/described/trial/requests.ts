@@ -5,6 +5,7 @@ import type { Message, Text } from '@shared/languages/text'
 import { sendable } from '@shared/plan/load/workload'
 import { KEYS_MAX } from '@shared/plan/reading/map'
 import { UNNAMED } from '@shared/plan/topology/service-names'
+import { meantStatus } from '@shared/run/rpc/errors'
 import {
   inOrderOfNeeds,
   keptValuesOf,
@@ -126,14 +127,14 @@ async function send(
     // If an earlier request has used up a value, those that keep a new one are sent first.
     for (let keepers = 0; sent.name !== name && sent.outcome === 'ok' && keepers < KEYS_MAX; keepers++)
       sent = await sender.send(name, ANSWER_WITHIN_MS, node)
-    const mayPass = sent.outcome !== 'ok' && (sent.status ?? 500) >= 500
+    const mayPass = sent.outcome !== 'ok' && (meantStatus(sent) || 500) >= 500
     if (!mayPass || !isIdempotent || !repeating.mayRecover(sinceMs)) return sent
   }
 }
 
 function remedyFor(sent: SentRequest, all: readonly NamedRequest[], node: string, output: Text): Message {
   const { name, status, error = '', answer } = sent
-  if (answer === '' || (status ?? 0) >= 500) return say.serviceFails(node, output)
+  if (answer === '' || meantStatus(sent) >= 500) return say.serviceFails(node, output)
   if (status === 401 || status === 403)
     return all.some((one) => one.name === name && isBare(one))
       ? say.needsCredentials(name)
