@@ -14,6 +14,7 @@ import type { WorkloadRequest } from '@shared/plan/load/workload'
 import type { TableChange } from '@shared/run/data/changes'
 import type { Effect, EffectDifference, FindingKind } from '@shared/run/figures/effects'
 import type { RequestAttempt, SeenAnswer, Try } from '@shared/run/records/attempt'
+import { namesFor } from '@shared/run/records/call-name'
 import { meantStatus } from '@shared/run/rpc/errors'
 import { briefName, mayUpdate, nameKey, wasAccepted, writesTo } from './calls'
 import type { Footprint } from './footprint'
@@ -180,8 +181,10 @@ export function isMisleading(answer: SeenAnswer): boolean {
   return (status >= 200 && status < 300) || (status >= 400 && status < 500 && !TRY_LATER.includes(status))
 }
 
+const matches = (pattern: string, name: string): boolean => namesFor(name).some((one) => fits(pattern, one))
+
 /** In a pattern, `*` stands for any text. */
-function matches(pattern: string, name: string): boolean {
+function fits(pattern: string, name: string): boolean {
   const parts = pattern.split('*')
   if (parts.length === 1) return pattern === name
   let at = parts[0]!.length

@@ -34,6 +34,9 @@ export function withOperations(route: string, operations: readonly string[]): st
   return named.length === 0 ? route : `${route} ${named.join('+')}${operations.length > named.length ? '+…' : ''}`
 }
 
+/** Returns the names by which a user can refer to a call. `POST /graphql` stands for all its operations. */
+export const namesFor = (name: string): string[] => [...new Set([name, splitOperations(name).route])]
+
 /** Splits the name of an HTTP call into its method with its path, and its operations. */
 export function splitOperations(name: string): { route: string; operations: string[] } {
   const [, method, path, operations] = HTTP_CALL.exec(name) ?? []

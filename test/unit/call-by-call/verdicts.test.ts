@@ -237,6 +237,13 @@ describe('what the description declares as intended', () => {
     expect(judged(500).findings).toMatchObject([{ kind: 'half-done' }])
   })
 
+  it('applies with the path of a call to each of its operations', () => {
+    const { findings } = paying(charge, { intended: [{ undoneBy: 'POST /rpc', because }] })
+      .confirms(sent(500, [charge, lostCall(order), call('app->bank POST /rpc refund', { status: 200 })]))
+      .judged()
+    expect(findings).toEqual([])
+  })
+
   it('excuses with byRepeat the repeat of the user, and not a retry of the service', () => {
     const { findings, intended } = shop({ intended: [{ byRepeat: true, because }] })
       .confirms(failedButDone, usual, usual)

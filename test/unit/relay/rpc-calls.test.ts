@@ -68,6 +68,13 @@ it('a route without an operation hits all of them, and one with an operation onl
   expect(arrived).toEqual([query('{ gene }')])
 })
 
+it.each(['POST /api pay', 'POST /api'])('a fault of call by call finds its call by the name %s', async (call) => {
+  const { post, order } = await service()
+  const hook = { fault: 'http-error', values: { status: 503 }, seed: 1, call }
+  await order({ type: 'hook', proxy: 'web-pay1', id: 'down', hook })
+  expect(await post(query('mutation { pay }'))).toBe(503)
+})
+
 it('a fault holds a request until its body has named it, and passes on a long one whole', async () => {
   const { port, fail, post, arrived, traffic, order } = await service()
   await fail('/api pay')

@@ -9,7 +9,7 @@ import {
 import { routeMatcher } from '@shared/plan/faults/route'
 import { statementMatcher } from '@shared/plan/faults/statement'
 import type { FaultValues } from '@shared/plan/plan'
-import { callName } from '@shared/run/records/call-name'
+import { callName, namesFor } from '@shared/run/records/call-name'
 import type { ProtocolName } from '@shared/run/records/protocols'
 import { seededRandom } from '@shared/stats/random'
 import type { HookCounts } from './messages'
@@ -149,7 +149,7 @@ export class ActiveHooks {
 function matcherOf({ values, call: exact, words }: HookSetting): ActiveHook['fits'] {
   const { route, statement } = selectionOf(values)
   const ids = new Set(words)
-  if (exact !== undefined) return ({ call }) => callName(call.name, ids) === exact
+  if (exact !== undefined) return ({ call }) => namesFor(callName(call.name, ids)).includes(exact)
   if (route === null && statement === null) return () => true
   const fitsName = statement === null ? routeMatcher(route) : statementMatcher(statement)
   return ({ call, protocol }) => (protocol === 'http') === (statement === null) && fitsName(call.name)
