@@ -218,5 +218,7 @@ function withoutMiss(report: Report): Message {
   if (verdict === 'HELD' && dead.length > 0) return say.heldButDied(dead)
   if (verdict !== 'INCONCLUSIVE')
     return faults.some(failedToTheEnd) ? say.notExpected : (blindSpotAdvice(report) ?? actions.none)
+  const isOpenByLogin = report.expectations.some(({ held, with_unsent }) => held === null && with_unsent)
+  if (isOpenByLogin) return message.blindSpots.next['unsent-requests']
   return faults.some(({ good_before }) => good_before !== undefined) ? actions.badBefore : actions.inconclusive
 }

@@ -44,6 +44,7 @@ it('neither misses nor meets a limit of its route, and the result names the logi
   const page = markdownOf(describeRun(model))
   expect(page).toContain('While login failed, order and search requests could not be sent.')
   expect(page).toContain('280 not sent')
+  expect(page).toContain('Find out why the login failed.')
   expect(page).not.toContain('kept working')
 })
 
