@@ -8,8 +8,8 @@ import { Json, type Value } from './template'
 
 type Answered = Extract<Attempt, { kind: 'answer' }>
 
-/** A number with so many digits may change as a double, and an id must not. */
-const LONG_NUMBER = /\d{16}/
+/** A number with so many digits may change as a double, and an id must not. A reviver is slow, so fractions get none. */
+const LONG_NUMBER = /(?:^|[^\d.])\d{16}/
 /** `JSON.rawJSON` and the source text in a reviver are newer than the types that we build with. */
 const { rawJSON } = JSON as unknown as { rawJSON(text: string): object }
 

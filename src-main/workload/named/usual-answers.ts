@@ -89,10 +89,11 @@ export class UsualAnswers {
     })
   }
 
-  private compare(op: string, { form, text: constant }: Usual, content: unknown, { text, endNs }: Answer): void {
+  private compare(op: string, { form, text: constant }: Usual, content: unknown, answer: Answer): void {
+    const { text, endNs, problem } = answer
     const departures = new Map(form.departures(content).map((one) => [`${one.how} ${one.field}`, one]))
     const hasForm = form.count >= LEARNED_MIN && !(content instanceof Unparsed)
-    const isJudged = hasForm || text === '' || text === constant
+    const isJudged = problem === null && (hasForm || text === '' || text === constant)
     for (const fault of this.inForce.size > 0 ? this.inForce : [this.latest!]) {
       const key = `${op} ${fault}`
       if (!this.tallies.has(key))

@@ -139,7 +139,7 @@ export class Judge {
       return { outcome: open, isTimedOut: false, error: reported, isRequestError, isLoggedOut }
     }
     const isWhole = (attempt.raw?.bytes.length ?? 0) < this.keptBytes
-    const isComparable = attempt.raw !== undefined && status < 300 && typeof found !== 'string'
+    const isComparable = status < 300 && typeof found !== 'string'
     const kept =
       this.wrongContent(answer, values) ??
       (isComparable ? this.usual?.judge(this.request, answer, isWhole) : null) ??
@@ -180,7 +180,7 @@ export class Judge {
   }
 
   private hasNullResult(answer: Answer): boolean {
-    return Boolean(this.rpc) && !checksContent(this.request) && isNullResult(answer.json)
+    return Boolean(this.rpc) && !checksContent(this.request) && isNullResult(answer.text)
   }
 
   private isDoubled(answer: Answer): boolean {

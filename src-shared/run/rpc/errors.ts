@@ -18,6 +18,8 @@ export interface RpcError {
 }
 
 const CODE = /^(?:[A-Za-z][A-Za-z_-]{0,39}|-?\d{1,5})$/
+/** Spares the load from parsing every answer. */
+const BEGINS_WITH_NULL = /"(?:data|result)"\s*:\s*(?:\{\s*"[^"]*"\s*:\s*){0,20}null/
 const RECORDED = /^(?:\d+ with )?(?:GraphQL|JSON-RPC) error(?: ([\w-]+))?(?::|$)/
 
 /** The codes with which a service refuses a request, in capitals and without separators. Any other one is a failure. */
@@ -52,7 +54,8 @@ export function findRpcErrors(asked: RpcKind | null, contentType: string, body: 
 export const isGraphqlAnswer = (contentType: string): boolean => /^application\/graphql-response\b/i.test(contentType)
 
 /** Whether an answer has found nothing, as `{ "data": { "order": null } }` has, where another API would answer 404. */
-export function isNullResult(answer: unknown): boolean {
+export function isNullResult(body: string): boolean {
+  const answer = BEGINS_WITH_NULL.test(body) ? jsonOf(body) : null
   const isNull = (value: unknown): boolean =>
     value === null || (isFields(value) && Object.keys(value).length > 0 && Object.values(value).every(isNull))
   return isFields(answer) && isNull('data' in answer ? answer.data : answer.result)

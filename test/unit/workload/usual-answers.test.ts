@@ -1,7 +1,11 @@
 /** The load learns what a request's answers have in common before the faults, and compares later ones. */
+import { randomBytes } from 'node:crypto'
 import { setImmediate as nextTurn } from 'node:timers/promises'
+import { gzipSync } from 'node:zlib'
 import { describe, expect, it } from 'vitest'
 import { GARBLED, isWrongAnswer } from '@shared/run/figures/wrong-answer'
+import type { Attempt } from '../../../src-main/workload/attempt'
+import { NamedRequests } from '../../../src-main/workload/named/requests'
 import { UsualAnswers } from '../../../src-main/workload/named/usual-answers'
 import { serviceOf, usersOf, workloadOf } from './named-setup'
 
@@ -97,4 +101,23 @@ it('a departure that is too rare to rule out chance, but hits all answers until 
 it('pages that vary count as not judged', async () => {
   const page = (count: number): string => `<p>${count}</p>`
   expect(await compared(page, page)).toEqual({ ...AS_USUAL, unjudged: EACH })
+})
+
+it('a compressed answer of which only the beginning was kept counts as not judged', async () => {
+  const packed = gzipSync(JSON.stringify({ noise: randomBytes(100_000).toString('hex') }))
+  const service = await serviceOf(() => [200, packed, { 'Content-Encoding': 'gzip' }])
+  const usual = new UsualAnswers()
+  usual.noteFault('garbled', true)
+  await usersOf(workloadOf('requests: { tide: GET / }'), [service], { usual })('tide')
+  expect(usual.results()).toMatchObject([{ compared: { answers: 1, unjudged: 1 } }])
+})
+
+it('the value of a client program is compared too', () => {
+  const usual = new UsualAnswers()
+  usual.noteFault('garbled', true)
+  const requests = new NamedRequests(workloadOf('requests: { tide: GET / }'), 1, undefined, undefined, usual)
+  const answer = { outcome: 'ok', value: { error: GARBLED } }
+  const attempt = { kind: 'answer', status: 0, body: JSON.stringify(answer), ofProgram: answer, endNs: 1 }
+  const verdict = requests.all[0]!.judge.verdictOf(attempt as unknown as Attempt, new Map())
+  expect(isWrongAnswer(verdict)).toBe(true)
 })
