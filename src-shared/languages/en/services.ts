@@ -106,7 +106,7 @@ export const services = {
       `${node} did not accept what requests.${name} sent. A service also answers so when it can't look up an account. Its output ends: ${output}`,
     wrongPath: (name: string) => `Check the method and the path of requests.${name}, and the service that it goes to.`,
     notExpected: (name: string, error: string) =>
-      `The answer is not a good one (${error}). Correct requests.${name}, or what it expects: ok, contains, has and keep.`,
+      `The answer is not a good one (${error}). Correct requests.${name}, or what it expects: ok, okErrors, contains, has, lacks and keep.`,
     used: (calls: number, connections: number, bytes: number) =>
       [
         ...(calls > 0 ? [plural(calls, 'call')] : []),

@@ -97,7 +97,7 @@ export const services: typeof en.services = {
       `${node} 没有接受 requests.${name} 发送的内容。服务无法查询账号时也会这样响应。它最后的输出是：${output}`,
     wrongPath: (name) => `请检查 requests.${name} 的方法、路径，以及它发往的服务。`,
     notExpected: (name, error) =>
-      `响应不合格（${error}）。请改正 requests.${name}，或它的预期：ok、contains、has 和 keep。`,
+      `响应不合格（${error}）。请改正 requests.${name}，或它的预期：ok、okErrors、contains、has、lacks 和 keep。`,
     used: (calls, connections, bytes) =>
       `${calls > 0 ? `${calls} 次调用，` : ''}${connections > 0 ? `${connections} 个连接，` : ''}${bytes} 字节`,
     unused: '没有请求用到这条链路，其上的故障可能不起作用',

@@ -134,8 +134,9 @@ async function send(
 
 function remedyFor(sent: SentRequest, all: readonly NamedRequest[], node: string, output: Text): Message {
   const { name, status, error = '', answer } = sent
-  if (answer === '' || meantStatus(sent) >= 500) return say.serviceFails(node, output)
-  if (status === 401 || status === 403)
+  const meant = meantStatus(sent)
+  if (answer === '' || meant >= 500) return say.serviceFails(node, output)
+  if (meant === 401 || meant === 403)
     return all.some((one) => one.name === name && isBare(one))
       ? say.needsCredentials(name)
       : say.refused(name, node, output)
