@@ -112,7 +112,7 @@ export class CheckupDesign implements Design<Checkup> {
     const rows = [...own, ...searched.rows]
     const diagnosis = diagnosisOf(underLoad, rows, basis, searched)
     const judged = {
-      ...withAccepted(rows, diagnosis.weaknesses ?? [], basis.description?.accepted ?? []),
+      ...withAccepted(rows, diagnosis.weaknesses ?? [], basis.description?.accepted ?? [], searched.blindSpots),
       ...(this.examined.isStrict && { strict: true as const }),
       ...blindSpotsField([...attempts.flatMap(({ runs }) => blindSpotsIn(runs, basis)), ...searched.blindSpots]),
     }

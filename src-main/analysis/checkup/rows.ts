@@ -2,7 +2,7 @@
 import { isAbout, message } from '@shared/languages/message'
 import type { Text } from '@shared/languages/text'
 import { blindSpotsField } from '@shared/run/blind-spots'
-import { isFailing } from '@shared/run/studies/accepted'
+import { acceptsBlindSpot, isFailing } from '@shared/run/studies/accepted'
 import {
   type Checkup,
   type CheckupRow,
@@ -155,7 +155,7 @@ function stateOf(run: StudyRun, { demand, kind, knownFrom, onlyReplica }: Experi
  * @param cut the budget that has ended the check-up, and the ids of the rows that it left out; null = none has
  */
 export function conclusionOf(
-  { rows, ...terms }: Pick<Checkup, 'rows' | 'weaknesses' | 'strict' | 'blind_spots'>,
+  { rows, ...terms }: Pick<Checkup, 'rows' | 'weaknesses' | 'strict' | 'blind_spots' | 'accepted'>,
   isControlBroken: boolean,
   isComplete: boolean,
   cut: { budgetMs: number; leftOut: readonly string[] } | null,
@@ -177,7 +177,8 @@ export function conclusionOf(
       ? { answer: 'passed', summary: say.summary.onlyControl(control.sentence) }
       : { answer: 'open', summary: say.summary.noRun }
   const inState = (state: RowState): number => faults.filter((row) => row.state === state).length
-  const hasDoubts = inState('unknown') > 0 || (terms.strict && terms.blind_spots?.some(leavesUnverified))
+  const spots = terms.blind_spots?.filter((spot) => !terms.accepted?.some((entry) => acceptsBlindSpot(entry, spot)))
+  const hasDoubts = inState('unknown') > 0 || (terms.strict && spots?.some(leavesUnverified))
   const isOpen = !isComplete || severe.length > 0 || hasDoubts || !faults.some(isJudged)
   const found = Map.groupBy(
     faults.filter(({ confirmed }) => confirmed),

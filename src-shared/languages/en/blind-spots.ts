@@ -43,7 +43,8 @@ export const blindSpots = {
     'unsent-requests':
       'Find out why the login failed. A 401 logs users out, so answer 503 if a token can’t be checked.',
     'unread-links': 'Break these links as a whole, in a check-up or a plan, and declare checks of the data.',
-    'inconclusive-search': 'Run `faultline calls` on this system. It says in detail what it can’t judge.',
+    'inconclusive-search':
+      'Run `faultline calls` on this system. It says in detail what it can’t judge. If you can’t change that, list the weakness `inconclusive-search` under `accepted`.',
     other: 'Read what was not judged before you rely on this result.',
   } satisfies Record<BlindSpotKind | 'other', string>,
 }

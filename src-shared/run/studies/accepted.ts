@@ -1,6 +1,13 @@
 /** Applies the weaknesses that a description accepts to a check-up, and decides what fails it. */
+import type { BlindSpot, BlindSpotKind } from '../blind-spots'
 import { type Checkup, type CheckupRow, type FindingKind, FINDINGS, isSevere } from './checkup'
 import type { Acceptance, AppliedAcceptance, Weakness } from './weaknesses'
+
+/** No description can close this blind spot if the lab can't see a system's effects, so its kind is also an id. */
+const ACCEPTABLE: BlindSpotKind = 'inconclusive-search'
+
+export const acceptsBlindSpot = ({ weakness: id }: Acceptance, { kind }: BlindSpot): boolean =>
+  kind === ACCEPTABLE && id === kind
 
 /**
  * Marks the weaknesses and findings that are accepted. A finding is accepted only if every weakness that explains it is
@@ -10,6 +17,7 @@ export function withAccepted(
   rows: readonly CheckupRow[],
   weaknesses: readonly Weakness[],
   entries: readonly Acceptance[],
+  blindSpots: readonly BlindSpot[] = [],
 ): Required<Pick<Checkup, 'rows' | 'weaknesses'>> & Pick<Checkup, 'accepted'> {
   const written = entries.map(({ weakness }) => weakness)
   const isNamedBy = ({ weakness: id }: Acceptance, weakness: Weakness): boolean =>
@@ -21,6 +29,7 @@ export function withAccepted(
     return own.length > 0 && own.every((weakness) => entryFor(weakness, finding))
   }
   const accepted = entries.map((entry): AppliedAcceptance => {
+    if (blindSpots.some((spot) => acceptsBlindSpot(entry, spot))) return { ...entry, state: 'applied' }
     const found = weaknesses.find((one) => isNamedBy(entry, one))
     return { ...entry, state: !found ? 'unmatched' : entryFor(found, found.finding) ? 'applied' : 'exceeded' }
   })

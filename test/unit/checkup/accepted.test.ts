@@ -2,8 +2,10 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
+import { message } from '@shared/languages/message'
 import { describeCheckup } from '@shared/result/studies/checkup'
 import { compareCheckups, describeCheckupChanges } from '@shared/result/studies/checkup-changes'
+import type { Effects } from '@shared/run/figures/effects'
 import type { Checkup } from '@shared/run/studies/checkup'
 import { summaryOfDocument } from '../../../src-main/cli/summary'
 import { csvOf } from '../../../src-main/report/csv'
@@ -181,4 +183,30 @@ describe('too many calls on two links', () => {
     const { answer, weaknesses } = await shop(storms(known, other), lines, options)
     expect([answer, weaknesses!.filter((one) => !one.accepted).map((one) => one.id)]).toEqual(['failed', [id]])
   })
+})
+
+it('an inconclusive search can be accepted, and is still said first. No other blind spot can', async () => {
+  const effects: Effects = {
+    ...{ findings: [], intended: [], requests: [], not_hit: [], background: [], not_seen: [] },
+    ...{
+      inconclusive: message.footprints.inconclusive.nothingVisible(['order']),
+      attempts: 9,
+      faults_hit: 4,
+      took_ms: 1,
+    },
+  }
+  const readable: Drawn = {
+    more: { links: [{ link: 'orders->payments', speaks: 'http', used_by: null, periods: [] }] },
+  }
+  const strict = (id: string, down: Drawn = {}) =>
+    shop(
+      (row, _round, { callByCall }) => (callByCall ? { more: { effects } } : row === 'stock-down' ? down : readable),
+      `accepted: [{ weakness: inconclusive-search, because: known }, { weakness: ${id}, because: known }]`,
+      { only: ['payments-down', 'stock-down', 'call-by-call'], isStrict: true },
+    )
+  const result = await strict('other')
+  expect([result.answer, result.accepted![0]!.state]).toEqual(['passed', 'applied'])
+  expect(pageOf(result)).toMatch(/^\nPARTLY JUDGED: Not everything was judged\..*no effect of order can be seen/)
+  const dropped = { kind: 'undelivered-writes' as const, names: ['order'], link: 'orders->stock', sentence: 'Lost.' }
+  expect((await strict(dropped.kind, { more: { blind_spots: [dropped] } })).answer).toBe('open')
 })
