@@ -5,9 +5,11 @@
 // oxlint-disable-next-line no-restricted-imports -- GitHub provides its summary file for appending
 import { appendFileSync, existsSync, statSync } from 'node:fs'
 import { relative, resolve } from 'node:path'
+import { translated } from '@shared/languages/translated'
 import { startOf } from '@shared/plan/editing/edit'
 import { describeGate, omissionsOf, reasonsOf, type Remark } from '@shared/result/studies/gate'
 import type { RepeatModel } from '@shared/result/studies/repeat'
+import { blindSpotNotices } from '@shared/run/blind-spots'
 import type { Gate } from '@shared/run/studies/gate'
 import { commentOf } from '../report/markdown'
 import { writeCommand } from './log-commands'
@@ -35,6 +37,7 @@ export function tellGitHub(gate: Gate, plans: readonly NamedPlan[], models: read
     }
     return [
       ...reasonsOf(plan).map((reason) => annotated(plan.answer === 'failed' ? 'error' : 'warning', reason)),
+      ...blindSpotNotices(plan).map((notice) => annotated('warning', { expectation: null, text: translated(notice) })),
       ...omissionsOf(plan).map((omission) => annotated('warning', omission)),
     ]
   })

@@ -24,6 +24,7 @@ import { omissionsOf, reasonsOf } from '@shared/result/studies/gate'
 import { type RepeatModel, spreadText } from '@shared/result/studies/repeat'
 import { NONE } from '@shared/result/words/numbers'
 import { failuresText, responseFiguresOf } from '@shared/result/words/times'
+import { blindSpotNotices, type WithBlindSpots } from '@shared/run/blind-spots'
 import { type ExpectationResult, hadLoad, type Report, type ReportModel } from '@shared/run/report'
 import { isFailing } from '@shared/run/studies/accepted'
 import { type Checkup, type CheckupRow, isJudged, isWeakness } from '@shared/run/studies/checkup'
@@ -57,7 +58,7 @@ export function renderJunit({ report, timeline, startedAt }: ReportModel): strin
         { name: words.reproduce.run, value: report.run },
         { name: words.reproduce.seed, value: String(report.plan.seed) },
       ],
-      cases: [...casesOf(report), ...searchCases(report)],
+      cases: [...blindCases(report, report.run), ...casesOf(report), ...searchCases(report)],
     },
   ])
 }
@@ -73,7 +74,7 @@ export function renderRepeatJunit({ result, tracks }: RepeatModel): string {
         { name: words.summary.title, value: repeatWords.headline(result) },
         { name: repeatWords.sections.runs, value: result.runs.map(({ run }) => run).join(' ') },
       ],
-      cases: repeatCases(result),
+      cases: [...blindCases(result, result.repeat), ...repeatCases(result)],
     },
   ])
 }
@@ -91,7 +92,7 @@ export function renderGateJunit(plans: readonly GatedPlan[], models: readonly Re
           { name: words.summary.title, value: gateWords.headline[plan.answer] },
           ...omissionsOf(plan).map(({ text }) => ({ name: gateWords.columns.baseline, value: text })),
         ],
-        cases: gateCases(plan),
+        cases: [...blindCases(plan, plan.repeat), ...gateCases(plan)],
       }
     }),
   )
@@ -115,8 +116,18 @@ export function renderCheckupJunit(result: Checkup): string {
     sentence: [`${plain(resultOf(row))}:`, noticedOf(row), ...namedIn(row), whereOf({ run: checkup })].join(' '),
   }))
   const properties = [{ name: words.summary.title, value: String(summary) }]
-  return junitOf([{ title, startedAt: started, seconds, properties, cases }])
+  return junitOf([
+    { title, startedAt: started, seconds, properties, cases: [...blindCases(result, checkup), ...cases] },
+  ])
 }
+
+/** A CI system shows no text for a case that has passed, so the blind spots have a skipped case of their own. */
+const blindCases = (result: WithBlindSpots, run: string): Case[] =>
+  blindSpotNotices(result).map((notice) => ({
+    name: texts.checkups.page.states.unverified.toLowerCase(),
+    outcome: 'skipped',
+    sentence: `${notice} ${whereOf({ run })}`,
+  }))
 
 const secondsOf = (tracks: RepeatModel['tracks']): number => tracks.reduce((sum, { toMs }) => sum + toMs, 0) / 1_000
 

@@ -60,10 +60,15 @@ export function blindSpotsField(found: readonly BlindSpot[]): WithBlindSpots {
 export const joinBlindSpots = (results: readonly WithBlindSpots[]): WithBlindSpots =>
   blindSpotsField(results.flatMap(({ blind_spots = [] }) => blind_spots))
 
+/** Returns the one notice that names all blind spots of a result; empty = it has none. */
+export const blindSpotNotices = ({ blind_spots: spots = [] }: WithBlindSpots): Message[] =>
+  spots.length === 0
+    ? []
+    : [message.blindSpots.notJudged(message.grammar.sentences(spots.map(({ sentence }) => sentence)))]
+
 /** Returns the sentences of a result with its blind spots, which come before good news and after bad news. */
 export function tellWithBlindSpots(result: WithBlindSpots, news: readonly Text[], isGood: boolean): Message {
-  const spots = result.blind_spots?.map(({ sentence }) => sentence) ?? []
-  const told = spots.length === 0 ? [] : [message.blindSpots.notJudged(message.grammar.sentences(spots))]
+  const told = blindSpotNotices(result)
   return message.grammar.sentences(isGood ? [...told, ...news] : [...news, ...told])
 }
 

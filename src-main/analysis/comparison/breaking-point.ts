@@ -18,7 +18,7 @@ import {
   type StudyHeader,
   type StudyRuns,
 } from '@shared/run/studies/study'
-import { conditionsOf, countedIn, hasHeld, measuredOf, spreadsOf } from './measured'
+import { blindSpotsOfStudy, conditionsOf, countedIn, hasHeld, measuredOf, spreadsOf } from './measured'
 
 const say = message.studies.search
 
@@ -220,6 +220,7 @@ function resultOf(search: Search, bounds: Bounds, soFar: StudyRuns, header: Stud
   ]
   return {
     ...header,
+    ...blindSpotsOfStudy(soFar),
     valid: header.invalid.length === 0 && (!isComplete || those('unknown').length < points.length),
     find: search.path,
     between: search.configurations.map(({ name }) => name) as [string, string],

@@ -27,7 +27,7 @@ import {
 } from '@shared/run/studies/study'
 import { pairedDifferenceOf, pairedEquivalenceP, type Samples, samplesOf } from '@shared/stats/pairs'
 import { finite } from '@shared/stats/quantiles'
-import { conditionsOf, hasHeld, measuredOf, seriesOf, spreadsOf, valueOf } from './measured'
+import { blindSpotsOfStudy, conditionsOf, hasHeld, measuredOf, seriesOf, spreadsOf, valueOf } from './measured'
 import { duel, type Entrant, gapsOf, isClearlyBehind, ranked, type Score } from './ranking'
 import { tryNext } from './try-next'
 import { unfeltSituations } from './unfelt'
@@ -139,6 +139,7 @@ function resultOf(comparison: FigureComparison, soFar: StudyRuns, header: StudyH
   const { plan } = (ranking[0] ?? all[0]!).configuration
   return {
     ...header,
+    ...blindSpotsOfStudy(soFar),
     valid: invalid.length === 0,
     invalid,
     faults: plannedFaultsOf(plan),

@@ -9,6 +9,7 @@ import { faultDurationMs } from '@shared/plan/time/phases'
 import type { Configuration } from '@shared/plan/variants/comparison'
 import { reasonOf } from '@shared/result/outcome'
 import { expectationsOf } from '@shared/result/studies/repeat-summary'
+import { joinBlindSpots, type WithBlindSpots } from '@shared/run/blind-spots'
 import { countedVerdict, isDisturbed, isUsable } from '@shared/run/evidence'
 import type { Report } from '@shared/run/report'
 import { attemptOf, guardOf } from '@shared/run/studies/repeat'
@@ -21,6 +22,9 @@ const say = message.studies.conditions
 /** Returns the runs of a variant that count. */
 export const countedIn = (variant: string, soFar: StudyRuns): StudyRun[] =>
   roundsOf(variant, soFar).filter((run) => run !== null)
+
+export const blindSpotsOfStudy = ({ runs }: StudyRuns): WithBlindSpots =>
+  joinBlindSpots(runs.map(({ report }) => report).filter(isUsable))
 
 /** Returns whether a run held; null = it shows neither. A guard is a limit of the plan too, as in a gate. */
 export function hasHeld(report: Report): boolean | null {

@@ -3,6 +3,7 @@ import { configurationWords, texts, words } from '../../languages'
 import type { Text } from '../../languages/text'
 import { translated } from '../../languages/translated'
 import { shortPath } from '../../plan/variants/comparison'
+import { blindSpotNotices } from '../../run/blind-spots'
 import type { ComparisonOutcome } from '../../run/studies/comparison'
 import type {
   BreakingPoint,
@@ -157,7 +158,7 @@ function documentOf(result: FigureResult | BreakingPoint, contents: Contents): D
   const runs = configurations.reduce((sum, { trials }) => sum + trials, 0)
   const first = firstPage(answer, {
     end: say.end(runs, duration(seconds * 1_000)),
-    warnings: [...invalid, ...warnings].map(translated),
+    warnings: [...invalid, ...blindSpotNotices(result), ...warnings].map(translated),
     picture: drawn(picture),
     glance,
   })

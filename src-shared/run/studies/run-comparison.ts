@@ -1,5 +1,6 @@
 /** The public results of `compare` with `by` and with `find`, as in `comparison.json`. */
 import type { Text } from '../../languages/text'
+import type { WithBlindSpots } from '../blind-spots'
 import type { PlannedFault } from '../../plan/faults/planned'
 import type { MissingSituation, Situation } from '../../plan/variants/timeout-costs'
 import type { Report } from '../report'
@@ -74,7 +75,7 @@ export interface RankedPair {
   answer: Answer
 }
 
-export interface FigureResult extends StudyHeader {
+export interface FigureResult extends StudyHeader, WithBlindSpots {
   valid: boolean
   /** of the configuration that ranks first; absent in comparisons of earlier versions */
   faults?: PlannedFault[]
@@ -114,7 +115,7 @@ export interface TriedValue extends Measured {
   response_p99: Spread | null
 }
 
-export interface BreakingPoint extends StudyHeader {
+export interface BreakingPoint extends StudyHeader, WithBlindSpots {
   valid: boolean
   find: string
   /** as written */

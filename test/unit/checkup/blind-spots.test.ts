@@ -3,6 +3,7 @@ import { expect, it } from 'vitest'
 import { describeCheckup } from '@shared/result/studies/checkup'
 import { verdictOf } from '@shared/result/studies/checkup-weaknesses'
 import type { BlindSpot } from '@shared/run/blind-spots'
+import { renderCheckupJunit } from '../../../src-main/report/junit'
 import { markdownOf } from '../../../src-main/report/markdown'
 import { checkedUp } from './drawn'
 
@@ -49,4 +50,5 @@ it('the page has each of many blind spots once', async () => {
   const { result } = await withSpots([1, 2, 3, 4, 5].map(unchecked))
   expect(verdictOf(result)).toMatchObject({ sentence: expect.stringContaining('Unchecked 3. 2 more are listed') })
   expect(markdownOf(describeCheckup(result)).match(/Unchecked \d/g)).toHaveLength(5)
+  expect(renderCheckupJunit(result)).toContain('<skipped message="Not everything was judged. Unchecked 1.')
 })

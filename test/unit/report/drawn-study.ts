@@ -26,7 +26,9 @@ export function comparisonIn<C extends FigureComparison | Search>(text: string):
 }
 
 /** The value of each metric in a run, and how it went otherwise. */
-export type Drawn = { values: Record<string, number> } & Partial<Pick<Report, 'valid' | 'end' | 'stopped_by'>>
+export type Drawn = { values: Record<string, number> } & Partial<
+  Pick<Report, 'valid' | 'end' | 'stopped_by' | 'blind_spots'>
+>
 
 /** Statistics need no time series, which take most of the time. */
 const EMPTY = { ...model.timeline, toMs: 100, bins: { ...model.timeline.bins, startMs: [] } }

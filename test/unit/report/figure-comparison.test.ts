@@ -204,3 +204,10 @@ it('shows a table with intervals, a heatmap for two values, the trade-off and th
   expect(html).toContain('(95.00 to 95.50')
   expect(html).not.toMatch(/NaN|Infinity|undefined/)
 })
+
+it('warns once of what its runs could not judge', () => {
+  const blind_spots: Drawn['blind_spots'] = [{ kind: 'unchecked-writes', names: ['put'], sentence: 'Unread.' }]
+  const { result } = compared(by('500ms, 3s'), () => ({ ...available(1), blind_spots }))
+  expect(result.blind_spots).toEqual(blind_spots)
+  expect(htmlOf(describeComparison({ result, trials: [] }))).toContain('Not everything was judged. Unread.')
+})

@@ -9,7 +9,7 @@ import { type Baseline, canChange, type GatedPlan, gatePlan, worst } from '@shar
 import { tellGitHub } from '../../../src-main/cli/github'
 import { toleranceOptions } from '../../../src-main/cli/tolerance'
 import { baselineOf, formatBaselines, parseBaselines } from '../../../src-main/engine/repeat/baseline'
-import { renderGateJunit } from '../../../src-main/report/junit'
+import { renderGateJunit, renderJunit, renderRepeatJunit } from '../../../src-main/report/junit'
 import { markdownOf } from '../../../src-main/report/markdown'
 import { newFolder } from '../../folder'
 import { schemaProblems } from './junit-schema'
@@ -221,6 +221,22 @@ describe('what was not compared', () => {
     vi.stubEnv('GITHUB_STEP_SUMMARY', '')
     tellGitHub(gate, [{ name: 'absent.yaml', text: '', plan: null as never }])
     expect(written.mock.calls).toEqual([[expect.stringMatching(new RegExp(`^::warning::Leader crash: .*${reason}`))]])
+  })
+
+  it('or judged has a skipped case in JUnit, and an annotation', () => {
+    const blind: Partial<Report> = { blind_spots: [{ kind: 'unchecked-writes', names: ['put'], sentence: 'Unread.' }] }
+    const runs = recoveries(around(200, 5), blind)
+    const plans = [gated(runs)]
+    for (const xml of [renderJunit(runOf(1, 200, blind)), renderRepeatJunit(runs), renderGateJunit(plans, [runs])]) {
+      expect(xml).toMatch(/name="not judged"[^>]*><skipped message="Not everything was judged\. Unread\./)
+      expect(xml).toContain('failures="0" errors="0"')
+    }
+    const written = vi.spyOn(process.stderr, 'write').mockReturnValue(true)
+    vi.stubEnv('GITHUB_ACTIONS', 'true')
+    vi.stubEnv('GITHUB_STEP_SUMMARY', '')
+    const gate = { answer: plans[0]!.answer, summary: gateSummary(plans), seconds: 1, plans }
+    tellGitHub(gate, [{ name: 'absent.yaml', text: '', plan: null as never }])
+    expect(written.mock.calls).toEqual([['::warning::Leader crash: Not everything was judged. Unread.\n']])
   })
 
   it('is nothing if the baseline has every value', () => {
