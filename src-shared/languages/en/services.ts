@@ -119,6 +119,7 @@ export const services = {
       `no request goes to ${service} and no service calls it, so a fault on it reaches nobody`,
     linkOrRemove: (service: string) =>
       `Pass \${${service}} to the service that uses it, or remove it. A service with at needs calls: { ${service}: PORT } instead.`,
+    afterFailure: (remedy: string) => `Correct the failed steps first. If the link then stays unused: ${remedy}`,
     ifItShould: (remedy: string) => `Add a request that needs it. If there is one: ${remedy}`,
     bypass: (from: string, to: string, port: number) =>
       `The service ${from} is connected to ${to} directly, on port ${port}, so no fault on a link reaches this connection`,

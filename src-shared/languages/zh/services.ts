@@ -105,6 +105,7 @@ export const services: typeof en.services = {
     unreached: (service) => `没有请求发往 ${service}，也没有服务调用它，所以它的故障不会影响任何人`,
     linkOrRemove: (service) =>
       `把 \${${service}} 传给用到它的服务，或者删除它。带 at 的服务需要改写 calls: { ${service}: PORT }。`,
+    afterFailure: (remedy) => `请先修正失败的步骤。如果之后这条链路仍未被使用：${remedy}`,
     ifItShould: (remedy) => `请添加一个需要它的请求。如果已有这样的请求：${remedy}`,
     bypass: (from, to, port) => `${from} 通过端口 ${port} 直接连接了 ${to}，链路上的故障影响不到这个连接`,
     useFixedPort: (from, to, port) => `请在 ${from} 的配置中把 ${to} 的地址设为 127.0.0.1:${port}，然后重启 ${from}。`,

@@ -37,6 +37,7 @@ export async function checkLinks(trial: RunningTrial, callers: readonly Service[
     performance.now() - sinceMs < (service.kind === 'worker' ? USED_BY_WORKER_WITHIN_MS : USED_WITHIN_MS)
   while (links.some(isAwaited) && !trial.isAborted()) await delay(ASK_EVERY_MS)
   await trial.cluster.relay.finish()
+  const haveRequestsFailed = trial.hasFailed
   const toStandIns = standInLinks(services)
   for (const { service, call, link } of links.filter((one) => !trial.bypasses.has(one.link))) {
     const { calls, connections, bytes } = trial.use.of(link)
@@ -61,7 +62,7 @@ export async function checkLinks(trial: RunningTrial, callers: readonly Service[
         answer: calls > 0 ? say.onlyChecks : unused,
         warning: true,
         unused: true,
-        remedy: call.isByName ? remedy : ifItShould(remedy),
+        remedy: call.isByName ? remedy : (haveRequestsFailed ? say.afterFailure : ifItShould)(remedy),
       })
   }
   for (const { link, isDescribed, what, remedy } of trial.bypasses.values())
