@@ -4,6 +4,7 @@ import { planRelays, withEgress } from '@shared/system/compose/egress'
 import { parseSystem } from '../../../src-main/engine/plans'
 import {
   answerTo,
+  NO_SUCH_NAME,
   questionIn,
   withoutSearchDomain,
 } from '../../../src-main/engine/systems/described/containers/egress/dns'
@@ -75,7 +76,7 @@ it('reads a DNS query, but no part of one, and answers that its name does not ex
   const query = Buffer.from('\x12\x34\x01\0\0\x01\0\0\0\0\0\0\x02DB\x04test\0\0\x01\0\x01', 'latin1')
   expect(questionIn(query)).toEqual({ name: 'db.test', type: 1, endBytes: query.length })
   expect([...query.keys()].flatMap((length) => questionIn(query.subarray(0, length)) ?? [])).toEqual([])
-  expect(answerTo(query, questionIn(query)!, null).toString('hex', 0, 8)).toBe('1234818300010000')
+  expect(answerTo(query, questionIn(query)!, NO_SUCH_NAME).toString('hex', 0, 8)).toBe('1234818300010000')
 })
 
 it('takes a name with a search domain for the one before it, if that was tried', () => {

@@ -5,7 +5,8 @@ const LABEL_BYTES_MAX = 63
 const TYPE_A = 1
 /** a response from a server that offers recursion */
 const FLAGS = 0x81_80
-const NO_SUCH_NAME = 3
+/** Clients report these as EAI_AGAIN and ENOTFOUND. */
+export const [SERVER_FAILURE, NO_SUCH_NAME] = [2, 3]
 /** a pointer to the name in the question, type A, class IN, a minute to live, and four bytes of data */
 const RECORD = [0xc0, HEADER_BYTES, 0, TYPE_A, 0, 1, 0, 0, 0, 60, 0, 4]
 
@@ -31,11 +32,11 @@ export function questionIn(query: Buffer): Question | null {
     : { name: labels.join('.').toLowerCase(), type: query.readUInt16BE(at + 1), endBytes }
 }
 
-/** @param address of IPv4; null = the name doesn't exist */
-export function answerTo(query: Buffer, { type, endBytes }: Question, address: string | null): Buffer {
-  const record = address !== null && type === TYPE_A ? [...RECORD, ...address.split('.').map(Number)] : []
+/** @param result an IPv4 address, or the code of an error */
+export function answerTo(query: Buffer, { type, endBytes }: Question, result: string | number): Buffer {
+  const record = typeof result === 'string' && type === TYPE_A ? [...RECORD, ...result.split('.').map(Number)] : []
   const answer = Buffer.concat([query.subarray(0, endBytes), Buffer.from(record)])
-  answer.writeUInt16BE(FLAGS + (address === null ? NO_SUCH_NAME : 0), 2)
+  answer.writeUInt16BE(FLAGS + (typeof result === 'number' ? result : 0), 2)
   answer.set([0, 1, 0, record.length > 0 ? 1 : 0, 0, 0, 0, 0], 4)
   return answer
 }

@@ -8,7 +8,7 @@ import { BlockList, connect, createServer, type Socket } from 'node:net'
 import { networkInterfaces } from 'node:os'
 import { createInterface } from 'node:readline'
 import { setTimeout as delay } from 'node:timers/promises'
-import { answerTo, questionIn, withoutSearchDomain } from './dns'
+import { answerTo, NO_SUCH_NAME, questionIn, SERVER_FAILURE, withoutSearchDomain } from './dns'
 
 export type EgressOrder =
   | { role: 'relay'; host: string; ports: number[] }
@@ -64,17 +64,18 @@ function resolve({ relays, own, searched }: Extract<EgressOrder, { role: 'resolv
   const server = createSocket('udp4').on('message', (query, { address: from, port }) => {
     const question = questionIn(query)
     if (!question) return
-    const reply = (address: string | null): void =>
-      server.send(answerTo(query, question, address), port, from, () => {})
-    if (Object.hasOwn(relays, question.name)) return reply(relays[question.name]!.find(isBeside(from)) ?? null)
+    const reply = (result: string | number): void =>
+      server.send(answerTo(query, question, result), port, from, () => {})
+    if (Object.hasOwn(relays, question.name)) return reply(relays[question.name]!.find(isBeside(from)) ?? NO_SUCH_NAME)
     const name = withoutSearchDomain(
       question.name,
       [...inherited, ...searched],
       (shorter) => own.includes(shorter) || Object.hasOwn(relays, shorter) || reported.has(`${from} ${shorter}`),
     )
-    const isOutside =
-      !own.includes(name) && !Object.hasOwn(relays, name) && !/^$|(?:^|\.)(?:arpa|localhost)$/.test(name)
-    void Promise.resolve(isOutside && stopped(name, from)).then(() => reply(null))
+    // Without the lab, Docker on Linux usually answers so for a service that is away.
+    if (own.includes(name)) return reply(SERVER_FAILURE)
+    const isOutside = !Object.hasOwn(relays, name) && !/^$|(?:^|\.)(?:arpa|localhost)$/.test(name)
+    void Promise.resolve(isOutside && stopped(name, from)).then(() => reply(NO_SUCH_NAME))
   })
   return new Promise((done) => server.bind(53, done))
 }
