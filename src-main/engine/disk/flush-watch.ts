@@ -6,13 +6,19 @@
  * doesn't. They have no names, so nothing stays behind if the engine dies.
  */
 import { randomUUID } from 'node:crypto'
-import { type FileHandle, open, realpath, unlink } from 'node:fs/promises'
+import { type FileHandle, open, readFile, realpath, unlink } from 'node:fs/promises'
 import { join } from 'node:path'
 import { extentsOf } from './extents'
 
-/** The kernel writes a file by itself after about 30 s, so a marker is kept for only 12 s. */
-const RENEW_EVERY_MS = 4_000
 const MARKERS = 3
+/** After this time the kernel writes a file by itself. It is usually 30 s, but servers are often tuned to less. */
+const EXPIRY_SETTING = '/proc/sys/vm/dirty_expire_centisecs'
+
+/** Returns how often a marker is made, so that none is kept until it expires, nor for more than 12 s. */
+export function renewEveryMs(expirySetting: string): number {
+  const expiryMs = Number(expirySetting) * 10 || Infinity
+  return Math.max(250, Math.min(4_000, expiryMs / (MARKERS + 1)))
+}
 
 export class FlushWatch {
   /** oldest first; null = it could not be written */
@@ -24,11 +30,12 @@ export class FlushWatch {
   constructor(private readonly folder: string) {}
 
   async start(): Promise<void> {
-    this.timer = setInterval(() => void this.renew(), RENEW_EVERY_MS).unref()
+    const everyMs = renewEveryMs(await readFile(EXPIRY_SETTING, 'utf8').catch(() => ''))
+    this.timer = setInterval(() => void this.renew(), everyMs).unref()
     await this.renew()
   }
 
-  /** Whether a flush may have happened in the last 8 to 12 s, but not before the start. */
+  /** Whether a flush may have happened since the oldest marker was made, which is usually 8 to 12 s ago. */
   wasFlushed(): Promise<boolean> {
     return this.inTurn(async () => {
       const [oldest] = this.markers

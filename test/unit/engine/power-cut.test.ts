@@ -4,7 +4,7 @@ import * as fs from 'node:fs'
 import { join } from 'node:path'
 import { beforeEach, describe, expect, it, vi } from 'vitest'
 import { extentsOf, powerCutRefusal } from '../../../src-main/engine/disk/extents'
-import { FlushWatch } from '../../../src-main/engine/disk/flush-watch'
+import { FlushWatch, renewEveryMs } from '../../../src-main/engine/disk/flush-watch'
 import { DiskFolder } from '../../../src-main/engine/disk/folder'
 import { lossOf } from '../../../src-main/engine/disk/loss'
 import { removeOwnFolder } from '../../../src-main/janitor/own-folder'
@@ -29,6 +29,9 @@ async function cutAfter(write: (folder: string, disk: DiskFolder) => unknown, ex
     return folder
   }
 }
+
+it('a kernel that is tuned to write files after 5 s does not look like a flush', () =>
+  expect(['500\n', '3000\n', ''].map(renewEveryMs)).toEqual([1_250, 4_000, 4_000]))
 
 describe('on ext4', () => {
   beforeEach(({ skip }) => skip(refusal !== null, String(refusal)))
