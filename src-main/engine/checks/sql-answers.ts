@@ -67,7 +67,8 @@ function presenceOf(value: string | null, { type, isStored }: Column, form: Form
   if (value === null) return form === 'listing' ? 'unclear' : 'nothing'
   if (value === 'false') return 'unclear' // as text or JSON
   const number = numberIn(value)
-  if (number === 0) return form === 'count' ? 'nothing' : isStored && type !== 'tiny' ? 'there' : 'unclear'
+  const isValue = type === 'total' || (isStored && type !== 'tiny')
+  if (number === 0) return form === 'count' ? 'nothing' : isValue ? 'there' : 'unclear'
   return form === 'count' && number < 0 ? 'unclear' : 'there'
 }
 

@@ -45,8 +45,9 @@ export interface Column {
    * - `boolean`: its values are `true` and `false`, or in MySQL 1 and 0.
    * - `tiny`: MySQL's `tinyint`, which often stands for a boolean.
    * - `count`: what `count(…)` returns. An `integer` may be a count too, and a `number` is a sum or the like.
+   * - `total`: known to be the `sum`, `min`, `max` or `avg` of a column, and of no condition. So even 0 shows a row.
    */
-  type: 'boolean' | 'tiny' | 'count' | 'integer' | 'number' | 'other'
+  type: 'boolean' | 'tiny' | 'count' | 'integer' | 'total' | 'number' | 'other'
   /** it is a column of a table or a view, and no expression of the query */
   isStored: boolean
 }

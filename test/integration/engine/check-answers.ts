@@ -15,7 +15,8 @@ const REFS = ['none', 'once', 'twice']
 const OF_REF = 'from charges where ref = ${ref}'
 
 export const CHARGES = `create table charges (id int, ref varchar(9), amount int, paid boolean, sent bit(1), note text);
-  insert into charges values (7, 'once', 0, true, b'1', null), (8, 'twice', 5, true, b'0', 'a'), (9, 'twice', 5, false, b'0', 'b')`
+  insert into charges values (7, 'once', 0, true, b'1', null), (8, 'twice', 5, true, b'0', 'a'), (9, 'twice', 5, false, b'0', 'b');
+  create index by_amount on charges (amount); create view totals as select ref, count(*) as n from charges group by ref`
 
 const ASKED: Asked[] = [
   ['select (select count(*) from charges) = (select 2)', 'fails'],
@@ -24,8 +25,6 @@ const ASKED: Asked[] = [
   ['select count(*) > 0, sum(amount) = 0 from charges', 'unreadable'],
   ['select count(*) as n from charges where amount < 0', 'fails'],
   ['select (select count(*) from charges where amount < 0)', 'fails'],
-  ['select sum(amount) from charges where amount = 0', 'unreadable'],
-  ['select max(amount) from charges where amount = 0', 'unreadable'],
   ['select case when count(*) = 0 then 1 else 0 end from charges', 'fails'],
   ['select null = 1', 'fails'],
   [`select * ${OF_REF}`, 'fails', 'holds', 'holds'],
@@ -38,7 +37,17 @@ const ASKED: Asked[] = [
   [`select amount > 0 ${OF_REF}`, 'fails', 'fails', 'holds'],
   [`select not exists(select 1 ${OF_REF})`, 'holds', 'fails', 'fails'],
   [`select count(*) as n ${OF_REF}`, 'fails', 'holds', 'holds'],
-  [`select sum(amount) as total ${OF_REF}`, 'fails', 'unreadable', 'holds'],
+  [`select sum(case when amount > 0 then 1 else 0 end) as n ${OF_REF}`, 'fails', 'unreadable', 'holds'],
+  ['select sum(case when amount < 0 then 1 else 0 end) as n from charges', 'unreadable'],
+  ['select n from totals where ref = ${ref}', 'fails', 'holds', 'holds'],
+]
+/** Only PostgreSQL says that such a 0 was made from a column, and not from a condition. */
+const totalsOfZero = (found: Found): Asked[] => [
+  ['select sum(amount) from charges where amount = 0', found],
+  ['select sum(amount) as total from charges where amount = 0', found],
+  ['select max(amount) from charges where amount = 0', found],
+  ['select min(amount) as least from charges', found],
+  [`select sum(amount) as total ${OF_REF}`, 'fails', found, 'holds'],
 ]
 const COUNTED: Counted[] = [
   ...['*', '1', 'id', 'count(*)', 'count(*) as n', 'cast(count(*) as decimal)', 'count(*) + 0', 'upper(ref)'].map(
@@ -46,6 +55,8 @@ const COUNTED: Counted[] = [
   ),
   [`select n from (select count(*) as n ${OF_REF}) counted`, 0, 1, 2],
   [`select count(*) ${OF_REF} group by ref`, 0, 1, 2],
+  [`select count(*) as n ${OF_REF} group by ref`, 0, 1, 2],
+  [`select count(distinct id) as n ${OF_REF} group by ref order by 1 limit 5`, 0, 1, 2],
   ["select 1 from charges where ref like '%${ref}%'", 0, 1, 2],
   [`select ref, count(*) ${OF_REF} group by ref`, 0, 1, null],
   [`select exists(select 1 ${OF_REF})`, null, null, null],
@@ -55,11 +66,25 @@ const COUNTED: Counted[] = [
 
 export const SQL_CHECKS = {
   postgresql: {
-    asked: [...ASKED, [`select bool_and(paid) ${OF_REF}`, 'fails', 'holds', 'fails']] satisfies Asked[],
-    counted: [...COUNTED, [`select cast(count(*) as int) as n ${OF_REF}`, 0, 1, 2]] satisfies Counted[],
+    asked: [
+      ...ASKED,
+      ...totalsOfZero('holds'),
+      [`select bool_and(paid) ${OF_REF}`, 'fails', 'holds', 'fails'],
+      ['select count(*) filter (where amount < 0) as n from charges', 'fails'],
+      [`select max(paid::int) as paid from charges where not paid`, 'unreadable'],
+    ] satisfies Asked[],
+    counted: [
+      ...COUNTED,
+      [`select cast(count(*) as int) as n ${OF_REF}`, 0, 1, 2],
+      ['select n from totals where ref = ${ref}', 0, 1, null],
+    ] satisfies Counted[],
   },
   mysql: {
-    asked: [...ASKED, [`select min(paid) ${OF_REF}`, 'fails', 'holds', 'fails']] satisfies Asked[],
+    asked: [
+      ...ASKED,
+      ...totalsOfZero('unreadable'),
+      [`select min(paid) ${OF_REF}`, 'fails', 'holds', 'fails'],
+    ] satisfies Asked[],
     counted: [...COUNTED, [`select cast(count(*) as unsigned) ${OF_REF}`, 0, 1, 2]] satisfies Counted[],
   },
 }

@@ -2,8 +2,9 @@
 import type pg from 'pg'
 import { message } from '@shared/languages/message'
 import type { Tables } from '@shared/run/data/snapshot'
-import { ANSWER_ROWS_MAX, type Column, type Table } from '../../../cluster/data'
+import { ANSWER_ROWS_MAX, type Table } from '../../../cluster/data'
 import { POSTGRESQL_QUOTING, withParameters } from './parameters'
+import { BOOLEAN, columnsOf, EXPLAIN, isNumeric, type PlanNode, WITHOUT_INDEXES } from './postgresql-columns'
 import {
   failedStatement,
   type Login,
@@ -19,12 +20,7 @@ const say = message.stores
 
 const DATABASES_MAX = 16
 const PREPARED_MAX = 20
-/** the ids of types */
-const [BOOLEAN, BIT] = [16, 1560]
-const INTEGERS = [20, 21, 23]
-const FRACTIONS = [700, 701, 1700]
-/** `count(…)` and `sum(…)` can have the same type. Without an alias, the server names a column after its function. */
-const OF_VALUES = ['sum', 'min', 'max']
+const SYNTAX_ERROR = '42601'
 const BEGIN = 'begin isolation level repeatable read read only'
 /** A commit of the application waits for no reader, but its `ALTER TABLE` does, so no lock is awaited for long. */
 const SETTINGS = {
@@ -128,16 +124,11 @@ function tableOf([members, schema, name, from, obstacle, key, serial]: Rows[numb
   } satisfies SqlTable
 }
 
-function columnOf({ name, tableID, dataTypeID: id, dataTypeModifier }: pg.FieldDef): Column {
-  const isStored = tableID !== 0
-  if (id === BOOLEAN || (id === BIT && dataTypeModifier === 1)) return { type: 'boolean', isStored }
-  if (!INTEGERS.includes(id)) return { type: FRACTIONS.includes(id) ? 'number' : 'other', isStored }
-  return { type: name === 'count' ? 'count' : OF_VALUES.includes(name) ? 'number' : 'integer', isStored }
-}
-
 class Connection {
   /** the names of prepared statements, by their text */
   private readonly prepared = new Map<string, string>()
+  /** the plans of the statements of checks, by their text; null = it has none */
+  private readonly plans = new Map<string, PlanNode | null>()
 
   /** Each option is given, since the driver would take a missing one from variables such as PGSSLMODE, or from ~/.pgpass. */
   static async open(driver: typeof pg, port: number, login: Login, signal: AbortSignal): Promise<Connection> {
@@ -188,8 +179,22 @@ class Connection {
       query.on('end', resolve)
       query.on('error', (error) => reject(this.failureOf(error)))
     })
+    if (fields.some(isNumeric) && !this.plans.has(text)) this.plans.set(text, await this.planOf(text, values))
     await this.select('rollback')
-    return { columns: fields.map(columnOf), rows }
+    return { columns: columnsOf(fields, this.plans.get(text) ?? null), rows }
+  }
+
+  /** Call it last in a transaction. It changes settings, and the server refuses it for a statement such as `FETCH`. */
+  private async planOf(text: string, values: (string | null)[]): Promise<PlanNode | null> {
+    await this.select(WITHOUT_INDEXES)
+    const config = { text: `${EXPLAIN} ${text}`, values, rowMode: 'array' as const, queryMode: 'extended' }
+    try {
+      const { rows } = await this.client.query<[string]>(config)
+      return (JSON.parse(rows[0]![0]) as [{ Plan: PlanNode }])[0].Plan
+    } catch (error) {
+      if (error instanceof this.driver.DatabaseError && error.code === SYNTAX_ERROR) return null
+      throw this.failureOf(error as Error)
+    }
   }
 
   private failureOf(error: Error): Error {
