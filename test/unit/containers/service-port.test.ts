@@ -48,7 +48,8 @@ async function portOfDb({ isLocal = false, fault = 'open', served = [] } = {}) {
   })
   await until('it listens', () => replica.isListening)
   const [reports, routes, changes] = [[], new Map([['web-db', fault]]), []]
-  const addresses = { containerAt: async (name) => (name === 'nobody' ? null : containerOf(name)) }
+  const addresses = new Addresses(async () => [], [])
+  addresses.containerAt = async (name) => (name === 'nobody' ? null : containerOf(name))
   const config = {
     number: 5432,
     replicas: [],
@@ -56,7 +57,7 @@ async function portOfDb({ isLocal = false, fault = 'open', served = [] } = {}) {
   }
   const traffic = { routes, addresses, seen: new Seen((report) => reports.push(report)) }
   const port = new ServicePort('db', config, [replica], traffic, () => changes.push(port.stateAt(null)), served)
-  return { port, server, reports, routes, changes }
+  return { port, server, reports, routes, changes, addresses }
 }
 
 const [DATA, END] = [2, 4]
@@ -95,6 +96,19 @@ it('a connection that was accepted during a drop delivers its data and its close
   routes.clear()
   port.endSilences()
   expect(await arrived).toBe('hello')
+})
+
+it('such a connection delivers nothing if its caller has died during the drop', async () => {
+  const { port, routes, addresses } = await portOfDb({ fault: 'dropping' })
+  const call = newChannel()
+  const accepted = port.accept(call.channel, 'web')
+  call.channel.receive(DATA, Buffer.from('hello'))
+  await delay(0)
+  addresses.exited(containerOf('web'))
+  routes.clear()
+  port.endSilences()
+  await accepted
+  expect([call.isOver, call.channel.earlyData().map(String)]).toEqual([true, ['hello']])
 })
 
 it('a caller with a stand-in of its own is refused alone, and so is the one at the shared stand-in', async () => {

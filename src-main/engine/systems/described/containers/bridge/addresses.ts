@@ -27,6 +27,8 @@ export class Addresses {
   /** the latest first. One without addresses had exited before the engine was asked for them */
   private gone: { container: ContainerConfig; addresses: string[]; atMs: number }[] = []
   private readonly searches = new Map<string, Promise<ContainerConfig | null>>()
+  /** by node */
+  private readonly exits = new Map<string, number>()
 
   constructor(
     private readonly addressesOf: (container: ContainerConfig) => Promise<string[]>,
@@ -45,9 +47,15 @@ export class Addresses {
 
   exited(container: ContainerConfig): void {
     this.running.delete(container.node)
+    this.exits.set(container.node, this.exitsOf(container.node) + 1)
     const addresses = [...this.known].flatMap(([address, one]) => (one === container ? address : []))
     for (const address of addresses) this.known.delete(address)
     this.gone = [{ container, addresses, atMs: performance.now() }, ...this.justGone()]
+  }
+
+  /** Returns how often the container of a node has exited. */
+  exitsOf(node: string): number {
+    return this.exits.get(node) ?? 0
   }
 
   /**

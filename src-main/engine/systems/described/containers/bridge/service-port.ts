@@ -17,7 +17,7 @@ export interface Traffic {
   readonly seen: Seen
   /** by proxy: what its faults do to a new connection; absent = nothing */
   readonly routes: ReadonlyMap<string, GateState>
-  readonly addresses: Pick<Addresses, 'containerAt'>
+  readonly addresses: Pick<Addresses, 'containerAt' | 'exitsOf'>
 }
 
 export class ServicePort {
@@ -70,11 +70,13 @@ export class ServicePort {
     await this.passToLink(channel, link, `${way.from}->${way.to}`)
   }
 
-  /** A connection that was accepted during a drop waits for its end, with all that its caller has sent. */
+  /** A connection that was accepted during a drop waits for its end with all its data. As in the tap, that is lost if its caller dies. */
   private async passToLink(channel: Channel, link: PortConfig['links'][number], name: string): Promise<void> {
-    const { seen } = this.traffic
+    const { seen, addresses } = this.traffic
+    const exits = addresses.exitsOf(link.from)
     if (this.stateFor(link.from) === 'dropping') seen.wronglyAccepted(name, 'not-dropped')
     while (this.stateFor(link.from) === 'dropping') await new Promise<void>((resolve) => this.silent.push(resolve))
+    if (addresses.exitsOf(link.from) > exits) return channel.abort()
     const untilMs = performance.now() + TAP_OPEN_WITHIN_MS
     while (!(await attachTo(channel, '127.0.0.1', link.port))) {
       this.suspectLocals()
