@@ -41,7 +41,8 @@ function isNotOfAction(entry: LogEntry): boolean {
 }
 
 function reportWithout(report: Report): Report {
-  const { impact, aftermath, links, goodput, checks, forced_stops, skipped_stops, lab_failovers } = report
+  const { impact, aftermath, links, goodput, checks, closing_drops, forced_stops, skipped_stops, lab_failovers } =
+    report
   return {
     ...report,
     faults: report.faults.filter(isFault),
@@ -50,6 +51,7 @@ function reportWithout(report: Report): Report {
     ...(links && { links: links.map((link) => ({ ...link, periods: link.periods.filter(isOfFault) })) }),
     ...(goodput && { goodput: { ...goodput, stretches: goodput.stretches.filter(isOfFault) } }),
     ...(checks && { checks: checks.map(checkWithout) }),
+    ...(closing_drops && { closing_drops: closing_drops.filter((id) => !isAction(id)) }),
     ...(forced_stops && { forced_stops: forced_stops.filter(isOfFault) }),
     ...(skipped_stops && { skipped_stops: skipped_stops.filter(isOfFault) }),
     ...(lab_failovers && { lab_failovers: lab_failovers.filter(isOfFault) }),

@@ -1,5 +1,6 @@
 /** A summary says where the lab has killed a process or closed a connection. */
 import { expect, it } from 'vitest'
+import { withoutActions } from '@shared/run/drills/without-actions'
 import type { EventDetails } from '@shared/run/records/event'
 import { closedByLab } from '../../../src-main/analysis/checkup/weaknesses/wording'
 import { failoversOf, interventionsOf } from '../../../src-main/analysis/judge/interventions'
@@ -27,6 +28,11 @@ it('it adds up the connections that were closed for each reason', () => {
 it('it names a drop in a cluster, whose end closes connections that nobody counts', () => {
   const summary = summaryWith({ ...undone, id: 'cut', stage: 'acknowledged', targets: [], closesAtEnd: true })
   expect(summary).toContain('At the end of cut, Faultline closed the connections that had lost data')
+})
+
+it('a drill does not name the drop of a trainee’s action among those of its faults', () => {
+  const model = changed(({ report }) => void (report.closing_drops = ['cut', 'action-1']))
+  expect(withoutActions({ ...model, drill: { truth: [], actions: [] } }).report.closing_drops).toEqual(['cut'])
 })
 
 it('a weakness names the closings that its real fault would not have caused', () => {
