@@ -25,6 +25,7 @@ export function recompute(run) {
   const expectations = expectationsOf(run, window, facts)
   const faithful = fidelity(run, window)
   const cleanups = run.events.filter(({ kind }) => kind === 'cleanup')
+  const drops = run.events.filter(({ kind, closesAtEnd }) => kind === 'fault' && closesAtEnd).map(({ id }) => id)
   return {
     end: run.end,
     stopped_by: run.stoppedBy,
@@ -52,6 +53,7 @@ export function recompute(run) {
       ? { recovery_ms: Math.max(0, window.toMs - recovery.fromMs), limit_ms: recovery.toMs - recovery.fromMs }
       : undefined,
     hold_ms: run.plan.holdMs === null ? undefined : holdOf(run.plan),
+    closing_drops: drops.length > 0 ? drops : undefined, // the engine knows which links have no tap
     leaderless_ms: leaderless(run, window),
     leaderless_nominal_ms: leaderlessNominal(run, window),
     stale_leader_ms: staleLeader(run, window),

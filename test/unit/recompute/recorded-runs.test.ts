@@ -4,6 +4,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { parsePlan } from '@shared/plan/parse'
+import Database from 'better-sqlite3'
 import { describe, expect, it } from 'vitest'
 import { noDescriptions } from '@shared/system/in-plan'
 import { judge } from '../../../src-main/analysis/judge/judge'
@@ -44,6 +45,19 @@ describe('every figure of report.json is recomputed from the history and the rec
   })
 })
 
+it('so are the drops whose end closes connections, which the recorded runs do not mark', () => {
+  const name = 'partition-drop'
+  const path = unpack(name, newFolder())
+  new Database(path)
+    .exec(
+      "UPDATE event SET body = json_set(body, '$.closesAtEnd', json('true')) WHERE body ->> 'stage' = 'acknowledged'",
+    )
+    .close()
+  const { run, report } = judgeAgain(name, path)
+  const own = recompute(readRun(path, run, readFileSync(join(directory, `${name}.jsonl`), 'utf8')))
+  expect([report.closing_drops, own.closing_drops]).toEqual([['split-1'], ['split-1']])
+})
+
 it.each(recorded)('service is never restored before a new leader acknowledged its first write: %s', (name) => {
   const early = judgedAgain(name).report.faults.filter(
     ({ restored_ms, committed_ms }) => restored_ms !== null && committed_ms != null && restored_ms < committed_ms,
@@ -60,8 +74,7 @@ function judgedAgain(name: string) {
   return known
 }
 
-function judgeAgain(name: string) {
-  const path = unpack(name, directory)
+function judgeAgain(name: string, path = unpack(name, directory)) {
   const store = openStore(path)
   try {
     const [summary] = store.listRuns(() => false)
