@@ -71,7 +71,7 @@ export const live = {
     slowAnswers: 'Delay answers by 300 ms',
     verySlowAnswers: 'Delay answers by 3 s',
     hang: 'Cut the link (calls hang)',
-    loseAnswers: 'Deliver calls, lose their answers',
+    loseAnswers: 'Deliver calls, hold back their answers',
     refuse: 'Refuse connections',
     allErrors: 'Answer all calls with 503',
     someErrors: 'Answer 20 % of calls with 500',

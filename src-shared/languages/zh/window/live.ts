@@ -73,7 +73,7 @@ export const live: typeof en.live = {
     slowAnswers: '响应延迟 300 ms',
     verySlowAnswers: '响应延迟 3 s',
     hang: '断开链路（调用挂起）',
-    loseAnswers: '调用送达，响应丢失',
+    loseAnswers: '调用送达，扣留响应',
     refuse: '拒绝连接',
     allErrors: '所有调用返回 503',
     someErrors: '20% 的调用返回 500',
