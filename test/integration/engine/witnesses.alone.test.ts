@@ -184,7 +184,8 @@ it('every sentence about links has a check', () => {
   const sentences = Object.entries({ ...impact.links, ...impact.links.unseen }).flatMap(([name, text]) =>
     typeof text === 'function' ? name : [],
   )
-  expect(sentences.filter((name) => !others.includes(name) && !(name in CLAIMS))).toEqual([])
+  const checked = [...Object.keys(CLAIMS), 'fed'] // no witness has a feed: `feeds.alone` compares its bytes
+  expect(sentences.filter((name) => !others.includes(name) && !checked.includes(name))).toEqual([])
 })
 
 it.for(Object.entries(WITNESSES))(
