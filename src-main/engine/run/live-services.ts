@@ -47,8 +47,10 @@ export class ServiceWindow {
   /** Leaves out what happened before the load began. */
   addLinks(calls: readonly LinkCall[], traffic: readonly LinkTraffic[]): void {
     for (const { link, request } of calls) if (request !== undefined) this.readable.add(link)
-    for (const reading of traffic)
-      for (const links of [this.workers, this.feeds]) links.add(reading, reading.atNs / 1e6)
+    for (const links of [this.workers, this.feeds]) {
+      for (const reading of traffic) links.add(reading, reading.atNs / 1e6)
+      for (const call of calls) links.addCall(call, call.atNs / 1e6)
+    }
     if (this.bins.length === 0) return
     for (const call of calls) if (call.ending !== 'open') this.current.calls.push(call)
     this.current.traffic.push(...traffic)

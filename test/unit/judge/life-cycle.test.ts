@@ -1,6 +1,7 @@
 /** How processes stop, start and survive. Only what a service is to blame for may count. */
 import { describe, expect, it } from 'vitest'
 import type { Metric } from '@shared/plan/plan'
+import type { LinkTraffic } from '@shared/run/records/calls'
 import type { RunEvent } from '@shared/run/records/event'
 import { atNs, expectation, TOTAL_MS } from './run'
 import { callAt, type Course, FROM_MS, judgeShop, service, type Shop, TO_MS } from './shop'
@@ -100,6 +101,29 @@ describe('a worker', () => {
       unexercised: undefined,
     }),
   )
+
+  describe('that sends a few bytes three times after the fault', () => {
+    const stored = [service('db', [], 'postgresql'), { ...worker, calls: ['db'] }]
+    const link = 'worker->db'
+    const before = [800, 600, 400, 200].map((ms) => FROM_MS - ms)
+    const after = [1_000, 1_200, 1_400].map((ms) => TO_MS + ms)
+    const sending = (statementsMs: number[], more: Partial<LinkTraffic> = {}) => {
+      const moreCalls = statementsMs.map((ms) => callAt(ms, { link, protocol: 'postgresql', request: 'SELECT' }))
+      const bytes = { link, connections: 0, sentBytes: 5, receivedBytes: 0, ...more }
+      const moreTraffic = [...before, ...after].map((ms) => ({ ...bytes, atNs: atNs(ms) }))
+      return judged('workers.resumed', { services: [...services, ...stored], moreCalls, moreTraffic }, 4_000)
+    }
+
+    it('is stuck if they are no statements, as when its pool closes idle connections', () =>
+      expect(sending(before)).toMatchObject({ held: false, places: [link] }))
+
+    it('has resumed if they are statements', () => expect(sending([...before, ...after]).observed).toBe(1_000))
+
+    it('has resumed if bytes are all that is known of its link', () => {
+      expect(sending([]).observed).toBe(1_000)
+      expect(sending(before, { unread: 'tls' }).observed).toBe(1_000)
+    })
+  })
 
   it('is not held to a link that it rarely used', () =>
     expect(working((ms) => ms < FROM_MS && ms % 1_000 === 0).observed).toBe(0))

@@ -203,6 +203,7 @@ function resumption(metric: Resumed, { plan, run, faults, undoneMs, untilMs }: E
   if (undoneMs > untilMs) return UNKNOWN
   const links = new RegularLinks(plan, metric)
   for (const reading of run.traffic) links.add(reading, reading.atMs)
+  for (const call of run.calls) links.addCall(call, call.atMs)
   const firstMs = Math.min(...faults.map(({ planned_ms }) => planned_ms ?? Infinity))
   return longestOf(
     links
