@@ -41,7 +41,7 @@ export function sentencesOf({ results, doubts, alsoIn }: Found, footprint: Footp
       ...otherResults(results, footprint),
       ...(alsoIn.length > 0 ? [say.evidence.alsoIn(alsoIn)] : []),
     ]),
-    remedy: remedyOf(shown),
+    remedy: remedyOf(shown, footprint),
   }
 }
 
@@ -60,12 +60,15 @@ export function conditionsOf(faults: readonly FaultOnCall[], isByRepeat = false)
   return isByRepeat ? [...clauses, say.faults.repeated] : clauses
 }
 
+const keyOf = ({ call, retry }: ReturnType<typeof resentCalls>[number]): 'none' | 'same' | 'other' =>
+  retry.keyHash === undefined ? 'none' : retry.keyHash === call.keyHash ? 'same' : 'other'
+
 /** Names the outermost call that was sent again. The calls that it has led to were not their callers' retries. */
 function retryIn(sent: Try, footprint: Footprint): Message[] {
   return resentCalls(sent, footprint)
     .slice(0, 1)
     .map(({ call, retry }) => {
-      const key = retry.keyHash === undefined ? 'none' : retry.keyHash === call.keyHash ? 'same' : 'other'
+      const key = keyOf({ call, retry })
       const afterMs = Math.round(retry.atMs - call.atMs)
       return say.evidence.sentAgain(callerOf(call.link), briefName(call.call), afterMs, isHttp(call) ? key : null)
     })
@@ -142,15 +145,18 @@ function effectClauses(effects: readonly EffectDifference[], example: Try, befor
 const answerOf = ({ status, outcome }: SeenAnswer): Text =>
   status === undefined ? say.answers[outcome] : say.answers.status(status)
 
-function remedyOf({ suspicion, cause, shownBy }: Confirmed): Text {
+function remedyOf({ suspicion, cause, shownBy }: Confirmed, footprint: Footprint): Text {
   const { remedies } = say
   const { kind, isByRepeat, lacking } = suspicion
   const { service, resent, tornIn } = cause
   switch (kind) {
-    case 'done-twice':
+    case 'done-twice': {
       if (isByRepeat) return remedies.keyFromUser
-      if (resent && isHttp(resent)) return remedies.keyOnCall(briefName(resent.call), calleeOf(resent.link))
-      return remedies.idempotent(resent ? callerOf(resent.link) : service)
+      if (!resent || !isHttp(resent)) return remedies.idempotent(resent ? callerOf(resent.link) : service)
+      const [again] = resentCalls(shownBy.at(-1)!.first!, footprint)
+      const remedy = again && keyOf(again) === 'same' ? remedies.keyIgnored : remedies.keyOnCall
+      return remedy(briefName(resent.call), calleeOf(resent.link))
+    }
     case 'lost': {
       if (isByRepeat) return remedies.keyWithWork
       const { calls } = shownBy.at(-1)!.first!

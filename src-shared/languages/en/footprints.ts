@@ -110,6 +110,8 @@ export const footprints = {
   remedies: {
     keyOnCall: (call: string, callee: string) =>
       `Send the same Idempotency-Key with each try of ${call}, and let ${callee} act only once for each key.`,
+    keyIgnored: (call: string, callee: string) =>
+      `Let ${callee} act only once for each idempotency key of ${call}. Store the key in the same transaction as the work.`,
     keyFromUser:
       'Recognize a repeat by the user’s Idempotency-Key, and answer it with the first result. Store the key in the same transaction as the work, and pass it on to the services that you call.',
     idempotent: (service: string) =>

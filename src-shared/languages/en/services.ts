@@ -99,7 +99,7 @@ export const services = {
     notSentAfter: (request: string) => `It was not sent, because ${request} has not succeeded.`,
     notSent: (value: string) => `It was not sent, because no request has kept \${${value}}.`,
     serviceFails: (node: string, output: string) =>
-      `Check the addresses and settings that ${node} gets. Its output ends: ${output}`,
+      `Find out why ${node} has failed. If it can't reach another service, check the address that it gets. Its output ends: ${output}`,
     needsCredentials: (name: string) =>
       `Give requests.${name} its credentials, for example headers: { Authorization: "Bearer \${env.TOKEN}" }.`,
     refused: (name: string, node: string, output: string) =>

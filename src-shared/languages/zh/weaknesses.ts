@@ -139,7 +139,7 @@ export const weaknesses: typeof en.weaknesses = {
     'single-point': '再运行一个副本，并让调用方能切换过去。',
     'lost-writes':
       '写入持久化之后再确认：已落盘、已到达多数副本，或已进入会重新投递的队列。如果数据还在，请检查是否缓存了“不存在”，或者任务被放弃、一直处于已领取状态。',
-    'done-twice': '可能重复的调用都带上幂等键，由接收方去重。',
+    'done-twice': '让接收方去重：每次尝试都相同的 id 或幂等键可以用来识别重复。',
     'half-done': '把这些步骤放进一个事务，或者记入 outbox，之后再完成或撤销。',
     'stale-reads': '从已向多数派确认身份的主节点读取，或者声明 freshReads: false。',
     'no-recovery': '排查故障留下的状态：缓存的错误或地址、损坏的连接，以及积压的任务。',

@@ -30,6 +30,16 @@ it('a retry is blamed on the service that made it, wherever the fault was', () =
   expect(translated(findings[0]!.remedy)).toContain('each try of POST /charges')
 })
 
+it('a caller that has sent the same idempotency key is not advised to send it', () => {
+  const remedyAfter = (first: string, second: string): string => {
+    const tries = [lostAnswer({ ...charge, keyHash: first }), charged, { ...charge, keyHash: second }, charged]
+    const run = shop().confirms(sent(201, [order, ticket, ...tries, push, pop, mail], { ...whole, charges: 2 }))
+    return translated(run.judged().findings[0]!.remedy)
+  }
+  expect(remedyAfter('a', 'a')).toMatch(/^Let payments act only once/)
+  expect(remedyAfter('a', 'b')).toMatch(/^Send the same Idempotency-Key/)
+})
+
 it('a statement that the request always sends twice is not called a retry', () => {
   const run = new Run().learns('order', sent(201, [ticket, ticket], { tickets: 2 }))
   const { evidence } = run.confirms(sent(201, [lostCall(ticket), ticket], { tickets: 1 })).judged()
