@@ -61,6 +61,17 @@ it('starts dependencies first, sends each request, and tells used links from unu
   expect([code, sandbox.leftovers()]).toEqual([0, NOTHING])
 })
 
+it('asks for no further request for an unused link while a request fails', async () => {
+  const file = describing(
+    `
+  web: { run: node service.mjs, env: { UNREAD: "\${idle}" } }
+  idle: { run: node service.mjs }`,
+    '{ view: { to: web, http: GET /orders, ok: 201 } }',
+  )
+  const { steps } = await tried(file)
+  expect(steps.find(({ request }) => request === 'web->idle')?.remedy).toMatch(/^Correct the failed steps first/)
+})
+
 it('names a program that the system cannot execute', async () => {
   chmodSync(sandbox.file('app.py', '#!/no/such/python\n'), 0o755)
   const file = describing('\n  web: { run: ./app.py }')
