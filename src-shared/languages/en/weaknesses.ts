@@ -193,7 +193,8 @@ export const weaknesses = {
     'single-point': 'Run a second replica, and let callers switch to it.',
     'lost-writes':
       'Acknowledge a write only when it is durable: on disk, on a majority of the replicas, or in a queue that redelivers it. If the data is there, look for a cached “not found”, or a job that was given up or stays claimed.',
-    'done-twice': 'Let the receiver drop repeats. It can recognize them by an id or idempotency key that is the same in each try.',
+    'done-twice':
+      'Let the receiver drop repeats. It can recognize them by an id or idempotency key that is the same in each try.',
     'half-done': 'Make the steps one transaction, or record them in an outbox and finish or undo them later.',
     'stale-reads': 'Read from a leader that has confirmed its role with a majority, or promise freshReads: false.',
     'no-recovery':

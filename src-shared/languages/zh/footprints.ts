@@ -76,7 +76,8 @@ export const footprints: typeof en.footprints = {
   },
   remedies: {
     keyOnCall: (call, callee) => `每次尝试 ${call} 都带上同一个 Idempotency-Key，并让 ${callee} 对每个键只执行一次。`,
-    keyIgnored: (call, callee) => `让 ${callee} 对 ${call} 的每个幂等键只执行一次，并在同一个事务中保存这个键和操作结果。`,
+    keyIgnored: (call, callee) =>
+      `让 ${callee} 对 ${call} 的每个幂等键只执行一次，并在同一个事务中保存这个键和操作结果。`,
     keyFromUser:
       '用用户的 Idempotency-Key 识别重复请求，并返回第一次的结果。把这个键和业务数据写入同一个事务，并传给被调用的服务。',
     idempotent: (service) => `让 ${service} 的操作可以安全地重复：在第一次尝试之前生成 id，并用唯一约束保存它。`,

@@ -90,7 +90,8 @@ export const services: typeof en.services = {
     seeOwnLog: '（它在实验环境之外运行，请查看它自己的日志）',
     notSentAfter: (request) => `没有发送，因为 ${request} 没有成功。`,
     notSent: (value) => `没有发送，因为没有请求保存过 \${${value}}。`,
-    serviceFails: (node, output) => `请查明 ${node} 失败的原因。如果它连不上其他服务，请检查传给它的地址。它的输出结尾：${output}`,
+    serviceFails: (node, output) =>
+      `请查明 ${node} 失败的原因。如果它连不上其他服务，请检查传给它的地址。它的输出结尾：${output}`,
     needsCredentials: (name) =>
       `请为 requests.${name} 提供凭据，例如 headers: { Authorization: "Bearer \${env.TOKEN}" }。`,
     refused: (name, node, output) =>

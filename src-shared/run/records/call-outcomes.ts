@@ -45,3 +45,6 @@ const BLOCKING = /^(?:BLPOP|BRPOP|BRPOPLPUSH|BLMOVE|BLMPOP|BZPOPMIN|BZPOPMAX|BZM
 /** Whether a call is a Redis command that waits for work, so that its duration says nothing about the server. */
 export const isBlocking = ({ protocol, request = '' }: Pick<LinkCall, 'protocol' | 'request'>): boolean =>
   protocol === 'redis' && BLOCKING.test(request)
+
+/** With this command, a client of Redis closes its connection. Other protocols do that without a call. */
+export const GOODBYE = 'QUIT'

@@ -103,12 +103,14 @@ describe('a worker', () => {
   )
 
   describe('that sends a few bytes three times after the fault', () => {
-    const stored = [service('db', [], 'postgresql'), { ...worker, calls: ['db'] }]
+    const stored = [service('db', [], 'redis'), { ...worker, calls: ['db'] }]
     const link = 'worker->db'
     const before = [800, 600, 400, 200].map((ms) => FROM_MS - ms)
     const after = [1_000, 1_200, 1_400].map((ms) => TO_MS + ms)
-    const sending = (statementsMs: number[], more: Partial<LinkTraffic> = {}) => {
-      const moreCalls = statementsMs.map((ms) => callAt(ms, { link, protocol: 'postgresql', request: 'SELECT' }))
+    const sending = (statementsMs: number[], more: Partial<LinkTraffic> = {}, later = 'BRPOP jobs') => {
+      const moreCalls = statementsMs.map((ms) =>
+        callAt(ms, { link, protocol: 'redis', request: ms < FROM_MS ? 'BRPOP jobs' : later }),
+      )
       const bytes = { link, connections: 0, sentBytes: 5, receivedBytes: 0, ...more }
       const moreTraffic = [...before, ...after].map((ms) => ({ ...bytes, atNs: atNs(ms) }))
       return judged('workers.resumed', { services: [...services, ...stored], moreCalls, moreTraffic }, 4_000)
@@ -116,6 +118,8 @@ describe('a worker', () => {
 
     it('is stuck if they are no statements, as when its pool closes idle connections', () =>
       expect(sending(before)).toMatchObject({ held: false, places: [link] }))
+
+    it('is stuck if they only say QUIT', () => expect(sending([...before, ...after], {}, 'QUIT').held).toBe(false))
 
     it('has resumed if they are statements', () => expect(sending([...before, ...after]).observed).toBe(1_000))
 

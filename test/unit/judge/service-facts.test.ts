@@ -10,7 +10,18 @@ import type { LogRecord } from '@shared/run/records/logs'
 import { ELSEWHERE, type ReportModel } from '@shared/run/report'
 import { factLines } from '../../../src-main/cli/story'
 import { atNs, TOTAL_MS } from './run'
-import { type Course, FROM_MS, isInFault, judgeShop, ofOrders, REFUSED, service, type Shop, TO_MS } from './shop'
+import {
+  callAt,
+  type Course,
+  FROM_MS,
+  isInFault,
+  judgeShop,
+  ofOrders,
+  REFUSED,
+  service,
+  type Shop,
+  TO_MS,
+} from './shop'
 
 /** Returns the sentences of one kind, or of all. */
 const said = (shop: Shop, kind?: ServiceFact['kind']): string[] =>
@@ -244,6 +255,16 @@ describe('a pool that closes an idle connection', () => {
     expect(said({ services, course, moreTraffic: [goodbye('web->db')] }, 'stopped-calling')).toEqual([
       'web stopped calling db at 17.0 s, and never called it again before the run ended.',
     ])
+  })
+
+  it('has not called again if it says QUIT', () => {
+    const call = { link: 'web->db', protocol: 'redis', request: 'SET mail' } as const
+    const shop: Shop = {
+      services: [...services.slice(0, 2), service('db', [], 'redis')],
+      course: (op, ms) => (op === 'order' && ms < FROM_MS ? { calls: [{}, call] } : undefined),
+      moreCalls: [callAt(30_000, { ...call, request: 'QUIT' })],
+    }
+    expect(said(shop, 'stopped-calling')).toEqual([expect.stringContaining('never called it again')])
   })
 
   it('is not said to have called if its link can’t be read', () => {

@@ -4,6 +4,7 @@
  */
 import type { Plan } from '@shared/plan/plan'
 import { linkNames } from '@shared/plan/topology/services'
+import { GOODBYE } from '@shared/run/records/call-outcomes'
 import type { LinkCall, LinkTraffic } from '@shared/run/records/calls'
 import { firstIndex } from '@shared/stats/search'
 import { PUSHES_MIN, pushTest, type Reading } from '../links/feeds'
@@ -75,7 +76,7 @@ export class RegularLinks {
   addCall({ link, request, isLogin }: Pick<LinkCall, 'link' | 'request' | 'isLogin'>, atMs: number): void {
     const all = this.links.get(link)?.all ?? []
     const use = all[firstIndex(all.length, (i) => all[i]!.atMs >= atMs)]
-    if (use && request !== undefined && !isLogin) use.hasCall = true
+    if (use && request !== undefined && request !== GOODBYE && !isLogin) use.hasCall = true
   }
 
   /**

@@ -10,6 +10,7 @@ import type { PlanService } from '@shared/plan/plan'
 import { isIn } from '@shared/run/figures/fault-spans'
 import { endsOf } from '@shared/run/figures/impact'
 import type { ServiceFact } from '@shared/run/figures/service-facts'
+import { GOODBYE } from '@shared/run/records/call-outcomes'
 import { inForce } from '../faults'
 import { clip, gapsBetween, type Interval, lengthMs } from '../intervals'
 import { countIn, type SeenLink } from '../links/seen'
@@ -130,7 +131,9 @@ const hasReadCalls = ({ isHttp, protocol, unread }: SeenLink): boolean =>
  * weaker evidence, because a pool also sends some to close an idle connection.
  */
 function usesOf(link: SeenLink): Float64Array {
-  const { callsMs, traffic } = link
+  const { statementsMs, traffic } = link
+  const goodbyesMs = new Set(statementsMs.get(GOODBYE))
+  const callsMs = link.callsMs.filter((ms) => !goodbyesMs.has(ms))
   // A worker may send a database nothing but its polls.
   if (hasReadCalls(link)) return link.isHttp || callsMs.length > 0 ? callsMs : link.background.callsMs
   const used = traffic.filter(({ sentBytes, connections }) => sentBytes + connections > 0)
@@ -140,8 +143,9 @@ function usesOf(link: SeenLink): Float64Array {
 /** Returns when the caller connected to a database, but sent no statement. It may have failed to log in. */
 function attemptsWithoutCall(link: SeenLink): Interval[] {
   if (link.isHttp || !hasReadCalls(link)) return []
+  const usesMs = usesOf(link)
   return [...readingsWith('connections', link)]
-    .filter((atMs) => countIn(usesOf(link), { fromMs: atMs - READING_MS, toMs: atMs + READING_MS }) === 0)
+    .filter((atMs) => countIn(usesMs, { fromMs: atMs - READING_MS, toMs: atMs + READING_MS }) === 0)
     .map((atMs) => ({ fromMs: atMs - READING_MS, toMs: atMs }))
 }
 
