@@ -10,6 +10,7 @@ import { blindSpotsIn } from '../call-by-call/not-seen'
 import { surveyOf } from '../call-by-call/survey'
 import { aboutModel, countCleanup, isoOf, originOf } from './about-run'
 import { stoppedCalls } from './blind-spots/stopped-calls'
+import { withheldRequests } from './blind-spots/unsent'
 import { judgeEffectExpectations } from './expectations'
 import { disturbancesOf } from './fidelity'
 import { nodeSpans } from './leadership'
@@ -40,7 +41,11 @@ export function judgeAttempts(records: LongRecords, plan: Plan): ReportModel {
     ...originOf(run, plan),
     expectations,
     effects,
-    ...blindSpotsField([...stoppedCalls({ run }), ...blindSpotsIn(surveyOf(plan, attempts), unread)]),
+    ...blindSpotsField([
+      ...stoppedCalls({ run }),
+      ...blindSpotsIn(surveyOf(plan, attempts), unread),
+      ...withheldRequests(plan),
+    ]),
     faults: [],
     // The other closings are the faults that the attempts name.
     ...interventionsOf(events.filter((event) => event.kind === 'connections-closed' && event.reason === 'silence')),

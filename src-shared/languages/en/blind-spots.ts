@@ -17,6 +17,8 @@ export const blindSpots = {
     `No check shows that the effects of confirmed ${listed(requests)} requests still existed after ${service} had been down.`,
   unsent: (requests: readonly string[], login: string) =>
     `While ${login} failed, ${listed(requests)} requests could not be sent. They count as failures of ${login}, and say nothing about their own routes.`,
+  withheld: (requests: readonly string[], more: number) =>
+    `Requests with the weight 0 were not sent: ${listed(more > 0 ? [...requests, `${more} more`] : requests)}.`,
   unreadKeys: (keys: number, example: string) =>
     `No answer shows the value of ${plural(keys, 'written key')}, such as ${example}, so a lost write there would go unnoticed.`,
   changed: (request: string, how: string) =>
@@ -45,6 +47,8 @@ export const blindSpots = {
     'unread-links': 'Break these links as a whole, in a check-up or a plan, and declare checks of the data.',
     'inconclusive-search':
       'Run `faultline calls` on this system. It says in detail what it can’t judge. If you can’t change that, list the weakness `inconclusive-search` under `accepted`.',
+    'withheld-requests':
+      'Remove `weight: 0` from each request that is safe to repeat on this system, and delete the others from the description.',
     other: 'Read what was not judged before you rely on this result.',
   } satisfies Record<BlindSpotKind | 'other', string>,
 }

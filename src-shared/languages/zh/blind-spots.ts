@@ -16,6 +16,8 @@ export const blindSpots: typeof en.blindSpots = {
     `没有检查能说明已确认的 ${listed(requests)} 请求的效果在 ${service} 停机之后仍然存在。`,
   unsent: (requests, login) =>
     `${login} 失败期间，${listed(requests)} 请求无法发出。它们计为 ${login} 的失败，不能说明各自路由的情况。`,
+  withheld: (requests, more) =>
+    `权重为 0 的请求没有发送：${listed(more > 0 ? [...requests, `另外 ${more} 个`] : requests)}。`,
   unreadKeys: (keys, example) =>
     `有 ${keys} 个被写入的键（例如 ${example}）的值没有出现在任何应答中，因此无法发现那里的写入丢失。`,
   changed: (request, how) =>
@@ -42,6 +44,7 @@ export const blindSpots: typeof en.blindSpots = {
     'unread-links': '请在体检或计划中对这些链路整体注入故障，并声明对数据的检查。',
     'inconclusive-search':
       '请对这个系统运行 `faultline calls`，它会详细说明哪些无法判定。如果无法改变，请把 `inconclusive-search` 作为弱点列入 `accepted`。',
+    'withheld-requests': '对于可以在这个系统上安全重复的请求，请删掉 `weight: 0`；其余的请从系统描述中删除。',
     other: '依赖这个结果之前，请先阅读未能判定的内容。',
   },
 }

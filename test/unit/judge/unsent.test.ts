@@ -4,6 +4,7 @@ import { workloadOf } from '@shared/plan/load/workload'
 import type { Plan } from '@shared/plan/plan'
 import { describeRun } from '@shared/result/describe'
 import { unsentError } from '@shared/run/records/operation'
+import { withheldRequests } from '../../../src-main/analysis/judge/blind-spots/unsent'
 import { markdownOf } from '../../../src-main/report/markdown'
 import { expectation } from './run'
 import { type Course, FROM_MS, isInFault, judgeShop } from './shop'
@@ -66,4 +67,13 @@ it('is not confused with a request that was sent, and got such an error', () => 
     'NOT_HELD',
     false,
   ])
+})
+
+it('a good result names a request with the weight 0, unless a mix has it', () => {
+  const wipe = { name: 'wipe', isRead: false, to: 'web', weight: 0 }
+  const model = judgeShop({ plan: { workload: workloadOf([...workload.requests, wipe]) }, course: () => undefined })
+  expect(model.report.blind_spots).toMatchObject([{ kind: 'withheld-requests', names: ['wipe'] }])
+  expect(markdownOf(describeRun(model))).toContain('Requests with the weight 0 were not sent: wipe.')
+  const loads = [{ mix: { wipe: 1 } }]
+  expect(withheldRequests({ workload: workloadOf([wipe]), loads })).toEqual([])
 })

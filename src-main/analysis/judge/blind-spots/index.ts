@@ -3,7 +3,7 @@ import { type BlindSpot, blindSpotsField, type WithBlindSpots } from '@shared/ru
 import { unjudgedAnswers } from './answers'
 import type { RunRecords } from './records'
 import { stoppedCalls } from './stopped-calls'
-import { unsentRequests } from './unsent'
+import { unsentRequests, withheldRequests } from './unsent'
 import { unverifiedWrites } from './writes'
 
 const FINDERS: readonly ((records: RunRecords) => BlindSpot[])[] = [
@@ -11,6 +11,7 @@ const FINDERS: readonly ((records: RunRecords) => BlindSpot[])[] = [
   unverifiedWrites,
   unjudgedAnswers,
   unsentRequests,
+  ({ plan }) => withheldRequests(plan),
 ]
 
 export const blindSpotsOf = (records: RunRecords): WithBlindSpots =>

@@ -1,8 +1,11 @@
-/** Finds the requests that were never sent, because the login that they waited for had failed. */
+/** Finds the requests that were never sent: their login had failed, or they have the weight 0. */
 import { message } from '@shared/languages/message'
+import { type Mixes, sendable, type Workload } from '@shared/plan/load/workload'
 import type { BlindSpot } from '@shared/run/blind-spots'
 import { isSent, requestsIn } from '../requests'
 import type { RunRecords } from './records'
+
+const NAMED_MAX = 5
 
 export function unsentRequests({ plan, run }: RunRecords): BlindSpot[] {
   const unsent = requestsIn(run.requests, run.measured).filter((request) => !isSent(request))
@@ -11,4 +14,13 @@ export function unsentRequests({ plan, run }: RunRecords): BlindSpot[] {
     const names = plan.workload.requests.flatMap(({ name }) => (due.has(name) ? name : []))
     return { kind: 'unsent-requests', names, sentence: message.blindSpots.unsent(names, login) }
   })
+}
+
+/** A draft gives the weight 0 on a guess, so the user may not know that the load lacks these. */
+export function withheldRequests({ workload, loads }: { workload: Workload; loads: Mixes }): BlindSpot[] {
+  const sent = sendable(workload.requests, loads)
+  const names = workload.requests.flatMap((request) => (sent.includes(request) ? [] : request.name))
+  if (names.length === 0) return []
+  const sentence = message.blindSpots.withheld(names.slice(0, NAMED_MAX), Math.max(0, names.length - NAMED_MAX))
+  return [{ kind: 'withheld-requests', names, sentence }]
 }
