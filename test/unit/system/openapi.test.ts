@@ -382,6 +382,8 @@ paths:
     ['type: integer, example: "12"', '12'],
     ['type: number, example: 1.10', '1.10'],
     ['type: number, minimum: 2.0', '2'],
+    ['type: boolean, example: "false"', 'false'],
+    ['type: boolean, example: yes', 'true'],
     ['example: 01234', '"01234"'],
   ])('keeps its digits, and has the type of its schema: %s', (field, sent) =>
     expect(withField(field)).toContain(`{ a: ${sent} }`),

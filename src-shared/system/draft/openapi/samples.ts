@@ -99,6 +99,7 @@ export function fits(text: string, schema: Fields): boolean {
 function withType(example: unknown, { type }: Schema): unknown {
   const text = textOf(example)
   if (type === 'string') return text
+  if (type === 'boolean' && /^(?:true|false|yes|no)$/i.test(text)) return /^[ty]/i.test(text)
   const isNumeric = type === 'integer' || type === 'number'
   if (!isNumeric && !isWrittenNumber(example)) return example
   const digits = isNumeric ? text.replace(/^\+?0*(?=\d)/, '') : text
@@ -110,8 +111,9 @@ const exampleIn = (schema: Schema): unknown => schema.const ?? schema.example ??
 
 function madeUp(name: string, schema: Schema): unknown {
   const { type = 'string', format = /e-?mail(?:_?address)?$/i.test(name) ? 'email' : undefined } = schema
-  const limits = ['minimum', 'maximum', 'exclusiveMinimum', 'exclusiveMaximum', 'maxLength'].filter((key) =>
-    ['number', 'boolean'].includes(typeof schema[key]),
+  const limits = ['minimum', 'maximum', 'exclusiveMinimum', 'exclusiveMaximum', 'maxLength'].filter(
+    // The bounds of int64 are no limits, and would be rounded to a number outside them.
+    (key) => ['number', 'boolean'].includes(typeof schema[key]) && Math.abs(Number(schema[key])) < 2 ** 53,
   )
   const minLength = Math.min(Number(schema.minLength) || 0, TEXT_CHARS_MAX)
   const plain = { type, minLength, ...Object.fromEntries(limits.map((key) => [key, schema[key]])) }
