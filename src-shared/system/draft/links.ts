@@ -4,7 +4,7 @@ import { serviceName } from '../sections/services'
 import { companionsOf, type Link, withLinkedFields, withLinkedOptions, withLinkedUrls } from './addresses'
 import { filledLine } from './commands'
 import { type KnownPart, partKnownAs, partOf } from './known-parts'
-import { processMeantBy, processesWithoutPort } from './meant-process'
+import { ownerOf, processMeantBy, processesWithoutPort } from './meant-process'
 import { isSecret, withoutPasswords, withoutSecret, withoutSecretSettings } from './secrets'
 import { DRAFTED_MAX, type DraftService, draftService } from './types'
 import { withoutUnnamedSecrets } from './unnamed-secrets'
@@ -22,7 +22,8 @@ export const serviceAt = (services: readonly DraftService[], host: string, port:
 /** Adds a service that the files name only by its address. */
 export function addService(services: DraftService[], wanted: string, known: Parameters<typeof draftService>[1]) {
   let name = wanted
-  for (let number = 2; services.some((other) => serviceName(other) === name); number++) name = `${wanted}_${number}`
+  for (let number = 2; services.some((other) => serviceName(other) === serviceName({ name })); number++)
+    name = `${wanted}_${number}`
   services.push(draftService(name, known))
   return services.at(-1)!
 }
@@ -122,7 +123,8 @@ class Caller {
     if (!isOfThisComputer || port === 0 || this.services.length >= DRAFTED_MAX) return null
     const part = ofScheme ?? this.parts.find((one) => one.port === port)
     const at = `127.0.0.1:${port}`
-    const meant = part ? undefined : processMeantBy(variable, this.caller.env, this.services)
+    const ofServers = Object.fromEntries(Object.entries(this.caller.env).filter(([name]) => !FOR_BROWSERS.test(name)))
+    const meant = part ? undefined : processMeantBy(variable, ofServers, this.services)
     if (meant) {
       meant.published.set(port, port)
       meant.doubts.push(say.guessedProcess(variable, at))
@@ -130,7 +132,7 @@ class Caller {
     }
     const others = processesWithoutPort(this.services).filter((one) => one !== this.caller)
     const unlisted = others.length > 0 ? say.maybeProcess(at, others.map(serviceName)) : say.unlisted(at)
-    return addService(this.services, part ? (part.service ?? part.use) : `port_${port}`, {
+    return addService(this.services, part ? (part.service ?? part.use) : ownerOf(variable) || `port_${port}`, {
       is: part ? { use: part.use } : { at },
       published: new Map([[port, port]]),
       doubts: [part ? say.freshPart(at) : unlisted],

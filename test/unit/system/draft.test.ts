@@ -128,10 +128,10 @@ describe('a draft from a Procfile', () => {
       web: {
         run: 'gunicorn app:app -b 127.0.0.1:${port}',
         cwd: 'app',
-        env: { REDIS_URL: 'redis://${cache}', SEARCH: 'http://${port_9200}/a', SECRET_KEY: '${env.SECRET_KEY}' },
+        env: { REDIS_URL: 'redis://${cache}', SEARCH: 'http://${search}/a', SECRET_KEY: '${env.SECRET_KEY}' },
       },
       cache: { use: 'valkey' },
-      port_9200: { at: '127.0.0.1:9200' },
+      search: { at: '127.0.0.1:9200' },
     })
   })
 
@@ -159,6 +159,7 @@ describe('a draft from a Procfile', () => {
   it.each([
     ['node api.js', 'API_URL=http://localhost:5001'],
     ['node api.js', 'BACKEND=http://localhost:5001/v1'],
+    ['node api.js', 'APP_URL=http://localhost:3000\nBACKEND=http://localhost:5001'],
     ['node api.js', 'API_HOST=localhost\nAPI_PORT=5001'],
     ['serve --port $OTHER_PORT', 'OTHER_PORT=5001\nOTHER=http://localhost:5001'],
   ])('links an address in .env to the process `%s`, and adds no service: %s', (command, env) => {
@@ -168,6 +169,29 @@ describe('a draft from a Procfile', () => {
     expect(draft.services.api.port).toBeUndefined()
     expect(draft.text.includes('which is a guess')).toBe(!command.includes('--port'))
     expect(errorsIn(draft)).toEqual([])
+  })
+
+  it.each([
+    ['ELASTICSEARCH_URL=http://localhost:9200', 'elasticsearch'],
+    ['API_SMTP=smtp://localhost:1025', 'api_smtp'],
+    ['API_DB_HOST=localhost\nAPI_DB_PORT=5433', 'api_db'],
+    ['STRIPE_API_URL=http://localhost:12111\nAPI_URL=http://localhost:5001', 'stripe_api'],
+  ])('takes no other server for a process, and names it after its variable: %s', (env, name) => {
+    const draft = drafted(source('web: node web.js\napi: node api.js', { '.env': env }))
+    expect(Object.keys(draft.services)).toEqual(['web', 'api', name])
+    expect(errorsIn(draft)).toEqual([])
+  })
+
+  it.each(['ENV_URL', 'RUN_URL', 'URL', '_3D_URL', 'HOST_URL', 'WEB_HOST', `${'A'.repeat(70)}_URL`])(
+    'gives the server of %s a valid name',
+    (name) =>
+      expect(errorsIn(drafted(source('web: node web.js', { '.env': `${name}=http://localhost:9200` })))).toEqual([]),
+  )
+
+  it('finds a process whose name is the plural of that in the variable', () => {
+    const env = { '.env': 'PAYMENT_SERVICE_URL=http://localhost:5001' }
+    const { services } = drafted(source('web: node web.js\npayments: node a.js\ntax: node b.js', env))
+    expect(services.web.env).toEqual({ PAYMENT_SERVICE_URL: 'http://${payments}' })
   })
 
   it('asks which process an address means, if it could be one of several', () => {
