@@ -14,7 +14,7 @@ export const drafts = {
     deletes: 'its method is DELETE',
     named: (word: string) => `the word "${word}" suggests that it removes or ends something`,
     password: 'it seems to change a password',
-    statement: (words: string) => `its body has the statement "${words}"`,
+    statement: (words: string) => `it has the statement "${words}"`,
     existing: 'it may change something that the load has not created',
     forOperators: (word: string) => `"${word}" in its path suggests a command for operators`,
     unknown: 'it is a command without data, and nothing shows what it changes',
@@ -114,7 +114,7 @@ export const drafts = {
     guessedProcess: (variable: string, address: string) =>
       `${variable} had ${address}, and now leads to this process, which is a guess. Check that, and that the process listens on PORT.`,
     maybeProcess: (address: string, processes: string[]) =>
-      `No file says what listens at ${address}. If it is one of your processes (${processes.join(', ')}), use that name in the variables, and delete this service. Otherwise it must already be running.`,
+      `No file says what listens at ${address}. If it is one of your processes (${processes.join(', ')}), use that name in the variables, remove its \`port: none\` if it has one, and delete this service. Otherwise it must already be running.`,
     random: (name: string | null) =>
       `${name === null ? 'A value in this request' : `The value of ${name}`} looks random. If it is a secret, replace it with \${env.NAME}. If it is valid only once, remove the request.`,
     unlisted: (address: string) =>

@@ -15,7 +15,7 @@ export const drafts: typeof en.drafts = {
     deletes: '它的方法是 DELETE',
     named: (word) => `“${word}”一词表明它可能删除或终止某些内容`,
     password: '它似乎会修改密码',
-    statement: (words) => `它的请求体中有语句“${words}”`,
+    statement: (words) => `它含有语句“${words}”`,
     existing: '它可能修改并非由负载创建的数据',
     forOperators: (word) => `路径中的“${word}”表明它可能是运维命令`,
     unknown: '它是不带数据的命令，看不出它会修改什么',
@@ -104,7 +104,7 @@ export const drafts: typeof en.drafts = {
     guessedProcess: (variable, address) =>
       `${variable} 原来是 ${address}，现在指向此进程，这是猜测的。请确认这一点，并确认此进程监听 PORT。`,
     maybeProcess: (address, processes) =>
-      `没有文件说明谁在监听 ${address}。如果是你的某个进程（${processes.join('、')}），请在变量中改用它的名称，并删除此服务；否则它必须已经在运行。`,
+      `没有文件说明谁在监听 ${address}。如果是你的某个进程（${processes.join('、')}），请在变量中改用它的名称，去掉它的 \`port: none\`（如果有），并删除此服务；否则它必须已经在运行。`,
     random: (name) =>
       `${name === null ? '此请求中的一个值' : `${name} 的值`}看起来是随机的。如果它是密钥，请换成 \${env.NAME}；如果它只能用一次，请删除此请求。`,
     unlisted: (address) => `没有进程在 ${address} 启动服务器，所以它必须已经在运行。请为此服务改名。`,

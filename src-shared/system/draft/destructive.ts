@@ -1,6 +1,7 @@
 /** Recognizes the requests whose method or name says that they delete something or lock a user out. */
 import { message } from '../../languages/message'
 import type { Message } from '../../languages/text'
+import { decoded } from '../named/pages'
 import { PLACEHOLDER } from '../texts/names'
 import { isPasswordName } from '../texts/secret-names'
 import { type Asking, fieldsOf, operationOf } from './operation'
@@ -13,10 +14,15 @@ type Named = Asking & Pick<DraftRequest, 'titles'>
 
 /** These count anywhere in the name of a write, also with their object attached, as in `dropdb`. */
 const REMOVES =
-  /^(?:delete|destroy|remove|purge|wipe|erase|truncate|drop|nuke|prune)(?:all\w*|db|database|data|users?)?$/
+  /^(?:bulk|batch|mass|force|hard)?(?:(?:delete|remove|purge|truncate|expunge)(?![dr]s?$)\w*|(?:destroy|wipe|erase|drop|nuke|prune)(?:all\w*|db|database|data|tables?|users?)?)$/
 /** These count only at the start or the end of a name, unlike in `orderWithEmptyCart`. */
 const UNDOES =
-  /^(?:(?:clear|flush|reset)(?:all\w*|db|database|data)?|empty|reseed|cleanup|teardown|revoke|deactivate|unsubscribe|shutdown|logout|logoff|signout)$/
+  /^(?:(?:clear|flush|reset)(?:all\w*|db|database|data|cache|cart)?|del(?:all)?|initdb|empty|reseed|cleanup|teardown|revoke|deactivate|unsubscribe|shutdown|logout|logoff|signout)$/
+/** Delete, empty, reset and log out in other languages. Chinese, Japanese and Korean have no blanks between words. */
+const FOREIGN =
+  /(?<![a-z])(?:l(?:ö|oe)schen|entfernen|leeren|zur(?:ü|ue)cksetzen|abmelden|eliminar?|borrar|vaciar|supprimer|effacer|vider|excluir|apagar|deletar|verwijder(?:en)?|usu[nń]|hapus|shanchu)(?![a-z])|удал(?:ить|ение)|очистить|删除|刪除|清空|清除|移除|销毁|重置|注销|退出登录|削除|삭제/
+/** A field such as `delete=1` is the button of a form. */
+const BUTTON = /^_?(?:delete|destroy|remove)(?:[_-]?(?:all|selected))?$/i
 
 export const isDestructiveVerb = (word: string): boolean => REMOVES.test(word) || UNDOES.test(word)
 
@@ -45,7 +51,12 @@ export function destructionBy(request: Named): Message | null {
     if (!isWrite) return words.slice(0, 1).filter((word) => REMOVES.test(word))
     return verbsIn(words, true, title.includes(' ') ? [words[0] ?? '', words.slice(0, 2).join('')] : endsOf(words))
   })
-  const [verb] = [...inNames, ...inTitles]
+  const plain = [...segments.map(decoded), ...operations, ...(isWrite ? (request.titles ?? []) : [])]
+  const foreign = plain.flatMap((name) => FOREIGN.exec(name.replace(/(?<=[a-z])(?=[A-Z])/g, ' ').toLowerCase()) ?? [])
+  const buttons = [...new URLSearchParams(request.path.split('?')[1]), ...fieldsOf(request.body)].flatMap(
+    ([name, value]) => (!isQuery && BUTTON.test(name) && !/^(?:false|0|no|off)$/.test(value) ? name : []),
+  )
+  const [verb] = [...inNames, ...inTitles, ...foreign, ...buttons]
   if (verb !== undefined) return say.named(verb)
   const words = names.flatMap((name) => (name.isSlug ? [] : name.words))
   return !isReadMethod(method) && changesPassword(request, method, words) ? say.password : null
@@ -66,6 +77,8 @@ export const endsOf = (words: readonly string[]): string[] => [words[0] ?? '', w
 const verbsIn = (words: readonly string[], isWrite: boolean, ends: readonly string[]): string[] => [
   ...ends.filter(isDestructiveVerb),
   ...words.filter((word) => isWrite && REMOVES.test(word)),
+  // With its object, a verb counts in the middle too, as in `factory-reset-all-data`.
+  ...words.slice(0, -1).filter((word, at) => isWrite && UNDOES.test(word) && UNDOES.test(word + words[at + 1])),
 ]
 
 /** @param words those of its path and its operation */

@@ -19,10 +19,14 @@ export const JWT = /(?<![\w-])eyJ[\w-]{5,}\.[\w-]+\.[\w-]*/g
 /** By the name of the variable. */
 const KEYS: Record<string, RegExp> = {
   stripe_key: /\b(?:[sr]k_(?:live|test)|whsec)_\w+/g,
-  slack_token: /\bxox[abeprs]-[\w-]{10,}/g,
+  slack_token: /\b(?:xox[abeprs]|xapp)-[\w-]{10,}/g,
   github_token: /\b(?:gh[opsur]|github_pat)_\w{20,}/g,
-  api_key: /\b(?:sk-[\w-]{20,}|glpat-[\w-]{20,}|AIza[\w-]{35})/g,
+  api_key: /\b(?:sk-(?=[a-z-]{0,40}[A-Z\d])[\w-]{20,}|glpat-[\w-]{20,}|AIza[\w-]{35})/g,
+  access_token:
+    /\b(?:(?:hf|npm|shp(?:at|ca|ss)|dop_v1)_[A-Za-z\d]{30,}|(?:ya29\.|hvs\.|pypi-AgE|sq0(?:atp|csp)-)[\w-]{20,})/g,
+  telegram_token: /(?<!\d)\d{8,10}:AA[\w-]{33}/g,
   token: JWT,
+  bearer_token: /(?<=\bBearer )[\w.~+/-]{16,}=*/g,
   aws_access_key_id: /\b(?:AKIA|ASIA)[A-Z\d]{16}\b/g,
   sendgrid_key: /\bSG\.[\w-]{22}\.[\w-]{43}/g,
   private_key: /-----BEGIN [A-Z ]{0,20}PRIVATE KEY-----[^-]+-----END [A-Z ]{0,20}PRIVATE KEY-----/g,

@@ -20,17 +20,21 @@ const say = message.drafts.withheld
 
 /** These are harmless only for a thing that the load has created. */
 const ENDS =
-  /^(?:close|cancel|terminate|kill|stop|restart|reboot|disable|suspend|ban|block|lock|archive|expire|invalidate|rotate|refund|unpublish|uninstall|unregister|discard|trash|del|rm|seed|restore|rollback|revert|migrate|overwrite|replace)$/
+  /^(?:close|cancel|terminate|kill|stop|restart|reboot|disable|suspend|ban|block|lock|archive|expire|invalidate|rotate|refund|unpublish|uninstall|unregister|discard|trash|rm|evict|unlink|anonymi[sz]e|deletions?|removals?|resets|migrations?|seed|restore|rollback|revert|migrate|overwrite|replace)$/
+/** Some applications do these on a GET. */
+const COMMANDS = /^(?:cancel|terminate|kill|restart|reboot|seed|migrate|rollback)$/
 /** Forms and remote procedures have no PUT, and say it with these. */
 const UPDATES = /^(?:update|edit|set|change|modify|patch|rename)$/
 /** The end of a path at which a POST adds something or only asks: a plural such as `orders`, or one of these words. */
 const ADDS =
   /^(?:[a-z]{2,}[^su]s|add|create|new|order|checkout|buy|purchase|book|reserve|cart|vote|like|comment|search|query|ping|echo)$/
+/** as in `add-item` and `placeOrder` */
+const ADDS_OBJECT = /^(?:add|create|place)$/
 const FOR_OPERATORS = /^(?:admin|internal|debug|actuator|maintenance|testing|db|database)$/
 /** Such a field only confirms a command. */
 const CONFIRMS = /^(?:confirm\w*|force|all|sure|yes)$/i
 const REMOVING_STATEMENT =
-  /(?:^|;)\s{0,9}(drop\s+(?:table|database|schema)|truncate\s+table|delete\s+from|flushall|flushdb)\b/i
+  /(?:^|;)\s{0,9}((?:drop|alter)\s+(?:table|database|schema)|truncate(?:\s+table|(?=\s+[\w."]+\s*(?:;|$|cascade)))|delete\s+from|update\s+[\w."]+\s+set|flushall|flushdb)\b/i
 /** `${counter}` alone is not: a row with the id 1 may exist. */
 const FRESH = ['uuid', 'run']
 const OF_ACCOUNT = /^(?:user|account|profile|cart|basket|preference)$/
@@ -77,18 +81,30 @@ export function reasonsToWithhold(
   const created = { names: new Set([...FRESH, ...createdBefore, ...creating.flatMap(keptBy)]), hasAccount }
   return new Map(
     requests.flatMap((request) => {
-      const reason = destructionBy(request) ?? (isRead(request) ? null : riskOf(request, created))
+      const reason =
+        destructionBy(request) ?? statementIn(request) ?? (isRead(request) ? commandIn : riskOf)(request, created)
       return reason ? [[request, reason] as const] : []
     }),
   )
 }
 
+/** The whole of a body that is no form counts as the name of a field. */
+function statementIn({ path, body }: DraftRequest): Message | null {
+  const texts = [...new URLSearchParams(path.split('?')[1]), ...fieldsOf(body)].flat()
+  const statement = texts.map((text) => REMOVING_STATEMENT.exec(text)?.[1]).find(Boolean)
+  return statement ? say.statement(statement) : null
+}
+
+/** Says why a request that only reads by its method may do harm all the same. */
+function commandIn(request: DraftRequest, created: Created): Message | null {
+  const last = segmentsOf(request.path).at(-1) ?? ''
+  const isOwn = namesIn(subjectOf(request) ?? '').some((name) => created.names.has(name))
+  return COMMANDS.test(last) && !isOwn ? say.named(last) : null
+}
+
 /** Says why a write may harm what was there before the run; null = it adds something, or changes the load's own. */
 function riskOf(request: DraftRequest, created: Created): Message | null {
   const { method, procedures, actions } = operationOf(request)
-  const fields = fieldsOf(request.body)
-  const statement = fields.map(([, value]) => REMOVING_STATEMENT.exec(value)?.[1]).find(Boolean)
-  if (statement) return say.statement(statement)
   const subject = procedures.length > 0 && method === 'POST' ? undefined : subjectOf(request)
   const ids =
     procedures.length > 0 ? valuesUsedBy(request).filter((name) => !FRESH.includes(name) && /id$/i.test(name)) : []
@@ -109,6 +125,7 @@ function riskOf(request: DraftRequest, created: Created): Message | null {
   if (area !== undefined) return say.forOperators(area)
   if (procedures.length > 0 || [wordsOf(last).join(''), ...actions].some((word) => ADDS.test(word))) return null
   if (subject !== undefined) return say.existing
+  if (ADDS_OBJECT.test(wordsOf(last)[0] ?? '')) return null
   return hasData(request) ? null : say.unknown
 }
 

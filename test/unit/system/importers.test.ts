@@ -64,7 +64,7 @@ describe.each(Object.keys(FILES))('a draft from %s', (importer) => {
     ['POST /account/close', { why: 'a' }, 'the word "close"'],
     ['POST /api/seed', {}, 'the word "seed"'],
     ['POST /admin/mode', { to: 'a' }, '"admin" in its path'],
-    ['POST /alles-loeschen', { confirm: true }, 'it is a command without data'],
+    ['POST /tabula-rasa', { confirm: true }, 'it is a command without data'],
     ['POST /users/7/promote', { to: 'a' }, 'it may change something that the load has not created'],
     ['PUT /settings', { theme: 'a' }, 'it may change something that the load has not created'],
   ])('withholds %s, and says why', (line, json, reason) => {
@@ -87,6 +87,10 @@ describe.each(Object.keys(FILES))('a draft from %s', (importer) => {
     [RANDOM, { line: 'GET /a', headers: { 'X-Session': RANDOM } }],
     [RANDOM, { line: 'GET /a', headers: { 'X-CSRF-Token': RANDOM } }],
     [RANDOM, { line: `GET /a?sid=${RANDOM}` }],
+    [RANDOM, { line: `GET /a?app_key=${RANDOM}` }],
+    [RANDOM, { line: 'GET /a', headers: { 'X-Authorization': `Negotiate ${RANDOM}` } }],
+    [RANDOM, { line: 'POST /notes', json: { forward: `Bearer ${RANDOM}` } }],
+    [RANDOM, { line: 'POST /notes', json: { model: `hf_${RANDOM}${RANDOM}` } }],
     [JWT, { line: 'POST /notes', json: { deep: [{ list: [JWT] }] } }],
     [KEY, { line: 'POST /notes', json: { text: `pay with ${KEY}` } }],
     [RANDOM, { line: 'POST /notes', json: { url: `https://ann:${RANDOM}@a.example` } }],
@@ -97,6 +101,9 @@ describe.each(Object.keys(FILES))('a draft from %s', (importer) => {
     expect(text).toContain('${env.')
   })
 
+  it('takes no article number for a key', () =>
+    expect(draftBy(importer, { line: 'GET /a?item=sk-blue-winter-jacket-large' }).text).not.toContain('${env.'))
+
   it('asks about a random value, and about no other', () => {
     const { text } = draftBy(importer, { line: `GET /a?sig=${RANDOM}&topic=summer-sale-2024-shoes` })
     expect(text.match(/The value of \w+ looks random/g)).toEqual(['The value of sig looks random'])
@@ -105,11 +112,9 @@ describe.each(Object.keys(FILES))('a draft from %s', (importer) => {
 
 it.each(['Postman', 'OpenAPI'])('the title of a request in %s can withhold it', (importer) => {
   const weightOf = (title: string) => draftBy(importer, { line: 'POST /jobs', json: { n: 1 }, title }).weight
-  expect(['Drop database', 'Admin: delete all users', 'Order with an empty cart'].map(weightOf)).toEqual([
-    0,
-    0,
-    undefined,
-  ])
+  expect(
+    ['Drop database', 'Admin: delete all users', '删除所有用户', 'Order with an empty cart'].map(weightOf),
+  ).toEqual([0, 0, 0, undefined])
 })
 
 it('a variable of Postman with a key is named after the variable', () => {
@@ -123,6 +128,7 @@ it.each([
   `'localhost/a;jsessionid=${RANDOM}'`,
   `${KEY}@localhost/a`,
   `-u ann:${RANDOM} localhost/a`,
+  `-d passwort=${RANDOM} localhost/a`,
   `-d 'user%5Bpassword%5D=${RANDOM}&a=1&a=2' localhost/a`,
   `-H 'Content-Type: text/plain' -d 'token: ${RANDOM}' localhost/a`,
   `--json '{"n": \${counter}, "sid": "${RANDOM}"}' localhost/a`,
@@ -165,6 +171,22 @@ describe('a destructive request', () => {
     '-d password=a localhost/login/change-password',
     'localhost/admin/deleteAllUserAccounts',
     '-d a=1 localhost/dropdb',
+    ...[
+      'deleteitem',
+      'bulkdelete',
+      'clearcart',
+      'factory-reset-all-data',
+      'deletions',
+      'usuarios/eliminarTodos',
+      'nutzer/l%C3%B6schen',
+      '用户/删除',
+    ].map((path) => `-d a=1 localhost/${path}`),
+    'localhost/user/del?id=1',
+    'localhost/db/seed',
+    'localhost/?query=DROP%20TABLE%20users',
+    '-d name=a -d delete=1 localhost/users',
+    '-d "sql=TRUNCATE users" localhost/query',
+    '-H "Content-Type: text/plain" -d "DROP TABLE users" localhost',
     '-d a=1 localhost/settings/update',
     '-d id=7 localhost/promote',
     '-d "sql=DROP TABLE users" localhost/query',
@@ -174,6 +196,11 @@ describe('a destructive request', () => {
   it.each([
     'localhost/blog/how-to-delete-a-branch',
     'localhost/search?q=delete',
+    'localhost/notes/deleted',
+    'localhost/providers/dropbox',
+    '-X POST localhost/cart/checkout',
+    '-X POST localhost/place-order',
+    '-d "text=Truncate long lines" -d delete=false localhost/notes',
     '-d text=a localhost/blog/how-to-delete-a-branch/comments',
     '-d text=a localhost/products/7/reviews',
     "-X PUT -d a=1 'localhost/notes/${uuid}'",
