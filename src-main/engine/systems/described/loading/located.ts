@@ -205,8 +205,10 @@ export function withTrustOfEnds(search: Search, data: DataFolder): Search {
       return configuration
     // The ends are read last, so that a file that changes meanwhile gets no trust.
     const reviewed = reviewedIn(configuration)
-    if (!mayRun(data, reviewed) && search.configurations.every((end) => mayRun(data, reviewedIn(end))))
-      trust(data, reviewed.file, reviewed.text)
+    if (mayRun(data, reviewed)) return configuration
+    const ends = search.configurations.map(reviewedIn)
+    const isOpen = ends.every((end) => allowsAllHosts(data, end))
+    if (ends.every((end) => mayRun(data, end))) trust(data, reviewed.file, reviewed.text, isOpen)
     return configuration
   }
   return { ...search, at }
