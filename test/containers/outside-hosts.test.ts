@@ -22,6 +22,7 @@ const own = readFileSync('/etc/hosts', 'utf8').match(/^(\\d+\\.\\d+\\.\\d+)\\.\\
 const asked = await new Resolver().resolve4('db.shop.test').catch(() => ['db.shop.test'])
 const hosts = { name: 'db.shop.test', dns: asked[0], other: 'mail.shop.test', address: BY_ADDRESS, gateway: own + '.1' }
 const call = (way, host) => fetch('http://' + host + ':' + PORT + '/' + way, { signal: AbortSignal.timeout(2500) })
+await new Resolver().resolveTxt('_grpc_config.web').catch(() => {}) // as gRPC does; that is no outside host
 if (NEEDS) await call('needed', 'packages.shop.invalid')
 await Promise.allSettled(Object.entries(hosts).map(([way, host]) => call(way, host)))
 createServer((_, response) => response.end('ok')).listen(8080)

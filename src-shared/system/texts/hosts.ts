@@ -13,7 +13,7 @@ export interface Host {
 }
 
 export interface WrittenHost extends Host {
-  /** the word has no scheme, port or field, so it may be something else, such as `settings.prod` */
+  /** nothing but its form says that the word is a host, so it may be something else, such as `settings.prod` or a netmask */
   isBare: boolean
 }
 
@@ -63,10 +63,10 @@ export function hostsIn(variable: string, text: string): WrittenHost[] {
     if (!host || signed.some((one) => one.name === host.name)) return []
     if (port !== undefined) return isSecretName(variable) && !name.includes('.') ? [] : { ...host, isBare: false }
     const isRange = /^\/\d{1,2}(?!\w)/.test(plain.slice(index + word.length))
-    const isHost = isAddress(name)
-      ? !isRange
-      : (DOMAIN.test(name) && !FILE.test(name)) || (NAME_OF_HOST.test(variable) && word === plain)
-    return isHost && !isSecretName(variable) ? { ...host, isBare: true } : []
+    const hasForm = isAddress(name) ? !isRange : DOMAIN.test(name) && !FILE.test(name)
+    const isAnnounced = NAME_OF_HOST.test(variable) && word === plain
+    const isBare = !hasForm || !isAnnounced || isLocal(host.name)
+    return (hasForm || isAnnounced) && !isSecretName(variable) ? { ...host, isBare } : []
   })
   const all = [...signed.map((host) => ({ ...host, isBare: false })), ...words]
   return [...new Map(all.map((host) => [hostText(host), host])).values()]

@@ -6,8 +6,10 @@ import {
   answerTo,
   NO_SUCH_NAME,
   questionIn,
-  withoutSearchDomain,
+  refusalOf,
+  SERVER_FAILURE,
 } from '../../../src-main/engine/systems/described/containers/egress/dns'
+import { Egress } from '../../../src-main/engine/systems/described/containers/egress/egress'
 import { hasTriedOutside } from '../../../src-main/engine/systems/described/containers/sockets'
 import { disclosureOf } from '../../../src-main/engine/systems/described/loading/disclosure'
 import { folderWith } from '../../folder'
@@ -79,9 +81,46 @@ it('reads a DNS query, but no part of one, and answers that its name does not ex
   expect(answerTo(query, questionIn(query)!, NO_SUCH_NAME).toString('hex', 0, 8)).toBe('1234818300010000')
 })
 
-it('takes a name with a search domain for the one before it, if that was tried', () => {
-  const names = ['db.corp.test', 'mail.corp.test']
-  expect(names.map((name) => withoutSearchDomain(name, ['corp.test'], (one) => one === 'db'))).toEqual(['db', names[1]])
+const [A, TXT, AAAA, SRV] = [1, 16, 28, 33]
+
+it.each([
+  ['db', A, SERVER_FAILURE, null],
+  ['db.corp.test', AAAA, NO_SUCH_NAME, null],
+  ['_grpc_config.db', TXT, NO_SUCH_NAME, null],
+  ['_grpclb._tcp.db.corp.test', SRV, NO_SUCH_NAME, null],
+  ['3f2a9c01b7de', A, SERVER_FAILURE, null],
+  ['faultline-x1-stand-in-db.faultline-x1_default', A, SERVER_FAILURE, null],
+  ['2.0.20.172.in-addr.arpa', A, NO_SUCH_NAME, null],
+  ['_grpc_config.pay.test', TXT, NO_SUCH_NAME, null],
+  ['_mongodb._tcp.pay.test', SRV, NO_SUCH_NAME, '_mongodb._tcp.pay.test'],
+  ['_grpc_config.ads.test', TXT, NO_SUCH_NAME, 'ads.test'],
+  ['faultline-demo.shop.test', A, NO_SUCH_NAME, 'faultline-demo.shop.test'],
+  ['mail.corp.test', A, NO_SUCH_NAME, 'mail.corp.test'],
+  ['tried.corp.test', A, NO_SUCH_NAME, 'tried'],
+])('refuses %s of type %i with code %i, and reports %s', (name, type, code, stopped) => {
+  const names = {
+    own: ['db'],
+    allowed: ['pay.test'],
+    searchDomains: ['corp.test'],
+    wasStopped: (one) => one === 'tried',
+  }
+  expect(refusalOf({ name, type, endBytes: 0 }, names)).toEqual({ code, stopped })
+})
+
+it('names a written host at once if it surely is one, and a bare address only after its container has tried one', async () => {
+  const environment = { DB_HOST_PRIMARY: 'db.shop.test', NETMASK: '255.255.255.0', SETTINGS: 'settings.prod' }
+  const services = [{ name: 'web', composed: { key: 'web' } }]
+  const egress = new Egress({
+    engine: { name: 'Podman' },
+    description: { services, steps: [], compose: { files: ['c.yaml'], profiles: [], without: [], empty: [] } },
+    user: { project: { name: 'shop', services: { web: { environment } } }, keys: ['web'] },
+  })
+  const named = () => egress.findings.map(({ what }) => what.values[1])
+  await egress.open({ default: 'lab_default' })
+  expect(String(egress.summary())).toContain('255.255.255.0 in NETMASK')
+  expect(named()).toEqual(['db.shop.test'])
+  egress.triedAddress('web')
+  expect(named()).toEqual(['db.shop.test', '255.255.255.0'])
 })
 
 it.each([

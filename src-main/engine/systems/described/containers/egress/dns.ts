@@ -3,12 +3,16 @@
 const HEADER_BYTES = 12
 const LABEL_BYTES_MAX = 63
 const TYPE_A = 1
+const TYPE_SRV = 33
 /** a response from a server that offers recursion */
 const FLAGS = 0x81_80
 /** Clients report these as EAI_AGAIN and ENOTFOUND. */
 export const [SERVER_FAILURE, NO_SUCH_NAME] = [2, 3]
 /** a pointer to the name in the question, type A, class IN, a minute to live, and four bytes of data */
 const RECORD = [0xc0, HEADER_BYTES, 0, TYPE_A, 0, 1, 0, 0, 0, 60, 0, 4]
+/** A container's id is its host name, and the lab's names come from reverse lookups. Both are passed on while it is down. */
+const OF_CONTAINER = /^(?:[\da-f]{12}|faultline-[^.]+(?:\.[^.]+)?\.faultline-[^.]+)$/
+const NEVER_OUTSIDE = /^$|(?:^|\.)(?:arpa|localhost)$/
 
 export interface Question {
   /** in lower case */
@@ -41,12 +45,30 @@ export function answerTo(query: Buffer, { type, endBytes }: Question, result: st
   return answer
 }
 
-/** A client tries a name that doesn't exist again with each search domain. Returns the name that it has tried first. */
-export function withoutSearchDomain(
-  name: string,
-  domains: readonly string[],
-  isKnown: (name: string) => boolean,
-): string {
-  const shorter = domains.flatMap((domain) => (name.endsWith(`.${domain}`) ? name.slice(0, -domain.length - 1) : []))
-  return shorter.find(isKnown) ?? name
+/** What the resolver knows about names, for one caller. */
+export interface Names {
+  /** those of the project */
+  own: readonly string[]
+  allowed: readonly string[]
+  searchDomains: readonly string[]
+  wasStopped(name: string): boolean
+}
+
+/** Returns the error for a name without a relay, and the outside host that the caller wanted; null = it wanted none. */
+export function refusalOf({ name: asked, type }: Question, names: Names): { code: number; stopped: string | null } {
+  const isOwn = (name: string): boolean => names.own.includes(name) || OF_CONTAINER.test(name)
+  // Without the lab, Docker on Linux usually answers so for a service that is away. With a search domain it must not:
+  // musl and c-ares would give up before they try the name itself.
+  if (isOwn(asked)) return { code: SERVER_FAILURE, stopped: null }
+  const [prefix] = /^(?:_[^.]*\.)*/.exec(asked)! // gRPC asks for `_grpc_config.NAME` beside each name
+  const whole = asked.slice(prefix.length)
+  // A client tries a name that doesn't exist again with each search domain.
+  const shorter = names.searchDomains.flatMap((one) =>
+    whole.endsWith(`.${one}`) ? whole.slice(0, -one.length - 1) : [],
+  )
+  const host = shorter.find((one) => isOwn(one) || names.allowed.includes(one) || names.wasStopped(one)) ?? whole
+  if (isOwn(host) || NEVER_OUTSIDE.test(host)) return { code: NO_SUCH_NAME, stopped: null }
+  if (!names.allowed.includes(host)) return { code: NO_SUCH_NAME, stopped: host }
+  // No relay serves the SRV records of its host.
+  return { code: NO_SUCH_NAME, stopped: type === TYPE_SRV ? prefix + host : null }
 }

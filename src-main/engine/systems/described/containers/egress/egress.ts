@@ -6,7 +6,14 @@ import { message } from '@shared/languages/message'
 import type { Message } from '@shared/languages/text'
 import { composeAllowing } from '@shared/system/compose/choice'
 import { openNetworksOf, planRelays, withEgress } from '@shared/system/compose/egress'
-import { ALL_HOSTS, allowedHosts, isAllowed, outsideHostsOf, ownNamesOf } from '@shared/system/compose/outside-hosts'
+import {
+  ALL_HOSTS,
+  allowedHosts,
+  isAllowed,
+  type OutsideHost,
+  outsideHostsOf,
+  ownNamesOf,
+} from '@shared/system/compose/outside-hosts'
 import type { ResolvedProject } from '@shared/system/compose/resolved'
 import { type Description, servicesAndSteps } from '@shared/system/description'
 import { type Host, hostText, isAddress } from '@shared/system/texts/hosts'
@@ -41,13 +48,23 @@ interface EgressSetting {
   keyAt(address: string): Promise<string | null>
 }
 
+interface Stop {
+  service: string
+  host: string
+  what: Message
+}
+
+const keyOf = ({ service, host }: Omit<Stop, 'what'>): string => `${service} ${host}`
+
 export class Egress {
   readonly findings: Finding[] = []
   /** null = all */
   private readonly allowed: Host[] | null
   private readonly helpers: Helper[] = []
   /** by service and host */
-  private readonly stopped = new Map<string, { service: string; host: string; what: Message }>()
+  private readonly stopped = new Map<string, Stop>()
+  /** the services that have tried an address outside */
+  private readonly triedBy = new Set<string>()
   private isClosed = false
 
   constructor(
@@ -84,7 +101,7 @@ export class Egress {
     await Promise.allSettled(starts) // none may be created after the cleanup
     const relays = Object.fromEntries(await Promise.all(starts))
     const resolver = this.seesLookups ? (await this.startResolver(networks, relays)).addresses : null
-    this.noteUnseen()
+    for (const host of this.unseen.filter(({ isBare }) => !isBare)) this.found(this.writtenStop(host))
     return withEgress(project, { resolver, relays })
   }
 
@@ -95,19 +112,25 @@ export class Egress {
 
   /** Returns all that was stopped so far and how to allow it, for the error of a start; null = nothing was. */
   summary(): Message | null {
-    const all = [...this.stopped.values()]
+    // A container that has exited can't show whether it has tried an address.
+    const written = this.unseen.filter(({ name }) => isAddress(name)).map((host) => this.writtenStop(host))
+    const all = [...new Map([...written.map((one) => [keyOf(one), one] as const), ...this.stopped]).values()]
     if (all.length === 0) return null
     const remedy = this.remedyFor(all.map(({ host }) => host))
     return message.grammar.sentences([...all.map(({ what }) => what), remedy])
   }
 
-  /** Takes the news that a container has tried some address outside. One that the project names has been reported before. */
+  /** Takes the news that a container has tried some address outside. If its service names any, these are reported instead. */
   triedAddress(service: string): void {
+    if (this.triedBy.has(service)) return
+    this.triedBy.add(service)
+    for (const host of this.unseen)
+      if (isAddress(host.name) && this.serviceOf(host.key) === service) this.found(this.writtenStop(host))
     const isNamed = [...this.stopped.values()].some(
       (one) => one.service === service && isAddress(one.host.replace(/:\d+$/, '')),
     )
     const isKeptInside = this.keptInside.some((key) => this.serviceOf(key) === service)
-    if (isKeptInside && !isNamed) this.found(service, ALL_HOSTS, say.triedAddress(service))
+    if (isKeptInside && !isNamed) this.found({ service, host: ALL_HOSTS, what: say.triedAddress(service) })
   }
 
   close(): void {
@@ -143,7 +166,7 @@ export class Egress {
     }
     const onStopped = async (name: string, from: string): Promise<void> => {
       const [service, host] = [this.serviceOf(await keyAt(from)), visible(withoutSecrets(name))]
-      this.found(service, host, say.stopped(service, host))
+      this.found({ service, host, what: say.stopped(service, host) })
     }
     return this.start(order, { networks, onStopped })
   }
@@ -159,15 +182,21 @@ export class Egress {
     return helper
   }
 
-  /** The resolver doesn't see a call to an address, or to another port of an allowed host. So those that the project names count. */
-  private noteUnseen(): void {
-    for (const host of outsideHostsOf(this.setting.user.project, this.keptInside)) {
+  /**
+   * The resolver doesn't see a call to an address, or to another port of an allowed host. These are the ones that the project
+   * names. A bare address may be a version or a netmask, so it counts only if its container tries one.
+   */
+  private get unseen(): OutsideHost[] {
+    return outsideHostsOf(this.setting.user.project, this.keptInside).filter((host) => {
       const hasRelay = isAllowed({ name: host.name, port: null }, this.allowed)
-      const isUnseen = isAddress(host.name) || hasRelay || (!this.seesLookups && !host.isBare)
-      if (!isUnseen || isAllowed(host, this.allowed) || this.ownNames.includes(host.name)) continue
-      const [service, text] = [this.serviceOf(host.key), visible(withoutSecrets(hostText(host)))]
-      this.found(service, text, say.unreachable(service, text, visible(host.place)))
-    }
+      const isUnseen = isAddress(host.name) || hasRelay || !this.seesLookups
+      return isUnseen && !isAllowed(host, this.allowed) && !this.ownNames.includes(host.name)
+    })
+  }
+
+  private writtenStop(host: OutsideHost): Stop {
+    const [service, text] = [this.serviceOf(host.key), visible(withoutSecrets(hostText(host)))]
+    return { service, host: text, what: say.unreachable(service, text, visible(host.place)) }
   }
 
   private serviceOf(key: string | null): string {
@@ -176,8 +205,8 @@ export class Egress {
     return service?.name ?? description.name
   }
 
-  private found(service: string, host: string, what: Message): void {
-    const key = `${service} ${host}`
+  private found({ service, host, what }: Stop): void {
+    const key = keyOf({ service, host })
     if (this.isClosed || this.stopped.has(key) || this.stopped.size >= FINDINGS_MAX) return
     this.stopped.set(key, { service, host, what })
     const finding = { service, what, remedy: this.remedyFor([host]) }
@@ -185,9 +214,12 @@ export class Egress {
     this.listener?.stopped(finding)
   }
 
+  /** A name that begins with `_` is that of an SRV record, which no relay serves. */
   private remedyFor(hosts: readonly string[]): Message {
     const { description } = this.setting
     const distinct = [...new Set(hosts)].filter((host) => host !== ALL_HOSTS)
+    if (distinct.some((host) => host.startsWith('_')))
+      return say.allow(distinct.length, composeAllowing(description, [ALL_HOSTS]))
     if (distinct.length === 0) return say.allowAddress(composeAllowing(description, [ALL_HOSTS]))
     return say.allow(distinct.length, composeAllowing(description, distinct))
   }

@@ -8,7 +8,7 @@ import { BlockList, connect, createServer, type Socket } from 'node:net'
 import { networkInterfaces } from 'node:os'
 import { createInterface } from 'node:readline'
 import { setTimeout as delay } from 'node:timers/promises'
-import { answerTo, NO_SUCH_NAME, questionIn, SERVER_FAILURE, withoutSearchDomain } from './dns'
+import { answerTo, NO_SUCH_NAME, questionIn, refusalOf } from './dns'
 
 export type EgressOrder =
   | { role: 'relay'; host: string; ports: number[] }
@@ -67,15 +67,13 @@ function resolve({ relays, own, searched }: Extract<EgressOrder, { role: 'resolv
     const reply = (result: string | number): void =>
       server.send(answerTo(query, question, result), port, from, () => {})
     if (Object.hasOwn(relays, question.name)) return reply(relays[question.name]!.find(isBeside(from)) ?? NO_SUCH_NAME)
-    const name = withoutSearchDomain(
-      question.name,
-      [...inherited, ...searched],
-      (shorter) => own.includes(shorter) || Object.hasOwn(relays, shorter) || reported.has(`${from} ${shorter}`),
-    )
-    // Without the lab, Docker on Linux usually answers so for a service that is away.
-    if (own.includes(name)) return reply(SERVER_FAILURE)
-    const isOutside = !Object.hasOwn(relays, name) && !/^$|(?:^|\.)(?:arpa|localhost)$/.test(name)
-    void Promise.resolve(isOutside && stopped(name, from)).then(() => reply(NO_SUCH_NAME))
+    const { code, stopped: host } = refusalOf(question, {
+      own,
+      allowed: Object.keys(relays),
+      searchDomains: [...inherited, ...searched],
+      wasStopped: (name) => reported.has(`${from} ${name}`),
+    })
+    void Promise.resolve(host !== null && stopped(host, from)).then(() => reply(code))
   })
   return new Promise((done) => server.bind(53, done))
 }
