@@ -6,7 +6,8 @@ import { setTimeout as delay } from 'node:timers/promises'
 import { errorText } from '@shared/failure'
 import type { Text } from '@shared/languages/text'
 import { untilAccepting } from '../processes/ports'
-import { linkName, type NodePorts } from './mesh'
+import { proxyName } from '../relay/proxy-name'
+import type { NodePorts } from './mesh'
 import type { Proxies } from './proxies'
 
 type Node = Pick<NodePorts, 'id' | 'http'>
@@ -48,7 +49,7 @@ export class ClientPaths {
     this.pending.get(id)?.abort()
     const change = new AbortController()
     this.pending.set(id, change)
-    for (const proxy of this.groups.map((group) => linkName(group, id))) {
+    for (const proxy of this.groups.map((group) => proxyName(group, id))) {
       until(proxy, change.signal)
         .then(() => (change.signal.aborted ? undefined : this.proxies.follow(proxy, isOpen)))
         .catch((error: unknown) => change.signal.aborted || this.onFailure(errorText(error)))

@@ -31,7 +31,8 @@ import { portsBeside } from './fixed-ports'
 import { type GracePeriod, GracePeriods, MEMBER_GRACE_MS, SERVICE_GRACE_MS, SUSPENDED } from './grace'
 import type { ClusterListener } from './listener'
 import { applyNodeEvent, Members } from './members'
-import { clientPort, dialPort, linkName, type Mesh, planMesh, portsNeeded, portsOf } from './mesh'
+import { proxyName } from '../relay/proxy-name'
+import { clientPort, dialPort, type Mesh, planMesh, portsNeeded, portsOf } from './mesh'
 import {
   areFatal,
   currentLeader,
@@ -119,7 +120,7 @@ export class Cluster implements ClusterContext {
           setLink: (proxy, state) => this.setLink(proxy, state),
           setEffects: (proxy, effects) => this.relay.setEffects(proxy, effects),
           isPaused: (proxy) =>
-            this.nodes.some(({ id, state }) => state === 'paused' && proxy.endsWith(linkName('', id))),
+            this.nodes.some(({ id, state }) => state === 'paused' && proxy.endsWith(proxyName('', id))),
         },
         () => this.clock.nowNs(),
       )
@@ -192,7 +193,7 @@ export class Cluster implements ClusterContext {
 
   /** Tells the new state of a proxy to the process in front of it, if there is one. */
   private async setLink(proxy: string, state: LinkState): Promise<void> {
-    const isPeerLink = this.nodes.some(({ id }) => proxy.startsWith(linkName(id, '')))
+    const isPeerLink = this.nodes.some(({ id }) => proxy.startsWith(proxyName(id, '')))
     if (proxy in this.mesh.relayed) await this.relay.setLink(proxy, state)
     else if (isPeerLink) await this.system.peerLinks?.set(proxy, state)
   }
@@ -238,7 +239,7 @@ export class Cluster implements ClusterContext {
    */
   proxyOf(target: string): string {
     const [from, to] = target.split('->')
-    return to === undefined ? linkName(this.settings.groups[0]!, nodeOfClientTarget(target)) : linkName(from!, to)
+    return to === undefined ? proxyName(this.settings.groups[0]!, nodeOfClientTarget(target)) : proxyName(from!, to)
   }
 
   node(id: string): NodeProcess {

@@ -7,6 +7,7 @@ import { type Link, linksBetween } from '@shared/plan/faults/shapes'
 import type { Speaks } from '@shared/run/records/protocols'
 import type { RelayedPorts } from '../relay/protocol'
 import type { RoutePorts } from '../relay/tap/messages'
+import { proxyName } from '../relay/proxy-name'
 
 export interface NodePorts {
   id: string
@@ -41,10 +42,6 @@ export interface Mesh {
   /** by node: the port of its HTTPS proxy */
   httpsProxies: Map<string, number>
   direct: boolean
-}
-
-export function linkName(from: string, to: string): string {
-  return `${from}-${to}`
 }
 
 /** What connects to what in a system of services. */
@@ -140,7 +137,7 @@ function meshWith({ ids, groups, direct, extra, relayed: relayedPaths, wiring }:
   const relayed: RelayedPorts = {}
   const tapped = new Map<string, RoutePorts>()
   const proxied = (path: Path, { from, to }: Link): Proxy => {
-    const [name, port] = [linkName(from, to), take()]
+    const [name, port] = [proxyName(from, to), take()]
     if (!wiring && relayedPaths.includes(path)) relayed[name] = { port: take(), proxy: port }
     proxyPorts.set(name, relayed[name]?.port ?? port)
     const { peer, http } = nodes.find(({ id }) => id === to)!
@@ -148,8 +145,8 @@ function meshWith({ ids, groups, direct, extra, relayed: relayedPaths, wiring }:
   }
   const withTap = ({ from, to }: Link): Proxy => {
     const ports = { proxy: take(), end: take(), probe: take() }
-    tapped.set(linkName(from, to), ports)
-    return { ...proxyOf(linkName(from, to), ports.proxy, ports.end), hasTap: true }
+    tapped.set(proxyName(from, to), ports)
+    return { ...proxyOf(proxyName(from, to), ports.proxy, ports.end), hasTap: true }
   }
   const paths = linksBetween(groups, entries)
   const proxies = direct
@@ -176,7 +173,7 @@ const proxyOf = (name: string, port: number, upstream: number): Proxy => ({
 })
 
 const clientAddress = ({ from, to }: Link): WantedAddress => ({
-  name: linkName(from, to),
+  name: proxyName(from, to),
   link: null,
   speaks: 'tcp',
   from,
@@ -187,10 +184,10 @@ const clientAddress = ({ from, to }: Link): WantedAddress => ({
 
 /** Returns the port that `from` connects to in order to reach `to`. */
 export function dialPort(mesh: Mesh, from: string, to: Pick<NodePorts, 'id' | 'peer'>): number {
-  return mesh.direct ? to.peer : mesh.proxyPorts.get(linkName(from, to.id))!
+  return mesh.direct ? to.peer : mesh.proxyPorts.get(proxyName(from, to.id))!
 }
 
 /** Returns the port on which a client group reaches a node: its own one if there is no client path to it. */
 export function clientPort(mesh: Mesh, group: string, node: Pick<NodePorts, 'id' | 'http'>): number {
-  return mesh.proxyPorts.get(linkName(group, node.id)) ?? node.http
+  return mesh.proxyPorts.get(proxyName(group, node.id)) ?? node.http
 }

@@ -25,7 +25,8 @@ import {
 import { BorrowedPorts } from './borrowed-ports'
 import { ClosedPorts } from './closed-ports'
 import { Forwarder } from './forwarder'
-import { type LinkAddress, linkName, type Mesh } from './mesh'
+import { proxyName } from '../relay/proxy-name'
+import type { LinkAddress, Mesh } from './mesh'
 import type { ClusterContext, ServiceLinks } from './system'
 
 /** The times of this many reports with traffic are kept for each route. */
@@ -238,7 +239,7 @@ function tapAddressOf(address: LinkAddress, mesh: Mesh, links: ServiceLinks): Ta
   const { port, link, speaks, followsLeader, from, nodes, portName } = address
   const routes = nodes.map((node): TapRoute => {
     const { http, peer } = mesh.nodes.find(({ id }) => id === node)!
-    const proxy = linkName(from, node)
+    const proxy = proxyName(from, node)
     const own = speaks === 'routed' ? peer : portName === undefined ? http : links.portOf(node, portName)
     return {
       proxy,

@@ -7,7 +7,8 @@ import type { Message } from '@shared/languages/text'
 import { faultOf } from '@shared/plan/faults'
 import { type CallHook, selectionOf } from '@shared/plan/faults/call-hook'
 import type { FaultSpec } from '@shared/plan/plan'
-import { linkName, type Mesh } from '../cluster/mesh'
+import type { Mesh } from '../cluster/mesh'
+import { proxyName } from '../relay/proxy-name'
 import type { Relay } from '../cluster/relay'
 import type { RouteCounts } from '../relay/tap/messages'
 import { whyNoneMet } from './dead-connections'
@@ -44,7 +45,7 @@ export function exerciseOfNodes(
     mesh.addresses.some((address) => address.followsLeader && address.nodes.includes(node))
   const isHit = (node: string): boolean => nodes.includes(node) || (isMember(node) && nodes.some(isMember))
   const routes = mesh.addresses
-    .flatMap(({ from, nodes: behind }) => behind.filter(isHit).map((node) => linkName(from, node)))
+    .flatMap(({ from, nodes: behind }) => behind.filter(isHit).map((node) => proxyName(from, node)))
     .map((proxy) => ({ proxy, used: relay.countsOf(proxy).used, usesNs: usesOf(relay, proxy, true) }))
   if (routes.length === 0) return null
   return {

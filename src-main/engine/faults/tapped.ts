@@ -7,7 +7,7 @@ import type { Stream } from '@shared/plan/faults/proxy-calls'
 import { type Call, isOnProxy } from '@shared/plan/schedule'
 import { isDrop, placeOf } from '../cluster/active-toxics'
 import type { Cluster } from '../cluster/cluster'
-import { linkName } from '../cluster/mesh'
+import { proxyName } from '../relay/proxy-name'
 import { callerOf } from '../cluster/relay'
 import type { Toxic } from '../processes/toxiproxy-api'
 import type { TapAddress, TapRoute } from '../relay/tap/messages'
@@ -56,7 +56,7 @@ export const untappedLinks = ({
   cluster,
   drawn,
 }: Pick<Observation, 'cluster' | 'drawn'>): Observation['drawn']['links'] =>
-  drawn.links.filter(({ from, to }) => cluster.mesh.proxyPorts.has(linkName(from, to)))
+  drawn.links.filter(({ from, to }) => cluster.mesh.proxyPorts.has(proxyName(from, to)))
 
 /**
  * Returns an observer that looks at the ways of each stream, and at the remaining links, as at targets of their own.

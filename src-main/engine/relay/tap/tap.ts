@@ -2,7 +2,7 @@
 import type { FaultDefinition } from '@shared/plan/faults/fault'
 import { singleCallFaults } from '@shared/plan/faults/single-calls'
 import type { LinkCall, LinkTraffic } from '@shared/run/records/calls'
-import { linkName } from '../../cluster/mesh'
+import { proxyName } from '../proxy-name'
 import type { GateSetting } from '../gate'
 import type { Holder } from '../holder'
 import { Address, type Replica } from './address'
@@ -144,7 +144,7 @@ export class Tap {
         for (const { target } of own)
           if (order.isStarted) target.expect()
           else target.lost()
-        const calling = this.replicas().filter(({ node, route }) => route.proxy === linkName(order.node, node))
+        const calling = this.replicas().filter(({ node, route }) => route.proxy === proxyName(order.node, node))
         if (!order.isStarted) for (const { route } of calling) route.callerExited()
         return updateAll().then(() => order.isStarted || own.forEach(({ route }) => route.serviceExited()))
       }

@@ -8,7 +8,6 @@ import { type Copy, type Mount, type Mounts, reachesEngine } from '@shared/syste
 import { hostNamesOf, networkKeysOf } from '@shared/system/compose/networks'
 import { extraHostsOf } from '@shared/system/compose/outside-hosts'
 import type { FileUse, ResolvedMount, ResolvedProject, ResolvedService } from '@shared/system/compose/resolved'
-import type { OwnStandIn } from './own-stand-ins'
 
 export interface LabNode {
   id: string
@@ -16,6 +15,17 @@ export interface LabNode {
   key: string
   /** they replace those of the project */
   variables: Record<string, string>
+}
+
+/** A stand-in of a service that only one of its callers reaches. */
+export interface OwnStandIn {
+  service: string
+  /** the node that calls it */
+  caller: string
+  /** its only name on the networks */
+  alias: string
+  /** the names of the service that lead the caller to it */
+  names: string[]
 }
 
 /** What the lab has prepared in the engine. */

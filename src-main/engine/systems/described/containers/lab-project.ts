@@ -29,13 +29,14 @@ import {
   type Prepared,
   withCommonVariables,
   withOwnVariables,
+  type OwnStandIn,
 } from './generated-project'
 import type { HookTime } from './hooks'
 import { uidOf } from './image-users'
 import { provideImages } from './images'
 import { inlineFilesOf, variablesFor, writeInlineFiles } from './inline-files'
 import { refuseNeighbours } from './neighbours'
-import { type OwnStandIn, planOwnStandIns } from './own-stand-ins'
+import { planOwnStandIns } from './own-stand-ins'
 import { type Composing, lookAt, mountsOf, type UserProject, userProjectOf } from './user-project'
 
 const say = message.labProject

@@ -6,20 +6,10 @@
 import { hostNamesOf, networkKeysOf } from '@shared/system/compose/networks'
 import type { ResolvedProject } from '@shared/system/compose/resolved'
 import type { Service } from '@shared/system/description'
-import type { LabNode } from './generated-project'
+import type { LabNode, OwnStandIn } from './generated-project'
 
 /** Each is a container. Further callers share, and the result says where they have noticed that. */
 const OWN_STAND_INS_MAX = 24
-
-export interface OwnStandIn {
-  service: string
-  /** the node that calls it */
-  caller: string
-  /** its only name on the networks */
-  alias: string
-  /** the names of the service that lead the caller to it */
-  names: string[]
-}
 
 export function planOwnStandIns(
   project: ResolvedProject,

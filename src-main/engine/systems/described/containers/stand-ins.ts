@@ -7,7 +7,7 @@ import { addressesOf } from './bridge/addresses'
 import { STAND_IN_ENV } from './bridge/messages'
 import { KEEP_AWAY } from './generated-project'
 import type { LabProject } from './lab-project'
-import type { OwnStandIn } from './own-stand-ins'
+import type { OwnStandIn } from './generated-project'
 
 /** Above the ports that Linux gives to outgoing connections. */
 const CONTROL_PORT = 64_999

@@ -5,7 +5,7 @@ import { message } from '@shared/languages/message'
 import type { Speaks } from '@shared/run/records/protocols'
 import { type Address, type Description, servicesAndSteps } from '@shared/system/description'
 import { platform } from '../../../../platform'
-import { linkName } from '../../../cluster/mesh'
+import { proxyName } from '../../../relay/proxy-name'
 import { entryPath } from '../../../processes/paths'
 import { HeldPorts, type HeldPortsListener } from '../../../relay/held-ports'
 import { Holder } from '../../../relay/holder'
@@ -38,7 +38,7 @@ export async function holdLinks(description: Description, listener: HeldPortsLis
     port,
     link: `${from}->${to}`,
     speaks,
-    routes: at ? [{ proxy: linkName(from, to), node: to, host: at.host, port: at.port, ports: null }] : [],
+    routes: at ? [{ proxy: proxyName(from, to), node: to, host: at.host, port: at.port, ports: null }] : [],
   }))
   if (addresses.length === 0) throw new FaultlineError('usage', say.none(description.name), say.addOne)
   const holder = platform.canHangConnections ? new Holder(pathToFileURL(entryPath('relay'))) : null

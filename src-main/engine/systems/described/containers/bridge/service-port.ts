@@ -1,7 +1,7 @@
 /** One port of a service: decides whether each of its stand-ins accepts connections, and passes each on to the link of its caller. */
 import { connect } from 'node:net'
 import { setTimeout as delay } from 'node:timers/promises'
-import { linkName } from '../../../../cluster/mesh'
+import { proxyName } from '../../../../relay/proxy-name'
 import { type GateState, mildest, stateBefore } from '../../../../relay/gate'
 import type { Addresses } from './addresses'
 import type { PortConfig } from './messages'
@@ -109,7 +109,7 @@ export class ServicePort {
   /** Returns the state of a caller's address at the tap. @param from null = it has no link, and so no fault */
   private stateFor(from: string | null): GateState {
     const faultsTo = (node: string): GateState | undefined =>
-      from === null ? undefined : this.traffic.routes.get(linkName(from, node))
+      from === null ? undefined : this.traffic.routes.get(proxyName(from, node))
     return mildest(
       this.replicas.map(({ address, isListening }) => stateBefore(isListening, faultsTo(address.node) ?? 'open')),
     )
