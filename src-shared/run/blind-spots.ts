@@ -20,7 +20,7 @@ import type { Message, Text } from '../languages/text'
  * - `changed-answers`: successful answers had another form after a fault. That is a fallback, or a wrong answer.
  * - `unseen-effects`: call by call could not see what a request leaves, or has left it out because of its name.
  * - `inconclusive-search`: in a check-up, call by call could not show that there are no further findings.
- * - `withheld-requests`: requests have the weight 0, as drafts give it to those that may do harm, and no mix names them.
+ * - `withheld-requests`: writes have the weight 0, as drafts give it to those that may do harm, and no mix names them.
  */
 export const BLIND_SPOT_KINDS = [
   'stopped-calls',

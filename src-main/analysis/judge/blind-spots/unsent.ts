@@ -16,10 +16,10 @@ export function unsentRequests({ plan, run }: RunRecords): BlindSpot[] {
   })
 }
 
-/** A draft gives the weight 0 on a guess, so the user may not know that the load lacks these. */
+/** A draft gives writes the weight 0 on a guess, so the user may not know that the load lacks them. A read may be for a check. */
 export function withheldRequests({ workload, loads }: { workload: Workload; loads: Mixes }): BlindSpot[] {
   const sent = sendable(workload.requests, loads)
-  const names = workload.requests.flatMap((request) => (sent.includes(request) ? [] : request.name))
+  const names = workload.requests.flatMap((request) => (request.isRead || sent.includes(request) ? [] : request.name))
   if (names.length === 0) return []
   const sentence = message.blindSpots.withheld(names.slice(0, NAMED_MAX), Math.max(0, names.length - NAMED_MAX))
   return [{ kind: 'withheld-requests', names, sentence }]
