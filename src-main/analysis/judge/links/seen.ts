@@ -14,7 +14,7 @@ import { clip, type Interval, lengthMs, merged } from '../intervals'
 import type { NodeSpan } from '../leadership'
 import type { TimedCall, TimedRun, TimedTraffic } from '../timed-run'
 import { backgroundTest, clocksOf, LEARNING_MS, presenceOf } from './background'
-import { PUSHES_MIN, pushTest } from './feeds'
+import { Pushes, PUSHES_MIN } from './feeds'
 
 export interface SeenLink {
   link: string
@@ -73,14 +73,17 @@ export function seenLinks({ cluster: { services } }: Plan, run: TimedRun, around
         errors: new Map<string, number[]>(),
         statements: new Map<string, number[]>(),
         protocols: new Set<ProtocolName>(),
+        pushes: new Pushes(),
       }
       return [link, { ...times, ...others, clocks, isBackground: backgroundTest(clocks, presence) }]
     }),
   )
+  for (const reading of run.traffic) found.get(reading.link)?.pushes.add(reading, reading.atMs)
   for (const call of run.calls) {
     const own = found.get(call.link)
     if (own === undefined) continue
     const { atMs, tookMs, ending, request, error } = call
+    own.pushes.addCall(call, atMs)
     if (request !== undefined) own.protocols.add(call.protocol ?? 'http')
     if (own.isBackground(call)) {
       own.background.push(atMs)
@@ -102,8 +105,10 @@ export function seenLinks({ cluster: { services } }: Plan, run: TimedRun, around
   // A fault delays answers, which then look like pushes.
   const forces = around.faults.flatMap(({ result }) => inForce(result, run.horizonMs) ?? [])
   const isCalm = (ms: number): boolean => forces.every(({ fromMs, toMs }) => ms < fromMs || ms > toMs + LONG_MS)
+  // So does what a service loads for its start, and so do the last answers after the load.
+  const isUnderLoad = (ms: number): boolean => ms >= 0 && ms <= run.horizonMs
   return links.map(({ link, caller, called }) => {
-    const { all, failed, background, clocks, unusual, errors, statements, protocols } = found.get(link)!
+    const { all, failed, background, clocks, unusual, errors, statements, protocols, pushes } = found.get(link)!
     const traffic = run.traffic.filter((reading) => reading.link === link)
     const protocol = protocolOf(called, [...protocols], traffic)
     const counted = (timesMs: number[]): Float64Array => ascending(protocol ? timesMs : [])
@@ -120,18 +125,13 @@ export function seenLinks({ cluster: { services } }: Plan, run: TimedRun, around
       background: { routes: protocol ? [...clocks.keys()].sort() : [], callsMs: counted(background) },
       unusual,
       traffic,
-      isFeed: pushesMs(traffic).filter(isCalm).length >= PUSHES_MIN,
+      isFeed: pushes.unasked(isCalm).filter(isUnderLoad).length >= PUSHES_MIN,
       blind: [
         ...timesDown(called, around.spans).map((interval) => ({ ...interval, why: 'refused' as const })),
         ...timesCut(caller, called, around, run.horizonMs),
       ],
     }
   })
-}
-
-function pushesMs(traffic: readonly TimedTraffic[]): number[] {
-  const isPush = pushTest()
-  return traffic.flatMap((reading) => (isPush(reading, reading.atMs) ? reading.atMs : []))
 }
 
 function addTo(timesMs: Map<string, number[]>, key: string, ms: number): void {

@@ -5,18 +5,47 @@
 import type { Plan } from '@shared/plan/plan'
 import { linkNames } from '@shared/plan/topology/services'
 import { GOODBYE } from '@shared/run/records/call-outcomes'
-import type { LinkCall, LinkTraffic } from '@shared/run/records/calls'
 import { firstIndex } from '@shared/stats/search'
-import { PUSHES_MIN, pushTest, type Reading } from '../links/feeds'
+import { type Call, Pushes, PUSHES_MIN, type Reading } from '../links/feeds'
 
 export type Resumed = 'workers.resumed' | 'feeds.resumed'
 
+/** The readings of one link that show its use. All times are in ascending order. */
+interface Uses {
+  add(reading: Reading, atMs: number): void
+  addCall(call: Call, atMs: number): void
+  /** Returns the times of all uses, and of those before a fault that should go on after it. */
+  around(isBefore: (ms: number) => boolean): { allMs: number[]; beforeMs: number[] }
+}
+
+const WORKER_USES_MIN = 4
+
+/** Where calls can be read, only readings with one count. A pool also sends bytes to close idle connections. */
+class Sendings implements Uses {
+  private readonly all: { atMs: number; hasCall: boolean }[] = []
+  private hasUnread = false
+
+  add({ sentBytes, unread }: Reading, atMs: number): void {
+    if (unread) this.hasUnread = true
+    if (sentBytes > 0) this.all.push({ atMs, hasCall: false })
+  }
+
+  addCall({ request, isLogin }: Call, atMs: number): void {
+    const use = this.all[firstIndex(this.all.length, (i) => this.all[i]!.atMs >= atMs)]
+    if (use && request !== undefined && request !== GOODBYE && !isLogin) use.hasCall = true
+  }
+
+  around(isBefore: (ms: number) => boolean): ReturnType<Uses['around']> {
+    const withCallMs = this.all.filter(({ hasCall }) => hasCall).map(({ atMs }) => atMs)
+    const goesByCalls = !this.hasUnread && withCallMs.filter(isBefore).length >= WORKER_USES_MIN
+    const allMs = goesByCalls ? withCallMs : this.all.map(({ atMs }) => atMs)
+    return { allMs, beforeMs: allMs.filter(isBefore) }
+  }
+}
+
 interface Rule {
   callers(plan: Plan): Plan['cluster']['services']
-  /** Returns the test for the readings of one link that show its use. */
-  useTest(): (reading: Reading, atMs: number) => boolean
-  /** Where calls can be read, only readings with one count. A pool also sends bytes to close idle connections. */
-  needsCalls: boolean
+  newUses(): Uses
   /** A link was in regular use if this many readings showed that, this soon before a fault. */
   usesBefore: number
   beforeMs: number
@@ -32,25 +61,16 @@ const PACE_FACTOR = 3
 const RULES: Record<Resumed, Rule> = {
   'workers.resumed': {
     callers: ({ cluster }) => cluster.services.filter(({ isWorker }) => isWorker),
-    useTest: () => (reading) => reading.sentBytes > 0,
-    needsCalls: true,
-    ...{ usesBefore: 4, beforeMs: 2_000, usesAfter: 3 },
+    newUses: () => new Sendings(),
+    ...{ usesBefore: WORKER_USES_MIN, beforeMs: 2_000, usesAfter: 3 },
     withinMs: (before) => PACE_FACTOR * (before.at(-1)! - before[0]!),
   },
   'feeds.resumed': {
     callers: ({ cluster }) => cluster.services,
-    useTest: pushTest,
-    needsCalls: false,
+    newUses: () => new Pushes(),
     ...{ usesBefore: PUSHES_MIN, beforeMs: 5_000, usesAfter: PUSHES_MIN },
     withinMs: () => Infinity, // events come in bursts, so a feed has no pace
   },
-}
-
-interface Uses {
-  isUse: ReturnType<Rule['useTest']>
-  /** the readings that show a use, in their order */
-  all: { atMs: number; hasCall: boolean }[]
-  hasUnread: boolean
 }
 
 export class RegularLinks {
@@ -61,22 +81,16 @@ export class RegularLinks {
   constructor(plan: Plan, metric: Resumed) {
     this.rule = RULES[metric]
     const services = plan.expect.some((one) => one.metric === metric) ? this.rule.callers(plan) : []
-    const unused = (): Uses => ({ isUse: this.rule.useTest(), all: [], hasUnread: false })
-    this.links = new Map(linkNames({ services }).map((link) => [link, unused()]))
+    this.links = new Map(linkNames({ services }).map((link) => [link, this.rule.newUses()]))
   }
 
-  add(reading: Reading & Pick<LinkTraffic, 'unread'>, atMs: number): void {
-    const own = this.links.get(reading.link)
-    if (own === undefined) return
-    if (reading.unread) own.hasUnread = true
-    if (own.isUse(reading, atMs)) own.all.push({ atMs, hasCall: false })
+  add(reading: Reading, atMs: number): void {
+    this.links.get(reading.link)?.add(reading, atMs)
   }
 
-  /** The reading that has counted the call must have been added. @param atMs when the call began */
-  addCall({ link, request, isLogin }: Pick<LinkCall, 'link' | 'request' | 'isLogin'>, atMs: number): void {
-    const all = this.links.get(link)?.all ?? []
-    const use = all[firstIndex(all.length, (i) => all[i]!.atMs >= atMs)]
-    if (use && request !== undefined && request !== GOODBYE && !isLogin) use.hasCall = true
+  /** The readings of its time must have been added. @param atMs when the call began */
+  addCall(call: Call, atMs: number): void {
+    this.links.get(call.link)?.addCall(call, atMs)
   }
 
   /**
@@ -86,16 +100,13 @@ export class RegularLinks {
    * @param sinceMs when the fault ended
    */
   resumed(fromMs: number, sinceMs: number): { link: string; atMs: number | null }[] {
-    const { needsCalls, usesBefore, beforeMs, usesAfter } = this.rule
-    const isBefore = (ms: number): boolean => ms < fromMs && ms >= fromMs - beforeMs
-    return [...this.links].flatMap(([link, { all, hasUnread }]) => {
-      const withCallMs = all.filter(({ hasCall }) => hasCall).map(({ atMs }) => atMs)
-      const goesByCalls = needsCalls && !hasUnread && withCallMs.filter(isBefore).length >= usesBefore
-      const usesMs = goesByCalls ? withCallMs : all.map(({ atMs }) => atMs)
-      const before = usesMs.filter(isBefore).slice(-usesBefore)
+    const { usesBefore, beforeMs, usesAfter } = this.rule
+    return [...this.links].flatMap(([link, uses]) => {
+      const own = uses.around((ms) => ms < fromMs && ms >= fromMs - beforeMs)
+      const before = own.beforeMs.slice(-usesBefore)
       if (before.length < usesBefore) return []
       const withinMs = this.rule.withinMs(before)
-      const after = usesMs.filter((ms) => ms >= sinceMs)
+      const after = own.allMs.filter((ms) => ms >= sinceMs)
       return { link, atMs: after.find((ms, at) => (after[at + usesAfter - 1] ?? NaN) - ms <= withinMs) ?? null }
     })
   }
