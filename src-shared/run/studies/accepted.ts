@@ -52,7 +52,7 @@ export function withAccepted(
  */
 export function formerIdAmong(written: readonly string[], weakness: Weakness, all: readonly Weakness[]): string | null {
   const { former_id: former } = weakness
-  if (former === undefined) return null
+  if (former === undefined || all.some(({ id }) => id === former)) return null
   const alike = all.filter((one) => one.former_id === former)
   const ids = alike.map((_, at) => (at === 0 ? former : `${former}:${at + 1}`))
   return ids.every((id) => written.includes(id)) ? ids[alike.indexOf(weakness)]! : null

@@ -7,6 +7,7 @@ import { describeCheckup } from '@shared/result/studies/checkup'
 import { compareCheckups, describeCheckupChanges } from '@shared/result/studies/checkup-changes'
 import type { Effects } from '@shared/run/figures/effects'
 import type { Checkup } from '@shared/run/studies/checkup'
+import { withAccepted } from '@shared/run/studies/accepted'
 import { summaryOfDocument } from '../../../src-main/cli/summary'
 import { csvOf } from '../../../src-main/report/csv'
 import { renderCheckupJunit } from '../../../src-main/report/junit'
@@ -182,6 +183,15 @@ describe('too many calls on two links', () => {
     expect((await shop(storms(known), lines, options)).answer).toBe('passed')
     const { answer, weaknesses } = await shop(storms(known, other), lines, options)
     expect([answer, weaknesses!.filter((one) => !one.accepted).map((one) => one.id)]).toEqual(['failed', [id]])
+  })
+
+  it('keep the id without a link that earlier versions gave them, unless that can mean something else', async () => {
+    const lines = 'accepted: [{ weakness: "degraded:payments-failing", because: known }]'
+    expect((await shop(storms('orders->stock'), lines, options)).answer).toBe('passed')
+    const { rows, weaknesses } = await shop(storms('orders->stock'), '', options)
+    const { former_id: id, ...ofUsers } = weaknesses![0]!
+    const both = withAccepted(rows, [...weaknesses!, { ...ofUsers, id: id! }], [{ weakness: id!, because: 'known' }])
+    expect(both.weaknesses.map(({ accepted }) => accepted)).toEqual([undefined, 'known'])
   })
 })
 

@@ -21,6 +21,8 @@ export interface Case {
 export interface Explanation {
   /** the second half of the id. It may depend on names, but not on figures or on the order of runs */
   place: string
+  /** the place that earlier versions gave it, if that was another one */
+  formerPlace?: string
   /** those of the case that it explains; without any, it is ignored */
   symptoms: ExpectationResult[]
   /** further ones that follow from those, and so can't confirm it */

@@ -105,7 +105,7 @@ function symptomsOf({ finding, seen }: Count): string[] {
 }
 
 function partOf(kind: WeaknessKind, found: Explanation, { report }: StudyRun, row: string, counts: Count[]): Part {
-  const { place, symptoms: own, following = [], title, seen, link, service, weight } = found
+  const { place, formerPlace, symptoms: own, following = [], title, seen, link, service, weight } = found
   const countsIn = (some: ExpectationResult[]): Count[] =>
     counts.filter(({ finding }) => some.some((one) => findingOf(one, report) === finding))
   const symptoms = [...own, ...following]
@@ -116,6 +116,7 @@ function partOf(kind: WeaknessKind, found: Explanation, { report }: StudyRun, ro
   const advice = remedyFor(kind, report, found)
   return {
     ...named(kind, place, title),
+    ...(formerPlace && { former_id: `${kind}:${formerPlace}` }),
     ...(advice && { advice }),
     sentence: message.grammar.sentences(seen),
     finding: worst.finding,

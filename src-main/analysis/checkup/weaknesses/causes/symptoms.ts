@@ -31,6 +31,7 @@ export const SYMPTOMS: Cause[] = FINDINGS.map((finding) => ({
         const where = finding === 'done-twice' ? null : placeOf(finding, symptoms, one)
         return {
           place: [check ?? link, where].filter(Boolean).join('@'),
+          ...(link && where && { formerPlace: where }),
           symptoms,
           following,
           title:
