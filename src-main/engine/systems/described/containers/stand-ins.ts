@@ -5,9 +5,8 @@ import { type Engine, STAND_IN_IMAGE } from '../../../../containers/engine'
 import { framesOf } from '../../../../containers/streams'
 import { addressesOf } from './bridge/addresses'
 import { STAND_IN_ENV } from './bridge/messages'
-import { KEEP_AWAY } from './generated-project'
+import { KEEP_AWAY, type OwnStandIn } from './generated-project'
 import type { LabProject } from './lab-project'
-import type { OwnStandIn } from './generated-project'
 
 /** Above the ports that Linux gives to outgoing connections. */
 const CONTROL_PORT = 64_999
