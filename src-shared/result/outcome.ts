@@ -215,8 +215,6 @@ export const isOfEntry = (id: string, entry: string): boolean => id === entry ||
 /** Formats the observed value in its unit. For latencies and response times it adds the share of failures. */
 export function observedValue(expectation: ExpectationResult, report: Pick<Report, 'goodput' | 'faults'>): Text {
   const { metric, fault, observed, held } = expectation
-  const { with_unsent: unsent, ...plain } = expectation
-  if (unsent) return message.grammar.noted(observedValue(plain, report), tell.unsent(unsent.requests, unsent.login))
   const own = report.faults.filter(({ id }) => fault === undefined || isOfEntry(id, fault))
   if (observed === null) {
     const unit = metrics[metric as Metric]?.unit

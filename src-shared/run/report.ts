@@ -76,8 +76,8 @@ export interface ExpectationResult {
   /** the value is within its limit, but no request has met the fault, so `held` is null */
   unexercised?: true
   /**
-   * with `op`, if it is missed or open only because a failed login kept requests from being sent: their number, and the
-   * result that their users had
+   * with `op`, if some of these requests were never sent because a login had failed: their number, and the result that
+   * their users had. Unless that result is good too, the expectation is not met
    */
   with_unsent?: { requests: number; login: string; observed: number | string | null; held: boolean | null }
 }

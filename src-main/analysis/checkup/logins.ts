@@ -10,22 +10,22 @@ import { duringFault } from './judged'
 const OF_FAILURES: readonly string[] = ['unavailability.longest', 'availability']
 
 /**
- * Returns a run in which each limit that a failed login has decided is a limit of that login.
+ * Returns a run in which each limit that a failed login has left open is a limit of that login.
  *
  * @param mayFail whether the description lets a login fail during the fault with this id
  */
 export function withLimitsOfLogins(run: StudyRun, mayFail: (login: string, fault?: string) => boolean): StudyRun {
   const { report } = run
-  const isByLogin = ({ with_unsent }: ExpectationResult): boolean => with_unsent !== undefined
-  if (!report.expectations.some(isByLogin)) return run
+  const isOpen = ({ held, with_unsent }: ExpectationResult): boolean => held === null && with_unsent !== undefined
+  if (!report.expectations.some(isOpen)) return run
   const ofLogins = report.expectations
-    .filter(isByLogin)
+    .filter(isOpen)
     .map((one) => ofLogin(one, report))
     .filter(({ metric, op, fault }) => !(OF_FAILURES.includes(metric) && mayFail(op!, fault)))
   const worst = [...Map.groupBy(ofLogins, ({ metric, op }) => `${metric} ${op}`).values()].map(
     (alike) => alike.find(({ held }) => held === false) ?? alike.find(({ held }) => held === null) ?? alike[0]!,
   )
-  const expectations = [...report.expectations.filter((one) => !isByLogin(one)), ...worst]
+  const expectations = [...report.expectations.filter((one) => !isOpen(one)), ...worst]
   return { ...run, report: { ...report, expectations } }
 }
 

@@ -77,8 +77,8 @@ interface Judged {
 const BY_TIME: readonly Metric[] = ['unavailability.longest', 'availability.uptime', 'goodput']
 
 /**
- * A request that a failed login has kept from being sent says nothing about its route, but its user has failed. So a
- * limit by `op` is missed if it is with these requests as failures, and the result then names the login.
+ * A request that a failed login has kept from being sent says nothing about its route. So it can't miss a limit by `op`.
+ * But such a limit is met only if it also is with these requests as failures.
  */
 function judged(expectation: Expectation, findings: Findings): Judged {
   const verdictOf = (observation: Observation): Judged => ({ observation, held: isHeld(observation, expectation) })
@@ -90,10 +90,10 @@ function judged(expectation: Expectation, findings: Findings): Judged {
   const isByTime = BY_TIME.includes(expectation.metric) && unsent.length < ofUsers.length
   const own = verdictOf(isByTime ? observe(expectation, lenient, true) : observe(expectation, findings))
   const worst = verdictOf(observe(expectation, findings, true))
-  if (own.held === false || (own.held === true && worst.held === true)) return own
+  const isKnown = own.held === false || (own.held === true && worst.held === true)
   const held = worst.held === true && isAboutUnexercised(expectation, findings) ? null : worst.held
   return {
-    ...(worst.held === false ? worst : verdictOf(NO_VALUE)),
+    ...(isKnown ? own : verdictOf(NO_VALUE)),
     unsent: { requests: unsent.length, login: unsent[0]!.op, observed: worst.observation.value, held },
   }
 }

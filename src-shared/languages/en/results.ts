@@ -73,7 +73,6 @@ export const results = {
       `the service was bad before the fault ${fault} (${share(good)} of the requests were good)`,
     noEffectEither: (n: number) => (n === 1 ? '1 other fault has none either' : `${n} other faults have none either`),
     backEarly: (time: string) => `0 s (back ${time} before the fault ended)`,
-    unsent: (requests: number, login: string) => `${requests} not sent because ${login} failed`,
     notRestored: 'not restored',
     atLeast: (time: string) => `≥ ${time}`,
     notMeasured: 'not measured',

@@ -76,7 +76,6 @@ export const results: typeof en.results = {
     noEffect: (fault, why) => `${fault} 未确认生效（${why}）`,
     badBefore: (fault, good) => `故障 ${fault} 注入前服务就不正常（正常请求只占 ${share(good)}）`,
     noEffectEither: (n) => `另有 ${n} 个故障同样未确认生效`,
-    unsent: (requests, login) => `${requests} 个请求因 ${login} 失败而未发出`,
     notRestored: '未恢复',
     atLeast: (time) => `≥ ${time}`,
     notMeasured: '未测到',

@@ -71,8 +71,6 @@ function afterMiss(model: Told): Message[] | null {
   const missed = report.expectations.filter(({ held }) => held === false)
   if (missed.length === 0) return null
   const deaths = deathsBehind(missed, report)
-  if (deaths.length === 0 && missed.every(({ with_unsent }) => with_unsent))
-    return [message.blindSpots.next['unsent-requests'], say.again]
   const remedy = missed.map((one) => forMetric(one, report)).find(Boolean) ?? forOutage(missed, model)
   return [...(afterDeath(deaths, report) ?? [remedy ? say.general(remedy) : actions.missed]), say.again]
 }

@@ -29,7 +29,7 @@ export interface Drawn extends Partial<Pick<Report, 'valid' | 'warm_up' | 'bad_b
   missed?: string[]
   /** for named requests: what the fault does to each one, of 45 */
   requests?: Record<string, Partial<RequestImpact>>
-  /** by metric: the values of limits by `op` that a failed login has decided, with the unsent requests */
+  /** by metric: the values of limits by `op` that a failed login has left open, with the unsent requests */
   withUnsent?: Record<string, number>
   more?: Partial<Report>
   unexercised?: true
@@ -162,7 +162,8 @@ function runOf(variant: string, run: string, seed: number, plan: Plan, drawn: Dr
       held: observed === 'unknown' ? null : isMet(one, observed, observed),
       ...(one.op &&
         unsent !== undefined && {
-          ...(isMet(one, unsent, unsent) ? { observed: null, held: null } : { observed: unsent, held: false }),
+          observed: null,
+          held: null,
           with_unsent: { requests: 45, login: 'login', observed: unsent, held: isMet(one, unsent, unsent) },
         }),
     }

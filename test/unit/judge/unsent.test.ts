@@ -38,32 +38,22 @@ it('counts against the login and the whole load, but not against its route', () 
   expect(report.impact![1]!.requests.at(-1)).toMatchObject({ total: 40, good: 40, unsent: 280 })
 })
 
-it('misses a limit that its users needed, and the result names the login', () => {
+it('neither misses nor meets a limit of its route, and the result names the login', () => {
   const model = lockedOut([AVAILABLE, NO_OUTAGE])
-  const missed = { held: false, with_unsent: { requests: 280, login: 'login', held: false } }
-  expect(model.report).toMatchObject({ verdict: 'NOT_HELD', expectations: [missed, missed] })
+  const open = { held: null, observed: null, with_unsent: { requests: 280, login: 'login', held: false } }
+  expect(model.report).toMatchObject({ verdict: 'INCONCLUSIVE', expectations: [open, open] })
   const page = markdownOf(describeRun(model))
   expect(page).toContain('While login failed, order and search requests could not be sent.')
   expect(page).toContain('280 not sent')
-  expect(page).toContain('280 not sent because login failed')
   expect(page).toContain('Find out why the login failed.')
   expect(page).not.toContain('kept working')
-})
-
-it('does not hold if every login fails', () => {
-  const { report } = judgeShop({ plan: { workload, expect: [AVAILABLE] }, course: () => UNSENT })
-  expect(report).toMatchObject({
-    verdict: 'NOT_HELD',
-    expectations: [{ observed: 0, with_unsent: { login: 'login' } }],
-  })
 })
 
 it('leaves a limit met that its failure would not break, and missed that the sent requests break', () => {
   const lax = ofSearch('availability', '>= 10%', 0.1)
   expect(lockedOut([lax]).report.expectations).toMatchObject([{ held: true, observed: 1 }])
   const refused = { failure: { status: 503, error: '503' } }
-  const [own] = lockedOut([AVAILABLE], refused).report.expectations
-  expect([own!.held, own!.observed, own!.with_unsent]).toEqual([false, 0, undefined])
+  expect(lockedOut([AVAILABLE], refused).report.expectations).toMatchObject([{ held: false, observed: 0 }])
 })
 
 it('does not thin out the calls for each request', () => {
