@@ -46,7 +46,7 @@ export const blindSpots = {
       'Find out why the login failed. A 401 logs users out, so answer 503 if a token can’t be checked.',
     'unread-links': 'Break these links as a whole, in a check-up or a plan, and declare checks of the data.',
     'inconclusive-search':
-      'Run `faultline calls` on this system. It says in detail what it can’t judge. If you can’t change that, list the weakness `inconclusive-search` under `accepted`.',
+      'Run `faultline calls system.yaml` with your own file. It says in detail what it can’t judge. If you can’t change that, list the weakness `inconclusive-search` under `accepted`.',
     'withheld-requests':
       'Remove `weight: 0` from each request that is safe to repeat on this system, and delete the others from the description.',
     other: 'Read what was not judged before you rely on this result.',

@@ -43,7 +43,7 @@ export const blindSpots: typeof en.blindSpots = {
     'unsent-requests': '请查明登录失败的原因。401 会让用户退出登录，所以无法校验令牌时应返回 503。',
     'unread-links': '请在体检或计划中对这些链路整体注入故障，并声明对数据的检查。',
     'inconclusive-search':
-      '请对这个系统运行 `faultline calls`，它会详细说明哪些无法判定。如果无法改变，请把 `inconclusive-search` 作为弱点列入 `accepted`。',
+      '请用你自己的文件运行 `faultline calls system.yaml`，它会详细说明哪些无法判定。如果无法改变，请把 `inconclusive-search` 作为弱点列入 `accepted`。',
     'withheld-requests': '对于可以在这个系统上安全重复的请求，请删掉 `weight: 0`；其余的请从系统描述中删除。',
     other: '依赖这个结果之前，请先阅读未能判定的内容。',
   },
