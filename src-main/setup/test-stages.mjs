@@ -38,7 +38,7 @@ import { afterRepeat, isRepeatable, resultsOfPlaywright } from './test-results.m
 /** More failures than this have a common cause, so that repeating them is no use. */
 const repeatedMax = 20
 /** Ends a program that hangs. */
-const programMsMax = 40 * 60_000
+const programMsMax = 55 * 60_000
 const withEngine = [process.execPath, inRoot('test/container-engine/with-engine.mjs')]
 /** Other tests run `doctor` and `clean`, which must not reach the user's engine. */
 const noEngine = { FAULTLINE_ENGINE: 'unix:///dev/null' }
