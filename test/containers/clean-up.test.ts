@@ -69,7 +69,9 @@ describe('a lab', () => {
     const before = await withForeignThings()
     const service = { image: BASE_IMAGE, command: ['sleep', '600'], volumes: ['/anonymous'], deploy: { replicas: 5 } }
     const services = Object.fromEntries(Array.from({ length: 6 }, (_, index) => [`s${index}`, service]))
-    const events = await engine.stream('GET', '/events', { query: { filters: { type: ['container'] } } })
+    // The lab creates its resolver first, without Compose.
+    const filters = { type: ['container'], label: ['com.docker.compose.service'] }
+    const events = await engine.stream('GET', '/events', { query: { filters } })
     const going = sandbox.start(['system', 'try', sandbox.file('compose.yaml', stringify({ services })), '--trust'])
     for await (const _ of jsonLinesOf(events, z.object({ Action: z.literal('create') }))) break
     expect(sandbox.byEntry('--project-name')).not.toEqual([])
