@@ -11,6 +11,7 @@ import type { Message, Text } from '../languages/text'
 /**
  * The gravest first.
  *
+ * - `failed-checks`: a check has failed, but the plan doesn't expect it, so the verdict ignores it.
  * - `stopped-calls`: the lab has kept a container from an outside host, so what needs that host was not tested.
  * - `undelivered-writes`: writes were confirmed while their calls to a service failed.
  * - `unjudged-content`: a service got an error in a 200, and nothing shows that its own answers were right.
@@ -23,6 +24,7 @@ import type { Message, Text } from '../languages/text'
  * - `withheld-requests`: writes have the weight 0, as drafts give it to those that may do harm, and no mix names them.
  */
 export const BLIND_SPOT_KINDS = [
+  'failed-checks',
   'stopped-calls',
   'undelivered-writes',
   'unjudged-content',

@@ -5,7 +5,7 @@ import type { StudyRun } from '@shared/run/studies/study'
 import { promisesOf } from './base-plan'
 import type { Basis } from './experiments/experiment'
 
-const ABOUT_WRITES: readonly BlindSpotKind[] = ['undelivered-writes', 'unchecked-writes']
+const ABOUT_WRITES: readonly BlindSpotKind[] = ['failed-checks', 'undelivered-writes', 'unchecked-writes']
 
 /** A system that doesn't promise to keep its writes may lose them. */
 export function blindSpotsIn(runs: readonly StudyRun[], { description }: Pick<Basis, 'description'>): BlindSpot[] {

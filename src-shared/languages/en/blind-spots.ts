@@ -3,7 +3,7 @@ import type { BlindSpotKind } from '../../run/blind-spots'
 import { listed, plural } from './grammar'
 
 const declareChecks =
-  'Declare a check that finds the effect of each such request; `faultline handbook effects` shows how. If a request changes nothing, mark it with `read: true`.'
+  'Declare a check that finds the effect of each such request, and expect it in your plans; `faultline handbook effects` shows how. If a request changes nothing, mark it with `read: true`.'
 
 const declareContent =
   'Say what a good answer has, with `has`, `lacks` or `contains`. A fallback that passes these checks counts as good.'
@@ -11,6 +11,8 @@ const declareContent =
 export const blindSpots = {
   notJudged: (sentences: string) => `Not everything was judged. ${sentences}`,
   more: (count: number) => `${count} more ${count === 1 ? 'is' : 'are'} listed under “Not examined”.`,
+  failedChecks: (checks: readonly string[]) =>
+    `${listed(checks)} failed, but the verdict ignores a check that the plan doesn’t expect.`,
   undelivered: (requests: readonly string[], caller: string, called: string) =>
     `${listed(requests)} requests were confirmed while calls from ${caller} to ${called} failed or got no answer, and no check shows that their effects exist.`,
   unchecked: (requests: readonly string[], service: string) =>
@@ -35,6 +37,7 @@ export const blindSpots = {
     blank: (field: string) => `${field || 'the body'} was 0 or empty`,
   },
   next: {
+    'failed-checks': 'Add `{ metric: check, check: NAME, is: ok }` to the expectations of the plan.',
     'stopped-calls':
       'If the load may reach such a host, list it in `allow` under `compose` in the description. Otherwise give the service a test double; `faultline handbook compose` shows both.',
     'unjudged-content': declareContent,

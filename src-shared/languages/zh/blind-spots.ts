@@ -3,13 +3,14 @@ import type * as en from '../en/blind-spots'
 import { listed } from './grammar'
 
 const declareChecks =
-  '请为每个这样的请求声明一项能找到其效果的检查，写法见 `faultline handbook effects`。不改变任何数据的请求请标上 `read: true`。'
+  '请为每个这样的请求声明一项能找到其效果的检查，并在计划中期望它，写法见 `faultline handbook effects`。不改变任何数据的请求请标上 `read: true`。'
 
 const declareContent = '请用 `has`、`lacks` 或 `contains` 写明正常响应应有的内容。通过这些检查的降级响应算作正常。'
 
 export const blindSpots: typeof en.blindSpots = {
   notJudged: (sentences) => `有些方面未能判定。${sentences}`,
   more: (count) => `另有 ${count} 项列在“未检查的内容”中。`,
+  failedChecks: (checks) => `${listed(checks)} 未通过，但计划没有期望的检查不影响结论。`,
   undelivered: (requests, caller, called) =>
     `${caller} 对 ${called} 的调用失败或没有得到应答时，${listed(requests)} 请求仍被确认，而没有检查能说明它们的效果存在。`,
   unchecked: (requests, service) =>
@@ -33,6 +34,7 @@ export const blindSpots: typeof en.blindSpots = {
     blank: (field) => `${field ? `${field} ` : '响应体'}为 0 或为空`,
   },
   next: {
+    'failed-checks': '请在计划的期望中加上 `{ metric: check, check: NAME, is: ok }`。',
     'stopped-calls':
       '如果允许负载访问这样的主机，请把它列在系统描述中 `compose` 的 `allow` 里；否则请为服务提供测试替身。两种做法见 `faultline handbook compose`。',
     'unjudged-content': declareContent,

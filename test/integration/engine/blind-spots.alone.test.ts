@@ -80,6 +80,12 @@ it('a check of each order replaces the doubt by the loss', async () => {
   expect(json.checks[0].violations).toBeGreaterThan(10)
 })
 
+it('a run that holds says first that a check has failed which its plan does not expect', async () => {
+  shop({ check: ORDERS_ARRIVE })
+  const { text } = await resultOf('report.json', 'run', plan())
+  expect(text).toMatch(new RegExp(`HELD${SAID_FIRST}arrived failed, but the verdict ignores`))
+})
+
 it('a check-up neither says that the system has survived, nor that the queue is optional', async () => {
   const { code, text, json } = await resultOf('checkup.json', 'checkup', shop(), '--only', 'queue-down')
   expect(text).toMatch(new RegExp(`INCONCLUSIVE${SAID_FIRST}${DROPPED}`))

@@ -97,7 +97,9 @@ export class Observed {
     const worst = (['wrong-answers', 'hangs'] as const).find((one) => fares.includes(one))
     const reliance = worst ?? (isCrowdedOut ? 'needless' : this.dependence(request, service))
     const isDoubt = ({ names, link }: BlindSpot): boolean => names.includes(request) && endsOf(link!)[1] === service
-    return reliance === 'optional' && this.undelivered.some(isDoubt) ? 'unverified' : reliance
+    return (reliance === 'optional' || reliance === 'not-seen') && this.undelivered.some(isDoubt)
+      ? 'unverified'
+      : reliance
   }
 
   /** Returns undefined for a system without named requests, or without a service that another one calls. */

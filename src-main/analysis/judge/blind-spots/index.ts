@@ -1,12 +1,14 @@
 /** Finds what a run with a load could not judge. */
 import { type BlindSpot, blindSpotsField, type WithBlindSpots } from '@shared/run/blind-spots'
 import { unjudgedAnswers } from './answers'
+import { failedChecks } from './failed-checks'
 import type { RunRecords } from './records'
 import { stoppedCalls } from './stopped-calls'
 import { unsentRequests, withheldRequests } from './unsent'
 import { unverifiedWrites } from './writes'
 
 const FINDERS: readonly ((records: RunRecords) => BlindSpot[])[] = [
+  failedChecks,
   stoppedCalls,
   unverifiedWrites,
   unjudgedAnswers,
