@@ -7,7 +7,7 @@ import vue from '@vitejs/plugin-vue'
 import { parse, type Token } from 'acorn'
 import { defineConfig } from 'electron-vite'
 import type { Plugin } from 'vite'
-import { COMPRESSED_SUFFIX, isCompressed } from './src-main/app/page-files'
+import { COMPRESSED_SUFFIX, isCompressed } from './src-main/desktop/page-files'
 import { mainConstants } from './src-main/setup/inline-script.mjs'
 
 const here = (path: string) => fileURLToPath(new URL(path, import.meta.url))
@@ -89,23 +89,23 @@ export default defineConfig({
       rolldownOptions: {
         experimental: { attachDebugInfo: 'none' }, // no comments with the paths of modules, which would make the package larger
         input: {
-          app: here('src-main/app/start.ts'),
+          app: here('src-main/desktop/start.ts'),
           cli: here('src-main/cli/main.ts'),
           engine: here('src-main/engine/main.ts'),
           files: here('src-main/engine/files.ts'),
-          node: here('src-main/node/main.ts'),
-          workload: here('src-main/workload/main.ts'),
-          timer: here('src-main/workload/timer-thread.ts'),
-          janitor: here('src-main/janitor/main.ts'),
-          burner: here('src-main/burner/main.ts'),
-          links: here('src-main/engine/systems/etcd/links.ts'),
-          router: here('src-main/engine/systems/described/links/router.ts'),
-          relay: here('src-main/engine/relay/main.ts'),
-          bridge: here('src-main/engine/systems/described/containers/bridge/main.ts'),
-          https: here('src-main/engine/systems/described/third-parties/proxy-process.ts'),
-          canned: here('src-main/engine/systems/described/third-parties/canned-server.ts'),
-          judge: here('src-main/analysis/judge/worker.ts'),
-          sim: here('src-main/sim/worker.ts'),
+          node: here('src-main/raft/node/main.ts'),
+          workload: here('src-main/load/main.ts'),
+          timer: here('src-main/load/timer-thread.ts'),
+          janitor: here('src-main/lab/janitor/main.ts'),
+          burner: here('src-main/lab/burner/main.ts'),
+          links: here('src-main/systems/etcd/links.ts'),
+          router: here('src-main/applications/links/router.ts'),
+          relay: here('src-main/tap/relay/main.ts'),
+          bridge: here('src-main/applications/compose/bridge/main.ts'),
+          https: here('src-main/applications/third-parties/proxy-process.ts'),
+          canned: here('src-main/applications/third-parties/canned-server.ts'),
+          judge: here('src-main/judge/worker.ts'),
+          sim: here('src-main/raft/sim/worker.ts'),
           english: here('src-main/report/english.ts'),
         },
         output: {
@@ -130,7 +130,7 @@ export default defineConfig({
       target: 'node20.18',
       externalizeDeps: false, // a sandboxed preload is one CommonJS file
       rolldownOptions: {
-        input: { preload: here('src-main/app/preload.ts') },
+        input: { preload: here('src-main/desktop/preload.ts') },
         output: { format: 'cjs', entryFileNames: '[name].cjs' },
       },
     },

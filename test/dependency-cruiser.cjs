@@ -6,34 +6,33 @@ const path = require('node:path')
 
 const root = process.env.FAULTLINE_LINT_ROOT ?? path.resolve(__dirname, '..')
 
-/** Modules of src-main, lowest layer first. Modules in one layer don't import each other. */
-const mainLayers = [
-  ['raft', 'output', 'platform', 'setup'],
-  ['containers'],
-  ['node', 'workload', 'janitor', 'burner'],
-  ['store', 'report', 'export'],
-  ['analysis'],
-  ['sim'],
-  ['engine'],
-  ['cli', 'app'],
-]
+/** For each folder, its modules from the lowest layer to the highest. Modules in one layer don't import each other. */
+const layers = {
+  'src-main': [
+    ['raft', 'files', 'setup', 'store'],
+    ['lab', 'load', 'report'],
+    ['tap'],
+    ['cluster'],
+    ['checks', 'faults', 'call-by-call'],
+    ['applications', 'judge'],
+    ['systems', 'plans'],
+    ['run'],
+    ['studies', 'export'],
+    ['checkup'],
+    ['training'],
+    ['engine'],
+    ['cli', 'desktop'],
+  ],
+  'src-main/raft': [['core'], ['node'], ['sim']],
+  'src-main/lab': [['platform'], ['containers', 'disk', 'burner'], ['janitor'], ['processes'], ['probes']],
+  'src-main/call-by-call': [['search'], ['attempts']],
+  'src-main/studies': [['compare', 'repeat', 'scenarios']],
+}
 
-const engineLayers = [
-  ['processes'],
-  ['probes', 'disk'],
-  ['relay'],
-  ['cluster'],
-  ['systems'],
-  ['faults', 'telemetry', 'call-by-call'],
-  ['run'],
-  ['study'],
-  ['scenarios', 'comparison', 'elsewhere', 'repeat', 'checkup'],
-  ['drills'],
-]
-const analysisLayers = [['diagnosis', 'comparison', 'checkup', 'call-by-call'], ['judge']]
-
-/** The only file of the simulator that imports the judge. */
-const simulatorJudge = '^src-main/sim/judge-history\\.ts$'
+/** Code that only computes from records, and so can judge a stored run again. */
+const analysis = ['judge/', 'call-by-call/search/', 'studies/compare/analysis/', 'checkup/(?!checkups\\.ts$)'].map(
+  (folder) => `^src-main/${folder}`,
+)
 
 const catalogues = '^src-shared/languages/[^/]+/'
 
@@ -70,22 +69,26 @@ function noImportUpwards(folder, layers) {
 
 module.exports = {
   forbidden: [
-    ...noImportUpwards('src-main', mainLayers),
-    ...noImportUpwards('src-main/engine', engineLayers),
-    ...noImportUpwards('src-main/analysis', analysisLayers),
+    ...Object.entries(layers).flatMap(([folder, modules]) => noImportUpwards(folder, modules)),
+    forbid(
+      'analysis-reads-records-only',
+      'the analysis reads records, never a live system',
+      { path: analysis },
+      { path: '^src-main/', pathNot: [...analysis, '^src-main/store/'] },
+    ),
     forbid(
       'report-reads-no-records',
       'the report reads the judged result only',
       { path: '^src-main/report/' },
-      { path: '^src-main/', pathNot: '^src-main/(report|output)/' },
+      { path: '^src-main/', pathNot: '^src-main/(report|files)/' },
     ),
     forbid(
       'diagnosis-reads-observations-only',
       'the diagnosis sees what an operator could see: no plan, no fault and no event of the engine, not even as a type',
-      { path: '^src-main/analysis/diagnosis/' },
+      { path: '^src-main/judge/diagnosis/' },
       {
         pathNot: [
-          '^src-main/analysis/diagnosis/',
+          '^src-main/judge/diagnosis/',
           '^src-shared/stats/',
           '^src-shared/run/figures/diagnosis\\.ts$',
           '^src-shared/languages/(message|text)\\.ts$',
@@ -95,30 +98,13 @@ module.exports = {
     forbid(
       'sim-runs-nodes-without-http',
       'the simulator runs everything of a node that is behind its HTTP server, and nothing of its process',
-      { path: '^src-main/sim/' },
-      {
-        path: [
-          '^src-main/(workload|janitor|containers|setup|platform)/',
-          '^src-main/node/(http/|(main|node|log|reports|metrics|traces)\\.ts$)',
-        ],
-      },
-    ),
-    forbid(
-      'sim-without-engine',
-      'the simulator needs no engine',
-      { path: '^src-main/sim/' },
-      { path: '^src-main/(engine|store|report)/' },
-    ),
-    forbid(
-      'sim-judge-in-one-file',
-      'one file connects the simulator to the judge',
-      { path: '^src-main/sim/', pathNot: simulatorJudge },
-      { path: '^src-main/analysis/' },
+      { path: '^src-main/raft/sim/' },
+      { path: '^src-main/raft/node/(http/|(main|node|log|reports|metrics|traces)\\.ts$)' },
     ),
     forbid(
       'sim-without-node',
       'only the runner uses threads; simulated code reads no clock and no file, and files.ts only the names of flags and folders',
-      { path: '^src-main/sim/', pathNot: '^src-main/sim/(runner|worker|files)\\.ts$' },
+      { path: '^src-main/raft/sim/', pathNot: '^src-main/raft/sim/(runner|worker|files)\\.ts$' },
       { dependencyTypes: ['core'] },
     ),
     forbid(
@@ -154,7 +140,7 @@ module.exports = {
     forbid(
       'pure-without-node',
       'src-shared and the Raft core are pure',
-      { path: ['^src-shared/', '^src-main/raft/'] },
+      { path: ['^src-shared/', '^src-main/raft/core/'] },
       { dependencyTypes: ['core'] },
     ),
     forbid(
@@ -170,26 +156,26 @@ module.exports = {
     forbid(
       'core-without-libraries',
       'the Raft core uses no library',
-      { path: '^src-main/raft/' },
+      { path: '^src-main/raft/core/' },
       { dependencyTypes: libraries },
     ),
     forbid(
-      'electron-only-in-app',
-      'only src-main/app uses Electron',
-      { pathNot: '^src-main/app/' },
+      'electron-only-in-desktop',
+      'only src-main/desktop uses Electron',
+      { pathNot: '^src-main/desktop/' },
       { path: ['node_modules/electron/', '^electron$'] },
     ),
     forbid(
       'sqlite-only-in-store',
       'only the store opens the database; the janitor uses SQLite for lock files, which the kernel releases when a process dies',
-      { pathNot: ['^src-main/store/', '^src-main/engine/processes/', '^src-main/janitor/lock\\.ts$'] },
+      { pathNot: ['^src-main/store/', '^src-main/lab/processes/', '^src-main/lab/janitor/lock\\.ts$'] },
       { path: ['node_modules/better-sqlite3/', '^better-sqlite3$', 'node_modules/@types/better-sqlite3/'] },
     ),
     forbid(
       'platform-through-its-interface',
-      'only src-main/platform knows which operating system it asks',
-      { pathNot: '^src-main/platform/' },
-      { path: '^src-main/platform/(linux/|macos/|tools\\.ts$)' },
+      'only src-main/lab/platform knows which operating system it asks',
+      { pathNot: '^src-main/lab/platform/' },
+      { path: '^src-main/lab/platform/(linux/|macos/|tools\\.ts$)' },
     ),
     forbid('no-tests-in-the-app', 'the app imports nothing from the tests', { path: '^src-' }, { path: '^test/' }),
     forbid(

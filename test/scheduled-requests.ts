@@ -1,5 +1,5 @@
 import type { LoadSettings } from '@shared/plan/plan'
-import { RequestSchedule, type ScheduledRequest } from '../src-main/workload/schedule'
+import { RequestSchedule, type ScheduledRequest } from '../src-main/load/schedule'
 
 /** Yields the requests of an unchanged load, in order of `intendedNs`. */
 export function* scheduledRequests(

@@ -13,7 +13,7 @@ const here = (path: string): string => fileURLToPath(new URL(path, import.meta.u
  * and the others would wait for these at the end.
  */
 const LONG = [
-  'unit/sim/mutants',
+  'unit/raft/sim/mutants',
   'integration/exports',
   'integration/engine/toolkit',
   'integration/engine/comparison',

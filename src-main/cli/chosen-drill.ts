@@ -4,8 +4,8 @@ import { texts } from '@shared/languages'
 import { message } from '@shared/languages/message'
 import { translated } from '@shared/languages/translated'
 import { nearestWord } from '@shared/plan/reading/nearest'
-import type { Archive } from '../engine/archive'
-import { findingDrills, findingPlan } from '../engine/drills/findings'
+import type { Archive } from '../run/archive/archive'
+import { findingDrills, findingPlan } from '../training/findings'
 import {
   bundledDrills,
   type Drill,
@@ -14,11 +14,11 @@ import {
   drillOfText,
   type PlanChange,
   planOfDrillIn,
-} from '../engine/drills/library'
-import { referencesIn } from '../engine/drills/own-system'
-import { systemsFrom } from '../engine/plans'
-import { SystemLibrary } from '../engine/systems/described/loading/library'
-import { projectIn } from '../engine/systems/described/projects/prepare'
+} from '../training/library'
+import { referencesIn } from '../training/own-system'
+import { systemsFrom } from '../applications/loading/read-system'
+import { SystemLibrary } from '../applications/loading/library'
+import { projectIn } from '../applications/compose/preparation/prepare'
 import type { Store } from '../store/store'
 import { aligned } from './layout'
 import { note, type Output } from './output'

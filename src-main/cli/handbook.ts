@@ -3,7 +3,7 @@ import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Language } from '@shared/languages/language'
 import { nearestWord } from '@shared/plan/reading/nearest'
-import { resourcePath } from '../engine/processes/paths'
+import { resourcePath } from '../lab/processes/paths'
 
 /** in the order in which they are listed */
 export const handbookFolders = ['guides', 'reference', 'evidence', 'contributors'] as const

@@ -3,7 +3,7 @@ import { message } from '@shared/languages/message'
 import { has } from '@shared/plan/capabilities'
 import { sendable } from '@shared/plan/load/workload'
 import type { Plan } from '@shared/plan/plan'
-import type { Target } from '../engine/elsewhere/load'
+import type { Target } from '../export/elsewhere/load'
 import { usageError } from './values'
 
 const say = message.commands.load

@@ -5,9 +5,9 @@ import { translated } from '@shared/languages/translated'
 import { SYSTEMS } from '@shared/plan/plan'
 import { shellWord } from '@shared/result/words/shell'
 import { isFileReference } from '@shared/system/in-plan'
-import { dataFolder } from '../engine/processes/paths'
-import { systemFileNamed } from '../engine/shipped'
-import { composeFileFor, descriptionBeside } from '../engine/systems/described/projects/files'
+import { dataFolder } from '../lab/processes/paths'
+import { systemFileNamed } from '../plans/shipped'
+import { composeFileFor, descriptionBeside } from '../applications/loading/compose-files'
 import {
   keyOf,
   OWN_USE,
@@ -17,8 +17,8 @@ import {
   projectIn,
   projectNamed,
   requireRequests,
-} from '../engine/systems/described/projects/prepare'
-import { sweepAll } from '../janitor/sweep'
+} from '../applications/compose/preparation/prepare'
+import { sweepAll } from '../lab/janitor/sweep'
 import { onInterrupt } from './interrupt'
 import { note } from './output'
 import { folderOf, planIn, readPlanText } from './plan-file'

@@ -8,7 +8,7 @@ import { packed } from '@shared/languages/text'
 import { translated } from '@shared/languages/translated'
 import { explainRefusal } from '../setup/say.mjs'
 import { StoreFailure } from '../store/failure'
-import { logError, logUncaught } from './processes/error-log'
+import { logError, logUncaught } from '../lab/processes/error-log'
 
 export function answerRequests(handlers: Handlers<'engine'> | Handlers<'files'>): void {
   logUncaught('engine')

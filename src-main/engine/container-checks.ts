@@ -2,9 +2,9 @@
 import { FaultlineError } from '@shared/failure'
 import { message } from '@shared/languages/message'
 import type { Text } from '@shared/languages/text'
-import { findCompose } from '../containers/compose'
-import { type Engine, findEngine, ignoring, STAND_IN_IMAGE } from '../containers/engine'
-import { emulationWarning, inspectedImage } from '../containers/platforms'
+import { findCompose } from '../lab/containers/compose'
+import { type Engine, findEngine, ignoring, STAND_IN_IMAGE } from '../lab/containers/engine'
+import { emulationWarning, inspectedImage } from '../lab/containers/platforms'
 import type { Check } from './doctor'
 
 const say = message.containerEngine.doctor

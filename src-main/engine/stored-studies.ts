@@ -10,9 +10,9 @@ import { describeRepeat } from '@shared/result/studies/repeat'
 import { compareRepeats, describeRepeatComparison, repeatOfOne } from '@shared/result/studies/repeat-comparison'
 import type { StudyKind } from '@shared/run/studies/study'
 import { type Printer, renderCheckup, renderDocument, renderRepeat } from '../report/formats'
-import type { Archive } from './archive'
-import { storedCheckup } from './checkup/checkups'
-import { storedComparison } from './comparison/comparisons'
+import type { Archive } from '../run/archive/archive'
+import { storedCheckup } from '../checkup/checkups'
+import { storedComparison } from '../studies/compare/comparisons'
 
 export interface StudyView {
   title: string

@@ -1,7 +1,7 @@
 /** Writes the files of a check-up: `checkup.json`, the report, and the plan and the film of each finding. */
 import { filesOfRow } from '@shared/result/studies/checkup-rows'
 import type { Checkup } from '@shared/run/studies/checkup'
-import { writeFiles } from '../output/write'
+import { writeFiles } from '../files/write'
 import { checkupPage, type ModelOf } from './checkup-page'
 import { textFormats } from './formats'
 import { htmlOf } from './html'

@@ -3,7 +3,7 @@ import { describeComparison } from '@shared/result/studies/comparison'
 import { describeRepeat, type RepeatModel } from '@shared/result/studies/repeat'
 import type { ComparisonOutcome, ElectionTrial } from '@shared/run/studies/comparison'
 import type { Measured } from '@shared/run/studies/run-comparison'
-import { writeFiles } from '../output/write'
+import { writeFiles } from '../files/write'
 import { htmlOf } from './html'
 
 export const COMPARISON_FILES = ['comparison.json', 'trials.csv', 'control.csv', 'report.html'] as const

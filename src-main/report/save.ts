@@ -5,7 +5,7 @@
 import { basename, extname, join } from 'node:path'
 import { fileEnding, type ReportFormat, reportFormats } from '@shared/result/formats'
 import type { ReportModel } from '@shared/run/report'
-import { replaceFile, unusedPath, writeFiles, writeNew } from '../output/write'
+import { replaceFile, unusedPath, writeFiles, writeNew } from '../files/write'
 import { type TextFormat, textFormats } from './formats'
 
 /** File names may have 255 bytes. The rest is for run id, number and extension. */

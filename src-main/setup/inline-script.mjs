@@ -28,11 +28,7 @@ export async function bundledScript(entry, format = 'iife') {
 /** Constants that the bundler replaces in `src-main`. */
 export const mainConstants = async () => ({
   FILM_PLAYER: JSON.stringify(await bundledScript('src-renderer/player/page.ts')),
-  COPIER_SCRIPT: JSON.stringify(await bundledScript('src-main/engine/systems/described/containers/copier.ts')),
-  EGRESS_SCRIPT: JSON.stringify(
-    await bundledScript('src-main/engine/systems/described/containers/egress/program.ts', 'es'),
-  ),
-  STAND_IN_SCRIPT: JSON.stringify(
-    await bundledScript('src-main/engine/systems/described/containers/bridge/stand-in.ts', 'es'),
-  ),
+  COPIER_SCRIPT: JSON.stringify(await bundledScript('src-main/applications/compose/copier.ts')),
+  EGRESS_SCRIPT: JSON.stringify(await bundledScript('src-main/applications/compose/egress/program.ts', 'es')),
+  STAND_IN_SCRIPT: JSON.stringify(await bundledScript('src-main/applications/compose/bridge/stand-in.ts', 'es')),
 })

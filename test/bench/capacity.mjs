@@ -1,7 +1,7 @@
 /**
  * The highest request rate at which a run stays valid here: `node test/bench/capacity.mjs [--nodes N]`, 45 s. Raises
  * the rate until requests are sent late, and prints each second. The estimate that `doctor` and `plan check` use
- * (src-main/engine/probes/capacity.ts) is calibrated with it.
+ * (src-main/lab/probes/capacity.ts) is calibrated with it.
  */
 import { spawnSync } from 'node:child_process'
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'

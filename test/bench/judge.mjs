@@ -32,8 +32,8 @@ async function measure(minutes) {
   const built = await buildEntries({
     plan: 'src-shared/plan/parse.ts',
     store: 'src-main/store/store.ts',
-    thread: 'src-main/analysis/judge/judge-in-worker.ts',
-    judge: 'src-main/analysis/judge/worker.ts',
+    thread: 'src-main/judge/judge-in-worker.ts',
+    judge: 'src-main/judge/worker.ts',
   })
   const data = mkdtempSync(join(tmpdir(), 'faultline-judge-bench-'))
   try {

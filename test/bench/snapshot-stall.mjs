@@ -14,9 +14,9 @@ const WRITES_PER_TURN = 50
 const ROUNDS = 5
 
 const built = await buildEntries({
-  machine: 'src-main/node/state/machine.ts',
-  command: 'src-main/node/state/command.ts',
-  store: 'src-main/node/snapshots/store.ts',
+  machine: 'src-main/raft/node/state/machine.ts',
+  command: 'src-main/raft/node/state/command.ts',
+  store: 'src-main/raft/node/snapshots/store.ts',
 })
 const dir = await mkdtemp(join(tmpdir(), 'faultline-stall-'))
 try {

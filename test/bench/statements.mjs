@@ -38,8 +38,8 @@ await (process.send ? serve() : measure())
 
 /** Runs the tap, and answers each message with its processor time and what it has recorded. */
 async function serve() {
-  const { Tap } = await load('src-main/engine/relay/tap/tap.ts')
-  const { freePorts } = await load('src-main/engine/processes/ports.ts')
+  const { Tap } = await load('src-main/tap/tap.ts')
+  const { freePorts } = await load('src-main/lab/processes/ports.ts')
   const { packedBatches } = await load('src-main/store/link-records.ts')
   const ports = await freePorts(2)
   const batches = []

@@ -48,9 +48,9 @@ export async function prepareUsersEngine() {
   await runCompose(engine, { name: BASE_IMAGE, services: { base } }, ['build'])
 }
 
-/** Loads TypeScript into this plain script. @param {string} file in src-main/containers */
+/** Loads TypeScript into this plain script. @param {string} file in src-main/lab/containers */
 async function importSource(file) {
   const { runnerImport } = await import('vite')
   const settings = { resolve: { alias: { '@shared': inRoot('src-shared') } } }
-  return (await runnerImport(inRoot('src-main/containers', file), settings)).module
+  return (await runnerImport(inRoot('src-main/lab/containers', file), settings)).module
 }

@@ -5,11 +5,11 @@ import { fileURLToPath } from 'node:url'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { stringify } from 'yaml'
 import { z } from 'zod'
-import { Engine, findEngine, ignoring } from '../../src-main/containers/engine'
-import { IMAGE_LABELS, IMAGE_PREFIX, labelsOf } from '../../src-main/containers/labels'
-import { jsonLinesOf } from '../../src-main/containers/streams'
-import { Lab } from '../../src-main/engine/lab'
-import { dataFolder } from '../../src-main/engine/processes/paths'
+import { Engine, findEngine, ignoring } from '../../src-main/lab/containers/engine'
+import { IMAGE_LABELS, IMAGE_PREFIX, labelsOf } from '../../src-main/lab/containers/labels'
+import { jsonLinesOf } from '../../src-main/lab/containers/streams'
+import { Lab } from '../../src-main/lab/lab'
+import { dataFolder } from '../../src-main/lab/processes/paths'
 import { BASE_IMAGE } from '../container-engine/images.mjs'
 import { isPrivateEngine } from '../container-engine/private-engine.mjs'
 import { newFolder } from '../folder'
@@ -18,7 +18,7 @@ import { until } from '../until'
 import { namesWith, newLabId, startContainer } from './things'
 
 // A lab finds the janitor beside its own built file.
-vi.mock('../../src-main/engine/processes/paths', async (original) => ({
+vi.mock('../../src-main/lab/processes/paths', async (original) => ({
   ...(await original<object>()),
   entryPath: (entry: string) => fileURLToPath(new URL(`../../out/main/${entry}.js`, import.meta.url)),
 }))

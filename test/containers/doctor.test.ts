@@ -1,6 +1,6 @@
 /** `faultline doctor` beside a container engine. */
 import { expect, it } from 'vitest'
-import { findEngine } from '../../src-main/containers/engine'
+import { findEngine } from '../../src-main/lab/containers/engine'
 import { inRoot } from '../../src-main/setup/places.mjs'
 import { emptySandbox } from '../integration/engine/command-line'
 

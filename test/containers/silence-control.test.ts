@@ -1,7 +1,7 @@
 /** The control for containers: a caller sees the same of silence that ends, and of refusal, with and without the lab. */
 import { expect, it, onTestFinished } from 'vitest'
-import { findEngine } from '../../src-main/containers/engine'
-import { framesOf } from '../../src-main/containers/streams'
+import { findEngine } from '../../src-main/lab/containers/engine'
+import { framesOf } from '../../src-main/lab/containers/streams'
 import { startPlain } from '../services/callers/lab-and-plain.mjs'
 import { FOLDER, storiesInLab, STORY, storyWithoutLab } from '../services/patient/story'
 

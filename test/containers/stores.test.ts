@@ -7,7 +7,7 @@ import { BASE_IMAGE } from '../container-engine/images.mjs'
 import { emptySandbox } from '../integration/engine/command-line'
 import { withStores } from '../integration/engine/stores'
 
-vi.mock('../../src-main/engine/processes/paths', async (original) => ({
+vi.mock('../../src-main/lab/processes/paths', async (original) => ({
   ...(await original<object>()),
   entryPath: (entry: string) => join(import.meta.dirname, '../../out/main', `${entry}.js`),
 }))

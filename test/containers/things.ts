@@ -2,8 +2,8 @@
 import { randomBytes } from 'node:crypto'
 import { onTestFinished } from 'vitest'
 import { z } from 'zod'
-import type { Engine } from '../../src-main/containers/engine'
-import { labelsOf, removeLabelled } from '../../src-main/containers/labels'
+import type { Engine } from '../../src-main/lab/containers/engine'
+import { labelsOf, removeLabelled } from '../../src-main/lab/containers/labels'
 import { BASE_IMAGE } from '../container-engine/images.mjs'
 
 /** Returns an id for `labelsOf`. What has that label is removed after the test. */

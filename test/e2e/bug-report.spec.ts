@@ -3,7 +3,7 @@ import { execFile } from 'node:child_process'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
-import { loggedErrors } from '../../src-main/engine/processes/error-log'
+import { loggedErrors } from '../../src-main/lab/processes/error-log'
 import { inRoot } from '../../src-main/setup/places.mjs'
 import { enginePid, expect, test } from './lab'
 

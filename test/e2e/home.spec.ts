@@ -1,5 +1,5 @@
 /** Home: the queue when a run can't start now, and the font. */
-import { acquireMeasuring, runtimeFolder } from '../../src-main/janitor/measuring'
+import { acquireMeasuring, runtimeFolder } from '../../src-main/lab/janitor/measuring'
 import { expect, shoot, testInSharedWindow as test } from './lab'
 import { entry } from './screens'
 

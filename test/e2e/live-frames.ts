@@ -1,7 +1,7 @@
 /** Live frames without a cluster, for tests of the layout: any number of nodes, with several faults at a time. */
 import { LIVE_VERSION, type LiveFrame } from '@shared/api/live'
 import { USUAL_CAPABILITIES } from '@shared/plan/capabilities'
-import { LIVE_IPC } from '../../src-main/app/bridge-channels'
+import { LIVE_IPC } from '../../src-main/desktop/bridge-channels'
 import type { Lab } from './lab'
 
 type Fault = LiveFrame['faults'][number]

@@ -2,7 +2,7 @@
 import { expect } from 'vitest'
 import { parsePlan } from '@shared/plan/parse'
 import type { Plan } from '@shared/plan/plan'
-import { parseSystem } from '../../src-main/engine/plans'
+import { parseSystem } from '../../src-main/applications/loading/read-system'
 
 /** web1 and web2 call api and pay. api calls pay, and the cluster cache1 to cache3. */
 const { description } = parseSystem(`system: 1

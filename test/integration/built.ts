@@ -8,12 +8,12 @@ const root = fileURLToPath(new URL('../..', import.meta.url))
 /** The entries of all programs that `faultline run` starts. */
 export const RUN_ENTRIES = {
   cli: 'src-main/cli/main.ts',
-  node: 'src-main/node/main.ts',
-  workload: 'src-main/workload/main.ts',
-  timer: 'src-main/workload/timer-thread.ts',
-  janitor: 'src-main/janitor/main.ts',
-  relay: 'src-main/engine/relay/main.ts',
-  judge: 'src-main/analysis/judge/worker.ts',
+  node: 'src-main/raft/node/main.ts',
+  workload: 'src-main/load/main.ts',
+  timer: 'src-main/load/timer-thread.ts',
+  janitor: 'src-main/lab/janitor/main.ts',
+  relay: 'src-main/tap/relay/main.ts',
+  judge: 'src-main/judge/worker.ts',
 }
 
 /** Makes folder names unique: a test may build the same entries twice, with different changes. */

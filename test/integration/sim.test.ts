@@ -149,7 +149,9 @@ describe('sim with a mutant of the core', () => {
   const broken = (id: string): Promise<string> => edited(mutants.find((mutant) => mutant.id === id)!)
 
   async function edited(mistake: Pick<Mutant, 'id' | 'edits'>): Promise<string> {
-    const one = await buildEntries({ cli: 'src-main/cli/main.ts', sim: 'src-main/sim/worker.ts' }, [mutate(mistake)])
+    const one = await buildEntries({ cli: 'src-main/cli/main.ts', sim: 'src-main/raft/sim/worker.ts' }, [
+      mutate(mistake),
+    ])
     built.push(one)
     return join(one.dir, 'cli.js')
   }
@@ -191,9 +193,9 @@ describe('sim with a mutant of the core', () => {
 
   it('ends with 98 and names the coverage goal that was missed when nothing else failed', async () => {
     const edits = [
-      { file: 'sim/tally.ts', find: 'SEEDS_MIN = 1000', replace: 'SEEDS_MIN = 1' },
+      { file: 'raft/sim/tally.ts', find: 'SEEDS_MIN = 1000', replace: 'SEEDS_MIN = 1' },
       {
-        file: 'sim/observed-core.ts',
+        file: 'raft/sim/observed-core.ts',
         find: "world.coverage.hit('repeat answered from the session')",
         replace: 'void answer',
       },

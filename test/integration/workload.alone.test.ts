@@ -4,7 +4,7 @@
  */
 import { afterEach, describe, expect, it } from 'vitest'
 import type { OperationRecord } from '@shared/run/records/operation'
-import { followingLoad } from '../../src-main/engine/run/generator'
+import { followingLoad } from '../../src-main/run/generator'
 import { scheduledRequests } from '../scheduled-requests'
 import { countIn, expectNothingLost, expectRetired } from './workload/expectations'
 import { configOf, LOAD, nowNs, runLoad, type Running, startGenerator, startLoad } from './workload/generatorProcess'

@@ -1,8 +1,8 @@
 /** Built together with a mutated core. It runs seeds with the settings of `sim --faults all` until one fails. */
-import type { Failure } from '../../src-main/sim/failure'
-import { judgeHistory } from '../../src-main/sim/judge-history'
-import { planOf } from '../../src-main/sim/plan'
-import { runSimulation } from '../../src-main/sim/simulation'
+import type { Failure } from '../../src-main/raft/sim/failure'
+import { judgeHistory } from '../../src-main/raft/sim/judge-history'
+import { planOf } from '../../src-main/raft/sim/plan'
+import { runSimulation } from '../../src-main/raft/sim/simulation'
 
 export interface Found {
   /** The seed that failed, or the last one. */

@@ -14,7 +14,7 @@ import { inRoot } from '../../src-main/setup/places.mjs'
 import { newFolder } from '../folder'
 
 const WANTED: Wanted[] = ['plan', 'description', 'target', 'history', 'journal', 'baseline', 'cluster']
-const written = (...path: string[]): string => readFileSync(inRoot('test/unit/output/earlier', ...path), 'utf8')
+const written = (...path: string[]): string => readFileSync(inRoot('test/unit/files/earlier', ...path), 'utf8')
 
 const foreign: [name: string, text: string][] = [
   ['a Chaos Mesh experiment', 'kind: PodChaos\napiVersion: chaos-mesh.org/v1alpha1\nspec: { action: pod-kill }\n'],

@@ -4,8 +4,8 @@ import { message } from '@shared/languages/message'
 import { translated } from '@shared/languages/translated'
 import { violationLines } from '@shared/result/charts/violation-lanes'
 import { tellWithBlindSpots } from '@shared/run/blind-spots'
-import { checkHistory } from '../../analysis/judge/linearizability/check'
-import { shippedNamed } from '../../engine/shipped'
+import { checkHistory } from '../../../src-shared/linearizability/check'
+import { shippedNamed } from '../../plans/shipped'
 import { EXIT } from '../../setup/exit-codes.mjs'
 import { oneWord, withDefault } from '../options'
 import { readInPieces } from '../plan-file'
@@ -22,7 +22,7 @@ export const check = verb({
   options: { budget: withDefault(timeLimit, '60s', help.budget) },
   async run({ argument: file, options, out }) {
     if (!existsSync(file) && shippedNamed(file)) throw usageError(say.isPlan(file), say.checkPlan(file))
-    const checked = checkHistory(readInPieces(file), options.budget)
+    const checked = checkHistory(readInPieces(file), options.budget, () => performance.now())
     if ('error' in checked) throw usageError(message.input.atLine(file, checked.error.line, checked.error.message))
     const { verdict, operations, keys, seconds } = checked
     const result = say.result(verdict, operations, keys, seconds.toFixed(2))

@@ -8,10 +8,10 @@ import { localTime } from '@shared/result/words/numbers'
 import { isDisturbed } from '@shared/run/evidence'
 import type { Checkup } from '@shared/run/studies/checkup'
 import type { StudyRun } from '@shared/run/studies/study'
-import { leavesUnverified } from '../../analysis/checkup/blind-spots'
-import type { Examined } from '../../analysis/checkup/design'
-import { countsOf, doubtOf, isClean, isUnexercised, wasNoticed } from '../../analysis/checkup/findings'
-import { Archive } from '../../engine/archive'
+import { leavesUnverified } from '../../checkup/blind-spots'
+import type { Examined } from '../../checkup/design'
+import { countsOf, doubtOf, isClean, isUnexercised, wasNoticed } from '../../checkup/findings'
+import { Archive } from '../../run/archive/archive'
 import {
   checkupPlanText,
   checkupStudy,
@@ -19,11 +19,11 @@ import {
   listCheckups,
   previewOf,
   usableRemedies,
-} from '../../engine/checkup/checkups'
-import { findingDrills } from '../../engine/drills/findings'
-import { dataFolder } from '../../engine/processes/paths'
-import { projectIn } from '../../engine/systems/described/projects/prepare'
-import { requireOutput } from '../../output/write'
+} from '../../checkup/checkups'
+import { findingDrills } from '../../training/findings'
+import { dataFolder } from '../../lab/processes/paths'
+import { projectIn } from '../../applications/compose/preparation/prepare'
+import { requireOutput } from '../../files/write'
 import type { ModelOf } from '../../report/checkup-page'
 import { renderCheckup } from '../../report/formats'
 import { CHECKUP_FILES, saveCheckup } from '../../report/save-checkup'

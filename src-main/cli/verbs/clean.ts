@@ -1,7 +1,7 @@
 import { texts } from '@shared/languages'
 import { translated } from '@shared/languages/translated'
-import { dataFolder } from '../../engine/processes/paths'
-import { sweepAll, sweepImages } from '../../janitor/sweep'
+import { dataFolder } from '../../lab/processes/paths'
+import { sweepAll, sweepImages } from '../../lab/janitor/sweep'
 import { EXIT } from '../../setup/exit-codes.mjs'
 import { verb } from '../verb'
 

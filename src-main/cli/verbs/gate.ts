@@ -15,9 +15,9 @@ import {
   worst,
 } from '@shared/run/studies/gate'
 import { REPEATS_MAX } from '@shared/run/studies/repeat'
-import { Archive } from '../../engine/archive'
-import { baselineFor, parseBaselines } from '../../engine/repeat/baseline'
-import { requireOutput } from '../../output/write'
+import { Archive } from '../../run/archive/archive'
+import { baselineFor, parseBaselines } from '../../studies/repeat/baseline'
+import { requireOutput } from '../../files/write'
 import { GATE_FILES, saveGate } from '../../report/save-gate'
 import { EXIT } from '../../setup/exit-codes.mjs'
 import { tellGitHub } from '../github'

@@ -1,6 +1,6 @@
 import { texts } from '@shared/languages'
 import { postmortemFormatNames } from '@shared/run/drills/postmortem'
-import { Archive } from '../../engine/archive'
+import { Archive } from '../../run/archive/archive'
 import { postmortemOf, renderPostmortem } from '../../report/postmortem'
 import { exporter, exportOptions, formatList } from '../export'
 import { oneWord, withDefault } from '../options'

@@ -5,18 +5,18 @@ import { message } from '@shared/languages/message'
 import { translated } from '@shared/languages/translated'
 import { planDurationMs } from '@shared/plan/time/phases'
 import type { ReportModel } from '@shared/run/report'
-import { Archive } from '../../engine/archive'
-import { type PlanFile, variantPath, portable } from '../../engine/plans'
-import { resourcePath } from '../../engine/processes/paths'
-import { locateToxiproxy } from '../../engine/processes/toxiproxy'
-import { Run } from '../../engine/run/run'
-import { recordedRuns } from '../../engine/scenarios/entries'
+import { Archive } from '../../run/archive/archive'
+import { type PlanFile, variantPath, portable } from '../../plans/plan-files'
+import { resourcePath } from '../../lab/processes/paths'
+import { locateToxiproxy } from '../../lab/processes/toxiproxy'
+import { Run } from '../../run/run'
+import { recordedRuns } from '../../studies/scenarios/entries'
 import {
   configurations,
   differingPaths,
   scenarios as readScenarios,
   type Scenario,
-} from '../../engine/scenarios/scenario'
+} from '../../studies/scenarios/scenario'
 import {
   isAsWanted,
   isRecoveryPlan,
@@ -29,9 +29,9 @@ import {
   recoveryTable,
   type ScenarioRun,
   withMarked,
-} from '../../engine/scenarios/table'
-import { shippedNamed } from '../../engine/shipped'
-import { replaceFile, requireOutputFile, writeOutputFile } from '../../output/write'
+} from '../../studies/scenarios/table'
+import { shippedNamed } from '../../plans/shipped'
+import { replaceFile, requireOutputFile, writeOutputFile } from '../../files/write'
 import { EXIT } from '../../setup/exit-codes.mjs'
 import { onInterrupt } from '../interrupt'
 import { aligned } from '../layout'

@@ -1,7 +1,7 @@
 /** `faultline schema` gives editors the JSON Schema of plans or of descriptions. */
 import { readFileSync } from 'node:fs'
 import { texts } from '@shared/languages'
-import { resourcePath } from '../../engine/processes/paths'
+import { resourcePath } from '../../lab/processes/paths'
 import { flag } from '../options'
 import { form, type Verb } from '../verb'
 

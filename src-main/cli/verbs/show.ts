@@ -1,5 +1,5 @@
 import { texts } from '@shared/languages'
-import { Archive } from '../../engine/archive'
+import { Archive } from '../../run/archive/archive'
 import { storedStudy } from '../../engine/stored-studies'
 import { flag, oneWord } from '../options'
 import { summaryOf, summaryOfDocument } from '../summary'

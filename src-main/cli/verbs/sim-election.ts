@@ -11,7 +11,7 @@ import {
   type ElectionResult,
   electionTimes,
   type ElectionTimes,
-} from '../../sim/election'
+} from '../../raft/sim/election'
 import { rightAligned } from '../layout'
 import { withDefault } from '../options'
 import { StatusLine } from '../progress'

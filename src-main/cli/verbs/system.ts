@@ -5,16 +5,16 @@ import type { Message } from '@shared/languages/text'
 import { translated } from '@shared/languages/translated'
 import { addressText } from '@shared/system/sections/addresses'
 import { unusedLinksIn } from '@shared/system/trial'
-import { fixedLinksOf, holdLinks } from '../../engine/systems/described/links/held-links'
-import { rememberUnusedLinks } from '../../engine/systems/described/links/unused-links'
+import { fixedLinksOf, holdLinks } from '../../applications/links/held-links'
+import { rememberUnusedLinks } from '../../applications/links/unused-links'
 import {
   contentsOf,
   lacksRequests,
   OWN_USE,
   pagesNote,
   projectNamed,
-} from '../../engine/systems/described/projects/prepare'
-import { trySystem } from '../../engine/systems/described/trial/trial'
+} from '../../applications/compose/preparation/prepare'
+import { trySystem } from '../../applications/trial/trial'
 import { EXIT } from '../../setup/exit-codes.mjs'
 import { onInterrupt } from '../interrupt'
 import { oneWord } from '../options'

@@ -2,7 +2,7 @@
  * The checks of the data. A check judges the whole history of a run, warm-up included.
  *
  * Its name is also that of its metric, of its field in `report.json`, and of its texts in `data-checks.ts` of each
- * language. One miss proves a defect (`run/evidence.ts`). `src-main/analysis/judge/checks` has its checker.
+ * language. One miss proves a defect (`run/evidence.ts`). `src-main/judge/checks` has its checker.
  *
  * A description may declare further checks (`PlanCheck`). They share the metric `check` and the field `checks`.
  */

@@ -1,6 +1,6 @@
 /**
- * The metrics of a plan. `src-main/analysis/judge/expectations.ts` measures those of expectations,
- * `src-main/engine/run/conditions.ts` those of a run in progress.
+ * The metrics of a plan. `src-main/judge/expectations.ts` measures those of expectations,
+ * `src-main/run/conditions.ts` those of a run in progress.
  */
 import { message } from '../../languages/message'
 import type { Message } from '../../languages/text'

@@ -16,7 +16,7 @@ import { storageFaults } from './storage'
 import { trafficFaults } from './traffic'
 
 /**
- * Every fault by its name in plans. The engine's observers (`src-main/engine/faults`) derive their types from this
+ * Every fault by its name in plans. The engine's observers (`src-main/faults`) derive their types from this
  * record.
  */
 export const faultDefinitions = {

@@ -4,8 +4,8 @@
 import { createHash } from 'node:crypto'
 import { parsePlan } from '@shared/plan/parse'
 import type { ReportModel } from '@shared/run/report'
-import { judge } from '../../../src-main/analysis/judge/judge'
-import { systemsFrom } from '../../../src-main/engine/plans'
+import { judge } from '../../../src-main/judge/judge'
+import { systemsFrom } from '../../../src-main/applications/loading/read-system'
 import { openStore } from '../../../src-main/store/store'
 
 export const planOf = (text: string) => parsePlan(text, systemsFrom('.')).plan!

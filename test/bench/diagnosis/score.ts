@@ -5,7 +5,7 @@
  */
 import { type Cause, causes, type ScoredDiagnosis, type Finding, type TruthRow } from '@shared/run/figures/diagnosis'
 import { median } from '@shared/stats/quantiles'
-import { AFTERMATH_MS, isMeanwhile } from '../../../src-main/analysis/judge/diagnosis-truth'
+import { AFTERMATH_MS, isMeanwhile } from '../../../src-main/judge/diagnosis-truth'
 
 export interface Score {
   incidents: number

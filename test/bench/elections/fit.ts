@@ -1,6 +1,6 @@
 /** The one broadcast time with which simulated medians come nearest to the paper's. */
 import { median } from '@shared/stats/quantiles'
-import { electionTimes } from '../../../src-main/sim/election'
+import { electionTimes } from '../../../src-main/raft/sim/election'
 import { paperTimesMs, type Setting } from './paper'
 
 /** What the page is made with; equal seeds give an equal page. */

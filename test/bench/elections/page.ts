@@ -10,7 +10,7 @@ import {
   electionResult,
   type ElectionTimes,
   electionTimes,
-} from '../../../src-main/sim/election'
+} from '../../../src-main/raft/sim/election'
 import { chart, type Panel } from './chart'
 import { best, CRASHES as FIT_CRASHES, candidates, SEED, type Fit } from './fit'
 import { paperTimesMs, settings, type Setting } from './paper'

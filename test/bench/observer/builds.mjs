@@ -11,20 +11,20 @@ export const TURN_MS = 6_000
 /** Everything that looks, as the sources say it, and how it ends. */
 export const LOOKING = [
   {
-    file: 'node/sampler.ts',
+    file: 'raft/node/sampler.ts',
     find: 'this.transport.onPingTick = beat',
     off: 'this.transport.onPingTick = () => undefined',
   },
   {
-    file: 'engine/cluster/cluster.ts',
+    file: 'cluster/cluster.ts',
     find: `this.prober.start(CONTROL, controlProbes(this.nodes, this.system.clients.healthRequest), (reading) =>
       this.listener.probe?.(controlReading(reading, (id) => this.node(id).pid)),
     )`,
     off: 'this.prober.release(CONTROL)',
   },
-  { file: 'engine/run/process-monitor.ts', find: 'this.loopLag.start()', off: 'this.loopLag.stop()' },
+  { file: 'run/process-monitor.ts', find: 'this.loopLag.start()', off: 'this.loopLag.stop()' },
   {
-    file: 'engine/run/process-monitor.ts',
+    file: 'run/process-monitor.ts',
     find: 'this.timer = setInterval(() => this.sample(), EVERY_MS)',
     off: 'clearInterval(this.timer)',
   },

@@ -1,9 +1,9 @@
 /** Checks with a known answer, on a real server. `stores.test.ts` runs these for each kind of server. */
 import { expect } from 'vitest'
 import type { Query } from '@shared/system/checks/check'
-import { Questions } from '../../../src-main/engine/checks/questions'
-import type { Data } from '../../../src-main/engine/cluster/data'
-import type { NamedReader } from '../../../src-main/workload/named/reader'
+import { Questions } from '../../../src-main/checks/questions'
+import type { Data } from '../../../src-main/cluster/data'
+import type { NamedReader } from '../../../src-main/load/named/reader'
 
 type Found = 'holds' | 'fails' | 'unreadable'
 /** A query without `is`, and what it finds for each ref. Without `${ref}`, it is asked once. */

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import type { Report } from '@shared/run/report'
 import type { Checkup } from '@shared/run/studies/checkup'
-import { powerCutRefusal } from '../../../src-main/engine/faults/power-cut'
+import { powerCutRefusal } from '../../../src-main/faults/power-cut'
 import { newFolder } from '../../folder'
 import { emptySandbox } from './command-line'
 

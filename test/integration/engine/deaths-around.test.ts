@@ -4,7 +4,7 @@ import { appendFileSync, mkdirSync, rmSync, statSync, writeFileSync } from 'node
 import { join } from 'node:path'
 import Database from 'better-sqlite3'
 import { afterEach, describe, expect, it } from 'vitest'
-import { identify, isSame } from '../../../src-main/janitor/identity'
+import { identify, isSame } from '../../../src-main/lab/janitor/identity'
 import { openStore } from '../../../src-main/store/store'
 import { emptySandbox, kill } from './command-line'
 import { expectErrored, expectNothingLeft, ledgerOf, midRun, NOTHING, onlyRun, PAUSE_PLAN, waitForLog } from './mid-run'

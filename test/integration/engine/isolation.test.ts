@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest'
 import { prepareFault } from '@shared/plan/expand'
 import type { Call } from '@shared/plan/schedule'
-import type { UpLine } from '../../../src-main/engine/run/up'
+import type { UpLine } from '../../../src-main/run/up'
 import { type Answer, emptySandbox, request } from './command-line'
 import { until } from '../../until'
 import { validPlan } from '../../unit/plan/valid-plan'

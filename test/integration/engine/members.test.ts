@@ -1,6 +1,6 @@
 /** A cluster with different kinds of members, as configured in a plan and started by the built command line. */
 import { expect, it } from 'vitest'
-import type { UpLine } from '../../../src-main/engine/run/up'
+import type { UpLine } from '../../../src-main/run/up'
 import { emptySandbox, request } from './command-line'
 import { until } from '../../until'
 

@@ -4,8 +4,8 @@
 import { createServer } from 'node:http'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { freePorts } from '../../../src-main/engine/processes/ports'
-import { startToxiproxy } from '../../../src-main/engine/processes/toxiproxy'
+import { freePorts } from '../../../src-main/lab/processes/ports'
+import { startToxiproxy } from '../../../src-main/lab/processes/toxiproxy'
 import { emptySandbox } from './command-line'
 import { NOTHING } from './mid-run'
 

@@ -2,7 +2,7 @@
 import { copyFileSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, it } from 'vitest'
-import { freePorts } from '../../../src-main/engine/processes/ports'
+import { freePorts } from '../../../src-main/lab/processes/ports'
 import { EXIT } from '../../../src-main/setup/exit-codes.mjs'
 import { until } from '../../until'
 import { Sandbox } from './command-line'

@@ -4,7 +4,7 @@ import { writeFileSync } from 'node:fs'
 import { createServer } from 'node:net'
 import { join } from 'node:path'
 import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest'
-import { resolveProject } from '../../../src-main/containers/project'
+import { resolveProject } from '../../../src-main/lab/containers/project'
 import { folderWith } from '../../folder'
 import { isInstalled } from './command-line'
 

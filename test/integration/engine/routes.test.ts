@@ -1,10 +1,10 @@
 /** The router's decisions, on real sockets: which connections wait for a look-up, and which pass their link's proxy. */
 import { createServer, type Server, type Socket } from 'node:net'
 import { expect, it, onTestFinished } from 'vitest'
-import { listening } from '../../../src-main/engine/processes/ports'
-import { dial, passOn } from '../../../src-main/engine/processes/sockets'
-import { ProxyLoops } from '../../../src-main/engine/relay/proxy-loops'
-import { Routes } from '../../../src-main/engine/systems/links/routes'
+import { listening } from '../../../src-main/lab/processes/ports'
+import { dial, passOn } from '../../../src-main/lab/processes/sockets'
+import { ProxyLoops } from '../../../src-main/tap/relay/proxy-loops'
+import { Routes } from '../../../src-main/cluster/peer-links/routes'
 import { until } from '../../until'
 
 /** Listens until the test ends. */

@@ -7,9 +7,9 @@ import mysql from 'mysql2/promise'
 import pg from 'pg'
 import { afterEach, expect, it, type TestContext, vi } from 'vitest'
 import { unseenIn } from '@shared/run/data/changes'
-import type { Cluster } from '../../../src-main/engine/cluster/cluster'
-import type { Data } from '../../../src-main/engine/cluster/data'
-import { programsOf } from '../../../src-main/engine/systems/described/loading/located'
+import type { Cluster } from '../../../src-main/cluster/cluster'
+import type { Data } from '../../../src-main/cluster/data'
+import { programsOf } from '../../../src-main/applications/loading/located'
 import { condaFolderOf } from '../../../src-main/setup/conda.mjs'
 import { inRoot } from '../../../src-main/setup/places.mjs'
 import { findOnPath } from '../../../src-main/setup/run.mjs'
@@ -18,7 +18,7 @@ import { CHARGES, expectAnswers, REDIS_CHECKS, REDIS_KEYS, SQL_CHECKS } from './
 import { emptySandbox } from './command-line'
 import { withStores } from './stores'
 
-vi.mock('../../../src-main/engine/processes/paths', async (original) => ({
+vi.mock('../../../src-main/lab/processes/paths', async (original) => ({
   ...(await original<object>()),
   entryPath: (entry: string) => join(import.meta.dirname, '../../../out/main', `${entry}.js`),
 }))

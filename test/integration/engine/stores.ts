@@ -5,11 +5,11 @@
 import { join } from 'node:path'
 import { changesBetween } from '@shared/run/data/changes'
 import { Secrets } from '@shared/system/texts/secrets'
-import type { Cluster } from '../../../src-main/engine/cluster/cluster'
-import type { Data } from '../../../src-main/engine/cluster/data'
-import { dataFolder } from '../../../src-main/engine/processes/paths'
-import { parseSystem } from '../../../src-main/engine/plans'
-import { withServices } from '../../../src-main/engine/systems/described/trial/running'
+import type { Cluster } from '../../../src-main/cluster/cluster'
+import type { Data } from '../../../src-main/cluster/data'
+import { dataFolder } from '../../../src-main/lab/processes/paths'
+import { parseSystem } from '../../../src-main/applications/loading/read-system'
+import { withServices } from '../../../src-main/applications/trial/running'
 
 export interface Stores {
   cluster: Cluster

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
-import { isAccepting } from '../../../src-main/engine/processes/ports'
+import { isAccepting } from '../../../src-main/lab/processes/ports'
 import { until } from '../../until'
 import { emptySandbox, kill, request } from './command-line'
 

@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import type { UpLine } from '../../../src-main/engine/run/up'
+import type { UpLine } from '../../../src-main/run/up'
 import { Sandbox, isServed, kill, request, type RunningCommand } from './command-line'
 import { NOTHING } from './mid-run'
 import { until } from '../../until'

@@ -10,13 +10,13 @@ import type { Speaks } from '@shared/run/records/protocols'
 import { postgresqlFolders } from '../../../src-main/setup/environment.mjs'
 import { findOnPath } from '../../../src-main/setup/run.mjs'
 import { certificateFor } from '../../certificate'
-import { summaryOf } from '../../unit/relay/reader-properties'
-import { tapped } from '../../unit/relay/tapped'
+import { summaryOf } from '../../unit/tap/reader-properties'
+import { tapped } from '../../unit/tap/tapped'
 import { until } from '../../until'
 import { Sandbox } from '../engine/command-line'
 import { withStores } from '../engine/stores'
 
-vi.mock('../../../src-main/engine/processes/paths', async (original) => ({
+vi.mock('../../../src-main/lab/processes/paths', async (original) => ({
   ...(await original<object>()),
   entryPath: (entry: string) => join(import.meta.dirname, '../../../out/main', `${entry}.js`),
 }))

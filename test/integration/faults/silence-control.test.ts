@@ -2,7 +2,7 @@
 import { execFileSync, spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
 import { expect, it, onTestFinished } from 'vitest'
-import { freePorts } from '../../../src-main/engine/processes/ports'
+import { freePorts } from '../../../src-main/lab/processes/ports'
 import { FOLDER, storiesInLab, STORY, storyWithoutLab } from '../../services/patient/story'
 
 function start([program, ...rest]: string[], env: Record<string, string>) {

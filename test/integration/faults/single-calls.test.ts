@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs'
 import { createServer } from 'node:http'
 import { fileURLToPath } from 'node:url'
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { listening } from '../../../src-main/engine/processes/ports'
+import { listening } from '../../../src-main/lab/processes/ports'
 import { Sandbox } from '../engine/command-line'
 import { expectNothingLeft, recordedRun, type SandboxedRun } from './run-plan'
 

@@ -5,10 +5,10 @@
 import { fork, spawn } from 'node:child_process'
 import { mkdirSync } from 'node:fs'
 import { join } from 'node:path'
-import { identify } from '../../../src-main/janitor/identity'
-import { openLedger } from '../../../src-main/janitor/ledger'
-import { acquireLock } from '../../../src-main/janitor/lock'
-import { removeLab } from '../../../src-main/janitor/sweep'
+import { identify } from '../../../src-main/lab/janitor/identity'
+import { openLedger } from '../../../src-main/lab/janitor/ledger'
+import { acquireLock } from '../../../src-main/lab/janitor/lock'
+import { removeLab } from '../../../src-main/lab/janitor/sweep'
 
 const [labDir = '', token = ''] = process.argv.slice(2)
 const lock = acquireLock(labDir)

@@ -3,7 +3,7 @@ import { fork, type ChildProcess } from 'node:child_process'
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest'
-import { isStopped } from '../../../src-main/janitor/identity'
+import { isStopped } from '../../../src-main/lab/janitor/identity'
 import { buildEntries } from '../built'
 import { dataFolder, isAlive } from './lab'
 import { until } from '../../until'
@@ -16,7 +16,7 @@ let janitorPid: number
 
 beforeAll(async () => {
   built = await buildEntries({
-    janitor: 'src-main/janitor/main.ts',
+    janitor: 'src-main/lab/janitor/main.ts',
     engine: 'test/integration/janitor/engine-stand-in.ts',
   })
 })

@@ -2,8 +2,8 @@
 import { spawn, type ChildProcess } from 'node:child_process'
 import { mkdirSync } from 'node:fs'
 import { join } from 'node:path'
-import { identify, type Identity } from '../../../src-main/janitor/identity'
-import { stateOf } from '../../../src-main/platform'
+import { identify, type Identity } from '../../../src-main/lab/janitor/identity'
+import { stateOf } from '../../../src-main/lab/platform'
 import { newFolder } from '../../folder'
 
 export const TOKEN = 'token-of-the-lab-under-test'

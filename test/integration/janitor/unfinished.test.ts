@@ -2,14 +2,14 @@
 import { existsSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { afterAll, expect, it, vi } from 'vitest'
-import { Lab } from '../../../src-main/engine/lab'
-import { dataFolder as folders } from '../../../src-main/engine/processes/paths'
-import { labStep, undoSteps } from '../../../src-main/engine/run/steps'
+import { Lab } from '../../../src-main/lab/lab'
+import { dataFolder as folders } from '../../../src-main/lab/processes/paths'
+import { labStep, undoSteps } from '../../../src-main/run/steps'
 import { until } from '../../until'
 import { dataFolder, endSleepers, isAlive, sleeper } from './lab'
 
 // The engine finds the janitor beside its own built file.
-vi.mock('../../../src-main/engine/processes/paths', async (original) => ({
+vi.mock('../../../src-main/lab/processes/paths', async (original) => ({
   ...(await original<object>()),
   entryPath: (entry: string) => fileURLToPath(new URL(`../../../out/main/${entry}.js`, import.meta.url)),
 }))

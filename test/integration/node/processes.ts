@@ -6,8 +6,13 @@ import { request as httpRequest, Agent, type IncomingHttpHeaders } from 'node:ht
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { Failpoint } from '@shared/run/records/failpoint'
-import { freePorts } from '../../../src-main/engine/processes/ports'
-import { NODE_CONFIG_ENV, type NodeCommand, type NodeConfig, type NodeReport } from '../../../src-main/node/protocol'
+import { freePorts } from '../../../src-main/lab/processes/ports'
+import {
+  NODE_CONFIG_ENV,
+  type NodeCommand,
+  type NodeConfig,
+  type NodeReport,
+} from '../../../src-main/raft/node/protocol'
 import { until } from '../../until'
 
 export interface Answer {

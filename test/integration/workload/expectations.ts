@@ -3,7 +3,7 @@ import { decodeFromCompressedBase64 } from 'hdr-histogram-js'
 import { expect } from 'vitest'
 import { formatOperation } from '@shared/run/records/history'
 import type { OperationRecord } from '@shared/run/records/operation'
-import { parseHistory } from '../../unit/workload/parse-history'
+import { parseHistory } from '../../unit/load/parse-history'
 import type { Collected, Totals } from './generatorProcess'
 
 /** Every request has exactly one record, and every record is a valid line of the public history. */

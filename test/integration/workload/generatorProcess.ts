@@ -10,7 +10,7 @@ import {
   type WorkloadCommand,
   type WorkloadConfig,
   type WorkloadReport,
-} from '../../../src-main/workload/protocol'
+} from '../../../src-main/load/protocol'
 
 /** The load generator as `npm run build` made it. */
 const ENTRY = fileURLToPath(new URL('../../../out/main/workload.js', import.meta.url))

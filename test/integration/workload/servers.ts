@@ -3,7 +3,7 @@ import { spawn, type ChildProcess } from 'node:child_process'
 import { createServer as createHttpServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http'
 import type { Socket } from 'node:net'
 import { once } from 'node:events'
-import { freePorts } from '../../../src-main/engine/processes/ports'
+import { freePorts } from '../../../src-main/lab/processes/ports'
 
 export interface Call {
   method: string

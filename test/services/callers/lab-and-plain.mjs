@@ -4,12 +4,12 @@ import { Agent, get } from 'node:http'
 import { text } from 'node:stream/consumers'
 import { setTimeout as delay } from 'node:timers/promises'
 import { z } from 'zod'
-import { runCompose } from '../../../src-main/containers/compose'
-import { labelsOf, removeLabelled } from '../../../src-main/containers/labels'
-import { resolveProject } from '../../../src-main/containers/project'
-import { NODE_LABEL } from '../../../src-main/engine/systems/described/containers/generated-project'
+import { runCompose } from '../../../src-main/lab/containers/compose'
+import { labelsOf, removeLabelled } from '../../../src-main/lab/containers/labels'
+import { resolveProject } from '../../../src-main/lab/containers/project'
+import { NODE_LABEL } from '../../../src-main/applications/compose/generated-project'
 
-export { findEngine } from '../../../src-main/containers/engine'
+export { findEngine } from '../../../src-main/lab/containers/engine'
 
 /** Starts the project as `compose up` does, under a name of its own. */
 export async function startPlain(engine, folder) {

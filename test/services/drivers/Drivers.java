@@ -2,7 +2,7 @@ import java.io.*;
 import java.sql.*;
 import java.util.*;
 
-/** Carries out orders with JDBC drivers. test/integration/relay/drivers.ts describes the orders. */
+/** Carries out orders with JDBC drivers. test/integration/tap/drivers.ts describes the orders. */
 public class Drivers {
   static final Map<String, String> URLS = Map.of(
       "pgjdbc", "jdbc:postgresql://127.0.0.1:%s/app?prepareThreshold=1",

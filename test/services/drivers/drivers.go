@@ -1,4 +1,4 @@
-// Carries out orders with pgx and go-sql-driver. test/integration/relay/drivers.ts describes the orders.
+// Carries out orders with pgx and go-sql-driver. test/integration/tap/drivers.ts describes the orders.
 package main
 
 import (

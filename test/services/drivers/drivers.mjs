@@ -1,4 +1,4 @@
-// Carries out orders with pg, mysql2 and ioredis. test/integration/relay/drivers.ts describes the orders.
+// Carries out orders with pg, mysql2 and ioredis. test/integration/tap/drivers.ts describes the orders.
 import { createInterface } from 'node:readline'
 import { Redis, ReplyError } from 'ioredis'
 import mysql from 'mysql2/promise'

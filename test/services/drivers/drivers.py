@@ -1,4 +1,4 @@
-"""Carries out orders with psycopg, asyncpg, PyMySQL and redis-py. test/integration/relay/drivers.ts describes the orders."""
+"""Carries out orders with psycopg, asyncpg, PyMySQL and redis-py. test/integration/tap/drivers.ts describes the orders."""
 import asyncio
 import contextlib
 import sys

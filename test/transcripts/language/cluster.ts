@@ -1,5 +1,5 @@
 /** The settings of a `cluster` command, e.g. `cluster 5 prevote checkquorum timeout=150..300 batch=64`. */
-import type { NodeId, RaftConfig } from '../../../src-main/raft/types'
+import type { NodeId, RaftConfig } from '../../../src-main/raft/core/types'
 
 /**
  * Election timeouts are not random: n1 uses the shortest one, and each further node this much more, up to the longest.

@@ -1,6 +1,6 @@
 /** Prints messages and events in one line each, with entries as `index/term`. */
 import { events } from '@shared/languages/en/events'
-import type { CoreEvent, Entry, Membership, Message } from '../../../src-main/raft/types'
+import type { CoreEvent, Entry, Membership, Message } from '../../../src-main/raft/core/types'
 import type { Parcel } from '../world/network'
 
 export function printParcel(parcel: Parcel): string {

@@ -1,5 +1,5 @@
 /** Parses names of nodes, groups and links: `n1`, `n1,n2`, `n1->n2`, `n1->*`, `n1<->n2`. */
-import type { NodeId } from '../../../src-main/raft/types'
+import type { NodeId } from '../../../src-main/raft/core/types'
 import type { Links } from '../world/network'
 
 /** @param known all nodes, which `*` and a missing word stand for */

@@ -1,5 +1,5 @@
 /** The state of one transcript while it runs: its cluster, and what commands remember for later ones. */
-import type { NodeId } from '../../../src-main/raft/types'
+import type { NodeId } from '../../../src-main/raft/core/types'
 import { World } from '../world/world'
 import { configOf, membersIn, type Settings, settingsIn } from './cluster'
 

@@ -1,5 +1,5 @@
 /** Prints the state of nodes and their logs, in the style of the paper's figures. */
-import { decodeMembership, type Status } from '../../../src-main/raft/types'
+import { decodeMembership, type Status } from '../../../src-main/raft/core/types'
 import { entryAt } from '../world/disk'
 import type { ScriptedNode } from '../world/node'
 import { printMembership } from './messages'

@@ -2,7 +2,7 @@
  * Invariants that must hold in every transcript (Raft figure 3). A violation ends the transcript with an error, so that
  * it can't be recorded as expected output.
  */
-import type { Entry, LogIndex, Message, NodeId, SnapshotMeta, Term } from '../../../src-main/raft/types'
+import type { Entry, LogIndex, Message, NodeId, SnapshotMeta, Term } from '../../../src-main/raft/core/types'
 import { type Disk, endOf, entryAt } from './disk'
 
 export class Checks {

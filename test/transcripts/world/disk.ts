@@ -1,5 +1,5 @@
 /** The contents of a node's disk, and how a finished write changes them. */
-import type { Entry, HardState, LogIndex, Ready, SnapshotMeta } from '../../../src-main/raft/types'
+import type { Entry, HardState, LogIndex, Ready, SnapshotMeta } from '../../../src-main/raft/core/types'
 
 export type Write = NonNullable<Ready['persist']>
 

@@ -1,7 +1,7 @@
 /**
  * Messages in transit. They arrive when the script says so. A cut link loses the messages on it, and those sent to it.
  */
-import type { Message, NodeId, Term } from '../../../src-main/raft/types'
+import type { Message, NodeId, Term } from '../../../src-main/raft/core/types'
 import type { Snapshot } from './disk'
 
 /** A snapshot, which travels as a whole and not in the core's messages. */

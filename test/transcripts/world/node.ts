@@ -2,8 +2,17 @@
  * One node of a transcript: the real core, with a clock, a disk and a state machine that follow the script. It keeps
  * the order that the core requires: send, write, send what waited for the write, apply.
  */
-import { createRaft } from '../../../src-main/raft/raft'
-import type { CoreEvent, Entry, LogIndex, Message, NodeId, Raft, RaftConfig, Ready } from '../../../src-main/raft/types'
+import { createRaft } from '../../../src-main/raft/core/raft'
+import type {
+  CoreEvent,
+  Entry,
+  LogIndex,
+  Message,
+  NodeId,
+  Raft,
+  RaftConfig,
+  Ready,
+} from '../../../src-main/raft/core/types'
 import type { Checks } from './checks'
 import { cutTo, type Disk, endOf, type Snapshot, type State, type Write, writeEntries, writeTo } from './disk'
 

@@ -2,7 +2,7 @@
  * A cluster on the real core in which nothing happens by itself. Messages wait until they are delivered, and clocks
  * stand still until they are advanced. `run` lets time pass for the whole cluster, without randomness.
  */
-import type { CoreEvent, Message, NodeId, RaftConfig, Term } from '../../../src-main/raft/types'
+import type { CoreEvent, Message, NodeId, RaftConfig, Term } from '../../../src-main/raft/core/types'
 import { printEvent, printParcel } from '../language/messages'
 import { Checks } from './checks'
 import { type Disk, emptyDisk } from './disk'

@@ -2,8 +2,8 @@
 import { describe, expect, it } from 'vitest'
 import type { Effect } from '@shared/run/figures/effects'
 import type { Try } from '@shared/run/records/attempt'
-import { backgroundOf } from '../../../src-main/analysis/call-by-call/background'
-import { whyIncidental } from '../../../src-main/analysis/call-by-call/incidental'
+import { backgroundOf } from '../../../src-main/call-by-call/search/background'
+import { whyIncidental } from '../../../src-main/call-by-call/search/incidental'
 
 const NOTE_LOGIN = 'UPDATE users SET last_login_at = now() WHERE id = ?'
 

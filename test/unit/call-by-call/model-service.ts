@@ -4,7 +4,7 @@ import { parsePlan } from '@shared/plan/parse'
 import type { Plan } from '@shared/plan/plan'
 import type { Attempt, AttemptOrder, RequestAttempt, SeenCall, TriedFault, Try } from '@shared/run/records/attempt'
 import { parseDescription } from '@shared/system/parse'
-import { nextAttempt } from '../../../src-main/analysis/call-by-call/search'
+import { nextAttempt } from '../../../src-main/call-by-call/search/search'
 
 const { description } = parseDescription(`system: 1
 name: Model

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest'
 import type { IdleAttempt, SeenCall, Try } from '@shared/run/records/attempt'
 import type { LinkCall } from '@shared/run/records/calls'
-import { backgroundOf } from '../../../src-main/analysis/call-by-call/background'
+import { backgroundOf } from '../../../src-main/call-by-call/search/background'
 import {
   type Knowledge,
   learnedPace,
@@ -11,9 +11,9 @@ import {
   quietFromMs,
   UNKNOWN_PACE,
   withAbandoned,
-} from '../../../src-main/engine/call-by-call/pace'
-import { CallNames } from '../../../src-main/engine/call-by-call/call-names'
-import { keptCalls, seenCalls } from '../../../src-main/engine/call-by-call/seen-calls'
+} from '../../../src-main/call-by-call/attempts/pace'
+import { CallNames } from '../../../src-main/call-by-call/attempts/call-names'
+import { keptCalls, seenCalls } from '../../../src-main/call-by-call/attempts/seen-calls'
 
 const SETTLE_MS = 3_000
 const ANSWERED_MS = 10

@@ -1,7 +1,7 @@
 /** When the data of a try is read, in virtual time. The data is the time at which its reading began. */
 import { expect, it } from 'vitest'
-import { QUIET_MS } from '../../../src-main/engine/call-by-call/pace'
-import { readWhenQuiet, type Watching } from '../../../src-main/engine/call-by-call/quiet-reading'
+import { QUIET_MS } from '../../../src-main/call-by-call/attempts/pace'
+import { readWhenQuiet, type Watching } from '../../../src-main/call-by-call/attempts/quiet-reading'
 
 const LIMIT_MS = 5_000
 

@@ -2,10 +2,10 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { Attempt } from '@shared/run/records/attempt'
-import { judgeEffects } from '../../../src-main/analysis/call-by-call/effects'
-import { isAtRest } from '../../../src-main/analysis/call-by-call/rest'
-import { nextAttempt } from '../../../src-main/analysis/call-by-call/search'
-import { surveyOf } from '../../../src-main/analysis/call-by-call/survey'
+import { judgeEffects } from '../../../src-main/call-by-call/search/effects'
+import { isAtRest } from '../../../src-main/call-by-call/search/rest'
+import { nextAttempt } from '../../../src-main/call-by-call/search/search'
+import { surveyOf } from '../../../src-main/call-by-call/search/survey'
 import { type Handler, nameOf, orElse, planWith, search, sentTo, withFaults } from './model-service'
 
 const plan = planWith()

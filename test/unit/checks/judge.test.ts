@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest'
 import type { PlanCheck } from '@shared/plan/expectations/plan-check'
 import type { CheckReading } from '@shared/run/records/check-reading'
-import type { TimedCall } from '../../../src-main/analysis/judge/timed-run'
+import type { TimedCall } from '../../../src-main/judge/timed-run'
 import { judged } from './judged'
 
 const TIMES = Array.from({ length: 200 }, (_, index) => 100 * index)

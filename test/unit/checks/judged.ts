@@ -1,9 +1,9 @@
 /** Judges one declared check on the few records that it needs. */
 import type { PlanCheck } from '@shared/plan/expectations/plan-check'
-import type { History } from '../../../src-main/analysis/judge/checks/checker'
-import { judgeDeclared } from '../../../src-main/analysis/judge/checks/declared'
-import type { Request } from '../../../src-main/analysis/judge/requests'
-import type { TimedRun } from '../../../src-main/analysis/judge/timed-run'
+import type { History } from '../../../src-main/judge/checks/checker'
+import { judgeDeclared } from '../../../src-main/judge/checks/declared'
+import type { Request } from '../../../src-main/judge/requests'
+import type { TimedRun } from '../../../src-main/judge/timed-run'
 
 type Records = Partial<Pick<TimedRun, 'readings' | 'calls' | 'closing'>> & { requests: Partial<Request>[] }
 

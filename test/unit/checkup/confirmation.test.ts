@@ -1,7 +1,7 @@
 /** Which runs of a check-up may be warm, and what confirms a finding. */
 import { describe, expect, it } from 'vitest'
 import { parsePlan } from '@shared/plan/parse'
-import { systemsFrom } from '../../../src-main/engine/plans'
+import { systemsFrom } from '../../../src-main/applications/loading/read-system'
 import { checkedUp, type Draw, type Drawn } from './drawn'
 
 const OUTAGE: Drawn = { requests: { view: { good: 0 } }, values: { 'unavailability.longest view': 3_000 } }

@@ -4,8 +4,8 @@ import { parsePlan } from '@shared/plan/parse'
 import { drillPlan, SLOWEST_PACE } from '@shared/plan/templates/drill'
 import type { RequestImpact } from '@shared/run/figures/impact'
 import type { Weakness } from '@shared/run/studies/weaknesses'
-import { drillOfWeakness } from '../../../src-main/analysis/checkup/drill'
-import { systemsFrom } from '../../../src-main/engine/plans'
+import { drillOfWeakness } from '../../../src-main/checkup/drill'
+import { systemsFrom } from '../../../src-main/applications/loading/read-system'
 import { checkedUp, type Drawn } from './drawn'
 
 const systems = systemsFrom('.')

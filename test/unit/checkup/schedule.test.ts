@@ -1,6 +1,6 @@
 /** The order of a check-up's runs, its estimate, and its time budget. */
 import { describe, expect, it } from 'vitest'
-import { previewOf } from '../../../src-main/engine/checkup/checkups'
+import { previewOf } from '../../../src-main/checkup/checkups'
 import { checkedUp, type Draw, type Drawn, endMsOf, examined } from './drawn'
 
 const STUCK: Drawn = { values: { 'recovery.from_heal': 20_000 }, backMs: 23_000 }

@@ -1,9 +1,9 @@
 /** What `runs --delete` deletes of studies, and what it reports. */
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { runs } from '../../../src-main/cli/verbs/runs'
-import { Archive } from '../../../src-main/engine/archive'
-import { dataFolder } from '../../../src-main/engine/processes/paths'
-import { ResultList } from '../../../src-main/engine/result-list'
+import { Archive } from '../../../src-main/run/archive/archive'
+import { dataFolder } from '../../../src-main/lab/processes/paths'
+import { ResultList } from '../../../src-main/run/archive/result-list'
 import { newFolder } from '../../folder'
 import { recordStudies } from '../store/studies'
 

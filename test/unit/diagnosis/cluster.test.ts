@@ -1,6 +1,6 @@
 // Rules about the whole cluster (members, load), and how findings become an incident.
 import { describe, expect, it } from 'vitest'
-import { diagnose } from '../../../src-main/analysis/diagnosis/diagnose'
+import { diagnose } from '../../../src-main/judge/diagnosis/diagnose'
 import { causesOf, findingsOf, isOdd, type Odd, watched } from './watched'
 
 describe('membership change', () => {

@@ -1,9 +1,9 @@
 // A described system gives less evidence than a Raft cluster, and its timeouts are not known.
 import { describe, expect, it } from 'vitest'
 import type { Plan } from '@shared/plan/plan'
-import { operatorView } from '../../../src-main/analysis/judge/operator-view'
-import { goodOf } from '../../../src-main/analysis/judge/requests'
-import { timedRun } from '../../../src-main/analysis/judge/timed-run'
+import { operatorView } from '../../../src-main/judge/operator-view'
+import { goodOf } from '../../../src-main/judge/requests'
+import { timedRun } from '../../../src-main/judge/timed-run'
 import { plan, records } from '../judge/run'
 import { causesOf, findingsOf, isOdd, type Odd, trip } from './watched'
 

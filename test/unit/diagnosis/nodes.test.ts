@@ -1,7 +1,7 @@
 // Rules about nodes, each tested just above and just below its threshold.
 import { describe, expect, it } from 'vitest'
 import { causesOf, findingsOf, isOdd, type Odd, trip, watched } from './watched'
-import { diagnose } from '../../../src-main/analysis/diagnosis/diagnose'
+import { diagnose } from '../../../src-main/judge/diagnosis/diagnose'
 
 const refused = (lasts: number, boot = 'a'): Odd => ({
   report: (node, second) =>

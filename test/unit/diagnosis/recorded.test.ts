@@ -1,8 +1,8 @@
 // Nine seconds of a real run of `resources/scenarios/01-partial-partition/plan.yaml`, variant `bad`. The cut begins
 // after 4 s.
 import { expect, it } from 'vitest'
-import { diagnose } from '../../../src-main/analysis/diagnosis/diagnose'
-import type { Observed } from '../../../src-main/analysis/diagnosis/observed'
+import { diagnose } from '../../../src-main/judge/diagnosis/diagnose'
+import type { Observed } from '../../../src-main/judge/diagnosis/observed'
 import observed from './half-failed-switch.json'
 
 it('recognises a half-failed switch from the nodes’ reports about each other', () => {

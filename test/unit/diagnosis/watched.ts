@@ -1,6 +1,6 @@
 /** Observations of three healthy nodes, of which n1 leads. Each test overrides some of them in certain seconds. */
 import type { Cause, Finding } from '@shared/run/figures/diagnosis'
-import { diagnose } from '../../../src-main/analysis/diagnosis/diagnose'
+import { diagnose } from '../../../src-main/judge/diagnosis/diagnose'
 import {
   type LinkReport,
   type NodeReport,
@@ -8,7 +8,7 @@ import {
   type Probe,
   type Request,
   signals,
-} from '../../../src-main/analysis/diagnosis/observed'
+} from '../../../src-main/judge/diagnosis/observed'
 
 export interface Odd {
   seconds?: number

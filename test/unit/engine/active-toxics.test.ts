@@ -1,7 +1,7 @@
 /** The calls that keep the delays on a proxy added up while faults begin and end. */
 import { describe, expect, it } from 'vitest'
 import type { Call } from '@shared/plan/schedule'
-import { ActiveToxics } from '../../../src-main/engine/cluster/active-toxics'
+import { ActiveToxics } from '../../../src-main/cluster/active-toxics'
 
 const add = (name: string, latency: number, jitter = 0, stream = 'upstream'): Call => ({
   method: 'POST',

@@ -4,8 +4,8 @@ import { parsePlan } from '@shared/plan/parse'
 import type { Baseline } from '@shared/run/studies/gate'
 import { noDescriptions } from '@shared/system/in-plan'
 import { VERSION } from '@shared/version'
-import { baselineFor } from '../../../src-main/engine/repeat/baseline'
-import { hostWith } from '../../../src-main/engine/run/host'
+import { baselineFor } from '../../../src-main/studies/repeat/baseline'
+import { hostWith } from '../../../src-main/run/host'
 
 const TEXT = `faultline: 1
 title: Crash

@@ -1,6 +1,6 @@
 /** Toxiproxy's client uses `fetch`, which refuses some ports. */
 import { expect, it, onTestFinished, vi } from 'vitest'
-import { freePorts } from '../../../src-main/engine/processes/ports'
+import { freePorts } from '../../../src-main/lab/processes/ports'
 
 it('no lab gets the port 10080', async () => {
   vi.stubEnv('FAULTLINE_PORTS', '10080-10080')

@@ -1,6 +1,6 @@
 /** Ids that are words, which only the values of a request tell from the rest of a path or a key. */
 import { expect, it } from 'vitest'
-import { CallNames } from '../../../src-main/engine/call-by-call/call-names'
+import { CallNames } from '../../../src-main/call-by-call/attempts/call-names'
 
 /** Returns the names after a worker has polled, and a request with these values has been sent. */
 function namesAfter(...values: string[]): CallNames {

@@ -3,10 +3,10 @@ import { describe, expect, it } from 'vitest'
 import type { FaultKind } from '@shared/plan/faults'
 import { parsePlan } from '@shared/plan/parse'
 import { noDescriptions } from '@shared/system/in-plan'
-import { observerOf } from '../../../src-main/engine/faults'
-import type { Observation } from '../../../src-main/engine/faults/fault'
-import { ClientLoad } from '../../../src-main/engine/faults/client-load'
-import type { GroupReading } from '../../../src-main/workload/protocol'
+import { observerOf } from '../../../src-main/faults'
+import type { Observation } from '../../../src-main/faults/fault'
+import { ClientLoad } from '../../../src-main/faults/client-load'
+import type { GroupReading } from '../../../src-main/load/protocol'
 
 const { plan } = parsePlan(
   'faultline: 1\ntitle: T\nload: { name: web, rate: 20/s, keys: 10 }\nexpect: [{ metric: lost_writes, is: "== 0" }]\n',

@@ -1,9 +1,9 @@
 /** A port that closes is recorded only if the node still runs, and the lab has not caused it. */
 import { expect, it } from 'vitest'
 import type { RunEvent } from '@shared/run/records/event'
-import { ClosedPorts } from '../../../src-main/engine/cluster/closed-ports'
-import { freshNode } from '../../../src-main/engine/cluster/node-process'
-import { processRunner } from '../../../src-main/engine/cluster/runner'
+import { ClosedPorts } from '../../../src-main/cluster/closed-ports'
+import { freshNode } from '../../../src-main/cluster/node-process'
+import { processRunner } from '../../../src-main/cluster/runner'
 
 function watched({ isEnding = false, mayClose = false } = {}) {
   const node = freshNode('web', { http: 1, peer: 2, client: 3 }, false)

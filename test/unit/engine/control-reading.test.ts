@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { clientTarget, controlReading } from '../../../src-main/engine/probes/health'
+import { clientTarget, controlReading } from '../../../src-main/lab/probes/health'
 
 it('a control reading has the path to the node and the CPU time of its process', () => {
   const refused = { atNs: 5, value: null, failure: 'refused' } as const

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { type ActiveFault, endAfter, endTogether } from '../../../src-main/engine/faults/active-fault'
+import { type ActiveFault, endAfter, endTogether } from '../../../src-main/faults/active-fault'
 
 /** A fake fault that records the steps of its end. */
 function lease(name: string, endsFirst: boolean, steps: string[], fails = false): ActiveFault {

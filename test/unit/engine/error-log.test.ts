@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { FaultlineError } from '@shared/failure'
 import { message } from '@shared/languages/message'
-import { logError, loggedErrors } from '../../../src-main/engine/processes/error-log'
+import { logError, loggedErrors } from '../../../src-main/lab/processes/error-log'
 import { root } from '../../../src-main/setup/places.mjs'
 import { newFolder } from '../../folder'
 

@@ -1,10 +1,10 @@
 // The members of an etcd cluster, as one of them reports them: here a small real server in its place.
 import { afterEach, expect, it } from 'vitest'
 import type { RunEvent } from '@shared/run/records/event'
-import { applyNodeEvent, Members } from '../../../src-main/engine/cluster/members'
-import { freshNode } from '../../../src-main/engine/cluster/node-process'
-import type { ClusterContext } from '../../../src-main/engine/cluster/system'
-import { Membership } from '../../../src-main/engine/systems/etcd/membership'
+import { applyNodeEvent, Members } from '../../../src-main/cluster/members'
+import { freshNode } from '../../../src-main/cluster/node-process'
+import type { ClusterContext } from '../../../src-main/cluster/system'
+import { Membership } from '../../../src-main/systems/etcd/membership'
 import { reply, serve } from '../../integration/workload/servers'
 
 const closing: (() => unknown)[] = []

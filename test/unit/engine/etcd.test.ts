@@ -1,12 +1,12 @@
 // What the engine derives from an etcd member's status, metrics and traffic.
 import { describe, expect, it } from 'vitest'
-import { Answers } from '../../../src-main/engine/systems/links/traffic'
+import { Answers } from '../../../src-main/cluster/peer-links/traffic'
 import {
   changesBetween,
   longestFsyncMs,
   type MemberStatus,
   metricsIn,
-} from '../../../src-main/engine/systems/etcd/member-status'
+} from '../../../src-main/systems/etcd/member-status'
 
 const status = (role: MemberStatus['role'], term: number, leader: string | null): MemberStatus => ({
   role,

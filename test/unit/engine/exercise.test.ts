@@ -1,9 +1,9 @@
 /** A fault on a link counts only if the service has met it. */
 import { expect, it } from 'vitest'
 import type { FaultValues } from '@shared/plan/plan'
-import { exerciseOfNodes, LinkExercise } from '../../../src-main/engine/faults/exercise'
-import type { TappedWay } from '../../../src-main/engine/faults/tapped'
-import { NO_COUNTS, type RouteCounts } from '../../../src-main/engine/relay/tap/messages'
+import { exerciseOfNodes, LinkExercise } from '../../../src-main/faults/exercise'
+import type { TappedWay } from '../../../src-main/faults/tapped'
+import { NO_COUNTS, type RouteCounts } from '../../../src-main/tap/messages'
 
 interface Case {
   fault?: string

@@ -5,8 +5,8 @@
 import { describe, expect, it } from 'vitest'
 import { faultKinds } from '@shared/plan/faults'
 import type { clockFaults } from '@shared/plan/faults/clock'
-import { observerOf } from '../../../src-main/engine/faults'
-import type { FaultObserver, ObserversOf } from '../../../src-main/engine/faults/fault'
+import { observerOf } from '../../../src-main/faults'
+import type { FaultObserver, ObserversOf } from '../../../src-main/faults/fault'
 
 const observer: FaultObserver<unknown> = { withinMs: () => 1, isThere: () => null, isGone: () => null }
 const complete: ObserversOf<typeof clockFaults> = {

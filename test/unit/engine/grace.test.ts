@@ -1,6 +1,6 @@
 /** How long a process may take from SIGTERM to its exit. */
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
-import { type ExitsWithin, GracePeriods } from '../../../src-main/engine/cluster/grace'
+import { type ExitsWithin, GracePeriods } from '../../../src-main/cluster/grace'
 
 beforeEach(() => void vi.useFakeTimers())
 afterEach(() => void vi.useRealTimers())

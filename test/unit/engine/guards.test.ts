@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { Guard, LiveMetric } from '@shared/plan/plan'
-import { firstToFire } from '../../../src-main/engine/run/conditions'
+import { firstToFire } from '../../../src-main/run/conditions'
 
 const guard: Guard = {
   when: 'availability < 20% for 2s',

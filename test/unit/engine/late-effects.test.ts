@@ -1,10 +1,10 @@
 /** What is recorded of a node whose runner reports effects only later, as that of a container does. */
 import { EventEmitter } from 'node:events'
 import { expect, it } from 'vitest'
-import { Cluster } from '../../../src-main/engine/cluster/cluster'
-import { Lives } from '../../../src-main/engine/cluster/node-process'
-import { ActiveFault } from '../../../src-main/engine/faults/active-fault'
-import { CallPerformer } from '../../../src-main/engine/faults/calls'
+import { Cluster } from '../../../src-main/cluster/cluster'
+import { Lives } from '../../../src-main/cluster/node-process'
+import { ActiveFault } from '../../../src-main/faults/active-fault'
+import { CallPerformer } from '../../../src-main/faults/calls'
 
 const nothing = (): void => undefined
 

@@ -4,7 +4,7 @@ import { parsePlan } from '@shared/plan/parse'
 import { sentenceOf } from '@shared/result/words/events'
 import type { OperationRecord } from '@shared/run/records/operation'
 import { noDescriptions } from '@shared/system/in-plan'
-import { type Backlog, BIN_MS, LoadWindow } from '../../../src-main/engine/run/live-load'
+import { type Backlog, BIN_MS, LoadWindow } from '../../../src-main/run/live-load'
 
 const planWith = (slos: string) =>
   parsePlan(

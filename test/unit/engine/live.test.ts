@@ -4,10 +4,10 @@ import { parsePlan } from '@shared/plan/parse'
 import { phaseTimes } from '@shared/plan/time/phases'
 import type { NodeSample, Role } from '@shared/run/records/event'
 import { noDescriptions } from '@shared/system/in-plan'
-import { freshNode, type NodeProcess } from '../../../src-main/engine/cluster/node-process'
-import type { ActiveFault } from '../../../src-main/engine/faults/active-fault'
-import { type LiveSource, LiveView } from '../../../src-main/engine/run/live'
-import { LoadWindow } from '../../../src-main/engine/run/live-load'
+import { freshNode, type NodeProcess } from '../../../src-main/cluster/node-process'
+import type { ActiveFault } from '../../../src-main/faults/active-fault'
+import { type LiveSource, LiveView } from '../../../src-main/run/live'
+import { LoadWindow } from '../../../src-main/run/live-load'
 
 const { plan } = parsePlan('faultline: 1\ntitle: live\ncluster: { nodes: 3 }\n', noDescriptions)
 const MS = 1e6

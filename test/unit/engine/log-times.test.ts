@@ -3,9 +3,9 @@ import { appendFileSync, statSync, truncateSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { Secrets } from '@shared/system/texts/secrets'
-import { logRecordsOf } from '../../../src-main/engine/processes/log-records'
-import { hide } from '../../../src-main/engine/processes/logs'
-import { LogFollower, setTimedLinesAside } from '../../../src-main/janitor/log-times'
+import { logRecordsOf } from '../../../src-main/lab/processes/log-records'
+import { hide } from '../../../src-main/lab/processes/logs'
+import { LogFollower, setTimedLinesAside } from '../../../src-main/lab/janitor/log-times'
 import { newFolder } from '../../folder'
 
 const CLOCK = { originNs: '7000000000', startedWallMs: Date.parse('2026-01-01T00:00:00Z') }

@@ -3,8 +3,8 @@ import { spawnSync } from 'node:child_process'
 import { appendFileSync, closeSync, openSync, statSync, truncateSync, writeFileSync, writeSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { expect, it } from 'vitest'
-import { logTail } from '../../../src-main/engine/processes/logs'
-import { CUT_ABOVE_BYTES, cutLogs, readLog, readLogFrom } from '../../../src-main/janitor/log-limit'
+import { logTail } from '../../../src-main/lab/processes/logs'
+import { CUT_ABOVE_BYTES, cutLogs, readLog, readLogFrom } from '../../../src-main/lab/janitor/log-limit'
 import { newFolder } from '../../folder'
 
 function logWith(text: string): string {

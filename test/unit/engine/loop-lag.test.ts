@@ -1,6 +1,6 @@
 import { setTimeout as delay } from 'node:timers/promises'
 import { expect, it } from 'vitest'
-import { LoopLag } from '../../../src-main/workload/loop-lag'
+import { LoopLag } from '../../../src-main/load/loop-lag'
 
 const STALL_MS = 120
 /** error of the monitor, plus the delay of a busy computer */

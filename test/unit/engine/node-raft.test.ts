@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest'
 import { parsePlan } from '@shared/plan/parse'
 import { noDescriptions } from '@shared/system/in-plan'
-import { freshNode, raftWith } from '../../../src-main/engine/cluster/node-process'
-import type { ClusterContext } from '../../../src-main/engine/cluster/system'
-import { nodeConfig, nodeRaft } from '../../../src-main/engine/systems/faultline/system'
+import { freshNode, raftWith } from '../../../src-main/cluster/node-process'
+import type { ClusterContext } from '../../../src-main/cluster/system'
+import { nodeConfig, nodeRaft } from '../../../src-main/systems/faultline/system'
 
 const raftOf = (cluster: string, id: string) =>
   nodeRaft(parsePlan(`faultline: 1\ntitle: T\ncluster: ${cluster}`, noDescriptions).plan!.cluster, id)

@@ -6,9 +6,9 @@ import { describe, expect, it } from 'vitest'
 import type { FaultKind } from '@shared/plan/faults'
 import type { InnerSample } from '@shared/run/records/event'
 import type { Failpoint } from '@shared/run/records/failpoint'
-import { freshNode, remember } from '../../../src-main/engine/cluster/node-process'
-import { observerOf } from '../../../src-main/engine/faults'
-import type { Observation } from '../../../src-main/engine/faults/fault'
+import { freshNode, remember } from '../../../src-main/cluster/node-process'
+import { observerOf } from '../../../src-main/faults'
+import type { Observation } from '../../../src-main/faults/fault'
 
 const REPORT_NS = 200e6
 const MIB = 1024 * 1024

@@ -1,7 +1,7 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { beforeEach, expect, it } from 'vitest'
-import { PlanLibrary } from '../../../src-main/engine/plan-library'
+import { PlanLibrary } from '../../../src-main/plans/plan-library'
 import { newFolder } from '../../folder'
 
 const TEXT = 'faultline: 1\ntitle: Mine # kept\n'

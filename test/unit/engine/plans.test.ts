@@ -4,8 +4,8 @@ import { chmodSync, cpSync, mkdirSync, rmSync, symlinkSync, writeFileSync } from
 import { basename, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { beforeEach, describe, expect, it } from 'vitest'
-import { bundledPlans, SAMPLE_PLAN } from '../../../src-main/engine/plans'
-import { scenarios } from '../../../src-main/engine/scenarios/scenario'
+import { bundledPlans, SAMPLE_PLAN } from '../../../src-main/plans/plan-files'
+import { scenarios } from '../../../src-main/studies/scenarios/scenario'
 import { newFolder } from '../../folder'
 
 const resources = fileURLToPath(new URL('../../../resources', import.meta.url))

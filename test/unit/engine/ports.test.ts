@@ -1,6 +1,6 @@
 /** The ports of a lab come from the configured range. */
 import { afterEach, expect, it, vi } from 'vitest'
-import { freePorts } from '../../../src-main/engine/processes/ports'
+import { freePorts } from '../../../src-main/lab/processes/ports'
 
 afterEach(() => vi.unstubAllEnvs())
 

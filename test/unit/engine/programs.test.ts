@@ -2,8 +2,8 @@
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { expect, it } from 'vitest'
-import { filesOf, Programs } from '../../../src-main/engine/study/programs'
-import { descriptionFor } from '../../../src-main/engine/systems/described/loading/located'
+import { filesOf, Programs } from '../../../src-main/studies/programs'
+import { descriptionFor } from '../../../src-main/applications/loading/located'
 import { newFolder } from '../../folder'
 
 const DESCRIPTION = `system: 1

@@ -3,9 +3,9 @@ import { liveMetricNames } from '@shared/plan/expectations/metrics'
 import { parsePlan } from '@shared/plan/parse'
 import type { NodeSample } from '@shared/run/records/event'
 import { noDescriptions } from '@shared/system/in-plan'
-import { freshNode, type NodeProcess, remember } from '../../../src-main/engine/cluster/node-process'
-import { Leaders, type Moment, readings } from '../../../src-main/engine/run/conditions'
-import { LoadWindow } from '../../../src-main/engine/run/live-load'
+import { freshNode, type NodeProcess, remember } from '../../../src-main/cluster/node-process'
+import { Leaders, type Moment, readings } from '../../../src-main/run/conditions'
+import { LoadWindow } from '../../../src-main/run/live-load'
 
 const { plan } = parsePlan(
   'faultline: 1\ntitle: T\nslos: [{ name: served, objective: 99%, good: { outcome: ok, within: 80ms } }]\n',

@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest'
 import { parsePlan } from '@shared/plan/parse'
 import { noDescriptions } from '@shared/system/in-plan'
-import { type Conditions, differencesOf, seedsFor } from '../../../src-main/engine/study/conditions'
+import { type Conditions, differencesOf, seedsFor } from '../../../src-main/studies/conditions'
 
 const planText = 'faultline: 1\ntitle: T\nload: { rate: 50/s }\n'
 const stopped: Conditions = { planText, seeds: [42, 43, 44], conditions: { system: 'etcd 3.6.17', cores: 2 } }

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { RestartPolicy } from '../../../src-main/engine/systems/described/containers/restart-policy'
+import { RestartPolicy } from '../../../src-main/applications/compose/restart-policy'
 
 /** Returns the pause after each exit of a container that is started again whenever its policy says so. */
 function pausesOf(policy: RestartPolicy, ranMs: number[], hasFailed = true): (number | null)[] {

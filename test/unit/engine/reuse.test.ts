@@ -3,21 +3,21 @@ import { describe, expect, it } from 'vitest'
 import type { Plan } from '@shared/plan/plan'
 import type { RunEvent } from '@shared/run/records/event'
 import type { Report } from '@shared/run/report'
-import { RunClock } from '../../../src-main/engine/processes/clock'
-import { followingLoad, workloadOf } from '../../../src-main/engine/run/generator'
-import { Recorder } from '../../../src-main/engine/run/recorder'
+import { RunClock } from '../../../src-main/lab/processes/clock'
+import { followingLoad, workloadOf } from '../../../src-main/run/generator'
+import { Recorder } from '../../../src-main/run/recorder'
 import {
   canShareSystem,
   isFalseStart,
   isSameSystem,
   leavesSystemFit,
   repeatsNothing,
-} from '../../../src-main/engine/run/reuse'
-import { SystemFacts } from '../../../src-main/engine/run/system-facts'
+} from '../../../src-main/run/reuse'
+import { SystemFacts } from '../../../src-main/run/system-facts'
 import type { Store } from '../../../src-main/store/store'
-import { NamedRequests, newDraws } from '../../../src-main/workload/named/requests'
+import { NamedRequests, newDraws } from '../../../src-main/load/named/requests'
 import { validPlan } from '../plan/valid-plan'
-import { folderWith, workloadOf as namedWorkloadOf } from '../workload/named-setup'
+import { folderWith, workloadOf as namedWorkloadOf } from '../load/named-setup'
 
 const CRASH = '{ id: a, at: 0s, for: 1s, fault: crash, target: n1 }'
 const DROP = '{ id: b, at: 0s, for: 1s, fault: partition, target: n1, mode: drop }'

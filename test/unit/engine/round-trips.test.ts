@@ -2,7 +2,7 @@
 import { createServer, type Server } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { afterEach, expect, it } from 'vitest'
-import { healthPing, pairedRoundTrips } from '../../../src-main/engine/probes/round-trips'
+import { healthPing, pairedRoundTrips } from '../../../src-main/lab/probes/round-trips'
 
 const servers: Server[] = []
 afterEach(() => {

@@ -7,7 +7,7 @@ import {
   type ServiceState,
   serviceStateOf,
   stateWithoutLeader,
-} from '../../../src-main/engine/run/service-state'
+} from '../../../src-main/run/service-state'
 
 const well: ServiceReadings = {
   voters: 5,

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { Silences } from '../../../src-main/engine/probes/conversation'
+import { Silences } from '../../../src-main/lab/probes/conversation'
 
 /** Arrivals every 20 ms, except during cuts. Beats sent during a cut arrive at its end, or (`lost`) never. */
 function noted(cuts: readonly [fromMs: number, toMs: number][], isLost: boolean): [atMs: number, ms: number][] {

@@ -1,7 +1,7 @@
 /** The measured size of a fault that counts its calls. */
 import { expect, it } from 'vitest'
-import type { Observation } from '../../../src-main/engine/faults/fault'
-import { singleCallObservers } from '../../../src-main/engine/faults/single-calls'
+import type { Observation } from '../../../src-main/faults/fault'
+import { singleCallObservers } from '../../../src-main/faults/single-calls'
 
 /** @param hits by the two replicas of web and by a worker, which all call db */
 function sizeOfFirst(first: number, hits: Record<string, number>) {

@@ -1,8 +1,8 @@
 /** Which measured sizes mark a fault as weaker than configured. */
 import { expect, it } from 'vitest'
 import type { NodeSample } from '@shared/run/records/event'
-import { observerOf } from '../../../src-main/engine/faults'
-import { medianSizeOf, type Observation, sizeOf } from '../../../src-main/engine/faults/fault'
+import { observerOf } from '../../../src-main/faults'
+import { medianSizeOf, type Observation, sizeOf } from '../../../src-main/faults/fault'
 
 const many = (value: number): number[] => Array.from({ length: 40 }, (_, index) => value + (index % 2) / 10)
 

@@ -1,8 +1,8 @@
 /** The health probe with one open connection, against servers that respond, fall silent, stop and return. */
 import { type AddressInfo, createServer, type Server, type Socket } from 'node:net'
 import { afterEach, beforeEach, expect, it } from 'vitest'
-import type { Outcome } from '../../../src-main/engine/probes/prober'
-import { standingHealthProbe } from '../../../src-main/engine/probes/health'
+import type { Outcome } from '../../../src-main/lab/probes/prober'
+import { standingHealthProbe } from '../../../src-main/lab/probes/health'
 
 const ANSWER = 'HTTP/1.1 200 OK\r\nContent-Length: 2\r\n\r\nok'
 const ignore = () => undefined

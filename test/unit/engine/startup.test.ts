@@ -1,7 +1,7 @@
 /** When the first start gives up a node that its restart policy keeps starting. */
 import { expect, it } from 'vitest'
-import { freshNode, type NodeProcess, type ProcessState } from '../../../src-main/engine/cluster/node-process'
-import { Startup } from '../../../src-main/engine/cluster/startup'
+import { freshNode, type NodeProcess, type ProcessState } from '../../../src-main/cluster/node-process'
+import { Startup } from '../../../src-main/cluster/startup'
 
 /** Returns a node that has exited at 1 ns, 2 ns and so on, and then has this state. */
 function nodeAfter(exits: number, state: ProcessState, readyNs: number | null = null): NodeProcess {

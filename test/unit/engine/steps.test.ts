@@ -1,6 +1,6 @@
 /** A run's steps are undone whatever happens. */
 import { describe, expect, it } from 'vitest'
-import { performSteps, type Step, undoSteps } from '../../../src-main/engine/run/steps'
+import { performSteps, type Step, undoSteps } from '../../../src-main/run/steps'
 
 /** Three steps that write down what happens to them. */
 function steps(change: Partial<Step> = {}): { log: string[]; list: Step[] } {

@@ -1,8 +1,8 @@
 /** What the readers of databases decide without a server: accounts, the texts of errors, and the time limit. */
 import { afterEach, describe, expect, test, vi } from 'vitest'
-import { mysqlLogins, postgresqlLogins, redisLogins } from '../../../src-main/engine/systems/described/data/logins'
-import { failedStatement } from '../../../src-main/engine/systems/described/data/reader'
-import { ServerStore } from '../../../src-main/engine/systems/described/data/store'
+import { mysqlLogins, postgresqlLogins, redisLogins } from '../../../src-main/applications/data/logins'
+import { failedStatement } from '../../../src-main/applications/data/reader'
+import { ServerStore } from '../../../src-main/applications/data/store'
 
 afterEach(() => void vi.useRealTimers())
 

@@ -4,12 +4,12 @@ import { has } from '@shared/plan/capabilities'
 import { parsePlan } from '@shared/plan/parse'
 import { SHIPPED_SYSTEMS } from '@shared/system/shipped'
 import { Secrets } from '@shared/system/texts/secrets'
-import type { ClusterContext } from '../../../src-main/engine/cluster/system'
-import { systemsFrom } from '../../../src-main/engine/plans'
-import { descriptionFor } from '../../../src-main/engine/systems/described/loading/located'
-import { describedSystem } from '../../../src-main/engine/systems/described/system'
-import { etcdSystem } from '../../../src-main/engine/systems/etcd/system'
-import { faultlineSystem } from '../../../src-main/engine/systems/faultline/system'
+import type { ClusterContext } from '../../../src-main/cluster/system'
+import { systemsFrom } from '../../../src-main/applications/loading/read-system'
+import { descriptionFor } from '../../../src-main/applications/loading/located'
+import { describedSystem } from '../../../src-main/applications/system'
+import { etcdSystem } from '../../../src-main/systems/etcd/system'
+import { faultlineSystem } from '../../../src-main/systems/faultline/system'
 
 const PROTOCOLS = {
   operators: 'operators',

@@ -1,7 +1,7 @@
 import { parseDescription } from '@shared/system/parse'
 import { expect, it } from 'vitest'
-import { shippedParts } from '../../../src-main/engine/plans'
-import { usualPortRemedies } from '../../../src-main/engine/systems/described/trial/usual-ports'
+import { shippedParts } from '../../../src-main/applications/loading/read-system'
+import { usualPortRemedies } from '../../../src-main/applications/trial/usual-ports'
 
 function remedies(output, calls = '') {
   const text = `system: 1\nname: x\nservices:\n  web: { run: ./web${calls} }\n  db: { use: mysql }\nrequests: { a: { to: web, http: GET / } }`

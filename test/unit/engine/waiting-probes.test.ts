@@ -1,8 +1,8 @@
 /** Effects that take nearly as long as their fault, or longer, show in unfinished probes. */
 import { afterEach, describe, expect, it } from 'vitest'
-import type { Observation } from '../../../src-main/engine/faults/fault'
-import { ownDelays, probesOf, waitsOn } from '../../../src-main/engine/faults/probed'
-import { type Outcome, type Probe, Prober } from '../../../src-main/engine/probes/prober'
+import type { Observation } from '../../../src-main/faults/fault'
+import { ownDelays, probesOf, waitsOn } from '../../../src-main/faults/probed'
+import { type Outcome, type Probe, Prober } from '../../../src-main/lab/probes/prober'
 
 /** A probe without a response. It ends when it is aborted. */
 const unanswered: Probe = {

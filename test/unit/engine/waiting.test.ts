@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { parseStart } from '@shared/plan/expectations/condition'
 import type { LiveMetric, StartCondition } from '@shared/plan/plan'
-import { type RunConditions, untilMet } from '../../../src-main/engine/run/conditions'
+import { type RunConditions, untilMet } from '../../../src-main/run/conditions'
 
 function condition(text: string): StartCondition {
   const read = parseStart(text)

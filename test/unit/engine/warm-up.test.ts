@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { endOfWarmUp, loweredLoad } from '@shared/result/words/warm-up'
 import type { OperationRecord } from '@shared/run/records/operation'
 import { seededRandom } from '@shared/stats/random'
-import { WarmUpWatch } from '../../../src-main/engine/run/warm-up-watch'
+import { WarmUpWatch } from '../../../src-main/run/warm-up-watch'
 import { validPlan } from '../plan/valid-plan'
 
 const [WITHIN_MS, TIMEOUT_MS, REPORT_MS] = [500, 3_000, 200]

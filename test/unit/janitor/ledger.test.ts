@@ -1,7 +1,13 @@
 import { appendFileSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { beforeEach, describe, expect, it } from 'vitest'
-import { LEDGER_FILE, openLedger, outstanding, readLedger, type LedgerRecord } from '../../../src-main/janitor/ledger'
+import {
+  LEDGER_FILE,
+  openLedger,
+  outstanding,
+  readLedger,
+  type LedgerRecord,
+} from '../../../src-main/lab/janitor/ledger'
 import { newFolder } from '../../folder'
 
 let dir: string

@@ -1,7 +1,7 @@
 /** The metric `caught_up`: how long a node needs after its return until it has what was committed meanwhile. */
 import type { NodeSample, RunEvent } from '@shared/run/records/event'
 import { expect, it } from 'vitest'
-import { judge } from '../../../src-main/analysis/judge/judge'
+import { judge } from '../../../src-main/judge/judge'
 import { atNs, crash, expectation, fault, plan, records } from './run'
 
 const report = (ms: number, node: string, commit: number, applied = commit) =>

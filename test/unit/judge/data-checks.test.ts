@@ -8,9 +8,9 @@ import { isProof } from '@shared/run/evidence'
 import { groupedByKey, type Operation, type OperationRecord, type RegisterRecord } from '@shared/run/records/operation'
 import type { RunEnd } from '@shared/run/report'
 import { noDescriptions } from '@shared/system/in-plan'
-import { judgeChecks } from '../../../src-main/analysis/judge/checks'
-import type { TimedRun } from '../../../src-main/analysis/judge/timed-run'
-import { KeysToRead } from '../../../src-main/engine/checks/keys'
+import { judgeChecks } from '../../../src-main/judge/checks'
+import type { TimedRun } from '../../../src-main/judge/timed-run'
+import { KeysToRead } from '../../../src-main/checks/keys'
 import { get, put, recorded } from './operations'
 
 const operations = [

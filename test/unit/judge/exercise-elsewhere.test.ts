@@ -2,10 +2,10 @@
 import { describe, expect, it } from 'vitest'
 import { parsePlan } from '@shared/plan/parse'
 import { ELSEWHERE } from '@shared/run/report'
-import { judge } from '../../../src-main/analysis/judge/judge'
-import { asRun } from '../../../src-main/engine/elsewhere/judge'
-import { parseSystem } from '../../../src-main/engine/plans'
-import { hostWith } from '../../../src-main/engine/run/host'
+import { judge } from '../../../src-main/judge/judge'
+import { asRun } from '../../../src-main/export/elsewhere/judge'
+import { parseSystem } from '../../../src-main/applications/loading/read-system'
+import { hostWith } from '../../../src-main/run/host'
 import type { FaultMoment } from '../../../src-main/export/journal-entries'
 
 const { description } = parseSystem(`system: 1

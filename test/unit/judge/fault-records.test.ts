@@ -1,6 +1,6 @@
 /** The details of a fault, as the window and the report show them. */
 import { expect, it } from 'vitest'
-import { judge } from '../../../src-main/analysis/judge/judge'
+import { judge } from '../../../src-main/judge/judge'
 import { crash, fault, plan, records } from './run'
 
 const asked = plan({ timeline: [crash('a', 2_000), crash('b', 10_000)] })

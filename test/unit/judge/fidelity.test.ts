@@ -2,7 +2,7 @@ import { build, encodeIntoCompressedBase64 } from 'hdr-histogram-js'
 import { describe, expect, it } from 'vitest'
 import type { Slo } from '@shared/plan/plan'
 import type { LabSample, LoadInterval } from '@shared/run/records/event'
-import { judge } from '../../../src-main/analysis/judge/judge'
+import { judge } from '../../../src-main/judge/judge'
 import { atNs, load, plan, records } from './run'
 
 const gate = (parts: Parameters<typeof records>[0], more: Parameters<typeof plan>[0] = {}) => {

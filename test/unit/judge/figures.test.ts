@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import type { Slo } from '@shared/plan/plan'
 import { expectationLabel } from '@shared/result/outcome'
 import type { OperationRecord } from '@shared/run/records/operation'
-import { judge } from '../../../src-main/analysis/judge/judge'
+import { judge } from '../../../src-main/judge/judge'
 import { crash, expectation, fault, load, plan, records, REFUSED, timedOut } from './run'
 
 /** The measured time is 5,000 to 50,000 ms, with 100 requests per second: 4,500 requests. */

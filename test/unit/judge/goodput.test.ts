@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest'
 import type { NodeSample } from '@shared/run/records/event'
 import type { OperationRecord } from '@shared/run/records/operation'
-import { judge } from '../../../src-main/analysis/judge/judge'
+import { judge } from '../../../src-main/judge/judge'
 import { atNs, crash, expectation, fault, load, plan, records, REFUSED, TOTAL_MS } from './run'
 
 const inForce = (ms: number) => ms >= 20_000 && ms < 25_000

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { Operation } from '@shared/run/records/operation'
 import { drawIndex, seededRandom } from '@shared/stats/random'
-import { checkLinearizable } from '../../../src-main/analysis/judge/linearizability/check'
+import { checkLinearizable } from '../../../src-shared/linearizability/check'
 import { KNOWN_HISTORIES } from '../../histories/all'
 import { findOrder } from './brute-force'
 

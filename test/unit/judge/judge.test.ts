@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { judge } from '../../../src-main/analysis/judge/judge'
+import { judge } from '../../../src-main/judge/judge'
 import { REFUSED, acks, atNs, crash, expectation, fault, load, plan, records } from './run'
 
 const report = (parts: Parameters<typeof records>[0], more: Parameters<typeof plan>[0] = {}) =>

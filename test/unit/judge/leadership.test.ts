@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { RunEvent } from '@shared/run/records/event'
-import { judge } from '../../../src-main/analysis/judge/judge'
+import { judge } from '../../../src-main/judge/judge'
 import { acks, atNs, crash, expectation, fault, plan, records, role } from './run'
 
 const model = (parts: Parameters<typeof records>[0], more: Parameters<typeof plan>[0] = {}) =>

@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { Operation, OperationKind } from '@shared/run/records/operation'
 import { drawIndex, seededRandom } from '@shared/stats/random'
-import { checkLinearizable } from '../../../src-main/analysis/judge/linearizability/check'
+import { checkLinearizable } from '../../../src-shared/linearizability/check'
 import { isLinearizable } from './brute-force'
 import { tinyHistory } from './tiny-history'
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { Operation } from '@shared/run/records/operation'
-import { checkLinearizable } from '../../../src-main/analysis/judge/linearizability/check'
-import { searchOrder } from '../../../src-main/analysis/judge/linearizability/search'
+import { checkLinearizable } from '../../../src-shared/linearizability/check'
+import { searchOrder } from '../../../src-shared/linearizability/search'
 import { append, cas, del, failed, get, put, unknown } from './operations'
 
 const check = (history: Operation[]) => checkLinearizable(history, { budgetMs: 1, now: () => 0 })

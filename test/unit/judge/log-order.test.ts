@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import type { Operation } from '@shared/run/records/operation'
-import { checkLinearizable, isLogOrderLinearization } from '../../../src-main/analysis/judge/linearizability/check'
+import { checkLinearizable, isLogOrderLinearization } from '../../../src-shared/linearizability/check'
 import { append, cas, del, get, put, unknown } from './operations'
 
 const at = (index: number, operation: Operation): Operation => ({ ...operation, index })

@@ -1,8 +1,8 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { groupedByKey, type Operation } from '@shared/run/records/operation'
-import { type LogCut, logCuts, LostWrites } from '../../../src-main/analysis/judge/checks/lost-writes'
-import type { TimedEvent } from '../../../src-main/analysis/judge/timed-run'
+import { type LogCut, logCuts, LostWrites } from '../../../src-main/judge/checks/lost-writes'
+import type { TimedEvent } from '../../../src-main/judge/timed-run'
 import { append, cas, del, failed, get, put, recorded, unknown } from './operations'
 
 /** Returns the values of the lost writes, key by key. */

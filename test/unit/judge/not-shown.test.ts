@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { FaultStage, RunEvent } from '@shared/run/records/event'
-import { judge } from '../../../src-main/analysis/judge/judge'
+import { judge } from '../../../src-main/judge/judge'
 import { renderHtml } from '../../../src-main/report/html'
 import { atNs, crash, expectation, fault, plan, records } from './run'
 

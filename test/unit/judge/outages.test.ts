@@ -3,8 +3,8 @@
  * ms in all runs.
  */
 import { describe, expect, it } from 'vitest'
-import { judge } from '../../../src-main/analysis/judge/judge'
-import { outageRequestsMin } from '../../../src-main/analysis/judge/recovery'
+import { judge } from '../../../src-main/judge/judge'
+import { outageRequestsMin } from '../../../src-main/judge/recovery'
 import { REFUSED, crash, expectation, fault, load, plan, records } from './run'
 
 const STAGES = { requested: 17_000, acknowledged: 17_010, observed: 17_030, undone: 22_000 }

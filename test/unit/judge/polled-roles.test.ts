@@ -4,8 +4,8 @@ import { describeRun } from '@shared/result/describe'
 import { logLines } from '@shared/result/words/events'
 import { Elections } from '@shared/run/figures/elections'
 import type { Role, RunEvent } from '@shared/run/records/event'
-import { judge } from '../../../src-main/analysis/judge/judge'
-import { CountedTerms } from '../../../src-main/engine/systems/described/nodes/counted-terms'
+import { judge } from '../../../src-main/judge/judge'
+import { CountedTerms } from '../../../src-main/applications/nodes/counted-terms'
 import { REFUSED, atNs, crash, fault, load, plan, records } from './run'
 
 const polled = (ms: number, node: string, role: Role, term: number, isChange = true): RunEvent => ({

@@ -5,7 +5,7 @@ import type { LinkPeriod, LongWait } from '@shared/run/figures/impact'
 import type { RunEvent } from '@shared/run/records/event'
 import type { ReportModel } from '@shared/run/report'
 import { binomialTail } from '@shared/stats/binomial'
-import { clocksOf } from '../../../src-main/analysis/judge/links/background'
+import { clocksOf } from '../../../src-main/judge/links/background'
 import { atNs, expectation, fault } from './run'
 import {
   callAt,

@@ -11,7 +11,7 @@ import type { NodeSample, RunEvent } from '@shared/run/records/event'
 import type { LogRecord } from '@shared/run/records/logs'
 import type { OperationRecord } from '@shared/run/records/operation'
 import type { ReportModel } from '@shared/run/report'
-import { judge } from '../../../src-main/analysis/judge/judge'
+import { judge } from '../../../src-main/judge/judge'
 import { atNs, fault, plan, records, TOTAL_MS } from './run'
 
 export const [FROM_MS, TO_MS] = [17_000, 25_000]

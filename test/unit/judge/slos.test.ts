@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
 import type { Slo } from '@shared/plan/plan'
 import { anatomyOf, detectionOf } from '@shared/result/sections/faults'
-import { judge } from '../../../src-main/analysis/judge/judge'
-import { reached } from '../../../src-main/analysis/judge/slos'
+import { judge } from '../../../src-main/judge/judge'
+import { reached } from '../../../src-main/judge/slos'
 import { REFUSED, crash, expectation, fault, load, plan, records, role } from './run'
 
 const slo = (name: string, objective: number, withinMs: number | null, check: 'value' | null = null): Slo => ({

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { logLines } from '@shared/result/words/events'
 import type { RunEvent } from '@shared/run/records/event'
-import { judge } from '../../../src-main/analysis/judge/judge'
+import { judge } from '../../../src-main/judge/judge'
 import { REFUSED, TOTAL_MS, atNs, crash, fault, load, plan, records, role } from './run'
 
 const timeline = (parts: Parameters<typeof records>[0], more: Parameters<typeof plan>[0] = {}) =>

@@ -1,11 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import {
-  requestAvailability,
-  uptimeWindows,
-  userSegments,
-  userUptime,
-} from '../../../src-main/analysis/judge/availability'
-import { type Request, requestReader } from '../../../src-main/analysis/judge/requests'
+import { requestAvailability, uptimeWindows, userSegments, userUptime } from '../../../src-main/judge/availability'
+import { type Request, requestReader } from '../../../src-main/judge/requests'
 import { load, plan } from './run'
 
 const MINUTE_MS = 60_000

@@ -4,7 +4,7 @@ import { reasonOf } from '@shared/result/outcome'
 import { isUsable } from '@shared/run/evidence'
 import type { RunEvent } from '@shared/run/records/event'
 import type { WarmUp } from '@shared/run/records/warm-up'
-import { judge } from '../../../src-main/analysis/judge/judge'
+import { judge } from '../../../src-main/judge/judge'
 import { atNs, crash, expectation, fault, load, plan, records, REFUSED, role } from './run'
 
 const FIXED = plan({ timeline: [crash('a', 0)], expect: [expectation('availability', '>= 50%', 0.5)] })

@@ -4,8 +4,8 @@ import { pathToFileURL } from 'node:url'
 import { Worker } from 'node:worker_threads'
 import { build as buildHistogram, encodeIntoCompressedBase64 } from 'hdr-histogram-js'
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
-import { judge } from '../../../src-main/analysis/judge/judge'
-import { judgeInWorker, JudgeThread } from '../../../src-main/analysis/judge/judge-in-worker'
+import { judge } from '../../../src-main/judge/judge'
+import { judgeInWorker, JudgeThread } from '../../../src-main/judge/judge-in-worker'
 import { openStore } from '../../../src-main/store/store'
 import { buildEntries } from '../../integration/built'
 import { load, plan, records, TOTAL_MS } from './run'
@@ -14,7 +14,7 @@ import { newFolder } from '../../folder'
 let built: Awaited<ReturnType<typeof buildEntries>>
 const dir = newFolder()
 beforeAll(async () => {
-  built = await buildEntries({ judge: 'src-main/analysis/judge/worker.ts' })
+  built = await buildEntries({ judge: 'src-main/judge/worker.ts' })
 })
 afterAll(() => built.remove())
 

@@ -4,8 +4,8 @@ import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { withFault } from '@shared/plan/templates/playground'
 import { readPlan } from '../../../src-main/cli/plan-file'
-import { drillOfText } from '../../../src-main/engine/drills/library'
-import { systemPath, systemsFrom } from '../../../src-main/engine/plans'
+import { drillOfText } from '../../../src-main/training/library'
+import { systemPath, systemsFrom } from '../../../src-main/applications/loading/read-system'
 import { newFolder } from '../../folder'
 
 /** Returns a folder with `peers.yaml`, a cluster in which no node leads. */

@@ -10,7 +10,7 @@ import { catalogue } from '@shared/plan/faults/catalogue'
 import { parsePlan } from '@shared/plan/parse'
 import { NEW_PLAN } from '@shared/plan/templates/new-plan'
 import { playgroundPlan } from '@shared/plan/templates/playground'
-import { systemsFrom } from '../../../src-main/engine/plans'
+import { systemsFrom } from '../../../src-main/applications/loading/read-system'
 
 const systems = systemsFrom('.')
 

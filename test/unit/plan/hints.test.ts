@@ -11,7 +11,7 @@ import type { Problem } from '@shared/plan/plan'
 import { emptyPlan, NEW_PLAN } from '@shared/plan/templates/new-plan'
 import { hintsOf } from '@shared/plan/validation/hints'
 import { noDescriptions } from '@shared/system/in-plan'
-import { systemsFrom } from '../../../src-main/engine/plans'
+import { systemsFrom } from '../../../src-main/applications/loading/read-system'
 import { validPlan } from './valid-plan'
 
 const SLOW = '{ id: slow, at: 1s, for: 5s, fault: latency, latency: 400ms, target: leader }'

@@ -7,7 +7,7 @@ import type { FigureComparison, Search } from '@shared/plan/variants/run-compari
 import { setValues } from '@shared/plan/variants/set'
 import { missingSituations } from '@shared/plan/variants/timeout-costs'
 import { noDescriptions } from '@shared/system/in-plan'
-import { systemsFrom } from '../../../src-main/engine/plans'
+import { systemsFrom } from '../../../src-main/applications/loading/read-system'
 import { planValues } from '../../../src-renderer/stores/planValues'
 import { askedPlan, formOf } from '../../../src-renderer/stores/questionForm'
 import { comparisonIn, PLAN } from '../report/drawn-study'

@@ -1,9 +1,9 @@
 /** Reading the output of Apple's tools. The samples follow the format strings in their sources. */
 import { expect, it } from 'vitest'
-import { isLoopback } from '../../../src-main/platform/addresses'
-import { socketsIn } from '../../../src-main/platform/macos/lsof'
-import { timeIn, unusedIn } from '../../../src-main/platform/macos/machine'
-import { statesIn, usageIn } from '../../../src-main/platform/macos/processes'
+import { isLoopback } from '../../../src-main/lab/platform/addresses'
+import { socketsIn } from '../../../src-main/lab/platform/macos/lsof'
+import { timeIn, unusedIn } from '../../../src-main/lab/platform/macos/machine'
+import { statesIn, usageIn } from '../../../src-main/lab/platform/macos/processes'
 
 it('reads the states of processes, and leaves out zombies', () => {
   const states = statesIn(`\

@@ -1,4 +1,4 @@
-/** The suite also runs on macOS, which has no /proc. Tests ask `src-main/platform` about processes instead. */
+/** The suite also runs on macOS, which has no /proc. Tests ask `src-main/lab/platform` about processes instead. */
 import { readdirSync, readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
 import { inRoot } from '../../../src-main/setup/places.mjs'
@@ -6,8 +6,8 @@ import { inRoot } from '../../../src-main/setup/places.mjs'
 /** These name /proc only in tests that other systems skip, and say why, or as a path that a container mounts. */
 const LINUX_ONLY = [
   'e2e/sandbox.spec.ts',
-  'unit/containers/mounts.test.ts',
-  'unit/node/wal.test.ts',
+  'unit/applications/containers/mounts.test.ts',
+  'unit/raft/node/wal.test.ts',
   'unit/report/formats.test.ts',
 ]
 /** The stand-ins for macOS run on Linux, and benchmarks are not part of the suite. */

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { askSoon, search, searchSoon } from '../../../src-main/platform/tools'
+import { askSoon, search, searchSoon } from '../../../src-main/lab/platform/tools'
 
 it('gives each of several callers its own output, again and again', async () => {
   const words = ['one', "it's $two", '三']

@@ -5,7 +5,7 @@ import { faultOf } from '@shared/plan/faults'
 import { parsePlan } from '@shared/plan/parse'
 import { drillPlan } from '@shared/plan/templates/drill'
 import { playgroundPlan, withFault } from '@shared/plan/templates/playground'
-import { systemsFrom } from '../../../src-main/engine/plans'
+import { systemsFrom } from '../../../src-main/applications/loading/read-system'
 import { serviceActions } from '../../../src-renderer/screens/live/serviceActions'
 
 const systems = systemsFrom('.')

@@ -7,7 +7,7 @@ import { remedyFor } from '@shared/result/opening/remedies'
 import type { DeclaredResult } from '@shared/run/figures/declared-checks'
 import type { RunEvent } from '@shared/run/records/event'
 import type { Report, ReportModel } from '@shared/run/report'
-import { isBare } from '../../../src-main/engine/systems/described/trial/requests'
+import { isBare } from '../../../src-main/applications/trial/requests'
 import { atNs, expectation } from '../judge/run'
 import { type Course, judgeShop, ofOrders, REFUSED, retrying, service, type Shop } from '../judge/shop'
 

@@ -4,7 +4,7 @@ import type { Search } from '@shared/plan/variants/run-comparison'
 import { blocksOf } from '@shared/result/document'
 import { describeComparison } from '@shared/result/studies/comparison'
 import { seededRandom } from '@shared/stats/random'
-import { searchDesign } from '../../../src-main/analysis/comparison/breaking-point'
+import { searchDesign } from '../../../src-main/studies/compare/analysis/breaking-point'
 import { htmlOf } from '../../../src-main/report/html'
 import { comparisonIn, performed, PLAN } from './drawn-study'
 

@@ -5,7 +5,7 @@
 import { expect, it } from 'vitest'
 import type { FigureComparison } from '@shared/plan/variants/run-comparison'
 import { seededRandom } from '@shared/stats/random'
-import { figureDesign } from '../../../src-main/analysis/comparison/figures'
+import { figureDesign } from '../../../src-main/studies/compare/analysis/figures'
 import { comparisonIn, performed, PLAN } from './drawn-study'
 
 const WANTED = process.env['FAULTLINE_COMPARISONS']

@@ -6,9 +6,9 @@ import { blocksOf } from '@shared/result/document'
 import { describeConfigurations } from '@shared/result/studies/configurations'
 import { differenceOf } from '@shared/stats/ranks'
 import { noDescriptions } from '@shared/system/in-plan'
-import { comparisonOf } from '../../../src-main/analysis/comparison/compare'
+import { comparisonOf } from '../../../src-main/studies/compare/analysis/compare'
 import { renderDocument } from '../../../src-main/report/formats'
-import { electionTimes } from '../../../src-main/sim/election'
+import { electionTimes } from '../../../src-main/raft/sim/election'
 import { compared, comparedTimes, header } from './compared'
 
 describe('a comparison', () => {

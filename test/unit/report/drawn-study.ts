@@ -6,7 +6,7 @@ import type { FigureComparison, Search } from '@shared/plan/variants/run-compari
 import type { Report } from '@shared/run/report'
 import type { Design, StudyHeader, StudyRun } from '@shared/run/studies/study'
 import { noDescriptions } from '@shared/system/in-plan'
-import { SPARE_ROUNDS } from '../../../src-main/analysis/comparison/breaking-point'
+import { SPARE_ROUNDS } from '../../../src-main/studies/compare/analysis/breaking-point'
 import { model } from './model'
 
 export const PLAN = `faultline: 1

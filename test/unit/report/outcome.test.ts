@@ -6,7 +6,7 @@ import { headlineOf, keyFigures, observedText, summaryOf } from '@shared/result/
 import { figuresOf } from '@shared/result/runs'
 import { localTime } from '@shared/result/words/numbers'
 import type { FaultResult, Report } from '@shared/run/report'
-import { judge } from '../../../src-main/analysis/judge/judge'
+import { judge } from '../../../src-main/judge/judge'
 import { summaryOf as summaryOfModel } from '../../../src-main/cli/summary'
 import { textFormats } from '../../../src-main/report/formats'
 import { renderHtml } from '../../../src-main/report/html'

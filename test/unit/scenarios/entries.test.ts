@@ -6,9 +6,9 @@ import { expect, it } from 'vitest'
 import { contract } from '@shared/api/contract'
 import type { RunSummary } from '@shared/run/report'
 import { readText } from '../../../src-main/cli/plan-file'
-import { readTextFile, variantPath } from '../../../src-main/engine/plans'
-import { recordedRuns, scenarioEntries, scenarioPlanText } from '../../../src-main/engine/scenarios/entries'
-import { scenarios } from '../../../src-main/engine/scenarios/scenario'
+import { readPlanText, variantPath } from '../../../src-main/plans/plan-files'
+import { recordedRuns, scenarioEntries, scenarioPlanText } from '../../../src-main/studies/scenarios/entries'
+import { scenarios } from '../../../src-main/studies/scenarios/scenario'
 import { isAsExpected } from '../../../src-renderer/stores/lists'
 
 const all = scenarios(fileURLToPath(new URL('../../../resources/scenarios', import.meta.url))).found
@@ -69,6 +69,6 @@ it('reads the plans that were files of their own in the first version', () => {
   const { bad } = all.find(({ id }) => id === '07-leader-hears-nobody')!.plans
   expect(variantPath(join(folder, 'plan.yaml'), 'bad')).toBe(join(folder, 'bad.yaml'))
   expect(readText(join(folder, 'bad.yaml'))).toBe(bad.text)
-  expect(readTextFile(join(folder, 'bad.yaml'))).toBe(bad.text)
+  expect(readPlanText(join(folder, 'bad.yaml'))).toBe(bad.text)
   expect(() => readText(join(folder, 'ugly.yaml'))).toThrow('does not exist')
 })

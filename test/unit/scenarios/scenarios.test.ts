@@ -9,9 +9,9 @@ import { planDurationMs } from '@shared/plan/time/phases'
 import { averageRoundTripMs } from '@shared/plan/topology/base-network'
 import { ROUND_TRIPS_MIN } from '@shared/plan/topology/round-trips'
 import { noDescriptions } from '@shared/system/in-plan'
-import { systemsFrom } from '../../../src-main/engine/plans'
-import { configurations, scenarios } from '../../../src-main/engine/scenarios/scenario'
-import { recoveryPlans } from '../../../src-main/engine/scenarios/table'
+import { systemsFrom } from '../../../src-main/applications/loading/read-system'
+import { configurations, scenarios } from '../../../src-main/studies/scenarios/scenario'
+import { recoveryPlans } from '../../../src-main/studies/scenarios/table'
 import { mistakesIn } from '../plan/mistakes'
 
 const folder = new URL('../../../resources/scenarios/', import.meta.url).pathname

@@ -7,7 +7,7 @@ import {
   recoveryTable,
   type ScenarioRun,
   withMarked,
-} from '../../../src-main/engine/scenarios/table'
+} from '../../../src-main/studies/scenarios/table'
 import { exitOfScenarios } from '../../../src-main/cli/verbs/scenarios'
 
 const scenario = { id: '07-deaf', number: 7, title: 'Deaf', tells: { bad: 'off', good: 'on', metrics: ['elections'] } }

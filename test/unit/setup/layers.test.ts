@@ -36,42 +36,40 @@ const clean = {
   'tsconfig.json':
     '{"compilerOptions": {"module": "ESNext", "moduleResolution": "bundler", "paths": {"@shared/*": ["./src-shared/*"]}}}',
   'src-shared/plan/plan.ts': "import { z } from 'zod'\nexport const plan = z\n",
-  'src-main/raft/raft.ts':
+  'src-main/raft/core/raft.ts':
     "import { plan } from '@shared/plan/plan'\nexport const raft = plan\nexport interface Term { value: number }\n",
-  'src-main/node/main.ts': "import { raft } from '../raft/raft'\nexport const node = raft\n",
-  'src-main/node/disk.ts': "import { openSync } from 'node:fs'\nexport const disk = openSync\n",
+  'src-main/raft/node/main.ts': "import { raft } from '../core/raft'\nexport const node = raft\n",
+  'src-main/raft/node/disk.ts': "import { openSync } from 'node:fs'\nexport const disk = openSync\n",
   'src-main/store/store.ts': "import Database from 'better-sqlite3'\nexport const store = Database\n",
-  'src-main/engine/cluster/cluster.ts': "import { node } from '../../node/main'\nexport const cluster = node\n",
-  'src-main/analysis/judge/judge.ts': 'export const judge = 1\n',
-  'src-main/analysis/diagnosis/diagnose.ts':
+  'src-main/cluster/cluster.ts': "import { node } from '../raft/node/main'\nexport const cluster = node\n",
+  'src-main/judge/judge.ts': 'export const judge = 1\n',
+  'src-main/judge/diagnosis/diagnose.ts':
     "import { median } from '@shared/stats/quantiles'\nexport const diagnose = median\n",
   'src-shared/stats/quantiles.ts': 'export const median = 1\n',
-  'src-main/node/state/machine.ts': 'export const machine = 1\n',
-  'src-main/sim/world.ts': "import { machine } from '../node/state/machine'\nexport const world = machine\n",
-  'src-main/sim/judge-history.ts':
-    "import { judge } from '../analysis/judge/judge'\nexport const judgeHistory = judge\n",
-  'src-main/app/main.ts':
+  'src-main/raft/node/state/machine.ts': 'export const machine = 1\n',
+  'src-main/raft/sim/world.ts': "import { machine } from '../node/state/machine'\nexport const world = machine\n",
+  'src-main/desktop/main.ts':
     "import { app } from 'electron'\nimport { store } from '../store/store'\nexport const shell = [app, store]\n",
-  'src-main/cli/main.ts': "import { cluster } from '../engine/cluster/cluster'\nexport const cli = cluster\n",
+  'src-main/cli/main.ts': "import { cluster } from '../cluster/cluster'\nexport const cli = cluster\n",
   'src-renderer/main.ts':
     "import { createApp } from 'vue'\nimport { plan } from '@shared/plan/plan'\nexport const page = [createApp, plan]\n",
 }
 
 const crossings: [rule: string, path: string, content: string][] = [
   [
-    'no-import-upwards-from-raft',
-    'src-main/raft/bad1.ts',
+    'no-import-upwards-from-core',
+    'src-main/raft/core/bad1.ts',
     "import { node } from '../node/main'\nexport const bad = node\n",
   ],
   [
-    'no-import-upwards-from-node',
-    'src-main/node/bad2.ts',
-    "import type { cluster } from '../engine/cluster/cluster'\nexport type Bad = typeof cluster\n",
+    'no-import-upwards-from-raft',
+    'src-main/raft/node/bad2.ts',
+    "import type { cluster } from '../../cluster/cluster'\nexport type Bad = typeof cluster\n",
   ],
   [
-    'no-import-upwards-from-workload',
-    'src-main/workload/bad3.ts',
-    "export const bad = async () => import('../node/main')\n",
+    'no-import-upwards-from-load',
+    'src-main/load/bad3.ts',
+    "export const bad = async () => import('../cluster/cluster')\n",
   ],
   [
     'no-import-upwards-from-engine',
@@ -81,17 +79,17 @@ const crossings: [rule: string, path: string, content: string][] = [
   [
     'no-import-upwards-from-cli',
     'src-main/cli/bad5.ts',
-    "import { shell } from '../app/main'\nexport const bad = shell\n",
+    "import { shell } from '../desktop/main'\nexport const bad = shell\n",
   ],
   [
     'no-import-upwards-from-store',
     'src-main/store/bad6.ts',
-    "import { cluster } from '../engine/cluster/cluster'\nexport const bad = cluster\n",
+    "import { cluster } from '../cluster/cluster'\nexport const bad = cluster\n",
   ],
   [
-    'no-import-upwards-from-analysis',
-    'src-main/analysis/judge/bad7.ts',
-    "import { cluster } from '../../engine/cluster/cluster'\nexport const bad = cluster\n",
+    'analysis-reads-records-only',
+    'src-main/judge/bad7.ts',
+    "import { cluster } from '../cluster/cluster'\nexport const bad = cluster\n",
   ],
   [
     'report-reads-no-records',
@@ -101,17 +99,21 @@ const crossings: [rule: string, path: string, content: string][] = [
   [
     'shared-is-the-lowest-layer',
     'src-shared/bad9.ts',
-    "import { raft } from '../src-main/raft/raft'\nexport const bad = raft\n",
+    "import { raft } from '../src-main/raft/core/raft'\nexport const bad = raft\n",
   ],
   ['shared-uses-pure-libraries', 'src-shared/bad10.ts', "import { ref } from 'vue'\nexport const bad = ref\n"],
   ['pure-without-node', 'src-shared/bad11.ts', "import { readFileSync } from 'fs'\nexport const bad = readFileSync\n"],
-  ['pure-without-node', 'src-main/raft/bad12.ts', "import { hrtime } from 'node:process'\nexport const bad = hrtime\n"],
-  ['core-without-libraries', 'src-main/raft/bad13.ts', "import { z } from 'zod'\nexport const bad = z\n"],
-  ['electron-only-in-app', 'src-main/engine/bad14.ts', "import { app } from 'electron'\nexport const bad = app\n"],
-  ['electron-only-in-app', 'src-main/cli/bad15.ts', "import type { App } from 'electron'\nexport type Bad = App\n"],
+  [
+    'pure-without-node',
+    'src-main/raft/core/bad12.ts',
+    "import { hrtime } from 'node:process'\nexport const bad = hrtime\n",
+  ],
+  ['core-without-libraries', 'src-main/raft/core/bad13.ts', "import { z } from 'zod'\nexport const bad = z\n"],
+  ['electron-only-in-desktop', 'src-main/engine/bad14.ts', "import { app } from 'electron'\nexport const bad = app\n"],
+  ['electron-only-in-desktop', 'src-main/cli/bad15.ts', "import type { App } from 'electron'\nexport type Bad = App\n"],
   [
     'sqlite-only-in-store',
-    'src-main/app/bad16.ts',
+    'src-main/desktop/bad16.ts',
     "import Database from 'better-sqlite3'\nexport const bad = Database\n",
   ],
   [
@@ -127,58 +129,58 @@ const crossings: [rule: string, path: string, content: string][] = [
   ],
   [
     'main-without-renderer',
-    'src-main/app/bad20.ts',
+    'src-main/desktop/bad20.ts',
     "import { page } from '../../src-renderer/main'\nexport const bad = page\n",
   ],
   [
-    'no-import-upwards-from-sim',
-    'src-main/sim/bad22.ts',
-    "import { cluster } from '../engine/cluster/cluster'\nexport const bad = cluster\n",
+    'no-import-upwards-from-raft',
+    'src-main/raft/sim/bad22.ts',
+    "import { cluster } from '../../cluster/cluster'\nexport const bad = cluster\n",
   ],
   [
-    'no-import-upwards-from-sim',
-    'src-main/sim/bad23.ts',
-    "import { cli } from '../cli/main'\nexport const bad = cli\n",
+    'no-import-upwards-from-raft',
+    'src-main/raft/sim/bad23.ts',
+    "import { cli } from '../../cli/main'\nexport const bad = cli\n",
   ],
   [
     'sim-runs-nodes-without-http',
-    'src-main/sim/bad24.ts',
+    'src-main/raft/sim/bad24.ts',
     "import { node } from '../node/main'\nexport const bad = node\n",
   ],
   [
-    'sim-judge-in-one-file',
-    'src-main/sim/bad25.ts',
-    "import { judge } from '../analysis/judge/judge'\nexport const bad = judge\n",
+    'no-import-upwards-from-raft',
+    'src-main/raft/sim/bad25.ts',
+    "import { judge } from '../../judge/judge'\nexport const bad = judge\n",
   ],
   [
     'sim-without-node',
-    'src-main/sim/bad26.ts',
+    'src-main/raft/sim/bad26.ts',
     "import { readFileSync } from 'node:fs'\nexport const bad = readFileSync\n",
   ],
   [
     'diagnosis-reads-observations-only',
-    'src-main/analysis/diagnosis/bad27.ts',
+    'src-main/judge/diagnosis/bad27.ts',
     "import type { plan } from '@shared/plan/plan'\nexport type Bad = typeof plan\n",
   ],
-  ['resolvable', 'src-main/node/bad21.ts', "import { gone } from './gone'\nexport const bad = gone\n"],
+  ['resolvable', 'src-main/raft/node/bad21.ts', "import { gone } from './gone'\nexport const bad = gone\n"],
 ]
 
 const impurities: [rule: string, path: string, content: string][] = [
   ['no-restricted-globals', 'src-shared/bad1.ts', 'export const bad = Date.now()\n'],
-  ['no-restricted-globals', 'src-main/raft/bad2.ts', 'export const bad = new Date()\n'],
+  ['no-restricted-globals', 'src-main/raft/core/bad2.ts', 'export const bad = new Date()\n'],
   ['no-restricted-globals', 'src-shared/bad3.ts', 'export const bad = performance.now()\n'],
-  ['no-restricted-globals', 'src-main/raft/bad4.ts', 'export const bad = process.hrtime()\n'],
-  ['no-restricted-globals', 'src-main/raft/bad5.ts', 'export const bad = () => setTimeout(() => 1, 1)\n'],
-  ['no-restricted-properties', 'src-main/raft/bad6.ts', 'export const bad = Math.random()\n'],
+  ['no-restricted-globals', 'src-main/raft/core/bad4.ts', 'export const bad = process.hrtime()\n'],
+  ['no-restricted-globals', 'src-main/raft/core/bad5.ts', 'export const bad = () => setTimeout(() => 1, 1)\n'],
+  ['no-restricted-properties', 'src-main/raft/core/bad6.ts', 'export const bad = Math.random()\n'],
   [
     'no-restricted-imports',
     'src-main/cli/bad9.ts',
     "import { writeFileSync } from 'node:fs'\nexport const bad = writeFileSync\n",
   ],
   ['no-restricted-imports', 'src-main/report/bad10.ts', "import fs from 'node:fs'\nexport const bad = fs\n"],
-  ['no-restricted-imports', 'src-main/app/bad11.ts', "import * as fs from 'fs/promises'\nexport const bad = fs\n"],
-  ['no-explicit-any', 'src-main/node/bad7.ts', 'export const bad = (value: any): string => String(value)\n'],
-  ['no-empty', 'src-main/node/bad8.ts', 'try {\n  JSON.parse("")\n} catch {}\n'],
+  ['no-restricted-imports', 'src-main/desktop/bad11.ts', "import * as fs from 'fs/promises'\nexport const bad = fs\n"],
+  ['no-explicit-any', 'src-main/raft/node/bad7.ts', 'export const bad = (value: any): string => String(value)\n'],
+  ['no-empty', 'src-main/raft/node/bad8.ts', 'try {\n  JSON.parse("")\n} catch {}\n'],
 ]
 
 beforeAll(() => {

@@ -13,7 +13,7 @@ const write = (path: string, content: string): void => {
 beforeEach(() => {
   checkout = newFolder()
   write('package.json', '{}')
-  write('src-main/app/main.ts', 'one')
+  write('src-main/desktop/main.ts', 'one')
   write('src-shared/plan/plan.ts', 'two')
   write('out/main/app.js', 'built')
   stampBuilt(sourcesHash(checkout), checkout)
@@ -22,17 +22,17 @@ const isCurrent = (): boolean => isBuilt(sourcesHash(checkout), checkout)
 
 it('is current when only file times have changed', () => {
   expect(isCurrent()).toBe(true)
-  utimesSync(join(checkout, 'src-main/app/main.ts'), 2_000_000_000, 2_000_000_000)
+  utimesSync(join(checkout, 'src-main/desktop/main.ts'), 2_000_000_000, 2_000_000_000)
   expect(isCurrent()).toBe(true)
 })
 
 it.each([
-  ['a file changed', () => write('src-main/app/main.ts', 'eno')],
+  ['a file changed', () => write('src-main/desktop/main.ts', 'eno')],
   ['a file was added', () => write('src-renderer/App.vue', '')],
   ['a file was deleted', () => rmSync(join(checkout, 'src-shared/plan/plan.ts'))],
   [
     'a file was renamed',
-    () => renameSync(join(checkout, 'src-main/app/main.ts'), join(checkout, 'src-main/app/other.ts')),
+    () => renameSync(join(checkout, 'src-main/desktop/main.ts'), join(checkout, 'src-main/desktop/other.ts')),
   ],
   ['a dependency changed', () => write('package-lock.json', '{}')],
   ['a built file was deleted', () => rmSync(join(checkout, 'out/main/app.js'))],
@@ -44,7 +44,7 @@ it.each([
 })
 
 it('stays current when only a README changed', () => {
-  write('src-main/app/README.md', 'words')
+  write('src-main/desktop/README.md', 'words')
   expect(isCurrent()).toBe(true)
 })
 

@@ -7,7 +7,7 @@ import { migrations } from '../../../src-main/store/migrations'
 import { newRunId } from '../../../src-main/store/runs'
 import { openStore, type Store } from '../../../src-main/store/store'
 import { model } from '../report/model'
-import { parseHistory } from '../workload/parse-history'
+import { parseHistory } from '../load/parse-history'
 import { closing, event, header, operations, records } from './records'
 import { newFolder } from '../../folder'
 

@@ -1,7 +1,7 @@
 /** Stores drawn studies with their runs, for the tests of the list. */
 import type { StudyKind, StudyRun } from '@shared/run/studies/study'
 import type { FigureComparison } from '@shared/plan/variants/run-comparison'
-import { figureDesign } from '../../../src-main/analysis/comparison/figures'
+import { figureDesign } from '../../../src-main/studies/compare/analysis/figures'
 import { openStore, type Store } from '../../../src-main/store/store'
 import { checkedUp } from '../checkup/drawn'
 import { comparisonIn, performed, PLAN } from '../report/drawn-study'

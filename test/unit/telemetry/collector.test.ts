@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { OperationRecord } from '@shared/run/records/operation'
 import type { NodeRequest, TraceRecord } from '@shared/run/records/trace'
-import { TraceCollector } from '../../../src-main/engine/telemetry/collector'
+import { TraceCollector } from '../../../src-main/run/telemetry/collector'
 
 const RUN_HALF = '00112233445566aa'
 const ms = (n: number): number => n * 1e6

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
 import { z } from 'zod'
-import { requestLines } from '../../../src-main/engine/telemetry/files'
-import { logLine, traceLine } from '../../../src-main/engine/telemetry/otlp'
-import { spansOf } from '../../../src-main/engine/telemetry/spans'
+import { requestLines } from '../../../src-main/run/telemetry/files'
+import { logLine, traceLine } from '../../../src-main/run/telemetry/otlp'
+import { spansOf } from '../../../src-main/run/telemetry/spans'
 import { TRACE, writeRecord } from './record'
 
 /** The messages of opentelemetry-proto 1.x in their JSON mapping; strict, so that misspelt fields are found. */

@@ -5,9 +5,9 @@ import { describe, expect, it } from 'vitest'
 import { parse, stringify } from 'yaml'
 import { parsePlan } from '@shared/plan/parse'
 import { noDescriptions } from '@shared/system/in-plan'
-import type { Cluster } from '../../../src-main/engine/cluster/cluster'
-import { writePrometheus } from '../../../src-main/engine/telemetry/prometheus'
-import { Metrics } from '../../../src-main/node/metrics'
+import type { Cluster } from '../../../src-main/cluster/cluster'
+import { writePrometheus } from '../../../src-main/run/telemetry/prometheus'
+import { Metrics } from '../../../src-main/raft/node/metrics'
 import { newFolder } from '../../folder'
 
 /** looks like a template of Prometheus */

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { type Span, spansOf } from '../../../src-main/engine/telemetry/spans'
+import { type Span, spansOf } from '../../../src-main/run/telemetry/spans'
 import { writeRecord } from './record'
 
 /** Writes each span as `process name from–to µs`, indented under its parent. */

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { clientSpanOf, sampledParent, traceparentOf } from '@shared/run/records/trace'
-import { traceIds } from '../../../src-main/workload/groups'
+import { traceIds } from '../../../src-main/load/groups'
 
 const [TRACE, SPAN] = ['0af7651916cd43dd8448eb211c80319c', 'b7ad6b7169203331']
 

@@ -1,5 +1,5 @@
 /** Commands for messages and links. */
-import type { NodeId } from '../../../../src-main/raft/types'
+import type { NodeId } from '../../../../src-main/raft/core/types'
 import { printParcel } from '../messages'
 import { eachLink, linksIn, nodesIn } from '../names'
 import { type Command, isOn, number } from '../scene'

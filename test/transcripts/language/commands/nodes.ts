@@ -1,5 +1,5 @@
 /** Commands for clusters, nodes and their disks. */
-import type { Entry } from '../../../../src-main/raft/types'
+import type { Entry } from '../../../../src-main/raft/core/types'
 import { bytes, type Command, isOn, number } from '../scene'
 
 export const nodeCommands: Record<string, Command> = {

@@ -7,7 +7,7 @@ import type {
   ProposeResult,
   ReadResult,
   TransferResult,
-} from '../../../../src-main/raft/types'
+} from '../../../../src-main/raft/core/types'
 import { range, type ScriptedNode } from '../../world/node'
 import type { World } from '../../world/world'
 import { bytes, type Command, number, type Scene } from '../scene'

@@ -3,7 +3,7 @@ import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { parsePlan } from '@shared/plan/parse'
 import { noDescriptions } from '@shared/system/in-plan'
-import { systemsFrom } from '../../../../src-main/engine/plans'
+import { systemsFrom } from '../../../../src-main/applications/loading/read-system'
 import { newFolder } from '../../../folder'
 
 const SHOP = `system: 1

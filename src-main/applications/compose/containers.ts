@@ -1,0 +1,140 @@
+/** The containers of a running system: opens and closes the lab's project and its links, and gives each node its runner. */
+import { errorText } from '@shared/failure'
+import { message } from '@shared/languages/message'
+import type { Text } from '@shared/languages/text'
+import type { Service } from '@shared/system/description'
+import type { Scene } from '@shared/system/texts/placeholders'
+import type { Configured } from '@shared/system/texts/scenes'
+import { findEngine } from '../../lab/containers/engine'
+import type { NodeProcess } from '../../cluster/node-process'
+import type { ClusterContext } from '../../cluster/system'
+import { isAccepting } from '../../lab/processes/ports'
+import type { FollowedOrder } from '../../tap/messages'
+import { noteOf } from '../third-parties/findings'
+import { Container } from './container'
+import { ContainerRunner } from './container-runner'
+import type { Egress, EgressListener } from './egress/egress'
+import { EngineWatch } from './engine-watch'
+import { HealthCheck } from './health-check'
+import { LabProject } from './lab-project'
+import { ContainerLinks } from './links'
+import { Lookouts } from './lookouts'
+
+const say = message.containerNodes
+
+export class Containers {
+  /** `open` fills it step by step, so that `close` ends as much as was begun */
+  private readonly opened: { watch?: EngineWatch; project?: LabProject; links?: ContainerLinks; lookouts?: Lookouts } =
+    {}
+  private readonly runners: ContainerRunner[] = []
+  private isClosing = false
+
+  constructor(
+    private readonly cluster: ClusterContext,
+    private readonly configured: Configured,
+  ) {}
+
+  /** It is known when `open` has resolved, as are the links. */
+  get project(): LabProject {
+    return this.opened.project!
+  }
+
+  /** undefined until the project has been created */
+  get egress(): Egress | undefined {
+    return this.opened.project?.egress
+  }
+
+  get links(): ContainerLinks {
+    return this.opened.links!
+  }
+
+  get lookouts(): Lookouts {
+    return this.opened.lookouts!
+  }
+
+  /** Creates the containers without starting them, and starts the stand-ins. `close` has to follow in any case. */
+  async open(scenes: readonly Scene[], signal: AbortSignal): Promise<void> {
+    const { cluster, opened } = this
+    const engine = await findEngine()
+    const outside: EgressListener = {
+      stopped: (finding) => cluster.note('error', noteOf(finding)),
+      broken: (what) => cluster.broken(what),
+    }
+    opened.project = await LabProject.create({ lab: cluster.lab, outside }, engine, this.configured, scenes, signal)
+    signal.throwIfAborted()
+    opened.lookouts = new Lookouts(cluster, opened.project)
+    opened.watch = new EngineWatch(cluster, engine)
+    await opened.watch.start(opened.project.labels)
+    opened.links = await ContainerLinks.start(cluster, opened.project, scenes, this.configured)
+  }
+
+  createRunner(node: NodeProcess, { description }: Scene): ContainerRunner {
+    return this.runnerOf(node.id, description, () => this.cluster.clientPortChanged(node, false))
+  }
+
+  /**
+   * Whether a container that has been ready still listens: the image of a database may run a first server while it
+   * initializes. The container also gets its lookout now, whose start then costs nothing in the measured time.
+   */
+  async isServing(node: NodeProcess, { kind }: Service): Promise<boolean> {
+    await this.lookouts.prepare(node)
+    return kind !== 'server' || isAccepting(node.http)
+  }
+
+  containerOf(node: string): Container {
+    return new Container(this.opened.watch!, this.project.containerOf(node))
+  }
+
+  runStep({ service, description }: Scene): Promise<void> {
+    return this.runnerOf(service!.name, description).runOnce(description.readyWithinMs)
+  }
+
+  /** Passes on an order to the taps, for the ports that containers dial. */
+  async follow(order: FollowedOrder): Promise<void> {
+    if (!this.isClosing) await this.opened.links?.follow(order)
+  }
+
+  /** Returns the pid of the bridge by name, if it runs. */
+  processes(): Record<string, number | null> {
+    return this.opened.links?.processes() ?? {}
+  }
+
+  /** Kills the containers and ends the bridge. Returns what still runs. `Lab.close` removes what is in the engine. */
+  async close(): Promise<Text[]> {
+    const { watch, links, lookouts } = this.opened
+    this.isClosing = true
+    this.egress?.close()
+    await lookouts?.close()
+    const [left = []] = await Promise.all([links?.close(), ...this.runners.map((runner) => runner.end())])
+    watch?.close()
+    return left
+  }
+
+  /** @param onDead is called as soon as it is dead, which is before its exit is reported */
+  private runnerOf(node: string, { readyWithinMs }: Scene['description'], onDead?: () => void): ContainerRunner {
+    const { cluster, project, links } = this
+    const spec = project.specOf(node)
+    const container = this.containerOf(node)
+    const failed = (error: unknown): void => void (this.isClosing || cluster.broken(errorText(error)))
+    const runner = new ContainerRunner({
+      node,
+      container,
+      health: new HealthCheck(container, { isRequired: spec.mustBeHealthy, readyWithinMs }, (failure) =>
+        cluster.note('error', say.health.givenUp(node, failure)),
+      ),
+      logFile: cluster.lab.logFile(node),
+      spec,
+      nowNs: () => cluster.clock.nowNs(),
+      isSystemUp: () => cluster.isUp,
+      onStarted: () => links.nodeStarted(node).catch(failed),
+      onFailure: (why) => cluster.note('error', why),
+      onDead: () => {
+        if (this.isClosing) return
+        links.nodeExited(node).catch(failed)
+        onDead?.()
+      },
+    })
+    this.runners.push(runner)
+    return runner
+  }
+}

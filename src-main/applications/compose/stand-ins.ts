@@ -1,0 +1,140 @@
+/** The containers of the stand-ins, whose program is `bridge/stand-in.ts`. They are removed with the rest of the lab. */
+import { randomBytes } from 'node:crypto'
+import { z } from 'zod'
+import { type Engine, STAND_IN_IMAGE } from '../../lab/containers/engine'
+import { framesOf } from '../../lab/containers/streams'
+import { addressesOf } from './bridge/addresses'
+import { STAND_IN_ENV } from './bridge/messages'
+import { KEEP_AWAY, type OwnStandIn } from './generated-project'
+import type { LabProject } from './lab-project'
+
+/** Above the ports that Linux gives to outgoing connections. */
+const CONTROL_PORT = 64_999
+const NOBODY = '65534:65534'
+const SCRIPT_ENV = 'FAULTLINE_STAND_IN'
+const LOG_LINES = 10
+/** The engine connects containers to a network one after the other. */
+const STARTED_WITHIN_MS = 120_000
+
+const created = z.object({ Id: z.string() })
+const inspectedNetwork = z.object({ Containers: z.record(z.string(), z.object({ IPv4Address: z.string() })) })
+
+type Network = ReturnType<LabProject['networksOf']>[number]
+
+/**
+ * Starts a stand-in for each service. Beside the service's networks it is on one that only stand-ins share, where its
+ * control port is published. So that port works for internal networks too, and while the stand-in has left the others.
+ *
+ * @param services each with the ports that its stand-in will have. With `own`, that stand-in serves one caller
+ * @throws EngineError
+ */
+export async function startStandIns(
+  project: LabProject,
+  labId: string,
+  services: readonly { name: string; ports: readonly number[]; own?: OwnStandIn }[],
+): Promise<{ token: string; standIns: StandIn[] }> {
+  const { engine, labels } = project
+  const token = randomBytes(24).toString('base64url')
+  // Docker publishes ports on the network whose name comes first, and publishes them anew when that changes.
+  const control = `0-faultline-${labId}`
+  if (services.length > 0)
+    await engine.call('POST', '/networks/create', { body: { Name: control, Labels: labels }, schema: created })
+  const starts = services.map(async ({ name, ports, own }) => {
+    let controlPort = CONTROL_PORT
+    while (ports.includes(controlPort)) controlPort--
+    const query = { name: `faultline-${labId}-stand-in-${name}${own ? `.${own.caller}` : ''}` }
+    const body = { ...containerOn(control, controlPort, token), Labels: { ...KEEP_AWAY, ...labels } }
+    const { Id } = await engine.call('POST', '/containers/create', { query, body, schema: created })
+    const networks = project.networksOf(name).map((network) => (own ? { ...network, aliases: [own.alias] } : network))
+    const standIn = new StandIn(engine, name, Id, controlPort, networks, own?.caller)
+    await standIn.join()
+    await engine.call('POST', `/containers/${Id}/start`, { withinMs: STARTED_WITHIN_MS })
+    return standIn
+  })
+  await Promise.allSettled(starts) // none may be created after the cleanup
+  return { token, standIns: await Promise.all(starts) }
+}
+
+export class StandIn {
+  constructor(
+    private readonly engine: Engine,
+    readonly service: string,
+    readonly id: string,
+    readonly controlPort: number,
+    private readonly networks: readonly Network[],
+    /** the only node that calls it; absent = it is the service's shared stand-in */
+    readonly caller?: string,
+  ) {}
+
+  get hostNames(): string[] {
+    return [...new Set(this.networks.flatMap(({ aliases }) => aliases))]
+  }
+
+  /** the first of its names */
+  get hostName(): string {
+    return this.hostNames[0] ?? this.service
+  }
+
+  addresses(): Promise<string[]> {
+    return addressesOf(this.engine, this.id)
+  }
+
+  /** Joins the networks of its service, under the service's names. */
+  async join(): Promise<void> {
+    for (const { id, aliases } of this.networks) await this.connect(id, { Aliases: aliases })
+  }
+
+  /** Leaves each network and joins it again. Docker then gives it the lowest free address, and Podman the one it asks for. */
+  async rejoin({ isNamed }: { isNamed: boolean }): Promise<void> {
+    for (const { id, aliases } of this.networks) {
+      const { Containers } = await this.engine.call('GET', `/networks/${id}`, { schema: inspectedNetwork })
+      const IPAMConfig = { IPv4Address: Containers[this.id]?.IPv4Address.split('/')[0] }
+      await this.engine.call('POST', `/networks/${id}/disconnect`, { body: { Container: this.id } })
+      await this.connect(id, { Aliases: isNamed ? aliases : [], ...(this.engine.name === 'Podman' && { IPAMConfig }) })
+    }
+  }
+
+  /** Resolves when it has exited, with the code. */
+  async exit(signal: AbortSignal): Promise<number> {
+    const schema = z.object({ StatusCode: z.number() })
+    const request = { schema, signal, withinMs: STARTED_WITHIN_MS }
+    return (await this.engine.call('POST', `/containers/${this.id}/wait`, request)).StatusCode
+  }
+
+  async lastLines(): Promise<string> {
+    const query = { stdout: true, stderr: true, tail: LOG_LINES }
+    const logs = await this.engine.stream('GET', `/containers/${this.id}/logs`, { query })
+    let output = ''
+    for await (const { data } of framesOf(logs)) output += data.toString()
+    return output.replaceAll(/data:text\/javascript\S*/g, 'stand-in.js').trim()
+  }
+
+  private connect(network: string, EndpointConfig: object): Promise<void> {
+    return this.engine.call('POST', `/networks/${network}/connect`, { body: { Container: this.id, EndpointConfig } })
+  }
+}
+
+/** The script is in a variable, since an engine in a virtual machine may not be able to mount a file of Faultline. */
+const containerOn = (network: string, controlPort: number, token: string): object => ({
+  Image: STAND_IN_IMAGE,
+  Entrypoint: ['node'],
+  Cmd: ['-e', `import('data:text/javascript;base64,' + process.env.${SCRIPT_ENV})`],
+  Env: [
+    `${SCRIPT_ENV}=${Buffer.from(STAND_IN_SCRIPT).toString('base64')}`,
+    `${STAND_IN_ENV.token}=${token}`,
+    `${STAND_IN_ENV.controlPort}=${controlPort}`,
+  ],
+  User: NOBODY,
+  Healthcheck: { Test: ['NONE'] },
+  ExposedPorts: { [`${controlPort}/tcp`]: {} },
+  HostConfig: {
+    NetworkMode: network,
+    PortBindings: { [`${controlPort}/tcp`]: [{ HostIp: '127.0.0.1', HostPort: '' }] },
+    CapDrop: ['ALL'], // but not `no-new-privileges`, under which Ubuntu's snap of Docker starts no program
+    ReadonlyRootfs: true,
+    Sysctls: {
+      'net.ipv4.ip_unprivileged_port_start': '0', // for port 80; Docker's default, but not Podman's
+      'net.ipv4.tcp_tw_reuse': '1', // it has the connections of all callers, which would use up its ports
+    },
+  },
+})

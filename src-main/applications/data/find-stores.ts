@@ -1,0 +1,123 @@
+/** Finds out which services keep data, what kind of server each is, and how to log in. */
+import { basename } from 'node:path'
+import { message } from '@shared/languages/message'
+import { isContainer, textFor } from '@shared/system/description'
+import { imageName, type KnownPart, knownPartsOf, partKnownAs } from '@shared/system/draft/known-parts'
+import { fill, type Scene } from '@shared/system/texts/placeholders'
+import { currentLeader, type NodeProcess } from '../../cluster/node-process'
+import type { ClusterContext } from '../../cluster/system'
+import { shippedParts } from '../loading/read-system'
+import type { Containers } from '../compose/containers'
+import { commandsOf, folderOf } from '../nodes/commands'
+import { mysqlLogins, postgresqlLogins, redisLogins, type Start } from './logins'
+import { MysqlReader } from './mysql'
+import { PostgresqlReader } from './postgresql'
+import { type Login, type Reader, Unreadable } from './reader'
+import { RedisReader } from './redis'
+import { SqliteStore } from './sqlite'
+import { ServerStore, type Store, unreadStore } from './store'
+
+const say = message.stores.store
+
+const FILE_WITHIN_MS = 3_000
+
+/** By the name of the part that runs such a server. Its `knownAs` says how to recognize one. */
+const KINDS: Record<string, { reader(): Reader; logins(start: Start): Promise<Login[]> }> = {
+  postgresql: { reader: () => new PostgresqlReader(), logins: postgresqlLogins },
+  mysql: { reader: () => new MysqlReader(), logins: mysqlLogins },
+  valkey: { reader: () => new RedisReader(), logins: redisLogins },
+}
+
+interface Launch extends Start {
+  /** null = it is no container, or its image is built */
+  image: string | null
+  /** the first word of its command, and for a container also that of its entry point */
+  programs: readonly string[]
+}
+
+export interface Surroundings {
+  cluster: Pick<ClusterContext, 'lab' | 'nodes'>
+  containers: Containers | null
+  /** when the system was started, in ms since 1970 */
+  sinceMs: number
+}
+
+/** Returns null for a service that can have no data: a step, canned answers, or an HTTP service that runs elsewhere. */
+export async function storeOf(scene: Scene, { cluster, containers, sinceMs }: Surroundings): Promise<Store | null> {
+  const { service, description, places } = scene
+  if (service!.kind === 'step' || service!.canned) return null
+  const isApplication = service!.kind === 'worker' || service!.speaks === 'http'
+  if (service!.at) return isApplication ? null : unreadStore(say.notOurs)
+  const start = service!.part ? null : await startOf(scene, containers)
+  const part = isApplication && start ? null : partOf(scene, start)
+  if (start && !part) {
+    const texts = [...Object.values(start.variables), ...start.words]
+    const userFolder = isContainer(service) ? null : folderOf(scene)
+    const otherwise = isApplication ? null : say.unknownKind
+    return new SqliteStore({ places, userFolder, texts, scratch: cluster.lab.dir, sinceMs, otherwise })
+  }
+  const kind = KINDS[part?.use ?? '']
+  if (!kind) return unreadStore(say.otherKind((start ? shippedParts()[part!.use]!.description : description).name))
+  if (places.length > 1 && description.status === null) return unreadStore(say.replicas)
+  const nodes = cluster.nodes.filter(({ id }) => places.some((place) => place.id === id))
+  return new ServerStore({
+    reader: kind.reader(),
+    port: () => portOf(nodes),
+    logins: async () => (start ? kind.logins(start) : [loginOfPart(scene)]),
+  })
+}
+
+/** A part is known by the URL that it offers, and another service by its image or its program. */
+function partOf({ description }: Scene, start: Launch | null): KnownPart | null {
+  const parts = knownPartsOf(shippedParts)
+  if (start === null) {
+    const url = description.offers['url']
+    return partKnownAs(parts, 'schemes', (url?.kind === 'by-node' && textFor(url, '')?.split(':')[0]) || '')
+  }
+  const [byProgram = null] = programsOf(start).flatMap((word) => partKnownAs(parts, 'programs', basename(word)) ?? [])
+  return partKnownAs(parts, 'images', imageName(start.image)) ?? byProgram
+}
+
+/** An argument is not a program: `ssh postgres -L …` leads to a server that the lab has not started. */
+function programsOf({ programs, words }: Launch): string[] {
+  const commands = words.flatMap((word, at) => (/^-[a-z]*c$/.test(words[at - 1] ?? '') ? word.split(/[;&\n]+/) : []))
+  return [...programs, ...commands.map((text) => /^\s*(?:exec\s+)?(?:\S*entrypoint\S*\s+)?(\S*)/.exec(text)![1]!)]
+}
+
+async function startOf(scene: Scene, containers: Containers | null): Promise<Launch> {
+  const node = scene.places[0]!.id
+  if (!isContainer(scene.service)) {
+    const [command] = commandsOf(scene, node)
+    const words = command ? [command.program, ...command.args] : []
+    return { variables: command?.env ?? {}, words, programs: words.slice(0, 1), image: null, linesOf: async () => null }
+  }
+  const container = containers!.containerOf(node)
+  const { Image, Config } = await container.inspect()
+  const { Env, Entrypoint, Cmd } = Config
+  // The entry points of the usual images put the server in front of a command that has only options.
+  const command = Cmd?.[0]?.startsWith('-') ? await container.commandOfImage(Image) : Cmd
+  return {
+    image: containers!.project.imageOf(node),
+    programs: [[Entrypoint ?? []].flat()[0] ?? [], command?.[0] ?? []].flat(),
+    variables: Object.fromEntries((Env ?? []).map((pair) => pair.split(/=(.*)/s, 2))),
+    words: [Entrypoint ?? [], Cmd ?? []].flat(),
+    async linesOf(path, word = '') {
+      const ended = await container.run(['grep', '-e', word, '--', path], FILE_WITHIN_MS)
+      return ended?.code === 0 ? ended.output : null
+    },
+  }
+}
+
+function loginOfPart(scene: Scene): Login {
+  const valueOf = (key: keyof Login): string =>
+    Object.hasOwn(scene.description.values, key) ? fill(`\${${key}}`, scene, scene.places[0]!.id) : ''
+  return { user: valueOf('user'), password: valueOf('password'), database: valueOf('database') }
+}
+
+/** Of a cluster, only the primary is sure to have all data. */
+function portOf(nodes: readonly NodeProcess[]): number {
+  const node = nodes.length === 1 ? nodes[0]! : currentLeader(nodes)
+  if (node === null) throw new Unreadable(say.noLeader)
+  if (node.state === 'down' || node.state === 'paused') throw new Unreadable(say.notRunning(node.id))
+  return node.http
+}

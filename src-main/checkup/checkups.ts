@@ -1,0 +1,143 @@
+/** Makes the study of a check-up, and reads the stored ones. */
+import type { CheckupPreview } from '@shared/api/checkups'
+import { FaultlineError } from '@shared/failure'
+import { message } from '@shared/languages/message'
+import { type Checkup, type CheckupEntry, type CheckupSubject, isSelected } from '@shared/run/studies/checkup'
+import { descriptionFor } from '@shared/system/in-plan'
+import type { Remedy } from '@shared/system/sections/promises'
+import { parse } from 'yaml'
+import { basePlan } from './base-plan'
+import { batteryOf } from './battery'
+import { ROUNDS } from './confirmation'
+import { CheckupDesign, type Examined } from './design'
+import { judgedKeys } from './experiments/experiment'
+import type { Store } from '../store/store'
+import { powerCutRefusal } from '../faults/power-cut'
+import { systemsFrom } from '../applications/loading/read-system'
+import type { DataFolder } from '../lab/processes/paths'
+import { RunStudy, type RunStudyRequest } from '../studies/run-study'
+import { checkedPlan, type ChosenSystem, systemPlanText, wholeReference } from '../plans/system-plan'
+import { locateSystem } from '../systems'
+
+const { errors } = message.checkups
+
+/** The plan of a stored check-up has its subject under this key, so that it can continue. */
+const SUBJECT_KEY = 'x-checkup'
+/** Each experiment has its own. */
+const OWN_PATHS = /^(title|phases(?!\.warmup\b)|timeline|expect|blastRadius|monkey|variants|compare|drill)\b/
+
+/**
+ * Reads the system of a check-up, and writes the plan that its experiments share.
+ *
+ * @param folder to which the path of a description is relative
+ * @throws FaultlineError for a description with errors, a wrong value, or a pattern that selects nothing
+ */
+export async function examineSystem(chosen: CheckupSubject, folder: string, data: DataFolder): Promise<Examined> {
+  const subject = { ...chosen, system: wholeReference(chosen.system, folder) }
+  const systems = systemsFrom(folder)
+  const { text, plan } = checkedPlan(checkupPlanText(chosen, folder), folder)
+  const ids = batteryOf(plan).map(({ id }) => id)
+  const idle = subject.only.find((pattern) => !ids.some((id) => isSelected(id, pattern)))
+  if (idle !== undefined) throw new FaultlineError('usage', errors.nothingSelected(idle), errors.experiments(ids))
+  const refusal = await powerCutRefusal(data.root)
+  return { subject, text, plan, systems, refusals: refusal === null ? {} : { 'power-cut': refusal } }
+}
+
+/** Returns the plan that the experiments share, before it is checked. @throws as `examineSystem` */
+export const checkupPlanText = (subject: ChosenSystem, folder: string): string =>
+  systemPlanText(subject, folder, basePlan, refuseOwnValue)
+
+function refuseOwnValue(assignment: string): void {
+  const own = OWN_PATHS.exec(assignment)?.[1]
+  if (own !== undefined) throw new FaultlineError('usage', errors.ownValue(own), errors.otherValues)
+}
+
+/** Returns the remedies of the description, without those that the installed programs are too old for. */
+export async function usableRemedies({ plan, systems }: Examined): Promise<Remedy[]> {
+  const { described } = plan.cluster
+  const usable: Remedy[] = []
+  for (const remedy of descriptionFor(plan, systems)?.remedies ?? []) {
+    const settings = { ...described!.settings, ...remedy.settings }
+    try {
+      await locateSystem({ ...plan.cluster, described: { ...described!, settings } })
+      usable.push(remedy)
+    } catch (error) {
+      if (!(error instanceof FaultlineError)) throw error // if the system itself can't run, the study says so
+    }
+  }
+  return usable
+}
+
+export type CheckupRequest = Omit<RunStudyRequest<Checkup>, 'title' | 'seeds' | 'planText' | 'addsTo'>
+
+/** A check-up that its budget has ended continues with a larger budget, or without one. */
+export function checkupStudy(examined: Examined, remedies: Remedy[], request: CheckupRequest): RunStudy<Checkup> {
+  const { plan, text } = examined
+  const { budgetMs = Infinity, ...subject } = examined.subject
+  return new RunStudy(new CheckupDesign(examined, remedies), {
+    ...request,
+    title: plan.title,
+    planText: `${text}${SUBJECT_KEY}: ${JSON.stringify(subject)}\n`,
+    seeds: Array.from({ length: ROUNDS }, (_, round) => plan.seed + round),
+    addsTo: ({ result }) => budgetMs > (endingBudgetMs(result as Checkup | null) ?? Infinity),
+  })
+}
+
+/** Returns the budget that has ended a check-up; undefined = none has. */
+const endingBudgetMs = (result: Checkup | null): number | undefined => result?.left_out && result.subject.budgetMs
+
+/** Returns the experiments, and the time that they take. */
+export function previewOf(examined: Examined): CheckupPreview {
+  const { experiments, ...times } = new CheckupDesign(examined).preview()
+  return {
+    experiments: experiments.map((one) => ({
+      id: one.id,
+      name: one.name,
+      fault: judgedKeys(one)?.fault ?? null,
+      target: judgedKeys(one)?.target ?? null,
+    })),
+    ...times,
+  }
+}
+
+/**
+ * Returns the subject with which a check-up continues. One that was stopped keeps its budget, unless that has ended it.
+ * @throws FaultlineError if there is no check-up with this id
+ */
+export function subjectOf(store: Store, id: string): CheckupSubject {
+  const record = store.studies.load(id)
+  if (record?.kind !== 'checkup') throw new FaultlineError('not-found', errors.notFound(id))
+  const subject = subjectIn(record.planText)
+  const result = record.result as Checkup | null
+  return { ...subject, budgetMs: result?.left_out ? undefined : result?.subject.budgetMs }
+}
+
+const subjectIn = (planText: string): CheckupSubject =>
+  (parse(planText) as Record<string, CheckupSubject>)[SUBJECT_KEY]!
+
+/** Whether a stored check-up was made with `--strict`. */
+export const wasStrict = (store: Store, id: string): boolean =>
+  (store.studies.load(id)?.result as Checkup | null)?.strict === true
+
+/**
+ * Returns a stored check-up; null if there is none with this id.
+ * @throws FaultlineError for one without a result
+ */
+export function storedCheckup(store: Store, id: string): Checkup | null {
+  const record = store.studies.load(id)
+  if (record?.kind !== 'checkup') return null
+  if (record.result === null) throw new FaultlineError('not-found', errors.cutOff(id), errors.continue)
+  return record.result as Checkup
+}
+
+/** newest first */
+export const listCheckups = (store: Store): CheckupEntry[] =>
+  store.studies.list('checkup').map(({ study, title, started, end, result, planText }) => ({
+    checkup: study,
+    title,
+    system: ((result as Checkup | null)?.subject ?? subjectIn(planText)).system,
+    started,
+    end,
+    summary: (result as Checkup | null)?.summary ?? null,
+    left_out: (result as Checkup | null)?.left_out,
+  }))

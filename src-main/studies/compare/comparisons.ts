@@ -1,0 +1,168 @@
+/** Makes the study that a plan's `compare` asks for. For the window, it starts them and lists the stored ones. */
+import { homedir } from 'node:os'
+import type { ComparisonForecast, ComparisonSummary } from '@shared/api/contract'
+import { FaultlineError } from '@shared/failure'
+import { message } from '@shared/languages/message'
+import type { Text } from '@shared/languages/text'
+import { has } from '@shared/plan/capabilities'
+import { parsePlan, type PlanComparison } from '@shared/plan/parse'
+import type { Plan } from '@shared/plan/plan'
+import { limitsOf } from '@shared/plan/variants/comparison'
+import { expectedMs } from '@shared/plan/variants/run-comparison'
+import type { ComparisonOutcome, ComparisonProgress, ComparisonResult } from '@shared/run/studies/comparison'
+import type { StudyKind, StudyRecord } from '@shared/run/studies/study'
+import { SPARE_ROUNDS, searchDesign } from './analysis/breaking-point'
+import { figureDesign } from './analysis/figures'
+import { forecastTimes } from '../../raft/sim/forecast'
+import type { Store } from '../../store/store'
+import { systemsFrom } from '../../applications/loading/read-system'
+import { portable } from '../../plans/plan-files'
+import type { DataFolder } from '../../lab/processes/paths'
+import { seedsFor } from '../conditions'
+import { CurrentStudy } from '../current'
+import { RunStudy, type RunStudyRequest } from '../run-study'
+import type { Study } from '../study'
+import { withTrustOfEnds } from '../../applications/loading/located'
+import { estimatedMs } from './estimate'
+import { TrialStudy } from './trial-study'
+
+const { errors } = message.configurations
+
+const KINDS: StudyKind[] = ['trials', 'figures', 'search']
+
+export interface ComparisonRequest extends Omit<RunStudyRequest<ComparisonResult>, 'title' | 'seeds'> {
+  plan: Plan
+  comparison: PlanComparison
+}
+
+/** @throws FaultlineError if too many seeds can't be used */
+export function comparisonStudy({ plan, comparison, ...rest }: ComparisonRequest): Study<ComparisonResult> {
+  const { kind, trials, configurations } = comparison
+  const plans = configurations.map((one) => one.plan)
+  // Trials inject none of the plan's faults, so every seed suits them.
+  const seeds =
+    kind === 'trials'
+      ? Array.from({ length: trials }, (_, round) => plan.seed + round)
+      : seedsFor(plans, plan.seed, trials + (kind === 'search' ? SPARE_ROUNDS : 0)).seeds
+  const request = { ...rest, title: plan.title, seeds }
+  if (kind === 'trials') return new TrialStudy(comparison, request) as Study<ComparisonResult>
+  return new RunStudy<ComparisonResult>(
+    kind === 'figures' ? figureDesign(comparison) : searchDesign(withTrustOfEnds(comparison, rest.data)),
+    request,
+  )
+}
+
+/**
+ * Returns a stored comparison; null if there is none with this id.
+ * @throws FaultlineError for one without a result
+ */
+export function storedComparison(store: Store, id: string): ComparisonOutcome | null {
+  const record = store.studies.load(id)
+  if (!record || !KINDS.includes(record.kind)) return null
+  if (record.result === null) throw new FaultlineError('not-found', errors.cutOff(id), errors.continue)
+  return outcomeOf(store, record.result as ComparisonResult)
+}
+
+export const outcomeOf = (store: Store, result: ComparisonResult): ComparisonOutcome => ({
+  result,
+  trials: store.trials.load(result.comparison).trials,
+})
+
+/** Forecasts that are kept, so that moving a slider only simulates the configuration that it changes. */
+const FORECASTS_MAX = 100
+
+export class Comparisons {
+  /** by cluster and zones, oldest first */
+  private readonly forecasts = new Map<string, number[]>()
+
+  constructor(
+    private readonly store: Store,
+    private readonly data: DataFolder,
+    private readonly onProgress: (progress: ComparisonProgress) => void,
+    private readonly current = new CurrentStudy(),
+  ) {}
+
+  /** Only trials can be simulated. @throws FaultlineError for a plan with errors, as the other methods */
+  forecast(text: string): ComparisonForecast {
+    const { comparison, warnings } = read(text)
+    const configurations = comparison.configurations.map(({ name, settings, plan }) => ({
+      name,
+      settings,
+      timesMs: !has(plan, 'raft') || comparison.kind !== 'trials' ? [] : this.forecastOf(plan),
+    }))
+    if (comparison.kind !== 'trials') return { configurations, durationMs: expectedMs(comparison), warnings }
+    const limits = limitsOf(comparison.configurations.length, comparison.trials)
+    return {
+      configurations,
+      durationMs: estimatedMs(comparison, this.store.studies.list('trials')),
+      warnings: [...warnings, ...(limits === null || warnings.length > 0 ? [] : [limits])],
+    }
+  }
+
+  private forecastOf(plan: Plan): number[] {
+    const key = JSON.stringify([plan.cluster, plan.zones])
+    const timesMs = this.forecasts.get(key) ?? Array.from(forecastTimes(plan))
+    this.forecasts.set(key, timesMs)
+    if (this.forecasts.size > FORECASTS_MAX) this.forecasts.delete(this.forecasts.keys().next().value!)
+    return timesMs
+  }
+
+  /** Resolves with the id as soon as measuring has begun. The same comparison that was stopped continues. */
+  start(written: string): Promise<string> {
+    const planText = portable(written, homedir())
+    return this.begin({ ...read(planText), planText })
+  }
+
+  continue(id: string): Promise<string> {
+    const record = this.store.studies.load(id)
+    if (!record) throw new FaultlineError('not-found', errors.notFound(id))
+    const { plan, comparison } = read(record.planText)
+    return this.begin({
+      plan,
+      planText: record.planText,
+      comparison: { ...comparison, trials: trialsOf(record) },
+      continued: id,
+    })
+  }
+
+  /** newest first */
+  list(): ComparisonSummary[] {
+    return this.store.studies.list(...KINDS).map((record) => {
+      const { study, title, started, end } = record
+      const result = record.result as ComparisonResult | null
+      const sentence = result && ('find' in result ? result.sentence : result.recommendation.sentence)
+      return { comparison: study, title, started, end, trials: trialsOf(record), sentence }
+    })
+  }
+
+  result(id: string): ComparisonOutcome {
+    const outcome = storedComparison(this.store, id)
+    if (!outcome) throw new FaultlineError('not-found', errors.notFound(id))
+    return outcome
+  }
+
+  private begin(request: Omit<ComparisonRequest, 'store' | 'data'>): Promise<string> {
+    const { store, data } = this
+    const study = comparisonStudy({
+      ...request,
+      store,
+      data,
+      onProgress: (progress, result) =>
+        this.onProgress({ ...progress, kind: request.comparison.kind, ...outcomeOf(store, result) }),
+    })
+    return this.current.begin(study.kind, () => study)
+  }
+}
+
+const trialsOf = ({ kind, seeds }: StudyRecord): number => seeds.length - (kind === 'search' ? SPARE_ROUNDS : 0)
+
+function read(text: string): { plan: Plan; comparison: PlanComparison; warnings: Text[] } {
+  const { plan, comparison, problems } = parsePlan(text, systemsFrom(homedir()))
+  const error = problems.find(({ severity }) => severity === 'error')
+  if (!plan) {
+    const remedy = error?.suggestion ? errors.didYouMean(error.suggestion) : null
+    throw new FaultlineError('usage', errors.inSettings(error!.message), remedy)
+  }
+  if (!comparison) throw new FaultlineError('usage', errors.nothingToCompare, errors.addSection)
+  return { plan, comparison, warnings: problems.map((problem) => problem.message) }
+}

@@ -1,0 +1,183 @@
+/**
+ * Finds out from the first bytes of a connection what it carries, and hands it to a `CallFilter` if the tap can read that.
+ * No byte waits for this. If the first bytes are too few to tell, they pass, and the reader gets a copy of them later.
+ *
+ * A caller of a database also waits where no call is open: for a greeting, or for a statement to be prepared. These waits
+ * are recorded as on a connection that can't be read. So are all waits once the reader has given up, or after an upgrade
+ * to WebSocket.
+ */
+import type { UnreadReason } from '@shared/run/records/calls'
+import type { Ending } from '../lab/processes/sockets'
+import { type CallContext, CallFilter } from './call-filter'
+import { ByteFilter, type Filter, type FilterOutput, type SeenCall, type WaitingCall } from './filter'
+import { JoinedOutput } from './joined-output'
+import { http1 } from './protocols/http1'
+import type { Protocol } from './protocols/protocol'
+
+/** A protocol that can't tell by then is not the one. */
+const START_BYTES_MAX = 1_024
+/** the first byte of a TLS handshake (RFC 8446 §5.1) */
+const TLS_HANDSHAKE = 0x16
+const SWITCHING_PROTOCOLS = 101
+
+const ignore = (): void => undefined
+const NOWHERE: FilterOutput = { toService: ignore, toCaller: ignore, answer: ignore, cut: ignore }
+
+export interface Expected {
+  /** the protocols that the connection may have. A single one is taken for granted, unless TLS begins */
+  protocols: readonly Protocol[]
+  /** the connection begins with a line that is not the caller's */
+  hasFirstLine?: boolean
+}
+
+export class RecognizingFilter implements Filter {
+  private calls: CallFilter | null = null
+  private protocol: Protocol | null = null
+  private readonly output: JoinedOutput
+  /** sees all data, but passes none on */
+  private readonly bytes: ByteFilter
+  /** why the connection can't be read, from its start or from some point on */
+  private unreadAs: UnreadReason | null = null
+  /** who has spoken first, and what, for as long as that decides nothing */
+  private start: { opener: Protocol['opener']; bytes: Buffer } | null = null
+  private isInFirstLine: boolean
+  /** the statements that still waited when the caller closed the connection */
+  private givenUp = 0
+  /** the reader gets bytes that have passed already */
+  private isCatchingUp = false
+
+  constructor(
+    private readonly expected: Expected,
+    output: FilterOutput,
+    private readonly context: CallContext,
+  ) {
+    this.isInFirstLine = expected.hasFirstLine === true
+    this.output = new JoinedOutput(output)
+    this.bytes = new ByteFilter(NOWHERE, context.record)
+  }
+
+  get isWaiting(): boolean {
+    if (this.unreadAs) return this.bytes.isWaiting
+    return this.calls?.isWaiting === true || this.waits?.isWaiting === true
+  }
+
+  get isSilenced(): boolean {
+    return this.calls?.isSilenced === true
+  }
+
+  waiting(): WaitingCall[] {
+    return (this.calls && !this.unreadAs ? this.calls : this.bytes).waiting()
+  }
+
+  fromCaller(chunk: Buffer): void {
+    if (this.isInFirstLine) return this.passFirstLine(chunk)
+    this.bytes.fromCaller(chunk)
+    if (!this.calls && !this.unreadAs) this.recognize('caller', chunk)
+    if (this.calls && !this.unreadAs) return this.output.during(() => this.calls!.fromCaller(chunk))
+    if (this.unreadAs) this.context.unread(this.unreadAs)
+    this.output.toService(chunk)
+  }
+
+  toCaller(chunk: Buffer): void {
+    if (!this.calls && !this.unreadAs) this.recognize('service', chunk)
+    if (this.calls && !this.unreadAs) return this.output.during(() => this.calls!.toCaller(chunk))
+    this.bytes.toCaller(chunk)
+    this.output.toCaller(chunk)
+  }
+
+  callerClosed(ending: Ending): void {
+    if (this.unreadAs) return this.bytes.callerClosed()
+    const isInCall = this.calls?.isWaiting === true || this.isSilenced
+    this.calls?.callerClosed(ending)
+    if (isInCall) this.bytes.cut()
+    else this.waits?.callerClosed()
+  }
+
+  serviceClosed(passOn: () => void): void {
+    this.bytes.cut()
+    if (this.calls) this.calls.serviceClosed(passOn)
+    else passOn()
+  }
+
+  cut(): void {
+    this.bytes.cut()
+    this.calls?.cut()
+  }
+
+  finish(): void {
+    this.calls?.finish()
+  }
+
+  /** What records the waits outside of calls; null = there are none, as with HTTP. */
+  private get waits(): ByteFilter | null {
+    return this.protocol === http1 ? null : this.bytes
+  }
+
+  private passFirstLine(chunk: Buffer): void {
+    const end = chunk.indexOf('\n') + 1
+    this.isInFirstLine = end === 0
+    this.output.toService(end === 0 ? chunk : chunk.subarray(0, end))
+    if (end > 0 && end < chunk.length) this.fromCaller(chunk.subarray(end))
+  }
+
+  private recognize(sender: Protocol['opener'], chunk: Buffer): void {
+    const { protocols } = this.expected
+    const { start } = this
+    this.start = null
+    if (start === null && sender === 'caller' && chunk[0] === TLS_HANDSHAKE) return void (this.unreadAs = 'tls')
+    if (protocols.length === 1) return void this.read(protocols[0]!)
+    if (start !== null && start.opener !== sender) return void (this.unreadAs = 'other')
+
+    const bytes = start === null ? chunk : Buffer.concat([start.bytes, chunk])
+    const verdicts = protocols.map((protocol) => protocol.opener === sender && protocol.recognizes(bytes))
+    const found = protocols[verdicts.indexOf(true)]
+    if (found) {
+      const calls = this.read(found)
+      this.isCatchingUp = true
+      if (start) calls[sender === 'caller' ? 'fromCaller' : 'toCaller'](start.bytes)
+      this.isCatchingUp = false
+    } else if (verdicts.includes(null) && bytes.length < START_BYTES_MAX) this.start = { opener: sender, bytes }
+    else this.unreadAs = 'other'
+  }
+
+  private read(protocol: Protocol): CallFilter {
+    const { output, context } = this
+    this.protocol = protocol
+    // On a link that is declared as HTTP, `CallFilter` knows which other protocols show a wait.
+    const leave = (reason: UnreadReason): void => {
+      if (protocol !== http1 || this.expected.protocols.length > 1) this.unreadAs = reason
+    }
+    const toCaller = (chunk: Buffer, send: () => void): void => {
+      this.bytes.toCaller(chunk)
+      if (!this.isCatchingUp) send()
+    }
+    return (this.calls = new CallFilter(
+      protocol,
+      {
+        toService: (chunk) => this.isCatchingUp || output.toService(chunk),
+        toCaller: (chunk) => toCaller(chunk, () => output.toCaller(chunk)),
+        answer: (chunk, isLast) => toCaller(chunk, () => output.answer(chunk, isLast)),
+        cut: output.cut,
+      },
+      {
+        ...context,
+        record: (call) => {
+          if (call.status === SWITCHING_PROTOCOLS && call.ending === 'answered') leave('other')
+          if (this.isDeclinedLogin(call)) return
+          if (call.ending === 'given-up' && call.protocol && this.givenUp++ > 0) call.isBehind = true
+          context.record(call)
+        },
+        unread: (reason) => {
+          leave(reason)
+          context.unread(reason)
+        },
+        mayHit: (before) => !this.isCatchingUp && context.mayHit(before),
+      },
+    ))
+  }
+
+  /** A caller that leaves when it is asked for a password, as `psql` does at first, has not given up on the server. */
+  private isDeclinedLogin({ isLogin, ending }: SeenCall): boolean {
+    return isLogin === true && ending === 'given-up' && !this.bytes.isWaiting
+  }
+}

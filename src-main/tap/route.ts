@@ -1,0 +1,211 @@
+/** The way from one caller to one replica, with one proxy: its connections, its faults, and the port for its probes. */
+import { createServer, type Server, type Socket } from 'node:net'
+import type { CallHook, HookSetting } from '@shared/plan/faults/call-hook'
+import type { UnreadReason } from '@shared/run/records/calls'
+import { listening } from '../lab/processes/ports'
+import { dial } from '../lab/processes/sockets'
+import { Gate, type GateSetting, type GateState } from './relay/gate'
+import { ProxyLoops } from './relay/proxy-loops'
+import type { CallContext } from './call-filter'
+import { type ConnectionListener, type Destination, type RouteState, TappedConnection } from './connection'
+import { ByteFilter, type Filter, type FilterOutput, type SeenCall, type WaitingCall } from './filter'
+import { ActiveHooks, type HookOptions, type Tally } from './hooks'
+import {
+  type Effects,
+  NO_COUNTS,
+  NO_EFFECTS,
+  type RouteCounts,
+  type RoutePorts,
+  stateUnder,
+  type TapAddress,
+  type Way,
+} from './messages'
+import { answerProbes } from './probe-responder'
+import { protocols } from './protocols'
+import { http1 } from './protocols/http1'
+import { RecognizingFilter } from './recognizing-filter'
+import type { Target } from './target'
+
+/** Receives what passes an address. */
+export interface Recording {
+  call(call: SeenCall): void
+  carried(way: Way, bytes: number): void
+  unread(reason: UnreadReason): void
+}
+
+/** The wait for a caller's first data has an end, because a real server sees idle connections too. */
+const SILENT_AFTER_MS = 100
+
+const NO_HOOKS = new ActiveHooks('')
+
+const ignore = (): void => undefined
+
+export class Route implements RouteState {
+  effects = NO_EFFECTS
+  ports: RoutePorts | null = null
+  readonly loops = new ProxyLoops()
+  counts = noCounts()
+  private readonly connections = new Set<TappedConnection>()
+  /** those of the connections that end at the probe responder */
+  private readonly probes = new WeakSet<TappedConnection>()
+  private readonly hooks: ActiveHooks
+  /** where the proxy connects to */
+  private upstream: Server | null = null
+  private probeGate: Gate | null = null
+
+  constructor(
+    readonly proxy: string,
+    private readonly gates: GateSetting,
+  ) {
+    this.hooks = new ActiveHooks(proxy)
+  }
+
+  /** what the faults alone do to a new connection */
+  get state(): GateState {
+    return stateUnder(this.effects)
+  }
+
+  /** whether a fault has left an open connection silent */
+  get hasSilent(): boolean {
+    return [...this.connections].some(isSilent)
+  }
+
+  /** Ends all faults, and serves another run or none. Open connections stay, except those that a fault has left silent. */
+  async configure(ports: RoutePorts | null): Promise<void> {
+    this.hooks.clear()
+    for (const connection of this.connections) if (isSilent(connection)) connection.cut()
+    await this.setEffects(NO_EFFECTS)
+    this.upstream?.close()
+    await this.probeGate?.close()
+    this.counts = noCounts()
+    this.ports = ports
+    this.upstream =
+      ports && createServer({ noDelay: true }, (socket) => this.loops.accept(socket, () => answerProbes(socket)))
+    this.probeGate = ports && new Gate(ports.probe, this.gates, (socket) => this.acceptProbe(socket, ports))
+    if (ports) await Promise.all([listening(this.upstream!, ports.end), this.probeGate!.set('open')])
+  }
+
+  async close(): Promise<void> {
+    await this.configure(null)
+    for (const connection of this.connections) connection.cut()
+  }
+
+  /** @param changeAddress changes the port of the link. It comes first, because a caller that is cut off connects again */
+  async setEffects(effects: Effects, changeAddress?: () => Promise<unknown>): Promise<void> {
+    this.effects = effects
+    await Promise.all([changeAddress?.(), this.probeGate?.set(this.state)])
+    for (const connection of this.connections) connection.follow()
+  }
+
+  addHook(id: string, hook: CallHook, setting: HookSetting, options: HookOptions): void {
+    this.counts.hooks[id] = this.hooks.add(id, hook, setting, options)
+  }
+
+  /** Returns what a fault that is in force here has counted on the whole link. */
+  tallyOf(id: string): Tally | undefined {
+    return this.hooks.tallyOf(id)
+  }
+
+  /** Resets the connections that a fault on a call has left silent. */
+  endSilences(): void {
+    for (const connection of this.connections) if (connection.filter.isSilenced) connection.cut('silence', 'reset')
+  }
+
+  waiting(): WaitingCall[] {
+    return [...this.connections].flatMap((one) => (this.probes.has(one) ? [] : one.filter.waiting()))
+  }
+
+  removeHook(id: string): void {
+    this.hooks.remove(id)
+  }
+
+  /** Makes the open connections dead. */
+  makeDead(fault: string): void {
+    const counts = (this.counts.dead[fault] = { connections: 0, met: 0, closed: 0 })
+    for (const connection of this.connections) if (!this.probes.has(connection)) connection.die(counts)
+  }
+
+  serviceExited(): void {
+    for (const connection of this.connections) if (!this.probes.has(connection)) connection.serviceExited()
+  }
+
+  callerExited(): void {
+    for (const connection of this.connections) if (!this.probes.has(connection)) connection.callerExited()
+  }
+
+  /** @param speaks null = its calls are of no interest */
+  accept(caller: Socket, target: Target, speaks: TapAddress['speaks'] | null, recording: Recording): TappedConnection {
+    this.counts.used++
+    const context: CallContext = {
+      record: recording.call,
+      mayHit: (before) => this.hooks.has(before) && this.state === 'open' && !connection.isDead,
+      hooks: this.hooks,
+      unread: (reason) => {
+        this.counts.unread++
+        recording.unread(reason)
+      },
+    }
+    const protocol = protocols.find(({ name }) => name === speaks)
+    const expected = { protocols: protocol ? [protocol] : protocols, hasFirstLine: speaks === 'routed' }
+    const connection: TappedConnection = this.open(
+      caller,
+      {
+        connect: () => target.connect(),
+        silentAfterMs: protocol?.opener === 'caller' ? SILENT_AFTER_MS : 0,
+        mayBeAnswered: protocol !== undefined && this.hooks.has('request'),
+      },
+      (output) =>
+        speaks === null ? new ByteFilter(output, recording.call) : new RecognizingFilter(expected, output, context),
+      {
+        counts: () => this.counts,
+        carried: recording.carried,
+        refused: () => target.lost(),
+        abandoned: () => target.suspect(),
+      },
+    )
+    return connection
+  }
+
+  /** Records the calls that still wait. */
+  finish(): void {
+    for (const { filter } of this.connections) filter.finish()
+  }
+
+  /** A probe takes the same way as a call, and costs as much, but leaves no record. */
+  private acceptProbe(probe: Socket, { end }: RoutePorts): void {
+    const counts = noCounts()
+    const context = { record: ignore, mayHit: () => false, hooks: NO_HOOKS, unread: ignore }
+    const responder = { connect: () => dial(end, true), silentAfterMs: SILENT_AFTER_MS, mayBeAnswered: false }
+    const connection = this.open(
+      probe,
+      responder,
+      (output) => new RecognizingFilter({ protocols: [http1] }, output, context),
+      {
+        counts: () => counts,
+        carried: ignore,
+        refused: ignore,
+        abandoned: ignore,
+      },
+    )
+    this.probes.add(connection)
+  }
+
+  private open(
+    caller: Socket,
+    destination: Destination,
+    filterFor: (output: FilterOutput) => Filter,
+    listener: Omit<ConnectionListener, 'closed'>,
+  ): TappedConnection {
+    const closed = (): void => void this.connections.delete(connection)
+    const connection: TappedConnection = new TappedConnection(caller, destination, this, filterFor, {
+      ...listener,
+      closed,
+    })
+    this.connections.add(connection)
+    return connection
+  }
+}
+
+const isSilent = ({ isDead, filter }: TappedConnection): boolean => isDead || filter.isSilenced
+
+const noCounts = (): RouteCounts => structuredClone(NO_COUNTS)
