@@ -7,7 +7,7 @@ import { type DescribedClient, requestsOf } from '@shared/system/client/client'
 import { namedRequestsOf } from '@shared/system/description'
 import type { NamedClient, NamedWorkload } from '@shared/system/named/request'
 import { addressText } from '@shared/system/sections/addresses'
-import { fill, type Scene } from '@shared/system/texts/placeholders'
+import { fill, type PlaceholderContext } from '@shared/system/texts/placeholders'
 import { variablesIn } from '@shared/system/texts/secrets'
 import { type Client, createClient } from '../load/client'
 import { ClientPrograms } from '../load/client-programs'
@@ -34,18 +34,18 @@ export class Clients implements ClientAccess {
   private programs: ClientPrograms | undefined
   private pagesUntilMs: number | undefined
 
-  /** @param scene of the whole description */
+  /** @param context of the whole description */
   constructor(
     private readonly cluster: ClusterContext,
-    private readonly scene: Scene,
+    private readonly context: PlaceholderContext,
     loads: Mixes,
   ) {
-    const { client } = scene.description
+    const { client } = context.description
     const { services } = cluster.settings
     this.node = client.node
-    if (client.kind === 'requests') this.described = requestsOf(client, scene)
-    else if (client.kind === 'program') this.described = startable(client, scene, cluster.lab)
-    else if (client.kind === 'named') this.described = namedWorkloadOf(client, scene, services, cluster.lab, loads)
+    if (client.kind === 'requests') this.described = requestsOf(client, context)
+    else if (client.kind === 'program') this.described = startable(client, context, cluster.lab)
+    else if (client.kind === 'named') this.described = namedWorkloadOf(client, context, services, cluster.lab, loads)
   }
 
   /**
@@ -53,10 +53,10 @@ export class Clients implements ClientAccess {
    * but those that its description names.
    */
   get healthRequest(): string | null | undefined {
-    const { client } = this.scene.description
+    const { client } = this.context.description
     if (client.kind !== 'requests') return null
     const { ask: asked } = client.read ?? client.write
-    return asked.kind === 'text' ? fill(asked.send, this.scene, this.cluster.nodes[0]!.id, PROBE) : undefined
+    return asked.kind === 'text' ? fill(asked.send, this.context, this.cluster.nodes[0]!.id, PROBE) : undefined
   }
 
   /**
@@ -64,7 +64,7 @@ export class Clients implements ClientAccess {
    * have effects, so with them `ready` has to be enough.
    */
   async isServing(id: string, leads: boolean): Promise<boolean> {
-    const { client, compose } = this.scene.description
+    const { client, compose } = this.context.description
     if (compose && !compose.hasOwnRequests) return this.servesPage(id)
     if (client.kind === 'named' || client.kind === 'none' || id !== (client.node ?? id)) return true
     const write = { op: 'put', ...PROBE, expect: null, client: PROBE.key, seq: 0 } as const
@@ -82,7 +82,7 @@ export class Clients implements ClientAccess {
    * effects, so they are asked for. A plan may break them on purpose, so the load begins in any case.
    */
   private async servesPage(id: string): Promise<boolean> {
-    const { description } = this.scene
+    const { description } = this.context
     const { name } = serviceOf(this.cluster.settings, id)!
     const path = namedRequestsOf(description).find(({ to }) => to === name)?.http!.path
     this.pagesUntilMs ??= performance.now() + description.readyWithinMs / 4
@@ -114,29 +114,29 @@ export class Clients implements ClientAccess {
   }
 }
 
-/** @param scene of the whole description. @throws FaultlineError if a secret is missing, or a file can't be used */
+/** @param context of the whole description. @throws FaultlineError if a secret is missing, or a file can't be used */
 export function namedWorkloadOf(
   client: NamedClient,
-  scene: Scene,
+  context: PlaceholderContext,
   services: readonly PlanService[],
   lab: Lab,
   loads?: Mixes,
 ): NamedWorkload {
-  const withPlaceholders = { ...scene, secrets: undefined }
-  const endpoints = scene.description.services.map(({ name, at, description }) => {
+  const withPlaceholders = { ...context, secrets: undefined }
+  const endpoints = context.description.services.map(({ name, at, description }) => {
     const nodes = services.find((service) => service.name === name)?.nodes ?? description.nodes
     return [name, { nodes, isHttps: at?.isTls ?? false, host: at && addressText(at) }] as const
   })
-  const ofProject = scene.description.compose ? userProjectOf(scene).secrets.entries() : []
+  const ofProject = context.description.compose ? userProjectOf(context).secrets.entries() : []
   return prepareNamed(client, {
-    home: scene.home,
-    valueOf: (name) => fill(`\${${name}}`, withPlaceholders, scene.places[0]!.id),
+    home: context.home,
+    valueOf: (name) => fill(`\${${name}}`, withPlaceholders, context.places[0]!.id),
     services: Object.fromEntries(endpoints),
     loads,
-    checks: scene.description.checks,
-    variables: variablesIn(scene.description),
+    checks: context.description.checks,
+    variables: variablesIn(context.description),
     hidden: ofProject.filter(([, value]) => value.length <= HANDED_CHARS_MAX),
     onCredential: lab.hide,
-    program: client.program && startable(client.program, scene, lab),
+    program: client.program && startable(client.program, context, lab),
   })
 }

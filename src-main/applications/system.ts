@@ -10,8 +10,8 @@ import { serviceOf } from '@shared/plan/topology/services'
 import { isContainer, servicesOf } from '@shared/system/description'
 import { addressText } from '@shared/system/sections/addresses'
 import { processesOf } from '@shared/system/sections/processes'
-import type { Place, Scene } from '@shared/system/texts/placeholders'
-import { type Configured, type Layout, sceneOf, scenesOf, wholeScene } from '@shared/system/texts/scenes'
+import type { Place, PlaceholderContext } from '@shared/system/texts/placeholders'
+import { type Configured, type Layout, contextOf, contextsOf, wholeContext } from '@shared/system/texts/contexts'
 import { type Secrets, variablesIn } from '@shared/system/texts/secrets'
 import type { NodeReport } from '../raft/node/protocol'
 import { platform } from '../lab/platform'
@@ -79,7 +79,7 @@ export class Described implements System<WatchedNode> {
   /** null = the description has no compose project */
   readonly containers: Containers | null
   /** one for each group of nodes; known once the system is open */
-  scenes: Scene[] = []
+  contexts: PlaceholderContext[] = []
   startOrder: StartOrder | undefined
   data: SystemData | undefined
   private opened: Clients | null = null
@@ -96,7 +96,7 @@ export class Described implements System<WatchedNode> {
     const { description } = configured
     const { services, nodes, direct } = cluster.settings
     hide(variablesIn(description), secrets)
-    const groups = scenesOf(configured, services).map((scene) => scene.description)
+    const groups = contextsOf(configured, services).map((context) => context.description)
     this.extraPorts = 2 * Math.max(...groups.map(({ ports }) => ports.length)) - 1
     this.commands = {
       hasSeveralProcesses: groups.some((group) => nodes.some(({ id }) => processesOf(group, id).length > 1)),
@@ -104,7 +104,10 @@ export class Described implements System<WatchedNode> {
     }
     this.deployments = new NodeSettings(configured, (node, settings) => {
       const isPlanned = settings === configured.settings
-      return sceneOf(isPlanned ? this.scenes : scenesOf({ ...configured, settings }, services, this.layout()), node)
+      return contextOf(
+        isPlanned ? this.contexts : contextsOf({ ...configured, settings }, services, this.layout()),
+        node,
+      )
     })
     const lasting = servicesOf(description).filter(({ kind }) => kind !== 'step')
     this.readiness = {
@@ -140,7 +143,7 @@ export class Described implements System<WatchedNode> {
     )
     this.router = new LinkProcess(cluster, 'router')
     this.roles = new Roles(cluster, {
-      sceneOf: (node) => this.deployments.launchOf(node)?.scene ?? sceneOf(this.scenes, node),
+      contextOf: (node) => this.deployments.launchOf(node)?.context ?? contextOf(this.contexts, node),
       usageOf: (node) => this.nodeProcesses.usageOf(node),
       linksOf: (node) => this.router.linksOf(node),
     })
@@ -161,21 +164,23 @@ export class Described implements System<WatchedNode> {
   async open(signal: AbortSignal): Promise<void> {
     const { lab, mesh, settings } = this.cluster
     const layout = this.layout()
-    this.scenes = scenesOf(this.configured, settings.services, layout)
-    this.startOrder = startOrderOf(this.scenes, (scene) =>
-      isContainer(scene.service) ? this.containers!.runStep(scene) : runCommandStep(scene, lab, this.nodeProcesses),
+    this.contexts = contextsOf(this.configured, settings.services, layout)
+    this.startOrder = startOrderOf(this.contexts, (context) =>
+      isContainer(context.service)
+        ? this.containers!.runStep(context)
+        : runCommandStep(context, lab, this.nodeProcesses),
     )
-    this.opened = new Clients(this.cluster, wholeScene(this.configured, this.scenes), this.loads)
-    await this.httpsProxy.start(this.configured.description, this.scenes)
-    await this.containers?.open(this.scenes, signal)
-    if (this.serviceLinks) this.data = new SystemData(this.cluster, this.configured, this.scenes, this.containers)
+    this.opened = new Clients(this.cluster, wholeContext(this.configured, this.contexts), this.loads)
+    await this.httpsProxy.start(this.configured.description, this.contexts)
+    await this.containers?.open(this.contexts, signal)
+    if (this.serviceLinks) this.data = new SystemData(this.cluster, this.configured, this.contexts, this.containers)
     const members = mesh.nodes.filter(({ id }) => this.isMember(id))
     if (settings.direct || members.length === 0) return
     const nodes = members.map(({ id, peer }): RoutedNode => ({
       id,
       peer,
       ports: this.placeOf(id).ports,
-      given: givenPorts(sceneOf(this.scenes, id), id),
+      given: givenPorts(contextOf(this.contexts, id), id),
     }))
     const callers = (this.serviceLinks?.wiring.calls ?? [])
       .filter(({ to }) => this.isMember(to))
@@ -194,10 +199,11 @@ export class Described implements System<WatchedNode> {
   }
 
   createRunner(node: NodeProcess): Runner<WatchedNode> {
-    const scene = sceneOf(this.scenes, node.id)
-    if (isContainer(scene.service)) return this.containers!.createRunner(node, scene)
-    if (scene.service?.at) return new AddressRunner(this.cluster, node, scene, () => this.readiness.waitsFor(node.id))
-    const seed = scene.places[0]!.id === node.id ? seedFilesOf(scene.service!, this.configured.home) : []
+    const context = contextOf(this.contexts, node.id)
+    if (isContainer(context.service)) return this.containers!.createRunner(node, context)
+    if (context.service?.at)
+      return new AddressRunner(this.cluster, node, context, () => this.readiness.waitsFor(node.id))
+    const seed = context.places[0]!.id === node.id ? seedFilesOf(context.service!, this.configured.home) : []
     return new CommandRunner(this.cluster, node, this.deployments, this.nodeProcesses, this.router, seed)
   }
 
@@ -214,7 +220,7 @@ export class Described implements System<WatchedNode> {
 
   /** Returns the open connections between services that pass no link. */
   async bypasses(): Promise<Bypass[]> {
-    return findBypasses(this.scenes, await this.nodeProcesses.lookSoon())
+    return findBypasses(this.contexts, await this.nodeProcesses.lookSoon())
   }
 
   /** The port that clients use is the node's HTTP port, so that client paths and the links of callers end there. */
@@ -238,7 +244,7 @@ export class Described implements System<WatchedNode> {
 
   private async isServing(node: NodeProcess): Promise<boolean> {
     const { id } = node
-    const { service } = sceneOf(this.scenes, id)
+    const { service } = contextOf(this.contexts, id)
     if (isContainer(service) && !(await this.containers!.isServing(node, service!))) return false
     return this.clients.isServing(id, this.roles.leads(id))
   }
@@ -254,7 +260,7 @@ export class Described implements System<WatchedNode> {
     if (this.cluster.settings.direct || unused.length === 0) return
     const pids = await this.nodeProcesses.lookSoon()
     for (const link of unused) {
-      const { places } = this.scenes.find(({ service }) => service!.name === link.caller.name)!
+      const { places } = this.contexts.find(({ service }) => service!.name === link.caller.name)!
       const own = places.flatMap(({ id }) => pids.get(id) ?? [])
       const reason = directConnection(link, await platform.socketsOf(own, 'tcp'))
       if (reason) return this.cluster.broken(reason)
@@ -268,7 +274,7 @@ export class Described implements System<WatchedNode> {
     await this.checkStandIns(use)
     const bypasses = (await this.bypasses()).filter(({ isDescribed }) => isDescribed)
     const { sentences } = message.grammar
-    const direct = directTrafficOf((await this.containers?.lookouts.look()) ?? [])
+    const direct = directTrafficOf((await this.containers?.sidecars.look()) ?? [])
     for (const { what, remedy } of [...bypasses, ...direct])
       this.cluster.leaked(sentences([message.systems.sentence(what), remedy]))
     const { services } = this.configured.description
@@ -285,22 +291,22 @@ export class Described implements System<WatchedNode> {
   }
 
   private placeOf(node: string): Place {
-    return sceneOf(this.scenes, node).places.find(({ id }) => id === node)!
+    return contextOf(this.contexts, node).places.find(({ id }) => id === node)!
   }
 
   private status(node: string): { command: string; answer: Promise<Text> } {
-    const scene = sceneOf(this.scenes, node)
-    const asked = scene.description.status?.ask ?? scene.description.ready[0]?.ask
+    const context = contextOf(this.contexts, node)
+    const asked = context.description.status?.ask ?? context.description.ready[0]?.ask
     if (!asked) return { command: '', answer: Promise.resolve(message.systems.node.noStatus(node)) }
     const { ports, at = { host: '127.0.0.1', port: ports[asked.port]!.own, isTls: false } } = this.placeOf(node)
-    const text = askedText(asked, scene, node, {})
+    const text = askedText(asked, context, node, {})
     const command =
       asked.kind === 'http'
         ? `curl ${at.isTls ? 'https' : 'http'}://${addressText(at)}${text.slice(text.indexOf(' ') + 1)}`
         : `printf ${text} | nc -w1 ${at.host} ${at.port}`
     return {
       command,
-      answer: ask(asked, scene, node, {}, () => false, LOOK_WITHIN_MS).then(
+      answer: ask(asked, context, node, {}, () => false, LOOK_WITHIN_MS).then(
         (answer) => withoutSecrets(answer.text) || message.grammar.labelled(node, answerText(answer)),
       ),
     }

@@ -50,10 +50,10 @@ const planToRun = (text: string, finding: EffectFinding): string =>
 
 /** The search has had the first chance to show the finding. */
 export const isOpen = (replay: Replay): boolean =>
-  replay.plan !== null && sightingOf(replay) === undefined && replay.runs.length < CHANCES - 1
+  replay.plan !== null && confirmingRun(replay) === undefined && replay.runs.length < CHANCES - 1
 
 /** Returns the first run on a fresh system that has shown the finding again. */
-const sightingOf = ({ runs, finding }: Replay): Report | undefined =>
+const confirmingRun = ({ runs, finding }: Replay): Report | undefined =>
   runs
     .map(({ report }) => report)
     .find((report) => isUsable(report) && report.effects?.findings.some(({ kind }) => kind === finding.kind))
@@ -140,8 +140,8 @@ const isUnclear = ({ inconclusive }: Effects): boolean =>
 
 function rowOf(replay: Replay, search: Report): Omit<CheckupRow, 'plan'> {
   const { variant: id, finding: found, runs } = replay
-  const sighting = sightingOf(replay)
-  const [finding, confirmed] = [SYMPTOMS[found.kind], sighting !== undefined]
+  const confirmation = confirmingRun(replay)
+  const [finding, confirmed] = [SYMPTOMS[found.kind], confirmation !== undefined]
   const told = [message.callReport.verdict.one(found.headline, found.condition), found.evidence]
   const sentence = message.grammar.sentences(confirmed ? told : [...told, message.checkupAgenda.onlyWarm])
   const counts = { seen: 1 + Number(confirmed), of: 1 + runs.filter(({ report }) => isUsable(report)).length }
@@ -151,7 +151,7 @@ function rowOf(replay: Replay, search: Report): Omit<CheckupRow, 'plan'> {
     findings: [
       {
         ...{ finding, confirmed, ...counts, ...(!confirmed && { only_warm: true }) },
-        ...{ sentence, run: (sighting ?? search).run, remedies: [] },
+        ...{ sentence, run: (confirmation ?? search).run, remedies: [] },
       },
     ],
     runs: [search.run, ...runs.map(({ report }) => report.run)],

@@ -165,7 +165,7 @@ function sectionOf(trial: Trial, remedy: Remedy | null, { checkup, systems }: So
   const { sentences } = texts.grammar
   const [experiment, evidence] = [translated(row.name), translated(weakness.sentence)]
   const advice = weakness.advice === undefined ? [] : [translated(weakness.advice)]
-  const mends = [...(remedy ? [remedy.sentence] : []), ...(found ? preventedBy(found) : []), ...advice]
+  const fixes = [...(remedy ? [remedy.sentence] : []), ...(found ? preventedBy(found) : []), ...advice]
   const at = formatDuration(fromMs + REMEDY_MS)
   return {
     service: (descriptionFor(plan, systems)?.name ?? checkup.system).slice(0, SERVICE_CHARS_MAX),
@@ -173,7 +173,7 @@ function sectionOf(trial: Trial, remedy: Remedy | null, { checkup, systems }: So
     brief: story.brief,
     messages: [{ after: formatDuration(fromMs + MESSAGE_MS), from: story.support, text: cut(complaintOf(trial)) }],
     cause: cut(story.cause(translated(weakness.title), evidence.includes(experiment) ? null : experiment, evidence)),
-    ...(mends.length > 0 && { remedy: cut(sentences(mends)) }),
+    ...(fixes.length > 0 && { remedy: cut(sentences(fixes)) }),
     ...(advice.length > 0 && { lesson: cut(sentences(advice)) }),
     ...(remedy && { steps: remedy.faults.map((keys, i) => ({ id: `remedy-${i + 1}`, at, ...keys })) }),
   }
@@ -223,8 +223,8 @@ function remediesOf(trial: Trial, sources: Sources): Remedy[] {
 function deploymentsOf({ found, plan, report, isAftermath }: Trial, { reportOf, systems }: Sources): Remedy[] {
   const description = descriptionFor(plan, systems)
   const savesRequests = (run: string): boolean => {
-    const mended = reportOf(run)
-    return mended !== null && badShareIn(mended, isAftermath) < badShareIn(report, isAftermath) * (1 - SAVED_MIN)
+    const remedied = reportOf(run)
+    return remedied !== null && badShareIn(remedied, isAftermath) < badShareIn(report, isAftermath) * (1 - SAVED_MIN)
   }
   if (!found || !description) return []
   return found.remedies

@@ -29,7 +29,7 @@ export interface Pace {
   keptShare: number
 }
 
-/** The plan of a finding call by call waits for the idle system, for its footprint, and for its two sightings. */
+/** The plan of a finding call by call waits for the idle system, for its footprint, and for the two attempts that show the finding. */
 const SETTLES_OF_FINDING = 4
 /** The guesses for a system that has not run yet. */
 const USUAL = {

@@ -87,8 +87,8 @@ function withEarlier(
   soFar: StudyRuns,
   writer: PlanWriter,
 ): Sequel {
-  const sighting = worst.seen[0]!
-  const earlier = earlierOf(sighting, row, rows, soFar)
+  const firstSeen = worst.seen[0]!
+  const earlier = earlierOf(firstSeen, row, rows, soFar)
   if (earlier.length === 0) return { row }
   const names = earlier.map((one) => one.row.experiment.id).join(', ')
   const { basis, experiment } = row
@@ -113,7 +113,7 @@ function withEarlier(
   const isProven = missedFor(telling, worst.finding).some(isProof)
   const rivals = counts.filter(({ finding }) => !isProven || finding === worst.finding)
   if (rivals.some(isConfirmed))
-    return { row: { ...row, runs: row.runs.filter((run) => run !== sighting) }, ...lateDamage }
+    return { row: { ...row, runs: row.runs.filter((run) => run !== firstSeen) }, ...lateDamage }
   const clears = (run: StudyRun): boolean => (isProven ? shows(run, worst.finding) === false : isClean(run))
   if (rivals.length > 0 || !alone.runs.some(clears)) return { row, ...lateDamage }
   const sequence = {
@@ -129,8 +129,8 @@ function withEarlier(
  * Returns the likeliest causes among the faults before a run on the same system, the oldest first: the last one, and
  * then those on the same service, those that users noticed, and the latest.
  */
-function earlierOf(sighting: StudyRun, own: RowProgress, rows: readonly RowProgress[], soFar: StudyRuns): Earlier[] {
-  const chain = runsBefore(sighting, soFar).flatMap((run) => {
+function earlierOf(firstSeen: StudyRun, own: RowProgress, rows: readonly RowProgress[], soFar: StudyRuns): Earlier[] {
+  const chain = runsBefore(firstSeen, soFar).flatMap((run) => {
     const fault = judgedFault(run.report)
     const row = rows.findLast(({ experiment }) => experiment.id === fault?.id)
     if (!row || row.experiment.id === own.experiment.id) return []

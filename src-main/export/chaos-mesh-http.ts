@@ -10,7 +10,7 @@ import { type Selection, selectionOf } from '@shared/plan/faults/call-hook'
 import { parseRoute } from '@shared/plan/faults/route'
 import { linksToCalled } from '@shared/plan/faults/single-calls'
 import { requestsSent } from '@shared/plan/load/workload'
-import { combined, onlyNotes, type ChaosScene, type Translation } from './chaos-mesh-objects'
+import { combined, onlyNotes, type ChaosContext, type Translation } from './chaos-mesh-objects'
 import type { ServiceLink } from './service-pods'
 import type { DeployedService } from './target'
 
@@ -22,32 +22,32 @@ interface ErrorValues extends Partial<Selection> {
   retryAfter: number | null
 }
 
-export function errorAnswers({ status, retryAfter, ...selection }: ErrorValues, scene: ChaosScene): Translation {
+export function errorAnswers({ status, retryAfter, ...selection }: ErrorValues, context: ChaosContext): Translation {
   const headers = retryAfter === null ? {} : { headers: { 'Retry-After': String(retryAfter / 1_000) } }
-  return onCalls('Response', { replace: { code: status, ...headers } }, selection, scene, say.callArrives)
+  return onCalls('Response', { replace: { code: status, ...headers } }, selection, context, say.callArrives)
 }
 
 /** Returns the translation of `lost-call` or `lost-answer`. A delay would pass the message on in the end, so it is no silence. */
 export const lostAt =
   (target: 'Request' | 'Response') =>
-  ({ as, ...selection }: Partial<Selection> & { as: string }, scene: ChaosScene): Translation => {
+  ({ as, ...selection }: Partial<Selection> & { as: string }, context: ChaosContext): Translation => {
     if (as === 'silence') return say.noSilence
     if (as === '200') return say.noOtherBody
-    if (as === 'reset') return onCalls(target, { abort: true }, selection, scene, say.aborts)
-    return onCalls(target, { replace: { code: Number(as) } }, selection, scene, say.keepsBody)
+    if (as === 'reset') return onCalls(target, { abort: true }, selection, context, say.aborts)
+    return onCalls(target, { replace: { code: Number(as) } }, selection, context, say.keepsBody)
   }
 
 function onCalls(
   target: 'Request' | 'Response',
   action: object,
   selection: Partial<Selection>,
-  scene: ChaosScene,
+  context: ChaosContext,
   note: Text,
 ): Translation {
   const { share, route, statement, first, nth } = selectionOf(selection)
   if (share < 1) return say.noShare
   if (first !== null || nth !== null) return say.noCounting
-  const { drawn, pods } = scene
+  const { drawn, pods } = context
   const links = pods.serviceLinks(linksToCalled(drawn)).filter(isCall)
   const calls = links.filter(({ to }) => to.service.speaks === 'http')
   // Without a route, a lost message also hits the statements on the links of its target.
@@ -62,7 +62,7 @@ function onCalls(
     if (service.port === null) return say.noPort(service.name)
     return {
       objects: [{ kind: 'HTTPChaos' as const, spec: { ...selected, port: service.port, ...rule } }],
-      changed: [...changed, ...furtherCalls(service, calls, scene)],
+      changed: [...changed, ...furtherCalls(service, calls, context)],
     }
   })
   const ofPath = [
@@ -76,7 +76,7 @@ function onCalls(
 const isCall = ({ from, to }: ServiceLink): boolean => from.service.calls.includes(to.service.name)
 
 /** Says which calls get the error at a service besides the planned ones. */
-function furtherCalls(service: DeployedService, planned: readonly ServiceLink[], { plan, pods }: ChaosScene): Text[] {
+function furtherCalls(service: DeployedService, planned: readonly ServiceLink[], { plan, pods }: ChaosContext): Text[] {
   const { name, port } = service
   const isPlanned = (caller: DeployedService): boolean =>
     planned.some(({ from, to }) => from.service === caller && from.isAll && to.service === service)

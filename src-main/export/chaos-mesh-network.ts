@@ -10,7 +10,7 @@ import { message } from '@shared/languages/message'
 import { isText, type Text } from '@shared/languages/text'
 import { has } from '@shared/plan/capabilities'
 import type { Link } from '@shared/plan/faults/shapes'
-import { combined, onlyNotes, type ChaosScene, type Translation } from './chaos-mesh-objects'
+import { combined, onlyNotes, type ChaosContext, type Translation } from './chaos-mesh-objects'
 import { isPickedByMesh, type ServiceLink } from './service-pods'
 
 const say = message.exporting.chaosMesh
@@ -23,8 +23,8 @@ interface Connection extends ServiceLink {
 }
 
 /** @param changed how the action differs from the fault, on any link */
-export function onLinks(scene: ChaosScene, what: NetworkAction, ...changed: Text[]): Translation {
-  const parts = scene.spec.values['path'] === 'client' ? onClientPaths(scene, what) : onPeerLinks(scene, what)
+export function onLinks(context: ChaosContext, what: NetworkAction, ...changed: Text[]): Translation {
+  const parts = context.spec.values['path'] === 'client' ? onClientPaths(context, what) : onPeerLinks(context, what)
   return combined([onlyNotes(changed), ...parts])
 }
 
@@ -34,7 +34,7 @@ const network = (spec: Record<string, unknown>, ...changed: Text[]): Translation
 })
 
 /** An object acts on all that its pods send: on their own calls too, and not on the requests that they receive. */
-function onClientPaths({ plan, spec, drawn, pods }: ChaosScene, what: NetworkAction): Translation[] {
+function onClientPaths({ plan, spec, drawn, pods }: ChaosContext, what: NetworkAction): Translation[] {
   const { stream } = spec.values
   if (stream === 'up' && has(plan, 'services')) return [say.noRequests]
   const ofStream = stream === 'up' ? [say.answersInstead] : stream === 'both' ? [say.onlyAnswers] : []
@@ -45,18 +45,18 @@ function onClientPaths({ plan, spec, drawn, pods }: ChaosScene, what: NetworkAct
   })
 }
 
-function onPeerLinks(scene: ChaosScene, what: NetworkAction): Translation[] {
-  const { drawn, pods } = scene
+function onPeerLinks(context: ChaosContext, what: NetworkAction): Translation[] {
+  const { drawn, pods } = context
   const inner = drawn.links.filter((link) => pods.isInner(link))
   const outer = pods.serviceLinks(drawn.links)
-  if (outer.length === 0) return [amongMembers(scene, inner, what)]
+  if (outer.length === 0) return [amongMembers(context, inner, what)]
   return [
-    ...(inner.length > 0 ? [amongMembers(scene, inner, what)] : []),
-    ...betweenServices(scene, outer, inner.length > 0, what),
+    ...(inner.length > 0 ? [amongMembers(context, inner, what)] : []),
+    ...betweenServices(context, outer, inner.length > 0, what),
   ]
 }
 
-function amongMembers({ spec, drawn, pods }: ChaosScene, inner: Link[], what: NetworkAction): Translation {
+function amongMembers({ spec, drawn, pods }: ChaosContext, inner: Link[], what: NetworkAction): Translation {
   const { target, values } = spec
   const { shape = 'around' } = values as { shape?: string }
   if (shape !== 'around') return say.noShape(shape)
@@ -71,7 +71,7 @@ function amongMembers({ spec, drawn, pods }: ChaosScene, inner: Link[], what: Ne
 
 /** @param hasInner the fault has another object, for the links within the cluster */
 function betweenServices(
-  { spec }: ChaosScene,
+  { spec }: ChaosContext,
   links: readonly ServiceLink[],
   hasInner: boolean,
   what: NetworkAction,

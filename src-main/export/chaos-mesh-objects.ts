@@ -5,7 +5,7 @@ import type { DrawnTarget } from '@shared/plan/schedule'
 import { distinct } from './exported'
 import type { FaultPods } from './service-pods'
 
-export interface ChaosScene {
+export interface ChaosContext {
   plan: Plan
   spec: FaultSpec
   /** what a run would act on, with symbolic roles */

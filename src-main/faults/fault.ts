@@ -34,7 +34,7 @@ export interface FaultObserver<V = FaultValues> {
    * the engine's own requests and connections that show the effect. They run from the acknowledgement until the fault
    * is gone
    */
-  probes?(scene: Pick<Observation<V>, 'cluster' | 'values' | 'drawn' | 'responderPaths'>): Probe[]
+  probes?(context: Pick<Observation<V>, 'cluster' | 'values' | 'drawn' | 'responderPaths'>): Probe[]
   isThere(observation: Observation<V>): Evidence
   isGone(observation: Observation<V>): Evidence
   /** its undo leaves the effect in place when the run is over, so nothing waits for its end then */

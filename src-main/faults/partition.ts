@@ -45,8 +45,8 @@ const BEAT_WITHIN_NS = 1e9
 export const partitionObservers: ObserversOf<typeof partitionFaults> = {
   partition: {
     withinMs: () => 3_000,
-    probes: (scene) =>
-      pathsOf(scene).map(({ target, port, request }) =>
+    probes: (context) =>
+      pathsOf(context).map(({ target, port, request }) =>
         healthProbe(target, port, PROBE_EVERY_MS, PROBE_DEADLINE_MS, request),
       ),
     isThere(observation) {
@@ -77,11 +77,11 @@ export const partitionObservers: ObserversOf<typeof partitionFaults> = {
 
   flapping: {
     withinMs: ({ period }) => 4 * period + 2_000,
-    probes: (scene) =>
-      probesOf(scene, {
+    probes: (context) =>
+      probesOf(context, {
         onLink: (link, values) => beatProbe(link, silencesOf(values)),
         onClientPath: (target, port, values) =>
-          beatOnPathProbe(target, port, () => scene.cluster.clock.nowNs() / 1e6, silencesOf(values)),
+          beatOnPathProbe(target, port, () => context.cluster.clock.nowNs() / 1e6, silencesOf(values)),
       }),
     isThere(observation) {
       const { values, untilNs, acknowledgedNs } = observation

@@ -66,7 +66,7 @@ export function probed<V extends OnPath>(fault: ProbedFault<V>): FaultObserver<V
   }
   return {
     withinMs: (values) => fault.withinMs(values),
-    probes: (scene) => probesOf(scene, fault, fault.takesMs?.(scene.values) ?? 0),
+    probes: (context) => probesOf(context, fault, fault.takesMs?.(context.values) ?? 0),
     isThere: (observation) => check(observation, true),
     isGone: (observation) => (fault.isOver?.(observation) === false ? null : check(observation, false)),
     size: (observation) => fault.size?.(readingsOf(observation), observation) ?? null,
@@ -84,14 +84,14 @@ export const joined = (evidence: readonly Evidence[], join = message.grammar.ser
  * @param takesMs how long a probe takes because of the fault
  */
 export function probesOf<V>(
-  scene: Pick<Observation<V>, 'cluster' | 'drawn' | 'values' | 'responderPaths'>,
+  context: Pick<Observation<V>, 'cluster' | 'drawn' | 'values' | 'responderPaths'>,
   { onLink, onClientPath }: Pick<ProbedFault<V>, 'onLink' | 'onClientPath'>,
   takesMs = 0,
 ): Probe[] {
-  const { cluster, values } = scene
+  const { cluster, values } = context
   const probes = [
-    ...linksProbed(scene).map(({ from, to }) => onLink(cluster.linkEnd(from, to), values)),
-    ...pathsProbed(scene).map(({ target, port, request }) => onClientPath(target, port, values, request)),
+    ...linksProbed(context).map(({ from, to }) => onLink(cluster.linkEnd(from, to), values)),
+    ...pathsProbed(context).map(({ target, port, request }) => onClientPath(target, port, values, request)),
   ]
   return probes.map((probe) => ({ ...probe, atOnce: Math.min(AT_ONCE_MAX, 1 + Math.floor(takesMs / probe.everyMs)) }))
 }

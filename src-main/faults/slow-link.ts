@@ -43,14 +43,14 @@ const BANDWIDTH_DEADLINE_MS = 4_000
 export const slowLinkObservers: ObserversOf<typeof slowLinkFaults> = {
   latency: {
     withinMs: ({ latency }) => 5_000 + 4 * latency,
-    probes(scene) {
-      if (!isProbed(scene.values)) return []
-      const takesMs = crossingsOf(scene.values) * (scene.values.latency + scene.values.jitter)
+    probes(context) {
+      if (!isProbed(context.values)) return []
+      const takesMs = crossingsOf(context.values) * (context.values.latency + context.values.jitter)
       const deadlineMs = takesMs + BESIDE_MS_MAX
       // A tap takes a millisecond or two to lead a new connection through its proxy.
-      const isWarm = scene.responderPaths !== undefined && scene.values.latency < LONG_MS
+      const isWarm = context.responderPaths !== undefined && context.values.latency < LONG_MS
       return probesOf(
-        scene,
+        context,
         {
           onLink: (link) => reachProbe(link, LATENCY_EVERY_MS, deadlineMs),
           onClientPath: (target, port, _, request) =>

@@ -66,16 +66,16 @@ export function throughTaps(observer: FaultObserver, ways: readonly TappedWay[])
   const streams = Map.groupBy(ways, ({ stream }) => stream)
   const isTapped = (target: string): boolean => ways.some(({ name }) => name === target)
 
-  function partsOf<S extends Pick<Observation, 'cluster' | 'values' | 'drawn'>>(scene: S): S[] {
-    const links = untappedLinks(scene)
-    const drawn = { ...scene.drawn, links, clients: [] }
+  function partsOf<S extends Pick<Observation, 'cluster' | 'values' | 'drawn'>>(context: S): S[] {
+    const links = untappedLinks(context)
+    const drawn = { ...context.drawn, links, clients: [] }
     const tapped = Array.from(streams, ([stream, own]) => ({
-      ...scene,
-      values: { ...scene.values, path: 'client', stream, hasResponder: true },
+      ...context,
+      values: { ...context.values, path: 'client', stream, hasResponder: true },
       drawn: { ...drawn, links: [] },
       responderPaths: own.map(({ name, route }) => ({ target: name, port: route.ports!.probe, node: null })),
     }))
-    return links.length > 0 ? [...tapped, { ...scene, drawn }] : tapped
+    return links.length > 0 ? [...tapped, { ...context, drawn }] : tapped
   }
 
   const observationsOf = (whole: Observation): Observation[] =>
@@ -96,7 +96,7 @@ export function throughTaps(observer: FaultObserver, ways: readonly TappedWay[])
   const { separate } = message.grammar
   return {
     withinMs: (values) => observer.withinMs(values),
-    probes: (scene) => partsOf(scene).flatMap((part) => observer.probes?.(part) ?? []),
+    probes: (context) => partsOf(context).flatMap((part) => observer.probes?.(part) ?? []),
     isThere: (whole) => joined(observationsOf(whole).map(observer.isThere), separate),
     isGone: (whole) => joined(observationsOf(whole).map(observer.isGone), separate),
     size(whole) {

@@ -1,6 +1,6 @@
 /** The step of a run that goes call by call. It takes the place of the load: it records each attempt, and shows progress. */
 import type { Attempt } from '@shared/run/records/attempt'
-import { judgeEffects } from '../call-by-call/search/effects'
+import { judgeEffects } from '../call-by-call/search/judge'
 import { Explorer } from '../call-by-call/attempts/explorer'
 import type { Experiment, ExperimentContext } from './experiment'
 import type { AttemptProgress } from './journal'

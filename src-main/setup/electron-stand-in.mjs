@@ -13,7 +13,7 @@ import { cacheFolder, inRoot, platformName } from './places.mjs'
 import { withProgress } from './progress.mjs'
 import { reasonOf, run } from './run.mjs'
 import { lasted } from './say.mjs'
-import { readSidecars } from './sidecars.mjs'
+import { readPins } from './pins.mjs'
 import { unzip } from './unzip.mjs'
 
 const downloadMs = 540_000
@@ -23,9 +23,9 @@ const downloadMs = 540_000
  * @returns {Promise<import('./electron.mjs').Candidate>}
  */
 export async function standInElectron({ make, log }) {
-  const { electronStandIn: sidecar } = readSidecars()
-  if (platformName() !== sidecar.platform) return { problem: `not available for ${platformName()}` }
-  const distPath = path.join(cacheFolder(), `electron-${sidecar.version}`)
+  const { electronStandIn: pin } = readPins()
+  if (platformName() !== pin.platform) return { problem: `not available for ${platformName()}` }
+  const distPath = path.join(cacheFolder(), `electron-${pin.version}`)
   const isThere = () => fs.existsSync(path.join(distPath, '.complete'))
   if (isThere()) return { distPath }
   if (!make) return { problem: `not in the cache (${distPath})` }
@@ -34,8 +34,8 @@ export async function standInElectron({ make, log }) {
     async () => {
       if (isThere()) return { distPath }
       const sinceMs = Date.now()
-      log(`downloading the Electron ${sidecar.version} stand-in (only once; 196 MB)`)
-      const problem = await withProgress('installing the Electron stand-in', log, () => makeStandIn(sidecar, distPath))
+      log(`downloading the Electron ${pin.version} stand-in (only once; 196 MB)`)
+      const problem = await withProgress('installing the Electron stand-in', log, () => makeStandIn(pin, distPath))
       if (problem !== null) return { problem }
       log(`installed the Electron stand-in in ${lasted(sinceMs)}`)
       return { distPath }
@@ -48,29 +48,29 @@ export async function standInElectron({ make, log }) {
 }
 
 /**
- * @param {import('./sidecars.mjs').ElectronStandIn} sidecar
+ * @param {import('./pins.mjs').ElectronStandIn} pin
  * @param {string} distPath folder for the result; appears only when it is complete
  * @returns {Promise<string | null>} the error; null = installed
  */
-async function makeStandIn(sidecar, distPath) {
+async function makeStandIn(pin, distPath) {
   const folder = fs.mkdtempSync(`${distPath}.making-`)
   try {
-    const tarball = await fetchPackage(sidecar.npmPackage, folder)
+    const tarball = await fetchPackage(pin.npmPackage, folder)
     if ('problem' in tarball) return tarball.problem
     const found = createHash('sha512').update(fs.readFileSync(tarball.file)).digest('base64')
-    if (found !== sidecar.sha512) return `${sidecar.npmPackage} has sha512 ${found}, not ${sidecar.sha512}`
-    execFileSync('tar', ['xzf', tarball.file, '-C', folder, sidecar.archive], { stdio: 'pipe' })
+    if (found !== pin.sha512) return `${pin.npmPackage} has sha512 ${found}, not ${pin.sha512}`
+    execFileSync('tar', ['xzf', tarball.file, '-C', folder, pin.archive], { stdio: 'pipe' })
     fs.rmSync(tarball.file)
 
     const draft = path.join(folder, 'dist')
-    const inside = `${sidecar.archiveFolder}/`
-    unzip(path.join(folder, sidecar.archive), draft, (name) =>
+    const inside = `${pin.archiveFolder}/`
+    unzip(path.join(folder, pin.archive), draft, (name) =>
       name.startsWith(inside) && !name.startsWith(`${inside}resources/`) ? name.slice(inside.length) : null,
     )
-    fs.renameSync(path.join(draft, sidecar.archiveExecutable), executableIn(draft))
+    fs.renameSync(path.join(draft, pin.archiveExecutable), executableIn(draft))
     addDefaultApp(draft)
     await openFuses(executableIn(draft))
-    fs.writeFileSync(path.join(draft, '.complete'), `${sidecar.npmPackage}\n`)
+    fs.writeFileSync(path.join(draft, '.complete'), `${pin.npmPackage}\n`)
     fs.rmSync(distPath, { recursive: true, force: true })
     fs.renameSync(draft, distPath)
     return null

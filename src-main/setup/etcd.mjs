@@ -7,14 +7,14 @@ import { buildWithGo } from './go-build.mjs'
 import { message } from './message.mjs'
 import { cacheFolder, platformName } from './places.mjs'
 import { findProgram } from './program.mjs'
-import { readSidecars } from './sidecars.mjs'
+import { readPins } from './pins.mjs'
 
 /** The oldest version whose members can be learners, which can join without a vote. */
 const oldest = '3.4'
 
 /** @returns {import('./program.mjs').Way[]} */
 function ways() {
-  const { version } = readSidecars().etcd
+  const { version } = readPins().etcd
   const unpacked = path.join(cacheFolder(), 'etcd-debian')
   const built = path.join(cacheFolder(), `etcd-${version}`, `etcd-${platformName()}`)
   return [

@@ -17,7 +17,7 @@ import { inRoot, root } from './places.mjs'
 import { makeReady } from './ready.mjs'
 import { reasonOf, run } from './run.mjs'
 import { lasted, say } from './say.mjs'
-import { readSidecars } from './sidecars.mjs'
+import { readPins } from './pins.mjs'
 import { findToxiproxy } from './toxiproxy.mjs'
 
 const packMs = 300_000
@@ -88,7 +88,7 @@ say(`made the packages in ${lasted(sinceMs)}`)
  * @returns {Promise<string>} the folder
  */
 async function makeApp(formats) {
-  const builder = await installedPackage('electron-builder', readSidecars().electronBuilder.version, { log: say })
+  const builder = await installedPackage('electron-builder', readPins().electronBuilder.version, { log: say })
   if ('problem' in builder) throw new Error(builder.problem)
   const electron = await findElectron({ log: say })
   if (!electron.ok) throw new Error(`${electron.message}\n${electron.remedy}`)

@@ -8,12 +8,12 @@ import { message } from './message.mjs'
 import { cacheFolder, platformName } from './places.mjs'
 import { findProgram } from './program.mjs'
 import { withProgress } from './progress.mjs'
-import { readSidecars } from './sidecars.mjs'
+import { readPins } from './pins.mjs'
 
 /** @param {Parameters<typeof findProgram>[1]} [options] */
 export function findToxiproxy(options = {}) {
-  const { toxiproxy: sidecar } = readSidecars()
-  const { version, goPackage, goVersionVariable } = sidecar
+  const { toxiproxy: pin } = readPins()
+  const { version, goPackage, goVersionVariable } = pin
   const to = cachedToxiproxy(version)
   const build = {
     name: `Toxiproxy ${version}`,
@@ -34,7 +34,7 @@ export function findToxiproxy(options = {}) {
       required: message.orSameMajor(version),
       remedy: message.installToxiproxy(version),
       ways: [
-        { from: 'release', to, install: (log) => downloadToxiproxy(sidecar, to, log) },
+        { from: 'release', to, install: (log) => downloadToxiproxy(pin, to, log) },
         { from: 'build', to, install: (log) => buildWithGo(build, to, log) },
       ],
     },
@@ -68,20 +68,20 @@ const rememberMs = 10 * 60_000
 
 /**
  * Downloads the pinned Toxiproxy release from GitHub.
- * @param {import('./sidecars.mjs').ToxiproxySidecar} sidecar
+ * @param {import('./pins.mjs').ToxiproxyPin} pin
  * @param {string} to path of the new file
  * @param {(line: string) => void} log
  * @returns {Promise<{ what: string, problem: string | null }>}
  */
-async function downloadToxiproxy(sidecar, to, log) {
+async function downloadToxiproxy(pin, to, log) {
   const platform = platformName()
-  const url = sidecar.release + platform
-  const sha256 = sidecar.sha256[platform]
+  const url = pin.release + platform
+  const sha256 = pin.sha256[platform]
   if (sha256 === undefined) return { what: url, problem: `there is no checksum for ${platform}` }
-  const what = `toxiproxy-${sidecar.version}`
+  const what = `toxiproxy-${pin.version}`
   const failed = recentFailure(what, rememberMs)
   if (failed !== null) return { what: url, problem: failed }
-  log(`downloading Toxiproxy ${sidecar.version}`)
+  log(`downloading Toxiproxy ${pin.version}`)
   fs.mkdirSync(path.dirname(to), { recursive: true })
   const problem = await withProgress('downloading Toxiproxy', log, () =>
     download(url, to, { sha256, answerMs: releaseAnswerMs, totalMs: releaseTotalMs }),

@@ -10,8 +10,8 @@ import { createReadStream, type Dirent, readdirSync, statSync } from 'node:fs'
 import { dirname, extname, isAbsolute, join, normalize, resolve } from 'node:path'
 import { clientProgramOf, isApplication, isContainer, textFor } from '@shared/system/description'
 import { commandOf, isComplete } from '@shared/system/texts/command'
-import { fill, type Scene } from '@shared/system/texts/placeholders'
-import { type Configured, scenesOf, type Shape, wholeScene } from '@shared/system/texts/scenes'
+import { fill, type PlaceholderContext } from '@shared/system/texts/placeholders'
+import { type Configured, contextsOf, type Shape, wholeContext } from '@shared/system/texts/contexts'
 import { mountsOf } from '../applications/compose/user-project'
 import { findPrograms, folderOf } from '../applications/nodes/commands'
 
@@ -29,11 +29,11 @@ const HOME = '\0'
 /** Returns the paths of a described system's programs, of the files that it names, and of the source files there. */
 export function filesOf(configured: Configured, shape?: Shape): string[] {
   const { home } = configured
-  const scenes = scenesOf({ ...configured, home: HOME }, shape)
-  const words = [...new Set([...scenes, wholeScene({ ...configured, home: HOME }, scenes)])].flatMap(wordsIn)
-  const applications = scenesOf(configured, shape).filter(({ service }) => isApplication(service))
+  const contexts = contextsOf({ ...configured, home: HOME }, shape)
+  const words = [...new Set([...contexts, wholeContext({ ...configured, home: HOME }, contexts)])].flatMap(wordsIn)
+  const applications = contextsOf(configured, shape).filter(({ service }) => isApplication(service))
   const paths = words.map((word) => normalize(word.replace(HOME, () => home))).filter((path) => isAbsolute(path))
-  const relative = applications.flatMap((scene) => wordsIn(scene).map((word) => resolve(folderOf(scene), word)))
+  const relative = applications.flatMap((context) => wordsIn(context).map((word) => resolve(folderOf(context), word)))
   const mounted = mountedPathsOf(configured)
   const named = [
     ...findPrograms(configured, shape).values(),
@@ -120,12 +120,12 @@ async function* contentOf(file: string): AsyncGenerator<Buffer | string> {
 }
 
 /** Returns what could be a path in commands, variables and config files, also inside `--jar=…` or `sh -c '…'`. */
-function wordsIn(scene: Scene): string[] {
-  if (isContainer(scene.service)) return [] // its paths are not those of this computer
-  const { run, env, files } = scene.description
-  const client = clientProgramOf(scene.description)
-  const placed = { ...scene, places: scene.places.map((place) => ({ ...place, dir: '.' })) }
-  return scene.places.flatMap(({ id }) =>
+function wordsIn(context: PlaceholderContext): string[] {
+  if (isContainer(context.service)) return [] // its paths are not those of this computer
+  const { run, env, files } = context.description
+  const client = clientProgramOf(context.description)
+  const placed = { ...context, places: context.places.map((place) => ({ ...place, dir: '.' })) }
+  return context.places.flatMap(({ id }) =>
     [
       ...[run, env, files].flatMap((texts) => Object.values(texts).flatMap((by) => textFor(by, id) ?? [])),
       ...(client ? [client.command] : []),

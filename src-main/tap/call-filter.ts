@@ -204,7 +204,7 @@ export class CallFilter implements Filter {
   private beginRequest(): void {
     this.current = null
     this.beganNs = this.lastSentNs
-    const mayChange = this.context.mayHit('request') || this.conversation.mayMend?.() === true
+    const mayChange = this.context.mayHit('request') || this.conversation.mayRewrite?.() === true
     this.requests.begin(!this.isWithholding && mayChange)
   }
 
@@ -221,7 +221,7 @@ export class CallFilter implements Filter {
     const { hit, turns } = this.context.hooks.offerRequest(this.candidate(call, null), this.requests.isHolding)
     call.turns = turns
     call.isWithheld = hit !== null || this.isWithholding
-    if (!hit) return request.mend && this.requests.mendWith(request.mend)
+    if (!hit) return request.rewrite && this.requests.rewriteWith(request.rewrite)
     this.assign(call, hit)
     this.requests.discard()
     const substitute = call.failure?.substitute?.()

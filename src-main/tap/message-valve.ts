@@ -7,7 +7,7 @@ export class MessageValve {
   /** the pieces of a message that a fault has taken; null = the message passes */
   private taken: Buffer[] | null = null
   private bytesToKeep = 0
-  private mend: ((start: Buffer) => Buffer) | null = null
+  private rewrite: ((start: Buffer) => Buffer) | null = null
 
   constructor(
     readonly reader: MessageReader,
@@ -22,19 +22,19 @@ export class MessageValve {
   begin(mayBeHit: boolean): void {
     this.held = mayBeHit ? [] : null
     this.taken = null
-    this.mend = null
+    this.rewrite = null
   }
 
   /** Changes the start of a message that is held, with the piece that completes its head. */
-  mendWith(mend: (start: Buffer) => Buffer): void {
-    if (this.held) this.mend = mend
+  rewriteWith(rewrite: (start: Buffer) => Buffer): void {
+    if (this.held) this.rewrite = rewrite
   }
 
   /** @param piece has just been read */
   pass(piece: Buffer): void {
     if (this.taken) return this.keep(piece)
     if (this.held && this.reader.state === 'head') return void this.held.push(piece)
-    const start = this.held && this.mend?.(Buffer.concat([...this.held.splice(0), piece]))
+    const start = this.held && this.rewrite?.(Buffer.concat([...this.held.splice(0), piece]))
     this.release()
     this.send(start ?? piece)
   }

@@ -44,7 +44,7 @@ export class Incident {
   }
 
   /** Whether users were affected, and no longer are. */
-  get isMended(): boolean {
+  get isFixed(): boolean {
     return this.hasHeldFor(FORGOTTEN_MS)
   }
 

@@ -3,14 +3,14 @@ import { messageOf } from '@shared/failure'
 import { message } from '@shared/languages/message'
 import type { Text } from '@shared/languages/text'
 import type { Plan } from '@shared/plan/plan'
-import type { Lookout } from '@shared/run/drills/drill'
+import type { DrillView } from '@shared/run/drills/drill'
 import { readableLog } from '../lab/processes/logs'
 import type { Run } from '../run/run'
 
 const ANSWER_WITHIN_MS = 2_000
 const LOG_CHARACTERS = 40_000
 
-export async function lookAt(run: Run, plan: Plan, at: Lookout, node: string): Promise<Text> {
+export async function lookAt(run: Run, plan: Plan, at: DrillView, node: string): Promise<Text> {
   const { http, logFile } = run.nodeAccess(node)
   if (at === 'node-log') return readableLog(logFile).slice(-LOG_CHARACTERS)
   const ofSystem = run.statusOf(node)
@@ -30,7 +30,7 @@ export async function lookAt(run: Run, plan: Plan, at: Lookout, node: string): P
 }
 
 /** Returns the command that shows the same in a terminal; null = there is none. */
-export function commandToLookAt(run: Run, plan: Plan, at: Lookout, node: string): string | null {
+export function commandToLookAt(run: Run, plan: Plan, at: DrillView, node: string): string | null {
   const { http, logFile } = run.nodeAccess(node)
   if (at === 'node-log') return `tail -f '${logFile}'`
   const ofSystem = run.statusOf(node)
@@ -40,7 +40,7 @@ export function commandToLookAt(run: Run, plan: Plan, at: Lookout, node: string)
 }
 
 /** The status of etcd needs a POST request. */
-function requestFor({ cluster }: Plan, at: Lookout, http: number): { url: string; isPost: boolean } {
+function requestFor({ cluster }: Plan, at: DrillView, http: number): { url: string; isPost: boolean } {
   const isPost = at === 'status' && cluster.system === 'etcd'
   return { url: `http://127.0.0.1:${http}/${isPost ? 'v3/maintenance/status' : at}`, isPost }
 }

@@ -269,7 +269,7 @@ export class DrillSession {
     const incident = (this.incident ??= new Incident(timedPlan))
     const { messagesLeft } = this
     // Nobody writes about a problem that users no longer notice.
-    while (!incident.isMended && messagesLeft[0] && incident.fromMs + messagesLeft[0].afterMs <= nowMs) {
+    while (!incident.isFixed && messagesLeft[0] && incident.fromMs + messagesLeft[0].afterMs <= nowMs) {
       const { from, text } = messagesLeft.shift()!
       this.record({ what: 'message', from, text })
     }

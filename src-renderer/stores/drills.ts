@@ -7,7 +7,7 @@ import type { ResponseOf } from '@shared/api/contract'
 import type { DrillBrief, DrillSource } from '@shared/api/drills'
 import { withShipped } from '@shared/languages/shipped'
 import type { DrillAction } from '@shared/plan/templates/drill-actions'
-import type { Debrief, DrillMove, Hypothesis, Lookout } from '@shared/run/drills/drill'
+import type { Debrief, DrillMove, Hypothesis, DrillView } from '@shared/run/drills/drill'
 import type { DrillCause } from '@shared/run/figures/diagnosis'
 import { call, loadable } from './engine'
 import { live } from './live'
@@ -60,7 +60,7 @@ export const drills = createStore('drills', () => {
   const page = ref<'list' | 'writer' | 'team'>('list')
 
   const isOn = computed(() => live.isDrill && (live.isRunning || live.isStarting))
-  const lookout = ref<Lookout>('graphs')
+  const view = ref<DrillView>('graphs')
   const answer = ref(noAnswer())
   /** the last recorded hypothesis, as JSON */
   const recorded = ref('')
@@ -83,7 +83,7 @@ export const drills = createStore('drills', () => {
   /** Starts a drill with a new seed. */
   async function start(source: DrillSource, { isTrial = false, isGameDay = false } = {}): Promise<void> {
     if (isOn.value) return navigation.go('drills') // its answer must stay
-    lookout.value = 'graphs'
+    view.value = 'graphs'
     answer.value = noAnswer()
     recorded.value = ''
     isFinishing.value = false
@@ -128,7 +128,7 @@ export const drills = createStore('drills', () => {
   return {
     ...{ drills, unreadable, isKnown, isLoading, failure, load: () => load({}), attempts, attemptsAt },
     ...{ page, turnTo, chosen, show, start, again, seal, open },
-    ...{ isOn, lookout, answer, hypothesis, isRecorded, isFinishing, move, act, record, finish },
+    ...{ isOn, view, answer, hypothesis, isRecorded, isFinishing, move, act, record, finish },
   }
 })
 

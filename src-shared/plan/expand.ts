@@ -78,7 +78,7 @@ export function inOrder(plan: Plan, seed: number): (Prepared & { spec: FaultSpec
 export function prepareFault(spec: FaultSpec, plan: Plan, seed: number, view: RoleView): Prepared {
   const random = seededRandom(seed, targetStream(spec.id))
   const drawn = drawExisting(spec, plan, view, random)
-  const scene = {
+  const context = {
     id: spec.id,
     fault: spec.fault,
     values: spec.values,
@@ -90,7 +90,7 @@ export function prepareFault(spec: FaultSpec, plan: Plan, seed: number, view: Ro
     seed,
     capabilities: capabilitiesOf(plan),
   }
-  const { calls, undo } = faultOf(spec.fault).calls(scene)
+  const { calls, undo } = faultOf(spec.fault).calls(context)
   return { drawn, calls: callsOn(plan, calls), undo: callsOn(plan, undo) }
 }
 

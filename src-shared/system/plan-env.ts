@@ -174,8 +174,8 @@ const areAmounts = (name: string, values: readonly string[]): boolean =>
 function defaultOf(description: Description, service: string, name: string): string {
   const settings = Object.fromEntries(Object.entries(description.settings).map(([key, { text }]) => [key, text]))
   const given = (word: string) => (Object.hasOwn(settings, word.split('.')[0]!) ? undefined : `\${${word}}`)
-  const scene = { description, home: '', places: [{ id: '', dir: '', ports: {} }], settings, given }
-  return fill(serviceNamed(description, service).description.env[name]!.others ?? '', scene, '')
+  const context = { description, home: '', places: [{ id: '', dir: '', ports: {} }], settings, given }
+  return fill(serviceNamed(description, service).description.env[name]!.others ?? '', context, '')
 }
 
 /** Describes a variable for the editor and for the forms of Compare. */

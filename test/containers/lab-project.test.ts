@@ -15,7 +15,7 @@ import {
 } from 'node:fs'
 import { createServer } from 'node:net'
 import { join } from 'node:path'
-import { scenesOf } from '@shared/system/texts/scenes'
+import { contextsOf } from '@shared/system/texts/contexts'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { z } from 'zod'
 import { findEngine } from '../../src-main/lab/containers/engine'
@@ -50,7 +50,7 @@ function projectWith(compose: string, files: Record<string, string> = {}, choice
 
 function create({ configured }: ReturnType<typeof projectWith>): Promise<LabProject> {
   const lab = { id: newLabId(engine), usesEngine() {} }
-  return LabProject.create({ lab }, engine, configured(), scenesOf(configured()))
+  return LabProject.create({ lab }, engine, configured(), contextsOf(configured()))
 }
 
 /** Runs a node's container to its end. Returns the lines that it has printed. */

@@ -133,7 +133,7 @@ async function expectSecret({ page, data }: Lab): Promise<void> {
   expect((await heapOf(page)).match(/(wombat|quokka).{0,40}/gi)).toBeNull()
 }
 
-test('three drills: found and mended though nothing tells what fails, a wrong diagnosis, and a calm one that was declared', async ({
+test('three drills: found and fixed though nothing tells what fails, a wrong diagnosis, and a calm one that was declared', async ({
   lab,
 }) => {
   const { page } = lab
@@ -172,13 +172,13 @@ test('three drills: found and mended though nothing tells what fails, a wrong di
       '.trainee select',
     ]),
   ).toEqual([])
-  await shoot(page, 'drill-mended')
+  await shoot(page, 'drill-fixed')
   await expect(inbox).toContainText(/Pager.*Resolved at/)
   await expect(page.getByRole('dialog', { name: 'The service has held' })).toBeVisible()
-  const mended = await finish(page)
-  expect(mended.drill).toMatchObject({ why: 'held', truth: [{ id: 'wombat-1', cause: 'slow-disk', nodes: [leader] }] })
-  expect(mended.report.faults.find(({ id }) => id === 'wombat-1')?.targets).toEqual([leader])
-  expect(earned(mended, 'diagnosis')).toBe(30)
+  const fixed = await finish(page)
+  expect(fixed.drill).toMatchObject({ why: 'held', truth: [{ id: 'wombat-1', cause: 'slow-disk', nodes: [leader] }] })
+  expect(fixed.report.faults.find(({ id }) => id === 'wombat-1')?.targets).toEqual([leader])
+  expect(earned(fixed, 'diagnosis')).toBe(30)
   await expect(debrief).toContainText('Quokkas sat on the disk.')
   await expect(debrief).toContainText(`fsync-slow on ${leader} begins`)
   await shoot(page, 'drill-debrief')

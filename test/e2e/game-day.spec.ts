@@ -1,7 +1,7 @@
 /** A game day in two real windows. */
 import type { Page } from '@playwright/test'
 import { expectAccessible } from './axe'
-import { endTheIncident, masterPage, mendTheShop, NOTE, playUntilUpdate, UPDATE } from './game-day'
+import { endTheIncident, masterPage, fixTheShop, NOTE, playUntilUpdate, UPDATE } from './game-day'
 import { expect, type Lab, newestResult, shoot, test } from './lab'
 import { cutOff, resize } from './layout'
 
@@ -43,7 +43,7 @@ test('a master leads a team through an incident, and truth and notes reach the t
   await master.getByRole('button', { name: 'Give (3 left)' }).click()
   await expect(team.getByRole('list', { name: 'Messages' })).toContainText('Follow the slow calls')
 
-  await mendTheShop(team)
+  await fixTheShop(team)
   const timeline = master.getByRole('list', { name: 'Timeline' })
   for (const text of ['Fault: crash on cache', 'SEV1', NOTE, UPDATE, 'Fault: latency', 'Action: Restart cache'])
     await expect(timeline).toContainText(text)

@@ -51,7 +51,7 @@ export async function playUntilUpdate(lab: Lab): Promise<Page> {
   return master
 }
 
-export async function mendTheShop(team: Page): Promise<void> {
+export async function fixTheShop(team: Page): Promise<void> {
   await team.getByRole('tab', { name: 'Response' }).click()
   await team.getByLabel('What is wrong?').selectOption('crash')
   await team.getByLabel('Where?').selectOption('cache')

@@ -224,7 +224,7 @@ testInChinese('a trainee finds the frozen replica of the shop, and isolating it 
   await page.getByRole('button', { name: `操作：${frozen}` }).click()
   await page.getByRole('menuitem', { name: '隔离' }).click()
   await expect(page.locator('[data-row="view"] td').first()).toHaveText(/^100\s?%/)
-  await shoot(page, 'services-drill-mended')
+  await shoot(page, 'services-drill-fixed')
   await page.getByRole('tab', { name: '手册' }).click()
   await expectNothingOfClusters(page.locator('.screen'))
 

@@ -6,17 +6,17 @@ import { cpSync, existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:
 import { join } from 'node:path'
 import { beforeEach, expect, it } from 'vitest'
 import { inRoot } from '../../src-main/setup/places.mjs'
-import { readSidecars } from '../../src-main/setup/sidecars.mjs'
+import { readPins } from '../../src-main/setup/pins.mjs'
 import { until } from '../until'
 import { emptySandbox, kill, type RunningCommand } from './engine/command-line'
 
 const sandbox = emptySandbox()
 const at = (...parts: string[]): string => join(sandbox.dir, ...parts)
-const { version } = readSidecars().toxiproxy
+const { version } = readPins().toxiproxy
 const SET_UP = ['package.json', 'src-main/setup', 'src-shared/languages/en/setup.mjs']
 
 beforeEach(() => {
-  for (const part of [...SET_UP, 'resources/sidecars.json', 'resources/toxiproxy'])
+  for (const part of [...SET_UP, 'resources/pins.json', 'resources/toxiproxy'])
     cpSync(inRoot(part), at('clone', part), { recursive: true })
   for (const folder of ['bin', 'cache/faultline']) mkdirSync(at(folder), { recursive: true })
   const failed = JSON.stringify({ atMs: Date.now(), reason: 'offline' })

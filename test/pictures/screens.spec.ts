@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs'
 import type { Page } from '@playwright/test'
 import { inRoot } from '../../src-main/setup/places.mjs'
-import { endTheIncident, mendTheShop, playUntilUpdate, write } from '../e2e/game-day'
+import { endTheIncident, fixTheShop, playUntilUpdate, write } from '../e2e/game-day'
 import { expect, startSample, test as testInOwnWindow, testInSharedWindow as test } from '../e2e/lab'
 
 async function take(page: Page, name: string): Promise<void> {
@@ -53,7 +53,7 @@ testInOwnWindow('game-day: the windows of the master and of the team, and the po
   await take(master, 'game-day-master')
   await take(lab.page, 'game-day-team')
 
-  await mendTheShop(lab.page)
+  await fixTheShop(lab.page)
   await expect(lab.page.getByRole('list', { name: 'Messages' })).toContainText('Resolved at')
   await lab.page.getByRole('tab', { name: 'Updates' }).click()
   await write(lab.page, 'Status update', 'The cache was down. It is back, and customers can order again.')

@@ -3,8 +3,8 @@ import { errorText } from '@shared/failure'
 import { message } from '@shared/languages/message'
 import type { Text } from '@shared/languages/text'
 import type { Service } from '@shared/system/description'
-import type { Scene } from '@shared/system/texts/placeholders'
-import type { Configured } from '@shared/system/texts/scenes'
+import type { PlaceholderContext } from '@shared/system/texts/placeholders'
+import type { Configured } from '@shared/system/texts/contexts'
 import { findEngine } from '../../lab/containers/engine'
 import type { NodeProcess } from '../../cluster/node-process'
 import type { ClusterContext } from '../../cluster/system'
@@ -18,13 +18,13 @@ import { EngineWatch } from './engine-watch'
 import { HealthCheck } from './health-check'
 import { LabProject } from './lab-project'
 import { ContainerLinks } from './links'
-import { Lookouts } from './lookouts'
+import { Sidecars } from './sidecars'
 
 const say = message.containerNodes
 
 export class Containers {
   /** `open` fills it step by step, so that `close` ends as much as was begun */
-  private readonly opened: { watch?: EngineWatch; project?: LabProject; links?: ContainerLinks; lookouts?: Lookouts } =
+  private readonly opened: { watch?: EngineWatch; project?: LabProject; links?: ContainerLinks; sidecars?: Sidecars } =
     {}
   private readonly runners: ContainerRunner[] = []
   private isClosing = false
@@ -48,36 +48,36 @@ export class Containers {
     return this.opened.links!
   }
 
-  get lookouts(): Lookouts {
-    return this.opened.lookouts!
+  get sidecars(): Sidecars {
+    return this.opened.sidecars!
   }
 
   /** Creates the containers without starting them, and starts the stand-ins. `close` has to follow in any case. */
-  async open(scenes: readonly Scene[], signal: AbortSignal): Promise<void> {
+  async open(contexts: readonly PlaceholderContext[], signal: AbortSignal): Promise<void> {
     const { cluster, opened } = this
     const engine = await findEngine()
     const outside: EgressListener = {
       stopped: (finding) => cluster.note('error', noteOf(finding)),
       broken: (what) => cluster.broken(what),
     }
-    opened.project = await LabProject.create({ lab: cluster.lab, outside }, engine, this.configured, scenes, signal)
+    opened.project = await LabProject.create({ lab: cluster.lab, outside }, engine, this.configured, contexts, signal)
     signal.throwIfAborted()
-    opened.lookouts = new Lookouts(cluster, opened.project)
+    opened.sidecars = new Sidecars(cluster, opened.project)
     opened.watch = new EngineWatch(cluster, engine)
     await opened.watch.start(opened.project.labels)
-    opened.links = await ContainerLinks.start(cluster, opened.project, scenes, this.configured)
+    opened.links = await ContainerLinks.start(cluster, opened.project, contexts, this.configured)
   }
 
-  createRunner(node: NodeProcess, { description }: Scene): ContainerRunner {
+  createRunner(node: NodeProcess, { description }: PlaceholderContext): ContainerRunner {
     return this.runnerOf(node.id, description, () => this.cluster.clientPortChanged(node, false))
   }
 
   /**
    * Whether a container that has been ready still listens: the image of a database may run a first server while it
-   * initializes. The container also gets its lookout now, whose start then costs nothing in the measured time.
+   * initializes. The container also gets its sidecar now, whose start then costs nothing in the measured time.
    */
   async isServing(node: NodeProcess, { kind }: Service): Promise<boolean> {
-    await this.lookouts.prepare(node)
+    await this.sidecars.prepare(node)
     return kind !== 'server' || isAccepting(node.http)
   }
 
@@ -85,7 +85,7 @@ export class Containers {
     return new Container(this.opened.watch!, this.project.containerOf(node))
   }
 
-  runStep({ service, description }: Scene): Promise<void> {
+  runStep({ service, description }: PlaceholderContext): Promise<void> {
     return this.runnerOf(service!.name, description).runOnce(description.readyWithinMs)
   }
 
@@ -101,17 +101,21 @@ export class Containers {
 
   /** Kills the containers and ends the bridge. Returns what still runs. `Lab.close` removes what is in the engine. */
   async close(): Promise<Text[]> {
-    const { watch, links, lookouts } = this.opened
+    const { watch, links, sidecars } = this.opened
     this.isClosing = true
     this.egress?.close()
-    await lookouts?.close()
+    await sidecars?.close()
     const [left = []] = await Promise.all([links?.close(), ...this.runners.map((runner) => runner.end())])
     watch?.close()
     return left
   }
 
   /** @param onDead is called as soon as it is dead, which is before its exit is reported */
-  private runnerOf(node: string, { readyWithinMs }: Scene['description'], onDead?: () => void): ContainerRunner {
+  private runnerOf(
+    node: string,
+    { readyWithinMs }: PlaceholderContext['description'],
+    onDead?: () => void,
+  ): ContainerRunner {
     const { cluster, project, links } = this
     const spec = project.specOf(node)
     const container = this.containerOf(node)

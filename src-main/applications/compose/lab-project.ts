@@ -11,7 +11,7 @@ import { hostNamesOf, networkKeysOf } from '@shared/system/compose/networks'
 import type { Hook, ResolvedProject, ResolvedService } from '@shared/system/compose/resolved'
 import { changedVariablesOf } from '@shared/system/compose/variables'
 import { isContainer, type Service, servicesAndSteps } from '@shared/system/description'
-import type { Scene } from '@shared/system/texts/placeholders'
+import type { PlaceholderContext } from '@shared/system/texts/placeholders'
 import { z } from 'zod'
 import { runCompose } from '../../lab/containers/compose'
 import type { Engine } from '../../lab/containers/engine'
@@ -126,16 +126,16 @@ export class LabProject {
     { lab, outside }: { lab: Owner; outside?: EgressListener },
     engine: Engine,
     configured: Composing,
-    scenes: readonly Scene[],
+    contexts: readonly PlaceholderContext[],
     signal?: AbortSignal,
   ): Promise<LabProject> {
-    const nodes = scenes
+    const nodes = contexts
       .filter(({ service }) => isContainer(service))
-      .flatMap((scene) =>
-        scene.places.map(({ id }) => ({
+      .flatMap((context) =>
+        context.places.map(({ id }) => ({
           id,
-          key: scene.service!.composed!.key!,
-          variables: changedVariablesOf(scene.service!, scene, id),
+          key: context.service!.composed!.key!,
+          variables: changedVariablesOf(context.service!, context, id),
         })),
       )
     const project = new LabProject(lab, engine, configured, nodes, outside)

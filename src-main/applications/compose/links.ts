@@ -6,8 +6,8 @@ import { FaultlineError } from '@shared/failure'
 import { message } from '@shared/languages/message'
 import type { Message } from '@shared/languages/text'
 import { type Description, isContainer, type Service } from '@shared/system/description'
-import type { Scene } from '@shared/system/texts/placeholders'
-import { addressName, type Configured } from '@shared/system/texts/scenes'
+import type { PlaceholderContext } from '@shared/system/texts/placeholders'
+import { addressName, type Configured } from '@shared/system/texts/contexts'
 import { Forwarder } from '../../cluster/forwarder'
 import { portsOf } from '../../cluster/mesh'
 import type { ClusterContext } from '../../cluster/system'
@@ -42,10 +42,10 @@ export class ContainerLinks {
   static async start(
     cluster: ClusterContext,
     project: LabProject,
-    scenes: readonly Scene[],
+    contexts: readonly PlaceholderContext[],
     configured: Configured,
   ): Promise<ContainerLinks> {
-    const links = new ContainerLinks(cluster, project, scenes, configured)
+    const links = new ContainerLinks(cluster, project, contexts, configured)
     try {
       await links.open()
       return links
@@ -58,7 +58,7 @@ export class ContainerLinks {
   private constructor(
     private readonly cluster: ClusterContext,
     private readonly project: LabProject,
-    private readonly scenes: readonly Scene[],
+    private readonly contexts: readonly PlaceholderContext[],
     private readonly configured: Configured,
   ) {
     this.bridge = new Forwarder(cluster, 'bridge')
@@ -90,8 +90,8 @@ export class ContainerLinks {
     const numbers = this.numbers.get(service)
     if (!numbers || numbers.has(number)) return
     numbers.add(number)
-    const scene = this.scenes.find((one) => one.service!.name === service)!
-    await this.order({ type: 'port', service, port: await this.portOf(scene, number) })
+    const context = this.contexts.find((one) => one.service!.name === service)!
+    await this.order({ type: 'port', service, port: await this.portOf(context, number) })
   }
 
   /** Returns the connections that containers have opened so far. The last ones are missing for a moment. */
@@ -111,8 +111,8 @@ export class ContainerLinks {
   }
 
   private async open(): Promise<void> {
-    const { project, scenes } = this
-    const called = scenes.filter(({ service }) => canBeCalled(service!, this.configured.description))
+    const { project, contexts } = this
+    const called = contexts.filter(({ service }) => canBeCalled(service!, this.configured.description))
     for (const { service, places } of called) {
       const { ports, expected } = service!.composed!
       const exposed = isContainer(service) ? project.specOf(places[0]!.id).imagePorts : []
@@ -123,15 +123,15 @@ export class ContainerLinks {
     const further = project.ownStandIns.map((own) => ({ ...wanted.find(({ name }) => name === own.service)!, own }))
     const { token, standIns } = await startStandIns(project, this.cluster.lab.id, [...wanted, ...further])
     this.standIns = standIns
-    const services = called.map(async (scene, at) => ({
-      name: scene.service!.name,
-      isContainer: isContainer(scene.service),
-      standIns: this.standInsOf(scene.service!.name).map(({ id, controlPort, caller = null }) => ({
+    const services = called.map(async (context, at) => ({
+      name: context.service!.name,
+      isContainer: isContainer(context.service),
+      standIns: this.standInsOf(context.service!.name).map(({ id, controlPort, caller = null }) => ({
         id,
         controlPort,
         caller,
       })),
-      ports: await Promise.all(wanted[at]!.ports.map((number) => this.portOf(scene, number))),
+      ports: await Promise.all(wanted[at]!.ports.map((number) => this.portOf(context, number))),
     }))
     const config: BridgeConfig = {
       engine: project.engine.address,
@@ -159,13 +159,13 @@ export class ContainerLinks {
   }
 
   private containers(): { node: string; service: Service }[] {
-    return this.scenes.flatMap(({ service, places }) =>
+    return this.contexts.flatMap(({ service, places }) =>
       isContainer(service) ? places.map(({ id }) => ({ node: id, service: service! })) : [],
     )
   }
 
   /** A port that the description doesn't have gets ports of its own on the host, and no links. */
-  private async portOf({ service, places, description }: Scene, number: number): Promise<PortConfig> {
+  private async portOf({ service, places, description }: PlaceholderContext, number: number): Promise<PortConfig> {
     const { name: to, composed } = service!
     const name = Object.keys(composed!.ports).find((one) => composed!.ports[one] === number)
     const replicas = places.map(async ({ id, ports, at }) => ({

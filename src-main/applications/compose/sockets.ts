@@ -6,7 +6,7 @@ import { type Row, rowsIn } from '../../lab/platform/socket-tables'
 
 const say = message.surveys.direct
 
-/** the files in /proc/net that a lookout reads */
+/** the files in /proc/net that a sidecar reads */
 export const TABLES = ['tcp', 'tcp6', 'udp', 'udp6', 'unix', 'snmp', 'route', 'arp'] as const
 export type Tables = Record<(typeof TABLES)[number], string>
 

@@ -7,7 +7,7 @@ import { type HostPath, type Mounts, planMounts } from '@shared/system/compose/m
 import type { ResolvedProject } from '@shared/system/compose/resolved'
 import type { ProjectSecrets } from '@shared/system/compose/secrets'
 import { isContainer, servicesAndSteps } from '@shared/system/description'
-import type { Configured } from '@shared/system/texts/scenes'
+import type { Configured } from '@shared/system/texts/contexts'
 import { dataFolder } from '../../lab/processes/paths'
 import { type OpenProject, openProject } from '../loading/projects'
 

@@ -4,7 +4,7 @@ import { once } from 'node:events'
 import { errorText } from '@shared/failure'
 import { message } from '@shared/languages/message'
 import { isInScript } from '@shared/system/texts/command'
-import type { Scene } from '@shared/system/texts/placeholders'
+import type { PlaceholderContext } from '@shared/system/texts/placeholders'
 import type { CommandAnswer, Values } from '../../cluster/data'
 import type { Lab } from '../../lab/lab'
 import { clientCommand } from '../nodes/commands'
@@ -16,11 +16,11 @@ const OUTPUT_CHARS_MAX = 65_536
 /** what a shell leaves as it is, with or without quotes around it */
 const PLAIN = /^[\w@%+=:,./-]*$/
 
-/** @param scene has the values too. @param signal kills the command */
+/** @param context has the values too. @param signal kills the command */
 export async function runCheckCommand(
   command: string,
   values: Values,
-  { scene, lab, signal }: { scene: Scene; lab: Lab; signal: AbortSignal },
+  { context, lab, signal }: { context: PlaceholderContext; lab: Lab; signal: AbortSignal },
 ): Promise<CommandAnswer> {
   const unsafe = Object.keys(values).find((name) => !PLAIN.test(values[name]!) && isInScript(command, name))
   if (unsafe !== undefined) return { kind: 'unknown', why: say.inScript(unsafe) }
@@ -28,7 +28,7 @@ export async function runCheckCommand(
   const ended = AbortSignal.any([signal, late])
   try {
     ended.throwIfAborted()
-    const { program, args, env, dir } = clientCommand(command, scene, lab)
+    const { program, args, env, dir } = clientCommand(command, context, lab)
     const { ELECTRON_RUN_AS_NODE: _run, ...inherited } = process.env
     const child = spawn(program, args, {
       cwd: dir,

@@ -3,7 +3,7 @@ import { basename } from 'node:path'
 import { message } from '@shared/languages/message'
 import { isContainer, textFor } from '@shared/system/description'
 import { imageName, type KnownPart, knownPartsOf, partKnownAs } from '@shared/system/draft/known-parts'
-import { fill, type Scene } from '@shared/system/texts/placeholders'
+import { fill, type PlaceholderContext } from '@shared/system/texts/placeholders'
 import { currentLeader, type NodeProcess } from '../../cluster/node-process'
 import type { ClusterContext } from '../../cluster/system'
 import { shippedParts } from '../loading/read-system'
@@ -43,16 +43,19 @@ export interface Surroundings {
 }
 
 /** Returns null for a service that can have no data: a step, canned answers, or an HTTP service that runs elsewhere. */
-export async function storeOf(scene: Scene, { cluster, containers, sinceMs }: Surroundings): Promise<Store | null> {
-  const { service, description, places } = scene
+export async function storeOf(
+  context: PlaceholderContext,
+  { cluster, containers, sinceMs }: Surroundings,
+): Promise<Store | null> {
+  const { service, description, places } = context
   if (service!.kind === 'step' || service!.canned) return null
   const isApplication = service!.kind === 'worker' || service!.speaks === 'http'
   if (service!.at) return isApplication ? null : unreadStore(say.notOurs)
-  const start = service!.part ? null : await startOf(scene, containers)
-  const part = isApplication && start ? null : partOf(scene, start)
+  const start = service!.part ? null : await startOf(context, containers)
+  const part = isApplication && start ? null : partOf(context, start)
   if (start && !part) {
     const texts = [...Object.values(start.variables), ...start.words]
-    const userFolder = isContainer(service) ? null : folderOf(scene)
+    const userFolder = isContainer(service) ? null : folderOf(context)
     const otherwise = isApplication ? null : say.unknownKind
     return new SqliteStore({ places, userFolder, texts, scratch: cluster.lab.dir, sinceMs, otherwise })
   }
@@ -63,12 +66,12 @@ export async function storeOf(scene: Scene, { cluster, containers, sinceMs }: Su
   return new ServerStore({
     reader: kind.reader(),
     port: () => portOf(nodes),
-    logins: async () => (start ? kind.logins(start) : [loginOfPart(scene)]),
+    logins: async () => (start ? kind.logins(start) : [loginOfPart(context)]),
   })
 }
 
 /** A part is known by the URL that it offers, and another service by its image or its program. */
-function partOf({ description }: Scene, start: Launch | null): KnownPart | null {
+function partOf({ description }: PlaceholderContext, start: Launch | null): KnownPart | null {
   const parts = knownPartsOf(shippedParts)
   if (start === null) {
     const url = description.offers['url']
@@ -84,10 +87,10 @@ function programsOf({ programs, words }: Launch): string[] {
   return [...programs, ...commands.map((text) => /^\s*(?:exec\s+)?(?:\S*entrypoint\S*\s+)?(\S*)/.exec(text)![1]!)]
 }
 
-async function startOf(scene: Scene, containers: Containers | null): Promise<Launch> {
-  const node = scene.places[0]!.id
-  if (!isContainer(scene.service)) {
-    const [command] = commandsOf(scene, node)
+async function startOf(context: PlaceholderContext, containers: Containers | null): Promise<Launch> {
+  const node = context.places[0]!.id
+  if (!isContainer(context.service)) {
+    const [command] = commandsOf(context, node)
     const words = command ? [command.program, ...command.args] : []
     return { variables: command?.env ?? {}, words, programs: words.slice(0, 1), image: null, linesOf: async () => null }
   }
@@ -108,9 +111,9 @@ async function startOf(scene: Scene, containers: Containers | null): Promise<Lau
   }
 }
 
-function loginOfPart(scene: Scene): Login {
+function loginOfPart(context: PlaceholderContext): Login {
   const valueOf = (key: keyof Login): string =>
-    Object.hasOwn(scene.description.values, key) ? fill(`\${${key}}`, scene, scene.places[0]!.id) : ''
+    Object.hasOwn(context.description.values, key) ? fill(`\${${key}}`, context, context.places[0]!.id) : ''
   return { user: valueOf('user'), password: valueOf('password'), database: valueOf('database') }
 }
 

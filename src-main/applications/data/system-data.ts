@@ -2,8 +2,8 @@
 import { errorText } from '@shared/failure'
 import { message } from '@shared/languages/message'
 import type { Snapshot } from '@shared/run/data/snapshot'
-import { fill, type Scene } from '@shared/system/texts/placeholders'
-import { type Configured, directScene } from '@shared/system/texts/scenes'
+import { fill, type PlaceholderContext } from '@shared/system/texts/placeholders'
+import { type Configured, directContext } from '@shared/system/texts/contexts'
 import type { CommandAnswer, Data, QueryAnswer, QueryValues, Values } from '../../cluster/data'
 import { currentLeader } from '../../cluster/node-process'
 import type { ClusterContext } from '../../cluster/system'
@@ -23,31 +23,35 @@ export class SystemData implements Data {
   constructor(
     private readonly cluster: Pick<ClusterContext, 'lab' | 'nodes'>,
     private readonly configured: Configured,
-    private readonly scenes: readonly Scene[],
+    private readonly contexts: readonly PlaceholderContext[],
     private readonly containers: Containers | null,
   ) {}
 
   async snapshot(): Promise<Snapshot> {
-    const entries = this.scenes.map(async (scene) => {
-      const snapshot = await (await this.storeOf(scene))?.snapshot()
-      return snapshot ? [[scene.service!.name, snapshot] as const] : []
+    const entries = this.contexts.map(async (context) => {
+      const snapshot = await (await this.storeOf(context))?.snapshot()
+      return snapshot ? [[context.service!.name, snapshot] as const] : []
     })
     return Object.fromEntries((await Promise.all(entries)).flat())
   }
 
   async query(name: string, statement: string, values: QueryValues = {}): Promise<QueryAnswer> {
-    const own = this.scenes.find(({ service }) => service!.name === name)
+    const own = this.contexts.find(({ service }) => service!.name === name)
     const store = own && (await this.storeOf(own))
     if (!store) return { kind: 'unknown', why: say.query.noStore(name) }
-    const scene = this.sceneWith(values)
+    const context = this.contextWith(values)
     return store.query(statement, (word) =>
-      values[word] === null ? null : fill(`\${${word}}`, scene, scene.places[0]!.id),
+      values[word] === null ? null : fill(`\${${word}}`, context, context.places[0]!.id),
     )
   }
 
   run(command: string, values: Values = {}): Promise<CommandAnswer> {
     const { cluster, closed } = this
-    return runCheckCommand(command, values, { scene: this.sceneWith(values), lab: cluster.lab, signal: closed.signal })
+    return runCheckCommand(command, values, {
+      context: this.contextWith(values),
+      lab: cluster.lab,
+      signal: closed.signal,
+    })
   }
 
   close(): void {
@@ -55,12 +59,12 @@ export class SystemData implements Data {
     for (const found of this.stores.values()) void found.then((store) => store?.close())
   }
 
-  private async storeOf(scene: Scene): Promise<Store | null> {
-    const { name } = scene.service!
+  private async storeOf(context: PlaceholderContext): Promise<Store | null> {
+    const { name } = context.service!
     if (this.closed.signal.aborted && !this.stores.has(name)) return unreadStore(say.store.closed)
     if (!this.stores.has(name)) {
       const { cluster, containers, sinceMs } = this
-      const found = storeOf(scene, { cluster, containers, sinceMs }).catch((error) => {
+      const found = storeOf(context, { cluster, containers, sinceMs }).catch((error) => {
         this.stores.delete(name)
         return unreadStore(say.store.failed(errorText(error)))
       })
@@ -70,14 +74,14 @@ export class SystemData implements Data {
   }
 
   /** The address of a service is that of its primary, or else of a node that runs. */
-  private sceneWith(values: QueryValues): Scene {
-    const scene = directScene(this.configured, this.scenes, ({ places }) => {
+  private contextWith(values: QueryValues): PlaceholderContext {
+    const context = directContext(this.configured, this.contexts, ({ places }) => {
       const nodes = this.cluster.nodes.filter(({ id }) => places.some((place) => place.id === id))
       return (currentLeader(nodes) ?? nodes.find(({ state }) => state === 'running') ?? places[0]!).id
     })
     return {
-      ...scene,
-      given: (name, node) => (Object.hasOwn(values, name) ? (values[name] ?? undefined) : scene.given!(name, node)),
+      ...context,
+      given: (name, node) => (Object.hasOwn(values, name) ? (values[name] ?? undefined) : context.given!(name, node)),
     }
   }
 }

@@ -3,7 +3,7 @@ import { message } from '@shared/languages/message'
 import type { Message } from '@shared/languages/text'
 import type { Service, ServiceCall } from '@shared/system/description'
 import { originOf, originText } from '@shared/system/sections/origins'
-import type { Scene } from '@shared/system/texts/placeholders'
+import type { PlaceholderContext } from '@shared/system/texts/placeholders'
 import { platform } from '../../lab/platform'
 import { endsHere } from '../../lab/platform/addresses'
 
@@ -32,15 +32,15 @@ export interface Bypass {
  * @param started the pids of the nodes that the lab has started. For other services, those that listen count
  */
 export async function findBypasses(
-  scenes: readonly Scene[],
+  contexts: readonly PlaceholderContext[],
   started: ReadonlyMap<string, readonly number[]>,
 ): Promise<Bypass[]> {
-  const portsOf = ({ places }: Scene): number[] =>
+  const portsOf = ({ places }: PlaceholderContext): number[] =>
     places.flatMap(({ ports }) => Object.values(ports).map(({ own }) => own))
-  const here = scenes.filter(({ service }) => isHere(service!))
+  const here = contexts.filter(({ service }) => isHere(service!))
   const callers = here.filter(({ service }) => !service!.part)
   const outside = await platform.listenersOn(callers.flatMap(({ service }) => service!.at?.port ?? []))
-  const pidsOf = ({ service, places }: Scene): number[] =>
+  const pidsOf = ({ service, places }: PlaceholderContext): number[] =>
     service!.at
       ? outside.flatMap(({ pid, port }) => (port === service!.at!.port ? [pid] : []))
       : places.flatMap(({ id }) => started.get(id) ?? [])

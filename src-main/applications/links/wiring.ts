@@ -12,7 +12,7 @@ import {
 } from '@shared/system/description'
 import { getsHttpsProxy } from '@shared/system/sections/origins'
 import { portFor } from '@shared/system/texts/callers'
-import { addressName } from '@shared/system/texts/scenes'
+import { addressName } from '@shared/system/texts/contexts'
 import type { WantedAddress, Wiring } from '../../cluster/mesh'
 
 /** Names the address at which the router passes on a connection that a caller has opened to a member's public port. */

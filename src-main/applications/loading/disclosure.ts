@@ -28,8 +28,8 @@ import { entriesOf } from '@shared/system/plan-env'
 import { addressText } from '@shared/system/sections/addresses'
 import { getsHttpsProxy, originText } from '@shared/system/sections/origins'
 import { commandOf, quotedWord, splitCommand } from '@shared/system/texts/command'
-import { fill, type Scene } from '@shared/system/texts/placeholders'
-import { type Configured, scenesOf, wholeScene, withFile } from '@shared/system/texts/scenes'
+import { fill, type PlaceholderContext } from '@shared/system/texts/placeholders'
+import { type Configured, contextsOf, wholeContext, withFile } from '@shared/system/texts/contexts'
 import { variablesIn } from '@shared/system/texts/secrets'
 import { visible, visibleLines } from '@shared/visible'
 import { lookAt, mountsOf, userProjectOf } from '../compose/user-project'
@@ -51,11 +51,11 @@ export function disclosureOf(given: Configured, nodes: readonly string[] = [], e
   const noted = (item: DisclosedItem): DisclosedItem =>
     ofPlan.includes(item.name) ? { ...item, note: message.planEnv.setByPlan } : item
   const shape = [{ name: UNNAMED, nodes: [...new Set([...nodes, ...given.description.nodes])] }]
-  const scenes = scenesOf(given, shape).map((scene): Scene => ({ ...scene, beforeStart: 'own' }))
-  const whole = wholeScene(given, scenes)
-  const withNeeded = (scene: Scene): Scene => ({
-    ...scene,
-    description: neededFor(scene.service ? seedNamesOf(scene.service, given.home) : [], scene.description),
+  const contexts = contextsOf(given, shape).map((context): PlaceholderContext => ({ ...context, beforeStart: 'own' }))
+  const whole = wholeContext(given, contexts)
+  const withNeeded = (context: PlaceholderContext): PlaceholderContext => ({
+    ...context,
+    description: neededFor(context.service ? seedNamesOf(context.service, given.home) : [], context.description),
   })
   const { compose } = given.description
   // The answer also holds for the pages that a later survey finds.
@@ -64,9 +64,9 @@ export function disclosureOf(given: Configured, nodes: readonly string[] = [], e
     ? disclosureOfProject({ ...userProjectOf(given), mounts: mountsOf(given), lookAt, allow: compose.allow })
     : []
   const own: Disclosure = [
-    ...scenes
-      .filter((scene) => scene !== whole)
-      .flatMap((scene) => sectionsOfService(withNeeded(scene), given.description.services)),
+    ...contexts
+      .filter((context) => context !== whole)
+      .flatMap((context) => sectionsOfService(withNeeded(context), given.description.services)),
     { section: 'commands', items: given.description.services.flatMap((service) => seedItems(service, given.home)) },
     ...sectionsOf(withNeeded(whole)).map((one) =>
       one.section === 'requests' && compose?.hasOwnRequests === false ? { ...one, items: [pages] } : one,
@@ -94,20 +94,20 @@ const distinct = (items: readonly DisclosedItem[]): DisclosedItem[] => [
  * For a part that ships with Faultline, its name, its settings and its programs are enough. A container has only the
  * variables that differ from its project.
  */
-function sectionsOfService(scene: Scene, all: readonly Service[]): Disclosure {
-  const { name: service, kind, part, at, cwd, commands, calls, canned } = scene.service!
+function sectionsOfService(context: PlaceholderContext, all: readonly Service[]): Disclosure {
+  const { name: service, kind, part, at, cwd, commands, calls, canned } = context.service!
   const { disclosure: say } = message.services
   const runsIn = kind === 'step' ? message.workers.step.runsOnceIn : say.runsIn
   const origin = (): Message =>
-    part?.own ? message.ownParts.from(visible(part.own.file)) : runsIn(visible(resolve(scene.home, cwd)))
+    part?.own ? message.ownParts.from(visible(part.own.file)) : runsIn(visible(resolve(context.home, cwd)))
   const run = {
-    ...scene.description.run,
+    ...context.description.run,
     ...(commands && { stop: forAll(commands.stop), start: forAll(commands.start) }),
   }
   const isShown = ([name]: [string, ByNode]): boolean =>
-    !isContainer(scene.service) || scene.service!.composed!.changedVariables.includes(name)
-  const env = Object.fromEntries(Object.entries(scene.description.env).filter(isShown))
-  return sectionsOf({ ...scene, description: { ...scene.description, run, env } }).map(({ section, items }) => {
+    !isContainer(context.service) || context.service!.composed!.changedVariables.includes(name)
+  const env = Object.fromEntries(Object.entries(context.description.env).filter(isShown))
+  return sectionsOf({ ...context, description: { ...context.description, run, env } }).map(({ section, items }) => {
     const own = items.map((item) => ({ ...item, name: item.name === service ? service : `${service} ${item.name}` }))
     if (section === 'programs') return { section, items }
     if (section === 'settings') return { section, items: part ? own : [] }
@@ -115,11 +115,11 @@ function sectionsOfService(scene: Scene, all: readonly Service[]): Disclosure {
       return { section, items: section === 'commands' ? [{ name: service, text: part.name, note: say.part }] : [] }
     if (section === 'commands' && canned) return { section, items: [cannedItem(service, canned)] }
     if (section === 'commands') return { section, items: own.map((item) => ({ note: origin(), ...item })) }
-    if (section === 'values' && part) return { section, items: [...own, ...offerItems(scene)] }
+    if (section === 'values' && part) return { section, items: [...own, ...offerItems(context)] }
     if (section !== 'requests') return { section, items: own }
     const addresses = [
       ...(at ? [{ name: service, text: visible(addressText(at)), note: say.connects }] : []),
-      ...(getsHttpsProxy(scene.service!, all)
+      ...(getsHttpsProxy(context.service!, all)
         ? [{ name: service, text: 'HTTPS_PROXY', note: ofThirdParties.proxy }]
         : []),
       ...calls.flatMap(({ to, port }) =>
@@ -140,7 +140,7 @@ function cannedItem(name: string, { answers, host }: NonNullable<Service['canned
 }
 
 /** What a part offers becomes a part of its callers' commands and variables. */
-const offerItems = ({ description, service }: Scene): DisclosedItem[] =>
+const offerItems = ({ description, service }: PlaceholderContext): DisclosedItem[] =>
   Object.entries(description.offers)
     .filter(([name]) => service!.part!.offered.includes(name))
     .map(([name, value]) => ({
@@ -152,12 +152,15 @@ const offerItems = ({ description, service }: Scene): DisclosedItem[] =>
       ),
     }))
 
-function sectionsOf(scene: Scene): Disclosure {
-  const { description, settings } = scene
+function sectionsOf(context: PlaceholderContext): Disclosure {
+  const { description, settings } = context
   const client = clientProgramOf(description)
-  const byNode = <T>(texts: Record<string, ByNode>, show: (text: string, scene: Scene, node: string) => T) =>
+  const byNode = <T>(
+    texts: Record<string, ByNode>,
+    show: (text: string, context: PlaceholderContext, node: string) => T,
+  ) =>
     Object.entries(texts).flatMap(([name, by]) =>
-      variantsOf(by, scene, show).map(({ value, only }) => ({ name: visible(name) + only, value })),
+      variantsOf(by, context, show).map(({ value, only }) => ({ name: visible(name) + only, value })),
     )
   const commands = [
     ...byNode(description.run, commandIn),
@@ -171,7 +174,7 @@ function sectionsOf(scene: Scene): Disclosure {
   const oneLine = ({ name, value }: { name: string; value: string }): DisclosedItem => ({ name, text: visible(value) })
   return [
     { section: 'commands', items: commands.map(({ name, value: { program: _, ...shown } }) => ({ name, ...shown })) },
-    { section: 'programs', items: [...programs].flatMap((word) => programItem(word, scene)) },
+    { section: 'programs', items: [...programs].flatMap((word) => programItem(word, context)) },
     { section: 'env', items: byNode(description.env, fill).map(oneLine) },
     {
       section: 'files',
@@ -213,7 +216,7 @@ const seedItems = (service: Service, home: string): DisclosedItem[] =>
     note: message.parts.disclosed,
   }))
 
-function sceneOf(given: Omit<Scene, 'places'>, ids: readonly string[]): Scene {
+function contextOf(given: Omit<PlaceholderContext, 'places'>, ids: readonly string[]): PlaceholderContext {
   const ports = Object.fromEntries(given.description.ports.map((name) => [name, { own: 0, public: 0 }]))
   return { ...given, places: ids.map((id) => ({ id, dir: '', ports })), beforeStart: 'own' }
 }
@@ -221,18 +224,18 @@ function sceneOf(given: Omit<Scene, 'places'>, ids: readonly string[]): Scene {
 /** Returns the different results of a text. `only` names their nodes, and is empty if all nodes have the same. */
 function variantsOf<T>(
   by: ByNode,
-  scene: Scene,
-  show: (text: string, scene: Scene, node: string) => T,
+  context: PlaceholderContext,
+  show: (text: string, context: PlaceholderContext, node: string) => T,
 ): { value: T; only: string }[] {
-  const ids = scene.places.map(({ id }) => id)
-  const hasUnusedElse = [by, ...Object.values(scene.description.values)].some(
+  const ids = context.places.map(({ id }) => id)
+  const hasUnusedElse = [by, ...Object.values(context.description.values)].some(
     (one) => 'own' in one && one.others !== null && ids.every((id) => Object.hasOwn(one.own, id)),
   )
   const found = new Map<string, { value: T; nodes: string[] }>()
   for (const node of hasUnusedElse ? [...ids, FURTHER] : ids) {
     const text = textFor(by, node)
     if (text === null) continue
-    const value = show(text, node === FURTHER ? sceneOf(scene, [...ids, FURTHER]) : scene, node)
+    const value = show(text, node === FURTHER ? contextOf(context, [...ids, FURTHER]) : context, node)
     const same = found.get(JSON.stringify(value)) ?? { value, nodes: [] }
     found.set(JSON.stringify(value), { value, nodes: [...same.nodes, node] })
   }
@@ -243,10 +246,14 @@ function variantsOf<T>(
 }
 
 /** Writes a command as a shell would need it, with the program that really starts. */
-function commandIn(text: string, scene: Scene, node: string): { program: string; text: string; note?: Message } {
-  const { env, program = '', args } = splitCommand(commandOf(text, scene, node))
+function commandIn(
+  text: string,
+  context: PlaceholderContext,
+  node: string,
+): { program: string; text: string; note?: Message } {
+  const { env, program = '', args } = splitCommand(commandOf(text, context, node))
   const variables = Object.entries(env).map(([name, value]) => `${name}=${quotedWord(value)}`)
-  const replacement = replacementOf(program, scene)
+  const replacement = replacementOf(program, context)
   return {
     program,
     text: visible([...variables, ...[replacement ?? program, ...args].map(quotedWord)].join(' ')),
@@ -257,12 +264,12 @@ function commandIn(text: string, scene: Scene, node: string): { program: string;
 }
 
 /** Says which file a name stands for on this computer. */
-function programItem(word: string, scene: Scene): DisclosedItem[] {
+function programItem(word: string, context: PlaceholderContext): DisclosedItem[] {
   if (word === '' || word.includes('${')) return [] // it is in the node's folder, or differs between nodes
-  const or = scene.description.programs[basename(word)]?.or ?? null
-  const path = pathOf(word, scene)
+  const or = context.description.programs[basename(word)]?.or ?? null
+  const path = pathOf(word, context)
   const item = { name: visible(word), text: visible(path ?? '') }
-  if (replacementOf(word, scene) !== null) return [{ ...item, note: message.systems.disclosure.replaces(item.name) }]
+  if (replacementOf(word, context) !== null) return [{ ...item, note: message.systems.disclosure.replaces(item.name) }]
   if (path === null)
     return [
       {
@@ -277,15 +284,15 @@ function programItem(word: string, scene: Scene): DisclosedItem[] {
 }
 
 /** @returns null unless the program is missing, and the one that can replace it is there */
-function replacementOf(word: string, scene: Scene): string | null {
-  const or = scene.description.programs[basename(word)]?.or ?? null
-  const withoutReplacements = { ...scene, description: { ...scene.description, programs: {} } }
-  return or !== null && pathOf(word, scene) !== pathOf(word, withoutReplacements) ? or : null
+function replacementOf(word: string, context: PlaceholderContext): string | null {
+  const or = context.description.programs[basename(word)]?.or ?? null
+  const withoutReplacements = { ...context, description: { ...context.description, programs: {} } }
+  return or !== null && pathOf(word, context) !== pathOf(word, withoutReplacements) ? or : null
 }
 
-function pathOf(word: string, scene: Scene): string | null {
+function pathOf(word: string, context: PlaceholderContext): string | null {
   try {
-    return locate(word, scene).program
+    return locate(word, context).program
   } catch (error) {
     if (error instanceof FaultlineError) return null
     throw error
@@ -333,10 +340,10 @@ function writtenRequest({ http, body }: NamedRequest): string {
 }
 
 /** The statement of a check counts as a command: it runs with all rights, and SQL can call functions that write files. */
-function sectionsOfChecks(whole: Scene): Disclosure {
+function sectionsOfChecks(whole: PlaceholderContext): Disclosure {
   const { description, home, places } = whole
   const isService = (word: string): boolean => description.services.some(({ name }) => name === word.split('.')[0])
-  const scene: Scene = { ...whole, given: (word) => (isService(word) ? `\${${word}}` : undefined) }
+  const context: PlaceholderContext = { ...whole, given: (word) => (isService(word) ? `\${${word}}` : undefined) }
   return description.checks.flatMap((check): Disclosure => {
     const [name, asked] = [`checks.${visible(check.name)}`, questionOf(check)]
     if (asked === null) return []
@@ -349,11 +356,11 @@ function sectionsOfChecks(whole: Scene): Disclosure {
       const note = message.stores.disclosed(asked.store)
       return [{ section: 'commands', items: [{ name, text: visible(asked.text.trim()), note }] }]
     }
-    const { program, ...shown } = commandIn(asked.text, scene, places[0]!.id)
+    const { program, ...shown } = commandIn(asked.text, context, places[0]!.id)
     const note = message.services.disclosure.runsIn(visible(home))
     return [
       { section: 'commands', items: [{ name, note, ...shown }] },
-      { section: 'programs', items: programItem(program, scene) },
+      { section: 'programs', items: programItem(program, context) },
     ]
   })
 }

@@ -12,7 +12,7 @@ import { type Description, withSendable } from '@shared/system/description'
 import { isFileReference } from '@shared/system/in-plan'
 import { entriesOf, problemWith, withEnv } from '@shared/system/plan-env'
 import { SHIPPED_SYSTEMS } from '@shared/system/shipped'
-import { type Configured, scenesOf } from '@shared/system/texts/scenes'
+import { type Configured, contextsOf } from '@shared/system/texts/contexts'
 import { Secrets } from '@shared/system/texts/secrets'
 import { findEngine } from '../../lab/containers/engine'
 import type { SystemFactory } from '../../cluster/system'
@@ -67,7 +67,7 @@ export async function locateDescribed(
   await provideEtcd(description)
   const images = await provideImages(options)
   const replacements = replacementsIn(findPrograms(options, services), description)
-  await expectVersions(scenesOf(options, services))
+  await expectVersions(contextsOf(options, services))
   return {
     name: replacements.length === 0 ? description.name : `${description.name} (${replacements.join(', ')})`,
     create: describedSystem(options, Secrets.of(withSendable(description, loads), process.env), loads),

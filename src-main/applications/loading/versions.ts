@@ -2,7 +2,7 @@
 import { execFile } from 'node:child_process'
 import { FaultlineError } from '@shared/failure'
 import { message } from '@shared/languages/message'
-import type { Scene } from '@shared/system/texts/placeholders'
+import type { PlaceholderContext } from '@shared/system/texts/placeholders'
 import { locate } from '../nodes/commands'
 
 const ANSWER_WITHIN_MS = 10_000
@@ -11,13 +11,13 @@ const ANSWER_WITHIN_MS = 10_000
  * Runs programs, so the description must be trusted. A program that doesn't tell its version passes.
  * @throws FaultlineError `missing` that says how to get a newer one
  */
-export async function expectVersions(scenes: readonly Scene[]): Promise<void> {
-  for (const scene of scenes)
-    for (const [name, { get, since }] of Object.entries(scene.description.programs))
+export async function expectVersions(contexts: readonly PlaceholderContext[]): Promise<void> {
+  for (const context of contexts)
+    for (const [name, { get, since }] of Object.entries(context.description.programs))
       for (const [setting, needed] of Object.entries(since)) {
-        const value = scene.settings[setting]!
-        if (value === scene.description.settings[setting]!.text) continue
-        const { program, env } = locate(name, scene)
+        const value = context.settings[setting]!
+        if (value === context.description.settings[setting]!.text) continue
+        const { program, env } = locate(name, context)
         const found = await versionOf(program, env)
         if (found !== null && found.localeCompare(needed, 'en', { numeric: true }) < 0)
           throw new FaultlineError(

@@ -10,7 +10,7 @@ import { FaultlineError, errorText } from '@shared/failure'
 import { isAbout, message } from '@shared/languages/message'
 import type { Message, Text } from '@shared/languages/text'
 import { addressText } from '@shared/system/sections/addresses'
-import type { Scene } from '@shared/system/texts/placeholders'
+import type { PlaceholderContext } from '@shared/system/texts/placeholders'
 import { runUserCommand, STOPPED_WITHIN_MS, STOPS_ENV, type UserCommand } from '../../lab/janitor/user-command'
 import type { NodeProcess } from '../../cluster/node-process'
 import type { Runner } from '../../cluster/runner'
@@ -36,13 +36,13 @@ export class AddressRunner implements Runner<OutsideNode> {
   constructor(
     private readonly cluster: ClusterContext,
     private readonly node: NodeProcess,
-    private readonly scene: Scene,
+    private readonly context: PlaceholderContext,
     private readonly waitsFor: () => Text | null,
   ) {}
 
   /** Runs the user's `start` command if a fault has stopped the service. */
   launch(): OutsideNode {
-    this.running = new OutsideNode(this.cluster, this.scene, this.node.id, this.running?.restore() ?? null)
+    this.running = new OutsideNode(this.cluster, this.context, this.node.id, this.running?.restore() ?? null)
     return this.running
   }
 
@@ -51,7 +51,7 @@ export class AddressRunner implements Runner<OutsideNode> {
     const { id, state, lives } = this.node
     const isLate = this.cluster.clock.nowNs() - (lives.list[0]?.startedNs ?? Infinity) > FOUND_WITHIN_MS * 1e6
     if (state !== 'starting' || !isLate || !isAbout(this.waitsFor() ?? '', 'services.run.nothingAt')) return null
-    return new FaultlineError('missing', say.notRunning(id, addressText(this.scene.service!.at!)), say.startIt(id))
+    return new FaultlineError('missing', say.notRunning(id, addressText(this.context.service!.at!)), say.startIt(id))
   }
 
   shutDown(running: OutsideNode): void {
@@ -80,7 +80,7 @@ class OutsideNode extends EventEmitter implements Running {
 
   constructor(
     private readonly cluster: ClusterContext,
-    private readonly scene: Scene,
+    private readonly context: PlaceholderContext,
     private readonly id: string,
     /** resolves when `start` has begun; null = the service ran already */
     private readonly starting: Promise<void> | null,
@@ -95,7 +95,7 @@ class OutsideNode extends EventEmitter implements Running {
   /** Runs `stop`. @throws FaultlineError `usage` for a signal that no command can stand in for */
   kill(signal: NodeJS.Signals | number = 'SIGTERM'): boolean {
     if (signal === 'SIGCONT') return true
-    if (signal === 'SIGSTOP' || !this.scene.service!.commands) throw new FaultlineError('usage', say.notOurs(this.id))
+    if (signal === 'SIGSTOP' || !this.context.service!.commands) throw new FaultlineError('usage', say.notOurs(this.id))
     if (this.stopping) return true
     this.stopping = this.stop().catch((error: unknown) => this.cluster.broken(errorText(error)))
     return true
@@ -119,7 +119,7 @@ class OutsideNode extends EventEmitter implements Running {
 
   /** The service has exited as soon as its address refuses connections, although the command may take longer. */
   private async stop(): Promise<void> {
-    const { at } = this.scene.places[0]!
+    const { at } = this.context.places[0]!
     // A service that is still starting would miss the command, and come up during the fault.
     await this.starting
     if (this.starting) await untilAccepting(at!.port, AbortSignal.timeout(STOPPED_WITHIN_MS / 2), at!.host)
@@ -140,8 +140,8 @@ class OutsideNode extends EventEmitter implements Running {
 
   /** Secrets are filled in only when the command runs. */
   private command(key: 'stop' | 'start'): UserCommand {
-    const scene = { ...this.scene, secrets: undefined }
-    const { program, args, env, dir } = commandFrom(key, scene.service!.commands![key], scene, this.id)!
+    const context = { ...this.context, secrets: undefined }
+    const { program, args, env, dir } = commandFrom(key, context.service!.commands![key], context, this.id)!
     return { program, args, env, dir }
   }
 

@@ -7,7 +7,7 @@ import { FaultlineError, errorText } from '@shared/failure'
 import { message } from '@shared/languages/message'
 import type { Text } from '@shared/languages/text'
 import type { Address, Ask } from '@shared/system/description'
-import { fill, filledHeaders, type Scene } from '@shared/system/texts/placeholders'
+import { fill, filledHeaders, type PlaceholderContext } from '@shared/system/texts/placeholders'
 import { withoutSecrets } from '../../lab/processes/logs'
 import '../../load/linear-patterns'
 import { fileOf } from '../../load/named/prepare'
@@ -28,32 +28,37 @@ const ANSWER_CHARS_MAX = 1_000_000
  */
 export function ask(
   asked: Ask,
-  scene: Scene,
+  context: PlaceholderContext,
   node: string,
   values: Record<string, string>,
   isEnough: (text: string) => boolean,
   withinMs: number,
 ): Promise<Answer> {
   const { trust } = asked
-  const { ports, at } = scene.places.find(({ id }) => id === node)!
+  const { ports, at } = context.places.find(({ id }) => id === node)!
   const address = at ?? { host: '127.0.0.1', port: ports[asked.port]!.own, isTls: false }
-  const filled = (text: string): string => fill(text, scene, node, values)
+  const filled = (text: string): string => fill(text, context, node, values)
   return asked.kind === 'http'
     ? overHttp(
         address,
         asked,
         filled,
         withinMs,
-        trust && tlsOptionsOf({ ...trust, ca: trust.ca && fileOf(scene.home, trust.ca) }, null),
+        trust && tlsOptionsOf({ ...trust, ca: trust.ca && fileOf(context.home, trust.ca) }, null),
       )
     : overTcp(address, filled(asked.send), isEnough, withinMs)
 }
 
 /** The request as people read it. */
-export const askedText = (asked: Ask, scene: Scene, node: string, values: Record<string, string>): string =>
+export const askedText = (
+  asked: Ask,
+  context: PlaceholderContext,
+  node: string,
+  values: Record<string, string>,
+): string =>
   fill(
     asked.kind === 'http' ? `${asked.method} ${asked.path}` : JSON.stringify(asked.send),
-    { ...scene, secrets: undefined },
+    { ...context, secrets: undefined },
     node,
     values,
   )

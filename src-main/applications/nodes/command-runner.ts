@@ -43,30 +43,30 @@ export class CommandRunner implements Runner<RunningNode> {
   launch(): RunningNode {
     const { lab, clock } = this.cluster
     const { id, lives } = this.node
-    const scene = this.settings.sceneOf(id)
-    const before = this.settings.launchOf(id)?.scene ?? scene
+    const context = this.settings.contextOf(id)
+    const before = this.settings.launchOf(id)?.context ?? context
     const isFirst = lives.list.length === 0
     // Programs such as Sentinel keep their state in their config files, so a restart writes only those that have changed.
-    if (isFirst || !hasFolder(lab, id)) prepareFolder(lab, scene, id)
-    const files = writeFiles(scene, id, before)
-    const commands = commandsOf(scene, id)
+    if (isFirst || !hasFolder(lab, id)) prepareFolder(lab, context, id)
+    const files = writeFiles(context, id, before)
+    const commands = commandsOf(context, id)
     if (commands.length === 0) throw new FaultlineError('usage', say.noCommand(id), say.addCommand)
     const running: RunningNode = new RunningNode(
       {
-        place: scene.places.find((place) => place.id === id)!,
+        place: context.places.find((place) => place.id === id)!,
         processes: this.processes,
         output: new NewLines(lab.logFile(id)),
         nowNs: () => clock.nowNs(),
         beforeKill: (ports) => this.router.order<RouterOrder>({ type: 'exited', node: id, ports }),
-        preparation: preparationOf(lab, scene, id, this.processes, isFirst ? this.seed : []),
+        preparation: preparationOf(lab, context, id, this.processes, isFirst ? this.seed : []),
         onChange: (part) => this.partChanged(running, part),
       },
       commands,
-      scene.description.children,
+      context.description.children,
     )
     this.running = running
-    const changed = before === scene ? [] : [...changesBetween(commandsOf(before, id), commands), ...files]
-    this.settings.launched(id, { scene, pid: running.pid!, changed })
+    const changed = before === context ? [] : [...changesBetween(commandsOf(before, id), commands), ...files]
+    this.settings.launched(id, { context, pid: running.pid!, changed })
     this.tellRouter({ type: 'started', node: id, pids: running.children.map(({ pid }) => pid!) })
     running.once('exit', () => {
       this.tellRouter({ type: 'exited', node: id })
@@ -107,7 +107,7 @@ export class CommandRunner implements Runner<RunningNode> {
     this.cluster.note('info', (isStarted ? say.node.processStarted : say.node.processExited)(name, node.id))
     const pids = child ? [child.pid!] : []
     this.tellRouter({ node: node.id, ports, ...(isStarted ? { type: 'started', pids } : { type: 'exited' }) })
-    const { client } = this.settings.launchOf(node.id)!.scene.description
+    const { client } = this.settings.launchOf(node.id)!.context.description
     if (ports.includes(client.port)) this.cluster.clientPortChanged(node, isStarted)
   }
 

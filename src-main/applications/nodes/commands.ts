@@ -17,8 +17,8 @@ import {
   textFor,
 } from '@shared/system/description'
 import { commandOf, programOf, splitCommand } from '@shared/system/texts/command'
-import { fill, type Place, type Scene, filledTextFor } from '@shared/system/texts/placeholders'
-import { type Configured, scenesOf, type Shape, wholeScene } from '@shared/system/texts/scenes'
+import { fill, type Place, type PlaceholderContext, filledTextFor } from '@shared/system/texts/placeholders'
+import { type Configured, contextsOf, type Shape, wholeContext } from '@shared/system/texts/contexts'
 import { TOKEN_ENV } from '../../lab/janitor/identity'
 import { NODE_ENV } from '../../lab/janitor/node-finder'
 import { postgresqlFolders } from '../../setup/environment.mjs'
@@ -47,37 +47,37 @@ export interface Command {
  * Returns the commands of a node in the order of the description.
  * @throws FaultlineError `missing` for a program that is not installed
  */
-export function commandsOf(scene: Scene, node: string): Command[] {
-  const { dir } = scene.places.find(({ id }) => id === node)!
-  if (scene.service?.canned)
-    return [{ node, name: scene.service.name, ...cannedProgram(dir), dir, isUnprivileged: false }]
-  return Object.entries(scene.description.run).flatMap(([name, by]) => {
+export function commandsOf(context: PlaceholderContext, node: string): Command[] {
+  const { dir } = context.places.find(({ id }) => id === node)!
+  if (context.service?.canned)
+    return [{ node, name: context.service.name, ...cannedProgram(dir), dir, isUnprivileged: false }]
+  return Object.entries(context.description.run).flatMap(([name, by]) => {
     const text = textFor(by, node)
-    return (text !== null && commandFrom(name, text, scene, node)) || []
+    return (text !== null && commandFrom(name, text, context, node)) || []
   })
 }
 
 /** Returns null for an empty command. @throws FaultlineError `missing` */
-export function commandFrom(name: string, text: string, scene: Scene, node: string): Command | null {
-  const { description, places, service } = scene
+export function commandFrom(name: string, text: string, context: PlaceholderContext, node: string): Command | null {
+  const { description, places, service } = context
   const place = places.find(({ id }) => id === node)!
-  const { env: before, program: word, args } = splitCommand(commandOf(text, scene, node))
+  const { env: before, program: word, args } = splitCommand(commandOf(text, context, node))
   if (word === undefined) return null
   const given = Object.entries(description.env).flatMap(([variable, by]) => {
-    const value = filledTextFor(by, scene, node)
+    const value = filledTextFor(by, context, node)
     return value === null ? [] : [[variable, value] as const]
   })
-  const found = locate(word, scene)
+  const found = locate(word, context)
   const isUsers = isApplication(service)
   const env = {
     ...found.env,
-    ...pathOfPrograms(scene),
+    ...pathOfPrograms(context),
     ...(isUsers && usualVariables(place.ports[description.client.port]!.own)),
     ...Object.fromEntries(given),
     ...before,
   }
   const isUnprivileged = description.unprivileged.includes(name)
-  return { node, name, program: found.program, args, env, dir: isUsers ? folderOf(scene) : place.dir, isUnprivileged }
+  return { node, name, program: found.program, args, env, dir: isUsers ? folderOf(context) : place.dir, isUnprivileged }
 }
 
 /** Returns the names of the variables that differ between two starts of a node, and of the commands whose words do. */
@@ -103,7 +103,7 @@ function usualVariables(port: number): Record<string, string> {
 }
 
 /** A script can start the programs of `programs` by name, also those that were found outside of PATH. */
-function pathOfPrograms({ description }: Scene): Record<string, string> {
+function pathOfPrograms({ description }: PlaceholderContext): Record<string, string> {
   const elsewhere = Object.entries(description.programs)
     .flatMap(([word, { or }]) => (or === null ? [word] : [word, or]))
     .flatMap((word) =>
@@ -114,14 +114,14 @@ function pathOfPrograms({ description }: Scene): Record<string, string> {
 }
 
 /** Returns the folder to which the paths of programs are relative. The commands of a service run there. */
-export const folderOf = ({ home, service }: Scene): string => resolve(home, service?.cwd ?? '.')
+export const folderOf = ({ home, service }: PlaceholderContext): string => resolve(home, service?.cwd ?? '.')
 
 /** Returns the own ports of all nodes that the commands, variables or files of a node name. */
-export function givenPorts(scene: Scene, node: string): number[] {
-  const { run, env, files } = scene.description
-  const texts = [run, env, files].flatMap(Object.values<ByNode>).map((by) => filledTextFor(by, scene, node) ?? '')
+export function givenPorts(context: PlaceholderContext, node: string): number[] {
+  const { run, env, files } = context.description
+  const texts = [run, env, files].flatMap(Object.values<ByNode>).map((by) => filledTextFor(by, context, node) ?? '')
   const numbers = new Set(texts.join('\n').match(/\d+/g))
-  return scene.places.flatMap(ownPorts).filter((port) => numbers.has(String(port)))
+  return context.places.flatMap(ownPorts).filter((port) => numbers.has(String(port)))
 }
 
 export const ownPorts = ({ ports }: Place): number[] => Object.values(ports).map(({ own }) => own)
@@ -133,17 +133,20 @@ export const ownPorts = ({ ports }: Place): number[] => Object.values(ports).map
  * @throws FaultlineError `missing` that says how to get the first one that is not installed, or names a missing seed
  */
 export function findPrograms(configured: Configured, shape?: Shape): Map<string, string> {
-  const scenes = scenesOf(configured, shape)
+  const contexts = contextsOf(configured, shape)
   const client = clientProgramOf(configured.description)
   const ofChecks = configured.description.checks
     .map(questionOf)
     .flatMap((asked) => (asked?.kind === 'command' ? asked.text : []))
-  const ofClient = programsIn(wholeScene(configured, scenes), [...(client ? [client.command] : []), ...ofChecks])
-  return new Map([...scenes.flatMap((scene) => programsIn(scene, commandsIn(scene, configured.home))), ...ofClient])
+  const ofClient = programsIn(wholeContext(configured, contexts), [...(client ? [client.command] : []), ...ofChecks])
+  return new Map([
+    ...contexts.flatMap((context) => programsIn(context, commandsIn(context, configured.home))),
+    ...ofClient,
+  ])
 }
 
 /** @param home the folder to which seeds are relative */
-function commandsIn({ description, places, service }: Scene, home: string): string[] {
+function commandsIn({ description, places, service }: PlaceholderContext, home: string): string[] {
   const seed = seedFilesOf(service!, home).map(({ name }) => name)
   const { run, programs, setup, loaders } = neededFor(seed, description)
   const ofNodes = places.flatMap(({ id }) => Object.values(run).flatMap((by) => textFor(by, id) ?? []))
@@ -151,14 +154,14 @@ function commandsIn({ description, places, service }: Scene, home: string): stri
   return [...named, ...ofNodes, setup ?? '', ...Object.values(loaders), ...Object.values(service?.commands ?? {})]
 }
 
-function programsIn(scene: Scene, commands: readonly string[]): [string, string][] {
-  const { service, places } = scene
-  if (service && isApplication(service) && !statSync(folderOf(scene), { throwIfNoEntry: false })?.isDirectory())
-    throw new FaultlineError('missing', message.services.run.noFolder(service.name, folderOf(scene)))
+function programsIn(context: PlaceholderContext, commands: readonly string[]): [string, string][] {
+  const { service, places } = context
+  if (service && isApplication(service) && !statSync(folderOf(context), { throwIfNoEntry: false })?.isDirectory())
+    throw new FaultlineError('missing', message.services.run.noFolder(service.name, folderOf(context)))
   return [...new Set(commands.flatMap((text) => programOf(text) ?? []))]
     .filter((word) => !/\$\{(?:dir|file|env\.\w+)\}/.test(word)) // the node's folder is still empty
-    .flatMap((word) => fill(word, scene, places[0]!.id) || [])
-    .map((word) => [word, locate(word, scene).program])
+    .flatMap((word) => fill(word, context, places[0]!.id) || [])
+    .map((word) => [word, locate(word, context).program])
 }
 
 /** Installs etcd as for plans on etcd, if a description needs it and it isn't there. */
@@ -177,8 +180,8 @@ export const replacementsIn = (found: ReadonlyMap<string, string>, description: 
  * Finds a program, or the one that can replace it: at its path, relative to the description's folder, or in PATH.
  * Node.js is always there: Faultline runs on it. etcd is the one that plans on etcd use.
  */
-export function locate(word: string, scene: Scene): { program: string; env: Record<string, string> } {
-  const [{ description, service }, home] = [scene, folderOf(scene)]
+export function locate(word: string, context: PlaceholderContext): { program: string; env: Record<string, string> } {
+  const [{ description, service }, home] = [context, folderOf(context)]
   const { get, or = null } = description.programs[basename(word)] ?? {}
   const chosen = word === 'etcd' ? process.env['FAULTLINE_ETCD'] : undefined
   const program = find(chosen ? resolve(chosen) : word, home) ?? (or === null ? null : find(or, home))
@@ -212,22 +215,26 @@ function find(word: string, home: string): string | null {
 const CLIENT = 'client'
 
 /** Finds the client program on this computer. @throws FaultlineError `missing` */
-export function startable({ kind, command, copies, atOnce }: ClientProgram, scene: Scene, lab: Lab): StartableProgram {
-  return { kind, copies, atOnce, ...clientCommand(command, scene, lab) }
+export function startable(
+  { kind, command, copies, atOnce }: ClientProgram,
+  context: PlaceholderContext,
+  lab: Lab,
+): StartableProgram {
+  return { kind, copies, atOnce, ...clientCommand(command, context, lab) }
 }
 
 /** Fills in a command that belongs to no node, such as that of a check. @throws FaultlineError `missing` */
 export function clientCommand(
   command: string,
-  scene: Scene,
+  context: PlaceholderContext,
   lab: Lab,
 ): Pick<Command, 'program' | 'args' | 'env' | 'dir'> {
-  const { env: before, program: word = '', args } = splitCommand(commandOf(command, scene, scene.places[0]!.id))
-  const { program, env } = locate(word, scene)
+  const { env: before, program: word = '', args } = splitCommand(commandOf(command, context, context.places[0]!.id))
+  const { program, env } = locate(word, context)
   return {
     program,
     args,
     env: { ...env, ...before, [TOKEN_ENV]: lab.token, [NODE_ENV]: CLIENT },
-    dir: scene.description.services.length > 0 ? scene.home : lab.nodesDir,
+    dir: context.description.services.length > 0 ? context.home : lab.nodesDir,
   }
 }

@@ -2,7 +2,7 @@
 import { chmodSync, chownSync, existsSync, lchownSync, mkdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { type Description, groupsOf } from '@shared/system/description'
-import { type Scene, filledTextFor } from '@shared/system/texts/placeholders'
+import { type PlaceholderContext, filledTextFor } from '@shared/system/texts/placeholders'
 import { removeOwnFolder } from '../../lab/janitor/own-folder'
 import { OPEN_PARENT, openFolderOf } from '../../lab/janitor/unprivileged'
 import { platform } from '../../lab/platform'
@@ -23,9 +23,9 @@ export const nodeFolder = (lab: Lab, group: Description, node: string): string =
 export const hasFolder = (lab: Lab, node: string): boolean => existsSync(join(lab.nodesDir, node))
 
 /** Creates the folder of a node, and writes its files. A folder of another user is linked from the usual place. */
-export function prepareFolder(lab: Lab, scene: Scene, node: string): void {
-  const { dir } = scene.places.find(({ id }) => id === node)!
-  const owner = ownerOf(scene.description)
+export function prepareFolder(lab: Lab, context: PlaceholderContext, node: string): void {
+  const { dir } = context.places.find(({ id }) => id === node)!
+  const owner = ownerOf(context.description)
   if (owner) {
     for (const old of [dir, join(lab.nodesDir, node)]) removeOwnFolder(old)
     mkdirSync(openFolderOf(lab.token), { recursive: true })
@@ -33,20 +33,20 @@ export function prepareFolder(lab: Lab, scene: Scene, node: string): void {
     symlinkSync(dir, join(lab.nodesDir, node))
   }
   mkdirSync(dir, { recursive: true, mode: 0o700 })
-  writeFiles(scene, node)
+  writeFiles(context, node)
   if (owner) chownSync(dir, owner.uid, owner.gid)
 }
 
 /**
  * Writes the files of a node, and returns their names.
- * @param before the scene of its last start: files whose text is the same in both are left as they are
+ * @param before the context of its last start: files whose text is the same in both are left as they are
  */
-export function writeFiles(scene: Scene, node: string, before?: Scene): string[] {
-  if (before === scene) return []
-  const { dir } = scene.places.find(({ id }) => id === node)!
-  const owner = ownerOf(scene.description)
+export function writeFiles(context: PlaceholderContext, node: string, before?: PlaceholderContext): string[] {
+  if (before === context) return []
+  const { dir } = context.places.find(({ id }) => id === node)!
+  const owner = ownerOf(context.description)
   const old = new Map(before && filesOf(before, node))
-  const changed = filesOf(scene, node).filter(([name, text]) => old.get(name) !== text)
+  const changed = filesOf(context, node).filter(([name, text]) => old.get(name) !== text)
   for (const [name, text] of changed) {
     const path = join(dir, name)
     rmSync(path, { force: true }) // the node may have replaced the file with a link
@@ -56,10 +56,10 @@ export function writeFiles(scene: Scene, node: string, before?: Scene): string[]
   return changed.map(([name]) => name)
 }
 
-function filesOf(scene: Scene, node: string): [name: string, text: string][] {
-  const files = Object.entries(scene.description.files).flatMap(([name, by]): [string, string][] => {
-    const text = filledTextFor(by, scene, node)
+function filesOf(context: PlaceholderContext, node: string): [name: string, text: string][] {
+  const files = Object.entries(context.description.files).flatMap(([name, by]): [string, string][] => {
+    const text = filledTextFor(by, context, node)
     return text === null ? [] : [[name, text]]
   })
-  return [...files, ...cannedFiles(scene, node)]
+  return [...files, ...cannedFiles(context, node)]
 }

@@ -1,20 +1,20 @@
 /** The settings of each node: those of the plan, and above them those of its active deployments, in order. */
 import { isDeepStrictEqual } from 'node:util'
 import { type SettingTexts, valuesOf } from '@shared/system/sections/settings'
-import type { Scene } from '@shared/system/texts/placeholders'
-import type { Configured } from '@shared/system/texts/scenes'
+import type { PlaceholderContext } from '@shared/system/texts/placeholders'
+import type { Configured } from '@shared/system/texts/contexts'
 import type { Deployments, Launch } from '../../cluster/system'
 import { settingsOf } from '../loading/setting-texts'
 
 export class NodeSettings implements Deployments {
   /** by node, then by fault, oldest first */
   private readonly layers = new Map<string, Map<string, SettingTexts>>()
-  private readonly launches = new Map<string, Launch & { scene: Scene }>()
+  private readonly launches = new Map<string, Launch & { context: PlaceholderContext }>()
 
-  /** @param sceneWith returns the scene of a node with these settings of the whole description */
+  /** @param contextWith returns the context of a node with these settings of the whole description */
   constructor(
     private readonly configured: Configured,
-    private readonly sceneWith: (node: string, settings: SettingTexts) => Scene,
+    private readonly contextWith: (node: string, settings: SettingTexts) => PlaceholderContext,
   ) {}
 
   set(node: string, fault: string, written: SettingTexts | null): void {
@@ -26,7 +26,7 @@ export class NodeSettings implements Deployments {
     layers.set(fault, Object.fromEntries(Object.keys(written).map((name) => [name, texts[name]!])))
   }
 
-  launchOf(node: string): (Launch & { scene: Scene }) | null {
+  launchOf(node: string): (Launch & { context: PlaceholderContext }) | null {
     return this.launches.get(node) ?? null
   }
 
@@ -36,13 +36,13 @@ export class NodeSettings implements Deployments {
     return launch !== undefined && !isDeepStrictEqual(valuesIn(launch.settings), valuesIn(this.settingsOf(node)))
   }
 
-  /** Returns the scene of a node's next start. */
-  sceneOf(node: string): Scene {
-    return this.sceneWith(node, this.settingsOf(node))
+  /** Returns the context of a node's next start. */
+  contextOf(node: string): PlaceholderContext {
+    return this.contextWith(node, this.settingsOf(node))
   }
 
-  /** Records that a node has just been started in the scene of `sceneOf`. */
-  launched(node: string, facts: Pick<Launch, 'pid' | 'changed'> & { scene: Scene }): void {
+  /** Records that a node has just been started in the context of `contextOf`. */
+  launched(node: string, facts: Pick<Launch, 'pid' | 'changed'> & { context: PlaceholderContext }): void {
     const faults = [...(this.layers.get(node)?.keys() ?? [])]
     this.launches.set(node, { ...facts, faults, settings: this.settingsOf(node) })
   }

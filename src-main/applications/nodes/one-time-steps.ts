@@ -2,8 +2,8 @@
 import { FaultlineError } from '@shared/failure'
 import { message } from '@shared/languages/message'
 import type { Message } from '@shared/languages/text'
-import type { Scene } from '@shared/system/texts/placeholders'
-import { sceneOf } from '@shared/system/texts/scenes'
+import type { PlaceholderContext } from '@shared/system/texts/placeholders'
+import { contextOf } from '@shared/system/texts/contexts'
 import type { StartOrder } from '../../cluster/system'
 import type { Lab } from '../../lab/lab'
 import { logTail } from '../../lab/processes/logs'
@@ -16,24 +16,29 @@ const say = message.workers.step
 
 const SHOWN_LINES = 8
 
-export function startOrderOf(scenes: readonly Scene[], runStep: (scene: Scene) => Promise<void>): StartOrder {
+export function startOrderOf(
+  contexts: readonly PlaceholderContext[],
+  runStep: (context: PlaceholderContext) => Promise<void>,
+): StartOrder {
   return {
-    steps: scenes
+    steps: contexts
       .filter(({ service }) => service!.kind === 'step')
-      .map((scene) => ({ name: scene.service!.name, run: () => runStep(scene) })),
+      .map((context) => ({ name: context.service!.name, run: () => runStep(context) })),
     before(name) {
-      const { after } = sceneOf(scenes, name).service!
-      return scenes.flatMap(({ service, places }) => (after.includes(service!.name) ? places.map(({ id }) => id) : []))
+      const { after } = contextOf(contexts, name).service!
+      return contexts.flatMap(({ service, places }) =>
+        after.includes(service!.name) ? places.map(({ id }) => id) : [],
+      )
     },
   }
 }
 
 /** Whatever the command leaves running, such as the daemon of a build tool, ends with it. */
-export async function runCommandStep(scene: Scene, lab: Lab, processes: NodeProcesses): Promise<void> {
-  const { name } = scene.service!
-  const { readyWithinMs } = scene.description
-  prepareFolder(lab, scene, name)
-  const [command] = commandsOf(scene, name)
+export async function runCommandStep(context: PlaceholderContext, lab: Lab, processes: NodeProcesses): Promise<void> {
+  const { name } = context.service!
+  const { readyWithinMs } = context.description
+  prepareFolder(lab, context, name)
+  const [command] = commandsOf(context, name)
   if (!command) throw new FaultlineError('usage', message.systems.noCommand(name), message.systems.addCommand)
   const child = processes.startOne(command)
   await exited(child, readyWithinMs)

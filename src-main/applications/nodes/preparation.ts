@@ -4,8 +4,8 @@ import { dirname, join } from 'node:path'
 import { errorText } from '@shared/failure'
 import { message } from '@shared/languages/message'
 import type { Message, Text } from '@shared/languages/text'
-import type { Scene } from '@shared/system/texts/placeholders'
-import { withFile } from '@shared/system/texts/scenes'
+import type { PlaceholderContext } from '@shared/system/texts/placeholders'
+import { withFile } from '@shared/system/texts/contexts'
 import type { Lab } from '../../lab/lab'
 import { logTail } from '../../lab/processes/logs'
 import { commandFrom } from './commands'
@@ -23,16 +23,16 @@ export interface PreparationStep {
 
 export function preparationOf(
   lab: Lab,
-  scene: Scene,
+  context: PlaceholderContext,
   node: string,
   processes: NodeProcesses,
   seed: readonly SeedFile[],
 ): PreparationStep[] {
-  const { setup, loaders } = scene.description
-  const place = scene.places.find(({ id }) => id === node)!
+  const { setup, loaders } = context.description
+  const place = context.places.find(({ id }) => id === node)!
   const log = `${node}-setup`
   /** Resolves with the end of the output if the command has failed. */
-  const execute = async (text: string, own: Scene, dir: string): Promise<Text | null> => {
+  const execute = async (text: string, own: PlaceholderContext, dir: string): Promise<Text | null> => {
     const command = commandFrom('setup', text, own, node)
     if (command === null) return null
     const [code, signal] = await once(processes.startOne({ ...command, dir }, log), 'exit')
@@ -41,7 +41,7 @@ export function preparationOf(
   const settingUp = (command: string): PreparationStep => ({
     doing: say.settingUp,
     run: () =>
-      execute(command, scene, place.dir)
+      execute(command, context, place.dir)
         .catch(errorText)
         .then((problem) => (problem === null ? null : say.setupFailed(node, problem))),
   })
@@ -50,9 +50,9 @@ export function preparationOf(
     doing: say.loading(file.name),
     run: () =>
       plainFileOf(file, join(place.dir, 'seed'))
-        .then((path) => execute(loaders[file.extension]!, withFile(scene, path), dirname(file.path)))
+        .then((path) => execute(loaders[file.extension]!, withFile(context, path), dirname(file.path)))
         .catch(errorText)
-        .then((problem) => (problem === null ? null : say.seedFailed(scene.service!.name, file.name, problem))),
+        .then((problem) => (problem === null ? null : say.seedFailed(context.service!.name, file.name, problem))),
   })
   return [...(setup === null ? [] : [settingUp(setup)]), ...seed.map(loading)]
 }

@@ -3,7 +3,7 @@ import { once } from 'node:events'
 import { setTimeout as delay } from 'node:timers/promises'
 import type { Message } from '@shared/languages/text'
 import type { LinkSample, NodeSample, Role } from '@shared/run/records/event'
-import { patternFor, type Scene } from '@shared/system/texts/placeholders'
+import { patternFor, type PlaceholderContext } from '@shared/system/texts/placeholders'
 import type { NewLines } from '../../lab/janitor/new-lines'
 import type { NodeReport } from '../../raft/node/protocol'
 import type { NodeProcess } from '../../cluster/node-process'
@@ -38,7 +38,7 @@ export type Usage = Pick<NodeSample, 'cpuMs' | 'rssBytes'>
 
 /** What the system knows of each node. */
 export interface Nodes {
-  sceneOf(node: string): Scene
+  contextOf(node: string): PlaceholderContext
   usageOf(node: string): Usage
   linksOf(node: string): LinkSample[]
 }
@@ -63,7 +63,7 @@ export class Roles {
     const { clock, settings } = this.cluster
     const pid = child.pid ?? 0
     const boot = `${node.id}-${child.pid ?? node.lives.list.length}`
-    const isLeaderless = this.nodes.sceneOf(node.id).description.status === null
+    const isLeaderless = this.nodes.contextOf(node.id).description.status === null
     child.once('exit', () => this.statuses.delete(node.id))
     const isOver = (): boolean => child.isEnding
     let state = 'starting' as 'starting' | 'checked' | 'ready'
@@ -107,7 +107,7 @@ export class Roles {
   /** Resolves when a node passes all checks of `ready` and is prepared, or has ended. */
   private async untilChecked(id: string, child: WatchedNode): Promise<void> {
     if (child.container) await once(child, 'start')
-    const unmetReady = readinessOf(this.nodes.sceneOf(id), id, child.output)
+    const unmetReady = readinessOf(this.nodes.contextOf(id), id, child.output)
     const unmetCondition = async () => (await unmetReady()) ?? (await child.unmetCheck?.()) ?? null
     for (let unmet; !child.isEnding && (unmet = await unmetCondition()) !== null;) {
       this.unmet.set(id, unmet)
@@ -125,7 +125,7 @@ export class Roles {
    * @returns null unless the node has lost its role in this way
    */
   private statusUnderFault(id: string): Status | null {
-    const { status, client } = this.nodes.sceneOf(id).description
+    const { status, client } = this.nodes.contextOf(id).description
     const known = this.statuses.get(id)
     const parts = [...this.cluster.runnerOf(id).parts.values()]
     const held = parts.flatMap(({ state, ports }) => (state === 'running' ? [] : ports))
@@ -144,13 +144,13 @@ export class Roles {
    * @returns null without an answer. After one that matches no pattern, the node runs without a known role
    */
   private async statusOf({ id, state }: NodeProcess): Promise<Status | null> {
-    const scene = this.nodes.sceneOf(id)
-    const { status } = scene.description
+    const context = this.nodes.contextOf(id)
+    const { status } = context.description
     if (status === null) return state === 'paused' ? null : { role: 'running', term: 0 }
-    const matches = (pattern: string, text: string): boolean => patternFor(pattern, scene, id).test(text)
+    const matches = (pattern: string, text: string): boolean => patternFor(pattern, context, id).test(text)
     const { text, why } = await ask(
       status.ask,
-      scene,
+      context,
       id,
       {},
       (part) => matches(status.leader, part) || matches(status.follower, part),
@@ -163,7 +163,7 @@ export class Roles {
       return { role, term: this.terms.of(id, role, hasRival) }
     }
     const known = this.statuses.get(id)?.term ?? 0 // some answers have no term, for example while a node starts
-    return { role, term: Number(patternFor(status.term, scene, id).exec(text)?.[1] ?? known) }
+    return { role, term: Number(patternFor(status.term, context, id).exec(text)?.[1] ?? known) }
   }
 
   /** the node that leads in the newest term */

@@ -1,7 +1,7 @@
 /** The engine's side of a service of canned answers: the command and the file of its process, `canned-server.ts`. */
 import { join } from 'node:path'
 import type { CannedAnswer } from '@shared/system/description'
-import { fill, namesIn, type Scene } from '@shared/system/texts/placeholders'
+import { fill, namesIn, type PlaceholderContext } from '@shared/system/texts/placeholders'
 import { entryPath } from '../../lab/processes/paths'
 import { nodeRuntime } from '../../lab/processes/processes'
 
@@ -22,11 +22,11 @@ export function cannedProgram(dir: string): { program: string; args: string[]; e
 }
 
 /** Returns the files that this process needs in the node's folder, by name. Other services need none. */
-export function cannedFiles(scene: Scene, node: string): [name: string, text: string][] {
-  const { service, description, places } = scene
+export function cannedFiles(context: PlaceholderContext, node: string): [name: string, text: string][] {
+  const { service, description, places } = context
   if (!service?.canned) return []
   const { answers } = service.canned
-  const valueOf = (name: string): string => fill(`\${${name}}`, scene, node)
+  const valueOf = (name: string): string => fill(`\${${name}}`, context, node)
   const settings = namesIn(JSON.stringify(answers)).filter((name) =>
     Object.hasOwn(description.settings, name.split('.')[0]!),
   )

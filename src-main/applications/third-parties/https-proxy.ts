@@ -3,8 +3,8 @@ import { join } from 'node:path'
 import { originOf } from '@shared/system/sections/origins'
 import { addressText } from '@shared/system/sections/addresses'
 import type { Address, Description, Service } from '@shared/system/description'
-import type { Scene } from '@shared/system/texts/placeholders'
-import { addressName, sceneOf } from '@shared/system/texts/scenes'
+import type { PlaceholderContext } from '@shared/system/texts/placeholders'
+import { addressName, contextOf } from '@shared/system/texts/contexts'
 import { Forwarder } from '../../cluster/forwarder'
 import type { ClusterContext } from '../../cluster/system'
 import type { Command } from '../nodes/commands'
@@ -26,8 +26,8 @@ export class HttpsProxy extends Forwarder<ProxyReport> {
   }
 
   /** Starts no process if no service needs the proxy. @throws FaultlineError if the process does not start */
-  async start(description: Description, scenes: readonly Scene[]): Promise<void> {
-    this.services = scenes.map(({ service }) => service!)
+  async start(description: Description, contexts: readonly PlaceholderContext[]): Promise<void> {
+    this.services = contexts.map(({ service }) => service!)
     for (const finding of unproxiedCallers(description)) this.found(finding)
     const callers = [...this.cluster.mesh.httpsProxies].map(([node, port]) => ({
       node,
@@ -38,7 +38,7 @@ export class HttpsProxy extends Forwarder<ProxyReport> {
     const config: ProxyConfig = { callers, standIns: this.services.flatMap(({ canned }) => canned?.host?.host ?? []) }
     await this.launch(config, (report) => {
       if (report.type === 'authority') this.authority = report.pem
-      else this.found(findingOf(report, sceneOf(scenes, report.node).service!, this.services))
+      else this.found(findingOf(report, contextOf(contexts, report.node).service!, this.services))
     })
   }
 

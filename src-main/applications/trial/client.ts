@@ -4,7 +4,7 @@ import { message } from '@shared/languages/message'
 import type { Message, Text } from '@shared/languages/text'
 import type { ProgramAnswer } from '@shared/system/client/program'
 import type { ClientProgram, ClientRequests } from '@shared/system/description'
-import { patternFor, type Scene } from '@shared/system/texts/placeholders'
+import { patternFor, type PlaceholderContext } from '@shared/system/texts/placeholders'
 import type { TrialStep } from '@shared/system/trial'
 import { ClientPrograms } from '../../load/client-programs'
 import { namedWorkloadOf } from '../clients'
@@ -23,14 +23,14 @@ type Read = Pick<TrialStep, 'request' | 'answer'> & ({ value: string | null } | 
 
 /** @param leader null = the description has no status */
 export async function checkClient(steps: TrialSteps, leader: string | null): Promise<void> {
-  const { client, nodes, support } = steps.scene.description
+  const { client, nodes, support } = steps.context.description
   const node = client.node ?? leader ?? nodes[0]!
   const other = client.node === null ? nodes.find((id) => id !== node && !support.includes(id)) : undefined
   if (client.kind === 'none') return
   if (client.kind === 'named') {
-    const { scene, lab } = steps
-    const port = scene.places.find(({ id }) => id === node)!.ports[client.port]!.own
-    if (await checkNamedRequests(steps, namedWorkloadOf(client, scene, [], lab), [{ id: node, port }])) return
+    const { context, lab } = steps
+    const port = context.places.find(({ id }) => id === node)!.ports[client.port]!.own
+    if (await checkNamedRequests(steps, namedWorkloadOf(client, context, [], lab), [{ id: node, port }])) return
     throw new Failed()
   }
   return client.kind === 'program'
@@ -44,11 +44,11 @@ async function checkRequests(
   node: string,
   other: string | undefined,
 ): Promise<void> {
-  const { scene } = steps
+  const { context } = steps
   await steps.until('write', node, write.ask, [['client.write.ok', write.ok]])
   if (!read) return
   await steps.until('read', node, read.ask, [['client.read.ok', read.ok]], (answer) => {
-    const value = patternFor(read.ok, scene, node, VALUES).exec(answer.text)?.[1]
+    const value = patternFor(read.ok, context, node, VALUES).exec(answer.text)?.[1]
     return value === VALUES.value ? null : message.systems.trial.wrongGroup(JSON.stringify(value ?? ''), VALUES.value)
   })
   const absent = { ...VALUES, key: 'absent' }
@@ -62,8 +62,10 @@ async function checkRequests(
       other,
       patterns.filter((one) => one !== null),
     )
-    const [away, missing, found] = patterns.map((one) => one && patternFor(one, scene, other, VALUES).exec(answer.text))
-    const shown = { request: askedText(read.ask, scene, other, VALUES), answer: answerText(answer) }
+    const [away, missing, found] = patterns.map(
+      (one) => one && patternFor(one, context, other, VALUES).exec(answer.text),
+    )
+    const shown = { request: askedText(read.ask, context, other, VALUES), answer: answerText(answer) }
     if (away) return { ...shown, failure: 'refused' }
     if (missing) return { ...shown, value: null }
     return found ? { ...shown, value: found[1] ?? '' } : { ...shown, failure: 'unclear' }
@@ -80,12 +82,12 @@ async function checkProgram(
   node: string,
   other: string | undefined,
 ): Promise<void> {
-  const { scene, lab } = steps
+  const { context, lab } = steps
   let broken: Message | null = null
-  const programs = new ClientPrograms({ ...startable(client, scene, lab), copies: 1 }, (what) => (broken = what))
+  const programs = new ClientPrograms({ ...startable(client, context, lab), copies: 1 }, (what) => (broken = what))
   const check = async (op: 'write' | 'read', key: string, expected: string | null): Promise<void> => {
     for (; ; await delay(ASK_EVERY_MS)) {
-      const answer = await askProgram(programs, scene, op, node, key)
+      const answer = await askProgram(programs, context, op, node, key)
       const step = { step: op, node, request: `${op} ${key}`, answer: shownAnswer(answer) }
       if (answer?.outcome === 'ok' && (op === 'write' || answer.value === expected))
         return steps.report({ ...step, ok: true })
@@ -106,7 +108,7 @@ async function checkProgram(
     for (const read of reads) if (read.status === 'rejected') throw read.reason
     if (other === undefined) return
     await checkOtherNode(steps, node, other, async () => {
-      const answer = await askProgram(programs, scene, 'read', other, VALUES.key)
+      const answer = await askProgram(programs, context, 'read', other, VALUES.key)
       const shown = { request: `read ${VALUES.key}`, answer: shownAnswer(answer) }
       if (broken !== null) {
         steps.report({ step: 'read', node: other, ...shown, remedy: broken })
@@ -162,7 +164,7 @@ const shownAnswer = (answer: ProgramAnswer | null): Text =>
 /** Passes one request to a client program, directly to the port of the node. Returns null without an answer in time. */
 async function askProgram(
   programs: ClientPrograms,
-  { places, description }: Scene,
+  { places, description }: PlaceholderContext,
   op: 'read' | 'write',
   node: string,
   key: string,

@@ -10,7 +10,7 @@ import { message } from '@shared/languages/message'
 import type { Message } from '@shared/languages/text'
 import { formatDuration } from '@shared/plan/reading/units'
 import { type Pattern, textFor } from '@shared/system/description'
-import { patternFor, type Scene } from '@shared/system/texts/placeholders'
+import { patternFor, type PlaceholderContext } from '@shared/system/texts/placeholders'
 import type { Secrets } from '@shared/system/texts/secrets'
 import type { Lab } from '../../lab/lab'
 import { freePorts, listening } from '../../lab/processes/ports'
@@ -33,7 +33,7 @@ export async function tryCluster(options: TrialOptions, secrets: Secrets): Promi
   const { nodes, ports } = options.description
   const free = await freePorts(2 * nodes.length * ports.length)
   return inLab(options, nodes, async (lab) => {
-    const trial = new ClusterTrial(new TrialSteps({ ...sceneOf(options, lab, free), secrets }, lab, options))
+    const trial = new ClusterTrial(new TrialSteps({ ...contextOf(options, lab, free), secrets }, lab, options))
     try {
       await trial.run()
     } finally {
@@ -43,7 +43,7 @@ export async function tryCluster(options: TrialOptions, secrets: Secrets): Promi
   })
 }
 
-function sceneOf({ description, home, settings }: TrialOptions, lab: Lab, free: number[]): Scene {
+function contextOf({ description, home, settings }: TrialOptions, lab: Lab, free: number[]): PlaceholderContext {
   const places = description.nodes.map((id) => ({
     id,
     dir: nodeFolder(lab, description, id),
@@ -54,7 +54,7 @@ function sceneOf({ description, home, settings }: TrialOptions, lab: Lab, free: 
 
 class ClusterTrial {
   hasWorked = false
-  private readonly scene: Scene
+  private readonly context: PlaceholderContext
   private readonly processes: NodeProcesses
   private readonly relays: Server[] = []
   /** the first one of each kind */
@@ -63,20 +63,20 @@ class ClusterTrial {
   private readonly watched = new Set<number>()
 
   constructor(private readonly steps: TrialSteps) {
-    this.scene = steps.scene
+    this.context = steps.context
     this.processes = new NodeProcesses(steps.lab)
   }
 
   async run(): Promise<void> {
-    const { description, places } = this.scene
+    const { description, places } = this.context
     const { nodes } = description
-    findPrograms(this.scene)
-    const commands = nodes.flatMap((node) => commandsOf(this.scene, node)) // nothing starts if a program is missing
+    findPrograms(this.context)
+    const commands = nodes.flatMap((node) => commandsOf(this.context, node)) // nothing starts if a program is missing
     this.steps.beginWaiting()
     try {
       for (const { own, public: port } of places.flatMap((place) => Object.values(place.ports)))
         this.relays.push(await relay(port, own))
-      for (const node of nodes) prepareFolder(this.steps.lab, this.scene, node)
+      for (const node of nodes) prepareFolder(this.steps.lab, this.context, node)
       for (const command of commands) this.start(command)
       for (const command of commands)
         this.steps.report(startStep(command, textFor(description.run[command.name]!, command.node)!))
@@ -111,15 +111,15 @@ class ClusterTrial {
   }
 
   private async checkReady(): Promise<void> {
-    for (const [index, { node, ask: asked, ok }] of this.scene.description.ready.entries()) {
-      for (const id of node === null ? this.scene.description.nodes : [node])
+    for (const [index, { node, ask: asked, ok }] of this.context.description.ready.entries()) {
+      for (const id of node === null ? this.context.description.nodes : [node])
         await this.steps.until('ready', id, asked, [[`ready[${index}].ok`, ok]])
     }
   }
 
   /** Asks until one node leads and all others follow. @returns the leader; null = the description has no status */
   private async checkStatus(): Promise<string | null> {
-    const { status, nodes } = this.scene.description
+    const { status, nodes } = this.context.description
     if (status === null) return null
     for (;;) {
       const answers = await Promise.all(
@@ -127,7 +127,7 @@ class ClusterTrial {
       )
       const rows = answers.map((answer, index) => {
         const matches = (pattern: Pattern): boolean =>
-          answer.text !== '' && patternFor(pattern, this.scene, nodes[index]!).test(answer.text)
+          answer.text !== '' && patternFor(pattern, this.context, nodes[index]!).test(answer.text)
         return {
           node: nodes[index]!,
           answer,
@@ -141,7 +141,7 @@ class ClusterTrial {
         continue
       }
       for (const { node, answer, role } of rows) {
-        const term = status.term === null ? null : patternFor(status.term, this.scene, node).exec(answer.text)?.[1]
+        const term = status.term === null ? null : patternFor(status.term, this.context, node).exec(answer.text)?.[1]
         const isRight = role !== null && (role === 'follower' || leaders.length === 1)
         const remedy = isRight
           ? term === undefined
@@ -153,7 +153,7 @@ class ClusterTrial {
         this.steps.report({
           step: 'status',
           node,
-          request: askedText(status.ask, this.scene, node, {}),
+          request: askedText(status.ask, this.context, node, {}),
           answer: answerText(answer),
           pattern:
             role === null
@@ -170,7 +170,7 @@ class ClusterTrial {
             step: 'status',
             answer: message.systems.trial.noLeader,
             pattern: `status.leader ${status.leader}`,
-            remedy: message.systems.trial.noLeaderInTime(formatDuration(this.scene.description.readyWithinMs)),
+            remedy: message.systems.trial.noLeaderInTime(formatDuration(this.context.description.readyWithinMs)),
           })
         throw new Failed()
       }
@@ -188,9 +188,9 @@ class ClusterTrial {
     steps.beginWaiting()
     for (const pid of processes.pidsOf(node)) this.watched.delete(pid)
     while (processes.signal(node, 'SIGKILL').length > 0 && !steps.isOver()) await delay(ASK_EVERY_MS)
-    for (const command of commandsOf(this.scene, node)) this.start(command)
+    for (const command of commandsOf(this.context, node)) this.start(command)
     let unmet: Message | null
-    while ((unmet = await unmetCheck(this.scene, node)) !== null && !steps.isOver()) await delay(ASK_EVERY_MS)
+    while ((unmet = await unmetCheck(this.context, node)) !== null && !steps.isOver()) await delay(ASK_EVERY_MS)
     if (unmet === null) await delay(RECONNECTED_WITHIN_MS)
     if (steps.isAborted()) return
     const interruption = steps.interruption()
@@ -208,7 +208,7 @@ class ClusterTrial {
   }
 
   private async lookForLeaks(): Promise<void> {
-    const nodes = this.scene.places.map((place) => ({ ...place, given: givenPorts(this.scene, place.id) }))
+    const nodes = this.context.places.map((place) => ({ ...place, given: givenPorts(this.context, place.id) }))
     for (const leak of await findLeaks(this.processes.look(), nodes))
       if (!this.leaks.has(leak.kind)) this.leaks.set(leak.kind, leak)
   }
@@ -221,7 +221,7 @@ class ClusterTrial {
     await this.lookForLeaks()
     for (const { what, remedy } of this.leaks.values())
       this.steps.report({ step: 'links', answer: what, warning: true, remedy })
-    for (const step of await openPortSteps(this.processes, this.scene.description.nodes))
+    for (const step of await openPortSteps(this.processes, this.context.description.nodes))
       this.steps.report({ ...step, warning: true })
   }
 }

@@ -6,7 +6,7 @@ import { message } from '@shared/languages/message'
 import type { Text } from '@shared/languages/text'
 import { isHelper } from '@shared/system/compose/helpers'
 import { type Container, projectOf } from '@shared/system/compose/project'
-import { sceneOf } from '@shared/system/texts/scenes'
+import { contextOf } from '@shared/system/texts/contexts'
 import type { SeenLink } from '../compose/links'
 import { userProjectOf } from '../compose/user-project'
 import type { Repeating } from './requests'
@@ -127,7 +127,7 @@ function candidatesIn(trial: RunningTrial, watch: ProjectWatch): Candidate[] {
 /** Returns the first answer with 2xx, or else the first one; null = the service speaks no HTTP, as a database. */
 async function bestAnswerOf(trial: RunningTrial, candidate: Candidate, repeating: Repeating): Promise<Asked | null> {
   const { one, ports, paths } = candidate
-  const place = sceneOf(trial.system.scenes, one.node.id).places.find(({ id }) => id === one.node.id)!
+  const place = contextOf(trial.system.contexts, one.node.id).places.find(({ id }) => id === one.node.id)!
   const names = new Map(Object.entries(one.service.composed!.ports).map(([name, number]) => [number, name]))
   let first: Asked | null = null
   for (const port of ports)

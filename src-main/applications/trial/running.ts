@@ -13,7 +13,7 @@ import { isApplication, isContainer, namedRequestsOf, textFor } from '@shared/sy
 import type { NamedWorkload } from '@shared/system/named/request'
 import { addressText } from '@shared/system/sections/addresses'
 import { withPort } from '@shared/system/texts/command'
-import { type Configured, sceneOf } from '@shared/system/texts/scenes'
+import { type Configured, contextOf } from '@shared/system/texts/contexts'
 import type { Secrets } from '@shared/system/texts/secrets'
 import { Cluster } from '../../cluster/cluster'
 import { LinkUse } from '../../cluster/link-use'
@@ -146,7 +146,9 @@ export class RunningTrial {
   }
 
   outputOf(node: string): Text {
-    return sceneOf(this.system.scenes, node).service!.at ? say.seeOwnLog : logTail(this.lab.logFile(node), LOG_LINES)
+    return contextOf(this.system.contexts, node).service!.at
+      ? say.seeOwnLog
+      : logTail(this.lab.logFile(node), LOG_LINES)
   }
 
   /** Resolves when all services are ready, or the trial is over. */
@@ -205,10 +207,10 @@ export class RunningTrial {
       this.report({ step: 'ready', answer: event.text, warning: true })
     if (event.kind === 'node-started') this.showStart(event.node)
     if (event.kind === 'node-ready') {
-      const scene = sceneOf(this.system.scenes, event.node)
-      const [check] = scene.service!.part ? [] : scene.description.ready
-      const { kind, readyLine } = scene.service!
-      const request = check ? askedText(check.ask, scene, event.node, {}) : null
+      const context = contextOf(this.system.contexts, event.node)
+      const [check] = context.service!.part ? [] : context.description.ready
+      const { kind, readyLine } = context.service!
+      const request = check ? askedText(check.ask, context, event.node, {}) : null
       const pattern = readyLine === null ? null : `ready.logs ${readyLine}`
       const remedy = kind === 'worker' && pattern === null ? ofWorkers.readyAsItRuns : null
       this.report({ step: 'ready', node: event.node, request, pattern, remedy, ok: true })
@@ -228,12 +230,12 @@ export class RunningTrial {
   }
 
   private showStart(node: string): void {
-    const scene = sceneOf(this.system.scenes, node)
-    const { at, canned } = scene.service!
-    if (canned || isContainer(scene.service)) return this.report({ step: 'start', node, ok: true })
+    const context = contextOf(this.system.contexts, node)
+    const { at, canned } = context.service!
+    if (canned || isContainer(context.service)) return this.report({ step: 'start', node, ok: true })
     if (at) return this.report({ step: 'running', node, request: addressText(at), ok: true })
-    for (const command of commandsOf({ ...scene, secrets: undefined }, node))
-      this.report(startStep(command, withPort(textFor(scene.description.run[command.name]!, node)!)))
+    for (const command of commandsOf({ ...context, secrets: undefined }, node))
+      this.report(startStep(command, withPort(textFor(context.description.run[command.name]!, node)!)))
   }
 
   private explain({ text, remedy }: FaultlineError): void {
@@ -245,7 +247,7 @@ export class RunningTrial {
 
   /** Puts what the output of a node shows before the general remedy for its failed start. A container can be left out. */
   private withCauses(node: string, remedy: Message): Message {
-    const { service } = sceneOf(this.system.scenes, node)
+    const { service } = contextOf(this.system.contexts, node)
     if (isContainer(service)) {
       const without = message.surveys.start.without(service!.name, composeWithout(this.options.description, service!))
       return message.grammar.lines([remedy, this.cluster.runnerOf(node).startRemedy ?? [], without].flat())

@@ -5,7 +5,7 @@
 import { setTimeout as delay } from 'node:timers/promises'
 import { message } from '@shared/languages/message'
 import { namedRequestsOf, servicesAndSteps } from '@shared/system/description'
-import { sceneOf } from '@shared/system/texts/scenes'
+import { contextOf } from '@shared/system/texts/contexts'
 import type { Secrets } from '@shared/system/texts/secrets'
 import { isAccepting } from '../../lab/processes/ports'
 import { checkLinks, checkUnreached } from './links'
@@ -57,7 +57,7 @@ async function watchPorts(trial: RunningTrial, signal: AbortSignal): Promise<voi
   const sinceMs = new Map<string, number>()
   while (await delay(5 * ASK_EVERY_MS, true, { signal }).catch(() => false))
     for (const { id: node, http } of trial.cluster.nodes.filter(({ state }) => state === 'starting')) {
-      if (sceneOf(trial.system.scenes, node).service!.kind !== 'server') continue
+      if (contextOf(trial.system.contexts, node).service!.kind !== 'server') continue
       const ports = (await trial.system.nodeProcesses.listenersOf(node)).map(({ port }) => port)
       if (ports.length === 0 || (await isAccepting(http))) continue
       if (!sinceMs.has(node)) sinceMs.set(node, performance.now())
@@ -84,7 +84,7 @@ async function watchForWorkers(trial: RunningTrial, signal: AbortSignal): Promis
   )
   while (await delay(5 * ASK_EVERY_MS, true, { signal }).catch(() => false))
     for (const { id: node } of trial.cluster.nodes.filter(({ state }) => state === 'starting')) {
-      const { name } = sceneOf(trial.system.scenes, node).service!
+      const { name } = contextOf(trial.system.contexts, node).service!
       if (!sinceMs.has(node)) sinceMs.set(node, performance.now())
       if (performance.now() - sinceMs.get(node)! < NO_PORT_FOR_MS || !unneeded.delete(name)) continue
       if ((await trial.system.nodeProcesses.listenersOf(node)).length > 0) continue

@@ -4,8 +4,8 @@ import { message } from '@shared/languages/message'
 import type { Message, Text } from '@shared/languages/text'
 import type { Ask, Pattern } from '@shared/system/description'
 import { shellSyntaxIn } from '@shared/system/texts/command'
-import { patternFor, type Scene } from '@shared/system/texts/placeholders'
-import type { Configured } from '@shared/system/texts/scenes'
+import { patternFor, type PlaceholderContext } from '@shared/system/texts/placeholders'
+import type { Configured } from '@shared/system/texts/contexts'
 import type { TrialStep } from '@shared/system/trial'
 import { Lab } from '../../lab/lab'
 import { logEnd, logTail } from '../../lab/processes/logs'
@@ -107,14 +107,14 @@ export class TrialSteps {
   private deadlineMs = 0
 
   constructor(
-    readonly scene: Scene,
+    readonly context: PlaceholderContext,
     readonly lab: Lab,
     private readonly listener: Pick<TrialOptions, 'onStep' | 'isAborted'>,
   ) {}
 
   /** Gives the next steps the time that the system may take to start. */
   beginWaiting(): void {
-    this.deadlineMs = Date.now() + this.scene.description.readyWithinMs
+    this.deadlineMs = Date.now() + this.context.description.readyWithinMs
   }
 
   /** Repeats a request until its answer matches and has no other problem. */
@@ -136,7 +136,7 @@ export class TrialSteps {
       const matching =
         answer.text === ''
           ? undefined
-          : patterns.find(([, pattern]) => patternFor(pattern, this.scene, node, values).test(answer.text))
+          : patterns.find(([, pattern]) => patternFor(pattern, this.context, node, values).test(answer.text))
       const problem = matching ? problemOf(answer) : null
       const isDone = matching !== undefined && problem === null
       if (isDone || this.isOver()) {
@@ -144,7 +144,7 @@ export class TrialSteps {
         this.report({
           step,
           node,
-          request: askedText(asked, this.scene, node, values),
+          request: askedText(asked, this.context, node, values),
           answer: answerText(answer),
           pattern: (matching ? [matching] : patterns).map((pair) => pair.join(' ')).join(', '),
           ok: isDone,
@@ -160,10 +160,10 @@ export class TrialSteps {
   ask(asked: Ask, node: string, patterns: readonly Pattern[], values = VALUES): Promise<Answer> {
     return ask(
       asked,
-      this.scene,
+      this.context,
       node,
       values,
-      (text) => patterns.some((pattern) => patternFor(pattern, this.scene, node, values).test(text)),
+      (text) => patterns.some((pattern) => patternFor(pattern, this.context, node, values).test(text)),
       ANSWER_WITHIN_MS,
     )
   }

@@ -8,7 +8,7 @@ import { message } from '@shared/languages/message'
 import type { Message, Text } from '@shared/languages/text'
 import type { RunEvent } from '@shared/run/records/event'
 import { isContainer, type Service } from '@shared/system/description'
-import { sceneOf } from '@shared/system/texts/scenes'
+import { contextOf } from '@shared/system/texts/contexts'
 import { NewLines } from '../../lab/janitor/new-lines'
 import type { NodeProcess } from '../../cluster/node-process'
 import { endingOf } from '../../lab/processes/processes'
@@ -64,7 +64,7 @@ export class ProjectWatch {
     this.containers = system.containers!
     this.all = cluster.nodes.map((node) => ({
       node,
-      service: sceneOf(system.scenes, node.id).service!,
+      service: contextOf(system.contexts, node.id).service!,
       output: new NewLines(lab.logFile(node.id), 0),
       firstStartMs: Infinity,
       lastStartMs: Infinity,
@@ -133,10 +133,10 @@ export class ProjectWatch {
   }
 
   private async look(): Promise<void> {
-    const { lookouts, links } = this.containers
+    const { sidecars, links } = this.containers
     for (const { node } of this.all.filter(({ service }) => isContainer(service)))
-      lookouts.open(node).catch((error: unknown) => this.fail(node.id, say.start.noLookout(node.id, errorText(error))))
-    const seen = await lookouts.look()
+      sidecars.open(node).catch((error: unknown) => this.fail(node.id, say.start.noLookout(node.id, errorText(error))))
+    const seen = await sidecars.look()
     for (const traffic of directTrafficOf(seen)) this.direct.set(keyOf(traffic), traffic)
     const nowMs = performance.now()
     for (const one of this.all.filter(({ activity }) => activity !== null)) {

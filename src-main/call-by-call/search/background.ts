@@ -3,7 +3,7 @@ import type { CallName } from '@shared/plan/call-by-call'
 import { isNamedAsCheck } from '@shared/run/figures/health-checks'
 import type { IdleAttempt, SeenCall, Try } from '@shared/run/records/attempt'
 import { nameKey } from './calls'
-import { dataEffects, effectKey } from './leavings'
+import { dataEffects, effectKey } from './effects'
 
 export interface Background {
   /** by `nameKey`. A poll has only ever found nothing */

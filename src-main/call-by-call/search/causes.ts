@@ -8,7 +8,7 @@ import type { SeenCall, Try } from '@shared/run/records/attempt'
 import { meantStatus } from '@shared/run/rpc/errors'
 import { isCommit, isHttp, nameKey, writesTo } from './calls'
 import type { Footprint } from './footprint'
-import { effectKey } from './leavings'
+import { effectKey } from './effects'
 import type { Suspicion } from './outcome'
 
 /** What the records say about the origin of a suspicion. */
@@ -49,7 +49,7 @@ export function resultKey({ suspicion, cause }: Caused, sent: Try): string {
   const { service, isKilled, resent, tornIn, missing } = cause
   const what = {
     'done-twice': isByRepeat ? [] : resent ? [nameKey(resent)] : [service, subjects.map(effectKey)],
-    // A retry in memory mends a loss after an error, but not one after a kill.
+    // A retry in memory fixes a loss after an error, but not one after a kill.
     lost: [service, missing, isKilled],
     'half-done': [service, tornIn ?? missing],
     'wrong-answer': [service, sent.answer.status, lacking],

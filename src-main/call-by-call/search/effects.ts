@@ -1,87 +1,77 @@
-/** Turns the attempts of a run into `effects` of its report. It also works on those of a run that is still going on. */
-import { message } from '@shared/languages/message'
-import type { Text } from '@shared/languages/text'
-import type { Plan } from '@shared/plan/plan'
-import type { Effects, FaultTally } from '@shared/run/figures/effects'
-import type { Attempt } from '@shared/run/records/attempt'
-import { findingsOf, shownSending } from './findings'
-import { notSeenIn } from './not-seen'
-import { type RequestSurvey, type Survey, surveyOf } from './survey'
-import { isLate, type Trial } from './trial'
+/** Counts what a request has left behind, in the data and at the services that it has called. */
+import { calleeOf } from '@shared/plan/call-by-call'
+import type { Effect } from '@shared/run/figures/effects'
+import type { Observation, SeenCall } from '@shared/run/records/attempt'
+import { serviceAnswerOf } from '@shared/run/records/call-outcomes'
+import { isHttp, isIncrement, nameKey, wasAccepted, wasCommitted, writesTo } from './calls'
 
-const say = message.footprints.inconclusive
+/** A second call with one of these methods leaves the same state (RFC 9110, 9.2.2). */
+const IDEMPOTENT = /^(PUT|DELETE) /
 
-/** @param unreadLinks those that have carried data in which the tap could find no calls */
-export function judgeEffects(plan: Plan, attempts: readonly Attempt[], unreadLinks: readonly string[] = []): Effects {
-  const survey = surveyOf(plan, attempts)
-  const all = findingsOf(survey)
-  const [first, last] = [attempts[0], attempts.at(-1)]
-  return {
-    findings: all.filter(({ intended }) => intended === undefined),
-    intended: all.filter(({ intended }) => intended !== undefined),
-    inconclusive: whyInconclusive(plan, survey, attempts),
-    requests: survey.requests.map((request) => ({
-      name: request.name,
-      to: plan.workload.requests.find(({ name }) => name === request.name)!.to!,
-      footprint: request.footprint && {
-        ...shownSending(request.footprint.example, [], request.footprint, survey.background),
-        effects: request.footprint.effects,
-      },
-      faults: tallyOf(request.trials),
-      not_tried: notTried(request),
-    })),
-    not_hit: survey.requests.flatMap(({ name, trials }) =>
-      trials.filter(isMiss).map(({ faults }) => ({ request: name, faults })),
-    ),
-    background: [...survey.background.calls.values()].map(({ link, call }) => ({ link, call })),
-    not_seen: notSeenIn(plan, survey, attempts, unreadLinks),
-    attempts: attempts.length,
-    faults_hit: survey.requests.flatMap(({ trials }) => trials.filter(wasHit)).length,
-    took_ms: first && last ? Math.round((last.atNs - first.atNs) / 1e6 + last.tookMs) : 0,
-  }
+export const effectKey = ({ kind, at, name }: Omit<Effect, 'count'>): string => `${kind} ${at} ${name}`
+
+export const countIn = (effects: readonly Effect[], wanted: Omit<Effect, 'count'>): number =>
+  effects.find(({ kind, at, name }) => kind === wanted.kind && at === wanted.at && name === wanted.name)?.count ?? 0
+
+/** Returns the effects of one sending, or of a sending and its repeat together. */
+export const effectsOf = (tries: readonly Observation[], inTransactions: ReadonlySet<string>): Effect[] => [
+  ...summed(tries.flatMap(dataEffects)),
+  ...callEffects(tries.flatMap(({ calls }) => calls)),
+  ...summed(tries.flatMap((one) => increments(one, inTransactions))),
+]
+
+export const dataEffects = ({ changes }: Observation): Effect[] =>
+  changes.flatMap(({ store: at, table: name, gained, lost, changed }) => {
+    const counts = [
+      ['added', gained],
+      ['removed', lost],
+      ['updated', changed],
+    ] as const
+    return counts.filter(([, count]) => count > 0).map(([kind, count]) => ({ kind, at, name, count }))
+  })
+
+/** Calls with the same idempotency key count once. */
+function callEffects(calls: readonly SeenCall[]): Effect[] {
+  const accepted = calls.filter((call) => isHttp(call) && call.isChanging && wasAccepted(call))
+  return [...Map.groupBy(accepted, nameKey).values()].map((same) => ({
+    kind: 'calls',
+    at: same[0]!.link,
+    name: same[0]!.call,
+    count: new Set(same.map(({ keyHash }, index) => keyHash ?? index)).size,
+  }))
 }
 
-/** Whether each fault of a trial has met its call in one attempt. */
-const wasHit = ({ attempts }: Trial): boolean => attempts.some(({ faults }) => faults.every(({ isHit }) => isHit))
-
-/** A pair is also missed if only its first fault hits. */
-const isMiss = (trial: Trial): boolean => !wasHit(trial) && trial.state !== 'open' && trial.state !== 'unknown'
-
-const notTried = ({ untried, trials }: RequestSurvey): number =>
-  untried.length + trials.filter(({ state }) => state === 'open').length
-
-function tallyOf(trials: readonly Trial[]): FaultTally {
-  const harmless = { fine: 0, failed_cleanly: 0, failed_but_done: 0, completed_by_repeat: 0 }
-  const tally: FaultTally = { ...harmless, found: 0, unconfirmed: 0, not_hit: 0, unknown: 0 }
-  for (const trial of trials) {
-    const { state } = trial
-    if (state === 'confirmed' || state === 'same') tally.found++
-    else if (state !== 'open') tally[state !== 'unconfirmed' && isMiss(trial) ? 'not_hit' : state]++
-  }
-  return tally
+/**
+ * A row that is updated twice is still one updated row, so the statements that add to a column are counted.
+ *
+ * @param inTransactions the `nameKey` of the statements that act only with a later `COMMIT`
+ */
+function increments({ calls, changes }: Observation, inTransactions: ReadonlySet<string>): Effect[] {
+  const hasChanged = ({ link, call }: SeenCall): boolean =>
+    changes.some(({ store, table, changed }) => changed > 0 && store === calleeOf(link) && writesTo(call, table))
+  return calls
+    .filter((call) => call.isChanging && !serviceAnswerOf(call)?.isEmpty && wasAccepted(call) && isIncrement(call.call))
+    .filter((call) => hasChanged(call) && (!inTransactions.has(nameKey(call)) || wasCommitted(call, calls)))
+    .map(({ link, call }) => ({ kind: 'increments', at: link, name: call, count: 1 }))
 }
 
-/** Returns why the run can't show that there are no further findings; null = it can. */
-function whyInconclusive(plan: Plan, { requests }: Survey, attempts: readonly Attempt[]): Text | null {
-  const { faults: given, orSimilar } = plan.callByCall!
-  const namesOf = (some: readonly RequestSurvey[]): string[] => some.map(({ name }) => name)
-  const last = attempts.at(-1)
-  if (last?.kind === 'request' && last.recovery?.isHealthy === false) return say.broken
-  const failing = requests.filter(({ learning }) => learning.state === 'failing')
-  if (failing.length > 0) return say.failing(namesOf(failing))
-  const unlearned = requests.filter(({ footprint }) => footprint === null)
-  if (unlearned.length > 0) return say.notLearned(namesOf(unlearned))
-  const left = requests.reduce((sum, request) => sum + notTried(request), 0)
-  if (left > 0) return say.notTried(left)
-  const late = requests.filter((request) => request.trials.some(isLate))
-  if (late.length > 0) return say.late(namesOf(late))
-  const trials = requests.flatMap((request) => request.trials)
-  const hit = trials.filter((trial) => (orSimilar ? trial.state !== 'not_hit' : wasHit(trial)))
-  if (trials.length === 0) return say.noCalls
-  if (hit.length === 0) return say.nothingHit
-  const open = trials.filter(({ state }) => state === 'unknown' || state === 'unconfirmed')
-  if (hit.every((trial) => open.includes(trial)) || (given !== null && open.length > 0)) return say.unclear(open.length)
-  const writes = requests.filter(({ isRead }) => !isRead)
-  const isBlind = writes.length > 0 && writes.every(({ footprint }) => footprint!.effects.length === 0)
-  return isBlind ? say.nothingVisible(namesOf(writes)) : null
+const summed = (effects: readonly Effect[]): Effect[] =>
+  [...Map.groupBy(effects, effectKey).values()].map((same) => ({
+    ...same[0]!,
+    count: same.reduce((sum, { count }) => sum + count, 0),
+  }))
+
+/** Returns how often an effect has happened, without the rows that were added and removed again beyond the footprint. */
+export function netCount(effect: Effect, seen: readonly Effect[], footprint: readonly Effect[]): number {
+  const count = countIn(seen, effect)
+  if (effect.kind !== 'added' && effect.kind !== 'removed') return count
+  const opposite = { ...effect, kind: effect.kind === 'added' ? 'removed' : 'added' } as const
+  return Math.max(0, count - Math.max(0, countIn(seen, opposite) - countIn(footprint, opposite)))
 }
+
+/** Whether more of an effect means that something was done twice. More updated rows are other rows. */
+export const canDouble = ({ kind, name }: Effect): boolean =>
+  kind !== 'updated' && !(kind === 'calls' && IDEMPOTENT.test(name))
+
+/** Whether less of an effect means that something is missing. For an increment, the updated row shows that. */
+export const canLack = ({ kind }: Effect): boolean => kind !== 'increments'

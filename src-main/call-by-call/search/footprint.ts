@@ -8,7 +8,7 @@ import type { RequestAttempt, RequestOrder, SeenCall, Try } from '@shared/run/re
 import { type Background, ownCalls } from './background'
 import { callKey, isHttp, isInTransaction, nameKey, writesTo } from './calls'
 import { type Incidental, type Surroundings, whyIncidental } from './incidental'
-import { countIn, dataEffects, effectKey, effectsOf } from './leavings'
+import { countIn, dataEffects, effectKey, effectsOf } from './effects'
 import { pathsOf } from './shapes'
 
 export type Watch = RequestOrder['until']

@@ -4,7 +4,7 @@ import type { Effect } from '@shared/run/figures/effects'
 import type { Observation, Try } from '@shared/run/records/attempt'
 import type { Background } from './background'
 import { assignmentsOf, isRedis, mayUpdate, nameKey, writesTo } from './calls'
-import { effectKey } from './leavings'
+import { effectKey } from './effects'
 
 /**
  * - `moving`: it also changes without a request.

@@ -18,7 +18,7 @@ import { namesFor } from '@shared/run/records/call-name'
 import { meantStatus } from '@shared/run/rpc/errors'
 import { briefName, mayUpdate, nameKey, wasAccepted, writesTo } from './calls'
 import type { Footprint } from './footprint'
-import { canDouble, canLack, effectsOf, netCount } from './leavings'
+import { canDouble, canLack, effectsOf, netCount } from './effects'
 import { lackingIn } from './shapes'
 
 export type Harmless = 'fine' | 'failed_cleanly' | 'failed_but_done' | 'completed_by_repeat'

@@ -6,7 +6,7 @@ import { type Background, backgroundOf } from './background'
 import { candidatesOf } from './candidates'
 import { type Footprint, footprintOf, inProgress, type Learning, learningOf } from './footprint'
 import type { Surroundings } from './incidental'
-import { effectKey, effectsOf } from './leavings'
+import { effectKey, effectsOf } from './effects'
 import { type Outcome, outcomeOf } from './outcome'
 import { faultsKey, type Trial, trialOf } from './trial'
 

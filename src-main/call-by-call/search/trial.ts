@@ -8,7 +8,7 @@ import { type Background, ownCalls } from './background'
 import { callKey } from './calls'
 import { type Cause, causeOf, resultKey } from './causes'
 import type { Footprint } from './footprint'
-import { effectKey } from './leavings'
+import { effectKey } from './effects'
 import { extentOf, type Harmless, isSuspicion, isUsual, type Outcome, type Suspicion } from './outcome'
 
 export type Trial = { faults: FaultOnCall[]; attempts: RequestAttempt[] } & Conclusion

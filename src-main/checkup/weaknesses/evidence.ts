@@ -45,7 +45,7 @@ export const namesOf = (symptoms: readonly ExpectationResult[]): string[] => [
 ]
 
 /** Returns the requests that these symptoms are about. */
-export function sufferersOf(symptoms: readonly ExpectationResult[], report: Report): RequestImpact[] {
+export function affectedRequests(symptoms: readonly ExpectationResult[], report: Report): RequestImpact[] {
   const names = namesOf(symptoms)
   const after = symptoms.some(({ metric }) => metric === 'recovery.from_heal') ? stillFailing(report) : []
   const during = duringFault(report).filter(

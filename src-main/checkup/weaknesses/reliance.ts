@@ -16,12 +16,12 @@ import type { Attempt } from '../rows'
 import { badShareOf, endingOf, factsOf, isHurt, MOST } from './evidence'
 
 /** How the requests of one name fared in one experiment, the worst first. `late` ones got the right answer. */
-const FARES = ['wrong-answers', 'hangs', 'fails', 'late', 'works'] as const
-type Fare = (typeof FARES)[number]
+const OUTCOMES = ['wrong-answers', 'hangs', 'fails', 'late', 'works'] as const
+type Outcome = (typeof OUTCOMES)[number]
 
-export interface Sighting {
+export interface Observation {
   experiment: Experiment
-  fare: Fare
+  outcome: Outcome
   impact: RequestImpact
 }
 
@@ -37,21 +37,21 @@ const FAILING_SHARE_MIN = 0.2
 
 /** What all experiments have shown about requests and the services that they call. */
 export class Observed {
-  private readonly sightings: Map<string, Sighting[]>
+  private readonly observations: Map<string, Observation[]>
   private readonly undelivered: BlindSpot[]
 
   constructor(
     attempts: readonly Attempt[],
     private readonly basis: Basis,
   ) {
-    const all = attempts.filter(({ experiment }) => isPlain(experiment)).flatMap(sightingsOf)
-    this.sightings = Map.groupBy(all, ({ impact, experiment }) => `${impact.name} ${missingIn(experiment)}`)
+    const all = attempts.filter(({ experiment }) => isPlain(experiment)).flatMap(observe)
+    this.observations = Map.groupBy(all, ({ impact, experiment }) => `${impact.name} ${missingIn(experiment)}`)
     const spots = attempts.flatMap(({ runs }) => blindSpotsIn(runs, basis))
     this.undelivered = spots.filter(({ kind }) => kind === 'undelivered-writes')
   }
 
-  of(request: string, service: string): Sighting[] {
-    return this.sightings.get(`${request} ${service}`) ?? []
+  of(request: string, service: string): Observation[] {
+    return this.observations.get(`${request} ${service}`) ?? []
   }
 
   /** Returns the requests that were seen to cause calls to a service without a fault; null = that is not known. */
@@ -73,28 +73,28 @@ export class Observed {
   }
 
   /** Returns the experiment in which a request got right answers without a service; undefined = there is none. */
-  gotBy(request: string, service: string): Experiment | undefined {
+  survived(request: string, service: string): Experiment | undefined {
     return this.of(request, service).find(
-      ({ experiment, fare }) => WITHOUT.includes(experiment.kind) && (fare === 'works' || fare === 'late'),
+      ({ experiment, outcome }) => WITHOUT.includes(experiment.kind) && (outcome === 'works' || outcome === 'late'),
     )?.experiment
   }
 
   dependence(request: string, service: string): Dependence {
-    const failed = this.of(request, service).filter(({ fare }) => fare === 'fails')
-    const hasGotBy = this.gotBy(request, service) !== undefined
-    if (failed.length === 0) return hasGotBy ? 'optional' : 'not-seen'
+    const failed = this.of(request, service).filter(({ outcome }) => outcome === 'fails')
+    const hasSurvived = this.survived(request, service) !== undefined
+    if (failed.length === 0) return hasSurvived ? 'optional' : 'not-seen'
     if (needsOf(request, this.basis.description).includes(service)) return 'needed'
     // A cache can carry a request through one short fault, and expire in the next one.
     const hasFallback =
-      hasGotBy &&
+      hasSurvived &&
       (this.callersOf(service)?.includes(request) ?? failed.some(({ impact }) => badShareOf(impact) >= MOST))
     return hasFallback || this.isBystander(request, service) ? 'needless' : 'needed'
   }
 
   reliance(request: string, service: string): Reliance {
-    const fares = this.of(request, service).map(({ fare }) => fare)
-    const isCrowdedOut = fares.includes('late') && this.isBystander(request, service)
-    const worst = (['wrong-answers', 'hangs'] as const).find((one) => fares.includes(one))
+    const outcomes = this.of(request, service).map(({ outcome }) => outcome)
+    const isCrowdedOut = outcomes.includes('late') && this.isBystander(request, service)
+    const worst = (['wrong-answers', 'hangs'] as const).find((one) => outcomes.includes(one))
     const reliance = worst ?? (isCrowdedOut ? 'needless' : this.dependence(request, service))
     const isDoubt = ({ names, link }: BlindSpot): boolean => names.includes(request) && endsOf(link!)[1] === service
     return (reliance === 'optional' || reliance === 'not-seen') && this.undelivered.some(isDoubt)
@@ -135,7 +135,7 @@ export class Observed {
 }
 
 /** As for a finding, two runs have to show what is bad, unless there is only one. */
-function sightingsOf({ experiment, runs, basis }: Attempt): Sighting[] {
+function observe({ experiment, runs, basis }: Attempt): Observation[] {
   const telling = runs.filter(({ report }) => isUsable(report) && report.faults.length === 1)
   const all = telling.flatMap((run) =>
     duringFault(run.report).flatMap((impact) => {
@@ -143,18 +143,18 @@ function sightingsOf({ experiment, runs, basis }: Attempt): Sighting[] {
       const hasMetDeath = factsOf(run.report, 'exited').some(
         ({ by_lab, service }) => !by_lab && canReach(impact.name, service, basis.plan),
       )
-      const fare = hasMetDeath ? null : fareOf(impact, run)
-      return fare === null ? [] : [{ experiment, fare, impact }]
+      const outcome = hasMetDeath ? null : judgeOutcome(impact, run)
+      return outcome === null ? [] : [{ experiment, outcome, impact }]
     }),
   )
   return [...Map.groupBy(all, ({ impact }) => impact.name).values()].map((own) => {
-    const worstFirst = own.toSorted((a, b) => FARES.indexOf(a.fare) - FARES.indexOf(b.fare))
+    const worstFirst = own.toSorted((a, b) => OUTCOMES.indexOf(a.outcome) - OUTCOMES.indexOf(b.outcome))
     return worstFirst[1] ?? worstFirst[0]!
   })
 }
 
 /** Returns null if too few requests were sent, or too few have failed to tell why. */
-function fareOf(impact: RequestImpact, run: StudyRun): Fare | null {
+function judgeOutcome(impact: RequestImpact, run: StudyRun): Outcome | null {
   const has = (finding: 'wrong-answers' | 'degraded', metric: string): boolean =>
     missedFor(run, finding).some((one) => one.metric === metric && one.op === impact.name)
   if (has('wrong-answers', 'wrong_answers')) return 'wrong-answers'

@@ -14,7 +14,7 @@ import { type Count, countsOf, isConfirmed, isFresh, missedFor } from '../findin
 import { type Attempt, caveatOf } from '../rows'
 import type { Explanation } from './cause'
 import { CAUSES } from './causes'
-import { sufferersOf } from './evidence'
+import { affectedRequests } from './evidence'
 import { notExamined } from './not-examined'
 import { Observed } from './reliance'
 import { closedByLab } from './wording'
@@ -111,8 +111,8 @@ function partOf(kind: WeaknessKind, found: Explanation, { report }: StudyRun, ro
   const symptoms = [...own, ...following]
   const findings = countsIn(symptoms)
   const worst = countsIn(own).find(isConfirmed) ?? countsIn(own)[0]!
-  const sufferers = sufferersOf(symptoms, report)
-  const [error] = sufferers.flatMap((one) => one.error ?? []).sort((a, b) => b.requests - a.requests)
+  const affected = affectedRequests(symptoms, report)
+  const [error] = affected.flatMap((one) => one.error ?? []).sort((a, b) => b.requests - a.requests)
   const advice = remedyFor(kind, report, found)
   return {
     ...named(kind, place, title),
@@ -123,7 +123,7 @@ function partOf(kind: WeaknessKind, found: Explanation, { report }: StudyRun, ro
     confirmed: isConfirmed(worst),
     shown_by: findings.map(({ finding }) => ({ row, finding })),
     run: report.run,
-    requests: sufferers.map(({ name }) => name),
+    requests: affected.map(({ name }) => name),
     ...(error && { error: error.error }),
     ...(link && { link }),
     ...(service && { service }),

@@ -7,7 +7,7 @@ import type { ExpectationResult, Report } from '@shared/run/report'
 import { judgedFault } from '../judged'
 import { noticedFor } from '../sentences'
 import type { Case } from './cause'
-import { aftermathIn, badShareOf, endingOf, factsOf, MOST, stillFailing, sufferersOf } from './evidence'
+import { aftermathIn, badShareOf, endingOf, factsOf, MOST, stillFailing, affectedRequests } from './evidence'
 
 const say = message.weaknesses.seen
 
@@ -28,7 +28,7 @@ const ERRORS_MAX = 3
 
 /** Says what became of the requests of these symptoms; without named requests, what users would notice. */
 export function sufferingOf(symptoms: readonly ExpectationResult[], { report, basis }: Case): Message[] {
-  const outcomes = outcomesOf(sufferersOf(symptoms, report))
+  const outcomes = outcomesOf(affectedRequests(symptoms, report))
   const rest = symptoms.filter(({ op }) => op === undefined || outcomes.length === 0)
   return [...outcomes, ...(rest.length > 0 ? [noticedFor(rest, report, basis)] : [])]
 }

@@ -21,8 +21,8 @@ import {
   type DrillMove,
   type Hypothesis,
   HINT_POINTS,
-  type Lookout,
-  lookoutsFor,
+  type DrillView,
+  drillViewsFor,
 } from '@shared/run/drills/drill'
 import type { ReportModel } from '@shared/run/report'
 import { Archive } from '../../run/archive/archive'
@@ -209,8 +209,8 @@ function commandsText(capabilities: readonly Capability[]): string {
 }
 
 /** What the commands of a drill may name. */
-type Scene = Pick<LiveFrame, 'capabilities' | 'services'>
-const CLUSTER: Scene = { capabilities: [...USUAL_CAPABILITIES], services: [] }
+type DrillContext = Pick<LiveFrame, 'capabilities' | 'services'>
+const CLUSTER: DrillContext = { capabilities: [...USUAL_CAPABILITIES], services: [] }
 
 /** Reads commands from standard input until the drill ends. */
 async function play(
@@ -269,17 +269,17 @@ function outcomeOf(move: DrillMove, text: string | null, line: string): string {
 }
 
 /** @throws FaultlineError for a line that is not a command */
-export function moveOf(line: string, scene = CLUSTER): DrillMove {
+export function moveOf(line: string, context = CLUSTER): DrillMove {
   const [command = '', ...words] = line.trim().split(/[\s,]+/)
-  const { capabilities, services } = scene
+  const { capabilities, services } = context
   const [node = ''] = words
   const ids = services.flatMap(({ nodes }) => nodes)
   const isAction = actionsFor(capabilities).some((action) => action === command)
   const needsNode = isAction ? drillActions[command as DrillAction].on === 'node' : ['status', 'log'].includes(command)
   if (needsNode && ids.length > 0 && !ids.includes(node)) throw usageError(refusal.ofServices.whichNode(command, ids))
-  if (['calls', 'metrics'].includes(command) && lookoutsFor(capabilities).includes('calls'))
+  if (['calls', 'metrics'].includes(command) && drillViewsFor(capabilities).includes('calls'))
     return { kind: 'look', at: 'calls', node: null }
-  if (command === 'changes' && lookoutsFor(capabilities).includes(command))
+  if (command === 'changes' && drillViewsFor(capabilities).includes(command))
     return { kind: 'look', at: command, node: null }
   switch (command) {
     case 'ready':
@@ -294,11 +294,11 @@ export function moveOf(line: string, scene = CLUSTER): DrillMove {
     case 'status':
     case 'log':
       if (node === '') throw usageError(refusal.whichNode(command))
-      return { kind: 'look', at: (command === 'log' ? 'node-log' : command) satisfies Lookout, node }
+      return { kind: 'look', at: (command === 'log' ? 'node-log' : command) satisfies DrillView, node }
     case 'end':
       return { kind: 'end-action', id: node }
     case 'suspect':
-      return { kind: 'hypothesis', hypothesis: hypothesisOf(words, scene) }
+      return { kind: 'hypothesis', hypothesis: hypothesisOf(words, context) }
     default:
       if (isAction)
         return { kind: 'act', action: command as DrillAction, node: command === 'set' ? assignmentOf(words) : node }
@@ -309,20 +309,20 @@ export function moveOf(line: string, scene = CLUSTER): DrillMove {
 /** Reads `NAME=VALUE`, also with blanks or a colon. */
 const assignmentOf = (words: readonly string[]): string => words.join(' ').replace(/\s*[=:]\s*|\s+/, '=')
 
-function hypothesisOf(words: readonly string[], scene: Scene): Hypothesis {
+function hypothesisOf(words: readonly string[], context: DrillContext): Hypothesis {
   const split = words.indexOf('and')
   if (split > 0)
     return {
-      causes: [words.slice(0, split), words.slice(split + 1)].flatMap((part) => hypothesisOf(part, scene).causes),
+      causes: [words.slice(0, split), words.slice(split + 1)].flatMap((part) => hypothesisOf(part, context).causes),
       text: '',
     }
   const [word = '', ...places] = words
   const nodes = places.map((place) => place.replace('→', '->'))
-  const causes = causesFor(scene.capabilities)
+  const causes = causesFor(context.capabilities)
   if (word === 'nothing') return { causes: [], text: '' }
   const cause = causes.find((one) => one === word)
   if (!cause) throw usageError(refusal.notCause(word, nearestWord(word, causes), causes))
-  const known = [...new Set(scene.services.flatMap(({ name, nodes: ids }) => [name, ...ids])), ...linkNames(scene)]
+  const known = [...new Set(context.services.flatMap(({ name, nodes: ids }) => [name, ...ids])), ...linkNames(context)]
   const unknown = known.length > 0 ? nodes.find((place) => !known.includes(place)) : undefined
   if (unknown !== undefined) throw usageError(refusal.ofServices.notPlace(unknown, known))
   return { causes: [{ cause, nodes }], text: '' }

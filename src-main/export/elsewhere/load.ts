@@ -157,8 +157,8 @@ function requestsFor({ cluster, loads }: Plan, targets: readonly Target[]): Work
       ports: Object.fromEntries(description.ports.map((name) => [name, { own: port, public: port }])),
     }
   })
-  const scene = { description, home, settings, places }
-  if (client.kind === 'requests') return requestsOf(client, scene)
+  const context = { description, home, settings, places }
+  if (client.kind === 'requests') return requestsOf(client, context)
   const services = [...Map.groupBy(targets, ({ service }) => service)].map(([service, own]) => [
     service,
     { nodes: own.map(({ id }) => id), isHttps: own[0]!.isHttps, host: null },
@@ -167,7 +167,7 @@ function requestsFor({ cluster, loads }: Plan, targets: readonly Target[]): Work
     { ...client, isHttps: false }, // the addresses say it
     {
       home,
-      valueOf: (name) => fill(`\${${name}}`, scene, places[0]!.id),
+      valueOf: (name) => fill(`\${${name}}`, context, places[0]!.id),
       services: Object.fromEntries(services),
       program: null,
       loads,

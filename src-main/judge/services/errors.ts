@@ -6,7 +6,7 @@ import type { ServiceFact } from '@shared/run/figures/service-facts'
 import { patternOf, type ProcessLine, readsAsTrouble } from '@shared/run/records/logs'
 import { type Interval, lengthMs } from '../intervals'
 import { errorOf, isFailed } from '../requests'
-import { requestsByService, type Scene } from './scene'
+import { requestsByService, type ServicesContext } from './context'
 
 interface Answer {
   atMs: number
@@ -14,9 +14,9 @@ interface Answer {
   error: string
 }
 
-export function answersToUsers(scene: Scene): ServiceFact[] {
-  const madeUp = madeUpAnswers(scene)
-  return [...requestsByService(scene)].flatMap(([service, requests]) => {
+export function answersToUsers(context: ServicesContext): ServiceFact[] {
+  const madeUp = madeUpAnswers(context)
+  return [...requestsByService(context)].flatMap(([service, requests]) => {
     const answers = requests
       .filter((request) => isFailed(request) && request.status !== undefined)
       .filter(
@@ -24,26 +24,26 @@ export function answersToUsers(scene: Scene): ServiceFact[] {
           !madeUp.some((one) => one.status === status && sentMs < one.toMs && settledMs >= one.fromMs),
       )
       .map((request) => ({ atMs: request.settledMs, request: request.op, error: errorOf(request) }))
-    return commonest({ service }, answers, scene)
+    return commonest({ service }, answers, context)
   })
 }
 
-export const answersToCallers = (scene: Scene): ServiceFact[] =>
-  [...scene.calls].flatMap(([link, { errors }]) => {
+export const answersToCallers = (context: ServicesContext): ServiceFact[] =>
+  [...context.calls].flatMap(([link, { errors }]) => {
     const [caller, service] = endsOf(link)
     const answers = errors.map(({ atMs, request, status, error }) => ({
       atMs,
       request: request!,
       error: error ? `${status} with ${error}` : String(status),
     }))
-    return commonest({ service, caller }, answers, scene)
+    return commonest({ service, caller }, answers, context)
   })
 
 /** By fault: the parameter that can hold the status of its answers. */
 const STATUS_KEYS: Record<string, string> = { 'http-error': 'status', 'lost-answer': 'as' }
 
 /** Returns when a fault answered users in place of a service, and with which status. */
-function madeUpAnswers({ plan, run, results, faults }: Scene): (Interval & { status: number })[] {
+function madeUpAnswers({ plan, run, results, faults }: ServicesContext): (Interval & { status: number })[] {
   const names = plan.cluster.services.flatMap(({ name, nodes }) => [name, ...nodes])
   const isBetweenServices = (target: string): boolean => target.includes('->') && names.includes(endsOf(target)[0])
   return results.flatMap(({ id, fault, targets, requested_ms: fromMs, undone_ms: toMs }) => {
@@ -58,8 +58,12 @@ function madeUpAnswers({ plan, run, results, faults }: Scene): (Interval & { sta
 const KNOWN_COUNT_MIN = 10
 const TIMES_BASELINE = 3
 
-function commonest(about: { service: string; caller?: string }, answers: Answer[], scene: Scene): ServiceFact[] {
-  const { baseline, windows } = scene
+function commonest(
+  about: { service: string; caller?: string },
+  answers: Answer[],
+  context: ServicesContext,
+): ServiceFact[] {
+  const { baseline, windows } = context
   const kinds = [...Map.groupBy(answers, ({ error }) => `${error.slice(0, 3)} ${patternOf(error)}`).values()]
   const during = (time: Interval, alike: Answer[]): Answer[] => alike.filter(({ atMs }) => isIn(time, atMs))
   return windows.flatMap((window): ServiceFact[] => {
@@ -82,7 +86,7 @@ const REPEATS_MIN = 5
 const NAMES_ERROR = /(?:error|exception|fatal|panic)\w*:/i
 
 /** Chooses for each service the commonest new line that reports trouble, or else the commonest new line. */
-export function loggedErrors({ plan, logs, timeline, windows }: Scene): ServiceFact[] {
+export function loggedErrors({ plan, logs, timeline, windows }: ServicesContext): ServiceFact[] {
   return windows.flatMap((window) => {
     const lines = newLinesIn(window, logs.lines, timeline)
     return plan.cluster.services.flatMap(({ name, nodes }): ServiceFact[] => {

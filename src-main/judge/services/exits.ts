@@ -2,9 +2,9 @@
 import type { ServiceFact } from '@shared/run/figures/service-facts'
 import type { Interval } from '../intervals'
 import type { TimedEvent, TimedRun } from '../timed-run'
-import type { Scene } from './scene'
+import type { ServicesContext } from './context'
 
-export function exits({ plan, run }: Scene): ServiceFact[] {
+export function exits({ plan, run }: ServicesContext): ServiceFact[] {
   return endsIn(run).flatMap((event): ServiceFact[] => {
     const { node, atMs } = event
     const service = plan.cluster.services.find(({ nodes }) => nodes.includes(node))

@@ -14,7 +14,7 @@ import { answersToCallers, answersToUsers, loggedErrors } from './errors'
 import { exits } from './exits'
 import { httpCallsOf } from './http-calls'
 import { pileUps } from './pile-ups'
-import type { Scene } from './scene'
+import type { ServicesContext } from './context'
 import { silences } from './silences'
 
 /** @param logs those of the whole run */
@@ -28,9 +28,19 @@ export function serviceFacts(
   const windows = episodes.filter(({ faults: ids }) => ids.length > 0)
   const baseline = { ...run.phases.baseline, toMs: Math.min(run.phases.baseline.toMs, windows[0]?.fromMs ?? Infinity) }
   const calls = httpCallsOf(seen.links, run)
-  const scene: Scene = { plan, run, ...seen, timeline, results: report.faults, faults, calls, baseline, windows }
+  const context: ServicesContext = {
+    plan,
+    run,
+    ...seen,
+    timeline,
+    results: report.faults,
+    faults,
+    calls,
+    baseline,
+    windows,
+  }
   const finders = [silences, pileUps, loggedErrors, answersToUsers, answersToCallers]
-  const all = [...exits(scene), ...(windows.length > 0 ? finders.flatMap((find) => find(scene)) : [])]
+  const all = [...exits(context), ...(windows.length > 0 ? finders.flatMap((find) => find(context)) : [])]
   return episodes
     .map(({ faults: ids, fromMs, toMs }) => ({
       faults: ids,

@@ -6,7 +6,7 @@ import { ascending } from '@shared/stats/quantiles'
 import { type Interval, lengthMs } from '../intervals'
 import { countIn, type SeenLink } from '../links/seen'
 import { openAt, type OpenTimes } from './http-calls'
-import { requestsByService, type Scene } from './scene'
+import { requestsByService, type ServicesContext } from './context'
 
 /** A pile is notable from this size on, and from this many times the peak of the baseline. */
 const PILE_MIN = 10
@@ -17,19 +17,19 @@ const SECOND_MS = 1_000
 
 type Pile = Extract<ServiceFact, { kind: 'piled-up' }>
 
-export function pileUps(scene: Scene): ServiceFact[] {
-  if (lengthMs(scene.baseline) < SECOND_MS) return []
-  const ofUsers = [...requestsByService(scene)].flatMap(([service, requests]) => {
+export function pileUps(context: ServicesContext): ServiceFact[] {
+  if (lengthMs(context.baseline) < SECOND_MS) return []
+  const ofUsers = [...requestsByService(context)].flatMap(([service, requests]) => {
     const startsMs = ascending(requests.map(({ sentMs }) => sentMs))
     const endsMs = ascending(requests.map(({ settledMs }) => settledMs))
-    return pilesOf({ service, what: 'requests' }, { startsMs, endsMs }, scene)
+    return pilesOf({ service, what: 'requests' }, { startsMs, endsMs }, context)
   })
-  const onLinks = scene.links.flatMap((link) => {
+  const onLinks = context.links.flatMap((link) => {
     const [service, called] = endsOf(link.link)
-    const calls = scene.calls.get(link.link)
+    const calls = context.calls.get(link.link)
     return calls
-      ? pilesOf({ service, what: 'calls', called }, calls, scene)
-      : pilesOf({ service, what: 'new-connections', called }, newConnections(link), scene)
+      ? pilesOf({ service, what: 'calls', called }, calls, context)
+      : pilesOf({ service, what: 'new-connections', called }, newConnections(link), context)
   })
   return [...onLinks, ...ofUsers]
 }
@@ -41,10 +41,10 @@ function newConnections({ traffic }: SeenLink): OpenTimes {
   return { startsMs, endsMs: startsMs.map((ms) => ms + 0.9 * SECOND_MS) }
 }
 
-function pilesOf(about: Pick<Pile, 'service' | 'what' | 'called'>, times: OpenTimes, scene: Scene): Pile[] {
-  const usual = peakIn(times, scene.baseline, Infinity).peak
+function pilesOf(about: Pick<Pile, 'service' | 'what' | 'called'>, times: OpenTimes, context: ServicesContext): Pile[] {
+  const usual = peakIn(times, context.baseline, Infinity).peak
   const limit = Math.max(PILE_MIN, TIMES_BASELINE * usual)
-  return scene.windows.flatMap((window): Pile[] => {
+  return context.windows.flatMap((window): Pile[] => {
     const { peak, atMs, aboveMs } = peakIn(times, window, limit)
     // A pile that was there when the fault began belongs to the fault before it.
     const isNew = peak >= openAt(times, window.fromMs) * 1.5

@@ -17,7 +17,7 @@ import { countIn, type SeenLink } from '../links/seen'
 import type { TimedTraffic } from '../timed-run'
 import { timesAway } from './exits'
 import { openAt } from './http-calls'
-import type { Scene } from './scene'
+import type { ServicesContext } from './context'
 
 /** A silence is notable if it lasts this long, and this many times the longest one of the baseline. */
 const SILENCE_MS_MIN = 1_000
@@ -32,12 +32,12 @@ const SYN_PAUSE_MS = 1_000
 const READING_MS = 250
 const WORK_MIN = 3
 
-export const silences = (scene: Scene): ServiceFact[] =>
-  scene.links.flatMap((link) => {
-    const hidden = hiddenTimes(link, scene)
+export const silences = (context: ServicesContext): ServiceFact[] =>
+  context.links.flatMap((link) => {
+    const hidden = hiddenTimes(link, context)
     return [
-      ...stoppedCalling(link, seenSilences(usesOf(link), [...hidden, ...attemptsWithoutCall(link)], scene), scene),
-      ...keptSending(link, seenSilences(readingsWith('receivedBytes', link), hidden, scene), scene),
+      ...stoppedCalling(link, seenSilences(usesOf(link), [...hidden, ...attemptsWithoutCall(link)], context), context),
+      ...keptSending(link, seenSilences(readingsWith('receivedBytes', link), hidden, context), context),
     ]
   })
 
@@ -49,14 +49,14 @@ interface Silence extends Interval {
   limitMs: number
 }
 
-function stoppedCalling(link: SeenLink, all: readonly Silence[], scene: Scene): ServiceFact[] {
-  const called = calledOf(link, scene)
-  const calls = scene.calls.get(link.link)
+function stoppedCalling(link: SeenLink, all: readonly Silence[], context: ServicesContext): ServiceFact[] {
+  const called = calledOf(link, context)
+  const calls = context.calls.get(link.link)
   return all
-    .filter((silence) => hadWork(link.caller, silence, scene) && !hasUnreadCalls(link, silence))
+    .filter((silence) => hadWork(link.caller, silence, context) && !hasUnreadCalls(link, silence))
     .map((silence) => {
       const waiting = calls ? openAt(calls, (silence.fromMs + silence.toMs) / 2) : 0
-      const againMs = endOf(silence, scene)
+      const againMs = endOf(silence, context)
       return {
         service: link.caller.name,
         kind: 'stopped-calling',
@@ -65,14 +65,14 @@ function stoppedCalling(link: SeenLink, all: readonly Silence[], scene: Scene): 
         again_ms: againMs,
         ...(againMs !== null && !hasReadCalls(link) && { bytes_only: true }),
         ...(silence.fromMs > silence.gapFromMs && { after_unseen: true }),
-        ...(mayHaveTried(link, silence, scene) && { may_have_tried: true }),
+        ...(mayHaveTried(link, silence, context) && { may_have_tried: true }),
         ...(waiting > 0 && { waiting }),
         ...(countIn(link.background.callsMs, silence) > 0 && { background: true }),
       }
     })
 }
 
-function keptSending(link: SeenLink, all: readonly Silence[], scene: Scene): ServiceFact[] {
+function keptSending(link: SeenLink, all: readonly Silence[], context: ServicesContext): ServiceFact[] {
   const [service, called] = endsOf(link.link)
   const [sentMs, openedMs] = [readingsWith('sentBytes', link), readingsWith('connections', link)]
   return all
@@ -82,7 +82,7 @@ function keptSending(link: SeenLink, all: readonly Silence[], scene: Scene): Ser
       kind: 'kept-sending',
       at_ms: silence.fromMs,
       called,
-      until_ms: endOf(silence, scene),
+      until_ms: endOf(silence, context),
     }))
 }
 
@@ -95,10 +95,10 @@ function hasUnreadCalls({ isHttp, traffic, background }: SeenLink, { fromMs, toM
 }
 
 /** Whether attempts to connect can have gone unseen although the called service could be reached. */
-function mayHaveTried(link: SeenLink, silence: Silence, scene: Scene): boolean {
-  const { nodes, control } = calledOf(link, scene)
-  const isUnwatched = control !== 'signals' && !scene.run.probes.some(({ node }) => nodes.includes(node))
-  const isPartlyAway = nodes.some((node) => clip(timesUnreachable(node, scene), silence).length > 0)
+function mayHaveTried(link: SeenLink, silence: Silence, context: ServicesContext): boolean {
+  const { nodes, control } = calledOf(link, context)
+  const isUnwatched = control !== 'signals' && !context.run.probes.some(({ node }) => nodes.includes(node))
+  const isPartlyAway = nodes.some((node) => clip(timesUnreachable(node, context), silence).length > 0)
   const isRepeating = link.blind.some(
     (cut) =>
       cut.why === 'hanging' &&
@@ -109,10 +109,10 @@ function mayHaveTried(link: SeenLink, silence: Silence, scene: Scene): boolean {
   return isUnwatched || isPartlyAway || isRepeating
 }
 
-const calledOf = ({ link }: SeenLink, { plan }: Scene): PlanService =>
+const calledOf = ({ link }: SeenLink, { plan }: ServicesContext): PlanService =>
   plan.cluster.services.find(({ name }) => name === endsOf(link)[1])!
 
-const endOf = ({ toMs }: Interval, { run }: Scene): number | null => (toMs < run.horizonMs ? toMs : null)
+const endOf = ({ toMs }: Interval, { run }: ServicesContext): number | null => (toMs < run.horizonMs ? toMs : null)
 
 const readingsWith = (
   field: keyof Omit<TimedTraffic, 'link' | 'atMs' | 'unread'>,
@@ -150,8 +150,8 @@ function attemptsWithoutCall(link: SeenLink): Interval[] {
 }
 
 /** Returns the gaps that are much longer than those of the baseline, each from the end of its last hidden time. */
-function seenSilences(timesMs: Float64Array, hidden: readonly Interval[], scene: Scene): Silence[] {
-  const { baseline, run, windows } = scene
+function seenSilences(timesMs: Float64Array, hidden: readonly Interval[], context: ServicesContext): Silence[] {
+  const { baseline, run, windows } = context
   if (countIn(timesMs, baseline) < BASELINE_CALLS_MIN) return []
   const usualMs = gapsOf(timesMs, baseline, 0).reduce((most, gap) => Math.max(most, lengthMs(gap)), 0)
   const limitMs = Math.max(SILENCE_MS_MIN, TIMES_BASELINE * usualMs)
@@ -176,18 +176,18 @@ function gapsOf(timesMs: Float64Array, within: Interval, leastMs: number): Inter
 }
 
 /** Returns when the caller could not call, or its attempts would not have been seen. */
-function hiddenTimes(link: SeenLink, scene: Scene): Interval[] {
+function hiddenTimes(link: SeenLink, context: ServicesContext): Interval[] {
   const timesStopped = (node: string): Interval[] => [
-    ...timesAway(node, scene.run),
-    ...scene.spans.filter((span) => span.node === node && span.isPaused),
+    ...timesAway(node, context.run),
+    ...context.spans.filter((span) => span.node === node && span.isPaused),
   ]
   // The last records of a run that broke off may be missing.
-  const { closing, horizonMs } = scene.run
+  const { closing, horizonMs } = context.run
   const isBrokenOff = closing === null || closing.end === 'ERRORED'
   return [
     ...(isBrokenOff ? [{ fromMs: horizonMs - SILENCE_MS_MIN, toMs: Infinity }] : []),
     ...link.blind,
-    ...common(calledOf(link, scene).nodes.map((node) => timesUnreachable(node, scene))),
+    ...common(calledOf(link, context).nodes.map((node) => timesUnreachable(node, context))),
     ...common(link.caller.nodes.map(timesStopped)),
   ]
 }
@@ -196,7 +196,7 @@ const common = (lists: readonly Interval[][]): Interval[] =>
   lists.reduce((shared, own) => shared.flatMap((interval) => clip(own, interval)))
 
 /** Returns when a node may not have listened: it was away, a probe was refused, or a fault hit one of its processes. */
-function timesUnreachable(node: string, { run, results }: Scene): Interval[] {
+function timesUnreachable(node: string, { run, results }: ServicesContext): Interval[] {
   const away = timesAway(node, run)
   const refused = run.probes
     .filter((probe) => probe.node === node && probe.way === 'straight' && probe.failure === 'refused')
@@ -207,7 +207,7 @@ function timesUnreachable(node: string, { run, results }: Scene): Interval[] {
 }
 
 /** A service that nobody calls at the time has no reason to call others. One that nobody ever calls has its own work. */
-function hadWork({ name }: PlanService, time: Interval, { plan, links }: Scene): boolean {
+function hadWork({ name }: PlanService, time: Interval, { plan, links }: ServicesContext): boolean {
   const incoming = links.filter(({ link }) => endsOf(link)[1] === name)
   if (incoming.length === 0 || sendable(plan.workload.requests, plan.loads).some(({ to }) => to === name)) return true
   const middle = { fromMs: time.fromMs + lengthMs(time) / 4, toMs: time.toMs - lengthMs(time) / 4 }

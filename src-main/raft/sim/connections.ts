@@ -65,14 +65,14 @@ export class Link {
     this.sendFirst()
   }
 
-  /** Nothing leaves until `mend`. Cuts may overlap. */
+  /** Nothing leaves until `heal`. Cuts may overlap. */
   cut(): void {
     this.cuts++
     this.attempt++
   }
 
   /** Ends one cut. After the last one, everything that waits leaves. */
-  mend(): void {
+  heal(): void {
     this.cuts = Math.max(0, this.cuts - 1)
     this.sendFirst()
   }

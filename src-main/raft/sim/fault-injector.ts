@@ -84,7 +84,7 @@ export class FaultInjector {
     for (const { number } of members) this.#writeDelaysMs[number] = this.plan.slowDisksMs[number]!
     this.links.heal()
     for (const member of members) {
-      this.#mendDisk(member)
+      this.#repairDisk(member)
       if (member.isPaused) nodes.process(member.id).thaw()
       this.#restart(member)
     }
@@ -178,7 +178,7 @@ export class FaultInjector {
         disk.capacityBytes = disk.usedBytes
         return this.#after(forMs, () => void (disk.capacityBytes = Infinity))
       case 'disk-error':
-        disk.beforeEach = failOnce(draws[0], () => this.#mendDisk(member))
+        disk.beforeEach = failOnce(draws[0], () => this.#repairDisk(member))
         return
       case 'bit-flip':
         if (!member.isServing) return
@@ -212,7 +212,7 @@ export class FaultInjector {
     operate(cluster, 'add', member, draws)
     cluster.coverage.hit('leader crashed while it added a node')
     this.#after((voters.length > 0 ? plan.raft.electionTimeoutMs[0] : links.usual.delayMs[1]) * draws[0], () => {
-      for (const voter of voters) links.mend(leader.id, voter, true)
+      for (const voter of voters) links.reconnect(leader.id, voter, true)
       this.#crash(leader, forMs)
     })
   }
@@ -268,7 +268,7 @@ export class FaultInjector {
     this.#after(forMs, () => {
       for (const [from, to] of links) {
         if (nodes.link(from, to).isHolding) coverage.hit('message cut off')
-        this.links.mend(from, to, draws[2] < 0.5)
+        this.links.reconnect(from, to, draws[2] < 0.5)
       }
     })
   }
@@ -317,7 +317,7 @@ export class FaultInjector {
     }
   }
 
-  #mendDisk({ id }: Member): void {
+  #repairDisk({ id }: Member): void {
     const disk = this.cluster.nodes.disk(id)
     disk.capacityBytes = Infinity
     disk.beforeEach = () => undefined

@@ -53,9 +53,9 @@ export class Links {
   }
 
   /** Ends a cut. What waited for it arrives late, or is lost with the connections. */
-  mend(from: NodeId, to: NodeId, isLost: boolean): void {
+  reconnect(from: NodeId, to: NodeId, isLost: boolean): void {
     const link: Link = this.nodes.link(from, to)
     if (isLost) this.nodes.network.reset(from, to)
-    link.mend()
+    link.heal()
   }
 }

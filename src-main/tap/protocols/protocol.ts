@@ -36,8 +36,8 @@ export interface Conversation<R extends Request = Request> {
   flush?: Buffer
   /** Reports a request that is only waiting for the rest of its name, because that will not come. */
   announce?(): void
-  /** Whether the next request may have `mend`, so that the tap has to hold its head back. */
-  mayMend?(): boolean
+  /** Whether the next request may have `rewrite`, so that the tap has to hold its head back. */
+  mayRewrite?(): boolean
 }
 
 /** Of a message that a fault takes, the tap keeps about this much. A reply of this length may lack its end. */
@@ -114,7 +114,7 @@ export interface Request {
    * Returns what the service gets in place of the first bytes of the request, which include its head. It adds what the
    * service has missed because a fault took an earlier request, such as the types of a prepared statement.
    */
-  mend?(this: void, start: Buffer): Buffer
+  rewrite?(this: void, start: Buffer): Buffer
 }
 
 export const LOGIN: Request = { name: 'LOGIN', isChanging: false, isLogin: true }

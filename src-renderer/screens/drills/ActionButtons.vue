@@ -30,7 +30,7 @@ const buttons = computed(() => {
 })
 
 function press(action: DrillAction): void {
-  if (isInTab(action)) drills.lookout = 'changes'
+  if (isInTab(action)) drills.view = 'changes'
   else void drills.act(action, '')
 }
 

@@ -6,7 +6,7 @@ import type { LiveFrame } from '@shared/api/live'
 import { texts } from '@shared/languages'
 import { translated } from '@shared/languages/translated'
 import { callsTable, requestsTable } from '@shared/result/live/services'
-import { type Lookout, lookoutsFor } from '@shared/run/drills/drill'
+import { type DrillView, drillViewsFor } from '@shared/run/drills/drill'
 import { t } from '../../i18n'
 import { drills } from '../../stores/drills'
 import LiveCharts from '../live/LiveCharts.vue'
@@ -19,9 +19,9 @@ const props = defineProps<{ frame: LiveFrame }>()
 
 const say = texts.liveServices
 const WIDTHS = ['34%', '18%', '15%', '17%', '16%']
-const lookouts = lookoutsFor(props.frame.capabilities)
-const ofNodes = ['metrics', 'status', 'node-log'] as const satisfies readonly Lookout[]
-const tab = toRef(drills, 'lookout')
+const drillViews = drillViewsFor(props.frame.capabilities)
+const ofNodes = ['metrics', 'status', 'node-log'] as const satisfies readonly DrillView[]
+const tab = toRef(drills, 'view')
 const node = ref(props.frame.leader?.node ?? props.frame.nodes[0]!.id)
 const text = ref('')
 const command = ref<string | null>(null)
@@ -54,7 +54,7 @@ function copy(): void {
 <template>
   <TabsRoot v-model="tab" class="look panel in-column" :aria-label="t.drills.look">
     <TabsList class="tab-list" :aria-label="t.drills.look">
-      <TabsTrigger v-for="name in lookouts" :key="name" :value="name" class="tab">{{
+      <TabsTrigger v-for="name in drillViews" :key="name" :value="name" class="tab">{{
         t.drills.looks[name]
       }}</TabsTrigger>
     </TabsList>

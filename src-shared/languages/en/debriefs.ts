@@ -1,7 +1,7 @@
 /** The texts of a drill's debrief, the trainee's actions, and the hints for drills without hints of their own. */
 import type { FaultFamily } from '../../plan/faults/fault'
 import type { DrillAction } from '../../plan/templates/drill-actions'
-import type { DrillPart, Lookout, Signal } from '../../run/drills/drill'
+import type { DrillPart, DrillView, Signal } from '../../run/drills/drill'
 import type { Roles } from '../../run/drills/game-day'
 import { listed, plural } from './grammar'
 import { duration } from './numbers'
@@ -113,7 +113,7 @@ export const debriefs = {
     status: 'the status',
     'node-log': 'the log',
     handbook: 'the handbook',
-  } satisfies Record<Lookout, string>,
+  } satisfies Record<DrillView, string>,
   actions: {
     transfer: 'Make leader',
     restart: 'Restart',

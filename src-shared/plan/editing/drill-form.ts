@@ -217,7 +217,7 @@ export function newSteps(form: DrillForm, action: DrillAction, systems: Systems)
   const controls = plan ? { ...controlsOf(plan, descriptionFor(plan, systems), deployed), scalable } : NO_CONTROLS
   const [first = ''] = subjectsOf(action, [], controls) ?? []
   const ofOthers = on === 'setting' ? `${first}=${controls.settings[0]?.value ?? ''}` : first
-  const subject = on === 'node' && action !== 'transfer' ? nodeToMend(action, plan) : ofOthers
+  const subject = on === 'node' && action !== 'transfer' ? nodeToFix(action, plan) : ofOthers
   const steps = [...form.steps]
   for (const { fault, target, values } of faults(subject, plan, controls)) {
     const stays = lasts || fault === 'deploy'
@@ -226,7 +226,7 @@ export function newSteps(form: DrillForm, action: DrillAction, systems: Systems)
   return steps.slice(form.steps.length)
 }
 
-function nodeToMend(action: DrillAction, plan: Plan | undefined): string {
+function nodeToFix(action: DrillAction, plan: Plan | undefined): string {
   const ids = plan?.cluster.nodes.map(({ id }) => id) ?? []
   const hit = plan?.timeline[0]
   const hasReplicas = plan !== undefined && independentNodes(plan.cluster).length > 0

@@ -39,7 +39,7 @@ export const clockFaults = {
     },
     conflict: ({ step }) =>
       step === 0 ? { parameter: 'step', message: message.faultHelp.clockStep.noStep, suggestion: '1s' } : null,
-    calls: (scene) => withFailpoint(scene, { kind: 'clock-step', stepMs: scene.values.step }),
+    calls: (context) => withFailpoint(context, { kind: 'clock-step', stepMs: context.values.step }),
   }),
 
   'clock-drift': define({
@@ -52,7 +52,7 @@ export const clockFaults = {
     },
     conflict: ({ ppm }) =>
       ppm === 0 ? { parameter: 'ppm', message: message.faultHelp.clockDrift.noDrift, suggestion: '500' } : null,
-    calls: (scene) => withFailpoint(scene, { kind: 'clock-drift', ppm: scene.values.ppm }),
+    calls: (context) => withFailpoint(context, { kind: 'clock-drift', ppm: context.values.ppm }),
   }),
 
   'timer-rate': define({
@@ -65,6 +65,6 @@ export const clockFaults = {
     },
     conflict: ({ rate }) =>
       rate === 1 ? { parameter: 'rate', message: message.faultHelp.timerRate.noChange, suggestion: '200%' } : null,
-    calls: (scene) => withFailpoint(scene, { kind: 'timer-rate', factor: scene.values.rate }),
+    calls: (context) => withFailpoint(context, { kind: 'timer-rate', factor: context.values.rate }),
   }),
 }

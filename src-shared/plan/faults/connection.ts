@@ -41,12 +41,12 @@ export const connectionFaults = {
     takesOut: () => 'links', // data sent during the fault does not arrive
     fullAfterMs: ({ delay }) => (delay > RESET_WAIT_MS_MAX ? delay : 0),
     conflict: streamConflict,
-    calls(scene) {
-      const { delay, stream } = scene.values
-      const resetAfter = (timeout: number) => toxics(scene, { type: 'reset_peer', attributes: { timeout } }, stream)
+    calls(context) {
+      const { delay, stream } = context.values
+      const resetAfter = (timeout: number) => toxics(context, { type: 'reset_peer', attributes: { timeout } }, stream)
       if (delay <= RESET_WAIT_MS_MAX) return resetAfter(delay)
       const latency = { type: 'latency', attributes: { latency: delay, jitter: 0 } } as const
-      const [wait, reset] = [toxics({ ...scene, id: `${scene.id}.delay` }, latency, stream), resetAfter(0)]
+      const [wait, reset] = [toxics({ ...context, id: `${context.id}.delay` }, latency, stream), resetAfter(0)]
       return { calls: [...wait.calls, ...reset.calls], undo: [...reset.undo, ...wait.undo] }
     },
   }),
@@ -58,9 +58,9 @@ export const connectionFaults = {
     needs: ['services'],
     alsoCalled: ['dead-connection', 'silent-connections', 'stale-connections', 'half-open-connections'],
     parameters: { path: pathParameter },
-    calls(scene) {
-      const proxies = [...scene.drawn.links.map(peerProxy), ...clientProxies(scene)]
-      const set = (path: string, silence: boolean): Call => ({ method: 'TAP', path, body: { id: scene.id, silence } })
+    calls(context) {
+      const proxies = [...context.drawn.links.map(peerProxy), ...clientProxies(context)]
+      const set = (path: string, silence: boolean): Call => ({ method: 'TAP', path, body: { id: context.id, silence } })
       return {
         calls: proxies.map((proxy) => set(proxy, true)),
         undo: proxies.toReversed().map((proxy) => set(proxy, false)),
@@ -79,8 +79,8 @@ export const connectionFaults = {
     },
     fullAfterMs: ({ delay }) => delay,
     conflict: streamConflict,
-    calls: (scene) =>
-      toxics(scene, { type: 'slow_close', attributes: { delay: scene.values.delay } }, scene.values.stream),
+    calls: (context) =>
+      toxics(context, { type: 'slow_close', attributes: { delay: context.values.delay } }, context.values.stream),
   }),
 
   slicing: pathFault({
@@ -107,11 +107,11 @@ export const connectionFaults = {
       )
       return { parameter: 'variation', message: why, suggestion: formatSize(values.averageSize - 1) }
     },
-    calls(scene) {
-      const { averageSize, variation, delay, stream } = scene.values
+    calls(context) {
+      const { averageSize, variation, delay, stream } = context.values
       const delayUs = Math.round(delay * 1_000)
       return toxics(
-        scene,
+        context,
         { type: 'slicer', attributes: { average_size: averageSize, size_variation: variation, delay: delayUs } },
         stream,
       )
@@ -129,7 +129,7 @@ export const connectionFaults = {
     },
     takesOut: ({ bytes }) => (bytes < USEFUL_BYTES_MIN ? 'links' : 'nothing'),
     conflict: streamConflict,
-    calls: (scene) =>
-      toxics(scene, { type: 'limit_data', attributes: { bytes: scene.values.bytes } }, scene.values.stream),
+    calls: (context) =>
+      toxics(context, { type: 'limit_data', attributes: { bytes: context.values.bytes } }, context.values.stream),
   }),
 }

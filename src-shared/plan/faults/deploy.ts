@@ -3,7 +3,7 @@ import { message } from '../../languages/message'
 import type { SettingTexts } from '../../system/sections/settings'
 import { duration, textMap } from '../reading/field'
 import type { Call } from '../schedule'
-import { faultsWith, type Scene } from './fault'
+import { faultsWith, type FaultContext } from './fault'
 import { grace } from './process'
 
 const say = message.deployments
@@ -39,9 +39,9 @@ export const deployFaults = {
     takesOut: () => 'nodes',
     outAtOnce: () => 1,
     revives: true,
-    calls(scene) {
-      const { id, values } = scene
-      const nodes = withSpares(scene)
+    calls(context) {
+      const { id, values } = context
+      const nodes = withSpares(context)
       const set = (settings: SettingTexts | null): Call[] =>
         nodes.map((path) => ({ method: 'SETTINGS', path, body: { id, settings } satisfies SettingsBody }))
       const restart = (path: string, needed: string | null): Call => ({
@@ -60,7 +60,7 @@ export const deployFaults = {
 }
 
 /** Returns the target's nodes, and the spare nodes of each service whose other replicas are all among them. */
-function withSpares({ drawn, nodes, services }: Pick<Scene, 'drawn' | 'nodes' | 'services'>): string[] {
+function withSpares({ drawn, nodes, services }: Pick<FaultContext, 'drawn' | 'nodes' | 'services'>): string[] {
   const roles = drawn.nodes.filter((name) => !nodes.some(({ id }) => id === name)) // in a dry run
   const spares = services.flatMap(({ nodes: ids, hasPeers }) => {
     const replicas = nodes.filter(({ id, support }) => ids.includes(id) && !(hasPeers && support))

@@ -31,7 +31,7 @@ interface RequiredParts<V> {
   everyday: readonly Message[]
   /** other names for this fault, also those of other tools: a plan that uses one gets this fault suggested */
   alsoCalled: readonly string[]
-  calls(scene: Scene<V>): FaultCalls
+  calls(context: FaultContext<V>): FaultCalls
 }
 
 /** The defaults are below. */
@@ -92,7 +92,7 @@ export interface FaultCalls {
 }
 
 /** The input from which a fault derives its calls. */
-export interface Scene<V = FaultValues> {
+export interface FaultContext<V = FaultValues> {
   /** id of the fault's entry in the timeline */
   id: string
   /** its name in plans, such as `latency` */

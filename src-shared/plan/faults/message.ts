@@ -9,7 +9,7 @@ import type { Failpoint } from '../../run/records/failpoint'
 import { drawIndex, seededRandom } from '../../stats/random'
 import { percentage } from '../reading/field'
 import { parsePercentage } from '../reading/units'
-import { faultsWith, type FaultCalls, type Scene } from './fault'
+import { faultsWith, type FaultCalls, type FaultContext } from './fault'
 import { setFailpoint } from './node-calls'
 import { exceptCut } from './proxy-calls'
 
@@ -36,7 +36,7 @@ export const messageFaults = {
         'drop',
       ),
     },
-    calls: (scene) => frameFailpoints(scene, { loss: scene.values.share }),
+    calls: (context) => frameFailpoints(context, { loss: context.values.share }),
   }),
 
   duplicate: define({
@@ -47,7 +47,7 @@ export const messageFaults = {
     parameters: {
       share: percentage({ help: message.faultHelp.duplicate.share, min: SHARE_MIN, max: SHARE_MAX }),
     },
-    calls: (scene) => frameFailpoints(scene, { duplicate: scene.values.share }),
+    calls: (context) => frameFailpoints(context, { duplicate: context.values.share }),
   }),
 
   reorder: define({
@@ -58,13 +58,13 @@ export const messageFaults = {
     parameters: {
       share: percentage({ help: message.faultHelp.reorder.share, min: SHARE_MIN, max: SHARE_MAX }),
     },
-    calls: (scene) => frameFailpoints(scene, { reorder: scene.values.share }),
+    calls: (context) => frameFailpoints(context, { reorder: context.values.share }),
   }),
 }
 
 /** Sets one failpoint in each sending node, for all the peers that it is to act on. */
 function frameFailpoints(
-  { id, drawn, seed }: Scene<unknown>,
+  { id, drawn, seed }: FaultContext<unknown>,
   shares: { loss?: number; duplicate?: number; reorder?: number },
 ): FaultCalls {
   const frameSeed = drawIndex(seededRandom(seed, `frames/${id}`), 2 ** 32)

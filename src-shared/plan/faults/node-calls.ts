@@ -1,9 +1,9 @@
 /** The calls of faults that act on node processes: stop, start and signal them, or set a failpoint inside them. */
 import type { Failpoint } from '../../run/records/failpoint'
 import type { AwaitedState, Call } from '../schedule'
-import type { FaultCalls, Scene } from './fault'
+import type { FaultCalls, FaultContext } from './fault'
 
-type NodeScene = Pick<Scene, 'id' | 'drawn'>
+type NodeContext = Pick<FaultContext, 'id' | 'drawn'>
 
 /** Harmless if the process is running. */
 export const startNode = (node: string): Call => ({ method: 'START', path: node, body: null })
@@ -78,7 +78,7 @@ export const setFailpoint = (id: string, node: string, failpoint: Failpoint | nu
 })
 
 /** Sets a failpoint in every target node until the fault ends. The node survives it. */
-export function withFailpoint({ id, drawn: { nodes } }: NodeScene, failpoint: Failpoint): FaultCalls {
+export function withFailpoint({ id, drawn: { nodes } }: NodeContext, failpoint: Failpoint): FaultCalls {
   return {
     calls: nodes.map((node) => setFailpoint(id, node, failpoint)),
     undo: nodes.toReversed().map((node) => setFailpoint(id, node, null)),
@@ -86,7 +86,7 @@ export function withFailpoint({ id, drawn: { nodes } }: NodeScene, failpoint: Fa
 }
 
 /** The same for a failpoint that can end the process: the undo also starts the node. */
-export function withFatalFailpoint(scene: NodeScene, failpoint: Failpoint): FaultCalls {
-  const { calls, undo } = withFailpoint(scene, failpoint)
+export function withFatalFailpoint(context: NodeContext, failpoint: Failpoint): FaultCalls {
+  const { calls, undo } = withFailpoint(context, failpoint)
   return { calls, undo: undo.flatMap((clear) => [clear, startNode(clear.path)]) }
 }

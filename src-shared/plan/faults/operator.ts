@@ -9,7 +9,7 @@ import { factor, flag, integer, optional, text } from '../reading/field'
 import { nearestNode } from '../reading/nearest'
 import type { AwaitedState, Call } from '../schedule'
 import { placeOf } from '../targets/roles'
-import { type Conflict, faultsWith, type Scene } from './fault'
+import { type Conflict, faultsWith, type FaultContext } from './fault'
 import { restartInTurn, startEmpty, startNode, startWithTimeouts, stopNode } from './node-calls'
 
 /**
@@ -107,10 +107,10 @@ export const operatorFaults = {
       leaves: [],
       named: 'target',
     }),
-    calls(scene) {
-      const { learner, force, start } = scene.values
+    calls(context) {
+      const { learner, force, start } = context.values
       return {
-        calls: scene.drawn.nodes.flatMap((node) => addition(scene, node, { learner, force, atOnce: force }, start)),
+        calls: context.drawn.nodes.flatMap((node) => addition(context, node, { learner, force, atOnce: force }, start)),
         undo: [],
       }
     },
@@ -123,10 +123,10 @@ export const operatorFaults = {
     alsoCalled: ['remove', 'leave', 'scale-down', 'remove-member', 'decommission', 'evict', 'drain'],
     parameters: { force: forceParameter },
     membersChange: (_values, nodes) => ({ kind: 'change', joins: [], withVote: true, leaves: nodes, named: 'target' }),
-    calls(scene) {
-      const { force } = scene.values
-      const calls = scene.drawn.nodes.flatMap((node) => [
-        adminOfLeader(scene, { verb: 'members', remove: node, force }),
+    calls(context) {
+      const { force } = context.values
+      const calls = context.drawn.nodes.flatMap((node) => [
+        adminOfLeader(context, { verb: 'members', remove: node, force }),
         awaitState(node, 'outside'),
         stopNode(node),
       ])
@@ -148,14 +148,14 @@ export const operatorFaults = {
       leaves: nodes.slice(0, 1),
       named: 'with',
     }),
-    calls(scene) {
-      const { with: added, force } = scene.values
-      const removed = scene.drawn.nodes[0]
+    calls(context) {
+      const { with: added, force } = context.values
+      const removed = context.drawn.nodes[0]
       if (removed === undefined) return { calls: [], undo: [] }
       return {
         calls: [
-          ...addition(scene, added, { learner: false, force, atOnce: false }, true),
-          adminOfLeader(scene, { verb: 'members', remove: removed, force }),
+          ...addition(context, added, { learner: false, force, atOnce: false }, true),
+          adminOfLeader(context, { verb: 'members', remove: removed, force }),
           awaitState(removed, 'outside'),
           stopNode(removed),
         ],
@@ -253,7 +253,7 @@ export type AdminBody =
 const admin = (node: string, body: AdminBody): Call => ({ method: 'ADMIN', path: node, body })
 
 /** Addresses the node that led when the target was drawn. The engine follows the leadership if it has moved since. */
-const adminOfLeader = ({ drawn }: Pick<Scene, 'drawn'>, body: AdminBody): Call =>
+const adminOfLeader = ({ drawn }: Pick<FaultContext, 'drawn'>, body: AdminBody): Call =>
   admin(drawn.roles.leader ?? 'leader', body)
 
 /**
@@ -261,7 +261,7 @@ const adminOfLeader = ({ drawn }: Pick<Scene, 'drawn'>, body: AdminBody): Call =
  * etcd declines until it has caught up.
  */
 function addition(
-  scene: Pick<Scene, 'drawn' | 'capabilities'>,
+  context: Pick<FaultContext, 'drawn' | 'capabilities'>,
   node: string,
   how: { learner: boolean; force: boolean; atOnce: boolean },
   isStarted: boolean,
@@ -270,10 +270,10 @@ function addition(
   const { learner, atOnce } = how
   const starts = isStarted ? [start(node)] : []
   const isThere = awaitState(node, learner ? 'learner' : 'voter')
-  if (scene.capabilities.includes('self-promotion'))
-    return [...starts, adminOfLeader(scene, { verb: 'members', add: node, ...how }), isThere]
-  const joins = adminOfLeader(scene, { verb: 'members', add: node, ...how, learner: !atOnce })
-  const promotes = learner || atOnce ? [] : [adminOfLeader(scene, { verb: 'members', promote: node })]
+  if (context.capabilities.includes('self-promotion'))
+    return [...starts, adminOfLeader(context, { verb: 'members', add: node, ...how }), isThere]
+  const joins = adminOfLeader(context, { verb: 'members', add: node, ...how, learner: !atOnce })
+  const promotes = learner || atOnce ? [] : [adminOfLeader(context, { verb: 'members', promote: node })]
   return [joins, ...starts, ...promotes, isThere]
 }
 
@@ -282,13 +282,13 @@ function addition(
  * forgotten its vote and the entries that it has acknowledged, and the cluster could lose them. So it leaves, and joins
  * as a new node, which first catches up. A described system has no operations for that: its node just starts.
  */
-export function replaceInTurn(scene: Pick<Scene, 'drawn' | 'capabilities'>): Call[] {
-  if (!scene.capabilities.includes('operators')) return scene.drawn.nodes.map(startEmpty)
+export function replaceInTurn(context: Pick<FaultContext, 'drawn' | 'capabilities'>): Call[] {
+  if (!context.capabilities.includes('operators')) return context.drawn.nodes.map(startEmpty)
   const how = { learner: false, force: false, atOnce: false }
-  return scene.drawn.nodes.flatMap((node) => [
-    adminOfLeader(scene, { verb: 'members', remove: node, force: false }),
+  return context.drawn.nodes.flatMap((node) => [
+    adminOfLeader(context, { verb: 'members', remove: node, force: false }),
     awaitState(node, 'outside'),
-    ...addition(scene, node, how, true, startEmpty),
+    ...addition(context, node, how, true, startEmpty),
   ])
 }
 

@@ -77,7 +77,7 @@ export const partitionFaults = {
             suggestion: 'around',
           },
     takesOut: () => 'links',
-    calls: (scene) => cut(scene.values.mode, scene),
+    calls: (context) => cut(context.values.mode, context),
   }),
 
   flapping: pathFault({
@@ -97,15 +97,15 @@ export const partitionFaults = {
       path: pathParameter,
     },
     takesOut: () => 'links',
-    calls(scene) {
-      const { period, duty, mode } = scene.values
-      const once = cut(mode, scene)
+    calls(context) {
+      const { period, duty, mode } = context.values
+      const once = cut(mode, context)
       const healMs = Math.round(period * duty)
       const at = (calls: Call[], afterMs: number): Call[] =>
         afterMs === 0 ? calls : calls.map((call) => ({ ...call, after_ms: afterMs }))
-      const calls = periodsOf(period, scene.durationMs).flatMap((startMs) => [
+      const calls = periodsOf(period, context.durationMs).flatMap((startMs) => [
         ...at(once.calls, startMs),
-        ...(startMs + healMs < scene.durationMs ? at(once.undo, startMs + healMs) : []),
+        ...(startMs + healMs < context.durationMs ? at(once.undo, startMs + healMs) : []),
       ])
       return { calls, undo: once.undo }
     },

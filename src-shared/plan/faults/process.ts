@@ -108,21 +108,21 @@ export const processFaults = {
     takesOut: () => 'nodes',
     fullAfterMs: ({ restart }) => restart ?? 0,
     misfit: needsOthers,
-    calls(scene) {
+    calls(context) {
       const {
         drawn: { nodes },
         durationMs,
         values: { restart, disk: state },
-      } = scene
+      } = context
       if (state === 'empty') {
-        const [first, ...others] = replaceInTurn(scene)
+        const [first, ...others] = replaceInTurn(context)
         const replaced = first ? [{ ...first, after_ms: restart ?? Math.round(durationMs / 2) }, ...others] : []
         return {
           calls: [...nodes.map((node) => signalNode(node, 'SIGKILL')), ...replaced],
           undo: nodes.toReversed().map(startNode),
         }
       }
-      return onProcess(scene.values.process, {
+      return onProcess(context.values.process, {
         calls: [...nodes.map((node) => signalNode(node, 'SIGKILL')), ...earlyStarts(nodes, restart, durationMs)],
         undo: nodes.toReversed().map(startNode),
       })
@@ -163,13 +163,13 @@ export const processFaults = {
     revives: true,
     fullAfterMs: ({ down }) => down,
     misfit: needsOthers,
-    calls(scene) {
+    calls(context) {
       const {
         drawn: { nodes },
         values: { down, grace: graceMs, disk: state },
-      } = scene
-      const [first, ...others] = state === 'empty' ? replaceInTurn(scene) : nodes.map(startNode)
-      return onProcess(scene.values.process, {
+      } = context
+      const [first, ...others] = state === 'empty' ? replaceInTurn(context) : nodes.map(startNode)
+      return onProcess(context.values.process, {
         calls: [
           ...nodes.map((node) => stopWithin(node, graceMs)),
           ...(first ? [{ ...first, gap_ms: down }, ...others] : []),

@@ -9,7 +9,7 @@ import { choice, type Field } from '../reading/field'
 import { writtenText } from '../reading/source'
 import type { Quantity } from '../reading/units'
 import type { Call } from '../schedule'
-import { type Conflict, type FaultCalls, faultsWith, type Scene } from './fault'
+import { type Conflict, type FaultCalls, faultsWith, type FaultContext } from './fault'
 
 export type Path = 'peer' | 'client'
 
@@ -64,7 +64,7 @@ export const clientToxics = (id: string): { up: string; down: string } => ({ up:
 export const peerProxy = (link: { from: string; to: string }): string => `${link.from}-${link.to}`
 export const clientProxy = (clientGroup: string, node: string): string => `${clientGroup}-${node}`
 
-type NetworkScene = Pick<Scene, 'id' | 'drawn' | 'clientGroups'>
+type NetworkContext = Pick<FaultContext, 'id' | 'drawn' | 'clientGroups'>
 
 export type ToxicKind =
   | { type: 'latency'; attributes: { latency: number; jitter: number } }
@@ -79,12 +79,12 @@ export type ToxicKind =
  * Adds one toxic to each peer link, and one per direction to each client path. They are removed in reverse order, as
  * stacked toxics require.
  */
-export function toxics(scene: NetworkScene, kind: ToxicKind, stream: Stream = 'both'): FaultCalls {
-  const { id, drawn } = scene
+export function toxics(context: NetworkContext, kind: ToxicKind, stream: Stream = 'both'): FaultCalls {
+  const { id, drawn } = context
   const { up, down } = clientToxics(id)
   const added = [
     ...drawn.links.map((link) => addition(peerProxy(link), id, 'upstream', kind)),
-    ...clientProxies(scene).flatMap((proxy) => [
+    ...clientProxies(context).flatMap((proxy) => [
       ...(stream === 'down' ? [] : [addition(proxy, up, 'upstream', kind)]),
       ...(stream === 'up' ? [] : [addition(proxy, down, 'downstream', kind)]),
     ]),
@@ -114,19 +114,19 @@ export function addition(
  */
 export type CutMode = 'stall' | 'drop' | 'refuse'
 
-export function cut(mode: CutMode, scene: NetworkScene): FaultCalls {
+export function cut(mode: CutMode, context: NetworkContext): FaultCalls {
   switch (mode) {
     case 'stall':
-      return toxics(scene, { type: 'bandwidth', attributes: { rate: 0 } })
+      return toxics(context, { type: 'bandwidth', attributes: { rate: 0 } })
     case 'drop':
-      return toxics(scene, { type: 'timeout', attributes: { timeout: 0 } })
+      return toxics(context, { type: 'timeout', attributes: { timeout: 0 } })
     case 'refuse':
-      return disableProxies(scene)
+      return disableProxies(context)
   }
 }
 
-function disableProxies(scene: NetworkScene): FaultCalls {
-  const proxies = [...scene.drawn.links.map(peerProxy), ...clientProxies(scene)]
+function disableProxies(context: NetworkContext): FaultCalls {
+  const proxies = [...context.drawn.links.map(peerProxy), ...clientProxies(context)]
   const patch = (proxy: string, enabled: boolean): Call => ({
     method: 'PATCH',
     path: `/proxies/${proxy}`,
@@ -139,7 +139,7 @@ function disableProxies(scene: NetworkScene): FaultCalls {
 }
 
 /** A fault on a node's client path acts on the proxies of all client groups. */
-export const clientProxies = ({ drawn, clientGroups }: NetworkScene): string[] =>
+export const clientProxies = ({ drawn, clientGroups }: NetworkContext): string[] =>
   clientGroups.flatMap((group) => drawn.clients.map((node) => clientProxy(group, node)))
 
 /**

@@ -60,8 +60,8 @@ export const resourceFaults = {
       return { parameter: 'period', message: why, suggestion: formatDuration(Math.ceil(stall * 1.25)) }
     },
     fullAfterMs: ({ stall, period }) => period + stall,
-    calls: (scene) =>
-      withFailpoint(scene, { kind: 'loop-stall', stallMs: scene.values.stall, everyMs: scene.values.period }),
+    calls: (context) =>
+      withFailpoint(context, { kind: 'loop-stall', stallMs: context.values.stall, everyMs: context.values.period }),
   }),
 
   memory: define({
@@ -88,6 +88,6 @@ export const resourceFaults = {
     parameters: {
       size: size({ help: message.faultHelp.memory.size, min: MIB, max: 4096 * MIB }),
     },
-    calls: (scene) => withFailpoint(scene, { kind: 'memory', bytes: scene.values.size }),
+    calls: (context) => withFailpoint(context, { kind: 'memory', bytes: context.values.size }),
   }),
 }

@@ -14,7 +14,7 @@ import {
   selectionOf,
   selectors,
 } from './call-hook'
-import { type Conflict, type FaultCalls, faultsWith, type Scene } from './fault'
+import { type Conflict, type FaultCalls, faultsWith, type FaultContext } from './fault'
 import { peerProxy } from './proxy-calls'
 
 const { httpError, lostCall, lostAnswer, stalledAnswer, cutAnswer, databaseError, effects } = message.links
@@ -201,7 +201,7 @@ export const linksToCalled = ({ nodes, links }: DrawnTarget): DrawnTarget['links
   links.filter(({ to }) => nodes.length === 0 || nodes.includes(to))
 
 /** Returns the calls that set a fault's hook on each link of its target that it can act on, and those that clear it. */
-function hookCalls({ id, fault, values, seed, drawn, services }: Scene): FaultCalls {
+function hookCalls({ id, fault, values, seed, drawn, services }: FaultContext): FaultCalls {
   const hook: CallHook = singleCallFaults[fault as keyof typeof singleCallFaults].hook as never
   const protocols = protocolsOf(hook, values)
   const canHit = ({ to }: { to: string }): boolean => {

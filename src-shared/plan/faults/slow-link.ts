@@ -36,11 +36,11 @@ export const slowLinkFaults = {
     delayMs: ({ latency }) => latency,
     fullAfterMs: ({ latency }) => latency,
     conflict: (values) => jitterConflict(values.latency, values.jitter) ?? streamConflict(values),
-    calls: (scene) =>
+    calls: (context) =>
       toxics(
-        scene,
-        { type: 'latency', attributes: { latency: scene.values.latency, jitter: scene.values.jitter } },
-        scene.values.stream,
+        context,
+        { type: 'latency', attributes: { latency: context.values.latency, jitter: context.values.jitter } },
+        context.values.stream,
       ),
   }),
 
@@ -61,14 +61,14 @@ export const slowLinkFaults = {
     delayMs: ({ spike }) => spike,
     fullAfterMs: ({ spike, width }) => Math.min(spike, width),
     conflict: (values) => spikeConflict(values) ?? streamConflict(values),
-    calls(scene) {
-      const { base, spike, period, width, stream } = scene.values
-      const added = toxics(scene, { type: 'latency', attributes: { latency: spike, jitter: 0 } }, stream)
+    calls(context) {
+      const { base, spike, period, width, stream } = context.values
+      const added = toxics(context, { type: 'latency', attributes: { latency: spike, jitter: 0 } }, stream)
       const changeTo = (latency: number, afterMs: number): Call[] =>
         added.calls.map((call) => latencyChange(call, latency, afterMs))
-      const changes = periodsOf(period, scene.durationMs).flatMap((startMs) => [
+      const changes = periodsOf(period, context.durationMs).flatMap((startMs) => [
         ...(startMs === 0 ? [] : changeTo(spike, startMs)),
-        ...(startMs + width < scene.durationMs ? changeTo(base, startMs + width) : []),
+        ...(startMs + width < context.durationMs ? changeTo(base, startMs + width) : []),
       ])
       return { calls: [...added.calls, ...changes], undo: added.undo }
     },
@@ -105,8 +105,12 @@ export const slowLinkFaults = {
       ...pathAndStream,
     },
     conflict: streamConflict,
-    calls: (scene) =>
-      toxics(scene, { type: 'bandwidth', attributes: { rate: scene.values.rate / BYTES_PER_KB } }, scene.values.stream),
+    calls: (context) =>
+      toxics(
+        context,
+        { type: 'bandwidth', attributes: { rate: context.values.rate / BYTES_PER_KB } },
+        context.values.stream,
+      ),
   }),
 }
 

@@ -34,8 +34,8 @@ export const storageFaults = {
       grow: duration({ help: message.faultHelp.fsyncSlow.grow, initial: 0, min: 0, max: 10_000 }),
     },
     fullAfterMs: ({ delay }) => delay,
-    calls: (scene) =>
-      withFailpoint(scene, { kind: 'fsync-slow', delayMs: scene.values.delay, growMsPerS: scene.values.grow }),
+    calls: (context) =>
+      withFailpoint(context, { kind: 'fsync-slow', delayMs: context.values.delay, growMsPerS: context.values.grow }),
   }),
 
   'disk-full': define({
@@ -45,7 +45,7 @@ export const storageFaults = {
     caution: message.faultHelp.belowLog,
     alsoCalled: ['enospc', 'no-space', 'fill-disk', 'disk-fill', 'fill'],
     takesOut: () => 'nodes',
-    calls: (scene) => withFatalFailpoint(scene, { kind: 'disk-full' }),
+    calls: (context) => withFatalFailpoint(context, { kind: 'disk-full' }),
   }),
 
   'disk-error': define({
@@ -55,7 +55,7 @@ export const storageFaults = {
     caution: message.faultHelp.belowLog,
     alsoCalled: ['eio', 'io-error', 'disk-failure', 'bad-disk', 'io-fault', 'disk-loss'],
     takesOut: () => 'nodes',
-    calls: (scene) => withFatalFailpoint(scene, { kind: 'disk-error' }),
+    calls: (context) => withFatalFailpoint(context, { kind: 'disk-error' }),
   }),
 
   'disk-hang': define({
@@ -65,7 +65,7 @@ export const storageFaults = {
     caution: message.faultHelp.diskHang.caution,
     alsoCalled: ['io-hang', 'disk-stall', 'stuck-disk', 'pause-volume-io'],
     takesOut: () => 'nodes',
-    calls: (scene) => withFailpoint(scene, { kind: 'disk-hang' }),
+    calls: (context) => withFailpoint(context, { kind: 'disk-hang' }),
   }),
 
   'torn-write': define({
@@ -75,7 +75,7 @@ export const storageFaults = {
     caution: message.faultHelp.tornWrite.caution,
     alsoCalled: ['torn', 'partial-write'],
     takesOut: () => 'nodes',
-    calls: (scene) => withFatalFailpoint(scene, { kind: 'torn-write' }),
+    calls: (context) => withFatalFailpoint(context, { kind: 'torn-write' }),
   }),
 
   'bit-flip': define({
@@ -85,9 +85,9 @@ export const storageFaults = {
     caution: message.faultHelp.bitFlip.caution,
     alsoCalled: ['corrupt', 'corruption', 'bitrot', 'bit-rot', 'data-corruption', 'io-mistake', 'bitflip'],
     takesOut: () => 'nodes',
-    calls(scene) {
-      const { nodes } = scene.drawn
-      const { calls, undo } = withFailpoint(scene, { kind: 'bit-flip', seed: scene.seed })
+    calls(context) {
+      const { nodes } = context.drawn
+      const { calls, undo } = withFailpoint(context, { kind: 'bit-flip', seed: context.seed })
       const kills = nodes.map((node) => signalNode(node, 'SIGKILL'))
       // A node that has not found the damage yet still runs: it has to stop before it can start with the bit restored.
       return {

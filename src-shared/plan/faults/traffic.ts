@@ -9,7 +9,7 @@ import { bounded, type Bounds, type Field, integer, percentage, rate, size, thro
 import { writtenText } from '../reading/source'
 import { formatRate } from '../reading/units'
 import type { Call } from '../schedule'
-import { faultsWith, type FaultCalls, type Scene } from './fault'
+import { faultsWith, type FaultCalls, type FaultContext } from './fault'
 import { streamParameter } from './proxy-calls'
 
 const define = faultsWith({ family: 'traffic', targets: 'groups' })
@@ -27,10 +27,10 @@ export const trafficFaults = {
         max: 20_000,
       }),
     },
-    calls(scene) {
-      const { rate: configured } = scene.values
+    calls(context) {
+      const { rate: configured } = context.values
       return changeLoad(
-        scene,
+        context,
         typeof configured === 'number'
           ? { kind: 'rate', ratePerS: configured }
           : { kind: 'times', factor: configured.times },
@@ -46,7 +46,7 @@ export const trafficFaults = {
     parameters: {
       to: rate({ help: message.faultHelp.ramp.to, min: 0.1, max: 20_000 }),
     },
-    calls: (scene) => changeLoad(scene, { kind: 'ramp', toPerS: scene.values.to, overMs: scene.durationMs }),
+    calls: (context) => changeLoad(context, { kind: 'ramp', toPerS: context.values.to, overMs: context.durationMs }),
   }),
 
   'hot-key': define({
@@ -58,7 +58,7 @@ export const trafficFaults = {
     parameters: {
       share: percentage({ help: message.faultHelp.hotKey.share, min: 0.01, max: 1 }),
     },
-    calls: (scene) => changeLoad(scene, { kind: 'hot-key', share: scene.values.share }),
+    calls: (context) => changeLoad(context, { kind: 'hot-key', share: context.values.share }),
   }),
 
   'large-values': define({
@@ -71,7 +71,7 @@ export const trafficFaults = {
       // The minimum has room for the key, client, sequence number and checksum of any plan.
       size: size({ help: message.faultHelp.largeValues.size, min: 1_000, max: 1024 * 1024 }),
     },
-    calls: (scene) => changeLoad(scene, { kind: 'value-size', sizeBytes: scene.values.size }),
+    calls: (context) => changeLoad(context, { kind: 'value-size', sizeBytes: context.values.size }),
   }),
 
   pool: define({
@@ -81,7 +81,7 @@ export const trafficFaults = {
     parameters: {
       size: integer({ help: message.faultHelp.pool.size, min: 1, max: 10_000 }),
     },
-    calls: (scene) => changeLoad(scene, { kind: 'pool', size: scene.values.size }),
+    calls: (context) => changeLoad(context, { kind: 'pool', size: context.values.size }),
   }),
 
   'slow-clients': define({
@@ -93,7 +93,8 @@ export const trafficFaults = {
       rate: throughput({ help: message.faultHelp.slowClients.rate, min: 10, max: 1e9, whole: 1 }),
       stream: { ...streamParameter, help: message.faultHelp.slowClients.stream },
     },
-    calls: (scene) => changeLoad(scene, { kind: 'pace', bytesPerS: scene.values.rate, stream: scene.values.stream }),
+    calls: (context) =>
+      changeLoad(context, { kind: 'pace', bytesPerS: context.values.rate, stream: context.values.stream }),
   }),
 
   retries: define({
@@ -103,11 +104,11 @@ export const trafficFaults = {
     parameters: {
       times: integer({ help: message.faultHelp.retries.times, min: 0, max: RETRIES_MAX }),
     },
-    calls: (scene) => changeLoad(scene, { kind: 'retries', times: scene.values.times }),
+    calls: (context) => changeLoad(context, { kind: 'retries', times: context.values.times }),
   }),
 }
 
-function changeLoad({ id, drawn: { groups } }: Pick<Scene, 'id' | 'drawn'>, change: LoadChange): FaultCalls {
+function changeLoad({ id, drawn: { groups } }: Pick<FaultContext, 'id' | 'drawn'>, change: LoadChange): FaultCalls {
   const order = (group: string, of: LoadChange | null): Call => ({
     method: 'LOAD',
     path: group,

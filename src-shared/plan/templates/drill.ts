@@ -38,7 +38,7 @@ export const SLOWEST_PACE: Pace = { waitMs: WAIT_MS, calmMs: CALM_MS_MAX }
 /** The game master starts and ends the incident. The calm time is the baseline of its figures. */
 export const GAME_DAY_PACE: Pace = { waitMs: 30 * 60_000, calmMs: 5_000, incidentMs: 45 * 60_000 }
 
-/** time to find and mend an incident, for plans that are not written as drills */
+/** time to find and fix an incident, for plans that are not written as drills */
 const INCIDENT_MS = 240_000
 /** After the incident, the trainee has this long to say what it was. */
 const CLOSING_MS = 180_000

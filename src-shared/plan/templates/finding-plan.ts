@@ -18,7 +18,7 @@ export const planFileOf = ({ id }: Pick<EffectFinding, 'id'>): string => `${id}.
 export const namesItsFaults = (text: string): boolean => valueAt(text, 'callByCall.faults') !== null
 
 /**
- * Returns a plan that doesn't hold while the bug is there, and holds once it is mended.
+ * Returns a plan that doesn't hold while the bug is there, and holds once it is fixed.
  *
  * @param text the plan of the run that has made the finding. Its `cluster` stays, without the outline of a stored plan
  */

@@ -17,12 +17,12 @@ export const hypothesis = z.object({
 export type Hypothesis = z.infer<typeof hypothesis>
 
 /** What a trainee can look at, apart from the map and the log that are always visible. */
-export const lookouts = ['graphs', 'nodes', 'calls', 'changes', 'metrics', 'status', 'node-log', 'handbook'] as const
-export type Lookout = (typeof lookouts)[number]
+export const drillViews = ['graphs', 'nodes', 'calls', 'changes', 'metrics', 'status', 'node-log', 'handbook'] as const
+export type DrillView = (typeof drillViews)[number]
 
 /** Services have links with calls, and deployments, but no metrics that Faultline knows. */
-export const lookoutsFor = (capabilities: readonly Capability[]): Lookout[] =>
-  lookouts.filter((at) => (capabilities.includes('services') ? at !== 'metrics' : at !== 'calls' && at !== 'changes'))
+export const drillViewsFor = (capabilities: readonly Capability[]): DrillView[] =>
+  drillViews.filter((at) => (capabilities.includes('services') ? at !== 'metrics' : at !== 'calls' && at !== 'changes'))
 
 export const serviceCauses = [
   'crash',
@@ -69,7 +69,7 @@ export const drillMove = z.discriminatedUnion('kind', [
   /** ends an action that lasts */
   z.object({ kind: z.literal('end-action'), id: z.string().max(100) }),
   /** `node`: whose metrics, status or log; null = the others */
-  z.object({ kind: z.literal('look'), at: z.enum(lookouts), node: z.string().max(40).nullable() }),
+  z.object({ kind: z.literal('look'), at: z.enum(drillViews), node: z.string().max(40).nullable() }),
   z.object({ kind: z.literal('hint') }),
   z.object({ kind: z.literal('roles'), roles }),
   z.object({ kind: z.literal('severity'), severity }),
@@ -115,7 +115,7 @@ export type DrillEntry =
   /** `id` of its fault; `node`: its subject; `refused`: why it could not be carried out */
   | { what: 'action'; id: string; action: DrillAction; node: string; refused: Text | null }
   | { what: 'action-ended'; id: string }
-  | { what: 'look'; at: Lookout; node: string | null }
+  | { what: 'look'; at: DrillView; node: string | null }
   | { what: 'hint'; number: number; text: Text }
   | { what: 'roles'; roles: Roles }
   | { what: 'severity'; severity: Severity }

@@ -75,7 +75,7 @@ export interface EffectFinding {
   condition: Text
   /** what was seen, in whole sentences */
   evidence: Text
-  /** the usual way to mend it */
+  /** the usual way to fix it */
   remedy: Text
   /** the fewest faults that show it */
   faults: BrokenCall[]

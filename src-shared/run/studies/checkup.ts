@@ -85,7 +85,7 @@ export type RowState = (typeof STATES)[number]
 export const isJudged = ({ state }: Pick<CheckupRow, 'state'>): boolean =>
   !['unknown', 'unverified', 'not-exercised', 'waiting', 'not-tried'].includes(state)
 
-/** Whether the row shows something that its owner may want to mend. */
+/** Whether the row shows something that its owner may want to fix. */
 export const isWeakness = ({ state }: Pick<CheckupRow, 'state'>): boolean =>
   state === 'found' || state === 'single-point'
 

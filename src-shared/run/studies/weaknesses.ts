@@ -44,7 +44,7 @@ export type CauseKind = (typeof CAUSES)[number]
 /** A weakness whose cause the runs don't show is named by its symptom. */
 export type WeaknessKind = CauseKind | FindingKind
 
-/** One thing to mend. Several rows can show it, and one row can show several. */
+/** One thing to fix. Several rows can show it, and one row can show several. */
 export interface Weakness {
   /** its kind and its place, such as `long-wait:orders->payments`. It is the same in the next check-up */
   id: string
@@ -55,7 +55,7 @@ export interface Weakness {
   title: Text
   /** what was seen: the requests, their error, and how the link behaved */
   sentence: Text
-  /** what usually mends it. This is general advice, which no run has tested; absent = there is none */
+  /** what usually fixes it. This is general advice, which no run has tested; absent = there is none */
   advice?: Text
   /** its worst symptom; null = no promise was broken, as with a single point of failure */
   finding: FindingKind | null

@@ -1,7 +1,7 @@
 /** How the load generator uses a described system, with all placeholders filled in, except `${key}` and `${value}`. */
 import type { Ask, ClientRequests } from '../description'
 import type { NamedWorkload } from '../named/request'
-import { fill, filledHeaders, literally, type Scene } from '../texts/placeholders'
+import { fill, filledHeaders, literally, type PlaceholderContext } from '../texts/placeholders'
 import type { StartableProgram } from './program'
 
 export type { StartableProgram }
@@ -17,15 +17,19 @@ export interface NodeRequests extends ClientRequests {
 const LATER = { key: '${key}', value: '${value}' }
 
 /** Returns the requests with the placeholders of the node that is asked, as `system try` sends them. */
-export function requestsOf(requests: ClientRequests, scene: Scene): NodeRequests {
-  const byNode = scene.places.map(({ id }) => [id, requestsTo(id, requests, scene)] as const)
+export function requestsOf(requests: ClientRequests, context: PlaceholderContext): NodeRequests {
+  const byNode = context.places.map(({ id }) => [id, requestsTo(id, requests, context)] as const)
   return { ...byNode[0]![1], byNode: Object.fromEntries(byNode) }
 }
 
-function requestsTo(node: string, { kind, write, read, elsewhere }: ClientRequests, scene: Scene): ClientRequests {
-  const filled = (text: string): string => fill(text, scene, node, LATER)
+function requestsTo(
+  node: string,
+  { kind, write, read, elsewhere }: ClientRequests,
+  context: PlaceholderContext,
+): ClientRequests {
+  const filled = (text: string): string => fill(text, context, node, LATER)
   const pattern = (text: string): string =>
-    fill(text, scene, node, LATER, (part) => (Object.values(LATER).includes(part) ? part : literally(part)))
+    fill(text, context, node, LATER, (part) => (Object.values(LATER).includes(part) ? part : literally(part)))
   const optional = (text: string | null): string | null => (text === null ? null : pattern(text))
   const askOf = (ask: Ask): Ask =>
     ask.kind === 'http'

@@ -6,7 +6,7 @@ import { message } from '../../languages/message'
 import { text } from '../../plan/reading/field'
 import type { PlanMap } from '../../plan/reading/map'
 import { type Description, forAll, type Service, type Value } from '../description'
-import { DOLLAR, fill, namesIn, PLACEHOLDER, type Scene, SECRET } from '../texts/placeholders'
+import { DOLLAR, fill, namesIn, PLACEHOLDER, type PlaceholderContext, SECRET } from '../texts/placeholders'
 import { readText } from '../texts/texts'
 import { ACCOUNT } from './known-as'
 import { LOGIN, type Login, loginInUrl, type LoginKey, loginsInVariables } from './logins'
@@ -99,8 +99,8 @@ export function useAccountsOfCallers(
 }
 
 /** Fills the secrets into the accounts of a part. */
-export const filledAccounts = (scene: Scene, node: string): string =>
-  fill(textOf(scene.description.values[ACCOUNTS]), scene, node, {}, onOneLine)
+export const filledAccounts = (context: PlaceholderContext, node: string): string =>
+  fill(textOf(context.description.values[ACCOUNTS]), context, node, {}, onOneLine)
 
 /** SQL, JSON and `printf %b` all understand these escapes. */
 const onOneLine = (written: string): string =>

@@ -97,10 +97,10 @@ export function settingsOfPart({ description, part }: Service, whole: Descriptio
   const defaults = ({ settings }: Description): SettingTexts =>
     Object.fromEntries(Object.entries(settings).map(([name, setting]) => [name, setting.text]))
   const places = [{ id: '', dir: '', ports: {} }]
-  const scene = { description: whole, home: '', places, settings: { ...defaults(whole), ...chosen } }
+  const context = { description: whole, home: '', places, settings: { ...defaults(whole), ...chosen } }
   const settings = defaults(description)
   const wrong = Object.entries(part!.settings).flatMap(([key, written]) => {
-    const [setting, value] = [description.settings[key]!, fill(written, scene, '')]
+    const [setting, value] = [description.settings[key]!, fill(written, context, '')]
     const reading = readSetting(key, setting, value)
     if (!reading.ok) return [{ key, problem: reading.message, suggestion: reading.suggestion }]
     settings[key] = settingText(setting, value, reading.value)

@@ -148,8 +148,8 @@ function openServices(root: PlanMap, { settings }: Description, containers: read
   const maps = new Map(containers.map((name) => [name, new PlanMap(source, `services.${name}`)]))
   for (const name of names.slice(0, SERVICES_MAX)) {
     const [path, node, key] = [all!.at(name), all!.node(name), all!.keyNode(name)]
-    const mended = name.replace(/\W+/g, '_').replace(/^[^A-Za-z]+/, '')
-    if (!NAME.test(name)) source.error(path, say.notName(name), NAME.test(mended) ? mended : null, key)
+    const corrected = name.replace(/\W+/g, '_').replace(/^[^A-Za-z]+/, '')
+    if (!NAME.test(name)) source.error(path, say.notName(name), NAME.test(corrected) ? corrected : null, key)
     else if (isReserved(name)) source.error(path, say.reserved(name), `${name}_service`, key)
     else if (Object.hasOwn(settings, name)) source.error(path, say.takenBySetting(name), null, key)
     if (!isMap(node)) {

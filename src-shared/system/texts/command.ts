@@ -1,6 +1,6 @@
 /** Splits the commands of a description into words, by the quoting rules of a POSIX shell. No shell runs them. */
 import { quote, split } from 'shlex'
-import { fill, PLACEHOLDER, type Scene } from './placeholders'
+import { fill, PLACEHOLDER, type PlaceholderContext } from './placeholders'
 
 /** No argument can contain a NUL, so it marks the place of a value while the command is split. */
 const MARK = /\0(\d+)\0/g
@@ -11,10 +11,10 @@ const PATH = /(?:^|\.)(?:dir|home)$|^file$/
  * Returns program and arguments of a command. Words are separated first and filled in afterwards, so a value never adds
  * an argument. A word without quotes that is empty afterwards is left out.
  */
-export function commandOf(text: string, scene: Scene, node: string): string[] {
+export function commandOf(text: string, context: PlaceholderContext, node: string): string[] {
   const values: { name: string; value: string }[] = []
   const words = wordsOf(
-    fill(scene.given ? withPort(text) : text, scene, node, {}, (value, name) =>
+    fill(context.given ? withPort(text) : text, context, node, {}, (value, name) =>
       value === '' ? '' : `\0${values.push({ name, value }) - 1}\0`,
     ),
   )

@@ -27,7 +27,7 @@ export interface Place {
 }
 
 /** What the placeholders stand for. */
-export interface Scene {
+export interface PlaceholderContext {
   description: Description
   /** the folder of the description's file */
   home: string
@@ -67,14 +67,14 @@ export function knownNames({ ports, settings, values }: Pick<Description, 'ports
  */
 export function fill(
   text: string,
-  scene: Scene,
+  context: PlaceholderContext,
   node: string,
   request: Record<string, string> = {},
   change: (value: string, name: string) => string = (value) => value,
 ): string {
   let length = 0
   return text.replace(PLACEHOLDER, (_, name: string) => {
-    const value = Object.hasOwn(request, name) ? request[name]! : valueOf(name, scene, node)
+    const value = Object.hasOwn(request, name) ? request[name]! : valueOf(name, context, node)
     length += value.length
     if (length <= FILLED_CHARS_MAX) return change(value, name)
     throw new FaultlineError('usage', TOO_LONG)
@@ -82,8 +82,13 @@ export function fill(
 }
 
 /** Returns a pattern whose placeholders match literally. */
-export function patternFor(pattern: string, scene: Scene, node: string, request?: Record<string, string>): RegExp {
-  return new RegExp(fill(pattern, scene, node, request, literally), 's')
+export function patternFor(
+  pattern: string,
+  context: PlaceholderContext,
+  node: string,
+  request?: Record<string, string>,
+): RegExp {
+  return new RegExp(fill(pattern, context, node, request, literally), 's')
 }
 
 /** Escapes a text, so that it matches itself in a pattern. */
@@ -93,18 +98,18 @@ export const filledHeaders = (headers: Record<string, string>, filled: (text: st
   Object.fromEntries(Object.entries(headers).map(([name, value]) => [name, filled(value)]))
 
 /** Returns a node's text, or null if it has none. */
-export function filledTextFor(by: ByNode, scene: Scene, node: string): string | null {
+export function filledTextFor(by: ByNode, context: PlaceholderContext, node: string): string | null {
   const text = textFor(by, node)
-  return text === null ? null : fill(text, scene, node)
+  return text === null ? null : fill(text, context, node)
 }
 
-function valueOf(name: string, scene: Scene, node: string): string {
-  const { description, home, places, settings, beforeStart } = scene
-  const given = scene.given?.(name, node)
+function valueOf(name: string, context: PlaceholderContext, node: string): string {
+  const { description, home, places, settings, beforeStart } = context
+  const given = context.given?.(name, node)
   if (given !== undefined) return given
   if (SECRET.test(name) && !knownNames(description).includes(name))
-    return scene.secrets ? scene.secrets.valueOf(name.slice('env.'.length)) : `\${${name}}`
-  const ofOthers: Scene = beforeStart ? { ...scene, beforeStart: 'other' } : scene
+    return context.secrets ? context.secrets.valueOf(name.slice('env.'.length)) : `\${${name}}`
+  const ofOthers: PlaceholderContext = beforeStart ? { ...context, beforeStart: 'other' } : context
   const [head = '', ...rest] = name.split('.')
   // The node of a part is named after its service, which can have the name of one of its ports: `pg`.
   if (rest.length > 0 && places.some(({ id }) => id === head) && !knownNames(description).includes(name))
@@ -124,17 +129,17 @@ function valueOf(name: string, scene: Scene, node: string): string {
     return String(rest[0] === 's' ? amount / 1_000 : amount)
   }
   const value = description.values[head]
-  if (value?.kind === 'by-node') return filledTextFor(value, scene, node) ?? ''
+  if (value?.kind === 'by-node') return filledTextFor(value, context, node) ?? ''
   if (value?.kind === 'callers') {
     // Before the start, the text stands for all callers.
-    if (!scene.callers && beforeStart)
+    if (!context.callers && beforeStart)
       return (
-        fill(value.each, scene, node, Object.fromEntries(CALLER_NAMES.map((word) => [word, `\${${word}}`]))) +
+        fill(value.each, context, node, Object.fromEntries(CALLER_NAMES.map((word) => [word, `\${${word}}`]))) +
         value.separator
       )
     const portOf = ({ id }: Caller): number => place.ports[portFor(id, description) ?? description.client.port]!.own
-    return (scene.callers ?? [])
-      .map((caller, index) => fill(value.each, scene, node, callerValues(caller, index, portOf(caller))))
+    return (context.callers ?? [])
+      .map((caller, index) => fill(value.each, context, node, callerValues(caller, index, portOf(caller))))
       .join(value.separator)
   }
   if (value)

@@ -108,7 +108,7 @@ describe.skipIf(!hasPostgresql)('given faults', () => {
   const fault = { link: 'notes->db', call: INSERT_TAG, fault: 'lost-call' }
 
   it(
-    'hold once the bug is mended, also in silence and if the service crashes on them',
+    'hold once the bug is fixed, also in silence and if the service crashes on them',
     async () => {
       const section = { requests: ['add'], faults: [{ ...fault, as: 'silence' }] }
       const { code, report, attempts } = await resultOf(start(section, { atomic: true, fragile: true }))

@@ -26,7 +26,7 @@ function shopWith(checks: object): string {
 }
 
 /** The mailer is slower than the load, so it always has a job when it is killed. One charge loses its answer. */
-async function runOf(isMended: boolean, within: string) {
+async function runOf(isFixed: boolean, within: string) {
   shopWith({
     mailed: { each: 'order', then: { http: 'GET /orders/${id}', has: { mailed: true } }, within },
     'all-mailed': { finally: { sql: UNMAILED, in: 'db', is: 0 }, within },
@@ -37,7 +37,7 @@ async function runOf(isMended: boolean, within: string) {
     'plan.yaml',
     `faultline: 1
 title: Tickets
-cluster: { system: ./ours.yaml, settings: { printTime: 150ms, acknowledge: ${isMended}, idempotencyKey: ${isMended} } }
+cluster: { system: ./ours.yaml, settings: { printTime: 150ms, acknowledge: ${isFixed}, idempotencyKey: ${isFixed} } }
 load: { rate: 8/s, mix: { order: 100 } }
 phases: { warmup: 1s, baseline: 1s, faults: 3s, recovery: 1s }
 timeline:
@@ -80,7 +80,7 @@ it('finds the job that died with its worker and the order that was charged twice
   expect(stdout).toContain(report.checks![0]!.examples[0]!.request)
 })
 
-it('finds nothing under the same faults once the shop is mended', async () => {
+it('finds nothing under the same faults once the shop is fixed', async () => {
   const { verdicts } = await runOf(true, '1m')
   expect(Object.values(verdicts)).toEqual(['ok', 'ok', 'ok', 'ok', 'ok'])
 })

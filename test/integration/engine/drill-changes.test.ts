@@ -8,7 +8,7 @@ import { expectNothingLeft } from './mid-run'
 
 const sandbox = emptySandbox()
 
-it('begins when its player is ready; a restart does not mend it, and the rollback does', async () => {
+it('begins when its player is ready; a restart does not fix it, and the rollback does', async () => {
   const file = sandbox.file('drill.yaml', readFileSync('resources/drills/19-bookshop-1.yaml', 'utf8'))
   const going = sandbox.start(['drill', file, '--seed', '5', '--json'])
   const say = async (command: string, answer: RegExp): Promise<string> => {

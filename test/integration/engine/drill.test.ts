@@ -21,7 +21,7 @@ drill: { service: Orders, brief: The shop stores its orders here., lesson: Two o
 
 const sandbox = emptySandbox()
 
-it('is found, mended, explained and handed back', async () => {
+it('is found, fixed, explained and handed back', async () => {
   const planFile = sandbox.file('plan.yaml', PLAN)
   const going = sandbox.start(['drill', planFile, '--json'], {
     FAULTLINE_TEST_DRILL_HEALTHY_MS: '3000',

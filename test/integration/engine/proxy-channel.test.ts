@@ -180,8 +180,8 @@ it('slicing ends without a hang while callers give up', async () => {
 it('a reset with a long delay comes after that delay, and ends without a hang while a connection waits for it', async () => {
   const { port, proxies } = await link()
   const { pid } = proxies.running!.child
-  const scene = { id: 'f', drawn: { links: [{ from: 'web', to: 'pay1' }], clients: [] }, clientGroups: [] }
-  const { calls, undo } = faultOf('reset').calls({ ...scene, values: { delay: 3_000, stream: 'both' } })
+  const context = { id: 'f', drawn: { links: [{ from: 'web', to: 'pay1' }], clients: [] }, clientGroups: [] }
+  const { calls, undo } = faultOf('reset').calls({ ...context, values: { delay: 3_000, stream: 'both' } })
   for (const call of calls) await proxies.perform(call)
   const [early, sinceMs] = [await caller(port), performance.now()]
   early.socket.write('lost')

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest'
 import type { Description } from '@shared/system/description'
 import { fill } from '@shared/system/texts/placeholders'
-import { scenesOf } from '@shared/system/texts/scenes'
+import { contextsOf } from '@shared/system/texts/contexts'
 import { Secrets } from '@shared/system/texts/secrets'
 import { parseSystem } from '../../../src-main/applications/loading/read-system'
 
@@ -20,13 +20,13 @@ function filled(text: string, node: 'db' | 'web0', db: string, ...callers: Recor
 }
 
 function filledIn(description: Description, text: string, node: string): string {
-  const scenes = scenesOf({ description, home: '/', settings: {} }, [], {
+  const contexts = contextsOf({ description, home: '/', settings: {} }, [], {
     placeOf: (id) => ({ id, dir: '/', ports: {} }),
     portOf: () => 1,
     secrets: new Secrets({ KEY: 'p@ss/word', LINES: ' a\nroot x\\ ' }),
   })
-  const scene = scenes[node === 'db' ? 0 : 1]!
-  return fill(text, scene, scene.places[0]!.id)
+  const context = contexts[node === 'db' ? 0 : 1]!
+  return fill(text, context, context.places[0]!.id)
 }
 
 const accountsOf = (db: string, ...callers: Record<string, string>[]): string[] => [
@@ -164,5 +164,5 @@ it('lets a service have the name of a port of its part', () => {
   const { description } = parseSystem(
     'system: 1\nname: T\nrequests: { home: GET / }\nservices:\n  pg: { use: postgresql }\n  web: { run: "./web ${pg}" }',
   )
-  expect(fill('${pg.port}', scenesOf({ description: description!, home: '/', settings: {} })[0]!, 'pg')).toBe('0')
+  expect(fill('${pg.port}', contextsOf({ description: description!, home: '/', settings: {} })[0]!, 'pg')).toBe('0')
 })

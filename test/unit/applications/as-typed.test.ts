@@ -12,7 +12,7 @@ import { noDescriptions } from '@shared/system/in-plan'
 import { parseDescription } from '@shared/system/parse'
 import { likeDefault } from '@shared/system/sections/settings'
 import { commandOf } from '@shared/system/texts/command'
-import type { Scene } from '@shared/system/texts/placeholders'
+import type { PlaceholderContext } from '@shared/system/texts/placeholders'
 import { systemsFrom } from '../../../src-main/applications/loading/read-system'
 import { descriptionFor } from '../../../src-main/applications/loading/located'
 import { settingsOf } from '../../../src-main/applications/loading/setting-texts'
@@ -30,13 +30,13 @@ client: { write: { http: "PUT /\${id}/\${key}", ok: "^200 \${id}$" } }
 `
 const SETTINGS = './echo ${lease} ${lease.ms} ${mask} ${heap} ${mode}'
 const { description } = parseDescription(descriptionWith(SETTINGS))
-const scene: Scene = {
+const context: PlaceholderContext = {
   description: description!,
   home: "/home/Ann's lab",
   settings: settingsOf(description!, {}, String),
   places: ['n1', 'n2'].map((id) => ({ id, dir: `/my data/${id}`, ports: {} })),
 }
-const wordsOf = (command: string): string[] => commandOf(command, scene, 'n1')
+const wordsOf = (command: string): string[] => commandOf(command, context, 'n1')
 
 function planWith(description: string, settings = '', more = '', sets: string[] = []) {
   const folder = newFolder()
@@ -55,7 +55,7 @@ describe('a setting', () => {
   ])('of a plan with "%s" arrives as %s', (settings, args) => {
     const found = descriptionFor(planWith(descriptionWith(SETTINGS), settings).plan!.cluster.described!)
     expect(
-      commandOf(SETTINGS, { ...scene, ...found }, 'n1')
+      commandOf(SETTINGS, { ...context, ...found }, 'n1')
         .slice(1)
         .join('|'),
     ).toBe(args)
@@ -136,7 +136,7 @@ describe('a command', () => {
 })
 
 it('fills in a request and its pattern for the node that is asked', () => {
-  const api = describedApi(requestsOf(description!.client as ClientRequests, scene)).of!('n2')!
+  const api = describedApi(requestsOf(description!.client as ClientRequests, context)).of!('n2')!
   const put = { op: 'put', key: 'k', value: 'v', expect: null, client: 'c', seq: 1 } as const
   expect(api.exchangeOf(put, false).path).toBe('/n2/k')
   const answer = (body: string) => ({ kind: 'answer', status: 200, body, begunNs: 0, startNs: 0, endNs: 0 }) as const

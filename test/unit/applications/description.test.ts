@@ -7,7 +7,7 @@ import type { Description } from '../../../src-shared/system/description'
 import { parseDescription } from '../../../src-shared/system/parse'
 import { fieldOf } from '../../../src-shared/system/sections/settings'
 import { commandOf } from '../../../src-shared/system/texts/command'
-import { fill, patternFor, type Scene } from '../../../src-shared/system/texts/placeholders'
+import { fill, patternFor, type PlaceholderContext } from '../../../src-shared/system/texts/placeholders'
 
 const valid = `
 system: 1
@@ -32,7 +32,7 @@ function described(text: string): Description {
   return description!
 }
 
-const sceneOf = (description: Description): Scene => ({
+const contextOf = (description: Description): PlaceholderContext => ({
   description,
   home: '/home/orders',
   settings: Object.fromEntries(Object.entries(description.settings).map(([name, { text }]) => [name, text])),
@@ -52,8 +52,8 @@ it.each(readdirSync(inRoot('resources', 'systems')).filter((name) => name.endsWi
 
 it('fills in ports, settings with their units, and values for each node', () => {
   const description = described(valid)
-  const scene = sceneOf(description)
-  expect(commandOf(description.run['api']!.others!, scene, 'n2')).toEqual([
+  const context = contextOf(description)
+  expect(commandOf(description.run['api']!.others!, context, 'n2')).toEqual([
     './server',
     '--name',
     'a b',
@@ -64,19 +64,19 @@ it('fills in ports, settings with their units, and values for each node', () => 
     '1.5',
     '16777216',
   ])
-  expect(commandOf(description.run['api']!.others!, scene, 'n1').slice(0, 4)).toEqual([
+  expect(commandOf(description.run['api']!.others!, context, 'n1').slice(0, 4)).toEqual([
     './server',
     '--name',
     'a b',
     '--peers',
   ])
-  expect(fill('${id} ${number} ${dir} ${home} ${timeout} ${cache} ${mode} ${durable} ${n1.http}', scene, 'n2')).toBe(
+  expect(fill('${id} ${number} ${dir} ${home} ${timeout} ${cache} ${mode} ${durable} ${n1.http}', context, 'n2')).toBe(
     'n2 2 /lab/n2 /home/orders 1500ms 16MiB async true 127.0.0.1:8001',
   )
 })
 
 it('matches filled-in values of a pattern literally', () => {
-  const pattern = patternFor('^200 ${value}$', sceneOf(described(valid)), 'n1', { value: 'a.b(c' })
+  const pattern = patternFor('^200 ${value}$', contextOf(described(valid)), 'n1', { value: 'a.b(c' })
   expect(pattern.test('200 a.b(c')).toBe(true)
   expect(pattern.test('200 axb(c')).toBe(false)
 })

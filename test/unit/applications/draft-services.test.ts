@@ -464,7 +464,7 @@ describe('a command', () => {
 
   it('gets the text ${i} for ${$}{i}', () => {
     const [{ description }] = parseDescription(ofProcfile('web: a').text).description.services
-    const scene = { description, home: '', places: [{ id: 'web', dir: '', ports: {} }], settings: {} }
-    expect(commandOf("sh -c 'a ${$}{i}'", scene, 'web')).toEqual(['sh', '-c', 'a ${i}'])
+    const context = { description, home: '', places: [{ id: 'web', dir: '', ports: {} }], settings: {} }
+    expect(commandOf("sh -c 'a ${$}{i}'", context, 'web')).toEqual(['sh', '-c', 'a ${i}'])
   })
 })

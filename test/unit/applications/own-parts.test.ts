@@ -5,7 +5,7 @@ import { describe, expect, it } from 'vitest'
 import { parsePlan } from '@shared/plan/parse'
 import { noDescriptions } from '@shared/system/in-plan'
 import { fill } from '@shared/system/texts/placeholders'
-import { type Layout, scenesOf } from '@shared/system/texts/scenes'
+import { type Layout, contextsOf } from '@shared/system/texts/contexts'
 import { Secrets } from '@shared/system/texts/secrets'
 import { checkDescription } from '../../../src-main/engine/doctor'
 import { parseSystem, systemsFrom } from '../../../src-main/applications/loading/read-system'
@@ -140,7 +140,7 @@ describe('a value with callers', () => {
         ports: Object.fromEntries(ports.map((name, index) => [name, { own: 1000 + index, public: 0 }])),
       }),
     }
-    const text = fill('${all}', scenesOf(configured, services, layout).at(-1)!, 'cache')
+    const text = fill('${all}', contextsOf(configured, services, layout).at(-1)!, 'cache')
     return { text, ends: addresses.map(({ portName }) => portName) }
   }
 

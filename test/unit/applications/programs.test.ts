@@ -15,7 +15,7 @@ programs: { faultline-cache: { or: faultline-old-cache, get: apt install cache }
 run: { cache: 'faultline-cache --port \${data.port}', check: './check --in \${dir}' }
 client: { write: { send: "SET \${key} \${value}\\n", ok: OK } }
 `)
-const scene = { description: description!, home: '', settings: {}, places: [{ id: 'n1', dir: '', ports: {} }] }
+const context = { description: description!, home: '', settings: {}, places: [{ id: 'n1', dir: '', ports: {} }] }
 
 let folder: string
 beforeEach(() => {
@@ -29,7 +29,7 @@ const install = (name: string): void => {
   writeFileSync(join(folder, name), '')
   chmodSync(join(folder, name), 0o755)
 }
-const find = (): Map<string, string> => findPrograms({ ...scene, home: folder })
+const find = (): Map<string, string> => findPrograms({ ...context, home: folder })
 
 it('says which program is missing, and how to get it', () => {
   install('check')
@@ -48,9 +48,9 @@ it('says which program is missing, and how to get it', () => {
 it('prefers the named program to its replacement, and tells which one was found', () => {
   for (const name of ['check', 'faultline-old-cache']) install(name)
   expect(find().get('faultline-cache')).toBe(join(folder, 'faultline-old-cache'))
-  expect(replacementsIn(find(), scene.description)).toEqual(['faultline-old-cache'])
+  expect(replacementsIn(find(), context.description)).toEqual(['faultline-old-cache'])
   install('faultline-cache')
-  expect(replacementsIn(find(), scene.description)).toEqual([])
+  expect(replacementsIn(find(), context.description)).toEqual([])
 })
 
 const withSince = (since: string) =>
@@ -73,7 +73,7 @@ it.each([
 ])('a setting is refused only by an older version: %s with %s', async (version, sync, refusal) => {
   writeFileSync(join(folder, 'faultline-queue'), `#!/bin/sh\necho queue: v${version}\n`, { mode: 0o755 })
   const checked = expectVersions([
-    { ...scene, description: withSince('{ sync: 2.10 }').description!, settings: { sync } },
+    { ...context, description: withSince('{ sync: 2.10 }').description!, settings: { sync } },
   ])
   if (refusal) await expect(checked).rejects.toThrow(refusal)
   else await expect(checked).resolves.toBeUndefined()

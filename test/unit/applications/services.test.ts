@@ -9,7 +9,7 @@ import { playgroundPlan } from '@shared/plan/templates/playground'
 import type { Description } from '@shared/system/description'
 import { noDescriptions } from '@shared/system/in-plan'
 import { SHIPPED_SYSTEMS } from '@shared/system/shipped'
-import { scenesOf } from '@shared/system/texts/scenes'
+import { contextsOf } from '@shared/system/texts/contexts'
 import { Secrets } from '@shared/system/texts/secrets'
 import { parseSystem, systemsFrom } from '../../../src-main/applications/loading/read-system'
 import { portable } from '../../../src-main/plans/plan-files'
@@ -42,12 +42,12 @@ const ON_SENTINEL = `
 /** Returns the first command of `web`, where each port is the length of its address's name. */
 function commandOfWeb(services: string) {
   const description = described(services)
-  const [scene] = scenesOf({ description, home: '/', settings: { webs: '2', wait: '1s' } }, [], {
+  const [context] = contextsOf({ description, home: '/', settings: { webs: '2', wait: '1s' } }, [], {
     placeOf: (id) => ({ id, dir: '/own', ports: { port: { own: 4000, public: 4000 } } }),
     portOf: (address) => address.length,
     secrets: new Secrets({ KEY: 'hunter22' }),
   })
-  return commandsOf(scene!, scene!.places[0]!.id)[0]!
+  return commandsOf(context!, context!.places[0]!.id)[0]!
 }
 
 describe('a description', () => {

@@ -6,7 +6,7 @@ import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { routeReader } from '@shared/plan/faults/route'
 import type { Description } from '@shared/system/description'
 import { getsHttpsProxy } from '@shared/system/sections/origins'
-import { scenesOf } from '@shared/system/texts/scenes'
+import { contextsOf } from '@shared/system/texts/contexts'
 import { Secrets } from '@shared/system/texts/secrets'
 import { LinkUse } from '../../../src-main/cluster/link-use'
 import { parseSystem } from '../../../src-main/applications/loading/read-system'
@@ -43,12 +43,12 @@ const linksIn = ({ services }: Description): string[] =>
   services.flatMap(({ name, calls }) => calls.map(({ to }) => `${name}->${to}`))
 
 function envOfWeb(description: Description): Record<string, string> {
-  const [scene] = scenesOf({ description, home: '/', settings: { wait: '1s', n: '2' } }, [], {
+  const [context] = contextsOf({ description, home: '/', settings: { wait: '1s', n: '2' } }, [], {
     placeOf: (id) => ({ id, dir: '/own', ports: { port: { own: 4000, public: 4000 } } }),
     portOf: () => 5000,
     secrets: new Secrets(),
   })
-  return commandsOf(scene!, 'web')[0]!.env
+  return commandsOf(context!, 'web')[0]!.env
 }
 
 const WEB = '\n  web: { run: node web.mjs }'

@@ -6,7 +6,7 @@ import { parsePlan } from '@shared/plan/parse'
 import { firstPlan } from '@shared/plan/templates/first-plan'
 import { type Description, namedRequestsOf, servicesOf } from '@shared/system/description'
 import { variablesOf, withEnv } from '@shared/system/plan-env'
-import { sceneOf, scenesOf } from '@shared/system/texts/scenes'
+import { contextOf, contextsOf } from '@shared/system/texts/contexts'
 import { batteryOf } from '../../../src-main/checkup/battery'
 import { parseSystem } from '../../../src-main/applications/loading/read-system'
 import { fixedLinksOf } from '../../../src-main/applications/links/held-links'
@@ -88,7 +88,7 @@ describe('ready by a line of the output', () => {
     const description = described(`${WEB}\n  jobs: { run: a, port: none, ready: { logs: "^\${id} is up$" } }`)
     const log = join(newFolder(), 'jobs.log')
     appendFileSync(log, 'jobs is up\n')
-    const unmet = readinessOf(scenesOf({ description, home: '/', settings: {} }).at(-1)!, 'jobs', new NewLines(log))
+    const unmet = readinessOf(contextsOf({ description, home: '/', settings: {} }).at(-1)!, 'jobs', new NewLines(log))
     appendFileSync(log, 'loading\n\x1b[32mjobs is')
     expect(String(await unmet())).toBe('no line of its output matches ^${id} is up$')
     appendFileSync(log, ' up\x1b[0m\r\nmore\n')
@@ -117,7 +117,7 @@ describe('a step', () => {
 
   it('is a caller for which Kafka has a port', () => {
     const description = described(`${WEB}\n  bus: { use: kafka }\n  topics: { run: "create \${bus}", once: true }`)
-    const bus = sceneOf(scenesOf({ description, home: '/', settings: {} }), 'bus')
+    const bus = contextOf(contextsOf({ description, home: '/', settings: {} }), 'bus')
     expect(bus.description.ports).toContain('for:topics')
   })
 

@@ -6,7 +6,7 @@ import type { Plan } from '@shared/plan/plan'
 import type { TableChange } from '@shared/run/data/changes'
 import type { EffectFinding } from '@shared/run/figures/effects'
 import type { Attempt, RequestAttempt, SeenCall, Try } from '@shared/run/records/attempt'
-import { judgeEffects } from '../../../src-main/call-by-call/search/effects'
+import { judgeEffects } from '../../../src-main/call-by-call/search/judge'
 
 type Call = Partial<SeenCall> & Pick<SeenCall, 'link' | 'call'> & { broken?: CallFaultKind }
 

@@ -2,7 +2,7 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { Attempt } from '@shared/run/records/attempt'
-import { judgeEffects } from '../../../src-main/call-by-call/search/effects'
+import { judgeEffects } from '../../../src-main/call-by-call/search/judge'
 import { isAtRest } from '../../../src-main/call-by-call/search/rest'
 import { nextAttempt } from '../../../src-main/call-by-call/search/search'
 import { surveyOf } from '../../../src-main/call-by-call/search/survey'

@@ -12,18 +12,12 @@ const systems = systemsFrom('.')
 const failing = (error: string, good = 0) => ({ good, error: { error, requests: 45 - good } })
 const HANGS: Drawn = { requests: { browse: failing('timeout'), view: {} }, values: { 'response.p90 browse': 2_500 } }
 
-/** Returns the drill of the worst weakness, or why there is none. @param mended the runs with a remedy's settings */
-async function drillOf(
-  system: string,
-  only: string,
-  drawn: Drawn,
-  more: Partial<Weakness> = {},
-  mended: Drawn = drawn,
-) {
+/** Returns the drill of the worst weakness, or why there is none. @param fixed the runs with a remedy's settings */
+async function drillOf(system: string, only: string, drawn: Drawn, more: Partial<Weakness> = {}, fixed: Drawn = drawn) {
   const { result, runs } = await checkedUp(
     system,
     (id, _round, { cluster }) =>
-      id !== only ? undefined : cluster.described?.settings['gatewayTimeout'] === '1500ms' ? mended : drawn,
+      id !== only ? undefined : cluster.described?.settings['gatewayTimeout'] === '1500ms' ? fixed : drawn,
     { only: [only] },
   )
   const reportOf = (id: string) => runs.find(({ report }) => report.run === id)?.report ?? null

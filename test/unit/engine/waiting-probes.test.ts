@@ -23,12 +23,12 @@ describe('a slow probe', () => {
     [5_000, 20],
   ])('starts again before it ends, up to a limit: %i ms, %i at a time', async (takesMs, atOnce) => {
     nowMs = 10
-    const scene = {
+    const context = {
       cluster: { node: () => ({ client: 1 }), system: { clients: {} } },
       drawn: { links: [], clients: ['n1'] },
       values: {},
     } as unknown as Observation
-    prober.start('late', probesOf(scene, { onLink: () => unanswered, onClientPath: () => unanswered }, takesMs))
+    prober.start('late', probesOf(context, { onLink: () => unanswered, onClientPath: () => unanswered }, takesMs))
     await expect.poll(() => prober.waitingMs('late', 'client-n1', 0).length).toBe(atOnce)
     nowMs = 60
     expect(prober.waitingMs('late', 'client-n1', 0)).toEqual(Array.from({ length: atOnce }, () => 50))

@@ -22,10 +22,10 @@ const declared = (ms: number) => entry(ms, { what: 'declared' })
 const acts = (ms: number) =>
   entry(ms, { what: 'action', id: 'action-transfer-1', action: 'transfer', node: 'n2', refused: null })
 
-/** Requests fail from 20 s until `mendedMs`. */
+/** Requests fail from 20 s until `fixedMs`. */
 function debrief(
   entries: readonly RunEvent[],
-  mendedMs: number,
+  fixedMs: number,
   isFaulty = true,
 ): { drill: Debrief; points: Record<string, number | null>; result: DrillResult } {
   const slow = { ...crash('slow', 5_000, null), fault: 'fsync-slow', values: { delayMs: 700 } }
@@ -37,7 +37,7 @@ function debrief(
     ...entries,
     entry(45_000, { what: 'over', why: 'held' }),
   ]
-  const operations = load((_operation, ms) => (isFaulty && ms >= 20_000 && ms < mendedMs ? REFUSED : {}))
+  const operations = load((_operation, ms) => (isFaulty && ms >= 20_000 && ms < fixedMs ? REFUSED : {}))
   const model = judge(records({ events, operations }), plan({ timeline: isFaulty ? [slow] : [] }))
   const document = describeRun(model)
   expect(document.parts[0]!.sections.map(({ id }) => id)).toEqual(['debrief', 'timeline', 'damage', 'story'])

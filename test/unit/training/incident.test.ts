@@ -42,7 +42,7 @@ it('is not over at once if a few requests fail after a long good time', () => {
 })
 
 it.each([
-  ['nobody mends it', (s: number) => (s > 20 ? 0.3 : 1)],
+  ['nobody fixes it', (s: number) => (s > 20 ? 0.3 : 1)],
   ['nothing happens', () => 1],
   ['a single request is slow now and then', (s: number) => (Math.round(s * 5) % 100 === 0 ? 0.97 : 1)],
   ['it was bad only before the first fault', (s: number) => (s < 5 ? 0 : 1)],

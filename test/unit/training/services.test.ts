@@ -10,7 +10,7 @@ import { withFault } from '@shared/plan/templates/playground'
 import { phaseTimes } from '@shared/plan/time/phases'
 import { servicesText } from '@shared/result/live/services'
 import { hintsFor } from '@shared/result/words/drill-words'
-import { causesFor, lookoutsFor } from '@shared/run/drills/drill'
+import { causesFor, drillViewsFor } from '@shared/run/drills/drill'
 import type { LinkCall } from '@shared/run/records/calls'
 import type { OperationRecord } from '@shared/run/records/operation'
 import { noDescriptions } from '@shared/system/in-plan'
@@ -44,7 +44,7 @@ it('a trainee is offered nothing of a cluster', () => {
     'switch-off',
     'scale',
   ])
-  expect(lookoutsFor(capabilities)).toEqual(['graphs', 'nodes', 'calls', 'changes', 'status', 'node-log', 'handbook'])
+  expect(drillViewsFor(capabilities)).toEqual(['graphs', 'nodes', 'calls', 'changes', 'status', 'node-log', 'handbook'])
   expect(causesFor(capabilities)).not.toContain('membership')
   expect(hintsFor(plan).join()).not.toMatch(/leader|election|quorum|cluster/)
 })
@@ -94,11 +94,11 @@ describe('the place of a fault', () => {
 })
 
 describe('in the terminal', () => {
-  const scene = { capabilities, services: plan.cluster.services }
+  const context = { capabilities, services: plan.cluster.services }
 
   it('the calls can be read, and a link can be suspected', () => {
-    expect(moveOf('calls', scene)).toEqual({ kind: 'look', at: 'calls', node: null })
-    expect(moveOf('suspect latency orders->payments', scene)).toMatchObject({
+    expect(moveOf('calls', context)).toEqual({ kind: 'look', at: 'calls', node: null })
+    expect(moveOf('suspect latency orders->payments', context)).toMatchObject({
       hypothesis: { causes: [{ cause: 'latency', nodes: ['orders->payments'] }] },
     })
   })
@@ -109,7 +109,7 @@ describe('in the terminal', () => {
     ['suspect latency gateway->cache', /is not a service, node or link/],
     ['suspect membership', /is not a cause/],
   ])('"%s" is explained', (line, message) => {
-    expect(() => moveOf(line, scene)).toThrow(message)
+    expect(() => moveOf(line, context)).toThrow(message)
   })
 })
 

@@ -66,7 +66,7 @@ export const projectIn = (planText: string, folder: string, variant?: string): P
 
 /**
  * Returns the projects that a comparison runs, each once: with the plan's own values, or else with those of its first
- * configuration. A plan with errors gives its own project, whose survey may mend them.
+ * configuration. A plan with errors gives its own project, whose survey may fix them.
  */
 export function projectsComparedIn(planText: string, folder: string): Project[] {
   const own = projectIn(planText, folder)

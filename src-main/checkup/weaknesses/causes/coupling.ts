@@ -5,7 +5,7 @@ import { promisesOf } from '../../base-plan'
 import { type Experiment, missingIn } from '../../experiments/experiment'
 import { duringFault } from '../../judged'
 import { type Case, type Cause, type Explanation, failures, hangs } from '../cause'
-import { badShareOf, endingOf, namesOf, sufferersOf } from '../evidence'
+import { badShareOf, endingOf, namesOf, affectedRequests } from '../evidence'
 import { situationOf, sufferingOf } from '../wording'
 
 const { title, seen: say } = message.weaknesses
@@ -14,7 +14,7 @@ const { title, seen: say } = message.weaknesses
 const failsWithoutWaits = (request: string, service: string, { observed }: Case): boolean =>
   observed
     .of(request, service)
-    .some(({ experiment: { kind }, fare }) => fare === 'fails' && (kind === 'down' || kind === 'failing'))
+    .some(({ experiment: { kind }, outcome }) => outcome === 'fails' && (kind === 'down' || kind === 'failing'))
 
 /** These experiments judge only the requests that don't use the service. */
 const judgesBystanders = ({ kind }: Experiment): boolean => kind === 'just-in-time' || kind === 'too-late'
@@ -79,12 +79,14 @@ export const fallbackGap: Cause = {
     const symptoms = failures(one).filter(({ op }) => {
       const [impact] = duringFault(report).filter(({ name }) => name === op)
       const hasErrors = impact !== undefined && endingOf(impact) === 'error' && isOftenBad(op!, one)
-      return hasErrors && observed.dependence(op!, service) !== 'needed' && observed.gotBy(op!, service) !== undefined
+      return (
+        hasErrors && observed.dependence(op!, service) !== 'needed' && observed.survived(op!, service) !== undefined
+      )
     })
     const names = namesOf(symptoms)
     if (names.length === 0) return []
-    const other = observed.gotBy(names[0]!, service)!
-    const same = names.filter((name) => observed.gotBy(name, service) === other)
+    const other = observed.survived(names[0]!, service)!
+    const same = names.filter((name) => observed.survived(name, service) === other)
     const seen = [situationOf(one), ...sufferingOf(symptoms, one), say.gotBy(same, other.name)]
     // A slow answer and none at all end in the same timeout.
     const place = experiment.kind === 'slow' ? `${service}-silent` : experiment.id
@@ -95,7 +97,7 @@ export const fallbackGap: Cause = {
 const hasDeclaredNeeds = ({ basis }: Case): boolean => Object.keys(promisesOf(basis.description).needs).length > 0
 
 function ofNeed(symptoms: ExpectationResult[], one: Case): Pick<Explanation, 'symptoms' | 'seen' | 'weight'> {
-  const hasErrors = sufferersOf(symptoms, one.report).every((impact) => endingOf(impact) === 'error')
+  const hasErrors = affectedRequests(symptoms, one.report).every((impact) => endingOf(impact) === 'error')
   const weight = Number(hasErrors) * namesOf(symptoms).length
   return { symptoms, seen: [situationOf(one), ...sufferingOf(symptoms, one)], weight }
 }

@@ -4,7 +4,7 @@ import type { Message } from '@shared/languages/text'
 import { type Experiment, judgedKeys } from '../../experiments/experiment'
 import { judgedFault } from '../../judged'
 import { type Case, type Cause, failures } from '../cause'
-import { sufferersOf } from '../evidence'
+import { affectedRequests } from '../evidence'
 import { outcomesOf, plainly } from '../wording'
 
 const { title, seen: say } = message.weaknesses
@@ -27,7 +27,7 @@ function beganInFault({ report }: Case): boolean {
 /** Says what users noticed, and which errors they got. */
 const seenByUsers = (one: Case): Message[] => [
   ...plainly(failures(one), one),
-  ...outcomesOf(sufferersOf(failures(one), one.report)),
+  ...outcomesOf(affectedRequests(failures(one), one.report)),
 ]
 
 /** Returns the name of a role in a cluster, such as `cache-leader`; null = the fault hits no leader. */

@@ -8,7 +8,7 @@ import { findingOf } from '../../experiments/metrics'
 import { noticedFor } from '../../sentences'
 import { type Case, type Cause, unrecovered } from '../cause'
 import { isPlain, missingIn, placeIn } from '../../experiments/experiment'
-import { byLoss, hurtAfterwards, namesOf, sufferersOf, waitOn } from '../evidence'
+import { byLoss, hurtAfterwards, namesOf, affectedRequests, waitOn } from '../evidence'
 import { linksTowards } from '../../paths'
 import { aftermathOf, newLineOf, outcomesOf } from '../wording'
 import { precedesExit } from './exits'
@@ -87,7 +87,7 @@ function seenOf(finding: FindingKind, symptoms: ExpectationResult[], one: Case):
   const noticed = noticedFor(symptoms, report, basis)
   if (finding !== 'outage' && finding !== 'degraded') return [noticed]
   const wait = towards.map((link) => waitOn(link, report)).find(Boolean)
-  const outcomes = outcomesOf(sufferersOf(symptoms, report))
+  const outcomes = outcomesOf(affectedRequests(symptoms, report))
   const isSaid = outcomes.length > 0 && symptoms.every(({ metric }) => metric === 'availability')
   return [...(isSaid ? [] : [noticed]), ...outcomes, ...(wait ? [say.sentence(wait.clause)] : [])]
 }

@@ -29,7 +29,7 @@ export const headOnlyTimeout: Cause = {
   explain(one) {
     const { experiment, observed } = one
     const hadTimeout = (request: string): boolean =>
-      observed.of(request, experiment.service!).some((it) => it.experiment.kind === 'silent' && it.fare !== 'hangs')
+      observed.of(request, experiment.service!).some((it) => it.experiment.kind === 'silent' && it.outcome !== 'hangs')
     if (experiment.kind !== 'stalled') return []
     return waitsIn(one).flatMap((found) => {
       const hung = namesOf(hangs(found))
@@ -84,7 +84,7 @@ function waitsIn(one: Case): Explanation[] {
     const ending = impact && endingOf(impact)
     // Behind a breaker or a small pool, too few hang to move a percentile.
     const haveSomeHung = ending === 'unanswered' && waitOn(lastLinkOf(op, missing, one), report) !== null
-    return hung.includes(op) || haveSomeHung || (ending === 'late' && !!observed.gotBy(op, missing))
+    return hung.includes(op) || haveSomeHung || (ending === 'late' && !!observed.survived(op, missing))
   }
   const byLink = Map.groupBy([...failures(one).filter(hasWaited), ...hangs(one)], ({ op }) =>
     lastLinkOf(op, missing, one),

@@ -29,7 +29,7 @@ export const mysql: Protocol<MysqlRequest> = {
       answers: new AnswerReader(session, listener),
       failure: (request, error) =>
         'database' in error ? failureOf(session, requests.sending, request, error.database) : null,
-      mayMend: () => session.hasOwedTypes,
+      mayRewrite: () => session.hasOwedTypes,
     }
   },
 }

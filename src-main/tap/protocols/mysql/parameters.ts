@@ -52,10 +52,10 @@ export const hasRoomFor = (length: number, types: Buffer): boolean => length + t
 /** Returns the start of an execution, with its header, into which the types are put at their place. */
 export function withTypes(start: Buffer, at: number, types: Buffer): Buffer {
   const cut = HEADER_BYTES + at
-  const mended = Buffer.concat([start.subarray(0, cut), types, start.subarray(cut)])
-  mended.writeUIntLE(start.readUIntLE(0, 3) + types.length, 0, 3)
-  mended[cut - 1] = 1
-  return mended
+  const rewritten = Buffer.concat([start.subarray(0, cut), types, start.subarray(cut)])
+  rewritten.writeUIntLE(start.readUIntLE(0, 3) + types.length, 0, 3)
+  rewritten[cut - 1] = 1
+  return rewritten
 }
 
 function typesIn(fields: Fields, count: number, hasNames: boolean): number[] {

@@ -156,11 +156,11 @@ export class RequestReader implements MessageReader, PayloadListener {
     if (place?.types) prepared.owedTypes = null
     if (!place || place.types || !owedTypes || !hasRoomFor(length, owedTypes)) return this.call('results', statement)
     const { at } = place
-    const mend = (bytes: Buffer): Buffer => {
+    const rewrite = (bytes: Buffer): Buffer => {
       prepared.owedTypes = null
       return withTypes(bytes, at, owedTypes)
     }
-    this.call('results', { ...statement, mend })
+    this.call('results', { ...statement, rewrite })
   }
 
   private call(reply: Step['reply'], request: MysqlRequest): void {

@@ -1,4 +1,4 @@
-<!-- What really happens in a drill: the system, its hidden faults, and the actions that mend it. -->
+<!-- What really happens in a drill: the system, its hidden faults, and the actions that fix it. -->
 <script setup lang="ts">
 import { computed } from 'vue'
 import { drillWords, texts } from '@shared/languages'

@@ -5,7 +5,7 @@ import { changedVariablesOf } from '@shared/system/compose/variables'
 import { namedRequestsOf } from '@shared/system/description'
 import { completionsInDescription, helpInDescription } from '@shared/system/editing/assist'
 import { problemWith, withEnv } from '@shared/system/plan-env'
-import { scenesOf } from '@shared/system/texts/scenes'
+import { contextsOf } from '@shared/system/texts/contexts'
 import { Secrets } from '@shared/system/texts/secrets'
 import { byName, callsOf, dependsOn, partsWith, published, read, SHOP, SURVEY, surveyOf } from './projects'
 
@@ -18,8 +18,10 @@ function changedIn(description, name) {
     portOf: () => 20_001,
     secrets: new Secrets(),
   }
-  const scene = scenesOf({ description, home: '/', settings: {} }, [], layout).find((one) => one.service.name === name)
-  return changedVariablesOf(scene.service, scene, scene.places[0].id)
+  const context = contextsOf({ description, home: '/', settings: {} }, [], layout).find(
+    (one) => one.service.name === name,
+  )
+  return changedVariablesOf(context.service, context, context.places[0].id)
 }
 
 describe('before a survey', () => {

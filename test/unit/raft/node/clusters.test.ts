@@ -186,7 +186,7 @@ it.each<[string, Partial<MembershipChange>]>([
       nodes.crash(first)
       for (const id of others) {
         nodes.network.reset(first, id)
-        nodes.link(first, id).mend()
+        nodes.link(first, id).heal()
       }
       // As a voter, n4 may also win with its longer log, and complete its addition.
       const isMember = (id: string): boolean =>

@@ -68,7 +68,7 @@ describe('a link', () => {
       link.cut()
       link.cut()
       send()
-      for (const atMs of [100, 300]) queue.at(atMs, () => link.mend())
+      for (const atMs of [100, 300]) queue.at(atMs, () => link.heal())
     }
     expect(arrivals(cut)).toEqual([300])
   })

@@ -9,7 +9,7 @@ import type { Request } from '../requests'
 import type { TimedRun } from '../timed-run'
 import type { HttpCalls } from './http-calls'
 
-export interface Scene {
+export interface ServicesContext {
   plan: Plan
   run: TimedRun
   links: readonly SeenLink[]
@@ -27,7 +27,7 @@ export interface Scene {
 }
 
 /** Returns the requests of users by the service that they went to. */
-export function requestsByService({ plan, run }: Scene): Map<string, Request[]> {
+export function requestsByService({ plan, run }: ServicesContext): Map<string, Request[]> {
   const targets = new Map(plan.workload.requests.map(({ name, to }) => [name, to ?? '']))
   const all = Map.groupBy(run.requests, ({ op }) => targets.get(op) ?? '')
   all.delete('')

@@ -1,5 +1,5 @@
 /**
- * A lookout is a small container in the network namespace of a node. It reads the kernel's tables of sockets there, which
+ * A sidecar is a small container in the network namespace of a node. It reads the kernel's tables of sockets there, which
  * works without privileges and for images without a shell. It does nothing between two questions.
  */
 import type { Socket } from 'node:net'
@@ -47,11 +47,11 @@ const inspected = z.object({
   NetworkSettings: z.object({ Networks: z.record(z.string(), network).nullish() }),
 })
 
-export class Lookouts {
+export class Sidecars {
   /** by one start of a node, since each has a new namespace */
   private readonly opening = new WeakMap<object, Promise<void>>()
   /** by node */
-  private readonly lookouts = new Map<string, { lookout: Lookout; of: object }>()
+  private readonly sidecars = new Map<string, { sidecar: Sidecar; of: object }>()
   private readonly pending = new Set<Promise<void>>()
   private isClosed = false
 
@@ -61,7 +61,7 @@ export class Lookouts {
   ) {}
 
   /**
-   * Gives a container its lookout, unless it has one since its last start, or doesn't run.
+   * Gives a container its sidecar, unless it has one since its last start, or doesn't run.
    * @throws EngineError
    */
   open({ id, child }: NodeProcess): Promise<void> {
@@ -74,7 +74,7 @@ export class Lookouts {
     return this.opening.get(child)!
   }
 
-  /** The same before the load of a run, which goes on without a lookout, and says so. A run with nothing to watch needs none. */
+  /** The same before the load of a run, which goes on without a sidecar, and says so. A run with nothing to watch needs none. */
   async prepare(node: NodeProcess): Promise<void> {
     const { nodes, settings } = this.cluster
     const isAlone = nodes.length === 1 && !this.project.egress.network.isInternal
@@ -84,15 +84,15 @@ export class Lookouts {
     )
   }
 
-  /** Returns the sockets of the containers that have a lookout since their last start. */
+  /** Returns the sockets of the containers that have a sidecar since their last start. */
   async look(): Promise<WatchedContainer[]> {
     const looks = this.cluster.nodes.map(async ({ id: node, child }) => {
-      const { lookout, of } = this.lookouts.get(node) ?? {}
-      const tables = of === child && (await lookout!.ask())
+      const { sidecar, of } = this.sidecars.get(node) ?? {}
+      const tables = of === child && (await sidecar!.ask())
       if (!tables) return []
       const service = serviceOf(this.cluster.settings, node)!.name
       if (hasTriedOutside(tables)) this.project.egress.triedAddress(service)
-      return [{ node, service, addresses: lookout!.addresses, sockets: socketsIn(tables) }]
+      return [{ node, service, addresses: sidecar!.addresses, sockets: socketsIn(tables) }]
     })
     return (await Promise.all(looks)).flat()
   }
@@ -101,7 +101,7 @@ export class Lookouts {
   async close(): Promise<void> {
     this.isClosed = true
     await Promise.allSettled(this.pending)
-    for (const { lookout } of this.lookouts.values()) lookout.end()
+    for (const { sidecar } of this.sidecars.values()) sidecar.end()
   }
 
   private async start(node: string, child: object): Promise<void> {
@@ -116,20 +116,20 @@ export class Lookouts {
     ])
     const body = containerIn(watched, labels)
     const { Id } = await engine.call('POST', '/containers/create', { body, schema: z.object({ Id: z.string() }) })
-    let lookout: Lookout | undefined
+    let sidecar: Sidecar | undefined
     try {
-      lookout = new Lookout(await engine.attach(Id), addresses) // Podman joins the namespace already now
+      sidecar = new Sidecar(await engine.attach(Id), addresses) // Podman joins the namespace already now
       await engine.call('POST', `/containers/${Id}/start`)
     } catch (error) {
-      lookout?.end()
+      sidecar?.end()
       // The node may have exited meanwhile, and its namespace with it.
       const { State: now } = await inspect()
       if (now.Running && now.StartedAt === State.StartedAt) throw error
       return
     }
-    await lookout.ask()
-    this.lookouts.get(node)?.lookout.end()
-    this.lookouts.set(node, { lookout, of: child })
+    await sidecar.ask()
+    this.sidecars.get(node)?.sidecar.end()
+    this.sidecars.set(node, { sidecar, of: child })
   }
 }
 
@@ -151,7 +151,7 @@ const containerIn = (watched: string, labels: Record<string, string>): object =>
   },
 })
 
-class Lookout {
+class Sidecar {
   private readonly answers: AsyncIterator<string>
 
   /** @param addresses those of the container that it watches */

@@ -1,9 +1,9 @@
-// Reads resources/sidecars.json, which pins the external programs with their versions, addresses and checksums.
+// Reads resources/pins.json, which pins the external programs with their versions, addresses and checksums.
 import fs from 'node:fs'
 import { inRoot } from './places.mjs'
 
 /**
- * @typedef {object} ToxiproxySidecar
+ * @typedef {object} ToxiproxyPin
  * @property {string} version
  * @property {string} goPackage argument for `go build`
  * @property {string} goVersionVariable the variable that `-version` prints
@@ -19,8 +19,8 @@ import { inRoot } from './places.mjs'
  * @property {string} archiveFolder the folder inside the zip
  * @property {string} archiveExecutable the program inside that folder
  *
- * @typedef {{ toxiproxy: ToxiproxySidecar, etcd: { version: string }, electronBuilder: { version: string }, electronStandIn: ElectronStandIn }} Sidecars
+ * @typedef {{ toxiproxy: ToxiproxyPin, etcd: { version: string }, electronBuilder: { version: string }, electronStandIn: ElectronStandIn }} Pins
  */
 
-/** @returns {Sidecars} */
-export const readSidecars = () => JSON.parse(fs.readFileSync(inRoot('resources', 'sidecars.json'), 'utf8'))
+/** @returns {Pins} */
+export const readPins = () => JSON.parse(fs.readFileSync(inRoot('resources', 'pins.json'), 'utf8'))

@@ -2,11 +2,11 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { cacheFolder, inRoot, platformName } from '../../../src-main/setup/places.mjs'
-import { readSidecars } from '../../../src-main/setup/sidecars.mjs'
+import { readPins } from '../../../src-main/setup/pins.mjs'
 
-describe('the sidecar manifest', () => {
+describe('the pins of external programs', () => {
   it('has the same versions as the Go modules', () => {
-    const { toxiproxy, etcd } = readSidecars()
+    const { toxiproxy, etcd } = readPins()
     expect(readFileSync(inRoot('resources', 'etcd', 'go.mod'), 'utf8')).toContain(
       `go.etcd.io/etcd/server/v3 v${etcd.version}\n`,
     )
@@ -19,7 +19,7 @@ describe('the sidecar manifest', () => {
     const like = (pattern: RegExp): unknown => expect.stringMatching(pattern)
     const version = like(/^\d+\.\d+\.\d+$/)
     const sum = like(/^[0-9a-f]{64}$/)
-    expect(readSidecars()).toEqual({
+    expect(readPins()).toEqual({
       toxiproxy: {
         version,
         goPackage: like(/^[\w.]+\/\S+$/),

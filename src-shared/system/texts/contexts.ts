@@ -8,7 +8,7 @@ import { settingsOfPart } from '../sections/parts'
 import { MAIN_PORT } from '../sections/services'
 import type { SettingTexts } from '../sections/settings'
 import { callersOf, withPortsFor } from './callers'
-import { fill, knownNames, type Place, type Scene } from './placeholders'
+import { fill, knownNames, type Place, type PlaceholderContext } from './placeholders'
 import type { Secrets } from './secrets'
 
 /** A description with the choices of a plan. */
@@ -38,14 +38,14 @@ export interface Layout {
 export const addressName = (from: string, to: string, port?: string): string =>
   port === undefined ? `${from}->${to}` : `${from}->${to}:${port}`
 
-export const sceneOf = (scenes: readonly Scene[], node: string): Scene =>
-  scenes.find(({ places }) => places.some(({ id }) => id === node))!
+export const contextOf = (contexts: readonly PlaceholderContext[], node: string): PlaceholderContext =>
+  contexts.find(({ places }) => places.some(({ id }) => id === node))!
 
-/** Returns the scene of the texts at the top of a description, such as the command of the client. */
-export function wholeScene(configured: Configured, scenes: readonly Scene[]): Scene {
-  const own = scenes.find(({ description }) => description === configured.description)
+/** Returns the context of the texts at the top of a description, such as the command of the client. */
+export function wholeContext(configured: Configured, contexts: readonly PlaceholderContext[]): PlaceholderContext {
+  const own = contexts.find(({ description }) => description === configured.description)
   return (
-    own ?? { ...configured, places: [{ id: 'client', dir: configured.home, ports: {} }], secrets: scenes[0]!.secrets }
+    own ?? { ...configured, places: [{ id: 'client', dir: configured.home, ports: {} }], secrets: contexts[0]!.secrets }
   )
 }
 
@@ -53,18 +53,18 @@ export function wholeScene(configured: Configured, scenes: readonly Scene[]): Sc
  * @param shape a service that it doesn't list has the nodes of its description
  * @param layout absent = nothing runs yet: ports are 0, and addresses of services and secrets stay placeholders
  */
-export function scenesOf(configured: Configured, shape: Shape = [], layout?: Layout): Scene[] {
+export function contextsOf(configured: Configured, shape: Shape = [], layout?: Layout): PlaceholderContext[] {
   const { description: whole, home, settings } = configured
-  const scenes = servicesOf(whole).map((service): Scene => {
+  const contexts = servicesOf(whole).map((service): PlaceholderContext => {
     const { name, part } = service
     const callers = callersOf(service, whole, shape)
     const description = withPortsFor(callers, service.description)
     const ids = shape.find((one) => one.name === name)?.nodes ?? description.nodes
     const places = ids.map((id) => layout?.placeOf(id, description, service) ?? unplaced(id, description))
-    const scene = { description, home, settings, places, service, secrets: layout?.secrets }
+    const context = { description, home, settings, places, service, secrets: layout?.secrets }
     if (part) {
-      const own: Scene = {
-        ...scene,
+      const own: PlaceholderContext = {
+        ...context,
         home: part.home,
         settings: settingsOfPart(service, whole, settings).settings,
         ...(layout && { callers: callers.map((id) => ({ id, linkPort: layout.portOf(addressName(id, name)) })) }),
@@ -78,7 +78,7 @@ export function scenesOf(configured: Configured, shape: Shape = [], layout?: Lay
     const given = (word: string, node: string): string | undefined => {
       const isPort = word === MAIN_PORT || word === 'PORT'
       const [head, form = ''] = isPort ? [name, 'port'] : word.split('.')
-      const called = scenes.find((other) => other.service!.name === head)
+      const called = contexts.find((other) => other.service!.name === head)
       if (!called) return undefined
       if (!layout) return `\${${word}}`
       if (isContainer(service)) return offered(form, called, inNetwork(called.service!))
@@ -86,32 +86,36 @@ export function scenesOf(configured: Configured, shape: Shape = [], layout?: Lay
       if (head !== name) return offered(form, called, onHost(node, head!, layout))
       return offered(form, { ...called, places: [own] }, () => ({ host: LOOPBACK, port: own.ports[MAIN_PORT]!.own }))
     }
-    return isApplication(service) ? { ...scene, given } : scene
+    return isApplication(service) ? { ...context, given } : context
   })
-  return scenes
+  return contexts
 }
 
 /**
- * Returns the scene of a check, in which `${db.url}` and the like lead to a service directly.
+ * Returns the context of a check, in which `${db.url}` and the like lead to a service directly.
  * @param nodeOf chooses the node of a service that is meant
  */
-export function directScene(configured: Configured, scenes: readonly Scene[], nodeOf: (scene: Scene) => string): Scene {
+export function directContext(
+  configured: Configured,
+  contexts: readonly PlaceholderContext[],
+  nodeOf: (context: PlaceholderContext) => string,
+): PlaceholderContext {
   const given = (word: string): string | undefined => {
     const [head, form = ''] = word.split('.')
-    const called = scenes.find(({ service }) => service!.name === head)
+    const called = contexts.find(({ service }) => service!.name === head)
     if (!called) return undefined
     return offered(form, called, ({ node, port } = { node: nodeOf(called), port: called.description.client.port }) => {
       const { at, ports } = called.places.find(({ id }) => id === node)!
       return at ?? { host: LOOPBACK, port: ports[port]!.own }
     })
   }
-  return { ...wholeScene(configured, scenes), given }
+  return { ...wholeContext(configured, contexts), given }
 }
 
-/** Returns the scene of a loader, in which `${file}` is this path. */
-export const withFile = (scene: Scene, path: string): Scene => ({
-  ...scene,
-  given: (name, node) => (name === 'file' ? path : scene.given?.(name, node)),
+/** Returns the context of a loader, in which `${file}` is this path. */
+export const withFile = (context: PlaceholderContext, path: string): PlaceholderContext => ({
+  ...context,
+  given: (name, node) => (name === 'file' ? path : context.given?.(name, node)),
 })
 
 const unplaced = (id: string, { ports }: Description): Place => ({
@@ -138,12 +142,12 @@ const inNetwork =
   })
 
 /** Fills in `${db}`, `${db.url}` and the like for a caller. Every address in it is one of that caller's links. */
-function offered(form: string, called: Scene, reach: Reach): string {
+function offered(form: string, called: PlaceholderContext, reach: Reach): string {
   const { description, places } = called
   const main = reach()
   if (form === 'host' || form === 'port') return String(main[form])
   if (form === '') return addressText(main)
-  const scene: Scene = {
+  const context: PlaceholderContext = {
     ...called,
     description: { ...description, values: { ...description.offers, ...description.values } },
     places: places.map(({ id }) => unplaced(id, description)),
@@ -156,5 +160,5 @@ function offered(form: string, called: Scene, reach: Reach): string {
       return isInUrl ? encodeURIComponent(fill(`\${${word}}`, called, node)) : undefined
     },
   }
-  return fill(`\${${form}}`, scene, places[0]!.id)
+  return fill(`\${${form}}`, context, places[0]!.id)
 }
