@@ -56,8 +56,8 @@ async function measure(minutes) {
 
 async function writeRun(folder, data, minutes) {
   const { openStore } = await import(join(folder, 'store.js'))
-  const { unpack } = await import('../recompute/recorded.mjs')
-  const source = openStore(unpack('no-fault', data))
+  const { unpackRecord } = await import('../records/records.ts')
+  const source = openStore(unpackRecord('raft/no-fault', mkdtempSync(join(data, 'record-'))))
   const real = source.loadRecords(source.listRuns(() => false)[0].run)
   source.close()
 

@@ -30,7 +30,7 @@ function validatorOf(name: string): (text: string) => string[] {
         )
 }
 
-const files = ['resources', 'test/bench', 'test/recompute', 'test/services']
+const files = ['resources', 'test/bench', 'test/records', 'test/services']
   .flatMap(filesIn)
   .filter((file) => file.endsWith('.yaml'))
 const filesWith = (key: string): string[] => files.filter((file) => new RegExp(`^${key}: 1$`, 'm').test(read(file)))

@@ -3,29 +3,14 @@ import { parse } from 'yaml'
 import { describe, expect, it } from 'vitest'
 import { message } from '@shared/languages/message'
 import { translated } from '@shared/languages/translated'
-import { parsePlan } from '@shared/plan/parse'
 import type { Effects } from '@shared/run/figures/effects'
 import { compareCheckups } from '@shared/result/studies/checkup-changes'
 import { withAccepted } from '@shared/run/studies/accepted'
 import type { Checkup } from '@shared/run/studies/checkup'
-import { noDescriptions } from '@shared/system/in-plan'
-import { judge } from '../../../src-main/judge/judge'
-import { openStore } from '../../../src-main/store/store'
-import { newFolder } from '../../folder'
-import { unpack } from '../../recompute/recorded.mjs'
+import { judgeRecord } from '../../records/judged'
 import { checkedUp } from './drawn'
 
-function recorded(): Effects {
-  const store = openStore(unpack('ticket-shop', newFolder(), 'calls'))
-  try {
-    const records = store.openRecords(store.listRuns(() => false)[0]!.run)
-    return judge(records, parsePlan(records.header.planText, noDescriptions).plan!).report.effects!
-  } finally {
-    store.close()
-  }
-}
-
-const found = recorded()
+const found = judgeRecord('call-by-call/ticket-shop').report.effects!
 const nothing = { ...found, findings: [] }
 
 /** @param comesAgain whether the plan of a finding shows it */

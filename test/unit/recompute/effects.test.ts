@@ -1,31 +1,18 @@
 /** Compares the judge's result for a recorded run of the ticket shop, call by call, with `test/recompute/effects.mjs`. */
-import { parsePlan } from '@shared/plan/parse'
 import { findingPlan } from '@shared/plan/templates/finding-plan'
 import { reasonOf } from '@shared/result/outcome'
-import { noDescriptions } from '@shared/system/in-plan'
 import { expect, it } from 'vitest'
-import { judge } from '../../../src-main/judge/judge'
-import { openStore } from '../../../src-main/store/store'
 import { newFolder } from '../../folder'
 import { faultsText, readAttempts, recomputeEffects } from '../../recompute/effects.mjs'
-import { unpack } from '../../recompute/recorded.mjs'
+import { judgeRecord } from '../../records/judged'
+import { unpackRecord } from '../../records/records'
 import { parse } from 'yaml'
 
-const path = unpack('ticket-shop', newFolder(), 'calls')
-const { report, planText } = judged()
+const path = unpackRecord('call-by-call/ticket-shop', newFolder())
+const { report, planText } = judgeRecord('call-by-call/ticket-shop')
 const effects = report.effects!
 const own = recomputeEffects(readAttempts(path))
 const HARMLESS = ['fine', 'failed_cleanly', 'failed_but_done']
-
-function judged() {
-  const store = openStore(path)
-  try {
-    const records = store.openRecords(store.listRuns(() => false)[0]!.run)
-    return judge(records, parsePlan(records.header.planText, noDescriptions).plan!)
-  } finally {
-    store.close()
-  }
-}
 
 it('the four bugs of the ticket shop are four findings', () => {
   expect(effects.findings.map(({ id, certainty, faults }) => `${id} ${certainty}: ${faultsText(faults)}`)).toEqual([

@@ -1,8 +1,8 @@
 /**
  * Compares the judge's results for recorded runs with `test/recompute`, which was written from the definitions alone.
  */
-import { readFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { mkdtempSync, readFileSync } from 'node:fs'
+import { basename, join } from 'node:path'
 import { parsePlan } from '@shared/plan/parse'
 import Database from 'better-sqlite3'
 import { describe, expect, it } from 'vitest'
@@ -13,7 +13,7 @@ import { compare } from '../../recompute/compare.mjs'
 import { planOf } from '../../recompute/plan.mjs'
 import { readRun } from '../../recompute/read.mjs'
 import { recompute } from '../../recompute/recompute.mjs'
-import { recorded, unpack } from '../../recompute/recorded.mjs'
+import { listRecords, unpackRecord } from '../../records/records'
 import { newFolder } from '../../folder'
 
 /** Fields of the report that are not figures of the run. Every other field of `report.json` must be recomputed. */
@@ -32,6 +32,8 @@ const NOT_RECOMPUTED = [
 ]
 
 const directory = newFolder()
+const recorded = listRecords('raft').map((name) => basename(name))
+const unpack = (name: string): string => unpackRecord(`raft/${name}`, mkdtempSync(join(directory, name)))
 
 describe('every figure of report.json is recomputed from the history and the recorded events', () => {
   it('on ten recorded runs and more', () => expect(recorded.length).toBeGreaterThanOrEqual(10))
@@ -47,7 +49,7 @@ describe('every figure of report.json is recomputed from the history and the rec
 
 it('so are the drops whose end closes connections, which the recorded runs do not mark', () => {
   const name = 'partition-drop'
-  const path = unpack(name, newFolder())
+  const path = unpack(name)
   new Database(path)
     .exec(
       "UPDATE event SET body = json_set(body, '$.closesAtEnd', json('true')) WHERE body ->> 'stage' = 'acknowledged'",
@@ -74,7 +76,7 @@ function judgedAgain(name: string) {
   return known
 }
 
-function judgeAgain(name: string, path = unpack(name, directory)) {
+function judgeAgain(name: string, path = unpack(name)) {
   const store = openStore(path)
   try {
     const [summary] = store.listRuns(() => false)
@@ -104,7 +106,7 @@ describe('further metrics agree with their recomputation', () => {
   - { metric: caught_up, fault: ${fault}, is: "<= 1s" }
 `
   it.each(['leader-crash', 'leader-pause', 'partition-drop'])('%s', (name) => {
-    const path = unpack(name, directory)
+    const path = unpack(name)
     const store = openStore(path)
     try {
       const id = store.listRuns(() => false)[0]!.run
