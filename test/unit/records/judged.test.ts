@@ -12,7 +12,7 @@ it('every record has its database', () => {
 
 it('a record is judged by the plan that a test gives it', () => {
   const { report, document } = judgeRecord('raft/stopped', (text) => text.replace('">= 95%"', '">= 1%"'))
-  expect(report.expectations[0]).toMatchObject({ is: '>= 1%' })
+  expect(report.expectations[0]!.expected).toMatch(/^>= 1\D/)
   expect(String(document.title)).toBe('Stopped by a guard')
 })
 
