@@ -4,7 +4,7 @@ import { fileURLToPath } from 'node:url'
 import { defineConfig } from 'vitest/config'
 import { BaseSequencer, type TestSpecification } from 'vitest/node'
 import { mainConstants } from '../src-main/setup/inline-script.mjs'
-import { ResultsFile } from './vitest-results.ts'
+import { ResultsFile } from './runner/vitest-results.ts'
 
 const here = (path: string): string => fileURLToPath(new URL(path, import.meta.url))
 

@@ -1,4 +1,4 @@
-# Runs the whole suite as the README describes it, with the official Electron and as an ordinary user.
+# Runs both suites as the README describes them, with the official Electron and as an ordinary user.
 name: Test
 on:
   push:
@@ -45,6 +45,8 @@ jobs:
           test -z "$left"
 
       - run: npm test
+      - run: npm run test:long
+        if: ${{ !cancelled() }}
         env: # GitHub's Macs can't run the virtual machine that containers need
           FAULTLINE_TEST_ENGINE: ${{ runner.os == 'macOS' && 'optional' || 'required' }}
       - name: Write a bug report

@@ -3,7 +3,7 @@
  * engine and never another one. Everybody else uses their own.
  */
 import { delimiter } from 'node:path'
-import { condaFolders } from '../../src-main/setup/conda.mjs'
+import { condaFolders } from '../runner/conda.mjs'
 import { EXIT } from '../../src-main/setup/exit-codes.mjs'
 import { underRightNode } from '../../src-main/setup/node-version.mjs'
 import { replacedBy } from '../../src-main/setup/run.mjs'

@@ -4,7 +4,7 @@ import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import type { Report } from '@shared/run/report'
-import { kafkaFolder } from '../../../src-main/setup/test-kafka.mjs'
+import { kafkaFolder } from '../../runner/kafka.mjs'
 import { inRoot } from '../../../src-main/setup/places.mjs'
 import { emptySandbox, isInstalled } from './command-line'
 

@@ -1,7 +1,7 @@
 /** Real drivers of PostgreSQL, MariaDB and MySQL through the tap, with and without faults. */
 import { join } from 'node:path'
 import { describe, expect, it, type TestContext, vi } from 'vitest'
-import { condaFolderOf } from '../../../src-main/setup/conda.mjs'
+import { condaFolderOf } from '../../runner/conda.mjs'
 import { type Language, programs, server, tapBefore } from './drivers'
 import { mysqlWires } from './mysql-wires'
 

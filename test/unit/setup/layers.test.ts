@@ -119,7 +119,7 @@ const crossings: [rule: string, path: string, content: string][] = [
   [
     'renderer-without-main',
     'src-renderer/Bad17.vue',
-    '<script setup lang="ts">\nimport type { Term } from \'../src-main/raft/raft\'\ndefineProps<{ term: Term }>()\n</script>\n',
+    '<script setup lang="ts">\nimport type { Term } from \'../src-main/raft/core/raft\'\ndefineProps<{ term: Term }>()\n</script>\n',
   ],
   ['renderer-without-node', 'src-renderer/bad18.ts', "import { join } from 'node:path'\nexport const bad = join\n"],
   [

@@ -3,8 +3,8 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { dirname, join } from 'node:path'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { inRoot } from '../../../src-main/setup/places.mjs'
-import { afterRepeat, conclusionOf } from '../../../src-main/setup/test-results.mjs'
-import { runStages, stagesOf } from '../../../src-main/setup/test-stages.mjs'
+import { afterRepeat, conclusionOf } from '../../runner/results.mjs'
+import { runStages, stagesOf } from '../../runner/stages.mjs'
 import { newFolder } from '../../folder'
 
 const CONFIGS = {

@@ -4,12 +4,12 @@
  */
 import fs from 'node:fs'
 import path from 'node:path'
-import { inRoot } from './places.mjs'
-import { reasonOf, run } from './run.mjs'
-import { afterRepeat, isRepeatable, resultsOfPlaywright } from './test-results.mjs'
+import { inRoot } from '../../src-main/setup/places.mjs'
+import { reasonOf, run } from '../../src-main/setup/run.mjs'
+import { afterRepeat, isRepeatable, resultsOfPlaywright } from './results.mjs'
 
 /**
- * @typedef {import('./test-results.mjs').Result} Result
+ * @typedef {import('./results.mjs').Result} Result
  *
  * @typedef {object} Program
  * @property {string} name also that of its report in test-results/
@@ -23,6 +23,7 @@ import { afterRepeat, isRepeatable, resultsOfPlaywright } from './test-results.m
  * @property {Program} program
  * @property {string[]} projects
  * @property {boolean} mayRepeat
+ * @property {string[]} [args] further options of the program
  * @property {string} [besideEngine] it runs beside a container engine; the pattern of its files
  *
  * @typedef {object} Options
@@ -67,7 +68,7 @@ const playwright = {
 }
 
 /**
- * Returns the stages of a level, or of the whole suite.
+ * Returns the stages of a level, or of all levels.
  * @param {string} [level] unit, integration, containers or e2e
  * @returns {Stage[]}
  */
@@ -93,6 +94,22 @@ export function stagesOf(level) {
     },
   ].filter((stage) => level === undefined || stage.level === level)
 }
+
+/**
+ * Returns the checks, and the unit tests that import a changed file, directly or not.
+ * @param {string} [commit] changes since this commit count; by default those that are not committed
+ * @returns {Stage[]}
+ */
+export const stagesOfChange = (commit) => [
+  { level: 'unit', program: vitest, projects: ['checks'], mayRepeat: false },
+  {
+    level: 'unit',
+    program: vitest,
+    projects: ['unit'],
+    mayRepeat: false,
+    args: [commit ? `--changed=${commit}` : '--changed'],
+  },
+]
 
 /**
  * Runs all stages, even if some fail. It is a failure if no test ran: in a stage, or with `paths` in all of them.
@@ -139,7 +156,7 @@ async function withoutEngine(files, { env, stop, log }) {
 
 /** @param {Stage} stage @param {Options} options */
 async function runStage(stage, options) {
-  const first = await runOnce(stage, [], options)
+  const first = await runOnce(stage, stage.args ?? [], options)
   const failures = first.filter(isRepeatable).length
   if (!stage.mayRepeat || failures === 0 || failures > repeatedMax || options.stop?.aborted) return first
   options.log(`repeating ${failures} failed ${failures === 1 ? 'test' : 'tests'} alone`)

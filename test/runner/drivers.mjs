@@ -2,8 +2,8 @@
 import { hash } from 'node:crypto'
 import fs from 'node:fs'
 import path from 'node:path'
-import { cacheFolder, inRoot } from './places.mjs'
-import { installOnce, withMaven } from './test-libraries.mjs'
+import { cacheFolder, inRoot } from '../../src-main/setup/places.mjs'
+import { installOnce, withMaven } from './libraries.mjs'
 
 const WHEELS = ['psycopg[binary]==3.3.11', 'asyncpg==0.32.0', 'PyMySQL==1.2.4', 'redis==8.2.1']
 const JARS = [

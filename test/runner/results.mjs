@@ -34,6 +34,17 @@ export function afterRepeat(first, second) {
 }
 
 /**
+ * Returns a failure for each file of which no test has run or was skipped, so that no file drops out of a suite.
+ * @param {string[]} files paths from the checkout
+ * @param {Result[]} results
+ * @returns {Result[]}
+ */
+export function filesWithoutResult(files, results) {
+  const seen = new Set(results.flatMap(({ name, file }) => (file ? [`test/${file}`, `test/e2e/${file}`] : name)))
+  return files.filter((file) => !seen.has(file)).map((name) => ({ name, state: 'failed', why: 'no test ran' }))
+}
+
+/**
  * Returns a line for each test that is flaky or failed, the two closing lines, and the exit code.
  * @param {Result[]} results
  */

@@ -1,12 +1,12 @@
 /** Installs programs that the tests run from conda-forge, into the cache. That needs no root and starts no service. */
 import fs from 'node:fs'
 import path from 'node:path'
-import { recentFailure, rememberFailure } from './download.mjs'
-import { postgresqlFolders } from './environment.mjs'
-import { exclusively } from './exclusive.mjs'
-import { cacheFolder } from './places.mjs'
-import { withProgress } from './progress.mjs'
-import { findOnPath, reasonOf, run } from './run.mjs'
+import { recentFailure, rememberFailure } from '../../src-main/setup/download.mjs'
+import { postgresqlFolders } from '../../src-main/setup/environment.mjs'
+import { exclusively } from '../../src-main/setup/exclusive.mjs'
+import { cacheFolder } from '../../src-main/setup/places.mjs'
+import { withProgress } from '../../src-main/setup/progress.mjs'
+import { findOnPath, reasonOf, run } from '../../src-main/setup/run.mjs'
 
 /**
  * The packages of each program, with their major versions. Each program has an environment of its own, so that one that
@@ -74,7 +74,7 @@ function isInstalled(program) {
 /**
  * @param {string} program
  * @param {(line: string) => void} log
- * @returns {Promise<import('./message.mjs').Text | null>} what went wrong
+ * @returns {Promise<import('../../src-main/setup/message.mjs').Text | null>} what went wrong
  */
 async function install(program, log) {
   if (isInstalled(program)) return null // by another process meanwhile

@@ -1,10 +1,10 @@
 /** What the installers of Kafka and of the database drivers share. The tests that need these are skipped without them. */
 import fs from 'node:fs'
 import path from 'node:path'
-import { recentFailure, rememberFailure } from './download.mjs'
-import { exclusively } from './exclusive.mjs'
-import { withProgress } from './progress.mjs'
-import { findOnPath, reasonOf, run } from './run.mjs'
+import { recentFailure, rememberFailure } from '../../src-main/setup/download.mjs'
+import { exclusively } from '../../src-main/setup/exclusive.mjs'
+import { withProgress } from '../../src-main/setup/progress.mjs'
+import { findOnPath, reasonOf, run } from '../../src-main/setup/run.mjs'
 
 /**
  * @typedef {object} Installation
@@ -51,7 +51,7 @@ export function withMaven(jars) {
 /**
  * @param {Installation} installation
  * @param {(line: string) => void} log
- * @returns {Promise<import('./message.mjs').Text | null>} what went wrong
+ * @returns {Promise<import('../../src-main/setup/message.mjs').Text | null>} what went wrong
  */
 async function install({ name, folder, command: [program = '', ...args], files = {} }, log) {
   if (fs.existsSync(folder)) return null // by another process meanwhile

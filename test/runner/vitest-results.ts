@@ -2,7 +2,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { join, relative } from 'node:path'
 import type { Reporter, SerializedError, TestModule, Vitest } from 'vitest/node'
-import { firstLine, type Result } from '../src-main/setup/test-results.mjs'
+import { firstLine, type Result } from './results.mjs'
 
 export class ResultsFile implements Reporter {
   private root = ''

@@ -1,7 +1,7 @@
 /** Installs a Kafka broker for the tests, from Apache's jars. Two scripts stand in for those of Apache's download. */
 import path from 'node:path'
-import { cacheFolder } from './places.mjs'
-import { installOnce, withMaven } from './test-libraries.mjs'
+import { cacheFolder } from '../../src-main/setup/places.mjs'
+import { installOnce, withMaven } from './libraries.mjs'
 
 const VERSION = '4.1.2'
 const JARS = [`org.apache.kafka:kafka_2.13:${VERSION}`, 'org.slf4j:slf4j-simple:1.7.36']

@@ -1,0 +1,73 @@
+/**
+ * Prepares the checkout, runs the chosen tests even if some fail, and ends with the line `N passed, N failed`.
+ *
+ *   main.mjs everyday|long [PATH…]                      a suite, or its files whose path contains a PATH
+ *   main.mjs unit|integration|containers|e2e [PATH…]    the same for a level, in both suites
+ *   main.mjs changed [COMMIT]                           the checks, and the unit tests that import a changed file
+ */
+import { delimiter, join } from 'node:path'
+import { prepareEnvironment, withoutNodeSwitches } from '../../src-main/setup/environment.mjs'
+import { EXIT } from '../../src-main/setup/exit-codes.mjs'
+import { underRightNode } from '../../src-main/setup/node-version.mjs'
+import { hasDisplay } from '../../src-main/setup/packages.mjs'
+import { inRoot, root } from '../../src-main/setup/places.mjs'
+import { say } from '../../src-main/setup/say.mjs'
+import { condaFolders } from './conda.mjs'
+import { kafkaFolder } from './kafka.mjs'
+import { prepare } from './prepare.mjs'
+import { conclusionOf, filesWithoutResult } from './results.mjs'
+import { runStages, stagesOf, stagesOfChange } from './stages.mjs'
+import { findSuites } from './suites.mjs'
+
+prepareEnvironment()
+await underRightNode()
+
+const env = { ...withoutNodeSwitches(process.env), FAULTLINE_NODE_PATH: process.execPath }
+env['FAULTLINE_LANG'] = 'en' // whatever the language of this computer is
+env['NODE_COMPILE_CACHE'] ??= inRoot('node_modules', '.cache', 'node') // the tests start Faultline's programs some thousand times
+
+const suites = findSuites(root)
+const [choice = 'everyday', ...words] = process.argv.slice(2)
+const { stages, files, paths, isWholeSuite } = choose()
+const results = await prepare(needs(), env)
+env['PATH'] = [env['PATH'], ...condaFolders(), join(kafkaFolder(), 'bin')].join(delimiter)
+
+// Until here, a signal simply ends this process, and with it the steps of the set-up.
+const stop = new AbortController()
+for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.once(signal, () => stop.abort())
+
+const options = { checkout: root, env, paths, show: true, needsDisplay: !hasDisplay(), stop: stop.signal, log: say }
+results.push(...(await runStages(stages, options)))
+if (stop.signal.aborted) process.exit(EXIT.canceled)
+if (isWholeSuite) results.push(...filesWithoutResult(files, results))
+
+const { problems, totals, exitCode } = conclusionOf(results)
+for (const problem of problems) say(problem)
+process.stdout.write(totals)
+process.exitCode = exitCode
+
+/** Returns the stages and the files that the arguments choose, and the `paths` that tell the test programs so. */
+function choose() {
+  if (choice === 'changed') return { stages: stagesOfChange(words[0]), files: [], paths: suites.everyday }
+  const isNamed = (file) => words.length === 0 || words.some((part) => file.includes(part))
+  if (choice in suites) {
+    const chosen = suites[choice].filter(isNamed)
+    if (chosen.length > 0) return { stages: stagesOf(), files: chosen, paths: chosen, isWholeSuite: words.length === 0 }
+    say(`no file of this suite has ${words.join(' or ')} in its path; test/everyday.mjs says which suite has a file`)
+    process.exit(EXIT.usage)
+  }
+  const ofLevel = [...suites.everyday, ...suites.long].filter((file) => file.startsWith(`test/${choice}/`))
+  return { stages: stagesOf(choice), files: ofLevel.filter(isNamed), paths: words }
+}
+
+/** Returns what the chosen files need. Only the long suite has tests with servers. */
+function needs() {
+  const has = (level, among = files) => among.some((file) => file.startsWith(`test/${level}/`))
+  const long = files.filter((file) => suites.long.includes(file))
+  return {
+    app: ['integration', 'containers', 'e2e'].some((level) => has(level)),
+    compose: has('integration'),
+    servers: has('integration', long),
+    windows: has('e2e'),
+  }
+}

@@ -1,0 +1,22 @@
+/** Divides the test files between `npm test` and `npm run test:long`. Each file belongs to exactly one of them. */
+import fs from 'node:fs'
+import { LONG_UNIT_TESTS, TESTS_OF_FEATURES } from '../everyday.mjs'
+
+const WITHOUT_PROCESSES = ['test/checks.test.ts', 'test/{unit,transcripts}/**/*.test.ts']
+const WITH_PROCESSES = ['test/{integration,containers}/**/*.test.ts', 'test/e2e/*.spec.ts']
+
+/**
+ * Returns the files of both suites, as paths from the checkout.
+ * @param {string} checkout
+ * @returns {{ everyday: string[], long: string[] }}
+ */
+export function findSuites(checkout) {
+  /** @param {string[]} patterns */
+  const find = (patterns) => fs.globSync(patterns, { cwd: checkout }).toSorted()
+  const [without, real] = [find(WITHOUT_PROCESSES), find(WITH_PROCESSES)]
+  const [longUnit, ofFeatures] = [LONG_UNIT_TESTS, Object.values(TESTS_OF_FEATURES).flat()].map(
+    (files) => new Set(files.map((file) => `test/${file}`)),
+  )
+  const everyday = new Set([...without.filter((file) => !longUnit.has(file)), ...ofFeatures])
+  return { everyday: [...everyday], long: [...without, ...real].filter((file) => !everyday.has(file)) }
+}
