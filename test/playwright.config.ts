@@ -11,7 +11,7 @@ export default defineConfig({
   fullyParallel: true, // some files take minutes
   projects: [
     { name: 'e2e', testIgnore: ['*.alone.spec.ts', '*.containers.spec.ts'] },
-    { name: 'e2e-alone', testMatch: '*.alone.spec.ts', workers: 1 }, // `npm test` starts it after the others
+    { name: 'e2e-alone', testMatch: '*.alone.spec.ts', workers: 1 }, // the runner starts it after the others
     { name: 'e2e-containers', testMatch: '*.containers.spec.ts', workers: 1 }, // beside a container engine
   ],
   // These limits only end tests that hang: a busy machine may need long, and some wait for several runs.

@@ -1,7 +1,7 @@
 /**
  * A fault that no request has met is not exercised, and the system has not survived it.
  *
- * A request has met a fault if traffic has met it (`engine/faults/exercise.ts` records that), and if this traffic comes
+ * A request has met a fault if traffic has met it (`../faults/exercise.ts` records that), and if this traffic comes
  * from requests. Health checks don't, and neither does the work of a worker, unless requests show its fault, or a
  * check has read the work of that worker. A fault is also exercised if it has harmed a process, or if a process has
  * started while a link was broken that it uses for its start. A feed counts like the calls of its subscriber.

@@ -3,7 +3,7 @@
  * spot. So runs, repeats, gates and check-ups name it before their good news, and never say that nothing needs fixing.
  *
  * To add a kind, list it here, give it its advice in `languages/en/blind-spots.ts`, and find it in
- * `analysis/judge/blind-spots`.
+ * `src-main/judge/blind-spots`.
  */
 import { message } from '../languages/message'
 import type { Message, Text } from '../languages/text'
