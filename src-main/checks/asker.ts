@@ -22,7 +22,7 @@ export interface Item {
   last: CheckReading | null
   /** Each of its readings goes to the next replica, since one of them may lack what another one has. */
   turn: number
-  /** its last reading got a 429 */
+  /** true if the item's last reading got a 429 */
   isThrottled: boolean
 }
 

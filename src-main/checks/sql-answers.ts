@@ -9,7 +9,7 @@ export interface Meaning {
   presence: 'there' | 'nothing' | 'false' | 'unclear'
   /** how many things it has found. `single`: it would give one value for any number of them */
   rows: number | 'single' | 'unclear'
-  /** its first value is a number of things */
+  /** true if the query's first value is a count */
   isCount: boolean
 }
 

@@ -11,7 +11,7 @@ import type { PlanWriter, RowProgress, Variant } from './variants'
 export const LONG_FAULT_MS = 35_000
 
 export interface LongRun extends Variant {
-  /** its own row, if it has a severe finding that the short fault has not */
+  /** the long run's own row, if it has a severe finding that the short fault has not */
   row?: RowProgress
 }
 

@@ -29,9 +29,9 @@ export interface Wanted {
   purpose: Purpose
   /** the id of the row that it is for */
   row: string
-  /** its plan follows from runs that are yet to come */
+  /** true if the run's plan follows from runs that are yet to come */
   isWaiting: boolean
-  /** those runs may also make it pointless */
+  /** true while an earlier experiment can still make this one unnecessary */
   isDraft: boolean
   /** a long run may follow from it */
   mayHang: boolean

@@ -17,7 +17,7 @@ export interface Pace {
   aroundMs: { fresh: number; warm: number }
   /** how much longer the measured phases take than with a system that recovers at once */
   slackMs: number
-  /** the same for the runs that follow a finding, which often wait in vain for a recovery */
+  /** the slack of the runs that follow a finding, which often wait in vain for a recovery */
   laterSlackMs: number
   /** the ratio of first runs that get a warm system, 0…1 */
   warmShare: number

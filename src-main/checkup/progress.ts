@@ -71,7 +71,7 @@ export interface Progress {
 
 export interface Sources {
   examined: Examined
-  /** those of the description that can run on this computer */
+  /** the remedies of the description that can run on this computer */
   remedies: readonly Remedy[]
   writer: PlanWriter
   soFar: StudyRuns

@@ -37,14 +37,14 @@ const say = message.checkups
 export interface Attempt extends Pick<Experiment, 'id' | 'name'> {
   experiment: Experiment
   basis: Basis
-  /** of its plan */
+  /** the text of the experiment's plan */
   text: string
   runs: StudyRun[]
   /** the run that shows how hanging requests end; absent = there is none */
   longRun?: StudyRun | undefined
   /** the run among `runs` with earlier faults or a longer load, without which a finding doesn't show; absent = there is none */
   sequence?: { run: StudyRun; text: string; caveat: Text; after?: string[] }
-  /** it got no further run, because other experiments have confirmed its weaknesses */
+  /** the experiment got no further run, because other experiments have confirmed its weaknesses */
   isKnown?: true
   /** why it doesn't run; null = it does */
   skipped: { state: 'not-tried' | 'not-exercised'; why: Text } | null

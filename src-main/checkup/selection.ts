@@ -13,9 +13,9 @@ export interface Selection {
   experiments: Experiment[]
   /** the id of the one that shows how long faults on nodes have to last; undefined = none needs that */
   probe: string | undefined
-  /** those that were announced, but that the runs so far have made pointless */
+  /** the experiments that were announced, but that the runs so far have made pointless */
   gone: Experiment[]
-  /** those of them that keep a row, because a pattern has selected nothing else */
+  /** the experiments of `gone` that keep a row, because a pattern has selected nothing else */
   asked: Experiment[]
 }
 

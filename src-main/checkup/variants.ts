@@ -14,7 +14,7 @@ import type { Attempt } from './rows'
 export interface Variant {
   /** the name under which its runs are stored */
   variant: string
-  /** of its plan, which is the same for a fresh system and a warm one */
+  /** the text of the variant's plan, which is the same for a fresh system and a warm one */
   text: string
   /** null = the text has errors */
   plan: Plan | null
@@ -25,7 +25,7 @@ export interface Variant {
 export interface RowProgress extends Variant, Attempt {
   /** why its plan has to run (again); null = it doesn't */
   need: Need | null
-  /** its plan can still change, because it follows from runs that are yet to come */
+  /** true if the row's plan can still change, because it follows from runs that are yet to come */
   isDraft: boolean
 }
 

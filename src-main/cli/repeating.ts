@@ -15,7 +15,7 @@ import { usageError } from './values'
 interface Request extends Pick<RepeatRequest, 'isNew' | 'extended' | 'allowConcurrent'> {
   text: string
   plan: Plan
-  /** of the first run */
+  /** the seed of the first run */
   seed: number
   count: number
   isVerbose: boolean

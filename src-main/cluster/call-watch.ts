@@ -22,7 +22,7 @@ export interface ArmedFault {
   /** 1 = the first request of this name since arming. Calls that other faults hit count too */
   nth: number
   fault: keyof typeof singleCallFaults
-  /** its parameters; absent ones have their defaults */
+  /** the fault's parameters; absent ones have their defaults */
   values?: FaultValues
   /** For faults on answers: `nth` counts the answers that are not empty, also those of calls that were waiting already. */
   isPoll?: boolean
@@ -39,9 +39,9 @@ export interface ArmedHit {
 
 /** What has happened since arming. Times are ns since the run's origin. */
 export interface WatchedCalls {
-  /** those that have ended, in the order in which they began. Some may have begun before arming */
+  /** the calls that have ended, in the order in which they began. Some may have begun before arming */
   calls: LinkCall[]
-  /** those that wait for an answer. One without a name is on a connection that the tap can't read */
+  /** the calls that wait for an answer. One without a name is on a connection that the tap can't read */
   open: WaitingOnLink[]
   hits: ArmedHit[]
   /** the time of the last report that showed data or a new connection on a link; null = none has */

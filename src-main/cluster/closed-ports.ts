@@ -13,7 +13,7 @@ const CLOSED_NS_MIN = 200e6
 
 interface Closure {
   atNs: number
-  /** those that are still closed */
+  /** the ports that are still closed */
   ports: Set<number>
   /** how often the node had been started */
   starts: number

@@ -48,7 +48,7 @@ export interface Column {
    * - `total`: known to be the `sum`, `min`, `max` or `avg` of a column, and of no condition. So even 0 shows a row.
    */
   type: 'boolean' | 'tiny' | 'count' | 'integer' | 'total' | 'number' | 'other'
-  /** it is a column of a table or a view, and no expression of the query */
+  /** true for a column of a table or a view, and no expression of the query */
   isStored: boolean
 }
 

@@ -3,7 +3,7 @@ import type { LinkCall, LinkTraffic } from '@shared/run/records/calls'
 
 export interface Use {
   calls: number
-  /** of the first calls, such as `GET /items` */
+  /** the routes of the first calls, such as `GET /items` */
   routes: Set<string>
   connections: number
   bytes: number

@@ -33,11 +33,11 @@ export interface Mesh {
   proxies: Proxy[]
   /** the address of each client path and each link between members, by the name of its proxy */
   proxyPorts: Map<string, number>
-  /** those whose address belongs to the relay, not to the proxy */
+  /** the links whose address belongs to the relay, not to the proxy */
   relayed: RelayedPorts
   /** by name: the proxies that a tap is in front of and behind. Those are all that lead to a service */
   tapped: Map<string, RoutePorts>
-  /** of links between services, and of their client paths; empty in a cluster. Without proxies, a service's own port */
+  /** the addresses of links between services, and of their client paths; empty in a cluster. Without proxies, a service's own port */
   addresses: LinkAddress[]
   /** by node: the port of its HTTPS proxy */
   httpsProxies: Map<string, number>

@@ -31,20 +31,20 @@ export interface NodeProcess {
   /** the minimum of its election timeout; null until an operator or adaptive timers change it */
   timeoutMs: number | null
   sample: NodeSample | null
-  /** its reports of the last two minutes, oldest first */
+  /** the node's reports of the last two minutes, oldest first */
   history: NodeSample[]
   /** active failpoints by the id of their fault: they are set again after a restart */
   failpoints: Map<string, Failpoint>
   /** all failpoints so far, with their times in ns since the origin; `endedNs` is Infinity for the active ones */
   failpointTimes: { fault: string; failpoint: Failpoint; setNs: number; endedNs: number }[]
   lives: Lives
-  /** its newest snapshot, and when that became durable */
+  /** the node's newest snapshot, and when that became durable */
   snapshot: { index: number; atNs: number } | null
   /** the membership that an operator has forced on it; applied at each start */
   forced: ForcedMembers | null
   /** multiple of the planned election timeout that its process gets at each start */
   timeouts: number
-  /** its disk was emptied: it no longer knows the cluster as one of its first members */
+  /** true if the node's disk was emptied: the node no longer knows the cluster as one of its first members */
   isNew: boolean
 }
 

@@ -178,7 +178,7 @@ export interface Names {
 export interface Lookup {
   name: string
   resolves: boolean
-  /** it has another IP address than before it was taken away */
+  /** true if the name has another IP address than before it was taken away */
   hasMoved: boolean
 }
 

@@ -18,7 +18,7 @@ expect:
   - { metric: lost_writes, is: "== 0" }
 `
 const PAGE_MS_MAX = 15_000
-/** of load */
+/** How long the load runs. */
 const RUN_MS = 5_000
 /** until then, also a busy computer has started the cluster and served that load */
 const STOP_MS_MAX = 60_000

@@ -13,7 +13,7 @@ import { byShortPath } from '@shared/system/plan-env'
 export interface Note {
   /** id of a fault, or a section of the plan */
   what: string
-  /** it is missing in the export; else it is there, with another effect */
+  /** true if the export lacks this; false if it is there with another effect */
   isLost: boolean
   why: Text
 }

@@ -20,7 +20,7 @@ export interface FaultMoment {
   effectiveMs: number
   /** null = it never ended, or nobody knows */
   endedMs: number | null
-  /** of a fault with several objects: when the first of them ended */
+  /** for a fault with several objects: when the first of them ended */
   firstEndedMs?: number
   evidence: Evidence
   /** the user has written the journal, and so vouches for the effect */

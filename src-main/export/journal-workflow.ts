@@ -17,9 +17,9 @@ const say = message.journals
 
 /** The experiment that a journal is read for. */
 export interface Wanted {
-  /** of the plan */
+  /** the title of the plan */
   title: string
-  /** of all the plan's faults, in its order */
+  /** the ids of all the plan's faults, in its order */
   ids: readonly string[]
   /** the time of the history */
   span: Span

@@ -28,7 +28,7 @@ export interface Replicas {
 export interface ServiceLink {
   from: Replicas
   to: Replicas
-  /** it connects each of `from` with each of `to` */
+  /** true if the fault connects each of `from` with each of `to` */
   isComplete: boolean
 }
 

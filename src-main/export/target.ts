@@ -16,7 +16,7 @@ import { kubernetesName } from './names'
 const say = message.exporting.target
 
 export interface KubernetesTarget {
-  /** of the Workflow */
+  /** the namespace of the Workflow */
   namespace: string
   services: DeployedService[]
 }

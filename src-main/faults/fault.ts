@@ -37,7 +37,7 @@ export interface FaultObserver<V = FaultValues> {
   probes?(context: Pick<Observation<V>, 'cluster' | 'values' | 'drawn' | 'responderPaths'>): Probe[]
   isThere(observation: Observation<V>): Evidence
   isGone(observation: Observation<V>): Evidence
-  /** its undo leaves the effect in place when the run is over, so nothing waits for its end then */
+  /** the fault's undo leaves the effect in place when the run is over, so nothing waits for its end then */
   outlastsRun?: true
   /**
    * compares the configured with the measured size, from all readings since the acknowledgement. Called every second
@@ -55,7 +55,7 @@ export type Evidence = Message | null
 
 /** Everything that an observer can base its answer on. All moments are in ns since the run's origin. */
 export interface Observation<V = FaultValues> {
-  /** of the fault */
+  /** the id of the fault */
   id: string
   cluster: Cluster
   load: ClientLoad

@@ -11,7 +11,7 @@ import { textOrNothing } from './read'
 
 /** What a file was written for. A file replaces only one with the same purpose. */
 export type Purpose =
-  /** of a run, a repeat, a comparison or a check-up */
+  /** the result of a run, a repeat, a comparison or a check-up */
   | 'result'
   | 'gate'
   /** may be replaced even if it was edited, because that is how a new baseline is accepted */
@@ -24,7 +24,7 @@ export type Purpose =
   | 'telemetry'
   /** the folder with the data of a node */
   | 'node'
-  /** of `scenarios` */
+  /** the table of `scenarios` */
   | 'table'
 
 type Test = (path: string, dir: string) => boolean

@@ -48,11 +48,11 @@ export class Lab {
   readonly id: string
   readonly dir: string
   readonly nodesDir: string
-  /** the same without links, from before any program could replace it by one */
+  /** `nodesDir` with its symbolic links resolved, from before any program could replace it by one */
   readonly realNodesDir: string
   /** bearer token of the control channels; also identifies the engine's processes */
   readonly token = randomBytes(24).toString('base64url')
-  /** those that requests have sent to the lab's services */
+  /** the credentials that requests have sent to the lab's services */
   readonly credentials = new Secrets()
   /** what `close` could not remove */
   readonly leftOver: Failed[] = []

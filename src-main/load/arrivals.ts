@@ -32,7 +32,7 @@ export class Arrivals {
   private requestsBySince = 0
   /** position of the next arrival, in requests since the start of the load */
   private nextRequests = 0
-  /** the same for the arrival after it */
+  /** the number of requests in the arrival after the next */
   private followingRequests: number
 
   constructor(private readonly settings: ArrivalSettings) {

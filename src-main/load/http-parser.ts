@@ -16,10 +16,10 @@ export interface HttpListener {
 }
 
 export class HttpHead {
-  /** of a request; empty in an answer */
+  /** the method of a request; empty in an answer */
   method = ''
   target = ''
-  /** of an answer; 0 in a request */
+  /** the status of an answer; 0 in a request */
   status = 0
   /** whether another message may follow on the connection */
   isPersistent = true

@@ -66,7 +66,7 @@ export type WorkloadCommand =
 export interface GroupReading {
   name: string
   inFlight: number
-  /** of those, requests that wait for a connection */
+  /** the requests in flight that wait for a connection */
   waiting: number
   /** maximum number of connections to each node; null if unlimited */
   pool: number | null
@@ -96,9 +96,9 @@ export type WorkloadReport =
       /** settled operations; their times count from the start of the load */
       operations: OperationRecord[]
       inFlight: number
-      /** of those, requests intended more than a second ago: a stalled service shows here long before a timeout */
+      /** the requests in flight that were intended more than a second ago: a stalled service shows here long before a timeout */
       overdue: number
-      /** of those in flight, requests that can no longer be good */
+      /** the requests in flight that can no longer be good */
       late: number
       /** age of the oldest request in flight; null if there is none */
       oldestMs: number | null

@@ -11,7 +11,7 @@ const REPORTED_WITHIN_MS = 250
 const RESOLVED_MAX = 20
 
 export class Alerts {
-  /** those that fire and the last resolved ones, oldest first */
+  /** the alerts that fire and the last resolved ones, oldest first */
   readonly recent: LiveFrame['alerts'] = []
   private readonly watch: AlertWatch
   private readonly read: ReturnType<typeof requestReader>

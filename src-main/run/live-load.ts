@@ -42,9 +42,9 @@ interface Latencies extends LiveTimes {
 /** Requests without a response at one moment. */
 export interface Backlog {
   inFlight: number
-  /** of those, requests that have waited for more than a second */
+  /** the requests in flight that have waited for more than a second */
   overdue: number
-  /** of those, requests that have waited for too long to be good */
+  /** the requests in flight that have waited for too long to be good */
   late: number
   /** age of the oldest request in flight; null = there is none */
   oldestMs: number | null

@@ -43,7 +43,7 @@ export interface LiveSource {
   nodes: readonly NodeProcess[]
   faults: { active: ActiveFault; fromMs: number; toMs: number }[]
   load: LoadWindow
-  /** those that fire and the last resolved ones */
+  /** the alerts that fire and the last resolved ones */
   alerts: LiveFrame['alerts']
   /** ns since the origin; null before load starts */
   loadStartNs: number | null

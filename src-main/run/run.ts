@@ -303,7 +303,7 @@ export class Run {
     return this.experiment?.isHarmingData ?? false
   }
 
-  /** those of the plan, and those that were injected */
+  /** Returns the faults of the plan, and those that were injected by hand. */
   get faults(): LiveSource['faults'] {
     return this.source.faults
   }

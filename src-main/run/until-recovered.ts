@@ -48,7 +48,7 @@ export interface NodeState extends Pick<NodeProcess, 'id' | 'role' | 'leader' | 
   /** all its processes run and are ready */
   isRunning: boolean
   starts: number
-  /** its newest report; null = there is none */
+  /** the node's newest report; null = there is none */
   log: { atMs: number; commit: number; applied: number } | null
 }
 

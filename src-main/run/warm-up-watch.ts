@@ -46,7 +46,7 @@ export type LoadReport = Pick<Batch, 'operations' | 'atNs' | 'oldestMs' | 'late'
 
 /** A time at one rate. */
 interface RateTrial {
-  /** of the rates that may be lowered, 0…1 */
+  /** the share of the rates that may be lowered, 0…1 */
   share: number
   fromMs: number
   /** when it failed; null = it goes on */

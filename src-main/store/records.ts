@@ -59,7 +59,7 @@ export interface RunRecords {
   traffic: LinkTraffic[]
   /** in order; absent unless the run went call by call */
   attempts?: Attempt[]
-  /** of the checks that a description declares; times in ns since load start */
+  /** the readings of the checks that a description declares; times in ns since load start */
   readings?: CheckReading[]
 }
 

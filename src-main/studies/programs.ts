@@ -62,9 +62,9 @@ function mountedPathsOf(configured: Configured): string[] {
 /** The contents of some files at one moment. */
 export class Programs {
   private constructor(
-    /** of all contents */
+    /** the hash of all contents */
     readonly hash: string,
-    /** those that a run is not expected to write, by path */
+    /** the files that a run is not expected to write, by path */
     private readonly watched: Map<string, { stamp: string; hash: string }>,
   ) {}
 

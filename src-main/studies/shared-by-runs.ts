@@ -13,10 +13,10 @@ import type { Testbed } from '../run/testbed'
 const FALSE_STARTS_MAX = 2
 
 export class SharedByRuns {
-  /** it starts with the first run */
+  /** the judge's thread, which starts with the first run */
   private judge: JudgeThread | null = null
   private readonly calibrations: { plan: Plan; calibration: Calibration }[] = []
-  /** it runs, and no run uses it */
+  /** a system that runs, and that no run uses */
   private testbed: Testbed | null = null
   private falseStarts = 0
 

@@ -30,7 +30,7 @@ export interface Drill {
   brief: DrillBrief
   /** the plan as its author wrote it, with the outline of its system; it never leaves the engine unsealed */
   text: string
-  /** those that came in its sealed file */
+  /** the reference runs that came in its sealed file */
   references?: DrillReference[]
 }
 

@@ -49,7 +49,7 @@ export function referencesOf(archive: Archive, { brief: { id }, references = [] 
 export interface PlayOptions extends Pick<DrillRequest, 'onFrame' | 'allowConcurrent'> {
   /** null = a measured one that this drill was not yet played with, then a random one */
   seed: number | null
-  /** its author tries it */
+  /** true if the author tries the drill */
   isTrial?: boolean | undefined
   isGameDay?: boolean | undefined
 }

@@ -45,7 +45,7 @@ export interface DrillRequest extends Pick<RunRequest, 'store' | 'data' | 'allow
 }
 
 export class DrillSession {
-  /** its result has the debrief */
+  /** the run, whose result has the debrief */
   readonly run: Run
   readonly plan: Plan
   /** as its author wrote it */

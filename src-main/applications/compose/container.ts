@@ -31,7 +31,7 @@ const inspection = z.object({
   }),
   Config: z.object({
     Tty: z.boolean().default(false),
-    /** these three are completed by the image, and may contain secrets */
+    /** the image completes the next three fields, which may contain secrets */
     Env: z.array(z.string()).nullish(),
     Entrypoint: z.union([z.array(z.string()), z.string()]).nullish(),
     Cmd: z.array(z.string()).nullish(),

@@ -15,7 +15,7 @@ export interface CopyOrder {
    * and every user may write what every user may read.
    */
   isForAnyUser: boolean
-  /** that of the person whose files these are */
+  /** the user id of the files' owner on this computer */
   hostUid: number
 }
 

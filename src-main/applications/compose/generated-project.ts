@@ -11,9 +11,9 @@ import type { FileUse, ResolvedMount, ResolvedProject, ResolvedService } from '@
 
 export interface LabNode {
   id: string
-  /** that of its service in the user's project */
+  /** the key of the node's service in the user's project */
   key: string
-  /** they replace those of the project */
+  /** variables that replace those of the project */
   variables: Record<string, string>
 }
 
@@ -22,7 +22,7 @@ export interface OwnStandIn {
   service: string
   /** the node that calls it */
   caller: string
-  /** its only name on the networks */
+  /** the container's only name on the networks */
   alias: string
   /** the names of the service that lead the caller to it */
   names: string[]
@@ -30,7 +30,7 @@ export interface OwnStandIn {
 
 /** What the lab has prepared in the engine. */
 export interface Prepared {
-  /** of the lab's project */
+  /** the name of the lab's project */
   name: string
   labels: Record<string, string>
   /** ids by the key of a service */
@@ -49,7 +49,7 @@ export interface PlacedCopy {
   volume: string
   /** where the volume is on the engine's computer */
   mountpoint: string
-  /** of the copied folder or file in the volume; `.` = all of it */
+  /** the path of the copied folder or file in the volume; `.` = all of it */
   path: string
 }
 

@@ -14,7 +14,7 @@ export interface ImagePlan {
 }
 
 export interface BuildMarks {
-  /** of all tags; a service's key follows it */
+  /** the repository of all tags; a service's key follows it */
   repository: string
   labels: Record<string, string>
 }

@@ -22,7 +22,7 @@ const UNIX_CONNECTED = '03'
 export interface Sockets {
   /** the TCP ports that other containers can reach */
   ports: number[]
-  /** those that only the container itself can reach */
+  /** the ports that only the container itself can reach */
   loopbackPorts: number[]
   /** the UDP ports on which it waits for others */
   udpPorts: number[]
@@ -83,7 +83,7 @@ function pathsIn(table: string): Pick<Sockets, 'paths' | 'foreignPaths'> {
 export interface WatchedContainer {
   node: string
   service: string
-  /** its own, on all of its networks. IPv6 is in brackets */
+  /** the container's addresses on all of its networks. IPv6 is in brackets */
   addresses: readonly string[]
   sockets: Sockets
 }

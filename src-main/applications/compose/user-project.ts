@@ -24,7 +24,7 @@ export interface UserProject extends Pick<OpenProject, 'shellVariables' | 'envFi
   files: string[]
   profiles: string[]
   folder: string
-  /** of the services that run as containers */
+  /** the keys of the services that run as containers */
   keys: string[]
 }
 

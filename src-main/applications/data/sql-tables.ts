@@ -13,7 +13,7 @@ const TABLES_MAX = 1_000
 /** Up to these sizes, all rows of a table are hashed. It may then grow to twice the rows. */
 export const HASHED = { rows: 10_000, bytes: 16e6, rowsOfAll: 50_000 }
 const COUNTED = { rows: 100_000, rowsOfAll: 300_000 }
-/** of a large table with an auto-increment key, when it is first read; later rows are added */
+/** How many rows are first read of a large table with an auto-increment key. Later rows are added. */
 const NEWEST_ROWS = 100
 
 /** A table, with the SQL that reads it. Its expressions call it `t`. */
@@ -27,7 +27,7 @@ export interface SqlTable {
   version: string
   /** an expression for its size in bytes */
   bytes: string
-  /** its auto-increment column with an index; null = it has none */
+  /** the table's auto-increment column with an index; null = it has none */
   serial: string | null
   /** why it can't be read now; null = it can */
   obstacle: Message | null

@@ -32,14 +32,14 @@ import { neededFor, seedFilesOf } from './seed-files'
 
 export interface Command {
   node: string
-  /** its name in `run` */
+  /** the command's name in `run` */
   name: string
   program: string
   args: string[]
   env: Record<string, string>
   /** where it runs */
   dir: string
-  /** it refuses to run as root */
+  /** true if the program refuses to run as root */
   isUnprivileged: boolean
 }
 

@@ -28,7 +28,7 @@ const KILLED_WITHIN_MS = 2_000
 export interface NodeSetting {
   place: Place
   processes: NodeProcesses
-  /** its log, without what earlier starts have printed */
+  /** the node's log, without what earlier starts have printed */
   output: NewLines
   nowNs(): number
   /** follows when the node has passed `ready` */
@@ -45,7 +45,7 @@ export class RunningNode extends EventEmitter implements Running {
   readonly parts: ReadonlyMap<string, Part>
   /** set if it has ended because of a mistake in a command */
   explanation: Message | null = null
-  /** it was told to stop, so its processes may exit in any order */
+  /** true once the node was told to stop, so its processes may exit in any order */
   isStopping = false
   /** how the first process has ended */
   private ending: [code: number | null, signal: NodeJS.Signals | null] | null = null

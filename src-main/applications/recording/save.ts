@@ -18,7 +18,7 @@ export interface SavedRequests {
   count: number
   file: string
   text: string
-  /** of the requests that were added */
+  /** the names of the requests that were added */
   names: string[]
   leftOut: Message[]
   /** why `file` is a copy; null = it is the description */

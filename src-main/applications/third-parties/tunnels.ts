@@ -11,7 +11,7 @@ import { dial, join } from '../../lab/processes/sockets'
 
 /** Where a CONNECT leads. */
 export interface Tunnel {
-  /** of the link */
+  /** the port of the link */
   port: number
   /** the proxy answers the TLS handshake itself, so that the link carries plain HTTP */
   isStandIn: boolean

@@ -35,7 +35,7 @@ type Answer = { path: string } & ({ status: number } | { status: null; why: Text
 interface Candidate {
   one: Watched
   isHelper: boolean
-  /** those that users can reach, as containers know them */
+  /** the ports that users can reach, as containers know them */
   ports: number[]
   paths: string[]
 }

@@ -12,10 +12,10 @@ const GRPC_PORT = 50_051
 export interface Observed {
   service: Service
   listening: readonly number[]
-  /** of its image */
+  /** the ports that the service's image exposes */
   exposed: readonly number[]
   isStep: boolean
-  /** only one that is part of the load */
+  /** the service's page, if it is part of the load */
   page: Page | null
   /** the steps that had ended before a start that worked, after one that had not */
   awaitedSteps: readonly string[]

@@ -40,9 +40,9 @@ export interface Watched {
   activity: Activity | null
   /** at the last look; null = it is no container, or has not been seen since its last start */
   sockets: Sockets | null
-  /** those that the trial has not caused. `isClean`: with exit code 0, and not as a server of the running project */
+  /** the exits that the trial has not caused. `isClean`: with exit code 0, and not as a server of the running project */
   readonly exits: { atMs: number; isClean: boolean; how: Text }[]
-  /** it has ended for good with exit code 0 */
+  /** true if the container has ended for good with exit code 0 */
   isStep: boolean
   /** the last that a step has said of it */
   shown: 'ready' | 'failed' | null

@@ -32,7 +32,7 @@ export class Nodes {
     for (const { id, lives } of this.own) this.starts.set(id, lives.list.length)
   }
 
-  /** those that the lab has started, and may signal */
+  /** Returns the nodes that the lab has started, and may signal. */
   private get own(): Cluster['nodes'] {
     const { nodes, settings } = this.cluster
     return nodes.filter(({ id, lives }) => lives.list.length > 0 && serviceOf(settings, id)!.control === 'signals')

@@ -36,7 +36,7 @@ export interface Moment {
   /** the user has got a good answer */
   isOk: boolean
   calls: readonly SeenCall[]
-  /** of the last data on a link whose calls can't be read, and that is silent in the idle system */
+  /** the time of the last data on a link whose calls can't be read, and that is silent in the idle system */
   unreadMs: number
   /** when a node last became ready; null = none was down */
   restartedMs: number | null

@@ -16,9 +16,9 @@ export interface Cause {
   /** the service at which the failure ended, because it gave up, hid the error, or answered the user */
   service: string
   isKilled: boolean
-  /** of something that is done twice: the outermost call that was sent again */
+  /** if something is done twice: the outermost call that was sent again */
   resent: SeenCall | null
-  /** of something that is half done: the store in which only the first of several writes in a row were made */
+  /** if something is half done: the store in which only the first of several writes in a row were made */
   tornIn: string | null
   /** the `effectKey` of what is missing */
   missing: string[]

@@ -16,7 +16,7 @@ export type Watch = RequestOrder['until']
 export interface Footprint {
   /** the last of the sendings that it was learned from */
   example: Try
-  /** those that each of them has made, in the order of the example */
+  /** the calls that each try without a fault has made, in the order of the example */
   calls: SeenCall[]
   effects: Effect[]
   ignored: { effect: Effect; why: Incidental }[]

@@ -31,15 +31,15 @@ type Declared = Pick<WorkloadRequest, 'intended' | 'isIdempotent'>
 /** A finding that is not confirmed yet. */
 export interface Suspicion {
   kind: FindingKind
-  /** those that hit their calls */
+  /** the faults that hit their calls */
   faults: FaultOnCall[]
-  /** it shows only when the user has sent the request again */
+  /** true if the difference shows only when the user has sent the request again */
   isByRepeat: boolean
   /** the effects that it is about: those that are doubled, lost, or left by half */
   subjects: EffectDifference[]
   /** all effects whose count is not that of the footprint */
   differences: EffectDifference[]
-  /** of a successful answer: the paths that have no value */
+  /** the paths that have no value in a successful answer */
   lacking: string[]
   /** the description's reason, if it declares this as intended */
   intended?: string

@@ -19,7 +19,7 @@ type Conclusion =
   /** `isLate`: the difference comes from work that outlasts the time to settle */
   | { state: 'unconfirmed'; suspicion: Suspicion; isLate?: true }
   | Confirmed
-  /** it had the same result as a confirmed one */
+  /** the faults had the same result as a confirmed one */
   | { state: 'same'; key: string; suspicion: Suspicion }
 
 export interface Confirmed {

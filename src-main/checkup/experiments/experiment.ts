@@ -122,7 +122,7 @@ export interface Basis {
   faultMs: number
   /** the run without a fault; null = there is none yet */
   control: Report | null
-  /** only a finished search call by call lets it pass */
+  /** true if the check-up passes only with a finished search call by call */
   isStrict?: boolean | undefined
 }
 

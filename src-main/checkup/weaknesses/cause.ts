@@ -10,7 +10,7 @@ export interface Case {
   experiment: Experiment
   basis: Basis
   report: Report
-  /** the same fault for half a minute; absent = it has not run */
+  /** the report of the same fault for half a minute; absent = it has not run */
   longReport?: Report | undefined
   /** the expectations that this run has missed, and that are still unexplained; never empty */
   symptoms: ExpectationResult[]
@@ -23,7 +23,7 @@ export interface Explanation {
   place: string
   /** the place that earlier versions gave it, if that was another one */
   formerPlace?: string
-  /** those of the case that it explains; without any, it is ignored */
+  /** the symptoms that the explanation covers; one without any is ignored */
   symptoms: ExpectationResult[]
   /** further ones that follow from those, and so can't confirm it */
   following?: ExpectationResult[]

@@ -23,7 +23,7 @@ export interface Dialed {
 
 interface Unrouted extends Dialed {
   sinceMs: number
-  /** its way to the receiver so far; null = it waits */
+  /** the connection's way to the receiver so far; null = it waits */
   direct: { onward: Socket; separate: () => void } | null
 }
 

@@ -35,7 +35,7 @@ export interface Recorded {
   operations: readonly AnyOperation[]
   startedWallMs: number
   faults: readonly FaultMoment[]
-  /** of the declared checks, on the clock of the operations */
+  /** the readings of the declared checks, on the clock of the operations */
   readings?: CheckReading[] | undefined
 }
 

@@ -41,7 +41,7 @@ export interface Target extends Address {
 export interface SentLoad {
   /** ascending `start_ns`; times in ns since `startedWallMs` */
   operations: OperationRecord[]
-  /** of the declared checks; absent = the load broke off */
+  /** the readings of the declared checks; absent = the load broke off */
   readings?: CheckReading[]
   startedWallMs: number
   /** requests that could not be sent in time */

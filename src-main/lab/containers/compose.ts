@@ -88,7 +88,7 @@ export interface ComposeOptions {
   signal?: AbortSignal | undefined
   /** An interrupted Compose leaves requests in the engine, whose containers could appear after the cleanup. */
   outlastsCtrlC?: boolean
-  /** that of the user's project, whose `.env` may have the values of `secrets` and `configs` */
+  /** the folder of the user's project, whose `.env` may have the values of `secrets` and `configs` */
   folder?: string
 }
 

@@ -61,7 +61,7 @@ export const isEngineInstalled = (): boolean => ['docker', 'podman'].some((progr
 export class Engine {
   readonly endpoint: string
   readonly version: string
-  /** that of its processor, such as `arm64`; null = it doesn't say */
+  /** the architecture of the engine's processor, such as `arm64`; null = it doesn't say */
   readonly architecture: string | null
 
   private constructor(

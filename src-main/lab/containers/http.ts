@@ -30,7 +30,7 @@ export interface Request {
 export class EngineError extends FaultlineError {
   constructor(
     text: Message,
-    /** that of HTTP; null = no answer */
+    /** the HTTP status; null = no answer */
     readonly status: number | null,
     /** in the words of the engine or of the operating system */
     readonly reason: string,

@@ -9,7 +9,7 @@ import type { Extent } from './extents'
 export interface FileState {
   sizeBytes: number
   blockBytes: number
-  /** its size when the lab last synced it; 0 = it didn't exist then */
+  /** the file's size when the lab last synced it; 0 = it didn't exist then */
   syncedBytes: number
   endsWithZero: boolean
   extents: readonly Extent[]

@@ -36,7 +36,7 @@ const ledgerRecord = z.discriminatedUnion('type', [
   z.object({ type: z.literal('service-started'), name: z.string() }),
   /** The lab is about to create things with its label in a container engine. */
   z.object({ type: z.literal('container-engine'), lab: z.string().min(1), address: engineAddress }),
-  /** only earlier versions wrote it */
+  /** only earlier versions wrote this record */
   z.object({ type: z.literal('run') }),
 ])
 

@@ -8,7 +8,7 @@ export interface Reading {
   target: string
   /** when the probe began, ns since the origin */
   atNs: number
-  /** its meaning and unit depend on the probe; null = the probe failed */
+  /** meaning and unit depend on the probe; null = the probe failed */
   value: number | null
   failure: Failure | null
 }

@@ -76,7 +76,7 @@ const refusal = (what: Message, remedy: Message | null = null): FaultlineError =
 
 interface Header {
   separator: string
-  /** its place among the rows that aren't empty */
+  /** the header's place among the rows that aren't empty */
   index: number
   cells: string[]
 }

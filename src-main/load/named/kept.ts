@@ -10,7 +10,7 @@ export interface Cell {
   readonly value: Value
   /** requests in flight that use it */
   users: number
-  /** it was deleted, or has expired */
+  /** true if the kept thing was deleted, or has expired */
   isGone: boolean
 }
 

@@ -21,9 +21,9 @@ import type { NamedVerdict } from './verdict'
 export interface NamedCall extends AnyRequest {
   prepared: PreparedRequest
   values: Map<string, Value>
-  /** those of them that it shares with other requests */
+  /** the values that the call shares with other requests */
   cells: Cells
-  /** its place in the turns of the replicas; each attempt takes the next one */
+  /** the call's place in the turns of the replicas; each attempt takes the next one */
   turn: number
   /** present if other requests wait for its answer */
   gate?: SetupGate

@@ -45,7 +45,7 @@ export interface PreparedRequest {
   endpoint: Endpoint
   /** the kept values that it needs. A value comes before those that were needed to get it */
   needs: string[]
-  /** those of them that a 401 or a redirect to the login shows to have expired */
+  /** the values of `needs` that a 401 or a redirect to the login shows to have expired */
   credentials: string[]
   /** Adds the values that are not kept ones, and that the request doesn't have yet. */
   draw(values: Map<string, Value>, key: string): void

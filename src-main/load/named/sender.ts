@@ -20,7 +20,7 @@ const SHOWN_CHARS = 300
 
 /** No text in it contains a secret, or a kept credential. */
 export interface SentRequest {
-  /** that of another request, if the wanted one needs a value that was not kept yet */
+  /** the name of another request, if the wanted one needs a value that was not kept yet */
   name: string
   /** such as `GET /orders/17` */
   asked: string

@@ -30,7 +30,7 @@ import { type Fixed, Json, template, type Template, valueText, type Value, type 
 import type { UsualAnswers } from './usual-answers'
 
 export interface NamedVerdict extends Verdict {
-  /** of a good answer: the values for later requests */
+  /** the values that a good answer has for later requests */
   kept?: Values
   /** the service doesn't accept the credentials: it has answered 401, redirected to the login, or refused a login */
   isLoggedOut?: boolean

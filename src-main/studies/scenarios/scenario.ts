@@ -44,7 +44,7 @@ export const wantedVerdict: Record<Configuration, Verdict> = { bad: 'NOT_HELD', 
 export interface Scenario extends ScenarioDescription {
   /** name of its folder, e.g. `01-partial-partition` */
   id: string
-  /** its number in the list of incidents */
+  /** the scenario's number in the list of incidents */
   number: number
   /** path of its plan */
   file: string

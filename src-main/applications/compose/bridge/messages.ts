@@ -73,7 +73,7 @@ export interface SeenLink {
   /** false = they have passed no tap, since the run has no such link or port */
   isKnown: boolean
   connections: number
-  /** those that the caller has sent past the taps */
+  /** the bytes that the caller has sent past the taps */
   bytes: number
   /** the HTTP calls among these, by route, such as `GET /items`. Further routes than the first hundred count as `*` */
   calls: Record<string, number>

@@ -47,7 +47,7 @@ export function answerTo(query: Buffer, { type, endBytes }: Question, result: st
 
 /** What the resolver knows about names, for one caller. */
 export interface Names {
-  /** those of the project */
+  /** the names within the project */
   own: readonly string[]
   allowed: readonly string[]
   searchDomains: readonly string[]

@@ -41,7 +41,7 @@ interface EgressSetting {
   engine: Engine
   description: Description
   user: Pick<UserProject, 'project' | 'keys'>
-  /** of the lab's project */
+  /** the name of the lab's project */
   name: string
   labels: Record<string, string>
   /** Returns the key of the service whose container has this address; null = none has. Never rejects. */

@@ -26,9 +26,9 @@ const LINKS_NAMED_MAX = 8
 
 /** A compose file, or a description with `compose`. */
 export interface Project {
-  /** its whole path */
+  /** the absolute path of the project's file */
   file: string
-  /** that of the file which was named; it differs for a compose file that has a description beside it */
+  /** the path of the file that was named; it differs for a compose file that has a description beside it */
   named: string
   description: Description
   /** what a plan or a command sets, which may enable other links */

@@ -10,7 +10,7 @@ import { ask } from '../tools'
 import { privateFile } from './proc'
 
 const TRIAL_MARK = '8999999999999999999'
-/** its path; null = it is missing, or doesn't work here */
+/** the path of prlimit; null = it is missing, or doesn't work here */
 let prlimit: string | null | undefined
 
 export function canMark(): boolean {

@@ -33,7 +33,7 @@ export function socketsIn(text: string): (OpenSocket & { state: string | null })
 interface OpenFile {
   pid: number
   name: string
-  /** of a TCP socket, such as LISTEN */
+  /** the state of a TCP socket, such as LISTEN */
   state: string | null
 }
 

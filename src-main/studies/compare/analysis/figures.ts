@@ -40,7 +40,7 @@ interface Contender extends Entrant {
   configuration: RunConfiguration
   rounds: (StudyRun | null)[]
   counted: StudyRun[]
-  /** it gets no runs now */
+  /** true if the configuration gets no runs now */
   isOut: boolean
 }
 

@@ -10,7 +10,7 @@ import { ascending } from '@shared/stats/quantiles'
 import { leastP, meanRanks, minus } from '@shared/stats/ranks'
 
 export interface Score {
-  /** of its round */
+  /** the seed of the run's round */
   seed: number
   isMissed: boolean
   /** the figure, with the sign that makes less better; Infinity = not reached, or unknown in a run that missed */
@@ -20,7 +20,7 @@ export interface Score {
 export interface Entrant {
   name: string
   scores: readonly Score[]
-  /** it met the expectations in most runs, and no run proved a defect */
+  /** true if the configuration met the expectations in most runs, and no run proved a defect */
   isFit: boolean
   /** rounds without a run */
   lacking: number
