@@ -189,7 +189,7 @@ module.exports = {
       'all code imports the texts, so they import only types, and constants from files without imports',
       { path: catalogues },
       {
-        pathNot: '^src-shared/(languages/|run/studies/noise|plan/topology/round-trips)',
+        pathNot: '^src-shared/(languages/|vocabulary/|plan/topology/round-trips)',
         dependencyTypesNot: ['type-only'],
       },
     ),

@@ -1,7 +1,7 @@
 /** Makes one reading of a declared check, and excuses what other requests may have changed. */
 import { message } from '@shared/languages/message'
 import type { CheckReading } from '@shared/run/records/check-reading'
-import { addressOf, type DeclaredCheck, placeholdersIn } from '@shared/system/checks/check'
+import { addressOf, type DeclaredCheck, placeholdersIn } from '@shared/descriptions/checks/check'
 import type { Finding, NamedReader } from '../load/named/reader'
 import { valueText } from '../load/named/template'
 import type { Data } from '../cluster/data'

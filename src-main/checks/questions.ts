@@ -8,8 +8,8 @@ import {
   placeholdersIn,
   type Query,
   type Question,
-} from '@shared/system/checks/check'
-import { PLACEHOLDER } from '@shared/system/texts/names'
+} from '@shared/descriptions/checks/check'
+import { PLACEHOLDER } from '@shared/descriptions/texts/names'
 import { type Finding, type NamedReader, textsOf } from '../load/named/reader'
 import type { Values } from '../load/named/template'
 import type { Data, NoAnswer, QueryAnswer, QueryValues } from '../cluster/data'

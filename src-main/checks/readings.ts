@@ -4,10 +4,10 @@
  */
 import { setTimeout as delay } from 'node:timers/promises'
 import type { Message } from '@shared/languages/text'
-import { EXPIRY_MARGIN_MS } from '@shared/plan/expectations/plan-check'
+import { EXPIRY_MARGIN_MS } from '@shared/workload/plan-check'
 import type { CheckReading } from '@shared/run/records/check-reading'
-import type { DeclaredCheck } from '@shared/system/checks/check'
-import type { Secrets } from '@shared/system/texts/secrets'
+import type { DeclaredCheck } from '@shared/descriptions/checks/check'
+import type { Secrets } from '@shared/descriptions/texts/secrets'
 import type { ClientNode } from '../load/client'
 import { NamedReader } from '../load/named/reader'
 import type { Data } from '../cluster/data'

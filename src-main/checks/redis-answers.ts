@@ -1,5 +1,5 @@
 /** Says what the reply to a check's Redis command has found, from the type of the reply and from the command. */
-import { redisWordsOf } from '@shared/system/checks/check'
+import { redisWordsOf } from '@shared/descriptions/checks/check'
 import type { Table } from '../cluster/data'
 import type { Meaning } from './sql-answers'
 

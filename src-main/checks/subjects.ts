@@ -1,8 +1,8 @@
 /** Holds the requests that declared checks are about, with their values. It stays in memory, and is bounded. */
 import type { SettledRequest } from '@shared/run/records/operation'
-import { addressOf, type DeclaredCheck, placeholdersIn } from '@shared/system/checks/check'
-import { isOfSetup } from '@shared/system/checks/values'
-import { keptValuesOf, type NamedRequest, type NamedWorkload } from '@shared/system/named/request'
+import { addressOf, type DeclaredCheck, placeholdersIn } from '@shared/descriptions/checks/check'
+import { isOfSetup } from '@shared/descriptions/checks/values'
+import { keptValuesOf, type NamedRequest, type NamedWorkload } from '@shared/descriptions/named/request'
 import { valuesFrom } from '../load/named/remembered'
 import { type Values, valueText } from '../load/named/template'
 

@@ -4,7 +4,7 @@
  */
 import { setTimeout as delay } from 'node:timers/promises'
 import type { CheckReading } from '@shared/run/records/check-reading'
-import type { DeclaredCheck } from '@shared/system/checks/check'
+import type { DeclaredCheck } from '@shared/descriptions/checks/check'
 import { NamedReader } from '../load/named/reader'
 import { Asker, type Item } from './asker'
 import { AT_ONCE, type ReadingContext } from './readings'

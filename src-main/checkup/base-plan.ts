@@ -3,14 +3,14 @@ import { stringify } from 'yaml'
 import { texts } from '@shared/languages'
 import { totalRatePerS } from '@shared/plan/load/loads'
 import type { Plan } from '@shared/plan/plan'
-import { formatDuration } from '@shared/plan/reading/units'
+import { formatDuration } from '@shared/yaml/units'
 import { GOOD_ANSWER } from '@shared/run/figures/slo'
 import { upToText } from '@shared/plan/sections/open-rate'
 import { totalPerS } from '@shared/run/records/warm-up'
 import type { Report } from '@shared/run/report'
-import { type Description, namedRequestsOf } from '@shared/system/description'
-import { isMixed } from '@shared/system/named/request'
-import { type Promises, USUAL_PROMISES } from '@shared/system/sections/promises'
+import { type Description, namedRequestsOf } from '@shared/descriptions/description'
+import { isMixed } from '@shared/descriptions/named/request'
+import { type Promises, USUAL_PROMISES } from '@shared/descriptions/sections/promises'
 
 /** A fault outlasts what is promised by this much, or a broken promise couldn't show. */
 export const MARGIN_MS = 1_000

@@ -1,5 +1,5 @@
 /** The experiments of a check-up. They follow from the services of a system, and from what its runs have shown. */
-import { sendable } from '@shared/plan/load/workload'
+import { sendable } from '@shared/workload/workload'
 import type { Plan, PlanService } from '@shared/plan/plan'
 import { entryServices, linkNames } from '@shared/plan/topology/services'
 import { endsOf } from '@shared/run/figures/impact'

@@ -6,7 +6,7 @@ import { countedAnswer, isDisturbed, isProof, isUsable } from '@shared/run/evide
 import type { RequestImpact } from '@shared/run/figures/impact'
 import { isWrongAnswer } from '@shared/run/figures/wrong-answer'
 import type { ExpectationResult, Report } from '@shared/run/report'
-import { type FindingKind, FINDINGS } from '@shared/run/studies/checkup'
+import { type FindingKind, FINDINGS } from '@shared/checkup/checkup'
 import type { StudyRun } from '@shared/run/studies/study'
 import { strayLimit } from './experiments/expectations'
 import { type CheckedMetric, checkOf, findingOf } from './experiments/metrics'

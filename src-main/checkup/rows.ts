@@ -2,7 +2,7 @@
 import { isAbout, message } from '@shared/languages/message'
 import type { Text } from '@shared/languages/text'
 import { blindSpotsField } from '@shared/run/blind-spots'
-import { acceptsBlindSpot, isFailing } from '@shared/run/studies/accepted'
+import { acceptsBlindSpot, isFailing } from '@shared/checkup/accepted'
 import {
   type Checkup,
   type CheckupRow,
@@ -12,7 +12,7 @@ import {
   isSevere,
   type RowState,
   type TriedRemedy,
-} from '@shared/run/studies/checkup'
+} from '@shared/checkup/checkup'
 import type { StudyRun } from '@shared/run/studies/study'
 import { blindSpotsIn, leavesUnverified } from './blind-spots'
 import { type Basis, type Experiment, judgedKeys } from './experiments/experiment'

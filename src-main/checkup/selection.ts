@@ -1,6 +1,6 @@
 /** Selects the experiments of a check-up: those that a person has chosen, and those that they need. */
 import type { Plan } from '@shared/plan/plan'
-import { isAmong, isSelected } from '@shared/run/studies/checkup'
+import { isAmong, isSelected } from '@shared/checkup/checkup'
 import { batteryOf, probeOf } from './battery'
 import { CONTROL } from './experiments/control'
 import type { Demand, Experiment, Seen } from './experiments/experiment'

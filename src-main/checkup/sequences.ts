@@ -11,9 +11,9 @@
  * What a crash destroys grows with the data. So a store that didn't recover first crashes once more, after a longer load.
  */
 import { message } from '@shared/languages/message'
-import { formatDuration } from '@shared/plan/reading/units'
+import { formatDuration } from '@shared/yaml/units'
 import { isProof } from '@shared/run/evidence'
-import { isSevere } from '@shared/run/studies/checkup'
+import { isSevere } from '@shared/checkup/checkup'
 import type { StudyRun, StudyRuns } from '@shared/run/studies/study'
 import { MARGIN_MS } from './base-plan'
 import { type Need, needOf } from './confirmation'

@@ -1,10 +1,10 @@
 /** A variant is a plan of a check-up with the runs that count for it. */
-import { applyEdits, removeValue, setValue } from '@shared/plan/editing/edit'
+import { applyEdits, removeValue, setValue } from '@shared/yaml/edit'
 import { parsePlan } from '@shared/plan/parse'
 import type { Plan } from '@shared/plan/plan'
 import { isUsable } from '@shared/run/evidence'
 import { roundsOf, type StudyRun, type StudyRuns } from '@shared/run/studies/study'
-import type { Systems } from '@shared/system/in-plan'
+import type { Systems } from '@shared/descriptions/in-plan'
 import type { Need } from './confirmation'
 import type { Basis, Experiment } from './experiments/experiment'
 import { countsOf, isClean, isFresh, missedNodes } from './findings'

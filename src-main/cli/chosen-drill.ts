@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs'
 import { texts } from '@shared/languages'
 import { message } from '@shared/languages/message'
 import { translated } from '@shared/languages/translated'
-import { nearestWord } from '@shared/plan/reading/nearest'
+import { nearestWord } from '@shared/yaml/nearest'
 import type { Archive } from '../run/archive/archive'
 import { findingDrills, findingPlan } from '../training/findings'
 import {

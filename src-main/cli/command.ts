@@ -2,7 +2,7 @@
 import { parseArgs } from 'node:util'
 import { message } from '@shared/languages/message'
 import type { Message } from '@shared/languages/text'
-import { nearestWord } from '@shared/plan/reading/nearest'
+import { nearestWord } from '@shared/yaml/nearest'
 import { helpOf, usageOf } from './help'
 import type { Options } from './options'
 import { outputOf } from './output'

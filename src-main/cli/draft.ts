@@ -2,8 +2,8 @@
 import { dirname } from 'node:path'
 import { texts } from '@shared/languages'
 import { message } from '@shared/languages/message'
-import type { Draft } from '@shared/system/draft/draft'
-import { type DraftSource, SOURCE_BYTES_MAX } from '@shared/system/draft/types'
+import type { Draft } from '@shared/drafts/draft'
+import { type DraftSource, SOURCE_BYTES_MAX } from '@shared/drafts/types'
 import { shippedParts } from '../applications/loading/read-system'
 import { draftNameOf, draftSourceAt } from '../applications/loading/draft-source'
 import { note } from './output'
@@ -26,7 +26,7 @@ export const namedCommand: ValueType<string> = {
  * @param file where the description will be
  */
 export async function draftFrom(paths: readonly string[], commands: readonly string[], file: string): Promise<Draft> {
-  const { draftDescription } = await import('@shared/system/draft/draft') // its parsers take time to load
+  const { draftDescription } = await import('@shared/drafts/draft') // its parsers take time to load
   const sources: DraftSource[] = []
   for (const path of paths)
     sources.push(

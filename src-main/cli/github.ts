@@ -6,7 +6,7 @@
 import { appendFileSync, existsSync, statSync } from 'node:fs'
 import { relative, resolve } from 'node:path'
 import { translated } from '@shared/languages/translated'
-import { startOf } from '@shared/plan/editing/edit'
+import { startOf } from '@shared/yaml/edit'
 import { describeGate, omissionsOf, reasonsOf, type Remark } from '@shared/result/studies/gate'
 import type { RepeatModel } from '@shared/result/studies/repeat'
 import { blindSpotNotices } from '@shared/run/blind-spots'

@@ -2,7 +2,7 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Language } from '@shared/languages/language'
-import { nearestWord } from '@shared/plan/reading/nearest'
+import { nearestWord } from '@shared/yaml/nearest'
 import { resourcePath } from '../lab/processes/paths'
 
 /** in the order in which they are listed */

@@ -1,7 +1,7 @@
 /** Reads the addresses after `load --to`: where the clients of a plan reach its nodes or services. */
 import { message } from '@shared/languages/message'
 import { has } from '@shared/plan/capabilities'
-import { sendable } from '@shared/plan/load/workload'
+import { sendable } from '@shared/workload/workload'
 import type { Plan } from '@shared/plan/plan'
 import type { Target } from '../export/elsewhere/load'
 import { usageError } from './values'

@@ -1,5 +1,5 @@
 /** Shows a run in progress: its story or its log, and a status line. */
-import type { LiveFrame } from '@shared/api/live'
+import type { LiveFrame } from '@shared/run/live'
 import { texts, words } from '@shared/languages'
 import type { Text } from '@shared/languages/text'
 import { translated } from '@shared/languages/translated'

@@ -2,7 +2,7 @@
  * Tells a run in a few lines: its start, each fault, what clients noticed, new leaders, and the recovery. Every line
  * comes from an event, a counted request or the judged result, and none from the plan.
  */
-import type { LiveFrame } from '@shared/api/live'
+import type { LiveFrame } from '@shared/run/live'
 import { texts } from '@shared/languages'
 import { isAbout } from '@shared/languages/message'
 import type { Text } from '@shared/languages/text'

@@ -4,8 +4,8 @@ import { FaultlineError } from '@shared/failure'
 import { texts } from '@shared/languages'
 import { message } from '@shared/languages/message'
 import type { Message } from '@shared/languages/text'
-import { nearestWord } from '@shared/plan/reading/nearest'
-import { parseDuration } from '@shared/plan/reading/units'
+import { nearestWord } from '@shared/yaml/nearest'
+import { parseDuration } from '@shared/yaml/units'
 
 /** What can be named on the command line, so that the Tab key offers it. */
 export type Named = 'plan' | 'run' | 'comparison' | 'fault' | 'page'

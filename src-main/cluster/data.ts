@@ -1,6 +1,6 @@
 /** The protocol `data` of a system: how the engine looks into its databases, beside the links, so that no fault acts. */
 import type { Text } from '@shared/languages/text'
-import type { Snapshot } from '@shared/run/data/snapshot'
+import type { Snapshot } from '@shared/call-by-call/data/snapshot'
 
 /** No method rejects. Each has a time limit, and says why it has no answer. */
 export interface Data {

@@ -4,7 +4,7 @@
  */
 import type { Path } from '@shared/plan/faults/proxy-calls'
 import { type Link, linksBetween } from '@shared/plan/faults/shapes'
-import type { Speaks } from '@shared/run/records/protocols'
+import type { Speaks } from '@shared/protocols/protocols'
 import type { RelayedPorts } from '../tap/relay/protocol'
 import type { RoutePorts } from '../tap/messages'
 import { proxyName } from '../tap/relay/proxy-name'

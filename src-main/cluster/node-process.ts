@@ -2,7 +2,7 @@
 import { message } from '@shared/languages/message'
 import type { RaftSettings } from '@shared/raft'
 import type { NodeSample, Role, RunEvent } from '@shared/run/records/event'
-import type { Failpoint, FailpointKind } from '@shared/run/records/failpoint'
+import type { Failpoint, FailpointKind } from '@shared/plan/faults/failpoint'
 import type { ForcedMembers } from '../raft/node/protocol'
 import type { Running } from '../lab/processes/processes'
 

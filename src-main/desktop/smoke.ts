@@ -4,7 +4,7 @@
  */
 import { setTimeout as pause } from 'node:timers/promises'
 import type { BrowserWindow } from 'electron'
-import { liveFrame } from '@shared/api/live'
+import { liveFrame } from '@shared/run/live'
 import type { Backend } from './backend'
 
 const PLAN = `faultline: 1

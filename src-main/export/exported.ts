@@ -8,7 +8,7 @@ import type { Text } from '@shared/languages/text'
 import { has } from '@shared/plan/capabilities'
 import type { FaultSpec, Plan } from '@shared/plan/plan'
 import { faultDurationMs } from '@shared/plan/time/phases'
-import { byShortPath } from '@shared/system/plan-env'
+import { byShortPath } from '@shared/plan/sections/env'
 
 export interface Note {
   /** id of a fault, or a section of the plan */

@@ -6,11 +6,11 @@
 import { message } from '@shared/languages/message'
 import type { Message } from '@shared/languages/text'
 import type { Plan, PlanService } from '@shared/plan/plan'
-import { integer, text } from '@shared/plan/reading/field'
-import { type Format, missing, type Opened, readFormat } from '@shared/plan/reading/format'
-import type { PlanMap } from '@shared/plan/reading/map'
-import { writtenText } from '@shared/plan/reading/source'
-import { namedServices } from '@shared/plan/topology/service-names'
+import { integer, text } from '@shared/yaml/field'
+import { type Format, missing, type Opened, readFormat } from '@shared/yaml/format'
+import type { PlanMap } from '@shared/yaml/map'
+import { writtenText } from '@shared/yaml/source'
+import { namedServices } from '@shared/services/names'
 import { kubernetesName } from './names'
 
 const say = message.exporting.target

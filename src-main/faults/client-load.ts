@@ -3,7 +3,7 @@
  * times a second.
  */
 import type { LoadSettings } from '@shared/plan/plan'
-import type { LoadChange } from '@shared/run/records/load-change'
+import type { LoadChange } from '@shared/plan/load/load-change'
 import type { GroupReading, WorkloadReport } from '../load/protocol'
 
 /** Sends orders to the load generator. */

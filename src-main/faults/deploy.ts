@@ -1,7 +1,7 @@
 /** The observer of `deploy`. It sees with which settings the processes of its nodes were started. */
 import { message } from '@shared/languages/message'
 import type { deployFaults } from '@shared/plan/faults/deploy'
-import { flowMap } from '@shared/plan/reading/field'
+import { flowMap } from '@shared/yaml/field'
 import type { ObserversOf } from './fault'
 import { RETURN_MS_MAX } from './process'
 

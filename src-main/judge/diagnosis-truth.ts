@@ -2,7 +2,7 @@
 import { linksOfCalls } from '@shared/film/film'
 import { faultKinds } from '@shared/plan/faults'
 import type { Plan, PlanService } from '@shared/plan/plan'
-import { namedServices } from '@shared/plan/topology/service-names'
+import { namedServices } from '@shared/services/names'
 import {
   type Cause,
   type Finding,

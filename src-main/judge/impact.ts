@@ -1,5 +1,5 @@
 /** Results of each named request: over the whole run, and while each fault was in force. */
-import { requestsSent } from '@shared/plan/load/workload'
+import { requestsSent } from '@shared/workload/workload'
 import type { Plan } from '@shared/plan/plan'
 import type { ErrorCount, ImpactRow, Period, RequestImpact } from '@shared/run/figures/impact'
 import type { FaultResult, RequestResult } from '@shared/run/report'

@@ -5,13 +5,13 @@
  * effect is reading the clock that limits the search of a check.
  */
 import { has } from '@shared/plan/capabilities'
-import { startOf } from '@shared/plan/editing/edit'
+import { startOf } from '@shared/yaml/edit'
 import type { Plan } from '@shared/plan/plan'
 import { holdMsOf } from '@shared/plan/time/phases'
 import { summaryOf } from '@shared/result/outcome'
 import { verdictOfRun } from '@shared/run/evidence'
 import { ranElsewhere, type Report, type ReportModel } from '@shared/run/report'
-import { byShortPath } from '@shared/system/plan-env'
+import { byShortPath } from '@shared/plan/sections/env'
 import type { LongRecords } from '../store/records'
 import { aboutModel, countCleanup, isoOf, originOf } from './about-run'
 import { aftermathOf } from './aftermath'

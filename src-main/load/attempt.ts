@@ -3,7 +3,7 @@
  * them.
  */
 import type { ConnectionOptions } from 'node:tls'
-import type { ProgramAnswer, ProgramRequest } from '@shared/system/client/program'
+import type { ProgramAnswer, ProgramRequest } from '@shared/descriptions/client/program'
 import type { HttpHead } from './http-parser'
 
 export interface Exchange {

@@ -1,5 +1,5 @@
 /**
- * Runs the copies of a client program, and passes requests to them (`src-shared/system/client/program.ts`). It is the
+ * Runs the copies of a client program, and passes requests to them (`src-shared/descriptions/client/program.ts`). It is the
  * counterpart of `attempt.ts` for systems whose protocol the load generator doesn't speak.
  *
  * A copy that ends, breaks the protocol or stops answering can't be measured any more, so it is reported and not
@@ -8,15 +8,15 @@
 import { type ChildProcess, spawn } from 'node:child_process'
 import { message } from '@shared/languages/message'
 import type { Message } from '@shared/languages/text'
-import type { StartableProgram } from '@shared/system/client/client'
+import type { StartableProgram } from '@shared/descriptions/client/client'
 import {
   type ProgramAnswer,
   type ProgramRequest,
   readAnswer,
   requestLine,
   type Unanswered,
-} from '@shared/system/client/program'
-import { Secrets } from '@shared/system/texts/secrets'
+} from '@shared/descriptions/client/program'
+import { Secrets } from '@shared/descriptions/texts/secrets'
 import { HELD_BACK } from './api'
 import { type Attempt, type AttemptLimits, PendingAttempt } from './attempt'
 import { ConnectionPool } from './pool'

@@ -2,9 +2,9 @@
  * A described system, as a client uses it. Patterns are matched against `STATUS BODY` for HTTP, else against the text
  * that arrived.
  */
-import type { NodeRequests } from '@shared/system/client/client'
-import type { ClientRequests } from '@shared/system/description'
-import { filledHeaders, literally } from '@shared/system/texts/placeholders'
+import type { NodeRequests } from '@shared/descriptions/client/client'
+import type { ClientRequests } from '@shared/descriptions/description'
+import { filledHeaders, literally } from '@shared/descriptions/texts/placeholders'
 import { hasNodeFailed, lostVerdict, type ServiceApi, unansweredOutcome } from './api'
 import type { Attempt, Exchange } from './attempt'
 import './linear-patterns'

@@ -3,7 +3,7 @@
  * earlier requests. A request that can't be passed on is counted as not sent: it is too late, or the queues are full.
  */
 import { longestOperationMs, withRetries } from '@shared/plan/load/client'
-import { highestRatePerS, type LoadChange } from '@shared/run/records/load-change'
+import { highestRatePerS, type LoadChange } from '@shared/plan/load/load-change'
 import type { OperationRecord } from '@shared/run/records/operation'
 import type { Client } from './client'
 import type { LoadIntervals } from './intervals'

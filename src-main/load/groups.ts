@@ -4,9 +4,9 @@
  */
 import { message } from '@shared/languages/message'
 import type { Message } from '@shared/languages/text'
-import type { LoadChange } from '@shared/run/records/load-change'
+import type { LoadChange } from '@shared/plan/load/load-change'
 import { seededRandom, shuffled } from '@shared/stats/random'
-import type { Secrets } from '@shared/system/texts/secrets'
+import type { Secrets } from '@shared/descriptions/texts/secrets'
 import type { ServiceApi } from './api'
 import { createClient } from './client'
 import type { ClientPrograms } from './client-programs'

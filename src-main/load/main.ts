@@ -5,7 +5,7 @@
 import { errorText } from '@shared/failure'
 import { message } from '@shared/languages/message'
 import { isMessage, packed } from '@shared/languages/text'
-import type { Secrets } from '@shared/system/texts/secrets'
+import type { Secrets } from '@shared/descriptions/texts/secrets'
 import type { WorkloadCommand, WorkloadConfig, WorkloadReport } from './protocol'
 import { ClientPrograms } from './client-programs'
 import { readConfig, validated } from './config'

@@ -3,7 +3,7 @@
  * is not slowed. The connection stays busy for longer, and the node waits for the rest of a value.
  */
 import { setTimeout as delay } from 'node:timers/promises'
-import type { LoadChange } from '@shared/run/records/load-change'
+import type { LoadChange } from '@shared/plan/load/load-change'
 
 export type PaceLimit = Omit<Extract<LoadChange, { kind: 'pace' }>, 'kind'>
 

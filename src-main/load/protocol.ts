@@ -7,9 +7,9 @@ import type { RaftSettings } from '@shared/raft'
 import type { LongWait } from '@shared/run/figures/impact'
 import type { ComparedAnswers } from '@shared/run/records/answers'
 import type { LoadInterval } from '@shared/run/records/event'
-import type { LoadChange } from '@shared/run/records/load-change'
+import type { LoadChange } from '@shared/plan/load/load-change'
 import type { OperationRecord } from '@shared/run/records/operation'
-import type { DescribedClient } from '@shared/system/client/client'
+import type { DescribedClient } from '@shared/descriptions/client/client'
 
 /** Environment variable that holds the `WorkloadConfig` as JSON. */
 export const WORKLOAD_CONFIG_ENV = 'FAULTLINE_WORKLOAD'

@@ -1,9 +1,9 @@
 /**
  * Decides what is requested, and when. The n-th request of a seed is always the same, however fast or slow the run is.
  */
-import { REGISTER } from '@shared/plan/load/workload'
+import { REGISTER } from '@shared/workload/workload'
 import type { LoadSettings } from '@shared/plan/plan'
-import type { LoadChange } from '@shared/run/records/load-change'
+import type { LoadChange } from '@shared/plan/load/load-change'
 import { drawIndex, seededRandom } from '@shared/stats/random'
 import { Arrivals, type RateCurve } from './arrivals'
 import { makeValue, shortestValueBytes } from './value'

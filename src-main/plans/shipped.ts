@@ -5,8 +5,8 @@
 import { existsSync, readdirSync, statSync } from 'node:fs'
 import { FaultlineError } from '@shared/failure'
 import { message } from '@shared/languages/message'
-import { nearestWord } from '@shared/plan/reading/nearest'
-import { SHIPPED_SYSTEMS } from '@shared/system/shipped'
+import { nearestWord } from '@shared/yaml/nearest'
+import { SHIPPED_SYSTEMS } from '@shared/descriptions/shipped'
 import { resourcePath } from '../lab/processes/paths'
 
 export type ShippedKind = 'plan' | 'comparison' | 'scenario' | 'drill'

@@ -5,9 +5,9 @@ import { timelineChart, type TimelineChart } from '@shared/result/charts/timelin
 import { type Block, type Document, present } from '@shared/result/document'
 import { mainFault } from '@shared/result/opening/account'
 import { loggedTrouble } from '@shared/result/sections/course'
-import { describeCheckup } from '@shared/result/studies/checkup'
+import { describeCheckup } from '@shared/checkup/document/checkup'
 import type { ReportModel } from '@shared/run/report'
-import type { Checkup } from '@shared/run/studies/checkup'
+import type { Checkup } from '@shared/checkup/checkup'
 import { filmPage } from './film/film'
 
 const say = texts.checkupReport.weakness

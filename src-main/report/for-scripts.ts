@@ -2,9 +2,9 @@
 import { Worker } from 'node:worker_threads'
 import { builtFile } from '@shared/built-file'
 import { language } from '@shared/languages/language'
-import { describeCheckup } from '@shared/result/studies/checkup'
+import { describeCheckup } from '@shared/checkup/document/checkup'
 import { describeRepeat, type RepeatModel, spreadText } from '@shared/result/studies/repeat'
-import type { Checkup } from '@shared/run/studies/checkup'
+import type { Checkup } from '@shared/checkup/checkup'
 import { csvOf, renderCsv } from './csv'
 import { renderCheckupJunit, renderGateJunit, renderJunit, renderRepeatJunit } from './junit'
 

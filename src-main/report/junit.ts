@@ -19,15 +19,15 @@ import {
   summaryOf,
 } from '@shared/result/outcome'
 import { findingSentence } from '@shared/result/sections/call-by-call'
-import { noticedOf, resultOf } from '@shared/result/studies/checkup-rows'
+import { noticedOf, resultOf } from '@shared/checkup/document/rows'
 import { omissionsOf, reasonsOf } from '@shared/result/studies/gate'
 import { type RepeatModel, spreadText } from '@shared/result/studies/repeat'
 import { NONE } from '@shared/result/words/numbers'
 import { failuresText, responseFiguresOf } from '@shared/result/words/times'
 import { blindSpotNotices, type WithBlindSpots } from '@shared/run/blind-spots'
 import { type ExpectationResult, hadLoad, type Report, type ReportModel } from '@shared/run/report'
-import { isFailing } from '@shared/run/studies/accepted'
-import { type Checkup, type CheckupRow, isJudged, isWeakness } from '@shared/run/studies/checkup'
+import { isFailing } from '@shared/checkup/accepted'
+import { type Checkup, type CheckupRow, isJudged, isWeakness } from '@shared/checkup/checkup'
 import type { GateAnswer, GatedPlan } from '@shared/run/studies/gate'
 import type { Repeat } from '@shared/run/studies/repeat'
 

@@ -1,6 +1,6 @@
 /** Writes the files of a check-up: `checkup.json`, the report, and the plan and the film of each finding. */
-import { filesOfRow } from '@shared/result/studies/checkup-rows'
-import type { Checkup } from '@shared/run/studies/checkup'
+import { filesOfRow } from '@shared/checkup/document/rows'
+import type { Checkup } from '@shared/checkup/checkup'
 import { writeFiles } from '../files/write'
 import { checkupPage, type ModelOf } from './checkup-page'
 import { textFormats } from './formats'

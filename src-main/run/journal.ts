@@ -1,8 +1,8 @@
 /** Distributes the events of a run: to the database, to the live view, and to the listener. */
-import type { LiveFrame } from '@shared/api/live'
+import type { LiveFrame } from '@shared/run/live'
 import type { Text } from '@shared/languages/text'
 import { sentenceOf } from '@shared/result/words/events'
-import type { EffectFinding } from '@shared/run/figures/effects'
+import type { EffectFinding } from '@shared/call-by-call/effects'
 import type { Phase, RunEvent } from '@shared/run/records/event'
 import type { RunClock } from '../lab/processes/clock'
 import { type LiveSource, LiveView } from './live'

@@ -1,5 +1,5 @@
 /** Evaluates the plan's alerts during the run, from the results that the load generator reports. */
-import type { LiveFrame } from '@shared/api/live'
+import type { LiveFrame } from '@shared/run/live'
 import type { Plan } from '@shared/plan/plan'
 import type { RunEvent } from '@shared/run/records/event'
 import type { OperationRecord } from '@shared/run/records/operation'

@@ -1,7 +1,7 @@
 /** Live figures of each named request, and of each link between services. Both count what has ended. */
-import { type LiveFrame, RECENT_MS } from '@shared/api/live'
+import { type LiveFrame, RECENT_MS } from '@shared/run/live'
 import { has } from '@shared/plan/capabilities'
-import { requestsSent, type WorkloadRequest } from '@shared/plan/load/workload'
+import { requestsSent, type WorkloadRequest } from '@shared/workload/workload'
 import type { Plan } from '@shared/plan/plan'
 import { linkNames } from '@shared/plan/topology/services'
 import { LATE } from '@shared/run/figures/impact'

@@ -2,10 +2,10 @@
  * Records a run in the database. Records are collected in memory and written every 200 ms. An event that must be
  * durable before the run continues, such as the request of a fault, is written at once.
  */
-import { splitOperations } from '@shared/run/records/call-name'
+import { splitOperations } from '@shared/protocols/call-name'
 import { CALL_NAME_CHARS_MAX, type LinkCall } from '@shared/run/records/calls'
 import type { RunEvent } from '@shared/run/records/event'
-import type { Secrets } from '@shared/system/texts/secrets'
+import type { Secrets } from '@shared/descriptions/texts/secrets'
 import type { Appended } from '../store/records'
 import type { Store } from '../store/store'
 import { withoutSecrets } from '../lab/processes/logs'

@@ -3,7 +3,7 @@
  * Whatever goes wrong, all faults are undone, all processes end, and the recorded part can be read.
  */
 import { join } from 'node:path'
-import type { LiveFrame } from '@shared/api/live'
+import type { LiveFrame } from '@shared/run/live'
 import { FaultlineError, errorText } from '@shared/failure'
 import { message } from '@shared/languages/message'
 import type { Text } from '@shared/languages/text'

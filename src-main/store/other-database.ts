@@ -2,7 +2,7 @@
 import { hash } from 'node:crypto'
 import Database from 'better-sqlite3'
 import { message } from '@shared/languages/message'
-import type { RowHash, Tables, TableSnapshot } from '@shared/run/data/snapshot'
+import type { RowHash, Tables, TableSnapshot } from '@shared/call-by-call/data/snapshot'
 
 /**
  * A virtual table keeps its rows in ordinary ones, which are read in its place.

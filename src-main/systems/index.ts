@@ -1,8 +1,8 @@
 /** The systems that plans can run on. To add one, write a folder that implements `System`, and list it here. */
 import { FaultlineError } from '@shared/failure'
-import type { Mixes } from '@shared/plan/load/workload'
+import type { Mixes } from '@shared/workload/workload'
 import type { Plan } from '@shared/plan/plan'
-import type { Description } from '@shared/system/description'
+import type { Description } from '@shared/descriptions/description'
 import { VERSION } from '@shared/version'
 import { findEtcd } from '../setup/etcd.mjs'
 import type { SystemFactory } from '../cluster/system'

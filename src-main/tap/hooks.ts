@@ -6,11 +6,11 @@ import {
   type OfferedCall,
   selectionOf,
 } from '@shared/plan/faults/call-hook'
-import { routeMatcher } from '@shared/plan/faults/route'
-import { statementMatcher } from '@shared/plan/faults/statement'
+import { routeMatcher } from '@shared/protocols/route'
+import { statementMatcher } from '@shared/protocols/statement'
 import type { FaultValues } from '@shared/plan/plan'
-import { callName, namesFor } from '@shared/run/records/call-name'
-import type { ProtocolName } from '@shared/run/records/protocols'
+import { callName, namesFor } from '@shared/protocols/call-name'
+import type { ProtocolName } from '@shared/protocols/protocols'
 import { seededRandom } from '@shared/stats/random'
 import type { HookCounts } from './messages'
 

@@ -1,6 +1,6 @@
 /** Reads copies of the HTTP bodies that pass a tap, to find the operations and the errors of GraphQL and JSON-RPC. */
-import { findRpcErrors, gravestError, isGraphqlAnswer, rpcErrorName } from '@shared/run/rpc/errors'
-import { recognizeRpc, type RpcKind, type RpcRequest } from '@shared/run/rpc/request'
+import { findRpcErrors, gravestError, isGraphqlAnswer, rpcErrorName } from '@shared/protocols/rpc/errors'
+import { recognizeRpc, type RpcKind, type RpcRequest } from '@shared/protocols/rpc/request'
 import type { HttpHead } from '../load/http-parser'
 import { bodyText } from '../load/named/body-text'
 

@@ -2,7 +2,7 @@
 import type { HookSetting } from '@shared/plan/faults/call-hook'
 import type { ClosingReason } from '@shared/run/figures/interventions'
 import type { LinkCall, LinkTraffic } from '@shared/run/records/calls'
-import type { Speaks } from '@shared/run/records/protocols'
+import type { Speaks } from '@shared/protocols/protocols'
 import type { GateState } from './relay/gate'
 
 export interface TapConfig {

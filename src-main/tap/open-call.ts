@@ -1,6 +1,6 @@
 /** What the tap knows about one call until it ends, and the record that it makes of it. */
 import type { CallAnswer, CallEnding } from '@shared/run/records/calls'
-import type { ProtocolName } from '@shared/run/records/protocols'
+import type { ProtocolName } from '@shared/protocols/protocols'
 import { msSince, type SeenCall } from './filter'
 import type { Hit, Turns } from './hooks'
 import type { Answer, Failure, Request } from './protocols/protocol'

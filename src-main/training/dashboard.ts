@@ -2,7 +2,7 @@
  * Reads the metrics of each node for a trainee. Its input is what monitoring would collect: health checks, the nodes'
  * own reports, and the answers that clients and services get. It knows nothing of the faults.
  */
-import type { LiveFrame } from '@shared/api/live'
+import type { LiveFrame } from '@shared/run/live'
 import type { NodeMetric, NodeReading } from '@shared/run/drills/node-readings'
 import { innerOf, type NodeSample, type ProbeReading } from '@shared/run/records/event'
 import type { OperationRecord } from '@shared/run/records/operation'

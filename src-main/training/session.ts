@@ -3,7 +3,7 @@
  * moves, records everything for the debrief, and notices when the incident is over.
  */
 import type { DrillBrief, LiveDrill } from '@shared/api/drills'
-import type { LiveFrame } from '@shared/api/live'
+import type { LiveFrame } from '@shared/run/live'
 import { FaultlineError } from '@shared/failure'
 import { message } from '@shared/languages/message'
 import type { Text } from '@shared/languages/text'
@@ -16,7 +16,7 @@ import { servicesText } from '@shared/result/live/services'
 import { hintsFor } from '@shared/result/words/drill-words'
 import { type DrillEntry, type DrillMove, type DrillReference, entriesOf, type Entry } from '@shared/run/drills/drill'
 import type { NodeReading } from '@shared/run/drills/node-readings'
-import { descriptionFor } from '@shared/system/in-plan'
+import { descriptionFor } from '@shared/descriptions/in-plan'
 import { systemsFrom } from '../applications/loading/read-system'
 import { Run, type RunRequest } from '../run/run'
 import { Dashboard } from './dashboard'

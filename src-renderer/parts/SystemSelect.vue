@@ -3,7 +3,7 @@
 import { computed, onMounted } from 'vue'
 import { translated } from '@shared/languages/translated'
 import { SYSTEMS } from '@shared/plan/plan'
-import { isFileReference } from '@shared/system/in-plan'
+import { isFileReference } from '@shared/descriptions/in-plan'
 import { t } from '../i18n'
 import { ownSystems } from '../stores/ownSystems'
 import { systems } from '../stores/systems'

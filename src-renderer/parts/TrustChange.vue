@@ -2,7 +2,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { translated } from '@shared/languages/translated'
-import type { ItemChange } from '@shared/system/disclosure-changes'
+import type { ItemChange } from '@shared/descriptions/disclosure-changes'
 import { t } from '../i18n'
 
 const props = defineProps<{ change: ItemChange }>()

@@ -1,7 +1,7 @@
 <!-- Asks whether to run a description. It shows all that a new one runs. Of a changed one it shows the access to this computer and the changes, and folds the rest. -->
 <script setup lang="ts">
 import { computed } from 'vue'
-import { changesOf, foldingOf } from '@shared/system/disclosure-changes'
+import { changesOf, foldingOf } from '@shared/descriptions/disclosure-changes'
 import { visible } from '@shared/visible'
 import { t } from '../i18n'
 import { systems } from '../stores/systems'

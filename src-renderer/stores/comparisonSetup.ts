@@ -2,11 +2,11 @@
  * The plan of a comparison that is set up as a table: a row for each configuration, a column for each value that
  * differs.
  */
-import { asYaml } from '@shared/plan/editing/edit'
-import { parseDuration } from '@shared/plan/reading/units'
-import { NOISE } from '@shared/run/studies/noise'
-import type { Description } from '@shared/system/description'
-import { likeDefault } from '@shared/system/sections/settings'
+import { asYaml } from '@shared/yaml/edit'
+import { parseDuration } from '@shared/yaml/units'
+import { NOISE } from '@shared/vocabulary/studies'
+import type { Description } from '@shared/descriptions/description'
+import { likeDefault } from '@shared/descriptions/sections/settings'
 
 /** How a value is edited: a range of times, a time in ms with the slider's limits and steps, or one of a few words. */
 export type Control =

@@ -1,5 +1,5 @@
 /** The descriptions with which the window reads plans. `systems.ts` replaces the value whenever it has read another one. */
 import { shallowRef } from 'vue'
-import { noDescriptions } from '@shared/system/in-plan'
+import { noDescriptions } from '@shared/descriptions/in-plan'
 
 export const descriptions = shallowRef(noDescriptions)

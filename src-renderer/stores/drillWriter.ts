@@ -12,10 +12,10 @@ import {
   newDrillForm,
   withDrillSystem,
 } from '@shared/plan/editing/drill-form'
-import { valueAt } from '@shared/plan/editing/edit'
+import { valueAt } from '@shared/yaml/edit'
 import { outlineOf, parsePlan } from '@shared/plan/parse'
 import type { DrillReference } from '@shared/run/drills/drill'
-import { isFileReference } from '@shared/system/in-plan'
+import { isFileReference } from '@shared/descriptions/in-plan'
 import { jsonOf } from '@shared/text'
 import { t } from '../i18n'
 import { descriptions } from './descriptions'

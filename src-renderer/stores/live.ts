@@ -5,7 +5,7 @@
 import { computed, markRaw, ref, shallowRef, triggerRef } from 'vue'
 import { unpacked } from '@shared/languages/text'
 import type { RequestOf, Result } from '@shared/api/contract'
-import { liveFrame, type LiveFrame } from '@shared/api/live'
+import { liveFrame, type LiveFrame } from '@shared/run/live'
 import { withShipped } from '@shared/languages/shipped'
 import { translated } from '@shared/languages/translated'
 import { t } from '../i18n'

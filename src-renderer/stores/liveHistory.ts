@@ -1,5 +1,5 @@
 /** The recent past of a live run: request bins, leadership, preflight steps and events. */
-import type { LiveFrame } from '@shared/api/live'
+import type { LiveFrame } from '@shared/run/live'
 import type { Text } from '@shared/languages/text'
 import { shownLine } from '@shared/result/words/events'
 import type { NodeReading } from '@shared/run/drills/node-readings'

@@ -9,15 +9,7 @@ import { computed, markRaw, ref, shallowRef } from 'vue'
 import type { Failure } from '@shared/api/contract'
 import type { OwnPlanText } from '@shared/api/plans'
 import { translated } from '@shared/languages/translated'
-import {
-  applyEdit,
-  applyEdits,
-  asYaml,
-  type EditResult,
-  removeValue,
-  setValue,
-  valueAt,
-} from '@shared/plan/editing/edit'
+import { applyEdit, applyEdits, asYaml, type EditResult, removeValue, setValue, valueAt } from '@shared/yaml/edit'
 import { type PlanPreview, previewOf } from '@shared/plan/editing/preview'
 import { type NewFault, newFault, retargetSameAs } from '@shared/plan/editing/timeline-edit'
 import { outlineOf } from '@shared/plan/parse'

@@ -1,10 +1,10 @@
 /** A question about any plan as its form has it, and the plan with `compare` that it becomes. */
 import { parse } from 'yaml'
 import { valuesIn, withComparison } from '@shared/plan/editing/compare-edit'
-import { valueAt } from '@shared/plan/editing/edit'
+import { valueAt } from '@shared/yaml/edit'
 import { understood } from '@shared/plan/editing/typed'
 import { parsePlan } from '@shared/plan/parse'
-import type { Field } from '@shared/plan/reading/field'
+import type { Field } from '@shared/yaml/field'
 import { multipleOf, scaleOf } from '@shared/plan/variants/scale'
 import { descriptions } from './descriptions'
 import type { PlanValue } from './planValues'

@@ -2,7 +2,7 @@
 import { z } from 'zod'
 import { textSchema } from '../languages/schema'
 import { repeatFormatNames } from '../result/formats'
-import type { Checkup } from '../run/studies/checkup'
+import type { Checkup } from '../checkup/checkup'
 
 const id = z.string().regex(/^[\w-]{1,64}$/)
 

@@ -1,12 +1,12 @@
 /** The messages about systems that files describe. */
 import { z } from 'zod'
 import { textSchema } from '../languages/schema'
-import type { FoundProject } from '../system/compose/found'
-import type { Survey } from '../system/compose/survey'
-import type { FoundSystem } from '../system/in-plan'
-import type { FoundPart } from '../system/sections/own-parts'
-import type { Part } from '../system/sections/parts'
-import type { TrialState } from '../system/trial'
+import type { FoundProject } from '../descriptions/compose/found'
+import type { Survey } from '../descriptions/compose/survey'
+import type { FoundSystem } from '../descriptions/in-plan'
+import type { FoundPart } from '../descriptions/sections/own-parts'
+import type { Part } from '../descriptions/sections/parts'
+import type { TrialState } from '../descriptions/trial'
 
 const reference = z.string().min(1).max(4_096)
 /** id of an own plan, to whose folder a path is relative; null = the user's home folder */

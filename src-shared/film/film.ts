@@ -19,7 +19,7 @@ import type { BadRequests } from '../run/figures/bad-requests'
 import { failedShareOf } from '../run/figures/response'
 import type { ProcessLine } from '../run/records/logs'
 import { hasRun, type FaultRecord, type NodeState, type ReportModel, type Span, type Timeline } from '../run/report'
-import { noDescriptions } from '../system/in-plan'
+import { noDescriptions } from '../descriptions/in-plan'
 
 export interface FilmFault {
   id: string

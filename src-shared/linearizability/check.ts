@@ -7,7 +7,7 @@
  */
 import { message } from '@shared/languages/message'
 import type { Text } from '@shared/languages/text'
-import type { CheckVerdict } from '@shared/plan/expectations/plan-check'
+import type { CheckVerdict } from '@shared/workload/plan-check'
 import type { Violation } from '@shared/result/charts/violation-lanes'
 import { type BlindSpot, blindSpotsField, type WithBlindSpots } from '@shared/run/blind-spots'
 import { type HistoryError, readHistory, sortByStart } from '@shared/run/records/history'

@@ -2,9 +2,9 @@
  * What a system under test has, and what its workload can show. Faults, metrics, sections of a result and diagnosis
  * rules name the capabilities that they need, so that no other code has to ask which kind of system runs.
  */
-import type { Speaks } from '../run/records/protocols'
-import type { Workload } from './load/workload'
-import { namedServices } from './topology/service-names'
+import type { Speaks } from '../protocols/protocols'
+import type { Workload } from '../workload/workload'
+import { namedServices } from '../services/names'
 
 export type Capability =
   /** The nodes of a service connect to each other. */

@@ -1,7 +1,7 @@
 /** Expands a plan and a seed into the calls that a run will make. This is the dry run; it injects nothing. */
 import { message } from '../languages/message'
 import type { Message } from '../languages/text'
-import type { Failpoint } from '../run/records/failpoint'
+import type { Failpoint } from './faults/failpoint'
 import { seededRandom } from '../stats/random'
 import { capabilitiesOf } from './capabilities'
 import { faultOf } from './faults'

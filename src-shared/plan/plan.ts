@@ -3,12 +3,12 @@
  * from fields, these say in `sections/fields.ts` what each value means.
  */
 import type { RaftSettings } from '../raft'
-import type { Speaks } from '../run/records/protocols'
-import type { CallByCall } from './call-by-call'
+import type { Speaks } from '../protocols/protocols'
+import type { CallByCall } from '../call-by-call/settings'
 import type { LiveMetric, Metric } from './expectations/metrics'
 import type { ClientSettings } from './load/client'
-import type { Workload } from './load/workload'
-import type { ValuesOf } from './reading/field'
+import type { Workload } from '../workload/workload'
+import type { ValuesOf } from '../yaml/field'
 import type {
   alertFields,
   drillFields,
@@ -23,7 +23,7 @@ import type {
   sloFields,
 } from './sections/fields'
 
-export type { Problem } from './reading/source'
+export type { Problem } from '../yaml/source'
 export type { LiveMetric, Metric }
 
 export type PlanPhase = (typeof planPhases)[number]

@@ -6,7 +6,7 @@ import { message } from '../languages/message'
 import type { Message, Text } from '../languages/text'
 import { translated } from '../languages/translated'
 import type { FaultSpec, PlanPhase } from './plan'
-import { formatDuration } from './reading/units'
+import { formatDuration } from '../yaml/units'
 
 /** Methods that act on a node; the path is its id. */
 export const nodeMethods = [
@@ -36,7 +36,7 @@ export const callMethods = ['GET', 'POST', 'PATCH', 'DELETE', ...nodeMethods, 'L
  *   `{ timeouts }`, it
  *   multiplies the planned election timeout by that number, also for later starts.
  * - `AWAIT` waits until the node is in a state of `awaitedStates`, or until the fault ends.
- * - `NODE` activates a failpoint in the node's process; the body is `{ id, harm }` (`src-shared/run/records/failpoint.ts`).
+ * - `NODE` activates a failpoint in the node's process; the body is `{ id, harm }` (`src-shared/plan/faults/failpoint.ts`).
  *   `harm` null ends it.
  * - `ADMIN` calls the node's admin API; the body is `{ verb, … }` with the verb `transfer`, `snapshot` or `members`.
  * - `BURN` starts a process that uses CPU time beside the node; the body is `{ id, share, cores }`. `share` 0 ends it.

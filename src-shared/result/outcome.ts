@@ -10,7 +10,7 @@ import { type Metric, metrics } from '../plan/expectations/metrics'
 import { faultKinds } from '../plan/faults'
 import { PLAYGROUND_TITLE } from '../plan/templates/playground'
 import { tellWithBlindSpots } from '../run/blind-spots'
-import type { Effects } from '../run/figures/effects'
+import type { Effects } from '../call-by-call/effects'
 import { GOOD_ANSWER, type SloResult } from '../run/figures/slo'
 import { hasViolation } from '../run/evidence'
 import {

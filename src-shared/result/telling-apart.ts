@@ -2,7 +2,7 @@
 import { PLAYGROUND_TITLE } from '../plan/templates/playground'
 import { type PlanDifference, planDifferences, shortNames } from '../plan/variants/difference'
 import type { RunSummary } from '../run/report'
-import { noDescriptions } from '../system/in-plan'
+import { noDescriptions } from '../descriptions/in-plan'
 
 /** Older plans with the same title are not compared, and a list has room for a few short values. */
 const PLANS_MAX = 8

@@ -15,7 +15,7 @@ import {
 } from 'node:fs'
 import { createServer } from 'node:net'
 import { join } from 'node:path'
-import { contextsOf } from '@shared/system/texts/contexts'
+import { contextsOf } from '@shared/descriptions/texts/contexts'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { z } from 'zod'
 import { findEngine } from '../../src-main/lab/containers/engine'

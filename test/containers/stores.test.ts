@@ -2,7 +2,7 @@
 import { join } from 'node:path'
 import { Redis } from 'ioredis'
 import { expect, it, vi } from 'vitest'
-import { unseenIn } from '@shared/run/data/changes'
+import { unseenIn } from '@shared/call-by-call/data/changes'
 import { BASE_IMAGE } from '../container-engine/images.mjs'
 import { emptySandbox } from '../integration/engine/command-line'
 import { withStores } from '../integration/engine/stores'

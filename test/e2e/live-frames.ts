@@ -1,5 +1,5 @@
 /** Live frames without a cluster, for tests of the layout: any number of nodes, with several faults at a time. */
-import { LIVE_VERSION, type LiveFrame } from '@shared/api/live'
+import { LIVE_VERSION, type LiveFrame } from '@shared/run/live'
 import { USUAL_CAPABILITIES } from '@shared/plan/capabilities'
 import { LIVE_IPC } from '../../src-main/desktop/bridge-channels'
 import type { Lab } from './lab'

@@ -1,7 +1,7 @@
 /** Live during faults: everything important is visible at every window size, and nothing moves. */
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import type { LiveFrame } from '@shared/api/live'
+import type { LiveFrame } from '@shared/run/live'
 import { MAP_NODES_MAX } from '@shared/result/maps/ring-geometry'
 import { expectAccessible } from './axe'
 import { expect, isShooting, type Lab, SHOTS, testInSharedWindow as test } from './lab'

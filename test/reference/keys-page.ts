@@ -1,7 +1,7 @@
 /** Writes the shape of a format as a page of the handbook: one table for each map. */
 import { texts } from '@shared/languages'
 import { describeParameter } from '@shared/plan/faults/catalogue'
-import type { Field } from '@shared/plan/reading/field'
+import type { Field } from '@shared/yaml/field'
 import { choices, code, paragraphs, plain, table } from './markdown'
 import { isOpen, NAME, type Shape, shapesIn } from './shape'
 

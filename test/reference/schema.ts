@@ -4,7 +4,7 @@
  */
 import { parse } from 'yaml'
 import { faultKinds } from '@shared/plan/faults'
-import type { Field } from '@shared/plan/reading/field'
+import type { Field } from '@shared/yaml/field'
 import { defaultOf } from './keys-page'
 import { isOpen, NAME, type Shape, shapesIn } from './shape'
 

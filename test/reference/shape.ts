@@ -4,8 +4,8 @@
  */
 import type { Text } from '@shared/languages/text'
 import { faultKinds } from '@shared/plan/faults'
-import type { Field } from '@shared/plan/reading/field'
-import { joinPath, type Source } from '@shared/plan/reading/source'
+import type { Field } from '@shared/yaml/field'
+import { joinPath, type Source } from '@shared/yaml/source'
 
 /** Stands for a name that the user chooses. */
 export const NAME = 'NAME'

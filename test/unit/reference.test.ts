@@ -5,7 +5,7 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
 import { describeParameter } from '@shared/plan/faults/catalogue'
-import type { Fields } from '@shared/plan/reading/field'
+import type { Fields } from '@shared/yaml/field'
 import { clientFields } from '@shared/plan/sections/fields'
 import { inRoot } from '../../src-main/setup/places.mjs'
 import { faultsPage, liveMetricList, parameterItem } from '../reference/faults-page'

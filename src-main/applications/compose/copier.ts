@@ -3,7 +3,7 @@
  * and keep the files of other owners. `mainConstants` bundles it into a text.
  */
 import type { Stats } from 'node:fs'
-import type { Copy } from '@shared/system/compose/mounts'
+import type { Copy } from '@shared/descriptions/compose/mounts'
 
 export interface CopyOrder {
   /** `from` is the user's path, mounted read-only, and `to` is in a new volume */

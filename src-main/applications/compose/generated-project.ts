@@ -3,11 +3,11 @@
  * that `isolation.ts` keeps, so a key that nobody has thought about never reaches the engine.
  */
 import { join } from 'node:path'
-import { keysThatAre, ownerOf } from '@shared/system/compose/isolation'
-import { type Copy, type Mount, type Mounts, reachesEngine } from '@shared/system/compose/mounts'
-import { hostNamesOf, networkKeysOf } from '@shared/system/compose/networks'
-import { extraHostsOf } from '@shared/system/compose/outside-hosts'
-import type { FileUse, ResolvedMount, ResolvedProject, ResolvedService } from '@shared/system/compose/resolved'
+import { keysThatAre, ownerOf } from '@shared/descriptions/compose/isolation'
+import { type Copy, type Mount, type Mounts, reachesEngine } from '@shared/descriptions/compose/mounts'
+import { hostNamesOf, networkKeysOf } from '@shared/descriptions/compose/networks'
+import { extraHostsOf } from '@shared/descriptions/compose/outside-hosts'
+import type { FileUse, ResolvedMount, ResolvedProject, ResolvedService } from '@shared/descriptions/compose/resolved'
 
 export interface LabNode {
   id: string

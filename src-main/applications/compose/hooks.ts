@@ -1,7 +1,7 @@
 /** Runs the hooks of a running container, as Compose does when it starts or stops one. */
 import { FaultlineError } from '@shared/failure'
 import { message } from '@shared/languages/message'
-import type { Hook } from '@shared/system/compose/resolved'
+import type { Hook } from '@shared/descriptions/compose/resolved'
 import type { Container } from './container'
 
 const WITHIN_MS = 10 * 60_000

@@ -1,8 +1,8 @@
 /** Decides which image each container of the lab gets. The lab builds under tags of its own, so no tag of the user moves. */
 import { readFileSync, statSync } from 'node:fs'
 import { resolve } from 'node:path'
-import type { ResolvedProject, ResolvedService } from '@shared/system/compose/resolved'
-import { imagesUsedBy } from '@shared/system/draft/compose/dockerfile'
+import type { ResolvedProject, ResolvedService } from '@shared/descriptions/compose/resolved'
+import { imagesUsedBy } from '@shared/drafts/compose/dockerfile'
 
 export interface ImagePlan {
   /** the name of an image by the key of a service */

@@ -4,8 +4,8 @@
  */
 import { FaultlineError } from '@shared/failure'
 import { message } from '@shared/languages/message'
-import { targetOf } from '@shared/system/compose/mounts'
-import type { FileUse, ResolvedFile, ResolvedProject } from '@shared/system/compose/resolved'
+import { targetOf } from '@shared/descriptions/compose/mounts'
+import type { FileUse, ResolvedFile, ResolvedProject } from '@shared/descriptions/compose/resolved'
 import type { Engine } from '../../lab/containers/engine'
 import { projectVariables } from '../../lab/containers/project'
 import { isInline } from './generated-project'

@@ -4,7 +4,7 @@
  */
 import { errorText, FaultlineError } from '@shared/failure'
 import { message } from '@shared/languages/message'
-import { mayResolveOutside } from '@shared/system/compose/networks'
+import { mayResolveOutside } from '@shared/descriptions/compose/networks'
 import type { ClusterContext, Lookup, Names } from '../../cluster/system'
 import type { BridgeOrder } from './bridge/messages'
 import type { StandIn } from './stand-ins'

@@ -4,8 +4,8 @@
  */
 import { FaultlineError } from '@shared/failure'
 import { message } from '@shared/languages/message'
-import { type Mounts, reachesEngine } from '@shared/system/compose/mounts'
-import type { ResolvedService } from '@shared/system/compose/resolved'
+import { type Mounts, reachesEngine } from '@shared/descriptions/compose/mounts'
+import type { ResolvedService } from '@shared/descriptions/compose/resolved'
 import { z } from 'zod'
 import type { Engine } from '../../lab/containers/engine'
 import type { UserProject } from './user-project'

@@ -3,9 +3,9 @@
  * address that no other caller uses. One caller of a service uses its shared stand-in. For each further one, a Docker
  * link makes the service's names resolve to another stand-in, in that container only.
  */
-import { hostNamesOf, networkKeysOf } from '@shared/system/compose/networks'
-import type { ResolvedProject } from '@shared/system/compose/resolved'
-import type { Service } from '@shared/system/description'
+import { hostNamesOf, networkKeysOf } from '@shared/descriptions/compose/networks'
+import type { ResolvedProject } from '@shared/descriptions/compose/resolved'
+import type { Service } from '@shared/descriptions/description'
 import type { LabNode, OwnStandIn } from './generated-project'
 
 /** Each is a container. Further callers share, and the result says where they have noticed that. */

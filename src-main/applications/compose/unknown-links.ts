@@ -1,7 +1,7 @@
 /** Deals with the connections between containers that have passed no tap, because the run has no link for them. */
 import { message } from '@shared/languages/message'
 import type { Message } from '@shared/languages/text'
-import type { Configured } from '@shared/system/texts/contexts'
+import type { Configured } from '@shared/descriptions/texts/contexts'
 import { readSurvey, saveSurvey } from '../loading/surveys'
 import type { SeenLink } from './bridge/messages'
 

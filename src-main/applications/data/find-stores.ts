@@ -1,9 +1,9 @@
 /** Finds out which services keep data, what kind of server each is, and how to log in. */
 import { basename } from 'node:path'
 import { message } from '@shared/languages/message'
-import { isContainer, textFor } from '@shared/system/description'
-import { imageName, type KnownPart, knownPartsOf, partKnownAs } from '@shared/system/draft/known-parts'
-import { fill, type PlaceholderContext } from '@shared/system/texts/placeholders'
+import { isContainer, textFor } from '@shared/descriptions/description'
+import { imageName, type KnownPart, knownPartsOf, partKnownAs } from '@shared/descriptions/known-parts'
+import { fill, type PlaceholderContext } from '@shared/descriptions/texts/placeholders'
 import { currentLeader, type NodeProcess } from '../../cluster/node-process'
 import type { ClusterContext } from '../../cluster/system'
 import { shippedParts } from '../loading/read-system'

@@ -1,5 +1,5 @@
 /** Turns the placeholders of a check's SQL into parameters, so that a value is never read as SQL. */
-import { namesIn, PLACEHOLDER } from '@shared/system/texts/names'
+import { namesIn, PLACEHOLDER } from '@shared/descriptions/texts/names'
 import type { ValueOf } from './reader'
 
 export interface Quoting {

@@ -1,7 +1,7 @@
 /** Reads PostgreSQL: all databases and schemas of a server, with one connection to each database. */
 import type pg from 'pg'
 import { message } from '@shared/languages/message'
-import type { Tables } from '@shared/run/data/snapshot'
+import type { Tables } from '@shared/call-by-call/data/snapshot'
 import { ANSWER_ROWS_MAX, type Table } from '../../cluster/data'
 import { POSTGRESQL_QUOTING, withParameters } from './parameters'
 import { BOOLEAN, columnsOf, EXPLAIN, isNumeric, type PlanNode, WITHOUT_INDEXES } from './postgresql-columns'

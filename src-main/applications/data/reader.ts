@@ -1,7 +1,7 @@
 /** What each kind of store implements. `store.ts` adds the time limit, and connects again after a failure. */
 import { message } from '@shared/languages/message'
 import type { Message } from '@shared/languages/text'
-import type { Tables } from '@shared/run/data/snapshot'
+import type { Tables } from '@shared/call-by-call/data/snapshot'
 import type { Table } from '../../cluster/data'
 
 /** The server ends a statement after this time. */

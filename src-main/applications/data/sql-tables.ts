@@ -4,7 +4,7 @@
  */
 import { message } from '@shared/languages/message'
 import type { Message } from '@shared/languages/text'
-import type { RowHash, Tables, TableSnapshot } from '@shared/run/data/snapshot'
+import type { RowHash, Tables, TableSnapshot } from '@shared/call-by-call/data/snapshot'
 import { type Rows, Unreadable } from './reader'
 
 const say = message.stores

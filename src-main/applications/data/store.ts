@@ -2,7 +2,7 @@
 import { messageOf } from '@shared/failure'
 import { message } from '@shared/languages/message'
 import type { Message, Text } from '@shared/languages/text'
-import type { StoreSnapshot } from '@shared/run/data/snapshot'
+import type { StoreSnapshot } from '@shared/call-by-call/data/snapshot'
 import type { QueryAnswer } from '../../cluster/data'
 import { withoutSecrets } from '../../lab/processes/logs'
 import { type Login, type Reader, type Session, STATEMENT_WITHIN_MS, Unreadable, type ValueOf } from './reader'

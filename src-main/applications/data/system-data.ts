@@ -1,9 +1,9 @@
 /** The protocol `data` of a description with services. It costs nothing until it is used. */
 import { errorText } from '@shared/failure'
 import { message } from '@shared/languages/message'
-import type { Snapshot } from '@shared/run/data/snapshot'
-import { fill, type PlaceholderContext } from '@shared/system/texts/placeholders'
-import { type Configured, directContext } from '@shared/system/texts/contexts'
+import type { Snapshot } from '@shared/call-by-call/data/snapshot'
+import { fill, type PlaceholderContext } from '@shared/descriptions/texts/placeholders'
+import { type Configured, directContext } from '@shared/descriptions/texts/contexts'
 import type { CommandAnswer, Data, QueryAnswer, QueryValues, Values } from '../../cluster/data'
 import { currentLeader } from '../../cluster/node-process'
 import type { ClusterContext } from '../../cluster/system'

@@ -1,9 +1,9 @@
 /** Finds connections between services that pass no link, so that no fault on a link reaches them. */
 import { message } from '@shared/languages/message'
 import type { Message } from '@shared/languages/text'
-import type { Service, ServiceCall } from '@shared/system/description'
-import { originOf, originText } from '@shared/system/sections/origins'
-import type { PlaceholderContext } from '@shared/system/texts/placeholders'
+import type { Service, ServiceCall } from '@shared/descriptions/description'
+import { originOf, originText } from '@shared/descriptions/sections/origins'
+import type { PlaceholderContext } from '@shared/descriptions/texts/placeholders'
 import { platform } from '../../lab/platform'
 import { endsHere } from '../../lab/platform/addresses'
 

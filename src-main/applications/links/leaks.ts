@@ -5,7 +5,7 @@
 import { basename } from 'node:path'
 import { message } from '@shared/languages/message'
 import type { Message, Text } from '@shared/languages/text'
-import type { Place } from '@shared/system/texts/placeholders'
+import type { Place } from '@shared/descriptions/texts/placeholders'
 import { platform } from '../../lab/platform'
 import type { OpenSocket, Protocol } from '../../lab/platform/platform'
 import { ephemeralStart } from '../../lab/processes/ports'

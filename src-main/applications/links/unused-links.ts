@@ -1,7 +1,7 @@
 /** Remembers the links that no request used in the last `system try`, so that a first plan spends no time on them. */
 import { existsSync, mkdirSync, readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
-import { equivalentsOf, withoutAccepted } from '@shared/system/sections/accepted'
+import { equivalentsOf, withoutAccepted } from '@shared/descriptions/sections/accepted'
 import { replaceFile } from '../../files/write'
 import type { DataFolder } from '../../lab/processes/paths'
 import { versionOf } from '../loading/trust'

@@ -9,10 +9,10 @@ import {
   type Service,
   type ServiceCall,
   servicesOf,
-} from '@shared/system/description'
-import { getsHttpsProxy } from '@shared/system/sections/origins'
-import { portFor } from '@shared/system/texts/callers'
-import { addressName } from '@shared/system/texts/contexts'
+} from '@shared/descriptions/description'
+import { getsHttpsProxy } from '@shared/descriptions/sections/origins'
+import { portFor } from '@shared/descriptions/texts/callers'
+import { addressName } from '@shared/descriptions/texts/contexts'
 import type { WantedAddress, Wiring } from '../../cluster/mesh'
 
 /** Names the address at which the router passes on a connection that a caller has opened to a member's public port. */

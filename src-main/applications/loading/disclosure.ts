@@ -10,8 +10,8 @@ import { FaultlineError } from '@shared/failure'
 import { message } from '@shared/languages/message'
 import type { Message } from '@shared/languages/text'
 import type { PlanEnv } from '@shared/plan/plan'
-import { UNNAMED } from '@shared/plan/topology/service-names'
-import { questionOf } from '@shared/system/checks/check'
+import { UNNAMED } from '@shared/services/names'
+import { questionOf } from '@shared/descriptions/checks/check'
 import {
   type Ask,
   type ByNode,
@@ -22,15 +22,15 @@ import {
   namedRequestsOf,
   type Service,
   textFor,
-} from '@shared/system/description'
-import type { NamedRequest } from '@shared/system/named/request'
-import { entriesOf } from '@shared/system/plan-env'
-import { addressText } from '@shared/system/sections/addresses'
-import { getsHttpsProxy, originText } from '@shared/system/sections/origins'
-import { commandOf, quotedWord, splitCommand } from '@shared/system/texts/command'
-import { fill, type PlaceholderContext } from '@shared/system/texts/placeholders'
-import { type Configured, contextsOf, wholeContext, withFile } from '@shared/system/texts/contexts'
-import { variablesIn } from '@shared/system/texts/secrets'
+} from '@shared/descriptions/description'
+import type { NamedRequest } from '@shared/descriptions/named/request'
+import { entriesOf } from '@shared/plan/sections/env'
+import { addressText } from '@shared/descriptions/sections/addresses'
+import { getsHttpsProxy, originText } from '@shared/descriptions/sections/origins'
+import { commandOf, quotedWord, splitCommand } from '@shared/descriptions/texts/command'
+import { fill, type PlaceholderContext } from '@shared/descriptions/texts/placeholders'
+import { type Configured, contextsOf, wholeContext, withFile } from '@shared/descriptions/texts/contexts'
+import { variablesIn } from '@shared/descriptions/texts/secrets'
 import { visible, visibleLines } from '@shared/visible'
 import { lookAt, mountsOf, userProjectOf } from '../compose/user-project'
 import { locate } from '../nodes/commands'

@@ -3,7 +3,7 @@ import { readdirSync } from 'node:fs'
 import { basename, dirname, relative, resolve } from 'node:path'
 import { FaultlineError } from '@shared/failure'
 import { message } from '@shared/languages/message'
-import { type DraftSource, SOURCE_BYTES_MAX } from '@shared/system/draft/types'
+import { type DraftSource, SOURCE_BYTES_MAX } from '@shared/drafts/types'
 import { fileErrorText, readTextFile } from '../../files/text-files'
 import { installedCompose } from './installed-compose'
 

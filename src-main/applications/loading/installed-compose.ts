@@ -1,7 +1,7 @@
 /** Lets Docker Compose resolve a project, where it is installed. It gets no engine to talk to, and fetches nothing. */
 import { FaultlineError } from '@shared/failure'
-import type { InstalledCompose } from '@shared/system/draft/types'
-import type { Variables } from '@shared/system/draft/variables'
+import type { InstalledCompose } from '@shared/drafts/types'
+import type { Variables } from '@shared/descriptions/compose/interpolation'
 import { dockerFolder } from '../../lab/containers/address'
 import { askCompose, type Compose, findCompose } from '../../lab/containers/compose'
 

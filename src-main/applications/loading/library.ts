@@ -14,12 +14,12 @@ import { FaultlineError, writingTo } from '@shared/failure'
 import { isComposeFile } from '@shared/file-kinds'
 import { texts } from '@shared/languages'
 import { message } from '@shared/languages/message'
-import { asYaml, startOf, valueAt } from '@shared/plan/editing/edit'
-import type { FoundProject, Projects } from '@shared/system/compose/found'
-import type { Survey } from '@shared/system/compose/survey'
-import { parseDescription } from '@shared/system/parse'
-import type { FoundPart, OwnParts } from '@shared/system/sections/own-parts'
-import { withOwnParts } from '@shared/system/sections/parts'
+import { asYaml, startOf, valueAt } from '@shared/yaml/edit'
+import type { FoundProject, Projects } from '@shared/descriptions/compose/found'
+import type { Survey } from '@shared/descriptions/compose/survey'
+import { parseDescription } from '@shared/descriptions/parse'
+import type { FoundPart, OwnParts } from '@shared/descriptions/sections/own-parts'
+import { withOwnParts } from '@shared/descriptions/sections/parts'
 import { jsonOf } from '@shared/text'
 import { textOrNothing, WRITTEN_BYTES_MAX } from '../../files/read'
 import { replaceFile, unusedPath, writeNew } from '../../files/write'
@@ -112,7 +112,7 @@ export class SystemLibrary {
 
   /** Drafts a description from other tools' files, and writes it beside the first one. */
   async draft(paths: readonly string[]): Promise<OwnSystemText> {
-    const { draftDescription } = await import('@shared/system/draft/draft') // its parsers take time to load
+    const { draftDescription } = await import('@shared/drafts/draft') // its parsers take time to load
     const folder = dirname(paths[0]!)
     const sources = paths.map((path) => draftSourceAt(path, folder))
     return this.create(folder, draftDescription(draftNameOf(folder), sources, shippedParts).text)

@@ -2,9 +2,9 @@
 import { FaultlineError } from '@shared/failure'
 import { message } from '@shared/languages/message'
 import type { Message } from '@shared/languages/text'
-import { nearestWord } from '@shared/plan/reading/nearest'
-import type { Description } from '@shared/system/description'
-import { readSetting, type SettingTexts, settingText } from '@shared/system/sections/settings'
+import { nearestWord } from '@shared/yaml/nearest'
+import type { Description } from '@shared/descriptions/description'
+import { readSetting, type SettingTexts, settingText } from '@shared/descriptions/sections/settings'
 
 /**
  * Returns the text of every setting.

@@ -2,7 +2,7 @@
 import { execFile } from 'node:child_process'
 import { FaultlineError } from '@shared/failure'
 import { message } from '@shared/languages/message'
-import type { PlaceholderContext } from '@shared/system/texts/placeholders'
+import type { PlaceholderContext } from '@shared/descriptions/texts/placeholders'
 import { locate } from '../nodes/commands'
 
 const ANSWER_WITHIN_MS = 10_000

@@ -5,8 +5,8 @@ import { isDeepStrictEqual } from 'node:util'
 import { quote } from 'shlex'
 import { FaultlineError } from '@shared/failure'
 import { message } from '@shared/languages/message'
-import { questionOf } from '@shared/system/checks/check'
-import type { StartableProgram } from '@shared/system/client/client'
+import { questionOf } from '@shared/descriptions/checks/check'
+import type { StartableProgram } from '@shared/descriptions/client/client'
 import {
   type ByNode,
   type ClientProgram,
@@ -15,10 +15,10 @@ import {
   groupsOf,
   isApplication,
   textFor,
-} from '@shared/system/description'
-import { commandOf, programOf, splitCommand } from '@shared/system/texts/command'
-import { fill, type Place, type PlaceholderContext, filledTextFor } from '@shared/system/texts/placeholders'
-import { type Configured, contextsOf, type Shape, wholeContext } from '@shared/system/texts/contexts'
+} from '@shared/descriptions/description'
+import { commandOf, programOf, splitCommand } from '@shared/descriptions/texts/command'
+import { fill, type Place, type PlaceholderContext, filledTextFor } from '@shared/descriptions/texts/placeholders'
+import { type Configured, contextsOf, type Shape, wholeContext } from '@shared/descriptions/texts/contexts'
 import { TOKEN_ENV } from '../../lab/janitor/identity'
 import { NODE_ENV } from '../../lab/janitor/node-finder'
 import { postgresqlFolders } from '../../setup/environment.mjs'

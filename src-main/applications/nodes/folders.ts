@@ -1,8 +1,8 @@
 /** The folders of nodes, with their config files. */
 import { chmodSync, chownSync, existsSync, lchownSync, mkdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { type Description, groupsOf } from '@shared/system/description'
-import { type PlaceholderContext, filledTextFor } from '@shared/system/texts/placeholders'
+import { type Description, groupsOf } from '@shared/descriptions/description'
+import { type PlaceholderContext, filledTextFor } from '@shared/descriptions/texts/placeholders'
 import { removeOwnFolder } from '../../lab/janitor/own-folder'
 import { OPEN_PARENT, openFolderOf } from '../../lab/janitor/unprivileged'
 import { platform } from '../../lab/platform'

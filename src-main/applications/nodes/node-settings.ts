@@ -1,8 +1,8 @@
 /** The settings of each node: those of the plan, and above them those of its active deployments, in order. */
 import { isDeepStrictEqual } from 'node:util'
-import { type SettingTexts, valuesOf } from '@shared/system/sections/settings'
-import type { PlaceholderContext } from '@shared/system/texts/placeholders'
-import type { Configured } from '@shared/system/texts/contexts'
+import { type SettingTexts, valuesOf } from '@shared/descriptions/sections/settings'
+import type { PlaceholderContext } from '@shared/descriptions/texts/placeholders'
+import type { Configured } from '@shared/descriptions/texts/contexts'
 import type { Deployments, Launch } from '../../cluster/system'
 import { settingsOf } from '../loading/setting-texts'
 

@@ -6,7 +6,7 @@ import { pipeline } from 'node:stream/promises'
 import { createGunzip } from 'node:zlib'
 import { FaultlineError, messageOf } from '@shared/failure'
 import { message } from '@shared/languages/message'
-import type { Description, Service } from '@shared/system/description'
+import type { Description, Service } from '@shared/descriptions/description'
 
 const say = message.parts
 

@@ -3,7 +3,7 @@
  * name, and null for any other.
  */
 import type { IncomingHttpHeaders } from 'node:http'
-import type { HeaderList } from '@shared/system/draft/recorded/exchange'
+import type { HeaderList } from '@shared/drafts/recorded/exchange'
 
 type Header = HeaderList[number]
 

@@ -1,6 +1,6 @@
 /** The requests and answers that pass while a user works with a system. They stay in memory, within limits. */
 import type { IncomingMessage } from 'node:http'
-import type { Exchange, HeaderList } from '@shared/system/draft/recorded/exchange'
+import type { Exchange, HeaderList } from '@shared/drafts/recorded/exchange'
 import { bodyText } from '../../load/named/body-text'
 
 const RECORDED_MAX = { exchanges: 20_000, bytes: 128 * 2 ** 20 }

@@ -1,7 +1,7 @@
 /** The engine's side of a service of canned answers: the command and the file of its process, `canned-server.ts`. */
 import { join } from 'node:path'
-import type { CannedAnswer } from '@shared/system/description'
-import { fill, namesIn, type PlaceholderContext } from '@shared/system/texts/placeholders'
+import type { CannedAnswer } from '@shared/descriptions/description'
+import { fill, namesIn, type PlaceholderContext } from '@shared/descriptions/texts/placeholders'
 import { entryPath } from '../../lab/processes/paths'
 import { nodeRuntime } from '../../lab/processes/processes'
 

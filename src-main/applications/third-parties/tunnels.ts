@@ -6,7 +6,7 @@ import { Agent, createServer, type IncomingMessage, request as send, type Server
 import { Agent as SecureAgent } from 'node:https'
 import { isIP, type Socket } from 'node:net'
 import { type SecureContext, TLSSocket } from 'node:tls'
-import { normalHost } from '@shared/system/host-names'
+import { normalHost } from '@shared/descriptions/host-names'
 import { dial, join } from '../../lab/processes/sockets'
 
 /** Where a CONNECT leads. */

@@ -1,8 +1,8 @@
 /** Finds signs that the load reaches a real provider, because a client ignores the HTTPS proxy. */
 import { message } from '@shared/languages/message'
 import type { Message } from '@shared/languages/text'
-import type { Service, ServiceCall } from '@shared/system/description'
-import { originOf, originText } from '@shared/system/sections/origins'
+import type { Service, ServiceCall } from '@shared/descriptions/description'
+import { originOf, originText } from '@shared/descriptions/sections/origins'
 import { endsHere } from '../../lab/platform/addresses'
 import type { OpenSocket } from '../../lab/platform/platform'
 import type { LinkUse } from '../../cluster/link-use'

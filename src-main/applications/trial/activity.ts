@@ -1,6 +1,6 @@
 /** Tells a container that is still starting from one that has started, by what it does. */
-import { DEBUG_PORTS } from '@shared/system/compose/services'
-import type { Service } from '@shared/system/description'
+import { DEBUG_PORTS } from '@shared/descriptions/compose/services'
+import type { Service } from '@shared/descriptions/description'
 import type { Sockets } from '../compose/sockets'
 
 /** A program that waits for requests or polls a queue stays far below this share of a core. */

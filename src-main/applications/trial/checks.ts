@@ -1,8 +1,8 @@
 /** The steps of `system try` that read each declared check, for the requests that the trial has sent. */
 import { message } from '@shared/languages/message'
 import type { CheckReading } from '@shared/run/records/check-reading'
-import type { DeclaredCheck, Question } from '@shared/system/checks/check'
-import type { TrialStep } from '@shared/system/trial'
+import type { DeclaredCheck, Question } from '@shared/descriptions/checks/check'
+import type { TrialStep } from '@shared/descriptions/trial'
 import { type ReadingContext, readChecks } from '../../checks/readings'
 import type { Subjects } from '../../checks/subjects'
 import type { TrialSteps } from './steps'

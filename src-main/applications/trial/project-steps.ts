@@ -1,15 +1,15 @@
 /** The steps in which the trial of a compose project says what it has found, and what it has not seen. */
 import { message } from '@shared/languages/message'
 import { endsOf } from '@shared/run/figures/impact'
-import { composeWithout } from '@shared/system/compose/choice'
-import type { Survey } from '@shared/system/compose/survey'
+import { composeWithout } from '@shared/descriptions/compose/choice'
+import type { Survey } from '@shared/descriptions/compose/survey'
 import {
   type Description,
   isContainer,
   type Service,
   type ServiceSurvey,
   servicesAndSteps,
-} from '@shared/system/description'
+} from '@shared/descriptions/description'
 import type { SeenLink } from '../compose/bridge/messages'
 import type { DirectTraffic } from '../compose/sockets'
 import { missingPorts } from './activity'

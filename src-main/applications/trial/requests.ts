@@ -2,17 +2,17 @@
 import { setTimeout as delay } from 'node:timers/promises'
 import { message } from '@shared/languages/message'
 import type { Message, Text } from '@shared/languages/text'
-import { sendable } from '@shared/plan/load/workload'
-import { KEYS_MAX } from '@shared/plan/reading/map'
-import { UNNAMED } from '@shared/plan/topology/service-names'
-import { meantStatus } from '@shared/run/rpc/errors'
+import { sendable } from '@shared/workload/workload'
+import { KEYS_MAX } from '@shared/yaml/map'
+import { UNNAMED } from '@shared/services/names'
+import { meantStatus } from '@shared/protocols/rpc/errors'
 import {
   inOrderOfNeeds,
   keptValuesOf,
   type NamedRequest,
   type NamedWorkload,
   successOf,
-} from '@shared/system/named/request'
+} from '@shared/descriptions/named/request'
 import { newRunValue } from '../../load/named/requests'
 import { NamedSender, type SentRequest } from '../../load/named/sender'
 import type { ReadingContext } from '../../checks/readings'

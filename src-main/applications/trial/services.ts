@@ -4,9 +4,9 @@
  */
 import { setTimeout as delay } from 'node:timers/promises'
 import { message } from '@shared/languages/message'
-import { namedRequestsOf, servicesAndSteps } from '@shared/system/description'
-import { contextOf } from '@shared/system/texts/contexts'
-import type { Secrets } from '@shared/system/texts/secrets'
+import { namedRequestsOf, servicesAndSteps } from '@shared/descriptions/description'
+import { contextOf } from '@shared/descriptions/texts/contexts'
+import type { Secrets } from '@shared/descriptions/texts/secrets'
 import { isAccepting } from '../../lab/processes/ports'
 import { checkLinks, checkUnreached } from './links'
 import { type RunningTrial, withServices } from './running'

@@ -1,6 +1,6 @@
 /** Concludes from what a trial has seen of a compose project what its services are, and which links they have. */
-import type { Survey } from '@shared/system/compose/survey'
-import type { Service, ServiceSurvey } from '@shared/system/description'
+import type { Survey } from '@shared/descriptions/compose/survey'
+import type { Service, ServiceSurvey } from '@shared/descriptions/description'
 import type { SeenLink } from '../compose/bridge/messages'
 import { FIRST_CHOSEN_PORT } from '../compose/sockets'
 import type { Page } from './pages'

@@ -1,7 +1,7 @@
 /** Recognizes a service that looks for a part at its usual port, such as 3306, instead of at its link. */
 import { message } from '@shared/languages/message'
 import type { Message } from '@shared/languages/text'
-import type { Service } from '@shared/system/description'
+import type { Service } from '@shared/descriptions/description'
 
 /** @param output what the caller has printed @returns a remedy for each part whose usual port it names */
 export function usualPortRemedies(caller: Service, services: readonly Service[], output: string): Message[] {

@@ -2,7 +2,7 @@
 import { once } from 'node:events'
 import { failureOf } from '@shared/api/contract'
 import type { Text } from '@shared/languages/text'
-import type { RecordingState, TrialState } from '@shared/system/trial'
+import type { RecordingState, TrialState } from '@shared/descriptions/trial'
 import { reserveMeasuring } from '../../lab/janitor/measuring'
 import type { DataFolder } from '../../lab/processes/paths'
 import { forgetImages } from '../compose/images'

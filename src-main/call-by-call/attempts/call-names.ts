@@ -1,6 +1,6 @@
 /** Gives calls and patterns of keys the names that attempts record: without ids, also those that are words, and without secrets. */
-import type { TableChange } from '@shared/run/data/changes'
-import { callName, looksLikeId, withoutWords } from '@shared/run/records/call-name'
+import type { TableChange } from '@shared/call-by-call/data/changes'
+import { callName, looksLikeId, withoutWords } from '@shared/protocols/call-name'
 
 const NAMES_MAX = 10_000
 /** Work that is done late has the values of an earlier request, so this many are remembered. */

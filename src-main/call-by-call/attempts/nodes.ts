@@ -1,7 +1,7 @@
 /** Kills the callers that an attempt names, and brings back every node that is down. */
 import { FaultlineError } from '@shared/failure'
 import { message } from '@shared/languages/message'
-import { callerOf } from '@shared/plan/call-by-call'
+import { callerOf } from '@shared/call-by-call/settings'
 import { serviceOf } from '@shared/plan/topology/services'
 import type { Cluster } from '../../cluster/cluster'
 import { logTail } from '../../lab/processes/logs'

@@ -1,7 +1,7 @@
 /** Watches the links and the data: while the system is idle, or during one try of a request with its faults. */
-import type { CallByCall, FaultOnCall } from '@shared/plan/call-by-call'
+import type { CallByCall, FaultOnCall } from '@shared/call-by-call/settings'
 import { linkNames } from '@shared/plan/topology/services'
-import type { Snapshot } from '@shared/run/data/snapshot'
+import type { Snapshot } from '@shared/call-by-call/data/snapshot'
 import type { IdleAttempt, Observation, RequestOrder, TriedFault, Try } from '@shared/run/records/attempt'
 import { backgroundOf } from '../search/background'
 import type { HeldRequest } from '../../load/named/sender'

@@ -1,7 +1,7 @@
 /** The time in which an attempt watches the links, from arming its faults to the last look. */
-import type { FaultOnCall } from '@shared/plan/call-by-call'
-import { changesBetween } from '@shared/run/data/changes'
-import type { Snapshot } from '@shared/run/data/snapshot'
+import type { FaultOnCall } from '@shared/call-by-call/settings'
+import { changesBetween } from '@shared/call-by-call/data/changes'
+import type { Snapshot } from '@shared/call-by-call/data/snapshot'
 import type { Observation, SeenCall, TriedFault } from '@shared/run/records/attempt'
 import type { Background } from '../search/background'
 import { nameKey } from '../search/calls'

@@ -1,5 +1,5 @@
 /** Learns what a system does without requests, and tells these calls from those of a request. */
-import type { CallName } from '@shared/plan/call-by-call'
+import type { CallName } from '@shared/call-by-call/settings'
 import { isNamedAsCheck } from '@shared/run/figures/health-checks'
 import type { IdleAttempt, SeenCall, Try } from '@shared/run/records/attempt'
 import { nameKey } from './calls'

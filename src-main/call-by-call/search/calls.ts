@@ -1,5 +1,5 @@
 /** Says what a recorded call is: whether it arrived, whether a transaction surrounds it, and which table it writes. */
-import { calleeOf, type CallName } from '@shared/plan/call-by-call'
+import { calleeOf, type CallName } from '@shared/call-by-call/settings'
 import type { SeenCall } from '@shared/run/records/attempt'
 import { serviceAnswerOf } from '@shared/run/records/call-outcomes'
 import { transactionStepOf } from '@shared/run/records/transactions'

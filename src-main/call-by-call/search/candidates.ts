@@ -5,7 +5,7 @@ import {
   type CallByCall,
   type CallFaultKind,
   type FaultOnCall,
-} from '@shared/plan/call-by-call'
+} from '@shared/call-by-call/settings'
 import type { Plan } from '@shared/plan/plan'
 import type { SeenCall } from '@shared/run/records/attempt'
 import { type Background, hasFoundWork, ownCalls } from './background'

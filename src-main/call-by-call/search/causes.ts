@@ -2,10 +2,10 @@
  * Says which suspicions come from one bug. Many faults lead to the same result, and one bug can have several results.
  * Each result is confirmed by itself; only then are results joined into a finding.
  */
-import { calleeOf, callerOf } from '@shared/plan/call-by-call'
-import { type Effect, FINDING_KINDS } from '@shared/run/figures/effects'
+import { calleeOf, callerOf } from '@shared/call-by-call/settings'
+import { type Effect, FINDING_KINDS } from '@shared/call-by-call/effects'
 import type { SeenCall, Try } from '@shared/run/records/attempt'
-import { meantStatus } from '@shared/run/rpc/errors'
+import { meantStatus } from '@shared/protocols/rpc/errors'
 import { isCommit, isHttp, nameKey, writesTo } from './calls'
 import type { Footprint } from './footprint'
 import { effectKey } from './effects'

@@ -1,7 +1,7 @@
 /** Finds the reasons for which a confirmed difference may be harmless. With any of them, a finding is only a risk. */
 import { message } from '@shared/languages/message'
 import type { Text } from '@shared/languages/text'
-import { calleeOf, callerOf } from '@shared/plan/call-by-call'
+import { calleeOf, callerOf } from '@shared/call-by-call/settings'
 import type { SeenCall, Try } from '@shared/run/records/attempt'
 import { type Background, ownCalls } from './background'
 import { briefName, isHttp, nameKey, wasAccepted, writtenTable } from './calls'

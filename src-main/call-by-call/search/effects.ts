@@ -1,6 +1,6 @@
 /** Counts what a request has left behind, in the data and at the services that it has called. */
-import { calleeOf } from '@shared/plan/call-by-call'
-import type { Effect } from '@shared/run/figures/effects'
+import { calleeOf } from '@shared/call-by-call/settings'
+import type { Effect } from '@shared/call-by-call/effects'
 import type { Observation, SeenCall } from '@shared/run/records/attempt'
 import { serviceAnswerOf } from '@shared/run/records/call-outcomes'
 import { isHttp, isIncrement, nameKey, wasAccepted, wasCommitted, writesTo } from './calls'

@@ -1,6 +1,6 @@
 /** Makes the findings of a run from its confirmed trials: one for each bug. */
-import type { FaultOnCall } from '@shared/plan/call-by-call'
-import { type EffectFinding, FINDING_KINDS, type ShownSending } from '@shared/run/figures/effects'
+import type { FaultOnCall } from '@shared/call-by-call/settings'
+import { type EffectFinding, FINDING_KINDS, type ShownSending } from '@shared/call-by-call/effects'
 import type { Try } from '@shared/run/records/attempt'
 import { type Background, ownCalls } from './background'
 import { nameKey } from './calls'

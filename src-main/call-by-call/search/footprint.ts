@@ -2,8 +2,8 @@
  * Learns the footprint of a request: the calls that it makes and what it leaves, each time that it is sent without a
  * fault. The first sending doesn't count, because it fills caches and opens connections.
  */
-import { calleeOf, callerOf } from '@shared/plan/call-by-call'
-import type { Effect } from '@shared/run/figures/effects'
+import { calleeOf, callerOf } from '@shared/call-by-call/settings'
+import type { Effect } from '@shared/call-by-call/effects'
 import type { RequestAttempt, RequestOrder, SeenCall, Try } from '@shared/run/records/attempt'
 import { type Background, ownCalls } from './background'
 import { callKey, isHttp, isInTransaction, nameKey, writesTo } from './calls'

@@ -1,6 +1,6 @@
 /** Recognizes data that a request changes in passing, such as caches, sessions and logs. It is no part of a footprint. */
-import { calleeOf } from '@shared/plan/call-by-call'
-import type { Effect } from '@shared/run/figures/effects'
+import { calleeOf } from '@shared/call-by-call/settings'
+import type { Effect } from '@shared/call-by-call/effects'
 import type { Observation, Try } from '@shared/run/records/attempt'
 import type { Background } from './background'
 import { assignmentsOf, isRedis, mayUpdate, nameKey, writesTo } from './calls'

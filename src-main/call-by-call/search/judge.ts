@@ -2,7 +2,7 @@
 import { message } from '@shared/languages/message'
 import type { Text } from '@shared/languages/text'
 import type { Plan } from '@shared/plan/plan'
-import type { Effects, FaultTally } from '@shared/run/figures/effects'
+import type { Effects, FaultTally } from '@shared/call-by-call/effects'
 import type { Attempt } from '@shared/run/records/attempt'
 import { findingsOf, shownSending } from './findings'
 import { notSeenIn } from './not-seen'

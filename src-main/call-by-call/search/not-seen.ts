@@ -1,7 +1,7 @@
 /** Lists what a run could not see or judge, so that nobody takes the absence of a finding there for a result. */
 import { message } from '@shared/languages/message'
 import type { Text } from '@shared/languages/text'
-import { calleeOf, callerOf } from '@shared/plan/call-by-call'
+import { calleeOf, callerOf } from '@shared/call-by-call/settings'
 import type { Plan } from '@shared/plan/plan'
 import type { BlindSpot, BlindSpotKind } from '@shared/run/blind-spots'
 import type { Attempt } from '@shared/run/records/attempt'

@@ -9,13 +9,13 @@
  * | an error     | a part           | half done, unless it is idempotent and its repeat completes it |
  * | an error     | nothing or whole | a wrong answer if it blames the user; else the repeat decides  |
  */
-import { calleeOf, type FaultOnCall } from '@shared/plan/call-by-call'
-import type { WorkloadRequest } from '@shared/plan/load/workload'
-import type { TableChange } from '@shared/run/data/changes'
-import type { Effect, EffectDifference, FindingKind } from '@shared/run/figures/effects'
+import { calleeOf, type FaultOnCall } from '@shared/call-by-call/settings'
+import type { WorkloadRequest } from '@shared/workload/workload'
+import type { TableChange } from '@shared/call-by-call/data/changes'
+import type { Effect, EffectDifference, FindingKind } from '@shared/call-by-call/effects'
 import type { RequestAttempt, SeenAnswer, Try } from '@shared/run/records/attempt'
-import { namesFor } from '@shared/run/records/call-name'
-import { meantStatus } from '@shared/run/rpc/errors'
+import { namesFor } from '@shared/protocols/call-name'
+import { meantStatus } from '@shared/protocols/rpc/errors'
 import { briefName, mayUpdate, nameKey, wasAccepted, writesTo } from './calls'
 import type { Footprint } from './footprint'
 import { canDouble, canLack, effectsOf, netCount } from './effects'

@@ -2,7 +2,7 @@
  * Says which attempt comes next, from the records so far. The order is: the idle system, the footprint of each request,
  * the idle system again, lost calls and answers, kills, and pairs. A suspicion is confirmed as soon as it arises.
  */
-import type { FaultOnCall } from '@shared/plan/call-by-call'
+import type { FaultOnCall } from '@shared/call-by-call/settings'
 import type { Plan } from '@shared/plan/plan'
 import type { Attempt, AttemptOrder } from '@shared/run/records/attempt'
 import { surveyOf } from './survey'

@@ -1,8 +1,8 @@
 /** Words a finding. Each clause says what the records of its last attempt, or of its control, have. */
 import { message } from '@shared/languages/message'
 import type { Message, Text } from '@shared/languages/text'
-import { calleeOf, callerOf, type FaultOnCall } from '@shared/plan/call-by-call'
-import type { Effect, EffectDifference, EffectFinding } from '@shared/run/figures/effects'
+import { calleeOf, callerOf, type FaultOnCall } from '@shared/call-by-call/settings'
+import type { Effect, EffectDifference, EffectFinding } from '@shared/call-by-call/effects'
 import type { SeenAnswer, Try } from '@shared/run/records/attempt'
 import { briefName, isHttp, isRedis, nameKey } from './calls'
 import { resentCalls } from './causes'

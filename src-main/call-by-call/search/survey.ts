@@ -1,5 +1,5 @@
 /** Sums up the attempts so far: what is known of each request, and what is left to try. Search and judge both read it. */
-import type { FaultOnCall } from '@shared/plan/call-by-call'
+import type { FaultOnCall } from '@shared/call-by-call/settings'
 import type { Plan } from '@shared/plan/plan'
 import type { Attempt, RequestAttempt } from '@shared/run/records/attempt'
 import { type Background, backgroundOf } from './background'

@@ -2,7 +2,7 @@
  * Decides what one set of faults has shown, from its attempts. A suspicion becomes a finding when it shows a second
  * time, watched until the system has settled, and just after a control without faults has left the usual footprint.
  */
-import type { FaultOnCall } from '@shared/plan/call-by-call'
+import type { FaultOnCall } from '@shared/call-by-call/settings'
 import type { RequestAttempt, RequestOrder } from '@shared/run/records/attempt'
 import { type Background, ownCalls } from './background'
 import { callKey } from './calls'

@@ -1,6 +1,6 @@
 /** The experiments in which a dependency runs, but its answers or its connections are bad. */
 import { message } from '@shared/languages/message'
-import { formatDuration } from '@shared/plan/reading/units'
+import { formatDuration } from '@shared/yaml/units'
 import type { Report } from '@shared/run/report'
 import { duringFault } from '../judged'
 import { CALLS_MIN, noAbandonedCalls, noEarlyRetries, noStorms } from './call-limits'

@@ -1,6 +1,6 @@
 /** The limits on what services send each other during a fault: retry storms, early retries, and calls for nobody. */
 import { countedLinks, httpLinks } from '@shared/plan/capabilities'
-import { sendable } from '@shared/plan/load/workload'
+import { sendable } from '@shared/workload/workload'
 import type { Plan } from '@shared/plan/plan'
 import { endsOf } from '@shared/run/figures/impact'
 import { callsPerRequest, linkIn } from './earlier'

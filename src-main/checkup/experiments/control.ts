@@ -1,7 +1,7 @@
 /** The experiment without a fault. */
 import { message } from '@shared/languages/message'
 import { has } from '@shared/plan/capabilities'
-import { USUAL_PROMISES } from '@shared/system/sections/promises'
+import { USUAL_PROMISES } from '@shared/descriptions/sections/promises'
 import { dataKept, scopesOf } from './expectations'
 import type { Written } from './metrics'
 import type { Experiment } from './experiment'

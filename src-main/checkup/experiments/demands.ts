@@ -1,5 +1,5 @@
 /** The usual demands on a system whose nodes fail, each with the length of its fault and its expectations. */
-import { USUAL_PROMISES } from '@shared/system/sections/promises'
+import { USUAL_PROMISES } from '@shared/descriptions/sections/promises'
 import { promisesOf } from '../base-plan'
 import { always, scopesOf, shortOutages } from './expectations'
 import type { Written } from './metrics'

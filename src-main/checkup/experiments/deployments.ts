@@ -1,6 +1,6 @@
 /** A deployment under load: the replicas of a service restart gracefully, one by one. */
 import { message } from '@shared/languages/message'
-import { formatDuration } from '@shared/plan/reading/units'
+import { formatDuration } from '@shared/yaml/units'
 import { endsOf } from '@shared/run/figures/impact'
 import type { Report } from '@shared/run/report'
 import { MARGIN_MS } from '../base-plan'

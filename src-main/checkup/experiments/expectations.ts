@@ -1,8 +1,8 @@
 /** The expectations that experiments share. */
 import { has } from '@shared/plan/capabilities'
 import { totalRatePerS } from '@shared/plan/load/loads'
-import { requestsSent } from '@shared/plan/load/workload'
-import { formatDuration } from '@shared/plan/reading/units'
+import { requestsSent } from '@shared/workload/workload'
+import { formatDuration } from '@shared/yaml/units'
 import { isWrongAnswer } from '@shared/run/figures/wrong-answer'
 import { canRead, feedsIn, promisesOf } from '../base-plan'
 import type { Basis, Trial } from './experiment'

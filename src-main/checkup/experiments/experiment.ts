@@ -2,7 +2,7 @@
 import type { Message } from '@shared/languages/text'
 import type { Plan, PlanNode, PlanService } from '@shared/plan/plan'
 import type { Report } from '@shared/run/report'
-import type { Description } from '@shared/system/description'
+import type { Description } from '@shared/descriptions/description'
 import type { Written } from './metrics'
 
 /** What an experiment tries, with how likely it is to find something. The lowest rank runs first. */

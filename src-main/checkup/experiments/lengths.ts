@@ -1,6 +1,6 @@
 /** How long the faults of a check-up last. */
 import type { Report } from '@shared/run/report'
-import type { Promises } from '@shared/system/sections/promises'
+import type { Promises } from '@shared/descriptions/sections/promises'
 import { MARGIN_MS } from '../base-plan'
 
 /** Returns the shortest length of a fault, in whole seconds as ms. */

@@ -1,6 +1,6 @@
 /** The experiments that delay the answers of a dependency to just below and just above the timeouts of its callers. */
 import { message } from '@shared/languages/message'
-import { formatDuration } from '@shared/plan/reading/units'
+import { formatDuration } from '@shared/yaml/units'
 import { keptWorking, endsOf } from '@shared/run/figures/impact'
 import type { Report } from '@shared/run/report'
 import { duringFault, judgedFault } from '../judged'

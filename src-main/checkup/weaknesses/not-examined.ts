@@ -1,9 +1,9 @@
 /** Lists what a check-up says nothing about. */
 import { message } from '@shared/languages/message'
 import { has } from '@shared/plan/capabilities'
-import { requestsSent } from '@shared/plan/load/workload'
-import { type CheckupRow, isJudged } from '@shared/run/studies/checkup'
-import type { NotExamined } from '@shared/run/studies/weaknesses'
+import { requestsSent } from '@shared/workload/workload'
+import { type CheckupRow, isJudged } from '@shared/checkup/checkup'
+import type { NotExamined } from '@shared/checkup/weaknesses'
 import { feedsIn, promisesOf } from '../base-plan'
 import { dataKept } from '../experiments/expectations'
 import type { Basis } from '../experiments/experiment'

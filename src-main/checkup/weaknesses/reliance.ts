@@ -1,11 +1,11 @@
 /** How each request fares without each service: the matrix of a check-up, and what `promises.needs` may list. */
-import { requestsSent } from '@shared/plan/load/workload'
+import { requestsSent } from '@shared/workload/workload'
 import { linkNames } from '@shared/plan/topology/services'
 import type { BlindSpot } from '@shared/run/blind-spots'
 import { isUsable } from '@shared/run/evidence'
 import { endsOf, type RequestImpact } from '@shared/run/figures/impact'
 import type { StudyRun } from '@shared/run/studies/study'
-import type { Matrix, Reliance } from '@shared/run/studies/weaknesses'
+import type { Matrix, Reliance } from '@shared/checkup/weaknesses'
 import { needsOf, promisesOf } from '../base-plan'
 import { blindSpotsIn } from '../blind-spots'
 import { type Basis, type Experiment, type ExperimentKind, isPlain, missingIn } from '../experiments/experiment'

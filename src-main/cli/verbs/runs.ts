@@ -3,7 +3,7 @@ import { FaultlineError } from '@shared/failure'
 import { repeatWords, texts, words } from '@shared/languages'
 import { message } from '@shared/languages/message'
 import { translated } from '@shared/languages/translated'
-import { parseDuration } from '@shared/plan/reading/units'
+import { parseDuration } from '@shared/yaml/units'
 import { invalidText } from '@shared/result/outcome'
 import { findEntries } from '@shared/result/run-tree'
 import {

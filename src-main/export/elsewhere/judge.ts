@@ -4,7 +4,7 @@
  */
 import { join } from 'node:path'
 import type { Text } from '@shared/languages/text'
-import { applyEdits, setValue } from '@shared/plan/editing/edit'
+import { applyEdits, setValue } from '@shared/yaml/edit'
 import type { FaultSpec, Plan } from '@shared/plan/plan'
 import { PHASE_MAX_MS } from '@shared/plan/sections/timeline'
 import { drawTarget, targetStream } from '@shared/plan/targets/draw'

@@ -1,6 +1,6 @@
 /** Finds the requests that were never sent: their login had failed, or they have the weight 0. */
 import { message } from '@shared/languages/message'
-import { type Mixes, sendable, type Workload } from '@shared/plan/load/workload'
+import { type Mixes, sendable, type Workload } from '@shared/workload/workload'
 import type { BlindSpot } from '@shared/run/blind-spots'
 import { isSent, requestsIn } from '../requests'
 import type { RunRecords } from './records'

@@ -1,7 +1,7 @@
 /** Judges the checks that a description declares, from what the engine has read after the load. */
 import { message } from '@shared/languages/message'
 import type { Message, Text } from '@shared/languages/text'
-import type { PlanCheck } from '@shared/plan/expectations/plan-check'
+import type { PlanCheck } from '@shared/workload/plan-check'
 import type { DeclaredResult } from '@shared/run/figures/declared-checks'
 import type { CheckReading } from '@shared/run/records/check-reading'
 import type { Conclusion, History } from './checker'

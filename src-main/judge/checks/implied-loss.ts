@@ -2,7 +2,7 @@
  * Tells a loss from things that go away by design. Nobody has promised that the ids of an implied check stay: they may
  * expire, be evicted, or be deleted by a request that doesn't name them. So only the pattern of a loss counts.
  */
-import { EXPIRY_MARGIN_MS } from '@shared/plan/expectations/plan-check'
+import { EXPIRY_MARGIN_MS } from '@shared/workload/plan-check'
 import type { CheckReading } from '@shared/run/records/check-reading'
 import type { FaultSpan } from './near-faults'
 

@@ -5,12 +5,12 @@
  * hide a repeat only in the same period.
  */
 import { message } from '@shared/languages/message'
-import type { PlanCheck } from '@shared/plan/expectations/plan-check'
-import { isRoute, routeMatcher } from '@shared/plan/faults/route'
-import { statementMatcher } from '@shared/plan/faults/statement'
+import type { PlanCheck } from '@shared/workload/plan-check'
+import { isRoute, routeMatcher } from '@shared/protocols/route'
+import { statementMatcher } from '@shared/protocols/statement'
 import { serviceAnswerOf } from '@shared/run/records/call-outcomes'
 import { ranElsewhere } from '@shared/run/report'
-import { meantStatus } from '@shared/run/rpc/errors'
+import { meantStatus } from '@shared/protocols/rpc/errors'
 import { firstIndex } from '@shared/stats/search'
 import type { Interval } from '../intervals'
 import type { Request } from '../requests'

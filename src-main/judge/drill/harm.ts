@@ -1,5 +1,5 @@
 /** Finds the requests that got a good answer, although a check of the data shows that their users were harmed. */
-import type { PlanCheck } from '@shared/plan/expectations/plan-check'
+import type { PlanCheck } from '@shared/workload/plan-check'
 import type { Plan } from '@shared/plan/plan'
 import type { Report } from '@shared/run/report'
 import { isViolation } from '../checks/declared'

@@ -1,6 +1,6 @@
 /** Where the faults of a drill acted, and how well a trainee has named these places. */
 import type { Plan } from '@shared/plan/plan'
-import { namedServices } from '@shared/plan/topology/service-names'
+import { namedServices } from '@shared/services/names'
 import { callLinks, entryNodes, independentNodes, isSpare, memberLinks } from '@shared/plan/topology/services'
 import type { TruthRow } from '@shared/run/figures/diagnosis'
 import { endsOf } from '@shared/run/figures/impact'

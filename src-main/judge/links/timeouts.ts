@@ -5,7 +5,7 @@
  * client may have left. Only the other waits count, and only if most of them took about the same time.
  */
 import { faultOf } from '@shared/plan/faults'
-import { sendable } from '@shared/plan/load/workload'
+import { sendable } from '@shared/workload/workload'
 import type { Plan } from '@shared/plan/plan'
 import type { SeenTimeout } from '@shared/run/figures/impact'
 import { median } from '@shared/stats/quantiles'

@@ -1,5 +1,5 @@
 /** When the HTTP calls of each link were open, and which of them the called service answered with an error. */
-import { meantStatus } from '@shared/run/rpc/errors'
+import { meantStatus } from '@shared/protocols/rpc/errors'
 import { ascending } from '@shared/stats/quantiles'
 import { countIn, type SeenLink } from '../links/seen'
 import type { TimedCall, TimedRun } from '../timed-run'

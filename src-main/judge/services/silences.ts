@@ -5,7 +5,7 @@
  * connections, and the caller ran. Traffic that can't be read as calls is counted every 200 ms, which limits the precision
  * of its times.
  */
-import { sendable } from '@shared/plan/load/workload'
+import { sendable } from '@shared/workload/workload'
 import type { PlanService } from '@shared/plan/plan'
 import { isIn } from '@shared/run/figures/fault-spans'
 import { endsOf } from '@shared/run/figures/impact'

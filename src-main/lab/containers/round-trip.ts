@@ -2,7 +2,7 @@
  * Reads the project that `compose config` prints, and writes one that Compose reads. Compose's JSON is not quite its own
  * input: it leaves out some zeros, and has the names of Go's fields in some places.
  */
-import type { ResolvedProject } from '@shared/system/compose/resolved'
+import type { ResolvedProject } from '@shared/descriptions/compose/resolved'
 import { type Fields, isFields } from '@shared/text'
 import { parse } from 'yaml'
 

@@ -4,7 +4,7 @@ import { stripVTControlCharacters } from 'node:util'
 import { messageOf } from '@shared/failure'
 import { message } from '@shared/languages/message'
 import type { Text } from '@shared/languages/text'
-import type { Secrets } from '@shared/system/texts/secrets'
+import type { Secrets } from '@shared/descriptions/texts/secrets'
 import { readLog } from '../janitor/log-limit'
 
 const TAIL_BYTES = 64 * 1024

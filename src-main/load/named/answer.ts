@@ -1,7 +1,7 @@
 /** The content of an answer to a named request. Each part is decoded only if a check asks for it. */
-import { cookiesIn, type SetCookie, setCookieOf } from '@shared/system/named/cookies'
-import { decoded, findInPage, starredIn, wordFollowing } from '@shared/system/named/pages'
-import type { FieldPath, KeptFrom } from '@shared/system/named/request'
+import { cookiesIn, type SetCookie, setCookieOf } from '@shared/descriptions/named/cookies'
+import { decoded, findInPage, starredIn, wordFollowing } from '@shared/descriptions/named/pages'
+import type { FieldPath, KeptFrom } from '@shared/descriptions/named/request'
 import type { Attempt } from '../attempt'
 import { bodyText } from './body-text'
 import { Json, type Value } from './template'

@@ -2,10 +2,16 @@
  * Finds the credentials among the values that named requests send, and hides them. A value is one if it has a name such
  * as `token`, or is sent under a name such as `Authorization`. Ids and user names stay readable.
  */
-import { isSecretName, SCHEME } from '@shared/system/texts/secret-names'
-import { BUILT_IN, type Body, type KeptFrom, type NamedRequest, placeholdersOf } from '@shared/system/named/request'
-import { namesIn } from '@shared/system/texts/placeholders'
-import { type Secrets, TOO_COMMON } from '@shared/system/texts/secrets'
+import { isSecretName, SCHEME } from '@shared/descriptions/texts/secret-names'
+import {
+  BUILT_IN,
+  type Body,
+  type KeptFrom,
+  type NamedRequest,
+  placeholdersOf,
+} from '@shared/descriptions/named/request'
+import { namesIn } from '@shared/descriptions/texts/placeholders'
+import { type Secrets, TOO_COMMON } from '@shared/descriptions/texts/secrets'
 import { jsonOf } from '@shared/text'
 import { valueText, type Value } from './template'
 

@@ -2,10 +2,10 @@
 import { resolve } from 'node:path'
 import { FaultlineError } from '@shared/failure'
 import { message } from '@shared/languages/message'
-import { type Mixes, sendable } from '@shared/plan/load/workload'
-import { UNNAMED } from '@shared/plan/topology/service-names'
-import { type DeclaredCheck, placeholdersIn, questionOf } from '@shared/system/checks/check'
-import type { StartableProgram } from '@shared/system/client/program'
+import { type Mixes, sendable } from '@shared/workload/workload'
+import { UNNAMED } from '@shared/services/names'
+import { type DeclaredCheck, placeholdersIn, questionOf } from '@shared/descriptions/checks/check'
+import type { StartableProgram } from '@shared/descriptions/client/program'
 import {
   BUILT_IN,
   type Endpoint,
@@ -15,8 +15,8 @@ import {
   type NamedRequest,
   type NamedWorkload,
   placeholdersOf,
-} from '@shared/system/named/request'
-import { type Secrets, variableOf } from '@shared/system/texts/secrets'
+} from '@shared/descriptions/named/request'
+import { type Secrets, variableOf } from '@shared/descriptions/texts/secrets'
 import { NamedRequests, secretsOf } from './requests'
 
 /** The generator gets its configuration in an environment variable, which Linux limits to 128 KB. */

@@ -1,7 +1,7 @@
 /** Chooses the values of a request that the engine needs for the checks of a description. They are never stored. */
 import type { RememberedValues } from '@shared/run/records/operation'
-import { placeholdersIn, questionOf } from '@shared/system/checks/check'
-import { keptValuesOf, type NamedWorkload, placeholdersOf } from '@shared/system/named/request'
+import { placeholdersIn, questionOf } from '@shared/descriptions/checks/check'
+import { keptValuesOf, type NamedWorkload, placeholdersOf } from '@shared/descriptions/named/request'
 import { Json, type Value, type Values } from './template'
 
 /** Returns undefined for a request that no check has to know of. @param values what it has sent and kept */

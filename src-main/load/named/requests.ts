@@ -1,9 +1,9 @@
 /** The named requests of a description, ready to be sent: with their files, secrets and sources of values. */
 import { randomBytes } from 'node:crypto'
 import type { ConnectionOptions } from 'node:tls'
-import { UNNAMED } from '@shared/plan/topology/service-names'
+import { UNNAMED } from '@shared/services/names'
 import { drawIndex, seededRandom } from '@shared/stats/random'
-import { placeholdersIn, questionOf } from '@shared/system/checks/check'
+import { placeholdersIn, questionOf } from '@shared/descriptions/checks/check'
 import {
   type Endpoint,
   inOrderOfNeeds,
@@ -11,9 +11,9 @@ import {
   type NamedRequest,
   type NamedWorkload,
   placeholdersOf,
-} from '@shared/system/named/request'
-import { namesIn } from '@shared/system/texts/placeholders'
-import { base64Of, Secrets, variableOf } from '@shared/system/texts/secrets'
+} from '@shared/descriptions/named/request'
+import { namesIn } from '@shared/descriptions/texts/placeholders'
+import { base64Of, Secrets, variableOf } from '@shared/descriptions/texts/secrets'
 import { jsonOf } from '@shared/text'
 import type { Exchange } from '../attempt'
 import { Credentials } from './credentials'

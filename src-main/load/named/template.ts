@@ -1,7 +1,7 @@
 /** Fills values into the texts of a request, encoded for where they go. */
-import type { Body, Item } from '@shared/system/named/request'
-import { PLACEHOLDER } from '@shared/system/texts/placeholders'
-import { inXml } from '@shared/system/texts/secrets'
+import type { Body, Item } from '@shared/descriptions/named/request'
+import { PLACEHOLDER } from '@shared/descriptions/texts/placeholders'
+import { inXml } from '@shared/descriptions/texts/secrets'
 
 /** A value that is not a string, as its JSON: an object, an array, or a number with all its digits. */
 export class Json {

@@ -1,7 +1,7 @@
 /** The options of TLS connections to a service. Its name counts, although the connection may go to a proxy. */
 import { isIP } from 'node:net'
 import { checkServerIdentity, type ConnectionOptions, createSecureContext } from 'node:tls'
-import type { Trust } from '@shared/system/named/request'
+import type { Trust } from '@shared/descriptions/named/request'
 import { certificatesOf } from './files'
 
 /**

@@ -6,7 +6,7 @@
  */
 import { INJECTED } from '@shared/run/figures/wrong-answer'
 import type { ComparedAnswers, Departure } from '@shared/run/records/answers'
-import { checksContent, type NamedRequest } from '@shared/system/named/request'
+import { checksContent, type NamedRequest } from '@shared/descriptions/named/request'
 import type { Answer } from './answer'
 import { Form, LEARNED_MIN, Unparsed } from './form'
 

@@ -9,9 +9,9 @@ import {
   meantStatus,
   type RpcError,
   rpcErrorText,
-} from '@shared/run/rpc/errors'
-import { recognizeRpc, type RpcKind } from '@shared/run/rpc/request'
-import { leadsTo } from '@shared/system/named/pages'
+} from '@shared/protocols/rpc/errors'
+import { recognizeRpc, type RpcKind } from '@shared/protocols/rpc/request'
+import { leadsTo } from '@shared/descriptions/named/pages'
 import {
   checksContent,
   type FieldCheck,
@@ -19,9 +19,9 @@ import {
   type KeptFrom,
   type NamedRequest,
   pathText,
-} from '@shared/system/named/request'
-import { literally, namesIn } from '@shared/system/texts/placeholders'
-import type { Secrets } from '@shared/system/texts/secrets'
+} from '@shared/descriptions/named/request'
+import { literally, namesIn } from '@shared/descriptions/texts/placeholders'
+import type { Secrets } from '@shared/descriptions/texts/secrets'
 import type { Attempt, Exchange } from '../attempt'
 import type { Verdict } from '../outcome'
 import { Answer } from './answer'

@@ -3,7 +3,7 @@
  * vote.
  */
 import { CHAIN_MAX_MOST } from '@shared/raft'
-import { failpoint } from '@shared/run/records/failpoint'
+import { failpoint } from '@shared/plan/faults/failpoint'
 import { NODE_CONFIG_ENV, type NodeConfig } from './protocol'
 
 /** @returns the configuration, or what is wrong with it */

@@ -7,7 +7,7 @@ import {
   failpoint as failpointSchema,
   type FailpointKind,
   type FailpointOf,
-} from '@shared/run/records/failpoint'
+} from '@shared/plan/faults/failpoint'
 import { type Host, realHost, type Timer } from './host'
 
 /** The longest wait of one system timer. Longer waits use several. */

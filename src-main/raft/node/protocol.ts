@@ -1,7 +1,7 @@
 /** The protocol between the engine and a node process: the start configuration, and the messages on the IPC channel. */
 import type { RaftSettings, SnapshotSettings, TimerSettings } from '@shared/raft'
 import type { QuorumAck, RunEvent, NodeSample } from '@shared/run/records/event'
-import type { Failpoint } from '@shared/run/records/failpoint'
+import type { Failpoint } from '@shared/plan/faults/failpoint'
 import type { RaftConfig } from '../core/types'
 import type { TraceReport } from './traces'
 

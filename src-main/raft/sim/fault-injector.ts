@@ -1,5 +1,5 @@
 /** Carries out the fault schedule. Each fault picks its target when it begins, and is undone when its time is over. */
-import type { Failpoint } from '@shared/run/records/failpoint'
+import type { Failpoint } from '@shared/plan/faults/failpoint'
 import { drawIndex } from '@shared/stats/random'
 import type { ForcedMembers } from '../node/protocol'
 import { CorruptSnapshot } from '../node/snapshots/part-files'

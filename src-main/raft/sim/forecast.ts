@@ -5,7 +5,7 @@ import type { Plan } from '@shared/plan/plan'
 import { votersOf } from '@shared/plan/targets/outage'
 import { baseDelay } from '@shared/plan/topology/base-network'
 import { median, quantile } from '@shared/stats/quantiles'
-import { noDescriptions } from '@shared/system/in-plan'
+import { noDescriptions } from '@shared/descriptions/in-plan'
 import { electionTimes } from './election'
 
 /**

@@ -2,7 +2,7 @@
  * The links of a simulated cluster: their delays, and frames that the senders lose, repeat or reorder by their own
  * failpoint.
  */
-import type { Failpoint } from '@shared/run/records/failpoint'
+import type { Failpoint } from '@shared/plan/faults/failpoint'
 import type { NodeId } from '../core/types'
 import type { Link } from './connections'
 import type { SimulatedNodes } from './nodes'

@@ -2,7 +2,7 @@
  * Runs one simulation: a cluster of production nodes in virtual time, from a plan to a result. The same plan always
  * gives the same history.
  */
-import type { Failpoint } from '@shared/run/records/failpoint'
+import type { Failpoint } from '@shared/plan/faults/failpoint'
 import type { Operation } from '@shared/run/records/operation'
 import { seededRandom } from '@shared/stats/random'
 import type { NodeParts } from '../node/assemble'

@@ -6,7 +6,7 @@ import type { TrialComparison } from '@shared/plan/variants/comparison'
 import type { Comparison } from '@shared/run/studies/comparison'
 import type { StudyRecord } from '@shared/run/studies/study'
 import { median } from '@shared/stats/quantiles'
-import { noDescriptions } from '@shared/system/in-plan'
+import { noDescriptions } from '@shared/descriptions/in-plan'
 
 /** How long needless elections are counted, and for how many clusters at the same time. */
 export const CALM_MS = 20_000

@@ -7,7 +7,7 @@ import { FaultlineError } from '@shared/failure'
 import { message } from '@shared/languages/message'
 import { has } from '@shared/plan/capabilities'
 import type { Plan } from '@shared/plan/plan'
-import { parseDuration } from '@shared/plan/reading/units'
+import { parseDuration } from '@shared/yaml/units'
 import type { NodeProcess } from '../../cluster/node-process'
 import { type RoleEvent, TrialCluster } from './trial-cluster'
 

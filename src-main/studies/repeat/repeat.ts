@@ -1,5 +1,5 @@
 /** A repeat is the study of one plan with one seed after another. Gates and baselines consist of repeats. */
-import type { LiveFrame } from '@shared/api/live'
+import type { LiveFrame } from '@shared/run/live'
 import type { Plan } from '@shared/plan/plan'
 import type { Tally } from '@shared/run/report'
 import { attemptOf, tallyOf } from '@shared/run/studies/repeat'

@@ -3,7 +3,7 @@
  * like. A protocol only reads. `../call-filter.ts` pairs requests with answers in their order, records, and applies faults.
  */
 import type { CallError } from '@shared/plan/faults/call-hook'
-import type { ProtocolName } from '@shared/run/records/protocols'
+import type { ProtocolName } from '@shared/protocols/protocols'
 
 /** @typeParam R may carry what the protocol has to remember about a request */
 export interface Protocol<R extends Request = Request> {

@@ -3,7 +3,7 @@
 import { computed, watch } from 'vue'
 import { texts } from '@shared/languages'
 import { translated } from '@shared/languages/translated'
-import { roughTime } from '@shared/result/studies/checkup'
+import { roughTime } from '@shared/checkup/document/checkup'
 import MissingProgram from '../../parts/MissingProgram.vue'
 import PanelBox from '../../parts/PanelBox.vue'
 import SystemSelect from '../../parts/SystemSelect.vue'

@@ -3,7 +3,7 @@
 import { texts } from '@shared/languages'
 import { translated } from '@shared/languages/translated'
 import { localTime } from '@shared/result/words/numbers'
-import type { CheckupEntry } from '@shared/run/studies/checkup'
+import type { CheckupEntry } from '@shared/checkup/checkup'
 import { t } from '../../i18n'
 import PanelBox from '../../parts/PanelBox.vue'
 import { canContinue, checkup } from '../../stores/checkup'

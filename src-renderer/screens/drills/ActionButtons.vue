@@ -1,7 +1,7 @@
 <!-- What a trainee can do, and the actions so far. -->
 <script setup lang="ts">
 import { computed } from 'vue'
-import type { LiveFrame } from '@shared/api/live'
+import type { LiveFrame } from '@shared/run/live'
 import { drillWords, grammar } from '@shared/languages'
 import { translated } from '@shared/languages/translated'
 import { actionsFor, type DrillAction, drillActions, subjectsOf } from '@shared/plan/templates/drill-actions'

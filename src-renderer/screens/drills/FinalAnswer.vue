@@ -1,7 +1,7 @@
 <!-- Asks for the final hypothesis, then ends the drill. The trainee can look again before answering. -->
 <script setup lang="ts">
 import type { LiveDrill } from '@shared/api/drills'
-import type { LiveFrame } from '@shared/api/live'
+import type { LiveFrame } from '@shared/run/live'
 import { t } from '../../i18n'
 import DialogBox from '../../parts/DialogBox.vue'
 import { drills } from '../../stores/drills'

@@ -1,7 +1,7 @@
 <!-- What the trainee believes: up to two causes, where they are, and a sentence. -->
 <script setup lang="ts">
 import { computed } from 'vue'
-import type { LiveFrame } from '@shared/api/live'
+import type { LiveFrame } from '@shared/run/live'
 import { words } from '@shared/languages'
 import { linkNames } from '@shared/plan/topology/services'
 import { linkTitle } from '@shared/result/charts/link-charts'

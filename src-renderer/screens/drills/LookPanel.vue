@@ -2,7 +2,7 @@
 <script setup lang="ts">
 import { TabsContent, TabsList, TabsRoot, TabsTrigger } from 'reka-ui'
 import { computed, ref, toRef, useTemplateRef, watch } from 'vue'
-import type { LiveFrame } from '@shared/api/live'
+import type { LiveFrame } from '@shared/run/live'
 import { texts } from '@shared/languages'
 import { translated } from '@shared/languages/translated'
 import { callsTable, requestsTable } from '@shared/result/live/services'

@@ -1,7 +1,7 @@
 <!-- A small graph for each metric and node. The graphs of a metric share their scale, so the odd node stands out. -->
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import type { LiveFrame } from '@shared/api/live'
+import type { LiveFrame } from '@shared/run/live'
 import { texts } from '@shared/languages'
 import { metricRows, metricText, nodeColumns, readingText } from '@shared/result/live/node-graphs'
 import { clock } from '@shared/result/words/numbers'

@@ -2,7 +2,7 @@
 <script setup lang="ts">
 import { TabsContent, TabsList, TabsRoot, TabsTrigger } from 'reka-ui'
 import { computed, ref, watch } from 'vue'
-import type { LiveFrame } from '@shared/api/live'
+import type { LiveFrame } from '@shared/run/live'
 import { t } from '../../i18n'
 import RoleFields from './RoleFields.vue'
 import StatusUpdates from './StatusUpdates.vue'

@@ -1,7 +1,7 @@
 <!-- The trainee's part of a drill: messages, the incident, a hypothesis, actions, and hints or the parts of a team. The first line says what to do next. -->
 <script setup lang="ts">
 import { computed } from 'vue'
-import type { LiveFrame } from '@shared/api/live'
+import type { LiveFrame } from '@shared/run/live'
 import { translated } from '@shared/languages/translated'
 import { alertOf } from '@shared/result/words/alert-text'
 import { clock } from '@shared/result/words/numbers'

@@ -1,7 +1,7 @@
 <!-- The active faults, each with its configured and its measured size. The height is fixed, so that nothing moves when a fault begins. -->
 <script setup lang="ts">
 import { computed } from 'vue'
-import type { LiveFrame } from '@shared/api/live'
+import type { LiveFrame } from '@shared/run/live'
 import { t } from '../../i18n'
 import FamilyGlyph from '../../parts/FamilyGlyph.vue'
 import { live } from '../../stores/live'

@@ -1,7 +1,7 @@
 <!-- A run that goes call by call: what it tries now, how much it has tried, and its findings so far. -->
 <script setup lang="ts">
 import { computed } from 'vue'
-import type { LiveFrame } from '@shared/api/live'
+import type { LiveFrame } from '@shared/run/live'
 import { texts } from '@shared/languages'
 import { translated } from '@shared/languages/translated'
 import { findingSentence } from '@shared/result/sections/call-by-call'

@@ -1,7 +1,7 @@
 <!-- A map of up to five nodes with their zones and all directed links. `NodeTable` shows the links of larger clusters. -->
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import type { LiveFrame } from '@shared/api/live'
+import type { LiveFrame } from '@shared/run/live'
 import { linkMark, placeLink, placeNodes, zoneOutlines } from '@shared/result/maps/ring-geometry'
 import { useSizePx } from '../../charts/axis'
 import { t } from '../../i18n'

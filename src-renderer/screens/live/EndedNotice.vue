@@ -1,7 +1,7 @@
 <!-- Shown after a run: its verdict, how it ended, and how many clean-up steps are done. -->
 <script setup lang="ts">
 import { computed } from 'vue'
-import type { LiveFrame } from '@shared/api/live'
+import type { LiveFrame } from '@shared/run/live'
 import { translated } from '@shared/languages/translated'
 import { t } from '../../i18n'
 import VerdictBadge from '../../parts/VerdictBadge.vue'

@@ -1,7 +1,7 @@
 <!-- The last 60 s on one time axis: faults, leadership, requests, requests in flight and response times. -->
 <script setup lang="ts">
 import { shallowRef, watch } from 'vue'
-import type { LiveFrame } from '@shared/api/live'
+import type { LiveFrame } from '@shared/run/live'
 import { words } from '@shared/languages'
 import { type Chart, rateAxis, requestsChart, responseChart } from '@shared/result/charts/chart'
 import { type FaultLane, faultLanes, type LaneSpan } from '@shared/result/charts/timeline'

@@ -2,7 +2,7 @@
 <script setup lang="ts">
 import { ProgressIndicator, ProgressRoot } from 'reka-ui'
 import { computed } from 'vue'
-import type { LiveFrame } from '@shared/api/live'
+import type { LiveFrame } from '@shared/run/live'
 import { grammar, words } from '@shared/languages'
 import { translated } from '@shared/languages/translated'
 import { alertOf } from '@shared/result/words/alert-text'

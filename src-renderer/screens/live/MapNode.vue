@@ -1,7 +1,7 @@
 <!-- One node of the map: its role, its id, and a badge if faults act on it. -->
 <script setup lang="ts">
 import { computed } from 'vue'
-import type { LiveFrame } from '@shared/api/live'
+import type { LiveFrame } from '@shared/run/live'
 import type { NodePlace } from '@shared/result/maps/ring-geometry'
 import { faultsAt } from './faults'
 import NodeShape from './NodeShape.vue'

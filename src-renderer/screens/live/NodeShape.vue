@@ -1,6 +1,6 @@
 <!-- The role of a node as a shape with its own outline, colour and letter. -->
 <script setup lang="ts">
-import type { LiveFrame } from '@shared/api/live'
+import type { LiveFrame } from '@shared/run/live'
 
 type State = LiveFrame['nodes'][number]['state']
 withDefaults(defineProps<{ state: State; r: number; letterY?: number }>(), { letterY: 3.5 })

@@ -1,7 +1,7 @@
 <!-- One row per node: role, term, lag and faults. In large clusters, which have no map, one column per node shows the links. -->
 <script setup lang="ts">
 import { computed } from 'vue'
-import type { LiveFrame } from '@shared/api/live'
+import type { LiveFrame } from '@shared/run/live'
 import { words } from '@shared/languages'
 import { linkMark } from '@shared/result/maps/ring-geometry'
 import { count } from '@shared/result/words/numbers'

@@ -1,6 +1,6 @@
 <!-- Which run of a repeat is in progress, how the others ended, and how long the rest takes. -->
 <script setup lang="ts">
-import type { LiveFrame } from '@shared/api/live'
+import type { LiveFrame } from '@shared/run/live'
 import { t } from '../../i18n'
 import StudyProgress from '../../parts/StudyProgress.vue'
 

@@ -3,7 +3,7 @@
  * measured, shown on the timeline, and undone when the run ends.
  */
 import type { RequestOf } from '@shared/api/contract'
-import type { LiveFrame } from '@shared/api/live'
+import type { LiveFrame } from '@shared/run/live'
 import { lacking } from '@shared/plan/capabilities'
 import { faultOf } from '@shared/plan/faults'
 import { USERS } from '@shared/result/maps/call-layers'

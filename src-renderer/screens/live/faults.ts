@@ -1,5 +1,5 @@
 /** The faults on the Live screen: which ones are active, where they act, and the short texts that describe them. */
-import type { LiveFrame } from '@shared/api/live'
+import type { LiveFrame } from '@shared/run/live'
 import { translated } from '@shared/languages/translated'
 import { t } from '../../i18n'
 

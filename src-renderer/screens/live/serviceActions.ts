@@ -1,6 +1,6 @@
 /** The faults that the map of services offers for a service, a replica or a link. */
 import type { RequestOf } from '@shared/api/contract'
-import type { LiveFrame } from '@shared/api/live'
+import type { LiveFrame } from '@shared/run/live'
 import type { live as texts } from '@shared/languages/en/window/live'
 import { calledByContainers } from '@shared/plan/capabilities'
 import { entryServices } from '@shared/plan/topology/services'

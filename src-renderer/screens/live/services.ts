@@ -1,5 +1,5 @@
 /** What the map of services needs of a live frame. */
-import type { LiveFrame } from '@shared/api/live'
+import type { LiveFrame } from '@shared/run/live'
 import { faultOf } from '@shared/plan/faults'
 import { entryServices } from '@shared/plan/topology/services'
 import { perSecond, trafficText } from '@shared/result/live/services'

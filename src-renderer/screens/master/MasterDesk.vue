@@ -3,7 +3,7 @@
 import { TabsContent, TabsList, TabsRoot, TabsTrigger } from 'reka-ui'
 import { computed } from 'vue'
 import type { MasterView } from '@shared/api/drills'
-import type { LiveFrame } from '@shared/api/live'
+import type { LiveFrame } from '@shared/run/live'
 import { texts } from '@shared/languages'
 import { MAP_NODES_MAX } from '@shared/result/maps/ring-geometry'
 import { t } from '../../i18n'

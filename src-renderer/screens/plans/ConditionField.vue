@@ -12,7 +12,7 @@ import {
   conditionText,
   wordsOf,
 } from '@shared/plan/editing/condition-form'
-import { type EditResult, valueAt } from '@shared/plan/editing/edit'
+import { type EditResult, valueAt } from '@shared/yaml/edit'
 import { setMetric } from '@shared/plan/editing/scope'
 import { setTyped, understood } from '@shared/plan/editing/typed'
 import { t } from '../../i18n'

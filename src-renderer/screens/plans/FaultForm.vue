@@ -2,7 +2,7 @@
 <script setup lang="ts">
 import { computed, ref, useTemplateRef, watch } from 'vue'
 import { translated } from '@shared/languages/translated'
-import { asYaml, setValue, valueAt } from '@shared/plan/editing/edit'
+import { asYaml, setValue, valueAt } from '@shared/yaml/edit'
 import { roundTripIn } from '@shared/plan/editing/preview'
 import { retargetSameAs, withRoom } from '@shared/plan/editing/timeline-edit'
 import { faultKinds } from '@shared/plan/faults'

@@ -3,7 +3,7 @@
 import { computed } from 'vue'
 import { has } from '@shared/plan/capabilities'
 import { rolesOf, targetsOf } from '@shared/plan/editing/assist'
-import { removeValue, setValue, valueAt } from '@shared/plan/editing/edit'
+import { removeValue, setValue, valueAt } from '@shared/yaml/edit'
 import type { Fault } from '@shared/plan/faults'
 import type { Plan } from '@shared/plan/plan'
 import { entryTarget } from '@shared/plan/sections/entry'

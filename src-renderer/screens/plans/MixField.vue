@@ -1,7 +1,7 @@
 <!-- The weight of each named request in the load, with the share that follows from it. -->
 <script setup lang="ts">
 import { computed } from 'vue'
-import { setValue } from '@shared/plan/editing/edit'
+import { setValue } from '@shared/yaml/edit'
 import { roughShare } from '@shared/result/words/numbers'
 import { t } from '../../i18n'
 import { planner } from '../../stores/planner'

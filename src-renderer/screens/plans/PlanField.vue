@@ -2,9 +2,9 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue'
 import { translated } from '@shared/languages/translated'
-import { asYaml, type EditResult, removeValue, valueAt } from '@shared/plan/editing/edit'
+import { asYaml, type EditResult, removeValue, valueAt } from '@shared/yaml/edit'
 import { setTyped, understood } from '@shared/plan/editing/typed'
-import type { ValueHelp } from '@shared/plan/reading/source'
+import type { ValueHelp } from '@shared/yaml/source'
 import { t } from '../../i18n'
 import { descriptions } from '../../stores/descriptions'
 import { planner } from '../../stores/planner'

@@ -3,7 +3,7 @@
 import { TabsContent, TabsList, TabsRoot, TabsTrigger } from 'reka-ui'
 import { computed, useTemplateRef, watchEffect } from 'vue'
 import { has } from '@shared/plan/capabilities'
-import { addItem, removeValue, valueAt } from '@shared/plan/editing/edit'
+import { addItem, removeValue, valueAt } from '@shared/yaml/edit'
 import { fieldName, t } from '../../i18n'
 import { planner } from '../../stores/planner'
 import ClusterForm from './ClusterForm.vue'

@@ -2,7 +2,7 @@
 <script setup lang="ts">
 import { computed, ref, useTemplateRef, watch } from 'vue'
 import { has } from '@shared/plan/capabilities'
-import { asYaml, removeValue, setBelow, setValue } from '@shared/plan/editing/edit'
+import { asYaml, removeValue, setBelow, setValue } from '@shared/yaml/edit'
 import { t } from '../../i18n'
 import { planner } from '../../stores/planner'
 

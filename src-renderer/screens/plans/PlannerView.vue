@@ -1,7 +1,7 @@
 <!-- The planner: what a run will do, the faults on the time axis, forms for the common settings, and the text. All show one document. -->
 <script setup lang="ts">
 import { nextTick, onBeforeUnmount, onMounted, ref, useTemplateRef, watch } from 'vue'
-import { startOf } from '@shared/plan/editing/edit'
+import { startOf } from '@shared/yaml/edit'
 import type { Problem } from '@shared/plan/plan'
 import { t } from '../../i18n'
 import FailureNotice from '../../parts/FailureNotice.vue'

@@ -1,6 +1,6 @@
 <!-- Stands beside a number of a fault, and opens the search for the value at which the plan stops holding. -->
 <script setup lang="ts">
-import type { Field } from '@shared/plan/reading/field'
+import type { Field } from '@shared/yaml/field'
 import { t } from '../../i18n'
 import { planner } from '../../stores/planner'
 import { OPEN_PLAN, question } from '../../stores/question'

@@ -3,7 +3,7 @@
 import { computed, ref } from 'vue'
 import { texts } from '@shared/languages'
 import { translated } from '@shared/languages/translated'
-import { applyEdits, removeValue } from '@shared/plan/editing/edit'
+import { applyEdits, removeValue } from '@shared/yaml/edit'
 import { planOfInterval } from '@shared/plan/templates/excerpt'
 import { findingPlan } from '@shared/plan/templates/finding-plan'
 import type { ReportModel } from '@shared/run/report'

@@ -6,9 +6,9 @@ import { FaultlineError } from '@shared/failure'
 import { message } from '@shared/languages/message'
 import type { Text } from '@shared/languages/text'
 import { translated } from '@shared/languages/translated'
-import { formatSize } from '@shared/plan/reading/units'
-import { namedRequestsOf } from '@shared/system/description'
-import { SOURCE_BYTES_MAX } from '@shared/system/draft/types'
+import { formatSize } from '@shared/yaml/units'
+import { namedRequestsOf } from '@shared/descriptions/description'
+import { SOURCE_BYTES_MAX } from '@shared/drafts/types'
 import { decodeText } from '@shared/text'
 import { t } from '../../i18n'
 import DialogBox from '../../parts/DialogBox.vue'
@@ -37,7 +37,7 @@ function open(): void {
 async function add(files: readonly File[] = []): Promise<void> {
   try {
     // Its parsers would slow down the start of the window.
-    const { withRequests, withRequestsOf } = await import('@shared/system/draft/more-requests')
+    const { withRequests, withRequestsOf } = await import('@shared/drafts/more-requests')
     const chosen = await Promise.all(files.map(textOf))
     const { text } = ownSystems
     ownSystems.change(

@@ -3,7 +3,7 @@
 import { computed, onMounted, watch } from 'vue'
 import { texts } from '@shared/languages'
 import { blocksOf } from '@shared/result/document'
-import { describeCheckup } from '@shared/result/studies/checkup'
+import { describeCheckup } from '@shared/checkup/document/checkup'
 import { localTime } from '@shared/result/words/numbers'
 import { t } from '../../i18n'
 import PanelBox from '../../parts/PanelBox.vue'

@@ -3,7 +3,7 @@
 import { computed, onMounted, useTemplateRef } from 'vue'
 import { texts } from '@shared/languages'
 import { translated } from '@shared/languages/translated'
-import type { RecordingState } from '@shared/system/trial'
+import type { RecordingState } from '@shared/descriptions/trial'
 import { visible } from '@shared/visible'
 import { t } from '../../i18n'
 import { trial } from '../../stores/trial'

@@ -1,7 +1,7 @@
 <!-- The requests that the load sends to a system. -->
 <script setup lang="ts">
 import { computed } from 'vue'
-import { type Ask, type Description, namedRequestsOf } from '@shared/system/description'
+import { type Ask, type Description, namedRequestsOf } from '@shared/descriptions/description'
 import { visible } from '@shared/visible'
 import { t } from '../../i18n'
 

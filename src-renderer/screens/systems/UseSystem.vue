@@ -1,7 +1,7 @@
 <!-- The actions on a system. The default slot has those that come first, and `playground` its options. -->
 <script setup lang="ts">
 import { texts } from '@shared/languages'
-import type { Description } from '@shared/system/description'
+import type { Description } from '@shared/descriptions/description'
 import { t } from '../../i18n'
 import { checkup } from '../../stores/checkup'
 import { live } from '../../stores/live'

@@ -1,11 +1,11 @@
 /** What can be done with a system, for the buttons on its page. */
 import { has } from '@shared/plan/capabilities'
-import { asYaml } from '@shared/plan/editing/edit'
+import { asYaml } from '@shared/yaml/edit'
 import { withSystem } from '@shared/plan/editing/fitting'
 import { outlineOf } from '@shared/plan/parse'
 import { firstPlan } from '@shared/plan/templates/first-plan'
 import { emptyPlan } from '@shared/plan/templates/new-plan'
-import type { Description } from '@shared/system/description'
+import type { Description } from '@shared/descriptions/description'
 import { t } from '../../i18n'
 import { comparison } from '../../stores/comparison'
 import { describedSetup, initialSetup } from '../../stores/comparisonSetup'

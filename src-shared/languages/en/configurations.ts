@@ -1,5 +1,5 @@
 /** The texts of comparisons of configurations. */
-import { NOISE } from '../../run/studies/noise'
+import { NOISE } from '../../vocabulary/studies'
 import { listed, plural } from './grammar'
 import { duration } from './numbers'
 

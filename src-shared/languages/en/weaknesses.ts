@@ -1,6 +1,6 @@
 /** The weaknesses that a check-up names: their titles, what was seen, the usual remedies, and what was not examined. */
-import type { FindingKind } from '../../run/studies/checkup'
-import type { WeaknessKind } from '../../run/studies/weaknesses'
+import type { FindingKind } from '../../checkup/checkup'
+import type { WeaknessKind } from '../../checkup/weaknesses'
 import { listed, plural } from './grammar'
 import { duration, roughShare } from './numbers'
 

@@ -1,5 +1,5 @@
 /** The texts of comparisons of configurations. */
-import { NOISE } from '../../run/studies/noise'
+import { NOISE } from '../../vocabulary/studies'
 import type * as en from '../en/configurations'
 import { listed } from './grammar'
 import { duration } from './numbers'

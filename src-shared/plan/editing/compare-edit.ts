@@ -1,9 +1,9 @@
 /** Writes the section `compare` into the text of any plan, for the options of the command line and for the window. */
 import { isSeq, type Node, parseDocument } from 'yaml'
-import type { Systems } from '../../system/in-plan'
+import type { Systems } from '../../descriptions/in-plan'
 import { parsePlan } from '../parse'
 import type { Plan } from '../plan'
-import { formatDuration } from '../reading/units'
+import { formatDuration } from '../../yaml/units'
 import { faultDurationMs, holdMsOf } from '../time/phases'
 import {
   type MissingSituation,
@@ -12,7 +12,7 @@ import {
   type Timeouts,
   timeoutsOf,
 } from '../variants/timeout-costs'
-import { addItem, applyEdits, asYaml, type EditResult, removeValue, setValue, valueAt } from './edit'
+import { addItem, applyEdits, asYaml, type EditResult, removeValue, setValue, valueAt } from '../../yaml/edit'
 import { withRoom } from './timeline-edit'
 
 /** Values as they are typed. What is absent stays as the plan has it. */

@@ -5,7 +5,7 @@
 import { isScalar, parseDocument, stringify, visit } from 'yaml'
 import { z } from 'zod'
 import { translated } from '../../languages/translated'
-import { descriptionFor, noDescriptions, type Systems } from '../../system/in-plan'
+import { descriptionFor, noDescriptions, type Systems } from '../../descriptions/in-plan'
 import type { CatalogueFault } from '../faults/catalogue'
 import { outlineOf } from '../parse'
 import type { Plan } from '../plan'
@@ -14,7 +14,7 @@ import { drillPlan } from '../templates/drill'
 import { type DrillAction, drillActions, subjectsOf } from '../templates/drill-actions'
 import { controlsOf, NO_CONTROLS } from '../templates/drill-controls'
 import { independentNodes } from '../topology/services'
-import { applyEdits, asYaml, removeValue, setValue, valueAt } from './edit'
+import { applyEdits, asYaml, removeValue, setValue, valueAt } from '../../yaml/edit'
 import { withFittingTarget, withSystem } from './fitting'
 
 /** An entry of a timeline: its values by key, as in a plan. An empty value is left out. */

@@ -1,15 +1,15 @@
 /** Keeps a plan valid when a person gives it another system, or adds a fault without choosing a target. */
-import { servicesOf } from '../../system/description'
-import { descriptionFor, type Systems } from '../../system/in-plan'
-import { settingsUsedBy } from '../../system/setting-use'
+import { servicesOf } from '../../descriptions/description'
+import { descriptionFor, type Systems } from '../../descriptions/in-plan'
+import { settingsUsedBy } from '../../descriptions/setting-use'
 import { has } from '../capabilities'
 import { faultKinds } from '../faults'
 import { outlineOf, parsePlan } from '../parse'
 import { type Plan, SYSTEMS } from '../plan'
-import { flowMap } from '../reading/field'
-import { namedServices } from '../topology/service-names'
+import { flowMap } from '../../yaml/field'
+import { namedServices } from '../../services/names'
 import { linkNames, SERVICES_RATE_PER_S } from '../topology/services'
-import { addItem, applyEdits, asYaml, type EditResult, removeValue, setValue, valueAt } from './edit'
+import { addItem, applyEdits, asYaml, type EditResult, removeValue, setValue, valueAt } from '../../yaml/edit'
 
 type Edit = (text: string) => EditResult
 const without =

@@ -2,8 +2,8 @@
 import { isAbout } from '../../languages/message'
 import { isMessage, type Text } from '../../languages/text'
 import type { Problem } from '../plan'
-import { choicesOf } from '../reading/nearest'
-import { addItem, setValue, startOf, type TextEdit } from './edit'
+import { choicesOf } from '../../yaml/nearest'
+import { addItem, setValue, startOf, type TextEdit } from '../../yaml/edit'
 
 /** Keys that are written as paths or pairs. Their suggestions are words within the key. */
 const COMPOSED = /^(variants\.|zones\.links\.|compare$|compare\.vary\.)/

@@ -1,7 +1,7 @@
 /**
  * What a plan will do: its faults as bars on the time axis, and the facts that a person should know before starting it.
  */
-import type { Systems } from '../../system/in-plan'
+import type { Systems } from '../../descriptions/in-plan'
 import { expand, inOrder } from '../expand'
 import { type RuleSight, sightOf } from '../expectations/alert-rules'
 import { faultOf } from '../faults'

@@ -2,7 +2,7 @@
 import { metrics } from '../expectations/metrics'
 import type { Metric, PlanPhase } from '../plan'
 import { planPhases } from '../sections/fields'
-import { type EditResult, removeValue, setValue, valueAt } from './edit'
+import { type EditResult, removeValue, setValue, valueAt } from '../../yaml/edit'
 
 /** `with-after`: also the time after the fault, until the next one */
 export type Scope =

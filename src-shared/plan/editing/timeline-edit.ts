@@ -2,16 +2,16 @@
  * Adds and moves faults in a plan's text, as somebody does on the timeline. A phase gets longer if a fault would end
  * after it.
  */
-import type { Systems } from '../../system/in-plan'
+import type { Systems } from '../../descriptions/in-plan'
 import { has } from '../capabilities'
 import type { CatalogueFault } from '../faults/catalogue'
 import { outlineOf } from '../parse'
 import type { Plan, TimelineEntry } from '../plan'
-import { formatDuration } from '../reading/units'
+import { formatDuration } from '../../yaml/units'
 import { openText } from '../sections/open-phase'
 import { SAME_AS } from '../targets/same'
 import { phaseTimes } from '../time/phases'
-import { addItem, type EditResult, setValue, valueAt } from './edit'
+import { addItem, type EditResult, setValue, valueAt } from '../../yaml/edit'
 import { withFittingTarget } from './fitting'
 import type { FaultBar } from './preview'
 

@@ -2,10 +2,10 @@
  * Understands what somebody types into a field of a form, where it can mean only one thing: `200` as 200ms, `99` as
  * 99%.
  */
-import type { Systems } from '../../system/in-plan'
+import type { Systems } from '../../descriptions/in-plan'
 import { parsePlan } from '../parse'
-import { numbersIn } from '../reading/units'
-import { applyEdit, asYaml, type EditResult, setValue, valueAt } from './edit'
+import { numbersIn } from '../../yaml/units'
+import { applyEdit, asYaml, type EditResult, setValue, valueAt } from '../../yaml/edit'
 import { fixesOf } from './fix'
 
 /** A missing quotation mark, comparison and unit are corrected one after the other. */

@@ -6,7 +6,7 @@ import { message } from '../../languages/message'
 import type { Message, Text } from '../../languages/text'
 import { totalRatePerS } from '../load/loads'
 import type { AlertRule, Plan, Slo } from '../plan'
-import { formatDuration, formatFactor, formatPercentage, parseDuration, parseFactor } from '../reading/units'
+import { formatDuration, formatFactor, formatPercentage, parseDuration, parseFactor } from '../../yaml/units'
 
 /** A rule needs this many requests in its short window to fire. */
 export const ALERT_EVENTS_MIN = 20

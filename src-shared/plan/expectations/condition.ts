@@ -4,9 +4,9 @@
  */
 import { message } from '../../languages/message'
 import type { Relation, StartCondition } from '../plan'
-import type { Reading } from '../reading/field'
-import { anyOf, choicesOf, eachChoice, nearestWord } from '../reading/nearest'
-import { numbersIn, parseDuration, parsePercentage, parseRate } from '../reading/units'
+import type { Reading } from '../../yaml/field'
+import { anyOf, choicesOf, eachChoice, nearestWord } from '../../yaml/nearest'
+import { numbersIn, parseDuration, parsePercentage, parseRate } from '../../yaml/units'
 import {
   type LiveMetric,
   liveMetricNames,

@@ -10,7 +10,7 @@ import type { Text } from '../../languages/text'
 import type { DeclaredResult } from '../../run/figures/declared-checks'
 import type { AnyOperation } from '../../run/records/operation'
 import { type Capability, lacking } from '../capabilities'
-import type { CheckVerdict } from './plan-check'
+import type { CheckVerdict } from '../../workload/plan-check'
 
 export interface DataCheck {
   /** Every run with these capabilities is checked, whether or not its plan has an expectation about it. */

@@ -7,7 +7,7 @@ import type { Message } from '../../languages/text'
 import type { Capability } from '../capabilities'
 import { byCheck, type CheckName, checks } from './data-checks'
 import { lifeCycleMetrics } from './life-cycle'
-import { CHECK_VERDICTS } from './plan-check'
+import { CHECK_VERDICTS } from '../../workload/plan-check'
 
 export type MetricUnit = 'ratio' | 'duration' | 'count' | 'factor' | 'rate' | 'word'
 

@@ -10,11 +10,11 @@ import {
   type ProtocolName,
   PROTOCOLS,
   type Speaks,
-} from '../../run/records/protocols'
+} from '../../protocols/protocols'
 import type { FaultValues } from '../plan'
-import { type Fields, integer, optional, percentage } from '../reading/field'
-import { routeParameter } from './route'
-import { statementParameter } from './statement'
+import { type Fields, integer, optional, percentage } from '../../yaml/field'
+import { routeParameter } from '../../protocols/route'
+import { statementParameter } from '../../protocols/statement'
 
 /** @typeParam V the values of the fault's parameters, by name */
 export interface CallHook<V = FaultValues> {

@@ -1,6 +1,6 @@
 /** Faults of a node's clocks and timers. */
 import { message } from '../../languages/message'
-import { duration, integer, percentage } from '../reading/field'
+import { duration, integer, percentage } from '../../yaml/field'
 import { faultsWith } from './fault'
 import { withFailpoint } from './node-calls'
 

@@ -1,7 +1,7 @@
 /** Faults of single TCP connections: resets, silence, late closes, small segments, and a limited number of bytes. */
 import { message } from '../../languages/message'
-import { duration, size } from '../reading/field'
-import { formatSize } from '../reading/units'
+import { duration, size } from '../../yaml/field'
+import { formatSize } from '../../yaml/units'
 import type { Call } from '../schedule'
 import {
   clientProxies,

@@ -1,7 +1,7 @@
 /** The fault `deploy`, which restarts replicas with other settings of their description. */
 import { message } from '../../languages/message'
-import type { SettingTexts } from '../../system/sections/settings'
-import { duration, textMap } from '../reading/field'
+import type { SettingTexts } from '../../descriptions/sections/settings'
+import { duration, textMap } from '../../yaml/field'
 import type { Call } from '../schedule'
 import { faultsWith, type FaultContext } from './fault'
 import { grace } from './process'

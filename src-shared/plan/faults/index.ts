@@ -1,5 +1,5 @@
 /** The list of all faults, and the search by name. */
-import { editDistance, nearestWord } from '../reading/nearest'
+import { editDistance, nearestWord } from '../../yaml/nearest'
 import { clockFaults } from './clock'
 import { connectionFaults } from './connection'
 import { deployFaults } from './deploy'

@@ -5,10 +5,10 @@
  * reaches its connection. These are the only network faults without a proxy.
  */
 import { message } from '../../languages/message'
-import type { Failpoint } from '../../run/records/failpoint'
+import type { Failpoint } from './failpoint'
 import { drawIndex, seededRandom } from '../../stats/random'
-import { percentage } from '../reading/field'
-import { parsePercentage } from '../reading/units'
+import { percentage } from '../../yaml/field'
+import { parsePercentage } from '../../yaml/units'
 import { faultsWith, type FaultCalls, type FaultContext } from './fault'
 import { setFailpoint } from './node-calls'
 import { exceptCut } from './proxy-calls'

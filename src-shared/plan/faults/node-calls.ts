@@ -1,5 +1,5 @@
 /** The calls of faults that act on node processes: stop, start and signal them, or set a failpoint inside them. */
-import type { Failpoint } from '../../run/records/failpoint'
+import type { Failpoint } from './failpoint'
 import type { AwaitedState, Call } from '../schedule'
 import type { FaultCalls, FaultContext } from './fault'
 

@@ -1,6 +1,6 @@
 /** Faults that cut links, for their whole duration or periodically. */
 import { message } from '../../languages/message'
-import { choice, duration, percentage } from '../reading/field'
+import { choice, duration, percentage } from '../../yaml/field'
 import type { Call } from '../schedule'
 import { cut, type CutMode, pathFault, pathParameter, PERIODS_MAX, periodsOf } from './proxy-calls'
 import { type Shape, shapes } from './shapes'

@@ -5,9 +5,9 @@
  * `downstream`, carries nothing there. A client path carries both directions, so it gets two toxics.
  */
 import { message } from '../../languages/message'
-import { choice, type Field } from '../reading/field'
-import { writtenText } from '../reading/source'
-import type { Quantity } from '../reading/units'
+import { choice, type Field } from '../../yaml/field'
+import { writtenText } from '../../yaml/source'
+import type { Quantity } from '../../yaml/units'
 import type { Call } from '../schedule'
 import { type Conflict, type FaultCalls, faultsWith, type FaultContext } from './fault'
 

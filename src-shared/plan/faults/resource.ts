@@ -1,7 +1,7 @@
 /** Faults that take processor time or memory from a node, or block its event loop. */
 import { message } from '../../languages/message'
-import { duration, integer, percentage, size } from '../reading/field'
-import { formatDuration } from '../reading/units'
+import { duration, integer, percentage, size } from '../../yaml/field'
+import { formatDuration } from '../../yaml/units'
 import type { Call } from '../schedule'
 import { faultsWith } from './fault'
 import { withFailpoint } from './node-calls'

@@ -1,7 +1,7 @@
 /** Faults on single calls between services. Each has a hook, from which the tap and its observer follow. */
 import { message } from '../../languages/message'
-import { DATABASE_ERRORS, DATABASE_PROTOCOLS, ERRORS_OF, PROTOCOLS } from '../../run/records/protocols'
-import { choice, duration, integer, optional } from '../reading/field'
+import { DATABASE_ERRORS, DATABASE_PROTOCOLS, ERRORS_OF, PROTOCOLS } from '../../protocols/protocols'
+import { choice, duration, integer, optional } from '../../yaml/field'
 import type { Call, DrawnTarget } from '../schedule'
 import { serviceOf } from '../topology/services'
 import {

@@ -1,7 +1,7 @@
 /** Faults that slow a link down: a constant delay, periodic spikes, or limited throughput. */
 import { message } from '../../languages/message'
-import { duration, throughput } from '../reading/field'
-import { formatDuration, parseThroughput } from '../reading/units'
+import { duration, throughput } from '../../yaml/field'
+import { formatDuration, parseThroughput } from '../../yaml/units'
 import type { Call } from '../schedule'
 import type { Conflict } from './fault'
 import { exceptCut, pathAndStream, pathFault, PERIODS_MAX, periodsOf, streamConflict, toxics } from './proxy-calls'

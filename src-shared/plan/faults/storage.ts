@@ -1,6 +1,6 @@
 /** Faults of a node's disk: slow, full, failing, hanging, or with damaged data. */
 import { message } from '../../languages/message'
-import { duration } from '../reading/field'
+import { duration } from '../../yaml/field'
 import { faultsWith } from './fault'
 import { signalNode, startNode, stopNode, withFailpoint, withFatalFailpoint } from './node-calls'
 

@@ -3,11 +3,11 @@
  * are slow, or retry differently.
  */
 import { message } from '../../languages/message'
-import type { LoadChange } from '../../run/records/load-change'
+import type { LoadChange } from '../load/load-change'
 import { RETRIES_MAX } from '../load/retries'
-import { bounded, type Bounds, type Field, integer, percentage, rate, size, throughput } from '../reading/field'
-import { writtenText } from '../reading/source'
-import { formatRate } from '../reading/units'
+import { bounded, type Bounds, type Field, integer, percentage, rate, size, throughput } from '../../yaml/field'
+import { writtenText } from '../../yaml/source'
+import { formatRate } from '../../yaml/units'
 import type { Call } from '../schedule'
 import { faultsWith, type FaultCalls, type FaultContext } from './fault'
 import { streamParameter } from './proxy-calls'

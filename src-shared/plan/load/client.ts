@@ -2,7 +2,7 @@
  * Client settings: timeouts, connection pool and resilience policies. `sections/fields.ts` says what each setting
  * means.
  */
-import type { ValuesOf } from '../reading/field'
+import type { ValuesOf } from '../../yaml/field'
 import type { policyFields } from '../sections/fields'
 import { RETRY_DEFAULTS } from './retries'
 

@@ -1,12 +1,19 @@
 /** Reads `callByCall`: which requests have their calls broken, and within which budget. */
 import { message } from '../../languages/message'
-import { isMixed } from '../../system/named/request'
-import { CALL_FAULTS, type CallByCall, callerOf, canKillCaller, type FaultOnCall, LOSSES } from '../call-by-call'
+import { isMixed } from '../../descriptions/named/request'
+import {
+  CALL_FAULTS,
+  type CallByCall,
+  callerOf,
+  canKillCaller,
+  type FaultOnCall,
+  LOSSES,
+} from '../../call-by-call/settings'
 import { has } from '../capabilities'
 import type { Plan } from '../plan'
-import { choice, duration, flag, integer, text } from '../reading/field'
-import type { PlanMap } from '../reading/map'
-import { nearestWord } from '../reading/nearest'
+import { choice, duration, flag, integer, text } from '../../yaml/field'
+import type { PlanMap } from '../../yaml/map'
+import { nearestWord } from '../../yaml/nearest'
 import { linkNames } from '../topology/services'
 
 const { help, plan: say } = message.attempts

@@ -6,7 +6,7 @@ import { message } from '../../languages/message'
 import type { Message } from '../../languages/text'
 import { drillCauses } from '../../run/figures/diagnosis'
 import { RETRIES_MAX, RETRY_DEFAULTS } from '../load/retries'
-import { choice, duration, factor, flag, integer, optional, percentage, rate, size, text } from '../reading/field'
+import { choice, duration, factor, flag, integer, optional, percentage, rate, size, text } from '../../yaml/field'
 import { orUpTo } from './open-rate'
 
 export const planPhases = ['warmup', 'baseline', 'faults', 'recovery'] as const

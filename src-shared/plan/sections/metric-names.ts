@@ -6,7 +6,7 @@ import { message } from '../../languages/message'
 import type { Message } from '../../languages/text'
 import { metrics } from '../expectations/metrics'
 import type { Relation, Metric } from '../plan'
-import { formatPercentage, parsePercentage } from '../reading/units'
+import { formatPercentage, parsePercentage } from '../../yaml/units'
 
 /** Names with exactly the meaning of a metric. */
 const SAME: Record<string, Metric> = {

@@ -1,8 +1,8 @@
 /** Reads `traces` (which requests to trace through the cluster) and `observe` (how often nodes report). */
 import { message } from '../../languages/message'
 import type { Plan } from '../plan'
-import { duration, percentage } from '../reading/field'
-import type { PlanMap } from '../reading/map'
+import { duration, percentage } from '../../yaml/field'
+import type { PlanMap } from '../../yaml/map'
 
 const fields = {
   sample: {

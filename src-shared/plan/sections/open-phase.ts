@@ -4,10 +4,10 @@
  */
 import { isMap, type Node } from 'yaml'
 import { message } from '../../languages/message'
-import { described, type Field, type Reading } from '../reading/field'
-import { editDistance, eachChoice } from '../reading/nearest'
-import { writtenText } from '../reading/source'
-import { readYaml } from '../reading/yaml'
+import { described, type Field, type Reading } from '../../yaml/field'
+import { editDistance, eachChoice } from '../../yaml/nearest'
+import { writtenText } from '../../yaml/source'
+import { readYaml } from '../../yaml/yaml'
 
 /** For each phase that can end on a condition: that condition, and the limit if the plan names none. */
 const OPEN_PHASES = {

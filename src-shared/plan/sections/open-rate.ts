@@ -1,10 +1,10 @@
 /** Reads a rate that the warm-up may lower: `up to 40/s`. */
 import type { Node } from 'yaml'
-import type { Field, Reading } from '../reading/field'
-import { eachChoice } from '../reading/nearest'
-import { writtenText } from '../reading/source'
-import { formatRate } from '../reading/units'
-import { readYaml } from '../reading/yaml'
+import type { Field, Reading } from '../../yaml/field'
+import { eachChoice } from '../../yaml/nearest'
+import { writtenText } from '../../yaml/source'
+import { formatRate } from '../../yaml/units'
+import { readYaml } from '../../yaml/yaml'
 
 const UP_TO = /^\s*up[ _-]?to\s*(.*)$/is
 

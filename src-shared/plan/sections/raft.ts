@@ -3,11 +3,11 @@ import { isMap, isSeq } from 'yaml'
 import { message } from '../../languages/message'
 import type { Message } from '../../languages/text'
 import { CHAIN_MAX_MOST, type RaftSettings, SNAPSHOT_DEFAULTS, type TimerSettings } from '../../raft'
-import { choice, described, duration, flag, integer, orNever } from '../reading/field'
-import type { PlanMap } from '../reading/map'
-import { nearestWord } from '../reading/nearest'
-import { type ValueHelp, writtenText } from '../reading/source'
-import { formatDuration } from '../reading/units'
+import { choice, described, duration, flag, integer, orNever } from '../../yaml/field'
+import type { PlanMap } from '../../yaml/map'
+import { nearestWord } from '../../yaml/nearest'
+import { type ValueHelp, writtenText } from '../../yaml/source'
+import { formatDuration } from '../../yaml/units'
 
 const timeout = duration({ help: message.planFields.raft.electionTimeout, min: 10, max: 600_000 })
 

@@ -7,8 +7,8 @@
 import { message } from '../../languages/message'
 import type { Message } from '../../languages/text'
 import type { PlanNode, PlanService, Target, TargetPart } from '../plan'
-import type { Reading } from '../reading/field'
-import { nearestNode, nearestWord } from '../reading/nearest'
+import type { Reading } from '../../yaml/field'
+import { nearestNode, nearestWord } from '../../yaml/nearest'
 import { independentNodes } from '../topology/services'
 import { learnersOf, membersOf, votersOf } from './outage'
 

@@ -4,8 +4,8 @@
 import { message } from '../../languages/message'
 import type { Message } from '../../languages/text'
 import type { FaultSpec, Plan, Target } from '../plan'
-import { nearestWord } from '../reading/nearest'
-import type { EntryPaths, Source } from '../reading/source'
+import { nearestWord } from '../../yaml/nearest'
+import type { EntryPaths, Source } from '../../yaml/source'
 import { faultTimes } from '../time/phases'
 import { placeOf } from './roles'
 

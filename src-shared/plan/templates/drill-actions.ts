@@ -2,7 +2,7 @@
 import { type Capability, lacking } from '../capabilities'
 import { faultOf } from '../faults'
 import type { Plan } from '../plan'
-import { flowMap } from '../reading/field'
+import { flowMap } from '../../yaml/field'
 import { hasClientPath, serviceOf } from '../topology/services'
 import type { Controls } from './drill-controls'
 import type { ManualFault } from './playground'

@@ -1,10 +1,10 @@
 /** What a trainee knows of how the services are deployed: recent changes, settings, and room for more replicas. */
 import { z } from 'zod'
-import type { Description } from '../../system/description'
-import { type SettingTexts, settingValue } from '../../system/sections/settings'
-import { servicesUsing } from '../../system/setting-use'
+import type { Description } from '../../descriptions/description'
+import { type SettingTexts, settingValue } from '../../descriptions/sections/settings'
+import { servicesUsing } from '../../descriptions/setting-use'
 import type { FaultSpec, Plan } from '../plan'
-import { namedServices } from '../topology/service-names'
+import { namedServices } from '../../services/names'
 import { isSpare, serviceOf } from '../topology/services'
 
 const change = z.object({

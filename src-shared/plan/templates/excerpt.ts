@@ -1,10 +1,10 @@
 /** Makes a plan from an interval of a run: the faults of that time, each as an entry of its own. */
-import { noDescriptions } from '../../system/in-plan'
-import { addItem, applyEdits, asYaml, type EditResult, removeValue, setValue } from '../editing/edit'
+import { noDescriptions } from '../../descriptions/in-plan'
+import { addItem, applyEdits, asYaml, type EditResult, removeValue, setValue } from '../../yaml/edit'
 import { changedParameters } from '../faults/configured'
 import { parsePlan } from '../parse'
 import type { FaultSpec } from '../plan'
-import { formatDuration } from '../reading/units'
+import { formatDuration } from '../../yaml/units'
 import { faultTimes } from '../time/phases'
 import { unfold } from '../time/unfold'
 

@@ -1,9 +1,9 @@
 /** Makes the plan of a finding: only its request and its faults, and the expectation that nothing is found. */
 import { message } from '../../languages/message'
 import { translated } from '../../languages/translated'
-import type { EffectFinding } from '../../run/figures/effects'
-import type { FaultOnCall } from '../call-by-call'
-import { addItem, applyEdits, removeValue, setBelow, setValue, valueAt } from '../editing/edit'
+import type { EffectFinding } from '../../call-by-call/effects'
+import type { FaultOnCall } from '../../call-by-call/settings'
+import { addItem, applyEdits, removeValue, setBelow, setValue, valueAt } from '../../yaml/edit'
 import { TITLE_LENGTH_MAX } from '../plan'
 import { NO_FINDING } from './call-by-call'
 

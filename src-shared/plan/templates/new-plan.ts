@@ -1,6 +1,6 @@
 /** The texts that new plans begin with. */
 import { texts } from '../../languages'
-import { addItem, applyEdits, removeValue } from '../editing/edit'
+import { addItem, applyEdits, removeValue } from '../../yaml/edit'
 
 /** The text that a new plan begins with on the command line. */
 export const NEW_PLAN = texts.planning.newPlan

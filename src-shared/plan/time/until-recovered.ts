@@ -4,7 +4,7 @@ import { has } from '../capabilities'
 import { rulesFor, whyBlind } from '../expectations/alert-rules'
 import { metrics } from '../expectations/metrics'
 import type { Expectation, Plan } from '../plan'
-import type { EntryPaths, Source } from '../reading/source'
+import type { EntryPaths, Source } from '../../yaml/source'
 import { faultTimes, holdMsOf, longestElectionTimeoutMs, planDurationMs, recoveryFromMs } from './phases'
 import { unfold } from './unfold'
 

@@ -5,7 +5,7 @@
 import { message } from '../../languages/message'
 import type { WarmUp } from '../../run/records/warm-up'
 import type { Plan } from '../plan'
-import type { EntryPaths, Source } from '../reading/source'
+import type { EntryPaths, Source } from '../../yaml/source'
 
 export const WARM_UP_MS_MIN = 1_000
 

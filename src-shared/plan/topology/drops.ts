@@ -7,7 +7,7 @@ import { message } from '../../languages/message'
 import { has } from '../capabilities'
 import type { Path } from '../faults/proxy-calls'
 import type { FaultValues, Plan } from '../plan'
-import type { EntryPaths, Source } from '../reading/source'
+import type { EntryPaths, Source } from '../../yaml/source'
 import { MONKEY } from '../time/unfold'
 
 /** Returns the paths whose links have addresses of their own. */

@@ -3,10 +3,10 @@
  * calls.
  */
 import { type Link, linksBetween } from '../faults/shapes'
-import type { Workload } from '../load/workload'
+import type { Workload } from '../../workload/workload'
 import type { PlanService } from '../plan'
 import { isRole } from '../targets/roles'
-import { UNNAMED } from './service-names'
+import { UNNAMED } from '../../services/names'
 
 export const REPLICAS_MAX = 9
 /** The load that new plans begin with: light, since a request can cause many calls, but enough for the fastest alert. */

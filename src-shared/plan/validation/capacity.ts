@@ -1,11 +1,11 @@
 /** Compares a plan's load with the request rate that this machine sustains. */
 import { message } from '../../languages/message'
-import { highestRatePerS, type LoadChange } from '../../run/records/load-change'
+import { highestRatePerS, type LoadChange } from '../load/load-change'
 import { inOrder } from '../expand'
 import { totalRatePerS } from '../load/loads'
 import type { Plan } from '../plan'
-import type { EntryPaths, Source } from '../reading/source'
-import { formatRate } from '../reading/units'
+import type { EntryPaths, Source } from '../../yaml/source'
+import { formatRate } from '../../yaml/units'
 
 /** Returns the highest total rate of all client groups, including faults that change the load. */
 export const peakRatePerS = (plan: Plan): number => Math.max(...peaks(plan).values())

@@ -3,13 +3,13 @@
  * them is checked.
  */
 import { message } from '../../languages/message'
-import { type Description, textFor } from '../../system/description'
-import { brokenRules } from '../../system/sections/rules'
-import { valuesOf } from '../../system/sections/settings'
+import { type Description, textFor } from '../../descriptions/description'
+import { brokenRules } from '../../descriptions/sections/rules'
+import { valuesOf } from '../../descriptions/sections/settings'
 import { has } from '../capabilities'
-import { requestsSent } from '../load/workload'
+import { requestsSent } from '../../workload/workload'
 import type { Plan } from '../plan'
-import type { Source } from '../reading/source'
+import type { Source } from '../../yaml/source'
 import { planDurationMs } from '../time/phases'
 
 /** @param description null = it isn't at hand, or has errors */

@@ -1,7 +1,7 @@
 /** Checks the nodes and the load of a plan for etcd. */
 import { message } from '../../languages/message'
 import type { Plan } from '../plan'
-import type { Source } from '../reading/source'
+import type { Source } from '../../yaml/source'
 
 export function checkEtcd(plan: Plan, source: Source): void {
   const { nodes } = plan.cluster

@@ -4,9 +4,9 @@
  */
 import { message } from '../../languages/message'
 import { metrics } from '../expectations/metrics'
-import { requestsMeantBy, requestsSent } from '../load/workload'
+import { requestsMeantBy, requestsSent } from '../../workload/workload'
 import type { Expectation, Plan } from '../plan'
-import type { Source } from '../reading/source'
+import type { Source } from '../../yaml/source'
 
 interface Claim {
   /** as written */

@@ -8,7 +8,7 @@ import { inOrder } from '../expand'
 import { faultOf } from '../faults'
 import type { MembersChange } from '../faults/fault'
 import type { Plan } from '../plan'
-import type { EntryPaths, Source } from '../reading/source'
+import type { EntryPaths, Source } from '../../yaml/source'
 import { isKnown, type Members } from '../targets/members'
 import { MONKEY } from '../time/unfold'
 

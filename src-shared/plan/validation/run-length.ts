@@ -7,7 +7,7 @@
 import { message } from '../../languages/message'
 import { totalRatePerS } from '../load/loads'
 import type { Plan } from '../plan'
-import type { Source } from '../reading/source'
+import type { Source } from '../../yaml/source'
 import { longestDurationMs } from '../time/phases'
 
 const MEMORY_GB = 1.6

@@ -3,7 +3,7 @@
  * `timeline[0].for`.
  */
 import { parseDocument, stringify } from 'yaml'
-import type { Systems } from '../../system/in-plan'
+import type { Systems } from '../../descriptions/in-plan'
 import { outlineOf, parsePlan } from '../parse'
 
 export interface PlanDifference {

@@ -13,7 +13,7 @@ import {
   parseSize,
   parseThroughput,
   type Quantity,
-} from '../reading/units'
+} from '../../yaml/units'
 
 export interface Scale {
   /** Returns the number in ms, bytes, per second or as a ratio; null = the text has another unit. */

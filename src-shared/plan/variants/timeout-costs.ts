@@ -5,7 +5,7 @@
 import { metrics } from '../expectations/metrics'
 import { faultOf } from '../faults'
 import type { FaultSpec, Plan } from '../plan'
-import { parseDuration } from '../reading/units'
+import { parseDuration } from '../../yaml/units'
 import { faultDurationMs } from '../time/phases'
 import { MONKEY } from '../time/unfold'
 import type { Configuration } from './comparison'

@@ -1,7 +1,7 @@
 /** The calls of one request as a sequence diagram: a lane for each service, and a row for each call. */
 import { texts } from '../../languages'
-import { calleeOf, callerOf } from '../../plan/call-by-call'
-import type { ShownCall, ShownSending } from '../../run/figures/effects'
+import { calleeOf, callerOf } from '../../call-by-call/settings'
+import type { ShownCall, ShownSending } from '../../call-by-call/effects'
 import { transactionStepOf } from '../../run/records/transactions'
 
 const say = texts.callReport.sequence

@@ -1,5 +1,5 @@
 /** The readings of a drill's nodes as a row for each metric, for the window and the terminal. */
-import type { LiveFrame } from '../../api/live'
+import type { LiveFrame } from '../../run/live'
 import { texts } from '../../languages'
 import { isOfService, type NodeMetric, nodeMetrics, type NodeReading } from '../../run/drills/node-readings'
 import { count, duration, megabytes, NONE, PERCENT } from '../words/numbers'

@@ -1,5 +1,5 @@
 /** The named requests and the links of a run in progress, as tables for the window and the terminal. */
-import type { LiveFrame } from '../../api/live'
+import type { LiveFrame } from '../../run/live'
 import { texts } from '../../languages'
 import { LATE } from '../../run/figures/impact'
 import { linkTitle } from '../charts/link-charts'

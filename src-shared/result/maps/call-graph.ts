@@ -1,6 +1,6 @@
 /** The call graph of a plan, as maps draw it. */
 import { has } from '../../plan/capabilities'
-import { requestsSent } from '../../plan/load/workload'
+import { requestsSent } from '../../workload/workload'
 import type { Plan } from '../../plan/plan'
 import { entryServices } from '../../plan/topology/services'
 import type { CallGraph } from './call-layers'

@@ -2,7 +2,7 @@
  * Positions on the cluster map. They depend only on the order of the nodes and the size of the map, so nothing moves
  * during a run.
  */
-import type { LiveFrame } from '../../api/live'
+import type { LiveFrame } from '../../run/live'
 
 /** Larger clusters have too many links to draw. `NodeTable` shows them as a matrix. */
 export const MAP_NODES_MAX = 5

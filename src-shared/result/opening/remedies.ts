@@ -4,7 +4,7 @@ import type { Message } from '../../languages/text'
 import { faultKinds } from '../../plan/faults'
 import { deathsIn, type ServiceFact } from '../../run/figures/service-facts'
 import type { Report } from '../../run/report'
-import type { Weakness, WeaknessKind } from '../../run/studies/weaknesses'
+import type { Weakness, WeaknessKind } from '../../checkup/weaknesses'
 
 /** The link and the service that are blamed, as far as that is known. */
 type Place = { [K in 'link' | 'service']?: Weakness[K] | undefined }

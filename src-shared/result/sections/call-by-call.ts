@@ -1,9 +1,9 @@
 /** The result of a run that went call by call: its findings, what was tried, and what could not be seen. */
 import { grammar, texts } from '../../languages'
 import { translated } from '../../languages/translated'
-import { calleeOf, callerOf } from '../../plan/call-by-call'
+import { calleeOf, callerOf } from '../../call-by-call/settings'
 import { findingPlan, namesItsFaults, planFileOf } from '../../plan/templates/finding-plan'
-import type { BrokenCall, Effect, EffectFinding, Effects, RequestEffects } from '../../run/figures/effects'
+import type { BrokenCall, Effect, EffectFinding, Effects, RequestEffects } from '../../call-by-call/effects'
 import type { Report, ReportModel } from '../../run/report'
 import { sequenceOf } from '../charts/sequence'
 import {

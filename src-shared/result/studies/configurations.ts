@@ -3,7 +3,7 @@ import { configurationWords as say, texts, words } from '../../languages'
 import { translated } from '../../languages/translated'
 import { ROUND_TRIPS_MIN } from '../../plan/topology/round-trips'
 import type { Comparison, ConfigurationResult, ElectionTrial } from '../../run/studies/comparison'
-import { NOISE } from '../../run/studies/noise'
+import { NOISE } from '../../vocabulary/studies'
 import {
   cellsOf,
   curvesOf,

@@ -5,7 +5,7 @@
 import { configurationWords, grammar, repeatWords as say, texts, words } from '../../languages'
 import type { Message } from '../../languages/text'
 import { translated } from '../../languages/translated'
-import { valueAt } from '../../plan/editing/edit'
+import { valueAt } from '../../yaml/edit'
 import { metrics, type MetricUnit } from '../../plan/expectations/metrics'
 import type { Metric } from '../../plan/plan'
 import { toneWithBlindSpots } from '../../run/blind-spots'

@@ -11,7 +11,7 @@ import { byCheck, type CheckName, checks } from '../../plan/expectations/data-ch
 import { planDifferences, type PlanDifference } from '../../plan/variants/difference'
 import { failedShareOf, type Percentile, type ResponseMs } from '../../run/figures/response'
 import { had, hadLoad, leaderlessOf, type Report, type ReportModel, wasChecked } from '../../run/report'
-import type { Systems } from '../../system/in-plan'
+import type { Systems } from '../../descriptions/in-plan'
 import { letterOf, sharedTimeline } from '../charts/shared-timeline'
 import { type Cell, type Document, partsOf, section, table } from '../document'
 import { headlineOf } from '../outcome'

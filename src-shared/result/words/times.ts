@@ -1,5 +1,5 @@
 /** Says how long clients waited and how many requests failed, in the same words everywhere. */
-import type { LiveFrame } from '../../api/live'
+import type { LiveFrame } from '../../run/live'
 import { grammar, words } from '../../languages'
 import { message } from '../../languages/message'
 import type { Message } from '../../languages/text'

@@ -1,6 +1,6 @@
 /** The results of the checks that a description declares: `checks` in `report.json`. Times are ms since load start. */
 import type { Text } from '../../languages/text'
-import type { CheckVerdict, PlanCheck } from '../../plan/expectations/plan-check'
+import type { CheckVerdict, PlanCheck } from '../../workload/plan-check'
 import type { Outcome } from '../records/operation'
 
 export interface DeclaredResult {

@@ -1,5 +1,5 @@
 /** A wrong answer claims success, but is not what the request expects. Users take it for a good one. */
-import { meantStatus } from '../rpc/errors'
+import { meantStatus } from '../../protocols/rpc/errors'
 import { LATE } from './impact'
 
 /** Each answer that a fault makes up has these words, so they show where it has gone. */

@@ -2,8 +2,8 @@
  * The records of a run that goes call by call. An attempt sends one request, with or without faults on its calls, and
  * notes what happens until the links are quiet. No record has a value of a statement, a row or an answer.
  */
-import type { CallName, FaultOnCall } from '../../plan/call-by-call'
-import type { TableChange, UnseenData } from '../data/changes'
+import type { CallName, FaultOnCall } from '../../call-by-call/settings'
+import type { TableChange, UnseenData } from '../../call-by-call/data/changes'
 import type { LinkCall } from './calls'
 import type { Outcome } from './operation'
 

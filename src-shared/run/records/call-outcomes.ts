@@ -1,5 +1,5 @@
 /** What the record of a call says about the service that was called. */
-import { meantStatus } from '../rpc/errors'
+import { meantStatus } from '../../protocols/rpc/errors'
 import type { CallAnswer, LinkCall } from './calls'
 
 const anyOf = (codes: readonly number[]): RegExp => new RegExp(`^(?:${codes.join('|')})$`)

@@ -3,7 +3,7 @@
  * such as `web->payments`, and covers all their replicas. Times are ns since the run's origin.
  */
 
-import type { ProtocolName } from './protocols'
+import type { ProtocolName } from '../../protocols/protocols'
 
 /**
  * - `answered`: the answer came from the called service.

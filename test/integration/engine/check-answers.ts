@@ -1,6 +1,6 @@
 /** Checks with a known answer, on a real server. `stores.test.ts` runs these for each kind of server. */
 import { expect } from 'vitest'
-import type { Query } from '@shared/system/checks/check'
+import type { Query } from '@shared/descriptions/checks/check'
 import { Questions } from '../../../src-main/checks/questions'
 import type { Data } from '../../../src-main/cluster/data'
 import type { NamedReader } from '../../../src-main/load/named/reader'

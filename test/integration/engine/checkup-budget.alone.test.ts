@@ -1,6 +1,6 @@
 /** A check-up that its time budget has ended. */
 import { expect, it } from 'vitest'
-import type { Checkup } from '@shared/run/studies/checkup'
+import type { Checkup } from '@shared/checkup/checkup'
 import { emptySandbox } from './command-line'
 
 const sandbox = emptySandbox()

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import type { Report } from '@shared/run/report'
-import type { TrialStep } from '@shared/system/trial'
+import type { TrialStep } from '@shared/descriptions/trial'
 import { emptySandbox } from './command-line'
 
 const sandbox = emptySandbox()

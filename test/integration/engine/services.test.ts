@@ -3,7 +3,7 @@ import { chmodSync, copyFileSync, existsSync, readdirSync, readFileSync, realpat
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import type { Report } from '@shared/run/report'
-import type { TrialStep } from '@shared/system/trial'
+import type { TrialStep } from '@shared/descriptions/trial'
 import { freePorts, isAccepting } from '../../../src-main/lab/processes/ports'
 import type { UpLine } from '../../../src-main/run/up'
 import { programsOf } from '../../../src-main/applications/loading/located'

@@ -3,8 +3,8 @@
  * `entryPath`, which leads to the built programs.
  */
 import { join } from 'node:path'
-import { changesBetween } from '@shared/run/data/changes'
-import { Secrets } from '@shared/system/texts/secrets'
+import { changesBetween } from '@shared/call-by-call/data/changes'
+import { Secrets } from '@shared/descriptions/texts/secrets'
 import type { Cluster } from '../../../src-main/cluster/cluster'
 import type { Data } from '../../../src-main/cluster/data'
 import { dataFolder } from '../../../src-main/lab/processes/paths'

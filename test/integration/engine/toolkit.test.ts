@@ -8,7 +8,7 @@ import { afterAll, beforeAll, describe, expect, it, type TestContext } from 'vit
 import { catalogue } from '@shared/plan/faults/catalogue'
 import { singleCallFaults } from '@shared/plan/faults/single-calls'
 import { parsePlan } from '@shared/plan/parse'
-import { noDescriptions } from '@shared/system/in-plan'
+import { noDescriptions } from '@shared/descriptions/in-plan'
 import type { UpLine } from '../../../src-main/run/up'
 import { chaosToolkitExperiment } from '../../../src-main/export/chaos-toolkit'
 import { readJournal } from '../../../src-main/export/journal'

@@ -3,7 +3,7 @@ import { copyFileSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import type { Report } from '@shared/run/report'
-import type { TrialStep } from '@shared/system/trial'
+import type { TrialStep } from '@shared/descriptions/trial'
 import { inRoot } from '../../../src-main/setup/places.mjs'
 import { emptySandbox } from './command-line'
 

@@ -5,7 +5,7 @@ import { mkdtemp, rm } from 'node:fs/promises'
 import { request as httpRequest, Agent, type IncomingHttpHeaders } from 'node:http'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import type { Failpoint } from '@shared/run/records/failpoint'
+import type { Failpoint } from '@shared/plan/faults/failpoint'
 import { freePorts } from '../../../src-main/lab/processes/ports'
 import {
   NODE_CONFIG_ENV,

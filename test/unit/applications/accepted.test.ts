@@ -2,7 +2,7 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterEach, describe, expect, it, vi } from 'vitest'
-import { parseDescription } from '@shared/system/parse'
+import { parseDescription } from '@shared/descriptions/parse'
 import { trustedDescription } from '../../../src-main/cli/trust'
 import { examineSystem } from '../../../src-main/checkup/checkups'
 import { dataFolder } from '../../../src-main/lab/processes/paths'

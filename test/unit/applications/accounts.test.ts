@@ -1,9 +1,9 @@
 /** A part gets the accounts that its callers bring along. */
 import { describe, expect, it } from 'vitest'
-import type { Description } from '@shared/system/description'
-import { fill } from '@shared/system/texts/placeholders'
-import { contextsOf } from '@shared/system/texts/contexts'
-import { Secrets } from '@shared/system/texts/secrets'
+import type { Description } from '@shared/descriptions/description'
+import { fill } from '@shared/descriptions/texts/placeholders'
+import { contextsOf } from '@shared/descriptions/texts/contexts'
+import { Secrets } from '@shared/descriptions/texts/secrets'
 import { parseSystem } from '../../../src-main/applications/loading/read-system'
 
 const parsed = (db: string, callers: Record<string, string>[]) =>

@@ -3,11 +3,11 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
 import { parseSystem } from '../../../src-main/applications/loading/read-system'
 import { inRoot } from '../../../src-main/setup/places.mjs'
-import type { Description } from '../../../src-shared/system/description'
-import { parseDescription } from '../../../src-shared/system/parse'
-import { fieldOf } from '../../../src-shared/system/sections/settings'
-import { commandOf } from '../../../src-shared/system/texts/command'
-import { fill, patternFor, type PlaceholderContext } from '../../../src-shared/system/texts/placeholders'
+import type { Description } from '../../../src-shared/descriptions/description'
+import { parseDescription } from '../../../src-shared/descriptions/parse'
+import { fieldOf } from '../../../src-shared/descriptions/sections/settings'
+import { commandOf } from '../../../src-shared/descriptions/texts/command'
+import { fill, patternFor, type PlaceholderContext } from '../../../src-shared/descriptions/texts/placeholders'
 
 const valid = `
 system: 1

@@ -2,8 +2,8 @@ import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { parse } from 'yaml'
 import { shippedParts } from '../../../src-main/applications/loading/read-system'
-import { draftDescription } from '../../../src-shared/system/draft/draft'
-import { parseDescription } from '../../../src-shared/system/parse'
+import { draftDescription } from '../../../src-shared/drafts/draft'
+import { parseDescription } from '../../../src-shared/descriptions/parse'
 
 const source = (text, files = {}, folder = '.') => ({
   name: 'input',

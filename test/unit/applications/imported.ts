@@ -4,8 +4,8 @@ import { parse } from 'yaml'
 import { shippedParts } from '../../../src-main/applications/loading/read-system'
 import { FaultlineError } from '../../../src-shared/failure'
 import { translated } from '../../../src-shared/languages/translated'
-import { draftDescription } from '../../../src-shared/system/draft/draft'
-import { parseDescription } from '../../../src-shared/system/parse'
+import { draftDescription } from '../../../src-shared/drafts/draft'
+import { parseDescription } from '../../../src-shared/descriptions/parse'
 
 /** @param content a text, or a value for a JSON file */
 export const source = (content, read = (_path): string | null => null) => ({

@@ -1,8 +1,8 @@
 /** All importers of requests withhold the same requests, and hide the same secrets. */
 import { describe, expect, it } from 'vitest'
 import { parse } from 'yaml'
-import { withRequests } from '@shared/system/draft/more-requests'
-import { parseDescription } from '@shared/system/parse'
+import { withRequests } from '@shared/drafts/more-requests'
+import { parseDescription } from '@shared/descriptions/parse'
 import { drafted, source } from './imported'
 import { draftOf, entry } from './recorded-setup'
 

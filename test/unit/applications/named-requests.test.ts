@@ -2,8 +2,8 @@
 import { describe, expect, it } from 'vitest'
 import { outlineOf, parsePlan } from '@shared/plan/parse'
 import { outlineOfSystem, outlineText } from '@shared/plan/sections/services'
-import { noDescriptions } from '@shared/system/in-plan'
-import { parseDescription } from '@shared/system/parse'
+import { noDescriptions } from '@shared/descriptions/in-plan'
+import { parseDescription } from '@shared/descriptions/parse'
 import { read } from '../load/named-setup'
 
 it('a request goes to the service that nobody calls, and is a read by its method', () => {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { OpenApiDocument } from '@shared/system/draft/openapi/document'
-import { schemaOf } from '@shared/system/draft/openapi/schemas'
+import { OpenApiDocument } from '@shared/drafts/openapi/document'
+import { schemaOf } from '@shared/drafts/openapi/schemas'
 import { drafted, expectAnyChangeToBeHandled, source } from './imported'
 
 const json = (schema) => ({ content: { 'application/json': { schema } } })

@@ -1,6 +1,6 @@
 /** The hosts that the question lists for local processes, and how containers are led to the allowed ones. */
 import { expect, it, onTestFinished, vi } from 'vitest'
-import { planRelays, withEgress } from '@shared/system/compose/egress'
+import { planRelays, withEgress } from '@shared/descriptions/compose/egress'
 import { parseSystem } from '../../../src-main/applications/loading/read-system'
 import {
   answerTo,

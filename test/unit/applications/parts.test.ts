@@ -1,8 +1,8 @@
 /** All that Faultline knows of a part stands in the part's file. */
 import { describe, expect, it } from 'vitest'
 import { parse } from 'yaml'
-import { draftDescription } from '@shared/system/draft/draft'
-import { parseDescription } from '@shared/system/parse'
+import { draftDescription } from '@shared/drafts/draft'
+import { parseDescription } from '@shared/descriptions/parse'
 import { shippedParts, systemPath } from '../../../src-main/applications/loading/read-system'
 import { readTextFile } from '../../../src-main/files/text-files'
 

@@ -1,7 +1,7 @@
 /** Plans on described systems: what is read without the description's file, and what such a system can't do. */
 import { readdirSync } from 'node:fs'
 import { expect, it } from 'vitest'
-import { noDescriptions } from '@shared/system/in-plan'
+import { noDescriptions } from '@shared/descriptions/in-plan'
 import { judgeChecks } from '../../../src-main/judge/checks'
 import { findUnreadWrites } from '../../../src-main/judge/checks/lost-writes'
 import { inRoot } from '../../../src-main/setup/places.mjs'
@@ -9,7 +9,7 @@ import type { Attempt } from '../../../src-main/load/attempt'
 import { describedApi } from '../../../src-main/load/described-api'
 import { parsePlan } from '../../../src-shared/plan/parse'
 import { type OperationRecord, READ_BACK } from '../../../src-shared/run/records/operation'
-import { SHIPPED_SYSTEMS } from '../../../src-shared/system/shipped'
+import { SHIPPED_SYSTEMS } from '../../../src-shared/descriptions/shipped'
 
 const planWith = (cluster: string, rest = ''): string => `faultline: 1
 title: ours

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { withRequests, withRequestsOf } from '../../../src-shared/system/draft/more-requests'
-import { readScript } from '../../../src-shared/system/draft/postman/scripts'
+import { withRequests, withRequestsOf } from '../../../src-shared/drafts/more-requests'
+import { readScript } from '../../../src-shared/drafts/postman/scripts'
 import { drafted, expectAnyChangeToBeHandled, source } from './imported'
 
 const pairs = (values) => Object.entries(values).map(([key, value]) => ({ key, value }))

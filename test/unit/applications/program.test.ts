@@ -3,8 +3,8 @@ import { tmpdir } from 'node:os'
 import { afterEach, expect, it } from 'vitest'
 import { ClientPrograms } from '../../../src-main/load/client-programs'
 import { programApi } from '../../../src-main/load/program-api'
-import { readAnswer } from '../../../src-shared/system/client/program'
-import { parseDescription } from '../../../src-shared/system/parse'
+import { readAnswer } from '../../../src-shared/descriptions/client/program'
+import { parseDescription } from '../../../src-shared/descriptions/parse'
 
 const waiting = new Map([
   [7, { op: 'read' }],

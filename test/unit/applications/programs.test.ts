@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { expectVersions } from '../../../src-main/applications/loading/versions'
 import { findPrograms, replacementsIn } from '../../../src-main/applications/nodes/commands'
-import { parseDescription } from '../../../src-shared/system/parse'
+import { parseDescription } from '../../../src-shared/descriptions/parse'
 import { newFolder } from '../../folder'
 
 const { description } = parseDescription(`

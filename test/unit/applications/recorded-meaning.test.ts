@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { requestsOfExchanges } from '@shared/system/draft/recorded/requests'
+import { requestsOfExchanges } from '@shared/drafts/recorded/requests'
 import { serviceOf, usersOf, workloadOf } from '../load/named-setup'
 import { drafted, entry, redirect, TOKEN, UUID } from './recorded-setup'
 

@@ -1,8 +1,8 @@
 /** Writes the entries of a HAR file, and drafts a description from them. */
 import { expect } from 'vitest'
 import { parse } from 'yaml'
-import { draftDescription } from '@shared/system/draft/draft'
-import { parseDescription } from '@shared/system/parse'
+import { draftDescription } from '@shared/drafts/draft'
+import { parseDescription } from '@shared/descriptions/parse'
 import { shippedParts } from '../../../src-main/applications/loading/read-system'
 
 export const TOKEN = 'f3a9c1d27be04a6f9d10aa51'

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { parse } from 'yaml'
-import { withDrafted } from '@shared/system/draft/more-requests'
-import { requestsOfExchanges } from '@shared/system/draft/recorded/requests'
+import { withDrafted } from '@shared/drafts/more-requests'
+import { requestsOfExchanges } from '@shared/drafts/recorded/requests'
 import { serviceOf, usersOf, workloadOf } from '../load/named-setup'
 import { drafted, draftOf, entry, FORM, redirect, TOKEN, UUID } from './recorded-setup'
 

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest'
 import { expand, prepareFault } from '@shared/plan/expand'
 import { parsePlan } from '@shared/plan/parse'
 import type { Plan } from '@shared/plan/plan'
-import { noDescriptions } from '@shared/system/in-plan'
+import { noDescriptions } from '@shared/descriptions/in-plan'
 import { mistakesIn } from '../plan/mistakes'
 
 const planWith = (entry: string, more = ''): string => `faultline: 1

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
 import { expand } from '@shared/plan/expand'
 import { parsePlan } from '@shared/plan/parse'
-import { parseDescription } from '@shared/system/parse'
+import { parseDescription } from '@shared/descriptions/parse'
 import { inRoot } from '../../../src-main/setup/places.mjs'
 
 const withRules = (rules: string): string => `system: 1

@@ -1,6 +1,6 @@
 /** Which changes of the data count as made in passing, and so are no part of a footprint. */
 import { describe, expect, it } from 'vitest'
-import type { Effect } from '@shared/run/figures/effects'
+import type { Effect } from '@shared/call-by-call/effects'
 import type { Try } from '@shared/run/records/attempt'
 import { backgroundOf } from '../../../src-main/call-by-call/search/background'
 import { whyIncidental } from '../../../src-main/call-by-call/search/incidental'

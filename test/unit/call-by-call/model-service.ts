@@ -1,9 +1,9 @@
 /** A model of a service, which turns the orders of the search into records without processes or time. */
-import type { FaultOnCall } from '@shared/plan/call-by-call'
+import type { FaultOnCall } from '@shared/call-by-call/settings'
 import { parsePlan } from '@shared/plan/parse'
 import type { Plan } from '@shared/plan/plan'
 import type { Attempt, AttemptOrder, RequestAttempt, SeenCall, TriedFault, Try } from '@shared/run/records/attempt'
-import { parseDescription } from '@shared/system/parse'
+import { parseDescription } from '@shared/descriptions/parse'
 import { nextAttempt } from '../../../src-main/call-by-call/search/search'
 
 const { description } = parseDescription(`system: 1

@@ -1,10 +1,10 @@
 /** Builds the records of a run that goes call by call from short descriptions, and judges them. */
 import { translated } from '@shared/languages/translated'
-import type { CallFaultKind } from '@shared/plan/call-by-call'
-import type { WorkloadRequest } from '@shared/plan/load/workload'
+import type { CallFaultKind } from '@shared/call-by-call/settings'
+import type { WorkloadRequest } from '@shared/workload/workload'
 import type { Plan } from '@shared/plan/plan'
-import type { TableChange } from '@shared/run/data/changes'
-import type { EffectFinding } from '@shared/run/figures/effects'
+import type { TableChange } from '@shared/call-by-call/data/changes'
+import type { EffectFinding } from '@shared/call-by-call/effects'
 import type { Attempt, RequestAttempt, SeenCall, Try } from '@shared/run/records/attempt'
 import { judgeEffects } from '../../../src-main/call-by-call/search/judge'
 

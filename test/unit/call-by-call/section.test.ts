@@ -1,8 +1,8 @@
 /** The section `callByCall` of a plan. */
 import { expect, it } from 'vitest'
 import { parsePlan } from '@shared/plan/parse'
-import { noDescriptions } from '@shared/system/in-plan'
-import { parseDescription } from '@shared/system/parse'
+import { noDescriptions } from '@shared/descriptions/in-plan'
+import { parseDescription } from '@shared/descriptions/parse'
 import { parsedWith, planWith } from './model-service'
 
 const errorsOf = ({ problems }: ReturnType<typeof parsePlan>): string[] =>

@@ -1,6 +1,6 @@
 /** What the judge makes of one set of faults: the table of outcomes, its controls, and what it can't tell. */
 import { describe, expect, it } from 'vitest'
-import type { WorkloadRequest } from '@shared/plan/load/workload'
+import type { WorkloadRequest } from '@shared/workload/workload'
 import { call, killedAfter, lostAnswer, lostCall, Run, sent } from './recorded-attempts'
 
 const user = call('app->db SELECT name FROM users')

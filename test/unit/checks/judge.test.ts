@@ -1,6 +1,6 @@
 /** The verdict on a declared check, from records with a known answer. One order is acknowledged every 100 ms for 20 s. */
 import { describe, expect, it } from 'vitest'
-import type { PlanCheck } from '@shared/plan/expectations/plan-check'
+import type { PlanCheck } from '@shared/workload/plan-check'
 import type { CheckReading } from '@shared/run/records/check-reading'
 import type { TimedCall } from '../../../src-main/judge/timed-run'
 import { judged } from './judged'

@@ -1,5 +1,5 @@
 /** Judges one declared check on the few records that it needs. */
-import type { PlanCheck } from '@shared/plan/expectations/plan-check'
+import type { PlanCheck } from '@shared/workload/plan-check'
 import type { History } from '../../../src-main/judge/checks/checker'
 import { judgeDeclared } from '../../../src-main/judge/checks/declared'
 import type { Request } from '../../../src-main/judge/requests'

@@ -1,9 +1,9 @@
 /** From real requests to the verdict: what the engine remembers, what it reads from a server afterwards, and the judge. */
 import { expect, it } from 'vitest'
 import type { SettledRequest } from '@shared/run/records/operation'
-import type { Query } from '@shared/system/checks/check'
-import type { NamedClient } from '@shared/system/named/request'
-import { parseDescription } from '@shared/system/parse'
+import type { Query } from '@shared/descriptions/checks/check'
+import type { NamedClient } from '@shared/descriptions/named/request'
+import { parseDescription } from '@shared/descriptions/parse'
 import { Questions } from '../../../src-main/checks/questions'
 import { readChecks } from '../../../src-main/checks/readings'
 import { Subjects } from '../../../src-main/checks/subjects'

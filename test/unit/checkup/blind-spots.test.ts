@@ -1,7 +1,7 @@
 /** What a check-up makes of the blind spots of its runs. */
 import { expect, it } from 'vitest'
-import { describeCheckup } from '@shared/result/studies/checkup'
-import { verdictOf } from '@shared/result/studies/checkup-weaknesses'
+import { describeCheckup } from '@shared/checkup/document/checkup'
+import { verdictOf } from '@shared/checkup/document/weaknesses'
 import type { BlindSpot } from '@shared/run/blind-spots'
 import { renderCheckupJunit } from '../../../src-main/report/junit'
 import { markdownOf } from '../../../src-main/report/markdown'

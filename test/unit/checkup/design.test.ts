@@ -1,7 +1,7 @@
 /** Which runs a check-up makes, and what it concludes from them. */
 import { describe, expect, it } from 'vitest'
-import { describeCheckup } from '@shared/result/studies/checkup'
-import { compareCheckups, describeCheckupChanges } from '@shared/result/studies/checkup-changes'
+import { describeCheckup } from '@shared/checkup/document/checkup'
+import { compareCheckups, describeCheckupChanges } from '@shared/checkup/document/changes'
 import { htmlOf } from '../../../src-main/report/html'
 import { renderCheckupJunit } from '../../../src-main/report/junit'
 import { markdownOf } from '../../../src-main/report/markdown'

@@ -1,6 +1,6 @@
 /** What a check-up calls survived, and what it doesn't. The shop promises that an order needs payments. */
 import { describe, expect, it } from 'vitest'
-import { describeCheckup } from '@shared/result/studies/checkup'
+import { describeCheckup } from '@shared/checkup/document/checkup'
 import { markdownOf } from '../../../src-main/report/markdown'
 import { checkedUp, type Drawn } from './drawn'
 

@@ -1,6 +1,6 @@
 /** A system that is only slow without a fault has no weakness, because the computer may be busy. One that fails has. */
 import { expect, it } from 'vitest'
-import { describeCheckup } from '@shared/result/studies/checkup'
+import { describeCheckup } from '@shared/checkup/document/checkup'
 import { summaryOfDocument } from '../../../src-main/cli/summary'
 import { type Course, judgeShop } from '../judge/shop'
 import { checkedUp, examined } from './drawn'

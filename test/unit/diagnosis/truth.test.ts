@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest'
 import { parsePlan } from '@shared/plan/parse'
 import type { Finding, Incident } from '@shared/run/figures/diagnosis'
-import { noDescriptions } from '@shared/system/in-plan'
+import { noDescriptions } from '@shared/descriptions/in-plan'
 import { compare, truthOf } from '../../../src-main/judge/diagnosis-truth'
 import { operatorView } from '../../../src-main/judge/operator-view'
 import { goodOf } from '../../../src-main/judge/requests'

@@ -2,7 +2,7 @@
 import { expect, it, vi } from 'vitest'
 import { parsePlan } from '@shared/plan/parse'
 import type { Baseline } from '@shared/run/studies/gate'
-import { noDescriptions } from '@shared/system/in-plan'
+import { noDescriptions } from '@shared/descriptions/in-plan'
 import { VERSION } from '@shared/version'
 import { baselineFor } from '../../../src-main/studies/repeat/baseline'
 import { hostWith } from '../../../src-main/run/host'

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest'
 import type { FaultKind } from '@shared/plan/faults'
 import { parsePlan } from '@shared/plan/parse'
-import { noDescriptions } from '@shared/system/in-plan'
+import { noDescriptions } from '@shared/descriptions/in-plan'
 import { observerOf } from '../../../src-main/faults'
 import type { Observation } from '../../../src-main/faults/fault'
 import { ClientLoad } from '../../../src-main/faults/client-load'

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { parsePlan } from '@shared/plan/parse'
-import { noDescriptions } from '@shared/system/in-plan'
+import { noDescriptions } from '@shared/descriptions/in-plan'
 import { openFilesNeeded } from '../../../src-main/engine/doctor'
 
 it('the estimated number of open files covers what Toxiproxy needed while all nodes were paused', () => {

@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest'
 import { parsePlan } from '@shared/plan/parse'
 import { phaseTimes } from '@shared/plan/time/phases'
-import { noDescriptions } from '@shared/system/in-plan'
+import { noDescriptions } from '@shared/descriptions/in-plan'
 import { witnessed } from '../../../src-main/export/elsewhere/history'
 import { asItRan } from '../../../src-main/export/elsewhere/judge'
 import { planOnServices } from '../../exports/services'

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { parsePlan } from '@shared/plan/parse'
 import { sentenceOf } from '@shared/result/words/events'
 import type { OperationRecord } from '@shared/run/records/operation'
-import { noDescriptions } from '@shared/system/in-plan'
+import { noDescriptions } from '@shared/descriptions/in-plan'
 import { type Backlog, BIN_MS, LoadWindow } from '../../../src-main/run/live-load'
 
 const planWith = (slos: string) =>

@@ -2,7 +2,7 @@
 import { appendFileSync, statSync, truncateSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
-import { Secrets } from '@shared/system/texts/secrets'
+import { Secrets } from '@shared/descriptions/texts/secrets'
 import { logRecordsOf } from '../../../src-main/lab/processes/log-records'
 import { hide } from '../../../src-main/lab/processes/logs'
 import { LogFollower, setTimedLinesAside } from '../../../src-main/lab/janitor/log-times'

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { parsePlan } from '@shared/plan/parse'
-import { noDescriptions } from '@shared/system/in-plan'
+import { noDescriptions } from '@shared/descriptions/in-plan'
 import { freshNode, raftWith } from '../../../src-main/cluster/node-process'
 import type { ClusterContext } from '../../../src-main/cluster/system'
 import { nodeConfig, nodeRaft } from '../../../src-main/systems/faultline/system'

@@ -5,7 +5,7 @@
 import { describe, expect, it } from 'vitest'
 import type { FaultKind } from '@shared/plan/faults'
 import type { InnerSample } from '@shared/run/records/event'
-import type { Failpoint } from '@shared/run/records/failpoint'
+import type { Failpoint } from '@shared/plan/faults/failpoint'
 import { freshNode, remember } from '../../../src-main/cluster/node-process'
 import { observerOf } from '../../../src-main/faults'
 import type { Observation } from '../../../src-main/faults/fault'

@@ -1,7 +1,7 @@
 /** Which seeds a repeat uses, and when it continues another one. */
 import { expect, it } from 'vitest'
 import { parsePlan } from '@shared/plan/parse'
-import { noDescriptions } from '@shared/system/in-plan'
+import { noDescriptions } from '@shared/descriptions/in-plan'
 import { type Conditions, differencesOf, seedsFor } from '../../../src-main/studies/conditions'
 
 const planText = 'faultline: 1\ntitle: T\nload: { rate: 50/s }\n'

@@ -1,4 +1,4 @@
-import { parseDescription } from '@shared/system/parse'
+import { parseDescription } from '@shared/descriptions/parse'
 import { expect, it } from 'vitest'
 import { shippedParts } from '../../../src-main/applications/loading/read-system'
 import { usualPortRemedies } from '../../../src-main/applications/trial/usual-ports'

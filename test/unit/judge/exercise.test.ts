@@ -1,7 +1,7 @@
 /** A fault that no request has met is not exercised, whatever kind of fault it is. */
 import { describe, expect, it } from 'vitest'
-import type { PlanCheck } from '@shared/plan/expectations/plan-check'
-import { workloadOf } from '@shared/plan/load/workload'
+import type { PlanCheck } from '@shared/workload/plan-check'
+import { workloadOf } from '@shared/workload/workload'
 import { describeRun } from '@shared/result/describe'
 import type { LinkTraffic } from '@shared/run/records/calls'
 import { markdownOf } from '../../../src-main/report/markdown'

@@ -1,6 +1,6 @@
 // What is said about a link while something else happens elsewhere in the system, or for a part of the time.
 import { expect, it } from 'vitest'
-import { workloadOf } from '@shared/plan/load/workload'
+import { workloadOf } from '@shared/workload/workload'
 import { unseen } from '@shared/result/sections/links'
 import { atNs } from './run'
 import { FROM_MS, isInFault, judgeShop, ofOrders, REFUSED, retrying, service } from './shop'

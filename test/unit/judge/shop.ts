@@ -3,7 +3,7 @@
  * its cache for each search. Of 50 requests a second, every fifth is an order. Phases and times are those of `run.ts`,
  * and the fault `f` is in force from 17 s to 25 s.
  */
-import { workloadOf } from '@shared/plan/load/workload'
+import { workloadOf } from '@shared/workload/workload'
 import type { Plan, PlanService, TimelineEntry } from '@shared/plan/plan'
 import type { LinkCall, LinkTraffic } from '@shared/run/records/calls'
 import type { CheckReading } from '@shared/run/records/check-reading'

@@ -1,6 +1,6 @@
 /** A request that a failed login has kept from being sent is a failure of that login, and says nothing about its route. */
 import { expect, it } from 'vitest'
-import { workloadOf } from '@shared/plan/load/workload'
+import { workloadOf } from '@shared/workload/workload'
 import type { Plan } from '@shared/plan/plan'
 import { describeRun } from '@shared/result/describe'
 import { unsentError } from '@shared/run/records/operation'

@@ -2,7 +2,7 @@
 import { join } from 'node:path'
 import fc from 'fast-check'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
-import { base64Of, Secrets } from '@shared/system/texts/secrets'
+import { base64Of, Secrets } from '@shared/descriptions/texts/secrets'
 import { Recorder } from '../../../src-main/run/recorder'
 import type { Store } from '../../../src-main/store/store'
 import { keepsCredentials } from '../../../src-main/load/named/credentials'

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
-import { withSendable } from '@shared/system/description'
-import { parseDescription } from '@shared/system/parse'
-import { variablesIn } from '@shared/system/texts/secrets'
+import { withSendable } from '@shared/descriptions/description'
+import { parseDescription } from '@shared/descriptions/parse'
+import { variablesIn } from '@shared/descriptions/texts/secrets'
 import { workloadOf } from './named-setup'
 
 const REQUESTS = `requests:

@@ -2,7 +2,7 @@
 import { brotliCompressSync, deflateRawSync, deflateSync, gzipSync } from 'node:zlib'
 import fc from 'fast-check'
 import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest'
-import { Secrets } from '@shared/system/texts/secrets'
+import { Secrets } from '@shared/descriptions/texts/secrets'
 import { NamedSender } from '../../../src-main/load/named/sender'
 import { bodyTemplate, pathTemplate } from '../../../src-main/load/named/template'
 import { certificateFor } from '../../certificate'

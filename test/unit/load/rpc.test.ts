@@ -2,7 +2,7 @@
 import { gzipSync } from 'node:zlib'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { isWrongAnswer } from '@shared/run/figures/wrong-answer'
-import { recognizeRpc } from '@shared/run/rpc/request'
+import { recognizeRpc } from '@shared/protocols/rpc/request'
 import { NamedReader } from '../../../src-main/load/named/reader'
 import { read, type Reply, serviceOf, usersOf, workloadOf } from './named-setup'
 

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { LoadSettings } from '@shared/plan/plan'
-import type { LoadChange } from '@shared/run/records/load-change'
+import type { LoadChange } from '@shared/plan/load/load-change'
 import { Arrivals, type ArrivalSettings } from '../../../src-main/load/arrivals'
 import { RequestSchedule, type ScheduledRequest, shortestValueBytesOf } from '../../../src-main/load/schedule'
 import { checkValue, makeValue, shortestValueBytes } from '../../../src-main/load/value'

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { completionsAt, helpAt } from '@shared/plan/editing/assist'
-import { noDescriptions } from '@shared/system/in-plan'
+import { noDescriptions } from '@shared/descriptions/in-plan'
 
 /** `|` marks the cursor. */
 function labelsAt(marked: string): string[] {

@@ -5,7 +5,7 @@ import { faultKinds } from '@shared/plan/faults'
 import { catalogue } from '@shared/plan/faults/catalogue'
 import { configuredParameters, configuredText, shortText } from '@shared/plan/faults/configured'
 import { parsePlan } from '@shared/plan/parse'
-import { noDescriptions } from '@shared/system/in-plan'
+import { noDescriptions } from '@shared/descriptions/in-plan'
 import { planOfContainers } from './faults/shop'
 import { systemFor } from './system-for'
 

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { parsePlan } from '@shared/plan/parse'
-import { noDescriptions } from '@shared/system/in-plan'
+import { noDescriptions } from '@shared/descriptions/in-plan'
 
 const HEAD = 'faultline: 1\ntitle: T\nexpect: [{ metric: lost_writes, is: "== 0" }]\n'
 const parse = (client: string) => parsePlan(`${HEAD}load: { client: ${client} }`, noDescriptions)

@@ -4,13 +4,13 @@ import { describe, expect, it } from 'vitest'
 import { expand } from '@shared/plan/expand'
 import { parsePlan } from '@shared/plan/parse'
 import type { Plan } from '@shared/plan/plan'
-import { duration, integer, orNever } from '@shared/plan/reading/field'
+import { duration, integer, orNever } from '@shared/yaml/field'
 import { drawTarget, symbolicView, targetStream } from '@shared/plan/targets/draw'
 import { learnersOf, nodesOut, votersOf } from '@shared/plan/targets/outage'
 import { longestElectionTimeoutMs } from '@shared/plan/time/phases'
 import { worstMoments } from '@shared/plan/validation/blast-radius'
 import { seededRandom } from '@shared/stats/random'
-import { noDescriptions } from '@shared/system/in-plan'
+import { noDescriptions } from '@shared/descriptions/in-plan'
 
 function read(cluster: string, rest = ''): Plan {
   const { plan, problems } = parsePlan(

@@ -8,7 +8,7 @@ import { drawTarget, symbolicView, targetStream } from '@shared/plan/targets/dra
 import { largestMinority } from '@shared/plan/targets/outage'
 import { parseTarget } from '@shared/plan/targets/targets'
 import { seededRandom } from '@shared/stats/random'
-import { noDescriptions } from '@shared/system/in-plan'
+import { noDescriptions } from '@shared/descriptions/in-plan'
 import { defaultValues } from './default-values'
 
 const idsOf = (count: number): string[] => Array.from({ length: count }, (_, index) => `n${index + 1}`)

@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest'
 import { parsePlan } from '@shared/plan/parse'
 import { pathsThatHang } from '@shared/plan/topology/drops'
-import { noDescriptions } from '@shared/system/in-plan'
+import { noDescriptions } from '@shared/descriptions/in-plan'
 
 const parsed = (system: string, fault: string) =>
   parsePlan(

@@ -6,9 +6,9 @@ import { type Fault, faultKinds } from '@shared/plan/faults'
 import { catalogue } from '@shared/plan/faults/catalogue'
 import { parsePlan } from '@shared/plan/parse'
 import type { Plan } from '@shared/plan/plan'
-import type { Field } from '@shared/plan/reading/field'
+import type { Field } from '@shared/yaml/field'
 import type { RoleView } from '@shared/plan/schedule'
-import { noDescriptions } from '@shared/system/in-plan'
+import { noDescriptions } from '@shared/descriptions/in-plan'
 import { systemFor } from './system-for'
 
 const IDS = ['n1', 'n2', 'n3', 'n4', 'n5']

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { parse } from 'yaml'
-import { addItem, applyEdit, asYaml, type EditResult, removeValue, setValue } from '@shared/plan/editing/edit'
+import { addItem, applyEdit, asYaml, type EditResult, removeValue, setValue } from '@shared/yaml/edit'
 import { inRoot } from '../../../src-main/setup/places.mjs'
 
 const PLAN = `# why this plan exists

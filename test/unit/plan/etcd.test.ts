@@ -6,7 +6,7 @@ import { catalogue } from '@shared/plan/faults/catalogue'
 import { parsePlan } from '@shared/plan/parse'
 import type { Call } from '@shared/plan/schedule'
 import { baseToxics } from '@shared/plan/topology/base-network'
-import { noDescriptions } from '@shared/system/in-plan'
+import { noDescriptions } from '@shared/descriptions/in-plan'
 
 const planOf = (cluster: string, fault = '') => `faultline: 1
 title: T

@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
 import { parsePlan } from '@shared/plan/parse'
 import { planOfInterval } from '@shared/plan/templates/excerpt'
-import { noDescriptions } from '@shared/system/in-plan'
+import { noDescriptions } from '@shared/descriptions/in-plan'
 import { inRoot } from '../../../src-main/setup/places.mjs'
 
 const read = (name: string): string => readFileSync(inRoot('resources', 'plans', name), 'utf8')

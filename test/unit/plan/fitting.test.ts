@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest'
 import { capabilitiesOf, lacking } from '@shared/plan/capabilities'
 import { completionsAt } from '@shared/plan/editing/assist'
-import { applyEdits } from '@shared/plan/editing/edit'
+import { applyEdits } from '@shared/yaml/edit'
 import { withSystem } from '@shared/plan/editing/fitting'
 import { newFault } from '@shared/plan/editing/timeline-edit'
 import { faultOf } from '@shared/plan/faults'

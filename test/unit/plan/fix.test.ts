@@ -2,10 +2,10 @@
 // mistakes.
 import { readdirSync, readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
-import { applyEdit } from '@shared/plan/editing/edit'
+import { applyEdit } from '@shared/yaml/edit'
 import { fixOf } from '@shared/plan/editing/fix'
 import { parsePlan } from '@shared/plan/parse'
-import { noDescriptions } from '@shared/system/in-plan'
+import { noDescriptions } from '@shared/descriptions/in-plan'
 
 const folder = new URL('bad/', import.meta.url).pathname
 const plans = readdirSync(folder).flatMap((name) => {

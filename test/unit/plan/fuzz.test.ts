@@ -11,7 +11,7 @@ import { catalogue } from '@shared/plan/faults/catalogue'
 import { parsePlan } from '@shared/plan/parse'
 import { unfold } from '@shared/plan/time/unfold'
 import { problemsWithSeed } from '@shared/plan/validation/check'
-import { noDescriptions } from '@shared/system/in-plan'
+import { noDescriptions } from '@shared/descriptions/in-plan'
 import { systemFor } from './system-for'
 
 const folder = new URL('../../../resources/', import.meta.url)

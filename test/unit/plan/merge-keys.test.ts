@@ -1,7 +1,7 @@
 /** Anchors, aliases and merge keys (`<<`), as in CI and Compose files. */
 import { describe, expect, it } from 'vitest'
 import { parsePlan } from '@shared/plan/parse'
-import { noDescriptions } from '@shared/system/in-plan'
+import { noDescriptions } from '@shared/descriptions/in-plan'
 
 const HEAD = 'faultline: 1\ntitle: Merge keys\ncluster: { nodes: 3 }\nexpect: [{ metric: lost_writes, is: "== 0" }]\n'
 

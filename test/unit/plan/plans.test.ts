@@ -1,12 +1,12 @@
 /** The plans that come with the product are valid. */
 import { readdirSync, readFileSync } from 'node:fs'
-import { REGISTER } from '@shared/plan/load/workload'
+import { REGISTER } from '@shared/workload/workload'
 import { describe, expect, it } from 'vitest'
 import { expand } from '@shared/plan/expand'
 import { faultOf } from '@shared/plan/faults'
 import { parsePlan } from '@shared/plan/parse'
 import { planDurationMs } from '@shared/plan/time/phases'
-import { noDescriptions } from '@shared/system/in-plan'
+import { noDescriptions } from '@shared/descriptions/in-plan'
 
 const folder = new URL('../../../resources/plans/', import.meta.url)
 const read = (name: string): string => readFileSync(new URL(name, folder), 'utf8')

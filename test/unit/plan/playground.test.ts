@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { parsePlan } from '@shared/plan/parse'
 import { drawTarget } from '@shared/plan/targets/draw'
 import { byRole, endedAt, playgroundPlan, withFault } from '@shared/plan/templates/playground'
-import { noDescriptions } from '@shared/system/in-plan'
+import { noDescriptions } from '@shared/descriptions/in-plan'
 
 const crash = { fault: 'crash', target: 'leader', values: {} }
 const cut = { fault: 'partition', target: 'n1<->n2', values: { mode: 'drop' } }

@@ -7,7 +7,7 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { parsePlan } from '@shared/plan/parse'
 import type { Problem } from '@shared/plan/plan'
-import { noDescriptions } from '@shared/system/in-plan'
+import { noDescriptions } from '@shared/descriptions/in-plan'
 
 const folder = new URL('bad/', import.meta.url).pathname
 const ANNOTATION = /^#.*\^ (error|warning): .*\n/gm

@@ -5,7 +5,7 @@ import { completionsAt } from '@shared/plan/editing/assist'
 import { expand, prepareFault, substitute } from '@shared/plan/expand'
 import { parsePlan } from '@shared/plan/parse'
 import type { Plan } from '@shared/plan/plan'
-import { noDescriptions } from '@shared/system/in-plan'
+import { noDescriptions } from '@shared/descriptions/in-plan'
 import { validPlan } from './valid-plan'
 
 const text = (timeline: string, more = ''): string =>

@@ -2,10 +2,10 @@
 import { expect, it } from 'vitest'
 import { USUAL_CAPABILITIES } from '@shared/plan/capabilities'
 import { exampleOf, subjectsWith, conditionText } from '@shared/plan/editing/condition-form'
-import { applyEdits, type EditResult, valueAt } from '@shared/plan/editing/edit'
+import { applyEdits, type EditResult, valueAt } from '@shared/yaml/edit'
 import { scopeAt, scopesOf, setMetric, setScope } from '@shared/plan/editing/scope'
 import { parsePlan } from '@shared/plan/parse'
-import { noDescriptions } from '@shared/system/in-plan'
+import { noDescriptions } from '@shared/descriptions/in-plan'
 
 const plan = (expectation: string): string => `faultline: 1
 title: T

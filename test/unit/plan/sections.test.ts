@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest'
 import { sightOf } from '@shared/plan/expectations/alert-rules'
 import { parsePlan } from '@shared/plan/parse'
-import { noDescriptions } from '@shared/system/in-plan'
+import { noDescriptions } from '@shared/descriptions/in-plan'
 
 const HEAD = 'faultline: 1\ntitle: T\nexpect: [{ metric: elections, is: "== 0" }]\n'
 const read = (text: string) => parsePlan(HEAD + text, noDescriptions)

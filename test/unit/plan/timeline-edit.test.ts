@@ -1,12 +1,12 @@
 // What happens to a plan's text when faults are added and moved on the timeline.
 import { expect, it } from 'vitest'
-import { applyEdits, valueAt } from '@shared/plan/editing/edit'
+import { applyEdits, valueAt } from '@shared/yaml/edit'
 import { previewOf, roundTripIn } from '@shared/plan/editing/preview'
 import { movedFault, type NewFault, newFault } from '@shared/plan/editing/timeline-edit'
 import { catalogue } from '@shared/plan/faults/catalogue'
 import { parsePlan } from '@shared/plan/parse'
 import { emptyPlan } from '@shared/plan/templates/new-plan'
-import { noDescriptions } from '@shared/system/in-plan'
+import { noDescriptions } from '@shared/descriptions/in-plan'
 
 const add = (text: string, fault: string, how: Omit<NewFault, 'fault'> = {}): string =>
   applyEdits(

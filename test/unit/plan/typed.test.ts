@@ -1,9 +1,9 @@
 // What people type into the planner's forms, and what the plan gets.
 import { expect, it } from 'vitest'
-import { applyEdit, valueAt } from '@shared/plan/editing/edit'
+import { applyEdit, valueAt } from '@shared/yaml/edit'
 import { setTyped } from '@shared/plan/editing/typed'
 import { parsePlan } from '@shared/plan/parse'
-import { noDescriptions } from '@shared/system/in-plan'
+import { noDescriptions } from '@shared/descriptions/in-plan'
 
 const PLAN = `faultline: 1
 title: T

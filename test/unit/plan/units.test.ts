@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { editDistance, nearestWord } from '@shared/plan/reading/nearest'
+import { editDistance, nearestWord } from '@shared/yaml/nearest'
 import {
   formatDuration,
   formatPercentage,
@@ -11,7 +11,7 @@ import {
   parseRate,
   parseSize,
   type Quantity,
-} from '@shared/plan/reading/units'
+} from '@shared/yaml/units'
 
 const value = (quantity: Quantity): number => {
   if (!quantity.ok) throw new Error(quantity.message)

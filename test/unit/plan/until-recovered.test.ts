@@ -1,7 +1,7 @@
 /** `recovery: until recovered` and `phases.hold` in plans. */
 import { describe, expect, it } from 'vitest'
 import { completionsAt } from '@shared/plan/editing/assist'
-import { applyEdits } from '@shared/plan/editing/edit'
+import { applyEdits } from '@shared/yaml/edit'
 import { withRoom } from '@shared/plan/editing/timeline-edit'
 import { understood } from '@shared/plan/editing/typed'
 import { expand } from '@shared/plan/expand'
@@ -9,7 +9,7 @@ import { parsePlan } from '@shared/plan/parse'
 import { drillPlan } from '@shared/plan/templates/drill'
 import { expectedDurationMs, holdMsOf, planDurationMs } from '@shared/plan/time/phases'
 import { calmMsOf, steadyMsOf } from '@shared/plan/time/until-recovered'
-import { noDescriptions } from '@shared/system/in-plan'
+import { noDescriptions } from '@shared/descriptions/in-plan'
 import { validPlan } from './valid-plan'
 
 const CRASH = '{ id: crash, at: 0s, fault: crash, target: leader }'

@@ -5,7 +5,7 @@ import { parsePlan } from '@shared/plan/parse'
 import { drillPlan } from '@shared/plan/templates/drill'
 import { longestDurationMs, planDurationMs } from '@shared/plan/time/phases'
 import { withFixedRates } from '@shared/plan/time/until-steady'
-import { noDescriptions } from '@shared/system/in-plan'
+import { noDescriptions } from '@shared/descriptions/in-plan'
 import { validPlan } from './valid-plan'
 
 const textOf = (warmup: string, more = '') =>

@@ -1,7 +1,7 @@
 /** Plans with variants. Mistakes in them are in `bad/variants.yaml`. */
 import { describe, expect, it } from 'vitest'
 import { parsePlan } from '@shared/plan/parse'
-import { noDescriptions } from '@shared/system/in-plan'
+import { noDescriptions } from '@shared/descriptions/in-plan'
 
 const PLAN = `# A plan with two configurations.
 faultline: 1

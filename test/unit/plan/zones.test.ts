@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { parsePlan } from '@shared/plan/parse'
 import type { Plan } from '@shared/plan/plan'
 import { baseToxics, baseDelay } from '@shared/plan/topology/base-network'
-import { noDescriptions } from '@shared/system/in-plan'
+import { noDescriptions } from '@shared/descriptions/in-plan'
 
 const NODES =
   'cluster: { nodes: [{ id: n1, zone: paris }, { id: n2, zone: paris }, { id: n3, zone: rome }, { id: n4, zone: oslo, learner: true }, { id: n5 }] }\n'

@@ -1,6 +1,6 @@
 // Opening a check-up while one is measuring.
 import { afterEach, expect, it, onTestFinished, vi } from 'vitest'
-import type { CheckupProgress } from '@shared/run/studies/checkup'
+import type { CheckupProgress } from '@shared/checkup/checkup'
 import { clearNotice, notice } from '../../../src-renderer/stores/notice'
 
 afterEach(() => {

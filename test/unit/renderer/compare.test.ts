@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest'
 import { parsePlan } from '@shared/plan/parse'
 import { heatmapPlot } from '@shared/result/charts/plot'
-import { noDescriptions } from '@shared/system/in-plan'
+import { noDescriptions } from '@shared/descriptions/in-plan'
 import {
   addColumn,
   addRow,

@@ -1,7 +1,7 @@
 /** The Live screen: its history, the fault in its strip, and the cluster map. */
 import { USUAL_CAPABILITIES } from '@shared/plan/capabilities'
 import { describe, expect, it } from 'vitest'
-import type { LiveFrame } from '@shared/api/live'
+import type { LiveFrame } from '@shared/run/live'
 import { linkMark, MAP_NODES_MAX, placeLink, placeNodes, zoneOutlines } from '@shared/result/maps/ring-geometry'
 import {
   currentOrNextFault,

@@ -1,6 +1,6 @@
 /** The faults on single calls that the map of services offers in the playground. */
 import { expect, it } from 'vitest'
-import type { LiveFrame } from '@shared/api/live'
+import type { LiveFrame } from '@shared/run/live'
 import { faultOf } from '@shared/plan/faults'
 import { parsePlan } from '@shared/plan/parse'
 import { drillPlan } from '@shared/plan/templates/drill'

@@ -2,7 +2,7 @@
 import { parsePlan } from '@shared/plan/parse'
 import type { Comparison, ElectionTrial } from '@shared/run/studies/comparison'
 import { seededRandom } from '@shared/stats/random'
-import { noDescriptions } from '@shared/system/in-plan'
+import { noDescriptions } from '@shared/descriptions/in-plan'
 import { comparisonOf } from '../../../src-main/studies/compare/analysis/compare'
 
 export const header: Parameters<typeof comparisonOf>[0] = {

@@ -11,7 +11,7 @@ import { describeRepeatComparison } from '@shared/result/studies/repeat-comparis
 import { describeSideBySide } from '@shared/result/studies/side-by-side'
 import type { Report } from '@shared/run/report'
 import { seededRandom } from '@shared/stats/random'
-import { noDescriptions } from '@shared/system/in-plan'
+import { noDescriptions } from '@shared/descriptions/in-plan'
 import { figureDesign } from '../../../src-main/studies/compare/analysis/figures'
 import { csvOf } from '../../../src-main/report/csv'
 import { compared, comparedTimes } from './compared'

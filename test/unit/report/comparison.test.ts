@@ -6,7 +6,7 @@ import { chartsIn } from '@shared/result/charts/shared-timeline'
 import { blocksOf } from '@shared/result/document'
 import { compareRuns, describeSideBySide } from '@shared/result/studies/side-by-side'
 import type { Report, ReportModel } from '@shared/run/report'
-import { noDescriptions } from '@shared/system/in-plan'
+import { noDescriptions } from '@shared/descriptions/in-plan'
 import { legend } from '../../../src-main/report/timeline-svg'
 import { model } from './model'
 

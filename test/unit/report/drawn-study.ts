@@ -5,7 +5,7 @@ import type { Expectation, Plan } from '@shared/plan/plan'
 import type { FigureComparison, Search } from '@shared/plan/variants/run-comparison'
 import type { Report } from '@shared/run/report'
 import type { Design, StudyHeader, StudyRun } from '@shared/run/studies/study'
-import { noDescriptions } from '@shared/system/in-plan'
+import { noDescriptions } from '@shared/descriptions/in-plan'
 import { SPARE_ROUNDS } from '../../../src-main/studies/compare/analysis/breaking-point'
 import { model } from './model'
 

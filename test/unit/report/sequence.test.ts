@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest'
 import { type Sequence, sequenceOf } from '@shared/result/charts/sequence'
 import { sequenceHtml, sequenceLines } from '@shared/result/charts/sequence-drawing'
-import type { ShownCall, ShownSending } from '@shared/run/figures/effects'
+import type { ShownCall, ShownSending } from '@shared/call-by-call/effects'
 
 const call = (at_ms: number, link: string, name: string, more: Partial<ShownCall> = {}): ShownCall => ({
   ...{ link, call: name, nth: 1, at_ms, took_ms: 0.5, arrived: true, answered: true },

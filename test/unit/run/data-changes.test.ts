@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { changesBetween, unseenIn } from '@shared/run/data/changes'
-import type { RowHash, Snapshot, TableSnapshot } from '@shared/run/data/snapshot'
+import { changesBetween, unseenIn } from '@shared/call-by-call/data/changes'
+import type { RowHash, Snapshot, TableSnapshot } from '@shared/call-by-call/data/snapshot'
 
 /** `1=a` is the row with the key 1 and the content a. */
 const hashed = (...rows: string[]): TableSnapshot => ({

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { keyPattern } from '@shared/run/data/key-pattern'
+import { keyPattern } from '@shared/call-by-call/data/key-pattern'
 
 test.each([
   ['jobs', 'jobs'],

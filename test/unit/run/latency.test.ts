@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest'
 import { parsePlan } from '@shared/plan/parse'
 import { latencyOf } from '@shared/run/figures/latency'
-import { noDescriptions } from '@shared/system/in-plan'
+import { noDescriptions } from '@shared/descriptions/in-plan'
 
 const planWith = (load: string) =>
   parsePlan(`faultline: 1\ntitle: T\nload: ${load}\nexpect: [{ metric: lost_writes, is: "== 0" }]\n`, noDescriptions)

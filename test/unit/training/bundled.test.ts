@@ -11,7 +11,7 @@ import type { Plan } from '@shared/plan/plan'
 import { actionsFor, drillActions, subjectsOf } from '@shared/plan/templates/drill-actions'
 import { controlsOf } from '@shared/plan/templates/drill-controls'
 import type { DrillReference } from '@shared/run/drills/drill'
-import { descriptionFor } from '@shared/system/in-plan'
+import { descriptionFor } from '@shared/descriptions/in-plan'
 import { systemsFrom } from '../../../src-main/applications/loading/read-system'
 import { mistakesIn } from '../plan/mistakes'
 

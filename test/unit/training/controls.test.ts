@@ -7,7 +7,7 @@ import { type DrillAction, drillActions } from '@shared/plan/templates/drill-act
 import { controlsOf } from '@shared/plan/templates/drill-controls'
 import { withFault } from '@shared/plan/templates/playground'
 import { controlsText } from '@shared/result/live/controls'
-import { descriptionFor } from '@shared/system/in-plan'
+import { descriptionFor } from '@shared/descriptions/in-plan'
 import { bundledDrills } from '../../../src-main/training/library'
 import { systemsFrom } from '../../../src-main/applications/loading/read-system'
 

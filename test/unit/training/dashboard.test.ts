@@ -1,6 +1,6 @@
 /** The metrics that a trainee sees of each node. */
 import { expect, it } from 'vitest'
-import type { LiveFrame } from '@shared/api/live'
+import type { LiveFrame } from '@shared/run/live'
 import { nodesText } from '@shared/result/live/node-graphs'
 import type { InnerSample, ProbeReading } from '@shared/run/records/event'
 import { Dashboard } from '../../../src-main/training/dashboard'

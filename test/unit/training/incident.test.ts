@@ -1,7 +1,7 @@
 /** When the incident of a drill is over. */
 import { expect, it } from 'vitest'
 import { parsePlan } from '@shared/plan/parse'
-import { noDescriptions } from '@shared/system/in-plan'
+import { noDescriptions } from '@shared/descriptions/in-plan'
 import { Incident } from '../../../src-main/training/incident'
 
 const { plan } = parsePlan(

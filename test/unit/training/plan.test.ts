@@ -5,7 +5,7 @@ import { parsePlan } from '@shared/plan/parse'
 import { drillPlan, drillSectionOf, onsetMsOf, playedPace } from '@shared/plan/templates/drill'
 import { actionsFor, drillActions } from '@shared/plan/templates/drill-actions'
 import { withFault } from '@shared/plan/templates/playground'
-import { noDescriptions } from '@shared/system/in-plan'
+import { noDescriptions } from '@shared/descriptions/in-plan'
 
 const OWN = `faultline: 1
 title: The leader crashes twice

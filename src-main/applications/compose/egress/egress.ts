@@ -4,8 +4,8 @@
  */
 import { message } from '@shared/languages/message'
 import type { Message } from '@shared/languages/text'
-import { composeAllowing } from '@shared/system/compose/choice'
-import { openNetworksOf, planRelays, withEgress } from '@shared/system/compose/egress'
+import { composeAllowing } from '@shared/descriptions/compose/choice'
+import { openNetworksOf, planRelays, withEgress } from '@shared/descriptions/compose/egress'
 import {
   ALL_HOSTS,
   allowedHosts,
@@ -13,10 +13,10 @@ import {
   type OutsideHost,
   outsideHostsOf,
   ownNamesOf,
-} from '@shared/system/compose/outside-hosts'
-import type { ResolvedProject } from '@shared/system/compose/resolved'
-import { type Description, servicesAndSteps } from '@shared/system/description'
-import { type Host, hostText, isAddress } from '@shared/system/texts/hosts'
+} from '@shared/descriptions/compose/outside-hosts'
+import type { ResolvedProject } from '@shared/descriptions/compose/resolved'
+import { type Description, servicesAndSteps } from '@shared/descriptions/description'
+import { type Host, hostText, isAddress } from '@shared/descriptions/texts/hosts'
 import { visible } from '@shared/visible'
 import type { Engine } from '../../../lab/containers/engine'
 import { isAtLeast } from '../../../setup/environment.mjs'

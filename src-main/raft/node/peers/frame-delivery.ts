@@ -4,7 +4,7 @@
  * Frames are numbered from 1 on each connection before the failpoint acts, so the receiver can detect what happened to
  * them. The sender must do it because nothing between the two ends of a TCP connection can drop a single message.
  */
-import type { FailpointOf } from '@shared/run/records/failpoint'
+import type { FailpointOf } from '@shared/plan/faults/failpoint'
 import { seededRandom } from '@shared/stats/random'
 
 /** A missing frame this far behind the newest is no longer expected. */

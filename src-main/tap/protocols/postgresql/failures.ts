@@ -4,7 +4,7 @@
  *
  * In a Query with several statements, those before the failing one run. So `BEGIN; INSERT …` leaves an aborted transaction.
  */
-import type { DatabaseError } from '@shared/run/records/protocols'
+import type { DatabaseError } from '@shared/protocols/protocols'
 import { type Failure, KEPT_BYTES_MAX } from '../protocol'
 import { failingIn } from '../sql/kinds'
 import { textBefore } from '../sql/statement'

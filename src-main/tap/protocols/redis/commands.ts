@@ -1,5 +1,5 @@
 /** Names a command of Redis by its verb and the pattern of its first key: `SET order:17 …` becomes `SET order:*`. */
-import { keyPattern } from '@shared/run/data/key-pattern'
+import { keyPattern } from '@shared/call-by-call/data/key-pattern'
 
 export interface Command {
   /** in capitals, with the subcommand if it has one: `GET`, `CLIENT REPLY` */

@@ -1,5 +1,5 @@
 /** The protocol of Redis and Valkey without TLS, and their errors. */
-import type { DatabaseError } from '@shared/run/records/protocols'
+import type { DatabaseError } from '@shared/protocols/protocols'
 import type { Failure, Protocol } from '../protocol'
 import { AnswerReader, MAX_CLIENTS } from './answers'
 import { type RedisRequest, RequestReader } from './requests'

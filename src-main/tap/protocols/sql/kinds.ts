@@ -1,5 +1,5 @@
 /** Says what a SQL statement does, and so with which errors a real server can answer it. */
-import type { DatabaseError } from '@shared/run/records/protocols'
+import type { DatabaseError } from '@shared/protocols/protocols'
 import { type Dialect, wordsOf } from './tokens'
 
 /**

@@ -3,7 +3,7 @@ import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'no
 import { dirname, join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { outlinedPlanOf, parsePlan } from '@shared/plan/parse'
-import { noDescriptions } from '@shared/system/in-plan'
+import { noDescriptions } from '@shared/descriptions/in-plan'
 import type { DataFolder } from '../../../../src-main/lab/processes/paths'
 import { SystemLibrary } from '../../../../src-main/applications/loading/library'
 import { composeFileFor, descriptionBeside } from '../../../../src-main/applications/loading/compose-files'

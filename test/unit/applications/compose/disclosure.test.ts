@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import { planMounts } from '@shared/system/compose/mounts'
-import { outsideHostsOf } from '@shared/system/compose/outside-hosts'
-import { ProjectSecrets } from '@shared/system/compose/secrets'
-import { hostText } from '@shared/system/texts/hosts'
+import { planMounts } from '@shared/descriptions/compose/mounts'
+import { outsideHostsOf } from '@shared/descriptions/compose/outside-hosts'
+import { ProjectSecrets } from '@shared/descriptions/compose/secrets'
+import { hostText } from '@shared/descriptions/texts/hosts'
 import { disclosureOfProject } from '../../../../src-main/applications/loading/project-disclosure'
 
 const UNPROTECTED = "can't protect"

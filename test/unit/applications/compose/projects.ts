@@ -1,9 +1,9 @@
 /** Reads descriptions whose compose project is given in the form that `compose config` prints. */
-import { servicesIn } from '@shared/system/compose/found'
-import { ProjectSecrets } from '@shared/system/compose/secrets'
-import { servicesAndSteps } from '@shared/system/description'
-import { parseDescription } from '@shared/system/parse'
-import { withOwnParts } from '@shared/system/sections/parts'
+import { servicesIn } from '@shared/descriptions/compose/found'
+import { ProjectSecrets } from '@shared/descriptions/compose/secrets'
+import { servicesAndSteps } from '@shared/descriptions/description'
+import { parseDescription } from '@shared/descriptions/parse'
+import { withOwnParts } from '@shared/descriptions/sections/parts'
 import { shippedParts } from '../../../../src-main/applications/loading/read-system'
 
 export const published = (target) => [{ target, published: String(target), protocol: 'tcp' }]

@@ -2,8 +2,8 @@ import { describe, expect, test } from 'vitest'
 import { capabilitiesOf } from '@shared/plan/capabilities'
 import { parsePlan } from '@shared/plan/parse'
 import { outlineOfSystem, outlineText } from '@shared/plan/sections/services'
-import { withSurvey } from '@shared/system/compose/survey'
-import { noDescriptions } from '@shared/system/in-plan'
+import { withSurvey } from '@shared/descriptions/compose/survey'
+import { noDescriptions } from '@shared/descriptions/in-plan'
 import { published, read, SHOP, SURVEY } from './projects'
 
 const WEB = { image: 'shop', ports: published(80) }

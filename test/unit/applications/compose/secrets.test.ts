@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { ProjectSecrets } from '@shared/system/compose/secrets'
+import { ProjectSecrets } from '@shared/descriptions/compose/secrets'
 
 const SECRET = 'tr0ub4dor'
 const projectWith = (service, more = {}) => ({

@@ -1,8 +1,8 @@
 /** The lab's project and its images, as they follow from the user's project. */
-import { isKnownKey, keysThatAre } from '@shared/system/compose/isolation'
-import { planMounts } from '@shared/system/compose/mounts'
-import { hostNamesOf, networkKeysOf } from '@shared/system/compose/networks'
-import type { ResolvedProject, ResolvedService } from '@shared/system/compose/resolved'
+import { isKnownKey, keysThatAre } from '@shared/descriptions/compose/isolation'
+import { planMounts } from '@shared/descriptions/compose/mounts'
+import { hostNamesOf, networkKeysOf } from '@shared/descriptions/compose/networks'
+import type { ResolvedProject, ResolvedService } from '@shared/descriptions/compose/resolved'
 import { describe, expect, it } from 'vitest'
 import { generatedProject } from '../../../../src-main/applications/compose/generated-project'
 import { planImages } from '../../../../src-main/applications/compose/image-plan'

@@ -1,7 +1,7 @@
 /** What the lab says of connections without a link, and when it takes names for gone. */
 import { mkdirSync, rmSync } from 'node:fs'
 import { afterEach, expect, it, vi } from 'vitest'
-import { withSurvey } from '@shared/system/compose/survey'
+import { withSurvey } from '@shared/descriptions/compose/survey'
 import { isConfirmed } from '../../../../src-main/applications/compose/bridge/lookups'
 import { leakOf } from '../../../../src-main/applications/compose/unknown-links'
 import { readSurvey, saveSurvey } from '../../../../src-main/applications/loading/surveys'

@@ -1,6 +1,6 @@
 /** What the lab's containers get in place of the user's volumes and mounted paths. */
-import { type HostPath, planMounts, reachesEngine } from '@shared/system/compose/mounts'
-import type { ResolvedMount, ResolvedProject } from '@shared/system/compose/resolved'
+import { type HostPath, planMounts, reachesEngine } from '@shared/descriptions/compose/mounts'
+import type { ResolvedMount, ResolvedProject } from '@shared/descriptions/compose/resolved'
 import { describe, expect, it } from 'vitest'
 
 /** Reads the short form of a mount. */

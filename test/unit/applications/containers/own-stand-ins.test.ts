@@ -1,5 +1,5 @@
 /** Which callers get a stand-in of their own, and under which names. */
-import type { ResolvedService } from '@shared/system/compose/resolved'
+import type { ResolvedService } from '@shared/descriptions/compose/resolved'
 import { expect, it } from 'vitest'
 import { planOwnStandIns } from '../../../../src-main/applications/compose/own-stand-ins'
 

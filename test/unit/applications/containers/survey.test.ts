@@ -1,9 +1,9 @@
 /** What a survey concludes from what it has seen. */
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
-import { composeWithout } from '@shared/system/compose/choice'
-import { isHelper } from '@shared/system/compose/helpers'
-import { withEnv } from '@shared/system/plan-env'
-import { withSurvey } from '@shared/system/compose/survey'
+import { composeWithout } from '@shared/descriptions/compose/choice'
+import { isHelper } from '@shared/descriptions/compose/helpers'
+import { withEnv } from '@shared/plan/sections/env'
+import { withSurvey } from '@shared/descriptions/compose/survey'
 import { Seen } from '../../../../src-main/applications/compose/bridge/seen'
 import {
   configurationsWith,

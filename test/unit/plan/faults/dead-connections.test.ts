@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest'
 import { expand } from '@shared/plan/expand'
 import { parsePlan } from '@shared/plan/parse'
-import { noDescriptions } from '@shared/system/in-plan'
+import { noDescriptions } from '@shared/descriptions/in-plan'
 import { planOfShop } from './shop'
 
 const entry = (rest: string): string => `{ id: f, at: 1s, for: 2s, fault: ${rest} }`

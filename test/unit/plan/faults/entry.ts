@@ -2,7 +2,7 @@
 import { expand } from '@shared/plan/expand'
 import { type ParsedPlan, parsePlan } from '@shared/plan/parse'
 import type { ScheduledFault } from '@shared/plan/schedule'
-import { noDescriptions } from '@shared/system/in-plan'
+import { noDescriptions } from '@shared/descriptions/in-plan'
 
 /** Gives the entries the ids `f-1`, `f-2` …, a start 2 s into the faults phase, and the duration `lasts`. */
 export function readLasting(lasts: string, ...entries: string[]): ParsedPlan {

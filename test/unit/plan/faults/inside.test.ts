@@ -1,7 +1,7 @@
 /** The calls of faults inside a node, in the dry run. */
 import { describe, expect, it } from 'vitest'
 import type { Call, ScheduledFault } from '@shared/plan/schedule'
-import { failpoint } from '@shared/run/records/failpoint'
+import { failpoint } from '@shared/plan/faults/failpoint'
 import { onlyOf, readLasting } from './entry'
 
 const read = (...entries: string[]) => readLasting('5s', ...entries)

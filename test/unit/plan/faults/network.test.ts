@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { expand, prepareFault, substitute } from '@shared/plan/expand'
 import { parsePlan } from '@shared/plan/parse'
 import type { ScheduledFault } from '@shared/plan/schedule'
-import { noDescriptions } from '@shared/system/in-plan'
+import { noDescriptions } from '@shared/descriptions/in-plan'
 import { onlyOf, readLasting } from './entry'
 
 const read = (entry: string) => readLasting('2s', entry)

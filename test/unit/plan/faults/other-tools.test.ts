@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest'
 import { faultKinds, faultMeantBy } from '@shared/plan/faults'
 import { parsePlan } from '@shared/plan/parse'
-import { noDescriptions } from '@shared/system/in-plan'
+import { noDescriptions } from '@shared/descriptions/in-plan'
 
 const tools: Record<string, Record<string, string>> = {
   'Chaos Mesh': {

@@ -1,11 +1,11 @@
 /** Faults on single calls in plans: their calls, their routes and statements, and where they are refused. */
 import { describe, expect, it } from 'vitest'
 import { expand } from '@shared/plan/expand'
-import { routeMatcher } from '@shared/plan/faults/route'
-import { statementMatcher } from '@shared/plan/faults/statement'
+import { routeMatcher } from '@shared/protocols/route'
+import { statementMatcher } from '@shared/protocols/statement'
 import { parsePlan } from '@shared/plan/parse'
-import { callName } from '@shared/run/records/call-name'
-import { noDescriptions } from '@shared/system/in-plan'
+import { callName } from '@shared/protocols/call-name'
+import { noDescriptions } from '@shared/descriptions/in-plan'
 import { planOfShop } from './shop'
 
 const entry = (rest: string): string => `{ id: e, at: 1s, for: 2s, fault: http-error, ${rest} }`

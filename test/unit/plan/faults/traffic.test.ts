@@ -3,8 +3,8 @@ import { describe, expect, it } from 'vitest'
 import { expand, substitute } from '@shared/plan/expand'
 import { parsePlan } from '@shared/plan/parse'
 import type { Call } from '@shared/plan/schedule'
-import { loadChange } from '@shared/run/records/load-change'
-import { noDescriptions } from '@shared/system/in-plan'
+import { loadChange } from '@shared/plan/load/load-change'
+import { noDescriptions } from '@shared/descriptions/in-plan'
 
 function read(entry: string) {
   return parsePlan(

@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest'
 import { parsePlan } from '@shared/plan/parse'
 import { median } from '@shared/stats/quantiles'
-import { noDescriptions } from '@shared/system/in-plan'
+import { noDescriptions } from '@shared/descriptions/in-plan'
 import { forecastTimes } from '../../../../src-main/raft/sim/forecast'
 
 const medianWith = (cluster: string): number =>

@@ -1,0 +1,146 @@
+/**
+ * What breaking each call of a request has shown: `effects` in `report.json`. A request's *footprint* is what it leaves
+ * without a fault. A *finding* is a way in which it leaves something else, or answers wrongly, under a fault.
+ */
+import type { Text } from '../languages/text'
+import type { FaultOnCall } from './settings'
+
+export const FINDING_KINDS = ['done-twice', 'lost', 'half-done', 'wrong-answer'] as const
+export type FindingKind = (typeof FINDING_KINDS)[number]
+
+/** A call, named by its content: the `nth` one with this name on this link since the request was sent, from 1. */
+export interface NamedCall {
+  link: string
+  call: string
+  nth: number
+}
+
+/** A fault on one call, as a plan writes it under `callByCall.faults`. */
+export type BrokenCall = FaultOnCall
+
+/** One thing that a request leaves behind. */
+export interface Effect {
+  /**
+   * Rows of a table or key pattern that were `added`, `removed` or `updated`; changing HTTP `calls` that a service has
+   * accepted; or committed statements that add to a column, the `increments`.
+   */
+  kind: 'added' | 'removed' | 'updated' | 'calls' | 'increments'
+  /** the service that has the table, or the link of the calls */
+  at: string
+  /** the table or key pattern, or the name of the calls */
+  name: string
+  count: number
+}
+
+/** An effect whose count under a fault is not that of the footprint. */
+export interface EffectDifference extends Effect {
+  expected: number
+}
+
+/** A call in a diagram. Times are ms since the request was sent. */
+export interface ShownCall extends NamedCall {
+  at_ms: number
+  took_ms: number
+  /** whether the called service got it */
+  arrived: boolean
+  /** whether the caller got an answer */
+  answered: boolean
+  /** it asks for a change, as `POST`, `UPDATE` and `COMMIT` do */
+  changing?: true
+  /** the HTTP status or the error code of a statement */
+  status?: number | string
+  fault?: BrokenCall['fault']
+}
+
+/** One sending of a request: its calls in order, the user's answer, and what it left. */
+export interface ShownSending {
+  calls: ShownCall[]
+  outcome: 'ok' | 'fail' | 'unknown'
+  /** null = no answer, or the request is not HTTP */
+  status: number | null
+  took_ms: number
+  effects: Effect[]
+}
+
+export interface EffectFinding {
+  /** unique in the run, and fit for a file name, such as `order-done-twice` */
+  id: string
+  kind: FindingKind
+  request: string
+  /** `fact`: seen in the data or in the answer. `risk`: it may be harmless, and `evidence` says why */
+  certainty: 'fact' | 'risk'
+  /** the first words of the sentence, shown in bold: "order is done twice" */
+  headline: Text
+  /** the rest of that sentence: "if the answer to POST /charges is lost." */
+  condition: Text
+  /** what was seen, in whole sentences */
+  evidence: Text
+  /** the usual way to fix it */
+  remedy: Text
+  /** the fewest faults that show it */
+  faults: BrokenCall[]
+  /** other faults that show the same bug */
+  also: BrokenCall[][]
+  /** the other kinds as which the bug shows under those faults; `evidence` names each result */
+  also_kinds?: FindingKind[]
+  /** other requests that get the same wrong answer under the same faults */
+  also_in?: string[]
+  differences: EffectDifference[]
+  /** the numbers of the attempts that showed it, and of the one without a fault that was made between them */
+  attempts: number[]
+  control: number
+  /** the request under the faults, and the user's repeat after an error */
+  sending: ShownSending
+  repeat?: ShownSending
+  /** the reason that the description gives, if it declares this as intended */
+  intended?: string
+}
+
+/** How the faults on a request ended. Each set of faults counts once, however often it was tried. */
+export interface FaultTally {
+  /** success, and the whole footprint */
+  fine: number
+  /** an error, and nothing left */
+  failed_cleanly: number
+  /** an error, and the whole footprint */
+  failed_but_done: number
+  /** an error and a part of the footprint of an idempotent request, which the user's repeat has made exactly whole */
+  completed_by_repeat: number
+  /** a confirmed finding, also an intended one */
+  found: number
+  /** it looked like a finding, but not again, or the control differed too */
+  unconfirmed: number
+  not_hit: number
+  /** the result could not be read */
+  unknown: number
+}
+
+export interface RequestEffects {
+  name: string
+  /** the service that gets it */
+  to: string
+  /** without a fault; null = it failed, as `not_seen` says, or the run ended before it was known */
+  footprint: ShownSending | null
+  faults: FaultTally
+  /** faults that the search would have tried, if the run had gone on */
+  not_tried: number
+}
+
+export interface Effects {
+  /** confirmed, and not intended; the gravest kind first */
+  findings: EffectFinding[]
+  intended: EffectFinding[]
+  /** why the run can't show that there are no further findings; null = it can */
+  inconclusive: Text | null
+  requests: RequestEffects[]
+  /** faults whose call was not made when they were armed */
+  not_hit: { request: string; faults: BrokenCall[] }[]
+  /** calls that are also made without a request. They are not broken */
+  background: { link: string; call: string }[]
+  /** what the lab could not see or judge, in whole sentences */
+  not_seen: Text[]
+  attempts: number
+  /** sets of faults that hit their calls, and the time from the first attempt to the end of the last */
+  faults_hit: number
+  took_ms: number
+}

@@ -1,0 +1,202 @@
+/** The result of a check-up: `checkup.json`, and what the window and the reports are made from. */
+import type { Text } from '../languages/text'
+import type { CallGraph } from '../result/maps/call-layers'
+import type { WithBlindSpots } from '../run/blind-spots'
+import type { WarmUp } from '../run/records/warm-up'
+import type { RunEnd } from '../run/report'
+import { type FindingKind, FINDINGS } from '../vocabulary/checkup'
+import type { StudyProgress } from '../run/studies/study'
+import type { AppliedAcceptance, Matrix, NotExamined, Weakness } from './weaknesses'
+
+export { type FindingKind, FINDINGS, isSevere } from '../vocabulary/checkup'
+
+/** What a person chooses for a check-up. */
+export interface CheckupSubject {
+  /** as `cluster.system` in a plan */
+  system: string
+  /** plan values for all experiments, as for `--set` */
+  set: string[]
+  /** patterns for the ids of experiments; empty = all */
+  only: string[]
+  /** the time for the whole check-up; absent = it takes as long as it needs */
+  budgetMs?: number | undefined
+}
+
+export interface Finding {
+  finding: FindingKind
+  /** the runs that showed it, and those that could have */
+  seen: number
+  of: number
+  /** it was seen twice, or once if chance can't cause it, and a fresh system has shown it */
+  confirmed: boolean
+  /** the ids of the experiments whose faults have to come before this one's; absent = it needs none */
+  after?: string[]
+  /** it was seen only on a system that earlier experiments had used */
+  only_warm?: true
+  /** what users would notice */
+  sentence: Text
+  /** the first run that showed it on a fresh system, or else on a warm one */
+  run: string
+  /** the remedies of the description that were tried for it */
+  remedies: TriedRemedy[]
+  /** present if the description accepts it, so that it doesn't fail the check-up */
+  accepted?: true
+}
+
+export interface TriedRemedy {
+  settings: Record<string, string>
+  /** in all its runs; null = they don't tell */
+  prevents: boolean | null
+  /** the worst other finding of these runs */
+  leaves: FindingKind | null
+  runs: string[]
+}
+
+/**
+ * How an experiment has ended, the worst first.
+ *
+ * - `single-point`: requests failed while one node was down, and no other took over.
+ * - `nothing-new`: requests failed, and the limits that a milder fault had broken were not judged again.
+ * - `unknown`: its runs allow no conclusion.
+ * - `unverified`: users noticed nothing, but the run could not see whether their requests had their effects.
+ * - `unavoidable`: requests failed while all nodes were down.
+ * - `promised`: requests failed, but no more than the promises allow.
+ * - `survived`: requests met the fault, and users didn't notice it.
+ * - `not-exercised`: no request has met the fault.
+ * - `waiting`: it has not run yet.
+ * - `not-tried`: it can't run here, the run without a fault didn't pass, or the time budget left it out.
+ */
+const STATES = [
+  'found',
+  'single-point',
+  'nothing-new',
+  'unknown',
+  'unverified',
+  'unavoidable',
+  'promised',
+  'survived',
+  'not-exercised',
+  'waiting',
+  'not-tried',
+] as const
+export type RowState = (typeof STATES)[number]
+
+/** Whether the row says how the system deals with its fault. */
+export const isJudged = ({ state }: Pick<CheckupRow, 'state'>): boolean =>
+  !['unknown', 'unverified', 'not-exercised', 'waiting', 'not-tried'].includes(state)
+
+/** Whether the row shows something that its owner may want to fix. */
+export const isWeakness = ({ state }: Pick<CheckupRow, 'state'>): boolean =>
+  state === 'found' || state === 'single-point'
+
+/** One experiment of the battery. */
+export interface CheckupRow {
+  id: string
+  /** the id that `--only` takes to make this row again; absent = its own */
+  experiment?: string
+  /** what happens, in a few words */
+  name: Text
+  /** as in a plan; null in the row without a fault */
+  fault: string | null
+  target: string | null
+  state: RowState
+  /** the worst one that any run showed */
+  finding: FindingKind | null
+  /** whether that one is confirmed */
+  confirmed: boolean
+  /** all of them, the worst first */
+  findings: Finding[]
+  /** what users would notice, or why that is not known */
+  sentence: Text
+  /** those that count, without the runs of remedies */
+  runs: string[]
+  /** the run with a longer fault, which shows how hanging requests end; absent = there is none */
+  long_run?: string
+  /** the text of a plan that repeats it; null = it can't run */
+  plan: string | null
+}
+
+/** failed: a row `isFailing`. passed: no severe finding but accepted ones. open: the evidence for either is missing. */
+export type CheckupAnswer = 'passed' | 'failed' | 'open'
+
+export interface Checkup extends WithBlindSpots {
+  checkup: string
+  title: string
+  /** with its version */
+  system: string
+  subject: CheckupSubject
+  started: string
+  end: RunEnd
+  /** why it ended as ERRORED; absent otherwise */
+  invalid?: Text[]
+  seconds: number
+  answer: CheckupAnswer
+  summary: Text
+  /** the ids of the experiments that the time budget left out; absent = the budget didn't end the check-up */
+  left_out?: string[]
+  /** what the system was held to */
+  promises: {
+    keeps_writes: boolean
+    fresh_reads: boolean
+    within_ms: number
+    outage_ms: number
+    waits_ms?: number
+    /** the names of the description's checks that the experiments expect; absent = none */
+    checks?: string[]
+  }
+  /** how long it took to replace a dead node; null = that was not seen, or it has no spare one */
+  reaction_ms: number | null
+  /** how long faults on nodes last */
+  fault_ms: number
+  /** of the run without a fault, whose rates the other runs start with */
+  warm_up?: WarmUp | undefined
+  /** the links that no request used in the run without a fault; absent = none */
+  unused_links?: string[]
+  /** `promises.needs` as declared, with the services that `matrix` shows as needed; absent = it lacks none */
+  likely_needs?: Record<string, string[]>
+  /** the worst first; absent in the results of earlier versions */
+  weaknesses?: Weakness[]
+  /** who calls whom; absent for a cluster, and in the results of earlier versions */
+  graph?: CallGraph
+  /** absent = the system has no named requests or no dependencies */
+  matrix?: Matrix
+  not_examined?: NotExamined[]
+  /** the entries of the description's `accepted`; absent = it has none */
+  accepted?: AppliedAcceptance[]
+  /** present if every confirmed weakness fails it, unless that is accepted */
+  strict?: true
+  /** in the order of the battery */
+  rows: CheckupRow[]
+}
+
+export type CheckupProgress = StudyProgress & { kind: 'checkup'; result: Checkup }
+
+/** An entry in the list of stored check-ups. Without a result, it is in progress or was cut off. */
+export type CheckupEntry = Pick<Checkup, 'checkup' | 'title' | 'started'> & {
+  /** as in its subject */
+  system: string
+  end: RunEnd | null
+  summary: Text | null
+  left_out?: string[] | undefined
+}
+
+/** Whether an id matches a pattern in which `*` stands for any text. A pattern without one may be any part of the id. */
+export function isSelected(id: string, pattern: string): boolean {
+  if (!pattern.includes('*')) return `-${id}-`.includes(`-${pattern}-`)
+  const [first = '', ...rest] = pattern.split('*')
+  const last = rest.pop()!
+  let from = id.startsWith(first) ? first.length : Infinity
+  for (const part of rest) from = id.includes(part, from) ? id.indexOf(part, from) + part.length : Infinity
+  return id.endsWith(last) && from <= id.length - last.length
+}
+
+/** No patterns select every experiment. */
+export const isAmong = (id: string, patterns: readonly string[]): boolean =>
+  patterns.length === 0 || patterns.some((pattern) => isSelected(id, pattern))
+
+/** Returns the rows with findings first, the worst at the top. Equal ones keep their order. */
+export function worstFirst(rows: readonly CheckupRow[]): CheckupRow[] {
+  const rank = ({ finding, state }: CheckupRow): number =>
+    finding === null ? FINDINGS.length + STATES.indexOf(state) : FINDINGS.indexOf(finding)
+  return rows.toSorted((a, b) => rank(a) - rank(b) || Number(b.confirmed) - Number(a.confirmed))
+}

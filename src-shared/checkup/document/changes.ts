@@ -1,0 +1,171 @@
+/** Two check-ups side by side. Only confirmed findings count as a change. */
+import { texts } from '../../languages'
+import { translated } from '../../languages/translated'
+import { formerIdAmong } from '../accepted'
+import { type Checkup, type CheckupRow, FINDINGS, isJudged, isWeakness } from '../checkup'
+import type { Weakness } from '../weaknesses'
+import {
+  type Cell,
+  type Document,
+  type Inline,
+  partsOf,
+  section,
+  table,
+  type Tone,
+  verdictBlock,
+  warning,
+} from '../../result/document'
+import { noticedOf, resultOf } from './rows'
+import { symptomOf } from './weaknesses'
+
+const { changes: say, page } = texts.checkups
+const { changes: named, summary } = texts.checkupReport
+
+const CHANGES = ['worse', 'better', 'unclear', 'same'] as const
+type Change = (typeof CHANGES)[number]
+
+type Side = Pick<CheckupRow, 'state' | 'finding' | 'confirmed'>
+type Symptom = Pick<Weakness, 'finding' | 'confirmed' | 'accepted'>
+
+/** What `compare CHECKUP CHECKUP --json` prints. */
+export interface CheckupChanges {
+  checkups: [before: string, after: string]
+  /** the worse ones first; null = that check-up lacks the experiment */
+  rows: { id: string; before: Side | null; after: Side | null; change: Change }[]
+  /** the same for the weaknesses; absent = a check-up of an earlier version names none */
+  weaknesses?: { id: string; before: Symptom | null; after: Symptom | null; change: Change }[]
+}
+
+export function compareCheckups(before: Checkup, after: Checkup): CheckupChanges {
+  const ids = new Set([...before.rows, ...after.rows].map(({ id }) => id))
+  const sideOf = (row?: CheckupRow): Side | null =>
+    row ? { state: row.state, finding: row.finding, confirmed: row.confirmed } : null
+  const rows = [...ids].map((id) => {
+    const [a, b] = [rowIn(before, id), rowIn(after, id)]
+    return { id, before: sideOf(a), after: sideOf(b), change: changeOf(a, b) }
+  })
+  return {
+    checkups: [before.checkup, after.checkup],
+    rows: worseFirst(rows),
+    ...(before.weaknesses && after.weaknesses && { weaknesses: worseFirst(compareWeaknesses(before, after)) }),
+  }
+}
+
+const worseFirst = <T extends { change: Change }>(all: readonly T[]): T[] =>
+  all.toSorted((a, b) => CHANGES.indexOf(a.change) - CHANGES.indexOf(b.change))
+
+function compareWeaknesses(before: Checkup, after: Checkup): NonNullable<CheckupChanges['weaknesses']> {
+  const ids = new Set([...idsOf(after, before), ...idsOf(before, after)])
+  const sideOf = (one?: Weakness): Symptom | null =>
+    one ? { finding: one.finding, confirmed: one.confirmed, ...(one.accepted && { accepted: one.accepted }) } : null
+  return [...ids].map((id) => {
+    const [a, b] = sidesOf(id, before, after)
+    const rank = (one?: Weakness): number =>
+      !one ? Infinity : one.finding ? FINDINGS.indexOf(one.finding) : FINDINGS.length
+    const [worse, other, change] =
+      rank(a) < rank(b) ? ([a!, after, 'better'] as const) : ([b!, before, 'worse'] as const)
+    const isClear = worse.confirmed && lacksSymptom(other, worse)
+    return {
+      id,
+      before: sideOf(a),
+      after: sideOf(b),
+      change: rank(a) === rank(b) ? 'same' : isClear ? change : 'unclear',
+    }
+  })
+}
+
+/** Returns the id of each weakness of a check-up. If an earlier version made it, the other one may know today's id. */
+function idsOf({ weaknesses: own = [] }: Checkup, { weaknesses: others = [] }: Checkup): string[] {
+  const ids = own.map(({ id }) => id)
+  return ids.map((id) => others.find((one) => formerIdAmong(ids, one, others) === id)?.id ?? id)
+}
+
+/** Whether a check-up has judged the experiments that show the worst symptom of a weakness, and none of them had it. */
+function lacksSymptom(checkup: Checkup, { shown_by, finding }: Weakness): boolean {
+  const rows = shown_by.filter((one) => one.finding === finding).map(({ row }) => rowIn(checkup, row))
+  const hasIt = (row: CheckupRow): boolean =>
+    finding === null ? isWeakness(row) : row.findings.some((one) => one.finding === finding)
+  return rows.every((row) => row !== undefined && isJudged(row) && !hasIt(row))
+}
+
+const sidesOf = (id: string, before: Checkup, after: Checkup): (Weakness | undefined)[] => [
+  before.weaknesses?.[idsOf(before, after).indexOf(id)],
+  after.weaknesses?.[idsOf(after, before).indexOf(id)],
+]
+
+const rowIn = ({ rows }: Checkup, id: string): CheckupRow | undefined => rows.find((row) => row.id === id)
+
+/** The worst finding that only one side has decides. */
+function changeOf(before?: CheckupRow, after?: CheckupRow): Change {
+  if (!before || !after || !isJudged(before) || !isJudged(after)) return 'unclear'
+  for (const kind of FINDINGS) {
+    const [a, b] = [before, after].map(({ findings }) => findings.find(({ finding }) => finding === kind))
+    if ((a === undefined) === (b === undefined)) continue
+    return !(a ?? b)!.confirmed ? 'unclear' : a ? 'better' : 'worse'
+  }
+  return 'same'
+}
+
+const TONES: Record<Change | 'mixed', Tone> = {
+  worse: 'bad',
+  better: 'good',
+  mixed: 'weak',
+  unclear: 'open',
+  same: 'good',
+}
+
+const wordFor = (change: Change, text = say.kinds[change]): Inline =>
+  change === 'same' ? { kind: 'note', text } : { kind: 'tone', tone: TONES[change], text }
+
+export function describeCheckupChanges(before: Checkup, after: Checkup): Document {
+  const { rows, weaknesses = [] } = compareCheckups(before, after)
+  const count = (change: Change): number => rows.filter((row) => row.change === change).length
+  const has = (change: Change): boolean => [...rows, ...weaknesses].some((one) => one.change === change)
+  const overall = has('worse') && has('better') ? 'mixed' : CHANGES.find(has)!
+  const added = weaknesses.filter((one) => one.change === 'worse' && one.before === null).length
+  const gone = weaknesses.filter((one) => one.change === 'better' && one.after === null).length
+  const sentence = texts.grammar.sentences([
+    ...(added + gone > 0 ? [named.count(added, gone)] : []),
+    say.sentence(count('worse'), count('better'), count('same'), count('unclear')),
+  ])
+  const cells = rows.map(({ id, change }): Cell[] => {
+    const [a, b] = [rowIn(before, id), rowIn(after, id)]
+    return [
+      translated((b ?? a)!.name),
+      wordFor(change),
+      a ? resultOf(a) : null,
+      b ? resultOf(b) : null,
+      b ? noticedOf(b) : null,
+    ]
+  })
+  const ofWeaknesses = weaknesses.map(({ id, change }): Cell[] => {
+    const [a, b] = sidesOf(id, before, after)
+    const text = change === 'unclear' || (a && b) ? say.kinds[change] : a ? named.gone : named.new
+    return [id, wordFor(change, text), a ? symptomOf(a) : null, b ? symptomOf(b) : null, translated((b ?? a)!.title)]
+  })
+  const { columns } = say
+  const weaknessNames = [
+    texts.checkupReport.weakness.id,
+    columns.change,
+    columns.before,
+    columns.after,
+    summary.columns.weakness,
+  ]
+  const names = [page.columns.experiment, columns.change, columns.before, columns.after, page.columns.noticed]
+  const blocks = [
+    verdictBlock(TONES[overall], say.headlines[overall], sentence),
+    JSON.stringify(before.promises) !== JSON.stringify(after.promises) && warning(say.otherPromises),
+    weaknesses.length > 0 && {
+      ...table('weaknesses', weaknessNames, ofWeaknesses, named.title),
+      isMain: true as const,
+    },
+    { ...table('changes', names, cells), isMain: true as const },
+  ]
+  const factOf = (label: string, { checkup, system, subject }: Checkup): string =>
+    texts.grammar.labelled(label, texts.grammar.series([checkup, system, ...subject.set]))
+  return {
+    title: say.title(before.title, after.title),
+    facts: [factOf(columns.before, before), factOf(columns.after, after)],
+    parts: partsOf([['summary', null, [section('changes', page.experiments, blocks, { isBelow: true })]]]),
+  }
+}

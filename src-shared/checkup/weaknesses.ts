@@ -1,0 +1,119 @@
+/** What a check-up concludes from its rows: the weaknesses, what each request needs, and what was not examined. */
+import type { Text } from '../languages/text'
+import type { FindingKind } from '../vocabulary/checkup'
+
+/** The causes that a check-up can name. The ids of weaknesses begin with them, so they never change. */
+export const CAUSES = [
+  'no-start',
+  'no-restart',
+  'died',
+  'forgets',
+  'stuck-worker',
+  'lost-feed',
+  'lost-jobs',
+  'ignores-stop',
+  'no-drain',
+  'ready-too-early',
+  'drops-in-deployment',
+  'aborted-transaction',
+  'dead-connections',
+  'never-connects',
+  'never-calls-again',
+  'blocked',
+  'stampede',
+  'lasting-overload',
+  'reconnect-storm',
+  'retry-after-ignored',
+  'retry-storm',
+  'spreads',
+  'crowds-out',
+  'head-only-timeout',
+  'unprotected-fallback',
+  'long-wait',
+  'inner-timeout',
+  'fallback-gap',
+  'hard-dependency',
+  'new-dependency',
+  'bad-replica-used',
+  'slow-failover',
+  'no-failover',
+  'single-point',
+] as const
+export type CauseKind = (typeof CAUSES)[number]
+
+/** A weakness whose cause the runs don't show is named by its symptom. */
+export type WeaknessKind = CauseKind | FindingKind
+
+/** One thing to fix. Several rows can show it, and one row can show several. */
+export interface Weakness {
+  /** its kind and its place, such as `long-wait:orders->payments`. It is the same in the next check-up */
+  id: string
+  /** the id that earlier versions gave it. They numbered further weaknesses with the same one: `ID:2`, `ID:3` */
+  former_id?: string
+  kind: WeaknessKind
+  /** what is wrong, in a few words */
+  title: Text
+  /** what was seen: the requests, their error, and how the link behaved */
+  sentence: Text
+  /** what usually fixes it. This is general advice, which no run has tested; absent = there is none */
+  advice?: Text
+  /** its worst symptom; null = no promise was broken, as with a single point of failure */
+  finding: FindingKind | null
+  /** whether a row has confirmed that symptom */
+  confirmed: boolean
+  /** the findings that it explains, the worst first. Each finding of a row belongs to at least one weakness */
+  shown_by: { row: string; finding: FindingKind | null }[]
+  /** the run that the sentence describes */
+  run: string
+  /** the names of the requests that suffered */
+  requests: string[]
+  /** their commonest error; absent = they had none */
+  error?: string
+  /** the link that is blamed; absent = none is */
+  link?: string
+  /** the service or node that has to change; absent = the runs don't show which */
+  service?: string
+  /** why the description accepts it; absent = it doesn't */
+  accepted?: string
+}
+
+/** An entry of `accepted` in a description. */
+export interface Acceptance {
+  /** its id */
+  weakness: string
+  /** the worst symptom that is accepted; absent = the one in the id, or else any that is not severe */
+  finding?: FindingKind
+  because: string
+}
+
+/** An entry, and what became of it. exceeded: the weakness has a worse symptom. unmatched: it was not found. */
+export type AppliedAcceptance = Acceptance & { state: 'applied' | 'exceeded' | 'unmatched' }
+
+/**
+ * How a request fared without a service.
+ *
+ * - `wrong-answers`: an answer claimed success, but was not what the request expects.
+ * - `hangs`: its users waited longer than promised.
+ * - `needless`: it failed, although it doesn't call the service, or got by without it in another fault.
+ * - `needed`: it failed, in time.
+ * - `optional`: it went on working while calls to the service failed. It may not use the service at all.
+ * - `unverified`: as `optional`, but it writes, and no check shows that its effects exist.
+ * - `not-seen`: no judged run tells.
+ */
+export type Reliance = 'wrong-answers' | 'hangs' | 'needless' | 'needed' | 'optional' | 'unverified' | 'not-seen'
+
+/** Requests × dependencies, as observed. */
+export interface Matrix {
+  services: string[]
+  /** `cells` has one entry for each of `services` */
+  requests: { name: string; cells: Reliance[] }[]
+}
+
+/** Something that a check-up says nothing about. */
+export interface NotExamined {
+  kind: 'experiments' | 'links' | 'requests' | 'data' | 'faults'
+  /** the ids of the experiments, or the names of the links, requests or services; empty for `faults` */
+  names: string[]
+  /** names them, and says why */
+  sentence: Text
+}

@@ -1,0 +1,40 @@
+/** The key `intended` of a request: findings of call by call that are no bugs, such as a call that may be dropped. */
+import { z } from 'zod'
+import { message } from '../languages/message'
+import { FINDING_KINDS } from '../call-by-call/effects'
+import { choice, flag, text } from '../yaml/field'
+import type { PlanMap } from '../yaml/map'
+
+const { help, tooWide } = message.footprints.intended
+
+export const intendedSchema = z.object({
+  finding: z.enum(FINDING_KINDS).optional(),
+  /** patterns in which `*` stands for any text: an effect that may differ, a broken call, and an effect that undoes */
+  effect: z.string().optional(),
+  call: z.string().optional(),
+  undoneBy: z.string().optional(),
+  /** whether it shows only when the user sends the request again */
+  byRepeat: z.boolean().optional(),
+  because: z.string(),
+})
+
+/** An entry applies if all its keys do. Without `effect`, it covers the whole finding. */
+export type Intended = z.infer<typeof intendedSchema>
+
+const PATTERNS = ['effect', 'call', 'undoneBy'] as const
+
+export function readIntended(request: PlanMap): Intended[] {
+  return request.maps('intended', ['finding', ...PATTERNS, 'byRepeat', 'because']).map((map) => {
+    const byRepeat = map.readOptional('byRepeat', flag({ help: help.byRepeat }))
+    const isNarrow = byRepeat === true || ['finding', ...PATTERNS].some((key) => map.has(key))
+    if (!isNarrow && !map.source.isBroken(map.path)) map.source.error(map.path, tooWide, 'effect: POST /events')
+    const finding = map.readOptional('finding', choice({ help: help.finding, options: FINDING_KINDS }))
+    const entry: Intended = { because: map.read('because', text({ help: help.because, maxLength: 500 })) ?? '' }
+    for (const key of PATTERNS) {
+      const pattern = map.readOptional(key, text({ help: help[key], maxLength: 500 }))
+      if (pattern !== null) entry[key] = pattern
+    }
+    if (byRepeat !== null) entry.byRepeat = byRepeat
+    return finding === null ? entry : { finding, ...entry }
+  })
+}
