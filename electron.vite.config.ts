@@ -1,13 +1,7 @@
 // How the three parts are built: main-side processes (one entry file each), the preload bridge, the renderer.
-import { readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { brotliCompressSync, constants } from 'node:zlib'
 import vue from '@vitejs/plugin-vue'
-import { parse, type Token } from 'acorn'
 import { defineConfig } from 'electron-vite'
-import type { Plugin } from 'vite'
-import { COMPRESSED_SUFFIX, isCompressed } from './src-main/desktop/page-files'
 import { mainConstants } from './src-main/setup/inline-script.mjs'
 
 const here = (path: string) => fileURLToPath(new URL(path, import.meta.url))
@@ -26,60 +20,9 @@ const quickHttp = {
     ),
 }
 
-/** Returns a plugin that leaves some alphabets out of a font of Fontsource. */
-const withoutAlphabets = (font: string, alphabets: readonly string[]): Plugin => ({
-  name: `without-alphabets-of-${font}`,
-  enforce: 'pre',
-  transform: (css, id) =>
-    id.includes(`${font}/index.css`)
-      ? css.replace(new RegExp(String.raw`@font-face \{[^}]*${font}-(?:${alphabets.join('|')})[^}]*\}`, 'g'), '')
-      : undefined,
-})
-/** Other fonts come first for these alphabets, so they would only take space. */
-const onlyChinese = withoutAlphabets('noto-sans-sc', ['latin', 'cyrillic', 'vietnamese'])
-/** No language of the window needs these. The system's font shows them in a user's own text. */
-const onlyLatinAndGreek = withoutAlphabets('inter', ['cyrillic', 'greek-ext', 'vietnamese'])
-
-/** Two tokens that would become another one without a blank between them, as in `let a`, `a + +b` or `1 .toFixed`. */
-const JOINING = /^(?:[\w$\P{ASCII}][\w$\P{ASCII}]|\+\+|--|\/[/*\w]|\d\.|<!)$/u
-
-/** Removes the indentation and the needless blanks of the bundles. Lines and template literals stay. */
-const withoutBlanks: Plugin = {
-  name: 'without-blanks',
-  generateBundle(_, bundle) {
-    for (const chunk of Object.values(bundle)) {
-      if (chunk.type !== 'chunk') continue
-      const { code } = chunk
-      const parts: string[] = []
-      let end = 0
-      const onToken = (token: Token): void => {
-        const gap = code.slice(end, token.start)
-        const isNeedless = gap === ' ' && !JOINING.test(code[end - 1]! + code[token.start]!)
-        parts.push(isNeedless ? '' : gap.replace(/\n\t+/g, '\n'), code.slice(token.start, token.end))
-        end = token.end
-      }
-      parse(code, { ecmaVersion: 'latest', sourceType: 'module', onToken })
-      chunk.code = parts.join('')
-    }
-  },
-}
-
-/** Stores the page's scripts and styles with Brotli, which makes them a fifth smaller than the package's gzip does. */
-const compressed: Plugin = {
-  name: 'compressed',
-  writeBundle({ dir }, bundle) {
-    const params = { [constants.BROTLI_PARAM_QUALITY]: 10 } // 11 takes twice the time for another 2 %
-    for (const name of Object.keys(bundle).filter(isCompressed)) {
-      const path = join(dir!, name)
-      writeFileSync(path + COMPRESSED_SUFFIX, brotliCompressSync(readFileSync(path), { params }))
-      rmSync(path)
-    }
-  },
-}
-
 export default defineConfig({
   main: {
-    plugins: [quickHttp, withoutBlanks],
+    plugins: [quickHttp],
     resolve: { alias },
     define: await mainConstants(),
     build: {
@@ -87,7 +30,6 @@ export default defineConfig({
       target: 'node20.18', // not derived from the declared Electron: the stand-in used where it can't be downloaded is older
       externalizeDeps: true,
       rolldownOptions: {
-        experimental: { attachDebugInfo: 'none' }, // no comments with the paths of modules, which would make the package larger
         input: {
           app: here('src-main/desktop/start.ts'),
           cli: here('src-main/cli/main.ts'),
@@ -113,12 +55,6 @@ export default defineConfig({
           entryFileNames: '[name].js',
           chunkFileNames: 'chunks/[name]-[hash].js',
           comments: { jsdoc: false, annotation: false },
-          // Functions and classes keep their names, and each statement its line, so that a stack trace stays readable.
-          minify: {
-            compress: false,
-            mangle: { toplevel: true, keepNames: true },
-            codegen: { removeWhitespace: false },
-          },
         },
       },
     },
@@ -144,7 +80,7 @@ export default defineConfig({
       __VUE_PROD_DEVTOOLS__: 'false',
       __VUE_PROD_HYDRATION_MISMATCH_DETAILS__: 'false',
     },
-    plugins: [vue(), onlyChinese, onlyLatinAndGreek, compressed],
+    plugins: [vue()],
     build: {
       outDir: 'out/renderer',
       target: 'chrome130',

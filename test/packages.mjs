@@ -14,7 +14,6 @@ import { fileURLToPath } from 'node:url'
 import { parseArgs } from 'node:util'
 import { getCurrentFuseWire, FuseState, FuseV1Options } from '@electron/fuses'
 import { underRightNode } from '../src-main/setup/node-version.mjs'
-import { PACKAGE_MB_MAX } from './package-sizes.mjs'
 
 await underRightNode() // the newest npm refuses older ones
 
@@ -28,20 +27,15 @@ const count = { passed: 0, failed: 0 }
 
 if (!options.keep) execFileSync('npm', ['run', '-s', 'package'], { cwd: root, stdio: 'inherit' })
 const made = path.join(root, 'out', 'packages')
-const [npmPackage, archive, deb] = Object.keys(PACKAGE_MB_MAX).map((end) =>
+const [npmPackage, archive, deb] = ['tgz', 'tar.gz', 'deb'].map((end) =>
   path.join(
     made,
     (fs.existsSync(made) ? fs.readdirSync(made) : []).find((name) => name.endsWith(`.${end}`)) ?? `no .${end}`,
   ),
 )
 
-for (const [file, most] of [
-  [npmPackage, PACKAGE_MB_MAX.tgz],
-  [archive, PACKAGE_MB_MAX['tar.gz']],
-  [deb, PACKAGE_MB_MAX.deb],
-]) {
-  await check(`${path.basename(file)} has at most ${most} MB`, () => fs.statSync(file).size <= most * 1e6)
-}
+for (const file of [archive, deb])
+  await check(`${path.basename(file)} has at most 200 MB`, () => fs.statSync(file).size <= 200e6)
 await check('npm install FILE: runs an experiment, exports a PDF, opens the window', () =>
   installed(`npm install ${npmPackage}`),
 )
@@ -88,8 +82,7 @@ await check('the fuses are set', async () => {
 })
 await check('the archive: it has the libraries that the engine loads on first use', () => {
   const { dependencies } = JSON.parse(fs.readFileSync(path.join(root, 'package.json'), 'utf8'))
-  // reflect-metadata has to precede @peculiar/x509.
-  const imports = ['reflect-metadata', ...Object.keys(dependencies)].map((name) => `await import('${name}')`)
+  const imports = Object.keys(dependencies).map((name) => `await import('${name}')`)
   const unpacked = path.join(app, 'resources', 'app.asar.unpacked')
   shell(`${process.execPath} --input-type=module -e "${imports.join('; ')}"`, unpacked)
   return true

@@ -3,10 +3,10 @@
  * served.
  */
 import { randomBytes } from 'node:crypto'
+import { readFile } from 'node:fs/promises'
 import { extname, resolve, sep } from 'node:path'
 import { texts } from '@shared/languages'
 import { language } from '@shared/languages/language'
-import { readPageFile } from './page-files'
 
 export const SCHEME = 'app'
 export const ORIGIN = 'app://lab'
@@ -55,7 +55,7 @@ export async function servePage(request: { url: string; method: string }, root: 
   if (!found) return refusal(404)
   try {
     const nonce = randomBytes(16).toString('base64')
-    const file = await readPageFile(found.path)
+    const file = await readFile(found.path)
     const body = found.path.endsWith('.html')
       ? file.toString('utf8').replace('{{nonce}}', nonce).replace('{{language}}', language)
       : new Uint8Array(file)

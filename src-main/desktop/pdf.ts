@@ -1,10 +1,10 @@
 /** Prints HTML pages as PDF in a hidden window. */
 import { readFileSync } from 'node:fs'
+import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { app, BrowserWindow, protocol, session } from 'electron'
 import { writeNew } from '../files/write'
 import { CONTENT_SECURITY_POLICY } from '../report/html'
-import { readPageFile } from './page-files'
 import { ORIGIN, SCHEME, servePage } from './pages'
 import { builtPage } from './window'
 
@@ -33,7 +33,7 @@ let printed = 0
  * these are the report's own tags.
  */
 async function withFont(html: string): Promise<string> {
-  const styles = String(await readPageFile(join(builtPage(), 'assets', 'index.css')))
+  const styles = await readFile(join(builtPage(), 'assets', 'index.css'), 'utf8')
   const faces = styles.match(/@font-face\{[^}]*Noto Sans SC[^}]*\}/g)!
   return html
     .replace(/<meta http-equiv="Content-Security-Policy"[^>]*>/, '')

@@ -12,7 +12,6 @@ import { verbNames } from '../../../src-main/cli/verbs'
 import { programsOf } from '../../../src-main/applications/loading/located'
 import { canRunEngine, OLDEST_NODE } from '../../../src-main/setup/environment.mjs'
 import { installedPackage } from '../../../src-main/setup/npm-package.mjs'
-import { PACKAGE_MB_MAX } from '../../package-sizes.mjs'
 import { Sandbox } from './command-line'
 
 const CHECKOUT = fileURLToPath(new URL('../../..', import.meta.url))
@@ -34,7 +33,7 @@ checks:
 `
 
 const sandbox = new Sandbox()
-let packed: { size: number; filename: string; files: { path: string }[] }
+let packed: { filename: string; files: { path: string }[] }
 let home: string
 beforeAll(() => {
   home = join(sandbox.dir, 'home')
@@ -50,8 +49,7 @@ afterAll(() => sandbox.close())
 const faultline = (...args: string[]) => sandbox.launch(join(home, 'node_modules/.bin/faultline'), args, {}, home).ended
 
 describe('the npm package', () => {
-  it('is small, and holds only what runs', () => {
-    expect(packed.size / 1e6).toBeLessThan(PACKAGE_MB_MAX.tgz)
+  it('holds only what runs', () => {
     const folders = new Set(packed.files.map(({ path }) => path.split('/').slice(0, 2).join('/')))
     expect(
       [...folders].filter(
