@@ -27,7 +27,7 @@ export default defineConfig({
     define: await mainConstants(),
     build: {
       outDir: 'out/main',
-      target: 'node20.18', // not derived from the declared Electron: the stand-in used where it can't be downloaded is older
+      target: 'node20.18', // not derived from the declared Electron: the substitute used where it can't be downloaded is older
       externalizeDeps: true,
       rolldownOptions: {
         input: {

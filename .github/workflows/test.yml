@@ -26,7 +26,7 @@ jobs:
       - uses: actions/setup-go@v6 # builds etcd on macOS, and the validators of exported files
         with: { go-version: stable, cache-dependency-path: "**/go.sum" }
       - run: npm install
-      - name: Download the official Electron # a failure ends the job, so the stand-in is never tested in its place
+      - name: Download the official Electron # a failure ends the job, so the substitute is never tested in its place
         run: npx install-electron
 
       - name: Install the window's libraries and a virtual display

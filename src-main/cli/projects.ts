@@ -90,7 +90,7 @@ export async function readPlanToRun(
   return read
 }
 
-/** Says if pages stand in for the requests of a surveyed project. @throws FaultlineError if it has neither */
+/** Says if pages replace the requests of a surveyed project. @throws FaultlineError if it has neither */
 export function checkRequests({ file, description }: Project): void {
   requireRequests(description, typedPath(file))
   const pages = pagesNote(description, typedPath(file))

@@ -1,9 +1,9 @@
-/** The checks of `doctor` for what compose projects need: a container engine, Compose, and the image of the stand-ins. */
+/** The checks of `doctor` for what compose projects need: a container engine, Compose, and the image of the lab's containers. */
 import { FaultlineError } from '@shared/failure'
 import { message } from '@shared/languages/message'
 import type { Text } from '@shared/languages/text'
 import { findCompose } from '../lab/containers/compose'
-import { type Engine, findEngine, ignoring, STAND_IN_IMAGE } from '../lab/containers/engine'
+import { type Engine, findEngine, ignoring, LAB_IMAGE } from '../lab/containers/engine'
 import { emulationWarning, inspectedImage } from '../lab/containers/platforms'
 import type { Check } from './doctor'
 
@@ -44,11 +44,9 @@ export async function checkContainers(needed: boolean): Promise<{ engine: Check;
 
 /** The first run pulls the image, so it is never a problem if it is missing. */
 async function checkImage(engine: Engine): Promise<Check> {
-  const image = await engine
-    .call('GET', `/images/${STAND_IN_IMAGE}/json`, { schema: inspectedImage })
-    .catch(ignoring(404))
+  const image = await engine.call('GET', `/images/${LAB_IMAGE}/json`, { schema: inspectedImage }).catch(ignoring(404))
   const finding = image
-    ? { found: STAND_IN_IMAGE, remedy: emulationWarning(engine, image) }
-    : { found: null, remedy: say.pulled(STAND_IN_IMAGE) }
+    ? { found: LAB_IMAGE, remedy: emulationWarning(engine, image) }
+    : { found: null, remedy: say.pulled(LAB_IMAGE) }
   return { name: say.image, ok: true, problem: null, needed: false, ...finding }
 }

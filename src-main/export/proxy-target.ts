@@ -36,7 +36,7 @@ const address = text({
   like: say.addressLike,
 })
 const command = text({ help: say.command, maxLength: 2_000 })
-/** No command can stand in for these calls. */
+/** No command can replace these calls. */
 const ONLY_IN_LAB: readonly string[] = ['DISCARD', 'NAMES', 'SETTINGS', 'DEPLOY']
 
 export function parseProxyTarget(written: string): Opened<ProxyTarget> {

@@ -1,12 +1,12 @@
 /**
- * Finds an Electron for the app, or downloads one: the folder set by the user, the official binary, or the stand-in
+ * Finds an Electron for the app, or downloads one: the folder set by the user, the official binary, or the substitute
  * (for development and tests on Linux x64). Start Electron with ELECTRON_OVERRIDE_DIST_PATH set to `distPath`.
  */
 import fs from 'node:fs'
 import net from 'node:net'
 import path from 'node:path'
 import { forgetFailure, recentFailure, rememberFailure } from './download.mjs'
-import { standInElectron } from './electron-stand-in.mjs'
+import { substituteElectron } from './electron-substitute.mjs'
 import { electronVersion, executableIn } from './electron-version.mjs'
 import { exclusively } from './exclusive.mjs'
 import { message } from './message.mjs'
@@ -40,7 +40,7 @@ export async function findElectron({ make = true, log = () => {} } = {}) {
     ? [[`ELECTRON_OVERRIDE_DIST_PATH=${named}`, true, async () => ({ distPath: named })]]
     : [
         ['official Electron', true, () => officialElectron({ make, log })],
-        ['stand-in', false, () => standInElectron({ make, log })],
+        ['substitute', false, () => substituteElectron({ make, log })],
       ]
   for (const [name, official, way] of ways) {
     const candidate = await way().catch((error) => ({ problem: refusalText(error) }))

@@ -30,5 +30,5 @@ export const mainConstants = async () => ({
   FILM_PLAYER: JSON.stringify(await bundledScript('src-renderer/player/page.ts')),
   COPIER_SCRIPT: JSON.stringify(await bundledScript('src-main/applications/compose/copier.ts')),
   EGRESS_SCRIPT: JSON.stringify(await bundledScript('src-main/applications/compose/egress/program.ts', 'es')),
-  STAND_IN_SCRIPT: JSON.stringify(await bundledScript('src-main/applications/compose/bridge/stand-in.ts', 'es')),
+  AMBASSADOR_SCRIPT: JSON.stringify(await bundledScript('src-main/applications/compose/bridge/ambassador.ts', 'es')),
 })

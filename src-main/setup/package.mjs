@@ -92,7 +92,7 @@ async function makeApp(formats) {
   if ('problem' in builder) throw new Error(builder.problem)
   const electron = await findElectron({ log: say })
   if (!electron.ok) throw new Error(`${electron.message}\n${electron.remedy}`)
-  if (!electron.official) say(`the app gets the Electron ${electron.version} stand-in: don't publish it`)
+  if (!electron.official) say(`the app gets the Electron ${electron.version} substitute: don't publish it`)
   const toxiproxy = await findToxiproxy({ log: say })
   if (!toxiproxy.ok) throw new Error(`${toxiproxy.message}\n${toxiproxy.remedy}`)
   const inside = await tool(electron.executable, ['-p', 'process.versions.node'], {

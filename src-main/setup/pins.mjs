@@ -10,7 +10,7 @@ import { inRoot } from './places.mjs'
  * @property {string} release address of the release asset, up to the platform's name
  * @property {Record<string, string>} sha256 hex, by platform name
  *
- * @typedef {object} ElectronStandIn
+ * @typedef {object} ElectronSubstitute
  * @property {string} version of the Electron inside
  * @property {string} platform the only supported platform
  * @property {string} npmPackage name@version
@@ -19,7 +19,7 @@ import { inRoot } from './places.mjs'
  * @property {string} archiveFolder the folder inside the zip
  * @property {string} archiveExecutable the program inside that folder
  *
- * @typedef {{ toxiproxy: ToxiproxyPin, etcd: { version: string }, electronBuilder: { version: string }, electronStandIn: ElectronStandIn }} Pins
+ * @typedef {{ toxiproxy: ToxiproxyPin, etcd: { version: string }, electronBuilder: { version: string }, electronSubstitute: ElectronSubstitute }} Pins
  */
 
 /** @returns {Pins} */

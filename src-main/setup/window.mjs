@@ -23,7 +23,8 @@ export async function openWindow(electron, args) {
   }
   const obstacle = await sandboxObstacle(electron.executable, args)
   if (obstacle !== null) return obstacle
-  if (!electron.official) say(`the official Electron is not available: using the Electron ${electron.version} stand-in`)
+  if (!electron.official)
+    say(`the official Electron is not available: using the Electron ${electron.version} substitute`)
   replacedBy(electron.executable, [...appArguments(), ...args], withoutNodeSwitches(appEnvironment(electron)))
   return new Promise(() => {})
 }

@@ -105,7 +105,7 @@ export interface Composed {
   key: string | null
   /** the names that the compose file gives it */
   hostNames: string[]
-  /** false = the description says how it runs, and containers reach it through a stand-in */
+  /** false = the description says how it runs, and containers reach it through an ambassador */
   isContainer: boolean
   /** by the names in `description.ports`: the numbers at which containers reach it. Empty for workers and steps */
   ports: Record<string, number>

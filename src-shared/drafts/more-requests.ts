@@ -26,7 +26,7 @@ import {
 } from './writing'
 
 /** The request of a draft or a template that only stands for real ones. */
-const STAND_IN = /^ *# TODO .*\n(?= *home:(?: GET \/|\n *to: \w+\n *http: GET \/)\n(?! {3}))/m
+const SAMPLE_REQUEST = /^ *# TODO .*\n(?= *home:(?: GET \/|\n *to: \w+\n *http: GET \/)\n(?! {3}))/m
 /** JSON, or YAML with a key in its first line after the comments */
 const FILE_START = /^\s*(?:(?:#[^\n]*\n|---\s)\s*)*(?:\{|["']?[\w-]+["']?:\s)/
 
@@ -99,7 +99,7 @@ export function withDrafted(
     own,
     creating.flatMap(({ keep }) => Object.keys(keep)),
   )
-  const real = existing.filter(({ name }) => name !== 'home' || !STAND_IN.test(text))
+  const real = existing.filter(({ name }) => name !== 'home' || !SAMPLE_REQUEST.test(text))
   const { requests: all, known } = matchExisting(own, mayRepeat ? [] : real, targetOf)
   const { requests, leftOut: omitted } = withinLimit(
     {
@@ -120,15 +120,15 @@ export function withDrafted(
       (now: string) => commented(now, path, comment),
     ]
   })
-  const hasStandIn = !lacksLoad(requests) && STAND_IN.test(text)
-  if (hasStandIn) edits.push((now) => removeValue(now, 'requests.home'))
+  const hasSample = !lacksLoad(requests) && SAMPLE_REQUEST.test(text)
+  if (hasSample) edits.push((now) => removeValue(now, 'requests.home'))
   const edited = edits.reduce(
     (now, edit) => {
       const result = edit(now)
       if ('refused' in result) throw new FaultlineError('usage', result.refused)
       return applyEdit(now, result.edit)
     },
-    hasStandIn ? text.replace(STAND_IN, '') : text,
+    hasSample ? text.replace(SAMPLE_REQUEST, '') : text,
   )
   return { text: /^.*\r\n/.test(written) ? edited.replaceAll('\n', '\r\n') : edited, names, leftOut }
 }

@@ -13,7 +13,7 @@ import {
   type OnUse,
   type Variables,
   variablesIn,
-  withStandIns,
+  withMarkers,
 } from '../descriptions/compose/interpolation'
 
 const PROCESS = /^\s*([\w-]+):\s*(\S.*)$/
@@ -70,6 +70,6 @@ function variablesBeside(source: DraftSource): Variables {
   const [text, count] = [source.read('.env'), expansionLimit('.env')]
   const read = (given: Variables, onUse: OnUse = () => {}) =>
     variablesIn(text, (earlier) => lookupIn([given, earlier], onUse, count))
-  const { first, standIns } = firstReading((onUse) => read({}, onUse))
-  return describedVariables(withStandIns(read(standIns), first, standIns))
+  const { first, markers } = firstReading((onUse) => read({}, onUse))
+  return describedVariables(withMarkers(read(markers), first, markers))
 }

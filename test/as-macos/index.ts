@@ -1,5 +1,5 @@
 /**
- * Lets Faultline take its macOS branches on Linux: without /proc, on `lsof`, and on stand-ins for Apple's `ps` and
+ * Lets Faultline take its macOS branches on Linux: without /proc, on `lsof`, and on fakes of Apple's `ps` and
  * `sysctl`. That tests Faultline's code, not Apple's kernel.
  */
 import { cpSync, writeFileSync } from 'node:fs'
@@ -11,7 +11,7 @@ import { newFolder } from '../folder'
 
 const here = (path: string): string => fileURLToPath(new URL(path, import.meta.url))
 
-/** Returns a folder with the stand-ins, and the variables with which a command of Faultline and its children run. */
+/** Returns a folder with the fakes, and the variables with which a command of Faultline and its children run. */
 export function asMacos(): { tools: string; env: Record<string, string> } {
   const tools = newFolder()
   cpSync(here('bin'), tools, { recursive: true })

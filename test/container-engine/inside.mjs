@@ -10,7 +10,7 @@ import { constants, machine } from 'node:os'
 import path from 'node:path'
 import { text } from 'node:stream/consumers'
 import { setTimeout as delay } from 'node:timers/promises'
-import { DEFAULT_STAND_IN_IMAGE } from '../../src-main/lab/containers/stand-in-image.mjs'
+import { DEFAULT_LAB_IMAGE } from '../../src-main/lab/containers/lab-image.mjs'
 import { EXIT } from '../../src-main/setup/exit-codes.mjs'
 import { findOnPath } from '../../src-main/setup/run.mjs'
 import { say } from '../../src-main/setup/say.mjs'
@@ -80,7 +80,7 @@ async function importBase(folder) {
   const tar = spawn('tar', ['-C', folder, '-c', '.'], { stdio: ['ignore', 'pipe', 'inherit'] })
   const image = new URLSearchParams({ fromSrc: '-', repo: BASE_IMAGE, changes: 'ENV PATH=/usr/local/bin:/bin' })
   await call('POST', `/images/create?${image}`, tar.stdout)
-  const [repo, tag] = DEFAULT_STAND_IN_IMAGE.split(':') // there is no registry to pull it from
+  const [repo, tag] = DEFAULT_LAB_IMAGE.split(':') // there is no registry to pull it from
   await call('POST', `/images/${BASE_IMAGE}/tag?${new URLSearchParams({ repo, tag })}`)
   fs.rmSync(folder, { recursive: true })
 }

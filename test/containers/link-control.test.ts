@@ -1,4 +1,4 @@
-/** The control: callers get the same answers and errors with and without the lab. Then the stand-ins themselves. */
+/** The control: callers get the same answers and errors with and without the lab. Then the ambassadors themselves. */
 import { createHash } from 'node:crypto'
 import { once } from 'node:events'
 import { readdirSync, readFileSync } from 'node:fs'
@@ -9,7 +9,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { z } from 'zod'
 import { findEngine } from '../../src-main/lab/containers/engine'
 import { labelsOf } from '../../src-main/lab/containers/labels'
-import { startStandIns } from '../../src-main/applications/compose/stand-ins'
+import { startAmbassadors } from '../../src-main/applications/compose/ambassadors'
 import { type RunningCommand, Sandbox } from '../integration/engine/command-line'
 import { callerInLab, startPlain } from '../services/callers/lab-and-plain.mjs'
 import { until } from '../until'
@@ -44,8 +44,8 @@ async function seenBy(ask: Ask, path: string): Promise<string> {
   const { status, body } = await ask(path)
   return `${status} ${shortened(body)}`
 }
-const inspectStandIn = (service: string) =>
-  engine.call('GET', `/containers/faultline-${labId}-stand-in-${service}/json`, { schema: z.any() })
+const inspectAmbassador = (service: string) =>
+  engine.call('GET', `/containers/faultline-${labId}-ambassador-${service}/json`, { schema: z.any() })
 
 describe('a caller sees the same with and without the lab', () => {
   it.each([
@@ -101,9 +101,9 @@ describe('under the lab', () => {
   })
 })
 
-describe('a stand-in', () => {
+describe('an ambassador', () => {
   it('has no privileges and no mounts, and is published on 127.0.0.1 only', async () => {
-    const { HostConfig, Mounts, NetworkSettings, Config } = await inspectStandIn('vault')
+    const { HostConfig, Mounts, NetworkSettings, Config } = await inspectAmbassador('vault')
     expect([HostConfig.ReadonlyRootfs, Config.User, Mounts]).toEqual([true, '65534:65534', []])
     expect(HostConfig.CapDrop).not.toEqual([])
     expect(`${HostConfig.SecurityOpt}`).not.toContain('no-new-privileges') // Ubuntu's snap would not start it
@@ -113,21 +113,25 @@ describe('a stand-in', () => {
   it('answers only the token, and ends when that connection does', async () => {
     const id = newLabId(engine)
     const project = { engine, labels: labelsOf(id), networksOf: () => [] }
-    const { token, standIns } = await startStandIns(project, id, [{ name: 'alone', ports: [] }])
-    const [standIn] = standIns
+    const { token, ambassadors } = await startAmbassadors(project, id, [{ name: 'alone', ports: [] }])
+    const [ambassador] = ambassadors
     const sent = async (first: string) => {
-      const socket = await engine.dial(standIn.id, standIn.controlPort).catch(() => null)
+      const socket = await engine.dial(ambassador.id, ambassador.controlPort).catch(() => null)
       socket?.on('error', () => undefined).write(first)
       const events = socket ? ['data', 'close'].map((event) => once(socket, event).then(() => event, String)) : ['none']
       return { socket, answer: await Promise.race(events) }
     }
-    const check = ['node', '-e', `net.connect(${standIn.controlPort}, () => { console.log('open'); process.exit() })`]
-    await until('it listens', async () => (await text(await engine.exec(standIn.id, check))).endsWith('open\n'))
+    const check = [
+      'node',
+      '-e',
+      `net.connect(${ambassador.controlPort}, () => { console.log('open'); process.exit() })`,
+    ]
+    await until('it listens', async () => (await text(await engine.exec(ambassador.id, check))).endsWith('open\n'))
     expect((await sent('x'.repeat(token.length))).answer).not.toBe('data')
     const { socket, answer } = await sent(token)
     expect(answer).toBe('data')
     socket!.destroy()
-    expect(await standIn.exit(AbortSignal.timeout(60_000))).toBe(0)
+    expect(await ambassador.exit(AbortSignal.timeout(60_000))).toBe(0)
   })
 
   it('has closed its control port, once the bridge has connected', async () => {
@@ -135,9 +139,9 @@ describe('a stand-in', () => {
   })
 
   it('that dies ends the lab with a sentence about it', async () => {
-    await engine.call('POST', `/containers/${(await inspectStandIn('vault')).Id}/kill`)
+    await engine.call('POST', `/containers/${(await inspectAmbassador('vault')).Id}/kill`)
     const { code, stderr } = await up.ended
-    expect(stderr).toMatch(/stand-in for vault, .* exited with code 137/)
+    expect(stderr).toMatch(/ambassador for vault, .* exited with code 137/)
     expect(code).not.toBe(0)
     expect(sandbox.leftovers()).toEqual({ processes: [], labs: [] })
   })

@@ -57,13 +57,13 @@ beforeAll(async () => {
     () => /unresolvable|\bnames\b/.test(running.stderr()) || running.child.exitCode !== null,
     150_000,
   )
-  if (running.child.exitCode === null) await stallStandIn('front') // no container calls it
+  if (running.child.exitCode === null) await stallAmbassador('front') // no container calls it
   run = recordedRun(sandbox, await running.ended)
 })
 afterAll(() => sandbox.close())
 
-async function stallStandIn(service: string): Promise<void> {
-  const [engine, path] = [await findEngine(), `/containers/faultline-${sandbox.labFolders()[0]}-stand-in-${service}`]
+async function stallAmbassador(service: string): Promise<void> {
+  const [engine, path] = [await findEngine(), `/containers/faultline-${sandbox.labFolders()[0]}-ambassador-${service}`]
   await engine.call('POST', `${path}/pause`)
   await delay(STALL_MS)
   await engine.call('POST', `${path}/unpause`)
@@ -201,7 +201,7 @@ it('the overhead says that the way of containers was not measured', () => {
   )
 })
 
-it('a stand-in that stalls makes the run invalid', () => {
+it('an ambassador that stalls makes the run invalid', () => {
   const gate = run.report.fidelity.gates.find((one) => one.gate === 'link_stall')
   expect(gate).toMatchObject({ passed: false })
   expect(gate!.measured).toBeGreaterThan(0.9 * STALL_MS)

@@ -1,4 +1,4 @@
-/** Installs a Kafka broker for the tests, from Apache's jars. Two scripts stand in for those of Apache's download. */
+/** Installs a Kafka broker for the tests, from Apache's jars. Two scripts replace those of Apache's download. */
 import path from 'node:path'
 import { cacheFolder } from '../../src-main/setup/places.mjs'
 import { installOnce, withMaven } from './libraries.mjs'

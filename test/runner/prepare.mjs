@@ -57,7 +57,7 @@ async function preparePackages(hasServers, hasWindows) {
 async function prepareWindows(env) {
   const electron = await findElectron({ log: say })
   if (!electron.ok) return [`${electron.message}\n${electron.remedy}`]
-  say(`Electron ${electron.version}${electron.official ? '' : ' (stand-in)'}`)
+  say(`Electron ${electron.version}${electron.official ? '' : ' (substitute)'}`)
   env['ELECTRON_OVERRIDE_DIST_PATH'] = electron.distPath
   const obstacle = await sandboxObstacle(electron.executable)
   if (obstacle === null) return []

@@ -52,7 +52,7 @@ export class Containers {
     return this.opened.sidecars!
   }
 
-  /** Creates the containers without starting them, and starts the stand-ins. `close` has to follow in any case. */
+  /** Creates the containers without starting them, and starts the ambassadors. `close` has to follow in any case. */
   async open(contexts: readonly PlaceholderContext[], signal: AbortSignal): Promise<void> {
     const { cluster, opened } = this
     const engine = await findEngine()

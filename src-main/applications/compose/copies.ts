@@ -7,7 +7,7 @@ import type { Message } from '@shared/languages/text'
 import { type Copy, fillsVolume } from '@shared/descriptions/compose/mounts'
 import { jsonOf } from '@shared/text'
 import { z } from 'zod'
-import { type Engine, STAND_IN_IMAGE } from '../../lab/containers/engine'
+import { type Engine, LAB_IMAGE } from '../../lab/containers/engine'
 import type { CopyOrder, CopyReport, CopyUser } from './copier'
 import { KEEP_AWAY, type PlacedCopy } from './generated-project'
 
@@ -99,7 +99,7 @@ async function runCopier(
     { Type: 'volume', Source: volumes[i]!.Name, Target: `/to/${i}` },
   ])
   const body = {
-    Image: STAND_IN_IMAGE,
+    Image: LAB_IMAGE,
     Entrypoint: ['node', '-e', COPIER_SCRIPT, JSON.stringify(order)],
     Cmd: [],
     User: '0',

@@ -17,8 +17,8 @@ export interface LabNode {
   variables: Record<string, string>
 }
 
-/** A stand-in of a service that only one of its callers reaches. */
-export interface OwnStandIn {
+/** An ambassador of a service that only one of its callers reaches. */
+export interface OwnAmbassador {
   service: string
   /** the node that calls it */
   caller: string
@@ -42,7 +42,7 @@ export interface Prepared {
   copies: ReadonlyMap<Copy, PlacedCopy>
   /** false = a part of a volume is bound from the volume's place on the engine's computer */
   usesSubpaths: boolean
-  ownStandIns?: readonly OwnStandIn[]
+  ownAmbassadors?: readonly OwnAmbassador[]
 }
 
 export interface PlacedCopy {
@@ -126,7 +126,7 @@ function serviceOf(project: ResolvedProject, node: LabNode, nodes: readonly LabN
     ...Object.fromEntries([...keysThatAre('kept', own), ...keysThatAre('asked', own), ...shared]),
     image: prepared.images[node.key]!,
     pull_policy: 'never',
-    // The engine would resolve a `hostname` to the container, past its stand-in.
+    // The engine would resolve a `hostname` to the container, past its ambassador.
     environment: { ...(own.hostname && { HOSTNAME: own.hostname }), ...own.environment, ...node.variables },
     labels: { ...userLabelsOf(own, prepared.mounts), ...prepared.labels, [NODE_LABEL]: node.id },
     logging: LOGGING,
@@ -140,8 +140,8 @@ function serviceOf(project: ResolvedProject, node: LabNode, nodes: readonly LabN
   return service.network_mode ? service : { ...service, ...networkingOf(project, node.key, prepared) }
 }
 
-function linksOf({ id }: LabNode, { ownStandIns = [] }: Prepared): ResolvedService {
-  const own = ownStandIns.filter(({ caller }) => caller === id)
+function linksOf({ id }: LabNode, { ownAmbassadors = [] }: Prepared): ResolvedService {
+  const own = ownAmbassadors.filter(({ caller }) => caller === id)
   const links = own.flatMap(({ alias, names }) => names.map((name) => `${alias}:${name}`))
   return links.length > 0 ? { external_links: links } : {}
 }
@@ -155,7 +155,7 @@ function userLabelsOf({ labels = {} }: ResolvedService, mounts: Mounts): Record<
   return Object.fromEntries(Object.entries(labels).filter(([name]) => !name.startsWith('com.docker.compose.')))
 }
 
-/** A service's names belong to its stand-in. Inside the container they mean 0.0.0.0, so it can still bind to them. */
+/** A service's names belong to its ambassador. Inside the container they mean 0.0.0.0, so it can still bind to them. */
 function networkingOf(project: ResolvedProject, key: string, prepared: Prepared): ResolvedService {
   const { networks } = project.services[key]!
   const keys = networkKeysOf(project, key)

@@ -7,7 +7,7 @@ import { translated } from '@shared/languages/translated'
 import type { ResolvedProject, ResolvedService } from '@shared/descriptions/compose/resolved'
 import { z } from 'zod'
 import { type ComposeOptions, runCompose } from '../../lab/containers/compose'
-import { type Engine, findEngine, ignoring, STAND_IN_IMAGE } from '../../lab/containers/engine'
+import { type Engine, findEngine, ignoring, LAB_IMAGE } from '../../lab/containers/engine'
 import { IMAGE_LABELS, IMAGE_PREFIX } from '../../lab/containers/labels'
 import { architectureOf, emulationWarning, inspectedImage, lacksArchitecture } from '../../lab/containers/platforms'
 import { projectVariables } from '../../lab/containers/project'
@@ -60,7 +60,7 @@ export async function provideImages(configured: Composing, options: ImageOptions
   if (!provided.has(known)) {
     await pullMissing(engine, user, plan, options)
     await build(engine, user, plan, id, options)
-    const warning = emulationWarning(engine, await inspect(engine, STAND_IN_IMAGE))
+    const warning = emulationWarning(engine, await inspect(engine, LAB_IMAGE))
     if (warning) (options.onProgress ?? toStderr)(warning)
     provided.set(known, await imagesOf(engine, plan))
   }
@@ -86,13 +86,13 @@ async function pullMissing(engine: Engine, user: UserProject, { pulled }: ImageP
     if (pull_policy === 'never') throw new FaultlineError('missing', say.neverPulled(name!))
     missing.set(name!, { image: name!, ...(platform && { platform }) })
   }
-  // The default platform is meant for the user's services. Emulated stand-ins would slow down every link.
+  // The default platform is meant for the user's services. Emulated ambassadors would slow down every link.
   const own = engine.architecture && { platform: `linux/${engine.architecture}` }
-  if (!missing.has(STAND_IN_IMAGE) && !(await inspect(engine, STAND_IN_IMAGE).catch(ignoring(404))))
-    missing.set(STAND_IN_IMAGE, { image: STAND_IN_IMAGE, ...own })
+  if (!missing.has(LAB_IMAGE) && !(await inspect(engine, LAB_IMAGE).catch(ignoring(404))))
+    missing.set(LAB_IMAGE, { image: LAB_IMAGE, ...own })
   if (missing.size === 0) return
   const services = Object.fromEntries([...missing.values()].map((service, i) => [`image-${i + 1}`, service]))
-  const remedy = missing.has(STAND_IN_IMAGE) ? say.otherStandInImage(STAND_IN_IMAGE) : null
+  const remedy = missing.has(LAB_IMAGE) ? say.otherStandInImage(LAB_IMAGE) : null
   await withProgress(say.pulling([...missing.keys()]), options, (onLine) =>
     runCompose(engine, { name: 'faultline-pull', services }, ['pull'], { onLine, signal: options.signal }),
   ).catch(asMissing(remedy))

@@ -29,14 +29,14 @@ import {
   type Prepared,
   withCommonVariables,
   withOwnVariables,
-  type OwnStandIn,
+  type OwnAmbassador,
 } from './generated-project'
 import type { HookTime } from './hooks'
 import { uidOf } from './image-users'
 import { provideImages } from './images'
 import { inlineFilesOf, variablesFor, writeInlineFiles } from './inline-files'
 import { refuseNeighbours } from './neighbours'
-import { planOwnStandIns } from './own-stand-ins'
+import { planOwnAmbassadors } from './own-ambassadors'
 import { type Composing, lookAt, mountsOf, type UserProject, userProjectOf } from './user-project'
 
 const say = message.labProject
@@ -91,7 +91,7 @@ export class LabProject {
   readonly labels: Record<string, string>
   readonly egress: Egress
   /** none with Podman, which has no links */
-  readonly ownStandIns: readonly OwnStandIn[]
+  readonly ownAmbassadors: readonly OwnAmbassador[]
   private readonly name: string
   private readonly user: UserProject
   private readonly mounts: Mounts
@@ -110,7 +110,7 @@ export class LabProject {
     this.name = `faultline-${lab.id}`
     this.user = userProjectOf(configured)
     this.mounts = mountsOf(configured)
-    this.ownStandIns = engine.name === 'Podman' ? [] : planOwnStandIns(this.user.project, this.services, nodes)
+    this.ownAmbassadors = engine.name === 'Podman' ? [] : planOwnAmbassadors(this.user.project, this.services, nodes)
     const { name, labels } = this
     const user = { ...this.user, project: withCommonVariables(this.user.project, nodes) }
     const keyAt = (address: string): Promise<string | null> => this.keyAt(address)
@@ -152,7 +152,7 @@ export class LabProject {
   }
 
   /**
-   * Returns the networks of a service, with the names that its stand-in takes there. A service that only the description
+   * Returns the networks of a service, with the names that its ambassador takes there. A service that only the description
    * has is on all of them.
    */
   networksOf(service: string): { id: string; aliases: string[] }[] {
@@ -287,7 +287,7 @@ export class LabProject {
       generatedProject(project, withOwnVariables(this.nodes), {
         ...prepared,
         usesSubpaths,
-        ownStandIns: this.ownStandIns,
+        ownAmbassadors: this.ownAmbassadors,
       }),
     ) as [ResolvedProject, ResolvedProject]
     const subpaths = countSubpaths(withSubpaths)

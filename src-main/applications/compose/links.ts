@@ -1,5 +1,5 @@
 /**
- * Puts the connections of containers on the lab's links. In the engine, a stand-in has the names and ports of each service.
+ * Puts the connections of containers on the lab's links. In the engine, an ambassador has the names and ports of each service.
  * On the host, the bridge passes their connections to the taps, and listens at the ports of the nodes that are containers.
  */
 import { FaultlineError } from '@shared/failure'
@@ -16,7 +16,7 @@ import type { FollowedOrder } from '../../tap/messages'
 import type { BridgeConfig, BridgeOrder, BridgeReport, PortConfig, SeenLink } from './bridge/messages'
 import type { LabProject } from './lab-project'
 import { ServiceNames } from './names'
-import { type StandIn, startStandIns } from './stand-ins'
+import { type Ambassador, startAmbassadors } from './ambassadors'
 import { leakOf } from './unknown-links'
 
 export type { SeenLink }
@@ -30,8 +30,8 @@ const DECLARED_PORTS_MAX = 32
 export class ContainerLinks {
   readonly names: ServiceNames
   private readonly bridge: Forwarder<BridgeReport>
-  private standIns: StandIn[] = []
-  /** by service: the numbers of its stand-in's ports */
+  private ambassadors: Ambassador[] = []
+  /** by service: the numbers of its ambassador's ports */
   private readonly numbers = new Map<string, Set<number>>()
   /** the ports on the host that the mesh or the bridge has */
   private readonly taken: Set<number>
@@ -63,7 +63,7 @@ export class ContainerLinks {
   ) {
     this.bridge = new Forwarder(cluster, 'bridge')
     this.names = new ServiceNames(cluster, {
-      standInsOf: (service) => this.standInsOf(service),
+      ambassadorsOf: (service) => this.ambassadorsOf(service),
       order: (order) => this.order(order),
       closed: this.closed.signal,
     })
@@ -80,7 +80,7 @@ export class ContainerLinks {
     return this.order({ type: 'container', node, isRunning: false })
   }
 
-  /** Makes the ports of the stand-ins refuse or drop connections when the addresses of the taps do. */
+  /** Makes the ports of the ambassadors refuse or drop connections when the addresses of the taps do. */
   follow(order: FollowedOrder): Promise<void> {
     return this.order(order)
   }
@@ -104,7 +104,7 @@ export class ContainerLinks {
     return this.bridge.processes()
   }
 
-  /** Ends the bridge, and with it the stand-ins. Returns its name if it is still running. */
+  /** Ends the bridge, and with it the ambassadors. Returns its name if it is still running. */
   close(): Promise<string[]> {
     this.closed.abort()
     return this.bridge.close()
@@ -120,13 +120,13 @@ export class ContainerLinks {
       this.numbers.set(service!.name, new Set([...Object.values(ports), ...declared]))
     }
     const wanted = Array.from(this.numbers, ([name, numbers]) => ({ name, ports: [...numbers] }))
-    const further = project.ownStandIns.map((own) => ({ ...wanted.find(({ name }) => name === own.service)!, own }))
-    const { token, standIns } = await startStandIns(project, this.cluster.lab.id, [...wanted, ...further])
-    this.standIns = standIns
+    const further = project.ownAmbassadors.map((own) => ({ ...wanted.find(({ name }) => name === own.service)!, own }))
+    const { token, ambassadors } = await startAmbassadors(project, this.cluster.lab.id, [...wanted, ...further])
+    this.ambassadors = ambassadors
     const services = called.map(async (context, at) => ({
       name: context.service!.name,
       isContainer: isContainer(context.service),
-      standIns: this.standInsOf(context.service!.name).map(({ id, controlPort, caller = null }) => ({
+      ambassadors: this.ambassadorsOf(context.service!.name).map(({ id, controlPort, caller = null }) => ({
         id,
         controlPort,
         caller,
@@ -145,8 +145,8 @@ export class ContainerLinks {
       })),
     }
     const launched = new AbortController()
-    const exits = standIns.map(async (standIn) => {
-      throw new FaultlineError('instrument', await this.endOf(standIn, launched.signal))
+    const exits = ambassadors.map(async (ambassador) => {
+      throw new FaultlineError('instrument', await this.endOf(ambassador, launched.signal))
     })
     await Promise.race([this.bridge.launch(config, (report) => this.read(report)), ...exits]).finally(() =>
       launched.abort(),
@@ -154,8 +154,8 @@ export class ContainerLinks {
   }
 
   /** The shared one comes first. */
-  private standInsOf(service: string): StandIn[] {
-    return this.standIns.filter((standIn) => standIn.service === service)
+  private ambassadorsOf(service: string): Ambassador[] {
+    return this.ambassadors.filter((ambassador) => ambassador.service === service)
   }
 
   private containers(): { node: string; service: Service }[] {
@@ -211,8 +211,8 @@ export class ContainerLinks {
         return this.names.lookedUp(report.service, report.resolves)
       case 'stranger':
         return cluster.leaked(say.stranger(report.address, report.service, report.port))
-      case 'lost-stand-in':
-        return void this.standInLost(report.id)
+      case 'lost-ambassador':
+        return void this.ambassadorLost(report.id)
       case 'lost-port':
         return cluster.broken(message.interventions.lostPort(report.port))
     }
@@ -228,17 +228,17 @@ export class ContainerLinks {
     if (leak) this.cluster.leaked(leak)
   }
 
-  private async standInLost(id: string): Promise<void> {
-    const standIn = this.standIns.find((one) => one.id === id)!
-    const { service } = standIn
-    const what = await this.endOf(standIn, AbortSignal.timeout(EXIT_WITHIN_MS)).catch(() => say.standInLost(service))
+  private async ambassadorLost(id: string): Promise<void> {
+    const ambassador = this.ambassadors.find((one) => one.id === id)!
+    const { service } = ambassador
+    const what = await this.endOf(ambassador, AbortSignal.timeout(EXIT_WITHIN_MS)).catch(() => say.standInLost(service))
     if (!this.closed.signal.aborted) this.cluster.broken(what)
   }
 
-  /** Resolves when a stand-in has exited, with a sentence about it. */
-  private async endOf(standIn: StandIn, signal: AbortSignal): Promise<Message> {
-    const code = await standIn.exit(signal)
-    const [exited, lines] = [say.standInExited(standIn.service, code), await standIn.lastLines()]
+  /** Resolves when an ambassador has exited, with a sentence about it. */
+  private async endOf(ambassador: Ambassador, signal: AbortSignal): Promise<Message> {
+    const code = await ambassador.exit(signal)
+    const [exited, lines] = [say.standInExited(ambassador.service, code), await ambassador.lastLines()]
     return lines ? message.grammar.labelled(exited, lines) : exited
   }
 }

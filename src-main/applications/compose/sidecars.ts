@@ -10,7 +10,7 @@ import { errorText } from '@shared/failure'
 import { message } from '@shared/languages/message'
 import { serviceOf } from '@shared/plan/topology/services'
 import { z } from 'zod'
-import { STAND_IN_IMAGE } from '../../lab/containers/engine'
+import { LAB_IMAGE } from '../../lab/containers/engine'
 import { stdoutOf } from '../../lab/containers/streams'
 import type { NodeProcess } from '../../cluster/node-process'
 import type { ClusterContext } from '../../cluster/system'
@@ -134,7 +134,7 @@ export class Sidecars {
 }
 
 const containerIn = (watched: string, labels: Record<string, string>): object => ({
-  Image: STAND_IN_IMAGE,
+  Image: LAB_IMAGE,
   Entrypoint: ['node'],
   Cmd: ['-e', SCRIPT],
   Labels: { ...KEEP_AWAY, ...labels },

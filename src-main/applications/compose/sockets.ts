@@ -98,7 +98,7 @@ export interface DirectTraffic {
   remedy: Message
 }
 
-/** Returns one finding for each kind of traffic and pair of services. A connection through a link ends at a stand-in. */
+/** Returns one finding for each kind of traffic and pair of services. A connection through a link ends at an ambassador. */
 export function directTrafficOf(containers: readonly WatchedContainer[]): DirectTraffic[] {
   const found = containers.flatMap((to): DirectTraffic[] => {
     const others = containers.filter((from) => from !== to)

@@ -16,7 +16,7 @@ import { quotedWord } from '@shared/descriptions/texts/command'
 import { type Host as OutsideHost, hostText } from '@shared/descriptions/texts/hosts'
 import { isFields } from '@shared/text'
 import { visible, visibleLines } from '@shared/visible'
-import { STAND_IN_IMAGE } from '../../lab/containers/engine'
+import { LAB_IMAGE } from '../../lab/containers/engine'
 import { type ImagePlan, planImages } from '../compose/image-plan'
 import type { UserProject } from '../compose/user-project'
 
@@ -28,7 +28,7 @@ const UNCONFINED = /^(?:privileged|devices|device_cgroup_rules|pid|post_start|pr
 const UNCONFINED_CAPABILITY = /^(?:CAP_)?(?:ALL|SYS_ADMIN|SYS_MODULE|SYS_RAWIO|DAC_READ_SEARCH)$/i
 /** The keys of `build` that give its steps more than their context. */
 const BUILD_ACCESS = ['ssh', 'secrets', 'network', 'extra_hosts', 'entitlements', 'privileged', 'additional_contexts']
-const STAND_INS = { name: 'Faultline', text: STAND_IN_IMAGE, note: say.standIns }
+const LAB_CONTAINERS = { name: 'Faultline', text: LAB_IMAGE, note: say.standIns }
 
 export type DisclosedProject = Omit<UserProject, 'files' | 'profiles'> &
   Pick<Host, 'lookAt'> & { mounts: Mounts; allow?: readonly string[] | undefined }
@@ -45,7 +45,7 @@ export function disclosureOfProject(disclosed: DisclosedProject): Disclosure {
   const sections: Disclosure = [
     {
       section: 'containers',
-      items: [...containerItems(masked, keys, images), ...(keys.length > 0 ? [STAND_INS] : [])],
+      items: [...containerItems(masked, keys, images), ...(keys.length > 0 ? [LAB_CONTAINERS] : [])],
     },
     {
       section: 'data',

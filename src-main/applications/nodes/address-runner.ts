@@ -92,7 +92,7 @@ class OutsideNode extends EventEmitter implements Running {
     return this.exitCode !== null || this.isRestored
   }
 
-  /** Runs `stop`. @throws FaultlineError `usage` for a signal that no command can stand in for */
+  /** Runs `stop`. @throws FaultlineError `usage` for a signal that no command can replace */
   kill(signal: NodeJS.Signals | number = 'SIGTERM'): boolean {
     if (signal === 'SIGCONT') return true
     if (signal === 'SIGSTOP' || !this.context.service!.commands) throw new FaultlineError('usage', say.notOurs(this.id))

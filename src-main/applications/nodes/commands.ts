@@ -170,7 +170,7 @@ export async function provideEtcd(description: Description): Promise<void> {
     await findEtcd({ log: (line: string) => process.stderr.write(`${line}\n`) })
 }
 
-/** Returns the names of the programs that stand in for the ones that the description prefers. */
+/** Returns the names of the programs that replace the ones that the description prefers. */
 export const replacementsIn = (found: ReadonlyMap<string, string>, description: Description): string[] =>
   [...found].flatMap(([word, path]) =>
     groupsOf(description).some(({ programs }) => basename(path) === programs[basename(word)]?.or) ? basename(path) : [],

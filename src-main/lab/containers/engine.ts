@@ -13,14 +13,14 @@ import { findOnPath } from '../../setup/run.mjs'
 import { chosenAddress, type EngineAddress, isLocal, podmanMachineAddress, usualAddresses } from './address'
 import { connectionThrough, PIPE_SCRIPT, publishedConnection, publishedPorts } from './dial'
 import { EngineError, EngineHttp, type Method, type Request } from './http'
-import { DEFAULT_STAND_IN_IMAGE } from './stand-in-image.mjs'
+import { DEFAULT_LAB_IMAGE } from './lab-image.mjs'
 
 export { EngineError, ignoring } from './http'
 
 const say = message.containerEngine
 
-/** The image of the stand-ins. Any image will do that has Node as `node`. */
-export const STAND_IN_IMAGE = process.env['FAULTLINE_STAND_IN_IMAGE'] || DEFAULT_STAND_IN_IMAGE
+/** the image of Faultline's own containers. Any image will do that has Node as `node`. */
+export const LAB_IMAGE = process.env['FAULTLINE_STAND_IN_IMAGE'] || DEFAULT_LAB_IMAGE
 
 /** That of Docker 20.10 and Podman 4. Newer engines are asked for it too, unless they have dropped it. */
 const API_VERSION = '1.41'

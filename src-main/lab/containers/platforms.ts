@@ -2,7 +2,7 @@
 import { message } from '@shared/languages/message'
 import type { Message } from '@shared/languages/text'
 import { z } from 'zod'
-import { type Engine, STAND_IN_IMAGE } from './engine'
+import { type Engine, LAB_IMAGE } from './engine'
 
 const say = message.labProject
 
@@ -48,8 +48,8 @@ export async function lacksArchitecture(engine: Engine, image: InspectedImage, w
   )
 }
 
-/** Returns a warning if the engine has the image of the stand-ins only for another processor than its own. */
-export function emulationWarning({ architecture }: Engine, standInImage: InspectedImage): Message | null {
-  if (architecture === null || standInImage.Architecture === architecture) return null
-  return say.emulated(STAND_IN_IMAGE, standInImage.Architecture, architecture)
+/** Returns a warning if the engine has the image of the lab's containers only for another processor than its own. */
+export function emulationWarning({ architecture }: Engine, labImage: InspectedImage): Message | null {
+  if (architecture === null || labImage.Architecture === architecture) return null
+  return say.emulated(LAB_IMAGE, labImage.Architecture, architecture)
 }

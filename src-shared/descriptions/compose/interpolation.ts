@@ -1,6 +1,6 @@
 /**
  * Resolves variables as Compose does, in texts and in files such as `.env`. A secret, or a variable without a value,
- * gets a stand-in, which becomes a placeholder in the draft.
+ * gets a marker, which becomes a placeholder in the draft.
  */
 import { FaultlineError } from '../../failure'
 import { message } from '../../languages/message'
@@ -104,14 +104,14 @@ export function expansionLimit(file: string): (chars: number) => void {
 }
 
 /** The characters around the name are reserved for private use, so no file has them. */
-export const standIn = (name: string): string => `\uE000${name}\uE001`
-const STAND_IN = /\uE000(\w+)\uE001/g
+export const markerFor = (name: string): string => `\uE000${name}\uE001`
+const MARKER = /\uE000(\w+)\uE001/g
 
 /**
- * Reads files a first time, and returns the stand-ins with which to read them again: one for each secret that they use,
+ * Reads files a first time, and returns the markers with which to read them again: one for each secret that they use,
  * and one for each variable that has neither a value nor a default.
  */
-export function firstReading<T>(read: (onUse: OnUse) => T): { first: T; standIns: Variables } {
+export function firstReading<T>(read: (onUse: OnUse) => T): { first: T; markers: Variables } {
   const [needed, unset, known] = [new Set<string>(), new Set<string>(), new Set<string>()]
   const first = read((name, operator, value, alias = name) => {
     if (operator === '+') return
@@ -122,21 +122,21 @@ export function firstReading<T>(read: (onUse: OnUse) => T): { first: T; standIns
     else (value === undefined && operator === '' ? unset : known).add(name)
   })
   const names = [...needed, ...[...unset].filter((name) => !known.has(name))]
-  return { first, standIns: Object.fromEntries(names.map((name) => [name, standIn(name)])) }
+  return { first, markers: Object.fromEntries(names.map((name) => [name, markerFor(name)])) }
 }
 
-/** Puts the stand-ins into variables that are copied from the file that has the real values. */
-export const withStandIns = (copied: Variables, real: Variables, standIns: Variables): Variables =>
+/** Puts the markers into variables that are copied from the file that has the real values. */
+export const withMarkers = (copied: Variables, real: Variables, markers: Variables): Variables =>
   Object.fromEntries(
     Object.entries(copied).map(([name, value]) => [
       name,
-      Object.hasOwn(standIns, name) && value === real[name] ? standIns[name]! : value,
+      Object.hasOwn(markers, name) && value === real[name] ? markers[name]! : value,
     ]),
   )
 
-/** Returns a value as a description writes it: stand-ins become placeholders, and `${` stays text. */
+/** Returns a value as a description writes it: markers become placeholders, and `${` stays text. */
 export const asDescribed = (value: string): string =>
-  value.replaceAll('${', () => '${$}{').replace(STAND_IN, (_, name: string) => `\${env.${name}}`)
+  value.replaceAll('${', () => '${$}{').replace(MARKER, (_, name: string) => `\${env.${name}}`)
 
 export const describedVariables = (variables: Variables): Record<string, string> =>
   Object.fromEntries(Object.entries(variables).map(([name, value]) => [name, asDescribed(value)]))

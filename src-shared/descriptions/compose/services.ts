@@ -290,7 +290,7 @@ export class DescribedProject implements Containers {
       for (const obstacle of obstaclesOf(own, own.demands, keys)) this.root.source.error('compose', obstacle)
   }
 
-  /** Reports the services that containers can't reach through a stand-in. */
+  /** Reports the services that containers can't reach through an ambassador. */
   private checkReach(all: readonly Service[]): void {
     const { source } = this.root
     for (const { name, canned, composed, description } of all) {

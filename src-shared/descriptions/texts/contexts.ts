@@ -133,7 +133,7 @@ const onHost =
   (caller: string, called: string, { portOf }: Layout): Reach =>
   (one) => ({ host: LOOPBACK, port: portOf(addressName(caller, one?.node ?? called, one?.port)) })
 
-/** A container calls the stand-in of the service, which leads the connection into its link. */
+/** A container calls the ambassador of the service, which leads the connection into its link. */
 const inNetwork =
   ({ name, composed }: Service): Reach =>
   (one) => ({

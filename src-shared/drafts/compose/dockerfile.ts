@@ -3,7 +3,7 @@ import { z } from 'zod'
 import { jsonOf } from '../../text'
 import { pathIn } from '../../descriptions/compose/paths'
 import { isSecret } from '../../descriptions/texts/found-secrets'
-import { interpolate, type Lookup, nameAndValue, standIn } from '../../descriptions/compose/interpolation'
+import { interpolate, type Lookup, nameAndValue, markerFor } from '../../descriptions/compose/interpolation'
 import type { Build, Mount } from '../../descriptions/compose/project'
 
 /** Words, or a line that a shell runs. */
@@ -155,7 +155,7 @@ class Stage {
   private readonly lookup: Lookup = (name) => {
     const value = Object.hasOwn(this.image.env, name) ? this.image.env[name] : this.args.get(name)
     this.count(value?.length ?? 0)
-    return value !== undefined && isSecret(name, value) ? standIn(name) : value
+    return value !== undefined && isSecret(name, value) ? markerFor(name) : value
   }
 
   private copy(words: readonly string[]): void {

@@ -1,6 +1,6 @@
 /**
  * Resolves the project of a compose file for a draft: by Compose where it is installed, and else by `resolve.ts`. Both
- * get the same variables: stand-ins for secrets and for what has no value, and nothing else of the user's shell.
+ * get the same variables: markers for secrets and for what has no value, and nothing else of the user's shell.
  */
 import { message } from '../../languages/message'
 import type { Message } from '../../languages/text'
@@ -9,7 +9,7 @@ import { overridesOf } from '../../descriptions/compose/files'
 import { type ComposeProject, projectOf } from '../../descriptions/compose/project'
 import { folderOf, nameOf } from '../../descriptions/compose/paths'
 import type { DraftSource } from '../types'
-import { firstReading, type Variables, withStandIns } from '../../descriptions/compose/interpolation'
+import { firstReading, type Variables, withMarkers } from '../../descriptions/compose/interpolation'
 import { type ComposeFile, type Resolution, resolveFiles } from './resolve'
 
 const say = message.drafts.leftOut
@@ -35,8 +35,8 @@ export function loadProject(source: DraftSource): Pick<Resolution, 'project' | '
   const input = { files, name: nameOf(folderOf(source.path ?? 'project/file')), read: source.read }
   const fixed = { PWD: '.', ...(compose?.profiles && { COMPOSE_PROFILES: compose.profiles }) }
   // Compose gets no project that is beyond our limits or on other hosts, and this reading finds the secrets.
-  const { first, standIns } = firstReading((onUse) => resolveFiles(input, fixed, onUse))
-  const given = { ...standIns, ...fixed }
+  const { first, markers } = firstReading((onUse) => resolveFiles(input, fixed, onUse))
+  const given = { ...markers, ...fixed }
   const paths = files.map(({ path }) => path)
   const canAsk = !first.hasRemoteFiles && paths.every((path) => path !== undefined)
   const ofCompose = canAsk ? projectIn(compose?.config(paths, given) ?? null) : null
@@ -45,7 +45,7 @@ export function loadProject(source: DraftSource): Pick<Resolution, 'project' | '
   return {
     project: (ofCompose ?? own.project)
       .toSorted((one, other) => (order.get(one.name) ?? 0) - (order.get(other.name) ?? 0)) // Compose sorts by name
-      .map((one) => ({ ...one, environment: withStandIns(one.environment, first.variables, standIns) })),
+      .map((one) => ({ ...one, environment: withMarkers(one.environment, first.variables, markers) })),
     cut: own.cut,
     leftOut: [
       ...(canAsk && !ofCompose && compose?.isInstalled() ? [say.composeFailed] : []),

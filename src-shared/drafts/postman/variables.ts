@@ -22,8 +22,8 @@ const DYNAMIC: [RegExp, string][] = [
   [/^\$random(?:Example)?Email$/, `user${UNIQUE}@example.com`],
   [/^\$randomUserName$/, `user${UNIQUE}`],
 ]
-/** What stands in for the others. */
-const STAND_INS: [RegExp, string][] = [
+/** The nearest generators for the others. */
+const APPROXIMATIONS: [RegExp, string][] = [
   [/^\$(?:timestamp|randomInt|randomPrice)$/, '${counter}'],
   [/^\$randomDate/, '${now}'],
   [/^\$randomBoolean$/, 'true'],
@@ -35,7 +35,7 @@ const STAND_INS: [RegExp, string][] = [
 
 /** The variables of one collection. Those of an environment count more than its own. */
 export class Variables {
-  /** dynamic variables that got a stand-in */
+  /** dynamic variables that were approximated */
   readonly approximated = new Set<string>()
   private readonly scopes = new Map<readonly Variable[], Map<string, Variable>>()
   private charsLeft = FILLED_CHARS_MAX
@@ -85,7 +85,7 @@ export class Variables {
   private dynamic(name: string): string {
     const equal = DYNAMIC.find(([pattern]) => pattern.test(name))
     if (!equal) this.approximated.add(`{{${name}}}`)
-    return (equal ?? STAND_INS.find(([pattern]) => pattern.test(name))!)[1]
+    return (equal ?? APPROXIMATIONS.find(([pattern]) => pattern.test(name))!)[1]
   }
 }
 

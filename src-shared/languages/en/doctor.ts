@@ -52,7 +52,7 @@ export const doctor = {
     load: 'This computer can generate little load',
   },
   refused: (check: string) => `The operating system refused a check: ${check}`,
-  standIn: (version: string) => `${version} (stand-in for development and tests)`,
+  standIn: (version: string) => `${version} (substitute for development and tests)`,
   sandboxAvailable: 'nothing blocks it',
   sandboxOff: 'off (you are root, or ELECTRON_DISABLE_SANDBOX is set)',
   space: (free: string, used: string, folder: string) => `${free} free, ${used} used by ${folder}`,

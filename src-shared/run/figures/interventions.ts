@@ -9,7 +9,7 @@ import type { Message } from '../../languages/text'
  * - `silence`: a fault on a call had left it silent, and its caller still waited when the attempt ended.
  * - `leader`: it led to a former leader, through an address that follows the leader.
  *
- * A stand-in that several callers share may have to accept a connection that a network would not open.
+ * An ambassador that several callers share may have to accept a connection that a network would not open.
  * - `not-refused`: it was reset at once.
  * - `not-dropped`: it was left silent for as long as its attempt to connect would have hung.
  */

@@ -290,7 +290,7 @@ export interface LabSample {
   process: string
   cpuMs: number
   rssBytes: number
-  /** longest stall since the last sample; also of the router's connections and the bridge's stand-ins; null = not measured */
+  /** longest stall since the last sample; also of the router's connections and the bridge's ambassadors; null = not measured */
   loopLagMsMax: number | null
   /** engine only: difference between wall and monotonic clock since the origin, which shows a suspended host */
   skewMs?: number

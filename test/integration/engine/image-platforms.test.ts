@@ -3,7 +3,7 @@ import { once } from 'node:events'
 import { createServer } from 'node:http'
 import { join } from 'node:path'
 import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest'
-import { STAND_IN_IMAGE } from '../../../src-main/lab/containers/engine'
+import { LAB_IMAGE } from '../../../src-main/lab/containers/engine'
 import { provideImages } from '../../../src-main/applications/compose/images'
 import { descriptionFor } from '../../../src-main/applications/loading/located'
 import { folderWith } from '../../folder'
@@ -11,7 +11,7 @@ import { isInstalled } from './command-line'
 
 afterEach(() => vi.unstubAllEnvs())
 
-const NATIVE = { [STAND_IN_IMAGE]: ['arm64'] }
+const NATIVE = { [LAB_IMAGE]: ['arm64'] }
 const ARCHITECTURES = ['arm64', 'amd64']
 
 /** @param images the processors for which each was pulled. Returns what was pulled and what was shown */
@@ -59,10 +59,10 @@ describe.skipIf(!isInstalled('docker-compose'))('with several platforms in the e
     await expect(provide({ ...NATIVE, 'shop:1': ['arm64'] }, service)).rejects.toThrow('the project asks for amd64')
   })
 
-  it('the default platform applies to the services, and not to the stand-ins', async () => {
+  it('the default platform applies to the services, and not to the ambassadors', async () => {
     vi.stubEnv('DOCKER_DEFAULT_PLATFORM', 'linux/amd64')
     const { pulled, shown } = await provide({}, 'image: "shop:1"')
-    expect(pulled).toEqual([`${STAND_IN_IMAGE} linux/arm64`, 'shop:1 linux/amd64'])
+    expect(pulled).toEqual([`${LAB_IMAGE} linux/arm64`, 'shop:1 linux/amd64'])
     expect(shown).not.toContain('emulation')
   })
 
@@ -71,8 +71,8 @@ describe.skipIf(!isInstalled('docker-compose'))('with several platforms in the e
     expect(pulled).toEqual(['shop:1 linux/amd64'])
   })
 
-  it('an image of the stand-ins for another processor stays, with a warning', async () => {
-    const { pulled, shown } = await provide({ [STAND_IN_IMAGE]: ['amd64'], 'shop:1': ['arm64'] }, 'image: "shop:1"')
+  it('an image of the lab for another processor stays, with a warning', async () => {
+    const { pulled, shown } = await provide({ [LAB_IMAGE]: ['amd64'], 'shop:1': ['arm64'] }, 'image: "shop:1"')
     expect([pulled, shown]).toEqual([[], expect.stringContaining('docker pull --platform linux/arm64')])
   })
 })

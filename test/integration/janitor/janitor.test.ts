@@ -1,4 +1,4 @@
-/** The janitor process cleans up, however its engine ends. A stand-in takes the place of the engine. */
+/** The janitor process cleans up, however its engine ends. A fake takes the place of the engine. */
 import { fork, type ChildProcess } from 'node:child_process'
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
@@ -17,7 +17,7 @@ let janitorPid: number
 beforeAll(async () => {
   built = await buildEntries({
     janitor: 'src-main/lab/janitor/main.ts',
-    engine: 'test/integration/janitor/engine-stand-in.ts',
+    engine: 'test/integration/janitor/fake-engine.ts',
   })
 })
 afterAll(() => built.remove())
@@ -27,7 +27,7 @@ beforeEach(async () => {
   engine = fork(join(built.dir, 'engine.js'), [lab.labDir, `token-${process.pid}-of-the-lab`], { execArgv: [] })
   const ready = await new Promise<{ pids: number[]; janitor: number }>((resolve, reject) => {
     engine.once('message', (message) => resolve(message as { pids: number[]; janitor: number }))
-    engine.once('exit', (code) => reject(new Error(`the engine stand-in ended with ${code}`)))
+    engine.once('exit', (code) => reject(new Error(`the fake engine ended with ${code}`)))
   })
   pids = ready.pids
   janitorPid = ready.janitor

@@ -30,7 +30,7 @@ describe.each(Object.entries(implementations()))('on %s, a killed engine leaves 
   })
 })
 
-// The stand-in for `sysctl` fakes the sleep, and it runs only on Linux.
+// The fake `sysctl` simulates the sleep, and it runs only on Linux.
 it.runIf(process.platform === 'linux' && hasEtcd)('on macOS, a run measures etcd and notices sleep', async () => {
   const { tools, env } = asMacos()
   const { going } = await midPause('{ system: etcd, nodes: 3 }', env)

@@ -14,8 +14,8 @@ import { newFolder } from '../../folder'
 import { until } from '../../until'
 
 const isLinux = process.platform === 'linux'
-const standIns = isLinux ? asMacos() : null
-if (standIns) process.env['PATH'] = standIns.env['PATH']
+const fakes = isLinux ? asMacos() : null
+if (fakes) process.env['PATH'] = fakes.env['PATH']
 
 /** Runs a script until the test ends, and returns the first line that it writes. */
 async function start(script: string, cwd?: string): Promise<{ child: ChildProcess; pid: number; line: string }> {
@@ -128,7 +128,7 @@ function agreesWithTheKernel(platform: Platform): void {
 describe.runIf(isLinux)('Linux', () => agreesWithTheKernel(linux))
 describe('macOS', () => agreesWithTheKernel(macos))
 
-it.runIf(standIns)('macOS: a gap is sleep only if the computer woke in it', () => {
+it.runIf(fakes)('macOS: a gap is sleep only if the computer woke in it', () => {
   const stall = (): unknown => Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 600)
   const sleptMsOver = (halfway: () => void): number => {
     const beforeMs = macos.countedSleepMs()
@@ -137,6 +137,6 @@ it.runIf(standIns)('macOS: a gap is sleep only if the computer woke in it', () =
     stall()
     return macos.countedSleepMs() - beforeMs
   }
-  expect(sleptMsOver(() => writeFileSync(join(standIns!.tools, 'woke'), 'now'))).toBeGreaterThan(1_100)
+  expect(sleptMsOver(() => writeFileSync(join(fakes!.tools, 'woke'), 'now'))).toBeGreaterThan(1_100)
   expect(sleptMsOver(() => undefined)).toBe(0)
 })

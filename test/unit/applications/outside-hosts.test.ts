@@ -89,7 +89,7 @@ it.each([
   ['_grpc_config.db', TXT, NO_SUCH_NAME, null],
   ['_grpclb._tcp.db.corp.test', SRV, NO_SUCH_NAME, null],
   ['3f2a9c01b7de', A, SERVER_FAILURE, null],
-  ['faultline-x1-stand-in-db.faultline-x1_default', A, SERVER_FAILURE, null],
+  ['faultline-x1-ambassador-db.faultline-x1_default', A, SERVER_FAILURE, null],
   ['2.0.20.172.in-addr.arpa', A, NO_SUCH_NAME, null],
   ['_grpc_config.pay.test', TXT, NO_SUCH_NAME, null],
   ['_mongodb._tcp.pay.test', SRV, NO_SUCH_NAME, '_mongodb._tcp.pay.test'],

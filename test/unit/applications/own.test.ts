@@ -69,7 +69,7 @@ describe('the library of descriptions', () => {
 })
 
 describe('added requests', () => {
-  it('replace the stand-in of a draft, which goes to the service that nobody calls', () => {
+  it('replace the sample request of a draft, which goes to the service that nobody calls', () => {
     expect(requestsIn(DRAFT)).toMatchObject([{ name: 'home', to: 'front' }])
     const text = withRequests(DRAFT, 'post /orders {"item": "a, b", "password": "x"}\n\n/orders/${id}', 'front')
     expect(requestsIn(text)).toMatchObject([
@@ -82,7 +82,7 @@ describe('added requests', () => {
 
   it.each(
     Object.values(all).flatMap(({ ownSystems }) => SYSTEM_TEMPLATES.map((name) => ownSystems.templates[name]('X'))),
-  )('replace the stand-in of a template (%#)', (template) =>
+  )('replace the sample request of a template (%#)', (template) =>
     expect(requestsIn(withRequests(template, 'GET /a', 'web'))).toMatchObject([{ name: 'get_a' }]),
   )
 

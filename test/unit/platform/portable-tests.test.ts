@@ -10,7 +10,7 @@ const LINUX_ONLY = [
   'unit/raft/node/wal.test.ts',
   'unit/report/formats.test.ts',
 ]
-/** The stand-ins for macOS run on Linux, and benchmarks are not part of the suite. */
+/** The fakes for macOS run on Linux, and benchmarks are not part of the suite. */
 const OUTSIDE_THE_SUITE = /^(as-macos|bench)\//
 
 it('only tests that are about Linux have a path in /proc', () => {

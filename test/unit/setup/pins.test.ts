@@ -29,7 +29,7 @@ describe('the pins of external programs', () => {
       },
       etcd: { version },
       electronBuilder: { version },
-      electronStandIn: {
+      electronSubstitute: {
         version,
         platform: like(/^\w+-\w+$/),
         npmPackage: like(/^(@[\w-]+\/)?[\w-]+@\d+\.\d+\.\d+$/),

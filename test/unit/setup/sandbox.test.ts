@@ -1,4 +1,4 @@
-// What keeps Chromium from building its sandbox. The kernel's files and `unshare` are stand-ins in a folder of the test.
+// What keeps Chromium from building its sandbox. The kernel's files and `unshare` are fakes in a folder of the test.
 import { execFileSync } from 'node:child_process'
 import { chmodSync, mkdirSync, readFileSync, realpathSync, symlinkSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'

@@ -1,2 +1,2 @@
-/** `stand-in.ts` as one module. The bundler puts it in. */
-declare const STAND_IN_SCRIPT: string
+/** `ambassador.ts` as one module. The bundler puts it in. */
+declare const AMBASSADOR_SCRIPT: string

@@ -1,32 +1,32 @@
-/** The bridge's connection to one stand-in. */
+/** The bridge's connection to one ambassador. */
 import { once } from 'node:events'
 import type { Duplex } from 'node:stream'
 import { setTimeout as delay } from 'node:timers/promises'
 import type { Engine } from '../../../lab/containers/engine'
-import { ALIVE_EVERY_MS, type FromBridge, type FromStandIn, type StandInConfig } from './messages'
+import { ALIVE_EVERY_MS, type FromBridge, type FromAmbassador, type AmbassadorConfig } from './messages'
 import { type Channel, Tunnel, type TunnelListener } from './tunnel'
 
 const RETRY_AFTER_MS = 50
 
-export interface ControlListener extends Omit<TunnelListener<FromStandIn>, 'message'> {
+export interface ControlListener extends Omit<TunnelListener<FromAmbassador>, 'message'> {
   listening(node: string, port: number, isListening: boolean): void
   lookedUp(resolves: boolean): void
   lostPort(port: number): void
 }
 
 export class Control {
-  private readonly tunnel: Tunnel<FromBridge, FromStandIn>
+  private readonly tunnel: Tunnel<FromBridge, FromAmbassador>
   /** confirms the orders that have been sent, oldest first */
   private readonly waiting: (() => void)[] = []
   private heardMs = performance.now()
   private silenceMsMax = 0
-  /** the last state that the stand-in was sent, as JSON, and its confirmation */
+  /** the last state that the ambassador was sent, as JSON, and its confirmation */
   private sent = { state: '', done: Promise.resolve() }
 
-  /** Tries until the stand-in answers, since its port is published before it listens. Never resolves if it has exited. */
+  /** Tries until the ambassador answers, since its port is published before it listens. Never resolves if it has exited. */
   static async connect(
     engine: Engine,
-    { id, controlPort }: StandInConfig,
+    { id, controlPort }: AmbassadorConfig,
     token: string,
     listener: ControlListener,
   ): Promise<Control> {
@@ -52,7 +52,7 @@ export class Control {
     })
   }
 
-  /** Resolves when the stand-in has carried it out. */
+  /** Resolves when the ambassador has carried it out. */
   order(order: FromBridge['message']): Promise<void> {
     this.tunnel.send(order)
     return new Promise((resolve) => this.waiting.push(resolve))
@@ -69,7 +69,7 @@ export class Control {
     return this.tunnel.open({ node, port })
   }
 
-  /** Returns the longest stall of the stand-in since the last call, including one in progress. */
+  /** Returns the longest stall of the ambassador since the last call, including one in progress. */
   takeStallMs(): number {
     this.noteSilence()
     const stallMs = Math.max(0, this.silenceMsMax - ALIVE_EVERY_MS)

@@ -1,10 +1,10 @@
-/** Decides from the answers of the engine's DNS whether the names of a stand-in are there, or gone. */
+/** Decides from the answers of the engine's DNS whether the names of an ambassador are there, or gone. */
 import type { Resolver } from 'node:dns/promises'
 import type { LookUp } from './messages'
 
 /**
  * The engine passes an unknown name on to other servers, which may never answer. So silence counts as a name that
- * doesn't resolve, but only if the stand-in's own name does.
+ * doesn't resolve, but only if the ambassador's own name does.
  */
 export async function isConfirmed(
   { names, resolves }: LookUp,

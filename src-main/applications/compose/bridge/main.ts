@@ -1,4 +1,4 @@
-/** The bridge: the process on the host that connects the stand-ins in the container engine with the lab's links. */
+/** The bridge: the process on the host that connects the ambassadors in the container engine with the lab's links. */
 import { Engine } from '../../../lab/containers/engine'
 import type { GateState } from '../../../tap/relay/gate'
 import { forwarderProcess } from '../../../tap/relay/protocol'

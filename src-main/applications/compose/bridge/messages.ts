@@ -1,4 +1,4 @@
-/** The messages between the engine and the bridge, and between the bridge and a stand-in. */
+/** The messages between the engine and the bridge, and between the bridge and an ambassador. */
 import type { ClosedConnections } from '@shared/run/figures/interventions'
 import type { EngineAddress } from '../../../lab/containers/address'
 import type { GateState } from '../../../tap/relay/gate'
@@ -6,7 +6,7 @@ import type { FollowedOrder } from '../../../tap/messages'
 
 export interface BridgeConfig {
   engine: EngineAddress
-  /** what the stand-ins expect first */
+  /** what the ambassadors expect first */
   token: string
   services: ServiceConfig[]
   containers: ContainerConfig[]
@@ -20,20 +20,20 @@ export interface ContainerConfig {
   isStep: boolean
 }
 
-/** A service that has a stand-in. */
+/** A service that has an ambassador. */
 export interface ServiceConfig {
   name: string
   /** false = its nodes listen on the host by themselves */
   isContainer: boolean
   /** the shared one first */
-  standIns: StandInConfig[]
+  ambassadors: AmbassadorConfig[]
   ports: PortConfig[]
 }
 
-export interface StandInConfig {
+export interface AmbassadorConfig {
   id: string
   controlPort: number
-  /** the only node to which the service's names resolve as this stand-in; null = it is shared */
+  /** the only node to which the service's names resolve as this ambassador; null = it is shared */
   caller: string | null
 }
 
@@ -53,14 +53,14 @@ export type BridgeOrder =
   | { type: 'absence'; service: string; absence: Absence }
   | (LookUp & { service: string })
 
-/** Looks names up until all lead to the stand-in, or until none has any address. `looked-up` follows if that is seen in time. */
+/** Looks names up until all lead to the ambassador, or until none has any address. `looked-up` follows if that is seen in time. */
 export interface LookUp {
   type: 'look-up'
   names: string[]
   resolves: boolean
 }
 
-/** What the ports of a stand-in do while its service has no names, and nobody reaches it; null = it has them. */
+/** What the ports of an ambassador do while its service has no names, and nobody reaches it; null = it has them. */
 export type Absence = Exclude<GateState, 'open'> | null
 
 /** The connections that one service has opened to a port of another, or of its own. */
@@ -87,17 +87,17 @@ export type BridgeReport =
   | { type: 'looked-up'; service: string; resolves: boolean }
   /** The first connection to a service from an address that no container of the lab has. */
   | { type: 'stranger'; address: string; service: string; port: number }
-  | { type: 'lost-stand-in'; id: string }
+  | { type: 'lost-ambassador'; id: string }
   | { type: 'lost-port'; port: number }
 
-/** The variables of a stand-in's container. */
-export const STAND_IN_ENV = { token: 'FAULTLINE_TOKEN', controlPort: 'FAULTLINE_CONTROL_PORT' }
+/** The variables of an ambassador's container. */
+export const AMBASSADOR_ENV = { token: 'FAULTLINE_TOKEN', controlPort: 'FAULTLINE_CONTROL_PORT' }
 
-/** A stand-in that sends nothing for longer has stalled. */
+/** An ambassador that sends nothing for longer has stalled. */
 export const ALIVE_EVERY_MS = 50
 
 export interface FromBridge {
-  /** The stand-in confirms each with `done`. */
+  /** The ambassador confirms each with `done`. */
   message:
     | {
         type: 'state'
@@ -112,7 +112,7 @@ export interface FromBridge {
   header: { node: string; port: number }
 }
 
-export interface FromStandIn {
+export interface FromAmbassador {
   message:
     | { type: 'alive' }
     | { type: 'done' }

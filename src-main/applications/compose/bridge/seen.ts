@@ -1,4 +1,4 @@
-/** Counts the connections that containers open, and those that a stand-in should not have accepted. */
+/** Counts the connections that containers open, and those that an ambassador should not have accepted. */
 import type { ClosedConnections, ClosingReason } from '@shared/run/figures/interventions'
 import type { BridgeReport, SeenLink } from './messages'
 

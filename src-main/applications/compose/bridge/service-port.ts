@@ -1,4 +1,4 @@
-/** One port of a service: decides whether each of its stand-ins accepts connections, and passes each on to the link of its caller. */
+/** One port of a service: decides whether each of its ambassadors accepts connections, and passes each on to the link of its caller. */
 import { connect } from 'node:net'
 import { setTimeout as delay } from 'node:timers/promises'
 import { proxyName } from '../../../tap/relay/proxy-name'
@@ -9,7 +9,7 @@ import { LocalReplica, type Replica } from './replicas'
 import { beginsHttp1, type Seen } from './seen'
 import type { Channel } from './tunnel'
 
-/** A tap opens its address a moment after the stand-in has opened its port. */
+/** A tap opens its address a moment after the ambassador has opened its port. */
 const [TAP_OPEN_WITHIN_MS, RETRY_AFTER_MS] = [100, 2]
 
 /** What all ports of the bridge share. */
@@ -21,13 +21,13 @@ export interface Traffic {
 }
 
 export class ServicePort {
-  /** others that have come to the shared stand-in, and must not feel its callers' faults; null = one without a link */
+  /** others that have come to the shared ambassador, and must not feel its callers' faults; null = one without a link */
   private readonly guests = new Set<string | null>()
   /** resumes the connections that wait for a drop to end */
   private readonly silent: (() => void)[] = []
   private turn = 0
 
-  /** @param onChange a caller has changed a state @param served the callers with a stand-in of their own */
+  /** @param onChange a caller has changed a state @param served the callers with an ambassador of their own */
   constructor(
     private readonly service: string,
     private readonly config: PortConfig,
@@ -38,10 +38,10 @@ export class ServicePort {
   ) {}
 
   /**
-   * Returns the state of the port at one stand-in. The shared one refuses or drops only if it does so for all its
+   * Returns the state of the port at one ambassador. The shared one refuses or drops only if it does so for all its
    * callers. Steps have ended before the first fault.
    *
-   * @param caller that of the stand-in; null = the shared one
+   * @param caller that of the ambassador; null = the shared one
    */
   stateAt(caller: string | null): GateState {
     if (caller !== null) return this.stateFor(this.config.links.some(({ from }) => from === caller) ? caller : null)
@@ -50,7 +50,7 @@ export class ServicePort {
     return callers.length > 0 ? mildest(callers.map((from) => this.stateFor(from))) : this.stateFor(null)
   }
 
-  /** @param address the IP address of the caller @param owner the caller of the stand-in; null = it is the shared one */
+  /** @param address the IP address of the caller @param owner the caller of the ambassador; null = it is the shared one */
   async accept(channel: Channel, address: string, owner: string | null = null): Promise<void> {
     const isHttp = new Promise((resolve) => channel.once('data', (first) => resolve(beginsHttp1(first))))
     const caller = await this.traffic.addresses.containerAt(address)

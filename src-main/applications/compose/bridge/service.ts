@@ -1,4 +1,4 @@
-/** The bridge's side of one service: keeps the ports of its stand-ins, and the ports of its containers on the host, up to date. */
+/** The bridge's side of one service: keeps the ports of its ambassadors, and the ports of its containers on the host, up to date. */
 import { setTimeout as delay } from 'node:timers/promises'
 import type { Engine } from '../../../lab/containers/engine'
 import { Control } from './control'
@@ -10,7 +10,7 @@ import { ServicePort, type Traffic } from './service-port'
 const PASSES_TAP_MS = 20
 
 export class BridgedService {
-  /** by the caller of each stand-in; null = the shared one */
+  /** by the caller of each ambassador; null = the shared one */
   private readonly controls = new Map<string | null, Control>()
   /** by number */
   private readonly ports = new Map<number, ServicePort>()
@@ -25,18 +25,18 @@ export class BridgedService {
   ) {}
 
   async connect(engine: Engine, token: string): Promise<void> {
-    const connected = this.config.standIns.map(async (standIn) => {
-      const control = await Control.connect(engine, standIn, token, {
-        opened: (channel, { address, port }) => void this.ports.get(port)!.accept(channel, address, standIn.caller),
+    const connected = this.config.ambassadors.map(async (ambassador) => {
+      const control = await Control.connect(engine, ambassador, token, {
+        opened: (channel, { address, port }) => void this.ports.get(port)!.accept(channel, address, ambassador.caller),
         listening: (node, port, isListening) => {
           const replica = this.ports.get(port)!.replicas.find(({ address }) => address.node === node)
           void this.setListening(replica as ContainerReplica, isListening && this.nodes.has(node) && !this.absence)
         },
         lookedUp: (resolves) => this.report({ type: 'looked-up', service: this.config.name, resolves }),
         lostPort: (port) => this.report({ type: 'lost-port', port }),
-        closed: () => this.report({ type: 'lost-stand-in', id: standIn.id }),
+        closed: () => this.report({ type: 'lost-ambassador', id: ambassador.id }),
       })
-      this.controls.set(standIn.caller, control)
+      this.controls.set(ambassador.caller, control)
     })
     await Promise.all(connected)
     await Promise.all(this.config.ports.map((port) => this.addPort(port)))
@@ -44,7 +44,7 @@ export class BridgedService {
 
   addPort(config: PortConfig): Promise<void> {
     const replicas = config.replicas.map((address) => this.replicaAt(address, config.number))
-    const served = this.config.standIns.flatMap(({ caller }) => caller ?? [])
+    const served = this.config.ambassadors.flatMap(({ caller }) => caller ?? [])
     const port = new ServicePort(this.config.name, config, replicas, this.traffic, () => void this.update(), served)
     this.ports.set(config.number, port)
     return this.update()
@@ -70,7 +70,7 @@ export class BridgedService {
     return this.update()
   }
 
-  /** Closes the ports and connections of its stand-in and its containers as their death would, or opens the ports again. */
+  /** Closes the ports and connections of its ambassador and its containers as their death would, or opens the ports again. */
   async setAbsence(absence: Absence): Promise<void> {
     const begins = absence !== null && this.absence === null
     this.absence = absence
@@ -82,7 +82,7 @@ export class BridgedService {
     await Promise.all(Array.from(this.controls.values(), (control) => control.order({ type: 'close-connections' })))
   }
 
-  /** Resolves when the ports of its stand-ins are as its nodes and the faults on its links demand. */
+  /** Resolves when the ports of its ambassadors are as its nodes and the faults on its links demand. */
   async update(): Promise<void> {
     for (const port of this.ports.values()) port.endSilences()
     const changes = Array.from(this.controls, ([caller, control]) => {
@@ -101,7 +101,7 @@ export class BridgedService {
     return Math.max(...Array.from(this.controls.values(), (control) => control.takeStallMs()))
   }
 
-  /** Only the shared stand-in connects to the containers. */
+  /** Only the shared ambassador connects to the containers. */
   private get shared(): Control {
     return this.controls.get(null)!
   }

@@ -1,5 +1,5 @@
 /**
- * Carries many TCP connections, and messages, over the one connection between the bridge and a stand-in.
+ * Carries many TCP connections, and messages, over the one connection between the bridge and an ambassador.
  *
  * A frame is its kind (1 byte), the number of its channel (4), the length of the rest (4), and the rest. Each channel has
  * a window of its own, so a connection that isn't read holds up no other one. HTTP/2 has that too, but it discards the

@@ -7,7 +7,7 @@ import { FaultlineError } from '@shared/failure'
 import { message } from '@shared/languages/message'
 import type { Addresses } from '@shared/descriptions/compose/egress'
 import { z } from 'zod'
-import { type Engine, STAND_IN_IMAGE } from '../../../lab/containers/engine'
+import { type Engine, LAB_IMAGE } from '../../../lab/containers/engine'
 import { stdoutOf } from '../../../lab/containers/streams'
 import { KEEP_AWAY } from '../generated-project'
 import type { EgressOrder, EgressReport } from './program'
@@ -52,7 +52,7 @@ export class Helper {
       ...hostConfig,
     }
     const body = {
-      Image: STAND_IN_IMAGE,
+      Image: LAB_IMAGE,
       Entrypoint: ['node'],
       Cmd: ['--input-type=module', '-e', EGRESS_SCRIPT],
       User: NOBODY,

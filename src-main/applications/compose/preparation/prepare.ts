@@ -143,7 +143,7 @@ export function requireRequests(description: Description, shown: string): void {
     throw new FaultlineError('usage', say.noRequests(description.name), say.howToRecord(shown))
 }
 
-/** Says which pages stand in for the requests of a project; null if it has its own. */
+/** Says which pages replace the requests of a project; null if it has its own. */
 export function pagesNote(description: Description, shown: string): Message | null {
   if (description.compose!.hasOwnRequests || lacksRequests(description)) return null
   const pages = namedRequestsOf(description).map(({ http, to }) => say.page(`${http!.method} ${http!.path}`, to!))

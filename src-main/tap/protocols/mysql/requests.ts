@@ -10,7 +10,7 @@ import { CAN, COMMAND, type MysqlRequest, type Prepared, type Session, type Step
 
 /** What a fault has to know about the command that is being read. */
 export interface Sending {
-  /** false = the tap has not read enough of it to stand in for the server */
+  /** false = the tap has not read enough of it to answer for the server */
   isReplaceable: boolean
   isHandshake?: true
   /** of a query; it is there only within `requestBegan` */

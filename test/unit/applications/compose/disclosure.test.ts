@@ -7,7 +7,7 @@ import { disclosureOfProject } from '../../../../src-main/applications/loading/p
 
 const UNPROTECTED = "can't protect"
 const bind = (source, read_only = false) => ({ type: 'bind', source, target: `/in${source}`, read_only })
-const STAND_INS = expect.stringMatching(/^Faultline: node:\S+ \(the image of the containers that pass on/)
+const AMBASSADORS = expect.stringMatching(/^Faultline: node:\S+ \(the image of the containers that pass on/)
 
 /** Returns the lines of each section. */
 function shown(services, top = {}, keys = Object.keys(services), more = {}) {
@@ -52,7 +52,7 @@ test('it shows images, builds and commands without secrets or control characters
     'db image: redis:7',
     'db command: redis-server --requirepass ${env.REQUIREPASS}',
     'db healthcheck: redis-cli -a ${env.REDIS_PASSWORD} ping',
-    STAND_INS,
+    AMBASSADORS,
   ])
 })
 
@@ -61,7 +61,7 @@ test('it shows the build of a service that is left out, if a container needs its
   expect(shown({ base, web: { image: 'base' } }, {}, ['web']).containers).toEqual([
     'web image: base (the image that is built for base)',
     'base build: FROM x (with the files of /shop)',
-    STAND_INS,
+    AMBASSADORS,
   ])
 })
 

@@ -1,4 +1,4 @@
-/** Whether the port of a stand-in accepts, refuses or drops, and where its connections go. */
+/** Whether the port of an ambassador accepts, refuses or drops, and where its connections go. */
 import { once } from 'node:events'
 import { createServer } from 'node:net'
 import { text } from 'node:stream/consumers'
@@ -31,7 +31,7 @@ it.each([
   ['does not stay open for a step', ['web', 'migrate'], { db: true }, { 'web-db': 'dropping' }, 'dropping'],
   ['hides behind a drop that its service is down', ['web'], { db: false }, { 'web-db': 'dropping' }, 'dropping'],
   ['ignores a fault on the link of a local process', ['web'], { db: true }, { 'front-db': 'refusing' }, 'open'],
-])('the port of a stand-in %s', (_, callers, replicas, faults, state) => {
+])('the port of an ambassador %s', (_, callers, replicas, faults, state) => {
   expect(stateOf(callers, replicas, faults)).toBe(state)
 })
 
@@ -111,7 +111,7 @@ it('such a connection delivers nothing if its caller has died during the drop', 
   expect([call.isOver, call.channel.earlyData().map(String)]).toEqual([true, ['hello']])
 })
 
-it('a caller with a stand-in of its own is refused alone, and so is the one at the shared stand-in', async () => {
+it('a caller with an ambassador of its own is refused alone, and so is the one at the shared ambassador', async () => {
   const { port, routes } = await portOfDb({ served: ['jobs'] })
   const states = () => [port.stateAt(null), port.stateAt('jobs')]
   routes.set('jobs-db', 'refusing')

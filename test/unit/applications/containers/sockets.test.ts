@@ -31,7 +31,7 @@ const socketsWith = ({ tcp, tcp6, udp, unix = '', datagrams = [0, 0] }) =>
     snmp: `Udp: InDatagrams NoPorts InErrors OutDatagrams\nUdp: ${datagrams[0]} 0 0 ${datagrams[1]}\n`,
   })
 
-const [WEB, DB, STAND_IN] = ['172.18.0.2', '172.18.0.3', '172.18.0.9']
+const [WEB, DB, AMBASSADOR] = ['172.18.0.2', '172.18.0.3', '172.18.0.9']
 const LISTENER = ['0.0.0.0:5432', ANY, LISTEN]
 
 const foundWith = (web, db) =>
@@ -59,12 +59,12 @@ describe('the ports of a container', () => {
 })
 
 describe('traffic that passes no link', () => {
-  it('is not claimed for connections through a stand-in, for attempts, or for a UDP port that gets nothing', () => {
+  it('is not claimed for connections through an ambassador, for attempts, or for a UDP port that gets nothing', () => {
     const web = [
-      [`${WEB}:40000`, `${STAND_IN}:5432`, ESTABLISHED],
+      [`${WEB}:40000`, `${AMBASSADOR}:5432`, ESTABLISHED],
       [`${WEB}:40001`, `${DB}:5432`, SYN_SENT],
     ]
-    const db = [LISTENER, [`${DB}:5432`, `${STAND_IN}:41000`, ESTABLISHED]]
+    const db = [LISTENER, [`${DB}:5432`, `${AMBASSADOR}:41000`, ESTABLISHED]]
     const udp = [['0.0.0.0:443', ANY, UNCONNECTED]]
     expect(foundWith({ tcp: web }, { tcp: db, udp, datagrams: [8, 8] })).toEqual([])
   })

@@ -1,4 +1,4 @@
-/** The tunnel between bridge and stand-in, with real sockets at both ends of each connection. */
+/** The tunnel between bridge and ambassador, with real sockets at both ends of each connection. */
 import { createHash, randomBytes } from 'node:crypto'
 import { once } from 'node:events'
 import { createServer, type Server, type Socket } from 'node:net'

@@ -1,17 +1,17 @@
-/** The containers of the stand-ins, whose program is `bridge/stand-in.ts`. They are removed with the rest of the lab. */
+/** The containers of the ambassadors, whose program is `bridge/ambassador.ts`. They are removed with the rest of the lab. */
 import { randomBytes } from 'node:crypto'
 import { z } from 'zod'
-import { type Engine, STAND_IN_IMAGE } from '../../lab/containers/engine'
+import { type Engine, LAB_IMAGE } from '../../lab/containers/engine'
 import { framesOf } from '../../lab/containers/streams'
 import { addressesOf } from './bridge/addresses'
-import { STAND_IN_ENV } from './bridge/messages'
-import { KEEP_AWAY, type OwnStandIn } from './generated-project'
+import { AMBASSADOR_ENV } from './bridge/messages'
+import { KEEP_AWAY, type OwnAmbassador } from './generated-project'
 import type { LabProject } from './lab-project'
 
 /** Above the ports that Linux gives to outgoing connections. */
 const CONTROL_PORT = 64_999
 const NOBODY = '65534:65534'
-const SCRIPT_ENV = 'FAULTLINE_STAND_IN'
+const SCRIPT_ENV = 'FAULTLINE_AMBASSADOR'
 const LOG_LINES = 10
 /** The engine connects containers to a network one after the other. */
 const STARTED_WITHIN_MS = 120_000
@@ -22,17 +22,17 @@ const inspectedNetwork = z.object({ Containers: z.record(z.string(), z.object({ 
 type Network = ReturnType<LabProject['networksOf']>[number]
 
 /**
- * Starts a stand-in for each service. Beside the service's networks it is on one that only stand-ins share, where its
- * control port is published. So that port works for internal networks too, and while the stand-in has left the others.
+ * Starts an ambassador for each service. Beside the service's networks it is on one that only ambassadors share, where its
+ * control port is published. So that port works for internal networks too, and while the ambassador has left the others.
  *
- * @param services each with the ports that its stand-in will have. With `own`, that stand-in serves one caller
+ * @param services each with the ports that its ambassador will have. With `own`, that ambassador serves one caller
  * @throws EngineError
  */
-export async function startStandIns(
+export async function startAmbassadors(
   project: LabProject,
   labId: string,
-  services: readonly { name: string; ports: readonly number[]; own?: OwnStandIn }[],
-): Promise<{ token: string; standIns: StandIn[] }> {
+  services: readonly { name: string; ports: readonly number[]; own?: OwnAmbassador }[],
+): Promise<{ token: string; ambassadors: Ambassador[] }> {
   const { engine, labels } = project
   const token = randomBytes(24).toString('base64url')
   // Docker publishes ports on the network whose name comes first, and publishes them anew when that changes.
@@ -42,27 +42,27 @@ export async function startStandIns(
   const starts = services.map(async ({ name, ports, own }) => {
     let controlPort = CONTROL_PORT
     while (ports.includes(controlPort)) controlPort--
-    const query = { name: `faultline-${labId}-stand-in-${name}${own ? `.${own.caller}` : ''}` }
+    const query = { name: `faultline-${labId}-ambassador-${name}${own ? `.${own.caller}` : ''}` }
     const body = { ...containerOn(control, controlPort, token), Labels: { ...KEEP_AWAY, ...labels } }
     const { Id } = await engine.call('POST', '/containers/create', { query, body, schema: created })
     const networks = project.networksOf(name).map((network) => (own ? { ...network, aliases: [own.alias] } : network))
-    const standIn = new StandIn(engine, name, Id, controlPort, networks, own?.caller)
-    await standIn.join()
+    const ambassador = new Ambassador(engine, name, Id, controlPort, networks, own?.caller)
+    await ambassador.join()
     await engine.call('POST', `/containers/${Id}/start`, { withinMs: STARTED_WITHIN_MS })
-    return standIn
+    return ambassador
   })
   await Promise.allSettled(starts) // none may be created after the cleanup
-  return { token, standIns: await Promise.all(starts) }
+  return { token, ambassadors: await Promise.all(starts) }
 }
 
-export class StandIn {
+export class Ambassador {
   constructor(
     private readonly engine: Engine,
     readonly service: string,
     readonly id: string,
     readonly controlPort: number,
     private readonly networks: readonly Network[],
-    /** the only node that calls it; absent = it is the service's shared stand-in */
+    /** the only node that calls it; absent = it is the service's shared ambassador */
     readonly caller?: string,
   ) {}
 
@@ -106,7 +106,7 @@ export class StandIn {
     const logs = await this.engine.stream('GET', `/containers/${this.id}/logs`, { query })
     let output = ''
     for await (const { data } of framesOf(logs)) output += data.toString()
-    return output.replaceAll(/data:text\/javascript\S*/g, 'stand-in.js').trim()
+    return output.replaceAll(/data:text\/javascript\S*/g, 'ambassador.js').trim()
   }
 
   private connect(network: string, EndpointConfig: object): Promise<void> {
@@ -116,13 +116,13 @@ export class StandIn {
 
 /** The script is in a variable, since an engine in a virtual machine may not be able to mount a file of Faultline. */
 const containerOn = (network: string, controlPort: number, token: string): object => ({
-  Image: STAND_IN_IMAGE,
+  Image: LAB_IMAGE,
   Entrypoint: ['node'],
   Cmd: ['-e', `import('data:text/javascript;base64,' + process.env.${SCRIPT_ENV})`],
   Env: [
-    `${SCRIPT_ENV}=${Buffer.from(STAND_IN_SCRIPT).toString('base64')}`,
-    `${STAND_IN_ENV.token}=${token}`,
-    `${STAND_IN_ENV.controlPort}=${controlPort}`,
+    `${SCRIPT_ENV}=${Buffer.from(AMBASSADOR_SCRIPT).toString('base64')}`,
+    `${AMBASSADOR_ENV.token}=${token}`,
+    `${AMBASSADOR_ENV.controlPort}=${controlPort}`,
   ],
   User: NOBODY,
   Healthcheck: { Test: ['NONE'] },

@@ -1,21 +1,21 @@
 /**
- * Decides which callers get a stand-in of their own. A port refuses all callers or none, so a fault on one link needs an
- * address that no other caller uses. One caller of a service uses its shared stand-in. For each further one, a Docker
- * link makes the service's names resolve to another stand-in, in that container only.
+ * Decides which callers get an ambassador of their own. A port refuses all callers or none, so a fault on one link needs an
+ * address that no other caller uses. One caller of a service uses its shared ambassador. For each further one, a Docker
+ * link makes the service's names resolve to another ambassador, in that container only.
  */
 import { hostNamesOf, networkKeysOf } from '@shared/descriptions/compose/networks'
 import type { ResolvedProject } from '@shared/descriptions/compose/resolved'
 import type { Service } from '@shared/descriptions/description'
-import type { LabNode, OwnStandIn } from './generated-project'
+import type { LabNode, OwnAmbassador } from './generated-project'
 
 /** Each is a container. Further callers share, and the result says where they have noticed that. */
-const OWN_STAND_INS_MAX = 24
+const OWN_AMBASSADORS_MAX = 24
 
-export function planOwnStandIns(
+export function planOwnAmbassadors(
   project: ResolvedProject,
   services: readonly Service[],
   nodes: readonly LabNode[],
-): OwnStandIn[] {
+): OwnAmbassador[] {
   /** A service that only the description has is on all networks. */
   const namesFor = (callerKey: string, { name, composed }: Service): string[] => {
     const { key } = composed!
@@ -38,5 +38,5 @@ export function planOwnStandIns(
       return names.length > 0 ? { service: called.name, caller, names } : []
     })
   })
-  return planned.slice(0, OWN_STAND_INS_MAX).map((one, at) => ({ ...one, alias: `faultline-link-${at + 1}` }))
+  return planned.slice(0, OWN_AMBASSADORS_MAX).map((one, at) => ({ ...one, alias: `faultline-link-${at + 1}` }))
 }

@@ -1,5 +1,5 @@
 /**
- * A stand-in for the engine: it locks a lab, starts the janitor and two nodes, stops one of them, and waits to be
+ * A fake engine: it locks a lab, starts the janitor and two nodes, stops one of them, and waits to be
  * killed.
  */
 import { fork, spawn } from 'node:child_process'

@@ -1,5 +1,5 @@
 /**
- * The program of a stand-in: a container that has the names and ports of a service. It hands its callers' connections to
+ * The program of an ambassador: a container that has the names and ports of a service. It hands its callers' connections to
  * the bridge, and the bridge's connections to the service's containers. The bridge decides what its ports do.
  *
  * The build makes one script of this file, so it imports no texts and nothing that asks the host. Its second thread runs it too.
@@ -14,7 +14,7 @@ import { Gate } from '../../../tap/relay/gate'
 import { Holder, holdPorts } from '../../../tap/relay/holder'
 import { PortWatch } from '../../../tap/relay/port-watch'
 import { isConfirmed } from './lookups'
-import { ALIVE_EVERY_MS, type FromBridge, type FromStandIn, type LookUp, STAND_IN_ENV } from './messages'
+import { ALIVE_EVERY_MS, type FromBridge, type FromAmbassador, type LookUp, AMBASSADOR_ENV } from './messages'
 import { type Channel, Tunnel } from './tunnel'
 
 const BRIDGE_WITHIN_MS = 120_000
@@ -68,7 +68,7 @@ const gates = new Map<number, Gate>()
 const containers = new Map<string, ContainerPort>()
 let carriedOut = Promise.resolve()
 
-const tunnel: Tunnel<FromStandIn, FromBridge> = new Tunnel(await bridge(), 0, {
+const tunnel: Tunnel<FromAmbassador, FromBridge> = new Tunnel(await bridge(), 0, {
   message(order) {
     carriedOut = carriedOut.then(async () => {
       if (order.type === 'state') await become(order)
@@ -88,7 +88,7 @@ setInterval(() => tunnel.send({ type: 'alive' }), ALIVE_EVERY_MS)
 
 /** Resolves with the first connection that begins with the token. The control port closes then. */
 function bridge(): Promise<Socket> {
-  const token = Buffer.from(process.env[STAND_IN_ENV.token]!)
+  const token = Buffer.from(process.env[AMBASSADOR_ENV.token]!)
   const giveUp = setTimeout(() => process.exit(1), BRIDGE_WITHIN_MS)
   return new Promise((resolve) => {
     const server = createServer({ noDelay: true }, (socket) => {
@@ -105,7 +105,7 @@ function bridge(): Promise<Socket> {
       }
       socket.on('error', () => undefined).on('readable', check)
     })
-    server.listen(Number(process.env[STAND_IN_ENV.controlPort]), host)
+    server.listen(Number(process.env[AMBASSADOR_ENV.controlPort]), host)
   })
 }
 

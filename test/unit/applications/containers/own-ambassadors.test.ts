@@ -1,7 +1,7 @@
 /** Which callers get a stand-in of their own, and under which names. */
 import type { ResolvedService } from '@shared/descriptions/compose/resolved'
 import { expect, it } from 'vitest'
-import { planOwnStandIns } from '../../../../src-main/applications/compose/own-stand-ins'
+import { planOwnAmbassadors } from '../../../../src-main/applications/compose/own-ambassadors'
 
 /** All others call `db`. A service whose name begins with `migrate` is a step. */
 function planned(written: Record<string, ResolvedService>): string[] {
@@ -14,7 +14,7 @@ function planned(written: Record<string, ResolvedService>): string[] {
   const nodes = Object.entries(written).flatMap(([key, { scale = 1 }]) =>
     Array.from({ length: scale }, (_, at) => ({ id: scale > 1 ? `${key}${at + 1}` : key, key })),
   )
-  const own = planOwnStandIns({ name: 'shop', services: written }, services, nodes)
+  const own = planOwnAmbassadors({ name: 'shop', services: written }, services, nodes)
   expect(new Set(own.map(({ alias }) => alias)).size).toBe(own.length)
   return own.map(({ caller, names }) => `${caller}: ${names.join(' ')}`)
 }

@@ -22,8 +22,8 @@ const downloadMs = 540_000
  * @param {{ make: boolean, log: (line: string) => void }} options
  * @returns {Promise<import('./electron.mjs').Candidate>}
  */
-export async function standInElectron({ make, log }) {
-  const { electronStandIn: pin } = readPins()
+export async function substituteElectron({ make, log }) {
+  const { electronSubstitute: pin } = readPins()
   if (platformName() !== pin.platform) return { problem: `not available for ${platformName()}` }
   const distPath = path.join(cacheFolder(), `electron-${pin.version}`)
   const isThere = () => fs.existsSync(path.join(distPath, '.complete'))
@@ -34,25 +34,25 @@ export async function standInElectron({ make, log }) {
     async () => {
       if (isThere()) return { distPath }
       const sinceMs = Date.now()
-      log(`downloading the Electron ${pin.version} stand-in (only once; 196 MB)`)
-      const problem = await withProgress('installing the Electron stand-in', log, () => makeStandIn(pin, distPath))
+      log(`downloading the Electron ${pin.version} substitute (only once; 196 MB)`)
+      const problem = await withProgress('installing the Electron substitute', log, () => makeSubstitute(pin, distPath))
       if (problem !== null) return { problem }
-      log(`installed the Electron stand-in in ${lasted(sinceMs)}`)
+      log(`installed the Electron substitute in ${lasted(sinceMs)}`)
       return { distPath }
     },
     {
       timeoutMs: downloadMs + 120_000,
-      onWait: () => log('waiting for another process, which is installing the Electron stand-in'),
+      onWait: () => log('waiting for another process, which is installing the Electron substitute'),
     },
   )
 }
 
 /**
- * @param {import('./pins.mjs').ElectronStandIn} pin
+ * @param {import('./pins.mjs').ElectronSubstitute} pin
  * @param {string} distPath folder for the result; appears only when it is complete
  * @returns {Promise<string | null>} the error; null = installed
  */
-async function makeStandIn(pin, distPath) {
+async function makeSubstitute(pin, distPath) {
   const folder = fs.mkdtempSync(`${distPath}.making-`)
   try {
     const tarball = await fetchPackage(pin.npmPackage, folder)
@@ -102,7 +102,7 @@ function addDefaultApp(dist) {
   const folder = path.join(dist, 'resources', 'app')
   fs.mkdirSync(folder, { recursive: true })
   fs.writeFileSync(path.join(folder, 'package.json'), `${JSON.stringify({ name: 'electron', main: 'main.mjs' })}\n`)
-  fs.copyFileSync(inRoot('resources', 'electron-stand-in', 'main.mjs'), path.join(folder, 'main.mjs'))
+  fs.copyFileSync(inRoot('resources', 'electron-substitute', 'main.mjs'), path.join(folder, 'main.mjs'))
 }
 
 /**

@@ -1,5 +1,5 @@
 /**
- * Runs inside the Electron stand-in, in place of Electron's default app: `electron [-r MODULE] [switches] APP [args]`.
+ * Runs inside the Electron substitute, in place of Electron's default app: `electron [-r MODULE] [switches] APP [args]`.
  * An ES module whose top level awaits the app's main file: Electron is not "ready" before that has run.
  */
 import fs from 'node:fs'
