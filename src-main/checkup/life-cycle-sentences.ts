@@ -4,7 +4,7 @@ import type { Message } from '@shared/languages/text'
 import type { LifeCycleMetric } from '@shared/plan/expectations/life-cycle'
 import { serviceOf } from '@shared/plan/topology/services'
 import { LATE } from '@shared/run/figures/impact'
-import { deathsIn } from '@shared/run/figures/service-facts'
+import { deriveProcessFacts } from '@shared/result/facts/facts'
 import type { ExpectationResult, Report } from '@shared/run/report'
 import type { Basis } from './experiments/experiment'
 import { startMsOf } from './experiments/lengths'
@@ -46,6 +46,6 @@ export function lifeCycleSentence(
 }
 
 function exitOf(node: string, report: Report): Message {
-  const exit = deathsIn(report.service_facts).findLast((fact) => fact.node === node)
+  const exit = deriveProcessFacts(report).deaths.findLast((fact) => fact.node === node)
   return exit?.port_closed ? say.closedPort(node) : say.exited(node, exit?.code ?? null, exit?.signal ?? null)
 }

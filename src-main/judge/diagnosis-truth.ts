@@ -1,5 +1,5 @@
 /** Diagnoses a run from what an operator could observe, and then compares the diagnosis with the injected faults. */
-import { linksOfCalls } from '@shared/film/film'
+import { linksOfCalls } from '@shared/result/facts/fault-links'
 import { faultKinds } from '@shared/plan/faults'
 import type { Plan, PlanService } from '@shared/plan/plan'
 import { namedServices } from '@shared/services/names'

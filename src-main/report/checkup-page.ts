@@ -3,7 +3,7 @@ import { FaultlineError } from '@shared/failure'
 import { texts } from '@shared/languages'
 import { timelineChart, type TimelineChart } from '@shared/result/charts/timeline'
 import { type Block, type Document, present } from '@shared/result/document'
-import { mainFault } from '@shared/result/opening/account'
+import { deriveFacts } from '@shared/result/facts/facts'
 import { loggedTrouble } from '@shared/result/sections/course'
 import { describeCheckup } from '@shared/checkup/document/checkup'
 import type { ReportModel } from '@shared/run/report'
@@ -41,7 +41,7 @@ function evidenceIn(model: ReportModel, hasFilm: boolean): Block[] {
   const chart = timelineChart(model.timeline)
   return present<Block>([
     chart && { kind: 'timeline', chart: small(chart) },
-    loggedTrouble(model, mainFault(model)?.id),
+    loggedTrouble(model, deriveFacts(model)),
     chart && hasFilm && { kind: 'page', title: say.play, ...filmPage(model, chart) },
   ])
 }

@@ -4,9 +4,10 @@
  */
 import { filmWords, texts, words } from '../languages'
 import { translated } from '../languages/translated'
-import { faultKinds } from '../plan/faults'
 import type { FaultFamily } from '../plan/faults/fault'
 import { outlineOf } from '../plan/parse'
+import { directionsOf, linksOfCalls } from '../result/facts/fault-links'
+import { type FaultFacts, listFaultFacts } from '../result/facts/faults'
 import { callGraphOf } from '../result/maps/call-graph'
 import type { CallGraph } from '../result/maps/call-layers'
 import { nearFaultText } from '../result/sections/declared-checks'
@@ -18,7 +19,7 @@ import { hasCalls } from '../run/figures/impact'
 import type { BadRequests } from '../run/figures/bad-requests'
 import { failedShareOf } from '../run/figures/response'
 import type { ProcessLine } from '../run/records/logs'
-import { hasRun, type FaultRecord, type NodeState, type ReportModel, type Span, type Timeline } from '../run/report'
+import { hasRun, type NodeState, type ReportModel, type Span, type Timeline } from '../run/report'
 import { noDescriptions } from '../descriptions/in-plan'
 
 export interface FilmFault {
@@ -83,7 +84,8 @@ export interface FilmServices {
 
 /** @param logs more lines than the result has */
 export function filmOf(model: ReportModel, logs = model.logs): Film {
-  const { report, timeline, faults, planText, badRequests } = withoutActions(model)
+  const shown = withoutActions(model)
+  const { report, timeline, planText, badRequests } = shown
   const { fromMs, toMs, nodes, leadership, bins } = timeline
   const ids = nodes.map(({ id }) => id)
   const services = filmServicesOf(timeline, planText)
@@ -100,19 +102,10 @@ export function filmOf(model: ReportModel, logs = model.logs): Film {
       failedP50: bins.failedP50,
       failedShare: failedShares(timeline),
     },
-    faults: timeline.faults.flatMap((fault) =>
-      fault.effective
-        ? [
-            acting(
-              fault,
-              fault.effective,
-              faults.find(({ id }) => id === fault.id),
-              ids,
-              services !== null,
-            ),
-          ]
-        : [],
-    ),
+    faults: listFaultFacts(shown).flatMap((facts) => {
+      const fault = timeline.faults.find(({ id }) => id === facts.id)
+      return fault?.effective ? acting(fault, fault.effective, facts, ids, services !== null) : []
+    }),
     events: logLines(timeline.log).filter(({ atMs }) => atMs >= fromMs && atMs <= toMs),
     badRequests: (badRequests ?? []).map((group) => ({ ...group, reason: reasonText(group) })),
     violations: (report.checks ?? [])
@@ -159,7 +152,7 @@ function filmServicesOf({ links, nodes }: Timeline, planText: string): FilmServi
 function acting(
   { id, fault, family, targets }: Timeline['faults'][number],
   [fromMs, toMs]: [number, number],
-  record: FaultRecord | undefined,
+  { record, definition, delay, size = '' }: FaultFacts,
   ids: readonly string[],
   hasAnswers: boolean,
 ): FilmFault {
@@ -167,9 +160,7 @@ function acting(
   const all = called.length > 0 ? called : targets.filter((target) => target.includes('->'))
   const links = all.filter((link) => !link.startsWith('client->'))
   const reached = all.flatMap((link) => (link.startsWith('client->') ? [link.slice('client->'.length)] : []))
-  const isCut = faultKinds.find(({ kind }) => kind === fault)?.takesOut({}) === 'links'
-  const delay = record?.parameters.find(({ name }) => name === 'latency' || name === 'spike')?.value
-  const effect = isCut ? 'cut' : delay === undefined ? 'touched' : 'slow'
+  const effect = definition?.takesOut({}) === 'links' ? 'cut' : delay === undefined ? 'touched' : 'slow'
   const nodes = all.length > 0 ? reached : targets.filter((target) => ids.includes(target))
   return {
     id,
@@ -180,7 +171,7 @@ function acting(
     nodes,
     links,
     clients: reached,
-    size: delay ?? record?.parameters.find(({ name }) => name === 'status')?.value ?? '',
+    size,
     effect,
     delayMs: delay === undefined ? 0 : msOf(delay),
   }
@@ -188,31 +179,6 @@ function acting(
 
 /** Reads a duration as the result shows it: `80ms`, `1.5s`. */
 const msOf = (duration: string): number => parseFloat(duration) * (duration.endsWith('ms') ? 1 : 1_000)
-
-/**
- * Returns the links that a fault acted on, as its calls to proxies and taps name them: `n1->n2` is a link between nodes,
- * `client->n2` the path of clients to a node. Sorted, each once.
- * @param nodes ids of all nodes
- */
-export function linksOfCalls({ calls }: Pick<FaultRecord, 'calls'>, nodes: readonly string[]): string[] {
-  const named = calls.flatMap((call) => {
-    const [, from, to] = /(?:\/proxies\/|\bTAP )(\w+)-(\w+)/.exec(String(call)) ?? []
-    return from === undefined ? [] : [`${nodes.includes(from) ? from : 'client'}->${to}`]
-  })
-  return [...new Set(named)].sort()
-}
-
-/** The same in the direction of the data. The answers of a service pass the proxy of its caller, as its downstream. */
-function directionsOf({ calls }: Pick<FaultRecord, 'calls'>, nodes: readonly string[]): string[] {
-  const named = calls.flatMap((call) =>
-    linksOfCalls({ calls: String(call).includes('DELETE ') ? [] : [call] }, nodes).map((link) =>
-      String(call).includes('"stream":"downstream"') && !link.startsWith('client->')
-        ? link.split('->').toReversed().join('->')
-        : link,
-    ),
-  )
-  return [...new Set(named)].sort()
-}
 
 function failedShares({ bins, availabilityWindowMs }: Timeline): (number | null)[] {
   const windowBins = Math.round(availabilityWindowMs / bins.widthMs)

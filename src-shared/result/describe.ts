@@ -7,6 +7,7 @@ import { translated } from '../languages/translated'
 import { withoutActions } from '../run/drills/without-actions'
 import { had, ranElsewhere, type ShownCapability } from '../run/report'
 import { code, type Document, partsOf, type Section } from './document'
+import { deriveFacts, type RunFacts } from './facts/facts'
 import { deletedRecords, judgedAgain } from './sections/afterwards'
 import {
   background,
@@ -34,13 +35,13 @@ import { statusUpdates } from './sections/status-updates'
 import { conclusion, evidence, expectations, timeline, verdict } from './sections/summary'
 
 /** Returns a section, or one for each of several things; null if it doesn't apply to this run. */
-type Describe = (model: ShownModel) => Section | Section[] | null
+type Describe = (model: ShownModel, facts: RunFacts) => Section | Section[] | null
 
 /** Returns a section that only results with this capability have. */
 const needing =
   (capability: ShownCapability, describe: Describe): Describe =>
-  (model) =>
-    had(model.report, capability) ? describe(model) : null
+  (model, facts) =>
+    had(model.report, capability) ? describe(model, facts) : null
 
 const parts: readonly (readonly [id: string, question: string | null, sections: readonly Describe[]])[] = [
   [
@@ -98,6 +99,7 @@ const parts: readonly (readonly [id: string, question: string | null, sections: 
 export function describeRun(recorded: ShownModel): Document {
   const model = withoutActions(recorded)
   const { report, startedAt } = model
+  const facts = deriveFacts(model)
   return {
     title: translated(report.plan.title),
     facts: [
@@ -107,7 +109,7 @@ export function describeRun(recorded: ShownModel): Document {
       ...(report.host.system === undefined ? [] : [ranElsewhere(report) ? words.facts.elsewhere : report.host.system]),
     ],
     parts: partsOf(
-      parts.map(([id, question, sections]) => [id, question, sections.flatMap((describe) => describe(model))]),
+      parts.map(([id, question, sections]) => [id, question, sections.flatMap((describe) => describe(model, facts))]),
     ),
   }
 }

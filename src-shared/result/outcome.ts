@@ -7,7 +7,6 @@ import { message } from '../languages/message'
 import type { Message, Text } from '../languages/text'
 import { translated } from '../languages/translated'
 import { type Metric, metrics } from '../plan/expectations/metrics'
-import { faultKinds } from '../plan/faults'
 import { PLAYGROUND_TITLE } from '../plan/templates/playground'
 import { tellWithBlindSpots } from '../run/blind-spots'
 import type { Effects } from '../call-by-call/effects'
@@ -24,6 +23,10 @@ import {
   type Verdict,
 } from '../run/report'
 import { type Figure, type Tone, toneSigns } from './document'
+import { SLOW_MS } from './facts/blame'
+import { countBad } from './facts/facts'
+import { isOfEntry } from './facts/faults'
+import { atPrecision, headlineRecovery, isFromEnd, longestRecovery } from './facts/recovery'
 import { faultName } from './words/fault-name'
 import { searchFigures } from './sections/call-by-call'
 import { count, duration, factor, rate } from './words/numbers'
@@ -170,8 +173,6 @@ export const invalidText = ({ invalid }: Pick<RunSummary, 'invalid'>): string =>
 
 /** Many faults often have the same reason, so only a few are listed. */
 const NAMED_MAX = 3
-/** An answer after this time is worth a word, even if the plan has no time limit. */
-export const SLOW_MS = 1_000
 
 export function withoutEffect(faults: readonly FaultResult[]): Message[] {
   const found = faults.filter(({ not_shown }) => not_shown !== undefined)
@@ -209,9 +210,6 @@ export function expectationName(expectation: Expected): Message {
 
 export const expectationLabel = (expectation: Expected): string => translated(expectationName(expectation))
 
-/** Whether a fault is this entry of the timeline, or one of its repetitions. */
-export const isOfEntry = (id: string, entry: string): boolean => id === entry || id.startsWith(`${entry}.`)
-
 /** Formats the observed value in its unit. For latencies and response times it adds the share of failures. */
 export function observedValue(expectation: ExpectationResult, report: Pick<Report, 'goodput' | 'faults'>): Text {
   const { metric, fault, observed, held } = expectation
@@ -246,35 +244,6 @@ export function observedValue(expectation: ExpectationResult, report: Pick<Repor
 export const observedText = (expectation: ExpectationResult, report: Pick<Report, 'goodput' | 'faults'>): string =>
   translated(observedValue(expectation, report))
 
-/** How service recovered from a fault. `ms` counts from the fault's effect, or from `sinceMs`. */
-export type Recovery =
-  /** the fault never took effect, or too little was observed to show an impact */
-  | { kind: 'not measured' }
-  /** no outage began. Single requests may have failed all the same */
-  | { kind: 'no impact' }
-  /**
-   * `atLeastMs`: service was back by then, but not for long enough until the observation ended; null = requests failed
-   * until its end
-   */
-  | { kind: 'not restored'; observedMs: number | null; atLeastMs: number | null }
-  | { kind: 'restored'; ms: number }
-
-export function recoveryOf(
-  { effective_ms, onset_ms, restored_ms, censored_at_ms, restored_not_before_ms: earliestMs, unexercised }: FaultResult,
-  sinceMs = effective_ms,
-): Recovery {
-  if (effective_ms === null || sinceMs === null) return { kind: 'not measured' }
-  if (onset_ms === null) return { kind: censored_at_ms == null && !unexercised ? 'no impact' : 'not measured' }
-  if (restored_ms !== null) return { kind: 'restored', ms: Math.max(0, restored_ms - sinceMs) }
-  if (censored_at_ms == null) return { kind: 'not restored', observedMs: null, atLeastMs: null }
-  const isBack = earliestMs !== undefined && earliestMs < censored_at_ms
-  return {
-    kind: 'not restored',
-    observedMs: Math.max(0, censored_at_ms - sinceMs),
-    atLeastMs: isBack ? Math.max(0, earliestMs - sinceMs) : null,
-  }
-}
-
 /** Formats the time of a recovery that was not confirmed. */
 export const atLeastText = (recovery: { atLeastMs: number | null }): string => translated(lowerBound(recovery))
 
@@ -288,21 +257,11 @@ const recoveryTime = (ms: number, report: Pick<Report, 'goodput'>): Message =>
 export const recoveryText = (ms: number, report: Pick<Report, 'goodput'>): string =>
   translated(recoveryTime(ms, report))
 
-/**
- * Rounds a recovery time up to its precision: the power of ten in ms that is closest below the interval between
- * requests. Nothing is known about the time between two requests.
- */
-export function atPrecision(ms: number, { goodput }: Pick<Report, 'goodput'>): number {
-  const perS = goodput?.asked_per_s ?? 0
-  const stepMs = perS > 0 ? Math.max(1, 10 ** Math.floor(Math.log10(1_000 / perS) + 1e-9)) : 1
-  return Math.ceil(Number((ms / stepMs).toFixed(6))) * stepMs
-}
-
 /** Returns availability, P99 response time and recovery. A run that went call by call has the figures of its search. */
 export function keyFigures(report: Report): Figure[] {
   if (!hadLoad(report)) return report.effects ? searchFigures(report.effects) : []
   const { requests, availability } = report
-  const good = report.slos?.[0]?.good ?? requests.ok
+  const good = requests.total - countBad(report)
   return [
     {
       name: say.availability,
@@ -315,58 +274,10 @@ export function keyFigures(report: Report): Figure[] {
   ]
 }
 
-/**
- * When a recovery begins in the headline: with the end of a load fault, because too much load is no time of recovery,
- * else with the effect.
- */
-function startOf({ fault, effective_ms, undone_ms }: FaultResult): number | null {
-  const isLoad = faultKinds.some(({ kind, family }) => kind === fault && family === 'traffic')
-  return isLoad ? (undone_ms ?? effective_ms) : effective_ms
-}
-
-/** Returns the longest recovery as lists and headlines show it. */
-export const headlineRecovery = (report: Pick<Report, 'faults' | 'goodput'>): ReturnType<typeof longestRecovery> =>
-  longestRecovery(report, startOf)
-
-/**
- * Returns the fault with the longest recovery, confirmed or not; null = the plan has no faults. Times have the
- * precision of the run.
- */
-function longestRecovery(
-  report: Pick<Report, 'faults' | 'goodput'>,
-  since = (fault: FaultResult) => fault.effective_ms,
-): (Recovery & { id: string }) | null {
-  const all = report.faults.map((fault) => ({
-    id: fault.id,
-    ...withPrecision(recoveryOf(fault, since(fault)), report),
-  }))
-  const lengthOf = (one: Recovery): number =>
-    one.kind === 'restored'
-      ? one.ms
-      : one.kind === 'not restored'
-        ? (one.atLeastMs ?? Infinity)
-        : one.kind === 'no impact'
-          ? -1
-          : -2
-  return all.toSorted((a, b) => (lengthOf(a) === lengthOf(b) ? 0 : lengthOf(b) - lengthOf(a)))[0] ?? null
-}
-
-function withPrecision(recovery: Recovery, report: Pick<Report, 'goodput'>): Recovery {
-  if (recovery.kind === 'restored') return { ...recovery, ms: atPrecision(recovery.ms, report) }
-  return recovery.kind === 'not restored' && recovery.atLeastMs !== null
-    ? { ...recovery, atLeastMs: atPrecision(recovery.atLeastMs, report) }
-    : recovery
-}
-
-function isFromEnd(id: string, { faults }: Report): boolean {
-  const fault = faults.find((one) => one.id === id)!
-  return startOf(fault) !== fault.effective_ms
-}
-
-function noImpactNote({ requests, slos, response_ms: times }: LoadReport): string {
-  const bad = requests.total - (slos?.[0]?.good ?? requests.ok)
+function noImpactNote(report: LoadReport): string {
+  const bad = countBad(report)
   if (bad > 0) return say.scattered(bad)
-  const slowestMs = times?.ok.max ?? 0
+  const slowestMs = report.response_ms?.ok.max ?? 0
   return slowestMs >= SLOW_MS ? say.slow(duration(slowestMs)) : say.continued
 }
 

@@ -11,10 +11,10 @@ import { isAction } from '../plan/templates/drill-actions'
 import { hadLoad, type ReportModel, type RunFigures, type RunSummary, type Verdict } from '../run/report'
 import type { StudyKind } from '../run/studies/study'
 import { type Cell, plain, cellText, type Tone, toneSigns } from './document'
+import { headlineRecovery } from './facts/recovery'
 import {
   type Headline,
   headlineOf,
-  headlineRecovery,
   headlineSigns,
   headlineTones,
   isPlayground,

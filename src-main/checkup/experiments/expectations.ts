@@ -3,6 +3,7 @@ import { has } from '@shared/plan/capabilities'
 import { totalRatePerS } from '@shared/plan/load/loads'
 import { requestsSent } from '@shared/workload/workload'
 import { formatDuration } from '@shared/yaml/units'
+import { deriveProcessFacts } from '@shared/result/facts/facts'
 import { isWrongAnswer } from '@shared/run/figures/wrong-answer'
 import { canRead, feedsIn, promisesOf } from '../base-plan'
 import type { Basis, Trial } from './experiment'
@@ -50,7 +51,7 @@ export function always(trial: Trial): Written[] {
 /** Users may not notice that a replica has died, that a worker is stuck, or that a feed has stopped. */
 function processesGoOn({ plan, control, fault, returnMs }: Trial): Written[] {
   if (!has(plan, 'services')) return []
-  const exitsAnyway = control?.service_facts?.some(({ facts }) => facts.some(({ kind }) => kind === 'exited'))
+  const exitsAnyway = control && deriveProcessFacts(control).exits.length > 0
   const hasWorker = plan.cluster.services.some(({ isWorker, calls }) => isWorker && calls.length > 0)
   return [
     ...(exitsAnyway ? [] : [{ metric: 'exits.final', fault, is: '== 0' } as const]),

@@ -8,6 +8,7 @@ import { countedLinks, has } from '@shared/plan/capabilities'
 import { totalRatePerS } from '@shared/plan/load/loads'
 import type { Plan } from '@shared/plan/plan'
 import { linkNames } from '@shared/plan/topology/services'
+import { deepestLinks } from '@shared/result/facts/blame'
 import { endsOf } from '@shared/run/figures/impact'
 import type { Report } from '@shared/run/report'
 import { duringFault, judgedPeriod } from '../judged'
@@ -96,7 +97,7 @@ function withErrors(plan: Plan, factor: number, seen: Seen): Experiment[] {
  */
 function lastLinks(all: readonly string[], kindOn: (link: string) => string, plan: Plan, seen: Seen) {
   const used = inUse(all, seen).filter((link) => !isWorker(endsOf(link)[0], plan))
-  const last = used.filter((link) => !used.some((other) => endsOf(other)[0] === endsOf(link)[1]))
+  const last = deepestLinks(used)
   const aloneOn = (link: string): string => `${endsOf(link)[1]}-${kindOn(link)}`
   const after = [...new Set(last.map(aloneOn))]
   const earlier = firstRuns([SPIKE, ...after], seen)

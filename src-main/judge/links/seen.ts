@@ -1,6 +1,6 @@
 /** What the lab saw on each link between services, and when it could not see everything. */
-import { linksOfCalls } from '@shared/film/film'
 import type { Plan, PlanService } from '@shared/plan/plan'
+import { linksOfCalls } from '@shared/result/facts/fault-links'
 import type { LinkPeriod } from '@shared/run/figures/impact'
 import { isBlocking, isErrorAnswer } from '@shared/run/records/call-outcomes'
 import { SKIPPED, type UnreadReason } from '@shared/run/records/calls'

@@ -3,22 +3,23 @@ import { isAbout, message } from '../../languages/message'
 import type { Message } from '../../languages/text'
 import { verdictsIn } from '../../plan/expectations/data-checks'
 import type { Metric } from '../../plan/expectations/metrics'
-import { faultKinds } from '../../plan/faults'
 import { blindSpotAdvice } from '../../run/blind-spots'
 import { isAboutTwice } from '../../run/figures/declared-checks'
 import { endsOf, LATE, type LinkPeriod } from '../../run/figures/impact'
-import { deathsIn, type Exit } from '../../run/figures/service-facts'
+import type { Exit } from '../../run/figures/service-facts'
 import { type ExpectationResult, type FaultResult, had, type Report } from '../../run/report'
 import type { WeaknessKind } from '../../checkup/weaknesses'
 import { linkTitle } from '../charts/link-charts'
-import { SLOW_MS } from '../outcome'
-import { failedToTheEnd, mainFault, type Told } from './account'
+import { blameLinks, blameSilence } from '../facts/blame'
+import { deriveFacts, type RunFacts } from '../facts/facts'
+import type { FactSource, FaultFacts } from '../facts/faults'
+import { failedToTheEnd } from '../facts/recovery'
 import { remedyFor } from './remedies'
 
 const { actions } = message.results.summary
 const say = message.opening.advice
 
-export function adviceFor(model: Told): Message {
+export function adviceFor(model: FactSource, facts = deriveFacts(model)): Message {
   const { report } = model
   if (report.cleanup.done < report.cleanup.of) return actions.clean
   if (!report.valid) return actions.invalid
@@ -27,8 +28,8 @@ export function adviceFor(model: Told): Message {
     return report.verdict === 'HELD'
       ? (blindSpotAdvice(report) ?? message.callReport.next.none)
       : message.callReport.next.open
-  const steps = afterViolation(report) ?? afterMiss(model)
-  return steps ? message.grammar.sentences(steps) : withoutMiss(report)
+  const steps = afterViolation(report, facts) ?? afterMiss(report, facts)
+  return steps ? message.grammar.sentences(steps) : withoutMiss(report, facts)
 }
 
 /** Whether a piece of advice is only that nothing has to be done. */
@@ -36,7 +37,7 @@ export const isAllClear = (advice: Message): boolean => advice.$message === acti
 
 const general = (remedy: Message | undefined): Message[] => (remedy ? [say.general(remedy)] : [])
 
-function afterViolation(report: Report): Message[] | null {
+function afterViolation(report: Report, facts: RunFacts): Message[] | null {
   if (report.lost_writes) return [...general(remedyFor('lost-writes', report)), say.again]
   const [inconsistent] = verdictsIn(report).find(([, { verdict }]) => verdict === 'violated') ?? []
   if (inconsistent)
@@ -46,40 +47,32 @@ function afterViolation(report: Report): Message[] | null {
   const { next } = message.declaredChecks.section
   if (isAboutTwice(violated)) return [next, ...general(remedyFor('done-twice', report))]
   const remedy = violated.kind === 'effect' ? remedyFor('lost-writes', report) : undefined
-  return [next, ...(remedy ? general(remedy) : (afterDeath(lastingDeaths(report), report) ?? afterSilence(report)))]
+  return [next, ...(remedy ? general(remedy) : (afterDeath(facts.lastingDeaths, report) ?? afterSilence(facts)))]
 }
-
-const lastingDeaths = ({ service_facts }: Report): Exit[] =>
-  deathsIn(service_facts).filter(({ back_ms }) => back_ms === null)
 
 const nodesOf = (deaths: readonly Exit[]): string[] => [...new Set(deaths.map(({ node }) => node))]
 
 const afterDeath = (deaths: readonly Exit[], report: Report): Message[] | null =>
   deaths.length === 0 ? null : [say.died(nodesOf(deaths)), ...general(remedyFor('died', report, deaths[0]))]
 
-/** Names a link that its caller has stopped using, preferably one to a service that a fault has broken. */
-function afterSilence({ service_facts: all = [] }: Report): Message[] {
-  const stopped = all
-    .flatMap(({ facts }) => facts.filter((fact) => fact.kind === 'stopped-calling'))
-    .filter(({ again_ms, may_have_tried }) => again_ms === null && !may_have_tried)
-  const first = stopped.find(({ after_unseen }) => after_unseen) ?? stopped[0]
-  return first ? [say.stopped(first.service, first.called)] : []
+function afterSilence(facts: RunFacts): Message[] {
+  const silence = blameSilence(facts)
+  return silence ? [say.stopped(silence.service, silence.called)] : []
 }
 
-function afterMiss(model: Told): Message[] | null {
-  const { report } = model
+function afterMiss(report: Report, facts: RunFacts): Message[] | null {
   const missed = report.expectations.filter(({ held }) => held === false)
   if (missed.length === 0) return null
-  const deaths = deathsBehind(missed, report)
-  const remedy = missed.map((one) => forMetric(one, report)).find(Boolean) ?? forOutage(missed, model)
+  const deaths = deathsBehind(missed, facts)
+  const remedy = missed.map((one) => forMetric(one, report)).find(Boolean) ?? forOutage(missed, report, facts)
   return [...(afterDeath(deaths, report) ?? [remedy ? say.general(remedy) : actions.missed]), say.again]
 }
 
-/** Returns the deaths that can explain a missed expectation. That of a worker doesn't explain failed requests. */
-function deathsBehind(missed: readonly ExpectationResult[], report: Report): Exit[] {
+/** Returns the deaths that can explain a missed expectation. The death of a worker doesn't explain failed requests. */
+function deathsBehind(missed: readonly ExpectationResult[], { deaths, lastingDeaths }: RunFacts): Exit[] {
   const hasMissed = (metrics: RegExp): boolean => missed.some(({ metric }) => metrics.test(metric))
-  if (hasMissed(/^exits\b/)) return deathsIn(report.service_facts)
-  return lastingDeaths(report).filter(({ worker }) => hasMissed(worker ? /^workers\b/ : OF_USERS))
+  if (hasMissed(/^exits\b/)) return deaths
+  return lastingDeaths.filter(({ worker }) => hasMissed(worker ? /^workers\b/ : OF_USERS))
 }
 
 /** These metrics name a cause, if they are too high. */
@@ -106,7 +99,7 @@ function forMetric(missed: ExpectationResult, report: Report): Message | undefin
 
 const GROWTH_MIN = 1.5
 
-/** Whether a fault has multiplied the calls or connections of a link. As many without a fault are no retries. */
+/** Whether a fault has multiplied the calls or connections of a link. Calls that it has without a fault too are not retries. */
 function hasGrown({ metric, link }: ExpectationResult, { links = [] }: Report): boolean {
   const periods = links.find((one) => one.link === link)?.periods ?? []
   const perRequest = ({ calls = 0, connections, requests }: LinkPeriod): number =>
@@ -119,77 +112,39 @@ const OF_USERS = /^(availability|unavailability|latency|response|recovery|leader
 const OF_TIMES = /^(latency|response)\b/
 
 /** Returns the usual remedy for requests that failed or waited; undefined = the run doesn't suggest one. */
-function forOutage(missed: readonly ExpectationResult[], model: Told): Message | undefined {
-  const { report, faults, badRequests = [] } = model
-  const main = mainFault(model)
+function forOutage(missed: readonly ExpectationResult[], report: Report, { main }: RunFacts): Message | undefined {
   const isOfFault = ({ metric, phase }: ExpectationResult): boolean => OF_USERS.test(metric) && phase !== 'baseline'
-  if (main === undefined || main.good_before !== undefined || !missed.some(isOfFault)) return undefined
-  const { family, targets = [] } = faults.find(({ id }) => id === main.id) ?? {}
+  if (main === undefined || main.result.good_before !== undefined || !missed.some(isOfFault)) return undefined
+  const { result, record, definition, bad } = main
   const haveWaited =
     missed.some(({ metric, on_failure }) => OF_TIMES.test(metric) && !on_failure) ||
-    badRequests.some(({ reason, during }) => isWait(reason) && during.some(({ fault }) => fault === main.id))
+    (bad ?? []).some(({ reason }) => isWait(reason))
   // Requests that were turned away at once need no advice to turn them away.
-  if (family === 'traffic') return haveWaited ? say.overload : undefined
-  if (missed.some(({ metric }) => metric.startsWith('recovery')) && failedToTheEnd(main) && main.undone_ms !== null)
+  if (record?.family === 'traffic') return haveWaited ? say.overload : undefined
+  if (missed.some(({ metric }) => metric.startsWith('recovery')) && failedToTheEnd(result) && result.undone_ms !== null)
     return remedyFor('no-recovery', report)
-  // A planned step, such as a restart, is no failure that anybody has to detect.
-  const isPlanned = family === 'operator' || faultKinds.some(({ kind, isRemedy }) => kind === main.fault && isRemedy)
-  if (isPlanned) return undefined
-  if (targets.some(({ role }) => role === 'leader'))
-    return main.elected_ms ? say.failover : remedyFor('no-failover', { ...report, faults: [main] })
-  return forLinks(main, haveWaited, report)
+  // A planned step, such as a restart, is not a failure that anybody has to detect.
+  if (record?.family === 'operator' || definition?.isRemedy) return undefined
+  if (main.isOnLeader)
+    return result.elected_ms ? say.failover : remedyFor('no-failover', { ...report, faults: [result] })
+  return forLinks(main, haveWaited)
 }
 
 /** Whether a request was bad because its user had to wait. */
 const isWait = (reason: string | null): boolean => reason === LATE || /^[a-z ]*timeout$/.test(reason ?? '')
 
 const LINKS_MAX = 3
-/** A link is out of use if this share of its calls fails. */
-const OUT_SHARE = 0.8
 
-/** Returns how long the caller was seen to wait for one request, with all its attempts; 0 = no long wait was seen. */
-const waitMsOf = ({ waited_ms, timeout }: LinkPeriod): number =>
-  timeout ? timeout.ms * (timeout.times ?? 1) : (waited_ms ?? 0)
-
-const isTroubled = (period: LinkPeriod): boolean =>
-  Boolean(waitMsOf(period) || period.failed || period.given_up || period.unseen)
-
-/** Calls that were given up don't count: their timeout may be too short for a service that works. */
-const isOut = ({ unseen, calls, failed = 0 }: LinkPeriod): boolean =>
-  unseen !== undefined || (calls !== undefined && failed > 0 && failed >= OUT_SHARE * calls)
-
-/**
- * Names the deepest links on which calls waited or failed, because those above them have only passed that on.
- * @param haveWaited whether users have waited too long. Otherwise they got errors in time
- */
-function forLinks(fault: FaultResult, haveWaited: boolean, { links = [], impact = [] }: Report): Message | undefined {
-  const troubled = links.flatMap(({ link, periods }) => {
-    const period = periods.find((one) => one.fault === fault.id)
-    return period && isTroubled(period) ? { link, period } : []
-  })
-  const deepest = troubled.filter(({ link }) => !troubled.some((other) => endsOf(other.link)[0] === endsOf(link)[1]))
-  const onLinks = (some: typeof deepest, remedy: Message): Message =>
-    say.onLinks(
-      some.slice(0, LINKS_MAX).map(({ link }) => linkTitle(link)),
-      remedy,
-    )
-  const requests = impact.find((row) => row.fault === fault.id)?.requests ?? []
-  const usersMs = Math.max(0, ...requests.map(({ response_ms }) => response_ms.p50 ?? 0))
-  // A deadline doesn't help a call that has a single timeout, unless that is what users wait for.
-  const waiting = deepest.filter(({ period }) => {
-    if (period.timeout === undefined) return waitMsOf(period) > 0
-    const isRetried = (period.timeout.times ?? 1) > 1
-    return haveWaited ? waitMsOf(period) >= usersMs / 2 : isRetried && waitMsOf(period) >= SLOW_MS
-  })
-  if (waiting.length > 0) return onLinks(waiting, message.weaknesses.advice['long-wait'])
-  const out = deepest.filter(({ period }) => isOut(period))
-  // Requests that mostly succeed without the link have a fallback already.
-  if (out.length === 0 || !requests.some(({ good, total }) => 2 * good < total)) return undefined
-  const isOnlyReplica = out.some(({ link }) => fault.targets.includes(endsOf(link)[1]))
-  return onLinks(out, isOnlyReplica ? message.grammar.sentences([say.fallback, say.spare]) : say.fallback)
+function forLinks(fault: FaultFacts, haveWaited: boolean): Message | undefined {
+  const blame = blameLinks(fault, haveWaited)
+  if (blame === null) return undefined
+  const titles = blame.links.slice(0, LINKS_MAX).map((link) => linkTitle(link))
+  if (blame.why === 'slow') return say.onLinks(titles, message.weaknesses.advice['long-wait'])
+  const isOnlyReplica = blame.links.some((link) => fault.result.targets.includes(endsOf(link)[1]))
+  return say.onLinks(titles, isOnlyReplica ? message.grammar.sentences([say.fallback, say.spare]) : say.fallback)
 }
 
-/** With the other reasons, calls did use the link, and a further request would not meet the fault either. */
+/** The reasons for an unexercised fault that a further request can remove. With the others, calls did use the link. */
 const WITHOUT_REQUEST = [
   'links.unexercised.noData',
   'links.unexercised.noCall',
@@ -205,7 +160,7 @@ const WITHOUT_REQUEST = [
 
 const lacksRequest = ({ not_shown: why }: FaultResult): boolean => WITHOUT_REQUEST.some((id) => isAbout(why ?? '', id))
 
-function withoutMiss(report: Report): Message {
+function withoutMiss(report: Report, { lastingDeaths }: RunFacts): Message {
   const { end, warm_up, faults, verdict } = report
   if (end === 'ERRORED') return actions.errored
   if (end !== 'COMPLETED') return actions.unfinished
@@ -214,7 +169,7 @@ function withoutMiss(report: Report): Message {
   if (unexercised.length > 0) return message.exercise[unexercised.some(lacksRequest) ? 'next' : 'nextIfUsed']
   if (faults.some(({ flushed }) => flushed)) return message.powerCut.afterFlush
   if (faults.some(({ not_shown }) => not_shown !== undefined)) return actions.noEffect
-  const dead = nodesOf(lastingDeaths(report))
+  const dead = nodesOf(lastingDeaths)
   if (verdict === 'HELD' && dead.length > 0) return say.heldButDied(dead)
   if (verdict !== 'INCONCLUSIVE')
     return faults.some(failedToTheEnd) ? say.notExpected : (blindSpotAdvice(report) ?? actions.none)

@@ -1,9 +1,10 @@
 /** Tells in one sentence what a fault did to the system, without its id or the names of plans. */
 import { message } from '../../languages/message'
 import type { Message, Text } from '../../languages/text'
-import { type Fault, faultKinds } from '../../plan/faults'
+import type { Fault } from '../../plan/faults'
 import { endsOf } from '../../run/figures/impact'
 import type { FaultRecord, FaultResult } from '../../run/report'
+import type { FaultFacts } from '../facts/faults'
 import { spaced } from '../words/numbers'
 
 const say = message.toldFaults
@@ -12,10 +13,7 @@ const NAMED_MAX = 3
 /** It takes a moment to apply and undo a fault, so its length is rounded to this. */
 const LENGTH_STEP_MS = 100
 
-/** @param result of a fault that took effect */
-export function toldFault(result: FaultResult, records: readonly FaultRecord[]): Message {
-  const record = records.find(({ id }) => id === result.id)
-  const definition = faultKinds.find(({ kind }) => kind === result.fault)
+export function toldFault({ result, record, definition, fromMs, toMs }: FaultFacts): Message {
   if (!record || !definition || isIncomplete(record, definition))
     return say.unknown(result.fault, named(result.targets))
   const values = Object.fromEntries(record.parameters.map(({ name, value }) => [name, spaced(value)]))
@@ -23,7 +21,7 @@ export function toldFault(result: FaultResult, records: readonly FaultRecord[]):
   const isDrawn = result.targets.length !== 1 || result.targets[0] !== record.target || /^[\w.-]+$/.test(record.target)
   const names = record.targets.map(({ name, role }) => (role === 'leader' ? say.leader(name) : name))
   const nodes = isDrawn ? named(names) : message.grammar.quoted(record.target)
-  const ms = lengthOf(result)
+  const ms = toMs === Infinity ? null : Math.round((toMs - fromMs) / LENGTH_STEP_MS) * LENGTH_STEP_MS || null
   const { kind, targets, hook } = definition
   if (targets !== 'nodes or links') return say.kinds[kind](nodes, ms, values)
   const path = record.target.includes('->')
@@ -47,8 +45,8 @@ const clientsOf = ({ targets }: FaultResult): Message => named(targets.map((name
  * Returns where a fault on links acted.
  *
  * @param target as the plan has it, such as `leader<->follower` or `*->db`
- * @param drawn the links that it stood for, or else the nodes at its ends; empty = they are not known
- * @param names those of `drawn`, with their roles
+ * @param drawn the links that the target stood for, or else the nodes at its ends; empty = they are not known
+ * @param names the names of `drawn`, with their roles
  */
 function linksOf(target: string, drawn: readonly string[], names: readonly Text[]): Message {
   const [, from, arrow, to] = /^\s*([^\s<>,]+?)\s*(<?->)\s*([^\s<>,]+)\s*$/.exec(target) ?? []
@@ -66,8 +64,3 @@ function linksOf(target: string, drawn: readonly string[], names: readonly Text[
 
 const isIncomplete = ({ parameters }: FaultRecord, fault: Fault): boolean =>
   parameters.length === 0 && Object.values(fault.parameters).some(({ initial }) => initial === undefined)
-
-function lengthOf({ effective_ms: fromMs, undone_ms: toMs }: FaultResult): number | null {
-  if (fromMs === null || toMs === null) return null
-  return Math.round((toMs - fromMs) / LENGTH_STEP_MS) * LENGTH_STEP_MS || null
-}

@@ -1,8 +1,8 @@
 /** The story of each fault: what was injected, and what clients, nodes and logs showed afterwards. */
 import { grammar, texts, words } from '../../languages'
-import type { BadRequests } from '../../run/figures/bad-requests'
-import { type FaultSpan, faultSpans, isIn } from '../../run/figures/fault-spans'
-import { justBefore, newLinesIn } from '../../run/figures/new-lines'
+import { translated } from '../../languages/translated'
+import { type FaultSpan, isIn } from '../../run/figures/fault-spans'
+import { newLinesIn } from '../../run/figures/new-lines'
 import type { EventDetails } from '../../run/records/event'
 import { novelties, patternOf, type ProcessLine, readsAsTrouble } from '../../run/records/logs'
 import { type FaultResult, had, type ReportModel } from '../../run/report'
@@ -20,10 +20,12 @@ import {
   table,
   type Text,
 } from '../document'
+import { type RunFacts, sumRequests } from '../facts/facts'
+import { type BadGroup, type FaultFacts, overlapping } from '../facts/faults'
 import { lineOf } from '../words/events'
 import { reasonText, whyNoLogs } from '../words/logs'
 import { count, moment } from '../words/numbers'
-import { waitsOf } from './links'
+import { waitClause } from '../words/waits'
 
 const say = texts.course
 
@@ -32,26 +34,26 @@ const REASONS_MAX = 3
 const LINES_MAX = 5
 const LINES_OF_A_PROCESS_MAX = 2
 
-type Bad = Pick<BadRequests, 'op' | 'reason'> & BadRequests['during'][number]
-
-/** What is known about the time of one fault. */
+/** What this section tells about the span of one fault. */
 interface Story extends FaultSpan {
-  result: FaultResult
+  facts: FaultFacts
   /** the largest group first; null = the result doesn't have them */
-  bad: Bad[] | null
+  bad: BadGroup[] | null
   /** requests with a reason for which others had failed just before the fault; they are not in `bad` */
-  earlier: Bad[]
+  earlier: BadGroup[]
   /** oldest first */
   lines: ProcessLine[]
 }
 
 type Step = [atMs: number, what: Text]
 
-export function course(model: ReportModel): Section | null {
+export function course(model: ReportModel, { faults }: RunFacts): Section | null {
   const { report } = model
   if (report.faults.length === 0) return null
-  const all = faultSpans(model).map((span) => storyOf(span, model))
-  const worst = all.toSorted((a, b) => sum(b.bad) - sum(a.bad) || sum(b.earlier) - sum(a.earlier)).slice(0, FAULTS_MAX)
+  const all = faults.flatMap((fault) => storyOf(fault, model) ?? []).toSorted((a, b) => a.fromMs - b.fromMs)
+  const worst = all
+    .toSorted((a, b) => sumRequests(b.bad) - sumRequests(a.bad) || sumRequests(b.earlier) - sumRequests(a.earlier))
+    .slice(0, FAULTS_MAX)
   const unconfirmed = report.faults.filter(({ id }) => !all.some(({ fault }) => fault === id)).map(({ id }) => id)
   const noLogs = whyNoLogs(model)
   return section(
@@ -67,29 +69,22 @@ export function course(model: ReportModel): Section | null {
   )
 }
 
-/** Quotes the first new log line of a fault that reports trouble; null = there is none. */
-export function loggedTrouble(model: ReportModel, fault: string | undefined): Block | null {
-  const span = faultSpans(model).find((one) => one.fault === fault)
-  const lines = span ? proofOf(storyOf(span, model), model) : []
+/** Quotes the main fault's first new log line that reports trouble; null = there is none. */
+export function loggedTrouble(model: ReportModel, { main }: RunFacts): Block | null {
+  const story = main && storyOf(main, model)
+  const lines = story ? proofOf(story, model) : []
   return lines.length > 0 ? list(lines) : null
 }
 
 /** Errors and log lines that were there just before the fault are left out: they may be the damage of an earlier one. */
-function storyOf(span: FaultSpan, { report, timeline, badRequests, logs }: ReportModel): Story {
-  const before = justBefore(span)
-  const { startMs, widthMs } = timeline.bins
-  const isEarlier = ({ bins }: BadRequests): boolean => bins.some(([bin]) => isIn(before, startMs[bin]! + widthMs))
-  const badOf = (groups: readonly BadRequests[]): Bad[] =>
-    groups
-      .flatMap(({ op, reason, during }) =>
-        during.filter(({ fault }) => fault === span.fault).map((own) => ({ op, reason, ...own })),
-      )
-      .toSorted((a, b) => b.requests - a.requests)
+function storyOf(facts: FaultFacts, { timeline, logs }: ReportModel): Story | null {
+  const { span, bad } = facts
+  if (span === undefined) return null
   return {
     ...span,
-    result: report.faults.find(({ id }) => id === span.fault)!,
-    bad: badRequests ? badOf(badRequests.filter((group) => !isEarlier(group))) : null,
-    earlier: badOf(badRequests?.filter(isEarlier) ?? []),
+    facts,
+    bad: bad && bad.filter(({ isEarlier }) => !isEarlier),
+    earlier: bad?.filter(({ isEarlier }) => isEarlier) ?? [],
     lines: telling(newLinesIn(span, logs?.lines ?? [], timeline)),
   }
 }
@@ -119,33 +114,36 @@ function summaryOf(story: Story, faults: number, model: ReportModel): Text {
   if (bad === null || (bad.length === 0 && earlier.length > 0)) return say.withoutCounts(faults)
   if (bad.length === 0) return say.harmless
   const [proof] = proofOf(story, model)
-  return [say.summary(fault, sum(bad)), ...(proof ? [' · ', ...proof] : [])]
+  return [say.summary(fault, sumRequests(bad)), ...(proof ? [' · ', ...proof] : [])]
 }
 
 function told(story: Story, all: readonly Story[], model: ReportModel): Block[] {
-  const { fault, result, bad, earlier, lines } = story
-  const name = faultHeading(result, model)
-  const others = all.filter((one) => one !== story && one.fromMs < story.toMs && one.toMs > story.fromMs)
+  const { fault, facts, bad, earlier, lines } = story
+  const { result } = facts
+  const name = faultHeading(facts)
+  const others = overlapping(story, all)
   const [commonest] = largestFirst(bad ?? [], ({ reason }) => reason)
   const evidence = [
-    ...(commonest ? [[say.commonest(sum(commonest)), reasonOf(commonest[0]!)], ...proofOf(story, model)] : []),
+    ...(commonest ? [[say.commonest(sumRequests(commonest)), reasonOf(commonest[0]!)], ...proofOf(story, model)] : []),
     ...earlier.slice(0, REASONS_MAX).map((one) => [say.earlier(one.op, one.requests), reasonOf(one)]),
   ]
   const sentences = [
     ...(others.length > 0 ? [say.together(others.map((one) => one.fault))] : []),
     ...(result.good_before === undefined ? [] : [say.badBefore]),
     ...(bad === null || (bad.length === 0 && earlier.length > 0) ? [] : [harmOf(bad)]),
-    ...waitsOf(model.report).flatMap(({ name: during, text }) => (during === fault ? say.finding(text) : [])),
+    ...facts.links
+      .flatMap(({ link, period }) => waitClause(link, period) ?? [])
+      .map((one) => say.finding(translated(one))),
   ]
   const steps: Step[] = [
-    [result.effective_ms!, say.tookEffect(name)],
+    [facts.fromMs, say.tookEffect(name)],
     ...eventSteps(story, model),
     ...requestSteps(story),
     ...lines.map((line): Step => [line.atMs, quoted(line)]),
     ...endSteps(result),
   ]
   return [
-    paragraph([strong(say.began(name, moment(result.effective_ms))), ` ${grammar.sentences(sentences)}`]),
+    paragraph([strong(say.began(name, moment(facts.fromMs))), ` ${grammar.sentences(sentences)}`]),
     ...(evidence.length > 0 ? [list(evidence)] : []),
     table(
       `course-${fault}`,
@@ -156,23 +154,20 @@ function told(story: Story, all: readonly Story[], model: ReportModel): Block[] 
 }
 
 /** "slow-1 (latency 6s on payments→orders)" */
-function faultHeading({ id, fault, targets }: FaultResult, { faults }: ReportModel): string {
-  const size = faults
-    .find((one) => one.id === id)
-    ?.parameters.find(({ name }) => name === 'latency' || name === 'spike' || name === 'status')
+function faultHeading({ result: { id, fault, targets }, size }: FaultFacts): string {
   const places = targets.map((target) => target.replace('->', '→'))
-  return grammar.noted(id, words.timeline.faultOn(size ? `${fault} ${size.value}` : fault, places))
+  return grammar.noted(id, words.timeline.faultOn(size ? `${fault} ${size}` : fault, places))
 }
 
-function harmOf(bad: Bad[]): string {
-  const names = largestFirst(bad, ({ op }) => op).map((own) => grammar.noted(own[0]!.op, count(sum(own))))
-  return bad.length === 0 ? say.noneFailed : say.failed(sum(bad), names)
+function harmOf(bad: BadGroup[]): string {
+  const names = largestFirst(bad, ({ op }) => op).map((own) => grammar.noted(own[0]!.op, count(sumRequests(own))))
+  return bad.length === 0 ? say.noneFailed : say.failed(sumRequests(bad), names)
 }
 
-const largestFirst = (bad: Bad[], keyOf: (group: Bad) => string | null): Bad[][] =>
-  [...Map.groupBy(bad, keyOf).values()].sort((a, b) => sum(b) - sum(a))
+const largestFirst = (bad: BadGroup[], keyOf: (group: BadGroup) => string | null): BadGroup[][] =>
+  [...Map.groupBy(bad, keyOf).values()].sort((a, b) => sumRequests(b) - sumRequests(a))
 
-function requestSteps({ bad, result }: Story): Step[] {
+function requestSteps({ bad, facts: { result } }: Story): Step[] {
   if (bad === null) return result.onset_ms === null ? [] : [[result.onset_ms, say.onset]]
   return bad.slice(0, REASONS_MAX).map((one) => [one.firstEndMs, [say.firstBad(one.op, one.requests), reasonOf(one)]])
 }
@@ -212,6 +207,5 @@ function endSteps({ undone_ms, onset_ms, restored_ms, censored_at_ms }: FaultRes
   return steps.filter((step): step is [number, string] => typeof step[0] === 'number')
 }
 
-const reasonOf = (bad: Bad): Inline => code(reasonText(bad))
+const reasonOf = (bad: BadGroup): Inline => code(reasonText(bad))
 const quoted = ({ process, text }: ProcessLine): Inline[] => [say.logged(process), code(text)]
-const sum = (bad: Story['bad']): number => (bad ?? []).reduce((all, { requests }) => all + requests, 0)

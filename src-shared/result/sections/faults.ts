@@ -21,7 +21,8 @@ import {
   type Table,
   cellText,
 } from '../document'
-import { atLeastText, atPrecision, keyFigures, recoveryOf } from '../outcome'
+import { atPrecision, recoveryOf } from '../facts/recovery'
+import { atLeastText, keyFigures } from '../outcome'
 import { logLines } from '../words/events'
 import { count, duration, moment, NONE } from '../words/numbers'
 import { sizeText } from '../words/size'

@@ -24,7 +24,8 @@ import {
   toned,
   warning,
 } from '../document'
-import { accountOf, mainFault } from '../opening/account'
+import type { RunFacts } from '../facts/facts'
+import { accountOf } from '../opening/account'
 import { adviceFor } from '../opening/advice'
 import { plainItem } from '../opening/expectations'
 import {
@@ -45,7 +46,7 @@ import { timeouts } from './links'
 const say = words.summary
 
 /** A drill has no expectations: its debrief takes the place of the verdict. */
-export function verdict(model: ReportModel): Section | null {
+export function verdict(model: ReportModel, runFacts: RunFacts): Section | null {
   const { report, drill } = model
   if (drill) return null
   const headline = headlineOf(report)
@@ -55,7 +56,7 @@ export function verdict(model: ReportModel): Section | null {
       headline: words.headlines[headline],
       tone: toneWithBlindSpots(report, headlineTones[headline]),
       sign: headlineSigns[headline],
-      sentence: translated(accountOf(model)),
+      sentence: translated(accountOf(model, runFacts)),
       end: report.end === 'COMPLETED' ? tallyOf(report) : say.run(report.end, stoppedBy(report)),
     },
     !report.valid && warning(say.invalid),
@@ -65,11 +66,11 @@ export function verdict(model: ReportModel): Section | null {
 }
 
 /** What to do, and the figures that are read at one look. */
-export function conclusion(model: ReportModel): Section | null {
+export function conclusion(model: ReportModel, runFacts: RunFacts): Section | null {
   const { report, drill } = model
   if (drill) return null
   return section('conclusion', say.title, [
-    advice(translated(adviceFor(model))),
+    advice(translated(adviceFor(model, runFacts))),
     ...interventionBlocks(report),
     ...impactGrid(report),
     { kind: 'figures', figures: keyFigures(report) },
@@ -77,7 +78,7 @@ export function conclusion(model: ReportModel): Section | null {
 }
 
 /** What the verdict rests on. In the window, it follows the timeline. */
-export function evidence(model: ReportModel): Section | null {
+export function evidence(model: ReportModel, runFacts: RunFacts): Section | null {
   const { report, drill } = model
   if (drill) return null
   const objectives = report.valid ? missedObjectives(report).map((one) => translated(one)) : []
@@ -85,7 +86,7 @@ export function evidence(model: ReportModel): Section | null {
     ...unmet(report),
     ...impactRemarks(report),
     timeouts(report),
-    loggedTrouble(model, mainFault(model)?.id),
+    loggedTrouble(model, runFacts),
     powerCuts(report),
     objectives.length > 0 &&
       facts([[words.objectives.columns.objective, grammar.sentences([...objectives, say.unexpected])]]),

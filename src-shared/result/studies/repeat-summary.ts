@@ -18,7 +18,8 @@ import type { StudyRecord } from '../../run/studies/study'
 import { ascending, finite, median } from '../../stats/quantiles'
 import { medianInterval, minus } from '../../stats/ranks'
 import { firstNumber } from '../../stats/search'
-import { atPrecision, expectationName, headlineOf, reasonOf, summaryOf } from '../outcome'
+import { atPrecision } from '../facts/recovery'
+import { expectationName, headlineOf, reasonOf, summaryOf } from '../outcome'
 import { figuresOf } from '../runs'
 
 const say = message.repeats

@@ -29,7 +29,8 @@ import {
   type Tone,
   warning,
 } from '../document'
-import { accountOf, type Told } from '../opening/account'
+import type { FactSource } from '../facts/faults'
+import { accountOf } from '../opening/account'
 import { adviceFor, isAllClear } from '../opening/advice'
 import { headlineOf, headlineSigns, headlineTones, expectationLabel, observedText } from '../outcome'
 import { recoveryCell, type RunColumn, runColumns } from '../runs'
@@ -57,7 +58,7 @@ export interface RepeatTrack {
   faults: [number, number][]
 }
 
-export function trackOf(model: Told): RepeatTrack {
+export function trackOf(model: FactSource): RepeatTrack {
   const { report, timeline } = model
   const { bins, faults, toMs, availabilityWindowMs } = timeline
   const all = bins.startMs.map((atMs, i): [number, number | null] => [atMs, bins.availability[i] ?? null])

@@ -41,10 +41,6 @@ export function rankOf(fact: ServiceFact): number {
 
 export type Exit = Extract<ServiceFact, Exited>
 
-/** Returns the processes that ended or closed their port, although the lab had not told them to. */
-export const deathsIn = (all: readonly ServiceFacts[] = []): Exit[] =>
-  all.flatMap(({ facts }) => facts.filter((fact) => fact.kind === 'exited')).filter(({ by_lab }) => !by_lab)
-
 interface Exited {
   kind: 'exited'
   node: string

@@ -5,6 +5,7 @@ import { fragmentOfSpan, spanOf } from '@shared/film/playback'
 import { badRequestsIn, focusOf, marked, matcherOf } from '@shared/film/view'
 import { describeRun } from '@shared/result/describe'
 import { plain, cellText } from '@shared/result/document'
+import { deriveFacts } from '@shared/result/facts/facts'
 import { course } from '@shared/result/sections/course'
 import { IN_RESULT, type LogRecord, patternOf } from '@shared/run/records/logs'
 import { ELSEWHERE, type ReportModel } from '@shared/run/report'
@@ -23,8 +24,10 @@ const LOGS = [
 ]
 const failed = judgeShop({ course: ofOrders(() => REFUSED), logs: LOGS })
 
+const courseOf = (model: ReportModel) => course(model, deriveFacts(model))
+
 const storyOf = (model: ReportModel): string[] =>
-  course(model)!.blocks.flatMap((block) =>
+  courseOf(model)!.blocks.flatMap((block) =>
     block.kind === 'table'
       ? block.rows.map((row) => row.map((cell, i) => plain(cellText(cell, block.columns[i]!.quantity))).join(' '))
       : block.kind === 'text'
@@ -79,8 +82,8 @@ describe('the story of a fault', () => {
   it('claims no harm if the fault missed, and is absent without a fault', () => {
     const missed = judgeShop({ logs: LOGS })
     expect(storyOf(missed)[0]).toMatch(/took effect at 17 s\. No request failed during it\.$/)
-    expect(course(missed)!.summary).toBe('No request failed during a fault')
-    expect(course(judgeShop({ fault: null }))).toBeNull()
+    expect(courseOf(missed)!.summary).toBe('No request failed during a fault')
+    expect(courseOf(judgeShop({ fault: null }))).toBeNull()
   })
 
   it('does not count requests that failed at another time', () => {

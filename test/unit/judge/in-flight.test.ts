@@ -1,6 +1,7 @@
 /** Requests that a fault ends while they are in flight. Each takes 300 ms, and the fault is requested at 16.98 s. */
 import { expect, it } from 'vitest'
-import { keyFigures, recoveryOf } from '@shared/result/outcome'
+import { recoveryOf } from '@shared/result/facts/recovery'
+import { keyFigures } from '@shared/result/outcome'
 import { FROM_MS, judgeShop, REFUSED } from './shop'
 
 const REQUESTED_MS = FROM_MS - 20

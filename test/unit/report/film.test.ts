@@ -43,7 +43,8 @@ describe('the state of the cluster in a film', () => {
 
   it('shows a fault only on the links that its calls name, with what it does there', () => {
     const cut = filmOf(
-      changed(({ timeline, faults }) => {
+      changed(({ report, timeline, faults }) => {
+        report.faults.push({ ...report.faults[0]!, id: 'cut-1', fault: 'partition', targets: ['n1'] })
         timeline.faults.push({
           id: 'cut-1',
           fault: 'partition',

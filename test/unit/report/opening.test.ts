@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { texts as chinese } from '@shared/languages/zh'
 import { faultKinds } from '@shared/plan/faults'
 import { describeRun } from '@shared/result/describe'
+import { listFaultFacts } from '@shared/result/facts/faults'
 import { accountOf } from '@shared/result/opening/account'
 import { adviceFor } from '@shared/result/opening/advice'
 import { toldFault } from '@shared/result/opening/told-fault'
@@ -65,7 +66,8 @@ describe('a fault', () => {
       ...{ id: 'f', target, targets: names.map((name) => ({ name, role: name === 'n2' ? 'leader' : null })) },
       parameters: Object.entries(values).map(([name, value]) => ({ name, value })),
     } as FaultRecord
-    return String(toldFault(result, [record]))
+    const [facts] = listFaultFacts({ ...crashed, report: { ...crashed.report, faults: [result] }, faults: [record] })
+    return String(toldFault(facts!))
   }
 
   it.each([

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { atPrecision } from '@shared/result/outcome'
+import { atPrecision } from '@shared/result/facts/recovery'
 import { count, duration, moment, rate, share } from '@shared/result/words/numbers'
 import type { Goodput } from '@shared/run/figures/goodput'
 
