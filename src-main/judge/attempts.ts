@@ -6,12 +6,10 @@ import { verdictOfRun } from '@shared/run/evidence'
 import type { Report, ReportModel } from '@shared/run/report'
 import type { LongRecords } from '../store/records'
 import { judgeEffects } from '../call-by-call/search/judge'
-import { blindSpotsIn } from '../call-by-call/search/not-seen'
-import { surveyOf } from '../call-by-call/search/survey'
 import { aboutModel, countCleanup, isoOf, originOf } from './about-run'
 import { stoppedCalls } from './blind-spots/stopped-calls'
 import { withheldRequests } from './blind-spots/unsent'
-import { judgeEffectExpectations } from './expectations'
+import { judgeEffectExpectations } from './expectations/findings'
 import { disturbancesOf } from './fidelity'
 import { nodeSpans } from './leadership'
 import { interventionsOf } from './interventions'
@@ -24,8 +22,7 @@ import { buildTimeline } from './timeline'
 export function judgeAttempts(records: LongRecords, plan: Plan): ReportModel {
   const run = timedRun(records, plan)
   const { header, closing, events } = run
-  const [attempts, unread] = [records.attempts ?? [], unreadLinks(run)]
-  const effects = judgeEffects(plan, attempts, unread)
+  const { blindSpots, ...effects } = judgeEffects(plan, records.attempts ?? [], unreadLinks(run))
   const expectations = judgeEffectExpectations(plan.expect, effects)
   const end = closing?.end ?? 'ERRORED'
   const invalid = disturbancesOf(run, plan)
@@ -41,11 +38,7 @@ export function judgeAttempts(records: LongRecords, plan: Plan): ReportModel {
     ...originOf(run, plan),
     expectations,
     effects,
-    ...blindSpotsField([
-      ...stoppedCalls({ run }),
-      ...blindSpotsIn(surveyOf(plan, attempts), unread),
-      ...withheldRequests(plan),
-    ]),
+    ...blindSpotsField([...stoppedCalls({ run }), ...blindSpots, ...withheldRequests(plan)]),
     faults: [],
     // The other closings are the faults that the attempts name.
     ...interventionsOf(events.filter((event) => event.kind === 'connections-closed' && event.reason === 'silence')),

@@ -1,20 +1,25 @@
-/** Turns the attempts of a run into `effects` of its report. It also works on those of a run that is still going on. */
+/** Turns the attempts of a run into the `effects` of its report, and its blind spots. The run may still be going on. */
 import { message } from '@shared/languages/message'
 import type { Text } from '@shared/languages/text'
 import type { Plan } from '@shared/plan/plan'
 import type { Effects, FaultTally } from '@shared/call-by-call/effects'
 import type { Attempt } from '@shared/run/records/attempt'
 import { findingsOf, shownSending } from './findings'
-import { notSeenIn } from './not-seen'
+import { type Gaps, listGaps } from './not-seen'
 import { type RequestSurvey, type Survey, surveyOf } from './survey'
 import { isLate, type Trial } from './trial'
 
 const say = message.footprints.inconclusive
 
-/** @param unreadLinks those that have carried data in which the tap could find no calls */
-export function judgeEffects(plan: Plan, attempts: readonly Attempt[], unreadLinks: readonly string[] = []): Effects {
+/** @param unreadLinks the links that have carried data in which the tap could find no calls */
+export function judgeEffects(
+  plan: Plan,
+  attempts: readonly Attempt[],
+  unreadLinks: readonly string[] = [],
+): Effects & Pick<Gaps, 'blindSpots'> {
   const survey = surveyOf(plan, attempts)
   const all = findingsOf(survey)
+  const { blindSpots, notSeen } = listGaps(plan, survey, attempts, unreadLinks)
   const [first, last] = [attempts[0], attempts.at(-1)]
   return {
     findings: all.filter(({ intended }) => intended === undefined),
@@ -34,10 +39,11 @@ export function judgeEffects(plan: Plan, attempts: readonly Attempt[], unreadLin
       trials.filter(isMiss).map(({ faults }) => ({ request: name, faults })),
     ),
     background: [...survey.background.calls.values()].map(({ link, call }) => ({ link, call })),
-    not_seen: notSeenIn(plan, survey, attempts, unreadLinks),
+    not_seen: notSeen,
     attempts: attempts.length,
     faults_hit: survey.requests.flatMap(({ trials }) => trials.filter(wasHit)).length,
     took_ms: first && last ? Math.round((last.atNs - first.atNs) / 1e6 + last.tookMs) : 0,
+    blindSpots,
   }
 }
 

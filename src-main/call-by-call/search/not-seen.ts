@@ -17,8 +17,19 @@ const say = message.footprints.notSeen
 
 const NAMED_MAX = 5
 
-/** Returns the gaps in which a lost or doubled effect would go unnoticed. */
-export function blindSpotsIn({ requests }: Survey, unreadLinks: readonly string[]): BlindSpot[] {
+export interface Gaps {
+  /** the gaps in which a lost or doubled effect would go unnoticed */
+  blindSpots: BlindSpot[]
+  /** a sentence for each gap, those of the blind spots included */
+  notSeen: Text[]
+}
+
+export function listGaps(
+  plan: Plan,
+  { requests }: Survey,
+  attempts: readonly Attempt[],
+  unreadLinks: readonly string[],
+): Gaps {
   const footprints = requests.flatMap(({ footprint }) => footprint ?? [])
   const unreadStores = footprints.flatMap(({ calls, example }) =>
     calls
@@ -28,43 +39,42 @@ export function blindSpotsIn({ requests }: Survey, unreadLinks: readonly string[
   )
   const withoutEffects = requests.filter(({ isRead, footprint }) => !isRead && footprint?.effects.length === 0)
   // The calls that arrive at a service stand for its data.
-  const counted = servicesWithCalls(footprints)
-  const unseen = footprints.flatMap(({ example }) => example.unseen).filter(({ store }) => !counted.includes(store))
+  const counted = footprints.flatMap(({ effects }) =>
+    effects.flatMap(({ kind, at }) => (kind === 'calls' ? calleeOf(at) : [])),
+  )
+  const unseen = footprints.flatMap(({ example }) => example.unseen)
+  const isCounted = ({ store }: Unseen): boolean => counted.includes(store)
   const spot = (kind: BlindSpotKind, names: readonly string[], sentenceOf: (all: string[]) => Text): BlindSpot[] =>
     named(names, sentenceOf).map((sentence) => ({ kind, names: [...new Set(names)], sentence }))
-  return [
+  const blindSpots = [
     ...spot('unread-links', unreadLinks, say.unreadLinks),
     ...spot('unseen-effects', unreadStores, say.unreadStores),
     ...withoutEffects.flatMap(({ name }) => spot('unseen-effects', [name], () => say.noEffects(name))),
-    ...unseen.flatMap((one) => spot('unseen-effects', [one.store], () => unseenSentence(one))),
-    // Only a name says that these don't matter.
+    ...unseen.flatMap((one) => (isCounted(one) ? [] : spot('unseen-effects', [one.store], () => unseenSentence(one)))),
+    // Only their names suggest that these effects don't matter.
     ...spot('unseen-effects', ignoredAs('named', footprints), say.ignored.named),
   ]
-}
-
-export function notSeenIn(plan: Plan, survey: Survey, attempts: readonly Attempt[], unread: readonly string[]): Text[] {
-  const footprints = survey.requests.flatMap(({ footprint }) => footprint ?? [])
   const reasons = new Set(footprints.flatMap(({ ignored }) => ignored.map(({ why }) => why)))
+  reasons.delete('named')
   const crashed = attempts.flatMap((attempt) => (attempt.kind === 'request' ? attempt.crashed : []))
   const all = [
-    ...survey.requests.flatMap((request) => ofRequest(request, plan)),
-    ...blindSpotsIn(survey, unread).map(({ sentence }) => sentence),
-    ...named(servicesWithCalls(footprints), say.onlyCalls),
-    ...footprints.flatMap(({ example }) => example.unseen.map(unseenSentence)),
+    ...requests.flatMap((request) => ofRequest(request, plan)),
+    ...blindSpots.map(({ sentence }) => sentence),
+    ...named(counted, say.onlyCalls),
+    ...unseen.filter(isCounted).map(unseenSentence),
     ...[...reasons].flatMap((why) => named(ignoredAs(why, footprints), say.ignored[why])),
     ...named(crashed, say.crashed),
   ]
-  return [...new Map(all.map((sentence) => [String(sentence), sentence])).values()]
+  // Several requests can have the same gap, such as a table that can't be read.
+  return { blindSpots, notSeen: [...new Map(all.map((sentence) => [String(sentence), sentence])).values()] }
 }
+
+type Unseen = Footprint['example']['unseen'][number]
 
 const named = (names: readonly string[], sentence: (all: string[]) => Text): Text[] =>
   names.length > 0 ? [sentence([...new Set(names)])] : []
 
-const servicesWithCalls = (footprints: readonly Footprint[]): string[] =>
-  footprints.flatMap(({ effects }) => effects.flatMap(({ kind, at }) => (kind === 'calls' ? calleeOf(at) : [])))
-
-const unseenSentence = ({ store, table, why }: Footprint['example']['unseen'][number]): Text =>
-  message.systems.sentence(say.unseen(store, table, why))
+const unseenSentence = ({ store, table, why }: Unseen): Text => message.systems.sentence(say.unseen(store, table, why))
 
 const ignoredAs = (reason: Incidental, footprints: readonly Footprint[]): string[] =>
   footprints

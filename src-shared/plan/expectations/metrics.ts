@@ -1,5 +1,5 @@
 /**
- * The metrics of a plan. `src-main/judge/expectations.ts` measures those of expectations,
+ * The metrics of a plan. `src-main/judge/expectations/metrics.ts` measures those of expectations,
  * `src-main/run/conditions.ts` those of a run in progress.
  */
 import { message } from '../../languages/message'
@@ -193,7 +193,7 @@ const all = {
 } satisfies Record<string, MetricMeaning>
 export type Metric = keyof typeof all
 
-/** The metrics of expectations. `judge/expectations.ts` measures them. */
+/** The metrics of expectations. `judge/expectations/metrics.ts` measures them. */
 export const metrics: Record<Metric, MetricMeaning> = all
 export const metricNames = Object.keys(metrics) as Metric[]
 

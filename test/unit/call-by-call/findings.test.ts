@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest'
 import { translated } from '@shared/languages/translated'
 import type { Expectation } from '@shared/plan/plan'
-import { judgeEffectExpectations } from '../../../src-main/judge/expectations'
+import { judgeEffectExpectations } from '../../../src-main/judge/expectations/findings'
 import { call, killedAfter, lostAnswer, lostCall, Run, sent } from './recorded-attempts'
 
 const order = call('orders->db INSERT INTO orders')
