@@ -159,6 +159,20 @@ export function inForce(result: FaultResult, endMs: number): Interval | null {
   }
 }
 
+/** The time from a fault's request to its undo. The fault may act in it, even if no effect was seen. */
+export type Injection = Interval & { id: string }
+
+/** Returns the faults that were requested, oldest first. One that was never undone lasts until `endMs`. */
+export const listInjections = (
+  faults: readonly Pick<FaultResult, 'id' | 'requested_ms' | 'undone_ms'>[],
+  endMs = Infinity,
+): Injection[] =>
+  faults
+    .flatMap(({ id, requested_ms: fromMs, undone_ms }) =>
+      fromMs === null ? [] : { id, fromMs, toMs: undone_ms ?? endMs },
+    )
+    .sort((a, b) => a.fromMs - b.fromMs)
+
 /**
  * A fault takes effect when Toxiproxy or the kernel has acknowledged all its calls, provided that its effect is
  * observed later. The observation is the proof, but it can come some samples late, after the cluster has reacted. A

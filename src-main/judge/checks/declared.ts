@@ -4,9 +4,10 @@ import type { Message, Text } from '@shared/languages/text'
 import type { PlanCheck } from '@shared/workload/plan-check'
 import type { DeclaredResult } from '@shared/run/figures/declared-checks'
 import type { CheckReading } from '@shared/run/records/check-reading'
+import { listInjections } from '../faults'
 import type { Conclusion, History } from './checker'
 import { isLossByFault } from './implied-loss'
-import { faultSpans, placed, type Seen } from './near-faults'
+import { placed, type Seen } from './near-faults'
 import { judgeCalls } from './one-call'
 
 const say = message.declaredChecks.result
@@ -46,7 +47,7 @@ function judgeEffects(check: PlanCheck, history: History): Conclusion {
   const readings = readingsOf(check, history)
   const acknowledged = history.run.requests.filter(({ op, outcome }) => op === each && outcome === 'ok').length
   const of = Math.max(acknowledged, readings.length)
-  const spans = faultSpans(history)
+  const spans = listInjections(history.faults)
   const isDuringLoad = readings.some((one) => one.isDuringLoad)
   // A service that gave the same id twice even before the first fault does so on purpose.
   const firstFaultNs = (spans[0]?.fromMs ?? Infinity) * 1e6
@@ -104,7 +105,7 @@ function judgeRows(check: PlanCheck, history: History): Conclusion {
   ]
   const doubled = told.filter(({ found }) => found === 'fails')
   if (doubled.length > 0) {
-    const { where, ...violations } = placed(doubled.map(seenIn), faultSpans(history), say.ended)
+    const { where, ...violations } = placed(doubled.map(seenIn), listInjections(history.faults), say.ended)
     const summary = sentences([say.doubled(doubled.length, of, each), ...where, ...rest])
     return { of, unread, ...violations, verdict: 'violated', summary }
   }

@@ -4,7 +4,7 @@
  */
 import { EXPIRY_MARGIN_MS } from '@shared/workload/plan-check'
 import type { CheckReading } from '@shared/run/records/check-reading'
-import type { FaultSpan } from './near-faults'
+import type { Injection } from '../faults'
 
 /** Requests that are acknowledged at almost the same time may have been stored in another order. */
 const SLACK_MS = 500
@@ -21,7 +21,7 @@ const acknowledgedMs = ({ request }: CheckReading): number => request!.settledNs
 export function isLossByFault(
   gone: readonly CheckReading[],
   left: readonly CheckReading[],
-  spans: readonly FaultSpan[],
+  spans: readonly Injection[],
 ): boolean {
   const lastEndMs = Math.max(...spans.map(({ toMs }) => toMs))
   if (gone.some((one) => acknowledgedMs(one) > lastEndMs + SLACK_MS)) return false

@@ -2,8 +2,8 @@
 import { message } from '@shared/languages/message'
 import type { Message } from '@shared/languages/text'
 import type { CheckViolation, DeclaredResult, NearFault } from '@shared/run/figures/declared-checks'
-import { type Interval, roundToUs } from '../intervals'
-import type { History } from './checker'
+import type { Injection } from '../faults'
+import { roundToUs } from '../intervals'
 
 const say = message.declaredChecks.result
 
@@ -14,23 +14,11 @@ const GROUPS_TOLD = 3
 const AS_NEAR_MS = 250
 const FAULTS_NAMED_MAX = 8
 
-export interface FaultSpan extends Interval {
-  id: string
-}
-
 /** A request or a call that violates a check. It lasted from `fromMs` to `atMs`. */
 export interface Seen extends Pick<CheckViolation, 'request' | 'outcome' | 'found'> {
   fromMs: number
   atMs: number
 }
-
-/** Returns the faults that were injected, from their request to their end, in the order of their start. */
-export const faultSpans = ({ faults }: History): FaultSpan[] =>
-  faults
-    .flatMap(({ id, requested_ms, undone_ms }) =>
-      requested_ms === null ? [] : { id, fromMs: requested_ms, toMs: undone_ms ?? Infinity },
-    )
-    .sort((a, b) => a.fromMs - b.fromMs)
 
 /**
  * @param tell words the times of a group: how many, the first and the last, and the fault around them
@@ -38,7 +26,7 @@ export const faultSpans = ({ faults }: History): FaultSpan[] =>
  */
 export function placed(
   violations: readonly Seen[],
-  spans: readonly FaultSpan[],
+  spans: readonly Injection[],
   tell: (count: number, firstMs: number, lastMs: number, place: Message) => Message,
 ): Pick<DeclaredResult, 'violations' | 'around' | 'examples'> & { where: Message[] } {
   const all = violations
@@ -74,8 +62,8 @@ export function placed(
   }
 }
 
-function nearest(fromMs: number, toMs: number, spans: readonly FaultSpan[]): NearFault {
-  const gapMs = (span: FaultSpan): number => Math.max(0, span.fromMs - toMs, fromMs - span.toMs)
+function nearest(fromMs: number, toMs: number, spans: readonly Injection[]): NearFault {
+  const gapMs = (span: Injection): number => Math.max(0, span.fromMs - toMs, fromMs - span.toMs)
   const leastMs = Math.min(...spans.map(gapMs))
   const first = spans.find((span) => gapMs(span) === leastMs)
   if (!first) return { faults: [], when: null }

@@ -12,11 +12,12 @@ import { serviceAnswerOf } from '@shared/run/records/call-outcomes'
 import { ranElsewhere } from '@shared/run/report'
 import { meantStatus } from '@shared/protocols/rpc/errors'
 import { firstIndex } from '@shared/stats/search'
+import { listInjections } from '../faults'
 import type { Interval } from '../intervals'
 import type { Request } from '../requests'
 import type { TimedCall, TimedRun } from '../timed-run'
 import type { Conclusion, History } from './checker'
-import { faultSpans, placed } from './near-faults'
+import { placed } from './near-faults'
 
 const say = message.declaredChecks.result
 const { sentences } = message.grammar
@@ -31,7 +32,7 @@ export function judgeCalls(check: PlanCheck, history: History): Conclusion {
   const done = onceForEachKey(all.filter(isAccepted))
   const possible = onceForEachKey(all.filter((call) => !isRefused(call)))
   const sentMs = requests.map((one) => one.dueMs).sort((a, b) => a - b)
-  const spans = faultSpans(history)
+  const spans = listInjections(history.faults)
   const counts = { of, calls: done.length }
   const unknown = (summary: Conclusion['summary']): Conclusion => ({ ...counts, verdict: 'unknown', summary })
   const counted = say.calls(done.length, name, link, of, each)

@@ -6,6 +6,7 @@ import type { Plan } from '@shared/plan/plan'
 import { rankOf, type ServiceFact, type ServiceFacts } from '@shared/run/figures/service-facts'
 import type { ProcessLogs } from '@shared/run/records/logs'
 import type { FaultResult, ReportModel } from '@shared/run/report'
+import { listInjections } from '../faults'
 import { type Interval, roundToUs } from '../intervals'
 import type { NodeSpan } from '../leadership'
 import type { SeenLink } from '../links/seen'
@@ -17,7 +18,7 @@ import { pileUps } from './pile-ups'
 import type { ServicesContext } from './context'
 import { silences } from './silences'
 
-/** @param logs those of the whole run */
+/** @param seen its `logs` cover the whole run */
 export function serviceFacts(
   plan: Plan,
   run: TimedRun,
@@ -56,11 +57,7 @@ const TOGETHER_MS = 500
 
 /** Cuts the run at the start of each fault. */
 function episodesOf(results: readonly FaultResult[], horizonMs: number): (Interval & { faults: string[] })[] {
-  const begun = results
-    .flatMap(({ id, requested_ms: fromMs, undone_ms: toMs }) =>
-      fromMs === null || fromMs >= horizonMs ? [] : [{ id, fromMs, toMs: toMs ?? horizonMs }],
-    )
-    .sort((a, b) => a.fromMs - b.fromMs)
+  const begun = listInjections(results, horizonMs).filter(({ fromMs }) => fromMs < horizonMs)
   const startsMs: number[] = []
   for (const { fromMs } of begun) if (fromMs >= (startsMs.at(-1) ?? -Infinity) + TOGETHER_MS) startsMs.push(fromMs)
   const during = startsMs.map((fromMs, i) => {
