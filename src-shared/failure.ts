@@ -1,7 +1,6 @@
 /** Expected failures. Any other exception is an internal error and is reported with its stack trace. */
 import { message } from './languages/message'
 import { isMessage, type Message, type Text } from './languages/text'
-import type { PlanEnv } from './plan/plan'
 
 export type FailureCode =
   /** wrong arguments or an error in a file */
@@ -27,7 +26,7 @@ export type FailureCode =
 /** With the codes `untrusted` and `unprepared`: the path of the description, and what a plan adds to it. */
 export interface Untrusted {
   file: string
-  use?: { nodes: string[]; settings: Record<string, string>; env?: PlanEnv | undefined }
+  use?: { nodes: string[]; settings: Record<string, string>; env?: Record<string, Record<string, string>> | undefined }
 }
 
 /** An expected failure: `text` says what happened, `remedy` what to do (null = nothing in particular). */

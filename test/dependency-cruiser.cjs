@@ -6,8 +6,25 @@ const path = require('node:path')
 
 const root = process.env.FAULTLINE_LINT_ROOT ?? path.resolve(__dirname, '..')
 
+/** In a list of layers: the files that lie directly in the folder, such as `src-shared/failure.ts`. */
+const LOOSE_FILES = 'loose-files'
+
 /** For each folder, its modules from the lowest layer to the highest. Modules in one layer don't import each other. */
 const layers = {
+  'src-shared': [
+    ['vocabulary', 'stats'],
+    ['languages'],
+    [LOOSE_FILES],
+    ['yaml'],
+    ['protocols', 'workload', 'call-by-call'],
+    ['services'],
+    ['descriptions'],
+    ['plan', 'drafts'],
+    ['run'],
+    ['result', 'linearizability'],
+    ['checkup', 'film'],
+    ['api'],
+  ],
   'src-main': [
     ['raft', 'files', 'setup', 'store'],
     ['lab', 'load', 'report'],
@@ -34,8 +51,6 @@ const analysis = ['judge/', 'call-by-call/search/', 'studies/compare/analysis/',
   (folder) => `^src-main/${folder}`,
 )
 
-const catalogues = '^src-shared/languages/[^/]+/'
-
 const libraries = ['npm', 'npm-dev', 'npm-optional', 'npm-peer', 'npm-no-pkg', 'npm-unknown']
 
 /** @param {string} name @param {string} comment @param {object} from @param {object} to */
@@ -47,6 +62,8 @@ const forbid = (name, comment, from, to) => ({ name, severity: 'error', comment,
  * @param {string[][]} layers
  */
 function noImportUpwards(folder, layers) {
+  /** @param {string} module */
+  const pathOf = (module) => (module === LOOSE_FILES ? `^${folder}/[^/]+$` : `^${folder}/${module}/`)
   return layers.flatMap((modules, layer) =>
     modules.flatMap((module) => {
       const others = layers
@@ -54,12 +71,12 @@ function noImportUpwards(folder, layers) {
         .flat()
         .filter((other) => other !== module)
       if (others.length === 0) return []
-      const to = { path: others.map((other) => `^${folder}/${other}/`) }
+      const to = { path: others.map(pathOf) }
       return [
         forbid(
           `no-import-upwards-from-${module}`,
           `${module} imports only from lower layers`,
-          { path: `^${folder}/${module}/` },
+          { path: pathOf(module) },
           to,
         ),
       ]
@@ -90,7 +107,7 @@ module.exports = {
         pathNot: [
           '^src-main/judge/diagnosis/',
           '^src-shared/stats/',
-          '^src-shared/run/figures/diagnosis\\.ts$',
+          '^src-shared/(vocabulary|run/figures)/diagnosis\\.ts$',
           '^src-shared/languages/(message|text)\\.ts$',
         ],
       },
@@ -178,21 +195,7 @@ module.exports = {
       { path: '^src-main/lab/platform/(linux/|macos/|tools\\.ts$)' },
     ),
     forbid('no-tests-in-the-app', 'the app imports nothing from the tests', { path: '^src-' }, { path: '^test/' }),
-    forbid(
-      'no-cycles',
-      'import cycles hide the layers; only the types that catalogues of texts import may close one',
-      { pathNot: catalogues },
-      { circular: true, viaOnly: { pathNot: catalogues } },
-    ),
-    forbid(
-      'catalogues-stand-alone',
-      'all code imports the texts, so they import only types, and constants from files without imports',
-      { path: catalogues },
-      {
-        pathNot: '^src-shared/(languages/|vocabulary/|plan/topology/round-trips)',
-        dependencyTypesNot: ['type-only'],
-      },
-    ),
+    forbid('no-cycles', 'import cycles hide the layers, also if they consist of types', {}, { circular: true }),
     forbid(
       'resolvable',
       'the other rules can not check an import that does not resolve',

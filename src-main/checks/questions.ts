@@ -1,6 +1,5 @@
 /** Asks the request, the query or the command of a check once, and compares the answer with what is expected. */
 import { message } from '@shared/languages/message'
-import { isMet } from '@shared/plan/expectations/condition'
 import {
   addressOf,
   type Command,
@@ -10,6 +9,7 @@ import {
   type Question,
 } from '@shared/descriptions/checks/check'
 import { PLACEHOLDER } from '@shared/descriptions/texts/names'
+import { isMet } from '@shared/yaml/condition'
 import { type Finding, type NamedReader, textsOf } from '../load/named/reader'
 import type { Values } from '../load/named/template'
 import type { Data, NoAnswer, QueryAnswer, QueryValues } from '../cluster/data'

@@ -1,7 +1,8 @@
 /** What the runs of a check-up could not judge, and which of that keeps a strict check-up from passing. */
-import type { BlindSpot, BlindSpotKind } from '@shared/run/blind-spots'
+import type { BlindSpot } from '@shared/run/blind-spots'
 import { isUsable } from '@shared/run/evidence'
 import type { StudyRun } from '@shared/run/studies/study'
+import type { BlindSpotKind } from '@shared/vocabulary/runs'
 import { promisesOf } from './base-plan'
 import type { Basis } from './experiments/experiment'
 

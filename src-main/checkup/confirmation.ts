@@ -1,7 +1,7 @@
 /** Decides whether an experiment needs another run, and why. */
 import { isDisturbed } from '@shared/run/evidence'
-import type { FindingKind } from '@shared/checkup/checkup'
 import type { StudyRun } from '@shared/run/studies/study'
+import type { FindingKind } from '@shared/vocabulary/checkup'
 import { CONFIRMATIONS, type Count, countsOf, isClean, isConfirmed, isRepeated, isUnexercised } from './findings'
 import { judgedFault } from './judged'
 

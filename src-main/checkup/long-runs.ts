@@ -1,8 +1,8 @@
 /** Keeps a dependency silent for half a minute if users hung until its short fault ended, to see how their wait ends. */
 import { message } from '@shared/languages/message'
 import { formatDuration } from '@shared/yaml/units'
-import { type FindingKind, isSevere } from '@shared/checkup/checkup'
 import type { StudyRuns } from '@shared/run/studies/study'
+import { type FindingKind, isSevere } from '@shared/vocabulary/checkup'
 import { needOf } from './confirmation'
 import { CONFIRMATIONS, countsOf, hasEndlessWaits, shows } from './findings'
 import type { PlanWriter, RowProgress, Variant } from './variants'

@@ -1,7 +1,8 @@
 /** The paths on which calls reach a service. */
 import type { Plan } from '@shared/plan/plan'
-import { linkNames, reachedFrom } from '@shared/plan/topology/services'
+import { linkNames } from '@shared/plan/topology/services'
 import { endsOf } from '@shared/run/figures/impact'
+import { reachedFrom } from '@shared/services/service'
 
 /** Returns the links on the way to a service, those that end at it first. */
 export function linksTowards(service: string, { cluster }: Plan): string[] {

@@ -1,7 +1,8 @@
 /** Tries the remedies that a description names, for findings that two runs have shown. */
-import { type FindingKind, FINDINGS, isAmong, type TriedRemedy } from '@shared/checkup/checkup'
+import { isAmong, type TriedRemedy } from '@shared/checkup/checkup'
 import type { StudyRuns } from '@shared/run/studies/study'
 import type { Remedy } from '@shared/descriptions/sections/promises'
+import { type FindingKind, FINDINGS } from '@shared/vocabulary/checkup'
 import type { Basis, Experiment } from './experiments/experiment'
 import { CONFIRMATIONS, type Count, countsOf, isRepeated, shows } from './findings'
 import type { PlanWriter, RowProgress, Variant } from './variants'

@@ -3,17 +3,9 @@ import { isAbout, message } from '@shared/languages/message'
 import type { Text } from '@shared/languages/text'
 import { blindSpotsField } from '@shared/run/blind-spots'
 import { acceptsBlindSpot, isFailing } from '@shared/checkup/accepted'
-import {
-  type Checkup,
-  type CheckupRow,
-  type Finding,
-  type FindingKind,
-  isJudged,
-  isSevere,
-  type RowState,
-  type TriedRemedy,
-} from '@shared/checkup/checkup'
+import { type Checkup, type CheckupRow, type Finding, isJudged, type TriedRemedy } from '@shared/checkup/checkup'
 import type { StudyRun } from '@shared/run/studies/study'
+import { type FindingKind, isSevere, type RowState } from '@shared/vocabulary/checkup'
 import { blindSpotsIn, leavesUnverified } from './blind-spots'
 import { type Basis, type Experiment, judgedKeys } from './experiments/experiment'
 import {

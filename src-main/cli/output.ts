@@ -4,8 +4,8 @@ import { FaultlineError } from '@shared/failure'
 import { message } from '@shared/languages/message'
 import type { Text } from '@shared/languages/text'
 import { translated } from '@shared/languages/translated'
-import type { Problem } from '@shared/plan/plan'
 import { visibleLines, withoutControls } from '@shared/visible'
+import type { Problem } from '@shared/yaml/source'
 import { terminal } from './log-commands'
 
 export interface Output {

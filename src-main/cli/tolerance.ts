@@ -1,10 +1,11 @@
 /** The options that say how much worse than its baseline a value may be. */
 import { texts } from '@shared/languages'
 import { message } from '@shared/languages/message'
-import { measuredOf, parseCondition } from '@shared/plan/expectations/condition'
+import { measuredOf } from '@shared/plan/expectations/condition'
 import { metricNames, metrics } from '@shared/plan/expectations/metrics'
 import { nearestWord } from '@shared/yaml/nearest'
 import { type Tolerance, WORSE_BY } from '@shared/run/studies/gate'
+import { parseCondition } from '@shared/yaml/condition'
 import { optional, withDefault } from './options'
 import { usageError, type ValueType } from './values'
 

@@ -1,10 +1,11 @@
 /** Asks before the commands of a system description run for the first time, after a change, or at another place. */
-import type { Disclosure, SystemUse } from '@shared/api/systems'
+import type { SystemUse } from '@shared/api/systems'
 import { texts } from '@shared/languages'
 import { message } from '@shared/languages/message'
 import { translated } from '@shared/languages/translated'
 import type { Plan } from '@shared/plan/plan'
 import type { Description } from '@shared/descriptions/description'
+import type { Disclosure } from '@shared/descriptions/disclosure'
 import type { SettingTexts } from '@shared/descriptions/sections/settings'
 import { visible } from '@shared/visible'
 import { dataFolder } from '../lab/processes/paths'

@@ -8,7 +8,7 @@ import { compareCheckups, describeCheckupChanges } from '@shared/checkup/documen
 import { describeComparison } from '@shared/result/studies/comparison'
 import { describeRepeat } from '@shared/result/studies/repeat'
 import { compareRepeats, describeRepeatComparison, repeatOfOne } from '@shared/result/studies/repeat-comparison'
-import type { StudyKind } from '@shared/run/studies/study'
+import type { StudyKind } from '@shared/vocabulary/studies'
 import { type Printer, renderCheckup, renderDocument, renderRepeat } from '../report/formats'
 import type { Archive } from '../run/archive/archive'
 import { storedCheckup } from '../checkup/checkups'

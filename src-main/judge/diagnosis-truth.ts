@@ -4,7 +4,6 @@ import { faultKinds } from '@shared/plan/faults'
 import type { Plan, PlanService } from '@shared/plan/plan'
 import { namedServices } from '@shared/services/names'
 import {
-  type Cause,
   type Finding,
   type Incident,
   isRightFor,
@@ -14,6 +13,7 @@ import {
 import { endsOf } from '@shared/run/figures/impact'
 import type { AlertResult } from '@shared/run/figures/slo'
 import type { FaultRecord, FaultResult } from '@shared/run/report'
+import type { Cause } from '@shared/vocabulary/diagnosis'
 import { diagnose } from './diagnosis/diagnose'
 import { operatorView } from './operator-view'
 import type { Good } from './requests'

@@ -1,7 +1,8 @@
 /** Client requests: when they were due, how long they took, and whether they were good. */
+import { P99_REQUESTS_MIN } from '@shared/plan/expectations/metrics'
 import type { Plan, Slo } from '@shared/plan/plan'
 import { LATE } from '@shared/run/figures/impact'
-import { latencyOf, type LatencyMs, P99_REQUESTS_MIN } from '@shared/run/figures/latency'
+import { type LatencyMs, latencyOf } from '@shared/run/figures/latency'
 import { type Percentile, percentiles, type ResponseMs, type Times } from '@shared/run/figures/response'
 import { type OperationRecord, unsentError } from '@shared/run/records/operation'
 import { ascending, finite, quantile } from '@shared/stats/quantiles'

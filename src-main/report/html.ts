@@ -10,7 +10,7 @@ import { Markup, markup } from '@shared/markup'
 import { plotSvg } from '@shared/result/charts/plot-svg'
 import { sequenceHtml } from '@shared/result/charts/sequence-drawing'
 import type { TimelineChart } from '@shared/result/charts/timeline'
-import { type LaneBar, layOut, type Violation } from '@shared/result/charts/violation-lanes'
+import { type LaneBar, layOut } from '@shared/result/charts/violation-lanes'
 import { describeRun } from '@shared/result/describe'
 import {
   type Block,
@@ -29,6 +29,7 @@ import {
 import { markedMapSvg } from '@shared/result/maps/marked-map'
 import { faultDetailsId } from '@shared/result/sections/faults'
 import { quantities } from '@shared/result/words/numbers'
+import type { Violation } from '@shared/run/figures/data-checks'
 import type { ReportModel } from '@shared/run/report'
 import { look } from './look'
 import { legend, momentAnchor, timelineSvg } from './timeline-svg'

@@ -28,8 +28,9 @@ import { blindSpotNotices, type WithBlindSpots } from '@shared/run/blind-spots'
 import { type ExpectationResult, hadLoad, type Report, type ReportModel } from '@shared/run/report'
 import { isFailing } from '@shared/checkup/accepted'
 import { type Checkup, type CheckupRow, isJudged, isWeakness } from '@shared/checkup/checkup'
-import type { GateAnswer, GatedPlan } from '@shared/run/studies/gate'
+import type { GatedPlan } from '@shared/run/studies/gate'
 import type { Repeat } from '@shared/run/studies/repeat'
+import type { GateAnswer } from '@shared/vocabulary/studies'
 
 type Outcome = 'passed' | 'failure' | 'error' | 'skipped'
 

@@ -5,7 +5,7 @@ import { faultFamilies, type FaultFamily } from '@shared/plan/faults/fault'
 import { type Chart, timeLabel, timeTicks, type Series, type ValueAxis } from '@shared/result/charts/chart'
 import { isOfLinks } from '@shared/result/charts/link-charts'
 import type { Lane, LaneOutline, LaneSpan, TimelineChart } from '@shared/result/charts/timeline'
-import type { NodeState } from '@shared/run/report'
+import type { NodeState } from '@shared/vocabulary/runs'
 
 const WIDTH = 1040
 const LEFT = 108

@@ -4,7 +4,7 @@ import { type Chart, comparedLooks, rateAxis, timeLabel, timeTicks } from '@shar
 import { isOfLinks } from '@shared/result/charts/link-charts'
 import type { Lane, Look, TimelineChart } from '@shared/result/charts/timeline'
 import { columnsOf, padded, widthOf } from '@shared/result/words/width'
-import type { NodeState } from '@shared/run/report'
+import type { NodeState } from '@shared/vocabulary/runs'
 
 const NAME_WIDTH = 14
 const NAME_WIDTH_MAX = 28

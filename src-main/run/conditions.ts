@@ -1,10 +1,10 @@
 /** Evaluates conditions on a run in progress: of guards, and of faults that start with `when`. */
 import { message } from '@shared/languages/message'
 import type { Message } from '@shared/languages/text'
-import { isMet } from '@shared/plan/expectations/condition'
 import type { Guard, LiveMetric, StartCondition } from '@shared/plan/plan'
 import { innerOf, type InnerSample, type QuorumAck, type RunEvent } from '@shared/run/records/event'
 import { largest } from '@shared/stats/quantiles'
+import { isMet } from '@shared/yaml/condition'
 import type { Cluster } from '../cluster/cluster'
 import type { NodeProcess } from '../cluster/node-process'
 import type { RunClock } from '../lab/processes/clock'

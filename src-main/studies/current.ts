@@ -1,7 +1,7 @@
 /** The study that the window has started. It runs in the background, and only one runs at a time. */
 import { FaultlineError, messageOf } from '@shared/failure'
 import { message } from '@shared/languages/message'
-import type { StudyKind } from '@shared/run/studies/study'
+import type { StudyKind } from '@shared/vocabulary/studies'
 import type { Study } from './study'
 
 type Any = Pick<Study<object>, 'id' | 'begin' | 'execute' | 'stop'>

@@ -3,10 +3,11 @@
  * own reports, and the answers that clients and services get. It knows nothing of the faults.
  */
 import type { LiveFrame } from '@shared/run/live'
-import type { NodeMetric, NodeReading } from '@shared/run/drills/node-readings'
+import type { NodeReading } from '@shared/run/drills/node-readings'
 import { innerOf, type NodeSample, type ProbeReading } from '@shared/run/records/event'
 import type { OperationRecord } from '@shared/run/records/operation'
 import { largest, toThousandth } from '@shared/stats/quantiles'
+import type { NodeMetric } from '@shared/vocabulary/drills'
 import type { Observer } from '../run/experiment'
 
 const EVERY_MS = 1_000

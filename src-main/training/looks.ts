@@ -3,7 +3,7 @@ import { messageOf } from '@shared/failure'
 import { message } from '@shared/languages/message'
 import type { Text } from '@shared/languages/text'
 import type { Plan } from '@shared/plan/plan'
-import type { DrillView } from '@shared/run/drills/drill'
+import type { DrillView } from '@shared/vocabulary/drills'
 import { readableLog } from '../lab/processes/logs'
 import type { Run } from '../run/run'
 

@@ -1,13 +1,14 @@
 /** Performs a trainee's actions through the engine's faults, so that they are recorded and undone like them. */
-import type { LiveDrill } from '@shared/api/drills'
 import type { LiveFrame } from '@shared/run/live'
 import { FaultlineError } from '@shared/failure'
 import { message } from '@shared/languages/message'
 import type { Plan } from '@shared/plan/plan'
-import { ACTION_ID, type DrillAction, drillActions, isAction, subjectsOf } from '@shared/plan/templates/drill-actions'
+import { ACTION_ID, drillActions, isAction, subjectsOf } from '@shared/plan/templates/drill-actions'
 import { type Controls, controlsOf } from '@shared/plan/templates/drill-controls'
 import type { DrillEntry } from '@shared/run/drills/drill'
 import type { Description } from '@shared/descriptions/description'
+import type { LiveDrill } from '@shared/run/drills/live'
+import type { DrillAction } from '@shared/vocabulary/drills'
 import type { Run } from '../run/run'
 
 type Shown = LiveDrill['actions'][number]

@@ -2,7 +2,6 @@
  * A drill in progress: a run whose faults the trainee doesn't see. It delivers the messages, carries out the trainee's
  * moves, records everything for the debrief, and notices when the incident is over.
  */
-import type { DrillBrief, LiveDrill } from '@shared/api/drills'
 import type { LiveFrame } from '@shared/run/live'
 import { FaultlineError } from '@shared/failure'
 import { message } from '@shared/languages/message'
@@ -17,6 +16,7 @@ import { hintsFor } from '@shared/result/words/drill-words'
 import { type DrillEntry, type DrillMove, type DrillReference, entriesOf, type Entry } from '@shared/run/drills/drill'
 import type { NodeReading } from '@shared/run/drills/node-readings'
 import { descriptionFor } from '@shared/descriptions/in-plan'
+import type { DrillBrief, LiveDrill } from '@shared/run/drills/live'
 import { systemsFrom } from '../applications/loading/read-system'
 import { Run, type RunRequest } from '../run/run'
 import { Dashboard } from './dashboard'

@@ -1,8 +1,9 @@
 <!-- Operations on lanes, one for each client: the longest order that fits, and the operations without a place in it. -->
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { layOut, type Violation } from '@shared/result/charts/violation-lanes'
+import { layOut } from '@shared/result/charts/violation-lanes'
 import { seconds } from '@shared/result/words/numbers'
+import type { Violation } from '@shared/run/figures/data-checks'
 import type { Timeline } from '@shared/run/report'
 import { compressedAxis, GUTTER_PX, RIGHT_PX, useSizePx } from '../charts/axis'
 import { t } from '../i18n'

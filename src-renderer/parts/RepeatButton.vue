@@ -2,8 +2,8 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import { runsMs } from '@shared/plan/time/phases'
+import { REPEATS_MAX } from '@shared/plan/variants/run-comparison'
 import { duration } from '@shared/result/words/numbers'
-import { REPEATS_MAX } from '@shared/run/studies/repeat'
 import { t } from '../i18n'
 import { live } from '../stores/live'
 import { navigation } from '../stores/navigation'

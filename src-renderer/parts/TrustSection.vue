@@ -1,6 +1,6 @@
 <!-- One section of the list of all that a description runs. -->
 <script setup lang="ts">
-import type { Disclosure } from '@shared/api/systems'
+import type { Disclosure } from '@shared/descriptions/disclosure'
 import { translated } from '@shared/languages/translated'
 import { t } from '../i18n'
 

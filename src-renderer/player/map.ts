@@ -9,7 +9,7 @@ import {
   placeNodes,
   type Size,
 } from '@shared/result/maps/ring-geometry'
-import type { NodeState } from '@shared/run/report'
+import type { NodeState } from '@shared/vocabulary/runs'
 
 /** Each role has a letter, so that colours are not needed. */
 export const roleLetters: Record<NodeState, string> = {

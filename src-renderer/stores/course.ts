@@ -1,6 +1,6 @@
 /** The drills as two courses, on services and on clusters, and where the trainee is in them. */
 import { computed } from 'vue'
-import type { DrillBrief } from '@shared/api/drills'
+import type { DrillBrief } from '@shared/run/drills/live'
 import { drills } from './drills'
 import { createStore } from './store'
 

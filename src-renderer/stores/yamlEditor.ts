@@ -9,10 +9,10 @@ import { EditorView, hoverTooltip } from '@codemirror/view'
 import { tags } from '@lezer/highlight'
 import { basicSetup } from 'codemirror'
 import { translated } from '@shared/languages/translated'
-import type { Completions, Help } from '@shared/plan/editing/assist'
 import type { TextEdit } from '@shared/yaml/edit'
 import { fixesOf, offsetOf } from '@shared/plan/editing/fix'
-import type { Problem } from '@shared/plan/plan'
+import type { Completions, Help } from '@shared/yaml/completion'
+import type { Problem } from '@shared/yaml/source'
 import { t } from '../i18n'
 
 /** Time without a change before the text is checked. */

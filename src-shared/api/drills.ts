@@ -1,35 +1,13 @@
 /** The messages about drills. The truth stays in the engine until the debrief. */
 import { z } from 'zod'
 import { textSchema } from '../languages/schema'
-import { controls } from '../plan/templates/drill-controls'
 import { documentFormatNames } from '../result/formats'
-import { drillAction, type DrillEntry, drillMove, drillReference } from '../run/drills/drill'
+import { type DrillEntry, drillMove, drillReference } from '../run/drills/drill'
 import { drillResult, traineeName } from '../run/drills/drill-result'
-import { masterMove, roles, severity } from '../run/drills/game-day'
+import { masterMove } from '../run/drills/game-day'
 import { handedResult } from '../run/drills/game-day-result'
-import { nodeReading } from '../run/drills/node-readings'
+import { drillBrief } from '../run/drills/live'
 import { RESULTS_MAX } from '../run/drills/team'
-
-/** What a trainee may know of a drill before its debrief. */
-export const drillBrief = z.object({
-  id: z.string(),
-  service: z.string(),
-  level: z.number(),
-  brief: z.string(),
-  /** `etcd 3.6` or our own nodes */
-  system: z.string(),
-  nodes: z.number(),
-  /** 0 for a cluster */
-  services: z.number(),
-  /** what the system allows */
-  actions: z.array(drillAction),
-  requestsPerS: z.number(),
-  /** a good request, as text; null = any successful one */
-  objective: textSchema.nullable(),
-  /** the longest that it can take */
-  durationMs: z.number(),
-})
-export type DrillBrief = z.infer<typeof drillBrief>
 
 /** The system of a sealed drill that is not on this computer. `path` is the author's; `name` null = it isn't known. */
 const missingSystem = z.object({ name: z.string().nullable(), path: z.string() })
@@ -202,40 +180,3 @@ export const drillChannels = {
   /** saves the team's report; null = the dialog was canceled */
   'team:save': { by: 'shell', request: z.object({ format: z.enum(documentFormatNames) }), response: savedFile },
 } as const
-
-/** The state of a drill in a live frame. */
-export const liveDrill = z.object({
-  brief: drillBrief,
-  /** the players have said so, or their time to look around is over */
-  isReady: z.boolean(),
-  /** null = one person plays */
-  team: z
-    .object({
-      roles,
-      severity: severity.nullable(),
-      updates: z.array(z.object({ atMs: z.number(), text: z.string() })),
-    })
-    .nullable(),
-  controls,
-  messages: z.array(z.object({ atMs: z.number(), from: z.string(), text: z.string() })),
-  declaredMs: z.number().nullable(),
-  hints: z.array(z.object({ atMs: z.number(), text: textSchema })),
-  hintsLeft: z.number(),
-  actions: z.array(
-    z.object({
-      id: z.string(),
-      action: drillAction,
-      node: z.string(),
-      atMs: z.number(),
-      /** on: it lasts and can be ended */
-      state: z.enum(['running', 'on', 'done', 'failed']),
-      /** why it failed; '' = it didn't */
-      reason: textSchema,
-    }),
-  ),
-  /** the metrics of the nodes; null = none were read since the last frame */
-  reading: nodeReading.nullable(),
-  /** the trainee now says what it was, then finishes; null = the drill goes on */
-  over: z.enum(['held', 'time', 'master']).nullable(),
-})
-export type LiveDrill = z.infer<typeof liveDrill>

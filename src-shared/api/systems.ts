@@ -3,6 +3,7 @@ import { z } from 'zod'
 import { textSchema } from '../languages/schema'
 import type { FoundProject } from '../descriptions/compose/found'
 import type { Survey } from '../descriptions/compose/survey'
+import { disclosure } from '../descriptions/disclosure'
 import type { FoundSystem } from '../descriptions/in-plan'
 import type { FoundPart } from '../descriptions/sections/own-parts'
 import type { Part } from '../descriptions/sections/parts'
@@ -19,38 +20,6 @@ const systemUse = z.object({
   env: z.record(z.string(), z.record(z.string(), z.string())).optional(),
 })
 export type SystemUse = z.infer<typeof systemUse>
-
-/** All texts are filled in and escaped. */
-const disclosedItem = z.object({
-  /** with the nodes, unless it is the same for all: `server (n1, n2)` */
-  name: z.string(),
-  text: z.string(),
-  /** the content of a file */
-  lines: z.array(z.string()).optional(),
-  /** a remark by Faultline */
-  note: textSchema.optional(),
-})
-export type DisclosedItem = z.infer<typeof disclosedItem>
-
-/** Everything that a description runs on this computer. */
-export const disclosure = z.array(
-  z.object({
-    section: z.enum([
-      'containers',
-      'commands',
-      'programs',
-      'env',
-      'files',
-      'values',
-      'settings',
-      'requests',
-      'data',
-      'host',
-    ]),
-    items: z.array(disclosedItem),
-  }),
-)
-export type Disclosure = z.infer<typeof disclosure>
 
 /** The description that a plan names, and what keeps it from running. */
 export const systemEntry = z.object({

@@ -3,10 +3,8 @@
  * without a fault. A *finding* is a way in which it leaves something else, or answers wrongly, under a fault.
  */
 import type { Text } from '../languages/text'
+import type { FindingKind } from '../vocabulary/call-by-call'
 import type { FaultOnCall } from './settings'
-
-export const FINDING_KINDS = ['done-twice', 'lost', 'half-done', 'wrong-answer'] as const
-export type FindingKind = (typeof FINDING_KINDS)[number]
 
 /** A call, named by its content: the `nth` one with this name on this link since the request was sent, from 1. */
 export interface NamedCall {

@@ -1,7 +1,10 @@
 /** Applies the weaknesses that a description accepts to a check-up, and decides what fails it. */
-import type { BlindSpot, BlindSpotKind } from '../run/blind-spots'
-import { type Checkup, type CheckupRow, type FindingKind, FINDINGS, isSevere } from './checkup'
-import type { Acceptance, AppliedAcceptance, Weakness } from './weaknesses'
+import type { Acceptance } from '../descriptions/sections/accepted'
+import type { BlindSpot } from '../run/blind-spots'
+import { type FindingKind, FINDINGS, isSevere } from '../vocabulary/checkup'
+import type { BlindSpotKind } from '../vocabulary/runs'
+import type { Checkup, CheckupRow } from './checkup'
+import type { AppliedAcceptance, Weakness } from './weaknesses'
 
 /** No description can close this blind spot if the lab can't see a system's effects, so its kind is also an id. */
 const ACCEPTABLE: BlindSpotKind = 'inconclusive-search'

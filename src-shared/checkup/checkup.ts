@@ -1,14 +1,12 @@
 /** The result of a check-up: `checkup.json`, and what the window and the reports are made from. */
 import type { Text } from '../languages/text'
-import type { CallGraph } from '../result/maps/call-layers'
 import type { WithBlindSpots } from '../run/blind-spots'
 import type { WarmUp } from '../run/records/warm-up'
 import type { RunEnd } from '../run/report'
-import { type FindingKind, FINDINGS } from '../vocabulary/checkup'
+import { type FindingKind, FINDINGS, type RowState, STATES } from '../vocabulary/checkup'
 import type { StudyProgress } from '../run/studies/study'
+import type { CallGraph } from '../services/service'
 import type { AppliedAcceptance, Matrix, NotExamined, Weakness } from './weaknesses'
-
-export { type FindingKind, FINDINGS, isSevere } from '../vocabulary/checkup'
 
 /** What a person chooses for a check-up. */
 export interface CheckupSubject {
@@ -51,35 +49,6 @@ export interface TriedRemedy {
   leaves: FindingKind | null
   runs: string[]
 }
-
-/**
- * How an experiment has ended, the worst first.
- *
- * - `single-point`: requests failed while one node was down, and no other took over.
- * - `nothing-new`: requests failed, and the limits that a milder fault had broken were not judged again.
- * - `unknown`: its runs allow no conclusion.
- * - `unverified`: users noticed nothing, but the run could not see whether their requests had their effects.
- * - `unavoidable`: requests failed while all nodes were down.
- * - `promised`: requests failed, but no more than the promises allow.
- * - `survived`: requests met the fault, and users didn't notice it.
- * - `not-exercised`: no request has met the fault.
- * - `waiting`: it has not run yet.
- * - `not-tried`: it can't run here, the run without a fault didn't pass, or the time budget left it out.
- */
-const STATES = [
-  'found',
-  'single-point',
-  'nothing-new',
-  'unknown',
-  'unverified',
-  'unavoidable',
-  'promised',
-  'survived',
-  'not-exercised',
-  'waiting',
-  'not-tried',
-] as const
-export type RowState = (typeof STATES)[number]
 
 /** Whether the row says how the system deals with its fault. */
 export const isJudged = ({ state }: Pick<CheckupRow, 'state'>): boolean =>

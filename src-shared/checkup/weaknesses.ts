@@ -1,48 +1,7 @@
 /** What a check-up concludes from its rows: the weaknesses, what each request needs, and what was not examined. */
+import type { Acceptance } from '../descriptions/sections/accepted'
 import type { Text } from '../languages/text'
-import type { FindingKind } from '../vocabulary/checkup'
-
-/** The causes that a check-up can name. The ids of weaknesses begin with them, so they never change. */
-export const CAUSES = [
-  'no-start',
-  'no-restart',
-  'died',
-  'forgets',
-  'stuck-worker',
-  'lost-feed',
-  'lost-jobs',
-  'ignores-stop',
-  'no-drain',
-  'ready-too-early',
-  'drops-in-deployment',
-  'aborted-transaction',
-  'dead-connections',
-  'never-connects',
-  'never-calls-again',
-  'blocked',
-  'stampede',
-  'lasting-overload',
-  'reconnect-storm',
-  'retry-after-ignored',
-  'retry-storm',
-  'spreads',
-  'crowds-out',
-  'head-only-timeout',
-  'unprotected-fallback',
-  'long-wait',
-  'inner-timeout',
-  'fallback-gap',
-  'hard-dependency',
-  'new-dependency',
-  'bad-replica-used',
-  'slow-failover',
-  'no-failover',
-  'single-point',
-] as const
-export type CauseKind = (typeof CAUSES)[number]
-
-/** A weakness whose cause the runs don't show is named by its symptom. */
-export type WeaknessKind = CauseKind | FindingKind
+import type { FindingKind, Reliance, WeaknessKind } from '../vocabulary/checkup'
 
 /** One thing to fix. Several rows can show it, and one row can show several. */
 export interface Weakness {
@@ -77,30 +36,8 @@ export interface Weakness {
   accepted?: string
 }
 
-/** An entry of `accepted` in a description. */
-export interface Acceptance {
-  /** its id */
-  weakness: string
-  /** the worst symptom that is accepted; absent = the one in the id, or else any that is not severe */
-  finding?: FindingKind
-  because: string
-}
-
 /** An entry, and what became of it. exceeded: the weakness has a worse symptom. unmatched: it was not found. */
 export type AppliedAcceptance = Acceptance & { state: 'applied' | 'exceeded' | 'unmatched' }
-
-/**
- * How a request fared without a service.
- *
- * - `wrong-answers`: an answer claimed success, but was not what the request expects.
- * - `hangs`: its users waited longer than promised.
- * - `needless`: it failed, although it doesn't call the service, or got by without it in another fault.
- * - `needed`: it failed, in time.
- * - `optional`: it went on working while calls to the service failed. It may not use the service at all.
- * - `unverified`: as `optional`, but it writes, and no check shows that its effects exist.
- * - `not-seen`: no judged run tells.
- */
-export type Reliance = 'wrong-answers' | 'hangs' | 'needless' | 'needed' | 'optional' | 'unverified' | 'not-seen'
 
 /** Requests × dependencies, as observed. */
 export interface Matrix {

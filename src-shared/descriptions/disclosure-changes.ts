@@ -1,5 +1,5 @@
 /** Finds what has changed in the list of all that a description runs, since a person last accepted it. */
-import type { DisclosedItem, Disclosure } from '../api/systems'
+import type { DisclosedItem, Disclosure } from './disclosure'
 
 /** An item that is new has only `now`, and one that was removed only `before`. */
 export interface ItemChange {

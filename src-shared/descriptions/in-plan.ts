@@ -4,7 +4,6 @@
  */
 import { isMap, isScalar, isSeq, type Node, type Pair, type Scalar, visit } from 'yaml'
 import type { Message } from '../languages/text'
-import type { Plan } from '../plan/plan'
 import type { PlanMap } from '../yaml/map'
 import { writtenText } from '../yaml/source'
 import { readYaml } from '../yaml/yaml'
@@ -27,7 +26,7 @@ export const isFileReference = (reference: string): boolean => /[\\/.]/.test(ref
 
 /** Returns null if the description can't be looked up, or can't be used. */
 export function descriptionFor(
-  { cluster: { described } }: { cluster: Pick<Plan['cluster'], 'described'> },
+  { cluster: { described } }: { cluster: { described: { reference: string } | null } },
   systems: Systems,
 ): Description | null {
   const found = described && systems(described.reference)

@@ -1,7 +1,6 @@
 /** Finds the part that an image, a program or the scheme of a URL stands for. */
 import type { KnownAs } from './sections/known-as'
 import type { Parts } from './sections/parts'
-import { nameOf } from './compose/paths'
 
 export type KnownPart = KnownAs & {
   use: string
@@ -21,9 +20,6 @@ export const knownPartsOf = (parts: Parts): KnownPart[] =>
 /** Returns the part that a service uses, if it uses one. */
 export const partOf = ({ is }: { is: object }, parts: readonly KnownPart[]): KnownPart | null =>
   parts.find(({ use }) => 'use' in is && is.use === use) ?? null
-
-/** Returns `redis` for `docker.io/library/redis:7`. */
-export const imageName = (image: string | null): string => nameOf(image ?? '').split(/[:@]/)[0]!
 
 /** @param word without a folder, a registry or a tag. An entry that ends in `*` matches by its beginning */
 export function partKnownAs(

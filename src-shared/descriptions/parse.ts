@@ -1,9 +1,9 @@
 /** Reads a system description, with the means and the messages of plans. */
 import { message } from '../languages/message'
-import type { ReadText } from '../plan/editing/assist'
-import type { Problem } from '../plan/plan'
+import type { ReadText } from '../yaml/completion'
 import { type Format, missing, readFormat } from '../yaml/format'
 import type { PlanMap } from '../yaml/map'
+import type { Problem } from '../yaml/source'
 import { readYaml } from '../yaml/yaml'
 import { readChecks } from './checks/read'
 import { readProject } from './compose/services'

@@ -1,6 +1,6 @@
 /** The state of the cluster at one time of a film. */
 import type { Flow, MapMoment } from '../result/maps/service-map'
-import type { NodeState } from '../run/report'
+import type { NodeState } from '../vocabulary/runs'
 import type { Film, FilmFault } from './film'
 
 export interface ClusterState {

@@ -2,8 +2,8 @@
  * Reduces a violation to a few operations that a person can read. It finds the shortest prefix of one key's operations
  * that has no legal order, and then removes operations as long as no legal order exists.
  */
-import type { Violation } from '@shared/result/charts/violation-lanes'
 import type { Operation } from '@shared/run/records/operation'
+import type { Violation } from '../run/figures/data-checks'
 import type { Value } from './register'
 import { type SearchLimits, searchOrder } from './search'
 

@@ -2,16 +2,16 @@
  * Reads a plan's text. Never throws, whatever the text: everything that is wrong with it becomes a problem with a line,
  * a column and, where there is one, the nearest right word.
  */
-import { type Document, isSeq, LineCounter, Scalar, type YAMLMap, YAMLSeq } from 'yaml'
+import { type Document, isSeq, Scalar, type YAMLMap, YAMLSeq } from 'yaml'
 import { wrongKindOf } from '../file-kinds'
 import { message } from '../languages/message'
 import { descriptionFor, type Systems } from '../descriptions/in-plan'
 import { capabilitiesOf } from './capabilities'
-import { type Plan, type Problem, TITLE_LENGTH_MAX } from './plan'
+import { type Plan, TITLE_LENGTH_MAX } from './plan'
 import { described, integer, text } from '../yaml/field'
 import { openMap, type PlanMap } from '../yaml/map'
-import { Source, writtenText } from '../yaml/source'
-import { causesOf, inOrder, problemAt, syntaxProblems } from '../yaml/syntax'
+import { type Problem, Source, writtenText } from '../yaml/source'
+import { areAliasesValid, causesOf, inOrder, linesOf, problemAt, syntaxProblems } from '../yaml/syntax'
 import { DEPTH_MAX, readYaml } from '../yaml/yaml'
 import { withCallByCall } from './sections/call-by-call'
 import { readBlastRadius, readCluster } from './sections/cluster'
@@ -40,8 +40,6 @@ import { type FigureComparison, readFigureComparison, readSearch, type Search } 
 import { applySettings, problemOfVariant, readVariants, type Variant, variantTitle } from './variants/variants'
 
 export const PLAN_BYTES_MAX = 1024 * 1024
-/** One for each entry of the longest timeline. */
-const ALIASES_MAX = 500
 const PROBLEMS_MAX = 100
 
 /** The version of the plan format that this code reads. */
@@ -418,26 +416,6 @@ function readVersion(map: PlanMap): boolean {
     node,
   )
   return false
-}
-
-/** Counts lines without the YAML library, which stops counting at a syntax error although other errors may follow. */
-export function linesOf(planText: string): LineCounter {
-  const lines = new LineCounter()
-  lines.addNewLine(0)
-  for (let at = planText.indexOf('\n'); at >= 0; at = planText.indexOf('\n', at + 1)) lines.addNewLine(at + 1)
-  return lines
-}
-
-/** Checks that there are not too many aliases and that each has an anchor. */
-export function areAliasesValid(source: Source): boolean {
-  const { aliases } = source
-  if (aliases.length > ALIASES_MAX) {
-    source.error('', message.planSyntax.plan.tooManyAliases(ALIASES_MAX), null, aliases[ALIASES_MAX]!)
-    return false
-  }
-  const loose = aliases.filter((alias) => source.resolve(alias) === null)
-  for (const alias of loose) source.error('', message.planSyntax.plan.noAnchor(alias.source), null, alias)
-  return loose.length === 0
 }
 
 function refusalOfSize(planText: string): Problem | null {

@@ -3,11 +3,12 @@
  * from fields, these say in `sections/fields.ts` what each value means.
  */
 import type { RaftSettings } from '../raft'
-import type { Speaks } from '../protocols/protocols'
 import type { CallByCall } from '../call-by-call/settings'
+import type { PlanService } from '../services/service'
 import type { LiveMetric, Metric } from './expectations/metrics'
 import type { ClientSettings } from './load/client'
 import type { Workload } from '../workload/workload'
+import type { Relation } from '../yaml/condition'
 import type { ValuesOf } from '../yaml/field'
 import type {
   alertFields,
@@ -23,8 +24,7 @@ import type {
   sloFields,
 } from './sections/fields'
 
-export type { Problem } from '../yaml/source'
-export type { LiveMetric, Metric }
+export type { LiveMetric, Metric, PlanService }
 
 export type PlanPhase = (typeof planPhases)[number]
 
@@ -144,8 +144,6 @@ export interface Slo extends ValuesOf<typeof sloFields> {
 /** Fires while the burn rate of the error budget exceeds `burn` over both windows. */
 export type AlertRule = ValuesOf<typeof alertFields>
 
-export type Relation = '<' | '<=' | '>' | '>=' | '==' | '!='
-
 export interface Expectation extends ValuesOf<typeof scopeFields> {
   metric: Metric
   /** name of the objective if the metric is `slo` */
@@ -192,31 +190,6 @@ export const SYSTEMS = ['faultline', 'etcd'] as const
 export type SystemName = (typeof SYSTEMS)[number]
 /** `described`: a system that a file describes */
 export type PlanSystem = SystemName | 'described'
-
-/** Nodes that are started in the same way, and that others reach under one name. */
-export interface PlanService {
-  /** `UNNAMED` for a cluster that is the whole system */
-  name: string
-  /** ids of its replicas */
-  nodes: string[]
-  speaks: Speaks
-  /** names of the services that it calls */
-  calls: string[]
-  /** how faults stop and start it: with signals to processes of the lab, with commands of the user, or not at all */
-  control: 'signals' | 'commands' | 'none'
-  /** its nodes connect to each other, as the members of a cluster do */
-  hasPeers: boolean
-  /** one of its nodes leads */
-  isLed: boolean
-  /** it listens on no port, so neither requests nor links lead to it */
-  isWorker?: true | undefined
-  /** it runs in containers, and its links were found by watching */
-  isContainer?: true | undefined
-  /** its callers have the address of each replica, so they choose among them, not the lab */
-  isBalanced?: true | undefined
-  /** SIGTERM says nothing about its deployment: it is a stand-in, or a server that drains on another signal */
-  isStock?: true | undefined
-}
 
 export interface EtcdSettings {
   /** added to the command line of every member, such as `--quota-backend-bytes=16777216` */

@@ -5,11 +5,11 @@
  * new section is written once, and a new format is one file.
  */
 import { words } from '../languages'
+import type { Violation } from '../run/figures/data-checks'
 import type { Timeline } from '../run/report'
 import type { Plot } from './charts/plot'
 import type { Sequence } from './charts/sequence'
 import type { TimelineChart } from './charts/timeline'
-import type { Violation } from './charts/violation-lanes'
 import type { MarkedMap } from './maps/marked-map'
 import { NONE, type Quantity, quantities, utcTime } from './words/numbers'
 

@@ -9,7 +9,7 @@ import { translated } from '../languages/translated'
 import { declaredAfterMs } from '../run/drills/drill'
 import { isAction } from '../plan/templates/drill-actions'
 import { hadLoad, type ReportModel, type RunFigures, type RunSummary, type Verdict } from '../run/report'
-import type { StudyKind } from '../run/studies/study'
+import type { StudyKind } from '../vocabulary/studies'
 import { type Cell, plain, cellText, type Tone, toneSigns } from './document'
 import { headlineRecovery } from './facts/recovery'
 import {

@@ -3,8 +3,8 @@ import { drillWords, grammar, texts, words } from '../languages'
 import { translated } from '../languages/translated'
 import type { DrillResult } from '../run/drills/drill-result'
 import { byDrill, firstAttempts, type Team } from '../run/drills/team'
-import type { DrillCause } from '../run/figures/diagnosis'
 import { median } from '../stats/quantiles'
+import type { DrillCause } from '../vocabulary/diagnosis'
 import {
   type Cell,
   type Column,

@@ -7,36 +7,7 @@
  */
 import { message } from '../languages/message'
 import type { Message, Text } from '../languages/text'
-
-/**
- * The gravest first.
- *
- * - `failed-checks`: a check has failed, but the plan doesn't expect it, so the verdict ignores it.
- * - `stopped-calls`: the lab has kept a container from an outside host, so what needs that host was not tested.
- * - `undelivered-writes`: writes were confirmed while their calls to a service failed.
- * - `unjudged-content`: a service got an error in a 200, and nothing shows that its own answers were right.
- * - `unchecked-writes`: nothing has read whether confirmed writes still exist.
- * - `unsent-requests`: requests were never sent, because a login had failed.
- * - `unread-links`: single calls on a link could not be told apart, so none was broken.
- * - `changed-answers`: successful answers had another form after a fault. That is a fallback, or a wrong answer.
- * - `unseen-effects`: call by call could not see what a request leaves, or has left it out because of its name.
- * - `inconclusive-search`: in a check-up, call by call could not show that there are no further findings.
- * - `withheld-requests`: writes have the weight 0, as drafts give it to those that may do harm, and no mix names them.
- */
-export const BLIND_SPOT_KINDS = [
-  'failed-checks',
-  'stopped-calls',
-  'undelivered-writes',
-  'unjudged-content',
-  'unchecked-writes',
-  'unsent-requests',
-  'unread-links',
-  'changed-answers',
-  'unseen-effects',
-  'inconclusive-search',
-  'withheld-requests',
-] as const
-export type BlindSpotKind = (typeof BLIND_SPOT_KINDS)[number]
+import { BLIND_SPOT_KINDS, type BlindSpotKind } from '../vocabulary/runs'
 
 export interface BlindSpot {
   kind: BlindSpotKind

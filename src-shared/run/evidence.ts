@@ -8,7 +8,8 @@
  * lost write or a history that is not linearizable counts in every run, because no disturbance can cause it.
  */
 import { type Metric, metrics } from '../plan/expectations/metrics'
-import type { ExpectationResult, FaultResult, Report, RunEnd, Tally, Verdict } from './report'
+import type { Tally } from '../vocabulary/studies'
+import type { ExpectationResult, FaultResult, Report, RunEnd, Verdict } from './report'
 
 /** How a run went, apart from its values. */
 export interface RunEvidence extends Pick<Report, 'end' | 'valid' | 'bad_baseline'> {

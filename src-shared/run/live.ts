@@ -8,7 +8,7 @@ import type { Capability } from '../plan/capabilities'
 import { faultFamilies } from '../plan/faults/fault'
 import { faultSize } from './records/event'
 import { SPEAKS } from '../protocols/protocols'
-import { liveDrill } from '../api/drills'
+import { liveDrill } from './drills/live'
 
 export const LIVE_VERSION = 7
 

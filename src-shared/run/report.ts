@@ -1,15 +1,17 @@
 /** The results of a run: the public `report.json`, and the model that window, HTML and JSON reports are made from. */
 import type { Text } from '../languages/text'
 import type { Capability } from '../plan/capabilities'
-import { type CheckName, type CheckResults, checks } from '../plan/expectations/data-checks'
+import { type CheckName, checks } from '../plan/expectations/data-checks'
 import type { FaultFamily } from '../plan/faults/fault'
-import type { Violation } from '../result/charts/violation-lanes'
 import type { WithBlindSpots } from './blind-spots'
 import type { Debrief, DrillFigures } from './drills/drill'
 import type { RequestCounts } from './figures/request-counts'
 import type { BadRequests } from './figures/bad-requests'
 import type { ScoredDiagnosis } from './figures/diagnosis'
 import type { Effects } from '../call-by-call/effects'
+import type { NodeState } from '../vocabulary/runs'
+import type { Tally } from '../vocabulary/studies'
+import type { CheckResults, Violation } from './figures/data-checks'
 import type { Fidelity } from './figures/fidelity'
 import type { DegradedReads, Goodput, PoolAdvice } from './figures/goodput'
 import type { Aftermath, ErrorCount, ImpactRow, LinkResult, LinkSeries, RequestImpact } from './figures/impact'
@@ -318,12 +320,6 @@ export interface Span<S extends string = string> {
   label?: Text
 }
 
-/**
- * running: without a known role. down: no process. paused: stopped by a signal. stale-leader: claims to lead in an
- * older term than the newest.
- */
-export type NodeState = 'leader' | 'follower' | 'candidate' | 'learner' | 'running' | 'paused' | 'down' | 'stale-leader'
-
 /** The timeline of a run, in ms since load start. The arrays in `bins` have one element per bin. */
 export interface Timeline {
   fromMs: number
@@ -439,15 +435,6 @@ export interface ReportModel {
 export interface RunLabels {
   note: string
   tags: string[]
-}
-
-/** The result of a repeat in numbers. */
-export interface Tally {
-  held: number
-  not_held: number
-  /** runs that count, with those that are inconclusive or invalid */
-  of: number
-  planned: number
 }
 
 export interface RunSummary extends RunLabels {

@@ -1,4 +1,4 @@
-/** The symptoms that a check-up tells apart. Its rows and its weaknesses both have them. */
+/** The symptoms and causes that a check-up tells apart, and how its experiments can end. */
 
 /** What an experiment can find, the worst first. */
 export const FINDINGS = [
@@ -15,3 +15,87 @@ export type FindingKind = (typeof FINDINGS)[number]
 
 /** Whether a finding outlasts its fault. A confirmed one fails the check-up. */
 export const isSevere = (finding: FindingKind): boolean => FINDINGS.indexOf(finding) <= FINDINGS.indexOf('no-recovery')
+
+/**
+ * How an experiment has ended, the worst first.
+ *
+ * - `single-point`: requests failed while one node was down, and no other took over.
+ * - `nothing-new`: requests failed, and the limits that a milder fault had broken were not judged again.
+ * - `unknown`: its runs allow no conclusion.
+ * - `unverified`: users noticed nothing, but the run could not see whether their requests had their effects.
+ * - `unavoidable`: requests failed while all nodes were down.
+ * - `promised`: requests failed, but no more than the promises allow.
+ * - `survived`: requests met the fault, and users didn't notice it.
+ * - `not-exercised`: no request has met the fault.
+ * - `waiting`: it has not run yet.
+ * - `not-tried`: it can't run here, the run without a fault didn't pass, or the time budget left it out.
+ */
+export const STATES = [
+  'found',
+  'single-point',
+  'nothing-new',
+  'unknown',
+  'unverified',
+  'unavoidable',
+  'promised',
+  'survived',
+  'not-exercised',
+  'waiting',
+  'not-tried',
+] as const
+export type RowState = (typeof STATES)[number]
+
+/** The causes that a check-up can name. The ids of weaknesses begin with them, so they never change. */
+export const CAUSES = [
+  'no-start',
+  'no-restart',
+  'died',
+  'forgets',
+  'stuck-worker',
+  'lost-feed',
+  'lost-jobs',
+  'ignores-stop',
+  'no-drain',
+  'ready-too-early',
+  'drops-in-deployment',
+  'aborted-transaction',
+  'dead-connections',
+  'never-connects',
+  'never-calls-again',
+  'blocked',
+  'stampede',
+  'lasting-overload',
+  'reconnect-storm',
+  'retry-after-ignored',
+  'retry-storm',
+  'spreads',
+  'crowds-out',
+  'head-only-timeout',
+  'unprotected-fallback',
+  'long-wait',
+  'inner-timeout',
+  'fallback-gap',
+  'hard-dependency',
+  'new-dependency',
+  'bad-replica-used',
+  'slow-failover',
+  'no-failover',
+  'single-point',
+] as const
+export type CauseKind = (typeof CAUSES)[number]
+
+/** A weakness whose cause the runs don't show is named by its symptom. */
+export type WeaknessKind = CauseKind | FindingKind
+
+/**
+ * How a request fared without a service.
+ *
+ * - `wrong-answers`: an answer claimed success, but was not what the request expects.
+ * - `hangs`: its users waited longer than promised.
+ * - `needless`: it failed, although it doesn't call the service, or got by without it in another fault.
+ * - `needed`: it failed, in time.
+ * - `optional`: it went on working while calls to the service failed. It may not use the service at all.
+ * - `unverified`: as `optional`, but it writes, and no check shows that its effects exist.
+ * - `not-seen`: no judged run tells.
+ */
+export type Reliance = 'wrong-answers' | 'hangs' | 'needless' | 'needed' | 'optional' | 'unverified' | 'not-seen'

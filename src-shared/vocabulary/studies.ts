@@ -1,3 +1,5 @@
+/** The kinds of studies, and what their answers name. */
+
 /** What disturbs healthy clusters while their needless elections are counted. It is the same for every system. */
 export const NOISE = {
   /** mean delay of each message between nodes; the longest is twice that */
@@ -13,3 +15,20 @@ export const NOISE = {
    */
   roundMs: 2_000,
 } as const
+
+/** What a timeout can meet: a service that never answers, or one that answers late. */
+export type Situation = 'dead' | 'slow'
+
+/** repeat: one plan. trials: crashes of idle leaders. figures: `compare` with `by`. search: `compare` with `find`. */
+export type StudyKind = 'repeat' | 'trials' | 'figures' | 'search' | 'checkup'
+
+export type GateAnswer = 'passed' | 'failed' | 'open'
+
+/** The result of a repeat in numbers. */
+export interface Tally {
+  held: number
+  not_held: number
+  /** runs that count, with those that are inconclusive or invalid */
+  of: number
+  planned: number
+}

@@ -1,7 +1,7 @@
 /** The key `intended` of a request: findings of call by call that are no bugs, such as a call that may be dropped. */
 import { z } from 'zod'
 import { message } from '../languages/message'
-import { FINDING_KINDS } from '../call-by-call/effects'
+import { FINDING_KINDS } from '../vocabulary/call-by-call'
 import { choice, flag, text } from '../yaml/field'
 import type { PlanMap } from '../yaml/map'
 

@@ -2,12 +2,10 @@
 import { type Wanted, wrongKindOf } from '../file-kinds'
 import { isAbout, message } from '../languages/message'
 import type { Message } from '../languages/text'
-import { areAliasesValid, linesOf } from '../plan/parse'
-import type { Problem } from '../plan/plan'
 import { described } from './field'
 import { openMap, type PlanMap } from './map'
-import { Source, writtenText } from './source'
-import { causesOf, inOrder, problemAt, syntaxProblems } from './syntax'
+import { type Problem, Source, writtenText } from './source'
+import { areAliasesValid, causesOf, inOrder, linesOf, problemAt, syntaxProblems } from './syntax'
 import { readYaml } from './yaml'
 
 export interface Format {

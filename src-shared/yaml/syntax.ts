@@ -1,13 +1,15 @@
 /** Explains errors that come from how a plan was typed, copied or filled in, rather than from its values. */
-import type { Document, LineCounter } from 'yaml'
+import { type Document, LineCounter } from 'yaml'
 import { message } from '../languages/message'
 import type { Message, Text } from '../languages/text'
-import type { Problem } from '../plan/plan'
+import { type Problem, Source } from './source'
 import { withVariablesHidden } from './template'
 
 const SYNTAX_PROBLEMS_MAX = 20
 /** Characters of a line that are searched for the cause of an error. */
 const ROW_MAX = 1000
+/** One for each entry of the longest timeline. */
+const ALIASES_MAX = 500
 
 /** Returns the syntax errors of YAML, one for each line. */
 export function syntaxProblems(document: Document, lines: LineCounter): Problem[] {
@@ -193,3 +195,23 @@ export const problemAt = (line: number, column: number, message: Message, sugges
   message,
   suggestion,
 })
+
+/** Checks that there are not too many aliases and that each has an anchor. */
+export function areAliasesValid(source: Source): boolean {
+  const { aliases } = source
+  if (aliases.length > ALIASES_MAX) {
+    source.error('', message.planSyntax.plan.tooManyAliases(ALIASES_MAX), null, aliases[ALIASES_MAX]!)
+    return false
+  }
+  const loose = aliases.filter((alias) => source.resolve(alias) === null)
+  for (const alias of loose) source.error('', message.planSyntax.plan.noAnchor(alias.source), null, alias)
+  return loose.length === 0
+}
+
+/** Counts lines without the YAML library, which stops counting at a syntax error although other errors may follow. */
+export function linesOf(planText: string): LineCounter {
+  const lines = new LineCounter()
+  lines.addNewLine(0)
+  for (let at = planText.indexOf('\n'); at >= 0; at = planText.indexOf('\n', at + 1)) lines.addNewLine(at + 1)
+  return lines
+}

@@ -1,8 +1,9 @@
 /** Finds out which services keep data, what kind of server each is, and how to log in. */
 import { basename } from 'node:path'
+import { imageName } from '@shared/descriptions/compose/project'
 import { message } from '@shared/languages/message'
 import { isContainer, textFor } from '@shared/descriptions/description'
-import { imageName, type KnownPart, knownPartsOf, partKnownAs } from '@shared/descriptions/known-parts'
+import { type KnownPart, knownPartsOf, partKnownAs } from '@shared/descriptions/known-parts'
 import { fill, type PlaceholderContext } from '@shared/descriptions/texts/placeholders'
 import { currentLeader, type NodeProcess } from '../../cluster/node-process'
 import type { ClusterContext } from '../../cluster/system'

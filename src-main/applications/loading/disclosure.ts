@@ -5,7 +5,6 @@
  * other choices of a setting, and replacements for programs that are installed today.
  */
 import { basename, resolve } from 'node:path'
-import type { Disclosure, DisclosedItem } from '@shared/api/systems'
 import { FaultlineError } from '@shared/failure'
 import { message } from '@shared/languages/message'
 import type { Message } from '@shared/languages/text'
@@ -23,6 +22,7 @@ import {
   type Service,
   textFor,
 } from '@shared/descriptions/description'
+import type { DisclosedItem, Disclosure } from '@shared/descriptions/disclosure'
 import type { NamedRequest } from '@shared/descriptions/named/request'
 import { entriesOf } from '@shared/plan/sections/env'
 import { addressText } from '@shared/descriptions/sections/addresses'

@@ -1,9 +1,9 @@
 /** Lists the hosts that the local processes of a description are told about. Unlike containers, they can reach any of them. */
 import { basename, resolve } from 'node:path'
-import type { Disclosure, DisclosedItem } from '@shared/api/systems'
 import { message } from '@shared/languages/message'
 import { isApplication, isContainer, type Service, servicesAndSteps } from '@shared/descriptions/description'
 import { expansionLimit, lookupIn, variablesIn as variablesInFile } from '@shared/descriptions/compose/interpolation'
+import type { DisclosedItem, Disclosure } from '@shared/descriptions/disclosure'
 import { hostsIn, hostText, isLocal, type WrittenHost } from '@shared/descriptions/texts/hosts'
 import type { Configured } from '@shared/descriptions/texts/contexts'
 import { variablesIn } from '@shared/descriptions/texts/secrets'

@@ -3,7 +3,6 @@
  * on this computer. It follows the same decisions as the lab's project, and shows no secret.
  */
 import { dirname, resolve } from 'node:path'
-import type { Disclosure, DisclosedItem } from '@shared/api/systems'
 import { message } from '@shared/languages/message'
 import type { Message } from '@shared/languages/text'
 import { keysThatAre } from '@shared/descriptions/compose/isolation'
@@ -12,6 +11,7 @@ import { networkKeysOf } from '@shared/descriptions/compose/networks'
 import { allowedHosts, isAllowed, isThisComputer, outsideHostsOf } from '@shared/descriptions/compose/outside-hosts'
 import type { ResolvedProject, ResolvedService } from '@shared/descriptions/compose/resolved'
 import { isRemote } from '@shared/descriptions/compose/paths'
+import type { DisclosedItem, Disclosure } from '@shared/descriptions/disclosure'
 import { quotedWord } from '@shared/descriptions/texts/command'
 import { type Host as OutsideHost, hostText } from '@shared/descriptions/texts/hosts'
 import { isFields } from '@shared/text'

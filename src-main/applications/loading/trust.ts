@@ -4,10 +4,10 @@
  */
 import { existsSync, mkdirSync, readFileSync, realpathSync } from 'node:fs'
 import { basename, dirname, join, resolve } from 'node:path'
-import { type Disclosure, disclosure } from '@shared/api/systems'
 import { packed, unpacked } from '@shared/languages/text'
 import type { PlanEnv } from '@shared/plan/plan'
 import type { Description } from '@shared/descriptions/description'
+import { disclosure, type Disclosure } from '@shared/descriptions/disclosure'
 import { parseDescription } from '@shared/descriptions/parse'
 import { freeTextsIn } from '@shared/plan/sections/env'
 import { equivalentsOf, withoutAccepted } from '@shared/descriptions/sections/accepted'

@@ -3,9 +3,10 @@
  * Each result is confirmed by itself; only then are results joined into a finding.
  */
 import { calleeOf, callerOf } from '@shared/call-by-call/settings'
-import { type Effect, FINDING_KINDS } from '@shared/call-by-call/effects'
+import type { Effect } from '@shared/call-by-call/effects'
 import type { SeenCall, Try } from '@shared/run/records/attempt'
 import { meantStatus } from '@shared/protocols/rpc/errors'
+import { FINDING_KINDS } from '@shared/vocabulary/call-by-call'
 import { isCommit, isHttp, nameKey, writesTo } from './calls'
 import type { Footprint } from './footprint'
 import { effectKey } from './effects'

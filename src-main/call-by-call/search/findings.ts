@@ -1,7 +1,8 @@
 /** Makes the findings of a run from its confirmed trials: one for each bug. */
 import type { FaultOnCall } from '@shared/call-by-call/settings'
-import { type EffectFinding, FINDING_KINDS, type ShownSending } from '@shared/call-by-call/effects'
+import type { EffectFinding, ShownSending } from '@shared/call-by-call/effects'
 import type { Try } from '@shared/run/records/attempt'
+import { FINDING_KINDS } from '@shared/vocabulary/call-by-call'
 import { type Background, ownCalls } from './background'
 import { nameKey } from './calls'
 import { byBug } from './causes'

@@ -1,7 +1,7 @@
 /** The metrics that a check-up expects, and the kind of finding that each stands for. */
 import { type DeclaredResult, isAboutTwice } from '@shared/run/figures/declared-checks'
 import type { ExpectationResult, Report } from '@shared/run/report'
-import type { FindingKind } from '@shared/checkup/checkup'
+import type { FindingKind } from '@shared/vocabulary/checkup'
 
 /** An expectation as it stands in a plan. */
 export type Written = Partial<Record<'fault' | 'during' | 'phase' | 'group' | 'op' | 'link' | 'check', string>> & {

@@ -1,7 +1,7 @@
 /** The interface of a cause, and what it is given: one run with the symptoms that no other cause has explained. */
 import type { Text } from '@shared/languages/text'
 import type { ExpectationResult, Report } from '@shared/run/report'
-import type { WeaknessKind } from '@shared/checkup/weaknesses'
+import type { WeaknessKind } from '@shared/vocabulary/checkup'
 import type { CheckedMetric } from '../experiments/metrics'
 import type { Basis, Experiment } from '../experiments/experiment'
 import type { Observed } from './reliance'

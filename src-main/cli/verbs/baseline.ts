@@ -1,6 +1,6 @@
 import { gateWords, texts } from '@shared/languages'
 import { translated } from '@shared/languages/translated'
-import { REPEATS_MAX } from '@shared/run/studies/repeat'
+import { REPEATS_MAX } from '@shared/plan/variants/run-comparison'
 import { Archive } from '../../run/archive/archive'
 import { baselineOf, formatBaselines, requireEvidence } from '../../studies/repeat/baseline'
 import { requireOutputFile, writeOutputFile } from '../../files/write'

@@ -1,5 +1,4 @@
 import { createInterface } from 'node:readline'
-import type { LiveDrill } from '@shared/api/drills'
 import type { LiveFrame } from '@shared/run/live'
 import { errorText } from '@shared/failure'
 import { drillWords, texts, words } from '@shared/languages'
@@ -8,7 +7,7 @@ import { translated } from '@shared/languages/translated'
 import { capabilitiesOf, type Capability, USUAL_CAPABILITIES } from '@shared/plan/capabilities'
 import { parsePlan } from '@shared/plan/parse'
 import { nearestWord } from '@shared/yaml/nearest'
-import { type Action, actionsFor, type DrillAction, drillActions } from '@shared/plan/templates/drill-actions'
+import { type Action, actionsFor, drillActions } from '@shared/plan/templates/drill-actions'
 import { namedServices } from '@shared/services/names'
 import { linkNames } from '@shared/plan/topology/services'
 import { debrief } from '@shared/result/sections/debrief'
@@ -16,15 +15,10 @@ import { alertOf } from '@shared/result/words/alert-text'
 import { actionHelp } from '@shared/result/words/drill-words'
 import { duration, moment, share } from '@shared/result/words/numbers'
 import { liveP99Text } from '@shared/result/words/times'
-import {
-  causesFor,
-  type DrillMove,
-  type Hypothesis,
-  HINT_POINTS,
-  type DrillView,
-  drillViewsFor,
-} from '@shared/run/drills/drill'
+import { causesFor, type DrillMove, drillViewsFor, HINT_POINTS, type Hypothesis } from '@shared/run/drills/drill'
+import type { LiveDrill } from '@shared/run/drills/live'
 import type { ReportModel } from '@shared/run/report'
+import type { DrillAction, DrillView } from '@shared/vocabulary/drills'
 import { Archive } from '../../run/archive/archive'
 import { bundledDrills, type Drill, type PlanChange } from '../../training/library'
 import { measureReference, saveReference, sessionFor } from '../../training/references'

@@ -3,6 +3,7 @@ import { join } from 'node:path'
 import { gateWords as say, texts } from '@shared/languages'
 import { message } from '@shared/languages/message'
 import { translated } from '@shared/languages/translated'
+import { REPEATS_MAX } from '@shared/plan/variants/run-comparison'
 import { describeGate, gateSummary } from '@shared/result/studies/gate'
 import type { RepeatModel } from '@shared/result/studies/repeat'
 import {
@@ -14,7 +15,6 @@ import {
   type Tolerance,
   worst,
 } from '@shared/run/studies/gate'
-import { REPEATS_MAX } from '@shared/run/studies/repeat'
 import { Archive } from '../../run/archive/archive'
 import { baselineFor, parseBaselines } from '../../studies/repeat/baseline'
 import { requireOutput } from '../../files/write'

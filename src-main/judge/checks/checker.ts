@@ -1,6 +1,6 @@
 /** The part of a check that judges the history. `src-shared/plan/expectations/data-checks.ts` declares the checks. */
 import type { Plan } from '@shared/plan/plan'
-import type { Violation } from '@shared/result/charts/violation-lanes'
+import type { Violation } from '@shared/run/figures/data-checks'
 import type { DeclaredResult } from '@shared/run/figures/declared-checks'
 import type { RegisterRecord } from '@shared/run/records/operation'
 import type { FaultResult } from '@shared/run/report'

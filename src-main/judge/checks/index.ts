@@ -1,9 +1,9 @@
 /** Applies the checks of the data to the history of a run. */
 import { capabilitiesOf } from '@shared/plan/capabilities'
-import { type CheckName, type CheckResults, checksFor } from '@shared/plan/expectations/data-checks'
+import { type CheckName, checksFor } from '@shared/plan/expectations/data-checks'
 import { longestDeadlineMs } from '@shared/plan/load/loads'
 import type { Plan } from '@shared/plan/plan'
-import type { Violation } from '@shared/result/charts/violation-lanes'
+import type { CheckResults, Violation } from '@shared/run/figures/data-checks'
 import type { TimedRun } from '../timed-run'
 import type { Checker, History } from './checker'
 import { judgeDeclared } from './declared'

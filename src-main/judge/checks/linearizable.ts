@@ -1,6 +1,6 @@
 /** The check `linearizable`. The search itself is in `../../../src-shared/linearizability`. */
 import { message } from '@shared/languages/message'
-import type { VerdictResult } from '@shared/plan/expectations/data-checks'
+import type { VerdictResult } from '@shared/run/figures/data-checks'
 import type { OperationsByKey, RegisterRecord } from '@shared/run/records/operation'
 import { checkKeys, LinearizabilityCheck, type LinearizabilityResult } from '../../../src-shared/linearizability/check'
 import { prefixUntil } from '../../../src-shared/linearizability/shrink'

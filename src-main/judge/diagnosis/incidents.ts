@@ -3,8 +3,9 @@
  * of the rules if they begin together, because a cause precedes its effects.
  */
 import { message } from '@shared/languages/message'
-import type { Cause, Evidence, Finding, Incident, Symptom, SymptomKind } from '@shared/run/figures/diagnosis'
+import type { Evidence, Finding, Incident, Symptom } from '@shared/run/figures/diagnosis'
 import { median } from '@shared/stats/quantiles'
+import type { Cause, SymptomKind } from '@shared/vocabulary/diagnosis'
 import type { Alert } from './observed'
 import { DELAYS } from './rule'
 import { linkName, type Second, SECOND_MS } from './seconds'

@@ -1,6 +1,7 @@
 /** The interface of a diagnosis rule: one cause, and the readings that show it in one second. */
 import type { Message } from '@shared/languages/text'
-import type { Cause, Evidence } from '@shared/run/figures/diagnosis'
+import type { Evidence } from '@shared/run/figures/diagnosis'
+import type { Cause } from '@shared/vocabulary/diagnosis'
 import type { Baseline } from './baseline'
 import type { Service, Signal } from './observed'
 import type { LinkSecond, NodeSecond, Second } from './seconds'

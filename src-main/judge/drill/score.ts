@@ -15,7 +15,8 @@ import {
   meantCause,
   type PartScore,
 } from '@shared/run/drills/drill'
-import { type DrillCause, type Incident, isRightFor, kindOf } from '@shared/run/figures/diagnosis'
+import { type Incident, isRightFor, kindOf } from '@shared/run/figures/diagnosis'
+import type { DrillCause } from '@shared/vocabulary/diagnosis'
 import { placeShare } from './places'
 
 const OF = { declare: 20, diagnosis: 30, damage: 40, process: 10 } as const

@@ -3,8 +3,9 @@ import { has } from '@shared/plan/capabilities'
 import type { Plan } from '@shared/plan/plan'
 import { serviceOf } from '@shared/plan/topology/services'
 import { type Answer, causeWithoutRule, type Debrief } from '@shared/run/drills/drill'
-import type { DrillCause, TruthRow } from '@shared/run/figures/diagnosis'
+import type { TruthRow } from '@shared/run/figures/diagnosis'
 import type { FaultRecord } from '@shared/run/report'
+import type { DrillCause } from '@shared/vocabulary/diagnosis'
 import { placesOf } from './places'
 
 export function trueCauseOf(row: TruthRow, records: readonly FaultRecord[], plan: Plan): Debrief['truth'][number] {

@@ -1,7 +1,8 @@
 /** Judges the expectations of a run that goes call by call. It has no load, so its metrics count findings. */
 import type { Expectation, Metric } from '@shared/plan/plan'
-import type { Effects, FindingKind } from '@shared/call-by-call/effects'
+import type { Effects } from '@shared/call-by-call/effects'
 import type { ExpectationResult } from '@shared/run/report'
+import type { FindingKind } from '@shared/vocabulary/call-by-call'
 import { exactly, isHeld, NO_VALUE, type Observation } from './observation'
 
 /** The kind of findings that each metric counts; null = all. */

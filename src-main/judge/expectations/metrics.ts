@@ -1,5 +1,4 @@
 /** Measures each metric of `src-shared/plan/expectations/metrics.ts` in a run with a load. */
-import { isMet } from '@shared/plan/expectations/condition'
 import { byCheck, type CheckName } from '@shared/plan/expectations/data-checks'
 import { isOfLifeCycle, type LifeCycleMetric } from '@shared/plan/expectations/life-cycle'
 import { metrics } from '@shared/plan/expectations/metrics'
@@ -8,6 +7,7 @@ import type { Percentile } from '@shared/run/figures/response'
 import { isWrongAnswer } from '@shared/run/figures/wrong-answer'
 import type { ExpectationResult, FaultResult } from '@shared/run/report'
 import { largest } from '@shared/stats/quantiles'
+import { isMet } from '@shared/yaml/condition'
 import { requestAvailability, sliceAvailability, unavailability, userUptimeIn } from '../availability'
 import type { FaultFinding } from '../faults'
 import { attemptsPerOperation, effortOf } from '../goodput'

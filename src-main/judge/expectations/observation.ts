@@ -1,7 +1,7 @@
 /** The measured value of a metric, and whether it meets an expectation. */
-import { isMet } from '@shared/plan/expectations/condition'
 import type { Expectation } from '@shared/plan/plan'
 import type { ExpectationResult } from '@shared/run/report'
+import { isMet } from '@shared/yaml/condition'
 
 /** The measured value of one metric. */
 export interface Observation {

@@ -1,7 +1,7 @@
 /** Selects the faults, the times and the requests that an expectation is about. */
-import type { CheckResults } from '@shared/plan/expectations/data-checks'
 import { requestsMeantBy } from '@shared/workload/workload'
 import type { Expectation, Metric, Plan } from '@shared/plan/plan'
+import type { CheckResults } from '@shared/run/figures/data-checks'
 import type { SloResult } from '@shared/run/figures/slo'
 import { type FaultFinding, inForce } from '../faults'
 import { requestsOf } from '../groups'

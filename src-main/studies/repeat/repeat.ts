@@ -1,9 +1,9 @@
 /** A repeat is the study of one plan with one seed after another. Gates and baselines consist of repeats. */
 import type { LiveFrame } from '@shared/run/live'
 import type { Plan } from '@shared/plan/plan'
-import type { Tally } from '@shared/run/report'
 import { attemptOf, tallyOf } from '@shared/run/studies/repeat'
 import { type Design, lackingIn, roundsOf } from '@shared/run/studies/study'
+import type { Tally } from '@shared/vocabulary/studies'
 import { RunStudy, type RunStudyRequest } from '../run-study'
 
 export type RepeatRequest = Omit<RunStudyRequest<Tally>, 'title'> & { plan: Plan }

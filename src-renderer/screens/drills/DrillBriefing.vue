@@ -1,11 +1,11 @@
 <!-- The brief of a drill: the service, its objective, and what the trainee may do. No hint at what fails. -->
 <script setup lang="ts">
 import { computed, onMounted, useTemplateRef } from 'vue'
-import type { DrillBrief } from '@shared/api/drills'
 import { drillWords, grammar, texts } from '@shared/languages'
 import { translated } from '@shared/languages/translated'
 import { clock, count } from '@shared/result/words/numbers'
 import { MASTER_KEYS } from '@shared/run/drills/game-day'
+import type { DrillBrief } from '@shared/run/drills/live'
 import { t } from '../../i18n'
 import PanelBox from '../../parts/PanelBox.vue'
 import { drills } from '../../stores/drills'

@@ -1,8 +1,8 @@
 <!-- A drill in the list: what it runs on, and one's own last attempts. Its name doesn't tell what fails. -->
 <script setup lang="ts">
 import { computed } from 'vue'
-import type { DrillBrief } from '@shared/api/drills'
 import { duration, localDay, localTime } from '@shared/result/words/numbers'
+import type { DrillBrief } from '@shared/run/drills/live'
 import { t } from '../../i18n'
 import { type Attempt, drills } from '../../stores/drills'
 import { live } from '../../stores/live'

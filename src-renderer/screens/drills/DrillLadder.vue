@@ -1,9 +1,9 @@
 <!-- All drills by course and level, with one's own attempts. -->
 <script setup lang="ts">
 import { computed, onMounted } from 'vue'
-import type { DrillBrief } from '@shared/api/drills'
 import { texts } from '@shared/languages'
 import { translated } from '@shared/languages/translated'
+import type { DrillBrief } from '@shared/run/drills/live'
 import { t } from '../../i18n'
 import EmptyState from '../../parts/EmptyState.vue'
 import FailureNotice from '../../parts/FailureNotice.vue'

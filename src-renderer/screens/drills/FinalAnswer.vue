@@ -1,6 +1,6 @@
 <!-- Asks for the final hypothesis, then ends the drill. The trainee can look again before answering. -->
 <script setup lang="ts">
-import type { LiveDrill } from '@shared/api/drills'
+import type { LiveDrill } from '@shared/run/drills/live'
 import type { LiveFrame } from '@shared/run/live'
 import { t } from '../../i18n'
 import DialogBox from '../../parts/DialogBox.vue'

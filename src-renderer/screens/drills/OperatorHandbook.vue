@@ -2,8 +2,9 @@
 <script setup lang="ts">
 import { grammar, words } from '@shared/languages'
 import type { Capability } from '@shared/plan/capabilities'
-import { causesFor, type ServiceCause } from '@shared/run/drills/drill'
-import type { Cause } from '@shared/run/figures/diagnosis'
+import { causesFor } from '@shared/run/drills/drill'
+import type { Cause } from '@shared/vocabulary/diagnosis'
+import type { ServiceCause } from '@shared/vocabulary/drills'
 import { t } from '../../i18n'
 
 const props = defineProps<{ capabilities: readonly Capability[] }>()

@@ -1,7 +1,7 @@
 <!-- The severity of a game day's incident, and the menu that sets it. -->
 <script setup lang="ts">
 import { grammar } from '@shared/languages'
-import { severities, type Severity } from '@shared/run/drills/game-day'
+import { severities, type Severity } from '@shared/vocabulary/drills'
 import { t } from '../../i18n'
 import MenuBox from '../../parts/MenuBox.vue'
 import { drills } from '../../stores/drills'

@@ -1,7 +1,7 @@
 <!-- What a team has told the others on a game day, newest first, and the field for the next update. -->
 <script setup lang="ts">
-import type { LiveDrill } from '@shared/api/drills'
 import { clock } from '@shared/result/words/numbers'
+import type { LiveDrill } from '@shared/run/drills/live'
 import { t } from '../../i18n'
 import SendField from '../../parts/SendField.vue'
 import { drills } from '../../stores/drills'

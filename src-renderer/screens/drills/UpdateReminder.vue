@@ -1,8 +1,8 @@
 <!-- How long the others have heard nothing from a team: since its last status update, or since it declared the incident. -->
 <script setup lang="ts">
 import { computed } from 'vue'
-import type { LiveDrill } from '@shared/api/drills'
 import { clock } from '@shared/result/words/numbers'
+import type { LiveDrill } from '@shared/run/drills/live'
 import { t } from '../../i18n'
 
 /** After this time without an update, the reminder stands out. */

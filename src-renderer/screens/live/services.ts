@@ -3,8 +3,9 @@ import type { LiveFrame } from '@shared/run/live'
 import { faultOf } from '@shared/plan/faults'
 import { entryServices } from '@shared/plan/topology/services'
 import { perSecond, trafficText } from '@shared/result/live/services'
-import { type CallGraph, USERS } from '@shared/result/maps/call-layers'
+import { USERS } from '@shared/result/maps/call-layers'
 import type { Flow, MapFault, MapMoment } from '@shared/result/maps/service-map'
+import type { CallGraph } from '@shared/services/service'
 import { activeFaults, faultText } from './faults'
 
 export const REQUEST_WIDTHS = ['24%', '19%', '24%', '33%']

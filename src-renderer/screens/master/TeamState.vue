@@ -1,11 +1,11 @@
 <!-- The team as its game master needs it: what to do next, the roles, the severity, and the time since the last update. -->
 <script setup lang="ts">
 import { computed } from 'vue'
-import type { LiveDrill } from '@shared/api/drills'
 import { drillWords } from '@shared/languages'
 import { GAME_DAY_PACE } from '@shared/plan/templates/drill'
 import { clock } from '@shared/result/words/numbers'
 import { roleNames } from '@shared/run/drills/game-day'
+import type { LiveDrill } from '@shared/run/drills/live'
 import { t } from '../../i18n'
 import { master } from '../../stores/master'
 import UpdateReminder from '../drills/UpdateReminder.vue'

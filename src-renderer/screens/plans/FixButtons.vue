@@ -4,7 +4,7 @@ import { computed } from 'vue'
 import { texts } from '@shared/languages'
 import { translated } from '@shared/languages/translated'
 import { fixesOf } from '@shared/plan/editing/fix'
-import type { Problem } from '@shared/plan/plan'
+import type { Problem } from '@shared/yaml/source'
 import { t } from '../../i18n'
 import { planner } from '../../stores/planner'
 

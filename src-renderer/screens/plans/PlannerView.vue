@@ -2,7 +2,7 @@
 <script setup lang="ts">
 import { nextTick, onBeforeUnmount, onMounted, ref, useTemplateRef, watch } from 'vue'
 import { startOf } from '@shared/yaml/edit'
-import type { Problem } from '@shared/plan/plan'
+import type { Problem } from '@shared/yaml/source'
 import { t } from '../../i18n'
 import FailureNotice from '../../parts/FailureNotice.vue'
 import PanelBox from '../../parts/PanelBox.vue'

@@ -1,7 +1,7 @@
 <!-- A problem of the plan, below the field that it is about. -->
 <script setup lang="ts">
 import { translated } from '@shared/languages/translated'
-import type { Problem } from '@shared/plan/plan'
+import type { Problem } from '@shared/yaml/source'
 import FixButtons from './FixButtons.vue'
 
 defineProps<{ problem: Problem }>()

@@ -2,7 +2,7 @@
 import { texts } from '../../languages'
 import { translated } from '../../languages/translated'
 import { formerIdAmong } from '../accepted'
-import { type Checkup, type CheckupRow, FINDINGS, isJudged, isWeakness } from '../checkup'
+import { type Checkup, type CheckupRow, isJudged, isWeakness } from '../checkup'
 import type { Weakness } from '../weaknesses'
 import {
   type Cell,
@@ -15,6 +15,7 @@ import {
   verdictBlock,
   warning,
 } from '../../result/document'
+import { FINDINGS } from '../../vocabulary/checkup'
 import { noticedOf, resultOf } from './rows'
 import { symptomOf } from './weaknesses'
 

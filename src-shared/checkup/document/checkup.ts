@@ -6,7 +6,6 @@
 import { grammar, texts } from '../../languages'
 import { translated } from '../../languages/translated'
 import { type Checkup, type CheckupRow, type Finding, isJudged, isWeakness, worstFirst } from '../checkup'
-import type { Reliance } from '../weaknesses'
 import {
   type Block,
   code,
@@ -24,6 +23,7 @@ import {
   warning,
 } from '../../result/document'
 import { duration } from '../../result/words/numbers'
+import type { Reliance } from '../../vocabulary/checkup'
 import { detailsOf, tableOf } from './rows'
 import { acceptingSection, BLIND_SPOTS_MAX, overviewOf, type Reach, verdictOf, weaknessSections } from './weaknesses'
 

@@ -1,7 +1,7 @@
 /** The experiments of a check-up in its document: a word and a sentence for each, and the runs and plan of each finding. */
 import { grammar, texts } from '../../languages'
 import { translated } from '../../languages/translated'
-import { type CheckupRow, type Finding, isSevere, type RowState, type TriedRemedy } from '../checkup'
+import type { CheckupRow, Finding, TriedRemedy } from '../checkup'
 import {
   type Block,
   type Inline,
@@ -14,6 +14,7 @@ import {
   table,
   type Tone,
 } from '../../result/document'
+import { isSevere, type RowState } from '../../vocabulary/checkup'
 
 const say = texts.checkups.page
 

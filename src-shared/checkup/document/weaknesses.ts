@@ -5,7 +5,7 @@ import { translated } from '../../languages/translated'
 import { editDistance } from '../../yaml/nearest'
 import { blindSpotAdvice, tellWithBlindSpots } from '../../run/blind-spots'
 import { formerIdAmong } from '../accepted'
-import { type Checkup, type CheckupRow, isJudged, isSevere, isWeakness } from '../checkup'
+import { type Checkup, type CheckupRow, isJudged, isWeakness } from '../checkup'
 import type { Weakness } from '../weaknesses'
 import { isFileReference } from '../../descriptions/in-plan'
 import {
@@ -27,6 +27,7 @@ import {
 } from '../../result/document'
 import { shellWord } from '../../result/words/shell'
 import { loweredLoad } from '../../result/words/warm-up'
+import { isSevere } from '../../vocabulary/checkup'
 import { filesOfRow, preventedBy } from './rows'
 
 const { page } = texts.checkups

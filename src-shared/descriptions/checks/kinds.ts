@@ -1,5 +1,5 @@
 /** The kinds of declared checks. The type of requests is a parameter, because a workload of requests has checks too. */
-import type { Condition } from '../../plan/expectations/condition'
+import type { Condition } from '../../yaml/condition'
 
 export type CheckWith<Request> = {
   name: string

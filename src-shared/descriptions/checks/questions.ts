@@ -1,7 +1,7 @@
 /** Reads what a check asks: a request by its name, a request that is written in place, a query or a command. */
 import { isMap, isScalar } from 'yaml'
 import { message } from '../../languages/message'
-import { type Measured, parseCondition } from '../../plan/expectations/condition'
+import { type Measured, parseCondition } from '../../yaml/condition'
 import { choice } from '../../yaml/field'
 import { type PlanMap, valuesIn } from '../../yaml/map'
 import { nearestWord } from '../../yaml/nearest'

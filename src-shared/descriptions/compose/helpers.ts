@@ -1,6 +1,5 @@
 /** Recognizes the services of a project that have pages, but not for its users: admin tools, monitoring, and stores. */
-import { imageName } from '../known-parts'
-import type { Container } from './project'
+import { type Container, imageName } from './project'
 
 /** the names of their images */
 const HELPERS = new Set(

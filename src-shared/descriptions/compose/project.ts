@@ -4,7 +4,7 @@
  */
 import { z } from 'zod'
 import { parseDuration } from '../../yaml/units'
-import { pathIn } from './paths'
+import { nameOf, pathIn } from './paths'
 import type { Variables } from './interpolation'
 import { ownerOf } from './isolation'
 
@@ -193,3 +193,6 @@ function numberIn(written: string | null | undefined): number | null {
 const lastOfEach = <T>(items: readonly T[], keyOf: (item: T) => string): T[] => [
   ...new Map(items.map((item) => [keyOf(item), item])).values(),
 ]
+
+/** Returns `redis` for `docker.io/library/redis:7`. */
+export const imageName = (image: string | null): string => nameOf(image ?? '').split(/[:@]/)[0]!

@@ -5,7 +5,7 @@
 import { message } from '../../languages/message'
 import type { PlanMap } from '../../yaml/map'
 import { nearestWord } from '../../yaml/nearest'
-import { replicaIds, REPLICAS_MAX } from '../../plan/topology/services'
+import { replicaIds, REPLICAS_MAX } from '../../services/names'
 import {
   type ComposeChoice,
   type Composed,
@@ -16,13 +16,14 @@ import {
   type Service,
   servicesAndSteps,
 } from '../description'
-import { imageName, type KnownPart, knownPartsOf, partKnownAs } from '../known-parts'
+import { type KnownPart, knownPartsOf, partKnownAs } from '../known-parts'
 import type { Parts } from '../sections/parts'
 import { type Containers, hasKind, serviceName, SERVICES_MAX } from '../sections/services'
 import { withoutPlaceholders } from '../texts/names'
 import { readChoice, valuesOfChoice } from './choice'
 import type { Project, ProjectService } from './found'
 import { obstaclesOf } from './obstacles'
+import { imageName } from './project'
 import { withExpected } from './survey'
 
 const say = message.composed.read

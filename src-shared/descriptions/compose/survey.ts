@@ -3,8 +3,8 @@
  * survey finds that out by watching the project, and completes the description.
  */
 import { z } from 'zod'
-import { reachedFrom } from '../../plan/topology/services'
 import { SPEAKS } from '../../protocols/protocols'
+import { reachedFrom } from '../../services/service'
 import { type Description, type Service, type ServiceCall, servicesAndSteps, type ServiceSurvey } from '../description'
 import type { NamedClient, NamedRequest } from '../named/request'
 import { MAIN_PORT } from '../sections/services'

@@ -10,7 +10,7 @@ import {
   type ReadText,
   valuesOfField,
   wordAt,
-} from '../../plan/editing/assist'
+} from '../../yaml/completion'
 import { readYaml } from '../../yaml/yaml'
 import { outlineOfDescription } from '../parse'
 import type { Parts } from '../sections/parts'

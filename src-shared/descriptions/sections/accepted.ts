@@ -4,7 +4,6 @@ import { message } from '../../languages/message'
 import { choice, text } from '../../yaml/field'
 import type { PlanMap } from '../../yaml/map'
 import { type FindingKind, FINDINGS } from '../../vocabulary/checkup'
-import type { Acceptance } from '../../checkup/weaknesses'
 
 const { help, twice } = message.checkupReport.description
 
@@ -87,4 +86,13 @@ function otherValuesOf(written: string): string | null {
     if (error instanceof ReferenceError) return null // an alias has lost its anchor, or there are too many
     throw error
   }
+}
+
+/** An entry of `accepted` in a description. */
+export interface Acceptance {
+  /** its id */
+  weakness: string
+  /** the worst symptom that is accepted; absent = the one in the id, or else any that is not severe */
+  finding?: FindingKind
+  because: string
 }

@@ -4,7 +4,7 @@ import { choice, duration, flag, text } from '../../yaml/field'
 import type { PlanMap } from '../../yaml/map'
 import { nearestWord } from '../../yaml/nearest'
 import { writtenText } from '../../yaml/source'
-import { type FindingKind, FINDINGS } from '../../checkup/checkup'
+import { type FindingKind, FINDINGS } from '../../vocabulary/checkup'
 import { fieldOf, type Setting, settingText } from './settings'
 
 const { help, unknownName, noSetting } = message.checkups.description

@@ -6,9 +6,8 @@ import { missing } from '../../yaml/format'
 import { openMap, PlanMap, valuesIn } from '../../yaml/map'
 import { nearestWord } from '../../yaml/nearest'
 import { writtenText } from '../../yaml/source'
-import { reservedNames } from '../../plan/targets/targets'
-import { replicaIds, REPLICAS_MAX } from '../../plan/topology/services'
 import { SPEAKS, type Speaks } from '../../protocols/protocols'
+import { replicaIds, REPLICAS_MAX, reservedNames } from '../../services/names'
 import {
   type ByNode,
   type Description,

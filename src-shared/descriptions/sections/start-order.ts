@@ -4,7 +4,7 @@ import { described } from '../../yaml/field'
 import type { PlanMap } from '../../yaml/map'
 import { nearestWord } from '../../yaml/nearest'
 import { writtenText } from '../../yaml/source'
-import { reachedFrom } from '../../plan/topology/services'
+import { reachedFrom } from '../../services/service'
 import { isApplication, isContainer, type Service } from '../description'
 import { oneOrMore } from '../named/expected'
 

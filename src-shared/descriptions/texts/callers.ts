@@ -2,7 +2,7 @@
  * Tells a part who calls it. A server that names its own address to its clients, as Kafka does, has to name each caller's
  * own link. It tells the callers apart by the port at which they arrive.
  */
-import type { PlanService } from '../../plan/plan'
+import type { PlanService } from '../../services/service'
 import { type Description, type Service, servicesAndSteps } from '../description'
 import { namesIn } from './names'
 

@@ -1,5 +1,5 @@
 /** Places a description: says what the placeholders stand for in each of its services. */
-import type { PlanService } from '../../plan/plan'
+import type { PlanService } from '../../services/service'
 import { type Description, isApplication, isContainer, type Service, servicesOf } from '../description'
 import { ACCOUNTS, filledAccounts } from '../sections/accounts'
 import { addressText } from '../sections/addresses'

@@ -4,7 +4,7 @@ import type { Message } from '../../languages/text'
 import { ACCOUNT } from '../../descriptions/sections/known-as'
 import { isSecretName } from '../../descriptions/texts/secret-names'
 import { lineOf, needsShell } from '../commands'
-import { imageName, type KnownPart, partKnownAs } from '../../descriptions/known-parts'
+import { type KnownPart, partKnownAs } from '../../descriptions/known-parts'
 import { isOutside, isRemote, pathBelow, pathIn } from '../../descriptions/compose/paths'
 import { withoutSecretSettings } from '../../descriptions/texts/found-secrets'
 import { type DraftService, draftService, type DraftSource, type Findings } from '../types'
@@ -12,7 +12,7 @@ import { asDescribed, describedVariables, expansionLimit } from '../../descripti
 import { type Command, type Image, imageOf } from './dockerfile'
 import { ContainerFiles, isInitScript } from './files'
 import { loadProject } from './load'
-import type { ComposeProject, Container } from '../../descriptions/compose/project'
+import { type ComposeProject, type Container, imageName } from '../../descriptions/compose/project'
 
 const { doubts: say, leftOut: omitted } = message.drafts
 

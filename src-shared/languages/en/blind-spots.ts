@@ -1,5 +1,5 @@
 /** What a result could not judge, and how to let it judge that. */
-import type { BlindSpotKind } from '../../run/blind-spots'
+import type { BlindSpotKind } from '../../vocabulary/runs'
 import { listed, plural } from './grammar'
 
 const declareChecks =

@@ -1,6 +1,5 @@
 /** The texts about causes: their names, and the remedies for those that the diagnosis can find. */
-import { ROUND_TRIPS_MIN } from '../../plan/topology/round-trips'
-import type { Cause, DrillCause, Finding } from '../../run/figures/diagnosis'
+import { type Affected, type Cause, type DrillCause, ROUND_TRIPS_MIN } from '../../vocabulary/diagnosis'
 import { listed } from './grammar'
 
 export const causeNames: Record<DrillCause, string> = {
@@ -33,7 +32,7 @@ export const causeNames: Record<DrillCause, string> = {
 const linksText = (links: readonly string[]): string =>
   links.length > 2 ? 'these links' : listed(links.map((link) => link.replace('->', '→')))
 
-type Place = Pick<Finding, 'nodes' | 'links' | 'leaders'> & { detail: string | null }
+type Place = Affected & { detail: string | null }
 
 /**
  * Chooses advice by what a majority needs: whether some nodes can lead without anything affected, or none. Without this

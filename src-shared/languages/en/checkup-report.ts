@@ -1,5 +1,5 @@
 /** The texts about a check-up's weaknesses: its first page, what a description accepts, and its progress. */
-import type { Reliance } from '../../checkup/weaknesses'
+import type { Reliance } from '../../vocabulary/checkup'
 import { listed, plural } from './grammar'
 
 const weaknesses = (count: number): string => plural(count, 'weakness', 'weaknesses')

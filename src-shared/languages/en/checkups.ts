@@ -1,5 +1,5 @@
 /** The texts of the check-up: its experiments, what users would notice, its page, its verb and its screen. */
-import type { FindingKind, RowState } from '../../checkup/checkup'
+import type { FindingKind, RowState } from '../../vocabulary/checkup'
 import { listed, plural } from './grammar'
 import { duration, roughShare, share } from './numbers'
 

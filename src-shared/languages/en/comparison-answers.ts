@@ -1,5 +1,5 @@
 /** The first page of comparisons: who won, what was broken, what users noticed, and what to do. */
-import type { Situation } from '../../plan/variants/timeout-costs'
+import type { Situation } from '../../vocabulary/studies'
 import { listed, plural } from './grammar'
 
 const capital = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1)

@@ -1,8 +1,6 @@
 /** The texts of a drill's debrief, the trainee's actions, and the hints for drills without hints of their own. */
-import type { FaultFamily } from '../../plan/faults/fault'
-import type { DrillAction } from '../../plan/templates/drill-actions'
-import type { DrillPart, DrillView, Signal } from '../../run/drills/drill'
-import type { Roles } from '../../run/drills/game-day'
+import type { DrillAction, DrillPart, DrillView, SignalKind, TeamRole } from '../../vocabulary/drills'
+import type { FaultFamily } from '../../vocabulary/runs'
 import { listed, plural } from './grammar'
 import { duration } from './numbers'
 
@@ -70,7 +68,7 @@ export const debriefs = {
       leader: (node) => `${node} becomes leader`,
       'node-down': (node) => `The process of ${node} ends`,
       evidence: (what) => `Visible in the metrics: ${what}`,
-    } satisfies Record<Signal['kind'], (text: string) => string>,
+    } satisfies Record<SignalKind, (text: string) => string>,
     entries: {
       message: (from: string, text: string) => `${from}: “${text}”`,
       ready: 'You said that you are ready',
@@ -97,7 +95,10 @@ export const debriefs = {
     },
   },
   lane: 'You',
-  roles: { commander: 'Commander', operator: 'Operator', communicator: 'Communicator' } satisfies Roles,
+  roles: { commander: 'Commander', operator: 'Operator', communicator: 'Communicator' } satisfies Record<
+    TeamRole,
+    string
+  >,
   controls: {
     changes: 'Recent changes',
     noChanges: 'Nothing has been changed recently.',

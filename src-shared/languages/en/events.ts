@@ -1,5 +1,5 @@
 /** The sentences about the events of a run, for the live log, the terminal and the report's log. */
-import type { FaultStage, Role } from '../../run/records/event'
+import type { FaultStage, Role } from '../../vocabulary/runs'
 import { listed } from './grammar'
 
 /** Members after a change. `learners` is empty or a list of names. */

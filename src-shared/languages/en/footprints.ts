@@ -1,5 +1,5 @@
 /** The findings of a run that goes call by call, and what it could not see. */
-import type { FindingKind } from '../../call-by-call/effects'
+import type { FindingKind } from '../../vocabulary/call-by-call'
 import { listed, plural } from './grammar'
 import { duration } from './numbers'
 

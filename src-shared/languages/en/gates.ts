@@ -1,5 +1,5 @@
 /** The texts of gates. */
-import type { GateAnswer } from '../../run/studies/gate'
+import type { GateAnswer } from '../../vocabulary/studies'
 import { listed, plural } from './grammar'
 
 export const gates = {

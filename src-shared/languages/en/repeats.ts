@@ -1,5 +1,5 @@
 /** The texts of repeats. */
-import type { Tally } from '../../run/report'
+import type { Tally } from '../../vocabulary/studies'
 import { listed, plural } from './grammar'
 import { results } from './results'
 

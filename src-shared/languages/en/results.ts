@@ -1,8 +1,6 @@
 /** The texts of results, in the order of the sections that use them. */
-import type { SymptomKind } from '../../run/figures/diagnosis'
-import type { GateName } from '../../run/figures/fidelity'
-import type { FaultStage, Phase } from '../../run/records/event'
-import type { NodeState } from '../../run/report'
+import type { SymptomKind } from '../../vocabulary/diagnosis'
+import type { FaultStage, GateName, NodeState, Phase } from '../../vocabulary/runs'
 import { causeNames, remedies } from './causes'
 import { listed, plural } from './grammar'
 import { duration, share } from './numbers'

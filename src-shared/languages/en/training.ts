@@ -1,6 +1,5 @@
 /** The texts for training a team: the graphs of the nodes, the form for drills, result files and the team's report. */
-import type { DrillResult } from '../../run/drills/drill-result'
-import type { NodeMetric } from '../../run/drills/node-readings'
+import type { Declaration, NodeMetric } from '../../vocabulary/drills'
 import { listed, plural } from './grammar'
 
 export const training = {
@@ -213,7 +212,7 @@ export const training = {
       missed: 'not declared',
       'false-alarm': 'false alarm',
       calm: 'no incident',
-    } satisfies Record<DrillResult['declaration'], string>,
+    } satisfies Record<Declaration, string>,
     diagnosisNote: 'Points of 30: a third each for the kind of problem, its cause and its place.',
     unattended: 'If nobody acts',
     damageNote: 'User-seconds outside the objective. Less is better.',

@@ -1,6 +1,5 @@
 /** The weaknesses that a check-up names: their titles, what was seen, the usual remedies, and what was not examined. */
-import type { FindingKind } from '../../checkup/checkup'
-import type { WeaknessKind } from '../../checkup/weaknesses'
+import type { FindingKind, WeaknessKind } from '../../vocabulary/checkup'
 import { listed, plural } from './grammar'
 import { duration, roughShare } from './numbers'
 

@@ -1,6 +1,5 @@
 /** The texts about causes: their names, and the remedies for those that the diagnosis can find. */
-import { ROUND_TRIPS_MIN } from '../../plan/topology/round-trips'
-import type { Finding } from '../../run/figures/diagnosis'
+import { type Affected, ROUND_TRIPS_MIN } from '../../vocabulary/diagnosis'
 import type * as en from '../en/causes'
 import { listed } from './grammar'
 
@@ -34,7 +33,7 @@ export const causeNames: typeof en.causeNames = {
 const linksText = (links: readonly string[]): string =>
   links.length > 2 ? '这些链路' : listed(links.map((link) => link.replace('->', '→')))
 
-type Place = Pick<Finding, 'nodes' | 'links' | 'leaders'> & { detail: string | null }
+type Place = Affected & { detail: string | null }
 
 /** Chooses advice by what a majority needs. `leaders` could lead without anything affected; absent = not known. */
 function byQuorum(

@@ -1,5 +1,5 @@
 /** The texts of the check-up: its experiments, what users would notice, its page, its verb and its screen. */
-import type { FindingKind } from '../../checkup/checkup'
+import type { FindingKind } from '../../vocabulary/checkup'
 import type * as en from '../en/checkups'
 import { listed } from './grammar'
 import { duration, roughShare, share } from './numbers'

@@ -1,5 +1,5 @@
 /** The first page of comparisons: who won, what was broken, what users noticed, and what to do. */
-import type { Situation } from '../../plan/variants/timeout-costs'
+import type { Situation } from '../../vocabulary/studies'
 import type * as en from '../en/comparison-answers'
 import { listed } from './grammar'
 

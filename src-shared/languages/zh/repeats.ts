@@ -1,5 +1,5 @@
 /** The texts of repeats. */
-import type { Tally } from '../../run/report'
+import type { Tally } from '../../vocabulary/studies'
 import type * as en from '../en/repeats'
 import { listed } from './grammar'
 import { results } from './results'

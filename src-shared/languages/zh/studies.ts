@@ -1,6 +1,5 @@
 /** The texts of studies: their progress, comparisons by a figure, and searches for a breaking point. */
-import type { Situation } from '../../plan/variants/timeout-costs'
-import type { StudyKind } from '../../run/studies/study'
+import type { Situation, StudyKind } from '../../vocabulary/studies'
 import type * as en from '../en/studies'
 import { listed } from './grammar'
 

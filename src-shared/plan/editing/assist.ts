@@ -1,97 +1,28 @@
-/**
- * Completion and help for an editor. Both come from the code that reads plans: it records which keys and values it
- * looks for at each path, so there is no second description of the format.
- */
-import { type Document, isMap, isScalar, isSeq, type Node } from 'yaml'
+/** Completion and help in the text of a plan. */
+import { type Document, isMap, isSeq } from 'yaml'
 import { message } from '../../languages/message'
-import type { Text } from '../../languages/text'
 import type { Systems } from '../../descriptions/in-plan'
 import { capabilitiesOf, has, countedLinks, lacking, USUAL_CAPABILITIES } from '../capabilities'
 import { faultKinds } from '../faults'
 import { wholeOutlineOf } from '../parse'
 import type { Plan } from '../plan'
 import { helpOfKey } from '../../yaml/key-help'
-import { joinPath, type Source, type ValueHelp } from '../../yaml/source'
 import { namedServices } from '../../services/names'
+import {
+  type Completion,
+  type Completions,
+  completionsIn,
+  type Help,
+  pathAt,
+  valuesOfField,
+  wordAt,
+  completionsOf,
+} from '../../yaml/completion'
 import { linkNames } from '../topology/services'
 import { subjectsWith } from './condition-form'
 
-export interface Completion {
-  label: string
-  help: Text
-  /** the text to insert in place of the word at the cursor */
-  insert: string
-}
-
-export interface Completions {
-  /** start of the word that a completion replaces */
-  from: number
-  options: Completion[]
-}
-
-/** Stands for the word at the cursor, so that an unfinished line can be read. */
-const PROBE = 'zzzCursor'
-
-/** What could be read of a text, also with errors. */
-export interface ReadText {
-  document: Document
-  source: Source
-}
-
-/** What completion needs to know about a kind of file. */
-export interface Assisted<T extends ReadText> {
-  read(text: string): T | null
-  valuesAt(path: string, read: T): Completion[]
-  helpOf(path: string, source: Source): Text | null
-}
-
 export const completionsAt = (text: string, offset: number, systems: Systems): Completions | null =>
   completionsIn({ read: (now) => wholeOutlineOf(now, systems), valuesAt, helpOf: helpOfKey }, text, offset)
-
-export function completionsIn<T extends ReadText>(
-  format: Assisted<T>,
-  text: string,
-  offset: number,
-): Completions | null {
-  const line = text.slice(text.lastIndexOf('\n', offset - 1) + 1, offset)
-  if (/(^|\s)#/.test(line)) return null
-  const key = /(?:^|[{,]|-\s)\s*([\w.]*)$/.exec(line)
-  const value = /([\w.]+):\s+([^\s,{}[\]"']*)$/.exec(line)
-  const word = key?.[1] ?? value?.[2]
-  if (word === undefined) return null
-  const from = offset - word.length
-  const wordEnd = offset + /^[^\s,{}:]*/.exec(text.slice(offset))![0].length
-  const rest = text.slice(wordEnd)
-  const isWritten = /^\s*:/.test(rest)
-  const outline = format.read(`${text.slice(0, from)}${PROBE}${key && !isWritten ? ': 0' : ''}${rest}`)
-  if (!outline) return null
-  const path = pathAt(outline.document, from + 1)
-  if (path === null) return null
-  return {
-    from,
-    options: key ? keysAt(format, parentOf(path), outline.source, isWritten) : format.valuesAt(path, outline),
-  }
-}
-
-function keysAt(
-  format: Pick<Assisted<ReadText>, 'helpOf'>,
-  path: string,
-  source: Source,
-  isWritten: boolean,
-): Completion[] {
-  const map = source.maps.get(path)
-  if (!map) return []
-  return map.known
-    .filter((key) => !map.present.includes(key))
-    .map((key) => ({
-      label: key,
-      help: format.helpOf(joinPath(path, key), source) ?? '',
-      insert: isWritten ? key : `${key}: `,
-    }))
-}
-
-const words = (all: readonly string[], help: Text = ''): Completion[] =>
-  all.map((word) => ({ label: word, help, insert: word }))
 
 function valuesAt(
   path: string,
@@ -103,24 +34,16 @@ function valuesAt(
       .filter(({ needs }) => lacking(own, needs) === null)
       .map(({ kind, help }) => ({ label: kind, help, insert: kind }))
   if (path.endsWith('.target'))
-    return words([
+    return completionsOf([
       ...targetsOf(plan),
       ...(path.startsWith('monkey') ? [] : earlierIds(path, document).map((id) => `same as ${id}`)),
     ])
-  if (/^expect\[\d+\]\.fault$/.test(path)) return words(timelineIds(document))
-  if (/^expect\[\d+\]\.link$/.test(path)) return words(plan ? countedLinks(plan.cluster) : [])
+  if (/^expect\[\d+\]\.fault$/.test(path)) return completionsOf(timelineIds(document))
+  if (/^expect\[\d+\]\.link$/.test(path)) return completionsOf(plan ? countedLinks(plan.cluster) : [])
   const field = source.values.get(path)
   if (!field) return []
-  if (/^expect\[\d+\]\.metric$/.test(path)) return words(subjectsWith(own, 'expect'), field.help)
+  if (/^expect\[\d+\]\.metric$/.test(path)) return completionsOf(subjectsWith(own, 'expect'), field.help)
   return valuesOfField(field)
-}
-
-/** Returns the choices of a field, or its default and the words that it accepts. */
-export function valuesOfField(field: ValueHelp): Completion[] {
-  if (field.options) return words(field.options, field.help)
-  if (field.kind === 'flag') return words(['true', 'false'], field.help)
-  const initial = field.initial === undefined || field.initial === null ? [] : [field.format(field.initial as never)]
-  return [...words(initial, message.planning.isDefault(field.help)), ...words(field.words ?? [], field.help)]
 }
 
 /** Returns the roles that a target can name in this system. */
@@ -146,13 +69,6 @@ function timelineIds(document: Document): string[] {
     : []
 }
 
-export interface Help {
-  from: number
-  to: number
-  path: string
-  text: Text
-}
-
 /** Returns the help for the key or the value at this position; null = there is none. */
 export function helpAt(text: string, offset: number, systems: Systems): Help | null {
   const outline = wholeOutlineOf(text, systems)
@@ -164,36 +80,4 @@ export function helpAt(text: string, offset: number, systems: Systems): Help | n
     : undefined
   const help = fault ? message.planning.withCaution(fault.help, fault.caution) : helpOfKey(path, outline.source)
   return help === null ? null : { ...word, path, text: help }
-}
-
-export function wordAt(text: string, offset: number): { from: number; to: number } {
-  const before = /[\w.%/-]*$/.exec(text.slice(0, offset))![0].length
-  const after = /^[\w.%/-]*/.exec(text.slice(offset))![0].length
-  return { from: offset - before, to: offset + after }
-}
-
-const parentOf = (path: string): string => path.slice(0, Math.max(0, path.lastIndexOf('.')))
-
-/** Returns the path of the innermost key or value at a position; null = there is none. */
-export function pathAt(document: Document, offset: number): string | null {
-  const contains = (node: unknown): node is Node => {
-    const range = (node as Node | null)?.range
-    return range != null && offset >= range[0] && offset <= range[1]
-  }
-  let path = ''
-  let node: unknown = document.contents
-  while (true) {
-    if (isMap(node)) {
-      const pair = node.items.find(({ key, value }) => contains(key) || contains(value))
-      if (!pair || !isScalar(pair.key)) return path || null
-      path = joinPath(path, String(pair.key.value))
-      if (contains(pair.key)) return path
-      node = pair.value
-    } else if (isSeq(node)) {
-      const index = node.items.findIndex(contains)
-      if (index < 0) return path || null
-      path = `${path}[${index}]`
-      node = node.items[index]
-    } else return path || null
-  }
 }

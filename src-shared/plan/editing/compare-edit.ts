@@ -1,17 +1,12 @@
 /** Writes the section `compare` into the text of any plan, for the options of the command line and for the window. */
 import { isSeq, type Node, parseDocument } from 'yaml'
 import type { Systems } from '../../descriptions/in-plan'
+import type { Situation } from '../../vocabulary/studies'
 import { parsePlan } from '../parse'
 import type { Plan } from '../plan'
 import { formatDuration } from '../../yaml/units'
 import { faultDurationMs, holdMsOf } from '../time/phases'
-import {
-  type MissingSituation,
-  missingSituations,
-  type Situation,
-  type Timeouts,
-  timeoutsOf,
-} from '../variants/timeout-costs'
+import { type MissingSituation, missingSituations, type Timeouts, timeoutsOf } from '../variants/timeout-costs'
 import { addItem, applyEdits, asYaml, type EditResult, removeValue, setValue, valueAt } from '../../yaml/edit'
 import { withRoom } from './timeline-edit'
 

@@ -2,6 +2,7 @@
  * A condition in parts, as a form shows it: the metric, the relation, the number with its unit, and how long it has to
  * hold.
  */
+import type { MetricUnit, Relation } from '../../yaml/condition'
 import { type Capability, lacking } from '../capabilities'
 import { measuredOf, splitCondition } from '../expectations/condition'
 import {
@@ -9,12 +10,11 @@ import {
   liveMetrics,
   metricNames,
   metrics,
-  type MetricUnit,
   needsOfMetric,
   startEventNeeds,
   startEvents,
 } from '../expectations/metrics'
-import type { Relation, LiveMetric, Metric } from '../plan'
+import type { LiveMetric, Metric } from '../plan'
 
 export interface ConditionParts {
   /** a metric, or an event such as `leader elected`, which has no relation and no value */

@@ -1,9 +1,9 @@
 /** Turns the suggestion of a problem into an edit, so that one click corrects it. */
 import { isAbout } from '../../languages/message'
 import { isMessage, type Text } from '../../languages/text'
-import type { Problem } from '../plan'
 import { choicesOf } from '../../yaml/nearest'
 import { addItem, setValue, startOf, type TextEdit } from '../../yaml/edit'
+import type { Problem } from '../../yaml/source'
 
 /** Keys that are written as paths or pairs. Their suggestions are words within the key. */
 const COMPOSED = /^(variants\.|zones\.links\.|compare$|compare\.vary\.)/

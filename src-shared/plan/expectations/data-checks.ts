@@ -6,20 +6,16 @@
  *
  * A description may declare further checks (`PlanCheck`). They share the metric `check` and the field `checks`.
  */
-import type { Text } from '../../languages/text'
-import type { DeclaredResult } from '../../run/figures/declared-checks'
-import type { AnyOperation } from '../../run/records/operation'
 import { type Capability, lacking } from '../capabilities'
-import type { CheckVerdict } from '../../workload/plan-check'
 
 export interface DataCheck {
   /** Every run with these capabilities is checked, whether or not its plan has an expectation about it. */
   needs: readonly Capability[]
-  finds: keyof Results
+  finds: 'count' | 'verdict'
   /** What the engine reads after the load. The reads are added to the history. */
   readBack?: {
     /** Returns the key that has to be read because of this operation, if any. */
-    keyOf(operation: AnyOperation): string | undefined
+    keyOf(operation: { op: string; key?: string }): string | undefined
     /** with this capability, the history is enough */
     unless?: Capability
   }
@@ -36,6 +32,8 @@ const all = {
 } satisfies Record<string, DataCheck>
 
 export type CheckName = keyof typeof all
+/** What a check finds: the number of violations, or a verdict. */
+export type Finds<Name extends CheckName> = (typeof all)[Name]['finds']
 export const checks: Record<CheckName, DataCheck> = all
 export const checkNames = Object.keys(checks) as CheckName[]
 
@@ -45,37 +43,3 @@ export const checksFor = (capabilities: readonly Capability[]): CheckName[] =>
 /** Returns an object with one entry for each check. */
 export const byCheck = <T>(entryOf: (name: CheckName) => T): Record<CheckName, T> =>
   Object.fromEntries(checkNames.map((name) => [name, entryOf(name)])) as Record<CheckName, T>
-
-export interface VerdictResult {
-  verdict: CheckVerdict
-  /** why the verdict is not `ok` */
-  reason?: Text
-  /** the size of the history */
-  operations?: number
-  keys?: number
-  /** keys that needed no search, because the order of the log explains them */
-  keys_by_index?: number
-  /** how long the check took */
-  seconds?: number
-}
-
-interface Results {
-  /** the number of violations */
-  count: number
-  verdict: VerdictResult
-}
-
-/** The fields of a report. One is absent if its check doesn't apply, or if its count is unknown. */
-export type CheckResults = { [Name in CheckName]?: Results[(typeof all)[Name]['finds']] } & {
-  /** those of the description, in its order */
-  checks?: DeclaredResult[]
-}
-
-type VerdictCheckName = { [Name in CheckName]: (typeof all)[Name]['finds'] extends 'verdict' ? Name : never }[CheckName]
-
-/** Returns the results that are verdicts. */
-export const verdictsIn = (results: CheckResults): [VerdictCheckName, VerdictResult][] =>
-  checkNames.flatMap((name) => {
-    const result = results[name]
-    return typeof result === 'object' ? [[name as VerdictCheckName, result]] : []
-  })

@@ -8,8 +8,7 @@ import type { Capability } from '../capabilities'
 import { byCheck, type CheckName, checks } from './data-checks'
 import { lifeCycleMetrics } from './life-cycle'
 import { CHECK_VERDICTS } from '../../workload/plan-check'
-
-export type MetricUnit = 'ratio' | 'duration' | 'count' | 'factor' | 'rate' | 'word'
+import type { MetricUnit } from '../../yaml/condition'
 
 interface MetricMeaning {
   unit: MetricUnit
@@ -240,3 +239,13 @@ export const startEvents = {
   'leader lost': message.metricHelp.events.leaderLost,
 } as const
 export const startEventNeeds: readonly Capability[] = ['raft']
+
+/**
+ * During a run, latencies cover the requests that ended in the last second. With fewer than `P99_REQUESTS_MIN` of them,
+ * they reach further back until there are enough, up to the longest time. This applies to guards, `when`, the Live
+ * screen and drills.
+ */
+export const LATENCY_WINDOW = { leastMs: 1_000, mostMs: 10_000 }
+
+/** With fewer requests, a P99 depends on chance. */
+export const P99_REQUESTS_MIN = 100

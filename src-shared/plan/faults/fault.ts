@@ -3,7 +3,8 @@
  * of service. Plan validation, the dry run, help, forms and the handbook are all derived from it.
  */
 import type { Message } from '../../languages/text'
-import type { Cause } from '../../run/figures/diagnosis'
+import type { Cause } from '../../vocabulary/diagnosis'
+import type { FaultFamily } from '../../vocabulary/runs'
 import type { Capability } from '../capabilities'
 import type { FaultValues, PlanNode, PlanService } from '../plan'
 import type { Field } from '../../yaml/field'
@@ -11,8 +12,7 @@ import type { Call, DrawnTarget } from '../schedule'
 import type { CallHook } from './call-hook'
 import type { Shape } from './shapes'
 
-export const faultFamilies = ['process', 'network', 'storage', 'clock', 'resource', 'traffic', 'operator'] as const
-export type FaultFamily = (typeof faultFamilies)[number]
+export { faultFamilies, type FaultFamily } from '../../vocabulary/runs'
 
 /** @typeParam V the values of its parameters, by name */
 export interface FaultDefinition<V = FaultValues> extends RequiredParts<V>, OptionalParts<V> {

@@ -4,16 +4,13 @@
  */
 import { message } from '../../languages/message'
 import type { Message } from '../../languages/text'
-import { drillCauses } from '../../run/figures/diagnosis'
+import { NAME, NAME_RULE } from '../../services/names'
+import { drillCauses } from '../../vocabulary/diagnosis'
 import { RETRIES_MAX, RETRY_DEFAULTS } from '../load/retries'
 import { choice, duration, factor, flag, integer, optional, percentage, rate, size, text } from '../../yaml/field'
 import { orUpTo } from './open-rate'
 
 export const planPhases = ['warmup', 'baseline', 'faults', 'recovery'] as const
-
-/** Names can't contain `-`, `>` or `*`, because proxies are named `n1-n2` and links `n1->n2`. */
-export const NAME = /^[A-Za-z][A-Za-z0-9_]{0,15}$/
-export const NAME_RULE = message.planFields.node.nameRule
 
 // `cluster.nodes`
 

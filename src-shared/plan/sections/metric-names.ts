@@ -4,8 +4,9 @@
  */
 import { message } from '../../languages/message'
 import type { Message } from '../../languages/text'
+import type { Relation } from '../../yaml/condition'
 import { metrics } from '../expectations/metrics'
-import type { Relation, Metric } from '../plan'
+import type { Metric } from '../plan'
 import { formatPercentage, parsePercentage } from '../../yaml/units'
 
 /** Names with exactly the meaning of a metric. */

@@ -2,6 +2,7 @@
 import { isScalar, isSeq } from 'yaml'
 import { message } from '../../languages/message'
 import type { Description } from '../../descriptions/description'
+import { reservedNames } from '../../services/names'
 import { jitterConflict, LATENCY_MS_MAX } from '../faults/slow-link'
 import type { PlanNode, ZoneLink } from '../plan'
 import { described, duration, integer } from '../../yaml/field'
@@ -9,7 +10,6 @@ import { openMap, type PlanMap } from '../../yaml/map'
 import { nearestWord } from '../../yaml/nearest'
 import { joinPath } from '../../yaml/source'
 import { votersOf } from '../targets/outage'
-import { reservedNames } from '../targets/targets'
 import { nodeFields } from './fields'
 
 /** Each directed link has a proxy, so nine nodes need 72, plus 9 for clients. */

@@ -14,8 +14,7 @@ import { intendedSchema } from '../../workload/intended'
 import type { Plan, PlanNode, PlanService, PlanSystem } from '../plan'
 import { type PlanMap, valuesIn } from '../../yaml/map'
 import { writtenText } from '../../yaml/source'
-import { UNNAMED } from '../../services/names'
-import { replicaIds, REPLICAS_MAX } from '../topology/services'
+import { replicaIds, REPLICAS_MAX, UNNAMED } from '../../services/names'
 import { nodeCalled, readNodes, withReplicas } from './nodes'
 
 const say = message.services.plan

@@ -6,27 +6,12 @@
  */
 import { message } from '../../languages/message'
 import type { Message } from '../../languages/text'
+import { setWords } from '../../services/names'
 import type { PlanNode, PlanService, Target, TargetPart } from '../plan'
 import type { Reading } from '../../yaml/field'
 import { nearestNode, nearestWord } from '../../yaml/nearest'
 import { independentNodes } from '../topology/services'
 import { learnersOf, membersOf, votersOf } from './outage'
-
-/** Words that have a meaning in expressions, so no node can have them as its id. */
-export const setWords = [
-  'leader',
-  'follower',
-  'followers',
-  'any',
-  'all',
-  'voters',
-  'learners',
-  'zone',
-  'and',
-  'or',
-  'not',
-  'of',
-] as const
 
 type NodeSet = Extract<Target, { kind: 'set' }>
 

@@ -1,11 +1,12 @@
 /** Parses targets that name services or their nodes: `web`, `web1`, `web->db`, `web<->leader`, `1 of web`. */
 import { message } from '../../languages/message'
+import { setWords } from '../../services/names'
 import { linksBetween } from '../faults/shapes'
 import type { PlanNode, PlanService, Target } from '../plan'
 import type { Reading } from '../../yaml/field'
 import { anyOf, nearestWord } from '../../yaml/nearest'
 import { callLinks, carriesData, linkNames, serviceOf } from '../topology/services'
-import { parseNodeSet, setWords } from './node-set'
+import { parseNodeSet } from './node-set'
 import { votersOf } from './outage'
 import { isRole, placeOf } from './roles'
 

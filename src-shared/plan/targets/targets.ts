@@ -4,18 +4,14 @@ import { linksBetween } from '../faults/shapes'
 import type { PlanNode, PlanService, Target } from '../plan'
 import type { Reading } from '../../yaml/field'
 import { nearestNode } from '../../yaml/nearest'
-import { namedServices } from '../../services/names'
-import { parseNodeSet, setWords } from './node-set'
+import { namedServices, roleTargets, setWords } from '../../services/names'
+import { parseNodeSet } from './node-set'
 import { largestMinority, membersOf, votersOf } from './outage'
 import { isRole, placeOf } from './roles'
 import { type NamedTargets, SAME_AS, sameTarget } from './same'
 import { parseServiceTarget } from './service-targets'
 
-const roleTargets = ['leader', 'follower', 'any', 'all', 'minority', 'majority'] as const
 type RoleTarget = (typeof roleTargets)[number]
-
-/** Words that can't be the id of a node. */
-export const reservedNames: readonly string[] = [...roleTargets, ...setWords]
 
 /** The same as `leader`. It says that the node which an earlier fault has hit is not meant. */
 export const CURRENT_LEADER = 'current leader'

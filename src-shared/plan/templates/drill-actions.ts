@@ -1,4 +1,5 @@
 /** What a trainee can do. Actions are faults of the catalogue too, so they are recorded, measured and can be repeated. */
+import type { DrillAction } from '../../vocabulary/drills'
 import { type Capability, lacking } from '../capabilities'
 import { faultOf } from '../faults'
 import type { Plan } from '../plan'
@@ -76,9 +77,7 @@ export const drillActions = {
         service === name ? { fault: 'scale', target: service, values: { to: String(most) } } : [],
       ),
   },
-} satisfies Record<string, Action>
-
-export type DrillAction = keyof typeof drillActions
+} satisfies Record<DrillAction, Action>
 
 /** Returns the actions that a system allows. */
 export const actionsFor = (capabilities: readonly Capability[]): DrillAction[] =>
@@ -145,3 +144,8 @@ function isolation(node: string, plan?: Plan): ManualFault[] {
 /** The ids of a trainee's actions begin with this, which tells them from the faults of the drill. */
 export const ACTION_ID = 'action-'
 export const isAction = (id: string | null): boolean => id?.startsWith(ACTION_ID) ?? false
+
+/** The ids of the faults that the game master adds begin with this. */
+export const ADDED_ID = 'added-'
+
+export const isAdded = (id: string): boolean => id.startsWith(ADDED_ID)

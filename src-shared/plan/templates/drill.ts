@@ -2,7 +2,6 @@
  * Turns any plan into a drill: the first fault comes at a time that the trainee can't know, lasts until somebody acts
  * or time is up, and may be as bad as it gets.
  */
-import { isAdded } from '../../run/drills/game-day'
 import { seededRandom } from '../../stats/random'
 import { noDescriptions, type Systems } from '../../descriptions/in-plan'
 import { has } from '../capabilities'
@@ -13,7 +12,7 @@ import { formatDuration } from '../../yaml/units'
 import { openText } from '../sections/open-phase'
 import { votersOf } from '../targets/outage'
 import { phaseTimes } from '../time/phases'
-import { isAction } from './drill-actions'
+import { isAction, isAdded } from './drill-actions'
 
 /** The times of a drill that its author doesn't choose. */
 export interface Pace {

@@ -3,13 +3,14 @@ import { sendable } from '../../workload/workload'
 import { texts } from '../../languages'
 import { type Description, namedRequestsOf } from '../../descriptions/description'
 import { isMixed } from '../../descriptions/named/request'
+import { reachedFrom } from '../../services/service'
 import { has } from '../capabilities'
 import { asYaml } from '../../yaml/edit'
 import { outlineOf } from '../parse'
 import type { PlanService } from '../plan'
 import { upToText } from '../sections/open-rate'
 import { votersOf } from '../targets/outage'
-import { entryServices, reachedFrom } from '../topology/services'
+import { entryServices } from '../topology/services'
 
 const say = texts.services.firstPlan
 

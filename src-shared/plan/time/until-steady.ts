@@ -3,14 +3,13 @@
  * records how the warm-up went, and `warmedUp` then moves the later phases and sets the rates.
  */
 import { message } from '../../languages/message'
-import type { WarmUp } from '../../run/records/warm-up'
 import type { Plan } from '../plan'
 import type { EntryPaths, Source } from '../../yaml/source'
 
 export const WARM_UP_MS_MIN = 1_000
 
 /** Returns the plan that a run follows after its warm-up. */
-export function warmedUp(plan: Plan, { ms, rates }: Pick<WarmUp, 'ms' | 'rates'>): Plan {
+export function warmedUp(plan: Plan, { ms, rates }: { ms: number; rates: Record<string, number> }): Plan {
   return {
     ...plan,
     phases: { ...plan.phases, warmupMs: ms },

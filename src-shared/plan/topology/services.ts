@@ -8,7 +8,6 @@ import type { PlanService } from '../plan'
 import { isRole } from '../targets/roles'
 import { UNNAMED } from '../../services/names'
 
-export const REPLICAS_MAX = 9
 /** The load that new plans begin with: light, since a request can cause many calls, but enough for the fastest alert. */
 export const SERVICES_RATE_PER_S = 60
 
@@ -20,10 +19,6 @@ interface System {
   cluster: Cluster
   workload: Workload
 }
-
-/** Returns `web` for a single replica, otherwise `web1`, `web2` … */
-export const replicaIds = (service: string, count: number): string[] =>
-  count === 1 ? [service] : Array.from({ length: count }, (_, index) => `${service}${index + 1}`)
 
 /** Returns the service of a node, or of a role such as `leader`. */
 export const serviceOf = <S extends PlanService>(
@@ -39,17 +34,6 @@ export const callLinks = ({ services }: Cluster): Link[] =>
       services.flatMap((called) => (calls.includes(called.name) ? called.nodes : [])),
     ),
   )
-
-/** Returns these services, and all that their calls lead to, directly or through others. */
-export function reachedFrom<S extends Pick<PlanService, 'name' | 'calls'>>(
-  { services }: { services: readonly S[] },
-  starts: readonly S[],
-): Set<S> {
-  const reached = new Set(starts)
-  // A set is iterated in the order of insertion, including what is added on the way.
-  for (const { calls } of reached) for (const next of services) if (calls.includes(next.name)) reached.add(next)
-  return reached
-}
 
 /** Returns the links between peers. */
 export const memberLinks = ({ services }: Cluster): Link[] =>

@@ -1,10 +1,10 @@
 /** Finds conditions of guards and of a fault's `when` that can't come true in the plan's run, or that always are. */
 import { message } from '../../languages/message'
 import type { Message } from '../../languages/text'
-import { LATENCY_WINDOW, P99_REQUESTS_MIN } from '../../run/figures/latency'
+import { isMet } from '../../yaml/condition'
 import { has } from '../capabilities'
-import { isMet, type LiveCondition } from '../expectations/condition'
-import { liveMetrics } from '../expectations/metrics'
+import type { LiveCondition } from '../expectations/condition'
+import { LATENCY_WINDOW, liveMetrics, P99_REQUESTS_MIN } from '../expectations/metrics'
 import { longestSettlingMs } from '../load/loads'
 import type { LiveMetric, Plan } from '../plan'
 import type { EntryPaths, Source } from '../../yaml/source'

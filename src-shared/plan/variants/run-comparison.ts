@@ -4,18 +4,20 @@
  */
 import { isMap, isScalar, type Node, Scalar, YAMLMap } from 'yaml'
 import { message } from '../../languages/message'
-import { REPEATS_MAX } from '../../run/studies/repeat'
+import type { MetricUnit } from '../../yaml/condition'
 import { measuredOf } from '../expectations/condition'
-import { type Metric, metrics, type MetricUnit } from '../expectations/metrics'
-import type { Plan, Problem } from '../plan'
+import { type Metric, metrics } from '../expectations/metrics'
+import type { Plan } from '../plan'
 import { described, duration, type Field, integer, percentage, rate, text } from '../../yaml/field'
 import { type PlanMap, valuesIn } from '../../yaml/map'
-import { writtenText } from '../../yaml/source'
+import { type Problem, writtenText } from '../../yaml/source'
 import { expectedRunMs, runsMs } from '../time/phases'
 import { type Configuration, configurationsIn, repeatedConfigurations, type Reread } from './comparison'
 import { type Scale, scaleOf } from './scale'
 import { missingSituations } from './timeout-costs'
 import { settingAt, type Variant } from './variants'
+
+export const REPEATS_MAX = 100
 
 const say = message.studies.checks
 const help = message.studies.fields

@@ -2,6 +2,7 @@
  * Every timeout has two costs. If it is too long, users wait for what is dead. If it is too short, what is merely slow
  * fails. A comparison of timeouts can only recommend one if its plan has both situations, and judges both.
  */
+import type { Situation } from '../../vocabulary/studies'
 import { metrics } from '../expectations/metrics'
 import { faultOf } from '../faults'
 import type { FaultSpec, Plan } from '../plan'
@@ -9,8 +10,6 @@ import { parseDuration } from '../../yaml/units'
 import { faultDurationMs } from '../time/phases'
 import { MONKEY } from '../time/unfold'
 import type { Configuration } from './comparison'
-
-export type Situation = 'dead' | 'slow'
 
 /** The timeouts that differ between configurations. */
 export interface Timeouts {

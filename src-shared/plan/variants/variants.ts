@@ -19,9 +19,8 @@ import {
 } from 'yaml'
 import { message } from '../../languages/message'
 import type { Message } from '../../languages/text'
-import type { Problem } from '../plan'
 import { type PlanMap, valuesIn } from '../../yaml/map'
-import { type Source, writtenText } from '../../yaml/source'
+import { type Problem, type Source, writtenText } from '../../yaml/source'
 
 const VARIANTS_MAX = 20
 const PATH_LENGTH_MAX = 200

@@ -4,6 +4,7 @@
  * microseconds.
  */
 import { texts } from '../../languages'
+import type { Violation } from '../../run/figures/data-checks'
 import type { Operation } from '../../run/records/operation'
 
 const say = texts.histories.violation
@@ -96,21 +97,6 @@ function shortenerFor(operations: readonly Operation[]): (value: string | null) 
     if (value === null) return say.absent
     return value.length > shown ? `"${value.slice(0, shown)}…"` : `"${value}"`
   }
-}
-
-/** A small set of operations that shows why a history is not linearizable. */
-export interface Violation {
-  key: string
-  /**
-   * Operations on the key that no order explains, by ascending start. Operations and `prior` values that don't matter
-   * were left out.
-   * Operations that ended after the violation have no end.
-   */
-  operations: Operation[]
-  /** the longest order that explains a part of `operations`, as their positions */
-  longest_order: number[]
-  /** the shortest prefix of the key's operations that no order explains */
-  prefix: { operations: number; until_ns: number }
 }
 
 /** Leaves room for a number of two digits in the shortest bar. */

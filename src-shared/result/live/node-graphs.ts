@@ -1,7 +1,8 @@
 /** The readings of a drill's nodes as a row for each metric, for the window and the terminal. */
 import type { LiveFrame } from '../../run/live'
 import { texts } from '../../languages'
-import { isOfService, type NodeMetric, nodeMetrics, type NodeReading } from '../../run/drills/node-readings'
+import { isOfService, type NodeReading } from '../../run/drills/node-readings'
+import { type NodeMetric, nodeMetrics } from '../../vocabulary/drills'
 import { count, duration, megabytes, NONE, PERCENT } from '../words/numbers'
 import { perSecond, tableText } from './services'
 

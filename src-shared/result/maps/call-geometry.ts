@@ -3,7 +3,8 @@
  * a run. Boxes stand in columns. Links bend only between columns and have lanes of their own in them, so no link runs
  * through a box.
  */
-import { type CallGraph, inLayers, type Route, type Slot, USERS } from './call-layers'
+import type { CallGraph } from '../../services/service'
+import { inLayers, type Route, type Slot, USERS } from './call-layers'
 import type { Point, Size } from './ring-geometry'
 
 export const REPLICA_PX = 8

@@ -3,7 +3,7 @@ import { has } from '../../plan/capabilities'
 import { requestsSent } from '../../workload/workload'
 import type { Plan } from '../../plan/plan'
 import { entryServices } from '../../plan/topology/services'
-import type { CallGraph } from './call-layers'
+import type { CallGraph } from '../../services/service'
 
 /** Returns null for a system without services. */
 export function callGraphOf(plan: Plan): CallGraph | null {

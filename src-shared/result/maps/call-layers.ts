@@ -2,15 +2,10 @@
  * Arranges a call graph in layers, from the users to the dependencies, with few crossings (Sugiyama, Tagawa and Toda,
  * "Methods for Visual Understanding of Hierarchical System Structures", 1981).
  */
+import type { CallGraph } from '../../services/service'
 
 /** No service can have this name. */
 export const USERS = '(users)'
-
-export interface CallGraph {
-  services: readonly { name: string; nodes: readonly string[]; calls: readonly string[] }[]
-  /** the services that users' requests go to */
-  entries: readonly string[]
-}
 
 /** A place in a layer: a service, the users, or the lane of a link that passes the layer. */
 export interface Slot {

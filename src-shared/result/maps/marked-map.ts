@@ -3,8 +3,8 @@
  * their surroundings, and the marks are visible on light and dark grounds.
  */
 import { markup, type Markup } from '../../markup'
+import type { CallGraph } from '../../services/service'
 import { type Box, type CallPlace, placeServices } from './call-geometry'
-import type { CallGraph } from './call-layers'
 import type { Point } from './ring-geometry'
 import { USERS_ICON } from './service-map'
 

@@ -4,9 +4,10 @@
  */
 import type { FaultFamily } from '../../plan/faults/fault'
 import type { Link } from '../../plan/faults/shapes'
-import type { NodeState } from '../../run/report'
+import type { CallGraph } from '../../services/service'
+import type { NodeState } from '../../vocabulary/runs'
 import type { Box, CallPlace, CallPlaces } from './call-geometry'
-import { type CallGraph, USERS } from './call-layers'
+import { USERS } from './call-layers'
 
 export type MapState = NodeState | 'starting'
 

@@ -4,11 +4,11 @@ import type { Message } from '../../languages/text'
 import { faultKinds } from '../../plan/faults'
 import type { Exit } from '../../run/figures/service-facts'
 import type { Report } from '../../run/report'
-import type { Weakness, WeaknessKind } from '../../checkup/weaknesses'
+import type { WeaknessKind } from '../../vocabulary/checkup'
 import { deriveProcessFacts, type ProcessFacts } from '../facts/facts'
 
 /** The link and the service that are blamed, as far as that is known. */
-type Place = { [K in 'link' | 'service']?: Weakness[K] | undefined }
+type Place = { link?: string | undefined; service?: string | undefined }
 
 type Seen = ProcessFacts & { report: Report }
 

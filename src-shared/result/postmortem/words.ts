@@ -1,7 +1,7 @@
 /** Phrases that the parts of a postmortem share. */
 import { drillWords, grammar, texts, words } from '../../languages'
+import { isAdded } from '../../plan/templates/drill-actions'
 import type { Entry } from '../../run/drills/drill'
-import { isAdded } from '../../run/drills/game-day'
 import type { TrueFault } from '../../run/drills/true-faults'
 import { duration } from '../words/numbers'
 

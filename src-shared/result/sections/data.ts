@@ -3,9 +3,10 @@ import { texts, words } from '../../languages'
 import { message } from '../../languages/message'
 import type { Message } from '../../languages/text'
 import { translated } from '../../languages/translated'
-import { type CheckName, checkNames, checks, type VerdictResult, verdictsIn } from '../../plan/expectations/data-checks'
+import { type CheckName, checkNames, checks } from '../../plan/expectations/data-checks'
+import { type VerdictResult, verdictsIn, type Violation } from '../../run/figures/data-checks'
 import { type Report, type ReportModel, type Timeline, wasChecked } from '../../run/report'
-import { layOut, type Violation } from '../charts/violation-lanes'
+import { layOut } from '../charts/violation-lanes'
 import {
   type Block,
   type Cell,

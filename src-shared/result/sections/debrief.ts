@@ -1,8 +1,8 @@
 /** The first part of a drill's result: what happened, how the trainee did, and questions to think about. */
 import { drillWords as say, grammar, words } from '../../languages'
 import { translated } from '../../languages/translated'
+import { isAdded } from '../../plan/templates/drill-actions'
 import type { Debrief, DrillEntry } from '../../run/drills/drill'
-import { isAdded } from '../../run/drills/game-day'
 import type { ReportModel } from '../../run/report'
 import { type Cell, columnsOf, facts, type Figure, note, type Section, section, table, type Text } from '../document'
 import { scoreTone } from '../runs'

@@ -1,8 +1,8 @@
 /** Describes a comparison of configurations whose leaders were crashed in trials. */
 import { configurationWords as say, texts, words } from '../../languages'
 import { translated } from '../../languages/translated'
-import { ROUND_TRIPS_MIN } from '../../plan/topology/round-trips'
 import type { Comparison, ConfigurationResult, ElectionTrial } from '../../run/studies/comparison'
+import { ROUND_TRIPS_MIN } from '../../vocabulary/diagnosis'
 import { NOISE } from '../../vocabulary/studies'
 import {
   cellsOf,

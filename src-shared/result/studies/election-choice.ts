@@ -1,9 +1,9 @@
 /** Chooses among configurations whose leaders were crashed in trials, and gives the reason as a message. */
 import { message } from '../../languages/message'
 import type { Message } from '../../languages/text'
-import { ROUND_TRIPS_MIN } from '../../plan/topology/round-trips'
 import type { ConfigurationResult, PairResult } from '../../run/studies/comparison'
 import { fewestValues } from '../../stats/ranks'
+import { ROUND_TRIPS_MIN } from '../../vocabulary/diagnosis'
 
 /**
  * A configuration may hold this many needless elections per minute, which is a single one while they are counted, and

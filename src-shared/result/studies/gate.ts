@@ -5,8 +5,9 @@ import type { Message } from '../../languages/text'
 import { translated } from '../../languages/translated'
 import { blindSpotAdvice, joinBlindSpots, tellWithBlindSpots, toneWithBlindSpots } from '../../run/blind-spots'
 import { isMost } from '../../run/evidence'
-import type { Gate, GatedExpectation, GatedPlan, GateAnswer } from '../../run/studies/gate'
+import type { Gate, GatedExpectation, GatedPlan } from '../../run/studies/gate'
 import type { FailedPercentile } from '../../run/studies/repeat'
+import type { GateAnswer } from '../../vocabulary/studies'
 import {
   advice,
   type Block,

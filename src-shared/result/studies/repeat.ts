@@ -6,11 +6,12 @@ import { configurationWords, grammar, repeatWords as say, texts, words } from '.
 import type { Message } from '../../languages/text'
 import { translated } from '../../languages/translated'
 import { valueAt } from '../../yaml/edit'
-import { metrics, type MetricUnit } from '../../plan/expectations/metrics'
+import { metrics } from '../../plan/expectations/metrics'
 import type { Metric } from '../../plan/plan'
 import { toneWithBlindSpots } from '../../run/blind-spots'
 import type { Verdict } from '../../run/report'
 import type { Repeat, RepeatedExpectation, RepeatedRun } from '../../run/studies/repeat'
+import type { MetricUnit } from '../../yaml/condition'
 import { timeLabel, timeTicks } from '../charts/chart'
 import type { Mark, Place, Plot } from '../charts/plot'
 import {

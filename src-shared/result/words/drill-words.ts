@@ -7,9 +7,9 @@ import { has } from '../../plan/capabilities'
 import { faultOf } from '../../plan/faults'
 import type { Plan } from '../../plan/plan'
 import { hiddenFaults } from '../../plan/templates/drill'
-import type { DrillAction } from '../../plan/templates/drill-actions'
 import type { DrillEntry, Hypothesis } from '../../run/drills/drill'
 import { roleNames } from '../../run/drills/game-day'
+import type { DrillAction } from '../../vocabulary/drills'
 
 const { entries } = drillWords.story
 const { drills: ofWindow } = allTexts.window

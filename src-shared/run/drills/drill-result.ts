@@ -3,9 +3,11 @@
  * come from other people, so every value has a bound, and texts lose their control characters.
  */
 import { z } from 'zod'
-import { drillCauses, isRightFor } from '../figures/diagnosis'
+import { drillCauses } from '../../vocabulary/diagnosis'
+import { declarations, drillParts } from '../../vocabulary/drills'
+import { isRightFor } from '../figures/diagnosis'
 import type { ReportModel } from '../report'
-import { type Debrief, declaredAfterMs, drillParts, meantCause } from './drill'
+import { type Debrief, declaredAfterMs, meantCause } from './drill'
 
 export const RESULT_VERSION = 1
 export const RESULT_EXTENSION = 'drill-result'
@@ -42,7 +44,7 @@ export const drillResult = z.object({
    * - `false-alarm`: declared without affected users, or before the first fault
    * - `calm`: rightly not declared
    */
-  declaration: z.enum(['declared', 'missed', 'false-alarm', 'calm']),
+  declaration: z.enum(declarations),
   /** from the first visible sign; null unless it was `declared` */
   declared_ms: amount.nullable(),
   /** the faults that users felt, and whether the last hypothesis named their cause; null = no cause fits */

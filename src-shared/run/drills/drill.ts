@@ -2,9 +2,19 @@
 import { z } from 'zod'
 import type { Text } from '../../languages/text'
 import type { Capability } from '../../plan/capabilities'
-import { type DrillAction, drillActions } from '../../plan/templates/drill-actions'
-import { causes, type DrillCause, drillCauses, type Evidence, type Incident } from '../figures/diagnosis'
-import { type Roles, roles, type Severity, severity, typedText } from './game-day'
+import { drillActions } from '../../plan/templates/drill-actions'
+import { causes, type DrillCause, drillCauses } from '../../vocabulary/diagnosis'
+import {
+  type DrillAction,
+  type DrillPart,
+  type DrillView,
+  drillViews,
+  serviceCauses,
+  type Severity,
+  type SignalKind,
+} from '../../vocabulary/drills'
+import type { Evidence, Incident } from '../figures/diagnosis'
+import { type Roles, roles, severity, typedText } from './game-day'
 
 /**
  * What the trainee believes: what is wrong, and where. No causes = nothing is wrong. Among services, `nodes` can also
@@ -16,36 +26,9 @@ export const hypothesis = z.object({
 })
 export type Hypothesis = z.infer<typeof hypothesis>
 
-/** What a trainee can look at, apart from the map and the log that are always visible. */
-export const drillViews = ['graphs', 'nodes', 'calls', 'changes', 'metrics', 'status', 'node-log', 'handbook'] as const
-export type DrillView = (typeof drillViews)[number]
-
 /** Services have links with calls, and deployments, but no metrics that Faultline knows. */
 export const drillViewsFor = (capabilities: readonly Capability[]): DrillView[] =>
   drillViews.filter((at) => (capabilities.includes('services') ? at !== 'metrics' : at !== 'calls' && at !== 'changes'))
-
-export const serviceCauses = [
-  'crash',
-  'pause',
-  'cpu',
-  'error-answers',
-  'no-answer',
-  'partition',
-  'flapping',
-  'latency',
-  'jitter',
-  'bandwidth',
-  'retry-storm',
-  'overload',
-  'metastable',
-  'exhausted-pool',
-  'cold-cache',
-  'bad-change',
-  'stuck-worker',
-  'stuck-clients',
-  'duplicates',
-] as const satisfies readonly DrillCause[]
-export type ServiceCause = (typeof serviceCauses)[number]
 
 /** Returns the causes that a trainee can choose from. */
 export const causesFor = (capabilities: readonly Capability[]): readonly DrillCause[] =>
@@ -135,9 +118,6 @@ export const entriesOf = <W extends DrillEntry['what']>(entries: Debrief['entrie
 /** what each hint costs */
 export const HINT_POINTS = 5
 
-export const drillParts = ['declare', 'diagnosis', 'damage', 'process'] as const
-export type DrillPart = (typeof drillParts)[number]
-
 /** Points of one part. `earned` can be negative; null = it can't be judged, and doesn't count. */
 export interface PartScore {
   part: DrillPart
@@ -148,8 +128,7 @@ export interface PartScore {
 /** When something could first be noticed, and where. */
 export interface Signal {
   atMs: number
-  /** `harm`: a request got a good answer, but a check found its data wrong. No graph shows that */
-  kind: 'requests' | 'harm' | 'page' | 'ticket' | 'leader' | 'node-down' | 'evidence'
+  kind: SignalKind
   /** node, alert or check; '' = the kind is enough */
   text: Text
   /** only for the kind `evidence` */

@@ -1,5 +1,6 @@
 /** A game day is a drill that a team plays together. A game master, who knows the truth, leads it from another window. */
 import { z } from 'zod'
+import { severities, type TeamRole } from '../../vocabulary/drills'
 
 export const TEXT_LENGTH_MAX = 1_000
 export const PERSON_LENGTH_MAX = 60
@@ -9,23 +10,19 @@ export const typedText = z.string().trim().min(1).max(TEXT_LENGTH_MAX)
 const person = z.string().trim().max(PERSON_LENGTH_MAX)
 
 /** The commander decides, the operator acts, and the communicator informs the others. '' = nobody yet. */
-export const roles = z.object({ commander: person, operator: person, communicator: person })
+export const roles = z.object({ commander: person, operator: person, communicator: person } satisfies Record<
+  TeamRole,
+  unknown
+>)
 export type Roles = z.infer<typeof roles>
 export const roleNames = roles.keyof().options
 
-/** 1 is the worst. */
-export const severities = [1, 2, 3, 4] as const
 export const severity = z.literal(severities)
-export type Severity = z.infer<typeof severity>
 
 /** The address of the game master's page ends with this. */
 export const MASTER_PAGE = '#master'
 /** The keys of the game master's window. They differ, so that a second press can't show it by accident. */
 export const MASTER_KEYS = { show: ['Ctrl', 'Shift', 'G'], hide: ['F9'] } as const
-
-/** The ids of the faults that the game master adds begin with this. */
-export const ADDED_ID = 'added-'
-export const isAdded = (id: string): boolean => id.startsWith(ADDED_ID)
 
 /** A move of the game master. */
 export const masterMove = z.discriminatedUnion('kind', [

@@ -1,25 +1,6 @@
 /** What an operator's dashboard shows of each node during a drill, read once a second. */
 import { z } from 'zod'
-
-/** In the order of the dashboard. Times are in ms, rates per second, `cpu` is in cores and `memory` in bytes. */
-export const nodeMetrics = [
-  'health',
-  'requests',
-  'failed',
-  'calls',
-  'failed-calls',
-  'call-time',
-  'fsync',
-  'fastest-peer',
-  'slowest-peer',
-  'lost-peers',
-  'pending',
-  'lag',
-  'loop-lag',
-  'cpu',
-  'memory',
-] as const
-export type NodeMetric = (typeof nodeMetrics)[number]
+import { type NodeMetric, nodeMetrics } from '../../vocabulary/drills'
 
 /** Calls are seen on the links into a service, so these metrics cover all its replicas. */
 export const isOfService = (metric: NodeMetric): boolean => ['calls', 'failed-calls', 'call-time'].includes(metric)

@@ -2,7 +2,7 @@
  * Combines the results of a team. Whoever repeats a drill has read its debrief, so only each person's first attempt at
  * a drill says what they find unaided. The later ones show progress.
  */
-import type { DrillCause } from '../figures/diagnosis'
+import type { DrillCause } from '../../vocabulary/diagnosis'
 import type { DrillResult } from './drill-result'
 import { type GameDayResult, type HandedResult, isGameDayResult } from './game-day-result'
 

@@ -1,6 +1,7 @@
 /** How a team organized itself during a game day. */
+import type { Severity } from '../../vocabulary/drills'
 import { type Debrief, entriesOf } from './drill'
-import { roleNames, type Roles, type Severity } from './game-day'
+import { roleNames, type Roles } from './game-day'
 
 /**
  * Returns everybody who had a role, each once for each role. A name counts if it stood when the team made a move, or at

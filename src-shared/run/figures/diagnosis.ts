@@ -3,42 +3,7 @@
  * symptom → evidence → cause → remedy. All `*Ms` are times since load start.
  */
 import type { Text } from '../../languages/text'
-
-/** The causes that the diagnosis can find. */
-export const causes = [
-  'disk-full',
-  'disk-error',
-  'crash',
-  'pause',
-  'cpu',
-  'machine',
-  'slow-disk',
-  'flapping',
-  'partition',
-  'bandwidth',
-  'jitter',
-  'latency',
-  'error-answers',
-  'no-answer',
-  'membership',
-  'stuck-clients',
-  'retry-storm',
-  'overload',
-  'metastable',
-] as const
-
-export type Cause = (typeof causes)[number]
-
-/** What a person can name. The diagnosis has no rules for the further ones. */
-export const drillCauses = [
-  ...causes,
-  'bad-change',
-  'exhausted-pool',
-  'cold-cache',
-  'stuck-worker',
-  'duplicates',
-] as const
-export type DrillCause = (typeof drillCauses)[number]
+import type { Affected, Cause, DrillCause, SymptomKind } from '../../vocabulary/diagnosis'
 
 /** Related causes. Whoever names the right kind has understood half of a problem. */
 export const causeKinds = {
@@ -79,18 +44,10 @@ export interface Evidence {
   atMs: number
 }
 
-export interface Finding {
+export interface Finding extends Affected {
   cause: Cause
-  /** the affected nodes, or directed links like `n1->n2`; a client path is `client->n1` */
-  nodes: string[]
-  links: string[]
   /** further information, e.g. the shape of a partition or the leader */
   detail: Text | null
-  /**
-   * the nodes that reach a majority without anything affected at that time, so that they could lead well; absent in
-   * runs of earlier versions
-   */
-  leaders?: string[]
   /** first and last second with evidence */
   fromMs: number
   toMs: number
@@ -100,8 +57,6 @@ export interface Finding {
   agreement: number
   evidence: Evidence[]
 }
-
-export type SymptomKind = 'unanswered' | 'errors' | 'slow'
 
 /** The effect on clients. */
 export interface Symptom {

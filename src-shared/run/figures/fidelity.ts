@@ -1,6 +1,5 @@
 /** The fidelity checks, which decide whether a run is valid: measured values of the lab itself and their limits. */
-
-export type GateName = 'send_lag' | 'not_sent' | 'generator_stall' | 'engine_stall' | 'host_suspended' | 'link_stall'
+import type { GateName } from '../../vocabulary/runs'
 
 export interface Gate {
   gate: GateName

@@ -23,16 +23,6 @@ export interface LatencyMs {
   failed?: number
 }
 
-/** With fewer requests, a P99 depends on chance. */
-export const P99_REQUESTS_MIN = 100
-
-/**
- * During a run, latencies cover the requests that ended in the last second. With fewer than `P99_REQUESTS_MIN` of them,
- * they reach further back until there are enough, up to the longest time. This applies to guards, `when`, the Live
- * screen and drills.
- */
-export const LATENCY_WINDOW = { leastMs: 1_000, mostMs: 10_000 }
-
 /**
  * Returns a function for the latency of an operation in ms, from its intended start. A request without a successful
  * answer counts at least until its client's time limit, even if it was refused or failed earlier. An outage therefore

@@ -8,6 +8,7 @@ import { textSchema } from '../../languages/schema'
 import type { Text } from '../../languages/text'
 import type { Call } from '../../plan/schedule'
 import type { Deciles } from '../../stats/quantiles'
+import type { FaultStage, Phase, Role } from '../../vocabulary/runs'
 import type { DrillEntry } from '../drills/drill'
 import type { LongWait } from '../figures/impact'
 import type { ClosedConnections, Kill } from '../figures/interventions'
@@ -15,24 +16,7 @@ import type { AlertChange } from '../figures/slo'
 import type { ComparedAnswers } from './answers'
 import type { WarmUp } from './warm-up'
 
-/** `running`: no node of the system leads, or the node's status shows no known role */
-export type Role = 'leader' | 'follower' | 'candidate' | 'learner' | 'running'
-export type Phase = 'preflight' | 'warmup' | 'baseline' | 'faults' | 'recovery' | 'cleanup'
-
-/**
- * The stages of a fault in order. A fault is requested before it takes effect. `measured` reports its size when it
- * ends. `failed` means that it could not be injected or undone.
- */
-export type FaultStage =
-  | 'planned'
-  | 'requested'
-  | 'acknowledged'
-  | 'observed'
-  | 'measured'
-  | 'undo-requested'
-  | 'undone'
-  | 'observed-gone'
-  | 'failed'
+export type { FaultStage, Phase, Role } from '../../vocabulary/runs'
 
 /** The configured and the measured size of a fault. */
 export const faultSize = z.object({

@@ -1,7 +1,8 @@
 /** The public result of comparing configurations, as in `comparison.json`, and the trials that it is computed from. */
 import type { Text } from '../../languages/text'
+import type { StudyKind } from '../../vocabulary/studies'
 import type { BreakingPoint, FigureResult } from './run-comparison'
-import type { Answer, StudyHeader, StudyKind, StudyProgress } from './study'
+import type { Answer, StudyHeader, StudyProgress } from './study'
 
 /**
  * One crash of the leader of an idle, healthy cluster. Times are in ms since the crash; null = not within the limit.

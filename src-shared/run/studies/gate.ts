@@ -6,12 +6,14 @@
  */
 import type { Text } from '../../languages/text'
 import { conditionOf } from '../../plan/expectations/condition'
-import { metrics, type MetricUnit } from '../../plan/expectations/metrics'
+import { metrics } from '../../plan/expectations/metrics'
 import type { Metric } from '../../plan/plan'
 import { RESOLUTION } from '../../plan/variants/run-comparison'
 import { pairedDifferenceOf, pairedNotAboveP, PAIRS_MIN, type Samples } from '../../stats/pairs'
 import { ascending, finite, median } from '../../stats/quantiles'
 import { fewestValues, holm, minus, valuesNeeded } from '../../stats/ranks'
+import type { GateAnswer } from '../../vocabulary/studies'
+import type { MetricUnit } from '../../yaml/condition'
 import { joinBlindSpots } from '../blind-spots'
 import { isDisturbed, isProof, verdictOfMost } from '../evidence'
 import type { Host, Verdict } from '../report'
@@ -40,8 +42,6 @@ export interface Baseline {
     | 'failures'
   >[]
 }
-
-export type GateAnswer = 'passed' | 'failed' | 'open'
 
 /** What `gate --json` prints. */
 export interface Gate {

@@ -3,11 +3,10 @@
  * runs, and this file decides which of them count.
  */
 import type { Text } from '../../languages/text'
+import type { Tally } from '../../vocabulary/studies'
 import type { WithBlindSpots } from '../blind-spots'
 import { countedVerdict, hasViolation, isDisturbed, type RunStatus } from '../evidence'
-import type { ExpectationResult, Report, RunEnd, RunFigures, Tally, Verdict } from '../report'
-
-export const REPEATS_MAX = 100
+import type { ExpectationResult, Report, RunEnd, RunFigures, Verdict } from '../report'
 
 /** What decides whether a run counts. */
 export interface Attempt extends RunStatus {

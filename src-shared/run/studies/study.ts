@@ -5,11 +5,9 @@
 import type { Text } from '../../languages/text'
 import type { Plan } from '../../plan/plan'
 import { seededRandom, shuffled } from '../../stats/random'
+import type { StudyKind } from '../../vocabulary/studies'
 import type { ReportModel, RunEnd, RunLabels } from '../report'
 import { type Attempt, attemptOf, countedOf } from './repeat'
-
-/** repeat: one plan. trials: crashes of idle leaders. figures: `compare` with `by`. search: `compare` with `find`. */
-export type StudyKind = 'repeat' | 'trials' | 'figures' | 'search' | 'checkup'
 
 export interface StudyRecord extends RunLabels {
   study: string

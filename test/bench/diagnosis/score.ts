@@ -3,8 +3,9 @@
  * the lab saw its effect and one of the causes fits it; faults that overlap are one incident with several right
  * answers.
  */
-import { type Cause, causes, type ScoredDiagnosis, type Finding, type TruthRow } from '@shared/run/figures/diagnosis'
+import type { Finding, ScoredDiagnosis, TruthRow } from '@shared/run/figures/diagnosis'
 import { median } from '@shared/stats/quantiles'
+import { type Cause, causes } from '@shared/vocabulary/diagnosis'
 import { AFTERMATH_MS, isMeanwhile } from '../../../src-main/judge/diagnosis-truth'
 
 export interface Score {

@@ -4,9 +4,10 @@
  */
 import { repeatOf } from '@shared/result/studies/repeat-summary'
 import type { Report } from '@shared/run/report'
-import { type Baseline, canChange, type GateAnswer, gatePlan, type Tolerance } from '@shared/run/studies/gate'
+import { type Baseline, canChange, gatePlan, type Tolerance } from '@shared/run/studies/gate'
 import type { Repeat } from '@shared/run/studies/repeat'
 import { seededRandom } from '@shared/stats/random'
+import type { GateAnswer } from '@shared/vocabulary/studies'
 
 const NOBODY = { os: '', cpu: '', cores: 0 }
 

@@ -1,7 +1,7 @@
 /** Local reads at a node that was cut off are stale. A run that judges them as linearizable has to detect that. */
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import type { Violation } from '@shared/result/charts/violation-lanes'
+import type { Violation } from '@shared/run/figures/data-checks'
 import type { Report } from '@shared/run/report'
 import { Sandbox } from './command-line'
 

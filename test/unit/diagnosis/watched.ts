@@ -1,5 +1,6 @@
 /** Observations of three healthy nodes, of which n1 leads. Each test overrides some of them in certain seconds. */
-import type { Cause, Finding } from '@shared/run/figures/diagnosis'
+import type { Finding } from '@shared/run/figures/diagnosis'
+import type { Cause } from '@shared/vocabulary/diagnosis'
 import { diagnose } from '../../../src-main/judge/diagnosis/diagnose'
 import {
   type LinkReport,

@@ -1,8 +1,9 @@
 // Conditions that are chosen in the planner's forms are valid, and a written condition is shown and stored unchanged.
 import { expect, it } from 'vitest'
 import { exampleOf, partsOf, subjects, conditionText } from '@shared/plan/editing/condition-form'
-import { measuredOf, parseCondition, parseLiveCondition, parseStart } from '@shared/plan/expectations/condition'
+import { measuredOf, parseLiveCondition, parseStart } from '@shared/plan/expectations/condition'
 import type { Metric } from '@shared/plan/plan'
+import { parseCondition } from '@shared/yaml/condition'
 
 it.each(subjects.expect)('an expectation about %s begins with a valid condition', (metric) => {
   expect(

@@ -6,8 +6,8 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { parsePlan } from '@shared/plan/parse'
-import type { Problem } from '@shared/plan/plan'
 import { noDescriptions } from '@shared/descriptions/in-plan'
+import type { Problem } from '@shared/yaml/source'
 
 const folder = new URL('bad/', import.meta.url).pathname
 const ANNOTATION = /^#.*\^ (error|warning): .*\n/gm

@@ -2,8 +2,9 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { type Box, placeServices } from '@shared/result/maps/call-geometry'
-import { type CallGraph, crossings, inLayers, USERS } from '@shared/result/maps/call-layers'
+import { crossings, inLayers, USERS } from '@shared/result/maps/call-layers'
 import { type MapFault, type MapMoment, serviceMap } from '@shared/result/maps/service-map'
+import type { CallGraph } from '@shared/services/service'
 
 const SIZE = { width: 600, height: 200 }
 

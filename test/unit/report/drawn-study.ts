@@ -1,11 +1,11 @@
 /** Performs a comparison or a search with drawn results instead of runs. */
-import { isMet } from '@shared/plan/expectations/condition'
 import { parsePlan } from '@shared/plan/parse'
 import type { Expectation, Plan } from '@shared/plan/plan'
 import type { FigureComparison, Search } from '@shared/plan/variants/run-comparison'
 import type { Report } from '@shared/run/report'
 import type { Design, StudyHeader, StudyRun } from '@shared/run/studies/study'
 import { noDescriptions } from '@shared/descriptions/in-plan'
+import { isMet } from '@shared/yaml/condition'
 import { SPARE_ROUNDS } from '../../../src-main/studies/compare/analysis/breaking-point'
 import { model } from './model'
 

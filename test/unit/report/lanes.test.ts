@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest'
-import { layOut, type Violation, violationLines } from '@shared/result/charts/violation-lanes'
+import { layOut, violationLines } from '@shared/result/charts/violation-lanes'
+import type { Violation } from '@shared/run/figures/data-checks'
 import { cas, del, get, put, unknown } from '../judge/operations'
 
 const violation = (operations: Violation['operations'], longest_order: number[] = []): Violation => ({

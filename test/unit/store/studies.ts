@@ -1,6 +1,7 @@
 /** Stores drawn studies with their runs, for the tests of the list. */
-import type { StudyKind, StudyRun } from '@shared/run/studies/study'
+import type { StudyRun } from '@shared/run/studies/study'
 import type { FigureComparison } from '@shared/plan/variants/run-comparison'
+import type { StudyKind } from '@shared/vocabulary/studies'
 import { figureDesign } from '../../../src-main/studies/compare/analysis/figures'
 import { openStore, type Store } from '../../../src-main/store/store'
 import { checkedUp } from '../checkup/drawn'

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest'
 import { debrief } from '@shared/result/sections/debrief'
 import { drillResultOf } from '@shared/run/drills/drill-result'
-import type { DrillCause } from '@shared/run/figures/diagnosis'
+import type { DrillCause } from '@shared/vocabulary/diagnosis'
 import { trueCauseOf } from '../../../src-main/judge/drill/truth'
 import { planWith, played, suspects } from './played'
 

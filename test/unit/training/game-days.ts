@@ -1,8 +1,8 @@
 /** Made-up drills whose answers are known: 100 requests a second, and a slow disk from 20 s on. */
-import type { DrillAction } from '@shared/plan/templates/drill-actions'
 import type { DrillEntry } from '@shared/run/drills/drill'
 import type { DrillModel } from '@shared/run/drills/outages'
 import type { RunEvent } from '@shared/run/records/event'
+import type { DrillAction } from '@shared/vocabulary/drills'
 import { judge } from '../../../src-main/judge/judge'
 import type { RunClosing } from '../../../src-main/store/records'
 import { atNs, crash, fault, load, plan, records, REFUSED, role } from '../judge/run'

@@ -2,7 +2,7 @@
 import { message } from '@shared/languages/message'
 import type { Message } from '@shared/languages/text'
 import { endsOf } from '@shared/run/figures/impact'
-import type { CauseKind } from '@shared/checkup/weaknesses'
+import type { CauseKind } from '@shared/vocabulary/checkup'
 import { callsPerRequest } from '../../experiments/earlier'
 import type { CheckedMetric } from '../../experiments/metrics'
 import { judgedFault } from '../../judged'

@@ -4,7 +4,8 @@
  */
 import { message } from '@shared/languages/message'
 import type { Message } from '@shared/languages/text'
-import type { Cause, Evidence } from '@shared/run/figures/diagnosis'
+import type { Evidence } from '@shared/run/figures/diagnosis'
+import type { Cause } from '@shared/vocabulary/diagnosis'
 import type { Baseline } from '../baseline'
 import type { DependencySecond } from '../dependencies'
 import type { Rule, RuleContext, Sign } from '../rule'

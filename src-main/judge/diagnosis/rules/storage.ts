@@ -1,6 +1,6 @@
 /** Disk problems: slow fsyncs, a full disk, a disk error. */
 import { message } from '@shared/languages/message'
-import type { Cause } from '@shared/run/figures/diagnosis'
+import type { Cause } from '@shared/vocabulary/diagnosis'
 import { LOOP_LAG_MS, type Rule } from '../rule'
 
 const TIMES_BASELINE = 10

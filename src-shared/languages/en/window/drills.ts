@@ -1,7 +1,6 @@
 /** Texts of drills. The debrief is part of the result, so its texts are in `../debriefs.ts`. */
-import type { DrillAction } from '../../../plan/templates/drill-actions'
-import type { ServiceCause } from '../../../run/drills/drill'
-import type { Cause } from '../../../run/figures/diagnosis'
+import type { Cause } from '../../../vocabulary/diagnosis'
+import type { DrillAction, ServiceCause } from '../../../vocabulary/drills'
 import { plural } from '../grammar'
 
 export const drills = {

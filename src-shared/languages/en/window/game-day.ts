@@ -1,5 +1,5 @@
 /** Texts of a game day: the team's additions to a drill, and the game master's window. */
-import type { Roles, Severity } from '../../../run/drills/game-day'
+import type { Severity, TeamRole } from '../../../vocabulary/drills'
 
 export const gameDay = {
   name: 'Game day',
@@ -17,7 +17,7 @@ export const gameDay = {
     commander: 'Keeps the overview, and decides.',
     operator: 'Is the only one who changes the system.',
     communicator: 'Keeps customers and managers informed.',
-  } satisfies Roles,
+  } satisfies Record<TeamRole, string>,
   severity: {
     title: 'Severity',
     name: (severity: number) => `SEV${severity}`,
