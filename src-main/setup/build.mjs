@@ -5,7 +5,7 @@ import path from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { exclusively } from './exclusive.mjs'
 import { EXIT } from './exit-codes.mjs'
-import { listLanguages } from './languages.mjs'
+import { writeLanguageIndexes } from './languages.mjs'
 import { underRightNode } from './node-version.mjs'
 import { inRoot, root } from './places.mjs'
 import { withProgress } from './progress.mjs'
@@ -18,7 +18,7 @@ const buildMs = 300_000
  * @returns {Promise<string | null>} null when out/ is current; otherwise the error, with the output of the build
  */
 export async function ensureBuilt() {
-  listLanguages()
+  writeLanguageIndexes()
   if (isBuilt(sourcesHash())) return null
   const built = exclusively(inRoot('out', '.build.lock'), buildOnce, {
     timeoutMs: buildMs + 10_000,

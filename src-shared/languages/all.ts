@@ -1,4 +1,4 @@
-/** The texts of each language. `npm run build` writes this file from the folders here. */
+/** The texts of each language. `npm run build` writes this file. */
 import { texts as en } from './en'
 import { texts as zh } from './zh'
 import type { names } from './names'

@@ -9,31 +9,15 @@ export const message = messagesOf(english)
 /** Returns a message as it is, and the words of a user or another program as one. */
 export const asMessage = (text: Text): Message => (isMessage(text) ? text : message.grammar.verbatim(text))
 
-type Id<T> = {
-  [K in keyof T & string]: T[K] extends string | ((...values: never) => string) ? K : `${K}.${Id<T[K]>}`
-}[keyof T & string]
+/** The id itself if it names an entry of this part of the catalogue, otherwise `never`. */
+type Known<Part, Id> = Id extends keyof Part
+  ? Part[Id] extends string | ((...values: never) => string)
+    ? Id
+    : never
+  : Id extends `${infer Name extends keyof Part & string}.${infer Rest}`
+    ? `${Name}.${Known<Part[Name], Rest> & string}`
+    : never
 
 /** Whether a text is the message with this id. Code asks this, and never reads the words. */
-export const isAbout = (
-  text: Text,
-  id: Id<
-    Pick<
-      typeof english,
-      | 'checkups'
-      | 'containerLinks'
-      | 'containerNodes'
-      | 'egress'
-      | 'exercise'
-      | 'footprints'
-      | 'interventions'
-      | 'links'
-      | 'planSyntax'
-      | 'processes'
-      | 'recovering'
-      | 'systems'
-      | 'services'
-      | 'warming'
-      | 'workers'
-    >
-  >,
-): boolean => isMessage(text) && text.$message === id
+export const isAbout = <Id extends string>(text: Text, id: Id & NoInfer<Known<typeof english, Id>>): boolean =>
+  isMessage(text) && text.$message === id

@@ -1,4 +1,4 @@
-/** The name of each language. `npm run build` writes this file from the folders here. */
+/** The name of each language. `npm run build` writes this file. */
 import { name as en } from './en/name'
 import { name as zh } from './zh/name'
 

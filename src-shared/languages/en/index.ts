@@ -1,4 +1,4 @@
-/** All English texts. A text with values is a function of them. */
+/** The texts of this folder. `npm run build` writes this file. */
 import { archive } from './archive'
 import { attempts } from './attempts'
 import { blindSpots } from './blind-spots'
@@ -6,21 +6,17 @@ import { callReport } from './call-report'
 import { causeNames, remedies, remediesAfterwards, remediesWithoutRaft } from './causes'
 import { checkupAgenda } from './checkup-agenda'
 import { checkupCalls } from './checkup-calls'
-import { ownDrills } from './own-drills'
 import { checkupReport } from './checkup-report'
 import { checkups } from './checkups'
 import { commands } from './commands'
-import { composed } from './composed'
-import { egress } from './egress'
 import { comparisonAnswers } from './comparison-answers'
 import { composeVerbs } from './compose-verbs'
+import { composed } from './composed'
 import { configurations } from './configurations'
 import { containerEngine } from './container-engine'
-import { containerNodes } from './container-nodes'
 import { containerLinks } from './container-links'
+import { containerNodes } from './container-nodes'
 import { course } from './course'
-import { opening } from './opening'
-import { toldFaults } from './told-faults'
 import { dataChecks } from './data-checks'
 import { database } from './database'
 import { debriefs } from './debriefs'
@@ -29,8 +25,8 @@ import { deployments } from './deployments'
 import { descriptions } from './descriptions'
 import { doctor } from './doctor'
 import { drafts } from './drafts'
-import { importers } from './importers'
 import { effects } from './effects'
+import { egress } from './egress'
 import { events } from './events'
 import { evidence } from './evidence'
 import { exercise } from './exercise'
@@ -43,13 +39,14 @@ import { grammar } from './grammar'
 import { help } from './help'
 import { histories } from './histories'
 import { impact } from './impact'
+import { importers } from './importers'
 import { input } from './input'
 import { intent } from './intent'
 import { interventions } from './interventions'
 import { janitor } from './janitor'
 import { journals } from './journals'
-import { keyHelp } from './key-help'
 import { judging } from './judging'
+import { keyHelp } from './key-help'
 import { lab } from './lab'
 import { labProject } from './lab-project'
 import { lifeCycle } from './life-cycle'
@@ -60,9 +57,11 @@ import { metricHelp } from './metric-help'
 import { needs } from './needs'
 import { node } from './node'
 import { numbers } from './numbers'
+import { opening } from './opening'
+import { output } from './output'
+import { ownDrills } from './own-drills'
 import { ownParts } from './own-parts'
 import { ownSystems } from './own-systems'
-import { output } from './output'
 import { parts } from './parts'
 import { pasting } from './pasting'
 import { planChecks } from './plan-checks'
@@ -78,9 +77,9 @@ import { powerCut } from './power-cut'
 import { processes } from './processes'
 import { reading } from './reading'
 import { recording } from './recording'
+import { recordings } from './recordings'
 import { recovering } from './recovering'
 import { repeats } from './repeats'
-import { recordings } from './recordings'
 import { requests } from './requests'
 import { results } from './results'
 import { scenarios } from './scenarios'
@@ -88,6 +87,7 @@ import { serviceFacts } from './service-facts'
 import { services } from './services'
 import { setup } from './setup.mjs'
 import { shell } from './shell'
+import { shipped } from './shipped'
 import { simulator } from './simulator'
 import { stores } from './stores'
 import { story } from './story'
@@ -95,16 +95,14 @@ import { studies } from './studies'
 import { surveys } from './surveys'
 import { systems } from './systems'
 import { thirdParties } from './third-parties'
+import { toldFaults } from './told-faults'
 import { training } from './training'
 import { usage } from './usage'
 import { versions } from './versions'
 import { warming } from './warming'
 import { weaknesses } from './weaknesses'
-import { workers } from './workers'
 import { window } from './window'
-
-/** The texts in the files that ship. Other languages have them by their English form. */
-const shipped: Readonly<Record<string, string>> = {}
+import { workers } from './workers'
 
 export const texts = {
   archive,
@@ -114,21 +112,17 @@ export const texts = {
   causeNames,
   checkupAgenda,
   checkupCalls,
-  ownDrills,
   checkupReport,
   checkups,
   commands,
   comparisonAnswers,
-  composed,
-  egress,
   composeVerbs,
+  composed,
   configurations,
   containerEngine,
-  containerNodes,
   containerLinks,
+  containerNodes,
   course,
-  opening,
-  toldFaults,
   dataChecks,
   database,
   debriefs,
@@ -137,9 +131,8 @@ export const texts = {
   descriptions,
   doctor,
   drafts,
-  recordings,
-  importers,
   effects,
+  egress,
   events,
   evidence,
   exercise,
@@ -152,13 +145,14 @@ export const texts = {
   help,
   histories,
   impact,
+  importers,
   input,
   intent,
   interventions,
   janitor,
   journals,
-  keyHelp,
   judging,
+  keyHelp,
   lab,
   labProject,
   lifeCycle,
@@ -169,10 +163,12 @@ export const texts = {
   needs,
   node,
   numbers,
+  opening,
   output,
+  ownDrills,
   ownParts,
-  parts,
   ownSystems,
+  parts,
   pasting,
   planChecks,
   planEnv,
@@ -187,6 +183,7 @@ export const texts = {
   processes,
   reading,
   recording,
+  recordings,
   recovering,
   remedies,
   remediesAfterwards,
@@ -207,11 +204,12 @@ export const texts = {
   surveys,
   systems,
   thirdParties,
+  toldFaults,
   training,
   usage,
   versions,
   warming,
   weaknesses,
-  workers,
   window,
+  workers,
 }

@@ -1,7 +1,12 @@
-/** Chinese for the texts of everything that ships. */
+/** The texts of this folder. `npm run build` writes this file. */
 import { bookshop } from './bookshop'
 import { drills } from './drills'
 import { plans } from './plans'
 import { scenarios } from './scenarios'
 
-export const shipped: Readonly<Record<string, string>> = Object.assign({}, plans, drills, bookshop, scenarios)
+export const shipped: Readonly<Record<string, string>> = {
+  ...bookshop,
+  ...drills,
+  ...plans,
+  ...scenarios,
+}

@@ -1,11 +1,11 @@
-/** The texts of the window. Texts that reports need too are in `../results.ts`. */
+/** The texts of this folder. `npm run build` writes this file. */
 import { app } from './app'
 import { drills } from './drills'
 import { gameDay } from './game-day'
 import { live } from './live'
 import { ownSystems } from './own-systems'
-import { repeat } from './repeat'
 import { plans } from './plans'
+import { repeat } from './repeat'
 import { result } from './result'
 import { runs } from './runs'
 import { compare, faults, home, scenarios, settings } from './screens'
