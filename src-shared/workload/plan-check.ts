@@ -1,7 +1,7 @@
 /** A declared check as plans and the judge see it, and the verdicts that a check can have. */
 import { z } from 'zod'
 
-/** What a plan and the judge know of a check that a description declares. `system/checks/kinds.ts` explains the fields. */
+/** What a plan and the judge know of a check that a description declares. `descriptions/checks/kinds.ts` explains the fields. */
 export const planCheck = z.object({
   name: z.string(),
   kind: z.enum(['effect', 'finally', 'one-row', 'one-call']),

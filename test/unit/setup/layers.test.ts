@@ -45,6 +45,12 @@ const clean = {
   'src-main/judge/judge.ts': 'export const judge = 1\n',
   'src-main/judge/diagnosis/diagnose.ts':
     "import { median } from '@shared/stats/quantiles'\nexport const diagnose = median\n",
+  'src-shared/vocabulary/runs.ts': "export type Phase = 'warmup'\n",
+  'src-shared/languages/en/results.ts':
+    "import type { Phase } from '../../vocabulary/runs'\nexport const results = { warmup: '' } satisfies Record<Phase, string>\n",
+  'src-shared/failure.ts': "import { results } from './languages/en/results'\nexport const failure = results\n",
+  'src-shared/descriptions/description.ts':
+    "import { failure } from '../failure'\nexport const description = failure\n",
   'src-shared/stats/quantiles.ts': 'export const median = 1\n',
   'src-main/raft/node/state/machine.ts': 'export const machine = 1\n',
   'src-main/raft/sim/world.ts': "import { machine } from '../node/state/machine'\nexport const world = machine\n",
@@ -162,6 +168,36 @@ const crossings: [rule: string, path: string, content: string][] = [
     'src-main/judge/diagnosis/bad27.ts',
     "import type { plan } from '@shared/plan/plan'\nexport type Bad = typeof plan\n",
   ],
+  [
+    'no-import-upwards-from-descriptions',
+    'src-shared/descriptions/bad28.ts',
+    "import type { plan } from '../plan/plan'\nexport type Bad = typeof plan\n",
+  ],
+  [
+    'no-import-upwards-from-languages',
+    'src-shared/languages/en/bad29.ts',
+    "import type { plan } from '../../plan/plan'\nexport type Bad = typeof plan\n",
+  ],
+  [
+    'no-import-upwards-from-languages',
+    'src-shared/languages/bad30.ts',
+    "import type { failure } from '../failure'\nexport type Bad = typeof failure\n",
+  ],
+  [
+    'no-import-upwards-from-vocabulary',
+    'src-shared/vocabulary/bad31.ts',
+    "import type { results } from '../languages/en/results'\nexport type Bad = typeof results\n",
+  ],
+  [
+    'no-import-upwards-from-loose-files',
+    'src-shared/bad32.ts',
+    "import type { description } from './descriptions/description'\nexport type Bad = typeof description\n",
+  ],
+  [
+    'no-import-upwards-from-drafts',
+    'src-shared/drafts/bad33.ts',
+    "import type { plan } from '../plan/plan'\nexport type Bad = typeof plan\n",
+  ],
   ['resolvable', 'src-main/raft/node/bad21.ts', "import { gone } from './gone'\nexport const bad = gone\n"],
 ]
 
@@ -201,6 +237,10 @@ describe('with a violation of each kind', () => {
       plant({ [`${path.replace(/(\.\w+)$/, '')}-planted${/\.\w+$/.exec(path)?.[0]}`]: content })
     plant({ 'src-shared/circleA.ts': "import { b } from './circleB'\nexport const a = () => b\n" })
     plant({ 'src-shared/circleB.ts': "import { a } from './circleA'\nexport const b = () => a\n" })
+    plant({
+      'src-shared/languages/en/circleC.ts': "import type { D } from '../circleD'\nexport type C = D[]\n",
+      'src-shared/languages/circleD.ts': "import type { C } from './en/circleC'\nexport type D = { c: C }\n",
+    })
     cruised = cruise().output
     linted = lint().output
   })
@@ -213,6 +253,9 @@ describe('with a violation of each kind', () => {
   })
   it('no-cycles is broken by two files that import each other', () => {
     expect(cruised).toMatch(/error no-cycles: src-shared\/circleA\.ts/)
+  })
+  it('no-cycles is broken by types alone, also through a catalogue', () => {
+    expect(cruised).toMatch(/error no-cycles: src-shared\/languages\/(en\/circleC|circleD)\.ts/)
   })
   it.each(impurities)('%s is broken by %s', (rule, path) => {
     expect(linted.split('\n').filter((line) => line.includes(planted(path)) && line.includes(rule))).not.toEqual([])
