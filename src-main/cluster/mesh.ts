@@ -37,7 +37,7 @@ export interface Mesh {
   relayed: RelayedPorts
   /** by name: the proxies that a tap is in front of and behind. Those are all that lead to a service */
   tapped: Map<string, RoutePorts>
-  /** the addresses of links between services, and of their client paths; empty in a cluster. Without proxies, a service's own port */
+  /** links between services, and their client paths; empty in a cluster. Without proxies, a service's own port */
   addresses: LinkAddress[]
   /** by node: the port of its HTTPS proxy */
   httpsProxies: Map<string, number>

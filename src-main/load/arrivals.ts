@@ -32,7 +32,7 @@ export class Arrivals {
   private requestsBySince = 0
   /** position of the next arrival, in requests since the start of the load */
   private nextRequests = 0
-  /** the number of requests in the arrival after the next */
+  /** position of the arrival after the next one */
   private followingRequests: number
 
   constructor(private readonly settings: ArrivalSettings) {

@@ -96,7 +96,7 @@ export type WorkloadReport =
       /** settled operations; their times count from the start of the load */
       operations: OperationRecord[]
       inFlight: number
-      /** the requests in flight that were intended more than a second ago: a stalled service shows here long before a timeout */
+      /** requests in flight that were due more than a second ago: a stalled service shows here long before a timeout */
       overdue: number
       /** the requests in flight that can no longer be good */
       late: number

@@ -43,7 +43,7 @@ export interface SqliteFiles {
   places: readonly { id: string; dir: string }[]
   /** the user's folder, in which its commands run; null = it is a container */
   userFolder: string | null
-  /** the node's variables and arguments */
+  /** the service's variables and arguments */
   texts: readonly string[]
   /** a folder of the lab, for the copies */
   scratch: string

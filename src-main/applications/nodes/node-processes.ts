@@ -27,7 +27,7 @@ export class NodeProcesses {
   private readonly cpuMs = new Map<string, Map<number, number>>()
   /** names in `run` by session: each of these processes begins its own */
   private readonly sessions = new Map<number, string>()
-  /** the nodes by their mark, which a daemon keeps when it begins a session of its own */
+  /** names in `run` by mark, which a daemon keeps when it begins a session of its own */
   private readonly marks = new Map<string, string>()
   /** null = the processes have changed since the last look */
   private last: { atMs: number; pids: Map<string, number[]> } | null = null

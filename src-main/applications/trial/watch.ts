@@ -40,7 +40,7 @@ export interface Watched {
   activity: Activity | null
   /** at the last look; null = it is no container, or has not been seen since its last start */
   sockets: Sockets | null
-  /** the exits that the trial has not caused. `isClean`: with exit code 0, and not as a server of the running project */
+  /** exits that the trial has not caused. `isClean`: with exit code 0, and not as a server of the running project */
   readonly exits: { atMs: number; isClean: boolean; how: Text }[]
   /** true if the container has ended for good with exit code 0 */
   isStep: boolean

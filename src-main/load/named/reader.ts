@@ -37,7 +37,7 @@ export interface Finding {
 /** The values from a login of the reader, or why it has failed. */
 interface Login {
   values: Promise<Values | string>
-  /** true once the new session has shown something that the earlier session had written, so it belongs to the same user */
+  /** true once this session has shown something that the earlier one had written, so it belongs to the same user */
   isSameUser: boolean
 }
 
