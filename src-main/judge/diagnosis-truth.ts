@@ -1,6 +1,6 @@
 /** Diagnoses a run from what an operator could observe, and then compares the diagnosis with the injected faults. */
 import { linksOfCalls } from '@shared/result/facts/fault-links'
-import { faultKinds } from '@shared/plan/faults'
+import { findFault } from '@shared/plan/faults'
 import type { Plan, PlanService } from '@shared/plan/plan'
 import { namedServices } from '@shared/services/names'
 import {
@@ -108,9 +108,6 @@ function placesOf({ nodes, links }: Pick<Truth, 'nodes' | 'links'>): Set<string>
 /** An injected fault in the terms of the diagnosis: its cause, and the nodes or links it affected. */
 export type Truth = Omit<TruthRow, 'said'>
 
-/** More load counts as a fault only if it affected clients. */
-const LOADS: ReadonlySet<string> = new Set(['spike', 'ramp', 'pool', 'hot-key', 'large-values'])
-
 /**
  * Returns the faults whose effect was observed, in the plan's order.
  *
@@ -145,12 +142,7 @@ export function truthOf(
 }
 
 function causeOf({ fault, parameters }: FaultRecord, isFelt: boolean): Cause | null {
-  if (LOADS.has(fault)) return isFelt ? 'overload' : null
-  if (fault === 'retries') return isFelt ? 'retry-storm' : null
-  // Adding a voter by force before it runs is the only membership change that can cost the majority.
-  if (fault === 'add-node')
-    return parameters.some(({ name, value }) => name === 'force' && value === 'true') ? 'membership' : null
-  const known = faultKinds.find(({ kind }) => kind === fault)
+  const known = findFault(fault)
   const written = Object.fromEntries(parameters.map(({ name, value }) => [name, value]))
-  return known?.causeWith(written) ?? known?.cause ?? null
+  return known?.causeWith(written) ?? known?.cause ?? (isFelt ? known?.causeIfFelt : null) ?? null
 }

@@ -236,7 +236,7 @@ function asObserved(source: LiveSource): LiveSource {
 /** A replica that nobody has added isn't down: it doesn't exist for an operator. */
 function isUnusedSpare({ id, state }: NodeProcess, { plan, faults }: LiveSource): boolean {
   if (state !== 'down' || !isSpare(plan.cluster, id)) return false
-  const isAdded = acting(faults).some(({ spec, drawn }) => spec.fault === 'scale' && drawn.nodes.includes(id))
+  const isAdded = acting(faults).some(({ spec, drawn }) => faultOf(spec.fault).addsReplicas && drawn.nodes.includes(id))
   return !isAdded && independentNodes(plan.cluster).includes(id)
 }
 

@@ -2,7 +2,7 @@
 import { FaultlineError } from '@shared/failure'
 import { message } from '@shared/languages/message'
 import { has } from '@shared/plan/capabilities'
-import { faultKinds } from '@shared/plan/faults'
+import { findFault } from '@shared/plan/faults'
 import type { Plan, PlanPhase } from '@shared/plan/plan'
 import { byRole, endedAt, type ManualFault, withFault } from '@shared/plan/templates/playground'
 import { phaseTimes } from '@shared/plan/time/phases'
@@ -47,7 +47,7 @@ export class ManualFaults {
     const id = `${prefix}${fault.fault}-${number}`
     this.expectRunning(fault)
     const { refusal } = experiment.cluster.disks
-    if (fault.fault === 'power-cut' && refusal) throw new FaultlineError('missing', refusal)
+    if (findFault(fault.fault)?.discardsUnsynced && refusal) throw new FaultlineError('missing', refusal)
     const added = withFault(this.planText(nowMs), fault, id, Math.max(earliestMs, nowMs), this.openEnd, this.systems) // a timer can end a moment early
     if ('refused' in added)
       throw new FaultlineError('usage', message.grammar.labelled(`${fault.fault} ${fault.target}`, added.refused))
@@ -85,7 +85,7 @@ export class ManualFaults {
    * which ends the run.
    */
   private expectRunning({ fault, target, values }: ManualFault): void {
-    const { family, revives } = faultKinds.find(({ kind }) => kind === fault) ?? {}
+    const { family, revives } = findFault(fault) ?? {}
     if (family === undefined || family === 'network' || family === 'operator' || revives) return
     const stopped = this.source.nodes.find(
       ({ id, state }) => state === 'down' && (id === target || id === values['to']),

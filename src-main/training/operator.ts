@@ -1,4 +1,5 @@
 /** Performs a trainee's actions through the engine's faults, so that they are recorded and undone like them. */
+import { faultOf } from '@shared/plan/faults'
 import type { LiveFrame } from '@shared/run/live'
 import { FaultlineError } from '@shared/failure'
 import { message } from '@shared/languages/message'
@@ -12,9 +13,6 @@ import type { DrillAction } from '@shared/vocabulary/drills'
 import type { Run } from '../run/run'
 
 type Shown = LiveDrill['actions'][number]
-
-/** These faults are over when their nodes serve again. Others would take their effect with them. */
-const MOMENTARY_FAULTS = ['restart', 'rolling-restart']
 
 export class Operator {
   /** `faults`: their ids. The id of an action is that of its first fault */
@@ -93,7 +91,7 @@ export class Operator {
       )
       if (isBusy) continue
       action.state = drillActions[action.action].lasts ? 'on' : 'done'
-      for (const { spec } of faults) if (MOMENTARY_FAULTS.includes(spec.fault)) void this.run.endFault(spec.id)
+      for (const { spec } of faults) if (faultOf(spec.fault).isMomentary) void this.run.endFault(spec.id)
     }
     return this.actions.map(({ faults: _, ...shown }) => shown)
   }

@@ -180,7 +180,7 @@ function doubtAbout(moment: FaultMoment, spec: FaultSpec, sent: readonly Sent[],
 
 /** Returns the names of the services of which a fault leaves no node running. */
 function stoppedServices(spec: FaultSpec, { plan: { cluster }, seed }: Recorded): string[] {
-  if (!['crash', 'pause'].includes(spec.fault) || spec.values['process']) return []
+  if (!faultOf(spec.fault).halts || spec.values['process']) return []
   const members = membersOf(cluster.nodes)
   const { nodes } = drawTarget(spec, symbolicView(members), seededRandom(seed, targetStream(spec.id)))
   const replicas = cluster.nodes.flatMap(({ id, spare }) => (spare ? [] : id))

@@ -1,8 +1,9 @@
 /** The right diagnoses of a drill: the causes of its faults, those that look the same, and its author's answers. */
 import { has } from '@shared/plan/capabilities'
+import { findFault } from '@shared/plan/faults'
 import type { Plan } from '@shared/plan/plan'
 import { serviceOf } from '@shared/plan/topology/services'
-import { type Answer, causeWithoutRule, type Debrief } from '@shared/run/drills/drill'
+import type { Answer, Debrief } from '@shared/run/drills/drill'
 import type { TruthRow } from '@shared/run/figures/diagnosis'
 import type { FaultRecord } from '@shared/run/report'
 import type { DrillCause } from '@shared/vocabulary/diagnosis'
@@ -13,7 +14,7 @@ export function trueCauseOf(row: TruthRow, records: readonly FaultRecord[], plan
   const parameters = records.find((record) => record.id === id)?.parameters ?? []
   const written = Object.fromEntries(parameters.map(({ name, value }) => [name, value]))
   const alike = has(plan, 'services') ? alikeOf(row, written, plan) : []
-  const cause = (isFelt ? causeWithoutRule(fault) : null) ?? row.cause
+  const cause = (isFelt ? findFault(fault)?.drillCause : null) ?? row.cause
   return { id, fault, cause, ...(alike.length > 0 && { alike }), nodes: placesOf(row, plan), fromMs, toMs, isFelt }
 }
 

@@ -6,7 +6,7 @@ import { FaultlineError } from '@shared/failure'
 import { texts } from '@shared/languages'
 import { asMessage, message } from '@shared/languages/message'
 import { translated } from '@shared/languages/translated'
-import { faultKinds } from '@shared/plan/faults/index'
+import { findFault } from '@shared/plan/faults/index'
 import { parsePlan } from '@shared/plan/parse'
 import { summaryOf } from '@shared/result/outcome'
 import { judgementBeside } from '@shared/result/sections/afterwards'
@@ -392,7 +392,7 @@ export function completed({ report, timeline, faults = [], ...rest }: ReportMode
       ...timeline,
       faults: timeline.faults.map((fault) => ({
         ...fault,
-        family: fault.family ?? faultKinds.find(({ kind }) => kind === fault.fault)?.family ?? 'process',
+        family: fault.family ?? findFault(fault.fault)?.family ?? 'process',
       })),
     },
   }

@@ -5,7 +5,7 @@ import { translated } from '@shared/languages/translated'
 import { asYaml, setValue, valueAt } from '@shared/yaml/edit'
 import { roundTripIn } from '@shared/plan/editing/preview'
 import { retargetSameAs, withRoom } from '@shared/plan/editing/timeline-edit'
-import { faultKinds } from '@shared/plan/faults'
+import { findFault } from '@shared/plan/faults'
 import { entryFields } from '@shared/plan/sections/timeline'
 import { duration } from '@shared/result/words/numbers'
 import { t } from '../../i18n'
@@ -30,7 +30,7 @@ const index = computed(() => {
 })
 const entry = computed(() => planner.valid?.plan.timeline[index.value] ?? null)
 const path = computed(() => `timeline[${index.value}]`)
-const fault = computed(() => faultKinds.find(({ kind }) => kind === entry.value?.fault))
+const fault = computed(() => findFault(entry.value?.fault))
 const hasTarget = computed(() => fault.value?.targets === 'nodes' || fault.value?.targets === 'nodes or links')
 const isTimed = computed(() => entry.value?.when === null)
 

@@ -3,7 +3,7 @@ import { type Document, isMap, isSeq } from 'yaml'
 import { message } from '../../languages/message'
 import type { Systems } from '../../descriptions/in-plan'
 import { capabilitiesOf, has, countedLinks, lacking, USUAL_CAPABILITIES } from '../capabilities'
-import { faultKinds } from '../faults'
+import { faultKinds, findFault } from '../faults'
 import { wholeOutlineOf } from '../parse'
 import type { Plan } from '../plan'
 import { helpOfKey } from '../../yaml/key-help'
@@ -75,9 +75,7 @@ export function helpAt(text: string, offset: number, systems: Systems): Help | n
   const path = outline && pathAt(outline.document, offset)
   if (!outline || path === null) return null
   const word = wordAt(text, offset)
-  const fault = path.endsWith('.fault')
-    ? faultKinds.find(({ kind }) => kind === text.slice(word.from, word.to))
-    : undefined
+  const fault = path.endsWith('.fault') ? findFault(text.slice(word.from, word.to)) : undefined
   const help = fault ? message.planning.withCaution(fault.help, fault.caution) : helpOfKey(path, outline.source)
   return help === null ? null : { ...word, path, text: help }
 }

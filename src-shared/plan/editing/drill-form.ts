@@ -7,6 +7,7 @@ import { z } from 'zod'
 import { translated } from '../../languages/translated'
 import { descriptionFor, noDescriptions, type Systems } from '../../descriptions/in-plan'
 import type { DrillAction } from '../../vocabulary/drills'
+import { faultOf } from '../faults'
 import type { CatalogueFault } from '../faults/catalogue'
 import { outlineOf } from '../parse'
 import type { Plan } from '../plan'
@@ -221,7 +222,7 @@ export function newSteps(form: DrillForm, action: DrillAction, systems: Systems)
   const subject = on === 'node' && action !== 'transfer' ? nodeToFix(action, plan) : ofOthers
   const steps = [...form.steps]
   for (const { fault, target, values } of faults(subject, plan, controls)) {
-    const stays = lasts || fault === 'deploy'
+    const stays = lasts || faultOf(fault).deploys
     steps.push({ id: unusedId(steps, 'remedy'), at: REMEDY_AT, for: stays ? '' : '10s', fault, target, ...values })
   }
   return steps.slice(form.steps.length)

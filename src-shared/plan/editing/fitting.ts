@@ -3,7 +3,7 @@ import { servicesOf } from '../../descriptions/description'
 import { descriptionFor, type Systems } from '../../descriptions/in-plan'
 import { settingsUsedBy } from '../../descriptions/setting-use'
 import { has } from '../capabilities'
-import { faultKinds } from '../faults'
+import { findFault } from '../faults'
 import { outlineOf, parsePlan } from '../parse'
 import { type Plan, SYSTEMS } from '../plan'
 import { flowMap } from '../../yaml/field'
@@ -80,7 +80,7 @@ function withoutMisfits(text: string, systems: Systems): string {
  */
 export function withFittingTarget(text: string, entry: string, systems: Systems): string {
   const plan = outlineOf(text, systems)?.plan
-  const targets = faultKinds.find(({ kind }) => kind === valueAt(text, `${entry}.fault`))?.targets
+  const targets = findFault(valueAt(text, `${entry}.fault`))?.targets
   if (!plan) return text
   const isDeployment = valueAt(text, `${entry}.settings`) !== null
   const choices: Record<string, string>[] = [

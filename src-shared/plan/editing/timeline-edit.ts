@@ -4,6 +4,7 @@
  */
 import type { Systems } from '../../descriptions/in-plan'
 import { has } from '../capabilities'
+import { faultOf } from '../faults'
 import type { CatalogueFault } from '../faults/catalogue'
 import { outlineOf } from '../parse'
 import type { Plan, TimelineEntry } from '../plan'
@@ -60,9 +61,10 @@ export function newFault(
  * What `deploy` can hit depends on its settings.
  */
 function needsOtherTarget(plan: Plan, chosen: string | null, fault: string, item: string): boolean {
-  if (fault === 'deploy') return true
+  const { deploys, addsReplicas } = faultOf(fault)
+  if (deploys) return true
   if (!item.includes('target: leader'))
-    return has(plan, 'services') && (fault === 'scale' || /->|target: payments/.test(item))
+    return has(plan, 'services') && (addsReplicas || /->|target: payments/.test(item))
   return !has(plan, 'leader') || (has(plan, 'services') && chosen === null)
 }
 

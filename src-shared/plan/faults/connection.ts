@@ -84,6 +84,7 @@ export const connectionFaults = {
   }),
 
   slicing: pathFault({
+    timing: 'holds',
     help: message.faultHelp.slicing.help,
     everyday: message.faultHelp.slicing.everyday,
     caution: message.faultHelp.slicing.caution,

@@ -39,6 +39,8 @@ export const deployFaults = {
     takesOut: () => 'nodes',
     outAtOnce: () => 1,
     revives: true,
+    deploys: true,
+    drillCause: 'bad-change',
     calls(context) {
       const { id, values } = context
       const nodes = withSpares(context)

@@ -3,7 +3,7 @@
  * of service. Plan validation, the dry run, help, forms and the handbook are all derived from it.
  */
 import type { Message } from '../../languages/text'
-import type { Cause } from '../../vocabulary/diagnosis'
+import type { Cause, DrillCause } from '../../vocabulary/diagnosis'
 import type { FaultFamily } from '../../vocabulary/runs'
 import type { Capability } from '../capabilities'
 import type { FaultValues, PlanNode, PlanService } from '../plan'
@@ -48,6 +48,10 @@ interface OptionalParts<V> {
   cause: Cause | null
   /** returns another cause for these values, which are written as in a plan; null = `cause` applies */
   causeWith(written: Record<string, string>): Cause | null
+  /** the cause that a diagnosis should name only if clients have felt the fault: more load need not do harm */
+  causeIfFelt: Cause | null
+  /** the cause that a trainee should name if clients have felt the fault, although the diagnosis has no rule for it */
+  drillCause: DrillCause | null
   /** what a fault on single calls does to a call; null = it is another kind of fault */
   hook: CallHook<V> | null
   /** what the system or the workload must have */
@@ -56,6 +60,18 @@ interface OptionalParts<V> {
   isRemedy: boolean
   /** it restarts its nodes in whatever state they are, so it may overlap with faults that hold them */
   revives: boolean
+  /** It keeps its nodes from running, and does nothing else to them. So a restart ends it. */
+  halts: boolean
+  /** It is over once its nodes serve again, so a drill can end it then. */
+  isMomentary: boolean
+  /** It restarts its nodes with its parameter `settings`. A drill lists it as a change, which can be rolled back. */
+  deploys: boolean
+  /** It starts spare replicas of the service that is its target, until as many run as its parameter `to` says. */
+  addsReplicas: boolean
+  /** It discards what its nodes have not synced, which not every file system allows. */
+  discardsUnsynced: boolean
+  /** what its toxic does to the timing of data; a toxic that `delays` has to come before one that `holds` */
+  timing: 'holds' | 'delays' | null
   /**
    * the part of a node target that it acts on: the node itself, its links to nodes outside the target, or its client
    * path
@@ -131,10 +147,18 @@ const defaults: OptionalParts<unknown> = {
   caution: null,
   cause: null,
   causeWith: () => null,
+  causeIfFelt: null,
+  drillCause: null,
   hook: null,
   needs: [],
   isRemedy: false,
   revives: false,
+  halts: false,
+  isMomentary: false,
+  deploys: false,
+  addsReplicas: false,
+  discardsUnsynced: false,
+  timing: null,
   touches: () => 'nodes',
   shape: () => 'around',
   outAtOnce: () => Infinity,

@@ -46,9 +46,12 @@ export const faultKinds: readonly Fault[] = (Object.keys(faultDefinitions) as Fa
   ...faultDefinitions[kind],
 }))
 
+/** Returns the fault of this name, if there is one: a plan that is being typed or a stored run can have any name. */
+export const findFault = (name: unknown): Fault | undefined => faultKinds.find(({ kind }) => kind === name)
+
 /** @throws for a name that is not in the list, as in the records of another version */
 export function faultOf(kind: string): Fault {
-  const fault = faultKinds.find((candidate) => candidate.kind === kind)
+  const fault = findFault(kind)
   if (!fault) throw new Error(`there is no fault named ${kind}`)
   return fault
 }

@@ -92,6 +92,8 @@ export const operatorFaults = {
       force: flag({ help: message.faultHelp.addNode.force, initial: false }),
       start: flag({ help: message.faultHelp.addNode.start, initial: true }),
     },
+    // Adding a voter by force before it runs is the only membership change that can cost the majority.
+    causeWith: ({ force }) => (force === 'true' ? 'membership' : null),
     conflict: ({ learner, force }) =>
       learner && force
         ? {
@@ -233,6 +235,7 @@ export const operatorFaults = {
           }
         : null
     },
+    addsReplicas: true,
     calls({ values: { to }, nodes, drawn }) {
       const added = addedReplicas(to, replicasAmong(nodes, drawn.nodes))
       return { calls: added.map(startNode), undo: added.toReversed().map(stopNode) }

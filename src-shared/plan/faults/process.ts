@@ -108,6 +108,7 @@ export const processFaults = {
     takesOut: () => 'nodes',
     fullAfterMs: ({ restart }) => restart ?? 0,
     misfit: needsOthers,
+    halts: true,
     calls(context) {
       const {
         drawn: { nodes },
@@ -138,6 +139,7 @@ export const processFaults = {
     parameters: { restart: restartAfter(message.powerCut.restart) },
     takesOut: () => 'nodes',
     fullAfterMs: ({ restart }) => restart ?? 0,
+    discardsUnsynced: true,
     calls: ({ drawn: { nodes }, durationMs, values: { restart } }) => ({
       calls: [
         ...nodes.map((node) => signalNode(node, 'SIGKILL')),
@@ -163,6 +165,7 @@ export const processFaults = {
     revives: true,
     fullAfterMs: ({ down }) => down,
     misfit: needsOthers,
+    isMomentary: true,
     calls(context) {
       const {
         drawn: { nodes },
@@ -237,6 +240,7 @@ export const processFaults = {
     takesOut: () => 'nodes',
     outAtOnce: ({ wait }) => (wait === 'none' ? Infinity : 1),
     revives: true,
+    isMomentary: true,
     calls: ({ drawn: { nodes }, values: { down, pause, wait, grace: graceMs } }) => ({
       calls: restartInTurn(nodes, { downMs: down, pauseMs: pause, graceMs, wait: wait === 'none' ? null : wait }),
       undo: nodes.toReversed().map(startNode),
@@ -273,6 +277,7 @@ export const processFaults = {
     alsoCalled: ['stop', 'sigstop', 'freeze', 'suspend', 'hang', 'hammer-time', 'pause-process'],
     parameters: { process },
     takesOut: () => 'nodes',
+    halts: true,
     calls: ({ drawn: { nodes }, values }) =>
       onProcess(values.process, {
         calls: nodes.map((node) => signalNode(node, 'SIGSTOP')),

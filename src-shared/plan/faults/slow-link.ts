@@ -13,6 +13,7 @@ const BYTES_PER_KB = 1_000
 
 export const slowLinkFaults = {
   latency: pathFault({
+    timing: 'delays',
     cause: 'latency',
     help: message.faultHelp.latency.help,
     everyday: message.faultHelp.latency.everyday,
@@ -46,6 +47,7 @@ export const slowLinkFaults = {
 
   // The times of the spikes are fixed, so that a repeated run has the same ones.
   'jitter-spike': pathFault({
+    timing: 'delays',
     cause: 'jitter',
     help: message.faultHelp.jitterSpike.help,
     everyday: message.faultHelp.jitterSpike.everyday,
@@ -75,6 +77,7 @@ export const slowLinkFaults = {
   }),
 
   bandwidth: pathFault({
+    timing: 'holds',
     cause: 'bandwidth',
     help: message.faultHelp.bandwidth.help,
     everyday: message.faultHelp.bandwidth.everyday,

@@ -27,6 +27,7 @@ export const trafficFaults = {
         max: 20_000,
       }),
     },
+    causeIfFelt: 'overload',
     calls(context) {
       const { rate: configured } = context.values
       return changeLoad(
@@ -46,6 +47,7 @@ export const trafficFaults = {
     parameters: {
       to: rate({ help: message.faultHelp.ramp.to, min: 0.1, max: 20_000 }),
     },
+    causeIfFelt: 'overload',
     calls: (context) => changeLoad(context, { kind: 'ramp', toPerS: context.values.to, overMs: context.durationMs }),
   }),
 
@@ -58,6 +60,7 @@ export const trafficFaults = {
     parameters: {
       share: percentage({ help: message.faultHelp.hotKey.share, min: 0.01, max: 1 }),
     },
+    causeIfFelt: 'overload',
     calls: (context) => changeLoad(context, { kind: 'hot-key', share: context.values.share }),
   }),
 
@@ -71,6 +74,7 @@ export const trafficFaults = {
       // The minimum has room for the key, client, sequence number and checksum of any plan.
       size: size({ help: message.faultHelp.largeValues.size, min: 1_000, max: 1024 * 1024 }),
     },
+    causeIfFelt: 'overload',
     calls: (context) => changeLoad(context, { kind: 'value-size', sizeBytes: context.values.size }),
   }),
 
@@ -81,6 +85,7 @@ export const trafficFaults = {
     parameters: {
       size: integer({ help: message.faultHelp.pool.size, min: 1, max: 10_000 }),
     },
+    causeIfFelt: 'overload',
     calls: (context) => changeLoad(context, { kind: 'pool', size: context.values.size }),
   }),
 
@@ -104,6 +109,7 @@ export const trafficFaults = {
     parameters: {
       times: integer({ help: message.faultHelp.retries.times, min: 0, max: RETRIES_MAX }),
     },
+    causeIfFelt: 'retry-storm',
     calls: (context) => changeLoad(context, { kind: 'retries', times: context.values.times }),
   }),
 }

@@ -3,6 +3,7 @@ import { message } from '../../languages/message'
 import type { Description } from '../../descriptions/description'
 import { fieldOf } from '../../descriptions/sections/settings'
 import { servicesUsing } from '../../descriptions/setting-use'
+import { faultOf } from '../faults'
 import type { DrillSection, TimelineEntry } from '../plan'
 import { integer } from '../../yaml/field'
 import type { PlanMap } from '../../yaml/map'
@@ -65,7 +66,7 @@ function readChange(
   const isEarlier = map.has('ago') && map.has('service') && !map.has('fault')
   const isDeployment = map.has('fault') && !['ago', 'service', 'was'].some((key) => map.has(key))
   if (!isEarlier && !isDeployment) map.source.error(map.path, say.whichChange)
-  const deployments = timeline.flatMap(({ id, fault }) => (fault === 'deploy' ? id : []))
+  const deployments = timeline.flatMap(({ id, fault }) => (faultOf(fault).deploys ? id : []))
   const services = namedServices(parts).map(({ name }) => name)
   expectAmong(map, 'fault', values.fault, deployments)
   expectAmong(map, 'service', values.service, services)

@@ -3,7 +3,7 @@ import { isScalar, isSeq, Scalar } from 'yaml'
 import { message } from '../../languages/message'
 import type { Message } from '../../languages/text'
 import type { Capability } from '../capabilities'
-import { type Fault, faultCalled, faultKinds, faultMeantBy } from '../faults'
+import { type Fault, faultCalled, faultKinds, faultMeantBy, findFault } from '../faults'
 import { replicasAmong } from '../faults/operator'
 import { shapeConflict } from '../faults/shapes'
 import type { FaultSpec, PlanNode, PlanService, Target } from '../plan'
@@ -48,7 +48,7 @@ export function namedTargets(source: PlanMap['source'], items: readonly Item[]):
     items.flatMap(({ node }): [string, string | null][] => {
       const values = valuesIn(source, node)
       const [id, fault, target] = ['id', 'fault', 'target'].map((key) => writtenText(values.get(key) ?? null))
-      const targets = faultKinds.find(({ kind }) => kind === fault)?.targets
+      const targets = findFault(fault)?.targets
       return id ? [[id, targets === 'groups' || targets === 'none' ? null : (target ?? null)]] : []
     }),
   )
@@ -82,7 +82,7 @@ export function readFault(
   if (!fault) return null
   const values = Object.fromEntries(Object.entries(fault.parameters).map(([key, field]) => [key, map.read(key, field)]))
   if (map.source.isBroken(map.path) || !target) return null
-  const scaled = fault.kind === 'scale' ? parts.services.find(({ name }) => name === target.text) : undefined
+  const scaled = fault.addsReplicas ? parts.services.find(({ name }) => name === target.text) : undefined
   const nodes = scaled ? replicasAmong(parts.nodes, scaled.nodes) : parts.nodes
   const conflict =
     fault.conflict(values) ??
@@ -100,7 +100,7 @@ function faultOfItem(plan: PlanMap, item: Item): Fault | null {
   const node = valuesIn(plan.source, item.node).get('fault')
   if (node === undefined) return null
   const word = writtenText(node)
-  const fault = faultKinds.find((kind) => kind.kind === word)
+  const fault = findFault(word)
   if (fault) return fault
   const path = `${item.path}.fault`
   const called = word && faultCalled(word)

@@ -11,6 +11,7 @@ import { type Description, isContainer, namedRequestsOf, type Service } from '..
 import type { SettingTexts } from '../../descriptions/sections/settings'
 import { planCheck } from '../../workload/plan-check'
 import { intendedSchema } from '../../workload/intended'
+import { findFault } from '../faults'
 import type { Plan, PlanNode, PlanService, PlanSystem } from '../plan'
 import { type PlanMap, valuesIn } from '../../yaml/map'
 import { writtenText } from '../../yaml/source'
@@ -180,7 +181,7 @@ function scaledServices(plan: PlanMap): Map<string, number> {
     const [fault, service = UNNAMED, to] = ['fault', 'target', 'to'].map(
       (key) => writtenText(entry.get(key) ?? null) ?? undefined,
     )
-    if (fault === 'scale') most.set(service, Math.max(most.get(service) ?? 0, Math.floor(Number(to)) || 0))
+    if (findFault(fault)?.addsReplicas) most.set(service, Math.max(most.get(service) ?? 0, Math.floor(Number(to)) || 0))
   }
   return most
 }

@@ -3,6 +3,7 @@ import { z } from 'zod'
 import type { Description } from '../../descriptions/description'
 import { type SettingTexts, settingValue } from '../../descriptions/sections/settings'
 import { servicesUsing } from '../../descriptions/setting-use'
+import { faultOf } from '../faults'
 import type { FaultSpec, Plan } from '../plan'
 import { namedServices } from '../../services/names'
 import { isSpare, serviceOf } from '../topology/services'
@@ -67,7 +68,7 @@ export function controlsOf(plan: Plan, description: Description | null, faults: 
   })
   const ofNodes = new Map<string, SettingTexts>()
   const deployed = faults.flatMap(({ spec, nodes, atMs, isUndone, isOwn }) => {
-    if (spec.fault !== 'deploy') return []
+    if (!faultOf(spec.fault).deploys) return []
     const given = spec.values['settings'] as SettingTexts
     const before = (node: string): SettingTexts =>
       Object.fromEntries(Object.keys(given).map((name) => [name, ofNodes.get(node)?.[name] ?? planned[name]!]))

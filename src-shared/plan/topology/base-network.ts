@@ -2,6 +2,7 @@
  * The permanent delays of a cluster's network: on all links, and between zones. They are not faults and not in the
  * schedule.
  */
+import { faultOf } from '../faults'
 import { addition, BASE_TOXIC, clientProxy, type Path, peerProxy } from '../faults/proxy-calls'
 import { type Link, linksBetween } from '../faults/shapes'
 import { groupNames } from '../load/loads'
@@ -79,19 +80,12 @@ export function baseToxics(plan: Cluster & Pick<Plan, 'timeline' | 'monkey' | 'l
 }
 
 /**
- * Toxiproxy counts a delay from when it read a message. If an earlier toxic already held the message that long, there
- * is no further delay.
- */
-const HOLDING = ['bandwidth', 'slicing']
-const DELAYING = ['latency', 'jitter-spike']
-
-/**
- * Whether the plan both holds back and delays traffic on such paths. Then the latency toxic has to come before any
- * other.
+ * Whether the plan both holds back and delays traffic on such paths. Then the latency toxic has to come first:
+ * Toxiproxy counts a delay from when it read a message, so it adds none if an earlier toxic held the message that long.
  */
 function needsDelayFirst({ timeline, monkey }: Pick<Plan, 'timeline' | 'monkey'>, path: Path): boolean {
-  const kinds = [...timeline, ...(monkey?.faults ?? [])]
+  const timings = [...timeline, ...(monkey?.faults ?? [])]
     .filter(({ values }) => values.path === path)
-    .map(({ fault }) => fault)
-  return kinds.some((kind) => HOLDING.includes(kind)) && kinds.some((kind) => DELAYING.includes(kind))
+    .map(({ fault }) => faultOf(fault).timing)
+  return timings.includes('holds') && timings.includes('delays')
 }

@@ -3,6 +3,7 @@ import { message } from '../../languages/message'
 import type { Message } from '../../languages/text'
 import { type Description, type Service, servicesOf } from '../../descriptions/description'
 import { settingsOfPart } from '../../descriptions/sections/parts'
+import { faultOf } from '../faults'
 import { candidatesOf } from './processes'
 import { brokenRules } from '../../descriptions/sections/rules'
 import { readSetting, type SettingTexts, valuesOf } from '../../descriptions/sections/settings'
@@ -50,7 +51,7 @@ export function checkDeployments(
     report(entry, { key: 'settings', why, suggestion: null })
 }
 
-const isDeployment = ({ fault }: Deployment): boolean => fault === 'deploy'
+const isDeployment = ({ fault }: Deployment): boolean => faultOf(fault).deploys
 const settingsIn = ({ values }: Deployment): SettingTexts => values['settings'] as SettingTexts
 
 function refusalOfTarget({ cluster }: Plan, { target }: Deployment): Refusal | null {

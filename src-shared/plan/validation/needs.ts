@@ -101,7 +101,8 @@ function refusalOfFault(fault: string, missing: Capability, own: readonly Capabi
   if (missing === 'node-folders') return [message.composed.faults.noPowerCut, 'crash']
   if (own.includes('services')) return [message.needs.notOnServices(fault), ON_ANY_SYSTEM]
   if (missing === 'maintenance') return [say.faultOfOtherSystem(fault, 'etcd'), 'cluster.system: etcd']
-  if (missing === 'commands') return [say.faultOnlyDescribed(fault), fault === 'scale' ? 'add-node' : 'rolling-restart']
+  if (missing === 'commands')
+    return [say.faultOnlyDescribed(fault), faultOf(fault).addsReplicas ? 'add-node' : 'rolling-restart']
   return own.includes('raft')
     ? [ofEtcd.needsOwnNodes(fault), FROM_OUTSIDE[fault as FaultKind] ?? null]
     : [say.needsOwnNodes(fault), ON_ANY_SYSTEM]

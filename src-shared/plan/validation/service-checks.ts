@@ -92,7 +92,9 @@ function refusalOfControl({ cluster }: Plan, spec: FaultSpec, calls: readonly Ca
 
 /** Replicas need free ports, and must not be members of a cluster. */
 function refusalOfScale({ fault, target }: FaultSpec, description: Description | null): Refusal | null {
-  const service = fault === 'scale' ? description?.services.find(({ name }) => name === target.text) : undefined
+  const service = faultOf(fault).addsReplicas
+    ? description?.services.find(({ name }) => name === target.text)
+    : undefined
   if (!service || (!service.part && service.port === null && service.calls.every(({ port }) => port === null)))
     return null
   return { key: 'target', why: say.cannotScale(service.name), suggestion: null }

@@ -1,7 +1,7 @@
 /** The usual remedies, each with what the records must show for it. Runs and check-ups give none without that. */
 import { message } from '../../languages/message'
 import type { Message } from '../../languages/text'
-import { faultKinds } from '../../plan/faults'
+import { findFault } from '../../plan/faults'
 import type { Exit } from '../../run/figures/service-facts'
 import type { Report } from '../../run/report'
 import type { WeaknessKind } from '../../vocabulary/checkup'
@@ -37,7 +37,7 @@ const EVIDENCE: Partial<Record<WeaknessKind, (seen: Seen, place: Place) => boole
   'unprotected-fallback': (_, { link }) => link !== undefined,
 }
 
-const familyOf = (fault: string): string | undefined => faultKinds.find(({ kind }) => kind === fault)?.family
+const familyOf = (fault: string): string | undefined => findFault(fault)?.family
 
 const firstFaultMs = ({ faults }: Report): number => Math.min(...faults.map(({ requested_ms: ms }) => ms ?? Infinity))
 

@@ -36,9 +36,6 @@ export const causesFor = (capabilities: readonly Capability[]): readonly DrillCa
     ? serviceCauses
     : causes.filter((one) => one !== 'error-answers' && one !== 'no-answer')
 
-/** Returns the cause of a fault that users feel, if the diagnosis has no rule for it and a trainee can name it. */
-export const causeWithoutRule = (fault: string): DrillCause | null => (fault === 'deploy' ? 'bad-change' : null)
-
 export const drillAction = z.enum(Object.keys(drillActions) as [DrillAction, ...DrillAction[]])
 
 /** A move of the trainee. */

@@ -2,6 +2,7 @@
  * The hidden faults of a drill, each for as long as it had an effect. The engine keeps a fault as planned, also when
  * the players have restarted its process or replaced its settings.
  */
+import { findFault } from '../../plan/faults'
 import { isAction } from '../../plan/templates/drill-actions'
 import type { ReportModel, Timeline } from '../report'
 import type { Debrief } from './drill'
@@ -30,11 +31,10 @@ export function earlyEndOf(fault: Applied, model: ReportModel): { atMs: number; 
   return last && !ends.includes(undefined) ? { atMs: last.atMs, action: last.id } : null
 }
 
-const NEW_PROCESS_FAULTS = ['restart', 'rolling-restart', 'deploy']
-
 function undoes(action: Applied, fault: Applied, model: ReportModel): boolean {
-  if (fault.fault === 'crash' || fault.fault === 'pause') return NEW_PROCESS_FAULTS.includes(action.fault)
-  if (fault.fault !== 'deploy' || action.fault !== 'deploy') return false
+  const [harm, remedy] = [findFault(fault.fault), findFault(action.fault)]
+  if (harm?.halts) return remedy?.family === 'process' && remedy.revives
+  if (!harm?.deploys || !remedy?.deploys) return false
   const [bad, replacing] = [settingsOf(fault, model), settingsOf(action, model)]
   return bad.size > 0 && [...bad].every(([name, value]) => (replacing.get(name) ?? value) !== value)
 }

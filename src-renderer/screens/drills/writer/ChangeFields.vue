@@ -2,6 +2,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { drillWords, texts } from '@shared/languages'
+import { findFault } from '@shared/plan/faults'
 import PanelBox from '../../../parts/PanelBox.vue'
 import { writer } from '../../../stores/drillWriter'
 import FormField from './FormField.vue'
@@ -11,7 +12,7 @@ const { changes: say, removeNamed } = texts.training.writer
 const services = computed(() => writer.plan?.cluster.services.flatMap(({ name }) => name || []) ?? [])
 const undescribed = computed(() =>
   writer.form.faults.flatMap(({ id = '', fault }) =>
-    fault === 'deploy' && !writer.form.changes.some((change) => change['fault'] === id) ? id : [],
+    findFault(fault)?.deploys && !writer.form.changes.some((change) => change['fault'] === id) ? id : [],
   ),
 )
 </script>

@@ -7,7 +7,6 @@ import { newFaultEntry, newSteps } from '@shared/plan/editing/drill-form'
 import { faultOf } from '@shared/plan/faults'
 import { catalogue } from '@shared/plan/faults/catalogue'
 import { actionsFor } from '@shared/plan/templates/drill-actions'
-import { causeWithoutRule } from '@shared/run/drills/drill'
 import { isFileReference } from '@shared/descriptions/in-plan'
 import { t } from '../../../i18n'
 import MenuBox from '../../../parts/MenuBox.vue'
@@ -23,7 +22,7 @@ const say = texts.training.writer
 
 const system = computed(() => writer.plan?.cluster.described?.reference ?? writer.plan?.cluster.system ?? 'faultline')
 const capabilities = computed(() => (writer.plan ? capabilitiesOf(writer.plan) : USUAL_CAPABILITIES))
-const causeOf = (fault: string) => faultOf(fault).cause ?? causeWithoutRule(fault)
+const causeOf = (fault: string) => faultOf(fault).cause ?? faultOf(fault).drillCause
 /** A trainee can't name a fault without a cause, so the form offers none. */
 const offered = computed(() =>
   catalogue().filter(

@@ -1,4 +1,4 @@
-/** Which callers get a stand-in of their own, and under which names. */
+/** Which callers get an ambassador of their own, and under which names. */
 import type { ResolvedService } from '@shared/descriptions/compose/resolved'
 import { expect, it } from 'vitest'
 import { planOwnAmbassadors } from '../../../../src-main/applications/compose/own-ambassadors'
