@@ -5,7 +5,7 @@
  * bin, because one bin holds too few requests for a P99. All times share that window, so that a P99 never exceeds the
  * maximum next to it.
  */
-import type { Timeline } from '@shared/run/report'
+import type { Timeline } from '@shared/run/timeline'
 import { type Interval, lengthMs } from './intervals'
 import { type Good, isFailed, isOk, percentileOf, type Request, responsesMs } from './requests'
 

@@ -13,8 +13,8 @@ import {
   ranElsewhere,
   type Report,
   type ReportModel,
-  type Timeline,
 } from '@shared/run/report'
+import type { Timeline } from '@shared/run/timeline'
 import { chartBins } from './chart-bins'
 import { requestsOf } from './groups'
 import { goodOf, type Request, requestReader, requestsIn, response } from './requests'

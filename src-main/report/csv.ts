@@ -8,7 +8,8 @@ import { lateName } from '@shared/result/charts/timeline'
 import { describeRun } from '@shared/result/describe'
 import { type Block, type Cell, type Column, type Document, plain, type Table } from '@shared/result/document'
 import { duration, quantities, type Quantity } from '@shared/result/words/numbers'
-import type { ReportModel, Timeline } from '@shared/run/report'
+import type { ReportModel } from '@shared/run/report'
+import type { Timeline } from '@shared/run/timeline'
 
 export const renderCsv = (model: ReportModel): string => csvOf(describeRun(model))
 

@@ -1,5 +1,6 @@
 /** The list of runs with what people wrote about them and their key figures, and the deletion of records. */
-import type { ReportModel, RunEnd, RunFigures, RunLabels, RunSummary } from '@shared/run/report'
+import type { ReportModel, RunEnd } from '@shared/run/report'
+import type { RunFigures, RunLabels, RunSummary } from '@shared/run/run-summary'
 import { figuresOf } from '@shared/result/runs'
 import type Database from 'better-sqlite3'
 import { fromColumn, fromJson, toJson } from './json'

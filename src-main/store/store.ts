@@ -4,7 +4,8 @@
  * When an append returns, its records are in the file. So a killed run loses only records that were not yet appended.
  */
 import type { Postmortem } from '@shared/run/drills/postmortem'
-import type { JudgedAgain, ReportModel, RunLabels, RunSummary } from '@shared/run/report'
+import type { JudgedAgain, ReportModel } from '@shared/run/report'
+import type { RunLabels, RunSummary } from '@shared/run/run-summary'
 import type Database from 'better-sqlite3'
 import { message } from '@shared/languages/message'
 import type { Message } from '@shared/languages/text'

@@ -4,7 +4,7 @@ import { computed, ref } from 'vue'
 import { layOut } from '@shared/result/charts/violation-lanes'
 import { seconds } from '@shared/result/words/numbers'
 import type { Violation } from '@shared/run/figures/data-checks'
-import type { Timeline } from '@shared/run/report'
+import type { Timeline } from '@shared/run/timeline'
 import { compressedAxis, GUTTER_PX, RIGHT_PX, useSizePx } from '../charts/axis'
 import { t } from '../i18n'
 

@@ -4,7 +4,7 @@ import { linkTitle } from '@shared/result/charts/link-charts'
 import { lateName, leaderIn } from '@shared/result/charts/timeline'
 import { byteCount, count, duration, factor, moment, share } from '@shared/result/words/numbers'
 import { hasCalls } from '@shared/run/figures/impact'
-import type { Timeline } from '@shared/run/report'
+import type { Timeline } from '@shared/run/timeline'
 
 const say = words.timeline
 

@@ -1,7 +1,7 @@
 <!-- The tags and the note of a run on one line, with a button that edits them. -->
 <script setup lang="ts">
 import { computed } from 'vue'
-import type { RunSummary } from '@shared/run/report'
+import type { RunSummary } from '@shared/run/run-summary'
 import { t } from '../i18n'
 import { runs } from '../stores/runs'
 

@@ -3,7 +3,7 @@ import type { LiveFrame } from '@shared/run/live'
 import type { Text } from '@shared/languages/text'
 import { shownLine } from '@shared/result/words/events'
 import type { NodeReading } from '@shared/run/drills/node-readings'
-import type { Span } from '@shared/run/report'
+import type { Span } from '@shared/run/timeline'
 
 export const WINDOW_MS = 60_000
 /** The graphs of a drill's nodes reach back this far, so that they still show what was normal. */

@@ -4,7 +4,7 @@ import type { Failure } from '@shared/api/contract'
 import { translated } from '@shared/languages/translated'
 import { findEntries, rowsOf } from '@shared/result/run-tree'
 import { everyRun, type ListEntry, partsOf, type RunFilter, type RunOrder } from '@shared/result/runs'
-import type { RunLabels, RunSummary } from '@shared/run/report'
+import type { RunLabels, RunSummary } from '@shared/run/run-summary'
 import { call, loadable } from './engine'
 import { createStore } from './store'
 

@@ -6,7 +6,7 @@
  */
 import { words } from '../languages'
 import type { Violation } from '../run/figures/data-checks'
-import type { Timeline } from '../run/report'
+import type { Timeline } from '../run/timeline'
 import type { Plot } from './charts/plot'
 import type { Sequence } from './charts/sequence'
 import type { TimelineChart } from './charts/timeline'

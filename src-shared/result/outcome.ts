@@ -19,9 +19,9 @@ import {
   type LoadReport,
   type Report,
   type RunEnd,
-  type RunSummary,
   type Verdict,
 } from '../run/report'
+import type { RunSummary } from '../run/run-summary'
 import { type Figure, type Tone, toneSigns } from './document'
 import { SLOW_MS } from './facts/blame'
 import { countBad } from './facts/facts'

@@ -1,7 +1,7 @@
 /** Finds what tells runs with the same title apart, so that repeated runs of a plan don't look alike in a list. */
 import { PLAYGROUND_TITLE } from '../plan/templates/playground'
 import { type PlanDifference, planDifferences, shortNames } from '../plan/variants/difference'
-import type { RunSummary } from '../run/report'
+import type { RunSummary } from '../run/run-summary'
 import { noDescriptions } from '../descriptions/in-plan'
 
 /** Older plans with the same title are not compared, and a list has room for a few short values. */

@@ -4,25 +4,24 @@ import type { Capability } from '../plan/capabilities'
 import { type CheckName, checks } from '../plan/expectations/data-checks'
 import type { FaultFamily } from '../plan/faults/fault'
 import type { WithBlindSpots } from './blind-spots'
-import type { Debrief, DrillFigures } from './drills/drill'
+import type { Debrief } from './drills/drill'
 import type { RequestCounts } from './figures/request-counts'
 import type { BadRequests } from './figures/bad-requests'
 import type { ScoredDiagnosis } from './figures/diagnosis'
 import type { Effects } from '../call-by-call/effects'
-import type { NodeState } from '../vocabulary/runs'
-import type { Tally } from '../vocabulary/studies'
 import type { CheckResults, Violation } from './figures/data-checks'
 import type { Fidelity } from './figures/fidelity'
 import type { DegradedReads, Goodput, PoolAdvice } from './figures/goodput'
-import type { Aftermath, ErrorCount, ImpactRow, LinkResult, LinkSeries, RequestImpact } from './figures/impact'
+import type { Aftermath, ErrorCount, ImpactRow, LinkResult, RequestImpact } from './figures/impact'
 import type { Interventions } from './figures/interventions'
 import type { LatencyMs } from './figures/latency'
-import type { ResponseFigures, ResponseMs } from './figures/response'
+import type { ResponseMs } from './figures/response'
 import type { FirstStart, ServiceFacts } from './figures/service-facts'
 import type { AlertResult, SloResult, TotalAndLongest, UptimeWindow } from './figures/slo'
-import type { Calibration, EventDetails, FaultSize, FaultStage, Phase } from './records/event'
+import type { Calibration, FaultSize, FaultStage } from './records/event'
 import type { ProcessLogs } from './records/logs'
 import type { WarmUp } from './records/warm-up'
+import type { Timeline } from './timeline'
 
 export type RunEnd = 'COMPLETED' | 'CANCELED' | 'ERRORED'
 export type Verdict = 'HELD' | 'NOT_HELD' | 'INCONCLUSIVE'
@@ -312,71 +311,6 @@ export type JudgedAgain = Pick<
   | 'goodput'
 >
 
-/** An interval with one state, in ms since load start. */
-export interface Span<S extends string = string> {
-  fromMs: number
-  toMs: number
-  state: S
-  label?: Text
-}
-
-/** The timeline of a run, in ms since load start. The arrays in `bins` have one element per bin. */
-export interface Timeline {
-  fromMs: number
-  toMs: number
-  phases: { phase: Phase; fromMs: number; toMs: number }[]
-  faults: {
-    id: string
-    fault: string
-    family: FaultFamily
-    targets: string[]
-    /** planned and actual interval */
-    planned: [number, number] | null
-    effective: [number, number] | null
-  }[]
-  nodes: { id: string; spans: Span<NodeState>[] }[]
-  /** intervals in which alerts fired; absent in models of earlier versions */
-  alerts?: (Pick<AlertResult, 'slo' | 'rule' | 'severity'> & { objective?: number; fromMs: number; toMs: number })[]
-  /** when the requests or calls that violate a declared check have ended; absent = none does */
-  violations?: { check: string; count: number; fromMs: number; toMs: number }[]
-  /** whether there was a leader acknowledged by a quorum; empty if no node of the system leads */
-  leadership: Span<'led' | 'none'>[]
-  bins: {
-    widthMs: number
-    startMs: number[]
-    ok: number[]
-    fail: number[]
-    unknown: number[]
-    /** of those ok, the requests that were good for the first objective; absent if that is no longer known */
-    good?: number[]
-    /** some requests that were ok but not good had a wrong value; otherwise all of them were late */
-    hasWrongValues?: true
-    /**
-     * the others cover a sliding window of `availabilityWindowMs` that ends with the bin; null = no requests.
-     * Availability is a ratio, 0…1
-     */
-    availability: (number | null)[]
-    /** response times in ms of the requests that were ok */
-    p50: (number | null)[]
-    p99: (number | null)[]
-    max: (number | null)[]
-    /** response times of the others; absent if they are no longer known */
-    failedP50?: (number | null)[]
-    failedMax?: (number | null)[]
-  }
-  availabilityWindowMs: number
-  /** only for services */
-  links?: LinkSeries[]
-  /** important events, oldest first, at most 1,000 */
-  log: LogEntry[]
-}
-
-/** A spare node that was never started is not shown, since it wasn't down either. */
-export const hasRun = ({ spans }: Timeline['nodes'][number]): boolean => spans.some(({ state }) => state !== 'down')
-
-/** An event of the log. Results of earlier versions have a sentence instead. */
-export type LogEntry = { atMs: number } & ({ event: EventDetails } | { source: string; text: string })
-
 /** A stage of a fault, or its planned start or end. */
 export interface FaultMoment {
   name: Exclude<FaultStage, 'measured'> | 'planned-end'
@@ -429,70 +363,4 @@ export interface ReportModel {
   drill?: Debrief
   /** the requests of a drill by the second; absent in results of earlier versions */
   drillSeconds?: RequestCounts
-}
-
-/** What people write about a run. */
-export interface RunLabels {
-  note: string
-  tags: string[]
-}
-
-export interface RunSummary extends RunLabels {
-  run: string
-  title: string
-  /** ISO 8601 */
-  started: string
-  end: RunEnd | 'RUNNING'
-  /** as in the report; absent for a repeat */
-  stopped_by?: Text | null
-  verdict: Verdict | null
-  valid: boolean | null
-  /** why it isn't valid */
-  invalid: Text[]
-  /** hash of the plan's text, which is equal for runs of the same plan */
-  sha256: string
-  /** absent for a repeat */
-  seed?: number
-  /** from the start of the run to its end, cleanup included; null = it is in progress, or was killed */
-  duration_ms: number | null
-  /** null until the run is judged, and for a moment after an update from a version without them */
-  figures: RunFigures | null
-  /** as in the report */
-  records_deleted?: string
-  /**
-   * plan values and seed that tell it apart from other runs with the same title; null = the plan doesn't have the
-   * value, and no default applies
-   */
-  differs?: { name: string; value: string | null }[]
-  /**
-   * only for a repeat, whose id is in `run` and whose figures are medians: its result, and its runs with the oldest
-   * first
-   */
-  repeat?: Tally & { runs: RunSummary[] }
-  /** name of the system under test, without its version: `faultline`, `etcd`, or that of a description */
-  system?: string
-  /** id of the repeat, comparison or check-up that the run belongs to */
-  part_of?: string
-  /** the configuration or experiment of that study, as the study names it; absent in a repeat */
-  variant?: string
-}
-
-/** The key figures of a run, for lists. */
-export interface RunFigures {
-  /** ratio of good requests, 0…1 */
-  availability: number | null
-  /** as `latency_ms.p99` */
-  p99_ms: number | null
-  /** null = not known yet, for a moment after an update */
-  response: ResponseFigures | null
-  /**
-   * the longest recovery; if it was not confirmed, `recovery_ms` is how long it took at least, or null if requests
-   * failed until the end
-   */
-  recovery: 'restored' | 'not restored' | 'no impact' | 'not measured' | 'no faults'
-  recovery_ms: number | null
-  /** kinds of the injected faults, such as crash */
-  faults: string[]
-  /** null = the run was no drill */
-  drill: DrillFigures | null
 }

@@ -20,7 +20,7 @@ import {
   studyKindOf,
 } from '@shared/result/runs'
 import { megabytes } from '@shared/result/words/numbers'
-import type { RunSummary } from '@shared/run/report'
+import type { RunSummary } from '@shared/run/run-summary'
 import { Archive } from '../../run/archive/archive'
 import { ResultList } from '../../run/archive/result-list'
 import { aligned } from '../layout'

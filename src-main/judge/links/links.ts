@@ -1,7 +1,7 @@
 /** The calls, connections and bytes on each link between services, for each request of a user. */
 import type { Plan } from '@shared/plan/plan'
 import type { LinkPeriod, LinkResult, LinkSeries, SeenTimeout } from '@shared/run/figures/impact'
-import type { Timeline } from '@shared/run/report'
+import type { Timeline } from '@shared/run/timeline'
 import { ascending } from '@shared/stats/quantiles'
 import type { FaultFinding } from '../faults'
 import { namesSent, periodOf, type TimedPeriod } from '../impact'

@@ -1,7 +1,8 @@
 /** What the files of this folder find their facts in. */
 import type { Plan } from '@shared/plan/plan'
 import type { ProcessLogs } from '@shared/run/records/logs'
-import type { FaultRecord, FaultResult, Timeline } from '@shared/run/report'
+import type { FaultRecord, FaultResult } from '@shared/run/report'
+import type { Timeline } from '@shared/run/timeline'
 import type { Interval } from '../intervals'
 import type { NodeSpan } from '../leadership'
 import type { SeenLink } from '../links/seen'

@@ -1,6 +1,6 @@
 /** The timelines of several runs on one axis, which starts with the load of each. */
 import { words } from '../../languages'
-import type { Timeline } from '../../run/report'
+import type { Timeline } from '../../run/timeline'
 import { duration, moment } from '../words/numbers'
 import { type Chart, comparedLooks, latencyAxis, type Points, rateAxis, type SeriesLook, type ValueAxis } from './chart'
 import { chartsOf, type Lane, lanesOf, type TimelineChart } from './timeline'

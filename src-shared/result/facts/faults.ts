@@ -4,7 +4,8 @@ import type { BadRequests } from '../../run/figures/bad-requests'
 import { type FaultSpan, faultSpans, isIn } from '../../run/figures/fault-spans'
 import type { LinkPeriod, LinkResult, RequestImpact } from '../../run/figures/impact'
 import { justBefore } from '../../run/figures/new-lines'
-import type { FaultRecord, FaultResult, ReportModel, Timeline } from '../../run/report'
+import type { FaultRecord, FaultResult, ReportModel } from '../../run/report'
+import type { Timeline } from '../../run/timeline'
 
 export type FactSource = Pick<ReportModel, 'report' | 'faults' | 'timeline' | 'badRequests'>
 

@@ -2,7 +2,8 @@
 import { texts, words } from '../../languages'
 import { translated } from '../../languages/translated'
 import type { Evidence, Finding, Incident, TruthRow } from '../../run/figures/diagnosis'
-import { had, type ReportModel, type Timeline } from '../../run/report'
+import { had, type ReportModel } from '../../run/report'
+import { countBadIn, type Timeline } from '../../run/timeline'
 import {
   type Block,
   type Cell,
@@ -70,9 +71,7 @@ function adviceOf({ report, timeline }: ReportModel): Advice {
 
 /** Returns the number of bad requests in the bins that begin in this time. */
 function badIn({ bins }: Timeline, fromMs: number, toMs: number): number {
-  const { startMs, ok, good = ok, fail, unknown } = bins
-  const badOf = (bin: number): number => fail[bin]! + unknown[bin]! + ok[bin]! - good[bin]!
-  return startMs.reduce((sum, ms, bin) => (ms >= fromMs && ms < toMs ? sum + badOf(bin) : sum), 0)
+  return bins.startMs.reduce((sum, ms, bin) => (ms >= fromMs && ms < toMs ? sum + countBadIn(bins, bin) : sum), 0)
 }
 
 /** "Slow disk: n3" */

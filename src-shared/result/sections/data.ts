@@ -5,7 +5,8 @@ import type { Message } from '../../languages/text'
 import { translated } from '../../languages/translated'
 import { type CheckName, checkNames, checks } from '../../plan/expectations/data-checks'
 import { type VerdictResult, verdictsIn, type Violation } from '../../run/figures/data-checks'
-import { type Report, type ReportModel, type Timeline, wasChecked } from '../../run/report'
+import { type Report, type ReportModel, wasChecked } from '../../run/report'
+import type { Timeline } from '../../run/timeline'
 import { layOut } from '../charts/violation-lanes'
 import {
   type Block,

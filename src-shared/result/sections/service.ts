@@ -4,7 +4,8 @@ import { translated } from '../../languages/translated'
 import type { EffortInterval } from '../../run/figures/goodput'
 import { failedShareOf, type ResponseMs, type Times } from '../../run/figures/response'
 import { alertsByRule, type SloResult } from '../../run/figures/slo'
-import { had, hadLoad, type LoadReport, type Report, type ReportModel, type Timeline } from '../../run/report'
+import { had, hadLoad, type LoadReport, type Report, type ReportModel } from '../../run/report'
+import type { Timeline } from '../../run/timeline'
 import {
   type Block,
   type Cell,

@@ -2,6 +2,7 @@
 import type { RequestCounts } from '../figures/request-counts'
 import { objectiveOf } from '../figures/slo'
 import type { ReportModel } from '../report'
+import { countBadIn } from '../timeline'
 import type { Debrief } from './drill'
 import { type TrueFault, trueFaultsOf } from './true-faults'
 
@@ -142,6 +143,6 @@ function countsOfTimeline({ timeline: { fromMs, bins } }: ReportModel): RequestC
       own.reduce((sum, bin) => sum + of(bin), 0),
     )
   const dueIn = (bin: number): number => bins.ok[bin]! + bins.fail[bin]! + bins.unknown[bin]!
-  const bad = sums((bin) => dueIn(bin) - (bins.good ?? bins.ok)[bin]!)
+  const bad = sums((bin) => countBadIn(bins, bin))
   return { fromMs, widthMs: joined * bins.widthMs, requests: [{ name: '', due: sums(dueIn), bad }] }
 }

@@ -4,7 +4,8 @@
  */
 import { findFault } from '../../plan/faults'
 import { isAction } from '../../plan/templates/drill-actions'
-import type { ReportModel, Timeline } from '../report'
+import type { ReportModel } from '../report'
+import type { Timeline } from '../timeline'
 import type { Debrief } from './drill'
 
 /** `endedBy`: the id of the players' action that ended it */

@@ -5,7 +5,8 @@
 import { ACTION_ID, isAction } from '../../plan/templates/drill-actions'
 import type { DeclaredResult } from '../figures/declared-checks'
 import type { ImpactRow } from '../figures/impact'
-import type { LogEntry, Report, ReportModel, Timeline } from '../report'
+import type { Report, ReportModel } from '../report'
+import type { LogEntry, Timeline } from '../timeline'
 import { earlyEndOf, trueFaultsOf } from './true-faults'
 
 /** Returns a result as it is shown. That of another run stays as it is, whatever its faults are called. */

@@ -1,6 +1,6 @@
 /** Selects the log lines that may tell something about a fault. */
 import { AROUND_FAULT_MS, type ProcessLine } from '../records/logs'
-import type { Timeline } from '../report'
+import type { Timeline } from '../timeline'
 import { type FaultSpan, isIn } from './fault-spans'
 
 type Interval = Pick<FaultSpan, 'fromMs' | 'toMs'>

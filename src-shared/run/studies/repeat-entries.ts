@@ -2,7 +2,7 @@
 import { ascending, median } from '../../stats/quantiles'
 import { isDisturbed, verdictOfAll } from '../evidence'
 import type { ResponseFigures } from '../figures/response'
-import type { RunFigures, RunSummary } from '../report'
+import type { RunFigures, RunSummary } from '../run-summary'
 import { countedOf, tallyOf } from './repeat'
 import type { StudyRecord } from './study'
 

@@ -6,7 +6,8 @@ import type { Text } from '../../languages/text'
 import type { Tally } from '../../vocabulary/studies'
 import type { WithBlindSpots } from '../blind-spots'
 import { countedVerdict, hasViolation, isDisturbed, type RunStatus } from '../evidence'
-import type { ExpectationResult, Report, RunEnd, RunFigures, Verdict } from '../report'
+import type { ExpectationResult, Report, RunEnd, Verdict } from '../report'
+import type { RunFigures } from '../run-summary'
 
 /** What decides whether a run counts. */
 export interface Attempt extends RunStatus {

@@ -6,7 +6,8 @@ import type { Text } from '../../languages/text'
 import type { Plan } from '../../plan/plan'
 import { seededRandom, shuffled } from '../../stats/random'
 import type { StudyKind } from '../../vocabulary/studies'
-import type { ReportModel, RunEnd, RunLabels } from '../report'
+import type { ReportModel, RunEnd } from '../report'
+import type { RunLabels } from '../run-summary'
 import { type Attempt, attemptOf, countedOf } from './repeat'
 
 export interface StudyRecord extends RunLabels {

@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, describe, expect, it } from 'vitest'
-import type { RunSummary } from '@shared/run/report'
+import type { RunSummary } from '@shared/run/run-summary'
 import type { Comparison } from '@shared/run/studies/comparison'
 import type { Repeat } from '@shared/run/studies/repeat'
 import { until } from '../../until'

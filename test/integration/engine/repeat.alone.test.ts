@@ -5,7 +5,7 @@
 import { appendFileSync, existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
-import type { RunSummary } from '@shared/run/report'
+import type { RunSummary } from '@shared/run/run-summary'
 import type { Gate } from '@shared/run/studies/gate'
 import type { Repeat } from '@shared/run/studies/repeat'
 import { until } from '../../until'

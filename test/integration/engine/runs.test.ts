@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { beforeEach, expect, it } from 'vitest'
-import type { RunSummary } from '@shared/run/report'
+import type { RunSummary } from '@shared/run/run-summary'
 import { openStore } from '../../../src-main/store/store'
 import { model } from '../../unit/report/model'
 import { closing, header } from '../../unit/store/records'

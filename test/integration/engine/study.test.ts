@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
-import type { RunSummary } from '@shared/run/report'
+import type { RunSummary } from '@shared/run/run-summary'
 import type { FigureResult } from '@shared/run/studies/run-comparison'
 import { until } from '../../until'
 import { emptySandbox, kill } from './command-line'

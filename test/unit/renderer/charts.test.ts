@@ -10,7 +10,7 @@ import {
   timeTicks,
 } from '@shared/result/charts/chart'
 import { chartsOf, faultLanes } from '@shared/result/charts/timeline'
-import type { Timeline } from '@shared/run/report'
+import type { Timeline } from '@shared/run/timeline'
 import { compressedAxis } from '../../../src-renderer/charts/axis'
 import { readout } from '../../../src-renderer/document/readout'
 import { pointsOf } from '../../../src-renderer/stores/liveHistory'

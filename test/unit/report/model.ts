@@ -1,6 +1,7 @@
 /** A run as the judge could have found it: five nodes, the leader crashes at 17 s and a link is slow later on. */
 import type { ResponseMs } from '@shared/run/figures/response'
-import type { ReportModel, Timeline } from '@shared/run/report'
+import type { ReportModel } from '@shared/run/report'
+import type { Timeline } from '@shared/run/timeline'
 import { seededRandom } from '@shared/stats/random'
 
 const WIDTH_MS = 100

@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest'
 import { detailOf, everyRun, figuresOf, filterRuns, outcomeOf, runText, sortRuns } from '@shared/result/runs'
 import { toldApart } from '@shared/result/telling-apart'
-import type { RunSummary } from '@shared/run/report'
+import type { RunSummary } from '@shared/run/run-summary'
 import { model } from './model'
 
 const figures = figuresOf(model)

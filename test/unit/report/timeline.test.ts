@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { timelineChart } from '@shared/result/charts/timeline'
-import type { Timeline } from '@shared/run/report'
+import type { Timeline } from '@shared/run/timeline'
 import { timelineSvg } from '../../../src-main/report/timeline-svg'
 import { timelineText } from '../../../src-main/report/timeline-text'
 import { changed, model } from './model'
