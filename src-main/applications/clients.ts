@@ -8,7 +8,7 @@ import { namedRequestsOf } from '@shared/descriptions/description'
 import type { NamedClient, NamedWorkload } from '@shared/descriptions/named/request'
 import { addressText } from '@shared/descriptions/sections/addresses'
 import { fill, type PlaceholderContext } from '@shared/descriptions/texts/placeholders'
-import { variablesIn } from '@shared/descriptions/texts/secrets'
+import { usedVariables } from '@shared/descriptions/texts/secrets'
 import { type Client, createClient } from '../load/client'
 import { ClientPrograms } from '../load/client-programs'
 import { describedApi } from '../load/described-api'
@@ -134,7 +134,7 @@ export function namedWorkloadOf(
     services: Object.fromEntries(endpoints),
     loads,
     checks: context.description.checks,
-    variables: variablesIn(context.description),
+    variables: usedVariables(context.description),
     hidden: ofProject.filter(([, value]) => value.length <= HANDED_CHARS_MAX),
     onCredential: lab.hide,
     program: client.program && startable(client.program, context, lab),

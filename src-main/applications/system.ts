@@ -10,9 +10,9 @@ import { serviceOf } from '@shared/plan/topology/services'
 import { isContainer, servicesOf } from '@shared/descriptions/description'
 import { addressText } from '@shared/descriptions/sections/addresses'
 import { processesOf } from '@shared/plan/validation/processes'
-import type { Place, PlaceholderContext } from '@shared/descriptions/texts/placeholders'
+import type { NodeLocation, PlaceholderContext } from '@shared/descriptions/texts/placeholders'
 import { type Configured, type Layout, contextOf, contextsOf, wholeContext } from '@shared/descriptions/texts/contexts'
-import { type Secrets, variablesIn } from '@shared/descriptions/texts/secrets'
+import { type Secrets, usedVariables } from '@shared/descriptions/texts/secrets'
 import type { NodeReport } from '../raft/node/protocol'
 import { platform } from '../lab/platform'
 import type { LinkUse } from '../cluster/link-use'
@@ -95,7 +95,7 @@ export class Described implements System<WatchedNode> {
   ) {
     const { description } = configured
     const { services, nodes, direct } = cluster.settings
-    hide(variablesIn(description), secrets)
+    hide(usedVariables(description), secrets)
     const groups = contextsOf(configured, services).map((context) => context.description)
     this.extraPorts = 2 * Math.max(...groups.map(({ ports }) => ports.length)) - 1
     this.commands = {
@@ -290,7 +290,7 @@ export class Described implements System<WatchedNode> {
       }
   }
 
-  private placeOf(node: string): Place {
+  private placeOf(node: string): NodeLocation {
     return contextOf(this.contexts, node).places.find(({ id }) => id === node)!
   }
 

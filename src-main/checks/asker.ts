@@ -2,7 +2,7 @@
 import { message } from '@shared/languages/message'
 import type { CheckReading } from '@shared/run/records/check-reading'
 import { addressOf, type DeclaredCheck, placeholdersIn } from '@shared/descriptions/checks/check'
-import type { Finding, NamedReader } from '../load/named/reader'
+import type { ReadFinding, NamedReader } from '../load/named/reader'
 import { valueText } from '../load/named/template'
 import type { Data } from '../cluster/data'
 import { withoutSecrets } from '../lab/processes/logs'
@@ -16,7 +16,7 @@ const LABEL_CHARS = 80
 export type ReadCheck = Exclude<DeclaredCheck, { kind: 'one-call' }>
 
 /** One thing to ask about. `finally` has one without a subject. */
-export interface Item {
+export interface AskedItem {
   subject: Subject | null
   /** null = it was not asked yet */
   last: CheckReading | null
@@ -39,7 +39,7 @@ export class Asker {
   }
 
   /** Returns the reading, which also becomes the item's last one. */
-  async read(item: Item, atNs: number, waitedMs: number): Promise<CheckReading> {
+  async read(item: AskedItem, atNs: number, waitedMs: number): Promise<CheckReading> {
     const { check } = this
     const { subject, last } = item
     const { found, why, rows, isDoubled, isThrottled = false } = await this.find(subject, item.turn++)
@@ -63,13 +63,13 @@ export class Asker {
   private async find(
     subject: Subject | null,
     turn: number,
-  ): Promise<Pick<CheckReading, 'found' | 'why' | 'rows'> & Pick<Finding, 'isDoubled' | 'isThrottled'>> {
+  ): Promise<Pick<CheckReading, 'found' | 'why' | 'rows'> & Pick<ReadFinding, 'isDoubled' | 'isThrottled'>> {
     const { check, questions } = this
     const values = subject?.values ?? new Map()
     if (check.kind === 'one-row')
       return subject!.isReplaced ? { found: 'unreadable', why: say.sharedValues } : questions.count(check.asks, values)
     if (subject?.isDeleted) return { found: 'excused' }
-    const finding: Finding = await questions.ask(check.asks, values, turn)
+    const finding: ReadFinding = await questions.ask(check.asks, values, turn)
     if (finding.found !== 'fails' || check.kind !== 'effect') return finding
     if (subject!.isReplaced && !finding.isGone) return { found: 'excused' }
     if (this.subjects.isDoubtful(check)) return { found: 'unreadable', why: say.tooMany }

@@ -10,8 +10,8 @@ import {
 } from '@shared/descriptions/checks/check'
 import { PLACEHOLDER } from '@shared/descriptions/texts/names'
 import { isMet } from '@shared/yaml/condition'
-import { type Finding, type NamedReader, textsOf } from '../load/named/reader'
-import type { Values } from '../load/named/template'
+import { type ReadFinding, type NamedReader, textsOf } from '../load/named/reader'
+import type { TemplateValues } from '../load/named/template'
 import type { Data, NoAnswer, QueryAnswer, QueryValues } from '../cluster/data'
 import { meaningOfRedis } from './redis-answers'
 import { type Meaning, meaningOfSql, needsControl } from './sql-answers'
@@ -42,7 +42,7 @@ export class Questions {
    * @param values those of the request that it is about
    * @param turn chooses the replica for a request
    */
-  async ask(question: Question, values: Values, turn: number): Promise<Finding> {
+  async ask(question: Question, values: TemplateValues, turn: number): Promise<ReadFinding> {
     if (question.kind === 'request') return this.reader.read(question, values, turn)
     const texts = this.textsFor(question, values)
     if (question.kind === 'command') return this.run(question, texts)
@@ -60,7 +60,7 @@ export class Questions {
   }
 
   /** Counts the rows that a query finds, of which there may be one. */
-  async count(query: Query, values: Values): Promise<Finding & { rows?: number }> {
+  async count(query: Query, values: TemplateValues): Promise<ReadFinding & { rows?: number }> {
     const answer = await this.query(query, this.textsFor(query, values))
     if (answer.kind === 'unknown') return { found: 'unreadable', why: answer.why }
     const { rows, doubt } = answer
@@ -96,7 +96,7 @@ export class Questions {
     return (await this.data?.query(store, text, values)) ?? ELSEWHERE
   }
 
-  private async run({ text, is }: Command, texts: Texts): Promise<Finding> {
+  private async run({ text, is }: Command, texts: Texts): Promise<ReadFinding> {
     const answer = (await this.data?.run(text)) ?? ELSEWHERE
     if (answer.kind === 'unknown') return { found: 'unreadable', why: answer.why }
     const { code, output } = answer
@@ -105,7 +105,7 @@ export class Questions {
     return isRight ? { found: 'holds' } : { found: 'fails', why: say.otherOutput }
   }
 
-  private textsFor(question: Question, values: Values): Texts {
+  private textsFor(question: Question, values: TemplateValues): Texts {
     const all = placeholdersIn(question).flatMap((name) => {
       const value = values.get(name) ?? this.reader.requests.fixedValueOf(name)
       return value === undefined ? [] : [[name, value] as const]

@@ -11,7 +11,7 @@ import type { Secrets } from '@shared/descriptions/texts/secrets'
 import type { ClientNode } from '../load/client'
 import { NamedReader } from '../load/named/reader'
 import type { Data } from '../cluster/data'
-import { Asker, type Item, type ReadCheck } from './asker'
+import { Asker, type AskedItem, type ReadCheck } from './asker'
 import type { Subjects } from './subjects'
 
 export const AT_ONCE = 8
@@ -58,7 +58,7 @@ export async function readChecks(
 
 class CheckReader {
   private readonly asker: Asker
-  private readonly items: Item[]
+  private readonly items: AskedItem[]
   /** Nobody has asked for an implied check, so it gives up sooner, and at the first 429. */
   private readonly isImplied: boolean
   /** until when, after the load, what is unreadable is tried again */
@@ -104,7 +104,7 @@ class CheckReader {
     return items.flatMap(({ last }) => last ?? [])
   }
 
-  private isSettled({ last, isThrottled }: Item): boolean {
+  private isSettled({ last, isThrottled }: AskedItem): boolean {
     if (isThrottled) return false
     if (last?.found === 'fails') return last.waitedMs >= this.check.withinMs
     return last !== null && (last.found !== 'unreadable' || last.waitedMs >= this.patienceMs)
@@ -116,7 +116,7 @@ class CheckReader {
     return this.context.isHalted() || lateMs > READING_MS_MAX || isUnreadable || (this.isImplied && this.wasThrottled)
   }
 
-  private async read(item: Item): Promise<void> {
+  private async read(item: AskedItem): Promise<void> {
     const { found } = await this.asker.read(item, Math.round(this.context.now()), this.waitedMs())
     this.wasThrottled ||= item.isThrottled
     if (item.isThrottled) await delay(THROTTLED_PAUSE_MS)

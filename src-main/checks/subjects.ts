@@ -4,7 +4,7 @@ import { addressOf, type DeclaredCheck, placeholdersIn } from '@shared/descripti
 import { isOfSetup } from '@shared/descriptions/checks/values'
 import { keptValuesOf, type NamedRequest, type NamedWorkload } from '@shared/descriptions/named/request'
 import { valuesFrom } from '../load/named/remembered'
-import { type Values, valueText } from '../load/named/template'
+import { type TemplateValues, valueText } from '../load/named/template'
 
 /** Later requests are left out, and the judge counts them as not read. */
 const REQUESTS_MAX = 100_000
@@ -15,7 +15,7 @@ export type RequestCheck = Extract<DeclaredCheck, { kind: 'effect' | 'one-row' }
 interface Sent extends Pick<SettledRequest, 'op' | 'outcome'> {
   startNs: number
   settledNs: number
-  values: Values
+  values: TemplateValues
 }
 
 export interface Subject extends Sent {
@@ -129,7 +129,7 @@ export class Subjects {
   }
 }
 
-const charsOf = (values: Values): number =>
+const charsOf = (values: TemplateValues): number =>
   [...values.values()].reduce<number>((sum, value) => sum + valueText(value).length, 0)
 
 const keyOf = (check: RequestCheck, address: readonly string[], { values }: Sent): string =>

@@ -6,7 +6,7 @@ import { setTimeout as delay } from 'node:timers/promises'
 import type { CheckReading } from '@shared/run/records/check-reading'
 import type { DeclaredCheck } from '@shared/descriptions/checks/check'
 import { NamedReader } from '../load/named/reader'
-import { Asker, type Item } from './asker'
+import { Asker, type AskedItem } from './asker'
 import { AT_ONCE, type ReadingContext } from './readings'
 import type { RequestCheck, Subjects } from './subjects'
 
@@ -54,7 +54,7 @@ export class CheckWatch {
   private async watch(check: RequestCheck, keptMs: number): Promise<CheckReading[]> {
     const { subjects, context, ending } = this
     const asker = new Asker(check, subjects, this.reader, context.data)
-    const items = new Map<string, Item>()
+    const items = new Map<string, AskedItem>()
     for (let isLast = false; !isLast;) {
       await delay(EVERY_MS, undefined, { signal: ending.signal }).catch(() => undefined)
       isLast = ending.signal.aborted
@@ -77,7 +77,7 @@ export class CheckWatch {
   }
 
   /** Those that have waited longest for a reading come first. A system that can't answer gets only a few questions. */
-  private async read(open: readonly Item[], asker: Asker): Promise<void> {
+  private async read(open: readonly AskedItem[], asker: Asker): Promise<void> {
     const { now } = this.context
     const left = open.toSorted((a, b) => (b.last?.atNs ?? 0) - (a.last?.atNs ?? 0))
     let unreadable = 0

@@ -19,8 +19,8 @@ import { slugOf } from '@shared/descriptions/texts/words'
 import type { FindingKind as EffectKind } from '@shared/vocabulary/call-by-call'
 import type { FindingKind, RowState } from '@shared/vocabulary/checkup'
 import { CHANCES } from './confirmation'
-import type { Attempt } from './rows'
-import type { PlanWriter, Variant } from './variants'
+import type { ExperimentRuns } from './rows'
+import type { PlanWriter, StoredVariant } from './variants'
 
 const say = message.checkupCalls
 
@@ -32,14 +32,15 @@ const SYMPTOMS: Record<EffectKind, FindingKind> = {
 }
 
 /** A finding of the search, with the plan that repeats only its faults. `variant` is also the id of its row. */
-export interface Replay extends Variant {
+export interface Replay extends StoredVariant {
   finding: EffectFinding
 }
 
-export const isSearch = ({ experiment }: Pick<Attempt, 'experiment'>): boolean => experiment.kind === 'call-by-call'
+export const isSearch = ({ experiment }: Pick<ExperimentRuns, 'experiment'>): boolean =>
+  experiment.kind === 'call-by-call'
 
 /** @param search the row of the search; undefined = the check-up has none */
-export function replaysOf(search: Attempt | undefined, soFar: StudyRuns, writer: PlanWriter): Replay[] {
+export function replaysOf(search: ExperimentRuns | undefined, soFar: StudyRuns, writer: PlanWriter): Replay[] {
   return (search?.runs[0]?.report.effects?.findings ?? []).map((finding) => ({
     ...writer.variantWith(`${search!.id}-${finding.id}`, soFar, () => planToRun(search!.text, finding)),
     finding,
@@ -82,7 +83,7 @@ export interface SearchResult {
 
 /** @param forPeople returns the text of a plan as people get it */
 export function resultOfSearch(
-  search: Attempt | undefined,
+  search: ExperimentRuns | undefined,
   all: readonly Replay[],
   forPeople: PlanWriter['forPeople'],
 ): SearchResult {
@@ -111,7 +112,7 @@ export function resultOfSearch(
   return { rows: [{ ...row, plan: state === 'not-tried' ? null : planOf(search.text) }], weaknesses: [], ...gaps }
 }
 
-function withoutFinding({ runs: [run], skipped }: Attempt): [RowState, Text] {
+function withoutFinding({ runs: [run], skipped }: ExperimentRuns): [RowState, Text] {
   if (run === undefined) return skipped ? [skipped.state, skipped.why] : ['waiting', '']
   const { report } = run
   if (!isUsable(report) || !report.effects) return ['unknown', reasonOf(report)]

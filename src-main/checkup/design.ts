@@ -17,10 +17,10 @@ import { expectedChecks } from './experiments/expectations'
 import { type Experiment, missingIn } from './experiments/experiment'
 import { withLimitsOfLogins } from './logins'
 import { type Wanted, wantedBy } from './order'
-import { type Pace, paceOf } from './pace'
+import { type TimeEstimate, paceOf } from './pace'
 import { type Examined, isUsableRun, notTried, type Progress, progressOf } from './progress'
 import { remedyOf } from './remedies'
-import { type Attempt, conclusionOf, rowOf } from './rows'
+import { type ExperimentRuns, conclusionOf, rowOf } from './rows'
 import { isExperiment, type Schedule, scheduleOf } from './schedule'
 import { PlanWriter, type RowProgress, runsOf } from './variants'
 import { diagnosisOf } from './weaknesses/weaknesses'
@@ -29,7 +29,7 @@ export type { Examined }
 
 interface State extends Progress {
   wanted: Wanted[]
-  pace: Pace
+  pace: TimeEstimate
   schedule: Schedule
 }
 
@@ -94,7 +94,7 @@ export class CheckupDesign implements Design<Checkup> {
     const lacksLastTry = (row: string): boolean => progress.some(({ id, need }) => id === row && need === 'last-try')
     const untried = wanted.filter((one) => isExperiment(one) && !lacksLastTry(one.row))
     const leftOut = isCutShort ? untried.map(({ row }) => row) : []
-    const attempts = progress.map((one): Attempt => ({
+    const attempts = progress.map((one): ExperimentRuns => ({
       ...one,
       longRun: long.get(one.id)?.runs.find(isUsableRun),
       ...(leftOut.includes(one.id) && { skipped: notTried(message.checkupAgenda.leftOut(budgetMs!)) }),

@@ -12,7 +12,7 @@ import { strayLimit } from './experiments/expectations'
 import { type CheckedMetric, checkOf, findingOf } from './experiments/metrics'
 import { duringFault, judgedFault } from './judged'
 import { isOnlySlow } from './slowness'
-import { namesOf, stillFailing } from './weaknesses/evidence'
+import { symptomNames, stillFailing } from './weaknesses/evidence'
 
 /** This many runs have to show a finding that chance can cause. */
 export const CONFIRMATIONS = 2
@@ -181,7 +181,8 @@ export function doubtOf(run: StudyRun): Text {
   if (!report.valid) return message.results.outcome.asSentences(report.invalid.slice(0, 1))
   if (report.end !== 'COMPLETED' || report.warm_up?.end === 'bad') return reasonOf(report)
   const slow = report.expectations.filter((one) => isOnlySlow(one, report))
-  if (slow.length > 0) return say.onlySlow(namesOf(slow), 1 - Math.min(...slow.map(({ observed }) => Number(observed))))
+  if (slow.length > 0)
+    return say.onlySlow(symptomNames(slow), 1 - Math.min(...slow.map(({ observed }) => Number(observed))))
   const fault = judgedFault(report)
   if (fault?.not_shown !== undefined) return (fault.unexercised ? sentence : say.notShown)(fault.not_shown)
   if (fault?.good_before !== undefined) return say.badBefore(fault.good_before)

@@ -5,12 +5,12 @@ import type { StudyRuns } from '@shared/run/studies/study'
 import { type FindingKind, isSevere } from '@shared/vocabulary/checkup'
 import { needOf } from './confirmation'
 import { CONFIRMATIONS, countsOf, hasEndlessWaits, shows } from './findings'
-import type { PlanWriter, RowProgress, Variant } from './variants'
+import type { PlanWriter, RowProgress, StoredVariant } from './variants'
 
 /** Outlasts 30 s, the commonest default timeout. */
 export const LONG_FAULT_MS = 35_000
 
-export interface LongRun extends Variant {
+export interface LongRun extends StoredVariant {
   /** the long run's own row, if it has a severe finding that the short fault has not */
   row?: RowProgress
 }

@@ -17,7 +17,7 @@ import { rankOf } from './experiments/experiment'
 import { mayGetLongRun } from './long-runs'
 import type { Progress } from './progress'
 import { isUndecided } from './remedies'
-import type { RowProgress, Variant } from './variants'
+import type { RowProgress, StoredVariant } from './variants'
 
 /** In the order of the list above. */
 const PURPOSES = ['control', 'confirmation', 'follow-up', 'probe', 'first', 'last-try', 'remedy', 'long'] as const
@@ -25,7 +25,7 @@ export type Purpose = (typeof PURPOSES)[number]
 
 export interface Wanted {
   slot: Slot
-  of: Variant
+  of: StoredVariant
   purpose: Purpose
   /** the id of the row that it is for */
   row: string
@@ -39,7 +39,7 @@ export interface Wanted {
 
 export function wantedBy({ rows, sequels, replays, long, remedies, probe }: Progress, soFar: StudyRuns): Wanted[] {
   const ran = new Set(soFar.runs.filter(({ report }) => report.end !== 'CANCELED').map(({ variant }) => variant))
-  const wanted = (of: Variant, purpose: Purpose, row: string): Wanted => {
+  const wanted = (of: StoredVariant, purpose: Purpose, row: string): Wanted => {
     const isWarm = (purpose === 'first' || purpose === 'probe') && !ran.has(of.variant)
     return {
       slot: { variant: of.variant, round: of.runs.length, ...(isWarm && { isWarm }) },

@@ -10,7 +10,7 @@ import { isFresh } from './findings'
 import { mayGetLongRun } from './long-runs'
 import type { Progress } from './progress'
 
-export interface Pace {
+export interface TimeEstimate {
   /** the time that the stored runs have taken */
   spentMs: number
   /** what a run takes beside its measured phases: the end of the run before it, and its own start and warm-up */
@@ -47,7 +47,7 @@ const GUESS_WEIGHT = 8
 const BETWEEN_MS_MAX = 60_000
 
 /** @param base the plan that all experiments share */
-export function paceOf(base: Plan, { rows, gone, long }: Progress, { runs }: StudyRuns): Pace {
+export function paceOf(base: Plan, { rows, gone, long }: Progress, { runs }: StudyRuns): TimeEstimate {
   const timed = timesOf(runs)
   const aroundOf = (isOfFresh: boolean, guessMs: number): number => {
     const own = timed.filter(({ run }) => isFresh(run) === isOfFresh && run.report.end === 'COMPLETED')

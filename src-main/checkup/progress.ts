@@ -21,10 +21,10 @@ import { CONFIRMATIONS, countsOf, freshFirst, isClean, isFresh, isRepeated, miss
 import { judgedFault } from './judged'
 import { longRunsOf } from './long-runs'
 import { remediesAgainst, type Tried, triedFor } from './remedies'
-import { type Attempt, isDoubtfulSinglePoint } from './rows'
-import { selectionOf } from './selection'
+import { type ExperimentRuns, isDoubtfulSinglePoint } from './rows'
+import { selectExperiments } from './selection'
 import { sequelOf } from './sequences'
-import { type PlanWriter, type RowProgress, runsOf, type Variant } from './variants'
+import { type PlanWriter, type RowProgress, runsOf, type StoredVariant } from './variants'
 import { isConfirmedElsewhere } from './weaknesses/weaknesses'
 
 const say = message.checkups
@@ -55,9 +55,9 @@ export interface Progress {
   /** the experiments that were announced, but that earlier runs have made pointless */
   gone: Experiment[]
   /** the plans that have to run to explain a finding that only a warm system has shown, by the id of its row */
-  sequels: Map<string, Variant>
+  sequels: Map<string, StoredVariant>
   /** the plans that show how the waits of hanging users end, by the id of their row */
-  long: Map<string, Variant>
+  long: Map<string, StoredVariant>
   /** the findings of the search call by call */
   replays: Replay[]
   remedies: Tried[]
@@ -127,7 +127,7 @@ function settled(sources: Sources): Battery {
 
 function rowsOf(seen: Seen, sources: Sources): Battery {
   const { text, plan, systems, subject, isStrict } = sources.examined
-  const { experiments, probe, gone, asked } = selectionOf(plan, subject.only, seen)
+  const { experiments, probe, gone, asked } = selectExperiments(plan, subject.only, seen)
   const description = descriptionFor(plan, systems)
   const promises = promisesOf(description)
   const shortest = { text, plan, description, isStrict, control: seen.control, faultMs: shortestFaultMs(promises) }
@@ -191,7 +191,10 @@ function unlessFutile(row: RowProgress, soFar: StudyRuns): RowProgress {
   return isFutile ? { ...row, runs: unmet.slice(-1), need: null } : row
 }
 
-function whySkipped({ experiment, basis, text }: RowProgress, { examined, writer }: Sources): Attempt['skipped'] {
+function whySkipped(
+  { experiment, basis, text }: RowProgress,
+  { examined, writer }: Sources,
+): ExperimentRuns['skipped'] {
   const { entries, links } = experiment
   const { plan, problems } = writer.parse(text)
   const refusal = entries.map(({ keys }) => examined.refusals[keys.fault]).find(Boolean)
@@ -202,9 +205,9 @@ function whySkipped({ experiment, basis, text }: RowProgress, { examined, writer
   return { state: 'not-exercised', why: links.length > 0 ? say.rows.unusedLinks(links) : say.rows.noLinks }
 }
 
-export const notTried = (why: Text): Attempt['skipped'] => ({ state: 'not-tried', why })
+export const notTried = (why: Text): ExperimentRuns['skipped'] => ({ state: 'not-tried', why })
 
-const skipping = (row: RowProgress, skipped: Attempt['skipped']): RowProgress =>
+const skipping = (row: RowProgress, skipped: ExperimentRuns['skipped']): RowProgress =>
   skipped === null ? row : { ...row, skipped, need: null }
 
 export const isUsableRun = ({ report }: StudyRun): boolean => isUsable(report)

@@ -5,10 +5,10 @@ import type { Remedy } from '@shared/descriptions/sections/promises'
 import { type FindingKind, FINDINGS } from '@shared/vocabulary/checkup'
 import type { Basis, Experiment } from './experiments/experiment'
 import { CONFIRMATIONS, type Count, countsOf, isRepeated, shows } from './findings'
-import type { PlanWriter, RowProgress, Variant } from './variants'
+import type { PlanWriter, RowProgress, StoredVariant } from './variants'
 
 /** An experiment with the settings of a remedy. */
-export interface Tried extends Variant {
+export interface Tried extends StoredVariant {
   /** the id of its row */
   row: string
   count: Count
@@ -38,7 +38,7 @@ export function triedFor(row: RowProgress, all: readonly Remedy[], soFar: StudyR
     })
 }
 
-const changesSettings = ({ plan }: Variant, basis: Basis): boolean =>
+const changesSettings = ({ plan }: StoredVariant, basis: Basis): boolean =>
   plan !== null && JSON.stringify(plan.cluster.described) !== JSON.stringify(basis.plan.cluster.described)
 
 /** A remedy works if its finding is gone in as many runs as confirmed it, and no worse one has come instead. */

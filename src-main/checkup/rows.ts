@@ -26,7 +26,7 @@ import { noticedIn, noticedWithout } from './sentences'
 const say = message.checkups
 
 /** An experiment with its runs so far. */
-export interface Attempt extends Pick<Experiment, 'id' | 'name'> {
+export interface ExperimentRuns extends Pick<Experiment, 'id' | 'name'> {
   experiment: Experiment
   basis: Basis
   /** the text of the experiment's plan */
@@ -47,7 +47,7 @@ export interface Attempt extends Pick<Experiment, 'id' | 'name'> {
  * @param remediesOf returns the remedies that were tried for a finding
  */
 export function rowOf(
-  attempt: Attempt,
+  attempt: ExperimentRuns,
   forPeople: (text: string, seed: number) => string,
   remediesOf: (finding: FindingKind) => TriedRemedy[],
 ): CheckupRow {
@@ -93,17 +93,17 @@ export function rowOf(
 }
 
 /** Says that a finding needs earlier faults, or may need them; null = a fresh system has shown it alone. */
-export function caveatOf(count: Count, attempt: Attempt): Text | null {
+export function caveatOf(count: Count, attempt: ExperimentRuns): Text | null {
   return sequenceFor(count, attempt)?.caveat ?? (isOnlyWarm(count) ? message.checkupAgenda.onlyWarm : null)
 }
 
 /** Returns the plan with earlier faults, if no other run on a fresh system has shown the finding. */
-function sequenceFor({ seen }: Count, { sequence }: Attempt): Attempt['sequence'] {
+function sequenceFor({ seen }: Count, { sequence }: ExperimentRuns): ExperimentRuns['sequence'] {
   const fresh = seen.filter(isFresh)
   return fresh.length === 1 && fresh[0] === sequence?.run ? sequence : undefined
 }
 
-function withoutFinding({ experiment, basis, runs, skipped }: Attempt): [RowState, Text] {
+function withoutFinding({ experiment, basis, runs, skipped }: ExperimentRuns): [RowState, Text] {
   const clean = freshFirst(runs).find(isClean)
   const shown = clean ?? runs.at(-1)
   const unmet = shown && experiment.whyUnmet?.(shown.report)

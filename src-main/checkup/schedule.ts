@@ -3,7 +3,7 @@ import type { Agenda } from '@shared/run/studies/study'
 import { CONFIRMATIONS } from './findings'
 import { LONG_FAULT_MS } from './long-runs'
 import type { Wanted } from './order'
-import { measuredMs, type Pace, plannedMs } from './pace'
+import { measuredMs, type TimeEstimate, plannedMs } from './pace'
 
 export type Schedule = Pick<Agenda, 'next' | 'left'> & { leftMs: number }
 
@@ -14,7 +14,7 @@ export type Schedule = Pick<Agenda, 'next' | 'left'> & { leftMs: number }
  *
  * @param wanted in order
  */
-export function scheduleOf(wanted: readonly Wanted[], pace: Pace, budgetMs = Infinity): Schedule {
+export function scheduleOf(wanted: readonly Wanted[], pace: TimeEstimate, budgetMs = Infinity): Schedule {
   const fits = (one: Wanted, afterMs: number): boolean =>
     one.purpose === 'control' ||
     one.purpose === 'confirmation' ||
@@ -41,13 +41,13 @@ export const isExperiment = ({ purpose }: Wanted): boolean => ['probe', 'first',
 const reserveOf = (one: Wanted): number =>
   isExperiment(one) ? 1 : one.purpose === 'remedy' ? CONFIRMATIONS - 1 - one.of.runs.length : 0
 
-function ownMs(one: Wanted, pace: Pace): number {
+function ownMs(one: Wanted, pace: TimeEstimate): number {
   const { aroundMs, warmShare } = pace
   return freshMs(one, pace) - (one.slot.isWarm ? warmShare * Math.max(0, aroundMs.fresh - aroundMs.warm) : 0)
 }
 
 /** A plan that has run will probably take as long again, also if the system has not recovered. */
-function freshMs({ of: { plan, runs }, purpose }: Wanted, { aroundMs, slackMs }: Pace): number {
+function freshMs({ of: { plan, runs }, purpose }: Wanted, { aroundMs, slackMs }: TimeEstimate): number {
   const last = runs.findLast(({ report }) => report.end === 'COMPLETED')
   return aroundMs.fresh + (last ? measuredMs(last) : plannedMs(plan!) + (purpose === 'control' ? 0 : slackMs))
 }

@@ -20,7 +20,7 @@ export interface Selection {
 }
 
 /** @param only patterns for ids; empty = all */
-export function selectionOf(plan: Plan, only: readonly string[], seen: Seen): Selection {
+export function selectExperiments(plan: Plan, only: readonly string[], seen: Seen): Selection {
   const announced = batteryOf(plan)
   const battery = batteryOf(plan, seen)
   // What has run for the sake of an experiment keeps its row, even if that experiment is gone.

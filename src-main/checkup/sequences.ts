@@ -36,7 +36,7 @@ import {
 } from './findings'
 import { judgedFault } from './judged'
 import { timelineOf } from './plans'
-import type { PlanWriter, RowProgress, Variant } from './variants'
+import type { PlanWriter, RowProgress, StoredVariant } from './variants'
 
 const say = message.checkupAgenda
 
@@ -56,7 +56,7 @@ export interface Sequel {
   /** the row of the damage that the earlier faults do by themselves; absent = none was seen */
   lateDamage?: RowProgress
   /** the plan that has to run next, unless that is the row's own */
-  next?: Variant
+  next?: StoredVariant
 }
 
 /** @param rows all of the check-up */

@@ -9,9 +9,9 @@ import type { Need } from './confirmation'
 import type { Basis, Experiment } from './experiments/experiment'
 import { countsOf, isClean, isFresh, missedNodes } from './findings'
 import { planOf } from './plans'
-import type { Attempt } from './rows'
+import type { ExperimentRuns } from './rows'
 
-export interface Variant {
+export interface StoredVariant {
   /** the name under which its runs are stored */
   variant: string
   /** the text of the variant's plan, which is the same for a fresh system and a warm one */
@@ -22,7 +22,7 @@ export interface Variant {
 }
 
 /** A row with its runs so far. */
-export interface RowProgress extends Variant, Attempt {
+export interface RowProgress extends StoredVariant, ExperimentRuns {
   /** why its plan has to run (again); null = it doesn't */
   need: Need | null
   /** true if the row's plan can still change, because it follows from runs that are yet to come */
@@ -47,14 +47,14 @@ export class PlanWriter {
     basis: Basis,
     soFar: StudyRuns,
     { settings = {}, isDraft = false }: { settings?: Record<string, string>; isDraft?: boolean } = {},
-  ): Variant {
+  ): StoredVariant {
     const { entries, lengthMs } = experiment
     const key = JSON.stringify([variant, entries, lengthMs(basis), basis.faultMs, basis.control?.run, isDraft])
     return this.variantWith(variant, soFar, () => planOf(experiment, basis, settings), key)
   }
 
   /** @param key changes whenever `write` would return another text */
-  variantWith(variant: string, soFar: StudyRuns, write: () => string, key = variant): Variant {
+  variantWith(variant: string, soFar: StudyRuns, write: () => string, key = variant): StoredVariant {
     const text = this.written.get(key) ?? write()
     this.written.set(key, text)
     return { variant, text, plan: this.parse(text).plan, runs: runsOf(variant, soFar) }

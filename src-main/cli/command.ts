@@ -3,7 +3,7 @@ import { parseArgs } from 'node:util'
 import { message } from '@shared/languages/message'
 import type { Message } from '@shared/languages/text'
 import { nearestWord } from '@shared/yaml/nearest'
-import { helpOf, usageOf } from './help'
+import { helpOf, usageLines } from './help'
 import type { Options } from './options'
 import { outputOf } from './output'
 import { suggesting, usageError, validValues } from './values'
@@ -23,7 +23,7 @@ export async function commandOf([typed = '', ...rest]: readonly string[]): Promi
   const name = verbNames.find((known) => known === typed)
   if (!name) throw usageError(say.unknownVerb(typed), suggesting(nearestWord(typed, verbNames), say.verbsAreListed))
   const verb = await verbNamed(name)
-  const usage = say.usage(usageOf(name, verb))
+  const usage = say.usage(usageLines(name, verb))
   const { given, positionals } = split(rest, optionsOf(verb.forms), usage)
   if (given.has('help')) return async () => outputOf(false).line(helpOf(name, verb))
   const form = formOf(verb, positionals[0], usage)

@@ -3,7 +3,7 @@ import { texts } from '@shared/languages'
 import { wrapped } from '@shared/result/words/width'
 import { VERSION } from '@shared/version'
 import { EXIT } from '../setup/exit-codes.mjs'
-import { described, WIDTH } from './layout'
+import { definitionList, WIDTH } from './layout'
 import { commonOptions, type Option, type Options } from './options'
 import { type Form, listedForms, type Verb } from './verb'
 import { verbGroups, type VerbName } from './verbs'
@@ -14,7 +14,7 @@ const say = texts.help
 export const welcome = (): string =>
   [
     say.welcome.what,
-    ...described([
+    ...definitionList([
       ['faultline run quick', say.welcome.quick],
       ['faultline open', say.welcome.open],
       ['faultline plans', say.welcome.plans],
@@ -32,40 +32,40 @@ export function overview(): string {
     [texts.usage.usage(['faultline VERB [OPTIONS]', `npm run -s faultline -- VERB [OPTIONS]   ${say.inCheckout}`])],
     ...verbGroups.map(({ group, names }) => [
       say.groups[group],
-      ...described(names.map((name) => [name.padEnd(nameWidth), say.verbs[name].summary])),
+      ...definitionList(names.map((name) => [name.padEnd(nameWidth), say.verbs[name].summary])),
     ]),
     wrapped(say.more, WIDTH),
-    [say.headings.exits, ...described(exitRows())],
+    [say.headings.exits, ...definitionList(exitRows())],
     [say.headings.example, '  faultline run quick'],
   ])
 }
 
-export type Row = [name: string, text: string]
+export type HelpRow = [name: string, text: string]
 
-export const exitRows = (): Row[] =>
+export const exitRows = (): HelpRow[] =>
   Object.entries(say.exits).map(([name, text]) => [String(EXIT[name as keyof typeof say.exits]), text])
 
 export const helpOf = (name: VerbName, verb: Verb): string =>
   paragraphs([
-    [texts.usage.usage(usageOf(name, verb))],
+    [texts.usage.usage(usageLines(name, verb))],
     wrapped(say.sentence(say.verbs[name].summary), WIDTH),
-    ...tablesOf(name, verb, commonOptions).map(({ heading, rows }) => [heading, ...described(rows)]),
+    ...tablesOf(name, verb, commonOptions).map(({ heading, rows }) => [heading, ...definitionList(rows)]),
     verb.notes === undefined ? [] : wrapped(verb.notes, WIDTH),
     [say.headings.example, `  ${verb.example}`],
   ])
 
 /** Returns the actions, arguments and options of a verb. @param common options that follow those of the first form */
-export function tablesOf(name: VerbName, verb: Verb, common: Options = {}): { heading: string; rows: Row[] }[] {
+export function tablesOf(name: VerbName, verb: Verb, common: Options = {}): { heading: string; rows: HelpRow[] }[] {
   const forms = listedForms(verb)
   const [first, ...others] = forms.map((form) => ({ action: form.action, rows: optionRows(form) }))
-  const isInFirst = (row: Row): boolean => first!.rows.some((one) => one.join() === row.join())
+  const isInFirst = (row: HelpRow): boolean => first!.rows.some((one) => one.join() === row.join())
   const argumentsOfAll = new Map(
     forms.flatMap(({ argument }) => (argument ? [[argument.placeholder, argument.help]] : [])),
   )
   return [
     {
       heading: say.headings.actions,
-      rows: forms.flatMap(({ action, help }): Row[] => (action && help ? [[action, help]] : [])),
+      rows: forms.flatMap(({ action, help }): HelpRow[] => (action && help ? [[action, help]] : [])),
     },
     { heading: say.headings.arguments, rows: [...argumentsOfAll] },
     { heading: say.headings.options, rows: [...first!.rows, ...optionRows({ options: common })] },
@@ -77,7 +77,7 @@ export function tablesOf(name: VerbName, verb: Verb, common: Options = {}): { he
 }
 
 /** Returns a line for each form, with its argument and its required options. */
-export const usageOf = (name: VerbName, verb: Verb): string[] =>
+export const usageLines = (name: VerbName, verb: Verb): string[] =>
   listedForms(verb).map(({ action, argument, options = {} }) =>
     [
       'faultline',
@@ -92,7 +92,7 @@ export const usageOf = (name: VerbName, verb: Verb): string[] =>
       .join(' '),
   )
 
-export const optionRows = ({ options = {} }: Pick<Form, 'options'>): Row[] =>
+export const optionRows = ({ options = {} }: Pick<Form, 'options'>): HelpRow[] =>
   Object.entries(options).map(([name, option]) => [syntaxOf(name, option), descriptionOf(option)])
 
 const syntaxOf = (name: string, { short, type }: Option<unknown>): string =>

@@ -19,7 +19,7 @@ export function aligned(rows: readonly (readonly string[])[]): string[] {
 }
 
 /** Returns an indented list of names, each with a description that wraps in its own column. */
-export function described(rows: readonly (readonly [name: string, text: string])[], width = WIDTH): string[] {
+export function definitionList(rows: readonly (readonly [name: string, text: string])[], width = WIDTH): string[] {
   const nameWidth = Math.max(...rows.map(([name]) => widthOf(name)))
   const textWidth = Math.max(DESCRIPTION_WIDTH_MIN, width - nameWidth - 4)
   return aligned(

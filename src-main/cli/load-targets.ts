@@ -3,7 +3,7 @@ import { message } from '@shared/languages/message'
 import { has } from '@shared/plan/capabilities'
 import { sendable } from '@shared/workload/workload'
 import type { Plan } from '@shared/plan/plan'
-import type { Target } from '../export/elsewhere/load'
+import type { LoadTarget } from '../export/elsewhere/load'
 import { usageError } from './values'
 
 const say = message.commands.load
@@ -12,12 +12,12 @@ const say = message.commands.load
  * A cluster needs one address for each node, or one for all. A service needs at least one, and several are its
  * replicas. If requests go to several services, each address names its own: `web=http://host:8080`.
  */
-export function targetsOf(words: readonly string[], plan: Plan): Target[] {
+export function loadTargets(words: readonly string[], plan: Plan): LoadTarget[] {
   const { cluster, workload, loads } = plan
   const asked = [...new Set(sendable(workload.requests, loads).flatMap(({ to }) => to ?? []))]
   if (asked.length === 0 && words.length !== 1 && words.length !== cluster.nodes.length)
     throw usageError(say.wrongCount(cluster.nodes.length, words.length), say.oneForEach)
-  const targets = words.map((word, index): Target => {
+  const targets = words.map((word, index): LoadTarget => {
     const [, service = asked.length === 1 ? asked[0] : undefined, url = ''] = /^(?:(\w+)=)?(.*)$/s.exec(word)!
     const address = addressOf(asked.length === 0 ? word : url, has(plan, 'named-requests'))
     if (asked.length === 0) return { ...address, id: cluster.nodes[index]!.id, service: '' }
@@ -32,7 +32,7 @@ export function targetsOf(words: readonly string[], plan: Plan): Target[] {
   return targets
 }
 
-function addressOf(url: string, allowsHttps: boolean): Pick<Target, 'host' | 'port' | 'isHttps'> {
+function addressOf(url: string, allowsHttps: boolean): Pick<LoadTarget, 'host' | 'port' | 'isHttps'> {
   const parsed = URL.parse(/^[\w.-]+:\d+$/.test(url) ? `http://${url}` : url)
   const isHttps = allowsHttps && parsed?.protocol === 'https:'
   if (!parsed || !(isHttps || parsed.protocol === 'http:') || parsed.pathname !== '/')

@@ -23,7 +23,7 @@ export interface Option<T> {
 export type Options = Readonly<Record<string, Option<unknown>>>
 
 /** What a verb gets for its options. */
-export type ValuesOf<O extends Options> = { [Name in keyof O]: ReturnType<O[Name]['read']> }
+export type OptionValues<O extends Options> = { [Name in keyof O]: ReturnType<O[Name]['read']> }
 
 export const flag = (help: string): Option<boolean> => ({ help, read: (typed) => typed.length > 0 })
 

@@ -7,7 +7,7 @@ import { writeNew } from '../files/write'
 import type { Printer } from '../report/formats'
 import { appArguments, startableElectron } from '../setup/electron.mjs'
 import { withoutNodeSwitches } from '../setup/environment.mjs'
-import { reasonOf, run } from '../setup/run.mjs'
+import { describeFailure, run } from '../setup/run.mjs'
 import { say } from '../setup/say.mjs'
 import { temporaryFolder } from './temporary-folder'
 
@@ -44,7 +44,7 @@ export async function pdfPrinter(paper: Paper): Promise<Printer> {
         timeoutMs: PRINTING_MS,
       },
     )
-    if (ended.code !== 0) throw new Error(reasonOf(ended))
+    if (ended.code !== 0) throw new Error(describeFailure(ended))
     return readFileSync(to)
   }
 }

@@ -38,7 +38,7 @@ export const planOptions = {
  * @param file `-` = standard input
  * @throws FaultlineError for an unreadable file, or a path that a plan doesn't have
  */
-export function readPlanText(file: string, sets: readonly string[]): string {
+export function readPlanWithSets(file: string, sets: readonly string[]): string {
   return withValues(readText(file === '-' ? file : fileNamed(file)), sets, systemsOf(file))
 }
 
@@ -60,9 +60,9 @@ export function withValues(text: string, sets: readonly string[], systems: Syste
  * @throws BadPlan for a plan with errors, FaultlineError for an unreadable file or an unknown variant
  */
 export const readPlan = (file: string, sets: readonly string[], variant?: string): { text: string; plan: Plan } =>
-  planIn(file, readPlanText(file, sets), variant)
+  planIn(file, readPlanWithSets(file, sets), variant)
 
-/** The same for a result of `readPlanText`. */
+/** The same for a result of `readPlanWithSets`. */
 export function planIn(file: string, written: string, variant?: string): { text: string; plan: Plan } {
   const {
     text,

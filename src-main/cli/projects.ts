@@ -21,7 +21,7 @@ import {
 import { sweepAll } from '../lab/janitor/sweep'
 import { onInterrupt } from './interrupt'
 import { note } from './output'
-import { folderOf, planIn, readPlanText } from './plan-file'
+import { folderOf, planIn, readPlanWithSets } from './plan-file'
 import { StatusLine } from './progress'
 import { trustedDescription, trustSystemOf } from './trust'
 import { takeTurn } from './turn'
@@ -55,10 +55,10 @@ export const referenceOf = (system: string): string =>
     : `./${system}`
 
 /** Returns a file as the user would type it. */
-export const typedPath = (file: string): string => shellWord(shortPath(file))
+export const typedPath = (file: string): string => shellWord(displayPath(file))
 
 /** A file below the current folder gets a relative path, and any other one a whole path. */
-export function shortPath(file: string): string {
+export function displayPath(file: string): string {
   const way = relative('.', file)
   return way.startsWith('..') ? resolve(file) : way
 }
@@ -83,7 +83,7 @@ export async function readPlanToRun(
   file: string,
   options: Permissions & { set: readonly string[]; variant?: string | undefined },
 ): Promise<ReturnType<typeof planIn>> {
-  const written = readPlanText(file, options.set)
+  const written = readPlanWithSets(file, options.set)
   await prepareForLoad(projectIn(written, folderOf(file), options.variant), options)
   const read = planIn(file, written, options.variant)
   await trustSystemOf(read.plan, options.trust)
@@ -109,8 +109,8 @@ const prepared = new Set<string>()
 export async function prepare(project: Project, permissions: Permissions): Promise<Project> {
   const { file, named, description, use } = project
   if (prepared.has(keyOf(project)) && description.compose!.isSurveyed) return project
-  if (named !== file) note(say.usesDescription(shortPath(file), shortPath(named)))
-  await trustedDescription(referenceOf(shortPath(file)), permissions.trust, use)
+  if (named !== file) note(say.usesDescription(displayPath(file), displayPath(named)))
+  await trustedDescription(referenceOf(displayPath(file)), permissions.trust, use)
   using _turn = await takeTurn(description.name, permissions)
   const data = dataFolder()
   await sweepAll(data.root)

@@ -4,10 +4,10 @@ import { relative } from 'node:path'
 import { texts } from '@shared/languages'
 import { translated } from '@shared/languages/translated'
 import { shellWord } from '@shared/result/words/shell'
-import { variablesIn } from '@shared/descriptions/texts/secrets'
+import { usedVariables } from '@shared/descriptions/texts/secrets'
 import { visible } from '@shared/visible'
-import { recordSystem, type Target } from '../applications/recording/record'
-import { outcomeOf, type SavedRequests, saveRequests } from '../applications/recording/save'
+import { recordSystem, type RecordingTarget } from '../applications/recording/record'
+import { describeSaved, type SavedRequests, saveRequests } from '../applications/recording/save'
 import type { Output } from './output'
 import { runTests } from './test-command'
 import type { PreparedTrial } from './trial'
@@ -25,7 +25,7 @@ export interface RecordingEnd {
 /** @param command sends the requests; empty = the user does */
 export async function recordRequests(
   { file, text, options, interrupt }: PreparedTrial,
-  targets: readonly Target[],
+  targets: readonly RecordingTarget[],
   command: readonly string[],
   out: Output,
 ): Promise<RecordingEnd> {
@@ -65,14 +65,14 @@ export async function recordRequests(
 /** Returns what was saved, and what to do next. */
 function summaryOf(saved: SavedRequests): string {
   const shown = relative('.', saved.file)
-  const unset = variablesIn(saved.text.replace(/^ *#.*/gm, '')).filter((name) => process.env[name] === undefined)
+  const unset = usedVariables(saved.text.replace(/^ *#.*/gm, '')).filter((name) => process.env[name] === undefined)
   const next = [
     ...(unset.length > 0 ? [texts.drafts.export(unset)] : []),
     texts.drafts.copied,
     `faultline system try ${shellWord(shown)}`,
     `faultline checkup ${shellWord(shown)}`,
   ]
-  return [...outcomeOf(saved, shown).map(translated), ...(saved.names.length > 0 ? next : [])].join('\n  ')
+  return [...describeSaved(saved, shown).map(translated), ...(saved.names.length > 0 ? next : [])].join('\n  ')
 }
 
 /** Waits for Enter in a terminal, or for an interrupt. */

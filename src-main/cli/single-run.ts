@@ -11,18 +11,18 @@ import { render } from '../report/formats'
 import { EXIT } from '../setup/exit-codes.mjs'
 import { exporter, exportOptions } from './export'
 import { onInterrupt } from './interrupt'
-import type { ValuesOf } from './options'
+import type { OptionValues } from './options'
 import { note, type Output } from './output'
 import { Progress } from './progress'
 import { type Permissions, typedPath } from './projects'
-import { exitOf, summaryOf } from './summary'
+import { exitOf, terminalSummary } from './summary'
 import { takeTurn } from './turn'
 
 const say = texts.commands
 
 export const reportOptions = exportOptions(reportFormatNames)
 
-type Options = Permissions & ValuesOf<typeof reportOptions> & { out: string | undefined; verbose: boolean }
+type Options = Permissions & OptionValues<typeof reportOptions> & { out: string | undefined; verbose: boolean }
 
 /**
  * Runs a plan whose system is prepared and trusted, and returns the exit code.
@@ -60,7 +60,7 @@ export async function runOnce(
   const { report } = model
   progress.end(report)
   const typed = Object.fromEntries(Object.entries(planPaths).map(([id, path]) => [id, typedPath(path)]))
-  out.line(summaryOf({ ...model, planPaths: typed }))
+  out.line(terminalSummary({ ...model, planPaths: typed }))
   for (const written of [htmlPath, ...(await save(model, report.plan.title, report.run, dirname(htmlPath)))])
     out.line(say.report(written))
   out.document(report)

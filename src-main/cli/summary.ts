@@ -9,7 +9,7 @@ import { widthOf, wrapped } from '@shared/result/words/width'
 import type { Report } from '@shared/run/report'
 import { timelineText } from '../report/timeline-text'
 import { EXIT } from '../setup/exit-codes.mjs'
-import { aligned, described, WIDTH } from './layout'
+import { aligned, definitionList, WIDTH } from './layout'
 
 /** The public exit codes of a run; the first that applies counts. */
 export function exitOf(report: Report): number {
@@ -19,14 +19,15 @@ export function exitOf(report: Report): number {
 }
 
 /** Returns a text for the terminal. Times are local, as in the list of runs. */
-export const plain = plainWith(localTime)
+export const terminalText = plainWith(localTime)
 
 /** @param width number of characters in a line */
-export const summaryOf = (model: ShownModel, width?: number): string => summaryOfDocument(describeRun(model), width)
+export const terminalSummary = (model: ShownModel, width?: number): string =>
+  summaryOfDocument(describeRun(model), width)
 
 export function summaryOfDocument({ title, facts, parts }: Document, width = WIDTH): string {
   const [first, ...rest] = parts[0]!.sections.flatMap((section) => paragraphsOf(section, width))
-  const head = [...first!, [title, ...facts.map(plain)].join(' · ')]
+  const head = [...first!, [title, ...facts.map(terminalText)].join(' · ')]
   return ['', ...head, ...rest.flatMap((lines) => (lines.length === 0 ? [] : ['', ...lines])), ''].join('\n')
 }
 
@@ -40,24 +41,26 @@ export function linesOf(block: Block, width = WIDTH): string[] {
     case 'verdict':
       return [words.outcome.summary(block.headline, block.sentence), block.end]
     case 'text':
-      return wrapped(plain(block.text), width)
+      return wrapped(terminalText(block.text), width)
     case 'list':
-      return block.items.flatMap((item, i) => hanging(`${markOf(block, i)} `, plain(item), width, block.isNumbered))
+      return block.items.flatMap((item, i) =>
+        hanging(`${markOf(block, i)} `, terminalText(item), width, block.isNumbered),
+      )
     case 'code':
       return [...(block.title === undefined ? [] : [block.title]), ...block.text.split('\n')]
     case 'figures':
       return aligned(
-        block.figures.map(({ name, value, quantity, note }) => [name, plain(cellText(value, quantity)), note]),
+        block.figures.map(({ name, value, quantity, note }) => [name, terminalText(cellText(value, quantity)), note]),
       )
     case 'facts':
-      return described(
-        block.facts.map(({ name, value }) => [name, plain(value)]),
+      return definitionList(
+        block.facts.map(({ name, value }) => [name, terminalText(value)]),
         width,
       )
     case 'table': {
       const rows = [
         block.columns.map(({ name }) => name),
-        ...block.rows.map((row) => row.map((cell, i) => plain(cellText(cell, block.columns[i]!.quantity)))),
+        ...block.rows.map((row) => row.map((cell, i) => terminalText(cellText(cell, block.columns[i]!.quantity)))),
       ]
       if (block.isMain) return withSentencesBelow(rows, width)
       return block.isWide

@@ -1,7 +1,7 @@
 /** The options that say how much worse than its baseline a value may be. */
 import { texts } from '@shared/languages'
 import { message } from '@shared/languages/message'
-import { measuredOf } from '@shared/plan/expectations/condition'
+import { conditionMetric } from '@shared/plan/expectations/condition'
 import { metricNames, metrics } from '@shared/plan/expectations/metrics'
 import { nearestWord } from '@shared/yaml/nearest'
 import { type Tolerance, WORSE_BY } from '@shared/run/studies/gate'
@@ -47,7 +47,7 @@ function differenceOf(entry: string, option: string): [keyof Tolerance['least'],
     throw usageError(say.notNumeric(option, name), near === null ? null : message.usage.didYouMean(near))
   }
   for (const metric of candidates) {
-    const read = parseCondition(`== ${text}`, { ...measuredOf(metric), isSigned: false })
+    const read = parseCondition(`== ${text}`, { ...conditionMetric(metric), isSigned: false })
     if (read.ok) return [at < 0 ? metrics[metric].unit : metric, Number(read.value.value)]
   }
   throw usageError(say.notDifference(option, entry.trim()), say.writeDifference)

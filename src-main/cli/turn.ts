@@ -5,7 +5,7 @@ import { texts } from '@shared/languages'
 import { message } from '@shared/languages/message'
 import type { Text } from '@shared/languages/text'
 import { translated } from '@shared/languages/translated'
-import { ASK_EVERY_MS, busyError, joinQueue, type Place, waitingText } from '../lab/janitor/measuring'
+import { ASK_EVERY_MS, busyError, joinQueue, type QueuePlace, waitingText } from '../lab/janitor/measuring'
 import { onInterrupt } from './interrupt'
 import { flag } from './options'
 import { note } from './output'
@@ -35,7 +35,7 @@ export async function takeTurn(
   return { [Symbol.dispose]: place.release }
 }
 
-async function turnOf(place: Place): Promise<void> {
+async function turnOf(place: QueuePlace): Promise<void> {
   let [isCanceled, said] = [false, '']
   using _ = onInterrupt(() => (isCanceled = true))
   for (let ahead = place.ask(); ahead.length > 0; ahead = place.ask()) {

@@ -1,5 +1,5 @@
 /** Declares a verb, such as `run` or `doctor`. `verbs/index.ts` lists them all. */
-import { type Argument, commonOptions, type Options, type ValuesOf } from './options'
+import { type Argument, commonOptions, type Options, type OptionValues } from './options'
 import type { Output } from './output'
 
 export interface Verb {
@@ -19,12 +19,12 @@ export interface Form<A = unknown, O extends Options = Options> {
   argument?: Argument<A>
   options?: O
   /** @returns the exit code; nothing = the verb has done what it was asked for */
-  run(call: Call<A, O>): Promise<number | void>
+  run(call: Invocation<A, O>): Promise<number | void>
 }
 
-export interface Call<A, O extends Options> {
+export interface Invocation<A, O extends Options> {
   argument: A
-  options: ValuesOf<O>
+  options: OptionValues<O>
   out: Output
 }
 

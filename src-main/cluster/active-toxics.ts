@@ -47,7 +47,7 @@ export class ActiveToxics {
    *   Around a stall and for a removal they differ: see `stalls.ts` and `spent-toxics.ts`
    */
   take(call: Call): Call[] {
-    const { proxy, toxic: name } = placeOf(call.path)
+    const { proxy, toxic: name } = parseToxicPath(call.path)
     const changed = call.method === 'POST' ? (call.body as Toxic) : this.on(proxy).find((one) => one.name === name)
     const calls = this.change(call)
     if (!changed) return [...this.spent.values()].some((spent) => spent.has(call.path)) ? [] : calls
@@ -61,7 +61,7 @@ export class ActiveToxics {
       this.history
         .get(proxy)!
         .flatMap(({ toxics }) => toxics)
-        .findLast((toxic) => toxic.name === placeOf(path).toxic)!
+        .findLast((toxic) => toxic.name === parseToxicPath(path).toxic)!
     return this.spent.get(key)!.defer(stalled?.become(this.onStream(proxy, stream)) ?? calls, toxicAt)
   }
 
@@ -111,7 +111,7 @@ export class ActiveToxics {
   }
 
   private change(call: Call): Call[] {
-    const { proxy, toxic: name } = placeOf(call.path)
+    const { proxy, toxic: name } = parseToxicPath(call.path)
     const before = this.on(proxy)
     switch (call.method) {
       case 'POST': {
@@ -254,7 +254,7 @@ const latencyOf = (toxics: readonly Toxic[]): number =>
   toxics.reduce((sum, { type, attributes }) => sum + (type === 'latency' ? (attributes.latency ?? 0) : 0), 0)
 
 /** `/proxies/<proxy>[/toxics[/<toxic>]]` */
-export function placeOf(path: string): { proxy: string; toxic: string } {
+export function parseToxicPath(path: string): { proxy: string; toxic: string } {
   const [, , proxy = '', , toxic = ''] = path.split('/')
   return { proxy, toxic }
 }

@@ -8,7 +8,7 @@ import type { singleCallFaults } from '@shared/plan/faults/single-calls'
 import type { FaultValues } from '@shared/plan/plan'
 import type { LinkCall } from '@shared/run/records/calls'
 import type { ArmedHook, TapReport, WaitingOnLink } from '../tap/messages'
-import { callerOf, type Relay } from './relay'
+import { routeCaller, type Relay } from './relay'
 
 export interface ArmedFault {
   /** is recorded as `fault` of the call that it hits */
@@ -111,7 +111,7 @@ export class CallWatch {
     if (traffic.length > 0) this.lastTrafficNs = atNs
     for (const { id, proxy } of hits) {
       const { route } = this.relay.routeOf(proxy)!
-      const hit = { id, atNs, caller: callerOf(route), callee: route.node }
+      const hit = { id, atNs, caller: routeCaller(route), callee: route.node }
       this.hits.push(hit)
       this.onHit(hit)
     }

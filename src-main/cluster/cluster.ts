@@ -16,7 +16,7 @@ import { removeOwnFolder } from '../lab/janitor/own-folder'
 import type { NodeReport } from '../raft/node/protocol'
 import { platform } from '../lab/platform'
 import type { Lab } from '../lab/lab'
-import { CONTROL, controlProbes, controlReading, nodeOfClientTarget } from '../lab/probes/health'
+import { CONTROL_PROBES, controlProbes, controlReading, nodeOfClientTarget } from '../lab/probes/health'
 import type { LinkEnd } from '../lab/probes/link'
 import { Prober } from '../lab/probes/prober'
 import type { RunClock } from '../lab/processes/clock'
@@ -169,7 +169,7 @@ export class Cluster implements ClusterContext {
   }
 
   private startControlProbes(): void {
-    this.prober.start(CONTROL, controlProbes(this.nodes, this.system.clients.healthRequest), (reading) =>
+    this.prober.start(CONTROL_PROBES, controlProbes(this.nodes, this.system.clients.healthRequest), (reading) =>
       this.listener.probe?.(controlReading(reading, (id) => this.node(id).pid)),
     )
   }

@@ -18,7 +18,7 @@ import { type Toxic, ToxiproxySilent } from '../lab/processes/toxiproxy-api'
 import type { Lab } from '../lab/lab'
 import { LINK_STATES, type LinkState } from '../tap/relay/protocol'
 import { type Effects, together } from '../tap/messages'
-import { ActiveToxics, placeOf } from './active-toxics'
+import { ActiveToxics, parseToxicPath } from './active-toxics'
 import type { Proxy } from './mesh'
 import { isRelease } from './spent-toxics'
 import { isStall } from './stalls'
@@ -94,12 +94,12 @@ export class Proxies {
    * @throws FaultlineError
    */
   perform(call: Call): Promise<void> {
-    return this.inTurn(placeOf(call.path).proxy, () => this.toxics.take(call), 'perform')
+    return this.inTurn(parseToxicPath(call.path).proxy, () => this.toxics.take(call), 'perform')
   }
 
   /** The same for an undo call: a toxic that is gone already counts as removed. */
   undo(call: Call): Promise<void> {
-    return this.inTurn(placeOf(call.path).proxy, () => this.toxics.take(call), 'undo')
+    return this.inTurn(parseToxicPath(call.path).proxy, () => this.toxics.take(call), 'undo')
   }
 
   /** Makes a proxy refuse connections while the node behind it doesn't listen. */

@@ -105,7 +105,7 @@ export class Relay {
   deadOf(fault: string): (DeadCounts & { name: string })[] {
     return [...this.routes].flatMap(([proxy, { address, route }]) => {
       const counts = this.countsOf(proxy).dead[fault]
-      const name = address.link === null ? proxy : `${callerOf(route)}->${route.node}`
+      const name = address.link === null ? proxy : `${routeCaller(route)}->${route.node}`
       return counts && counts.connections > 0 ? [{ name, ...counts }] : []
     })
   }
@@ -233,7 +233,7 @@ export class Relay {
 }
 
 /** Returns the node or the client group at which a route begins. */
-export const callerOf = ({ proxy, node }: TapRoute): string => proxy.slice(0, -node.length - 1)
+export const routeCaller = ({ proxy, node }: TapRoute): string => proxy.slice(0, -node.length - 1)
 
 function tapAddressOf(address: LinkAddress, mesh: Mesh, links: ServiceLinks): TapAddress {
   const { port, link, speaks, followsLeader, from, nodes, portName } = address

@@ -15,7 +15,7 @@ import type { DescribedClient } from '@shared/descriptions/client/client'
 import type { SettingTexts } from '@shared/descriptions/sections/settings'
 import type { Monitoring, NodeReport } from '../raft/node/protocol'
 import type { Lab } from '../lab/lab'
-import type { PingProtocol, Way } from '../lab/probes/round-trips'
+import type { PingProtocol, ProbeConnection } from '../lab/probes/round-trips'
 import type { RunClock } from '../lab/processes/clock'
 import type { Running } from '../lab/processes/processes'
 import type { LinkState } from '../tap/relay/protocol'
@@ -195,8 +195,8 @@ export interface PeerLinks {
 /** A round trip directly, and on the way that the nodes' own messages take. */
 export interface PeerPing {
   protocol: PingProtocol
-  direct: Way
-  proxied: Way
+  direct: ProbeConnection
+  proxied: ProbeConnection
 }
 
 /**

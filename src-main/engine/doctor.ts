@@ -23,7 +23,7 @@ import type { DataFolder } from '../lab/processes/paths'
 import { ephemeralStart, freePorts } from '../lab/processes/ports'
 import { logWritesMs } from '../run/calibrate'
 import { spaceOf } from '../run/archive/space'
-import { descriptionFor, programsOf } from '../applications/loading/located'
+import { loadPlanDescription, programsOf } from '../applications/loading/located'
 
 interface Finding {
   /** null = missing */
@@ -107,7 +107,7 @@ function checkSystem(name: string): Check {
 /** Finds the programs of the user's description and those of its parts, and names its containers. */
 export function checkDescription(name: string, file: string): Check {
   try {
-    const { description } = descriptionFor({ reference: file, settings: {} })
+    const { description } = loadPlanDescription({ reference: file, settings: {} })
     const containers = servicesAndSteps(description).flatMap((one) => (isContainer(one) ? one.composed!.key! : []))
     const named = containers.length > 0 ? [message.containerEngine.doctor.containers(containers)] : []
     const found = message.grammar.series([...programsOf(file), ...named])

@@ -3,10 +3,10 @@ import { setTimeout as delay } from 'node:timers/promises'
 import { FaultlineError } from '@shared/failure'
 import { message } from '@shared/languages/message'
 import type { Text } from '@shared/languages/text'
-import { ASK_EVERY_MS, joinQueue, type Place, waitingText } from '../lab/janitor/measuring'
+import { ASK_EVERY_MS, joinQueue, type QueuePlace, waitingText } from '../lab/janitor/measuring'
 
 export class Turns {
-  private readonly places = new Map<string, Place>()
+  private readonly places = new Map<string, QueuePlace>()
   private isClosed = false
 
   /** @param isIdle false while a run is still being stored, which outlasts its reservation */

@@ -4,7 +4,7 @@
  */
 import type { PlanNode } from '@shared/plan/plan'
 import { membersOf, votersOf } from '@shared/plan/targets/outage'
-import { placeOf } from '@shared/plan/targets/roles'
+import { followerNumber } from '@shared/plan/targets/roles'
 import { yamlOf } from './exported'
 import { type Draw, DRAWN } from './pods'
 import { type DeployedCluster, type KubernetesTarget, LEADER_LABEL } from './target'
@@ -36,7 +36,7 @@ export function finderScript(
       : [
           `set -- $(printf '%s\\n' ${voters.join(' ')} | grep -Fvx "$leader")`,
           `${label} ${having(draw.label)} ${draw.label}-`,
-          `${label} pod ${draw.nodes.map((name) => `"$${placeOf(name) + 1}"`).join(' ')} ${draw.label}=${DRAWN}`,
+          `${label} pod ${draw.nodes.map((name) => `"$${followerNumber(name) + 1}"`).join(' ')} ${draw.label}=${DRAWN}`,
         ]),
   ]
   // Kubernetes turns $$ in a command into $.

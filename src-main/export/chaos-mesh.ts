@@ -9,7 +9,7 @@ import { unfold } from '@shared/plan/time/unfold'
 import { translate } from './chaos-mesh-faults'
 import type { ChaosObject } from './chaos-mesh-objects'
 import { finderScript, rightsOf, runScript } from './chaos-mesh-scripts'
-import { activeMs, type Exported, headOf, type Note, type Observed, unusedSections, yamlOf } from './exported'
+import { activeMs, type Exported, headOf, type Note, type LastResult, unusedSections, yamlOf } from './exported'
 import { ENTRY, FIND_LEADER, kubernetesName, partName, type TemplateNames, templateNames } from './names'
 import type { Draw } from './pods'
 import { FaultPods } from './service-pods'
@@ -29,7 +29,7 @@ const SLACK_MS = 60_000
 /** Chaos Mesh cuts a deadline to a whole second, so a fault loses up to one. A shorter one could miss its pods. */
 const FAULT_MIN_MS = 2_000
 
-export function chaosMeshWorkflow(plan: Plan, seed: number, target: KubernetesTarget, observed: Observed): Exported {
+export function chaosMeshWorkflow(plan: Plan, seed: number, target: KubernetesTarget, observed: LastResult): Exported {
   const notes: Note[] = []
   const branches: Template[][] = []
   const cluster = target.services.find(isDeployedCluster)
@@ -149,7 +149,7 @@ function faultTemplates(objects: readonly ChaosObject[], names: TemplateNames, d
 }
 
 /** What the plan claims, and what was observed on the computer that exported it. */
-function annotationsOf({ hypothesis }: Plan, observed: Observed): Record<string, string> {
+function annotationsOf({ hypothesis }: Plan, observed: LastResult): Record<string, string> {
   return {
     ...(hypothesis ? { 'faultline/hypothesis': hypothesis } : {}),
     ...(observed === null ? {} : { 'faultline/observed': observed }),

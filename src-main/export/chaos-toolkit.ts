@@ -11,7 +11,7 @@ import { type Call, isOnProxy, type ScheduledFault } from '@shared/plan/schedule
 import { votersOf } from '@shared/plan/targets/outage'
 import { isRole } from '@shared/plan/targets/roles'
 import { unfold } from '@shared/plan/time/unfold'
-import { type Exported, headOf, type Note, type Observed, unusedSections, yamlOf } from './exported'
+import { type Exported, headOf, type Note, type LastResult, unusedSections, yamlOf } from './exported'
 import type { ProxyTarget } from './proxy-target'
 
 const say = message.exporting.toolkit
@@ -31,7 +31,7 @@ export function chaosToolkitExperiment(
   seed: number,
   target: ProxyTarget,
   script: string,
-  observed: Observed,
+  observed: LastResult,
 ): Exported {
   const { schedule, duration_ms: durationMs } = expand(plan, seed)
   const [specs, voters] = [unfold(plan, seed), votersOf(plan.cluster.nodes)]

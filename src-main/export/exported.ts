@@ -27,7 +27,7 @@ export interface Exported {
 }
 
 /** The result of the last run of the same plan, as one line; null = there is none. */
-export type Observed = string | null
+export type LastResult = string | null
 
 /** Returns how long a fault is to act, in ms. A crash with `restart` ends before its entry in the timeline does. */
 export function activeMs(spec: FaultSpec, plan: Plan): number {

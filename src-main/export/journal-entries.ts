@@ -2,7 +2,7 @@
 import type { Text } from '@shared/languages/text'
 
 /** What a journal shows about the effect of a fault. `text` says it in words, for the report. */
-export interface Evidence {
+export interface JournalEvidence {
   /**
    * - `applied`: the engine reports that it has injected the fault.
    * - `scheduled`: its turn came, and the journal doesn't say whether it hit anything.
@@ -12,7 +12,7 @@ export interface Evidence {
   text: Text
 }
 
-export interface FaultMoment {
+export interface JournalMoment {
   /** id of the fault in the plan */
   id: string
   /** when the engine began to inject it, and when it had; ms since 1970 */
@@ -22,7 +22,7 @@ export interface FaultMoment {
   endedMs: number | null
   /** for a fault with several objects: when the first of them ended */
   firstEndedMs?: number
-  evidence: Evidence
+  evidence: JournalEvidence
   /** the user has written the journal, and so vouches for the effect */
   isStated?: true
   /** why it could not be undone */
@@ -31,24 +31,24 @@ export interface FaultMoment {
   roles?: Record<string, string>
 }
 
-export type Json = Record<string, unknown>
+export type JsonObject = Record<string, unknown>
 
-export const isObject = (value: unknown): value is Json =>
+export const isObject = (value: unknown): value is JsonObject =>
   typeof value === 'object' && value !== null && !Array.isArray(value)
 
 /** Returns the value under a path of keys; undefined = there is none. */
-export const valueAt = (value: unknown, ...keys: string[]): unknown =>
+export const valueAtKeys = (value: unknown, ...keys: string[]): unknown =>
   keys.reduce((part, key) => (isObject(part) ? part[key] : undefined), value)
 
 /** Returns the list under a path of keys; it is empty if there is none. */
 export function listAt(value: unknown, ...keys: string[]): unknown[] {
-  const found = valueAt(value, ...keys)
+  const found = valueAtKeys(value, ...keys)
   return Array.isArray(found) ? found : []
 }
 
 /** Returns the text under a path of keys; it is empty if there is none. */
 export function textAt(value: unknown, ...keys: string[]): string {
-  const found = valueAt(value, ...keys)
+  const found = valueAtKeys(value, ...keys)
   return typeof found === 'string' ? found : ''
 }
 

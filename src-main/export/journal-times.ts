@@ -6,7 +6,7 @@ import type { Message } from '@shared/languages/text'
 const say = message.journals.time
 
 /** ms since 1970 */
-export interface Span {
+export interface WallSpan {
   fromMs: number
   toMs: number
 }
@@ -67,10 +67,10 @@ function ofCalendar(text: string): number | null {
 /** Writes a time in UTC, as a journal would. */
 export const timeText = (ms: number): string => new Date(Math.round(ms)).toISOString().replace('.000', '')
 
-export const spanText = ({ fromMs, toMs }: Span): string => `${timeText(fromMs)} – ${timeText(toMs)}`
+export const spanText = ({ fromMs, toMs }: WallSpan): string => `${timeText(fromMs)} – ${timeText(toMs)}`
 
 /** Returns the time from the first to the last of some moments. */
-export const spanOf = (timesMs: readonly number[]): Span => ({
+export const spanOf = (timesMs: readonly number[]): WallSpan => ({
   fromMs: Math.min(...timesMs),
   toMs: Math.max(...timesMs),
 })

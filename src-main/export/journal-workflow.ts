@@ -9,20 +9,20 @@ import { message } from '@shared/languages/message'
 import type { Text } from '@shared/languages/text'
 import { jsonOf } from '@shared/text'
 import { distinct } from './exported'
-import { type Evidence, type FaultMoment, lastLine, listAt, textAt, valueAt } from './journal-entries'
-import { type Span, spanOf, spanText, timeOf } from './journal-times'
+import { type JournalEvidence, type JournalMoment, lastLine, listAt, textAt, valueAtKeys } from './journal-entries'
+import { type WallSpan, spanOf, spanText, timeOf } from './journal-times'
 import { FIND_LEADER, kubernetesName, templateNames } from './names'
 
 const say = message.journals
 
 /** The experiment that a journal is read for. */
-export interface Wanted {
+export interface WantedExperiment {
   /** the title of the plan */
   title: string
   /** the ids of all the plan's faults, in its order */
   ids: readonly string[]
   /** the time of the history */
-  span: Span
+  span: WallSpan
   /** the name of the Workflow; null = the one that the export gave it */
   workflow: string | null
 }
@@ -35,15 +35,15 @@ interface ChaosEvent {
 
 /** Kubernetes cuts a name to this length before it adds random letters. */
 const GENERATED_FROM_MAX = 58
-const WEAKEST_FIRST: readonly Evidence['kind'][] = ['failed', 'scheduled', 'applied']
+const WEAKEST_FIRST: readonly JournalEvidence['kind'][] = ['failed', 'scheduled', 'applied']
 
 /** @throws FaultlineError if the journal has no nodes of the plan's Workflow, or those of several runs of it */
-export function momentsOfWorkflow(items: readonly unknown[], wanted: Wanted): FaultMoment[] {
+export function momentsOfWorkflow(items: readonly unknown[], wanted: WantedExperiment): JournalMoment[] {
   const nodes = ownNodes(
     items.filter((item) => templateOf(item) !== ''),
     wanted,
   )
-  return [...templateNames(wanted.ids)].flatMap(([id, { fault }]): FaultMoment[] => {
+  return [...templateNames(wanted.ids)].flatMap(([id, { fault }]): JournalMoment[] => {
     const own = nodes.filter((node) => templateOf(node) === fault)
     if (own.length > 0) return own.map((node) => faultMoment(id, node, nodes, items))
     const finder = nodes.find((node) => leadsTo(node, fault))
@@ -60,13 +60,13 @@ const parentOf = (node: unknown): string => textAt(node, 'metadata', 'labels', '
 const workflowOf = (node: unknown): string =>
   textAt(node, 'spec', 'workflowName') || textAt(node, 'metadata', 'labels', 'chaos-mesh.org/workflow')
 const timeIn = (node: unknown, key: string): number =>
-  timeOf(valueAt(node, 'spec', key), `${lastLine(templateOf(node))}.${key}`)
+  timeOf(valueAtKeys(node, 'spec', key), `${lastLine(templateOf(node))}.${key}`)
 const startOf = (node: unknown): number => timeIn(node, 'startTime')
 const leadsTo = (node: unknown, template: string): boolean =>
-  listAt(node, 'spec', 'conditionalBranches').some((branch) => valueAt(branch, 'target') === template)
+  listAt(node, 'spec', 'conditionalBranches').some((branch) => valueAtKeys(branch, 'target') === template)
 
 /** Returns the nodes of the plan's Workflow. Of several runs, the one counts that overlaps the history. */
-function ownNodes(nodes: readonly unknown[], { title, span, workflow }: Wanted): unknown[] {
+function ownNodes(nodes: readonly unknown[], { title, span, workflow }: WantedExperiment): unknown[] {
   if (nodes.length === 0) throw new FaultlineError('usage', say.workflow.noNodes, say.workflow.saveEarlier)
   const runs = [...Map.groupBy(nodes, (node) => `${textAt(node, 'metadata', 'namespace')}/${workflowOf(node)}`)].map(
     ([path, own]) => ({ path: path.replace(/^\//, ''), name: workflowOf(own[0]), own, ...spanOf(own.map(startOf)) }),
@@ -94,7 +94,7 @@ function eventsOf(node: unknown, items: readonly unknown[]): ChaosEvent[] {
   const prefix = `${nameIn(node)}-`.slice(0, GENERATED_FROM_MAX)
   return items
     .flatMap((item): ChaosEvent[] => {
-      const object = valueAt(item, 'involvedObject') ?? valueAt(item, 'regarding')
+      const object = valueAtKeys(item, 'involvedObject') ?? valueAtKeys(item, 'regarding')
       const about = textAt(object, 'name')
       if (!about.startsWith(prefix) || !textAt(object, 'kind').endsWith('Chaos')) return []
       const message = lastLine(textAt(item, 'message') || textAt(item, 'note'))
@@ -106,7 +106,7 @@ function eventsOf(node: unknown, items: readonly unknown[]): ChaosEvent[] {
 /** Timestamps are whole seconds. The name of an event ends with its exact time: ns since 1970, in hexadecimal. */
 function eventTime(event: unknown): number {
   const stamp = ['lastTimestamp', 'eventTime', 'firstTimestamp', 'deprecatedLastTimestamp']
-    .map((key) => valueAt(event, key))
+    .map((key) => valueAtKeys(event, key))
     .find(Boolean)
   const stampMs = timeOf(stamp, `${lastLine(nameIn(event))}.lastTimestamp`)
   const exactMs = Number.parseInt(nameIn(event).split('.').at(-1)!, 16) / 1e6
@@ -123,23 +123,23 @@ function finderOf(fault: unknown, nodes: readonly unknown[]): unknown {
 
 /** Returns why the task that labels the leader has failed; null = the journal has no such exit code. */
 function finderFailure(finder: unknown): Text | null {
-  const [context] = [valueAt(finder, 'status', 'conditionalBranchesStatus', 'context')].flat()
+  const [context] = [valueAtKeys(finder, 'status', 'conditionalBranchesStatus', 'context')].flat()
   const result = jsonOf(String(context))
-  const code = valueAt(result, 'exitCode')
+  const code = valueAtKeys(result, 'exitCode')
   if (typeof code !== 'number' || code === 0) return null
   const said = lastLine(textAt(result, 'stdout'))
   return said === '' ? say.evidence.finderLacksRights(code) : say.evidence.finderFailed(code, said)
 }
 
 /** A fault on several services or links is a Parallel with a step for each. It has acted only if all of them have. */
-function faultMoment(id: string, node: unknown, nodes: readonly unknown[], items: readonly unknown[]): FaultMoment {
-  const ofStep = (step: unknown): FaultMoment => momentOf(id, step, eventsOf(step, items), finderOf(node, nodes))
+function faultMoment(id: string, node: unknown, nodes: readonly unknown[], items: readonly unknown[]): JournalMoment {
+  const ofStep = (step: unknown): JournalMoment => momentOf(id, step, eventsOf(step, items), finderOf(node, nodes))
   const planned = listAt(node, 'spec', 'children').map(String)
   if (planned.length === 0) return ofStep(node)
   const requestedMs = startOf(node)
-  const parts = planned.map((template): FaultMoment => {
+  const parts = planned.map((template): JournalMoment => {
     const step = nodes.find((other) => parentOf(other) === nameIn(node) && templateOf(other) === template)
-    const evidence: Evidence = { kind: 'failed', text: say.evidence.noStep(lastLine(template)) }
+    const evidence: JournalEvidence = { kind: 'failed', text: say.evidence.noStep(lastLine(template)) }
     return step ? ofStep(step) : { id, requestedMs, effectiveMs: requestedMs, endedMs: null, evidence }
   })
   const kind = WEAKEST_FIRST.find((one) => parts.some(({ evidence }) => evidence.kind === one))!
@@ -155,15 +155,16 @@ function faultMoment(id: string, node: unknown, nodes: readonly unknown[], items
   }
 }
 
-function momentOf(id: string, node: unknown, events: readonly ChaosEvent[], finder: unknown): FaultMoment {
+function momentOf(id: string, node: unknown, events: readonly ChaosEvent[], finder: unknown): JournalMoment {
   const requestedMs = startOf(node)
-  const deadlineMs = valueAt(node, 'spec', 'deadline') ? timeIn(node, 'deadline') : null
+  const deadlineMs = valueAtKeys(node, 'spec', 'deadline') ? timeIn(node, 'deadline') : null
   const isRunning = listAt(node, 'status', 'conditions').some(
-    (condition) => valueAt(condition, 'type') === 'DeadlineExceed' && valueAt(condition, 'status') === 'False',
+    (condition) => valueAtKeys(condition, 'type') === 'DeadlineExceed' && valueAtKeys(condition, 'status') === 'False',
   )
   const isOpen = isRunning && !events.some(({ reason }) => reason === 'Recovered')
   const failure = finderFailure(finder) ?? (isOpen ? say.evidence.savedEarly : null)
-  const evidence: Evidence = failure === null ? evidenceOf(node, events, deadlineMs) : { kind: 'failed', text: failure }
+  const evidence: JournalEvidence =
+    failure === null ? evidenceOf(node, events, deadlineMs) : { kind: 'failed', text: failure }
   const lastMs = (reason: string): number | undefined =>
     evidence.kind === 'applied' ? events.findLast((event) => event.reason === reason)?.atMs : undefined
   return {
@@ -176,7 +177,7 @@ function momentOf(id: string, node: unknown, events: readonly ChaosEvent[], find
 }
 
 /** Chaos Mesh tries again after a failure, so a failure counts unless the fault was applied after it. */
-function evidenceOf(node: unknown, events: readonly ChaosEvent[], deadlineMs: number | null): Evidence {
+function evidenceOf(node: unknown, events: readonly ChaosEvent[], deadlineMs: number | null): JournalEvidence {
   if (events.length === 0)
     return {
       kind: 'scheduled',
@@ -200,10 +201,10 @@ function evidenceOf(node: unknown, events: readonly ChaosEvent[], deadlineMs: nu
 
 /** Returns the pods that a node's fault selects by name. Chaos Mesh silently skips those that don't exist. */
 function namedPods(node: unknown): string[] {
-  return Object.values(valueAt(node, 'spec') as object)
-    .flatMap((chaos) => [chaos, valueAt(chaos, 'target')])
-    .filter((selection) => valueAt(selection, 'mode') === 'all')
-    .flatMap((selection) => Object.values(valueAt(selection, 'selector', 'pods') ?? {}))
+  return Object.values(valueAtKeys(node, 'spec') as object)
+    .flatMap((chaos) => [chaos, valueAtKeys(chaos, 'target')])
+    .filter((selection) => valueAtKeys(selection, 'mode') === 'all')
+    .flatMap((selection) => Object.values(valueAtKeys(selection, 'selector', 'pods') ?? {}))
     .flat()
     .map(String)
 }

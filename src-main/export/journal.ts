@@ -8,15 +8,15 @@
  */
 import { FaultlineError, messageOf } from '@shared/failure'
 import { message } from '@shared/languages/message'
-import { type FaultMoment, isObject, type Json, lastLine, listAt } from './journal-entries'
+import { type JournalMoment, isObject, type JsonObject, lastLine, listAt } from './journal-entries'
 import { timeOf, timeText } from './journal-times'
 import { momentsOfToolkit } from './journal-toolkit'
-import { momentsOfWorkflow, type Wanted } from './journal-workflow'
+import { momentsOfWorkflow, type WantedExperiment } from './journal-workflow'
 
 const say = message.journals
 
 /** @throws FaultlineError for a file in another format, of another experiment, or with times that can't be true */
-export function readJournal(text: string, wanted: Wanted): FaultMoment[] {
+export function readJournal(text: string, wanted: WantedExperiment): JournalMoment[] {
   const json = parsed(text)
   const moments = Array.isArray(json['run'])
     ? momentsOfToolkit([...json['run'], ...listAt(json, 'rollbacks')])
@@ -30,17 +30,17 @@ export function readJournal(text: string, wanted: Wanted): FaultMoment[] {
   return moments
 }
 
-function parsed(text: string): Json {
+function parsed(text: string): JsonObject {
   try {
     const json = JSON.parse(text) as unknown
-    if (typeof json === 'object' && json !== null) return json as Json
+    if (typeof json === 'object' && json !== null) return json as JsonObject
   } catch (error) {
     throw new FaultlineError('usage', say.notJson(messageOf(error)))
   }
   throw new FaultlineError('usage', say.notObject)
 }
 
-function check(moment: FaultMoment, all: readonly FaultMoment[], ids: readonly string[]): void {
+function check(moment: JournalMoment, all: readonly JournalMoment[], ids: readonly string[]): void {
   const { id, requestedMs, effectiveMs, endedMs } = moment
   if (!ids.includes(id)) throw new FaultlineError('usage', say.unknownFault(lastLine(id)), say.planFaults(ids))
   const first = all.find((other) => other.id === id)!
@@ -52,7 +52,7 @@ function check(moment: FaultMoment, all: readonly FaultMoment[], ids: readonly s
 }
 
 /** Whoever writes such a journal states that the fault was injected. */
-function ofAny(fault: unknown, index: number): FaultMoment {
+function ofAny(fault: unknown, index: number): JournalMoment {
   const place = `faults[${index}]`
   if (!isObject(fault) || !['string', 'number'].includes(typeof fault['id']))
     throw new FaultlineError('usage', say.noId(place), say.writeFault)

@@ -2,7 +2,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import type { PlanNode, Target } from '@shared/plan/plan'
 import { membersOf, votersOf } from '@shared/plan/targets/outage'
-import { isRole, placeOf } from '@shared/plan/targets/roles'
+import { isRole, followerNumber } from '@shared/plan/targets/roles'
 import { type DeployedCluster, LEADER_LABEL } from './target'
 
 /** The part of a Chaos Mesh object that says on which pods it acts. */
@@ -91,7 +91,7 @@ export class MemberPods {
   /** The links between a target and the nodes outside it, or those that it names. */
   linksOf(target: Target): LinkSelector | null {
     if (target.kind === 'link') {
-      if (placeOf(target.from) >= 0 || placeOf(target.to) >= 0) return null
+      if (followerNumber(target.from) >= 0 || followerNumber(target.to) >= 0) return null
       const [from, to] = [this.end(target.from, target.to), this.end(target.to, target.from)]
       return { ...from, direction: target.both ? 'both' : 'to', target: to }
     }

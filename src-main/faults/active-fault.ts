@@ -14,13 +14,13 @@ import type { FaultSpec } from '@shared/plan/plan'
 import { type Call, type DrawnTarget, isOnProxy } from '@shared/plan/schedule'
 import type { FaultSize, FaultStage, RunEvent } from '@shared/run/records/event'
 import { platform } from '../lab/platform'
-import { isDrop, placeOf } from '../cluster/active-toxics'
+import { isDrop, parseToxicPath } from '../cluster/active-toxics'
 import type { Cluster } from '../cluster/cluster'
 import type { Toxic } from '../lab/processes/toxiproxy-api'
 import { type CallPerformer, Declined } from './calls'
 import type { ClientLoad } from './client-load'
 import { type Exercise, exerciseOfNodes, LinkExercise } from './exercise'
-import type { FaultObserver, Observation } from './fault'
+import type { FaultObserver, FaultObservation } from './fault'
 import { observerOf } from './index'
 import { closesAddress, tappedWays, type TappedWay, throughTaps, untappedLinks } from './tapped'
 
@@ -120,7 +120,7 @@ export class ActiveFault {
     }
     if (this.undoing && actedNs === null) return null // the run was stopped in the meantime
     const drops = atOnce.flatMap(({ method, path, body }) =>
-      method === 'POST' && isDrop(body as Toxic) ? placeOf(path).proxy : [],
+      method === 'POST' && isDrop(body as Toxic) ? parseToxicPath(path).proxy : [],
     )
     this.acknowledgedNs = this.emit(
       'acknowledged',
@@ -324,7 +324,7 @@ export class ActiveFault {
     this.size = this.observer.size?.(this.observation(this.acknowledgedNs)) ?? this.size // keeps the last size if the readings behind it have expired
   }
 
-  private observation(acknowledgedNs: number): Observation {
+  private observation(acknowledgedNs: number): FaultObservation {
     const { cluster, load, spec, requestedNs, untilNs } = this
     const { prober } = cluster
     return {

@@ -5,9 +5,9 @@ import type { clockFaults } from '@shared/plan/faults/clock'
 import type { InnerSample } from '@shared/run/records/event'
 import {
   besideFailpoints,
-  type Evidence,
+  type FaultEvidence,
   newestOfAll,
-  type Observation,
+  type FaultObservation,
   type ObserversOf,
   innerSamplesOf,
   sizeOf,
@@ -81,7 +81,7 @@ export const clockObservers: ObserversOf<typeof clockFaults> = {
 }
 
 /** Returns how far a node's wall clock is off in each report since the acknowledgement. */
-function offsetsMs(observation: Observation<unknown>, id: string): number[] {
+function offsetsMs(observation: FaultObservation<unknown>, id: string): number[] {
   const { cluster, acknowledgedNs } = observation
   return innerSamplesOf(cluster, id, acknowledgedNs).flatMap(({ wallMs, atNs }) => {
     const others = besideFailpoints(observation, id, 'clock-step', atNs, atNs)
@@ -91,11 +91,11 @@ function offsetsMs(observation: Observation<unknown>, id: string): number[] {
   })
 }
 
-const allOffsets = (observation: Observation<unknown>, holds: (offsetMs: number) => boolean): Evidence =>
+const allOffsets = (observation: FaultObservation<unknown>, holds: (offsetMs: number) => boolean): FaultEvidence =>
   newestOfAll(observation, (id) => offsetsMs(observation, id), holds, say.offset)
 
 /** Reads the rate of a node's clock from two reports. Null if another fault changed it in between. */
-type Rate = (observation: Observation<unknown>, from: InnerSample, to: InnerSample) => number | null
+type Rate = (observation: FaultObservation<unknown>, from: InnerSample, to: InnerSample) => number | null
 
 const driftPpm: Rate = (observation, from, to) => {
   const others = besideFailpoints(observation, to.node, 'clock-drift', from.atNs, to.atNs)
@@ -117,7 +117,7 @@ const timerRate: Rate = (observation, from, to) => {
 }
 
 /** Returns the rates of a node's clock since the acknowledgement. */
-function ratesOf(observation: Observation<unknown>, id: string, rate: Rate): number[] {
+function ratesOf(observation: FaultObservation<unknown>, id: string, rate: Rate): number[] {
   const samples = innerSamplesOf(observation.cluster, id, observation.acknowledgedNs)
   return samples.slice(RATE_OVER_SAMPLES).flatMap((sample, index) => {
     const from = samples[index]!
@@ -127,8 +127,8 @@ function ratesOf(observation: Observation<unknown>, id: string, rate: Rate): num
 }
 
 const allRates = (
-  observation: Observation<unknown>,
+  observation: FaultObservation<unknown>,
   rate: Rate,
   holds: (rate: number) => boolean,
   says: (node: string, rate: number) => Message,
-): Evidence => newestOfAll(observation, (id) => ratesOf(observation, id, rate), holds, says)
+): FaultEvidence => newestOfAll(observation, (id) => ratesOf(observation, id, rate), holds, says)

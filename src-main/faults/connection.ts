@@ -12,8 +12,8 @@ import {
 import { healthProbe } from '../lab/probes/health'
 import { carriedProbe, closeProbe, reachProbe, sliceProbe } from '../lab/probes/link'
 import { deadConnections } from './dead-connections'
-import { medianSizeOf, type ObserversOf, sizeOf, type ValuesOf } from './fault'
-import { type OnPath, probed, valuesOf } from './probed'
+import { medianSizeOf, type ObserversOf, sizeOf, type ParameterValues } from './fault'
+import { type OnPath, probed, readingValues } from './probed'
 
 const { network: say, quantities, failures, figure } = message.effects
 
@@ -66,7 +66,7 @@ export const connectionObservers: ObserversOf<typeof connectionFaults> = {
       medianSizeOf(
         quantities.closeDelay,
         values.delay,
-        valuesOf(readings).map((value) => value / crossingsOf(values)),
+        readingValues(readings).map((value) => value / crossingsOf(values)),
         'ms',
         0,
       ),
@@ -110,7 +110,7 @@ export const connectionObservers: ObserversOf<typeof connectionFaults> = {
     },
     says: ({ value }) => figure(value!.toFixed(0), 'B'),
     size: (readings, { values }) =>
-      readsSlices(values) ? medianSizeOf(quantities.readSize, values.averageSize, valuesOf(readings), 'B') : null,
+      readsSlices(values) ? medianSizeOf(quantities.readSize, values.averageSize, readingValues(readings), 'B') : null,
   }),
 
   limit: probed({
@@ -135,13 +135,13 @@ export const connectionObservers: ObserversOf<typeof connectionFaults> = {
     shows: ({ value }, { bytes }) => (value === null ? null : value < UNLIMITED * bytes),
     says: ({ value }) => say.carried(value!),
     size: (readings, { values: { bytes } }) =>
-      sizeOf(quantities.connectionBytes, bytes, valuesOf(readings), 'B', Infinity),
+      sizeOf(quantities.connectionBytes, bytes, readingValues(readings), 'B', Infinity),
   }),
 }
 
 // Slicing: probes measure how many bytes arrive at a time, or where they can't, how much throughput the pauses leave.
 
-type Slicing = ValuesOf<(typeof connectionFaults)['slicing']> & OnPath
+type Slicing = ParameterValues<(typeof connectionFaults)['slicing']> & OnPath
 
 const SLICING_EVERY_MS = 500
 const SLICES_MAX = 16

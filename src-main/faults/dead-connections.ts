@@ -3,7 +3,7 @@ import { message } from '@shared/languages/message'
 import type { Message } from '@shared/languages/text'
 import type { Relay } from '../cluster/relay'
 import type { DeadCounts } from '../tap/messages'
-import type { FaultObserver, Observation } from './fault'
+import type { FaultObserver, FaultObservation } from './fault'
 
 const say = message.interventions.dead
 
@@ -23,7 +23,7 @@ export function whyNoneMet(relay: Pick<Relay, 'deadOf'>, fault: string, names: r
 }
 
 function onEachLink(
-  { id, cluster }: Observation<unknown>,
+  { id, cluster }: FaultObservation<unknown>,
   says: (name: string, counts: DeadCounts) => Message,
 ): Message | null {
   const evidence = cluster.relay.deadOf(id).map((counts) => says(counts.name, counts))

@@ -18,11 +18,11 @@ import type { ClientLoad } from './client-load'
 
 /** One observer for each definition in a record of faults, with the types of that definition's parameters. */
 export type ObserversOf<Definitions extends Record<string, FaultDefinition>> = {
-  [Kind in keyof Definitions]: FaultObserver<ValuesOf<Definitions[Kind]>>
+  [Kind in keyof Definitions]: FaultObserver<ParameterValues<Definitions[Kind]>>
 }
 
 /** The parameter values of a fault, by name. */
-export type ValuesOf<Definition extends FaultDefinition> = Parameters<Definition['calls']>[0]['values']
+export type ParameterValues<Definition extends FaultDefinition> = Parameters<Definition['calls']>[0]['values']
 
 export interface FaultObserver<V = FaultValues> {
   /**
@@ -34,27 +34,27 @@ export interface FaultObserver<V = FaultValues> {
    * the engine's own requests and connections that show the effect. They run from the acknowledgement until the fault
    * is gone
    */
-  probes?(context: Pick<Observation<V>, 'cluster' | 'values' | 'drawn' | 'responderPaths'>): Probe[]
-  isThere(observation: Observation<V>): Evidence
-  isGone(observation: Observation<V>): Evidence
+  probes?(context: Pick<FaultObservation<V>, 'cluster' | 'values' | 'drawn' | 'responderPaths'>): Probe[]
+  isThere(observation: FaultObservation<V>): FaultEvidence
+  isGone(observation: FaultObservation<V>): FaultEvidence
   /** the fault's undo leaves the effect in place when the run is over, so nothing waits for its end then */
   outlastsRun?: true
   /**
    * compares the configured with the measured size, from all readings since the acknowledgement. Called every second
    * and just before the undo. Null without readings
    */
-  size?(observation: Observation<V>): FaultSize | null
+  size?(observation: FaultObservation<V>): FaultSize | null
   /** returns what is recorded together with the evidence; called when the effect is there */
-  facts?(observation: Observation<V>): ObservedFacts | null
+  facts?(observation: FaultObservation<V>): ObservedFacts | null
 }
 
 export type ObservedFacts = Pick<RunEvent & { kind: 'fault' }, 'droppedBytes' | 'wasFlushed'>
 
 /** What was observed, for the log; null = nothing yet. */
-export type Evidence = Message | null
+export type FaultEvidence = Message | null
 
 /** Everything that an observer can base its answer on. All moments are in ns since the run's origin. */
-export interface Observation<V = FaultValues> {
+export interface FaultObservation<V = FaultValues> {
   /** the id of the fault */
   id: string
   cluster: Cluster
@@ -99,7 +99,7 @@ export const pathsOf = ({
   cluster,
   drawn,
   responderPaths,
-}: Pick<Observation, 'cluster' | 'drawn' | 'responderPaths'>): ProbedPath[] =>
+}: Pick<FaultObservation, 'cluster' | 'drawn' | 'responderPaths'>): ProbedPath[] =>
   responderPaths ??
   drawn.clients.map((node) => ({
     target: clientTarget(node),
@@ -112,37 +112,37 @@ export const pathsOf = ({
 export function observableLinks({
   cluster,
   drawn,
-}: Pick<Observation, 'cluster' | 'drawn'>): { from: string; to: string }[] {
+}: Pick<FaultObservation, 'cluster' | 'drawn'>): { from: string; to: string }[] {
   return drawn.links.filter(
     ({ from, to }) => cluster.node(from).state === 'running' && cluster.node(to).state === 'running',
   )
 }
 
 /** Returns a node's reports between two moments, oldest first. */
-export function samplesOf(cluster: Cluster, node: string, fromNs: number, toNs = Infinity): NodeSample[] {
+export function reportsBetween(cluster: Cluster, node: string, fromNs: number, toNs = Infinity): NodeSample[] {
   return cluster.node(node).history.filter(({ atNs }) => atNs >= fromNs && atNs < toNs)
 }
 
 /** The same, of a node that reports its inside; otherwise none. */
-export const innerSamplesOf = (...range: Parameters<typeof samplesOf>): InnerSample[] =>
-  samplesOf(...range).flatMap((sample) => innerOf(sample) ?? [])
+export const innerSamplesOf = (...range: Parameters<typeof reportsBetween>): InnerSample[] =>
+  reportsBetween(...range).flatMap((sample) => innerOf(sample) ?? [])
 
 /** Checks every target. Null while one of them doesn't meet the condition. */
 export function allNodes(
-  { cluster, drawn: { nodes } }: Pick<Observation, 'cluster' | 'drawn'>,
+  { cluster, drawn: { nodes } }: Pick<FaultObservation, 'cluster' | 'drawn'>,
   holds: (node: NodeProcess) => boolean,
   says: (nodes: Message) => Message,
-): Evidence {
+): FaultEvidence {
   return nodes.every((id) => holds(cluster.node(id))) ? says(message.grammar.series(nodes)) : null
 }
 
 /** Checks the newest reading of every target. Null while one of them has none, or doesn't meet the condition. */
 export function newestOfAll<T>(
-  { drawn: { nodes } }: Pick<Observation, 'drawn'>,
+  { drawn: { nodes } }: Pick<FaultObservation, 'drawn'>,
   readingsOf: (node: string) => readonly T[],
   holds: (reading: T) => boolean,
   says: (node: string, reading: T) => Message,
-): Evidence {
+): FaultEvidence {
   const newest = nodes.flatMap((node) =>
     readingsOf(node)
       .slice(-1)
@@ -160,7 +160,7 @@ const ORDER_NS = 100e6
  * if that changed in between: then readings can't be attributed to one fault.
  */
 export function besideFailpoints<K extends FailpointKind>(
-  { id, cluster }: Pick<Observation, 'id' | 'cluster'>,
+  { id, cluster }: Pick<FaultObservation, 'id' | 'cluster'>,
   node: string,
   kind: K,
   fromNs: number,

@@ -7,7 +7,14 @@ import type { Message } from '@shared/languages/text'
 import type { messageFaults } from '@shared/plan/faults/message'
 import type { LinkSample } from '@shared/run/records/event'
 import { Z95 } from '@shared/stats/quantiles'
-import { compared, type FaultObserver, observableLinks, type Observation, type ObserversOf, samplesOf } from './fault'
+import {
+  compared,
+  type FaultObserver,
+  observableLinks,
+  type FaultObservation,
+  type ObserversOf,
+  reportsBetween,
+} from './fault'
 
 const { network: say, quantities } = message.effects
 
@@ -69,13 +76,13 @@ function frameObserver(
  * between.
  */
 function countSince(
-  observation: Observation<unknown>,
+  observation: FaultObservation<unknown>,
   fromNs: number,
   count: (link: LinkSample) => FrameCount,
 ): FrameCount {
   const sum = { affected: 0, total: 0 }
   for (const { from, to } of observableLinks(observation)) {
-    const samples = samplesOf(observation.cluster, to, fromNs)
+    const samples = reportsBetween(observation.cluster, to, fromNs)
     const [first, last] = [samples[0], samples.at(-1)]
     const [before, after] = [first, last].map((sample) => sample?.links.find(({ peer }) => peer === from))
     if (!before || !after || first!.boot !== last!.boot) continue

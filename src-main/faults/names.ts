@@ -2,7 +2,7 @@
 import { message } from '@shared/languages/message'
 import type { nameFaults } from '@shared/plan/faults/names'
 import { serviceOf } from '@shared/plan/topology/services'
-import type { Evidence, Observation, ObserversOf } from './fault'
+import type { FaultEvidence, FaultObservation, ObserversOf } from './fault'
 
 const say = message.containerLinks.unresolvable
 
@@ -14,7 +14,7 @@ export const nameObservers: ObserversOf<typeof nameFaults> = {
   },
 }
 
-function lookedUp({ cluster, drawn }: Observation<unknown>, resolves: boolean): Evidence {
+function lookedUp({ cluster, drawn }: FaultObservation<unknown>, resolves: boolean): FaultEvidence {
   const lookup = cluster.system.names!.lookupOf(serviceOf(cluster.settings, drawn.nodes[0]!)!.name)
   if (lookup?.resolves !== resolves) return null
   return resolves ? (lookup.hasMoved ? say.moved : say.resolves)(lookup.name) : say.notResolved(lookup.name)

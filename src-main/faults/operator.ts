@@ -5,7 +5,7 @@
 import { message } from '@shared/languages/message'
 import { addedReplicas, type operatorFaults, replicasAmong } from '@shared/plan/faults/operator'
 import { raftWith } from '../cluster/node-process'
-import type { FaultObserver, Observation, ObserversOf } from './fault'
+import type { FaultObserver, FaultObservation, ObserversOf } from './fault'
 
 const { operator: say } = message.effects
 
@@ -89,4 +89,4 @@ function permanent<V>(withinMs: number, isThere: FaultObserver<V>['isThere']): F
   return { withinMs: () => withinMs, isThere, isGone: () => say.permanent }
 }
 
-const votersNow = ({ voters }: Observation['cluster']['members']) => say.voters(voters, null)
+const votersNow = ({ voters }: FaultObservation['cluster']['members']) => say.voters(voters, null)

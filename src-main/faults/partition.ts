@@ -7,25 +7,25 @@ import { MEASURED_CUT_MS_MIN, type partitionFaults } from '@shared/plan/faults/p
 import type { FaultSize } from '@shared/run/records/event'
 import { beatOnPathProbe } from '../lab/probes/client-path'
 import { Silences } from '../lab/probes/conversation'
-import { CONTROL, healthProbe } from '../lab/probes/health'
+import { CONTROL_PROBES, healthProbe } from '../lab/probes/health'
 import { beatProbe } from '../lab/probes/link'
 import type { Reading } from '../lab/probes/prober'
 import {
-  type Evidence,
+  type FaultEvidence,
   medianSizeOf,
   observableLinks,
-  type Observation,
+  type FaultObservation,
   type ObserversOf,
   pathsOf,
-  samplesOf,
-  type ValuesOf,
+  reportsBetween,
+  type ParameterValues,
 } from './fault'
-import { joined, probesOf, targetsOf } from './probed'
+import { joined, probesOf, probedTargets } from './probed'
 
 const { network: say, quantities, failures } = message.effects
 
-type Partition = Observation<ValuesOf<typeof partitionFaults.partition>>
-type Flapping = Observation<ValuesOf<typeof partitionFaults.flapping>>
+type Partition = FaultObservation<ParameterValues<typeof partitionFaults.partition>>
+type Flapping = FaultObservation<ParameterValues<typeof partitionFaults.flapping>>
 
 /** Nodes send heartbeats or pings on every link more often than this, so a longer silence is a cut. */
 const SILENT_NS = 300e6
@@ -89,7 +89,7 @@ export const partitionObservers: ObserversOf<typeof partitionFaults> = {
         LONG_CUT_MS,
         CUT_SHARE_MIN * Math.min(cutMsOf(values), (untilNs - acknowledgedNs) / 1e6),
       )
-      const evidence = targetsOf(observation).map((target) => {
+      const evidence = probedTargets(observation).map((target) => {
         const cutsMs = cutsOf(observation, target).map(({ value }) => value!)
         const silentMs = silentForMs(observation, target)
         const isCutNow = silentMs >= longEnoughMs
@@ -112,7 +112,7 @@ export const partitionObservers: ObserversOf<typeof partitionFaults> = {
           own.every(({ atNs, value }) => value === 0 || atNs < nowNs - periodNs)
         )
       }
-      const targets = targetsOf(observation)
+      const targets = probedTargets(observation)
       return targets.length > 0 && targets.every(isHealed) ? say.workAgain(targets) : null
     },
     size: cutShare,
@@ -120,7 +120,7 @@ export const partitionObservers: ObserversOf<typeof partitionFaults> = {
 }
 
 /** The last readings of every client path meet the condition. */
-function onClientPaths(observation: Partition, holds: (reading: Reading) => boolean): Evidence {
+function onClientPaths(observation: Partition, holds: (reading: Reading) => boolean): FaultEvidence {
   const { cluster, values, acknowledgedNs, readings } = observation
   const evidence = pathsOf(observation).map(({ target: path, node }) => {
     const last = readings(acknowledgedNs)
@@ -128,7 +128,7 @@ function onClientPaths(observation: Partition, holds: (reading: Reading) => bool
       .slice(-2)
     if (last.length < 2 || !last.every(holds)) return null
     if (node === null) return message.grammar.labelled(path, resultOf(last[1]))
-    const control = cluster.prober.readings(CONTROL).findLast(({ target }) => target === node)
+    const control = cluster.prober.readings(CONTROL_PROBES).findLast(({ target }) => target === node)
     return say.clientPath(path, resultOf(last[1]), values.mode, node, resultOf(control))
   })
   return joined(evidence)
@@ -140,7 +140,7 @@ const resultOf = (reading?: Reading) => (reading?.failure ? failures[reading.fai
 function framesThrough(observation: Partition): FaultSize | null {
   let [through, n] = [0, 0]
   for (const { from, to } of observableLinks(observation)) {
-    const samples = samplesOf(observation.cluster, to, observation.acknowledgedNs + SILENT_NS)
+    const samples = reportsBetween(observation.cluster, to, observation.acknowledgedNs + SILENT_NS)
     const received = samples.flatMap(({ links }) => links.find(({ peer }) => peer === from)?.received ?? [])
     if (received.length === 0) continue
     through += Math.max(0, received.at(-1)! - received[0]!)
@@ -184,7 +184,7 @@ function silentForMs({ cluster, readings, acknowledgedNs }: Flapping, target: st
 function cutShare(observation: Flapping): FaultSize | null {
   const { values } = observation
   if (Math.min(cutMsOf(values), values.period - cutMsOf(values)) < MEASURED_CUT_MS_MIN) return null
-  const shares = targetsOf(observation).flatMap((target) => {
+  const shares = probedTargets(observation).flatMap((target) => {
     const cuts = cutsOf(observation, target)
     return cuts.slice(1).map((next, at) => (cuts[at]!.value! * 1e6 * 100) / (next.atNs - cuts[at]!.atNs))
   })

@@ -9,7 +9,14 @@ import type { FaultSize } from '@shared/run/records/event'
 import { clientTarget } from '../lab/probes/health'
 import type { LinkEnd } from '../lab/probes/link'
 import type { Probe, Reading } from '../lab/probes/prober'
-import { type Evidence, type FaultObserver, observableLinks, type Observation, pathsOf, type ProbedPath } from './fault'
+import {
+  type FaultEvidence,
+  type FaultObserver,
+  observableLinks,
+  type FaultObservation,
+  pathsOf,
+  type ProbedPath,
+} from './fault'
 
 /** Only this many links of a fault are probed, so that probes don't become a load of their own. */
 export const TARGETS_MAX = 4
@@ -43,19 +50,19 @@ interface ProbedFault<V> {
   /** the reading as text */
   says(reading: Reading): Message
   /** an additional condition for the end: a periodic fault is not over in the pause between two periods */
-  isOver?(observation: Observation<V>): boolean
-  size?(readings: Reading[], observation: Observation<V>): FaultSize | null
+  isOver?(observation: FaultObservation<V>): boolean
+  size?(readings: Reading[], observation: FaultObservation<V>): FaultSize | null
 }
 
 export function probed<V extends OnPath>(fault: ProbedFault<V>): FaultObserver<V> {
-  const readingsOf = (observation: Observation<V>): Reading[] => {
+  const readingsOf = (observation: FaultObservation<V>): Reading[] => {
     const readings = observation.readings(observation.acknowledgedNs)
     return fault.isDelay ? ownDelays(readings, observation) : readings
   }
-  const check = (observation: Observation<V>, isExpected: boolean): Evidence => {
+  const check = (observation: FaultObservation<V>, isExpected: boolean): FaultEvidence => {
     const { values } = observation
     const readings = readingsOf(observation).filter((reading) => fault.shows(reading, values) !== null)
-    const evidence = targetsOf(observation).map((target) => {
+    const evidence = probedTargets(observation).map((target) => {
       const last = readings.filter((reading) => reading.target === target).slice(-READINGS_IN_A_ROW)
       const holds =
         last.length === READINGS_IN_A_ROW && last.every((reading) => fault.shows(reading, values) === isExpected)
@@ -74,7 +81,7 @@ export function probed<V extends OnPath>(fault: ProbedFault<V>): FaultObserver<V
 }
 
 /** Joins the evidence of all targets; null if there is none for one of them. */
-export const joined = (evidence: readonly Evidence[], join = message.grammar.series): Evidence =>
+export const joined = (evidence: readonly FaultEvidence[], join = message.grammar.series): FaultEvidence =>
   evidence.length > 0 && evidence.every((text) => text !== null) ? join(evidence) : null
 
 /**
@@ -84,7 +91,7 @@ export const joined = (evidence: readonly Evidence[], join = message.grammar.ser
  * @param takesMs how long a probe takes because of the fault
  */
 export function probesOf<V>(
-  context: Pick<Observation<V>, 'cluster' | 'drawn' | 'values' | 'responderPaths'>,
+  context: Pick<FaultObservation<V>, 'cluster' | 'drawn' | 'values' | 'responderPaths'>,
   { onLink, onClientPath }: Pick<ProbedFault<V>, 'onLink' | 'onClientPath'>,
   takesMs = 0,
 ): Probe[] {
@@ -101,7 +108,7 @@ export function probesOf<V>(
  *
  * @param takesMs how long a probe takes because of the fault
  */
-export function waitsOn(target: string, takesMs: number, observation: Observation<unknown>): Evidence {
+export function waitsOn(target: string, takesMs: number, observation: FaultObservation<unknown>): FaultEvidence {
   const { cluster, drawn, untilNs, acknowledgedNs } = observation
   const isDown = drawn.clients.some((node) => clientTarget(node) === target && cluster.node(node).state !== 'running')
   if (isDown) return null // probes of a stopped node wait too
@@ -111,7 +118,7 @@ export function waitsOn(target: string, takesMs: number, observation: Observatio
 }
 
 /** Subtracts the delays of the standing network and of other faults. Leaves out readings during which these changed. */
-export function ownDelays(readings: readonly Reading[], { besideMs }: Pick<Observation, 'besideMs'>): Reading[] {
+export function ownDelays(readings: readonly Reading[], { besideMs }: Pick<FaultObservation, 'besideMs'>): Reading[] {
   return readings.flatMap((reading) => {
     const { target, atNs, value } = reading
     if (value === null) return [reading]
@@ -120,15 +127,15 @@ export function ownDelays(readings: readonly Reading[], { besideMs }: Pick<Obser
   })
 }
 
-export const linksProbed = (of: Pick<Observation, 'cluster' | 'drawn'>): { from: string; to: string }[] =>
+export const linksProbed = (of: Pick<FaultObservation, 'cluster' | 'drawn'>): { from: string; to: string }[] =>
   observableLinks(of).slice(0, TARGETS_MAX)
 
 const pathsProbed: typeof pathsOf = (of) => pathsOf(of).slice(0, TARGETS_MAX)
 
 /** Returns the probed links and client paths, as their readings name them. */
-export function targetsOf(of: Parameters<typeof pathsOf>[0]): string[] {
+export function probedTargets(of: Parameters<typeof pathsOf>[0]): string[] {
   return [...linksProbed(of).map(({ from, to }) => `${from}->${to}`), ...pathsProbed(of).map(({ target }) => target)]
 }
 
-export const valuesOf = (readings: readonly Reading[]): number[] =>
+export const readingValues = (readings: readonly Reading[]): number[] =>
   readings.flatMap(({ value }) => (value === null ? [] : [value]))

@@ -8,18 +8,18 @@ import type { NodeProcess } from '../cluster/node-process'
 import type { NodePart } from '../cluster/runner'
 import {
   allNodes,
-  type Evidence,
-  type Observation,
+  type FaultEvidence,
+  type FaultObservation,
   type ObservedFacts,
   type ObserversOf,
   sizeOf,
-  type ValuesOf,
+  type ParameterValues,
 } from './fault'
 
 const { process: say, quantities } = message.effects
 const { containerNodes } = message
 
-type Where = Pick<Observation, 'cluster' | 'drawn' | 'requestedNs'> & { values?: unknown }
+type Where = Pick<FaultObservation, 'cluster' | 'drawn' | 'requestedNs'> & { values?: unknown }
 
 /** On a busy machine, a process that was started serves only after seconds. */
 export const RETURN_MS_MAX = 5_000
@@ -147,25 +147,25 @@ function allTargets(
   observation: Where,
   holds: (target: NodeProcess | NodePart) => boolean,
   says: (targets: Message) => Message,
-): Evidence {
+): FaultEvidence {
   const [name, nodes] = [partNamed(observation), message.grammar.series(observation.drawn.nodes)]
   const isTrue = targetsOf(observation).every((target) => target !== undefined && holds(target))
   return isTrue ? says(name === null ? nodes : say.part(name, nodes)) : null
 }
 
 /** Every target's process has exited since the fault was requested. It may be running again. */
-export const allExited = (observation: Where, says: (targets: Message) => Message): Evidence =>
+export const allExited = (observation: Where, says: (targets: Message) => Message): FaultEvidence =>
   allTargets(observation, ({ lives }) => lives.endsSince(observation.requestedNs).length > 0, says)
 
 /** Covers nodes that were down when their restart was requested. */
-const allStarted = (observation: Where): Evidence =>
+const allStarted = (observation: Where): FaultEvidence =>
   allTargets(
     observation,
     ({ lives }) => (lives.list.at(-1)?.startedNs ?? -Infinity) >= observation.requestedNs,
     say.started,
   )
 
-export function allServe(observation: Where): Evidence {
+export function allServe(observation: Where): FaultEvidence {
   return allTargets(observation, ({ state }) => state === 'running', say.serving)
 }
 
@@ -177,7 +177,7 @@ function downTime(observation: Where, configuredMs: number): FaultSize | null {
   return sizeOf(quantities.downtime, configuredMs, readings, 'ms')
 }
 
-function earlyRestart(observation: Observation<{ restart: number | null }>): FaultSize | null {
+function earlyRestart(observation: FaultObservation<{ restart: number | null }>): FaultSize | null {
   const { restart } = observation.values
   return restart === null ? null : downTime(observation, restart)
 }
@@ -192,7 +192,7 @@ function cutOfAll({ cluster, drawn, requestedNs }: Where): (ObservedFacts & { dr
   }
 }
 
-type SlowStart = Observation<ValuesOf<(typeof processFaults)['slow-start']>>
+type SlowStart = FaultObservation<ParameterValues<(typeof processFaults)['slow-start']>>
 
 /**
  * An unfinished start shows the delay once it has taken this share of it, and longer than any start without the fault.
@@ -200,7 +200,7 @@ type SlowStart = Observation<ValuesOf<(typeof processFaults)['slow-start']>>
 const [VISIBLE_SHARE, LONG_START_NS] = [0.6, 3e9]
 
 /** Covers a delay that is nearly as long as the fault, or longer: it shows while the node is not serving yet. */
-function stillStarting({ cluster, drawn, values, requestedNs, acknowledgedNs, untilNs }: SlowStart): Evidence {
+function stillStarting({ cluster, drawn, values, requestedNs, acknowledgedNs, untilNs }: SlowStart): FaultEvidence {
   const enoughNs = Math.max(LONG_START_NS, VISIBLE_SHARE * Math.min(values.delay * 1e6, untilNs - acknowledgedNs))
   const startedNs = drawn.nodes
     .map((id) => cluster.node(id).lives.list.at(-1))

@@ -8,13 +8,13 @@ import type { resourceFaults } from '@shared/plan/faults/resource'
 import type { InnerSample } from '@shared/run/records/event'
 import {
   besideFailpoints,
-  type Evidence,
+  type FaultEvidence,
   newestOfAll,
-  type Observation,
+  type FaultObservation,
   type ObserversOf,
   innerSamplesOf,
   sizeOf,
-  type ValuesOf,
+  type ParameterValues,
 } from './fault'
 
 const { resource: say, quantities } = message.effects
@@ -107,7 +107,7 @@ export const resourceObservers: ObserversOf<typeof resourceFaults> = {
 
 /** Returns the longest timer delay of each report that includes a stall. */
 function stallsMs(
-  { cluster, values, acknowledgedNs }: Observation<ValuesOf<(typeof resourceFaults)['loop-stall']>>,
+  { cluster, values, acknowledgedNs }: FaultObservation<ParameterValues<(typeof resourceFaults)['loop-stall']>>,
   id: string,
 ): number[] {
   return innerSamplesOf(cluster, id, acknowledgedNs).flatMap(({ loopLagMsMax }) =>
@@ -119,7 +119,7 @@ function stallsMs(
  * Returns how much more memory a node held in each report since the acknowledgement than before the fault, without that
  * of other faults.
  */
-function bytesAdded(observation: Observation<unknown>, id: string): number[] {
+function bytesAdded(observation: FaultObservation<unknown>, id: string): number[] {
   const { cluster, requestedNs, acknowledgedNs } = observation
   const ownBytes = ({ atNs, rssBytes }: InnerSample): number[] => {
     const others = besideFailpoints(observation, id, 'memory', atNs - MEMORY_SETTLED_NS, atNs)
@@ -132,7 +132,7 @@ function bytesAdded(observation: Observation<unknown>, id: string): number[] {
 }
 
 /** Checks how much more memory every target holds than before the fault. */
-const allHold = (observation: Observation<unknown>, holds: (addedBytes: number) => boolean): Evidence =>
+const allHold = (observation: FaultObservation<unknown>, holds: (addedBytes: number) => boolean): FaultEvidence =>
   newestOfAll(
     observation,
     (id) => bytesAdded(observation, id),

@@ -5,7 +5,7 @@ import { singleCallFaults } from '@shared/plan/faults/single-calls'
 import { Z95 } from '@shared/stats/quantiles'
 import type { Relay } from '../cluster/relay'
 import type { HookCounts } from '../tap/messages'
-import { compared, type FaultObserver, type Observation, type ObserversOf } from './fault'
+import { compared, type FaultObserver, type FaultObservation, type ObserversOf } from './fault'
 
 export const singleCallObservers = Object.fromEntries(
   Object.entries(singleCallFaults).map(([kind, { hook }]) => [kind, hookObserver(hook!)]),
@@ -59,7 +59,7 @@ function hookObserver(hook: CallHook): FaultObserver {
 }
 
 /** Returns the links of the target on which the fault is set, with their counts. */
-function linksOf({ id, cluster, drawn }: Pick<Observation, 'id' | 'cluster' | 'drawn'>) {
+function linksOf({ id, cluster, drawn }: Pick<FaultObservation, 'id' | 'cluster' | 'drawn'>) {
   return drawn.links.flatMap(({ from, to }) => {
     const name = `${from}->${to}`
     const proxy = cluster.proxyOf(name)

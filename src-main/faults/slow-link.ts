@@ -8,25 +8,25 @@ import type { slowLinkFaults } from '@shared/plan/faults/slow-link'
 import type { FaultSize } from '@shared/run/records/event'
 import { medianOf } from '@shared/stats/quantiles'
 import { answersRateProbe, requestsRateProbe } from '../lab/probes/client-path'
-import { CONTROL, healthProbe, warmHealthProbe } from '../lab/probes/health'
+import { CONTROL_PROBES, healthProbe, warmHealthProbe } from '../lab/probes/health'
 import { reachProbe, throughputProbe } from '../lab/probes/link'
 import {
-  type Evidence,
+  type FaultEvidence,
   medianSizeOf,
   observableLinks,
-  type Observation,
+  type FaultObservation,
   type ObserversOf,
-  samplesOf,
+  reportsBetween,
   sizeOf,
-  type ValuesOf,
+  type ParameterValues,
 } from './fault'
-import { joined, ownDelays, probed, probesOf, targetsOf, valuesOf, waitsOn } from './probed'
+import { joined, ownDelays, probed, probesOf, probedTargets, readingValues, waitsOn } from './probed'
 
 const { network: say, quantities, figure, change } = message.effects
 
-type Latency = ValuesOf<typeof slowLinkFaults.latency>
-type JitterSpike = ValuesOf<(typeof slowLinkFaults)['jitter-spike']>
-type Bandwidth = ValuesOf<typeof slowLinkFaults.bandwidth>
+type Latency = ParameterValues<typeof slowLinkFaults.latency>
+type JitterSpike = ParameterValues<(typeof slowLinkFaults)['jitter-spike']>
+type Bandwidth = ParameterValues<typeof slowLinkFaults.bandwidth>
 
 const LATENCY_EVERY_MS = 150
 /** Other delays on the same path can make a probe take this much longer. */
@@ -81,19 +81,19 @@ export const slowLinkObservers: ObserversOf<typeof slowLinkFaults> = {
       const fromNs = cluster.clock.nowNs() - Math.min(values.period, CALM_MS_MAX) * 1e6
       return (
         fromNs >= acknowledgedNs &&
-        valuesOf(ownDelays(readings(fromNs), { besideMs })).every((value) => value < middleMs(values))
+        readingValues(ownDelays(readings(fromNs), { besideMs })).every((value) => value < middleMs(values))
       )
     },
     size(readings, { values, acknowledgedNs }) {
       const { spike, period, width } = values
-      const calm = medianOf(valuesOf(readings).filter((value) => value < middleMs(values)))
+      const calm = medianOf(readingValues(readings).filter((value) => value < middleMs(values)))
       if (calm === null) return null
       const delayed = readings.filter(({ value }) => value !== null && value >= middleMs(values))
       // A probe that began late in a spike is released by the end of the spike and does not show the full delay.
       const full = delayed.filter(
         ({ atNs }) => (((atNs - acknowledgedNs) / 1e6) % period) + crossingsOf(values) * spike <= width,
       )
-      const aboveMs = valuesOf(spike > width ? delayed : full).map(
+      const aboveMs = readingValues(spike > width ? delayed : full).map(
         (value) => (value - calm.median) / crossingsOf(values),
       )
       return medianSizeOf(quantities.spike, spike - values.base, aboveMs, 'ms', 0)
@@ -118,7 +118,7 @@ export const slowLinkObservers: ObserversOf<typeof slowLinkFaults> = {
       sizeOf(
         quantities.throughput,
         rate / 1_000,
-        valuesOf(readings).map((value) => value / 1_000),
+        readingValues(readings).map((value) => value / 1_000),
         'KB/s',
         Infinity,
       ),
@@ -142,7 +142,7 @@ const BASELINE_NS = 3e9
 /** On client paths the baseline is longer, because they are probed only once per second without a fault. */
 const PATH_BASELINE_NS = 10e9
 
-type Link = Observation['drawn']['links'][number]
+type Link = FaultObservation['drawn']['links'][number]
 
 /** The round trips on a link that its sender put into one report. */
 interface RoundTrips {
@@ -154,12 +154,12 @@ interface RoundTrips {
 
 /** Leaves out reports during which another delay on the link changed. */
 function roundTripsOf(
-  { cluster, besideMs }: Observation<Latency>,
+  { cluster, besideMs }: FaultObservation<Latency>,
   { from, to }: Link,
   fromNs: number,
   toNs?: number,
 ): RoundTrips[] {
-  return samplesOf(cluster, from, fromNs, toNs).flatMap(({ atNs, links }): RoundTrips[] => {
+  return reportsBetween(cluster, from, fromNs, toNs).flatMap(({ atNs, links }): RoundTrips[] => {
     const readings = links.find(({ peer }) => peer === to)?.readings
     if (!readings) return []
     const beganNs = atNs - (cluster.settings.reportEveryMs + readings.maxMs) * 1e6
@@ -170,7 +170,7 @@ function roundTripsOf(
   })
 }
 
-function inRoundTrips(observation: Observation<Latency>, holds: Condition): Evidence {
+function inRoundTrips(observation: FaultObservation<Latency>, holds: Condition): FaultEvidence {
   const { values, drawn, requestedNs, acknowledgedNs } = observation
   const links = observableLinks(observation)
   let [beforeMs, nowMs] = [0, 0]
@@ -186,7 +186,7 @@ function inRoundTrips(observation: Observation<Latency>, holds: Condition): Evid
 }
 
 /** Counts the median of each report once, because consecutive round trips are not independent. */
-function sizeInRoundTrips(observation: Observation<Latency>): FaultSize | null {
+function sizeInRoundTrips(observation: FaultObservation<Latency>): FaultSize | null {
   const { cluster, values, drawn, requestedNs, acknowledgedNs } = observation
   const settledNs = acknowledgedNs + (cluster.settings.reportEveryMs + 2 * (values.latency + values.jitter)) * 1e6
   const addedMs: number[] = []
@@ -209,22 +209,22 @@ function sizeInRoundTrips(observation: Observation<Latency>): FaultSize | null {
  * Returns how long a probe takes without the fault, from the control probes on client paths. It is negligible on
  * links, and with a probe responder.
  */
-function baselineMsOf(observation: Observation<Latency>, target: string): number {
+function baselineMsOf(observation: FaultObservation<Latency>, target: string): number {
   const { cluster, requestedNs, responderPaths } = observation
   if (responderPaths) return 0
   const before = cluster.prober
-    .readings(CONTROL, requestedNs - PATH_BASELINE_NS, requestedNs)
+    .readings(CONTROL_PROBES, requestedNs - PATH_BASELINE_NS, requestedNs)
     .filter((reading) => reading.target === target)
-  return medianOf(valuesOf(ownDelays(before, observation)))?.median ?? 0
+  return medianOf(readingValues(ownDelays(before, observation)))?.median ?? 0
 }
 
-function inProbes(observation: Observation<Latency>, holds: Condition): Evidence {
+function inProbes(observation: FaultObservation<Latency>, holds: Condition): FaultEvidence {
   const { values, acknowledgedNs, readings } = observation
   const configuredMs = crossingsOf(values) * values.latency
   const own = ownDelays(readings(acknowledgedNs), observation)
-  const evidence = targetsOf(observation).map((target) => {
+  const evidence = probedTargets(observation).map((target) => {
     const baselineMs = baselineMsOf(observation, target)
-    const last = valuesOf(own.filter((reading) => reading.target === target)).slice(-2)
+    const last = readingValues(own.filter((reading) => reading.target === target)).slice(-2)
     if (last.length === 2 && last.every((value) => holds(value - baselineMs, configuredMs)))
       return observation.responderPaths
         ? message.links.effects.roundTrip(target, last[1]!)
@@ -234,9 +234,9 @@ function inProbes(observation: Observation<Latency>, holds: Condition): Evidence
   return joined(evidence)
 }
 
-function sizeInProbes(observation: Observation<Latency>): FaultSize | null {
+function sizeInProbes(observation: FaultObservation<Latency>): FaultSize | null {
   const { acknowledgedNs, values, readings } = observation
-  const baselines = new Map(targetsOf(observation).map((target) => [target, baselineMsOf(observation, target)]))
+  const baselines = new Map(probedTargets(observation).map((target) => [target, baselineMsOf(observation, target)]))
   const addedMs = ownDelays(readings(acknowledgedNs), observation).flatMap(({ target, value }) =>
     value === null ? [] : [(value - (baselines.get(target) ?? 0)) / crossingsOf(values)],
   )

@@ -10,14 +10,14 @@ import type { NodeProcess } from '../cluster/node-process'
 import {
   allNodes,
   besideFailpoints,
-  type Evidence,
+  type FaultEvidence,
   type FaultObserver,
   newestOfAll,
-  type Observation,
+  type FaultObservation,
   type ObserversOf,
   innerSamplesOf,
   sizeOf,
-  type ValuesOf,
+  type ParameterValues,
 } from './fault'
 import { allExited, allServe, exitsOf } from './process'
 
@@ -101,10 +101,13 @@ function stopsWith(pattern: RegExp): FaultObserver<unknown> {
   }
 }
 
-type SlowFsync = Observation<ValuesOf<(typeof storageFaults)['fsync-slow']>>
+type SlowFsync = FaultObservation<ParameterValues<(typeof storageFaults)['fsync-slow']>>
 
 /** Checks the newest mean fsync time of every target. */
-const newestFsyncs = (observation: SlowFsync, holds: (addedMs: number, configuredMs: number) => boolean): Evidence =>
+const newestFsyncs = (
+  observation: SlowFsync,
+  holds: (addedMs: number, configuredMs: number) => boolean,
+): FaultEvidence =>
   newestOfAll(
     observation,
     (node) => fsyncDelays(node, observation),
@@ -113,7 +116,7 @@ const newestFsyncs = (observation: SlowFsync, holds: (addedMs: number, configure
   )
 
 /** Covers a delay that is nearly as long as the fault, or longer: it shows while the fsync is still running. */
-function longFsyncs(observation: SlowFsync): Evidence {
+function longFsyncs(observation: SlowFsync): FaultEvidence {
   const { values, untilNs, acknowledgedNs } = observation
   return allHang(
     observation,
@@ -123,9 +126,9 @@ function longFsyncs(observation: SlowFsync): Evidence {
 
 /** Every target has a write that has been blocked for at least this long. */
 function allHang(
-  { cluster, drawn, requestedNs }: Pick<Observation, 'cluster' | 'drawn' | 'requestedNs'>,
+  { cluster, drawn, requestedNs }: Pick<FaultObservation, 'cluster' | 'drawn' | 'requestedNs'>,
   enoughMs: number,
-): Evidence {
+): FaultEvidence {
   const pendingMs = drawn.nodes
     .map((id) => innerOf(cluster.node(id).sample))
     .map((sample) => (sample && sample.atNs > requestedNs ? sample.fsyncPendingMs : 0))

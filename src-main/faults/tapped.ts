@@ -5,13 +5,13 @@
 import { message } from '@shared/languages/message'
 import type { Stream } from '@shared/plan/faults/proxy-calls'
 import { type Call, isOnProxy } from '@shared/plan/schedule'
-import { isDrop, placeOf } from '../cluster/active-toxics'
+import { isDrop, parseToxicPath } from '../cluster/active-toxics'
 import type { Cluster } from '../cluster/cluster'
 import { proxyName } from '../tap/relay/proxy-name'
-import { callerOf } from '../cluster/relay'
+import { routeCaller } from '../cluster/relay'
 import type { Toxic } from '../lab/processes/toxiproxy-api'
 import type { TapAddress, TapRoute } from '../tap/messages'
-import type { FaultObserver, Observation } from './fault'
+import type { FaultObserver, FaultObservation } from './fault'
 import { joined } from './probed'
 
 /** A route through a tap on which a fault acts. */
@@ -28,14 +28,14 @@ export interface TappedWay {
 /** Returns the routes through a tap on which these calls act. */
 export function tappedWays({ relay }: Pick<Cluster, 'relay'>, calls: readonly Call[]): TappedWay[] {
   const onLinks = calls.filter((call) => isOnProxy(call) || call.method === 'TAP')
-  const byProxy = Map.groupBy(onLinks, (call) => (call.method === 'TAP' ? call.path : placeOf(call.path).proxy))
+  const byProxy = Map.groupBy(onLinks, (call) => (call.method === 'TAP' ? call.path : parseToxicPath(call.path).proxy))
   return [...byProxy].flatMap(([proxy, own]): TappedWay[] => {
     const { address, route } = relay.routeOf(proxy) ?? {}
     if (!address || !route) return []
     const toxics = own.flatMap(({ method, body }) => (method === 'POST' ? [body as Toxic] : []))
     const [isUp, isDown] = ['upstream', 'downstream'].map((way) => toxics.some(({ stream }) => stream === way))
     const stream = isUp && isDown ? 'both' : isDown ? 'down' : 'up'
-    const caller = callerOf(route)
+    const caller = routeCaller(route)
     const names = {
       up: `${caller}->${route.node}`,
       down: `${route.node}->${caller}`,
@@ -55,7 +55,7 @@ export const closesAddress = ({ address, turnsAway }: TappedWay, all: readonly T
 export const untappedLinks = ({
   cluster,
   drawn,
-}: Pick<Observation, 'cluster' | 'drawn'>): Observation['drawn']['links'] =>
+}: Pick<FaultObservation, 'cluster' | 'drawn'>): FaultObservation['drawn']['links'] =>
   drawn.links.filter(({ from, to }) => cluster.mesh.proxyPorts.has(proxyName(from, to)))
 
 /**
@@ -66,7 +66,7 @@ export function throughTaps(observer: FaultObserver, ways: readonly TappedWay[])
   const streams = Map.groupBy(ways, ({ stream }) => stream)
   const isTapped = (target: string): boolean => ways.some(({ name }) => name === target)
 
-  function partsOf<S extends Pick<Observation, 'cluster' | 'values' | 'drawn'>>(context: S): S[] {
+  function partsOf<S extends Pick<FaultObservation, 'cluster' | 'values' | 'drawn'>>(context: S): S[] {
     const links = untappedLinks(context)
     const drawn = { ...context.drawn, links, clients: [] }
     const tapped = Array.from(streams, ([stream, own]) => ({
@@ -78,7 +78,7 @@ export function throughTaps(observer: FaultObserver, ways: readonly TappedWay[])
     return links.length > 0 ? [...tapped, { ...context, drawn }] : tapped
   }
 
-  const observationsOf = (whole: Observation): Observation[] =>
+  const observationsOf = (whole: FaultObservation): FaultObservation[] =>
     partsOf(whole).map((part) => ({
       ...part,
       readings: (fromNs) =>

@@ -6,12 +6,19 @@ import { message } from '@shared/languages/message'
 import type { Message } from '@shared/languages/text'
 import type { trafficFaults } from '@shared/plan/faults/traffic'
 import { type ClientLoad, secondsOf, type Span, sumOf } from './client-load'
-import { type Evidence, type FaultObserver, type Observation, type ObserversOf, sizeOf, type ValuesOf } from './fault'
+import {
+  type FaultEvidence,
+  type FaultObserver,
+  type FaultObservation,
+  type ObserversOf,
+  sizeOf,
+  type ParameterValues,
+} from './fault'
 
 const { traffic: say, quantities, change } = message.effects
 
-type Where = Pick<Observation, 'drawn' | 'load' | 'acknowledgedNs' | 'untilNs'>
-type Values<Kind extends keyof typeof trafficFaults> = ValuesOf<(typeof trafficFaults)[Kind]>
+type Where = Pick<FaultObservation, 'drawn' | 'load' | 'acknowledgedNs' | 'untilNs'>
+type Values<Kind extends keyof typeof trafficFaults> = ParameterValues<(typeof trafficFaults)[Kind]>
 
 const WITHIN_MS = 15_000
 const LOAD_OVER = say.loadOver
@@ -175,7 +182,7 @@ interface Figure<V> {
  * The fault is there when the measured figure of every group is closer to the configured value than to the baseline.
  */
 function figureObserver<V>(figure: Figure<V>): FaultObserver<V> {
-  const check = (observation: Observation<V>, isExpected: boolean): Evidence =>
+  const check = (observation: FaultObservation<V>, isExpected: boolean): FaultEvidence =>
     eachGroup(observation, (spans, group) => {
       const baseline = figure.baseline(group, observation)
       const configured = figure.configured(observation.values, baseline)
@@ -202,7 +209,7 @@ function figureObserver<V>(figure: Figure<V>): FaultObserver<V> {
 const readingOf = (group: string, value: number, unit: string): Message =>
   message.grammar.labelled(group, message.effects.figure(value.toPrecision(3), unit))
 
-const retriesAre = (observation: Where, expected: (group: string) => number): Evidence =>
+const retriesAre = (observation: Where, expected: (group: string) => number): FaultEvidence =>
   eachGroup(observation, (spans, group) =>
     spans.at(-1)?.retries === expected(group) ? say.retries(group, expected(group)) : null,
   )
@@ -225,7 +232,7 @@ const rampProgress = ({ acknowledgedNs, untilNs }: Where, atNs: number): number 
   Math.min(1, (atNs - acknowledgedNs) / Math.max(1, untilNs - acknowledgedNs))
 
 /** The rate of the newest second is closer to the ramp than to the baseline. */
-function isRamping(observation: Observation<Values<'ramp'>>): Evidence {
+function isRamping(observation: FaultObservation<Values<'ramp'>>): FaultEvidence {
   return eachGroup(observation, (allSpans, group) => {
     const baseline = observation.load.configured(group).ratePerS
     const spans = allSpans.slice(-5)
@@ -242,8 +249,8 @@ function isRamping(observation: Observation<Values<'ramp'>>): Evidence {
 /** Joins the evidence of all groups; null if one of them has none. */
 function eachGroup(
   { drawn, load, acknowledgedNs }: Where,
-  evidenceOf: (spans: Span[], group: string) => Evidence,
-): Evidence {
+  evidenceOf: (spans: Span[], group: string) => FaultEvidence,
+): FaultEvidence {
   const evidence = drawn.groups.map((group) => evidenceOf(load.spans(group, acknowledgedNs), group))
   return evidence.every((text) => text !== null) ? message.grammar.series(evidence) : null
 }

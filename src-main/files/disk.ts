@@ -18,7 +18,7 @@ export function draftIn(dir: string, content: Content): Draft {
   const path = join(dir, `.faultline-${randomBytes(8).toString('hex')}.partial`)
   const remove = (): void => rmSync(path, { force: true })
   try {
-    fill(path, content)
+    writeContent(path, content)
   } catch (error) {
     if (existsSync(path)) remove()
     throw error
@@ -26,7 +26,7 @@ export function draftIn(dir: string, content: Content): Draft {
   return { path, [Symbol.dispose]: remove }
 }
 
-export function fill(path: string, content: Content): void {
+export function writeContent(path: string, content: Content): void {
   if (typeof content === 'function') return content(path)
   if (typeof content === 'string' || content instanceof Uint8Array) return writeFileSync(path, content)
   const file = openSync(path, 'w')
@@ -59,7 +59,7 @@ export function hashOf(path: string): string {
 }
 
 /** Returns the first MiB of a file as text. */
-export function startOf(path: string): string {
+export function readFileStart(path: string): string {
   for (const piece of piecesOf(path)) return piece.toString('utf8')
   return ''
 }

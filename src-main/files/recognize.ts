@@ -6,7 +6,7 @@ import { readdirSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { z } from 'zod'
 import { jsonOf } from '@shared/text'
-import { startOf } from './disk'
+import { readFileStart } from './disk'
 import { textOrNothing } from './read'
 
 /** What a file was written for. A file replaces only one with the same purpose. */
@@ -35,7 +35,7 @@ const JSON_BYTES_MAX = 64 * 1024 * 1024
 const begins =
   (pattern: RegExp): Test =>
   (path) =>
-    pattern.test(startOf(path))
+    pattern.test(readFileStart(path))
 const has =
   (shape: z.ZodType): Test =>
   (path) =>
@@ -57,7 +57,7 @@ const isExported = begins(/^# .*, exported by Faultline\n/)
 const isHistory =
   (purpose: 'result' | 'load'): Test =>
   (path) => {
-    const start = startOf(path)
+    const start = readFileStart(path)
     const digits = /^\{"client":.*"intended_ns":-?\d+,"start_ns":-?(\d+)/.exec(start)?.[1]?.length
     if (digits === undefined) return false
     return purpose === 'load' ? digits > 18 && /"value":"k\d+:[^"]*:[\da-f]{8};"/.test(start) : digits <= 18

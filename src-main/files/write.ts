@@ -22,7 +22,7 @@ import { basename, dirname, extname, join, resolve } from 'node:path'
 import { FaultlineError, messageOf, writingTo } from '@shared/failure'
 import { message } from '@shared/languages/message'
 import { translated } from '@shared/languages/translated'
-import { type Content, type Draft, draftIn, fill, hashOf, makeFolder } from './disk'
+import { type Content, type Draft, draftIn, writeContent, hashOf, makeFolder } from './disk'
 import { type FileList, LIST_FILE, listIn, listText, type Obstacle, obstacleAt } from './ownership'
 import type { Purpose } from './recognize'
 
@@ -156,7 +156,7 @@ export function unusedPath(path: string): string {
  */
 export function replaceFile(path: string, content: Content): string {
   writingTo(dirname(path), () => {
-    if (isDevice(path)) return fill(path, content)
+    if (isDevice(path)) return writeContent(path, content)
     const file = targetOf(path)
     using draft = draftIn(dirname(file), content)
     moveOver(draft, file)

@@ -23,7 +23,7 @@ import { containersStay, type Failed, removeLab, sweep } from './janitor/sweep'
 import { keepOpenFolders, removeOpenFolder } from './janitor/unprivileged'
 import type { UserCommand } from './janitor/user-command'
 import { hideForNow, withoutSecrets } from './processes/logs'
-import type { DataFolder, Entry } from './processes/paths'
+import type { DataFolder, EntryFile } from './processes/paths'
 import { ended, launchEntry, type LaunchOptions, launchProgram, tell } from './processes/processes'
 
 export interface LabOptions {
@@ -127,7 +127,12 @@ export class Lab {
   }
 
   /** Starts one of Faultline's own processes. @param config is passed as JSON, by the name of its variable */
-  launch(entry: Entry, name: string, config: Record<string, object>, v8Flags: readonly string[] = []): ChildProcess {
+  launch(
+    entry: EntryFile,
+    name: string,
+    config: Record<string, object>,
+    v8Flags: readonly string[] = [],
+  ): ChildProcess {
     const env = Object.fromEntries(Object.entries(config).map(([variable, value]) => [variable, JSON.stringify(value)]))
     return this.recorded(
       name,

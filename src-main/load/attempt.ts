@@ -22,13 +22,13 @@ export interface Exchange {
   /** aborts the exchange when its answer is no longer needed */
   signal?: AbortSignal | undefined
   /** HTTP only: is asked at the read timeout whether the connection stays open. The attempt times out in any case. */
-  linger?: (timedOut: Attempt) => Lingering | null
+  linger?: (timedOut: ExchangeResult) => Lingering | null
 }
 
 /** An exchange that goes on after its attempt has timed out, until it ends or is aborted. */
 export interface Lingering {
   signal: AbortSignal
-  onEnd(made: Attempt): void
+  onEnd(made: ExchangeResult): void
 }
 
 export interface TextExchange {
@@ -52,7 +52,7 @@ export interface AttemptLimits {
 }
 
 /** The result of an exchange. Times are ns on the given clock. */
-export type Attempt = {
+export type ExchangeResult = {
   /** passed to the network: the connection attempt, or the first byte on a pooled connection */
   begunNs: number
   /** first byte sent; `begunNs` if none was sent */
@@ -65,7 +65,7 @@ export type Attempt = {
 )
 
 type Ending =
-  | Pick<Extract<Attempt, { kind: 'answer' }>, 'kind' | 'status' | 'body' | 'raw' | 'ofProgram'>
+  | Pick<Extract<ExchangeResult, { kind: 'answer' }>, 'kind' | 'status' | 'body' | 'raw' | 'ofProgram'>
   | { kind: 'lost'; isTimedOut: boolean; error: string }
 
 /**
@@ -120,7 +120,7 @@ export class PendingAttempt {
   constructor(
     private readonly limits: AttemptLimits,
     private readonly now: () => number,
-    private readonly onEnd: (attempt: Attempt) => void,
+    private readonly onEnd: (attempt: ExchangeResult) => void,
     private readonly begunNs = now(),
     private readonly shared?: Alarm,
   ) {
@@ -148,7 +148,7 @@ export class PendingAttempt {
     else this.alarm.stop()
     const { begunNs, sentNs } = this
     const startNs = sentNs ?? begunNs
-    const attempt = ending as Attempt // completed in place, since a copy for each request is expensive
+    const attempt = ending as ExchangeResult // completed in place, since a copy for each request is expensive
     attempt.begunNs = begunNs
     attempt.startNs = startNs
     attempt.endNs = Math.max(startNs, endNs) // a stalled computer can send after the time limit

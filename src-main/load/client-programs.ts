@@ -18,7 +18,7 @@ import {
 } from '@shared/descriptions/client/program'
 import { Secrets } from '@shared/descriptions/texts/secrets'
 import { HELD_BACK } from './api'
-import { type Attempt, type AttemptLimits, PendingAttempt } from './attempt'
+import { type ExchangeResult, type AttemptLimits, PendingAttempt } from './attempt'
 import { ConnectionPool } from './pool'
 import { WORKLOAD_CONFIG_ENV } from './protocol'
 
@@ -52,7 +52,12 @@ export class ClientPrograms {
   }
 
   /** Passes a request to the copy with the fewest requests. Never rejects. */
-  async attempt(call: ProgramCall, limits: AttemptLimits, now: () => number, signal?: AbortSignal): Promise<Attempt> {
+  async attempt(
+    call: ProgramCall,
+    limits: AttemptLimits,
+    now: () => number,
+    signal?: AbortSignal,
+  ): Promise<ExchangeResult> {
     const begunNs = now()
     const limitNs = Math.min(limits.connectByNs, limits.deadlineNs)
     if (!this.places.tryAcquire() && !(await this.places.acquire(Math.max(0, (limitNs - begunNs) / 1e6)))) {

@@ -5,7 +5,7 @@
  */
 import type { ClientSettings } from '@shared/plan/load/client'
 import { HELD_BACK, type ServiceApi } from './api'
-import type { Attempt, AttemptLimits, Exchange } from './attempt'
+import type { ExchangeResult, AttemptLimits, Exchange } from './attempt'
 import type { ClientPrograms } from './client-programs'
 import { faultlineApi } from './faultline-api'
 import { HttpConnections } from './http-attempt'
@@ -119,7 +119,7 @@ export function createClient<Request extends AnyRequest = ClientRequest>(
   /**
    * Waits for a connection if necessary. The wait counts towards connectTimeout; if it takes longer, nothing is sent.
    */
-  async function sendToNode(target: number, exchange: Exchange, deadlineNs: number): Promise<Attempt> {
+  async function sendToNode(target: number, exchange: Exchange, deadlineNs: number): Promise<ExchangeResult> {
     const begunNs = now()
     const limits: AttemptLimits = { connectByNs: begunNs + connectTimeoutMs * 1e6, readTimeoutMs, deadlineNs }
     const limitNs = Math.min(limits.connectByNs, deadlineNs)
@@ -146,7 +146,7 @@ export function createClient<Request extends AnyRequest = ClientRequest>(
     }
   }
 
-  function exchangeWith(target: number, exchange: Exchange, limits: AttemptLimits): Promise<Attempt> {
+  function exchangeWith(target: number, exchange: Exchange, limits: AttemptLimits): Promise<ExchangeResult> {
     const { id, port, host = '127.0.0.1' } = nodes[target]!
     if (exchange.program)
       return programs!.attempt(
@@ -165,7 +165,12 @@ export function createClient<Request extends AnyRequest = ClientRequest>(
    * before it still time out on nodes that are healthy again.
    * @returns the node to ask next within this attempt; null if the attempt ends here
    */
-  function redirectTarget(belief: LeaderBelief, asked: number, last: Attempt, newestServedNs: number): number | null {
+  function redirectTarget(
+    belief: LeaderBelief,
+    asked: number,
+    last: ExchangeResult,
+    newestServedNs: number,
+  ): number | null {
     const redirect = apis[asked]!.redirectOf(last)
     if (redirect === null) return null
     if (redirect !== 'elsewhere') return belief.named(asked, redirect.leader, redirect.term)
@@ -201,7 +206,13 @@ export function createClient<Request extends AnyRequest = ClientRequest>(
 }
 
 /** Completes the verdict in place, since a copy for each request is expensive. */
-function settledOf(verdict: Verdict, first: Attempt, last: Attempt, node: string | null, attempts: number): Settled {
+function settledOf(
+  verdict: Verdict,
+  first: ExchangeResult,
+  last: ExchangeResult,
+  node: string | null,
+  attempts: number,
+): Settled {
   const settled = verdict as Settled
   settled.begunNs = first.begunNs
   settled.startNs = first.startNs

@@ -6,7 +6,7 @@ import type { NodeRequests } from '@shared/descriptions/client/client'
 import type { ClientRequests } from '@shared/descriptions/description'
 import { filledHeaders, literally } from '@shared/descriptions/texts/placeholders'
 import { hasNodeFailed, lostVerdict, type ServiceApi, unansweredOutcome } from './api'
-import type { Attempt, Exchange } from './attempt'
+import type { ExchangeResult, Exchange } from './attempt'
 import './linear-patterns'
 import type { ClientRequest, Verdict } from './outcome'
 
@@ -16,7 +16,7 @@ const OF_REQUEST = /\$\{(key|value)\}/g
 type Values = Pick<ClientRequest, 'key' | 'value'>
 const NO_REQUEST: Values = { key: '', value: null }
 
-const answerText = ({ status, body }: Extract<Attempt, { kind: 'answer' }>): string =>
+const answerText = ({ status, body }: Extract<ExchangeResult, { kind: 'answer' }>): string =>
   status === 0 ? body : `${status} ${body}`
 
 export function describedApi({ byNode = {}, ...requests }: Omit<NodeRequests, 'kind'>): ServiceApi {
@@ -58,7 +58,7 @@ function apiOf({ write, read, elsewhere }: Omit<ClientRequests, 'kind'>): Servic
     }
   }
 
-  function verdictOf(op: ClientRequest['op'], attempt: Attempt, request: Values = NO_REQUEST): Verdict {
+  function verdictOf(op: ClientRequest['op'], attempt: ExchangeResult, request: Values = NO_REQUEST): Verdict {
     if (attempt.kind === 'lost') return lostVerdict(op, attempt)
     const text = answerText(attempt)
     const error = attempt.status === 0 ? text.slice(0, ERROR_CHARS) : String(attempt.status)
@@ -69,7 +69,7 @@ function apiOf({ write, read, elsewhere }: Omit<ClientRequests, 'kind'>): Servic
     return { outcome: 'ok', isTimedOut: false, ...(op === 'get' && { result: answer[1] ?? '' }) }
   }
 
-  const redirectOf = (last: Attempt): 'elsewhere' | null =>
+  const redirectOf = (last: ExchangeResult): 'elsewhere' | null =>
     (last.kind === 'lost' ? hasNodeFailed(last) : away?.test(answerText(last))) ? 'elsewhere' : null
   return { exchangeOf, verdictOf, redirectOf, isServedByAll: false, hasSessions: false }
 }

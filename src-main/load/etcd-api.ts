@@ -10,7 +10,7 @@ import type { RaftSettings } from '@shared/raft'
 import type { OperationKind } from '@shared/run/records/operation'
 import { jsonOf } from '@shared/text'
 import { lostVerdict, type ServiceApi, unansweredOutcome } from './api'
-import type { Attempt, Exchange } from './attempt'
+import type { ExchangeResult, Exchange } from './attempt'
 import type { ClientRequest, Verdict } from './outcome'
 
 export const etcdApi = (reads: RaftSettings['reads']): ServiceApi => ({
@@ -75,7 +75,7 @@ const NO_SPACE = /database space exceeded/
 const isRefused = (status: number, body: string): boolean =>
   (REFUSED.has(status) && !NO_SPACE.test(body)) || (status >= 500 && REFUSED_BY_MESSAGE.test(body))
 
-function verdictOf(op: OperationKind, attempt: Attempt): Verdict {
+function verdictOf(op: OperationKind, attempt: ExchangeResult): Verdict {
   if (attempt.kind === 'lost') return lostVerdict(op, attempt)
   const { status, body } = attempt
   if (isRefused(status, body)) return { outcome: 'fail', isTimedOut: false, error: String(status) }
@@ -139,7 +139,7 @@ const CANCELED = new Set([408, 499])
  * The next operation tries another member if this one has no quorum, is overloaded, stops, has just started, or is a
  * learner.
  */
-function redirectOf(attempt: Attempt): ReturnType<ServiceApi['redirectOf']> {
+function redirectOf(attempt: ExchangeResult): ReturnType<ServiceApi['redirectOf']> {
   if (attempt.kind === 'lost') return 'elsewhere'
   const { status, body } = attempt
   const canServe = status < 500 && !CANCELED.has(status) && !/not supported for learner|not capable/.test(body)

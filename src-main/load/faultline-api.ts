@@ -4,7 +4,7 @@ import type { OperationKind } from '@shared/run/records/operation'
 import { TRACEPARENT, traceparentOf } from '@shared/run/records/trace'
 import { jsonOf } from '@shared/text'
 import { lostVerdict, type ServiceApi, unansweredOutcome } from './api'
-import type { Attempt, Exchange } from './attempt'
+import type { ExchangeResult, Exchange } from './attempt'
 import type { ClientRequest, Verdict } from './outcome'
 
 export const faultlineApi: ServiceApi = { exchangeOf, verdictOf, redirectOf, isServedByAll: false, hasSessions: true }
@@ -33,7 +33,7 @@ function exchangeOf(
 /** Statuses that mean the operation is not in the log, or was applied without effect (413). */
 const NO_EFFECT = new Set([400, 409, 413, 421, 429, 503])
 
-function verdictOf(op: OperationKind, attempt: Attempt): Verdict {
+function verdictOf(op: OperationKind, attempt: ExchangeResult): Verdict {
   if (attempt.kind === 'lost') return lostVerdict(op, attempt)
   const { status, body } = attempt
   if (NO_EFFECT.has(status)) return { outcome: 'fail', isTimedOut: false, error: String(status) }
@@ -64,7 +64,7 @@ function readAnswer(
 }
 
 /** A node that is not the leader answers 421, and names the leader if it knows it. */
-function redirectOf(last: Attempt): ReturnType<ServiceApi['redirectOf']> {
+function redirectOf(last: ExchangeResult): ReturnType<ServiceApi['redirectOf']> {
   if (last.kind === 'lost') return 'elsewhere'
   if (last.status !== 421) return null
   const { leader, term } = fieldsOf(last.body)

@@ -12,7 +12,7 @@ import type { AnyRequest, Settled } from './outcome'
 import type { GroupConfig, GroupReading } from './protocol'
 import { RequestSchedule, type ScheduledRequest } from './schedule'
 import { Sessions } from './sessions'
-import type { Workload } from './workload'
+import type { WorkloadDriver } from './workload'
 
 /** Requests that are later than this are not sent. Otherwise an overload would also distort the time after it. */
 const LATE_NS_MAX = 500e6
@@ -58,7 +58,7 @@ export class Generator {
     seed: number,
     durationMs: number,
     private readonly group: GroupConfig,
-    private readonly workload: Workload,
+    private readonly workload: WorkloadDriver,
     private readonly client: Client<AnyRequest>,
     private readonly intervals: LoadIntervals,
     private readonly outbox: Outbox,

@@ -23,7 +23,7 @@ import type { GeneratorHealth, Outbox } from './outbox'
 import { programApi } from './program-api'
 import type { GroupConfig, WorkloadConfig } from './protocol'
 import { RegisterWorkload } from './register'
-import type { Workload } from './workload'
+import type { WorkloadDriver } from './workload'
 
 const OVERDUE_MS = 1_000
 
@@ -35,7 +35,7 @@ export function apiOf({ described, system, reads }: WorkloadConfig): ServiceApi 
 }
 
 /** Returns the workload of a client group. */
-export type WorkloadOf = (group: GroupConfig) => Workload
+export type WorkloadOf = (group: GroupConfig) => WorkloadDriver
 
 /** Reads all that the workload needs, so that none of it delays a request. */
 export function loadWorkload(

@@ -12,7 +12,7 @@ import {
   type Address,
   Alarm,
   ANSWER_CHARS_MAX,
-  type Attempt,
+  type ExchangeResult,
   type AttemptLimits,
   codeOf,
   PendingAttempt,
@@ -50,7 +50,7 @@ export class HttpConnections {
   }
 
   /** Never rejects. */
-  attempt(exchange: Exchange, limits: AttemptLimits): Promise<Attempt> {
+  attempt(exchange: Exchange, limits: AttemptLimits): Promise<ExchangeResult> {
     return new Promise((resolve) => {
       const begunNs = this.now()
       const connection = this.takeIdle(exchange.tls, begunNs) ?? this.connect(exchange.tls)
@@ -145,9 +145,9 @@ class Connection implements HttpListener {
     head: string,
     limits: AttemptLimits,
     begunNs: number,
-    resolve: (made: Attempt) => void,
+    resolve: (made: ExchangeResult) => void,
   ): void {
-    const onEnd = (made: Attempt): void => {
+    const onEnd = (made: ExchangeResult): void => {
       if (this.lingers(current, made)) return resolve(made)
       this.current = null
       if (made.kind === 'answer' && this.isReusableAfter(current, made.endNs)) this.owner.keep(this)
@@ -225,12 +225,12 @@ class Connection implements HttpListener {
   }
 
   /** Returns whether the exchange goes on without a time limit, although its attempt has ended. */
-  private lingers(current: Current, made: Attempt): boolean {
+  private lingers(current: Current, made: ExchangeResult): boolean {
     const isWaiting = made.kind === 'lost' && made.isTimedOut && current.isWritten && !this.owner.pace.isLimited('down')
     const lingering = isWaiting ? current.exchange.linger?.(made) : null
     if (!lingering) return false
     const leave = (): void => this.drop(CUT)
-    const onEnd = (last: Attempt): void => {
+    const onEnd = (last: ExchangeResult): void => {
       lingering.signal.removeEventListener('abort', leave)
       this.current = null
       leave()

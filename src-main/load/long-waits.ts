@@ -8,7 +8,7 @@
 import { setMaxListeners } from 'node:events'
 import type { LongWait } from '@shared/run/figures/impact'
 import type { ServiceApi } from './api'
-import type { Attempt, Lingering } from './attempt'
+import type { ExchangeResult, Lingering } from './attempt'
 import type { AnyRequest } from './outcome'
 
 /** for each name of a request during one fault */
@@ -58,7 +58,7 @@ export class LongWaits {
   private choose(
     { fault, chosen, end: { signal } }: Watched,
     request: AnyRequest,
-    { startNs }: Attempt,
+    { startNs }: ExchangeResult,
     api: ServiceApi<AnyRequest>,
   ): Lingering | null {
     const { op } = request
@@ -66,7 +66,7 @@ export class LongWaits {
     if (signal.aborted || count === EACH_MAX || this.open === OPEN_MAX) return null
     chosen.set(op, count + 1)
     this.open++
-    const onEnd = (made: Attempt): void => {
+    const onEnd = (made: ExchangeResult): void => {
       this.open--
       const wait = { fault, op, tookMs: (made.endNs - startNs) / 1e6 }
       if (signal.aborted) return this.onEnd({ ...wait, ending: 'waiting' }, made.endNs)

@@ -9,7 +9,7 @@ import type { WorkloadReport } from './protocol'
 export type GeneratorHealth = Omit<Extract<WorkloadReport, { type: 'batch' }>, 'type' | 'operations'>
 
 /** Resolves when the channel has accepted the report. */
-export type Send = (report: WorkloadReport) => Promise<void>
+export type SendReport = (report: WorkloadReport) => Promise<void>
 
 const MESSAGE_OPERATIONS_MAX = 500
 const MESSAGE_CHARS_MAX = 4 * 2 ** 20
@@ -23,7 +23,7 @@ export class Outbox {
   private flushing: Promise<void> | null = null
 
   constructor(
-    private readonly send: Send,
+    private readonly send: SendReport,
     private readonly health: () => GeneratorHealth,
   ) {}
 

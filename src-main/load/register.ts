@@ -5,9 +5,9 @@ import type { ClientRequest, Settled } from './outcome'
 import { REGISTER_KINDS, type ScheduledRequest } from './schedule'
 import type { ClientSession, SessionFate } from './sessions'
 import { checkValue } from './value'
-import type { Workload } from './workload'
+import type { WorkloadDriver } from './workload'
 
-export class RegisterWorkload implements Workload<ClientRequest> {
+export class RegisterWorkload implements WorkloadDriver<ClientRequest> {
   readonly kinds = REGISTER_KINDS
   private readonly lastKnown = new LastKnownValues()
 

@@ -6,7 +6,7 @@ import { connect, type Socket } from 'node:net'
 import {
   type Address,
   ANSWER_CHARS_MAX,
-  type Attempt,
+  type ExchangeResult,
   type AttemptLimits,
   codeOf,
   PendingAttempt,
@@ -48,7 +48,7 @@ export function attemptText(
   { send, isWhole }: TextExchange,
   limits: AttemptLimits,
   now: () => number,
-): Promise<Attempt> {
+): Promise<ExchangeResult> {
   return new Promise((resolve) => {
     let text = ''
     const open = connections.take(to)

@@ -8,7 +8,7 @@ import type { AnyRequest, Settled } from './outcome'
 import type { RequestKinds, ScheduledRequest } from './schedule'
 import type { ClientSession, SessionFate } from './sessions'
 
-export interface Workload<Request extends AnyRequest = AnyRequest> {
+export interface WorkloadDriver<Request extends AnyRequest = AnyRequest> {
   /** the requests from which the schedule draws */
   readonly kinds: RequestKinds
   /** turns a request into an exchange, and its answer into a verdict */

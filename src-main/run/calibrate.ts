@@ -15,7 +15,13 @@ import type { Calibration, Hop } from '@shared/run/records/event'
 import { decilesOf, medianOf, toThousandth } from '@shared/stats/quantiles'
 import { openLogFile } from '../raft/node/storage/disk'
 import type { Cluster } from '../cluster/cluster'
-import { healthPing, pairedRoundTrips, peerPing, type PingProtocol, type Way } from '../lab/probes/round-trips'
+import {
+  healthPing,
+  pairedRoundTrips,
+  peerPing,
+  type PingProtocol,
+  type ProbeConnection,
+} from '../lab/probes/round-trips'
 
 const say = message.lab.calibration
 
@@ -78,7 +84,11 @@ async function peerHop(cluster: Cluster, plan: Plan): Promise<Hop> {
   return hop('peer', protocol, ways)
 }
 
-async function hop(path: Hop['path'], protocol: PingProtocol, ways: { direct: Way; proxied: Way }): Promise<Hop> {
+async function hop(
+  path: Hop['path'],
+  protocol: PingProtocol,
+  ways: { direct: ProbeConnection; proxied: ProbeConnection },
+): Promise<Hop> {
   const pairs = await pairedRoundTrips(protocol, ways, WITHIN_MS)
   const added = medianOf(pairs.map(([direct, proxied]) => proxied - direct))
   if (added === null) throw new FaultlineError('instrument', say.noRoundTrip(WITHIN_MS))

@@ -36,7 +36,7 @@ import { ProcessMonitor } from './process-monitor'
 import type { Recorder } from './recorder'
 import { DIRECT_ENV } from './reuse'
 import type { Testbed } from './testbed'
-import { performFault, type PlannedFault, type TimelineContext } from './timeline'
+import { performFault, type TimelineFault, type TimelineContext } from './timeline'
 import { RecoveryWatch, untilRecovered } from './until-recovered'
 import { OpenWarmUp } from './warm-up'
 
@@ -52,7 +52,7 @@ const TIMELINE_EVERY_MS = 20
 const END_TOLERANCE_MS = 50
 
 /** Follows what monitoring would collect, while it is recorded. */
-export interface Observer {
+export interface MonitoringObserver {
   sample(sample: NodeSample): void
   probe(reading: ProbeReading): void
   operations(operations: readonly OperationRecord[]): void
@@ -75,7 +75,7 @@ export interface ExperimentContext {
   isWarm: boolean
   /** a person chooses the faults while it runs */
   isPlayground: boolean
-  observer?: Observer | undefined
+  observer?: MonitoringObserver | undefined
 }
 
 export class Experiment {
@@ -383,7 +383,7 @@ export class Experiment {
     await Promise.all(faults.map((planned) => performFault(planned, timeline)))
   }
 
-  private add(spec: FaultSpec): PlannedFault {
+  private add(spec: FaultSpec): TimelineFault {
     const { journal, source, fail } = this.context
     const { atMs, untilMs } = faultTimes(spec, source.plan)
     const calls = new CallPerformer(this.cluster, this.generator!)
@@ -404,7 +404,7 @@ export class Experiment {
   }
 
   /** Injects a fault that is not in the plan. It ends like a planned one. Returns null if load hasn't started yet. */
-  inject(spec: FaultSpec): PlannedFault | null {
+  inject(spec: FaultSpec): TimelineFault | null {
     if (!this.timeline) return null
     const planned = this.add(spec)
     performFault(planned, this.timeline).catch((error: unknown) => this.context.fail(errorText(error)))

@@ -9,7 +9,7 @@ import { phaseTimes } from '@shared/plan/time/phases'
 import { noDescriptions } from '@shared/descriptions/in-plan'
 import type { Experiment } from './experiment'
 import type { LiveSource } from './live'
-import type { PlannedFault } from './timeline'
+import type { TimelineFault } from './timeline'
 
 const say = message.lab.fault
 
@@ -26,7 +26,7 @@ export class ManualFaults {
   /** finds the description as it was when the run began */
   systems = noDescriptions
   /** by id */
-  private readonly injected = new Map<string, { fault: ManualFault; planned: PlannedFault }>()
+  private readonly injected = new Map<string, { fault: ManualFault; planned: TimelineFault }>()
 
   constructor(
     private readonly run: ControlledRun,

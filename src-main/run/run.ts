@@ -20,7 +20,7 @@ import type { LogRecord } from '@shared/run/records/logs'
 import type { Report, ReportModel } from '@shared/run/report'
 import { VERSION } from '@shared/version'
 import { JudgeThread } from '../judge/judge-in-worker'
-import { type Measuring, reserveMeasuring } from '../lab/janitor/measuring'
+import { type MeasuringLock, reserveMeasuring } from '../lab/janitor/measuring'
 import { newRunId } from '../store/runs'
 import type { Store } from '../store/store'
 import type { Disks } from '../cluster/disks'
@@ -33,7 +33,7 @@ import { locateToxiproxy } from '../lab/processes/toxiproxy'
 import { locateSystem } from '../systems'
 import { writePrometheus } from './telemetry/prometheus'
 import { attemptsStep } from './attempts'
-import { Experiment, type ExperimentContext, type Observer } from './experiment'
+import { Experiment, type ExperimentContext, type MonitoringObserver } from './experiment'
 import { type RunFiles, writeRunFiles } from './files'
 import { Halt } from './halt'
 import { hostWith } from './host'
@@ -58,8 +58,8 @@ export interface RunRequest extends ControlledRun, JournalListener {
   dir?: string
   allowConcurrent?: boolean
   /** the reservation of this computer, if the caller already has one */
-  measuring?: Measuring
-  observer?: Observer
+  measuring?: MeasuringLock
+  observer?: MonitoringObserver
   /** the system of the run before, which `canRun` this plan. The run owns it from `execute` on; absent = a fresh one */
   testbed?: Testbed | undefined
   /** the system keeps running if the run leaves it intact. The caller then has to close the result's testbed */
@@ -88,7 +88,7 @@ export class Run {
   private readonly source: LiveSource
   private readonly journal: Journal
   private ended: LiveFrame['ended'] = null
-  private begun: { measuring: Measuring; testbed: Testbed } | null = null
+  private begun: { measuring: MeasuringLock; testbed: Testbed } | null = null
   private experiment: Experiment | null = null
   private readonly manual: ManualFaults
   /** the lines of each node, from the cleanup until they are stored */
@@ -363,7 +363,7 @@ export class Run {
   /** Completes the records, and stores the verdict on them. */
   private async judge(
     thread: JudgeThread,
-    measuring: Measuring,
+    measuring: MeasuringLock,
     recorder: Recorder,
     { notSent, tracing }: Experiment,
     items: CleanupItem[],

@@ -7,7 +7,7 @@ import type { Text } from '@shared/languages/text'
 import { prepareFault } from '@shared/plan/expand'
 import type { FaultSpec, Plan } from '@shared/plan/plan'
 import type { RoleView } from '@shared/plan/schedule'
-import { countedOf, type DrawnFault, nodesOut, supportOf } from '@shared/plan/targets/outage'
+import { countedNodes, type DrawnFault, nodesOut, supportOf } from '@shared/plan/targets/outage'
 import { isRole } from '@shared/plan/targets/roles'
 import { faultDurationMs } from '@shared/plan/time/phases'
 import type { Cluster } from '../cluster/cluster'
@@ -22,7 +22,7 @@ const LEADER_WITHIN_MS = 2_000
 const UNDONE_WITHIN_MS = 1_000
 const UNDONE_EVERY_MS = 5
 
-export interface PlannedFault {
+export interface TimelineFault {
   active: ActiveFault
   /** ms since load start; for a fault with `when`, the period in which it may begin, until it has begun */
   fromMs: number
@@ -35,7 +35,7 @@ export interface TimelineContext {
   plan: Plan
   seed: number
   cluster: Cluster
-  faults: PlannedFault[]
+  faults: TimelineFault[]
   halt: Halt
   conditions: RunConditions
   /** resolves at this time (ms since load start), or earlier when the run is halted */
@@ -47,7 +47,7 @@ export interface TimelineContext {
 }
 
 /** Performs one fault from its start to its end. */
-export async function performFault(planned: PlannedFault, context: TimelineContext): Promise<void> {
+export async function performFault(planned: TimelineFault, context: TimelineContext): Promise<void> {
   const { halt, until } = context
   const { active } = planned
   await until(planned.fromMs)
@@ -78,8 +78,8 @@ export async function performFault(planned: PlannedFault, context: TimelineConte
  * Waits until the faults that end when this one begins are undone, for at most a second. Toxiproxy hangs if a toxic is
  * removed while the process at the end of its link dies (Shopify/toxiproxy#558).
  */
-async function othersUndone({ fromMs }: PlannedFault, { faults, halt }: TimelineContext): Promise<void> {
-  const isEnding = ({ toMs, active: { state, isUndone } }: PlannedFault): boolean =>
+async function othersUndone({ fromMs }: TimelineFault, { faults, halt }: TimelineContext): Promise<void> {
+  const isEnding = ({ toMs, active: { state, isUndone } }: TimelineFault): boolean =>
     toMs <= fromMs && !isUndone && (state === 'active' || state === 'undoing')
   for (
     let waitedMs = 0;
@@ -93,7 +93,7 @@ async function othersUndone({ fromMs }: PlannedFault, { faults, halt }: Timeline
  * Waits until the `when` condition of the fault is met.
  * @returns false when this did not happen in time, or the run was halted
  */
-async function hasBegun(planned: PlannedFault, { conditions, halt, plan }: TimelineContext): Promise<boolean> {
+async function hasBegun(planned: TimelineFault, { conditions, halt, plan }: TimelineContext): Promise<boolean> {
   const { active, fromMs, toMs } = planned
   const { when } = active.spec
   if (!when) return true
@@ -138,7 +138,7 @@ async function roleView(spec: FaultSpec, { cluster, faults, halt }: TimelineCont
 }
 
 /** Returns the nodes that faults were injected into, by timeline entry. A later repetition replaces the one before. */
-const hitSoFar = (faults: readonly PlannedFault[]): Record<string, readonly string[]> =>
+const hitSoFar = (faults: readonly TimelineFault[]): Record<string, readonly string[]> =>
   Object.fromEntries(faults.flatMap(({ active: { spec, drawn } }) => (drawn ? [[spec.entry, drawn.nodes]] : [])))
 
 /** Returns the current members in the plan's order, which the dry run also uses. */
@@ -181,7 +181,7 @@ function blastRadiusExceeded(next: DrawnFault, { cluster, plan, faults }: Timeli
       ? [{ fault: active.spec, drawn: active.drawn }]
       : [],
   )
-  const counted = countedOf(plan.cluster, membersNow(cluster).voters)
+  const counted = countedNodes(plan.cluster, membersNow(cluster).voters)
   // nodes that ended unexpectedly are out as well
   const ended = counted.filter((id) => cluster.node(id).state === 'down')
   const out = counted.filter((id) => ended.includes(id) || nodesOut([...active, next], counted).includes(id))

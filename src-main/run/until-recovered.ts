@@ -36,7 +36,7 @@ export interface SystemState {
   /** when the last fault took effect; 0 = none did; null = a fault is active or still to come */
   lastFaultMs: number | null
   /** the nodes that should run */
-  nodes: readonly NodeState[]
+  nodes: readonly RecoveringNode[]
   /** the links of workers and feeds that are not in use again; absent = none */
   idleLinks?: readonly string[]
   isAlerting: boolean
@@ -44,7 +44,7 @@ export interface SystemState {
   isGuarded: boolean
 }
 
-export interface NodeState extends Pick<NodeProcess, 'id' | 'role' | 'leader' | 'term' | 'hasVote'> {
+export interface RecoveringNode extends Pick<NodeProcess, 'id' | 'role' | 'leader' | 'term' | 'hasVote'> {
   /** all its processes run and are ready */
   isRunning: boolean
   starts: number
@@ -118,7 +118,7 @@ export class RecoveryWatch {
 }
 
 /** Returns the sets of nodes of which one should lead. */
-function ledGroups(plan: Plan, nodes: readonly NodeState[]): (readonly NodeState[])[] {
+function ledGroups(plan: Plan, nodes: readonly RecoveringNode[]): (readonly RecoveringNode[])[] {
   const led = plan.cluster.services.filter(({ isLed }) => isLed)
   return led.map((service) => nodes.filter(({ id }) => service.nodes.includes(id)))
 }
@@ -127,11 +127,11 @@ function ledGroups(plan: Plan, nodes: readonly NodeState[]): (readonly NodeState
  * An old primary that has come back claims to lead until it is demoted, and loses its writes then. A Raft leader yields
  * to a voter of higher priority.
  */
-function hasOneLeader(nodes: readonly NodeState[], plan: Plan): boolean {
+function hasOneLeader(nodes: readonly RecoveringNode[], plan: Plan): boolean {
   const [leader, rival] = nodes.filter(({ role }) => role === 'leader')
   if (!leader || rival) return false
   if (!has(plan, 'raft')) return true
-  const priorityOf = ({ id }: NodeState): number =>
+  const priorityOf = ({ id }: RecoveringNode): number =>
     plan.cluster.nodes.find((node) => node.id === id)?.priority ?? PRIORITY_MAX
   return nodes.every((node) => node.leader === leader.id && !(node.hasVote && priorityOf(node) > priorityOf(leader)))
 }

@@ -42,7 +42,7 @@ const END_STEP_MS = 100
 /** So many good answers show that a system is still steady. */
 const STILL_STEADY_REQUESTS = 5
 
-export type LoadReport = Pick<Batch, 'operations' | 'atNs' | 'oldestMs' | 'late'>
+export type LoadBatch = Pick<Batch, 'operations' | 'atNs' | 'oldestMs' | 'late'>
 
 /** A time at one rate. */
 interface RateTrial {
@@ -93,7 +93,7 @@ export class WarmUpWatch {
   }
 
   /** Takes the next report. @returns how the warm-up ends; null = it goes on */
-  add({ operations, atNs, oldestMs, late }: LoadReport): WarmUp | null {
+  add({ operations, atNs, oldestMs, late }: LoadBatch): WarmUp | null {
     const atMs = atNs / 1e6
     this.keep(operations)
     if (this.isStillSteady(late)) return { ...this.ended('steady', atMs), ms: endAfter(atMs) }
@@ -136,7 +136,7 @@ export class WarmUpWatch {
     return { end, ms, limit_ms: limitMs, rates: this.ratesAt(share), ...lowered }
   }
 
-  private keep(operations: LoadReport['operations']): void {
+  private keep(operations: LoadBatch['operations']): void {
     const { trial, step } = this
     const good = goodOf(this.plan)
     for (const operation of operations) {

@@ -8,7 +8,7 @@ import type { LoadOrders } from '../faults/client-load'
 import type { RunConditions } from './conditions'
 import type { Journal } from './journal'
 import type { LiveSource } from './live'
-import { type LoadReport, WarmUpWatch } from './warm-up-watch'
+import { type LoadBatch, WarmUpWatch } from './warm-up-watch'
 
 const say = message.warming
 
@@ -46,7 +46,7 @@ export class OpenWarmUp {
     this.rates = this.watch.rates
   }
 
-  add(report: LoadReport): void {
+  add(report: LoadBatch): void {
     if (!this.isHeld) this.result ??= this.watch.add(report)
   }
 

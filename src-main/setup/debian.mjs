@@ -5,7 +5,7 @@ import { recentFailure, rememberFailure } from './download.mjs'
 import { message } from './message.mjs'
 import { cacheFolder } from './places.mjs'
 import { withProgress } from './progress.mjs'
-import { findOnPath, reasonOf, run } from './run.mjs'
+import { findOnPath, describeFailure, run } from './run.mjs'
 import { lasted } from './say.mjs'
 
 const aptMs = 60_000
@@ -51,15 +51,15 @@ export async function unpackDebianPackage({ name, others, size, to, log }) {
     }
     if (fetched.code === 0) fetched = await apt(['download', ...new Set(names)])
     if (fetched.code !== 0) {
-      rememberFailure(name, reasonOf(fetched))
-      return { what, problem: reasonOf(fetched) }
+      rememberFailure(name, describeFailure(fetched))
+      return { what, problem: describeFailure(fetched) }
     }
     const archives = fs.readdirSync(folder).filter((file) => file.endsWith('.deb'))
     if (archives.length === 0) return { what, problem: 'apt-get downloaded no package' }
     const draft = path.join(folder, 'unpacked')
     for (const archive of archives) {
       const ended = await run(unpack, ['-x', path.join(folder, archive), draft], { timeoutMs: aptMs })
-      if (ended.code !== 0) return { what, problem: reasonOf(ended) }
+      if (ended.code !== 0) return { what, problem: describeFailure(ended) }
     }
     fs.rmSync(to, { recursive: true, force: true })
     fs.renameSync(draft, to)

@@ -3,7 +3,7 @@ import fs from 'node:fs'
 import { exclusively } from './exclusive.mjs'
 import { inRoot, root } from './places.mjs'
 import { withProgress } from './progress.mjs'
-import { reasonOf, run } from './run.mjs'
+import { describeFailure, run } from './run.mjs'
 import { lasted, refusalText, say } from './say.mjs'
 
 const installMs = 900_000
@@ -37,7 +37,7 @@ async function installOnce() {
       ownGroup: true,
     }),
   )
-  if (ended.code !== 0) return `\`npm ci\`: ${ended.stderr.trim() || reasonOf(ended)}`
+  if (ended.code !== 0) return `\`npm ci\`: ${ended.stderr.trim() || describeFailure(ended)}`
   fs.rmSync(unfinished)
   say(`installed the dependencies in ${lasted(sinceMs)}`)
   return null

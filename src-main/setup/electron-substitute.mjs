@@ -11,7 +11,7 @@ import { exclusively } from './exclusive.mjs'
 import { executableIn } from './electron-version.mjs'
 import { cacheFolder, inRoot, platformName } from './places.mjs'
 import { withProgress } from './progress.mjs'
-import { reasonOf, run } from './run.mjs'
+import { describeFailure, run } from './run.mjs'
 import { lasted } from './say.mjs'
 import { readPins } from './pins.mjs'
 import { unzip } from './unzip.mjs'
@@ -93,7 +93,7 @@ async function fetchPackage(npmPackage, folder) {
     scratch: folder,
   })
   fs.rmSync(npmCache, { recursive: true, force: true })
-  if (ended.code !== 0) return { problem: `npm pack ${npmPackage}: ${reasonOf(ended)}` }
+  if (ended.code !== 0) return { problem: `npm pack ${npmPackage}: ${describeFailure(ended)}` }
   return { file: path.join(folder, ended.stdout.trim().split('\n').at(-1) ?? '') }
 }
 

@@ -1,7 +1,7 @@
 // Finds the program in an unpacked Electron, and reads its version.
 import path from 'node:path'
 import { withoutNodeSwitches } from './environment.mjs'
-import { reasonOf, run } from './run.mjs'
+import { describeFailure, run } from './run.mjs'
 
 /** @param {string} distPath @param {string} [platform] as process.platform */
 export function executableIn(distPath, platform = process.platform) {
@@ -21,5 +21,5 @@ export async function electronVersion(executable) {
   })
   const version = ended.stdout.trim()
   if (ended.code === 0 && /^\d+\.\d+\.\d+/.test(version)) return { ok: true, version }
-  return { ok: false, reason: `does not start: ${reasonOf(ended)}` }
+  return { ok: false, reason: `does not start: ${describeFailure(ended)}` }
 }

@@ -13,7 +13,7 @@ import { message } from './message.mjs'
 import { npmPackage } from './npm-package.mjs'
 import { appFolder, cacheFolder, isCheckout, root } from './places.mjs'
 import { withProgress } from './progress.mjs'
-import { reasonOf, run } from './run.mjs'
+import { describeFailure, run } from './run.mjs'
 import { sandboxObstacle } from './sandbox.mjs'
 import { lasted, refusalText } from './say.mjs'
 
@@ -202,5 +202,5 @@ async function download(packageFolder) {
     timeoutMs: downloadMs,
     ownGroup: true,
   })
-  return ended.code === 0 ? null : reasonOf(ended)
+  return ended.code === 0 ? null : describeFailure(ended)
 }

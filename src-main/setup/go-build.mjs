@@ -5,7 +5,7 @@ import path from 'node:path'
 import { message } from './message.mjs'
 import { inRoot } from './places.mjs'
 import { withProgress } from './progress.mjs'
-import { findOnPath, reasonOf, run } from './run.mjs'
+import { findOnPath, describeFailure, run } from './run.mjs'
 import { lasted } from './say.mjs'
 
 /** What `go build -v` prints for each package, also after an error. */
@@ -54,7 +54,7 @@ export async function buildWithGo({ name, module, goPackage, linkerFlags, takes,
       }),
     )
     if (ended.code !== 0)
-      return { what, problem: reasonOf({ ...ended, stderr: ended.stderr.replace(packageLines, '') }) }
+      return { what, problem: describeFailure({ ...ended, stderr: ended.stderr.replace(packageLines, '') }) }
     fs.renameSync(draft, to)
     log(`built ${name} in ${lasted(sinceMs)}`)
     return { what, problem: null }

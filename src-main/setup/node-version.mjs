@@ -8,7 +8,7 @@ import { exclusively } from './exclusive.mjs'
 import { EXIT } from './exit-codes.mjs'
 import { inRoot, root } from './places.mjs'
 import { withProgress } from './progress.mjs'
-import { reasonOf, replacedBy, run } from './run.mjs'
+import { describeFailure, replacedBy, run } from './run.mjs'
 import { lasted, refusalText, say } from './say.mjs'
 
 export const requiredNodeMajor = 24
@@ -62,7 +62,7 @@ async function getBundledNode() {
       const ended = await withProgress(`installing Node ${requiredNodeMajor}`, say, () =>
         run('npm', ['rebuild', 'node', '--ignore-scripts=false'], { cwd: root, timeoutMs: getMs, ownGroup: true }),
       )
-      if (ended.code !== 0) return `\`npm rebuild node\`: ${reasonOf(ended)}`
+      if (ended.code !== 0) return `\`npm rebuild node\`: ${describeFailure(ended)}`
       if (!(await isRight())) return `\`npm rebuild node\` did not install Node ${requiredNodeMajor} in ${bundledNode}`
       say(`installed Node ${requiredNodeMajor} in ${lasted(sinceMs)}`)
       return null

@@ -8,7 +8,7 @@ import path from 'node:path'
 import { exclusively } from './exclusive.mjs'
 import { cacheFolder, inRoot, isCheckout } from './places.mjs'
 import { withProgress } from './progress.mjs'
-import { reasonOf, run } from './run.mjs'
+import { describeFailure, run } from './run.mjs'
 import { lasted } from './say.mjs'
 
 const installMs = 300_000
@@ -70,7 +70,7 @@ export async function installedPackage(name, version, { make = true, log }) {
       )
       if (ended.code !== 0)
         return {
-          problem: `\`npm install ${name}@${version}\`: ${reasonOf(ended)}. Behind a company proxy, set HTTPS_PROXY or npm's \`registry\``,
+          problem: `\`npm install ${name}@${version}\`: ${describeFailure(ended)}. Behind a company proxy, set HTTPS_PROXY or npm's \`registry\``,
         }
       fs.writeFileSync(path.join(home, '.complete'), '')
       log(`installed ${name} in ${lasted(sinceMs)}`)

@@ -15,7 +15,7 @@ import { EXIT } from './exit-codes.mjs'
 import { installedPackage } from './npm-package.mjs'
 import { inRoot, root } from './places.mjs'
 import { makeReady } from './ready.mjs'
-import { reasonOf, run } from './run.mjs'
+import { describeFailure, run } from './run.mjs'
 import { lasted, say } from './say.mjs'
 import { readPins } from './pins.mjs'
 import { findToxiproxy } from './toxiproxy.mjs'
@@ -180,6 +180,6 @@ function removeDefaultApp(appFolder) {
  */
 async function tool(command, args, env) {
   const ended = await run(command, args, { cwd: root, timeoutMs: packMs, ...(env ? { env } : {}) })
-  if (ended.code !== 0) throw new Error(`${command}: ${reasonOf(ended)}`)
+  if (ended.code !== 0) throw new Error(`${command}: ${describeFailure(ended)}`)
   return ended.stdout
 }

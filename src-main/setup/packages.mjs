@@ -1,7 +1,7 @@
 // Finds and installs the system packages that Electron and the tests need on Linux.
 import fs from 'node:fs'
 import { withProgress } from './progress.mjs'
-import { findOnPath, reasonOf, run } from './run.mjs'
+import { findOnPath, describeFailure, run } from './run.mjs'
 
 /**
  * The required libraries and programs with their Debian packages. Ubuntu renamed some; the first available one is used.
@@ -103,7 +103,7 @@ export async function installPackages(missing, log) {
   }
   return ended.code === 0
     ? null
-    : `apt-get install failed: ${reasonOf(ended)}; run: apt-get update && apt-get ${installArguments(await knownNames(missing)).join(' ')}`
+    : `apt-get install failed: ${describeFailure(ended)}; run: apt-get update && apt-get ${installArguments(await knownNames(missing)).join(' ')}`
 }
 
 const aptEnvironment = { ...process.env, DEBIAN_FRONTEND: 'noninteractive' }

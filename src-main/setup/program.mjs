@@ -8,7 +8,7 @@ import path from 'node:path'
 import { exclusively } from './exclusive.mjs'
 import { message } from './message.mjs'
 import { broughtAlong, cacheFolder } from './places.mjs'
-import { findOnPath, reasonOf, run } from './run.mjs'
+import { findOnPath, describeFailure, run } from './run.mjs'
 import { explainRefusal } from './say.mjs'
 
 /** Another process can need this long to try all ways. */
@@ -142,7 +142,7 @@ async function accept({ name, versionOption, versionIn, isAccepted, required }, 
   const isRight = version !== null && isAccepted(version, from)
   const problem =
     ended.code !== 0
-      ? message.doesNotRun(reasonOf(ended))
+      ? message.doesNotRun(describeFailure(ended))
       : version === null
         ? message.otherProgram(name, ended.stdout.trim().slice(0, 80))
         : message.wrongVersion(version, required)

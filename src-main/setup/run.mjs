@@ -131,7 +131,7 @@ function tie(watchdog, group, end) {
  * Describes in one line why a program failed, with the last line of its output.
  * @param {Ended} ended
  */
-export function reasonOf(ended) {
+export function describeFailure(ended) {
   if (ended.error) return ended.error
   const lines = `${ended.stdout}\n${ended.stderr}`.split('\n').filter((line) => line.trim() !== '')
   const lastLine = lines.at(-1)?.trim().slice(0, 300) ?? 'no output'

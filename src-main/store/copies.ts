@@ -27,7 +27,7 @@ const LOCK_MS_MAX = 5_000
 /** A partial copy is older than this only if its process was killed. */
 const PARTIAL_MS_MAX = 24 * 3600_000
 
-export interface Copy {
+export interface DatabaseCopy {
   path: string
   bytes: number
 }
@@ -117,7 +117,7 @@ export const copyPath = (path: string, version: number): string =>
   join(dirname(path), `${prefixOf(path)}${version}${extname(path)}`)
 
 /** Returns the copies beside a database. */
-export function copiesOf(path: string): Copy[] {
+export function copiesOf(path: string): DatabaseCopy[] {
   return namesOf(path)
     .filter((name) => extname(name) === extname(path))
     .map((name) => join(dirname(path), name))

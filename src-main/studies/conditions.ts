@@ -15,7 +15,7 @@ import { sha256Of } from '../files/text-files'
 import { locateToxiproxy } from '../lab/processes/toxiproxy'
 import { hostWith } from '../run/host'
 import type { LocatedSystem } from '../systems'
-import { descriptionFor } from '../applications/loading/located'
+import { loadPlanDescription } from '../applications/loading/located'
 import { filesOf, Programs } from './programs'
 
 const say = message.repeats
@@ -55,7 +55,7 @@ export async function conditionsOf(
 ): Promise<{ conditions: Conditions['conditions']; watched: Programs[]; isSameDescription: DescriptionCheck }> {
   const toxiproxy = await locateToxiproxy()
   const files = plans.flatMap(({ cluster }, i) =>
-    cluster.described ? filesOf(descriptionFor(cluster.described), cluster.services) : [systems[i]!.program!],
+    cluster.described ? filesOf(loadPlanDescription(cluster.described), cluster.services) : [systems[i]!.program!],
   )
   const programs = await Programs.read(distinct(files), signal)
   const images = systems.flatMap(({ imagesVersion }) => imagesVersion ?? [])

@@ -9,7 +9,7 @@ import { createHash } from 'node:crypto'
 import { createReadStream, type Dirent, readdirSync, statSync } from 'node:fs'
 import { dirname, extname, isAbsolute, join, normalize, resolve } from 'node:path'
 import { clientProgramOf, isApplication, isContainer, textFor } from '@shared/descriptions/description'
-import { commandOf, isComplete } from '@shared/descriptions/texts/command'
+import { parseCommand, isComplete } from '@shared/descriptions/texts/command'
 import { fill, type PlaceholderContext } from '@shared/descriptions/texts/placeholders'
 import { type Configured, contextsOf, type Shape, wholeContext } from '@shared/descriptions/texts/contexts'
 import { mountsOf } from '../applications/compose/user-project'
@@ -130,7 +130,7 @@ function wordsIn(context: PlaceholderContext): string[] {
       ...[run, env, files].flatMap((texts) => Object.values(texts).flatMap((by) => textFor(by, id) ?? [])),
       ...(client ? [client.command] : []),
     ].flatMap((text) => [
-      ...(isComplete(text) ? commandOf(text, placed, id) : []),
+      ...(isComplete(text) ? parseCommand(text, placed, id) : []),
       ...fill(text, placed, id).split(/[\s"'=:,;()]+/),
     ]),
   )

@@ -19,7 +19,7 @@ import {
   type StudyHeader,
   type StudyRun,
 } from '@shared/run/studies/study'
-import { acquireMeasuring, type Measuring } from '../lab/janitor/measuring'
+import { acquireMeasuring, type MeasuringLock } from '../lab/janitor/measuring'
 import type { JournalListener } from '../run/journal'
 import { isFalseStart } from '../run/reuse'
 import { Run } from '../run/run'
@@ -182,7 +182,7 @@ export class RunStudy<Result extends object> extends Study<Result> {
    *
    * @returns null if the study was stopped meanwhile
    */
-  private async measuringOfNext(): Promise<Measuring | null> {
+  private async measuringOfNext(): Promise<MeasuringLock | null> {
     if (this.measuring?.wasAlone() === false && !this.request.allowConcurrent) {
       await this.shared.endSystem() // it would disturb the other run
       this.measuring.release()

@@ -12,7 +12,7 @@ import type { RunEnd } from '@shared/run/report'
 import type { Agenda, Slot, StudyHeader, StudyProgress, StudyRecord } from '@shared/run/studies/study'
 import type { StudyKind } from '@shared/vocabulary/studies'
 import { acquireLock, isHeld, type Lock } from '../lab/janitor/lock'
-import { type Measuring, reserveMeasuring } from '../lab/janitor/measuring'
+import { type MeasuringLock, reserveMeasuring } from '../lab/janitor/measuring'
 import { newRunId } from '../store/runs'
 import type { Store } from '../store/store'
 import { logError } from '../lab/processes/error-log'
@@ -51,7 +51,7 @@ export interface StudyRequest<Result> extends StudyListener<Result> {
 export abstract class Study<Result extends object> {
   /** one for each of the plans */
   protected readonly systems: LocatedSystem[] = []
-  protected measuring: Measuring | null = null
+  protected measuring: MeasuringLock | null = null
   protected stoppedBy: string | null = null
   /** Its number of rounds may change when it continues, because no decision depends on that number. */
   protected readonly isExtensible: boolean = false

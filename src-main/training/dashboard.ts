@@ -8,7 +8,7 @@ import { innerOf, type NodeSample, type ProbeReading } from '@shared/run/records
 import type { OperationRecord } from '@shared/run/records/operation'
 import { largest, toThousandth } from '@shared/stats/quantiles'
 import type { NodeMetric } from '@shared/vocabulary/drills'
-import type { Observer } from '../run/experiment'
+import type { MonitoringObserver } from '../run/experiment'
 
 const EVERY_MS = 1_000
 
@@ -16,7 +16,7 @@ const EVERY_MS = 1_000
 type Values = { [M in NodeMetric]?: number | null }
 type Seen = Pick<LiveFrame, 'nowMs' | 'capabilities' | 'nodes' | 'services' | 'calls'>
 
-export class Dashboard implements Observer {
+export class Dashboard implements MonitoringObserver {
   private readMs: number | null = null
   private readonly probes = new Map<string, ProbeReading>()
   /** by node: its reports since the last reading, and the one before them */

@@ -13,7 +13,7 @@ const FORGOTTEN_MS = 4_000
 /** Without a declaration, the trainee gets more time to notice what happened. */
 const UNDECLARED_HELD_MS = 60_000
 
-export class Incident {
+export class IncidentWatch {
   private readonly readings: { atMs: number; good: number }[] = []
   /** when users were first affected */
   private begunMs: number | null = null

@@ -11,7 +11,7 @@ import { FaultlineError } from '@shared/failure'
 import { message } from '@shared/languages/message'
 import type { Text } from '@shared/languages/text'
 import { parsePlan } from '@shared/plan/parse'
-import { drillTitle, GAME_DAY_PACE, type Pace, playedPace } from '@shared/plan/templates/drill'
+import { drillTitle, GAME_DAY_PACE, type DrillTimes, playedPace } from '@shared/plan/templates/drill'
 import {
   type Debrief,
   type DrillReference,
@@ -102,7 +102,7 @@ function read(path: string): z.infer<typeof file> {
   }
 }
 
-const MEASURING_PACE: Pace = { waitMs: 0, calmMs: 5_000 }
+const MEASURING_PACE: DrillTimes = { waitMs: 0, calmMs: 5_000 }
 
 export interface MeasuringOptions extends Pick<DrillRequest, 'allowConcurrent' | 'onFrame'> {
   /** is called before each of the runs starts */

@@ -8,7 +8,7 @@ import { message } from '@shared/languages/message'
 import type { Text } from '@shared/languages/text'
 import { parsePlan } from '@shared/plan/parse'
 import type { DrillSection, Plan } from '@shared/plan/plan'
-import { drillPlan, drillSectionOf, onsetMsOf, type Pace } from '@shared/plan/templates/drill'
+import { drillPlan, drillSectionOf, onsetMsOf, type DrillTimes } from '@shared/plan/templates/drill'
 import { controlsText } from '@shared/result/live/controls'
 import { nodesText } from '@shared/result/live/node-graphs'
 import { servicesText } from '@shared/result/live/services'
@@ -20,7 +20,7 @@ import type { DrillBrief, LiveDrill } from '@shared/run/drills/live'
 import { systemsFrom } from '../applications/loading/read-system'
 import { Run, type RunRequest } from '../run/run'
 import { Dashboard } from './dashboard'
-import { Incident } from './incident'
+import { IncidentWatch } from './incident'
 import { commandToLookAt, lookAt } from './looks'
 import { Operator } from './operator'
 
@@ -34,7 +34,7 @@ export interface DrillRequest extends Pick<RunRequest, 'store' | 'data' | 'allow
   /** the plan as its author wrote it */
   text: string
   seed: number
-  pace: Pace
+  pace: DrillTimes
   /** null = not measured yet */
   reference: DrillReference | null
   onFrame: (frame: LiveFrame) => void
@@ -62,7 +62,7 @@ export class DrillSession {
   private readonly operator: Operator
   private readonly dashboard = new Dashboard()
   /** null until the time of the first fault is known */
-  private incident: Incident | null = null
+  private incident: IncidentWatch | null = null
   private nowMs = -1
   private seen: Pick<LiveFrame, 'requests' | 'calls' | 'nodes' | 'services'> = {
     requests: [],
@@ -266,7 +266,7 @@ export class DrillSession {
     const { timedPlan } = this.run
     if (!timedPlan || this.last('over')) return
     this.isStarted = true
-    const incident = (this.incident ??= new Incident(timedPlan))
+    const incident = (this.incident ??= new IncidentWatch(timedPlan))
     const { messagesLeft } = this
     // Nobody writes about a problem that users no longer notice.
     while (!incident.isFixed && messagesLeft[0] && incident.fromMs + messagesLeft[0].afterMs <= nowMs) {

@@ -7,7 +7,7 @@ import { badRequestsIn, type Counted, inWholeBins, type Interval, violationsIn }
 import { markup, type Markup } from '@shared/markup'
 import { count, duration, seconds } from '@shared/result/words/numbers'
 import type { BadRequest } from '@shared/run/figures/bad-requests'
-import { fill, intervalText, partOf, timeButton, worded } from './parts'
+import { setContent, intervalText, findElement, timeButton, worded } from './parts'
 
 export const errorsMarkup = ({ words }: Film): Markup =>
   markup`<div class="errors box" data-part="errors" role="group" tabindex="0" aria-label="${words.errors}"></div>`
@@ -22,7 +22,7 @@ export class Errors {
     root: HTMLElement,
     private readonly film: Film,
   ) {
-    this.box = partOf(root, 'errors')
+    this.box = findElement(root, 'errors')
     const remember = ({ target }: Event): void => {
       const { open, dataset } = target as HTMLDetailsElement
       this.opened[open ? 'add' : 'delete'](dataset['key']!)
@@ -41,7 +41,7 @@ export class Errors {
       ...badRequestsIn(film, interval).map((group) => this.group(group)),
     ]
     const none = markup`<p class="remark">${film.notes.badRequests || film.words.noErrors}</p>`
-    fill(
+    setContent(
       this.box,
       markup`<p class="heading">${film.words.errors} <span>${intervalText(film, interval)}</span></p>${groups.length > 0 ? groups : none}`,
     )

@@ -7,7 +7,7 @@ import { type Interval, matcherOf } from '@shared/film/view'
 import { markup, type Markup } from '@shared/markup'
 import { count, seconds } from '@shared/result/words/numbers'
 import { novelties, type ProcessLine, readsAsTrouble } from '@shared/run/records/logs'
-import { fill, intervalText, partOf, timeButton, worded } from './parts'
+import { setContent, intervalText, findElement, timeButton, worded } from './parts'
 
 const PAGE_LINES = 200
 const NOVELTIES_MAX = 50
@@ -48,14 +48,15 @@ export class Lines {
     private readonly root: HTMLElement,
     private readonly film: Film,
   ) {
-    this.search = partOf(root, 'search')
-    this.process = partOf(root, 'process')
-    this.rows = partOf(root, 'rows')
+    this.search = findElement(root, 'search')
+    this.process = findElement(root, 'process')
+    this.rows = findElement(root, 'rows')
     this.events = film.events.map(({ atMs, source, text }) => ({ atMs, process: source, text }))
     this.at = { atMs: film.fromMs, span: null, focus: film }
     // The events tell the story of a cluster. Services report theirs only in their logs.
     this.tab = film.services && film.lines.length > 0 ? 'log' : 'events'
-    for (const tab of ['log', 'events'] as const) partOf(root, tab).addEventListener('click', () => this.refresh(tab))
+    for (const tab of ['log', 'events'] as const)
+      findElement(root, tab).addEventListener('click', () => this.refresh(tab))
     for (const field of [this.search, this.process]) field.addEventListener('input', () => this.refresh())
     this.rows.addEventListener('click', ({ target }) => {
       const direction = Number((target as HTMLElement).dataset['turn'])
@@ -82,7 +83,7 @@ export class Lines {
     const { film, root } = this
     const { span } = this.at
     const isLog = (this.tab = tab) === 'log'
-    for (const one of ['log', 'events']) partOf(root, one).setAttribute('aria-pressed', String(one === tab))
+    for (const one of ['log', 'events']) findElement(root, one).setAttribute('aria-pressed', String(one === tab))
     this.process.hidden = !isLog || film.lines.length === 0
     const [matches, process] = [matcherOf(this.search.value), isLog ? this.process.value : '']
     this.found = (isLog ? film.lines : this.events).filter(
@@ -92,10 +93,10 @@ export class Lines {
         matches(`${line.process} ${line.text}`),
     )
     const arrivals = film.lines.some(({ isArrival }) => isArrival) ? film.words.arrivals : ''
-    partOf(root, 'remark').textContent = isLog ? `${film.notes.lines} ${arrivals}`.trim() : ''
+    findElement(root, 'remark').textContent = isLog ? `${film.notes.lines} ${arrivals}`.trim() : ''
     const where = `${intervalText(film, span ?? film)} · ${count(this.found.length)}`
     const isEmpty = isLog && film.lines.length === 0
-    fill(partOf(root, 'all'), isEmpty ? markup`` : markup`${film.words.allLines} <span>${where}</span>`)
+    setContent(findElement(root, 'all'), isEmpty ? markup`` : markup`${film.words.allLines} <span>${where}</span>`)
     this.showNovelties()
     this.first = -Infinity
     this.recentre()
@@ -106,14 +107,14 @@ export class Lines {
     const { focus } = this.at
     const isLog = this.tab === 'log'
     const patterns = novelties((isLog ? this.found : film.lines).filter((line) => isIn(focus, line)))
-    partOf(root, 'count').textContent =
+    findElement(root, 'count').textContent =
       patterns.length > 0 ? worded(film.words.novelCount, { count: patterns.length }) : ''
     const rows = patterns
       .toSorted((a, b) => Number(readsAsTrouble(b[0]!)) - Number(readsAsTrouble(a[0]!)))
       .slice(0, NOVELTIES_MAX)
       .map((same) => this.row(same[0]!, same.length))
     const heading = markup`<p class="heading">${film.words.novel} <span>${intervalText(film, focus)}</span></p>`
-    fill(partOf(root, 'novel'), isLog && rows.length > 0 ? markup`${heading}<ol>${rows}</ol>` : markup``)
+    setContent(findElement(root, 'novel'), isLog && rows.length > 0 ? markup`${heading}<ol>${rows}</ol>` : markup``)
   }
 
   /** Marks the last line up to the moment, and scrolls the list (never the page) to it. */
@@ -146,7 +147,7 @@ export class Lines {
 ${first + PAGE_LINES < found.length ? turn(1, words.later) : null}`
     const why = this.search.value.trim() === '' ? words.noLines : words.noMatch
     const none = this.tab === 'log' && film.lines.length === 0 ? markup`` : markup`<p class="remark">${why}</p>`
-    fill(this.rows, found.length > 0 ? page : none)
+    setContent(this.rows, found.length > 0 ? page : none)
   }
 
   private markRows(): HTMLLIElement[] {

@@ -3,7 +3,7 @@ import type { Film } from '@shared/film/film'
 import { fragmentOf, fragmentOfSpan, momentOf, spanOf } from '@shared/film/playback'
 import { type View, within } from '@shared/film/view'
 import { seconds } from '@shared/result/words/numbers'
-import { partOf } from './parts'
+import { findElement } from './parts'
 import { Player } from './player'
 import style from './player.css?inline'
 
@@ -17,21 +17,21 @@ document.body.prepend((document.querySelector('#film') as HTMLTemplateElement).c
 document.body.classList.add('has-film')
 
 const root = document.querySelector<HTMLElement>('.film')!
-const [copy, cursor, brush, chart] = ['copy', 'cursor', 'brush', 'chart'].map((name) => partOf(root, name)) as [
+const [copy, cursor, brush, chart] = ['copy', 'cursor', 'brush', 'chart'].map((name) => findElement(root, name)) as [
   HTMLElement,
   HTMLElement,
   HTMLElement,
   HTMLElement,
 ]
-const time = partOf<HTMLInputElement>(root, 'time')
-const player = new Player(partOf(root, 'player'), film, { actions: copy, onMove: showOnAxis })
+const time = findElement<HTMLInputElement>(root, 'time')
+const player = new Player(findElement(root, 'player'), film, { actions: copy, onMove: showOnAxis })
 
 const percentOf = (ms: number): string => `${(100 * ms) / (film.toMs - film.fromMs)}%`
 
 function showOnAxis({ atMs, span }: View, isPlaying = false): void {
   cursor.style.left = percentOf(player.atMs - film.fromMs)
   time.value = String(player.atMs)
-  time.setAttribute('aria-valuetext', `${seconds(player.atMs, 2)} ${partOf(root, 'leader').textContent}`)
+  time.setAttribute('aria-valuetext', `${seconds(player.atMs, 2)} ${findElement(root, 'leader').textContent}`)
   brush.hidden = span === null
   if (span)
     brush.style.cssText = `left: ${percentOf(span.fromMs - film.fromMs)}; width: ${percentOf(span.toMs - span.fromMs)}`

@@ -4,13 +4,13 @@ import type { Interval } from '@shared/film/view'
 import { markup, type Markup } from '@shared/markup'
 import { seconds } from '@shared/result/words/numbers'
 
-export const partOf = <E extends HTMLElement>(root: HTMLElement, name: string): E =>
+export const findElement = <E extends HTMLElement>(root: HTMLElement, name: string): E =>
   root.querySelector<E>(`[data-part="${name}"]`)!
 
 const drawn = new WeakMap<HTMLElement, string>()
 
 /** Changes the element only if its content differs, so that tooltips and selections survive. */
-export function fill(element: HTMLElement, { text }: Markup): void {
+export function setContent(element: HTMLElement, { text }: Markup): void {
   if (drawn.get(element) === text) return
   drawn.set(element, text)
   element.innerHTML = text

@@ -9,7 +9,7 @@ import { markup, type Markup } from '@shared/markup'
 import { seconds } from '@shared/result/words/numbers'
 import { Errors, errorsMarkup } from './errors'
 import { Lines, linesMarkup } from './lines'
-import { partOf } from './parts'
+import { findElement } from './parts'
 import { Scene, sceneMarkup } from './scene'
 
 export interface PlayerOptions {
@@ -53,15 +53,15 @@ export class Player {
 <div class="stage"><div class="system">${sceneMarkup(film)}${errorsMarkup(film)}</div>${linesMarkup(film)}</div>
 ${controls(film)}
 </div>`.text
-    partOf(root, 'controls').append(options.actions)
-    this.speed = partOf(root, 'speed')
+    findElement(root, 'controls').append(options.actions)
+    this.speed = findElement(root, 'speed')
     this.scene = new Scene(root, film)
     this.errors = new Errors(root, film)
     this.lines = new Lines(root, film)
-    partOf(root, 'play').addEventListener('click', this.moves.play)
-    partOf(root, 'previous').addEventListener('click', () => this.moves.event(-1))
-    partOf(root, 'next').addEventListener('click', () => this.moves.event(1))
-    partOf(root, 'whole').addEventListener('click', () => this.move({ ...this.view, span: null }))
+    findElement(root, 'play').addEventListener('click', this.moves.play)
+    findElement(root, 'previous').addEventListener('click', () => this.moves.event(-1))
+    findElement(root, 'next').addEventListener('click', () => this.moves.event(1))
+    findElement(root, 'whole').addEventListener('click', () => this.move({ ...this.view, span: null }))
     root.firstElementChild!.addEventListener('click', ({ target }) => {
       const atMs = (target as HTMLElement).dataset['at']
       if (atMs === undefined) return
@@ -73,7 +73,7 @@ ${controls(film)}
       this.lines.recentre()
     })
     this.sizes.observe(root)
-    this.sizes.observe(partOf(root, 'rows'))
+    this.sizes.observe(findElement(root, 'rows'))
   }
 
   get atMs(): number {
@@ -124,10 +124,10 @@ ${controls(film)}
   private draw(): void {
     const { root, film, view, atMs, isPlaying } = this
     const focus = focusOf(film, view)
-    partOf(root, 'clock').textContent = seconds(atMs, isPlaying ? 1 : 2)
-    partOf(root, 'play').setAttribute('aria-label', isPlaying ? film.words.pause : film.words.play)
-    partOf(root, 'play').classList.toggle('playing', isPlaying)
-    partOf(root, 'whole').hidden = view.span === null
+    findElement(root, 'clock').textContent = seconds(atMs, isPlaying ? 1 : 2)
+    findElement(root, 'play').setAttribute('aria-label', isPlaying ? film.words.pause : film.words.play)
+    findElement(root, 'play').classList.toggle('playing', isPlaying)
+    findElement(root, 'whole').hidden = view.span === null
     this.scene.show(atMs, isPlaying)
     this.errors.show(focus)
     this.lines.show(atMs, view.span, focus)

@@ -5,7 +5,7 @@ import { markup, type Markup } from '@shared/markup'
 import { type CallPlaces, placeServices } from '@shared/result/maps/call-geometry'
 import { duration, roughShare, share } from '@shared/result/words/numbers'
 import { mapSvg, roleLetters } from './map'
-import { fill, partOf, worded } from './parts'
+import { setContent, findElement, worded } from './parts'
 import { servicesSvg } from './service-map'
 
 /** Running figures change at most this often, so that they stay readable. */
@@ -42,30 +42,33 @@ export class Scene {
     const state = stateAt(film, atMs)
     const steady = isPlaying ? stateAt(film, Math.floor(atMs / FIGURES_MS) * FIGURES_MS) : state
     if (film.nodes.length > 0) this.showMap(state, atMs)
-    if (film.leadership.length > 0) fill(partOf(root, 'leader'), this.leaderOf(state, isPlaying))
+    if (film.leadership.length > 0) setContent(findElement(root, 'leader'), this.leaderOf(state, isPlaying))
     const faults = state.faults.map(({ text, family }) => markup`<b data-family="${family}">${text}</b>`)
-    fill(partOf(root, 'faults'), markup`<span>${words.faults}</span> ${faults.length > 0 ? faults : words.noFaults}`)
+    setContent(
+      findElement(root, 'faults'),
+      markup`<span>${words.faults}</span> ${faults.length > 0 ? faults : words.noFaults}`,
+    )
     const figures = [
       [words.availability, share(steady.availability)],
       [words.max, duration(steady.maxMs)],
       [words.failed, roughShare(steady.failedShare)],
       [words.failedAfter, duration(steady.failedMs)],
     ] as const
-    fill(
-      partOf(root, 'figures'),
+    setContent(
+      findElement(root, 'figures'),
       markup`${figures.map(([name, value]) => markup`<div><dt>${name}</dt><dd>${value}</dd></div>`)}`,
     )
   }
 
   private showMap(state: ClusterState, atMs: number): void {
     const { film } = this
-    const map = partOf(this.root, 'map')
+    const map = findElement(this.root, 'map')
     const size = { width: map.clientWidth, height: map.clientHeight }
     if (size.width === 0 || size.height === 0) return
-    if (!film.services) return fill(map, mapSvg(state, size, film.stateNames))
+    if (!film.services) return setContent(map, mapSvg(state, size, film.stateNames))
     const key = JSON.stringify(size)
     if (this.placed?.size !== key) this.placed = { size: key, places: placeServices(film.services.graph, size) }
-    fill(map, servicesSvg(film.services, this.placed.places, servicesAt(film, atMs), film.stateNames))
+    setContent(map, servicesSvg(film.services, this.placed.places, servicesAt(film, atMs), film.stateNames))
   }
 
   private leaderOf({ leader, leaderlessMs, nodes }: ClusterState, isPlaying: boolean): Markup {

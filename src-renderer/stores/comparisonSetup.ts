@@ -114,7 +114,7 @@ const isHeartbeatPossible = (paths: readonly string[], values: readonly string[]
   !paths.includes(HEARTBEAT) || timesIn(values[paths.indexOf(HEARTBEAT)]!)[0]! <= longestHeartbeatMs(paths, values)
 
 /** Changes a value. The heartbeat interval becomes shorter if it no longer fits into the election timeout. */
-export function setValue({ paths, rows }: Setup, row: number, column: number, value: string): void {
+export function setComparisonValue({ paths, rows }: Setup, row: number, column: number, value: string): void {
   const values = rows[row]!
   values[column] = value
   if (!isHeartbeatPossible(paths, values)) values[paths.indexOf(HEARTBEAT)] = `${longestHeartbeatMs(paths, values)}ms`
@@ -137,7 +137,7 @@ export function addRow({ paths, rows }: Setup): void {
 export function addColumn(setup: Setup, path: string, initial = ''): void {
   setup.paths.push(path)
   for (const [row, values] of setup.rows.entries())
-    setValue(setup, row, values.length, OFFERED[path]?.initial ?? initial)
+    setComparisonValue(setup, row, values.length, OFFERED[path]?.initial ?? initial)
 }
 
 /** Removes a column, and the rows that only differed in it. */

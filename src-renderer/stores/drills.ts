@@ -18,7 +18,7 @@ import { runs } from './runs'
 import { createStore } from './store'
 
 /** A drill that was played to its end. */
-export interface Attempt {
+export interface PlayedDrill {
   run: string
   /** ISO 8601 */
   started: string
@@ -30,12 +30,12 @@ export interface Attempt {
 }
 
 /** What the trainee has entered so far. `''`: not chosen yet. */
-export interface Answer {
+export interface TraineeInput {
   causes: { cause: DrillCause | 'nothing' | ''; nodes: string[] }[]
   text: string
 }
 
-const noAnswer = (): Answer => ({ causes: [{ cause: '', nodes: [] }], text: '' })
+const noAnswer = (): TraineeInput => ({ causes: [{ cause: '', nodes: [] }], text: '' })
 
 export const drills = createStore('drills', () => {
   const { value, failure, isLoading, load } = loadable('drills:list')
@@ -44,7 +44,7 @@ export const drills = createStore('drills', () => {
   const isKnown = computed(() => value.value !== null)
 
   /** newest first. A game day is the team's, and not one's own attempt */
-  const attempts = computed((): Attempt[] =>
+  const attempts = computed((): PlayedDrill[] =>
     runs.runs.flatMap(({ run, started, figures }) => {
       const drill = figures?.drill
       return drill && !drill.game_day
@@ -52,7 +52,7 @@ export const drills = createStore('drills', () => {
         : []
     }),
   )
-  const attemptsAt = (id: string): Attempt[] => attempts.value.filter(({ drill }) => drill === id)
+  const attemptsAt = (id: string): PlayedDrill[] => attempts.value.filter(({ drill }) => drill === id)
 
   /** the drill whose brief is shown */
   const chosen = shallowRef<DrillBrief | null>(null)
@@ -134,7 +134,7 @@ export const drills = createStore('drills', () => {
 })
 
 /** Returns null until the trainee has chosen what is wrong. */
-function hypothesisOf({ causes, text }: Answer): Hypothesis | null {
+function hypothesisOf({ causes, text }: TraineeInput): Hypothesis | null {
   if (causes[0]!.cause === '') return null
   return {
     causes: causes.flatMap(({ cause, nodes }) =>

@@ -9,7 +9,7 @@ import { yamlEditor } from './yamlEditor'
 export const planEditor = (): Extension =>
   yamlEditor({
     label: t.plans.editor,
-    problemsOf: (text) => readPlanText(text).problems,
+    problemsOf: (text) => parseCached(text).problems,
     isOutdated: () => latest.systems !== descriptions.value,
     completionsAt: (text, offset) => completionsAt(text, offset, descriptions.value),
     helpAt: (text, offset) => helpAt(text, offset, descriptions.value),
@@ -18,7 +18,7 @@ export const planEditor = (): Extension =>
 let latest = { text: '', systems: descriptions.value, read: parsePlan('', descriptions.value) }
 
 /** Parses a text once: planner and editor check it one after the other. */
-export function readPlanText(text: string): ReturnType<typeof parsePlan> {
+export function parseCached(text: string): ReturnType<typeof parsePlan> {
   const systems = descriptions.value
   if (latest.text !== text || latest.systems !== systems) latest = { text, systems, read: parsePlan(text, systems) }
   return latest.read

@@ -21,7 +21,7 @@ import { descriptions } from './descriptions'
 import { allDrafts, type Draft, forgetDraft, storeDraft } from './drafts'
 import { call } from './engine'
 import { valueOf } from './notice'
-import { planEditor, readPlanText } from './planEditor'
+import { planEditor, parseCached } from './planEditor'
 import { createStore } from './store'
 import { smallestEdit, withLf } from './yamlEditor'
 
@@ -74,7 +74,7 @@ export const planner = createStore('planner', () => {
   function check(): void {
     clearTimeout(timer)
     checkedText.value = text.value
-    const { plan, problems: found } = readPlanText(text.value)
+    const { plan, problems: found } = parseCached(text.value)
     problems.value = found
     isValid.value = plan !== null
     if (plan) {

@@ -1,6 +1,6 @@
 /** A question about any plan as its form has it, and the plan with `compare` that it becomes. */
 import { parse } from 'yaml'
-import { valuesIn, withComparison } from '@shared/plan/editing/compare-edit'
+import { splitValues, withComparison } from '@shared/plan/editing/compare-edit'
 import { valueAt } from '@shared/yaml/edit'
 import { understood } from '@shared/plan/editing/typed'
 import { parsePlan } from '@shared/plan/parse'
@@ -64,7 +64,7 @@ export function askedPlan(text: string, form: QuestionForm, values: readonly Pla
     .filter(({ path, values: typed }) => path !== '' && typed !== '')
     .map(
       ({ path, values: typed }) =>
-        [path, valuesIn(typed.replaceAll('，', ',')).map((one) => meant(path, one))] as const,
+        [path, splitValues(typed.replaceAll('，', ',')).map((one) => meant(path, one))] as const,
     )
   if (vary.length === 0 && ['compare.vary', 'variants'].every((path) => valueAt(text, path) === null)) return null
   // The plan's own figure keeps its `difference`.

@@ -2,7 +2,7 @@
 import { z } from 'zod'
 import { textSchema } from '../languages/schema'
 import type { FoundProject } from '../descriptions/compose/found'
-import type { Survey } from '../descriptions/compose/survey'
+import type { ProjectSurvey } from '../descriptions/compose/survey'
 import { disclosure } from '../descriptions/disclosure'
 import type { FoundSystem } from '../descriptions/in-plan'
 import type { FoundPart } from '../descriptions/sections/own-parts'
@@ -104,7 +104,7 @@ export const systemChannels = {
   'own-system:project': {
     by: 'files',
     request: z.object({ id, text: z.string().max(1024 * 1024) }),
-    response: z.object({ found: z.custom<FoundProject>().nullable(), survey: z.custom<Survey>().nullable() }),
+    response: z.object({ found: z.custom<FoundProject>().nullable(), survey: z.custom<ProjectSurvey>().nullable() }),
   },
   'own-systems:list': { by: 'files', request: z.object({}), response: z.array(ownSystem) },
   'own-system:read': { by: 'files', request: z.object({ id }), response: ownSystemText },

@@ -11,7 +11,7 @@ import type { Body, NamedClient, NamedRequest, Trust } from './named/request'
 import type { Acceptance } from './sections/accepted'
 import type { KnownAs } from './sections/known-as'
 import type { Promises, Remedy } from './sections/promises'
-import type { Rule } from './sections/rules'
+import type { SettingRule } from './sections/rules'
 import type { Setting } from './sections/settings'
 
 export type { ClientProgram }
@@ -34,7 +34,7 @@ export interface Description {
   ports: string[]
   settings: Record<string, Setting>
   /** for the settings and the number of nodes */
-  rules: Rule[]
+  rules: SettingRule[]
   /** the programs that may have to be installed */
   programs: Record<string, Program>
   values: Record<string, Value>
@@ -53,7 +53,7 @@ export interface Description {
   /** by the extension of a seed file: the command that loads it */
   loaders: Record<string, string>
   /** null = no node leads */
-  status: Status | null
+  status: StatusQuery | null
   /** names in `run` of the processes that refuse to run as root */
   unprivileged: string[]
   /** what a service that calls this system can write after its name, such as `url` for `${db.url}` */
@@ -62,7 +62,7 @@ export interface Description {
   knownAs: KnownAs | null
   /** of a part: the protocol of its first port */
   speaks: Speaks
-  client: Client
+  client: ClientDescription
   /** those that are written, then those that follow from the requests */
   checks: DeclaredCheck[]
   /** for a check-up */
@@ -262,7 +262,7 @@ export interface ReadyCheck {
   ok: Pattern
 }
 
-export interface Status {
+export interface StatusQuery {
   ask: Ask
   leader: Pattern
   follower: Pattern
@@ -270,7 +270,7 @@ export interface Status {
   term: Pattern | null
 }
 
-export type Client = {
+export type ClientDescription = {
   /** the only node that clients use, such as a load balancer; null = all */
   node: string | null
   /** the port that clients use */

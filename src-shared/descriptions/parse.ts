@@ -30,7 +30,7 @@ import { readRules } from './sections/rules'
 import { readPreparation } from './sections/seed'
 import { MAIN_PORT, readServices, speaksField } from './sections/services'
 import { knownNames } from './texts/placeholders'
-import { type Names, readCommand } from './texts/texts'
+import { type PlaceholderNames, readCommand } from './texts/texts'
 
 /** With `services`, each service has its own. */
 const OF_NODES = [
@@ -147,7 +147,7 @@ function readCluster(root: PlanMap, isPart = root.has('offers')): Description {
   const ports = readPorts(root)
   const common = readCommon(root, ports)
   const values = readValues(root, { source, nodes, known: knownNames(common) })
-  const names: Names = { source, nodes, known: knownNames({ ...common, values }) }
+  const names: PlaceholderNames = { source, nodes, known: knownNames({ ...common, values }) }
   const run = readTexts(root, 'run', names, readCommand)
   if (!root.has('run'))
     missing(root, 'run', message.descriptions.parts.run, 'run: { server: "./server --port ${http.port}" }')
@@ -177,7 +177,7 @@ function readCluster(root: PlanMap, isPart = root.has('offers')): Description {
 }
 
 /** A part that only serves other services needs no client. */
-function readUse(root: PlanMap, names: Names, ports: string[], isPart: boolean): Use {
+function readUse(root: PlanMap, names: PlaceholderNames, ports: string[], isPart: boolean): Use {
   if (root.has('requests')) return withChecks(root, readNamedRequests(root, names, [], ports), names, [])
   if (root.has('checks'))
     root.source.error('checks', message.declaredChecks.read.needsRequests, null, root.keyNode('checks'))
@@ -191,7 +191,7 @@ type Use = Pick<Description, 'client' | 'checks'>
 function withChecks(
   root: PlanMap,
   { client, reading }: ReturnType<typeof readNamedRequests>,
-  names: Names,
+  names: PlaceholderNames,
   services: readonly Service[],
 ): Use & { client: NamedClient } {
   const context = { requests: client.requests, reading, names, services }
@@ -217,7 +217,7 @@ function readSystemOfServices(root: PlanMap, parts: Parts): Description {
     calls: calls.map(({ to }) => to),
     isEntry: entries.includes(name),
   }))
-  const names: Names = { source, nodes: [], known: knownNames(common) }
+  const names: PlaceholderNames = { source, nodes: [], known: knownNames(common) }
   const steps = all.filter(({ kind }) => kind === 'step')
   const lasting = all.filter(({ kind }) => kind !== 'step')
   const { client, checks } = withChecks(root, readNamedRequests(root, names, targets), names, lasting)

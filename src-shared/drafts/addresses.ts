@@ -3,7 +3,7 @@ import { hidden } from '../descriptions/texts/found-secrets'
 import type { Variables } from '../descriptions/compose/interpolation'
 
 /** What stands in the place of an address. */
-export interface Link {
+export interface AddressReplacement {
   /** the name of the service, for secrets that are named after it */
   name: string
   address: string
@@ -14,7 +14,7 @@ export interface Link {
 }
 
 /** Returns null for an address that stays as it is. @param port null = the usual one */
-export type Linker = (host: string, port: number | null, scheme?: string) => Link | null
+export type Linker = (host: string, port: number | null, scheme?: string) => AddressReplacement | null
 
 /** the host of a URL, or a host with a port */
 const ADDRESS =
@@ -24,7 +24,7 @@ const REST_OF_ACCOUNT = /(?::[^\s/@]{0,200})?@/y
 
 /** Links URLs, also those of JDBC, and `host:port`. */
 export function withLinkedUrls(text: string, link: Linker): string {
-  const linked: Link[] = []
+  const linked: AddressReplacement[] = []
   const result = text.replace(ADDRESS, (whole: string, ...found: [...(string | undefined)[], number, string]) => {
     const [scheme, user, password, host, port] = found as (string | undefined)[]
     REST_OF_ACCOUNT.lastIndex = (found[5] as number) + whole.length
@@ -72,7 +72,8 @@ export function withLinkedFields(text: string, link: Linker): string {
 const PASSWORD =
   /(?<=(?:^|[;,?& ])(?:password|pwd)=)(?:(?<=;\w+=)[^;]*|'[^']*'|[^\s;&,'"]*)|(?<=^[\w-]+:)\S*(?=@tcp\()/i
 
-const withPasswordOf = (to: Link, text: string): string => text.replace(PASSWORD, (password) => to.password ?? password)
+const withPasswordOf = (to: AddressReplacement, text: string): string =>
+  text.replace(PASSWORD, (password) => to.password ?? password)
 
 const ADDRESS_NAME = /^(.*?)(?:host(?:_?name)?|server|addr(?:ess)?|url|uri|dsn)$/i
 

@@ -6,7 +6,7 @@ import { isSecret } from '../descriptions/texts/found-secrets'
 import { asDescribed, type Variables } from '../descriptions/compose/interpolation'
 
 /** Returns the line with which a shell runs a program. Of `sh -c SCRIPT`, that is the script. */
-export function lineOf(words: readonly string[]): string {
+export function shellLine(words: readonly string[]): string {
   if (words.length === 3 && /^(?:\/bin\/)?sh$/.test(words[0]!) && words[1] === '-c') return words[2]!.trim()
   return words.map((word) => (/^[\w@%+=:,./\uE000\uE001-]+$/.test(word) ? word : quote(word))).join(' ')
 }

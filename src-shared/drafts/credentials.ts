@@ -2,7 +2,7 @@
  * Finds the secrets in the values of a request: by their names, by their form, and by the labels inside a text. Every
  * importer of requests asks here, so that all of them hide the same.
  */
-import { SCHEME } from '../descriptions/texts/secret-names'
+import { AUTH_SCHEME } from '../descriptions/texts/secret-names'
 import {
   hidden,
   isSecret,
@@ -83,7 +83,7 @@ export function labelledCredentialsIn(text: string): Labelled[] {
     }
     const opening = label[2] ?? label[4] ?? '>'
     const [whole, written] = VALUE[opening]!.exec(text.slice(labels.lastIndex))!
-    const value = written!.replace(SCHEME, '')
+    const value = written!.replace(AUTH_SCHEME, '')
     const from = labels.lastIndex + whole.length - value.length
     found.push({ name, value: value.trimEnd(), from, isQuoted: opening !== '' })
     labels.lastIndex = from + value.trimEnd().length

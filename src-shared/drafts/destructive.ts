@@ -4,7 +4,7 @@ import type { Message } from '../languages/text'
 import { decoded } from '../descriptions/named/pages'
 import { PLACEHOLDER } from '../descriptions/texts/names'
 import { isPasswordName } from '../descriptions/texts/secret-names'
-import { type Asking, fieldsOf, operationOf } from './operation'
+import { type Asking, bodyFields, toDraftOperation } from './operation'
 import type { DraftRequest } from './types'
 import { isLoginName, wordsOf } from '../descriptions/texts/words'
 
@@ -32,7 +32,7 @@ export const looksDestructive = (request: Named): boolean => destructionBy(reque
 
 /** Says what shows that a request is destructive; null = nothing does. */
 export function destructionBy(request: Named): Message | null {
-  const { method, procedures, actions, isQuery } = operationOf(request)
+  const { method, procedures, actions, isQuery } = toDraftOperation(request)
   if (method === 'DELETE' || request.method === 'DELETE') return say.deletes
   const isWrite = !isReadMethod(method) && !isQuery
   const segments = segmentsOf(request.path)
@@ -44,16 +44,20 @@ export function destructionBy(request: Named): Message | null {
     return { words, isSlug }
   })
   const inNames = names.flatMap(({ words, isSlug }) =>
-    isSlug ? words.slice(0, 1).filter((word) => REMOVES.test(word)) : verbsIn(words, isWrite, endsOf(words)),
+    isSlug ? words.slice(0, 1).filter((word) => REMOVES.test(word)) : verbsIn(words, isWrite, possibleVerbs(words)),
   )
   const inTitles = (request.titles ?? []).flatMap((title) => {
     const words = wordsOf(title)
     if (!isWrite) return words.slice(0, 1).filter((word) => REMOVES.test(word))
-    return verbsIn(words, true, title.includes(' ') ? [words[0] ?? '', words.slice(0, 2).join('')] : endsOf(words))
+    return verbsIn(
+      words,
+      true,
+      title.includes(' ') ? [words[0] ?? '', words.slice(0, 2).join('')] : possibleVerbs(words),
+    )
   })
   const plain = [...segments.map(decoded), ...operations, ...(isWrite ? (request.titles ?? []) : [])]
   const foreign = plain.flatMap((name) => FOREIGN.exec(name.replace(/(?<=[a-z])(?=[A-Z])/g, ' ').toLowerCase()) ?? [])
-  const buttons = [...new URLSearchParams(request.path.split('?')[1]), ...fieldsOf(request.body)].flatMap(
+  const buttons = [...new URLSearchParams(request.path.split('?')[1]), ...bodyFields(request.body)].flatMap(
     ([name, value]) => (!isQuery && BUTTON.test(name) && !/^(?:false|0|no|off)$/.test(value) ? name : []),
   )
   const [verb] = [...inNames, ...inTitles, ...foreign, ...buttons]
@@ -72,7 +76,11 @@ export const segmentsOf = (path: string): string[] =>
     .filter(Boolean)
 
 /** Returns the words that can be the verb of a name: `log-out` has `log`, `out` and `logout`. */
-export const endsOf = (words: readonly string[]): string[] => [words[0] ?? '', words.at(-1) ?? '', words.join('')]
+export const possibleVerbs = (words: readonly string[]): string[] => [
+  words[0] ?? '',
+  words.at(-1) ?? '',
+  words.join(''),
+]
 
 const verbsIn = (words: readonly string[], isWrite: boolean, ends: readonly string[]): string[] => [
   ...ends.filter(isDestructiveVerb),
@@ -83,7 +91,7 @@ const verbsIn = (words: readonly string[], isWrite: boolean, ends: readonly stri
 
 /** @param words those of its path and its operation */
 function changesPassword({ body }: Asking, method: string, words: readonly string[]): boolean {
-  const passwords = fieldsOf(body).filter(([name, value]) => isPasswordName(name) && value !== '')
+  const passwords = bodyFields(body).filter(([name, value]) => isPasswordName(name) && value !== '')
   if (passwords.some(([name]) => method !== 'POST' || /old|current|new/i.test(name))) return true
   const isChange = method !== 'POST' || words.some((word) => /^(?:change|update|set|new|forgot)$/.test(word))
   // `/auth/password` is a change, unlike `/login/password` and `/auth-with-password`.

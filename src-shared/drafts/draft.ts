@@ -23,12 +23,12 @@ import { servicesOfProcfile } from './procfile'
 import { harReader } from './recorded/har'
 import { entrance } from './roles'
 import { connectServices } from './services'
-import type { DraftRequest, DraftService, DraftSource, Findings, Reader } from './types'
+import type { DraftRequest, DraftService, DraftSource, DraftContent, DraftReader } from './types'
 import { markWithheld } from './withheld'
 import {
-  commentOf,
+  commentLines,
   lacksLoad,
-  namesOf,
+  nameRequests,
   remarksOn,
   requestOf,
   withheldAmong,
@@ -41,11 +41,11 @@ export type { DraftSource }
 const { doubts: say, problems } = message.drafts
 const WRITTEN_CHARS_MAX = 256 * 1024
 
-const servicesOnly = (services: DraftService[] | null): Findings | null =>
+const servicesOnly = (services: DraftService[] | null): DraftContent | null =>
   services?.length ? { services, requests: [], leftOut: [] } : null
 
 /** The first one that recognizes a file, and finds something in it, reads it. */
-const READERS: readonly Reader[] = [
+const READERS: readonly DraftReader[] = [
   harReader,
   { recognizes: looksLikeOpenApi, charsMax: IMPORTED_CHARS_MAX, read: readOpenApi },
   { recognizes: looksLikePostman, charsMax: IMPORTED_CHARS_MAX, read: (source, _, all) => readPostman(source, all) },
@@ -106,13 +106,13 @@ export function draftDescription(
   let doubts = 0
   const add = (section: string, key: string, value: object, marks: readonly Message[], remarks: Message[] = []) => {
     const pair = document.createPair(key, value)
-    const lines = commentOf(remarks, marks)
+    const lines = commentLines(remarks, marks)
     if (lines.length > 0) (pair.key as Node).commentBefore = lines.join('\n')
     ;(document.get(section) as YAMLMap).add(pair)
-    doubts += commentOf([], marks).length
+    doubts += commentLines([], marks).length
   }
   for (const service of services) add('services', serviceName(service), entryOf(service), service.doubts)
-  const names = namesOf(requests)
+  const names = nameRequests(requests)
   const leftOut = [...omitted, ...withheldAmong(requests, names)]
   requests.forEach((request, index) =>
     add(
@@ -129,7 +129,7 @@ export function draftDescription(
   }
   if (requests.some(({ isInsecure }) => isInsecure)) document.set('client', { insecure: true })
   const compose = sources.find((source) => declaresServices(source.text))
-  document.commentBefore = commentOf([
+  document.commentBefore = commentLines([
     message.drafts.header([...sources, ...(commands ? [commands] : [])].map((source) => source.name)),
     ...(compose ? [message.composeVerbs.simpler(compose.name)] : []),
     ...leftOut,
@@ -147,7 +147,7 @@ export function findingsOf(
   source: DraftSource,
   parts: readonly KnownPart[],
   all: readonly DraftSource[] = [],
-): Findings | null {
+): DraftContent | null {
   for (const { recognizes, charsMax, read } of READERS) {
     if (!recognizes(source.text)) continue
     if (source.text.length > charsMax)

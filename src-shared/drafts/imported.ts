@@ -4,7 +4,7 @@ import { message } from '../languages/message'
 import type { Message } from '../languages/text'
 import { BUILT_IN } from '../descriptions/named/request'
 import { isReserved } from '../descriptions/sections/services'
-import type { DraftRequest, DraftSource, Findings } from './types'
+import type { DraftRequest, DraftSource, DraftContent } from './types'
 
 /** of a file, with those to which it refers */
 export const IMPORTED_CHARS_MAX = 16 * 1024 * 1024
@@ -25,7 +25,7 @@ export const emptyRequest = (method: string): DraftRequest => ({
 })
 
 /** @throws FaultlineError `usage` if all requests of a file were left out */
-export function findingsIn({ name }: DraftSource, requests: DraftRequest[], leftOut: Message[]): Findings {
+export function findingsIn({ name }: DraftSource, requests: DraftRequest[], leftOut: Message[]): DraftContent {
   if (requests.length > 0) return { services: [], requests, leftOut }
   const why = leftOut.length > 0 ? message.grammar.sentences(leftOut) : null
   throw new FaultlineError('usage', message.importers.problems.noRequests(name), why)

@@ -1,7 +1,7 @@
 /** Turns the addresses in a draft's commands and variables into links between its services, and hides its secrets. */
 import { message } from '../languages/message'
 import { serviceName } from '../descriptions/sections/services'
-import { companionsOf, type Link, withLinkedFields, withLinkedOptions, withLinkedUrls } from './addresses'
+import { companionsOf, type AddressReplacement, withLinkedFields, withLinkedOptions, withLinkedUrls } from './addresses'
 import { filledLine } from './commands'
 import { type KnownPart, partKnownAs, partOf } from '../descriptions/known-parts'
 import { ownerOf, processMeantBy, processesWithoutPort } from './meant-process'
@@ -62,8 +62,8 @@ class Caller {
 
   private linkVariable(name: string): void {
     const { env, doubts } = this.caller
-    const links: Link[] = []
-    const link = (host: string, port: number | null, scheme?: string): Link | null => {
+    const links: AddressReplacement[] = []
+    const link = (host: string, port: number | null, scheme?: string): AddressReplacement | null => {
       const found = this.linkTo(!FOR_BROWSERS.test(name), host, port, scheme, name)
       if (found) links.push(found)
       return found
@@ -91,7 +91,13 @@ class Caller {
    * @param mayAdd whether a server of this computer that no file starts becomes a service
    * @param variable that has the address; empty = a command has it
    */
-  private linkTo(mayAdd: boolean, host: string, written: number | null, scheme?: string, variable = ''): Link | null {
+  private linkTo(
+    mayAdd: boolean,
+    host: string,
+    written: number | null,
+    scheme?: string,
+    variable = '',
+  ): AddressReplacement | null {
     const { caller, services, parts } = this
     const isLocal = LOCAL_HOSTS.includes(host)
     const ofScheme = partKnownAs(parts, 'schemes', scheme?.split('+')[0] ?? '')
@@ -140,7 +146,7 @@ class Caller {
   }
 }
 
-function linkOf(to: DraftService, part: KnownPart | null): Link {
+function linkOf(to: DraftService, part: KnownPart | null): AddressReplacement {
   const name = serviceName(to)
   return {
     name,
@@ -152,7 +158,7 @@ function linkOf(to: DraftService, part: KnownPart | null): Link {
 }
 
 /** Returns the address at which this computer reaches a port that has no link. */
-function directLink(to: DraftService, own: number): Link {
+function directLink(to: DraftService, own: number): AddressReplacement {
   const published = 'at' in to.is ? [...to.published].find(([, target]) => target === own)?.[0] : undefined
   const [host, port] = ['127.0.0.1', String(published ?? own)]
   return { name: serviceName(to), address: `${host}:${port}`, host, port, password: null }

@@ -15,9 +15,9 @@ import type { DraftRequest, DraftSource, FoundRequests } from './types'
 import { markWithheld } from './withheld'
 import { isLoginName } from '../descriptions/texts/words'
 import {
-  commentOf,
+  commentLines,
   lacksLoad,
-  namesOf,
+  nameRequests,
   remarksOn,
   requestOf,
   withheldAmong,
@@ -108,12 +108,12 @@ export function withDrafted(
     },
     Math.max(0, KEYS_MAX - taken.length),
   )
-  const names = namesOf(requests, taken)
+  const names = nameRequests(requests, taken)
   const leftOut = [...omitted, ...withheldAmong(requests, names)]
   const nameOf = (request: DraftRequest): string | undefined => known.get(request) ?? names[requests.indexOf(request)]
   const edits = requests.flatMap((request, index) => {
     const path = `requests.${names[index]}`
-    const comment = commentOf([...(index === 0 ? leftOut : []), ...remarksOn(request)], request.doubts)
+    const comment = commentLines([...(index === 0 ? leftOut : []), ...remarksOn(request)], request.doubts)
     const value = flowYaml(requestOf(request, targetOf(request), request.after && nameOf(request.after)))
     return [
       (now: string) => asFirstRequest(now, names[index]!, value) ?? setValue(now, path, value),

@@ -7,7 +7,7 @@ import { looksRandom } from '../descriptions/texts/words'
 
 export type Asking = Pick<DraftRequest, 'method' | 'path' | 'headers' | 'body'>
 
-export interface Operation {
+export interface DraftOperation {
   /** the one that the service sees: a field or a header can override that of HTTP */
   method: string
   /** of GraphQL or JSON-RPC; the first one names the request */
@@ -27,9 +27,9 @@ const PAGE = /^(?:page|view|route|controller|module|task)$/i
 const WORD = /^[a-z][\w./-]{0,59}$/i
 const MULTIPART_FIELD = /; name="([^"\r\n]*)"\r\n(?:[^\r\n]+\r\n){0,3}\r\n([^\r\n]*)/g
 
-export function operationOf({ method, path, headers, body }: Asking): Operation {
+export function toDraftOperation({ method, path, headers, body }: Asking): DraftOperation {
   const query = queryOf(path)
-  const fields = [...query, ...fieldsOf(body)]
+  const fields = [...query, ...bodyFields(body)]
   const valuesOf = (pairs: readonly Pair[], wanted: RegExp): string[] =>
     pairs.flatMap(([name, value]) => (wanted.test(name) && WORD.test(value) && !looksRandom(value) ? value : []))
   const documents = fields.flatMap(([name, value]) => (name === 'query' ? value : []))
@@ -52,7 +52,7 @@ export function operationOf({ method, path, headers, body }: Asking): Operation 
 
 /** Returns a text that is the same for the repeats of a request with other values. */
 export function routeOf(request: Asking): string {
-  const { method, procedures, actions } = operationOf(request)
+  const { method, procedures, actions } = toDraftOperation(request)
   const path = request.path.split('?')[0]!.replace(PLACEHOLDER, '*')
   const names = queryOf(request.path).map(([name]) => name)
   return [method, path, ...new Set(names.toSorted()), ...new Set([...procedures, ...actions])].join(' ')
@@ -61,7 +61,7 @@ export function routeOf(request: Asking): string {
 const queryOf = (path: string): Pair[] => [...new URLSearchParams(/\?(.*)/s.exec(path)?.[1])]
 
 /** Returns the fields of a form, or the values in JSON with their innermost keys. */
-export function fieldsOf(body: Asking['body']): Pair[] {
+export function bodyFields(body: Asking['body']): Pair[] {
   if (body === null) return []
   if ('form' in body)
     return Object.entries(body.form).flatMap(([name, all]) => [all].flat().map((value): Pair => [name, value]))

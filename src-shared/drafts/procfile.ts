@@ -12,7 +12,7 @@ import {
   lookupIn,
   type OnUse,
   type Variables,
-  variablesIn,
+  parseEnvFile,
   withMarkers,
 } from '../descriptions/compose/interpolation'
 
@@ -69,7 +69,7 @@ const samePorts = (ports: readonly number[]) => new Map(ports.map((port) => [por
 function variablesBeside(source: DraftSource): Variables {
   const [text, count] = [source.read('.env'), expansionLimit('.env')]
   const read = (given: Variables, onUse: OnUse = () => {}) =>
-    variablesIn(text, (earlier) => lookupIn([given, earlier], onUse, count))
+    parseEnvFile(text, (earlier) => lookupIn([given, earlier], onUse, count))
   const { first, markers } = firstReading((onUse) => read({}, onUse))
   return describedVariables(withMarkers(read(markers), first, markers))
 }

@@ -4,7 +4,7 @@
  */
 import { LOCAL_HOSTS } from './links'
 
-export function isLocal(server: string): boolean {
+export function isLocalServer(server: string): boolean {
   const url = URL.parse(server)
   return url !== null && /^https?:$/.test(url.protocol) && LOCAL_HOSTS.includes(url.hostname)
 }
@@ -12,18 +12,18 @@ export function isLocal(server: string): boolean {
 /** Returns the server that gets the most requests. Among equals, one on this computer goes first. */
 export function mainServerOf(servers: readonly string[]): string {
   const groups = [...Map.groupBy(servers.filter(Boolean), (one) => one)]
-  const ranked = groups.map(([server, { length }]) => ({ server, rank: 2 * length + Number(isLocal(server)) }))
+  const ranked = groups.map(([server, { length }]) => ({ server, rank: 2 * length + Number(isLocalServer(server)) }))
   return ranked.toSorted((a, b) => b.rank - a.rank)[0]?.server ?? ''
 }
 
 /** An application on this computer can have several ports. Beside a remote one, a local server is only a tool. */
 export const isOtherServer = (server: string, main: string): boolean =>
-  server !== '' && server !== main && !(isLocal(server) && (main === '' || isLocal(main)))
+  server !== '' && server !== main && !(isLocalServer(server) && (main === '' || isLocalServer(main)))
 
 /** Returns where a request goes; null = to no server that may get the load. */
-export const originOf = (server: string, main: string): URL | null =>
-  isLocal(server || main) ? new URL(new URL(server || main).origin) : null
+export const requestOrigin = (server: string, main: string): URL | null =>
+  isLocalServer(server || main) ? new URL(new URL(server || main).origin) : null
 
 /** Returns the host of a server on another computer; null = it is on this one, or unknown. */
 export const remoteHostOf = (server: string): string | null =>
-  isLocal(server) || server.includes('${') ? null : URL.parse(server)?.host || null
+  isLocalServer(server) || server.includes('${') ? null : URL.parse(server)?.host || null

@@ -7,7 +7,7 @@ import type { Variables } from '../descriptions/compose/interpolation'
 export const SOURCE_BYTES_MAX = 128 * 1024 * 1024
 
 /** Reads one kind of file. */
-export interface Reader {
+export interface DraftReader {
   /** Tells at a glance whether a text may be of its kind. It also gets texts beyond `charsMax`. */
   recognizes(text: string): boolean
   charsMax: number
@@ -16,17 +16,17 @@ export interface Reader {
    * @param all the files of the draft
    * @throws FaultlineError `usage` for a file of its kind that can't be read
    */
-  read(source: DraftSource, parts: readonly KnownPart[], all: readonly DraftSource[]): Findings | null
+  read(source: DraftSource, parts: readonly KnownPart[], all: readonly DraftSource[]): DraftContent | null
 }
 
-export interface Findings {
+export interface DraftContent {
   services: DraftService[]
   requests: DraftRequest[]
   /** whole sentences about what the file has and the draft lacks */
   leftOut: Message[]
 }
 
-export type FoundRequests = Omit<Findings, 'services'>
+export type FoundRequests = Omit<DraftContent, 'services'>
 
 /** A file to draft from. */
 export interface DraftSource {

@@ -9,9 +9,9 @@ import { message } from '../languages/message'
 import type { Message } from '../languages/text'
 import { namesIn } from '../descriptions/texts/names'
 import { isPasswordName } from '../descriptions/texts/secret-names'
-import { destructionBy, endsOf, isReadMethod, looksDestructive, segmentsOf } from './destructive'
+import { destructionBy, possibleVerbs, isReadMethod, looksDestructive, segmentsOf } from './destructive'
 import { leavesOf } from './json-leaves'
-import { fieldsOf, operationOf } from './operation'
+import { bodyFields, toDraftOperation } from './operation'
 import type { DraftRequest } from './types'
 import { isLoginName, looksLikeId, nounOfPath, wordsOf } from '../descriptions/texts/words'
 import { valuesUsedBy } from './writing'
@@ -90,7 +90,7 @@ export function reasonsToWithhold(
 
 /** The whole of a body that is no form counts as the name of a field. */
 function statementIn({ path, body }: DraftRequest): Message | null {
-  const texts = [...new URLSearchParams(path.split('?')[1]), ...fieldsOf(body)].flat()
+  const texts = [...new URLSearchParams(path.split('?')[1]), ...bodyFields(body)].flat()
   const statement = texts.map((text) => REMOVING_STATEMENT.exec(text)?.[1]).find(Boolean)
   return statement ? say.statement(statement) : null
 }
@@ -104,7 +104,7 @@ function commandIn(request: DraftRequest, created: Created): Message | null {
 
 /** Says why a write may harm what was there before the run; null = it adds something, or changes the load's own. */
 function riskOf(request: DraftRequest, created: Created): Message | null {
-  const { method, procedures, actions } = operationOf(request)
+  const { method, procedures, actions } = toDraftOperation(request)
   const subject = procedures.length > 0 && method === 'POST' ? undefined : subjectOf(request)
   const ids =
     procedures.length > 0 ? valuesUsedBy(request).filter((name) => !FRESH.includes(name) && /id$/i.test(name)) : []
@@ -117,9 +117,9 @@ function riskOf(request: DraftRequest, created: Created): Message | null {
   const last = segments.at(-1) ?? ''
   const names = [last, ...procedures, ...actions].map(wordsOf)
   const titles = (request.titles ?? []).map((title) => wordsOf(title)[0] ?? '')
-  const verb = [...names.flatMap(endsOf), ...titles].find((word) => ENDS.test(word))
+  const verb = [...names.flatMap(possibleVerbs), ...titles].find((word) => ENDS.test(word))
   if (verb !== undefined) return say.named(verb)
-  if (names.flatMap(endsOf).some((word) => UPDATES.test(word))) return ofUpdate
+  if (names.flatMap(possibleVerbs).some((word) => UPDATES.test(word))) return ofUpdate
   if (request.creates || keptBy(request).length > 0 || isLogin(request)) return null
   const area = segments.map((one) => wordsOf(one).join('')).find((word) => FOR_OPERATORS.test(word))
   if (area !== undefined) return say.forOperators(area)
@@ -132,14 +132,14 @@ function riskOf(request: DraftRequest, created: Created): Message | null {
 const keptBy = ({ keep = {} }: DraftRequest): string[] => Object.keys(keep)
 
 function isRead(request: DraftRequest): boolean {
-  const { method, isQuery } = operationOf(request)
+  const { method, isQuery } = toDraftOperation(request)
   return isReadMethod(method) || (isQuery && method === 'POST')
 }
 
 /** Whether a request sends anything but a confirmation. */
 function hasData({ path, body }: DraftRequest): boolean {
   if (body !== null && 'body' in body && !/^\s*(?:\{\s*\}\s*)?$/.test(body.body)) return true
-  const fields = [...new URLSearchParams(path.split('?')[1]), ...fieldsOf(body)]
+  const fields = [...new URLSearchParams(path.split('?')[1]), ...bodyFields(body)]
   return fields.some(([name, value]) => !CONFIRMS.test(name) && !/^(?:true|false)$/.test(value))
 }
 
@@ -152,7 +152,7 @@ function subjectOf({ path, body }: DraftRequest): string | undefined {
   const text = body === null || 'form' in body ? '' : 'json' in body ? body.json : body.body.replace(BARE, '"$&"')
   const inBody =
     body !== null && 'form' in body
-      ? fieldsOf(body).find(([name]) => name === 'id')?.[1]
+      ? bodyFields(body).find(([name]) => name === 'id')?.[1]
       : leavesOf(text)?.find((leaf) => leaf.path.join() === 'id')?.value
   return inPath ?? new URLSearchParams(query).get('id') ?? inBody
 }
@@ -161,7 +161,7 @@ function subjectOf({ path, body }: DraftRequest): string | undefined {
 const BARE = /(?<=:\s{0,9})\$\{[^{}]*\}(?=\s*[,}])/g
 
 const sendsPassword = (request: DraftRequest): boolean =>
-  request.method === 'POST' && fieldsOf(request.body).some(([name]) => isPasswordName(name))
+  request.method === 'POST' && bodyFields(request.body).some(([name]) => isPasswordName(name))
 
 const isSignUp = (request: DraftRequest): boolean =>
   sendsPassword(request) && userNamesIn(request).some((name) => FRESH.includes(name))
@@ -171,7 +171,7 @@ const isLogin = (request: DraftRequest): boolean =>
 
 /** Returns the placeholders in the fields that say whose account it is. */
 const userNamesIn = ({ body }: DraftRequest): string[] =>
-  fieldsOf(body).flatMap(([name, value]) =>
+  bodyFields(body).flatMap(([name, value]) =>
     /user|mail|login|ident/i.test(name) && !isPasswordName(name) ? namesIn(value) : [],
   )
 

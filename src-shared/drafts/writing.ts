@@ -7,7 +7,7 @@ import { ITEMS_MAX, KEYS_MAX } from '../yaml/map'
 import { DEPTH_MAX } from '../yaml/yaml'
 import { namesIn, PLACEHOLDER } from '../descriptions/texts/names'
 import { named, placeholderName } from './imported'
-import { operationOf } from './operation'
+import { toDraftOperation } from './operation'
 import type { DraftRequest, FoundRequests } from './types'
 
 /** All requests together. A description may have 1 MiB, and YAML takes more room than JSON. */
@@ -81,7 +81,7 @@ export function withValuesRenamed(
 }
 
 /** Returns a different name for each request: its own, or its method and path, such as `post_orders`. */
-export function namesOf(requests: readonly DraftRequest[], taken: readonly string[] = []): string[] {
+export function nameRequests(requests: readonly DraftRequest[], taken: readonly string[] = []): string[] {
   const used = new Set(taken)
   const counts = new Map<string, number>()
   return requests.map((request) => {
@@ -97,7 +97,7 @@ export function namesOf(requests: readonly DraftRequest[], taken: readonly strin
 }
 
 function wordFor(request: DraftRequest): string {
-  const { name = operationOf(request).procedures[0] ?? '', method, path } = request
+  const { name = toDraftOperation(request).procedures[0] ?? '', method, path } = request
   const own = /[a-z].{0,34}/i.exec(name.replace(/[^\w-]+/g, '_'))?.[0].replace(/_$/, '')
   return own ?? nameByPath(method, path)
 }
@@ -151,7 +151,7 @@ export function withheldAmong(requests: readonly DraftRequest[], names: readonly
 }
 
 /** Returns the lines of a comment, without their `#`. */
-export function commentOf(remarks: readonly Message[], doubts: readonly Message[] = []): string[] {
+export function commentLines(remarks: readonly Message[], doubts: readonly Message[] = []): string[] {
   const lines = [...remarks.map(translated), ...doubts.map((doubt) => `TODO ${translated(doubt)}`)]
   return [...new Set(lines)].map((line) => ` ${line.replace(/[\s\p{Cc}]/gu, ' ')}`)
 }

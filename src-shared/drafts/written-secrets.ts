@@ -3,7 +3,7 @@ import { message } from '../languages/message'
 import { jsonOf } from '../text'
 import { decoded } from '../descriptions/named/pages'
 import { PLACEHOLDER } from '../descriptions/texts/names'
-import { SCHEME } from '../descriptions/texts/secret-names'
+import { AUTH_SCHEME } from '../descriptions/texts/secret-names'
 import { mayBeSecret, withoutCredentials, withoutCredentialsInText, withoutInnerCredentials } from './credentials'
 import { queryOf } from './imported'
 import { keysTo, leavesOf } from './json-leaves'
@@ -27,7 +27,7 @@ export function withoutWrittenSecrets(request: DraftRequest): DraftRequest {
     return safe
   }
   const headers = Object.entries(request.headers).map(([name, value]) => {
-    const [scheme = ''] = SCHEME.exec(value) ?? []
+    const [scheme = ''] = AUTH_SCHEME.exec(value) ?? []
     return [name, MEDIA_HEADER.test(name) ? value : scheme + read(scheme ? 'token' : name, value.slice(scheme.length))]
   })
   const [, path, query] = /^([^?]*)(.*)$/s.exec(request.path)!

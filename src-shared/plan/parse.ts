@@ -8,10 +8,10 @@ import { message } from '../languages/message'
 import { descriptionFor, type Systems } from '../descriptions/in-plan'
 import { capabilitiesOf } from './capabilities'
 import { type Plan, TITLE_LENGTH_MAX } from './plan'
-import { described, integer, text } from '../yaml/field'
+import { describeValue, integer, text } from '../yaml/field'
 import { openMap, type PlanMap } from '../yaml/map'
 import { type Problem, Source, writtenText } from '../yaml/source'
-import { areAliasesValid, causesOf, inOrder, linesOf, problemAt, syntaxProblems } from '../yaml/syntax'
+import { areAliasesValid, causesOf, sortProblems, linesOf, problemAt, syntaxProblems } from '../yaml/syntax'
 import { DEPTH_MAX, readYaml } from '../yaml/yaml'
 import { withCallByCall } from './sections/call-by-call'
 import { readBlastRadius, readCluster } from './sections/cluster'
@@ -169,7 +169,7 @@ export function parsePlan(text: string, systems: Systems, capacityPerS = Infinit
     plan,
     variants: results,
     ...(comparison ? { comparison } : {}),
-    problems: inOrder([...problems, ...repeated]),
+    problems: sortProblems([...problems, ...repeated]),
   }
 }
 
@@ -216,7 +216,11 @@ function readCompare(root: PlanMap, plan: Plan, variants: readonly Variant[], re
   return { section: null, ofRuns }
 }
 
-const failed = (problems: readonly Problem[]): ParsedPlan => ({ plan: null, variants: [], problems: inOrder(problems) })
+const failed = (problems: readonly Problem[]): ParsedPlan => ({
+  plan: null,
+  variants: [],
+  problems: sortProblems(problems),
+})
 
 /** Several configurations with the same wrong value have the same problem. */
 const distinct = (problems: readonly Problem[]): Problem[] => [
@@ -411,7 +415,7 @@ function readVersion(map: PlanMap): boolean {
   if (writtenText(node) === String(VERSION)) return true
   map.source.refuse(
     'faultline',
-    message.planSyntax.plan.unknownVersion(described(node), VERSION),
+    message.planSyntax.plan.unknownVersion(describeValue(node), VERSION),
     String(VERSION),
     node,
   )

@@ -1,6 +1,6 @@
 /** Reads conditions such as `>= 95%`. The unit of what is measured determines how the value is written. */
 import { message } from '../languages/message'
-import type { Reading } from './field'
+import type { FieldReading } from './field'
 import { anyOf, choicesOf, eachChoice, nearestWord } from './nearest'
 import { numbersIn, parseDuration, parsePercentage, parseRate } from './units'
 
@@ -62,7 +62,7 @@ export interface Measured {
 }
 
 /** Reads `OP VALUE`. A word alone means `==`. */
-export function parseCondition(text: string, measured: Measured): Reading<Condition> {
+export function parseCondition(text: string, measured: Measured): FieldReading<Condition> {
   const read = readCondition(text, measured)
   if (read.ok) return read
   const suggested = choicesOf(read.suggestion).map((suggestion) => ({
@@ -77,7 +77,7 @@ export function parseCondition(text: string, measured: Measured): Reading<Condit
 }
 
 /** As `parseCondition`, but also suggests conditions that are out of range. */
-function readCondition(text: string, { name, unit, usual, isSigned, words = [] }: Measured): Reading<Condition> {
+function readCondition(text: string, { name, unit, usual, isSigned, words = [] }: Measured): FieldReading<Condition> {
   const match = /^\s*([^\w\s.%-]{0,3})\s*(.*?)\s*$/s.exec(text)
   const [, operator = '', rest = ''] = match ?? []
   const relation = relations.find((candidate) => candidate === operator)
@@ -121,7 +121,7 @@ function readCondition(text: string, { name, unit, usual, isSigned, words = [] }
 /** A number without a unit below this is taken for seconds, otherwise for milliseconds. */
 const FEW = 50
 
-function valueOf(text: string, unit: MetricUnit): Reading<number> {
+function valueOf(text: string, unit: MetricUnit): FieldReading<number> {
   if (unit === 'ratio') {
     const read = parsePercentage(text)
     if (read.ok || !/^0?\.\d+$|^[01]$/.test(text)) return read
@@ -149,7 +149,7 @@ function valueOf(text: string, unit: MetricUnit): Reading<number> {
   }
 }
 
-function word(relation: Relation, text: string, words: readonly string[]): Reading<Condition> {
+function word(relation: Relation, text: string, words: readonly string[]): FieldReading<Condition> {
   if (relation !== '==' && relation !== '!=') {
     const meant = nearestWord(text, words)
     return {

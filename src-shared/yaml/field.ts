@@ -22,10 +22,10 @@ import {
   parseRate,
   parseSize,
   parseThroughput,
-  type Quantity,
+  type ParsedQuantity,
 } from './units'
 
-export type Reading<T> = { ok: true; value: T } | { ok: false; message: Message; suggestion: string | null }
+export type FieldReading<T> = { ok: true; value: T } | { ok: false; message: Message; suggestion: string | null }
 
 type Kind =
   'duration' | 'size' | 'rate' | 'throughput' | 'percentage' | 'factor' | 'integer' | 'flag' | 'text' | 'choice' | 'map'
@@ -43,7 +43,7 @@ export interface Field<T, K extends Kind = Kind> {
   options?: readonly string[]
   /** words that are accepted in place of a quantity */
   words?: readonly string[]
-  read(node: Node | null): Reading<T>
+  read(node: Node | null): FieldReading<T>
   /** returns the value as it is written in a plan */
   format(value: T): string
 }
@@ -120,7 +120,7 @@ export function integer({ unit = '', ...of }: Bounds & { unit?: string }): Field
       if (numbers.length > 1)
         return {
           ok: false,
-          message: message.planValues.field.ambiguous(described(node), amount.includes(',')),
+          message: message.planValues.field.ambiguous(describeValue(node), amount.includes(',')),
           suggestion: anyOf(numbers.map((number) => `${sign}${number}`).filter(isAccepted)),
         }
       if (typeof value === 'number' && Number.isInteger(value)) return bounded(value, of, String)
@@ -128,7 +128,7 @@ export function integer({ unit = '', ...of }: Bounds & { unit?: string }): Field
       const meant = numbers.map((number) => `${sign}${number * ({ k: 1e3, M: 1e6 }[multiple] ?? 1)}`)
       return {
         ok: false,
-        message: message.planValues.field.notInteger(described(node)),
+        message: message.planValues.field.notInteger(describeValue(node)),
         suggestion: anyOf(meant.filter(isAccepted)),
       }
     },
@@ -155,7 +155,7 @@ export function flag(of: { help: Message; initial?: boolean }): Field<boolean> {
           : null
       return {
         ok: false,
-        message: message.planValues.field.notFlag(described(node)),
+        message: message.planValues.field.notFlag(describeValue(node)),
         suggestion: meant ?? nearestWord(word, ['true', 'false']),
       }
     },
@@ -177,7 +177,7 @@ export function text(of: {
     read(node) {
       const value = writtenText(node)
       if (value === null)
-        return { ok: false, message: message.planValues.field.notText(described(node)), suggestion: null }
+        return { ok: false, message: message.planValues.field.notText(describeValue(node)), suggestion: null }
       if (value.trim() === '') return { ok: false, message: message.planValues.field.emptyText, suggestion: null }
       if (value.length > maxLength)
         return { ok: false, message: message.planValues.field.tooLong(maxLength), suggestion: null }
@@ -206,13 +206,13 @@ export function textMap({ help }: { help: Message }): Field<Record<string, strin
       if (!isMap(node)) {
         const pairs = [...(writtenText(node) ?? '').matchAll(/(\w+)\s*[:=]\s*([^\s,{}]+)/g)]
         const meant = Object.fromEntries(pairs.map(([, name, value]) => [name!, value!]))
-        return refuse(say.notMap(described(node)), pairs.length > 0 ? flowMap(meant) : null)
+        return refuse(say.notMap(describeValue(node)), pairs.length > 0 ? flowMap(meant) : null)
       }
       const texts = new Map<string, string>()
       for (const pair of node.items) {
         const [name, value] = [writtenText(pair.key as Node | null), writtenText(pair.value as Node | null)]
-        if (name === null || value === null) return refuse(say.noValue(described(pair.key as Node | null)))
-        if (texts.has(name)) return refuse(say.twice(described(pair.key as Node)))
+        if (name === null || value === null) return refuse(say.noValue(describeValue(pair.key as Node | null)))
+        if (texts.has(name)) return refuse(say.twice(describeValue(pair.key as Node)))
         texts.set(name, value)
       }
       return texts.size === 0 ? refuse(say.empty) : { ok: true, value: Object.fromEntries(texts) }
@@ -251,7 +251,7 @@ export function choice<const W extends string>(of: {
       const isListed = suggestion === null || of.options.length <= OPTIONS_LISTED_MAX
       return {
         ok: false,
-        message: message.planValues.field.notOneOf(described(node), isListed ? of.options : null),
+        message: message.planValues.field.notOneOf(describeValue(node), isListed ? of.options : null),
         suggestion,
       }
     },
@@ -284,7 +284,7 @@ export function optional<T, K extends Kind>(field: Field<T, K>): Field<T | null,
 }
 
 /** Describes a value in an error: its text in quotes, or what kind of value it is. */
-export function described(node: Node | null): Message {
+export function describeValue(node: Node | null): Message {
   const word = writtenText(node)
   if (word !== null) return message.grammar.quoted(word.length > 60 ? `${word.slice(0, 57)}…` : word)
   if (node === null || isScalar(node)) return message.planValues.field.emptyValue
@@ -294,7 +294,7 @@ export function described(node: Node | null): Message {
 function quantity<K extends Exclude<Kind, 'integer' | 'flag' | 'text' | 'choice' | 'map'>>(
   kind: K,
   of: Bounds,
-  parse: (text: string) => Quantity,
+  parse: (text: string) => ParsedQuantity,
   format: (value: number) => string,
   refine: (value: number) => { why: Message; nearest: number } | null = () => null,
 ): Field<number, K> {
@@ -311,7 +311,7 @@ function quantity<K extends Exclude<Kind, 'integer' | 'flag' | 'text' | 'choice'
       if (written === null)
         return {
           ok: false,
-          message: message.planValues.field.notA(described(node), message.planValues.units[kind]),
+          message: message.planValues.field.notA(describeValue(node), message.planValues.units[kind]),
           suggestion: null,
         }
       const parsed = parse(written)
@@ -324,7 +324,7 @@ function quantity<K extends Exclude<Kind, 'integer' | 'flag' | 'text' | 'choice'
     },
   }
 
-  function checked(written: string, value: number): Reading<number> {
+  function checked(written: string, value: number): FieldReading<number> {
     const refined = refine(value)
     return refined
       ? {
@@ -335,7 +335,7 @@ function quantity<K extends Exclude<Kind, 'integer' | 'flag' | 'text' | 'choice'
       : bounded(value, of, format)
   }
 
-  function readAgain(reading: string): Reading<number> {
+  function readAgain(reading: string): FieldReading<number> {
     const parsed = parse(reading)
     return parsed.ok ? checked(reading, parsed.value) : parsed
   }
@@ -345,7 +345,7 @@ export function bounded(
   value: number,
   { min, max }: Pick<Bounds, 'min' | 'max'>,
   format: (value: number) => string,
-): Reading<number> {
+): FieldReading<number> {
   if (value < min)
     return {
       ok: false,

@@ -2,10 +2,10 @@
 import { type Wanted, wrongKindOf } from '../file-kinds'
 import { isAbout, message } from '../languages/message'
 import type { Message } from '../languages/text'
-import { described } from './field'
+import { describeValue } from './field'
 import { openMap, type PlanMap } from './map'
 import { type Problem, Source, writtenText } from './source'
-import { areAliasesValid, causesOf, inOrder, linesOf, problemAt, syntaxProblems } from './syntax'
+import { areAliasesValid, causesOf, sortProblems, linesOf, problemAt, syntaxProblems } from './syntax'
 import { readYaml } from './yaml'
 
 export interface Format {
@@ -37,7 +37,7 @@ export function readFormat<T>(
   const ownText = written.replace(/^\uFEFF/, '')
   const refused = (problems: readonly Problem[]): Opened<T> => ({
     value: null,
-    problems: inOrder(causesOf(ownText, problems, true) ?? problems),
+    problems: sortProblems(causesOf(ownText, problems, true) ?? problems),
   })
   const atStart = (message: Message): Opened<T> => ({ value: null, problems: [problemAt(1, 1, message)] })
   const wrongKind = wrongKindOf(ownText, kind)
@@ -62,7 +62,7 @@ export function readFormat<T>(
       if (writtenText(root.node(key)) === String(version)) return false
       source.refuse(
         key,
-        message.planSyntax.file.unknownVersion(described(root.node(key)), what, version),
+        message.planSyntax.file.unknownVersion(describeValue(root.node(key)), what, version),
         String(version),
         root.node(key),
       )

@@ -1,7 +1,7 @@
 /** Reads maps and lists of a plan's document, and reports unknown and repeated keys for all sections. */
 import { isMap, isScalar, isSeq, type Node, type Pair, type YAMLMap } from 'yaml'
 import { message } from '../languages/message'
-import { described, type Field, type Fields, UNITS, type ValuesOf } from './field'
+import { describeValue, type Field, type Fields, UNITS, type ValuesOf } from './field'
 import { nearestWord } from './nearest'
 import { joinPath, writtenText, type Source } from './source'
 
@@ -152,7 +152,7 @@ export class PlanMap {
 export function openMap(source: Source, path: string, node: Node | null, keys: Keys): PlanMap | null {
   source.place(path, node)
   if (!isMap(node)) {
-    source.error(path, message.planSyntax.map.notMap(described(node), someOf(keys.known)), null, node)
+    source.error(path, message.planSyntax.map.notMap(describeValue(node), someOf(keys.known)), null, node)
     return null
   }
   const values = new Map<string, Node | null>()
@@ -164,7 +164,7 @@ export function openMap(source: Source, path: string, node: Node | null, keys: K
     const keyNode = source.resolve(pair.key)
     const key = writtenText(keyNode)
     if (key === null) {
-      source.error(path, message.planSyntax.map.invalidKey(described(keyNode)), null, keyNode ?? node)
+      source.error(path, message.planSyntax.map.invalidKey(describeValue(keyNode)), null, keyNode ?? node)
       continue
     }
     const at = joinPath(path, key)
@@ -220,7 +220,7 @@ function mergedPairs(source: Source, path: string | null, map: YAMLMap, seen = n
         if (path !== null)
           source.error(
             path,
-            message.planSyntax.map.mergeNeedsMap(described(merged)),
+            message.planSyntax.map.mergeNeedsMap(describeValue(merged)),
             '<<: *name',
             merged ?? (value as Node | null),
           )
@@ -302,7 +302,7 @@ function knownFor(key: string, known: readonly string[]): string | null {
 export function openList(source: Source, path: string, node: Node | null): { path: string; node: Node | null }[] {
   source.place(path, node)
   if (!isSeq(node)) {
-    source.error(path, message.planSyntax.map.notList(described(node)), null, node)
+    source.error(path, message.planSyntax.map.notList(describeValue(node)), null, node)
     return []
   }
   if (node.items.length > ITEMS_MAX) source.error(path, message.planSyntax.map.tooManyItems(ITEMS_MAX), null, node)

@@ -184,7 +184,7 @@ function sentence(code: string, reason: string): Message {
 }
 
 /** Sorts problems by their places in the text. */
-export const inOrder = (problems: readonly Problem[]): Problem[] =>
+export const sortProblems = (problems: readonly Problem[]): Problem[] =>
   problems.toSorted((a, b) => a.line - b.line || a.column - b.column)
 
 export const problemAt = (line: number, column: number, message: Message, suggestion: Text | null = null): Problem => ({

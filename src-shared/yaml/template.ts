@@ -2,7 +2,7 @@
 import { isPair, visit } from 'yaml'
 import { readYaml } from './yaml'
 
-export const PLACEHOLDER = /\$\{(\w+)\}/g
+export const TEMPLATE_PLACEHOLDER = /\$\{(\w+)\}/g
 const PLACEHOLDER_OF_VARIABLE = /\$\{([\w.]+)\}/g
 const OTHER_DOLLAR = '\uE003'
 
@@ -10,7 +10,7 @@ const OTHER_DOLLAR = '\uE003'
  * YAML reads `${X}` as the start of a map in some places. These private characters replace its signs one by one, so
  * that positions stay.
  */
-export const masked = (text: string, placeholder = PLACEHOLDER): string =>
+export const masked = (text: string, placeholder = TEMPLATE_PLACEHOLDER): string =>
   text.replace(placeholder, '\uE000\uE001$1\uE002')
 export const unmasked = (text: string): string => text.replace(/\uE000\uE001(\w+)\uE002/g, '${$1}')
 

@@ -9,7 +9,7 @@ import { message } from '../languages/message'
 import type { Message } from '../languages/text'
 import { anyOf } from './nearest'
 
-export type Quantity = { ok: true; value: number } | { ok: false; message: Message; suggestion: string | null }
+export type ParsedQuantity = { ok: true; value: number } | { ok: false; message: Message; suggestion: string | null }
 
 /** The units of one kind of quantity. */
 interface Scale {
@@ -102,17 +102,18 @@ const factors: Scale = {
 }
 
 /** @returns milliseconds, with a resolution of a nanosecond */
-export const parseDuration = (text: string, usual = durations.usual): Quantity => parse(text, { ...durations, usual })
+export const parseDuration = (text: string, usual = durations.usual): ParsedQuantity =>
+  parse(text, { ...durations, usual })
 /** @returns bytes */
-export const parseSize = (text: string): Quantity => parse(text, sizes)
+export const parseSize = (text: string): ParsedQuantity => parse(text, sizes)
 /** @returns events per second */
-export const parseRate = (text: string): Quantity => parse(text, rates)
+export const parseRate = (text: string): ParsedQuantity => parse(text, rates)
 /** @returns bytes per second; 1 KB = 1000 B */
-export const parseThroughput = (text: string): Quantity => parse(text, throughputs)
+export const parseThroughput = (text: string): ParsedQuantity => parse(text, throughputs)
 /** @returns a ratio: `99%` is 0.99 */
-export const parsePercentage = (text: string): Quantity => parse(text, percentages)
+export const parsePercentage = (text: string): ParsedQuantity => parse(text, percentages)
 /** @returns a factor: `14.4x` is 14.4 */
-export const parseFactor = (text: string): Quantity => parse(text, factors)
+export const parseFactor = (text: string): ParsedQuantity => parse(text, factors)
 
 /** Uses the longest unit that gives a whole number: 1500 → `1500ms`, 2000 → `2s`, 120000 → `2m`. */
 export function formatDuration(ms: number): string {
@@ -149,7 +150,7 @@ export const formatPercentage = (ratio: number): string => `${plain(shift(ratio,
 export const formatFactor = (times: number): string => `${plain(times)}x`
 
 /** Reads one amount with its unit, or several: `90s`, `90 s`, `1m30s`. */
-function parse(text: string, scale: Scale): Quantity {
+function parse(text: string, scale: Scale): ParsedQuantity {
   const [, sign = '', amounts = ''] = /^\s*(-?)\s*(.*?)\s*$/s.exec(text)!
   const parts = partsOf(amounts, scale)
   if (parts === null) return refusal(text, scale, null)
@@ -233,7 +234,7 @@ export function numbersIn(written: string): string[] {
 /** Numbers from this on are more likely in ms than in seconds. */
 const MANY = 1000
 
-function withoutUnit(text: string, sign: string, numbers: readonly string[], scale: Scale): Quantity {
+function withoutUnit(text: string, sign: string, numbers: readonly string[], scale: Scale): ParsedQuantity {
   const readings = numbers.flatMap((written) => {
     const number = (scale.hasPoint ? plain : count)(Number(written))
     const usual = `${sign}${number}${scale.usual}`
@@ -247,7 +248,7 @@ function withoutUnit(text: string, sign: string, numbers: readonly string[], sca
   }
 }
 
-function refusal(text: string, scale: Scale, suggestion: string | null): Quantity {
+function refusal(text: string, scale: Scale, suggestion: string | null): ParsedQuantity {
   const units = Object.keys(scale.units).join(', ')
   return {
     ok: false,

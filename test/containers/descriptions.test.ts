@@ -5,7 +5,7 @@ import { afterAll, afterEach, beforeEach, describe, expect, it, vi } from 'vites
 import { writtenVersionOf, saveSurvey } from '../../src-main/applications/loading/surveys'
 import { parseSystem, readSystem } from '../../src-main/applications/loading/read-system'
 import { disclosureOf } from '../../src-main/applications/loading/disclosure'
-import { descriptionFor } from '../../src-main/applications/loading/located'
+import { loadPlanDescription } from '../../src-main/applications/loading/located'
 import { userProjectOf } from '../../src-main/applications/compose/user-project'
 import { filesOf } from '../../src-main/studies/programs'
 import { folderWith, newFolder } from '../folder'
@@ -77,7 +77,7 @@ timeline: [{ id: slow, at: 0s, for: 1500ms, fault: latency, latency: 500ms, targ
 `,
 }
 
-const read = (folder: string) => descriptionFor({ reference: join(folder, 'system.yaml'), settings: {} })
+const read = (folder: string) => loadPlanDescription({ reference: join(folder, 'system.yaml'), settings: {} })
 const change = (file: string, from: string, to: string) =>
   writeFileSync(file, readFileSync(file, 'utf8').replace(from, to))
 

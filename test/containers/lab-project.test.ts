@@ -26,7 +26,7 @@ import { Container } from '../../src-main/applications/compose/container'
 import { runHooks } from '../../src-main/applications/compose/hooks'
 import { forgetImages, provideImages } from '../../src-main/applications/compose/images'
 import { LabProject } from '../../src-main/applications/compose/lab-project'
-import { descriptionFor } from '../../src-main/applications/loading/located'
+import { loadPlanDescription } from '../../src-main/applications/loading/located'
 import { BASE_IMAGE } from '../container-engine/images.mjs'
 import { folderWith } from '../folder'
 import { namesWith, newLabId, removeImagesOf, startContainer } from './things'
@@ -45,7 +45,11 @@ function projectWith(compose: string, files: Record<string, string> = {}, choice
   vi.stubEnv('FAULTLINE_DATA', join(folder, 'faultline'))
   onTestFinished(() => void vi.unstubAllEnvs())
   onTestFinished(() => removeImagesOf(engine, name))
-  return { name, folder, configured: () => descriptionFor({ reference: join(folder, 'system.yaml'), settings: {} }) }
+  return {
+    name,
+    folder,
+    configured: () => loadPlanDescription({ reference: join(folder, 'system.yaml'), settings: {} }),
+  }
 }
 
 function create({ configured }: ReturnType<typeof projectWith>): Promise<LabProject> {

@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import type { Survey } from '@shared/descriptions/compose/survey'
+import type { ProjectSurvey } from '@shared/descriptions/compose/survey'
 import type { TrialStep } from '@shared/descriptions/trial'
 import { inRoot } from '../../src-main/setup/places.mjs'
 import { BASE_IMAGE } from '../container-engine/images.mjs'
@@ -32,7 +32,7 @@ async function tried(sandbox: Sandbox, file: string): Promise<{ ok: boolean; ste
   return JSON.parse(stdout)
 }
 
-function surveyIn({ data }: Sandbox): Survey['services'] {
+function surveyIn({ data }: Sandbox): ProjectSurvey['services'] {
   const [name] = readdirSync(join(data, 'surveys'))
   return JSON.parse(readFileSync(join(data, 'surveys', name), 'utf8')).services
 }

@@ -1,6 +1,6 @@
 /** Writes the help of all verbs as a page of the handbook. */
 import { texts } from '@shared/languages'
-import { exitRows, optionRows, type Row, tablesOf, usageOf } from '../../src-main/cli/help'
+import { exitRows, optionRows, type HelpRow, tablesOf, usageLines } from '../../src-main/cli/help'
 import { commonOptions } from '../../src-main/cli/options'
 import { verbGroups, verbNamed, type VerbName } from '../../src-main/cli/verbs'
 import { code, paragraphs, plain, table } from './markdown'
@@ -28,14 +28,14 @@ async function sectionOf(name: VerbName): Promise<string[]> {
   return [
     `## ${code(name)}`,
     plain(say.sentence(say.verbs[name].summary)),
-    ['```text', texts.usage.usage(usageOf(name, verb)), '```'].join('\n'),
+    ['```text', texts.usage.usage(usageLines(name, verb)), '```'].join('\n'),
     ...tablesOf(name, verb).map(({ heading, rows }) => tableOf(heading, rows)),
     ...(verb.notes === undefined ? [] : [plain(verb.notes)]),
     `${say.headings.example} ${code(verb.example)}`,
   ]
 }
 
-const tableOf = (heading: string, rows: readonly Row[]): string =>
+const tableOf = (heading: string, rows: readonly HelpRow[]): string =>
   table(
     [titleOf(heading), 'meaning'],
     rows.map(([name, text]) => [code(name), plain(text)]),

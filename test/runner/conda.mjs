@@ -6,7 +6,7 @@ import { postgresqlFolders } from '../../src-main/setup/environment.mjs'
 import { exclusively } from '../../src-main/setup/exclusive.mjs'
 import { cacheFolder } from '../../src-main/setup/places.mjs'
 import { withProgress } from '../../src-main/setup/progress.mjs'
-import { findOnPath, reasonOf, run } from '../../src-main/setup/run.mjs'
+import { findOnPath, describeFailure, run } from '../../src-main/setup/run.mjs'
 
 /**
  * The packages of each program, with their major versions. Each program has an environment of its own, so that one that
@@ -90,8 +90,8 @@ async function install(program, log) {
     run(micromamba, [...args, ...packages], { timeoutMs: installMs, ownGroup: true }),
   )
   if (ended.code !== 0) {
-    rememberFailure(program, reasonOf(ended))
-    return reasonOf(ended)
+    rememberFailure(program, describeFailure(ended))
+    return describeFailure(ended)
   }
   fs.writeFileSync(receiptOf(program), packages.join(' '))
   return null

@@ -4,7 +4,7 @@ import path from 'node:path'
 import { recentFailure, rememberFailure } from '../../src-main/setup/download.mjs'
 import { exclusively } from '../../src-main/setup/exclusive.mjs'
 import { withProgress } from '../../src-main/setup/progress.mjs'
-import { findOnPath, reasonOf, run } from '../../src-main/setup/run.mjs'
+import { findOnPath, describeFailure, run } from '../../src-main/setup/run.mjs'
 
 /**
  * @typedef {object} Installation
@@ -69,8 +69,8 @@ async function install({ name, folder, command: [program = '', ...args], files =
     run(found, args, { cwd: unfinished, timeoutMs: installMs, ownGroup: true }),
   )
   if (ended.code !== 0) {
-    rememberFailure(path.basename(folder), reasonOf(ended))
-    return reasonOf(ended)
+    rememberFailure(path.basename(folder), describeFailure(ended))
+    return describeFailure(ended)
   }
   fs.renameSync(unfinished, folder)
   return null

@@ -5,7 +5,7 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { inRoot } from '../../src-main/setup/places.mjs'
-import { reasonOf, run } from '../../src-main/setup/run.mjs'
+import { describeFailure, run } from '../../src-main/setup/run.mjs'
 import { afterRepeat, isRepeatable, resultsOfPlaywright } from './results.mjs'
 
 /**
@@ -148,7 +148,7 @@ async function withoutEngine(files, { env, stop, log }) {
   const [command, ...words] = [...withEngine, 'true']
   const ended = await run(command, words, { env, timeoutMs: programMsMax, ownGroup: true, stop, onLine: log })
   if (ended.code === 0) return null
-  const why = `no container engine: ${reasonOf(ended)}`
+  const why = `no container engine: ${describeFailure(ended)}`
   const state = env['CI'] && env['FAULTLINE_TEST_ENGINE'] !== 'optional' ? 'failed' : 'skipped'
   log(`${state}: ${files.join(', ')}: ${why}`)
   return files.map((name) => ({ name, state, why }))
@@ -187,6 +187,6 @@ async function runOnce({ program, projects, besideEngine }, args, { checkout, en
   })
   const results = fs.existsSync(report) ? program.resultsOf(JSON.parse(fs.readFileSync(report, 'utf8'))) : []
   if (ended.code === 0 || (ended.code === 1 && results.some(({ state }) => state === 'failed'))) return results
-  const why = ended.code === null ? reasonOf(ended) : `exit code ${ended.code}`
+  const why = ended.code === null ? describeFailure(ended) : `exit code ${ended.code}`
   return [...results, { name: program.name, state: 'failed', why }]
 }

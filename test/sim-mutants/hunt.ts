@@ -1,5 +1,5 @@
 /** Built together with a mutated core. It runs seeds with the settings of `sim --faults all` until one fails. */
-import type { Failure } from '../../src-main/raft/sim/failure'
+import type { SimulationFailure } from '../../src-main/raft/sim/failure'
 import { judgeHistory } from '../../src-main/raft/sim/judge-history'
 import { planOf } from '../../src-main/raft/sim/plan'
 import { runSimulation } from '../../src-main/raft/sim/simulation'
@@ -7,7 +7,7 @@ import { runSimulation } from '../../src-main/raft/sim/simulation'
 export interface Found {
   /** The seed that failed, or the last one. */
   seed: number
-  failure: Failure | null
+  failure: SimulationFailure | null
 }
 
 export async function hunt(firstSeed: number, lastSeed: number): Promise<Found> {

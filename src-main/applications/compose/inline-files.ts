@@ -4,7 +4,7 @@
  */
 import { FaultlineError } from '@shared/failure'
 import { message } from '@shared/languages/message'
-import { targetOf } from '@shared/descriptions/compose/mounts'
+import { mountTarget } from '@shared/descriptions/compose/mounts'
 import type { FileUse, ResolvedFile, ResolvedProject } from '@shared/descriptions/compose/resolved'
 import type { Engine } from '../../lab/containers/engine'
 import { projectVariables } from '../../lab/containers/project'
@@ -18,7 +18,7 @@ export const inlineFilesOf = (project: ResolvedProject, key: string): InlineFile
   (['configs', 'secrets'] as const).flatMap((kind) =>
     (project.services[key]![kind] ?? []).flatMap((use) => {
       const file = project[kind]?.[use.source]
-      return isInline(file) ? { ...file, ...use, target: targetOf(kind, use) } : []
+      return isInline(file) ? { ...file, ...use, target: mountTarget(kind, use) } : []
     }),
   )
 

@@ -2,7 +2,7 @@
 import { message } from '@shared/languages/message'
 import type { Message } from '@shared/languages/text'
 import { isLoopback } from '../../lab/platform/addresses'
-import { type Row, rowsIn } from '../../lab/platform/socket-tables'
+import { type SocketRow, rowsIn } from '../../lab/platform/socket-tables'
 
 const say = message.surveys.direct
 
@@ -28,8 +28,8 @@ export interface Sockets {
   udpPorts: number[]
   /** whether it has got more datagrams than it has sent. A name lookup gets as many as it sends */
   getsDatagrams: boolean
-  tcp: Row[]
-  udp: Row[]
+  tcp: SocketRow[]
+  udp: SocketRow[]
   /** the paths of the Unix sockets on which it listens */
   paths: string[]
   /** the paths of other containers' Unix sockets to which it is connected, as these know them */
@@ -37,7 +37,7 @@ export interface Sockets {
 }
 
 export function socketsIn(tables: Tables): Sockets {
-  const rowsOf = (...texts: string[]): Row[] =>
+  const rowsOf = (...texts: string[]): SocketRow[] =>
     texts.flatMap((text) => rowsIn(text, NO_ATTEMPT)).filter(({ address }) => address !== RESOLVER)
   const [tcp, udp] = [rowsOf(tables.tcp, tables.tcp6), rowsOf(tables.udp, tables.udp6)]
   const ports = portsIn(tcp, false)
@@ -65,7 +65,7 @@ export function hasTriedOutside({ snmp, route, arp }: Pick<Tables, 'snmp' | 'rou
   return Number(counts[names.indexOf('OutNoRoutes')]) > 0 || unanswered.includes(address ?? '')
 }
 
-function portsIn(rows: readonly Row[], atLoopback: boolean): number[] {
+function portsIn(rows: readonly SocketRow[], atLoopback: boolean): number[] {
   const waiting = rows.filter(({ address, remotePort }) => remotePort === 0 && isLoopback(address) === atLoopback)
   return [...new Set(waiting.map(({ port }) => port))].toSorted((a, b) => a - b)
 }
@@ -115,7 +115,7 @@ export const keyOf = ({ kind, link }: DirectTraffic): string => `${kind} ${link}
 
 function trafficBetween(from: WatchedContainer, to: WatchedContainer): DirectTraffic[] {
   const link = `${from.service}->${to.service}`
-  const towards = (rows: readonly Row[], { addresses }: WatchedContainer): Row[] =>
+  const towards = (rows: readonly SocketRow[], { addresses }: WatchedContainer): SocketRow[] =>
     rows.filter(({ remoteAddress }) => addresses.includes(remoteAddress.replace(/^\[::ffff:([\d.]+)\]$/, '$1')))
   // Only the end that has closed a connection first remembers it.
   const tcp = [

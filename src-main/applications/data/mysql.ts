@@ -9,7 +9,7 @@ import {
   type Login,
   type Reader,
   type Rows,
-  type Session,
+  type StoreSession,
   STATEMENT_WITHIN_MS,
   Unreadable,
 } from './reader'
@@ -50,7 +50,7 @@ const RUNNING_DEFINITIONS = `select count(*) from information_schema.processlist
 export class MysqlReader implements Reader {
   private readonly tables = new SqlTables()
 
-  async connect(port: number, { user, password, database }: Login, signal: AbortSignal): Promise<Session> {
+  async connect(port: number, { user, password, database }: Login, signal: AbortSignal): Promise<StoreSession> {
     const { default: driver } = await import('mysql2')
     signal.throwIfAborted()
     const socket = connect({ host: '127.0.0.1', port, noDelay: true })

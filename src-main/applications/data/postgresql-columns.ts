@@ -6,12 +6,12 @@ import type pg from 'pg'
 import type { Column } from '../../cluster/data'
 
 /** A node of the plan that `EXPLAIN` returns. */
-export interface PlanNode {
+export interface QueryPlanNode {
   'Node Type': string
   /** the expressions of its columns */
   Output?: string[]
   Alias?: string
-  Plans?: PlanNode[]
+  Plans?: QueryPlanNode[]
   'Parent Relationship'?: string
 }
 
@@ -30,7 +30,7 @@ const OF_VALUES = ['sum', 'min', 'max', 'avg']
 export const isNumeric = ({ dataTypeID: id }: pg.FieldDef): boolean => INTEGERS.includes(id) || FRACTIONS.includes(id)
 
 /** @param plan null = there is none, so only the types and names tell */
-export function columnsOf(fields: readonly pg.FieldDef[], plan: PlanNode | null): Column[] {
+export function resultColumns(fields: readonly pg.FieldDef[], plan: QueryPlanNode | null): Column[] {
   return fields.map((field, at) => {
     const { name, tableID, columnID, dataTypeID: id, dataTypeModifier } = field
     const isStored = tableID !== 0
@@ -47,7 +47,7 @@ export function columnsOf(fields: readonly pg.FieldDef[], plan: PlanNode | null)
 }
 
 /** Returns the expression for which an output such as `totals.n` stands; undefined = it names no view of the plan. */
-function behindView(node: PlanNode, output: string, columnID: number): string | undefined {
+function behindView(node: QueryPlanNode, output: string, columnID: number): string | undefined {
   const children = node.Plans ?? []
   if (node['Node Type'] === 'Subquery Scan' && output.replaceAll('"', '').startsWith(`${node.Alias}.`))
     return children.find((child) => child['Parent Relationship'] === 'Subquery')?.Output?.[columnID - 1]

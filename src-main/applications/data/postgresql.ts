@@ -4,13 +4,13 @@ import { message } from '@shared/languages/message'
 import type { Tables } from '@shared/call-by-call/data/snapshot'
 import { ANSWER_ROWS_MAX, type Table } from '../../cluster/data'
 import { POSTGRESQL_QUOTING, withParameters } from './parameters'
-import { BOOLEAN, columnsOf, EXPLAIN, isNumeric, type PlanNode, WITHOUT_INDEXES } from './postgresql-columns'
+import { BOOLEAN, resultColumns, EXPLAIN, isNumeric, type QueryPlanNode, WITHOUT_INDEXES } from './postgresql-columns'
 import {
   failedStatement,
   type Login,
   type Reader,
   type Rows,
-  type Session,
+  type StoreSession,
   STATEMENT_WITHIN_MS,
   Unreadable,
 } from './reader'
@@ -64,7 +64,7 @@ export class PostgresqlReader implements Reader {
   /** by database */
   private readonly tables = new Map<string, SqlTables>()
 
-  async connect(port: number, login: Login, signal: AbortSignal): Promise<Session> {
+  async connect(port: number, login: Login, signal: AbortSignal): Promise<StoreSession> {
     const { default: driver } = await import('pg')
     for (const tables of this.tables.values()) tables.forgetRows()
     const open = (database: string) => Connection.open(driver, port, { ...login, database }, signal)
@@ -128,7 +128,7 @@ class Connection {
   /** the names of prepared statements, by their text */
   private readonly prepared = new Map<string, string>()
   /** the plans of the statements of checks, by their text; null = it has none */
-  private readonly plans = new Map<string, PlanNode | null>()
+  private readonly plans = new Map<string, QueryPlanNode | null>()
 
   /** Each option is given, since the driver would take a missing one from variables such as PGSSLMODE, or from ~/.pgpass. */
   static async open(driver: typeof pg, port: number, login: Login, signal: AbortSignal): Promise<Connection> {
@@ -181,16 +181,16 @@ class Connection {
     })
     if (fields.some(isNumeric) && !this.plans.has(text)) this.plans.set(text, await this.planOf(text, values))
     await this.select('rollback')
-    return { columns: columnsOf(fields, this.plans.get(text) ?? null), rows }
+    return { columns: resultColumns(fields, this.plans.get(text) ?? null), rows }
   }
 
   /** Call it last in a transaction. It changes settings, and the server refuses it for a statement such as `FETCH`. */
-  private async planOf(text: string, values: (string | null)[]): Promise<PlanNode | null> {
+  private async planOf(text: string, values: (string | null)[]): Promise<QueryPlanNode | null> {
     await this.select(WITHOUT_INDEXES)
     const config = { text: `${EXPLAIN} ${text}`, values, rowMode: 'array' as const, queryMode: 'extended' }
     try {
       const { rows } = await this.client.query<[string]>(config)
-      return (JSON.parse(rows[0]![0]) as [{ Plan: PlanNode }])[0].Plan
+      return (JSON.parse(rows[0]![0]) as [{ Plan: QueryPlanNode }])[0].Plan
     } catch (error) {
       if (error instanceof this.driver.DatabaseError && error.code === SYNTAX_ERROR) return null
       throw this.failureOf(error as Error)

@@ -15,13 +15,13 @@ const OF_FUNCTION = /^(?:P0|45)/
 /** There is one for each store, for the whole run. It loads its driver when it first connects. */
 export interface Reader {
   /** @param signal ends all connections of the session, also those that are still being opened */
-  connect(port: number, login: Login, signal: AbortSignal): Promise<Session>
+  connect(port: number, login: Login, signal: AbortSignal): Promise<StoreSession>
   /** Whether an error of `connect` means that another account may work. */
   isRefusal(error: unknown): boolean
 }
 
 /** It gets one call at a time, and none after it has thrown. */
-export interface Session {
+export interface StoreSession {
   tables(): Promise<Tables>
   query(statement: string, valueOf: ValueOf): Promise<Table>
 }

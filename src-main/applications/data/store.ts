@@ -5,7 +5,7 @@ import type { Message, Text } from '@shared/languages/text'
 import type { StoreSnapshot } from '@shared/call-by-call/data/snapshot'
 import type { QueryAnswer } from '../../cluster/data'
 import { withoutSecrets } from '../../lab/processes/logs'
-import { type Login, type Reader, type Session, STATEMENT_WITHIN_MS, Unreadable, type ValueOf } from './reader'
+import { type Login, type Reader, type StoreSession, STATEMENT_WITHIN_MS, Unreadable, type ValueOf } from './reader'
 
 const say = message.stores.store
 
@@ -33,7 +33,7 @@ export const unreadStore = (why: Text): Store => ({
 })
 
 export class ServerStore implements Store {
-  private open: { port: number; session: Promise<Session>; end: AbortController } | null = null
+  private open: { port: number; session: Promise<StoreSession>; end: AbortController } | null = null
   private last: Promise<unknown> = Promise.resolve()
   private isClosed = false
 
@@ -59,7 +59,7 @@ export class ServerStore implements Store {
   }
 
   /** A session may have died with an earlier process of the server, so its failure is tried again on a new one. */
-  private use<T>(work: (session: Session) => Promise<T>): Promise<T> {
+  private use<T>(work: (session: StoreSession) => Promise<T>): Promise<T> {
     const result = this.last.then(async () => {
       const isOld = this.open !== null
       return this.once(work).catch((error) => {
@@ -71,7 +71,7 @@ export class ServerStore implements Store {
     return result
   }
 
-  private async once<T>(work: (session: Session) => Promise<T>): Promise<T> {
+  private async once<T>(work: (session: StoreSession) => Promise<T>): Promise<T> {
     if (this.isClosed) throw new Unreadable(say.closed)
     let timer: NodeJS.Timeout | undefined
     try {
@@ -93,7 +93,7 @@ export class ServerStore implements Store {
     }
   }
 
-  private async logIn(port: number, signal: AbortSignal): Promise<Session> {
+  private async logIn(port: number, signal: AbortSignal): Promise<StoreSession> {
     const { reader, logins } = this.server
     for (const login of await logins()) {
       const end = new AbortController()

@@ -5,7 +5,7 @@
 import { basename } from 'node:path'
 import { message } from '@shared/languages/message'
 import type { Message, Text } from '@shared/languages/text'
-import type { Place } from '@shared/descriptions/texts/placeholders'
+import type { NodeLocation } from '@shared/descriptions/texts/placeholders'
 import { platform } from '../../lab/platform'
 import type { OpenSocket, Protocol } from '../../lab/platform/platform'
 import { ephemeralStart } from '../../lab/processes/ports'
@@ -18,7 +18,7 @@ export interface Leak {
 }
 
 /** A node, and the own ports of nodes that the description gives to it (`givenPorts`). */
-export type Addressed = Pick<Place, 'id' | 'ports'> & { given?: readonly number[] }
+export type Addressed = Pick<NodeLocation, 'id' | 'ports'> & { given?: readonly number[] }
 
 type Owned = OpenSocket & { node: string }
 

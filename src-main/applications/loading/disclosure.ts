@@ -27,10 +27,10 @@ import type { NamedRequest } from '@shared/descriptions/named/request'
 import { entriesOf } from '@shared/plan/sections/env'
 import { addressText } from '@shared/descriptions/sections/addresses'
 import { getsHttpsProxy, originText } from '@shared/descriptions/sections/origins'
-import { commandOf, quotedWord, splitCommand } from '@shared/descriptions/texts/command'
+import { parseCommand, quotedWord, splitCommand } from '@shared/descriptions/texts/command'
 import { fill, type PlaceholderContext } from '@shared/descriptions/texts/placeholders'
 import { type Configured, contextsOf, wholeContext, withFile } from '@shared/descriptions/texts/contexts'
-import { variablesIn } from '@shared/descriptions/texts/secrets'
+import { usedVariables } from '@shared/descriptions/texts/secrets'
 import { visible, visibleLines } from '@shared/visible'
 import { lookAt, mountsOf, userProjectOf } from '../compose/user-project'
 import { locate } from '../nodes/commands'
@@ -133,7 +133,7 @@ function sectionsOfService(context: PlaceholderContext, all: readonly Service[])
 /** Canned answers run no code of the description, so their routes and the secrets that they give away are enough. */
 function cannedItem(name: string, { answers, host }: NonNullable<Service['canned']>): DisclosedItem {
   const routes = answers.map((answer) =>
-    [answer.route, ...variablesIn(answer).map((one) => `\${env.${one}}`)].join(' '),
+    [answer.route, ...usedVariables(answer).map((one) => `\${env.${one}}`)].join(' '),
   )
   const note = host ? ofThirdParties.standsIn(originText(host)) : ofThirdParties.canned
   return { name, text: visible(routes.join(', ')), note }
@@ -251,7 +251,7 @@ function commandIn(
   context: PlaceholderContext,
   node: string,
 ): { program: string; text: string; note?: Message } {
-  const { env, program = '', args } = splitCommand(commandOf(text, context, node))
+  const { env, program = '', args } = splitCommand(parseCommand(text, context, node))
   const variables = Object.entries(env).map(([name, value]) => `${name}=${quotedWord(value)}`)
   const replacement = replacementOf(program, context)
   return {

@@ -16,7 +16,7 @@ import { texts } from '@shared/languages'
 import { message } from '@shared/languages/message'
 import { asYaml, startOf, valueAt } from '@shared/yaml/edit'
 import type { FoundProject, Projects } from '@shared/descriptions/compose/found'
-import type { Survey } from '@shared/descriptions/compose/survey'
+import type { ProjectSurvey } from '@shared/descriptions/compose/survey'
 import { parseDescription } from '@shared/descriptions/parse'
 import type { FoundPart, OwnParts } from '@shared/descriptions/sections/own-parts'
 import { withOwnParts } from '@shared/descriptions/sections/parts'
@@ -95,7 +95,7 @@ export class SystemLibrary {
   }
 
   /** Returns the stored survey of that project; null = there is no current one, or the text has errors. */
-  surveyOf(id: string, text: string): Survey | null {
+  surveyOf(id: string, text: string): ProjectSurvey | null {
     const folder = dirname(this.pathOf(id))
     const { description } = parseSystem(text, folder)
     return description?.compose ? readSurvey(description, folder) : null

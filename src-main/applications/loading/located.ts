@@ -50,7 +50,7 @@ export async function locateDescribed(
   otherFolders: string[]
 }> {
   const { reference } = described!
-  const { text, reviewed, ...configured } = descriptionFor(described!)
+  const { text, reviewed, ...configured } = loadPlanDescription(described!)
   const description = withLinksOf(configured.description, services)
   const options = { ...configured, description }
   if (!mayRun(dataFolder(), reviewed)) {
@@ -87,7 +87,7 @@ export const useOf = ({ described, nodes }: Pick<Plan['cluster'], 'described' | 
  * Reads the description that a plan names, with the plan's settings and variables.
  * @throws FaultlineError that says what to correct
  */
-export function descriptionFor({
+export function loadPlanDescription({
   reference,
   ...use
 }: NonNullable<Plan['cluster']['described']>): Configured & { text: string; reviewed: Reviewed } {
@@ -101,7 +101,7 @@ export function descriptionFor({
  * @throws FaultlineError `untrusted` until a person has accepted its commands
  */
 export function trustedAt(file: string, data: DataFolder, use?: SystemUse): Configured & { text: string } {
-  const { reviewed, ...configured } = descriptionFor({
+  const { reviewed, ...configured } = loadPlanDescription({
     reference: file,
     settings: use?.settings ?? {},
     ...(use?.env && { env: use.env }),
@@ -143,7 +143,7 @@ export function configure(
  * @throws FaultlineError `missing` that says how to get the first one that is not installed
  */
 export function programsOf(reference: string): string[] {
-  const { description, home, settings } = descriptionFor({ reference, settings: {} })
+  const { description, home, settings } = loadPlanDescription({ reference, settings: {} })
   return [...findPrograms({ description, home, settings }).values()]
 }
 
@@ -198,7 +198,7 @@ export function trustVersion(file: string, version: string, data: DataFolder, us
 /** Returns the search so that the answers for its two ends also count for each value that it tries between them. */
 export function withTrustOfEnds(search: Search, data: DataFolder): Search {
   if (!search.path.startsWith('cluster.env.')) return search
-  const reviewedIn = ({ plan }: { plan: Plan }): Reviewed => descriptionFor(plan.cluster.described!).reviewed
+  const reviewedIn = ({ plan }: { plan: Plan }): Reviewed => loadPlanDescription(plan.cluster.described!).reviewed
   const at: Search['at'] = (value) => {
     const configuration = search.at(value)
     if (!configuration || value < Math.min(...search.between) || value > Math.max(...search.between))

@@ -2,11 +2,11 @@
 import { basename, resolve } from 'node:path'
 import { message } from '@shared/languages/message'
 import { isApplication, isContainer, type Service, servicesAndSteps } from '@shared/descriptions/description'
-import { expansionLimit, lookupIn, variablesIn as variablesInFile } from '@shared/descriptions/compose/interpolation'
+import { expansionLimit, lookupIn, parseEnvFile } from '@shared/descriptions/compose/interpolation'
 import type { DisclosedItem, Disclosure } from '@shared/descriptions/disclosure'
 import { hostsIn, hostText, isLocal, type WrittenHost } from '@shared/descriptions/texts/hosts'
 import type { Configured } from '@shared/descriptions/texts/contexts'
-import { variablesIn } from '@shared/descriptions/texts/secrets'
+import { usedVariables } from '@shared/descriptions/texts/secrets'
 import { visible } from '@shared/visible'
 import { textOrNothing, WRITTEN_BYTES_MAX } from '../../files/read'
 
@@ -35,7 +35,7 @@ export function hostsOfProcesses({ description, home }: Configured, shown: Discl
       ...itemsOf([[name, text]], (host) => !isLocal(host.name)),
       ...itemsOf([[name, lines?.join('\n') ?? '']], (host) => !isLocal(host.name) && !host.isBare),
     ])
-  const used = variablesIn(own.length > 0 ? own : services.length > 0 ? [] : description)
+  const used = usedVariables(own.length > 0 ? own : services.length > 0 ? [] : description)
   const shell = Object.entries(process.env as Record<string, string>).filter(
     ([name, text]) => used.includes(name) || (SERVER_URL.test(text) && own.some((service) => !sets(service, name))),
   )
@@ -75,7 +75,7 @@ function variablesAt(file: string): Record<string, string> {
   try {
     const count = expansionLimit(file)
     const text = textOrNothing(file, WRITTEN_BYTES_MAX)
-    return variablesInFile(text, (earlier) => lookupIn([earlier], () => undefined, count))
+    return parseEnvFile(text, (earlier) => lookupIn([earlier], () => undefined, count))
   } catch {
     return {} // it is a folder, such as Python's virtual environment, or it can't be read
   }

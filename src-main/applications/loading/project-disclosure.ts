@@ -6,7 +6,7 @@ import { dirname, resolve } from 'node:path'
 import { message } from '@shared/languages/message'
 import type { Message } from '@shared/languages/text'
 import { keysThatAre } from '@shared/descriptions/compose/isolation'
-import { contains, type Host, type Mount, type Mounts } from '@shared/descriptions/compose/mounts'
+import { contains, type HostFiles, type Mount, type Mounts } from '@shared/descriptions/compose/mounts'
 import { networkKeysOf } from '@shared/descriptions/compose/networks'
 import { allowedHosts, isAllowed, isThisComputer, outsideHostsOf } from '@shared/descriptions/compose/outside-hosts'
 import type { ResolvedProject, ResolvedService } from '@shared/descriptions/compose/resolved'
@@ -31,7 +31,7 @@ const BUILD_ACCESS = ['ssh', 'secrets', 'network', 'extra_hosts', 'entitlements'
 const LAB_CONTAINERS = { name: 'Faultline', text: LAB_IMAGE, note: say.standIns }
 
 export type DisclosedProject = Omit<UserProject, 'files' | 'profiles'> &
-  Pick<Host, 'lookAt'> & { mounts: Mounts; allow?: readonly string[] | undefined }
+  Pick<HostFiles, 'lookAt'> & { mounts: Mounts; allow?: readonly string[] | undefined }
 
 export function disclosureOfProject(disclosed: DisclosedProject): Disclosure {
   const { project, keys, mounts, secrets, lookAt } = disclosed

@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto'
 import { existsSync, mkdirSync, readFileSync, realpathSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
 import { ALL_HOSTS } from '@shared/descriptions/compose/outside-hosts'
-import { type Survey, surveySchema } from '@shared/descriptions/compose/survey'
+import { type ProjectSurvey, surveySchema } from '@shared/descriptions/compose/survey'
 import { type Description, isContainer, namedRequestsOf, servicesAndSteps } from '@shared/descriptions/description'
 import type { Configured } from '@shared/descriptions/texts/contexts'
 import { jsonOf } from '@shared/text'
@@ -14,14 +14,14 @@ import { dataFolder } from '../../lab/processes/paths'
  * Returns null if there is no valid survey of this version of the project.
  * @param home the folder of the description, which has `compose`
  */
-export function readSurvey(description: Description, home: string): Survey | null {
+export function readSurvey(description: Description, home: string): ProjectSurvey | null {
   const file = fileOf(description, home)
   const { data } = surveySchema.safeParse(existsSync(file) ? jsonOf(readFileSync(file, 'utf8')) : null)
   return data?.version === description.compose!.version ? data : null
 }
 
 /** Returns null also if the description has changed in a way that matters. The next survey then keeps the links of the stored one. */
-export function currentSurvey(description: Description, home: string): Survey | null {
+export function currentSurvey(description: Description, home: string): ProjectSurvey | null {
   const survey = readSurvey(description, home)
   return survey?.written === writtenVersionOf(description) ? survey : null
 }
@@ -64,7 +64,7 @@ function configurationOf({ description, settings }: Configured): string {
     .digest('hex')
 }
 
-export function saveSurvey(description: Description, home: string, survey: Survey): void {
+export function saveSurvey(description: Description, home: string, survey: ProjectSurvey): void {
   const file = fileOf(description, home)
   mkdirSync(dirname(file), { recursive: true, mode: 0o700 })
   replaceFile(file, `${JSON.stringify(survey, null, 2)}\n`)

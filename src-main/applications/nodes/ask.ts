@@ -14,7 +14,7 @@ import { fileOf } from '../../load/named/prepare'
 import { tlsOptionsOf } from '../../load/named/tls'
 
 /** `text` is `200 BODY` for HTTP, otherwise all that arrived. `why` = there was no complete answer. */
-export interface Answer {
+export interface NodeAnswer {
   text: string
   why: Text | null
 }
@@ -33,7 +33,7 @@ export function ask(
   values: Record<string, string>,
   isEnough: (text: string) => boolean,
   withinMs: number,
-): Promise<Answer> {
+): Promise<NodeAnswer> {
   const { trust } = asked
   const { ports, at } = context.places.find(({ id }) => id === node)!
   const address = at ?? { host: '127.0.0.1', port: ports[asked.port]!.own, isTls: false }
@@ -66,7 +66,7 @@ export const askedText = (
 const SHOWN_MAX = 300
 
 /** The answer as people read it. */
-export function answerText({ text: whole, why }: Answer): Text {
+export function answerText({ text: whole, why }: NodeAnswer): Text {
   if (whole === '') return why ?? ''
   const text = withoutSecrets(whole)
   return text.length > SHOWN_MAX ? `${text.slice(0, SHOWN_MAX)}…` : text
@@ -78,7 +78,7 @@ function overHttp(
   filled: (text: string) => string,
   withinMs: number,
   tls: ConnectionOptions | undefined,
-): Promise<Answer> {
+): Promise<NodeAnswer> {
   return new Promise((settle) => {
     const content = filled(body)
     const length = content === '' && method === 'GET' ? {} : { 'content-length': Buffer.byteLength(content) }
@@ -117,7 +117,7 @@ function overTcp(
   send: string,
   isEnough: (text: string) => boolean,
   withinMs: number,
-): Promise<Answer> {
+): Promise<NodeAnswer> {
   return new Promise((settle) => {
     let text = ''
     const socket = connect({ host, port, noDelay: true }, () => socket.write(send))

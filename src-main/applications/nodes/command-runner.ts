@@ -9,11 +9,11 @@ import { hasExited, tell } from '../../lab/processes/processes'
 import type { LinkProcess } from '../../cluster/peer-links/link-process'
 import type { RouterOrder } from '../links/router'
 import { changesBetween, commandsOf } from './commands'
-import { hasFolder, prepareFolder, writeFiles } from './folders'
+import { hasFolder, prepareFolder, writeNodeFiles } from './folders'
 import type { NodeProcesses } from './node-processes'
 import type { NodeSettings } from './node-settings'
 import { preparationOf } from './preparation'
-import { type Part, RunningNode } from './running-node'
+import { type NodePartProcess, RunningNode } from './running-node'
 import type { SeedFile } from './seed-files'
 
 const say = message.systems
@@ -36,7 +36,7 @@ export class CommandRunner implements Runner<RunningNode> {
     private readonly seed: readonly SeedFile[],
   ) {}
 
-  get parts(): ReadonlyMap<string, Part> {
+  get parts(): ReadonlyMap<string, NodePartProcess> {
     return this.running?.parts ?? new Map()
   }
 
@@ -48,7 +48,7 @@ export class CommandRunner implements Runner<RunningNode> {
     const isFirst = lives.list.length === 0
     // Programs such as Sentinel keep their state in their config files, so a restart writes only those that have changed.
     if (isFirst || !hasFolder(lab, id)) prepareFolder(lab, context, id)
-    const files = writeFiles(context, id, before)
+    const files = writeNodeFiles(context, id, before)
     const commands = commandsOf(context, id)
     if (commands.length === 0) throw new FaultlineError('usage', say.noCommand(id), say.addCommand)
     const running: RunningNode = new RunningNode(
@@ -98,7 +98,7 @@ export class CommandRunner implements Runner<RunningNode> {
   async restore(): Promise<void> {}
 
   /** While one process of a node is down, connections to its ports are refused. */
-  private partChanged(running: RunningNode, { name, state, ports, child }: Part): void {
+  private partChanged(running: RunningNode, { name, state, ports, child }: NodePartProcess): void {
     const { node } = this
     running.emit('change')
     if (state !== 'down' && state !== 'starting') return

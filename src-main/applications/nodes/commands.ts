@@ -16,8 +16,13 @@ import {
   isApplication,
   textFor,
 } from '@shared/descriptions/description'
-import { commandOf, programOf, splitCommand } from '@shared/descriptions/texts/command'
-import { fill, type Place, type PlaceholderContext, filledTextFor } from '@shared/descriptions/texts/placeholders'
+import { parseCommand, programOf, splitCommand } from '@shared/descriptions/texts/command'
+import {
+  fill,
+  type NodeLocation,
+  type PlaceholderContext,
+  filledTextFor,
+} from '@shared/descriptions/texts/placeholders'
 import { type Configured, contextsOf, type Shape, wholeContext } from '@shared/descriptions/texts/contexts'
 import { TOKEN_ENV } from '../../lab/janitor/identity'
 import { NODE_ENV } from '../../lab/janitor/node-finder'
@@ -61,7 +66,7 @@ export function commandsOf(context: PlaceholderContext, node: string): Command[]
 export function commandFrom(name: string, text: string, context: PlaceholderContext, node: string): Command | null {
   const { description, places, service } = context
   const place = places.find(({ id }) => id === node)!
-  const { env: before, program: word, args } = splitCommand(commandOf(text, context, node))
+  const { env: before, program: word, args } = splitCommand(parseCommand(text, context, node))
   if (word === undefined) return null
   const given = Object.entries(description.env).flatMap(([variable, by]) => {
     const value = filledTextFor(by, context, node)
@@ -124,7 +129,7 @@ export function givenPorts(context: PlaceholderContext, node: string): number[] 
   return context.places.flatMap(ownPorts).filter((port) => numbers.has(String(port)))
 }
 
-export const ownPorts = ({ ports }: Place): number[] => Object.values(ports).map(({ own }) => own)
+export const ownPorts = ({ ports }: NodeLocation): number[] => Object.values(ports).map(({ own }) => own)
 
 /**
  * Finds the programs of all nodes, of the client and of the checks, so that nothing starts if one is missing.
@@ -229,7 +234,7 @@ export function clientCommand(
   context: PlaceholderContext,
   lab: Lab,
 ): Pick<Command, 'program' | 'args' | 'env' | 'dir'> {
-  const { env: before, program: word = '', args } = splitCommand(commandOf(command, context, context.places[0]!.id))
+  const { env: before, program: word = '', args } = splitCommand(parseCommand(command, context, context.places[0]!.id))
   const { program, env } = locate(word, context)
   return {
     program,

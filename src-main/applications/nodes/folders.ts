@@ -33,7 +33,7 @@ export function prepareFolder(lab: Lab, context: PlaceholderContext, node: strin
     symlinkSync(dir, join(lab.nodesDir, node))
   }
   mkdirSync(dir, { recursive: true, mode: 0o700 })
-  writeFiles(context, node)
+  writeNodeFiles(context, node)
   if (owner) chownSync(dir, owner.uid, owner.gid)
 }
 
@@ -41,7 +41,7 @@ export function prepareFolder(lab: Lab, context: PlaceholderContext, node: strin
  * Writes the files of a node, and returns their names.
  * @param before the context of its last start: files whose text is the same in both are left as they are
  */
-export function writeFiles(context: PlaceholderContext, node: string, before?: PlaceholderContext): string[] {
+export function writeNodeFiles(context: PlaceholderContext, node: string, before?: PlaceholderContext): string[] {
   if (before === context) return []
   const { dir } = context.places.find(({ id }) => id === node)!
   const owner = ownerOf(context.description)

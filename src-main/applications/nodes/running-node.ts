@@ -9,7 +9,7 @@ import { FaultlineError } from '@shared/failure'
 import { message } from '@shared/languages/message'
 import type { Message } from '@shared/languages/text'
 import type { Kill } from '@shared/run/figures/interventions'
-import type { Place } from '@shared/descriptions/texts/placeholders'
+import type { NodeLocation } from '@shared/descriptions/texts/placeholders'
 import type { NewLines } from '../../lab/janitor/new-lines'
 import { platform } from '../../lab/platform'
 import { type GracePeriod, SUSPENDED } from '../../cluster/grace'
@@ -26,7 +26,7 @@ const START_EVERY_MS = 50
 const KILLED_WITHIN_MS = 2_000
 
 export interface NodeSetting {
-  place: Place
+  place: NodeLocation
   processes: NodeProcesses
   /** the node's log, without what earlier starts have printed */
   output: NewLines
@@ -36,13 +36,13 @@ export interface NodeSetting {
   /** closes the public ports with these names, which would otherwise accept connections until the exit is noticed */
   beforeKill(ports: string[]): Promise<void>
   /** a fault has changed the state of a process, or the process is back */
-  onChange(part: Part): void
+  onChange(part: NodePartProcess): void
 }
 
 export class RunningNode extends EventEmitter implements Running {
   exitCode: number | null = null
   signalCode: NodeJS.Signals | null = null
-  readonly parts: ReadonlyMap<string, Part>
+  readonly parts: ReadonlyMap<string, NodePartProcess>
   /** set if it has ended because of a mistake in a command */
   explanation: Message | null = null
   /** true once the node was told to stop, so its processes may exit in any order */
@@ -59,8 +59,8 @@ export class RunningNode extends EventEmitter implements Running {
     super()
     const started = setting.processes.start(commands)
     const parts = [
-      ...commands.map((command, index) => new Part(this, command.name, command, started[index]!)),
-      ...children.map((name) => new Part(this, name, null, null)),
+      ...commands.map((command, index) => new NodePartProcess(this, command.name, command, started[index]!)),
+      ...children.map((name) => new NodePartProcess(this, name, null, null)),
     ]
     this.parts = new Map(parts.map((part) => [part.name, part]))
   }
@@ -117,7 +117,7 @@ export class RunningNode extends EventEmitter implements Running {
   }
 }
 
-export class Part implements NodePart {
+export class NodePartProcess implements NodePart {
   state: ProcessState = 'running'
   readonly lives = new Lives()
   ports: string[] = []

@@ -14,14 +14,14 @@ import { freePorts, isFree } from '../../lab/processes/ports'
 import type { RunningServices, SentTo, TrialOptions } from '../trial/steps'
 import { trySystem } from '../trial/trial'
 import { isLocalUrl } from './headers'
-import { Recorder, type Upstream } from './recorder'
+import { RecordingProxy, type Upstream } from './recorder'
 import { Recording } from './recording'
 
 const say = message.recording
 
 export interface RecordOptions extends Omit<TrialOptions, 'sendRequests'> {
   /** empty = the services that the description's requests go to */
-  targets: readonly Target[]
+  targets: readonly RecordingTarget[]
   /** @param route without the query, which may have a secret @param status null = the service gave no answer */
   onAnswer(service: string, route: string, status: number | null): void
   onFull(): void
@@ -32,7 +32,7 @@ export interface RecordOptions extends Omit<TrialOptions, 'sendRequests'> {
 }
 
 /** A service to record. */
-export interface Target<S = string> {
+export interface RecordingTarget<S = string> {
   service: S
   /** the recorder's; null = any free one */
   port: number | null
@@ -55,13 +55,17 @@ export async function recordSystem(options: RecordOptions): Promise<boolean> {
   return trySystem({ ...options, sendRequests: (running) => record(targets, running, options) })
 }
 
-async function record(targets: Target<Service>[], running: RunningServices, options: RecordOptions): Promise<SentTo[]> {
+async function record(
+  targets: RecordingTarget<Service>[],
+  running: RunningServices,
+  options: RecordOptions,
+): Promise<SentTo[]> {
   const recording = new Recording(options.onFull)
-  const recorders = new Map<string, Recorder>()
+  const recorders = new Map<string, RecordingProxy>()
   try {
     for (const { service, port: fixed } of targets) {
       const upstream = upstreamOf(service, running.portOf(service.name), options)
-      const recorder = new Recorder(upstream, recording, ({ method, url }, status) =>
+      const recorder = new RecordingProxy(upstream, recording, ({ method, url }, status) =>
         options.onAnswer(service.name, `${method} ${url!.split('?')[0]}`, status),
       )
       const port = fixed ?? (await freePorts(1))[0]!
@@ -86,7 +90,7 @@ async function record(targets: Target<Service>[], running: RunningServices, opti
   }))
 }
 
-function resolveTargets(given: readonly Target[], description: Description): Target<Service>[] {
+function resolveTargets(given: readonly RecordingTarget[], description: Description): RecordingTarget<Service>[] {
   const servers = description.services.filter(({ kind }) => kind === 'server')
   const names = servers.map(({ name }) => name)
   if (servers.length === 0) throw new FaultlineError('usage', say.needsServices, say.draftOne)

@@ -22,7 +22,7 @@ export interface Upstream extends Address {
 /** A browser sends the cookies of all applications on localhost. */
 const maxHeaderSize = 256 * 1024
 
-export class Recorder {
+export class RecordingProxy {
   private readonly server = createServer({ requestTimeout: 0, maxHeaderSize })
   private readonly sockets = new Set<Duplex>()
   private port = 0

@@ -1,6 +1,6 @@
 /** The requests and answers that pass while a user works with a system. They stay in memory, within limits. */
 import type { IncomingMessage } from 'node:http'
-import type { Exchange, HeaderList } from '@shared/drafts/recorded/exchange'
+import type { RecordedExchange, HeaderList } from '@shared/drafts/recorded/exchange'
 import { bodyText } from '../../load/named/body-text'
 
 const RECORDED_MAX = { exchanges: 20_000, bytes: 128 * 2 ** 20 }
@@ -13,7 +13,7 @@ const isText = (text: string): boolean => !text.includes('\uFFFD') && !text.incl
 
 export class Recording {
   /** in the order in which the requests began */
-  readonly exchanges: Exchange[] = []
+  readonly exchanges: RecordedExchange[] = []
   /** the number of requests that came after a limit was reached */
   missed = 0
   private bytes = 0
@@ -30,7 +30,7 @@ export class Recording {
       if (this.missed++ === 0) this.onFull()
       return () => undefined
     }
-    const exchange: Exchange = { method: request.method!, url, headers, body: null, answer: null }
+    const exchange: RecordedExchange = { method: request.method!, url, headers, body: null, answer: null }
     this.exchanges.push(exchange)
     this.keepBody(request, exchange)
     return (answer) => {

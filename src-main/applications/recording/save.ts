@@ -57,7 +57,10 @@ export function saveRequests({ count, addTo }: Recorded, named: string, started:
 }
 
 /** Says what was saved, and what was not. @param shown the name of the file */
-export function outcomeOf({ count, file, names, leftOut, problem }: SavedRequests, shown = basename(file)): Message[] {
+export function describeSaved(
+  { count, file, names, leftOut, problem }: SavedRequests,
+  shown = basename(file),
+): Message[] {
   const head = count === 0 ? say.nothing : names.length === 0 ? say.noneUsable(count) : say.added(count, names, shown)
   return [head, ...leftOut, ...(problem === null ? [] : [say.copied(problem)])]
 }

@@ -9,7 +9,7 @@ import { recognizeRpc } from '@shared/protocols/rpc/request'
 import { namesIn } from '@shared/descriptions/texts/names'
 import { Secrets } from '@shared/descriptions/texts/secrets'
 import { contentTypeOf, fixedValues } from '../../load/named/requests'
-import { bodyTemplate, headerTemplate, type Value, type Values } from '../../load/named/template'
+import { bodyTemplate, headerTemplate, type TemplateValue, type TemplateValues } from '../../load/named/template'
 import { pathOf } from '../../tap/protocols/http1'
 import type { CannedConfig } from './canned'
 
@@ -46,7 +46,7 @@ function respond(call: string, response: ServerResponse): void {
       .writeHead(501, { 'Content-Type': 'application/json' })
       .end(JSON.stringify({ error: { message } }))
   }
-  const values = new Map<string, Value>([
+  const values = new Map<string, TemplateValue>([
     ['counter', nextCount()],
     ['uuid', randomUUID()],
     ['now', new Date().toISOString()],
@@ -62,7 +62,7 @@ function senderOf({ status, headers, body }: CannedConfig['answers'][number]) {
   const [, contentType = ''] = all.findLast(([name]) => name.toLowerCase() === 'content-type') ?? []
   const heads = all.map(([name, text]) => [name, headerTemplate(name, text, fixed)] as const)
   const content = body && bodyTemplate(body, contentType, fixed)
-  return (response: ServerResponse, values: Values): void => {
+  return (response: ServerResponse, values: TemplateValues): void => {
     response.statusCode = status
     for (const [name, filled] of heads) response.setHeader(name, inAscii(filled(values)))
     if (!server.listening) response.setHeader('Connection', 'close')

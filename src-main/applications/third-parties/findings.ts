@@ -17,21 +17,21 @@ const NEW_SERVICE = 'NAME'
 const CALLS_SHOWN_MAX = 5
 const SHOWN_CHARS_MAX = 300
 
-export interface Finding {
+export interface ProxyFinding {
   /** the service whose description needs a change */
   service: string
   what: Message
   remedy: Message
 }
 
-export const noteOf = ({ what, remedy }: Pick<Finding, 'what' | 'remedy'>): Message =>
+export const noteOf = ({ what, remedy }: Pick<ProxyFinding, 'what' | 'remedy'>): Message =>
   message.services.run.finding(what, remedy)
 
 /** Whether a note of a run is a finding. It concerns the description, and so all runs of a study. */
 export const isFinding = (note: Text): boolean => isAbout(note, 'services.run.finding')
 
 /** Explains a call that the HTTPS proxy has led to no link. */
-export function findingOf({ why, target }: Miss, service: Service, services: readonly Service[]): Finding {
+export function explainMiss({ why, target }: Miss, service: Service, services: readonly Service[]): ProxyFinding {
   const caller = service.name
   const url = shown(`https://${target.replace(/:443$/, '')}`)
   const called = services.find((one) => originOf(one) && addressText(originOf(one)!) === target)?.name
@@ -45,7 +45,7 @@ export function findingOf({ why, target }: Miss, service: Service, services: rea
 }
 
 /** Returns a finding for each program of the user that runs beside a stand-in, but can't be given the proxy. */
-export function unproxiedCallers(description: Description): Finding[] {
+export function unproxiedCallers(description: Description): ProxyFinding[] {
   const { services } = description
   const asked = new Set(namedRequestsOf(description).map(({ to }) => to))
   const isProvider = ({ name, at, calls }: Service): boolean => !!at?.isTls && calls.length === 0 && !asked.has(name)
@@ -61,7 +61,7 @@ export function unproxiedCallers(description: Description): Finding[] {
 }
 
 /** Returns a finding for each service of canned answers that got calls for which it has none. */
-export function unansweredCalls(services: readonly Service[], use: LinkUse): Finding[] {
+export function unansweredCalls(services: readonly Service[], use: LinkUse): ProxyFinding[] {
   return services.flatMap(({ name, canned }) => {
     if (!canned) return []
     const matchers = canned.answers.map(({ route }) => routeMatcher(route))

@@ -8,15 +8,15 @@ import { addressName, contextOf } from '@shared/descriptions/texts/contexts'
 import { Forwarder } from '../../cluster/forwarder'
 import type { ClusterContext } from '../../cluster/system'
 import type { Command } from '../nodes/commands'
-import { type Finding, findingOf, noteOf, unproxiedCallers } from './findings'
+import { type ProxyFinding, explainMiss, noteOf, unproxiedCallers } from './findings'
 import type { ProxyConfig, ProxyReport } from './proxy-process'
 import { rubyVariables } from './ruby'
-import type { Tunnel } from './tunnels'
+import type { ConnectTarget } from './tunnels'
 import { proxyVariables, trustVariables, withoutPlainProxy } from './variables'
 
 export class HttpsProxy extends Forwarder<ProxyReport> {
   /** the calls that got to no link, or that can't get to one; each kind once */
-  readonly findings: Finding[] = []
+  readonly findings: ProxyFinding[] = []
   private services: Service[] = []
   /** in PEM; null = no service stands in for a host */
   private authority: string | null = null
@@ -38,7 +38,7 @@ export class HttpsProxy extends Forwarder<ProxyReport> {
     const config: ProxyConfig = { callers, standIns: this.services.flatMap(({ canned }) => canned?.host?.host ?? []) }
     await this.launch(config, (report) => {
       if (report.type === 'authority') this.authority = report.pem
-      else this.found(findingOf(report, contextOf(contexts, report.node).service!, this.services))
+      else this.found(explainMiss(report, contextOf(contexts, report.node).service!, this.services))
     })
   }
 
@@ -61,9 +61,9 @@ export class HttpsProxy extends Forwarder<ProxyReport> {
   }
 
   /** The addresses of the caller's links lead to themselves, for clients that send even those to the proxy. */
-  private tunnelsOf(node: string): [string, Tunnel][] {
+  private tunnelsOf(node: string): [string, ConnectTarget][] {
     const own = this.cluster.mesh.addresses.filter(({ from }) => from === node)
-    const tunnel = (to: Pick<Address, 'host' | 'port'>, port: number, isStandIn = false): [string, Tunnel] => [
+    const tunnel = (to: Pick<Address, 'host' | 'port'>, port: number, isStandIn = false): [string, ConnectTarget] => [
       addressText(to),
       { port, isStandIn },
     ]
@@ -77,7 +77,7 @@ export class HttpsProxy extends Forwarder<ProxyReport> {
   }
 
   /** Replicas report the same. */
-  private found(finding: Finding): void {
+  private found(finding: ProxyFinding): void {
     if (this.findings.some(({ what }) => String(what) === String(finding.what))) return
     this.findings.push(finding)
     this.cluster.note('error', noteOf(finding))

@@ -2,11 +2,11 @@
 import { createSecureContext } from 'node:tls'
 import { listening } from '../../lab/processes/ports'
 import { forwarderProcess } from '../../tap/relay/protocol'
-import { type Miss, type Tunnel, tunnelServer } from './tunnels'
+import { type Miss, type ConnectTarget, tunnelServer } from './tunnels'
 
 export interface ProxyConfig {
   /** `tunnels` are by host and port */
-  callers: { node: string; port: number; tunnels: [string, Tunnel][] }[]
+  callers: { node: string; port: number; tunnels: [string, ConnectTarget][] }[]
   /** the hosts that canned answers stand in for */
   standIns: string[]
 }

@@ -10,7 +10,7 @@ import { normalHost } from '@shared/descriptions/host-names'
 import { dial, join } from '../../lab/processes/sockets'
 
 /** Where a CONNECT leads. */
-export interface Tunnel {
+export interface ConnectTarget {
   /** the port of the link */
   port: number
   /** the proxy answers the TLS handshake itself, so that the link carries plain HTTP */
@@ -26,19 +26,19 @@ export interface Miss {
 
 const NOT_NAMED = 'Not named in the description (Faultline)'
 /** By the caller's connection, so that each has one of its own on the link. */
-const agents = new WeakMap<Socket, Map<Tunnel, Agent>>()
+const agents = new WeakMap<Socket, Map<ConnectTarget, Agent>>()
 
 /**
  * @param tunnels by normalized host and port
  * @param secureContext with the certificate of the stand-ins, if there are any
  */
 export function tunnelServer(
-  tunnels: ReadonlyMap<string, Tunnel>,
+  tunnels: ReadonlyMap<string, ConnectTarget>,
   secureContext: SecureContext | undefined,
   onMiss: (miss: Miss) => void,
 ): Server {
   let isTrusted = false
-  const tunnelTo = (target: string): Tunnel | undefined => {
+  const tunnelTo = (target: string): ConnectTarget | undefined => {
     if (!tunnels.has(target)) onMiss({ why: 'refused', target })
     return tunnels.get(target)
   }
@@ -114,7 +114,7 @@ function decrypt(
  * Passes on a call of a client that sends the whole URL instead of CONNECT, as axios 1.7 does. Such a client leaves TLS to
  * the proxy, so the certificate of a real host is verified here.
  */
-function forward(request: IncomingMessage, response: ServerResponse, url: URL, tunnel: Tunnel): void {
+function forward(request: IncomingMessage, response: ServerResponse, url: URL, tunnel: ConnectTarget): void {
   const { socket: caller, method, headers } = request
   const agent = agentFor(caller, tunnel, url.hostname)
   const [protocol, path] = [tunnel.isStandIn ? 'http:' : 'https:', url.pathname + url.search]
@@ -129,8 +129,8 @@ function forward(request: IncomingMessage, response: ServerResponse, url: URL, t
   request.pipe(onward)
 }
 
-function agentFor(caller: Socket, tunnel: Tunnel, host: string): Agent {
-  const own = agents.get(caller) ?? new Map<Tunnel, Agent>()
+function agentFor(caller: Socket, tunnel: ConnectTarget, host: string): Agent {
+  const own = agents.get(caller) ?? new Map<ConnectTarget, Agent>()
   agents.set(caller, own)
   if (!own.has(tunnel)) {
     const options = { keepAlive: true, servername: isIP(host) ? '' : host }

@@ -29,7 +29,7 @@ export function standInLinks(services: readonly Service[]): StandInLink[] {
 }
 
 /** Whether a link is implied and another caller uses its stand-in. Few of the services that get such a link need it. */
-export const isSpare = (link: string, all: readonly StandInLink[], isUsed: (link: string) => boolean): boolean =>
+export const isOptionalLink = (link: string, all: readonly StandInLink[], isUsed: (link: string) => boolean): boolean =>
   all.some(
     (one) =>
       one.link === link &&
@@ -40,7 +40,7 @@ export const isSpare = (link: string, all: readonly StandInLink[], isUsed: (link
 /** Returns a warning for each stand-in with links that should have been used. */
 export function unusedStandIns(all: readonly StandInLink[], use: LinkUse): Message[] {
   const isUsed = (link: string): boolean => use.isUsed(link)
-  const unused = all.filter(({ link }) => !isUsed(link) && !isSpare(link, all, isUsed))
+  const unused = all.filter(({ link }) => !isUsed(link) && !isOptionalLink(link, all, isUsed))
   return [...new Set(unused.map(({ standIn }) => standIn))].map((standIn) => {
     const callers = unused.filter((one) => one.standIn === standIn).map(({ caller }) => caller.name)
     return noteOf({ what: say.notCalled(standIn.name, callers), remedy: say.mayBypass(callers, urlOf(standIn)) })

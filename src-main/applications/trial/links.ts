@@ -8,7 +8,7 @@ import { originOf, originText, takesVariables } from '@shared/descriptions/secti
 import type { Use } from '../../cluster/link-use'
 import { howToLink } from '../links/bypasses'
 import { certificateHint } from '../third-parties/findings'
-import { isSpare, standInLinks } from '../third-parties/unused-stand-ins'
+import { isOptionalLink, standInLinks } from '../third-parties/unused-stand-ins'
 import type { RunningTrial } from './running'
 import { ASK_EVERY_MS, type SentTo } from './steps'
 
@@ -56,7 +56,7 @@ export async function checkLinks(trial: RunningTrial, callers: readonly Service[
         ok: true,
         remedy: certificateHint(service, called, call) ?? note,
       })
-    else if (!isSpare(link, toStandIns, isUsed))
+    else if (!isOptionalLink(link, toStandIns, isUsed))
       trial.report({
         ...step,
         answer: calls > 0 ? say.onlyChecks : unused,

@@ -2,7 +2,7 @@
 import { message } from '@shared/languages/message'
 import { endsOf } from '@shared/run/figures/impact'
 import { composeWithout } from '@shared/descriptions/compose/choice'
-import type { Survey } from '@shared/descriptions/compose/survey'
+import type { ProjectSurvey } from '@shared/descriptions/compose/survey'
 import {
   type Description,
   isContainer,
@@ -20,7 +20,7 @@ import type { ProjectWatch, Watched } from './watch'
 const say = message.surveys
 
 /** Returns what each container listens on when the project has started. */
-export const portSteps = (watch: ProjectWatch, services: Survey['services']): GivenStep[] =>
+export const portSteps = (watch: ProjectWatch, services: ProjectSurvey['services']): GivenStep[] =>
   watch.all.flatMap((one) => socketSteps(one, services[one.service.name]!, watch.exposedBy(one)))
 
 /** Names the nodes that run although they have exited. That is usual while a project starts, and a warning later. */
@@ -61,10 +61,10 @@ export function socketSteps({ node, service, sockets }: Watched, found: ServiceS
   return steps
 }
 
-export interface Findings {
+export interface TrialFindings {
   /** as the trial has started it: its links are those that are written */
   description: Description
-  services: Survey['services']
+  services: ProjectSurvey['services']
   links: readonly SeenLink[]
   /** the links as they were before the first request */
   atStart: readonly SeenLink[]
@@ -73,7 +73,7 @@ export interface Findings {
 }
 
 /** Returns the use of each link that watching has found, and the traffic that has passed none. */
-export function linkSteps(findings: Findings): GivenStep[] {
+export function linkSteps(findings: TrialFindings): GivenStep[] {
   const { description, services, direct } = findings
   const found = servicesAndSteps(description).flatMap(({ name: from, calls: written }) =>
     services[from]!.calls.filter((to) => !written.some((call) => call.to === to)).map((to) =>
@@ -88,7 +88,7 @@ export function linkSteps(findings: Findings): GivenStep[] {
 }
 
 /** Names the services whose replicas a container reaches at one address. */
-function replicaSteps({ description, services }: Findings): GivenStep[] {
+function replicaSteps({ description, services }: TrialFindings): GivenStep[] {
   const called = description.services.flatMap((one) => (isContainer(one) ? services[one.name]!.calls : []))
   const { oneAddress, ownServices } = message.containerLinks.replicas
   return description.services
@@ -96,7 +96,7 @@ function replicaSteps({ description, services }: Findings): GivenStep[] {
     .map(({ name }) => ({ step: 'links', node: name, answer: oneAddress(name), warning: true, remedy: ownServices }))
 }
 
-function linkStep({ services, links, atStart, sent }: Findings, from: string, to: string): GivenStep {
+function linkStep({ services, links, atStart, sent }: TrialFindings, from: string, to: string): GivenStep {
   const [now, before] = [useOf(links, from, to), useOf(atStart, from, to)]
   const step = { step: 'link', request: `${from}->${to}` } as const
   if (now.connections === 0) return { ...step, answer: say.links.seenEarlier, ok: true }
@@ -121,7 +121,7 @@ function useOf(links: readonly SeenLink[], from: string, to: string): Use {
 }
 
 /** Names the links that `depends_on` suggests in vain, and the services that have none. */
-export function unseenSteps({ description, services, sent, direct }: Findings): GivenStep[] {
+export function unseenSteps({ description, services, sent, direct }: TrialFindings): GivenStep[] {
   if (sent.length === 0) return [] // another step has named that cause
   const links = servicesAndSteps(description).flatMap(({ name, calls }) =>
     [...services[name]!.calls, ...calls.map(({ to }) => to)].map((to) => `${name}->${to}`),

@@ -5,7 +5,7 @@
 import { setTimeout as delay } from 'node:timers/promises'
 import { message } from '@shared/languages/message'
 import { type DeclaredCheck, questionOf } from '@shared/descriptions/checks/check'
-import { type Survey, withSurvey } from '@shared/descriptions/compose/survey'
+import { type ProjectSurvey, withSurvey } from '@shared/descriptions/compose/survey'
 import { type Description, isContainer, servicesAndSteps } from '@shared/descriptions/description'
 import type { Secrets } from '@shared/descriptions/texts/secrets'
 import { provideImages } from '../compose/images'
@@ -18,7 +18,7 @@ import type { Repeating } from './requests'
 import { repeatWhileLinksAppear } from './rounds'
 import { type RunningTrial, withServices } from './running'
 import { ASK_EVERY_MS, openPortSteps, stepOf, type TrialOptions } from './steps'
-import { type Observed, surveyOf } from './survey'
+import { type ServiceObservations, surveyOf } from './survey'
 import { ProjectWatch } from './watch'
 
 const say = message.surveys
@@ -62,7 +62,7 @@ async function checkImages(options: TrialOptions): Promise<boolean> {
 }
 
 /** Only the ports of an earlier survey stay, so that a recording can reach a service whose ports no file names. */
-function withoutLinks(description: Description, earlier: Survey['services']): Description {
+function withoutLinks(description: Description, earlier: ProjectSurvey['services']): Description {
   const servers = Object.entries(earlier).filter(([, { mainPort }]) => mainPort !== null)
   const services = servers.map(([name, found]) => [name, { ...found, calls: [], after: [], page: null }])
   const unlinked = withSurvey(description, { services: Object.fromEntries(services) })
@@ -70,7 +70,7 @@ function withoutLinks(description: Description, earlier: Survey['services']): De
 }
 
 /** Leaves out the queries to a container whose port this survey has yet to find. Later trials and runs read them. */
-function withReadableChecks(description: Description, earlier: Survey['services']): Description {
+function withReadableChecks(description: Description, earlier: ProjectSurvey['services']): Description {
   const { checks, services } = description
   const unreachable = services.filter(
     (service) => isContainer(service) && service.kind === 'worker' && !Object.hasOwn(earlier, service.name),
@@ -82,11 +82,11 @@ function withReadableChecks(description: Description, earlier: Survey['services'
   return { ...description, checks: checks.filter(isReadable) }
 }
 
-async function survey(trial: RunningTrial, watch: ProjectWatch, earlier: Survey['services']): Promise<void> {
+async function survey(trial: RunningTrial, watch: ProjectWatch, earlier: ProjectSurvey['services']): Promise<void> {
   const { description, home, sendRequests } = trial.options
   const { hasOwnRequests, version } = description.compose!
   const seen = (): SeenLink[] => trial.system.containers!.links.seen()
-  const serviceSurveys = (pages: ReadonlyMap<string, Page>, atStart: readonly SeenLink[]): Survey['services'] =>
+  const serviceSurveys = (pages: ReadonlyMap<string, Page>, atStart: readonly SeenLink[]): ProjectSurvey['services'] =>
     surveyOf(observedBy(trial, watch, pages), { links: seen(), atStart }, earlier)
   const repeating: Required<Repeating> = {
     mayRecover: (sinceMs) => watch.mayRecover(sinceMs),
@@ -145,7 +145,7 @@ async function untilQuiet(trial: RunningTrial, watch: ProjectWatch): Promise<voi
   }
 }
 
-function observedBy(trial: RunningTrial, watch: ProjectWatch, pages: ReadonlyMap<string, Page>): Observed[] {
+function observedBy(trial: RunningTrial, watch: ProjectWatch, pages: ReadonlyMap<string, Page>): ServiceObservations[] {
   const endsOfSteps = watch.all.flatMap(({ service, isStep, exits }): [string, number][] =>
     isStep ? [[service.name, exits.at(-1)!.atMs]] : [],
   )

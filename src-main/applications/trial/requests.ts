@@ -18,7 +18,7 @@ import { NamedSender, type SentRequest } from '../../load/named/sender'
 import type { ReadingContext } from '../../checks/readings'
 import { Subjects } from '../../checks/subjects'
 import { tryChecks } from './checks'
-import type { Send } from './rounds'
+import type { SendOnce } from './rounds'
 import { ASK_EVERY_MS, type TrialSteps } from './steps'
 
 const say = message.services.trial
@@ -32,7 +32,7 @@ export interface Repeating {
   /** Whether a request that fails since this time of `performance.now()` is sent again. */
   mayRecover(sinceMs: number): boolean
   /** Gets the requests that have worked, and that can be repeated without harm. */
-  repeat?(sends: readonly Send[]): Promise<void>
+  repeat?(sends: readonly SendOnce[]): Promise<void>
 }
 
 const BRIEFLY: Repeating = { mayRecover: (sinceMs) => performance.now() - sinceMs <= REPEATED_FOR_MS }

@@ -8,10 +8,10 @@ const ROUNDS_WITHOUT_NEWS = 2
 const WITHIN_MS = 15_000
 
 /** Sends a request on a new connection. */
-export type Send = () => Promise<unknown>
+export type SendOnce = () => Promise<unknown>
 
 export async function repeatWhileLinksAppear(
-  sends: readonly Send[],
+  sends: readonly SendOnce[],
   countLinks: () => number,
   isOver: () => boolean,
 ): Promise<void> {

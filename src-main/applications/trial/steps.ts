@@ -10,7 +10,7 @@ import type { TrialStep } from '@shared/descriptions/trial'
 import { Lab } from '../../lab/lab'
 import { logEnd, logTail } from '../../lab/processes/logs'
 import type { DataFolder } from '../../lab/processes/paths'
-import { type Answer, answerText, ask, askedText } from '../nodes/ask'
+import { type NodeAnswer, answerText, ask, askedText } from '../nodes/ask'
 import { type Command, commandLine } from '../nodes/commands'
 import type { NodeProcesses } from '../nodes/node-processes'
 
@@ -123,7 +123,7 @@ export class TrialSteps {
     node: string,
     asked: Ask,
     patterns: [key: string, pattern: Pattern][],
-    problemOf: (answer: Answer) => Message | null = () => null,
+    problemOf: (answer: NodeAnswer) => Message | null = () => null,
     values = VALUES,
   ): Promise<void> {
     for (;;) {
@@ -157,7 +157,7 @@ export class TrialSteps {
     }
   }
 
-  ask(asked: Ask, node: string, patterns: readonly Pattern[], values = VALUES): Promise<Answer> {
+  ask(asked: Ask, node: string, patterns: readonly Pattern[], values = VALUES): Promise<NodeAnswer> {
     return ask(
       asked,
       this.context,
@@ -184,7 +184,7 @@ export class TrialSteps {
     return explanation ?? message.systems.trial.exited(node, name, how, this.outputOf(node))
   }
 
-  remedyFor(node: string, answer: Answer): Message {
+  remedyFor(node: string, answer: NodeAnswer): Message {
     return (
       this.interruption() ??
       (answer.text === ''

@@ -1,5 +1,5 @@
 /** Concludes from what a trial has seen of a compose project what its services are, and which links they have. */
-import type { Survey } from '@shared/descriptions/compose/survey'
+import type { ProjectSurvey } from '@shared/descriptions/compose/survey'
 import type { Service, ServiceSurvey } from '@shared/descriptions/description'
 import type { SeenLink } from '../compose/bridge/messages'
 import { FIRST_CHOSEN_PORT } from '../compose/sockets'
@@ -9,7 +9,7 @@ import type { Page } from './pages'
 const GRPC_PORT = 50_051
 
 /** What the trial has seen of one service, with all its replicas. */
-export interface Observed {
+export interface ServiceObservations {
   service: Service
   listening: readonly number[]
   /** the ports that the service's image exposes */
@@ -26,10 +26,10 @@ export interface Observed {
  * @param earlier a survey of the same version of the project, whose links stay
  */
 export function surveyOf(
-  observed: readonly Observed[],
+  observed: readonly ServiceObservations[],
   { links, atStart }: { links: readonly SeenLink[]; atStart: readonly SeenLink[] },
-  earlier: Survey['services'],
-): Survey['services'] {
+  earlier: ProjectSurvey['services'],
+): ProjectSurvey['services'] {
   const surveyed = observed.map((one): [string, ServiceSurvey] => {
     const { name } = one.service
     const before = Object.hasOwn(earlier, name) ? earlier[name] : undefined
@@ -58,7 +58,7 @@ export function surveyOf(
 
 /** Leaves out the ports that the system has chosen, as for a JVM's management: the next start has others. */
 function lastingPorts(
-  { service, listening, exposed }: Observed,
+  { service, listening, exposed }: ServiceObservations,
   incoming: SeenLink[],
   before?: ServiceSurvey,
 ): number[] {
@@ -70,7 +70,11 @@ function lastingPorts(
 }
 
 /** The main port gets the requests, and a container is ready when that port accepts connections. */
-function mainPortOf({ service, exposed, page }: Observed, ports: number[], incoming: SeenLink[]): number | null {
+function mainPortOf(
+  { service, exposed, page }: ServiceObservations,
+  ports: number[],
+  incoming: SeenLink[],
+): number | null {
   const { written, expected } = service.composed!
   const called = incoming.toSorted((a, b) => b.connections - a.connections).map(({ port }) => port)
   const settled = written.kind === 'server' ? [written.port, expected.mainPort] : []

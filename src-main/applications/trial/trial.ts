@@ -5,7 +5,7 @@ import type { Message } from '@shared/languages/text'
 import { withSendable } from '@shared/descriptions/description'
 import { brokenRules } from '@shared/descriptions/sections/rules'
 import { valuesOf } from '@shared/descriptions/sections/settings'
-import { Secrets, variablesIn } from '@shared/descriptions/texts/secrets'
+import { Secrets, usedVariables } from '@shared/descriptions/texts/secrets'
 import { hide } from '../../lab/processes/logs'
 import { provideEtcd } from '../nodes/commands'
 import { tryCluster } from './cluster'
@@ -45,7 +45,7 @@ async function tryOnce(options: TrialOptions): Promise<boolean> {
 /** Returns null if one is missing. */
 function checkSecrets({ description, onStep }: TrialOptions): Secrets | null {
   const used = withSendable(description)
-  const variables = variablesIn(used)
+  const variables = usedVariables(used)
   const step = { step: 'secrets', request: variables.join(', ') } as const
   try {
     const secrets = Secrets.of(used, process.env)

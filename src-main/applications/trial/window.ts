@@ -10,7 +10,7 @@ import { SystemLibrary } from '../loading/library'
 import { trustedAt } from '../loading/located'
 import { OWN_USE, prepareProject } from '../compose/preparation/prepare'
 import { recordSystem } from '../recording/record'
-import { outcomeOf, saveRequests } from '../recording/save'
+import { describeSaved, saveRequests } from '../recording/save'
 import type { TrialOptions } from './steps'
 import { trySystem } from './trial'
 
@@ -90,7 +90,7 @@ export class WindowTrial {
       onRecorded(recorded) {
         recording.urls = {}
         if (signal.aborted) state.recording = null
-        else recording.outcome = outcomeOf(saveRequests(recorded, file, text))
+        else recording.outcome = describeSaved(saveRequests(recorded, file, text))
       },
     })
   }

@@ -4,7 +4,7 @@ import type { ExpectationResult, Report } from '@shared/run/report'
 import type { WeaknessKind } from '@shared/vocabulary/checkup'
 import type { CheckedMetric } from '../experiments/metrics'
 import type { Basis, Experiment } from '../experiments/experiment'
-import type { Observed } from './reliance'
+import type { CheckupObservations } from './reliance'
 
 export interface Case {
   experiment: Experiment
@@ -15,7 +15,7 @@ export interface Case {
   /** the expectations that this run has missed, and that are still unexplained; never empty */
   symptoms: ExpectationResult[]
   /** how each request fared in all experiments */
-  observed: Observed
+  observed: CheckupObservations
 }
 
 export interface Explanation {

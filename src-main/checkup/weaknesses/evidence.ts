@@ -10,9 +10,9 @@ import { checkOf } from '../experiments/metrics'
 import { duringFault, judgedFault } from '../judged'
 
 /** How bad requests ended: too late but right, without an answer while their users waited, or with an error. */
-export type Ending = 'late' | 'unanswered' | 'error'
+export type RequestEnding = 'late' | 'unanswered' | 'error'
 
-export const endingOf = ({ error }: RequestImpact): Ending =>
+export const endingOf = ({ error }: RequestImpact): RequestEnding =>
   error?.error === LATE
     ? 'late'
     : error?.error.endsWith('timeout') && error.status === undefined
@@ -40,13 +40,13 @@ export const stillFailing = (report: Report): RequestImpact[] => {
 export const hurtAfterwards = (report: Report): RequestImpact[] =>
   (aftermathIn(report)?.requests ?? []).filter(isHurt).sort((a, b) => badShareOf(b) - badShareOf(a))
 
-export const namesOf = (symptoms: readonly ExpectationResult[]): string[] => [
+export const symptomNames = (symptoms: readonly ExpectationResult[]): string[] => [
   ...new Set(symptoms.flatMap(({ op }) => op ?? [])),
 ]
 
 /** Returns the requests that these symptoms are about. */
 export function affectedRequests(symptoms: readonly ExpectationResult[], report: Report): RequestImpact[] {
-  const names = namesOf(symptoms)
+  const names = symptomNames(symptoms)
   const after = symptoms.some(({ metric }) => metric === 'recovery.from_heal') ? stillFailing(report) : []
   const during = duringFault(report).filter(
     ({ name }) => names.includes(name) && !after.some((one) => one.name === name),

@@ -7,14 +7,18 @@ import type { NotExamined } from '@shared/checkup/weaknesses'
 import { feedsIn, promisesOf } from '../base-plan'
 import { dataKept } from '../experiments/expectations'
 import type { Basis } from '../experiments/experiment'
-import type { Attempt } from '../rows'
+import type { ExperimentRuns } from '../rows'
 
 const say = message.weaknesses.notExamined
 
 /** More reasons than this are left to the rows. */
 const REASONS_MAX = 6
 
-export const notExamined = (rows: readonly CheckupRow[], attempts: readonly Attempt[], basis: Basis): NotExamined[] => [
+export const notExamined = (
+  rows: readonly CheckupRow[],
+  attempts: readonly ExperimentRuns[],
+  basis: Basis,
+): NotExamined[] => [
   ...experiments(rows),
   ...links(attempts, basis),
   ...requests(basis),
@@ -35,7 +39,7 @@ function experiments(rows: readonly CheckupRow[]): NotExamined[] {
   return [...explained, ...listed('experiments', idsOf(alike.slice(REASONS_MAX).flat()), say.moreExperiments)]
 }
 
-function links(attempts: readonly Attempt[], { control }: Basis): NotExamined[] {
+function links(attempts: readonly ExperimentRuns[], { control }: Basis): NotExamined[] {
   const unused = control?.unused_links ?? []
   const unread = (control?.links ?? [])
     .filter((one) => one.unread && !unused.includes(one.link))

@@ -13,14 +13,14 @@ import { type Basis, type Experiment, type ExperimentKind, isPlain, missingIn } 
 import { missedFor } from '../findings'
 import { duringFault } from '../judged'
 import { canReach } from '../paths'
-import type { Attempt } from '../rows'
+import type { ExperimentRuns } from '../rows'
 import { badShareOf, endingOf, factsOf, isHurt, MOST } from './evidence'
 
 /** How the requests of one name fared in one experiment, the worst first. `late` ones got the right answer. */
 const OUTCOMES = ['wrong-answers', 'hangs', 'fails', 'late', 'works'] as const
 type Outcome = (typeof OUTCOMES)[number]
 
-export interface Observation {
+export interface ExperimentOutcome {
   experiment: Experiment
   outcome: Outcome
   impact: RequestImpact
@@ -37,12 +37,12 @@ const UNAUTHORIZED = 401
 const FAILING_SHARE_MIN = 0.2
 
 /** What all experiments have shown about requests and the services that they call. */
-export class Observed {
-  private readonly observations: Map<string, Observation[]>
+export class CheckupObservations {
+  private readonly observations: Map<string, ExperimentOutcome[]>
   private readonly undelivered: BlindSpot[]
 
   constructor(
-    attempts: readonly Attempt[],
+    attempts: readonly ExperimentRuns[],
     private readonly basis: Basis,
   ) {
     const all = attempts.filter(({ experiment }) => isPlain(experiment)).flatMap(observe)
@@ -51,7 +51,7 @@ export class Observed {
     this.undelivered = spots.filter(({ kind }) => kind === 'undelivered-writes')
   }
 
-  of(request: string, service: string): Observation[] {
+  of(request: string, service: string): ExperimentOutcome[] {
     return this.observations.get(`${request} ${service}`) ?? []
   }
 
@@ -136,7 +136,7 @@ export class Observed {
 }
 
 /** As for a finding, two runs have to show what is bad, unless there is only one. */
-function observe({ experiment, runs, basis }: Attempt): Observation[] {
+function observe({ experiment, runs, basis }: ExperimentRuns): ExperimentOutcome[] {
   const telling = runs.filter(({ report }) => isUsable(report) && report.faults.length === 1)
   const all = telling.flatMap((run) =>
     duringFault(run.report).flatMap((impact) => {

@@ -12,24 +12,24 @@ import type { SearchResult } from '../call-by-call'
 import { findingOf } from '../experiments/metrics'
 import type { Basis } from '../experiments/experiment'
 import { type Count, countsOf, isConfirmed, isFresh, missedFor } from '../findings'
-import { type Attempt, caveatOf } from '../rows'
+import { type ExperimentRuns, caveatOf } from '../rows'
 import type { Explanation } from './cause'
 import { CAUSES } from './causes'
 import { affectedRequests } from './evidence'
 import { notExamined } from './not-examined'
-import { Observed } from './reliance'
+import { CheckupObservations } from './reliance'
 import { closedByLab } from './wording'
 
 const say = message.weaknesses
 
 /** @param rows those of the attempts, and those of the search call by call, which names its own weaknesses */
 export function diagnosisOf(
-  attempts: readonly Attempt[],
+  attempts: readonly ExperimentRuns[],
   rows: readonly CheckupRow[],
   basis: Basis,
   searched: SearchResult,
 ): Pick<Checkup, 'weaknesses' | 'matrix' | 'likely_needs' | 'not_examined'> {
-  const observed = new Observed(attempts, basis)
+  const observed = new CheckupObservations(attempts, basis)
   const parts = rows.flatMap((row) => {
     const attempt = attempts.find(({ id }) => id === row.id)
     if (attempt === undefined) return []
@@ -47,8 +47,8 @@ export function diagnosisOf(
 }
 
 /** Whether other attempts have confirmed each weakness that this one shows, with a symptom that is at least as bad. */
-export function isConfirmedElsewhere(attempt: Attempt, all: readonly Attempt[]): boolean {
-  const observed = new Observed(all, attempt.basis)
+export function isConfirmedElsewhere(attempt: ExperimentRuns, all: readonly ExperimentRuns[]): boolean {
+  const observed = new CheckupObservations(all, attempt.basis)
   const known = all.flatMap((other) => (other === attempt ? [] : partsOf(other, observed)))
   return partsOf(attempt, observed).every(({ id, finding }) =>
     known.some((one) => one.confirmed && one.id === id && rankOf(one.finding) <= rankOf(finding)),
@@ -60,7 +60,7 @@ type Part = Weakness & { weight?: number | undefined }
 
 const keyOf = ({ metric, op, group, link, check }: ExpectationResult): string => [metric, op, group, link, check].join()
 
-function partsOf(attempt: Attempt, observed: Observed): Part[] {
+function partsOf(attempt: ExperimentRuns, observed: CheckupObservations): Part[] {
   const { experiment, basis, longRun } = attempt
   const counts = countsOf(attempt.runs)
   const open = new Set(counts.flatMap(symptomsOf))
@@ -138,7 +138,7 @@ const named = (kind: WeaknessKind, place: string, title: Text): Pick<Weakness, '
   title,
 })
 
-function singlePoint({ id, sentence, runs }: CheckupRow, { experiment }: Attempt): Part {
+function singlePoint({ id, sentence, runs }: CheckupRow, { experiment }: ExperimentRuns): Part {
   const service = experiment.onlyReplica ?? experiment.entries[0]!.keys.target
   return {
     ...named('single-point', service, say.title.singlePoint(service)),

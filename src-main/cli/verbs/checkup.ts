@@ -33,7 +33,7 @@ import { aligned } from '../layout'
 import { flag, optional, optionalWord, repeatable } from '../options'
 import { note, type Output } from '../output'
 import { verboseOption } from '../progress'
-import { noteUnknownLinks, referenceOf, shortPath, systemNamed } from '../projects'
+import { noteUnknownLinks, referenceOf, displayPath, systemNamed } from '../projects'
 import { readySystem } from '../ready-system'
 import { type News, performStudy } from '../studying'
 import { linesOf, summaryOfDocument } from '../summary'
@@ -98,7 +98,7 @@ export const checkup = verb({
       { plan: examined.plan, print: note, isVerbose: options.verbose, ended: lineOf, detail: soFar, news: newsOf },
     )
     const dir = options.out ?? join(data.runs, id)
-    out.line(summaryOfDocument(describeCheckup(result, { pathOf: (file) => shortPath(join(dir, file)) })))
+    out.line(summaryOfDocument(describeCheckup(result, { pathOf: (file) => displayPath(join(dir, file)) })))
     const modelOf: ModelOf = (run) => archive.model(run)
     const saved = await saveCheckup(result, dir, modelOf)
     const exported = await exportTo({ result, modelOf }, result.title, id, dir)

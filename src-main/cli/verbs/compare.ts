@@ -2,7 +2,7 @@ import { join, resolve } from 'node:path'
 import { texts } from '@shared/languages'
 import { message } from '@shared/languages/message'
 import { translated } from '@shared/languages/translated'
-import { valuesIn, withComparison, withSituations } from '@shared/plan/editing/compare-edit'
+import { splitValues, withComparison, withSituations } from '@shared/plan/editing/compare-edit'
 import { valueAt } from '@shared/yaml/edit'
 import { fewestTrials, limitsOf, TRIALS_MAX } from '@shared/plan/variants/comparison'
 import { wholePath } from '@shared/plan/variants/set'
@@ -17,7 +17,7 @@ import type { ReportModel } from '@shared/run/report'
 import type { ComparisonResult } from '@shared/run/studies/comparison'
 import { noDescriptions, type Systems } from '@shared/descriptions/in-plan'
 import { Archive } from '../../run/archive/archive'
-import { comparisonStudy, outcomeOf } from '../../studies/compare/comparisons'
+import { comparisonStudy, comparisonOutcome } from '../../studies/compare/comparisons'
 import { compareStudies, type StudyView } from '../../engine/stored-studies'
 import { projectsComparedIn } from '../../applications/compose/preparation/prepare'
 import { requireOutput, writeNew } from '../../files/write'
@@ -28,15 +28,15 @@ import { EXIT } from '../../setup/exit-codes.mjs'
 import { exporter, exportOptions } from '../export'
 import { flag, optional, repeatable, words } from '../options'
 import { note } from '../output'
-import { comparisonPlanIn, folderOf, planOptions, readPlanText, systemsOf } from '../plan-file'
+import { comparisonPlanIn, folderOf, planOptions, readPlanWithSets, systemsOf } from '../plan-file'
 import { verboseOption } from '../progress'
 import { prepareForLoad } from '../projects'
 import { performStudy } from '../studying'
-import { linesOf, plain, summaryOfDocument } from '../summary'
+import { linesOf, terminalText, summaryOfDocument } from '../summary'
 import { trustOption, trustSystemOf } from '../trust'
 import { takeTurn, waitOption } from '../turn'
 import { integer, path, text as anyText, usageError, type ValueType } from '../values'
-import { type Call, verb } from '../verb'
+import { type Invocation, verb } from '../verb'
 import { JUDGING_MS_MAX } from './show'
 
 const help = texts.help.verbs.compare
@@ -47,11 +47,11 @@ const varied: ValueType<[string, string[]]> = {
   read(typed) {
     const [, name, values] = /^([^=]+)=(.+)$/s.exec(typed) ?? []
     if (name === undefined) throw usageError(message.studies.checks.notVaried(typed))
-    return [name.trim(), valuesIn(values!)]
+    return [name.trim(), splitValues(values!)]
   },
 }
 
-const ends: ValueType<string[]> = { placeholder: 'A,B', read: (typed) => valuesIn(typed.replace('..', ',')) }
+const ends: ValueType<string[]> = { placeholder: 'A,B', read: (typed) => splitValues(typed.replace('..', ',')) }
 
 const declared = {
   vary: repeatable(varied, help.vary),
@@ -71,7 +71,7 @@ const declared = {
   trust: trustOption,
 }
 
-type Request = Call<readonly string[], typeof declared>
+type Request = Invocation<readonly string[], typeof declared>
 
 export const compare = verb({
   example: 'faultline compare timeouts --out /tmp/timeouts',
@@ -99,7 +99,7 @@ async function compareStored({ argument: ids, options, out }: Request): Promise<
   out.line(
     [
       document.title,
-      ...document.facts.map(plain),
+      ...document.facts.map(terminalText),
       ...blocksOf(document).flatMap((block) => ['', ...linesOf(block)]),
     ].join('\n'),
   )
@@ -115,7 +115,7 @@ async function compareStored({ argument: ids, options, out }: Request): Promise<
 /** Measures what the plan's `compare` asks for, or the options instead of it. */
 async function comparePlan({ argument, options, out }: Request): Promise<number> {
   const name = argument[0]!
-  const written = readPlanText(name, options.set)
+  const written = readPlanWithSets(name, options.set)
   const dir = options.out ?? null
   if (dir !== null) requireOutput(dir, 'result', COMPARISON_FILES)
   const question = asked(written, options, systemsOf(name))
@@ -136,7 +136,7 @@ async function comparePlan({ argument, options, out }: Request): Promise<number>
     (listener) => comparisonStudy({ ...listener, plan, planText, comparison, store, data, isNew: options.new }),
     { plan, print: note, isVerbose: options.verbose, detail: mediansOf },
   )
-  const outcome = outcomeOf(store, result)
+  const outcome = comparisonOutcome(store, result)
   const document = describeComparison(outcome)
   out.line(summaryOfDocument(document))
   if ('control' in result) for (const block of settingsBlocks(result, 3)) out.line(`${linesOf(block).join('\n')}\n`)

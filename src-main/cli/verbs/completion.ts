@@ -54,9 +54,9 @@ export const completion = (verbs: Verbs): Verb => ({
   ],
 })
 
-export type Names = Record<Named, () => string[]>
+export type CompletionNames = Record<Named, () => string[]>
 
-const names: Names = {
+const names: CompletionNames = {
   plan: () => shipped().map(({ name }) => name),
   run: () => recordedIds(dataFolder().database, 'run'),
   comparison: () => recordedIds(dataFolder().database, 'comparison'),
@@ -69,7 +69,7 @@ const names: Names = {
  *
  * @param words after `faultline`; the last one is what was typed of the word to complete, or empty
  */
-export async function completions(words: readonly string[], verbs: Verbs, known: Names): Promise<string[]> {
+export async function completions(words: readonly string[], verbs: Verbs, known: CompletionNames): Promise<string[]> {
   const [name = '', ...rest] = words
   const typed = words.at(-1) ?? ''
   const candidates =
@@ -82,7 +82,7 @@ export async function completions(words: readonly string[], verbs: Verbs, known:
 }
 
 /** @param before the complete words after the verb */
-function candidatesOf(verb: Verb, before: readonly string[], typed: string, known: Names): readonly string[] {
+function candidatesOf(verb: Verb, before: readonly string[], typed: string, known: CompletionNames): readonly string[] {
   const chosen = verb.forms.find(({ action }) => action !== undefined && before.includes(action))
   const plain = verb.forms.find(({ action }) => action === undefined)
   const current = chosen ?? plain

@@ -14,7 +14,7 @@ import { appArguments, appEnvironment, startableElectron } from '../../setup/ele
 import { withoutNodeSwitches } from '../../setup/environment.mjs'
 import { EXIT } from '../../setup/exit-codes.mjs'
 import { hasDisplay } from '../../setup/packages.mjs'
-import { reasonOf, run } from '../../setup/run.mjs'
+import { describeFailure, run } from '../../setup/run.mjs'
 import { say } from '../../setup/say.mjs'
 import { bugReport, signOf } from '../bug-report'
 import { aligned } from '../layout'
@@ -93,7 +93,7 @@ async function smoke(): Promise<{ ok: boolean }> {
   if (line === undefined)
     throw new FaultlineError(
       'missing',
-      message.commands.doctor.noWindow(reasonOf(ended)),
+      message.commands.doctor.noWindow(describeFailure(ended)),
       message.commands.doctor.openInTerminal,
     )
   return JSON.parse(line) as { ok: boolean }

@@ -27,11 +27,11 @@ import { systemsFrom } from '../../applications/loading/read-system'
 import { EXIT } from '../../setup/exit-codes.mjs'
 import { chosenDrill, isCheckup, listFindings } from '../chosen-drill'
 import { onInterrupt } from '../interrupt'
-import { aligned, described } from '../layout'
+import { aligned, definitionList } from '../layout'
 import { flag, optional, optionalWord } from '../options'
 import { planOptions, withValues } from '../plan-file'
 import { stateOf } from '../progress'
-import { summaryOf } from '../summary'
+import { terminalSummary } from '../summary'
 import { trustOption, trustSystemOf } from '../trust'
 import { takeTurn, waitOption } from '../turn'
 import { integer, path, usageError } from '../values'
@@ -102,7 +102,7 @@ export const drill = verb({
     const session = sessionFor(archive, chosen, { seed, allowConcurrent, onFrame: statusPrinter(out.line) })
     await session.run.begin()
     const { model } = await play(session, chosen, out.line)
-    out.line(summaryOf(model))
+    out.line(terminalSummary(model))
     out.line(closingOf(model))
     if (options.name !== undefined && model.drill)
       out.line(texts.training.files.saved(saveResult(model, options.name, process.cwd())))
@@ -182,7 +182,7 @@ function commandsText(capabilities: readonly Capability[]): string {
   const causes = causesFor(capabilities)
   return [
     commands.heading,
-    ...described([
+    ...definitionList([
       ['nodes', texts.training.nodes.command],
       isServices ? ['calls', ofServices.calls] : ['metrics NODE [WORD]', commands.metrics],
       ...(isServices ? [['changes', ofServices.changes] as [string, string]] : []),
@@ -198,7 +198,7 @@ function commandsText(capabilities: readonly Capability[]): string {
       ['done', commands.done],
     ]),
     commands.actions,
-    ...described(actions),
+    ...definitionList(actions),
   ].join('\n')
 }
 

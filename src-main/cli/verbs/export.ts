@@ -13,7 +13,7 @@ import { systemsFrom } from '../../applications/loading/read-system'
 import { dataFolder, resourcePath } from '../../lab/processes/paths'
 import { chaosMeshWorkflow } from '../../export/chaos-mesh'
 import { chaosToolkitExperiment } from '../../export/chaos-toolkit'
-import { type Exported, noteLines, type Observed } from '../../export/exported'
+import { type Exported, noteLines, type LastResult } from '../../export/exported'
 import { newProxyTarget, parseProxyTarget, type UpLine } from '../../export/proxy-target'
 import { newKubernetesTarget, parseKubernetesTarget } from '../../export/target'
 import { createFile, requireOutput, writeFiles } from '../../files/write'
@@ -72,7 +72,7 @@ function exported(
   engine: (typeof engines)[number],
   plan: Plan,
   seed: number,
-  observed: Observed,
+  observed: LastResult,
   dir: string,
   cluster: string | undefined,
 ): Exported {
@@ -101,7 +101,7 @@ function expectKnownLinks(plan: Plan): void {
 }
 
 /** Returns what runs of this plan have shown on this computer. */
-async function observedHere(text: string): Promise<Observed> {
+async function observedHere(text: string): Promise<LastResult> {
   const data = dataFolder()
   if (!existsSync(data.database)) return null
   using archive = Archive.openOnly(data)

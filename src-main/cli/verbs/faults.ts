@@ -4,7 +4,7 @@ import { translated } from '@shared/languages/translated'
 import { faultCalled } from '@shared/plan/faults'
 import { catalogue, type CatalogueFault, type CatalogueParameter } from '@shared/plan/faults/catalogue'
 import { searchFaults } from '@shared/plan/faults/search'
-import { described } from '../layout'
+import { definitionList } from '../layout'
 import { words } from '../options'
 import { usageError } from '../values'
 import { verb } from '../verb'
@@ -49,7 +49,7 @@ function list(all: readonly CatalogueFault[], line: Line): void {
 const familyName = (family: CatalogueFault['family']): string => texts.window.faults.families[family].toLowerCase()
 
 const entriesOf = (some: readonly CatalogueFault[], nameWidth = 0): string[] =>
-  described(some.map(({ fault, help }) => [fault.padEnd(nameWidth), translated(help)]))
+  definitionList(some.map(({ fault, help }) => [fault.padEnd(nameWidth), translated(help)]))
 
 function describe(
   { fault, family, help, everyday, caution, targets, parameters, example }: CatalogueFault,
@@ -61,7 +61,7 @@ function describe(
   if (caution !== null) line(`\n${say.caution(translated(caution))}`)
   line(`\n${say.targets[targets]}`)
   const rows = parameters.map((one) => [one.name, noted(translated(one.help), rangeOf(one))] as const)
-  if (rows.length > 0) line(['', say.parameters, ...described(rows)].join('\n'))
+  if (rows.length > 0) line(['', say.parameters, ...definitionList(rows)].join('\n'))
   line(`\n${texts.help.headings.example}\n  - ${example}`)
 }
 

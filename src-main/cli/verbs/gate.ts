@@ -7,7 +7,7 @@ import { REPEATS_MAX } from '@shared/plan/variants/run-comparison'
 import { describeGate, gateSummary } from '@shared/result/studies/gate'
 import type { RepeatModel } from '@shared/result/studies/repeat'
 import {
-  type Baseline,
+  type GateBaseline,
   canChange,
   type Gate,
   type GatedPlan,
@@ -112,7 +112,7 @@ async function decide(
 }
 
 /** Reads a baseline, or all in a folder. */
-function readBaselines(place: string): Baseline[] {
+function readBaselines(place: string): GateBaseline[] {
   const { noBaseline, emptyFolder, saveBaseline } = message.commands.gate
   if (!existsSync(place)) throw usageError(noBaseline(place), saveBaseline)
   const files = statSync(place).isDirectory()

@@ -3,7 +3,7 @@ import { texts } from '@shared/languages'
 import { language } from '@shared/languages/language'
 import { message } from '@shared/languages/message'
 import { Handbook, handbookFolders, type Page } from '../handbook'
-import { described } from '../layout'
+import { definitionList } from '../layout'
 import { optionalWord } from '../options'
 import type { Output } from '../output'
 import { suggesting, usageError } from '../values'
@@ -26,7 +26,7 @@ function list(book: Handbook, out: Output): void {
   const pages = book.pages.map((page) => ({ ...page, title: book.read(page, language).title }))
   const groups = handbookFolders.map((folder) => {
     const rows = pages.filter((page) => page.folder === folder).map(({ name, title }) => [name, title] as const)
-    return [texts.commands.handbook.folders[folder], ...described(rows)].join('\n')
+    return [texts.commands.handbook.folders[folder], ...definitionList(rows)].join('\n')
   })
   out.line(groups.join('\n\n'))
   out.document({ pages })

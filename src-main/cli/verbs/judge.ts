@@ -9,7 +9,7 @@ import { reportFormatNames } from '@shared/result/formats'
 import { type Clock, readHistory, readNamedHistory, sortByStart } from '@shared/run/records/history'
 import type { AnyOperation } from '@shared/run/records/operation'
 import { Archive } from '../../run/archive/archive'
-import { type Recorded, spanOfHistory } from '../../export/elsewhere/history'
+import { type RunElsewhere, spanOfHistory } from '../../export/elsewhere/history'
 import { judgeRecorded } from '../../export/elsewhere/judge'
 import { parseReadings, readingsFileOf } from '../../export/elsewhere/readings'
 import { REPORT_FILES } from '../../run/files'
@@ -19,7 +19,7 @@ import { render } from '../../report/formats'
 import { exporter, exportOptions } from '../export'
 import { optional, required } from '../options'
 import { planOptions, readInPieces, readPlan, readText, seedFor } from '../plan-file'
-import { exitOf, summaryOf } from '../summary'
+import { exitOf, terminalSummary } from '../summary'
 import { path, planName, text, usageError } from '../values'
 import { verb } from '../verb'
 
@@ -57,7 +57,7 @@ export const judge = verb({
     using archive = await Archive.open()
     const recorded = { plan, planText, seed, ...load, faults, readings: readings ?? [] }
     const { model, htmlPath } = await judgeRecorded(recorded, archive.store, archive.data, options.out ?? null)
-    out.line(summaryOf(model))
+    out.line(terminalSummary(model))
     for (const file of [htmlPath, ...(await save(model, plan.title, model.report.run, dirname(htmlPath)))])
       out.line(texts.commands.report(file))
     out.document(model.report)
@@ -66,7 +66,7 @@ export const judge = verb({
 })
 
 /** Reads a history. The load begins with its first request. */
-function readLoad(file: string, plan: Plan): Pick<Recorded, 'operations' | 'startedWallMs'> {
+function readLoad(file: string, plan: Plan): Pick<RunElsewhere, 'operations' | 'startedWallMs'> {
   const operations: AnyOperation[] = []
   const clock: Clock = { startNs: null }
   const take = (operation: AnyOperation): void => void operations.push(operation)

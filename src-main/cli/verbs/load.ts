@@ -17,7 +17,7 @@ import { saveRecording } from '../../files/recording'
 import { requireOutput, requireOutputFile } from '../../files/write'
 import { EXIT } from '../../setup/exit-codes.mjs'
 import { onInterrupt } from '../interrupt'
-import { targetsOf } from '../load-targets'
+import { loadTargets } from '../load-targets'
 import { optional, required, words } from '../options'
 import { planOptions, readPlan, seedFor } from '../plan-file'
 import { takeTurn, waitOption } from '../turn'
@@ -46,7 +46,7 @@ export const load = verb({
   async run({ argument: moreUrls, options, out }) {
     const { plan } = readPlan(options.plan, options.set, options.variant)
     const urls = [options.to, ...moreUrls]
-    const targets = targetsOf(urls, plan)
+    const targets = loadTargets(urls, plan)
     const wanted = options.out ?? resolve(HISTORY)
     if (options.out === undefined) requireOutput(dirname(wanted), 'load', [])
     else requireOutputFile(wanted, 'load')

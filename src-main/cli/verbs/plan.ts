@@ -3,7 +3,7 @@ import { translated } from '@shared/languages/translated'
 import { expand } from '@shared/plan/expand'
 import { sightOf, type RuleSight } from '@shared/plan/expectations/alert-rules'
 import type { ParsedPlan } from '@shared/plan/parse'
-import { inOrder } from '@shared/yaml/syntax'
+import { sortProblems } from '@shared/yaml/syntax'
 import { scheduleLines } from '@shared/plan/schedule'
 import { peakRatePerS } from '@shared/plan/validation/capacity'
 import { hintsOf } from '@shared/plan/validation/hints'
@@ -20,13 +20,13 @@ import {
   planArgument,
   planOptions,
   readPlan,
-  readPlanText,
+  readPlanWithSets,
   seedFor,
   systemsOf,
   variantNamed,
 } from '../plan-file'
 import { noteUnknownLinks } from '../projects'
-import { type Call, form, type Verb } from '../verb'
+import { type Invocation, form, type Verb } from '../verb'
 
 /** Up to this rate the capacity of the computer is not estimated: every computer that can run a cluster achieves it. */
 const SMALL_LOAD_PER_S = 200
@@ -40,7 +40,7 @@ const declared = {
   seed: { ...planOptions.seed, help: help.seed },
 }
 
-type Request = Call<string, typeof declared>
+type Request = Invocation<string, typeof declared>
 
 export const plan: Verb = {
   example: 'faultline plan check my-plan.yaml',
@@ -51,11 +51,11 @@ export const plan: Verb = {
 }
 
 async function check({ argument: file, options, out }: Request): Promise<number> {
-  const [text, systems] = [readPlanText(file, options.set), systemsOf(file)]
+  const [text, systems] = [readPlanWithSets(file, options.set), systemsOf(file)]
   noteUnknownLinks(projectIn(text, folderOf(file), options.variant))
   const { plan: parsed, problems: found, variants } = await checkedPlan(text, systems)
   if (parsed) seedFor(variantNamed(file, variants, options.variant)?.plan ?? parsed, options.seed)
-  const problems = parsed ? inOrder([...found, ...hintsOf(text, systems)]) : found
+  const problems = parsed ? sortProblems([...found, ...hintsOf(text, systems)]) : found
   for (const problem of problems) out.line(problemLine(file, problem))
   if (parsed) out.line(problems.length === 0 ? say.valid(file) : say.validWithWarnings(file))
   const alerts = parsed ? sightOf(parsed) : []

@@ -1,7 +1,7 @@
 import { texts } from '@shared/languages'
 import { message } from '@shared/languages/message'
 import { systemFileNamed } from '../../plans/shipped'
-import type { Target } from '../../applications/recording/record'
+import type { RecordingTarget } from '../../applications/recording/record'
 import { EXIT } from '../../setup/exit-codes.mjs'
 import { repeatable, words } from '../options'
 import { prepareSystem, systemNamed } from '../projects'
@@ -13,7 +13,7 @@ import { verb } from '../verb'
 
 const say = texts.recording
 
-const target: ValueType<Target> = {
+const target: ValueType<RecordingTarget> = {
   placeholder: 'SERVICE[=PORT]',
   read(typed, option) {
     const [service = '', ...port] = typed.split('=')

@@ -13,7 +13,7 @@ import { renderRepeat } from '../../report/formats'
 import { REPEAT_FILES, saveRepeat } from '../../report/save-comparison'
 import { EXIT } from '../../setup/exit-codes.mjs'
 import { exporter } from '../export'
-import { flag, optional, type ValuesOf } from '../options'
+import { flag, optional, type OptionValues } from '../options'
 import { note, type Output } from '../output'
 import { planArgument, planOptions, seedFor } from '../plan-file'
 import { verboseOption } from '../progress'
@@ -58,7 +58,7 @@ export const run = verb({
 /** Runs a plan several times and summarizes the runs. `seed` is that of the first run. */
 async function repeatPlan(
   request: { text: string; plan: Plan; seed: number; count: number },
-  options: ValuesOf<typeof declared>,
+  options: OptionValues<typeof declared>,
   out: Output,
 ): Promise<number> {
   const save = await exporter(options, repeatFormatNames, renderRepeat, 'result')

@@ -20,7 +20,7 @@ import {
 import {
   isAsWanted,
   isRecoveryPlan,
-  lineOf,
+  formatScenarioRun,
   marked,
   mergedTable,
   pad,
@@ -35,13 +35,13 @@ import { replaceFile, requireOutputFile, writeOutputFile } from '../../files/wri
 import { EXIT } from '../../setup/exit-codes.mjs'
 import { onInterrupt } from '../interrupt'
 import { aligned } from '../layout'
-import { flag, optional, optionalWord, type ValuesOf } from '../options'
+import { flag, optional, optionalWord, type OptionValues } from '../options'
 import { note, type Output } from '../output'
 import { Progress, verboseOption } from '../progress'
-import { exitOf, summaryOf } from '../summary'
+import { exitOf, terminalSummary } from '../summary'
 import { takeTurn, waitOption } from '../turn'
 import { path, usageError, validValues } from '../values'
-import { type Call, form, type Verb } from '../verb'
+import { type Invocation, form, type Verb } from '../verb'
 
 const help = texts.help.verbs.scenarios
 const say = message.commands.scenarios
@@ -54,7 +54,7 @@ const declared = {
   wait: waitOption,
 }
 
-type Request = Call<string | undefined, typeof declared>
+type Request = Invocation<string | undefined, typeof declared>
 
 const recovery = {
   argument: optionalWord('SYSTEM', help.system(Object.keys(recoveryPlans))),
@@ -79,7 +79,7 @@ export const scenarios: Verb = {
   ],
 }
 
-function list(options: ValuesOf<typeof declared>, out: Output): number {
+function list(options: OptionValues<typeof declared>, out: Output): number {
   const ignored = (Object.keys(declared) as (keyof typeof declared)[]).filter((name) => options[name])
   if (ignored.length > 0) note(translated(say.onlyList(ignored.map((name) => `--${name}`))))
   const all = readableScenarios()
@@ -121,7 +121,7 @@ async function runScenarios({ argument: numbers, options, out }: Request, result
       const runs = result.map(({ report }) => ({ scenario, configuration, report }))
       all.push(...runs)
       done.push(runs[0]!)
-      out.line(lineOf(runs[0]!))
+      out.line(formatScenarioRun(runs[0]!))
     }
   }
   if (done.length === 0 && skipped[0]) throw skipped[0].why
@@ -159,7 +159,7 @@ async function compareRecovery({ argument: on = 'nodes', options, out }: Request
   if (!result) return EXIT.canceled
   const { report } = result
   const table = recoveryTable(report)
-  out.line(summaryOf(result))
+  out.line(terminalSummary(result))
   out.line(`\n${table}`)
   saveTable(options, on === 'nodes' ? 'recovery table' : `recovery table ${on}`, [result], () => table)
   out.document(report)
@@ -245,7 +245,7 @@ async function recordedResults(archive: Archive, plan: PlanText): Promise<Report
  * @param table gets the existing table, or '' for a new file, and the runs to show
  */
 function saveTable<R extends Pick<ReportModel, 'report'>>(
-  { out, update }: ValuesOf<typeof declared>,
+  { out, update }: OptionValues<typeof declared>,
   name: string,
   runs: readonly R[],
   table: (before: string, runs: readonly R[]) => string,

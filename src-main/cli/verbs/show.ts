@@ -2,7 +2,7 @@ import { texts } from '@shared/languages'
 import { Archive } from '../../run/archive/archive'
 import { storedStudy } from '../../engine/stored-studies'
 import { flag, oneWord } from '../options'
-import { summaryOf, summaryOfDocument } from '../summary'
+import { terminalSummary, summaryOfDocument } from '../summary'
 import { verb } from '../verb'
 
 /** Reports of long runs don't wait longer for today's rules. */
@@ -22,7 +22,7 @@ export const show = verb({
     }
     const isJudged = await archive.judgeAgain(id, options['judge-again'] ? undefined : JUDGING_MS_MAX)
     const model = await archive.model(id)
-    out.line(summaryOf(model))
+    out.line(terminalSummary(model))
     if (!isJudged) out.line(texts.commands.show.notJudgedAgain)
     out.document(model.report)
   },

@@ -7,20 +7,20 @@ import { message } from '@shared/languages/message'
 import { translated } from '@shared/languages/translated'
 import { EXIT } from '../../setup/exit-codes.mjs'
 import { COVERAGE_EVENTS, type CoverageEvent } from '../../raft/sim/coverage'
-import type { ScheduledFault } from '../../raft/sim/fault-schedule'
+import type { SimulatedFault } from '../../raft/sim/fault-schedule'
 import { hex } from '../../raft/sim/history-hash'
 import { judgeHistory } from '../../raft/sim/judge-history'
 import { planOf, type PlanOptions, type SimulationPlan } from '../../raft/sim/plan'
 import { runSeeds, type RunSeedsOptions } from '../../raft/sim/runner'
 import { shrink } from '../../raft/sim/shrink'
 import { runSimulation } from '../../raft/sim/simulation'
-import { addResult, emptyTally, missedCoverageGoals, type SeedFailure, type Tally } from '../../raft/sim/tally'
+import { addResult, emptyTally, missedCoverageGoals, type SeedFailure, type SeedTally } from '../../raft/sim/tally'
 import { onInterrupt } from '../interrupt'
-import { optional, type ValuesOf, withDefault } from '../options'
+import { optional, type OptionValues, withDefault } from '../options'
 import type { Output } from '../output'
 import { StatusLine } from '../progress'
 import { choice, integer, usageError, type ValueType } from '../values'
-import { type Call, form } from '../verb'
+import { type Invocation, form } from '../verb'
 
 const help = texts.help.verbs.sim
 const say = texts.simulator.seeds
@@ -62,7 +62,7 @@ interface SeedOptions extends PlanOptions {
   keep: readonly number[] | null
 }
 
-async function simulate({ options: values, out }: Call<unknown, typeof declared>): Promise<number> {
+async function simulate({ options: values, out }: Invocation<unknown, typeof declared>): Promise<number> {
   const options = seedOptions(values)
   const { from, to, faults, nodes, keep } = options
   const wanted = to - from + 1
@@ -70,7 +70,7 @@ async function simulate({ options: values, out }: Call<unknown, typeof declared>
   const startMs = performance.now()
   const seconds = (): number => Math.round(performance.now() - startMs) / 1000
   using status = new StatusLine()
-  const onProgress = ({ seeds, failed }: Tally): void =>
+  const onProgress = ({ seeds, failed }: SeedTally): void =>
     status.show(say.progress(seeds, wanted, Math.round(seeds / Math.max(0.001, seconds())), failed.length))
   const tally = keep === null ? await runUntilInterrupted({ ...options, onProgress }) : await replay(options)
   status.erase()
@@ -112,18 +112,18 @@ async function simulate({ options: values, out }: Call<unknown, typeof declared>
 }
 
 /** Runs the seeds. After Ctrl-C, it returns the tally of those that have ended. */
-async function runUntilInterrupted(options: RunSeedsOptions): Promise<Tally> {
+async function runUntilInterrupted(options: RunSeedsOptions): Promise<SeedTally> {
   const stop = new AbortController()
   using _interrupt = onInterrupt(() => stop.abort())
   return await runSeeds({ ...options, signal: stop.signal })
 }
 
-function coverageOf({ coverage }: Tally): [CoverageEvent, number][] {
+function coverageOf({ coverage }: SeedTally): [CoverageEvent, number][] {
   return COVERAGE_EVENTS.map((event) => [event, coverage[event] ?? 0])
 }
 
 /** Runs one seed with a part of its fault schedule, in this thread. */
-async function replay({ from, keep, ...planOptions }: SeedOptions): Promise<Tally> {
+async function replay({ from, keep, ...planOptions }: SeedOptions): Promise<SeedTally> {
   const tally = emptyTally()
   addResult(tally, await runSimulation(onlyKept(planOf(from, planOptions), keep), judgeHistory))
   return tally
@@ -152,7 +152,7 @@ async function explain(failure: SeedFailure, options: SeedOptions, out: Output, 
   return command
 }
 
-function describeFault({ id, kind, atMs, forMs, target }: ScheduledFault): string {
+function describeFault({ id, kind, atMs, forMs, target }: SimulatedFault): string {
   const [at, lasts] = [(atMs / 1000).toFixed(2), (forMs / 1000).toFixed(2)]
   return say.fault(id, at, lasts, kind, typeof target === 'number' ? `n${target + 1}` : target)
 }
@@ -161,7 +161,7 @@ const onlyKept = (plan: SimulationPlan, keep: readonly number[] | null): Simulat
   keep === null ? plan : { ...plan, faultSchedule: plan.faultSchedule.filter(({ id }) => keep.includes(id)) }
 
 /** @throws FaultlineError if `--keep` doesn't fit the other options */
-function seedOptions({ seeds: [from, to], faults, nodes: voters, keep }: ValuesOf<typeof declared>): SeedOptions {
+function seedOptions({ seeds: [from, to], faults, nodes: voters, keep }: OptionValues<typeof declared>): SeedOptions {
   const nodes = voters ?? null
   if (keep === undefined) return { from, to, faults, nodes, keep: null }
   if (from !== to) throw usageError(refusal.keepNeedsOne, refusal.selectOne)

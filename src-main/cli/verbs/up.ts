@@ -19,7 +19,7 @@ import { EXIT } from '../../setup/exit-codes.mjs'
 import { onInterrupt } from '../interrupt'
 import { flag, optional } from '../options'
 import { note } from '../output'
-import { folderOf, planIn, planOptions, readPlanText } from '../plan-file'
+import { folderOf, planIn, planOptions, readPlanWithSets } from '../plan-file'
 import { type Permissions, prepare, referenceOf, systemNamed } from '../projects'
 import { trustOption, trustSystemOf } from '../trust'
 import { waitOption } from '../turn'
@@ -110,7 +110,7 @@ async function prepareProjectIn(text: string, folder: string, options: Options):
 }
 
 async function namedPlan(file: string, options: Options): Promise<Plan> {
-  const written = readPlanText(file, options.set)
+  const written = readPlanWithSets(file, options.set)
   await prepareProjectIn(written, folderOf(file), options)
   return planIn(file, written).plan
 }

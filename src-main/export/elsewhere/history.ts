@@ -22,27 +22,27 @@ import { type AnyOperation, READ_BACK } from '@shared/run/records/operation'
 import { seededRandom } from '@shared/stats/random'
 import { merged } from '../../judge/intervals'
 import { activeMs } from '../exported'
-import type { Evidence, FaultMoment } from '../journal-entries'
-import { type Span, spanOf, spanText, timeText } from '../journal-times'
+import type { JournalEvidence, JournalMoment } from '../journal-entries'
+import { type WallSpan, spanOf, spanText, timeText } from '../journal-times'
 
 const say = message.journals
 
-export interface Recorded {
+export interface RunElsewhere {
   plan: Plan
   planText: string
   seed: number
   /** ascending `start_ns`; times in ns since `startedWallMs` */
   operations: readonly AnyOperation[]
   startedWallMs: number
-  faults: readonly FaultMoment[]
+  faults: readonly JournalMoment[]
   /** the readings of the declared checks, on the clock of the operations */
   readings?: CheckReading[] | undefined
 }
 
-type Load = Pick<Recorded, 'operations' | 'startedWallMs'>
+type Load = Pick<RunElsewhere, 'operations' | 'startedWallMs'>
 
 /** A request from its start to its answer, or to its client's time limit. */
-interface Sent extends Span {
+interface Sent extends WallSpan {
   op: string
   /** where it went */
   service: string
@@ -56,13 +56,13 @@ const IN_A_ROW = 5
 const QUARTER_HOUR_MS = 900_000
 
 /** Returns the time of the load. Reading the keys back after it doesn't count. */
-export function spanOfHistory({ operations, startedWallMs }: Load): Span {
+export function spanOfHistory({ operations, startedWallMs }: Load): WallSpan {
   const lastNs = operations.findLast(({ client }) => client !== READ_BACK)?.start_ns ?? 0
   return { fromMs: startedWallMs, toMs: startedWallMs + lastNs / 1e6 }
 }
 
 /** @throws FaultlineError if a fault began before the history, or all of them after it */
-export function checkSameTime(recorded: Recorded): void {
+export function checkSameTime(recorded: RunElsewhere): void {
   const { faults, plan, seed } = recorded
   const history = spanOfHistory(recorded)
   const isBefore = faults.some(({ requestedMs }) => requestedMs < history.fromMs - PRECISION_MS)
@@ -85,7 +85,7 @@ export function checkSameTime(recorded: Recorded): void {
  *
  * @param untilMs up to when the plan needs requests; ms since 1970
  */
-export function whyIncomplete(recorded: Recorded, untilMs: number): Text | null {
+export function whyIncomplete(recorded: RunElsewhere, untilMs: number): Text | null {
   const history = spanOfHistory(recorded)
   const silenceMs = longestSilenceMs(recorded)
   if (history.toMs + silenceMs < untilMs)
@@ -102,7 +102,7 @@ export function whyIncomplete(recorded: Recorded, untilMs: number): Text | null 
   return null
 }
 
-function sentIn({ operations, startedWallMs, plan }: Recorded): Sent[] {
+function sentIn({ operations, startedWallMs, plan }: RunElsewhere): Sent[] {
   const limitNs = longestDeadlineMs(plan) * 1e6
   const services = new Map(plan.workload.requests.map(({ name, to }) => [name, to]))
   return operations
@@ -117,12 +117,12 @@ function sentIn({ operations, startedWallMs, plan }: Recorded): Sent[] {
 }
 
 /** Returns how long a complete history may be without a request: arrivals can be random. */
-function longestSilenceMs({ plan }: Recorded): number {
+function longestSilenceMs({ plan }: RunElsewhere): number {
   return Math.max(PRECISION_MS, (20 * 1_000) / totalRatePerS(plan))
 }
 
 /** Returns the faults with the evidence that remains beside the history. @param recorded with the phases as they ran */
-export function witnessed(recorded: Recorded): FaultMoment[] {
+export function witnessed(recorded: RunElsewhere): JournalMoment[] {
   const { faults, plan, seed } = recorded
   const sent = sentIn(recorded)
   const outagesMs = outagesIn(sent).map(({ fromMs }) => fromMs)
@@ -136,7 +136,7 @@ export function witnessed(recorded: Recorded): FaultMoment[] {
       recorded,
     )
     const isSeen = moment.evidence.kind === 'scheduled' && beganOutage(moment, faults, outagesMs)
-    const evidence: Evidence =
+    const evidence: JournalEvidence =
       doubt !== null
         ? { kind: 'scheduled', text: doubt }
         : isSeen
@@ -147,7 +147,12 @@ export function witnessed(recorded: Recorded): FaultMoment[] {
 }
 
 /** Returns why the history can't show the effect of a fault, or contradicts it; null = nothing speaks against it. */
-function doubtAbout(moment: FaultMoment, spec: FaultSpec, sent: readonly Sent[], recorded: Recorded): Text | null {
+function doubtAbout(
+  moment: JournalMoment,
+  spec: FaultSpec,
+  sent: readonly Sent[],
+  recorded: RunElsewhere,
+): Text | null {
   const { plan } = recorded
   const history = spanOfHistory(recorded)
   const plannedMs = activeMs(spec, plan)
@@ -179,7 +184,7 @@ function doubtAbout(moment: FaultMoment, spec: FaultSpec, sent: readonly Sent[],
 }
 
 /** Returns the names of the services of which a fault leaves no node running. */
-function stoppedServices(spec: FaultSpec, { plan: { cluster }, seed }: Recorded): string[] {
+function stoppedServices(spec: FaultSpec, { plan: { cluster }, seed }: RunElsewhere): string[] {
   if (!faultOf(spec.fault).halts || spec.values['process']) return []
   const members = membersOf(cluster.nodes)
   const { nodes } = drawTarget(spec, symbolicView(members), seededRandom(seed, targetStream(spec.id)))
@@ -192,13 +197,13 @@ function stoppedServices(spec: FaultSpec, { plan: { cluster }, seed }: Recorded)
 }
 
 /** Returns when the last request of the last outage began, in ms since 1970; -Infinity without an outage. */
-export const lastOutageMs = (recorded: Recorded): number => outagesIn(sentIn(recorded)).at(-1)?.toMs ?? -Infinity
+export const lastOutageMs = (recorded: RunElsewhere): number => outagesIn(sentIn(recorded)).at(-1)?.toMs ?? -Infinity
 
 /**
  * Returns the outages in their order, each from the start of its first request to that of its last. A named request can
  * fail while others succeed, so each one also counts alone.
  */
-function outagesIn(sent: readonly Sent[]): Span[] {
+function outagesIn(sent: readonly Sent[]): WallSpan[] {
   const named = Map.groupBy(
     sent.filter(({ service }) => service !== UNNAMED),
     ({ op }) => op,
@@ -206,8 +211,8 @@ function outagesIn(sent: readonly Sent[]): Span[] {
   return merged([sent, ...named.values()].flatMap(failuresInARow))
 }
 
-function failuresInARow(sent: readonly Sent[]): Span[] {
-  const spans: Span[] = []
+function failuresInARow(sent: readonly Sent[]): WallSpan[] {
+  const spans: WallSpan[] = []
   let failures = 0
   for (const [index, { fromMs, isOk }] of sent.entries()) {
     failures = isOk ? 0 : failures + 1
@@ -221,8 +226,8 @@ function failuresInARow(sent: readonly Sent[]): Span[] {
  * Whether clients saw what the journal doesn't show: an outage began while this fault alone was due, and none began
  * before the first fault.
  */
-function beganOutage(moment: FaultMoment, all: readonly FaultMoment[], outagesMs: readonly number[]): boolean {
-  const isDue = ({ requestedMs, endedMs }: FaultMoment, atMs: number): boolean =>
+function beganOutage(moment: JournalMoment, all: readonly JournalMoment[], outagesMs: readonly number[]): boolean {
+  const isDue = ({ requestedMs, endedMs }: JournalMoment, atMs: number): boolean =>
     atMs >= requestedMs && atMs < (endedMs ?? Infinity)
   const others = all.filter((other) => other !== moment && other.evidence.kind !== 'failed')
   const wasCalm = outagesMs.every((atMs) => all.some(({ requestedMs }) => requestedMs <= atMs))

@@ -17,7 +17,7 @@ import { ELSEWHERE } from '@shared/run/report'
 import { seededRandom } from '@shared/stats/random'
 import { VERSION } from '@shared/version'
 import { judgeInWorker } from '../../judge/judge-in-worker'
-import type { FaultMoment } from '../journal-entries'
+import type { JournalMoment } from '../journal-entries'
 import type { RunClosing, RunRecords } from '../../store/records'
 import { newRunId } from '../../store/runs'
 import type { Store } from '../../store/store'
@@ -27,7 +27,7 @@ import type { DataFolder } from '../../lab/processes/paths'
 import { writeRunFiles } from '../../run/files'
 import { hostWith } from '../../run/host'
 import type { RunResult } from '../../run/run'
-import { checkSameTime, lastOutageMs, type Recorded, spanOfHistory, whyIncomplete, witnessed } from './history'
+import { checkSameTime, lastOutageMs, type RunElsewhere, spanOfHistory, whyIncomplete, witnessed } from './history'
 
 const NS_PER_MS = 1e6
 /** An experiment that begins early leaves at least this much of the baseline. */
@@ -45,7 +45,7 @@ export function asItRan({
   seed,
   startedWallMs,
   faults,
-}: Recorded): Pick<Recorded, 'plan' | 'planText'> {
+}: RunElsewhere): Pick<RunElsewhere, 'plan' | 'planText'> {
   const { warmupMs, baselineMs, faultsMs } = plan.phases
   const timed = unfold(plan, seed).flatMap((spec) => {
     const moment = faults.find(({ id }) => id === spec.id)
@@ -78,7 +78,7 @@ export function asItRan({
  * A history may last longer than the plan. An outage in that time must not be overlooked, so the phase `recovery` then
  * lasts until its recovery can be shown. Healthy time after that is left out, since it would raise the availability.
  */
-function withLateOutages(recorded: Recorded): Recorded {
+function withLateOutages(recorded: RunElsewhere): RunElsewhere {
   const { plan, planText, startedWallMs } = recorded
   const holdMs = holdMsOf(plan)
   const untilMs = Math.min(spanOfHistory(recorded).toMs, lastOutageMs(recorded) + holdMs + RECOVERY_MARGIN_MS)
@@ -96,7 +96,7 @@ function withLateOutages(recorded: Recorded): Recorded {
  * Returns until when the history has to last, in ms since 1970: as long as planned, and long enough after the last
  * fault to show a recovery.
  */
-function neededUntilMs(planned: Plan, { plan, startedWallMs, faults }: Recorded): number {
+function neededUntilMs(planned: Plan, { plan, startedWallMs, faults }: RunElsewhere): number {
   const endMs = startedWallMs + planDurationMs(plan)
   const lastMs = Math.max(...faults.map(({ endedMs }) => endedMs ?? endMs))
   const holdMs = holdMsOf(plan)
@@ -105,12 +105,12 @@ function neededUntilMs(planned: Plan, { plan, startedWallMs, faults }: Recorded)
 }
 
 /** What a run would have recorded, with the plan as it ran. */
-interface AsRun extends Pick<Recorded, 'plan' | 'planText'>, Pick<RunRecords, 'operations' | 'events'> {
+interface AsRun extends Pick<RunElsewhere, 'plan' | 'planText'>, Pick<RunRecords, 'operations' | 'events'> {
   closing: RunClosing
 }
 
 /** @throws FaultlineError if journal and history are of different times */
-export function asRun(given: Recorded): AsRun {
+export function asRun(given: RunElsewhere): AsRun {
   checkSameTime(given)
   const { toMs: lastMs } = spanOfHistory(given)
   const inside = given.faults.filter(({ requestedMs }) => requestedMs <= lastMs)
@@ -135,7 +135,7 @@ export function asRun(given: Recorded): AsRun {
  * @throws FaultlineError if journal and history are of different times
  */
 export async function judgeRecorded(
-  given: Recorded,
+  given: RunElsewhere,
   store: Store,
   data: DataFolder,
   dir: string | null,
@@ -179,7 +179,7 @@ function recordOf(operation: AnyOperation, { loads }: Plan): OperationRecord {
 }
 
 /** The roles of the nodes are unknown. A fault counts as observed only with evidence, which its event names. */
-function eventsOf({ plan, seed, startedWallMs, faults }: Recorded, endedNs: number): RunEvent[] {
+function eventsOf({ plan, seed, startedWallMs, faults }: RunElsewhere, endedNs: number): RunEvent[] {
   const nodes = plan.cluster.nodes.map(({ id }): RunEvent => ({
     atNs: 0,
     kind: 'role',
@@ -229,7 +229,7 @@ function eventsOf({ plan, seed, startedWallMs, faults }: Recorded, endedNs: numb
 }
 
 /** Returns the nodes that a fault has hit, if the journal says which one led. */
-function targetsOf(spec: FaultSpec, { cluster }: Plan, seed: number, roles: FaultMoment['roles']): string[] {
+function targetsOf(spec: FaultSpec, { cluster }: Plan, seed: number, roles: JournalMoment['roles']): string[] {
   const leader = roles?.['leader']
   const ids = membersOf(cluster.nodes)
   if (!leader || !ids.includes(leader)) return [spec.target.text]

@@ -12,7 +12,7 @@ import type { CheckReading } from '@shared/run/records/check-reading'
 import type { OperationRecord } from '@shared/run/records/operation'
 import { requestsOf } from '@shared/descriptions/client/client'
 import { fill } from '@shared/descriptions/texts/placeholders'
-import { variablesIn } from '@shared/descriptions/texts/secrets'
+import { usedVariables } from '@shared/descriptions/texts/secrets'
 import type { Address } from '../../load/attempt'
 import { prepareNamed } from '../../load/named/prepare'
 import type { WorkloadConfig } from '../../load/protocol'
@@ -21,7 +21,7 @@ import { RunClock } from '../../lab/processes/clock'
 import type { DataFolder } from '../../lab/processes/paths'
 import { Generator, workloadOf } from '../../run/generator'
 import { ReadBack } from '../../checks/read-back'
-import { descriptionFor } from '../../applications/loading/located'
+import { loadPlanDescription } from '../../applications/loading/located'
 
 /**
  * An experiment elsewhere needs time to start, and for each fault. Load never lasts longer than this multiple of the
@@ -31,7 +31,7 @@ const LONGER_MAX = 2
 const EXPERIMENT_START_MS_MAX = 60_000
 
 /** Where clients reach a node, or a replica of a service. */
-export interface Target extends Address {
+export interface LoadTarget extends Address {
   id: string
   /** empty in a cluster */
   service: string
@@ -65,7 +65,7 @@ export interface LoadListener {
 export async function sendLoad(
   plan: Plan,
   seed: number,
-  targets: readonly Target[],
+  targets: readonly LoadTarget[],
   data: DataFolder,
   halted: Promise<void>,
   { started, settled }: LoadListener,
@@ -144,8 +144,8 @@ export async function sendLoad(
  * The requests of a described system. Their placeholders can name what a node has elsewhere too: its id, and no port of
  * this computer.
  */
-function requestsFor({ cluster, loads }: Plan, targets: readonly Target[]): WorkloadConfig['described'] {
-  const { description, home, settings } = descriptionFor(cluster.described!)
+function requestsFor({ cluster, loads }: Plan, targets: readonly LoadTarget[]): WorkloadConfig['described'] {
+  const { description, home, settings } = loadPlanDescription(cluster.described!)
   const { client } = description
   if (client.kind !== 'requests' && (client.kind !== 'named' || client.program !== null))
     throw new FaultlineError('usage', message.journals.clientIsProgram, message.journals.describeRequests)
@@ -172,7 +172,7 @@ function requestsFor({ cluster, loads }: Plan, targets: readonly Target[]): Work
       program: null,
       loads,
       checks: description.checks,
-      variables: variablesIn(description),
+      variables: usedVariables(description),
     },
   )
 }

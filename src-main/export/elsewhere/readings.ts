@@ -7,7 +7,7 @@ import { FaultlineError } from '@shared/failure'
 import { message } from '@shared/languages/message'
 import { type CheckReading, FOUND } from '@shared/run/records/check-reading'
 import { jsonOf } from '@shared/text'
-import type { Recorded } from './history'
+import type { RunElsewhere } from './history'
 
 /** A history begins with its first request, which is due a moment after the start of the load. */
 const LEAD_MS_MAX = 60_000
@@ -33,7 +33,7 @@ const reading = z.object({
   reissuedNs: z.number().optional(),
 })
 
-type Load = Pick<Recorded, 'operations' | 'startedWallMs' | 'readings'>
+type Load = Pick<RunElsewhere, 'operations' | 'startedWallMs' | 'readings'>
 
 /** `history.jsonl` has its readings in `history.checks.jsonl`. */
 export const readingsFileOf = (history: string): string => `${history.replace(/\.jsonl$/, '')}.checks.jsonl`

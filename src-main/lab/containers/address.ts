@@ -37,7 +37,7 @@ export function chosenAddress(env: Environment = process.env): EngineAddress | n
   const chosen = env['DOCKER_HOST'] || chosenContext(env) || chosenForPodman(env)
   if (!chosen) return null
   const address = addressOf(chosen, env)
-  if (isLocal(address)) return address
+  if (isLocalEngine(address)) return address
   throw new FaultlineError('missing', say.elsewhere(address.endpoint), say.nameIt(chosen))
 }
 
@@ -69,7 +69,7 @@ export async function podmanMachineAddress(): Promise<EngineAddress | null> {
 }
 
 /** Whether the engine is on this computer, or in a virtual machine that forwards its published ports. */
-export const isLocal = ({ endpoint }: EngineAddress): boolean =>
+export const isLocalEngine = ({ endpoint }: EngineAddress): boolean =>
   /^(?:unix:|tcp:\/\/(?:localhost|127(?:\.\d+){3}|\[::1\])(?::\d+)?\/?$)/.test(endpoint)
 
 /** Returns the environment of this process, in which `docker` and Compose talk to this engine and to no other. */

@@ -5,7 +5,7 @@ import { delimiter, join } from 'node:path'
 import { FaultlineError } from '@shared/failure'
 import { message } from '@shared/languages/message'
 import type { ResolvedProject } from '@shared/descriptions/compose/resolved'
-import { findOnPath, reasonOf, run } from '../../setup/run.mjs'
+import { findOnPath, describeFailure, run } from '../../setup/run.mjs'
 import { dockerFolder, environmentFor } from './address'
 import type { Engine } from './engine'
 import { writeProject } from './round-trip'
@@ -125,5 +125,8 @@ export async function runCompose(
   })
   signal?.throwIfAborted()
   if (ended.code === 0) return
-  throw new FaultlineError('instrument', say.composeFailed(args[0] ?? '', lastLines.join('\n') || reasonOf(ended)))
+  throw new FaultlineError(
+    'instrument',
+    say.composeFailed(args[0] ?? '', lastLines.join('\n') || describeFailure(ended)),
+  )
 }

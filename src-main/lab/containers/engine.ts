@@ -10,7 +10,7 @@ import { jsonOf } from '@shared/text'
 import { z } from 'zod'
 import { isAtLeast } from '../../setup/environment.mjs'
 import { findOnPath } from '../../setup/run.mjs'
-import { chosenAddress, type EngineAddress, isLocal, podmanMachineAddress, usualAddresses } from './address'
+import { chosenAddress, type EngineAddress, isLocalEngine, podmanMachineAddress, usualAddresses } from './address'
 import { connectionThrough, PIPE_SCRIPT, publishedConnection, publishedPorts } from './dial'
 import { EngineError, EngineHttp, type Method, type Request } from './http'
 import { DEFAULT_LAB_IMAGE } from './lab-image.mjs'
@@ -123,7 +123,8 @@ export class Engine {
    */
   async dial(container: string, port: number): Promise<Duplex> {
     const ports =
-      isLocal(this.address) && (await this.call('GET', `/containers/${container}/json`, { schema: publishedPorts }))
+      isLocalEngine(this.address) &&
+      (await this.call('GET', `/containers/${container}/json`, { schema: publishedPorts }))
     const published = ports && (await publishedConnection(ports, port))
     return published || connectionThrough(await this.exec(container, ['node', '-e', PIPE_SCRIPT, `${port}`]), port)
   }
@@ -167,7 +168,7 @@ const readerOf =
 
 /** Returns the remedy for an engine that doesn't answer. @param address null = no socket was found */
 function howToStart(address: EngineAddress | null): Message {
-  if (address && !isLocal(address)) return say.checkElsewhere
+  if (address && !isLocalEngine(address)) return say.checkElsewhere
   const [hasDocker, hasPodman] = ['docker', 'podman'].map((program) => findOnPath(program) !== null)
   const isPodman = address ? address.endpoint.includes('podman') : hasPodman
   if (!isPodman) return address || hasDocker ? say.startDocker : say.install

@@ -9,7 +9,7 @@ import type { ResolvedProject } from '@shared/descriptions/compose/resolved'
 import { type ProjectInputs, withoutValues } from '@shared/descriptions/compose/secrets'
 import { resolveFiles } from '@shared/drafts/compose/resolve'
 import { SOURCE_BYTES_MAX } from '@shared/drafts/types'
-import { type OnUse, type Variables, variablesIn } from '@shared/descriptions/compose/interpolation'
+import { type OnUse, type Variables, parseEnvFile } from '@shared/descriptions/compose/interpolation'
 import { z } from 'zod'
 import { askCompose, findCompose } from './compose'
 import { type PrintedFormat, readProject } from './round-trip'
@@ -147,7 +147,7 @@ function follow(paths: string[], profiles: readonly string[], env: Variables): O
   for (const path of env['COMPOSE_ENV_FILES']?.split(',') ?? [])
     onEnvFile(
       path,
-      variablesIn(read(path), (earlier) => (name) => env[name] ?? earlier[name]),
+      parseEnvFile(read(path), (earlier) => (name) => env[name] ?? earlier[name]),
     )
   const files = paths.map((path) => ({ name: basename(path), text: read(path) ?? '' }))
   const variables = { ...env, ...(profiles.length > 0 && { COMPOSE_PROFILES: profiles.join(',') }) }

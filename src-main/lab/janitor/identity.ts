@@ -56,7 +56,7 @@ export function isStopped(pid: number): boolean {
  * gone: the process has ended, now or earlier (`wasThere`).
  * alive: it still exists after SIGKILL (stuck in the kernel), or this user may not signal it.
  */
-export type Ending = { result: 'gone'; wasThere: boolean } | { result: 'alive'; why: Text }
+export type KillResult = { result: 'gone'; wasThere: boolean } | { result: 'alive'; why: Text }
 
 const POLL_MS = 5
 /** SIGKILL does not take effect immediately while a process writes to disk. */
@@ -66,7 +66,7 @@ const KILL_WAIT_MS = 3000
  * Kills the recorded process and waits until it is gone. The process could still end between the last check and the
  * signal, and its pid be reused. That is very unlikely, since pids are assigned in a cycle.
  */
-export async function endProcess(identity: Identity): Promise<Ending> {
+export async function endProcess(identity: Identity): Promise<KillResult> {
   if (!isSame(identity)) return { result: 'gone', wasThere: false }
   const refused = sendSignal(identity, 'SIGKILL')
   if (refused) return { result: 'alive', why: refused }

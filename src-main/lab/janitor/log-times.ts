@@ -6,7 +6,7 @@
  */
 import { appendFileSync, existsSync, readFileSync, renameSync, rmSync } from 'node:fs'
 import { patternOf } from '@shared/run/records/logs'
-import { NewLines, sizeOf } from './new-lines'
+import { NewLines, fileSize } from './new-lines'
 
 /** for all processes of a run, in equal shares */
 export const TIMED_BYTES_MAX = 16e6
@@ -60,17 +60,17 @@ export class LogFollower {
     private readonly log: string,
     private readonly bytesMax: number,
   ) {
-    this.spentBytes = sizeOf(timedFile(log))
+    this.spentBytes = fileSize(timedFile(log))
     // If a janitor before this one has ended, nobody knows when the lines since then arrived.
     if (this.spentBytes > 0) this.gap = 'found'
-    this.lines = new NewLines(log, this.spentBytes > 0 ? sizeOf(log) : 0, () => this.leaveOut())
+    this.lines = new NewLines(log, this.spentBytes > 0 ? fileSize(log) : 0, () => this.leaveOut())
   }
 
   /** Notes the lines that have arrived since the last call. @param isLast a line without its end counts too */
   look(clock: () => bigint, isLast = false): void {
     const lines = this.lines.read(TURN_BYTES_MAX, isLast)
     const nowNs = clock()
-    if (lines.length > 0 && sizeOf(timedFile(this.log)) < this.spentBytes) this.beginAgain()
+    if (lines.length > 0 && fileSize(timedFile(this.log)) < this.spentBytes) this.beginAgain()
     let rows = ''
     for (const line of lines) {
       const row = `${nowNs} ${line}\n`

@@ -27,7 +27,7 @@ import { isFileLocked, lockFile, type Lock } from './lock'
 
 const say = message.janitor
 
-export interface Measuring extends Lock {
+export interface MeasuringLock extends Lock {
   /** false once another run was allowed to measure at the same time; both runs are then invalid */
   wasAlone(): boolean
 }
@@ -40,7 +40,7 @@ export interface Ahead {
 }
 
 /** A place in the queue. `release` leaves the queue, or ends the turn. */
-export interface Place extends Lock {
+export interface QueuePlace extends Lock {
   /** Returns those that come first, in their order. If there is none, the turn of this place begins. */
   ask(): Ahead[]
 }
@@ -64,7 +64,7 @@ const ownTurns = new Set<string>()
  * @returns null while another run is measuring, or others wait and it is not this process's turn
  * @throws FaultlineError if the runtime folder can't be used; the message says why
  */
-export function acquireMeasuring({ allowConcurrent = false, folder = runtimeFolder() } = {}): Measuring | null {
+export function acquireMeasuring({ allowConcurrent = false, folder = runtimeFolder() } = {}): MeasuringLock | null {
   using _ = enterGate(folder)
   const others = heldIn(folder, MEASURING)
   const isOwnTurn = [...ownTurns].some((path) => dirname(path) === folder)
@@ -83,7 +83,7 @@ export function acquireMeasuring({ allowConcurrent = false, folder = runtimeFold
 export function reserveMeasuring({
   allowConcurrent = false,
   alternative,
-}: { allowConcurrent?: boolean; alternative?: Text } = {}): Measuring {
+}: { allowConcurrent?: boolean; alternative?: Text } = {}): MeasuringLock {
   const measuring = acquireMeasuring({ allowConcurrent })
   if (measuring) return measuring
   throw busyError(aheadOf(runtimeFolder(), Infinity), alternative)
@@ -100,7 +100,7 @@ export function busyError(ahead: readonly Ahead[], alternative?: Text): Faultlin
 }
 
 /** Takes the last place in the queue. @param title tells those behind it what they wait for */
-export function joinQueue(title: string, folder = runtimeFolder()): Place {
+export function joinQueue(title: string, folder = runtimeFolder()): QueuePlace {
   using _ = enterGate(folder)
   const { path, release } = lockNext(folder, PLACE)
   writeFileSync(path + TITLE, title.slice(0, TITLE_LENGTH_MAX))

@@ -4,7 +4,7 @@ import { bytesOf } from './log-limit'
 
 const NEWLINE = 10
 
-export const sizeOf = (file: string): number => statSync(file, { throwIfNoEntry: false })?.size ?? 0
+export const fileSize = (file: string): number => statSync(file, { throwIfNoEntry: false })?.size ?? 0
 
 export class NewLines {
   /** the offset is inside a line whose start was not read */
@@ -16,7 +16,7 @@ export class NewLines {
    */
   constructor(
     private readonly log: string,
-    private offset = sizeOf(log),
+    private offset = fileSize(log),
     private readonly onGap: () => void = () => undefined,
   ) {}
 
@@ -27,7 +27,7 @@ export class NewLines {
    * @param isLast a line without its end counts too
    */
   read(bytesMax: number, isLast = false): string[] {
-    const size = sizeOf(this.log)
+    const size = fileSize(this.log)
     if (size < this.offset) this.skipTo(0) // it was emptied
     if (size - this.offset > bytesMax) this.skipTo(size - bytesMax)
     if (size === this.offset) return []

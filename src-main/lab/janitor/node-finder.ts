@@ -13,7 +13,7 @@
 import { existsSync, realpathSync } from 'node:fs'
 import { relative, sep } from 'node:path'
 import { platform, stateOf } from '../platform'
-import type { ProcessState, ProcessTable } from '../platform/platform'
+import type { OsProcessState, ProcessTable } from '../platform/platform'
 import { TOKEN_ENV } from './identity'
 import { nodeMark } from './marks'
 import { openFolderOf } from './unprivileged'
@@ -23,7 +23,7 @@ export const NODE_ENV = 'FAULTLINE_NODE'
 interface Known {
   /** null = it belongs to no node */
   node: string | null
-  state: ProcessState
+  state: OsProcessState
   mark: string | null
   /** It was examined only once. A process that was just forked may still have its parent's environment. */
   isNew: boolean
@@ -72,7 +72,7 @@ export class NodeFinder {
   }
 
   /** Returns the state of a node's process at the last look. */
-  stateOf(pid: number): ProcessState | undefined {
+  stateOf(pid: number): OsProcessState | undefined {
     return this.known.get(pid)?.state
   }
 
@@ -115,7 +115,7 @@ export class NodeFinder {
   }
 
   /** Returns the node that the environment or the folder of a process names. */
-  private namedBy(pid: number, { hasTerminal }: ProcessState, table: ProcessTable): string | null {
+  private namedBy(pid: number, { hasTerminal }: OsProcessState, table: ProcessTable): string | null {
     if (table.variableOf(pid, TOKEN_ENV)?.value === this.token) return table.variableOf(pid, NODE_ENV)?.value ?? null
     const folder = this.dirs.length === 0 || hasTerminal ? null : table.folderOf(pid)
     const nodes = folder === null ? [] : this.dirs.map((dir) => relative(dir, folder).split(sep)[0]!)

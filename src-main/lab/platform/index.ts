@@ -5,7 +5,7 @@ import { linuxSockets } from './linux/sockets'
 import { macosMachine } from './macos/machine'
 import { macosProcesses } from './macos/processes'
 import { macosSockets } from './macos/sockets'
-import type { Platform, ProcessState, Usage } from './platform'
+import type { Platform, OsProcessState, Usage } from './platform'
 
 export const linux: Platform = { ...linuxProcesses, ...linuxSockets, ...linuxMachine }
 export const macos: Platform = { ...macosProcesses, ...macosSockets, ...macosMachine }
@@ -13,7 +13,7 @@ export const macos: Platform = { ...macosProcesses, ...macosSockets, ...macosMac
 export const platform = process.platform === 'linux' ? linux : macos
 
 /** Returns null if there is no such process, or if it is a zombie. */
-export const stateOf = (pid: number): ProcessState | null => platform.statesOf([pid]).get(pid) ?? null
+export const stateOf = (pid: number): OsProcessState | null => platform.statesOf([pid]).get(pid) ?? null
 
 /** Returns null if the process has ended. */
 export const usageOf = (pid: number): Usage | null => platform.usageOf([pid]).get(pid) ?? null

@@ -4,7 +4,7 @@ export type Platform = Processes & Sockets & Machine
 
 export interface Processes {
   /** Leaves out the processes that have ended, and zombies. */
-  statesOf(pids: readonly number[]): Map<number, ProcessState>
+  statesOf(pids: readonly number[]): Map<number, OsProcessState>
   /** Leaves out the processes that have ended. It is cheap enough for every sample, but may be a moment old. */
   usageOf(pids: readonly number[]): Map<number, Usage>
   variableOf: ProcessTable['variableOf']
@@ -35,7 +35,7 @@ type Command = readonly [program: string, ...args: string[]]
 
 export interface ProcessTable {
   pids: number[]
-  stateOf(pid: number): ProcessState | null
+  stateOf(pid: number): OsProcessState | null
   /**
    * Reads a variable from the environment with which a process was started. Its value is null if it is not set.
    * @returns null if that is unknown: the process belongs to another user, was just spawned, has ended, or has
@@ -48,7 +48,7 @@ export interface ProcessTable {
   markOf(pid: number): string | null
 }
 
-export interface ProcessState {
+export interface OsProcessState {
   /** the name of its program, of which at least the first `NAME_CHARS` characters are kept */
   name: string
   /** stopped by a signal */

@@ -2,10 +2,10 @@
 import { SocketAddress } from 'node:net'
 import type { OpenSocket } from './platform'
 
-export type Row = Omit<OpenSocket, 'pid'> & { inode: string }
+export type SocketRow = Omit<OpenSocket, 'pid'> & { inode: string }
 
 /** @param table such as /proc/net/tcp6, with its heading @param states as the kernel writes them: `0A` = listening */
-export function rowsIn(table: string, states: RegExp): Row[] {
+export function rowsIn(table: string, states: RegExp): SocketRow[] {
   const [, ...lines] = table.trim().split('\n')
   return lines.flatMap((line) => {
     const [, local = '', remote = '', state = '', , , , , , inode = ''] = line.trim().split(/\s+/)

@@ -13,21 +13,21 @@ import { message } from '@shared/languages/message'
 
 export type Tool = readonly [program: string, ...args: string[]]
 
-export interface Answer {
+export interface ToolOutput {
   /** the exit code; null = the tool or its shell could not start, or was killed */
   code: number | null
   text: string
 }
 
 /** Blocks this process until the tool has ended. */
-export function ask([program, ...args]: Tool): Answer {
+export function runTool([program, ...args]: Tool): ToolOutput {
   const run = () => spawnSync(program, args, { ...setting(), encoding: 'utf8', maxBuffer: OUTPUT_BYTES_MAX })
   const first = run()
   const { status, stdout } = first.signal === null ? first : run() // Ctrl-C reaches the tool too
   return { code: status, text: stdout ?? '' }
 }
 
-export function askSoon(tool: Tool): Promise<Answer> {
+export function askSoon(tool: Tool): Promise<ToolOutput> {
   const [shell = startShell()] = idle
   const output = shell.stdout as Socket
   idle.delete(shell)
@@ -51,10 +51,10 @@ export function askSoon(tool: Tool): Promise<Answer> {
  * Returns what a tool has found. `ps` and `lsof` exit with 1 if they don't find all that was asked for.
  * @throws FaultlineError if the tool didn't work, because that must not be taken for "there is no such process"
  */
-export const search = (tool: Tool): string => foundBy(tool, ask(tool))
+export const search = (tool: Tool): string => foundBy(tool, runTool(tool))
 export const searchSoon = async (tool: Tool): Promise<string> => foundBy(tool, await askSoon(tool))
 
-function foundBy([program]: Tool, { code, text }: Answer): string {
+function foundBy([program]: Tool, { code, text }: ToolOutput): string {
   if (code === 0 || code === 1) return text
   throw new FaultlineError('missing', message.platform.toolFailed(program), message.platform.checkTool(program))
 }

@@ -1,6 +1,6 @@
 /** One connection of a probe, with a deadline; and the measurement of silences on a path. */
 import { connect, type Socket } from 'node:net'
-import type { Failure, Note, Outcome, Probe } from './prober'
+import type { ProbeFailure, Note, Outcome, Probe } from './prober'
 
 export interface Conversation {
   socket: Socket
@@ -12,7 +12,7 @@ export interface Conversation {
 }
 
 /** Returns the result if the connection ends before `done` was called. */
-export type OnEnd = (failure: Failure) => Outcome
+export type OnEnd = (failure: ProbeFailure) => Outcome
 
 /**
  * A probe that opens a new connection to a local port each time. It gives up one that is not open when the next is due:
@@ -31,7 +31,7 @@ export function connecting(
     new Promise((resolve) => {
       const beganMs = performance.now()
       const socket = connect({ host: '127.0.0.1', port, noDelay: true, allowHalfOpen: true })
-      let failure: Failure = 'closed'
+      let failure: ProbeFailure = 'closed'
       const settle = (outcome: Outcome): void => {
         clearTimeout(timer)
         clearTimeout(opening)
@@ -61,7 +61,7 @@ export function connecting(
  * `isAnswered` tells more.
  */
 export class Line {
-  private failure: Failure = 'closed'
+  private failure: ProbeFailure = 'closed'
   private sentBytes = 0
   private askedMs = 0
   /** resolves the current request, if there is one */
@@ -98,7 +98,7 @@ export class Line {
   }
 }
 
-function failureOf({ code }: NodeJS.ErrnoException): Failure {
+function failureOf({ code }: NodeJS.ErrnoException): ProbeFailure {
   if (code === 'ECONNREFUSED') return 'refused'
   return code === 'ECONNRESET' || code === 'EPIPE' ? 'reset' : 'closed'
 }

@@ -82,7 +82,7 @@ function isWhole(bytes: Buffer): boolean {
 
 // The control probes: throughout a run, each node is checked directly, and once more over its client path.
 /** The prober keeps the readings of these probes under this id. */
-export const CONTROL = 'control'
+export const CONTROL_PROBES = 'control'
 /** With five nodes, that is ten requests per second. */
 const EVERY_MS = 1_000
 const CLIENT = 'client-'

@@ -1,8 +1,8 @@
 /** Repeats probes until they are released, and keeps their readings. Both rate and memory are bounded. */
 import { setTimeout as delay } from 'node:timers/promises'
 
-export type Failure = 'refused' | 'reset' | 'closed' | 'timeout'
-export type Outcome = { value: number } | { failure: Failure }
+export type ProbeFailure = 'refused' | 'reset' | 'closed' | 'timeout'
+export type Outcome = { value: number } | { failure: ProbeFailure }
 
 export interface Reading {
   target: string
@@ -10,7 +10,7 @@ export interface Reading {
   atNs: number
   /** meaning and unit depend on the probe; null = the probe failed */
   value: number | null
-  failure: Failure | null
+  failure: ProbeFailure | null
 }
 
 /** Adds a reading before the probe ends. `atNs` is in ns since the run's origin. */

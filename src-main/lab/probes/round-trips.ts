@@ -39,7 +39,7 @@ export function peerPing(token: string, to: string): PingProtocol {
 }
 
 /** A port to connect to, or a function that opens the connection. */
-export type Way = number | (() => Promise<Socket>)
+export type ProbeConnection = number | (() => Promise<Socket>)
 
 /**
  * Returns pairs of round-trip times in ms: direct, and through the proxy.
@@ -47,7 +47,7 @@ export type Way = number | (() => Promise<Socket>)
  */
 export async function pairedRoundTrips(
   protocol: PingProtocol,
-  ways: { direct: Way; proxied: Way },
+  ways: { direct: ProbeConnection; proxied: ProbeConnection },
   withinMs: number,
 ): Promise<[number, number][]> {
   const lines = [await open(ways.direct, protocol), await open(ways.proxied, protocol)] as const
@@ -79,7 +79,7 @@ async function roundTripMs(line: Line, request: string | Buffer): Promise<number
   )
 }
 
-async function open(way: Way, { greeting, listen }: PingProtocol): Promise<Line> {
+async function open(way: ProbeConnection, { greeting, listen }: PingProtocol): Promise<Line> {
   const line = new Line(typeof way === 'number' ? await connectTo(way) : await way(), ANSWER_WITHIN_MS, listen())
   if (greeting !== undefined) await roundTripMs(line, greeting)
   return line

@@ -31,13 +31,13 @@ function platformFolder(env: NodeJS.ProcessEnv): string {
 }
 
 /** The built files that run as processes of their own. */
-export type Entry =
+export type EntryFile =
   'node' | 'workload' | 'janitor' | 'burner' | 'judge' | 'links' | 'router' | 'relay' | 'bridge' | 'https' | 'canned'
 
 const here = dirname(fileURLToPath(import.meta.url))
 const built = basename(here) === 'chunks' ? dirname(here) : here // the bundler puts shared code into out/main/chunks
 
-export function entryPath(entry: Entry): string {
+export function entryPath(entry: EntryFile): string {
   return join(built, `${entry}.js`)
 }
 

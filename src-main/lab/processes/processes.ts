@@ -14,7 +14,7 @@ import type { NodeExit } from '@shared/run/records/event'
 import { TOKEN_ENV } from '../janitor/identity'
 import { platform } from '../platform'
 import { withoutNodeSwitches } from '../../setup/environment.mjs'
-import { type Entry, entryPath } from './paths'
+import { type EntryFile, entryPath } from './paths'
 
 export interface LaunchOptions {
   /** name for messages: n1, generator, janitor, toxiproxy */
@@ -34,7 +34,7 @@ export interface LaunchOptions {
 }
 
 /** Starts one of the project's own entries under Node, with an IPC channel. */
-export function launchEntry(entry: Entry, options: LaunchOptions): ChildProcess {
+export function launchEntry(entry: EntryFile, options: LaunchOptions): ChildProcess {
   const { command, env } = nodeRuntime()
   return launch(
     command,

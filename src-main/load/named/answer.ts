@@ -2,18 +2,18 @@
 import { cookiesIn, type SetCookie, setCookieOf } from '@shared/descriptions/named/cookies'
 import { decoded, findInPage, starredIn, wordFollowing } from '@shared/descriptions/named/pages'
 import type { FieldPath, KeptFrom } from '@shared/descriptions/named/request'
-import type { Attempt } from '../attempt'
+import type { ExchangeResult } from '../attempt'
 import { bodyText } from './body-text'
-import { Json, type Value } from './template'
+import { Json, type TemplateValue } from './template'
 
-type Answered = Extract<Attempt, { kind: 'answer' }>
+type Answered = Extract<ExchangeResult, { kind: 'answer' }>
 
 /** A number with so many digits may change as a double, and an id must not. A reviver is slow, so fractions get none. */
 const LONG_NUMBER = /(?:^|[^\d.])\d{16}/
 /** `JSON.rawJSON` and the source text in a reviver are newer than the types that we build with. */
 const { rawJSON } = JSON as unknown as { rawJSON(text: string): object }
 
-export class Answer {
+export class HttpAnswer {
   /** why the body can't be read; set by `text` */
   problem: string | null = null
   private decoded: string | undefined
@@ -45,13 +45,15 @@ export class Answer {
   }
 
   /** Returns the value at a path; undefined if there is none. */
-  field(path: FieldPath): Value | null | undefined {
+  field(path: FieldPath): TemplateValue | null | undefined {
     let value = this.json
     for (const step of path) {
       if (typeof value !== 'object' || value === null || !Object.hasOwn(value, step)) return undefined
       value = (value as Record<string, unknown>)[step]
     }
-    return typeof value === 'object' && value !== null ? new Json(JSON.stringify(value)) : (value as Value | null)
+    return typeof value === 'object' && value !== null
+      ? new Json(JSON.stringify(value))
+      : (value as TemplateValue | null)
   }
 
   header(name: string): string | undefined {

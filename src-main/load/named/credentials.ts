@@ -2,7 +2,7 @@
  * Finds the credentials among the values that named requests send, and hides them. A value is one if it has a name such
  * as `token`, or is sent under a name such as `Authorization`. Ids and user names stay readable.
  */
-import { isSecretName, SCHEME } from '@shared/descriptions/texts/secret-names'
+import { isSecretName, AUTH_SCHEME } from '@shared/descriptions/texts/secret-names'
 import {
   BUILT_IN,
   type Body,
@@ -13,7 +13,7 @@ import {
 import { namesIn } from '@shared/descriptions/texts/placeholders'
 import { type Secrets, TOO_COMMON } from '@shared/descriptions/texts/secrets'
 import { jsonOf } from '@shared/text'
-import { valueText, type Value } from './template'
+import { valueText, type TemplateValue } from './template'
 
 /** Names beyond those that a draft turns into variables. Their words are joined by `_`. */
 const CREDENTIAL =
@@ -50,7 +50,7 @@ export class Credentials {
   }
 
   /** Hides the value of a placeholder if it is a credential. */
-  note(name: string, value: Value): void {
+  note(name: string, value: TemplateValue): void {
     if (this.names.has(name)) this.hide(name, valueText(value))
   }
 
@@ -123,7 +123,7 @@ const unquoted = (text: string): string => (jsonOf(`"${text}"`) as string | null
 
 /** A service may log a credential without its scheme, and a cookie without its name and its attributes. */
 function partsOf(text: string): string[] {
-  const bare = text.replace(SCHEME, '')
+  const bare = text.replace(AUTH_SCHEME, '')
   const cookies = bare.matchAll(/(?:^|; (?!(?:path|domain|expires|max-age)=))[\w.-]+=([^;=][^;]{7,})/gi)
   return [bare, ...Array.from(cookies, ([, value]) => value!)]
 }

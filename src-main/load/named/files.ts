@@ -4,7 +4,7 @@ import { parse } from 'csv-parse/sync'
 import { FaultlineError, messageOf } from '@shared/failure'
 import { message } from '@shared/languages/message'
 import type { Message } from '@shared/languages/text'
-import type { Item, List } from '@shared/descriptions/named/request'
+import type { ListItem, List } from '@shared/descriptions/named/request'
 import { Secrets } from '@shared/descriptions/texts/secrets'
 import { decodeText } from '@shared/text'
 import { MIB, readRegularFile, TooLarge } from '../../files/read'
@@ -19,7 +19,7 @@ const HEADER_WITHIN_ROWS = 20
 const SEPARATOR_LINE = /^"?sep=.?"?[ \t]*(?=\r?\n)/i
 
 /** One item of a list, by placeholder: `term`, or `user.email` and `user.name`. */
-export type Row = Readonly<Record<string, Item>>
+export type ListRow = Readonly<Record<string, ListItem>>
 
 /**
  * Returns the rows of a list. A `.txt` file has one value on each line; any other file is CSV with named columns.
@@ -28,8 +28,8 @@ export type Row = Readonly<Record<string, Item>>
  * @param secrets for the items that are written in the description
  * @throws FaultlineError that says what is wrong with the file
  */
-export function rowsOf(name: string, list: List, used: readonly string[], secrets = new Secrets()): Row[] {
-  const filled = (item: Item): Item => (typeof item === 'string' ? secrets.fill(item) : item)
+export function rowsOf(name: string, list: List, used: readonly string[], secrets = new Secrets()): ListRow[] {
+  const filled = (item: ListItem): ListItem => (typeof item === 'string' ? secrets.fill(item) : item)
   if ('items' in list)
     return list.items.map((item) =>
       typeof item === 'object'
@@ -42,7 +42,7 @@ export function rowsOf(name: string, list: List, used: readonly string[], secret
   if ('problem' in decoded) throw refusal(say.notText(file, decoded.problem), decoded.remedy)
   const isPlain = /\.txt$/i.test(file) && used.every((placeholder) => placeholder === name)
   const rows = isPlain
-    ? decoded.text.split('\n').flatMap((line): Row[] => (line.trim() === '' ? [] : [{ [name]: line.trim() }]))
+    ? decoded.text.split('\n').flatMap((line): ListRow[] => (line.trim() === '' ? [] : [{ [name]: line.trim() }]))
     : rowsOfCsv(file, decoded.text.replace(SEPARATOR_LINE, ''), name, used)
   if (rows.length === 0) throw refusal(say.empty(file))
   return rows
@@ -84,7 +84,7 @@ interface Header {
 /** `E-Mail` is the column of `${user.email}`. */
 const plain = (column: string): string => column.toLowerCase().replace(/[^\p{L}\p{N}]/gu, '')
 
-function rowsOfCsv(file: string, text: string, list: string, used: readonly string[]): Row[] {
+function rowsOfCsv(file: string, text: string, list: string, used: readonly string[]): ListRow[] {
   const columns = used.map((placeholder) => (placeholder === list ? list : placeholder.slice(list.length + 1)))
   const header = headerOf(file, text, columns, used.includes(list) ? list : null)
   const width = widthOf(header.cells)

@@ -3,11 +3,11 @@
  * so an order is viewed with the token of the user who made it.
  */
 import { drawIndex } from '@shared/stats/random'
-import type { Value, Values } from './template'
+import type { TemplateValue, TemplateValues } from './template'
 
 /** A value that requests share. */
-export interface Cell {
-  readonly value: Value
+export interface SharedValue {
+  readonly value: TemplateValue
   /** requests in flight that use it */
   users: number
   /** true if the kept thing was deleted, or has expired */
@@ -15,7 +15,7 @@ export interface Cell {
 }
 
 /** What one answer has left, by placeholder. */
-export type Cells = Map<string, Cell>
+export type Cells = Map<string, SharedValue>
 
 /** For each name, the newest answers. */
 const ANSWERS_MAX = 1_000
@@ -28,7 +28,7 @@ export class KeptValues {
   constructor(private readonly random: () => number) {}
 
   /** @param before the values of the request, which later requests take over */
-  add(kept: Values, before: Cells): void {
+  add(kept: TemplateValues, before: Cells): void {
     const cells = new Map([...before].filter(([, { isGone }]) => !isGone))
     for (const [name, value] of kept) cells.set(name, { value, users: 0, isGone: false })
     for (const name of kept.keys()) {

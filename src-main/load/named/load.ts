@@ -10,17 +10,17 @@ import type { ServiceApi } from '../api'
 import type { AnyRequest, Settled } from '../outcome'
 import type { RequestKinds, ScheduledRequest } from '../schedule'
 import type { SessionFate } from '../sessions'
-import type { Workload } from '../workload'
+import type { WorkloadDriver } from '../workload'
 import { type Cells, KeptValues } from './kept'
 import type { NamedRequests, PreparedRequest } from './requests'
 import { SetupGate } from './setup-gate'
-import type { Value } from './template'
+import type { TemplateValue } from './template'
 import type { NamedVerdict } from './verdict'
 
 /** A named request with its values. Retries send the same ones. */
 export interface NamedCall extends AnyRequest {
   prepared: PreparedRequest
-  values: Map<string, Value>
+  values: Map<string, TemplateValue>
   /** the values that the call shares with other requests */
   cells: Cells
   /** the call's place in the turns of the replicas; each attempt takes the next one */
@@ -35,7 +35,7 @@ interface Replicas {
   turns: number
 }
 
-export class NamedLoad implements Workload<NamedCall> {
+export class NamedLoad implements WorkloadDriver<NamedCall> {
   readonly kinds: RequestKinds
   readonly api: ServiceApi<NamedCall>
   private readonly byName: Map<string, PreparedRequest>
@@ -89,7 +89,7 @@ export class NamedLoad implements Workload<NamedCall> {
     const replicas = this.replicas.get(to)!
     if (replicas.orders.length === 0) throw new Error(`the client group has no address of ${to}, which ${op} goes to`)
 
-    const values = new Map<string, Value>()
+    const values = new Map<string, TemplateValue>()
     for (const [name, cell] of cells) {
       values.set(name, cell.value)
       cell.users++

@@ -14,7 +14,7 @@ import { ClientPrograms } from '../client-programs'
 import type { Settled } from '../outcome'
 import { type NamedCall, NamedLoad } from './load'
 import { NamedRequests, type PreparedRequest, secretsOf } from './requests'
-import { type Value, type Values, valueText } from './template'
+import { type TemplateValue, type TemplateValues, valueText } from './template'
 import type { NamedVerdict } from './verdict'
 
 const say = message.declaredChecks.found
@@ -23,7 +23,7 @@ const ANSWER_WITHIN_MS = 3_000
 const LOGINS_MAX = 1_000
 const GONE = [404, 410]
 
-export interface Finding {
+export interface ReadFinding {
   found: Exclude<Found, 'excused'>
   why?: Text
   /** the system has answered that there is no such thing, as opposed to one with other content */
@@ -36,7 +36,7 @@ export interface Finding {
 
 /** The values from a login of the reader, or why it has failed. */
 interface Login {
-  values: Promise<Values | string>
+  values: Promise<TemplateValues | string>
   /** true once this session has shown something that the earlier one had written, so it belongs to the same user */
   isSameUser: boolean
 }
@@ -80,7 +80,7 @@ export class NamedReader {
    *
    * @param turn chooses the replica
    */
-  async read(question: AskedRequest, values: Values, turn: number): Promise<Finding> {
+  async read(question: AskedRequest, values: TemplateValues, turn: number): Promise<ReadFinding> {
     const prepared = this.requests.all.find(({ request }) => request.name === question.request.name)
     if (!prepared) return { found: 'unreadable', why: say.neverSendable }
     const hasAll = prepared.needs.every((name) => values.has(name))
@@ -112,7 +112,7 @@ export class NamedReader {
     this.client.close()
   }
 
-  private loginFor(key: string, names: readonly string[], before: Values): Login {
+  private loginFor(key: string, names: readonly string[], before: TemplateValues): Login {
     const known = this.logins.get(key)
     if (known) return known
     if (this.logins.size >= LOGINS_MAX) this.logins.clear()
@@ -125,7 +125,7 @@ export class NamedReader {
   }
 
   /** Adds values by sending the `setup` requests that keep them. @returns why that has failed, or null */
-  private async keep(names: readonly string[], values: Map<string, Value>): Promise<string | null> {
+  private async keep(names: readonly string[], values: Map<string, TemplateValue>): Promise<string | null> {
     for (const name of names) {
       if (values.has(name)) continue
       const keeper = this.requests.all.find(({ request }) => Object.hasOwn(request.keep, name))!
@@ -139,7 +139,7 @@ export class NamedReader {
     return null
   }
 
-  private async send(prepared: PreparedRequest, given: Values, turn = 0): Promise<Answered> {
+  private async send(prepared: PreparedRequest, given: TemplateValues, turn = 0): Promise<Answered> {
     const { request, endpoint } = prepared
     if (!this.nodes.some(({ id }) => endpoint.nodes?.includes(id) ?? true))
       return { outcome: 'fail', error: `${request.to} has no address` } as Answered
@@ -152,11 +152,11 @@ export class NamedReader {
 }
 
 /** Returns the values as texts, as a query takes them. */
-export const textsOf = (values: Values): Record<string, string> =>
+export const textsOf = (values: TemplateValues): Record<string, string> =>
   Object.fromEntries([...values].map(([name, value]) => [name, valueText(value)]))
 
 /** Only an answer about the data refutes a check. An error of the server, or a refused request, says nothing. */
-function findingOf(answer: Answered): Finding {
+function findingOf(answer: Answered): ReadFinding {
   const { outcome, error = outcome, isDoubled } = answer
   const status = meantStatus(answer)
   if (outcome === 'ok') return answer.isNull ? { found: 'unreadable', why: say.nullResult } : { found: 'holds' }

@@ -2,10 +2,10 @@
 import type { RememberedValues } from '@shared/run/records/operation'
 import { placeholdersIn, questionOf } from '@shared/descriptions/checks/check'
 import { keptValuesOf, type NamedWorkload, placeholdersOf } from '@shared/descriptions/named/request'
-import { Json, type Value, type Values } from './template'
+import { Json, type TemplateValue, type TemplateValues } from './template'
 
 /** Returns undefined for a request that no check has to know of. @param values what it has sent and kept */
-export type Remember = (op: string, ...values: (Values | undefined)[]) => RememberedValues | undefined
+export type Remember = (op: string, ...values: (TemplateValues | undefined)[]) => RememberedValues | undefined
 
 /** Besides the requests that are checked, all that change a kept thing count, because they may have deleted it. */
 export function rememberFor({ checks = [], requests }: Pick<NamedWorkload, 'checks' | 'requests'>): Remember {
@@ -29,5 +29,5 @@ export function rememberFor({ checks = [], requests }: Pick<NamedWorkload, 'chec
 }
 
 /** Restores values that have passed from one process to another. */
-export const valuesFrom = (remembered: RememberedValues): Map<string, Value> =>
+export const valuesFrom = (remembered: RememberedValues): Map<string, TemplateValue> =>
   new Map(Object.entries(remembered).map(([name, one]) => [name, typeof one === 'object' ? new Json(one.text) : one]))

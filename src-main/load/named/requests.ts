@@ -17,7 +17,7 @@ import { base64Of, Secrets, variableOf } from '@shared/descriptions/texts/secret
 import { jsonOf } from '@shared/text'
 import type { Exchange } from '../attempt'
 import { Credentials } from './credentials'
-import { type Row, rowsOf } from './files'
+import { type ListRow, rowsOf } from './files'
 import { type Remember, rememberFor } from './remembered'
 import {
   bodyTemplate,
@@ -27,8 +27,8 @@ import {
   pathTemplate,
   template,
   type Template,
-  type Value,
-  type Values,
+  type TemplateValue,
+  type TemplateValues,
 } from './template'
 import { tlsOptionsOf } from './tls'
 import type { UsualAnswers } from './usual-answers'
@@ -48,14 +48,14 @@ export interface PreparedRequest {
   /** the values of `needs` that a 401 or a redirect to the login shows to have expired */
   credentials: string[]
   /** Adds the values that are not kept ones, and that the request doesn't have yet. */
-  draw(values: Map<string, Value>, key: string): void
-  exchangeOf(values: Values, signal?: AbortSignal): Exchange
+  draw(values: Map<string, TemplateValue>, key: string): void
+  exchangeOf(values: TemplateValues, signal?: AbortSignal): Exchange
   judge: Judge
 }
 
 /** The sources of values that no two requests share. The loads of all runs on one system draw from the same. */
 export interface Draws {
-  builtIn: Record<string, () => Value>
+  builtIn: Record<string, () => TemplateValue>
   /** by name; a list is added when it is first needed */
   lists: Map<string, Rows>
 }
@@ -116,7 +116,7 @@ export class NamedRequests {
   }
 
   /** Returns the value of a placeholder that is the same in all requests, such as a setting. */
-  fixedValueOf(name: string): Value | undefined {
+  fixedValueOf(name: string): TemplateValue | undefined {
     return this.fixed.get(name)?.value
   }
 
@@ -244,7 +244,7 @@ export function fixedValues(
   secrets: Secrets,
   run = newRunValue(),
 ): Fixed {
-  const fixed = new Map<string, { value: Value; isOwn: boolean }>()
+  const fixed = new Map<string, { value: TemplateValue; isOwn: boolean }>()
   for (const name of placeholders) {
     const variable = variableOf(name)
     if (variable !== null) fixed.set(name, { value: secrets.valueOf(variable), isOwn: false })
@@ -281,12 +281,12 @@ class Rows {
   private used = 0
 
   constructor(
-    private readonly rows: Row[],
+    private readonly rows: ListRow[],
     private readonly random: () => number,
   ) {}
 
   /** One step of the Fisher–Yates shuffle. */
-  next(): Row {
+  next(): ListRow {
     const { rows } = this
     const place = this.used++ % rows.length
     const drawn = place + drawIndex(this.random, rows.length - place)

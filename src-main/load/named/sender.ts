@@ -6,14 +6,14 @@ import type { Outcome, SettledRequest } from '@shared/run/records/operation'
 import type { NamedWorkload } from '@shared/descriptions/named/request'
 import type { Secrets } from '@shared/descriptions/texts/secrets'
 import type { ServiceApi } from '../api'
-import type { Attempt } from '../attempt'
+import type { ExchangeResult } from '../attempt'
 import { type ClientNode, createClient } from '../client'
 import { ClientPrograms } from '../client-programs'
-import { Answer } from './answer'
+import { HttpAnswer } from './answer'
 import { type NamedCall, NamedLoad } from './load'
 import { NamedRequests, secretsOf } from './requests'
 import { shapeOf } from './shape'
-import { type Value, valueText } from './template'
+import { type TemplateValue, valueText } from './template'
 import { type NamedVerdict, withPlaceholders } from './verdict'
 
 const SHOWN_CHARS = 300
@@ -89,7 +89,7 @@ export class NamedSender {
     return {
       name: call.op,
       asked: shown(input ? `${input.op} ${input.input}` : `${method} ${path}`),
-      answer: last?.kind === 'answer' ? shown(last.raw ? `${status} ${gistOf(new Answer(last))}` : last.body) : '',
+      answer: last?.kind === 'answer' ? shown(last.raw ? `${status} ${gistOf(new HttpAnswer(last))}` : last.body) : '',
       outcome,
       status,
       error,
@@ -113,7 +113,7 @@ export class NamedSender {
         if (!isEnded) this.load.end(call, settled, {})
         isEnded = true
         const { outcome, status, error } = settled
-        const shape = last?.kind === 'answer' && { shape: shapeOf(new Answer(last)) }
+        const shape = last?.kind === 'answer' && { shape: shapeOf(new HttpAnswer(last)) }
         return { outcome, ...(status !== undefined && { status }), ...(error && { error }), ...shape, tookMs }
       },
     }
@@ -137,7 +137,7 @@ export class NamedSender {
     const { program } = this.workload
     if (program && call.prepared.request.http === null)
       this.programs ??= new ClientPrograms({ ...program, copies: 1 }, this.onBroken, requests.secrets)
-    let last = null as Attempt | null
+    let last = null as ExchangeResult | null
     const api: ServiceApi<NamedCall> = {
       ...load.api,
       exchangeOf: ({ prepared, values }) => ({
@@ -163,7 +163,7 @@ export class NamedSender {
     return this.requests.all.some(({ credentials }) => credentials.includes(placeholder))
   }
 
-  private shown(text: string, values: [string, Value][]): string {
+  private shown(text: string, values: [string, TemplateValue][]): string {
     const { secrets } = this.requests
     // A user's id such as 1 would replace every other 1.
     const long = values.filter(([, value]) => valueText(value).length >= 4)
@@ -174,7 +174,7 @@ export class NamedSender {
 }
 
 /** All pages of an application begin alike, so a page is shown by its title. */
-function gistOf(answer: Answer): string {
+function gistOf(answer: HttpAnswer): string {
   const isPage = answer.header('content-type')?.includes('text/html')
   const title = isPage ? /<title[^<>]*>([^<]*)<\/title>/i.exec(answer.text)?.[1]?.trim() : undefined
   return title ? `<title>${title.replace(/\s+/g, ' ')}</title>` : answer.text

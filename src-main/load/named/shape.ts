@@ -1,5 +1,5 @@
 /** Describes the form of an answer without its values, so that two answers can be compared and neither is stored. */
-import type { Answer } from './answer'
+import type { HttpAnswer } from './answer'
 
 const DEPTH_MAX = 5
 const KEYS_MAX = 60
@@ -10,7 +10,7 @@ const SHAPE_CHARS_MAX = 4_000
 export const FIELD_NAME = /^[$@]?[A-Za-z_][A-Za-z_-]{0,39}\d{0,3}$/
 
 /** Returns `{id:number,items:[{name:string}],tags:[]}` for JSON, and otherwise `html`, `text` or `empty`. */
-export function shapeOf(answer: Answer): string {
+export function shapeOf(answer: HttpAnswer): string {
   const { json, text } = answer
   if (json === undefined) {
     if (text.trim() === '') return 'empty'

@@ -1,5 +1,5 @@
 /** Fills values into the texts of a request, encoded for where they go. */
-import type { Body, Item } from '@shared/descriptions/named/request'
+import type { Body, ListItem } from '@shared/descriptions/named/request'
 import { PLACEHOLDER } from '@shared/descriptions/texts/placeholders'
 import { inXml } from '@shared/descriptions/texts/secrets'
 
@@ -8,17 +8,17 @@ export class Json {
   constructor(readonly text: string) {}
 }
 
-export type Value = Item | Json
+export type TemplateValue = ListItem | Json
 
 /** The values of one request, by placeholder. */
-export type Values = ReadonlyMap<string, Value>
+export type TemplateValues = ReadonlyMap<string, TemplateValue>
 
 /** Values that are the same in all requests. The description's own ones may contain a part of a path. */
-export type Fixed = ReadonlyMap<string, { value: Value; isOwn: boolean }>
+export type Fixed = ReadonlyMap<string, { value: TemplateValue; isOwn: boolean }>
 
-export type Template = (values: Values) => string
+export type Template = (values: TemplateValues) => string
 
-export const valueText = (value: Value): string => (value instanceof Json ? value.text : String(value))
+export const valueText = (value: TemplateValue): string => (value instanceof Json ? value.text : String(value))
 
 type Encode = (text: string) => string
 

@@ -7,7 +7,7 @@
 import { INJECTED } from '@shared/run/figures/wrong-answer'
 import type { ComparedAnswers, Departure } from '@shared/run/records/answers'
 import { checksContent, type NamedRequest } from '@shared/descriptions/named/request'
-import type { Answer } from './answer'
+import type { HttpAnswer } from './answer'
 import { Form, LEARNED_MIN, Unparsed } from './form'
 
 /** A departure is reported if healthy variation would put all its cases after the fault less often than this. */
@@ -51,7 +51,7 @@ export class UsualAnswers {
    * @param isWhole false = only the beginning of its body was kept
    * @returns why it is certainly wrong; null = nothing shows that
    */
-  judge(request: NamedRequest, answer: Answer, isWhole: boolean): string | null {
+  judge(request: NamedRequest, answer: HttpAnswer, isWhole: boolean): string | null {
     const { status, endNs, text } = answer
     const usual = this.usualOf(`${request.name} ${status}`)
     const isMarked = text.includes(INJECTED)
@@ -89,7 +89,7 @@ export class UsualAnswers {
     })
   }
 
-  private compare(op: string, { form, text: constant }: Usual, content: unknown, answer: Answer): void {
+  private compare(op: string, { form, text: constant }: Usual, content: unknown, answer: HttpAnswer): void {
     const { text, endNs, problem } = answer
     const departures = new Map(form.departures(content).map((one) => [`${one.how} ${one.field}`, one]))
     const hasForm = form.count >= LEARNED_MIN && !(content instanceof Unparsed)
@@ -121,9 +121,9 @@ function learn(usual: Usual, content: unknown, text: string): void {
   usual.wasJson &&= !(content instanceof Unparsed)
 }
 
-const declaresJson = (answer: Answer): boolean => /[/+]json\s*(?:;|$)/i.test(answer.header('content-type') ?? '')
+const declaresJson = (answer: HttpAnswer): boolean => /[/+]json\s*(?:;|$)/i.test(answer.header('content-type') ?? '')
 
-function contentOf(answer: Answer, isWhole: boolean): unknown {
+function contentOf(answer: HttpAnswer, isWhole: boolean): unknown {
   const { text } = answer
   const mayBeJson = isWhole && (/^\s*[[{]/.test(text) || declaresJson(answer))
   if (mayBeJson && answer.json !== undefined) return answer.json

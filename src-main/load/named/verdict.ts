@@ -22,16 +22,24 @@ import {
 } from '@shared/descriptions/named/request'
 import { literally, namesIn } from '@shared/descriptions/texts/placeholders'
 import type { Secrets } from '@shared/descriptions/texts/secrets'
-import type { Attempt, Exchange } from '../attempt'
+import type { ExchangeResult, Exchange } from '../attempt'
 import type { Verdict } from '../outcome'
-import { Answer } from './answer'
+import { HttpAnswer } from './answer'
 import type { Credentials } from './credentials'
-import { type Fixed, Json, template, type Template, valueText, type Value, type Values } from './template'
+import {
+  type Fixed,
+  Json,
+  template,
+  type Template,
+  valueText,
+  type TemplateValue,
+  type TemplateValues,
+} from './template'
 import type { UsualAnswers } from './usual-answers'
 
 export interface NamedVerdict extends Verdict {
   /** the values that a good answer has for later requests */
-  kept?: Values
+  kept?: TemplateValues
   /** the service doesn't accept the credentials: it has answered 401, redirected to the login, or refused a login */
   isLoggedOut?: boolean
   /** a count that should be 1 is higher */
@@ -106,7 +114,7 @@ export class Judge {
     return this.keptBytes
   }
 
-  verdictOf(attempt: Attempt, values: Values): NamedVerdict {
+  verdictOf(attempt: ExchangeResult, values: TemplateValues): NamedVerdict {
     const open = this.request.isRead ? 'fail' : 'unknown'
     if (attempt.kind === 'lost')
       return { outcome: attempt.isSent ? open : 'fail', isTimedOut: attempt.isTimedOut, error: attempt.error }
@@ -115,7 +123,7 @@ export class Judge {
       const error = this.limited(this.quoted(ofProgram.error ?? '', values) || ofProgram.outcome, ofProgram.outcome)
       return { outcome: ofProgram.outcome === 'fail' ? 'fail' : open, isTimedOut: false, error, isRequestError: false }
     }
-    const answer = new Answer(attempt)
+    const answer = new HttpAnswer(attempt)
     const { ok, redirect, isSetup } = this.request
     const location = status >= 300 && status < 400 ? (answer.header('location') ?? '') : null
     const isMisled = redirect !== null && location !== null && !leadsTo(location, redirect)
@@ -162,7 +170,7 @@ export class Judge {
   }
 
   /** Returns the error of GraphQL or JSON-RPC in an answer; null = it has none that the request doesn't expect. */
-  private reportedError(answer: Answer, status: number, values: Values): string | null {
+  private reportedError(answer: HttpAnswer, status: number, values: TemplateValues): string | null {
     const type = answer.header('content-type') ?? ''
     if (!this.rpc && !isGraphqlAnswer(type)) return null
     const error = gravestError(findRpcErrors(this.rpc ?? null, type, answer.text).filter((one) => !this.expects(one)))
@@ -179,17 +187,17 @@ export class Judge {
     return isAllowed || has.some(requiresError)
   }
 
-  private hasNullResult(answer: Answer): boolean {
+  private hasNullResult(answer: HttpAnswer): boolean {
     return Boolean(this.rpc) && !checksContent(this.request) && isNullResult(answer.text)
   }
 
-  private isDoubled(answer: Answer): boolean {
+  private isDoubled(answer: HttpAnswer): boolean {
     return this.has.some(
       ({ path, is }) => is === '1' && !NO_COUNT.test(path.at(-1) ?? '') && Number(answer.field(path)) >= 2,
     )
   }
 
-  private errorOfStatus(status: number, location: string | null, answer: Answer, values: Values): string {
+  private errorOfStatus(status: number, location: string | null, answer: HttpAnswer, values: TemplateValues): string {
     if (location) return `${status} redirect to ${this.quoted(location.split(/[?#]/)[0]!, values)}`
     if (location !== null && this.request.redirect !== null) return wrongAnswerError(status, 'Location is missing')
     if (status < 400) return wrongAnswerError(status, `${this.request.ok.map(statusText).join(' or ')} was expected`)
@@ -198,7 +206,7 @@ export class Judge {
   }
 
   /** Returns the first check that the answer fails; null if there is none. */
-  private wrongContent(answer: Answer, values: Values): string | null {
+  private wrongContent(answer: HttpAnswer, values: TemplateValues): string | null {
     for (const { path, is, filled } of this.has) {
       const found = answer.field(path)
       if (found === undefined && is === 'null' && answer.field(path.slice(0, -1)) instanceof Json) continue
@@ -218,9 +226,9 @@ export class Judge {
   }
 
   /** Returns the values to keep, or why one of them can't be kept. */
-  private keptFrom(answer: Answer, values: Values): Values | string {
+  private keptFrom(answer: HttpAnswer, values: TemplateValues): TemplateValues | string {
     if (this.keep.length === 0) return NOTHING
-    const kept = new Map<string, Value>()
+    const kept = new Map<string, TemplateValue>()
     for (const { name, from, sent } of this.keep) {
       const value =
         from.kind === 'sent'
@@ -243,7 +251,7 @@ export class Judge {
    * Returns the words of a service for a record: short, without secrets, and the same for the same cause. The values of
    * the request become their placeholders again, which also hides tokens and passwords from lists.
    */
-  private quoted(text: string, values: Values): string {
+  private quoted(text: string, values: TemplateValues): string {
     const scrubbed = this.secrets.scrub(text).slice(0, SEARCHED_CHARS)
     const line = withPlaceholders(scrubbed, values).trim().split('\n')[0]!
     const short = line.replace(
@@ -260,10 +268,10 @@ export class Judge {
   }
 }
 
-const NOTHING: Values = new Map()
+const NOTHING: TemplateValues = new Map()
 
 /** Replaces each value that stands as a word in a text by its placeholder, also where it is encoded. */
-export function withPlaceholders(text: string, values: Values): string {
+export function withPlaceholders(text: string, values: TemplateValues): string {
   const names = new Map<string, string>()
   for (const [name, value] of values) {
     const plain = valueText(value)
@@ -276,7 +284,7 @@ export function withPlaceholders(text: string, values: Values): string {
   return text.replace(pattern, (form) => (names.has(form) ? `\${${names.get(form)}}` : form))
 }
 
-function messageIn(answer: Answer): string {
+function messageIn(answer: HttpAnswer): string {
   if (answer.json !== undefined)
     return MESSAGE_FIELDS.map((path) => answer.field(path)).find((value) => typeof value === 'string') ?? ''
   const { text } = answer
@@ -287,11 +295,11 @@ function messageIn(answer: Answer): string {
   return inTag('h1') ?? inTag('pre') ?? inTag('message') ?? inTag('title') ?? ''
 }
 
-const lacking = (answer: Answer, path: FieldPath): string =>
+const lacking = (answer: HttpAnswer, path: FieldPath): string =>
   answer.json === undefined ? 'the answer is not JSON' : `${pathText(path) || 'the value'} is missing`
 
 /** Values are compared as texts, since a CSV file has no types. A number equals its other spellings, such as 1.50. */
-function isEqual(found: Value | null, expected: string): boolean {
+function isEqual(found: TemplateValue | null, expected: string): boolean {
   if (typeof found === 'number') return expected.trim() !== '' && found === Number(expected)
   return (found instanceof Json ? found.text : String(found)) === expected
 }

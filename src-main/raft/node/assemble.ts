@@ -10,7 +10,7 @@ import type { CoreEvent, Raft } from '../core/types'
 import type { Clocks } from './clocks'
 import { Driver } from './driver'
 import type { Failpoints } from './failpoints'
-import { type Host, realHost } from './host'
+import { type NodeHost, realHost } from './host'
 import { HEADROOM_BYTES } from './peers/outgoing'
 import { Transport } from './peers/transport'
 import type { NodeConfig } from './protocol'
@@ -64,7 +64,7 @@ export function assemble(
   clocks: Clocks,
   startState: StartState,
   listeners: NodeListeners,
-  host: Host = realHost(),
+  host: NodeHost = realHost(),
 ): NodeParts {
   const { id, token, peers } = config
   const { store, wal } = startState
@@ -144,7 +144,7 @@ export function assemble(
 
 function raftConfig(
   { id, voters, learners, raft, test }: NodeConfig,
-  { random }: Host,
+  { random }: NodeHost,
 ): Parameters<typeof createRaft>[0] {
   return {
     ...raft,

@@ -27,7 +27,7 @@ import type {
 } from '../core/types'
 import type { ReadAnswer, ReadConsistency, WriteAnswer } from './answers'
 import type { Clock } from './clocks'
-import { realHost, type Timer, type Timers } from './host'
+import { realHost, type TimerHandle, type Timers } from './host'
 import { LocalAge } from './local-age'
 import { Pauses } from './pauses'
 import { PendingReads } from './pending-reads'
@@ -76,7 +76,7 @@ export class Driver {
   private isScheduled = false
   private isStopped = false
   private readonly timers: Timers
-  private timer: Timer | null = null
+  private timer: TimerHandle | null = null
   private timerMs = Infinity
   private leaderTerm = 0
   private isLeading = false

@@ -8,7 +8,7 @@ import {
   type FailpointKind,
   type FailpointOf,
 } from '@shared/plan/faults/failpoint'
-import { type Host, realHost, type Timer } from './host'
+import { type NodeHost, realHost, type TimerHandle } from './host'
 
 /** The longest wait of one system timer. Longer waits use several. */
 const WAIT_MS_MAX = 1_000_000
@@ -22,7 +22,7 @@ export class Failpoints {
 
   constructor(
     atStart: Readonly<Record<string, Failpoint>> = {},
-    private readonly host: Pick<Host, 'clock' | 'timers'> = realHost(),
+    private readonly host: Pick<NodeHost, 'clock' | 'timers'> = realHost(),
   ) {
     for (const [id, failpoint] of Object.entries(atStart))
       this.active.set(id, { ...failpoint, sinceMs: this.host.clock.nowMs() })
@@ -74,7 +74,7 @@ export class Failpoints {
           this.listeners.delete(goOn)
           resolve()
         }
-        const timer: Timer = timers.setTimeout(goOn, ms)
+        const timer: TimerHandle = timers.setTimeout(goOn, ms)
         this.listeners.add(goOn)
       })
     }

@@ -7,7 +7,7 @@ import { once } from 'node:events'
 import files from 'node:fs/promises'
 import { connect, createServer } from 'node:net'
 
-export interface Host {
+export interface NodeHost {
   readonly files: Files
   readonly network: Network
   readonly timers: Timers
@@ -64,14 +64,14 @@ export interface Connection {
 }
 
 /** What the timer functions return. */
-export type Timer = object
+export type TimerHandle = object
 
 /** The global timer functions. */
 export interface Timers {
-  setTimeout(run: () => void, ms: number): Timer
-  clearTimeout(timer: Timer): void
-  setInterval(run: () => void, ms: number): Timer
-  clearInterval(timer: Timer): void
+  setTimeout(run: () => void, ms: number): TimerHandle
+  clearTimeout(timer: TimerHandle): void
+  setInterval(run: () => void, ms: number): TimerHandle
+  clearInterval(timer: TimerHandle): void
   /** Runs `run` after the sockets were read. */
   setImmediate(run: () => void): void
 }
@@ -98,12 +98,12 @@ export function monotonicClock(originNs: bigint): Clock {
 }
 
 /** @param originNs the run's origin on CLOCK_MONOTONIC, ns */
-export function realHost(originNs = 0n): Host {
+export function realHost(originNs = 0n): NodeHost {
   return { files, network, timers, clock: monotonicClock(originNs), random: Math.random }
 }
 
 /** Lets the event loop run once, for example to answer heartbeats during a long computation. */
-export function nextTurn({ timers }: Pick<Host, 'timers'>): Promise<void> {
+export function nextTurn({ timers }: Pick<NodeHost, 'timers'>): Promise<void> {
   return new Promise((resolve) => timers.setImmediate(resolve))
 }
 

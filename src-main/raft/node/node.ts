@@ -10,7 +10,7 @@ import type { TransferAnswer } from './answers'
 import { assemble, type NodeParts } from './assemble'
 import type { Clocks } from './clocks'
 import type { Failpoints } from './failpoints'
-import type { Host } from './host'
+import type { NodeHost } from './host'
 import type { NodeApi } from './http/route'
 import { HttpServer } from './http/server'
 import type { NodeLog } from './log'
@@ -49,7 +49,7 @@ export class Node implements NodeApi {
     private readonly reports: Reports,
     private readonly log: NodeLog,
     private readonly clocks: Clocks,
-    private readonly host: Host,
+    private readonly host: NodeHost,
     private readonly fail: Fail,
   ) {
     this.metrics = new Metrics(() => this.gauges(), config.limitsMs)

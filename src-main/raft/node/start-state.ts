@@ -6,13 +6,13 @@ import { SNAPSHOT_DEFAULTS } from '@shared/raft'
 import { drawIndex, seededRandom } from '@shared/stats/random'
 import type { Durable, ForcedMembership, KeptEntries, Term } from '../core/types'
 import type { Failpoints } from './failpoints'
-import { type Host, realHost } from './host'
+import { type NodeHost, realHost } from './host'
 import type { ForcedMembers, NodeConfig } from './protocol'
 import { say } from './say'
 import { LOG_BYTES } from './snapshots/snapshotter'
 import { SnapshotStore } from './snapshots/store'
 import { StateMachine } from './state/machine'
-import { ifExists, replaceFile, syncFolder } from './storage/disk'
+import { ifExists, replaceDurably, syncFolder } from './storage/disk'
 import { decodeFileHeader, FILE_HEADER_BYTES, parseRecord, RECORD_HEADER_BYTES } from './storage/record'
 import { openWal, type Wal } from './storage/wal'
 
@@ -32,7 +32,7 @@ export interface StartState {
 export async function readStartState(
   { dir, raft, test, forced: wantedMembers }: NodeConfig,
   failpoints: Failpoints,
-  host: Host = realHost(),
+  host: NodeHost = realHost(),
 ): Promise<StartState> {
   const bitFlipNote = await flipBit(dir, failpoints.of('bit-flip')[0]?.seed ?? null, host)
   const { store, machine } = await SnapshotStore.open(dir, host)
@@ -83,18 +83,18 @@ interface FlippedBit {
  * @param seed selects the bit; null restores a bit that an earlier start flipped
  * @returns what was done, in words; null if nothing was done, or if an earlier start had chosen the bit
  */
-export async function flipBit(dir: string, seed: number | null, host: Host = realHost()): Promise<Message | null> {
+export async function flipBit(dir: string, seed: number | null, host: NodeHost = realHost()): Promise<Message | null> {
   const saved = await readFlippedBit(host, dir)
   if (seed === null) return saved && (await restoreBit(host, dir, saved))
   const chosen = saved ?? (await drawBit(host, dir, seed)) // an earlier start may have ended before one of the next steps
   if (chosen === null) return say.bitFlip.tooShort
   const { file, offset, was, is } = chosen
-  await replaceFile(host, join(dir, FLIPPED_BIT_FILE), JSON.stringify(chosen))
+  await replaceDurably(host, join(dir, FLIPPED_BIT_FILE), JSON.stringify(chosen))
   await replaceByte(host, join(dir, file), offset, is)
   return saved ? null : say.bitFlip.flipped(Math.log2(was ^ is), offset, file)
 }
 
-async function drawBit(host: Host, dir: string, seed: number): Promise<FlippedBit | null> {
+async function drawBit(host: NodeHost, dir: string, seed: number): Promise<FlippedBit | null> {
   const places = await payloadsBeforeTheLastBatch(host, dir)
   if (places.length === 0) return null
   const random = seededRandom(seed, 'bit-flip')
@@ -105,14 +105,14 @@ async function drawBit(host: Host, dir: string, seed: number): Promise<FlippedBi
   return { file, offset, was, is: was ^ mask }
 }
 
-async function restoreBit(host: Host, dir: string, { file, offset, was }: FlippedBit): Promise<Message> {
+async function restoreBit(host: NodeHost, dir: string, { file, offset, was }: FlippedBit): Promise<Message> {
   await replaceByte(host, join(dir, file), offset, was)
   await host.files.rm(join(dir, FLIPPED_BIT_FILE))
   await syncFolder(host, dir)
   return say.bitFlip.restored(offset, file)
 }
 
-async function readFlippedBit({ files }: Host, dir: string): Promise<FlippedBit | null> {
+async function readFlippedBit({ files }: NodeHost, dir: string): Promise<FlippedBit | null> {
   const text = await ifExists(files.readFile(join(dir, FLIPPED_BIT_FILE)))
   return text && (JSON.parse(String(text)) as FlippedBit)
 }
@@ -122,7 +122,7 @@ async function readFlippedBit({ files }: Host, dir: string): Promise<FlippedBit 
  * write.
  */
 async function payloadsBeforeTheLastBatch(
-  { files: disk }: Host,
+  { files: disk }: NodeHost,
   dir: string,
 ): Promise<{ file: string; from: number; to: number }[]> {
   const files = (await disk.readdir(dir)).filter((name) => /^wal-\d{8}\.log$/.test(name)).toSorted()
@@ -141,7 +141,7 @@ async function payloadsBeforeTheLastBatch(
   return places.filter(({ batch }) => batch !== places.at(-1)?.batch)
 }
 
-async function replaceByte({ files }: Host, path: string, offset: number, byte: number): Promise<void> {
+async function replaceByte({ files }: NodeHost, path: string, offset: number, byte: number): Promise<void> {
   const handle = await files.open(path, 'r+')
   try {
     await handle.write(Buffer.of(byte), 0, 1, offset)
@@ -175,7 +175,7 @@ class DamagedForcedMembers extends Error {
 /** @throws DamagedForcedMembers; system errors if the file can't be read */
 export async function readForcedMembers(
   dir: string,
-  host: Host = realHost(),
+  host: NodeHost = realHost(),
 ): Promise<z.infer<typeof forcedMembersSchema> | null> {
   const text = await ifExists(host.files.readFile(join(dir, FORCED_MEMBERS_FILE)))
   if (text === null) return null
@@ -192,7 +192,7 @@ export async function saveForcedMembers(
   dir: string,
   { id, voters }: ForcedMembers,
   known: Term,
-  host: Host = realHost(),
+  host: NodeHost = realHost(),
 ): Promise<ForcedMembership> {
   const before = await readForcedMembers(dir, host).catch((error: unknown) => {
     if (error instanceof DamagedForcedMembers) return null // the node had reached the term of that decision, so `known` includes it
@@ -200,6 +200,6 @@ export async function saveForcedMembers(
   })
   if (before?.id === id) return before
   const forced = { id, term: Math.max(known, before?.term ?? 0) + MISSED_TERMS_MAX, voters }
-  await replaceFile(host, join(dir, FORCED_MEMBERS_FILE), JSON.stringify(forced))
+  await replaceDurably(host, join(dir, FORCED_MEMBERS_FILE), JSON.stringify(forced))
   return forced
 }

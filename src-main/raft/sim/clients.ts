@@ -6,8 +6,8 @@
 import type { Operation, OperationKind } from '@shared/run/records/operation'
 import { drawIndex } from '@shared/stats/random'
 import type { ReadAnswer, WriteAnswer } from '../node/answers'
-import { type Command, encodeCommand } from '../node/state/command'
-import type { Cluster, Member } from './cluster'
+import { type KeyCommand, encodeCommand } from '../node/state/command'
+import type { SimulatedCluster, Member } from './cluster'
 import { violated } from './failure'
 import type { Phases } from './phases'
 import type { ClientPlan } from './plan'
@@ -26,14 +26,14 @@ const ROUNDING_MS = 1
 /** Timers of a node are that inexact. */
 const LATE_MS_MAX = 5
 
-export class Client {
+export class SimulatedClient {
   #presumedLeader: number
   readonly #operations: OperationGenerator
 
   constructor(
     private readonly name: string,
     private readonly plan: ClientPlan,
-    private readonly cluster: Cluster,
+    private readonly cluster: SimulatedCluster,
     private readonly phases: Phases,
     private readonly random: () => number,
   ) {
@@ -237,10 +237,10 @@ class OperationGenerator {
     return draw < 0.92 ? 'append' : 'delete'
   }
 
-  #command({ key, op, value, expect }: Operation): Command {
+  #command({ key, op, value, expect }: Operation): KeyCommand {
     const isExpecting = op === 'cas' && expect !== null && expect !== undefined
     return {
-      op: op as Command['op'],
+      op: op as KeyCommand['op'],
       key,
       value: Buffer.from(value ?? ''),
       expect: isExpecting ? Buffer.from(expect) : null,

@@ -9,7 +9,7 @@ import type { Invariants } from './invariants'
 import type { SimulatedNodes } from './nodes'
 import type { ObservedCore } from './observed-core'
 
-export interface Cluster {
+export interface SimulatedCluster {
   readonly queue: EventQueue
   readonly nodes: SimulatedNodes
   readonly members: readonly Member[]

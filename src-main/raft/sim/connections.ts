@@ -18,7 +18,7 @@ interface Transfer {
 }
 
 /** One direction between two nodes. All connections share its bandwidth, and bytes keep their order. */
-export class Link {
+export class SimulatedLink {
   delayMs = USUAL_DELAY_MS
   /** Each transfer takes up to this much longer. */
   jitterMs = 0
@@ -109,7 +109,7 @@ const ignore = (): void => undefined
 export class SimulatedNetwork {
   /** the most bytes that a connection ever held back */
   backlogBytesMax = 0
-  private readonly links = new Map<string, Link>()
+  private readonly links = new Map<string, SimulatedLink>()
   private readonly listeners = new Map<
     number,
     { process: SimulatedProcess; accept: (connection: Connection) => void }
@@ -121,10 +121,10 @@ export class SimulatedNetwork {
     readonly random: () => number,
   ) {}
 
-  link(from: string, to: string): Link {
+  link(from: string, to: string): SimulatedLink {
     const name = `${from}>${to}`
     let link = this.links.get(name)
-    if (link === undefined) this.links.set(name, (link = new Link(this.queue, this.random)))
+    if (link === undefined) this.links.set(name, (link = new SimulatedLink(this.queue, this.random)))
     return link
   }
 
@@ -188,7 +188,7 @@ class SimulatedConnection implements Connection {
   bytesRead = 0
   private readonly listeners: { event: Event; listener: (chunk: Buffer) => void }[] = []
   private peer: SimulatedConnection | null = null
-  private link: Link | null = null
+  private link: SimulatedLink | null = null
   private corked: Buffer[] | null = null
   private unsentBytes = 0
   private isDrainDue = false
@@ -202,7 +202,7 @@ class SimulatedConnection implements Connection {
     private readonly onDestroyed: () => void,
   ) {}
 
-  join(peer: SimulatedConnection, link: Link): void {
+  join(peer: SimulatedConnection, link: SimulatedLink): void {
     this.peer = peer
     this.link = link
   }

@@ -1,7 +1,7 @@
 /** How a simulation fails. */
 import { BrokenInvariant } from '../core/invariant'
 
-export interface Failure {
+export interface SimulationFailure {
   kind: 'safety' | 'liveness'
   invariant: string
   detail: string
@@ -11,8 +11,11 @@ export interface Failure {
 }
 
 /** Returns the failure for an error that ended a simulation. An unexpected exception is a failure, too. */
-export function failureOf(error: unknown, where: Pick<Failure, 'step' | 'atMs'>): Failure {
-  if (error instanceof Violation)
+export function toSimulationFailure(
+  error: unknown,
+  where: Pick<SimulationFailure, 'step' | 'atMs'>,
+): SimulationFailure {
+  if (error instanceof InvariantViolation)
     return { kind: error.kind, invariant: error.invariant, detail: error.message, ...where }
   if (error instanceof BrokenInvariant) return { kind: 'safety', invariant: 'core', detail: error.message, ...where }
   const detail = error instanceof Error ? (error.stack ?? error.message) : String(error)
@@ -20,7 +23,7 @@ export function failureOf(error: unknown, where: Pick<Failure, 'step' | 'atMs'>)
 }
 
 /** An invariant that does not hold. It ends the simulation. */
-export class Violation extends Error {
+export class InvariantViolation extends Error {
   override name = 'Violation'
   constructor(
     readonly kind: 'safety' | 'liveness',
@@ -32,5 +35,5 @@ export class Violation extends Error {
 }
 
 export function violated(invariant: string, detail: string): never {
-  throw new Violation('safety', invariant, detail)
+  throw new InvariantViolation('safety', invariant, detail)
 }

@@ -6,11 +6,11 @@ import { CorruptSnapshot } from '../node/snapshots/part-files'
 import type { StartState } from '../node/start-state'
 import { CorruptLog } from '../node/storage/recovery'
 import type { NodeId } from '../core/types'
-import type { Cluster, Member } from './cluster'
+import type { SimulatedCluster, Member } from './cluster'
 import type { CoverageEvent } from './coverage'
 import { violated } from './failure'
-import type { ScheduledFault } from './fault-schedule'
-import type { Operation } from './files'
+import type { SimulatedFault } from './fault-schedule'
+import type { FileOperation } from './files'
 import type { Links } from './links'
 import { operate } from './operator'
 import type { LinkConditions, SimulationPlan } from './plan'
@@ -44,7 +44,7 @@ export class FaultInjector {
 
   /** @param random for the duration of writes */
   constructor(
-    private readonly cluster: Cluster,
+    private readonly cluster: SimulatedCluster,
     private readonly links: Links,
     private readonly plan: SimulationPlan,
     random: () => number,
@@ -54,7 +54,7 @@ export class FaultInjector {
     for (const member of cluster.members) {
       const { number } = member
       const disk = cluster.nodes.disk(member.id)
-      const isWrite = (operation: Operation): boolean => operation === 'write' || operation === 'sync'
+      const isWrite = (operation: FileOperation): boolean => operation === 'write' || operation === 'sync'
       disk.delayMs = (operation) =>
         isWrite(operation) ? min + random() * (max - min) + this.#writeDelaysMs[number]! : 0.01
       disk.onBegin = (operation, path, delayMs) => {
@@ -64,7 +64,7 @@ export class FaultInjector {
     }
   }
 
-  schedule(faultSchedule: readonly ScheduledFault[]): void {
+  schedule(faultSchedule: readonly SimulatedFault[]): void {
     this.links.set(this.links.usual)
     for (const fault of faultSchedule) {
       this.cluster.queue.at(fault.atMs, () => {
@@ -123,7 +123,7 @@ export class FaultInjector {
     return true
   }
 
-  #begin(fault: ScheduledFault): void {
+  #begin(fault: SimulatedFault): void {
     const { coverage, nodes, random, members } = this.cluster
     const { kind, forMs, draws } = fault
     const member = this.#targetOf(fault)
@@ -203,7 +203,7 @@ export class FaultInjector {
    * The leader crashes while it adds a node. Sometimes only that node has learned of it, because no voter heard the
    * leader any more.
    */
-  #addAndCrash(member: Member, { draws, forMs }: ScheduledFault): void {
+  #addAndCrash(member: Member, { draws, forMs }: SimulatedFault): void {
     const { cluster, links, plan } = this
     const leader = cluster.leader()
     if (leader === null || leader.isPaused) return
@@ -261,7 +261,7 @@ export class FaultInjector {
     this.#after(forMs, () => this.#restart(member))
   }
 
-  #cut({ event, links }: { event: CoverageEvent; links: [NodeId, NodeId][] }, { forMs, draws }: ScheduledFault): void {
+  #cut({ event, links }: { event: CoverageEvent; links: [NodeId, NodeId][] }, { forMs, draws }: SimulatedFault): void {
     const { nodes, coverage } = this.cluster
     coverage.hit(event)
     for (const [from, to] of links) nodes.link(from, to).cut()
@@ -277,7 +277,7 @@ export class FaultInjector {
    * Flips a bit in a snapshot of a running node. In half of the cases a node is added at once, which may need this
    * snapshot.
    */
-  #damageSnapshot(member: Member, draws: ScheduledFault['draws']): void {
+  #damageSnapshot(member: Member, draws: SimulatedFault['draws']): void {
     const { nodes, random } = this.cluster
     const [part] = nodes.disk(member.id).find('.snap')
     if (part === undefined || !member.isServing || this.#damages.has(member.number)) return
@@ -299,7 +299,7 @@ export class FaultInjector {
    * The cluster loses nodes for good, and an operator makes the survivors the only voters. Each of them has all
    * committed entries; otherwise acknowledged writes would be lost, as documented.
    */
-  #forceMembers({ id, draws, forMs }: ScheduledFault): void {
+  #forceMembers({ id, draws, forMs }: SimulatedFault): void {
     const { members, invariants, nodes, coverage } = this.cluster
     const leader = this.cluster.leader()
     const last = invariants.committed.at(-1)?.entry
@@ -333,7 +333,7 @@ export class FaultInjector {
     })
   }
 
-  #targetOf({ target, draws }: ScheduledFault): Member {
+  #targetOf({ target, draws }: SimulatedFault): Member {
     const { members } = this.cluster
     if (target !== 'leader') return members[target]!
     return this.cluster.leader() ?? members[Math.floor(draws[2] * members.length)]!
@@ -341,7 +341,7 @@ export class FaultInjector {
 }
 
 /** Returns a hook that fails a single operation of one kind. */
-function failOnce(draw: number, end: () => void): (operation: Operation) => void {
+function failOnce(draw: number, end: () => void): (operation: FileOperation) => void {
   const kind = (['write', 'sync', 'read', 'rename', 'open'] as const)[Math.floor(draw * 5)]
   return (operation) => {
     if (operation !== kind) return
@@ -356,7 +356,7 @@ function failOnce(draw: number, end: () => void): (operation: Operation) => void
  */
 function linksCut(
   members: readonly Member[],
-  { kind, draws }: ScheduledFault,
+  { kind, draws }: SimulatedFault,
   { id, number }: Member,
 ): { event: CoverageEvent; links: [NodeId, NodeId][] } {
   const links: [NodeId, NodeId][] = []
@@ -383,7 +383,7 @@ function linksCut(
   return { event: kind === 'partition' ? 'partition' : 'one-way partition', links }
 }
 
-function stormConditions({ delayMs: [min, max] }: LinkConditions, draws: ScheduledFault['draws']): LinkConditions {
+function stormConditions({ delayMs: [min, max] }: LinkConditions, draws: SimulatedFault['draws']): LinkConditions {
   return {
     delayMs: [min, max * (1 + 9 * draws[0])],
     loss: 0.3 * draws[1],

@@ -22,13 +22,13 @@ export type FaultKind =
   | 'bit-flip'
   | 'snapshot-damage'
 
-export type OperationKind = 'transfer' | 'snapshot' | 'add' | 'add-and-crash' | 'remove' | 'force-members'
+export type OperatorAction = 'transfer' | 'snapshot' | 'add' | 'add-and-crash' | 'remove' | 'force-members'
 
 /** A fault or an operator's action. `target` is a node's number, or whichever node leads at that time. */
-export interface ScheduledFault {
+export interface SimulatedFault {
   /** Position in the seed's schedule, from 1. `sim --keep` refers to it. */
   id: number
-  kind: FaultKind | OperationKind
+  kind: FaultKind | OperatorAction
   atMs: number
   forMs: number
   target: number | 'leader'
@@ -59,7 +59,7 @@ const FAULTS: readonly (readonly [FaultKind, number])[] = [
   ['bit-flip', 0.5],
   ['snapshot-damage', 1],
 ]
-const OPERATIONS: readonly (readonly [OperationKind, number])[] = [
+const OPERATIONS: readonly (readonly [OperatorAction, number])[] = [
   ['transfer', 3],
   ['snapshot', 6],
   ['add', 2],
@@ -67,9 +67,9 @@ const OPERATIONS: readonly (readonly [OperationKind, number])[] = [
   ['remove', 2],
 ]
 
-export function drawFaultSchedule(random: () => number, nodes: number, electionMinMs: number): ScheduledFault[] {
-  const faultSchedule: Omit<ScheduledFault, 'id'>[] = []
-  const add = (kind: ScheduledFault['kind'], atMs: number): void => {
+export function drawFaultSchedule(random: () => number, nodes: number, electionMinMs: number): SimulatedFault[] {
+  const faultSchedule: Omit<SimulatedFault, 'id'>[] = []
+  const add = (kind: SimulatedFault['kind'], atMs: number): void => {
     faultSchedule.push({
       kind,
       atMs,

@@ -9,9 +9,9 @@ import type { FileHandle, Files } from '../node/host'
 import type { EventQueue } from './event-queue'
 import type { SimulatedProcess } from './process'
 
-export type Operation = 'open' | 'read' | 'write' | 'truncate' | 'sync' | 'list' | 'mkdir' | 'rename' | 'remove'
+export type FileOperation = 'open' | 'read' | 'write' | 'truncate' | 'sync' | 'list' | 'mkdir' | 'rename' | 'remove'
 
-const usualDelayMs = (operation: Operation): number => (operation === 'sync' || operation === 'write' ? 0.2 : 0.01)
+const usualDelayMs = (operation: FileOperation): number => (operation === 'sync' || operation === 'write' ? 0.2 : 0.01)
 
 const FORMER_MAX = 8
 
@@ -25,11 +25,11 @@ interface Pending {
 
 export class SimulatedDisk {
   /** how long an operation takes */
-  delayMs: (operation: Operation, path: string) => number = usualDelayMs
+  delayMs: (operation: FileOperation, path: string) => number = usualDelayMs
   /** Called before each operation takes effect. It may throw the error that the system would report. */
-  beforeEach: (operation: Operation, path: string) => void = () => undefined
+  beforeEach: (operation: FileOperation, path: string) => void = () => undefined
   /** Called when an operation begins. */
-  onBegin: (operation: Operation, path: string, delayMs: number) => void = () => undefined
+  onBegin: (operation: FileOperation, path: string, delayMs: number) => void = () => undefined
   /** Writes beyond this fail with ENOSPC. */
   capacityBytes = Infinity
   private names = new Map<string, File | 'folder'>()
@@ -134,7 +134,7 @@ export class SimulatedDisk {
 
   private operate<T>(
     process: SimulatedProcess,
-    operation: Operation,
+    operation: FileOperation,
     path: string,
     work: () => T,
     write: Pending['write'] = null,
@@ -247,7 +247,7 @@ export class SimulatedDisk {
 const isIn = (folder: string, path: string): boolean =>
   path.lastIndexOf('/') === folder.length && path.startsWith(folder)
 
-type Operate = <T>(operation: Operation, path: string, work: () => T, write?: Pending['write']) => Promise<T>
+type Operate = <T>(operation: FileOperation, path: string, work: () => T, write?: Pending['write']) => Promise<T>
 
 /** A change that is not synced: what it replaced, and the length before. */
 interface Change {

@@ -7,7 +7,7 @@ import { type Manifest, totalBytes } from '../node/snapshots/manifest'
 import { type Capture, StateMachine } from '../node/state/machine'
 import { BLOCK_BYTES } from '../node/state/own-memory'
 import { decodePart } from '../node/state/part'
-import type { Cluster } from './cluster'
+import type { SimulatedCluster } from './cluster'
 import { violated } from './failure'
 import type { SimulatedDisk } from './files'
 import type { SimulationPlan } from './plan'
@@ -20,7 +20,7 @@ const SNAPSHOTS_MAX = 3
 const MEANWHILE_ENTRIES_MAX = 100
 
 /** Replicas that have applied the same entries hold the same keys, values and sessions. */
-export function checkReplicas({ members }: Cluster): void {
+export function checkReplicas({ members }: SimulatedCluster): void {
   const known = new Map<number, { id: string; state: string }>()
   for (const { id, parts } of members.filter((member) => member.isServing)) {
     const machine = parts.driver.state()
@@ -35,7 +35,7 @@ export function checkReplicas({ members }: Cluster): void {
 /**
  * A node that started now would find the state that it has, or a newer one: in its snapshot, and in the log after it.
  */
-export function checkSnapshots({ members, nodes, invariants }: Cluster): void {
+export function checkSnapshots({ members, nodes, invariants }: SimulatedCluster): void {
   for (const { id, parts } of members.filter((member) => member.isServing)) {
     const { manifest } = parts.startState.store
     const chain = readSnapshot(nodes.disk(id), manifest)
@@ -66,7 +66,7 @@ export function readSnapshot(disk: SimulatedDisk, manifest: Manifest | null): Ca
  * A state keeps only its own values in memory once a snapshot has read them, not the frames and files from which they
  * came. `checkReplicas` has just read every value.
  */
-export function checkMemory({ members }: Cluster): void {
+export function checkMemory({ members }: SimulatedCluster): void {
   for (const { id, parts } of members.filter((member) => member.isServing)) {
     const { keys, sessions } = parts.driver.state().capture('full')
     const answers = sessions.used.map(
@@ -84,7 +84,7 @@ export function checkMemory({ members }: Cluster): void {
 
 /** The log in memory, its files, the snapshots and the links stay within the bounds that the settings give. */
 export function checkBounds(
-  { members, nodes, invariants }: Cluster,
+  { members, nodes, invariants }: SimulatedCluster,
   { raft: { snapshot }, limits, slowDisksMs }: SimulationPlan,
 ): void {
   const { backlogBytesMax } = nodes.network

@@ -4,7 +4,7 @@
  */
 import type { Failpoint } from '@shared/plan/faults/failpoint'
 import type { NodeId } from '../core/types'
-import type { Link } from './connections'
+import type { SimulatedLink } from './connections'
 import type { SimulatedNodes } from './nodes'
 import type { LinkConditions } from './plan'
 
@@ -54,7 +54,7 @@ export class Links {
 
   /** Ends a cut. What waited for it arrives late, or is lost with the connections. */
   reconnect(from: NodeId, to: NodeId, isLost: boolean): void {
-    const link: Link = this.nodes.link(from, to)
+    const link: SimulatedLink = this.nodes.link(from, to)
     if (isLost) this.nodes.network.reset(from, to)
     link.heal()
   }

@@ -4,7 +4,7 @@
  */
 import type { Entry, LogIndex, Message, NodeId, Raft, Ready, Status, Term } from '../core/types'
 import { violated } from './failure'
-import type { Observation, ObservedStatus } from './observation'
+import type { SimulationObservation, ObservedStatus } from './observation'
 import { BEAT_MS } from './plan'
 
 type Vote = Extract<Message, { type: 'vote' }>
@@ -46,7 +46,7 @@ export class NodeInvariants {
   /** The node may have answered a leader just before it stopped, and a lease may still rely on that. */
   constructor(
     private readonly node: ObservedStatus,
-    private readonly world: Observation,
+    private readonly world: SimulationObservation,
     nowMs: number,
     { term }: { term: Term },
   ) {

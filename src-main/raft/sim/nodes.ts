@@ -20,9 +20,9 @@ import { Failpoints } from '../node/failpoints'
 import type { NodeConfig } from '../node/protocol'
 import type { SnapshotResult } from '../node/snapshots/snapshotter'
 import { readStartState } from '../node/start-state'
-import { type Command, encodeCommand } from '../node/state/command'
+import { type KeyCommand, encodeCommand } from '../node/state/command'
 import type { CoreEvent, Status } from '../core/types'
-import { type Link, SimulatedNetwork } from './connections'
+import { type SimulatedLink, SimulatedNetwork } from './connections'
 import { EventQueue } from './event-queue'
 import { SimulatedDisk } from './files'
 import { SimulatedProcess } from './process'
@@ -38,11 +38,11 @@ export interface SimulatedNodesOptions {
   raft?: Partial<NodeConfig['raft']>
   /** further settings of a node, read at each start */
   config?: (id: string) => Partial<NodeConfig>
-  observer?: Observer
+  observer?: NodeObserver
 }
 
 /** What is told while it happens. */
-export interface Observer {
+export interface NodeObserver {
   /** The parts of a node are connected, and do not run yet. `nowMs` is the time on its own clock. */
   onAssembled?(id: string, parts: NodeParts, nowMs: number): void
   onEvent?(id: string, event: CoreEvent): void
@@ -144,7 +144,7 @@ export class SimulatedNodes {
     return this.stores.get(id)!
   }
 
-  link(from: string, to: string): Link {
+  link(from: string, to: string): SimulatedLink {
     return this.network.link(from, to)
   }
 
@@ -180,7 +180,7 @@ export class SimulatedNodes {
   }
 
   /** The outcome is unknown if the node dies before it answers. */
-  write(id: string, command: Command): Promise<WriteAnswer> {
+  write(id: string, command: KeyCommand): Promise<WriteAnswer> {
     return this.answer<WriteAnswer>(id, { kind: 'unknown', reason: `${id} has died` }, (settle) =>
       this.parts(id).driver.write(encodeCommand(command), settle),
     )

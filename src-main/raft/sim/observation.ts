@@ -9,7 +9,7 @@ import type { HistoryHash } from './history-hash'
 import type { Invariants } from './invariants'
 import type { LogCopy } from './stored-log'
 
-export interface Observation {
+export interface SimulationObservation {
   readonly queue: EventQueue
   readonly invariants: Invariants
   readonly hash: HistoryHash

@@ -7,7 +7,7 @@ import type { CoreEvent, Durable, LogIndex, Membership, NodeId, Raft, Ready, Rol
 import { violated } from './failure'
 import { hashMessage } from './history-hash'
 import { NodeInvariants } from './node-invariants'
-import type { Observation, ObservedStatus } from './observation'
+import type { SimulationObservation, ObservedStatus } from './observation'
 import { ReplicationInvariants } from './replication-invariants'
 import { LogCopy, type StoredLog } from './stored-log'
 
@@ -35,7 +35,7 @@ export class ObservedCore implements ObservedStatus {
     private readonly parts: NodeParts,
     { snapshot, entries, hardState }: Durable,
     readonly stored: StoredLog,
-    private readonly world: Observation,
+    private readonly world: SimulationObservation,
     private readonly diskBusyMs: () => number,
     isSnapshotDamaged: () => boolean,
     nowMs: number,

@@ -1,14 +1,14 @@
 /** An operator of a simulated cluster: transfers leadership, requests snapshots, adds and removes nodes. */
 import { nodeBeingAdded } from '../core/membership/membership'
 import type { MembershipChange } from '../core/types'
-import type { Cluster, Member } from './cluster'
+import type { SimulatedCluster, Member } from './cluster'
 
 /** No voter is removed from a cluster of this size, because the rest could not lose another node. */
 const VOTERS_MIN = 3
 
 /** @param draws random numbers from 0 to 1 for the details */
 export function operate(
-  cluster: Cluster,
+  cluster: SimulatedCluster,
   kind: 'transfer' | 'snapshot' | 'add' | 'remove',
   member: Member,
   draws: readonly number[],
@@ -33,7 +33,7 @@ export function operate(
 }
 
 function addition(
-  { members }: Cluster,
+  { members }: SimulatedCluster,
   voters: readonly string[],
   [how = 0, which = 0]: readonly number[],
 ): MembershipChange | null {

@@ -3,8 +3,8 @@
  * converge within a limit of virtual time. At last clients start no more operations, and every open one must end.
  */
 import { allMembers } from '../core/membership/membership'
-import type { Cluster } from './cluster'
-import { Violation } from './failure'
+import type { SimulatedCluster } from './cluster'
+import { InvariantViolation } from './failure'
 import type { FaultInjector } from './fault-injector'
 import { checkBounds, checkMemory, checkReplicas, checkSnapshots } from './final-state'
 import { BEAT_MS, OPERATIONS_MIN, type SimulationPlan, slowestMsOf, VIRTUAL_MS_MIN } from './plan'
@@ -41,7 +41,7 @@ export class Phases {
 
   constructor(
     private readonly plan: SimulationPlan,
-    private readonly cluster: Cluster,
+    private readonly cluster: SimulatedCluster,
     private readonly faultInjector: FaultInjector,
   ) {}
 
@@ -140,7 +140,7 @@ export class Phases {
       CONVERGE_WRITES * slowestMsOf(plan) +
       2 * Math.max(...plan.clients.map((client) => client.deadlineMs))
     while (!isDone()) {
-      if (queue.nowMs >= deadlineMs) throw new Violation('liveness', what, this.#describeNodes())
+      if (queue.nowMs >= deadlineMs) throw new InvariantViolation('liveness', what, this.#describeNodes())
       await this.#runUntil(queue.nowMs + POLL_MS)
     }
   }

@@ -6,7 +6,7 @@ import type { RaftSettings } from '@shared/raft'
 import { drawIndex, seededRandom } from '@shared/stats/random'
 import type { NodeConfig } from '../node/protocol'
 import type { NodeId } from '../core/types'
-import { drawFaultSchedule, FAULTS_UNTIL_MS, type ScheduledFault } from './fault-schedule'
+import { drawFaultSchedule, FAULTS_UNTIL_MS, type SimulatedFault } from './fault-schedule'
 
 export interface ClientPlan {
   keys: number
@@ -72,7 +72,7 @@ export interface SimulationPlan {
   clients: readonly ClientPlan[]
   operations: number
   faultsUntilMs: number
-  faultSchedule: readonly ScheduledFault[]
+  faultSchedule: readonly SimulatedFault[]
 }
 
 export interface PlanOptions {

@@ -1,5 +1,5 @@
 /** One life of a simulated node process: the host that its parts use. It can be killed and frozen. */
-import type { Clock, Files, Host, Network, Timer, Timers } from '../node/host'
+import type { Clock, Files, NodeHost, Network, TimerHandle, Timers } from '../node/host'
 import type { EventQueue } from './event-queue'
 
 /**
@@ -7,14 +7,14 @@ import type { EventQueue } from './event-queue'
  * frozen, too.
  */
 const SOURCES = ['socket', 'immediate', 'timer', 'file'] as const
-export type Source = (typeof SOURCES)[number]
+export type WakeSource = (typeof SOURCES)[number]
 
 interface VirtualTimer {
   /** null once it was canceled */
   run: (() => void) | null
 }
 
-export class SimulatedProcess implements Host {
+export class SimulatedProcess implements NodeHost {
   readonly files: Files
   readonly network: Network
   readonly timers: Timers
@@ -23,7 +23,7 @@ export class SimulatedProcess implements Host {
   /** when the process last continued after a freeze */
   thawedMs = -Infinity
   /** what has happened while the process is frozen; null if it runs */
-  private missed: { source: Source; run: () => void }[] | null = null
+  private missed: { source: WakeSource; run: () => void }[] | null = null
 
   constructor(
     readonly node: string,
@@ -49,7 +49,7 @@ export class SimulatedProcess implements Host {
   }
 
   /** Runs `run` now, or after the thaw if the process is frozen; never if it is dead. */
-  serve(source: Source, run: () => void): void {
+  serve(source: WakeSource, run: () => void): void {
     if (this.isDead) return
     this.queue.hasServed = true
     if (this.missed === null) run()
@@ -72,7 +72,7 @@ export class SimulatedProcess implements Host {
     }
   }
 
-  private arm(timer: VirtualTimer, ms: number, isRepeated: boolean): Timer {
+  private arm(timer: VirtualTimer, ms: number, isRepeated: boolean): TimerHandle {
     this.queue.after(Math.max(1, ms), () => {
       if (timer.run === null || this.isDead) return
       this.serve('timer', () => {
@@ -85,6 +85,6 @@ export class SimulatedProcess implements Host {
   }
 }
 
-function cancel(timer: Timer): void {
+function cancel(timer: TimerHandle): void {
   ;(timer as VirtualTimer).run = null
 }

@@ -2,7 +2,7 @@
 import { availableParallelism } from 'node:os'
 import { Worker } from 'node:worker_threads'
 import type { PlanOptions } from './plan'
-import { addTally, emptyTally, type Tally } from './tally'
+import { addTally, emptyTally, type SeedTally } from './tally'
 import type { SeedRange } from './worker'
 
 export interface RunSeedsOptions extends PlanOptions, SeedRange {
@@ -10,7 +10,7 @@ export interface RunSeedsOptions extends PlanOptions, SeedRange {
   threads?: number
   /** The built worker. By default it is next to the built file that calls this. */
   entry?: URL
-  onProgress?: (tally: Tally) => void
+  onProgress?: (tally: SeedTally) => void
   /** No thread takes further seeds once this is aborted. */
   signal?: AbortSignal
 }
@@ -25,7 +25,7 @@ const SEEDS_PER_TURN = 8
  *
  * @throws (rejects) if a thread fails. This is an error of the simulator, not of a simulated cluster
  */
-export async function runSeeds(options: RunSeedsOptions): Promise<Tally> {
+export async function runSeeds(options: RunSeedsOptions): Promise<SeedTally> {
   const { from, to, faults, nodes, onProgress, signal, entry = builtEntry() } = options
   const turns = Math.ceil((to - from + 1) / SEEDS_PER_TURN)
   const threads = Math.max(1, Math.min(options.threads ?? availableParallelism(), turns))
@@ -51,14 +51,14 @@ export async function runSeeds(options: RunSeedsOptions): Promise<Tally> {
   return total
 }
 
-function feed(worker: Worker, take: () => SeedRange | null, done: (tally: Tally) => void): Promise<void> {
+function feed(worker: Worker, take: () => SeedRange | null, done: (tally: SeedTally) => void): Promise<void> {
   return new Promise((resolve, reject) => {
     const go = (): void => {
       const range = take()
       if (range === null) resolve()
       else worker.postMessage(range)
     }
-    worker.on('message', (tally: Tally) => {
+    worker.on('message', (tally: SeedTally) => {
       done(tally)
       go()
     })

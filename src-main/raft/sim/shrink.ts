@@ -2,8 +2,8 @@
  * Finds the shortest replay of a failure: leaves out scheduled faults as long as the same invariant still breaks (delta
  * debugging, Zeller 2002). Simulations are deterministic, so the remaining faults are sufficient.
  */
-import type { Failure } from './failure'
-import type { ScheduledFault } from './fault-schedule'
+import type { SimulationFailure } from './failure'
+import type { SimulatedFault } from './fault-schedule'
 import type { SimulationPlan } from './plan'
 import type { SimulationResult } from './simulation'
 
@@ -12,7 +12,7 @@ const RUNS_MAX = 80
 
 interface Shrunk {
   plan: SimulationPlan
-  failure: Failure
+  failure: SimulationFailure
   /** Number of simulations that were tried. */
   runs: number
 }
@@ -20,11 +20,11 @@ interface Shrunk {
 /** @param run runs a plan; the same plan must always give the same result */
 export async function shrink(
   plan: SimulationPlan,
-  failure: Failure,
+  failure: SimulationFailure,
   run: (plan: SimulationPlan) => Promise<SimulationResult>,
 ): Promise<Shrunk> {
   const found: Shrunk = { plan, failure, runs: 0 }
-  const fails = async (faultSchedule: readonly ScheduledFault[]): Promise<boolean> => {
+  const fails = async (faultSchedule: readonly SimulatedFault[]): Promise<boolean> => {
     found.runs++
     const smaller = { ...plan, faultSchedule }
     const result = (await run(smaller)).failure

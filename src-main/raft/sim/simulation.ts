@@ -8,17 +8,17 @@ import { seededRandom } from '@shared/stats/random'
 import type { NodeParts } from '../node/assemble'
 import type { NodeConfig } from '../node/protocol'
 import type { CoreEvent, NodeId } from '../core/types'
-import { Client } from './clients'
-import { type Cluster, Member } from './cluster'
+import { SimulatedClient } from './clients'
+import { type SimulatedCluster, Member } from './cluster'
 import { CoreEventCoverage, Coverage, type CoverageEvent } from './coverage'
-import { type Failure, failureOf, Violation } from './failure'
+import { type SimulationFailure, toSimulationFailure, InvariantViolation } from './failure'
 import { FaultInjector } from './fault-injector'
 import { readSnapshot } from './final-state'
 import { HistoryHash } from './history-hash'
 import { Invariants } from './invariants'
 import { Links } from './links'
-import { type Observer, SimulatedNodes } from './nodes'
-import type { Observation } from './observation'
+import { type NodeObserver, SimulatedNodes } from './nodes'
+import type { SimulationObservation } from './observation'
 import { ObservedCore } from './observed-core'
 import { Phases } from './phases'
 import { idOf, OPERATIONS_MIN, type SimulationPlan, VIRTUAL_MS_MIN } from './plan'
@@ -31,7 +31,7 @@ export type JudgeHistory = (history: readonly Operation[]) => { verdict: 'ok' | 
 
 export interface SimulationResult {
   seed: number
-  failure: Failure | null
+  failure: SimulationFailure | null
   digest: [number, number]
   steps: number
   elections: number
@@ -46,7 +46,7 @@ export function runSimulation(plan: SimulationPlan, judge: JudgeHistory): Promis
   return new Simulation(plan, judge).run()
 }
 
-class Simulation implements Observation, Cluster, Observer {
+class Simulation implements SimulationObservation, SimulatedCluster, NodeObserver {
   readonly nodes: SimulatedNodes
   readonly members: readonly Member[]
   readonly hash = new HistoryHash()
@@ -62,7 +62,7 @@ class Simulation implements Observation, Cluster, Observer {
   readonly #links: Links
   readonly #faultInjector: FaultInjector
   readonly #phases: Phases
-  readonly #clients: readonly Client[]
+  readonly #clients: readonly SimulatedClient[]
 
   constructor(
     private readonly plan: SimulationPlan,
@@ -96,7 +96,7 @@ class Simulation implements Observation, Cluster, Observer {
     this.#faultInjector = new FaultInjector(this, this.#links, plan, stream('disk'))
     this.#phases = new Phases(plan, this, this.#faultInjector)
     this.#clients = plan.clients.map(
-      (client, i) => new Client(`c${i + 1}`, client, this, this.#phases, stream(`c${i + 1}`)),
+      (client, i) => new SimulatedClient(`c${i + 1}`, client, this, this.#phases, stream(`c${i + 1}`)),
     )
     if (plan.clockPpm.some((ppm) => ppm !== 0)) coverage.hit('clock drifted')
   }
@@ -106,13 +106,13 @@ class Simulation implements Observation, Cluster, Observer {
   }
 
   async run(): Promise<SimulationResult> {
-    let failure: Failure | null = null
+    let failure: SimulationFailure | null = null
     try {
       for (const client of this.#clients) client.think()
       await this.#phases.run()
       this.#judge()
     } catch (error) {
-      failure = failureOf(error, { step: this.steps, atMs: this.queue.nowMs })
+      failure = toSimulationFailure(error, { step: this.steps, atMs: this.queue.nowMs })
     }
     const { queue, history, coverage } = this
     if (queue.nowMs >= VIRTUAL_MS_MIN) coverage.hit('60 s of virtual time')
@@ -223,6 +223,6 @@ class Simulation implements Observation, Cluster, Observer {
     const { verdict, key } = this.judge(this.history)
     if (verdict === 'unknown') this.coverage.hit('history undecided')
     if (verdict === 'violated')
-      throw new Violation('safety', 'linearizable', `no order explains what clients saw of key ${key}`)
+      throw new InvariantViolation('safety', 'linearizable', `no order explains what clients saw of key ${key}`)
   }
 }

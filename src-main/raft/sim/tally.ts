@@ -1,13 +1,13 @@
 /** The combined result of many simulations. It does not depend on the order in which they end. */
 import { COVERAGE_EVENTS, type CoverageEvent } from './coverage'
-import type { Failure } from './failure'
+import type { SimulationFailure } from './failure'
 import { HashSum } from './history-hash'
 import type { SimulationResult } from './simulation'
 
-export type SeedFailure = Failure & { seed: number }
+export type SeedFailure = SimulationFailure & { seed: number }
 
 /** Plain values, so that threads can exchange it. */
-export interface Tally {
+export interface SeedTally {
   seeds: number
   failed: SeedFailure[]
   elections: number
@@ -19,11 +19,11 @@ export interface Tally {
   hash: [number, number]
 }
 
-export function emptyTally(): Tally {
+export function emptyTally(): SeedTally {
   return { seeds: 0, failed: [], elections: 0, steps: 0, virtualMs: 0, coverage: {}, hash: [0, 0] }
 }
 
-export function addResult(tally: Tally, { seed, failure, digest, covered, ...counts }: SimulationResult): void {
+export function addResult(tally: SeedTally, { seed, failure, digest, covered, ...counts }: SimulationResult): void {
   const hash = new HashSum()
   hash.add(seed, digest)
   const failed = failure === null ? [] : [{ seed, ...failure }]
@@ -36,7 +36,7 @@ export function addResult(tally: Tally, { seed, failure, digest, covered, ...cou
   })
 }
 
-export function addTally(tally: Tally, other: Tally): void {
+export function addTally(tally: SeedTally, other: SeedTally): void {
   const hash = new HashSum(tally.hash)
   hash.join(other.hash)
   tally.hash = hash.words
@@ -79,7 +79,7 @@ export interface MissedGoal {
  * Returns the coverage goals that a run missed. A simulator whose faults no longer have an effect would find
  * nothing and prove nothing. So every event must occur in at least one seed.
  */
-export function missedCoverageGoals({ seeds, coverage }: Pick<Tally, 'seeds' | 'coverage'>): MissedGoal[] {
+export function missedCoverageGoals({ seeds, coverage }: Pick<SeedTally, 'seeds' | 'coverage'>): MissedGoal[] {
   if (seeds < SEEDS_MIN) return []
   const missed: MissedGoal[] = []
   for (const event of COVERAGE_EVENTS) {

@@ -1,7 +1,7 @@
 /** How much of the disk the data folder uses. */
 import { lstatSync, readdirSync, statfsSync } from 'node:fs'
 import { join } from 'node:path'
-import { type Copy, copiesOf } from '../../store/copies'
+import { type DatabaseCopy, copiesOf } from '../../store/copies'
 import type { DataFolder } from '../../lab/processes/paths'
 
 export interface Space {
@@ -10,7 +10,7 @@ export interface Space {
   /** what this user can still write */
   freeBytes: number
   /** copies of the database from before an update, which are part of `usedBytes` */
-  copies: Copy[]
+  copies: DatabaseCopy[]
 }
 
 export function spaceOf(data: DataFolder): Space {

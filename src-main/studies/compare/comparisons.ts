@@ -61,10 +61,10 @@ export function storedComparison(store: Store, id: string): ComparisonOutcome | 
   const record = store.studies.load(id)
   if (!record || !KINDS.includes(record.kind)) return null
   if (record.result === null) throw new FaultlineError('not-found', errors.cutOff(id), errors.continue)
-  return outcomeOf(store, record.result as ComparisonResult)
+  return comparisonOutcome(store, record.result as ComparisonResult)
 }
 
-export const outcomeOf = (store: Store, result: ComparisonResult): ComparisonOutcome => ({
+export const comparisonOutcome = (store: Store, result: ComparisonResult): ComparisonOutcome => ({
   result,
   trials: store.trials.load(result.comparison).trials,
 })
@@ -149,7 +149,7 @@ export class Comparisons {
       store,
       data,
       onProgress: (progress, result) =>
-        this.onProgress({ ...progress, kind: request.comparison.kind, ...outcomeOf(store, result) }),
+        this.onProgress({ ...progress, kind: request.comparison.kind, ...comparisonOutcome(store, result) }),
     })
     return this.current.begin(study.kind, () => study)
   }

@@ -9,7 +9,7 @@ import { expectationName } from '@shared/result/outcome'
 import type { RepeatModel } from '@shared/result/studies/repeat'
 import { isMost, isProof } from '@shared/run/evidence'
 import type { Host } from '@shared/run/report'
-import type { Baseline } from '@shared/run/studies/gate'
+import type { GateBaseline } from '@shared/run/studies/gate'
 import type { Repeat } from '@shared/run/studies/repeat'
 import { noDescriptions } from '@shared/descriptions/in-plan'
 import { jsonOf } from '@shared/text'
@@ -59,7 +59,7 @@ export function requireEvidence({ title, repeat, end, usable, planned, problem, 
   if (end !== 'COMPLETED') refuse('inconclusive', say.stopped(problem))
 }
 
-export function baselineOf({ result, planText }: RepeatModel, { os, cpu, cores, system }: Host): Baseline {
+export function baselineOf({ result, planText }: RepeatModel, { os, cpu, cores, system }: Host): GateBaseline {
   return {
     title: result.title,
     saved: new Date().toISOString(),
@@ -84,13 +84,13 @@ export function baselineOf({ result, planText }: RepeatModel, { os, cpu, cores, 
   }
 }
 
-export const formatBaselines = (plans: readonly Baseline[]): string =>
+export const formatBaselines = (plans: readonly GateBaseline[]): string =>
   `${JSON.stringify({ baseline: VERSION, plans }, null, 2)}\n`
 
 /** @throws FaultlineError if this is no baseline */
-export function parseBaselines(text: string, file: string): Baseline[] {
+export function parseBaselines(text: string, file: string): GateBaseline[] {
   const read = format.safeParse(jsonOf(text))
-  if (read.success) return read.data.plans as Baseline[]
+  if (read.success) return read.data.plans as GateBaseline[]
   throw new FaultlineError('usage', say.errors.notABaseline(file), say.errors.saveOne)
 }
 
@@ -105,9 +105,9 @@ const MEASURED = /^(load|phases|timeline|monkey|slos|callByCall|cluster\.system)
  */
 export async function baselineFor(
   { plan, text }: { plan: Plan; text: string },
-  baselines: readonly Baseline[],
+  baselines: readonly GateBaseline[],
   onNote: (text: Message) => void,
-): Promise<Baseline | null> {
+): Promise<GateBaseline | null> {
   const found = baselines.findLast(({ title }) => title === plan.title)
   if (!found) {
     onNote(say.noBaseline(plan.title))

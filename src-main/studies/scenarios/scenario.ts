@@ -37,9 +37,9 @@ const description = z.strictObject({
 export type ScenarioDescription = z.infer<typeof description>
 
 export const configurations = ['bad', 'good'] as const
-export type Configuration = (typeof configurations)[number]
+export type ScenarioConfiguration = (typeof configurations)[number]
 
-export const wantedVerdict: Record<Configuration, Verdict> = { bad: 'NOT_HELD', good: 'HELD' }
+export const wantedVerdict: Record<ScenarioConfiguration, Verdict> = { bad: 'NOT_HELD', good: 'HELD' }
 
 export interface Scenario extends ScenarioDescription {
   /** name of its folder, e.g. `01-partial-partition` */
@@ -48,7 +48,7 @@ export interface Scenario extends ScenarioDescription {
   number: number
   /** path of its plan */
   file: string
-  plans: Record<Configuration, PlanVariant>
+  plans: Record<ScenarioConfiguration, PlanVariant>
 }
 
 const SCENARIO_FOLDER = /^(\d\d)-[a-z0-9-]+$/
@@ -68,7 +68,7 @@ function readScenario(folder: string, id: string): Scenario {
   const read = description.safeParse(yamlOf(file))
   if (!read.success) throw new FileProblem(file, z.prettifyError(read.error))
   const plan = readPlanFile(join(folder, id, 'plan.yaml'))
-  const variant = (name: Configuration): PlanVariant => {
+  const variant = (name: ScenarioConfiguration): PlanVariant => {
     const found = plan.variants.find((one) => one.name === name)
     if (!found) throw new FileProblem(plan.file, message.scenarios.variantMissing(name))
     return found

@@ -8,11 +8,11 @@ import type { Report } from '@shared/run/report'
 import { markdownTable } from '../../report/markdown'
 import { type PlanFile, readPlanFile } from '../../plans/plan-files'
 import { resourcePath } from '../../lab/processes/paths'
-import { type Configuration, configurations, type Scenario, wantedVerdict } from './scenario'
+import { type ScenarioConfiguration, configurations, type Scenario, wantedVerdict } from './scenario'
 
 export interface ScenarioRun {
   scenario: Pick<Scenario, 'id' | 'number' | 'title' | 'tells'>
-  configuration: Configuration
+  configuration: ScenarioConfiguration
   report: Report
 }
 
@@ -92,7 +92,7 @@ function problemsOf(run: ScenarioRun): string[] {
 }
 
 /** Formats a run as one line for the terminal. */
-export function lineOf(run: ScenarioRun): string {
+export function formatScenarioRun(run: ScenarioRun): string {
   const { scenario, configuration, report } = run
   const mark = !report.valid ? '?' : isAsWanted(run) ? '✓' : '✗'
   const why = report.valid ? '' : `${invalidText(report)} `

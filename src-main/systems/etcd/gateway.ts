@@ -9,7 +9,12 @@ import { ask as askHttp } from '../../lab/processes/http'
 export type GatewayAnswer = { ok: true; body: Record<string, unknown> } | { ok: false; status: number; why: Text }
 
 /** Never rejects. `status` is 0 without an answer. */
-export async function ask(port: number, path: string, request: object, withinMs: number): Promise<GatewayAnswer> {
+export async function askGateway(
+  port: number,
+  path: string,
+  request: object,
+  withinMs: number,
+): Promise<GatewayAnswer> {
   const { status, text, why } = await askHttp(port, path, withinMs, { method: 'POST', body: JSON.stringify(request) })
   const body = jsonOf(text) as Record<string, unknown> | null
   if (status === 200 && body) return { ok: true, body }

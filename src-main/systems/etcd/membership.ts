@@ -8,7 +8,7 @@ import { votersOf } from '@shared/plan/targets/outage'
 import { innerOf, type RunEvent } from '@shared/run/records/event'
 import type { NodeProcess } from '../../cluster/node-process'
 import type { ClusterContext, OperatorAnswer } from '../../cluster/system'
-import { ask, type GatewayAnswer } from './gateway'
+import { askGateway, type GatewayAnswer } from './gateway'
 
 const LIST_EVERY_MS = 1_000
 const ANSWER_WITHIN_MS = 3_000
@@ -23,7 +23,7 @@ interface Listed {
   isLearner?: boolean
 }
 
-export class Membership {
+export class EtcdMembership {
   /** etcd's id of a member → id of the node */
   private readonly names = new Map<string, string>()
   private voters: readonly string[]
@@ -72,9 +72,9 @@ export class Membership {
   async operate(node: NodeProcess, request: AdminBody): Promise<OperatorAnswer> {
     if (request.verb === 'snapshot') return this.backUp(node)
     if (request.verb === 'defragment')
-      return operatorAnswer(node, await ask(node.http, '/v3/maintenance/defragment', {}, MAINTENANCE_WITHIN_MS))
+      return operatorAnswer(node, await askGateway(node.http, '/v3/maintenance/defragment', {}, MAINTENANCE_WITHIN_MS))
     const { path, body } = request.verb === 'transfer' ? this.transfer(node, request.to) : this.change(request)
-    const answer = await ask(node.http, path, body, ANSWER_WITHIN_MS)
+    const answer = await askGateway(node.http, path, body, ANSWER_WITHIN_MS)
     await this.list()
     return operatorAnswer(node, answer)
   }
@@ -131,7 +131,7 @@ export class Membership {
     const running = this.cluster.nodes.filter(({ state }) => state === 'running')
     const node = running.find(({ role }) => role === 'leader') ?? running[0]
     if (!node) return
-    const answer = await ask(node.http, '/v3/cluster/member/list', {}, ANSWER_WITHIN_MS)
+    const answer = await askGateway(node.http, '/v3/cluster/member/list', {}, ANSWER_WITHIN_MS)
     if (!answer.ok) return
     const members = (answer.body['members'] as Listed[]).flatMap(({ ID, peerURLs, isLearner = false }) => {
       const id = this.cluster.nodes.find((one) => peerURLs.includes(this.urlOf(one.id)))?.id

@@ -19,7 +19,7 @@ import type { PingProtocol } from '../../lab/probes/round-trips'
 import { connectTo } from '../../lab/processes/ports'
 import { hasExited } from '../../lab/processes/processes'
 import { LinkProcess } from '../../cluster/peer-links/link-process'
-import { ask } from './gateway'
+import { askGateway } from './gateway'
 import type { EtcdMember } from './links'
 import {
   changesBetween,
@@ -29,7 +29,7 @@ import {
   readMetrics,
   statusIn,
 } from './member-status'
-import { Membership } from './membership'
+import { EtcdMembership } from './membership'
 
 /** Interval of the requests for a member's status while something can change. */
 const STATUS_EVERY_MS = 20
@@ -83,7 +83,7 @@ class Etcd implements System<ChildProcess> {
     ping: (from, to) => this.ping(from, to),
   }
   private readonly running = new Map<string, Running>()
-  private readonly membership: Membership
+  private readonly membership: EtcdMembership
   /** the leader of each term, as far as any member has reported it */
   private readonly leaders = new Map<number, string>()
   private readonly links: LinkProcess
@@ -97,7 +97,9 @@ class Etcd implements System<ChildProcess> {
     private readonly path: string,
     private readonly flags: readonly string[],
   ) {
-    this.membership = new Membership(cluster, (event) => this.running.get(event.node)?.report({ type: 'event', event }))
+    this.membership = new EtcdMembership(cluster, (event) =>
+      this.running.get(event.node)?.report({ type: 'event', event }),
+    )
     this.links = new LinkProcess(cluster, 'links')
   }
 
@@ -178,7 +180,7 @@ class Etcd implements System<ChildProcess> {
     let sampledNs = -Infinity
     while (!isOver()) {
       const askedNs = clock.nowNs()
-      const answer = await ask(node.http, '/v3/maintenance/status', {}, STATUS_WITHIN_MS)
+      const answer = await askGateway(node.http, '/v3/maintenance/status', {}, STATUS_WITHIN_MS)
       if (isOver()) return
       const atNs = clock.nowNs()
       if (answer.ok) {

@@ -10,7 +10,7 @@ import {
   OFFERED,
   removeColumn,
   ROWS_MAX,
-  setValue,
+  setComparisonValue,
   type Setup,
 } from '../../stores/comparisonSetup'
 import ValueCell from './ValueCell.vue'
@@ -66,7 +66,7 @@ function choose(event: Event): void {
             :value="values[column]!"
             :label="labelOf(path)"
             :configuration="row + 1"
-            @change="setValue(setup, row, column, $event)"
+            @change="setComparisonValue(setup, row, column, $event)"
           />
         </td>
         <td class="end">

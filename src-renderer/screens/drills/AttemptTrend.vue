@@ -3,13 +3,13 @@
 import { computed } from 'vue'
 import { duration, localTime } from '@shared/result/words/numbers'
 import { t } from '../../i18n'
-import type { Attempt } from '../../stores/drills'
+import type { PlayedDrill } from '../../stores/drills'
 
 const SHOWN_MAX = 30
 const SIZE = { width: 260, height: 44 }
 const DOT_PX = 3.5
 
-const props = defineProps<{ attempts: readonly Attempt[] }>()
+const props = defineProps<{ attempts: readonly PlayedDrill[] }>()
 
 const declared = computed(() =>
   props.attempts

@@ -4,7 +4,7 @@ import { computed } from 'vue'
 import { duration, localDay, localTime } from '@shared/result/words/numbers'
 import type { DrillBrief } from '@shared/run/drills/live'
 import { t } from '../../i18n'
-import { type Attempt, drills } from '../../stores/drills'
+import { type PlayedDrill, drills } from '../../stores/drills'
 import { live } from '../../stores/live'
 import { result } from '../../stores/result'
 
@@ -23,9 +23,9 @@ const facts = computed(() =>
   ),
 )
 
-const points = (attempt: Attempt): string =>
+const points = (attempt: PlayedDrill): string =>
   attempt.points === null ? t.drills.void : t.drills.attempt(Math.round(attempt.points))
-const declared = ({ declaredMs }: Attempt): string =>
+const declared = ({ declaredMs }: PlayedDrill): string =>
   declaredMs === null ? t.drills.notDeclared : t.drills.declaredAfter(duration(declaredMs))
 </script>
 

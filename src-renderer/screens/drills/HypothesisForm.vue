@@ -7,7 +7,7 @@ import { linkNames } from '@shared/plan/topology/services'
 import { linkTitle } from '@shared/result/charts/link-charts'
 import { causesFor } from '@shared/run/drills/drill'
 import { t } from '../../i18n'
-import { type Answer, drills } from '../../stores/drills'
+import { type TraineeInput, drills } from '../../stores/drills'
 
 const props = defineProps<{ frame: LiveFrame | null }>()
 
@@ -22,16 +22,16 @@ const lists = computed(() => {
     { name: ofServices.links, places: linkNames({ services }) },
   ].filter(({ places }) => places.length > 0)
 })
-const buttonsOf = (answer: Answer['causes'][number]): string[] =>
+const buttonsOf = (answer: TraineeInput['causes'][number]): string[] =>
   lists.value.length > 0 ? answer.nodes : (props.frame?.nodes.map(({ id }) => id) ?? [])
 
-function addPlace(answer: Answer['causes'][number], event: Event): void {
+function addPlace(answer: TraineeInput['causes'][number], event: Event): void {
   const select = event.target as HTMLSelectElement
   if (!answer.nodes.includes(select.value)) toggle(answer, select.value)
   select.value = ''
 }
 
-function toggle(answer: Answer['causes'][number], node: string): void {
+function toggle(answer: TraineeInput['causes'][number], node: string): void {
   answer.nodes = answer.nodes.includes(node) ? answer.nodes.filter((one) => one !== node) : [...answer.nodes, node]
 }
 

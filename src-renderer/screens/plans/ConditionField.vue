@@ -7,7 +7,7 @@ import {
   exampleOf,
   isEvent,
   partsOf,
-  type Subject,
+  type ConditionSubject,
   subjectsWith,
   conditionText,
   wordsOf,
@@ -25,7 +25,7 @@ import ProblemText from './ProblemText.vue'
  * `path` is that of the condition; `expectation` that of the expectation it belongs to, which has the metric as a value
  * of its own.
  */
-const props = defineProps<{ path: string; expectation?: string; subject: Subject }>()
+const props = defineProps<{ path: string; expectation?: string; subject: ConditionSubject }>()
 
 const SIGNS = { '<': '<', '<=': '≤', '>': '>', '>=': '≥', '==': '=', '!=': '≠' }
 

@@ -10,7 +10,7 @@ import type { Service } from '../description'
 import type { NamedRequest } from '../named/request'
 import { readRequestText } from '../named/texts'
 import { READER_KEYS, readReader, type RequestContext } from '../sections/named-requests'
-import { type Names, readCommand } from '../texts/texts'
+import { type PlaceholderNames, readCommand } from '../texts/texts'
 import type { ExpectedValue, Query, Question } from './check'
 
 const { help, read: say } = message.declaredChecks
@@ -26,7 +26,7 @@ export interface CheckContext {
   /** for reading further requests */
   reading: RequestContext
   /** the placeholders of the description itself */
-  names: Names
+  names: PlaceholderNames
   services: readonly Service[]
 }
 

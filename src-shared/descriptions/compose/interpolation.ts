@@ -67,7 +67,7 @@ const ESCAPES: Variables = { n: '\n', r: '\r', t: '\t', $: '$$', '"': '"', '\\':
  * Reads the lines `NAME=value` of a file such as `.env`. A value can use variables, unless it is in single quotes.
  * @param lookupWith returns the lookup for a line, given the variables of the lines before it
  */
-export function variablesIn(text: string | null, lookupWith: (earlier: Variables) => Lookup): Variables {
+export function parseEnvFile(text: string | null, lookupWith: (earlier: Variables) => Lookup): Variables {
   const found: Record<string, string> = Object.create(null)
   const lookup = lookupWith(found)
   for (const [, name, literal, quoted, bare] of (text ?? '').replaceAll('\r\n', '\n').matchAll(LINE)) {

@@ -12,7 +12,7 @@ export interface HostPath {
   kind: 'folder' | 'file' | 'special' | 'missing' | 'unknown'
 }
 
-export interface Host {
+export interface HostFiles {
   lookAt(path: string): HostPath
   /** whether a folder has a socket near its top */
   hasSocket(folder: string): boolean
@@ -63,7 +63,7 @@ interface Bind extends HostPath {
 }
 
 /** @param keys of the services that run as containers */
-export function planMounts(project: ResolvedProject, keys: readonly string[], host: Host): Mounts {
+export function planMounts(project: ResolvedProject, keys: readonly string[], host: HostFiles): Mounts {
   const own = keys.map((key) => project.services[key]!)
   const empty = host.empty.map((path) => host.lookAt(path).path)
   const replaced = replacedPaths(
@@ -98,7 +98,7 @@ export const reachesEngine = ({ services }: Mounts): boolean =>
 export const fillsVolume = ({ kind }: Copy): boolean => kind === 'folder' || kind === 'missing'
 
 /** Returns where a config or a secret appears in its container. */
-export const targetOf = (kind: 'configs' | 'secrets', { source, target = source }: FileUse): string =>
+export const mountTarget = (kind: 'configs' | 'secrets', { source, target = source }: FileUse): string =>
   pathIn(kind === 'secrets' ? '/run/secrets' : '/', target)
 
 function volumeMount(written: ResolvedMount, project: ResolvedProject, services: readonly ResolvedService[]): Mount {
@@ -109,7 +109,7 @@ function volumeMount(written: ResolvedMount, project: ResolvedProject, services:
   return external && !isWritten ? { written, kind: 'external', name } : { written, kind: 'volume', key }
 }
 
-function whyNotCopied({ source }: ResolvedMount, host: Host): 'engine' | 'system' | 'special' | null {
+function whyNotCopied({ source }: ResolvedMount, host: HostFiles): 'engine' | 'system' | 'special' | null {
   const { path, kind } = host.lookAt(source!)
   // Docker Desktop has these paths in its virtual machine, whatever the host has there.
   if ([source!, path].some((one) => ENGINE_SOCKET.test(nameOf(one)))) return 'engine'
@@ -117,13 +117,13 @@ function whyNotCopied({ source }: ResolvedMount, host: Host): 'engine' | 'system
   return kind === 'special' ? 'special' : null
 }
 
-function bindsOf(service: ResolvedService, host: Host): Bind[] {
+function bindsOf(service: ResolvedService, host: HostFiles): Bind[] {
   const { volumes = [], tmpfs = [], configs = [], secrets = [] } = service
   const targets = [
     ...volumes.map(({ target }) => target),
     ...[tmpfs].flat().map((entry) => entry.split(':')[0]!),
-    ...configs.map((config) => targetOf('configs', config)),
-    ...secrets.map((secret) => targetOf('secrets', secret)),
+    ...configs.map((config) => mountTarget('configs', config)),
+    ...secrets.map((secret) => mountTarget('secrets', secret)),
   ].map((target) => pathIn('/', target))
   return volumes
     .filter((written) => written.type === 'bind' && whyNotCopied(written, host) === null)
@@ -136,18 +136,18 @@ function bindsOf(service: ResolvedService, host: Host): Bind[] {
 }
 
 /** The engine also changes a path that is only read: it creates it and its mount points, and relabels it for SELinux. */
-const wouldChange = ({ written, kind, hidden }: Bind, host: Host): boolean =>
+const wouldChange = ({ written, kind, hidden }: Bind, host: HostFiles): boolean =>
   !written.read_only ||
   Boolean(written.bind?.selinux) ||
   kind === 'missing' ||
   hidden.some((path) => host.lookAt(path).kind === 'missing')
 
 /** A socket works through a read-only mount, and leads to a server of the user. A copy has no sockets. */
-const leadsToServer = ({ written, path, kind }: Bind, host: Host): boolean =>
+const leadsToServer = ({ written, path, kind }: Bind, host: HostFiles): boolean =>
   kind !== 'file' && ([pathIn('/', written.source!), path].some((one) => OF_SERVERS.test(one)) || host.hasSocket(path))
 
 /** Returns the outermost paths that no container may get as they are. */
-function replacedPaths(binds: readonly Bind[], empty: readonly string[], host: Host): string[] {
+function replacedPaths(binds: readonly Bind[], empty: readonly string[], host: HostFiles): string[] {
   const unsafe = binds.filter((bind) => wouldChange(bind, host) || leadsToServer(bind, host))
   const paths = outermost([...unsafe.map(({ path }) => path), ...empty])
   // Nothing can be mounted over a part that doesn't exist.
@@ -157,7 +157,7 @@ function replacedPaths(binds: readonly Bind[], empty: readonly string[], host: H
 }
 
 /** A folder that is only read stays the user's, and the copies of its parts are mounted over it. */
-function withReplacedParts(service: ResolvedService, replaced: readonly string[], host: Host): ResolvedService {
+function withReplacedParts(service: ResolvedService, replaced: readonly string[], host: HostFiles): ResolvedService {
   const parts = bindsOf(service, host).flatMap(({ path, written, hidden }) =>
     replaced.flatMap((source): ResolvedMount | [] => {
       const below = pathBelow(path, source)

@@ -12,7 +12,7 @@ const BETWEEN_WORDS = /[-_./*=+]|:(?=\d{1,5}(?!\w)|latest$)|@(?=[a-z-]{1,63}\.)/
 const WORD = /^(?:[A-Z]{1,10}|[a-z]{0,14}(?:[A-Z][a-z]{2,14}){0,3})(?:\d{1,4}[a-z]?)?$/
 const AMOUNT = /^(?:\d{1,12}(?:[A-Za-z]{1,3}|%)?|(?:\d{1,4}[a-z]{1,2}){2,3})$/
 
-export const isPlain = (value: string): boolean => value.split(/[\s,;'"]|&&|\|\|/).every(isPlainWord)
+export const isPlainValue = (value: string): boolean => value.split(/[\s,;'"]|&&|\|\|/).every(isPlainWord)
 
 function isPlainWord(text: string): boolean {
   const path = text.replace(ORIGIN, '')

@@ -7,7 +7,7 @@ import { isSecret, secretFor, withoutPasswords, withoutSecret, withoutSecretSett
 import { withoutUnnamedSecrets } from '../texts/unnamed-secrets'
 import type { Variables } from './interpolation'
 import { Secrets, TOO_COMMON } from '../texts/secrets'
-import { isPlain } from './plain-values'
+import { isPlainValue } from './plain-values'
 import type { ResolvedProject } from './resolved'
 
 /** The keys under which a project has free text. All others say what runs and what it may reach. */
@@ -56,12 +56,12 @@ export class ProjectSecrets {
     ]
     const words = publicWordsOf(resolved, texts)
     const isPublic = (value: string): boolean =>
-      value === resolved.name || (words.has(value.toLowerCase()) && isPlain(value))
+      value === resolved.name || (words.has(value.toLowerCase()) && isPlainValue(value))
     for (const [name, value] of found)
       if (!TOO_COMMON.test(value) && !isPublic(value) && !this.#hidden.has(value)) this.#hidden.set(value, name)
     for (const [value, name] of this.#hidden) {
       this.values.hide(value, `\${env.${name}}`)
-      if (!(value.includes('/') && isPlain(value))) this.#unshown.hide(value, `\${env.${name}}`)
+      if (!(value.includes('/') && isPlainValue(value))) this.#unshown.hide(value, `\${env.${name}}`)
     }
   }
 
@@ -109,7 +109,7 @@ const secretsAmong = (sources: readonly Variables[]): [name: string, value: stri
   sources.flatMap(Object.entries<string>).filter(([name, value]) => {
     if (FOLDER_OF_SHELL.test(name)) return false
     const rest = piecesOf(name, value).map(({ secret, text }) => (secret ? '' : text))
-    return isSecret(name, value) || !isPlain(rest.join(''))
+    return isSecret(name, value) || !isPlainValue(rest.join(''))
   })
 
 const secretsIn = (name: string, text: string): [name: string, value: string][] =>

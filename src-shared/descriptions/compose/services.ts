@@ -18,7 +18,7 @@ import {
 } from '../description'
 import { type KnownPart, knownPartsOf, partKnownAs } from '../known-parts'
 import type { Parts } from '../sections/parts'
-import { type Containers, hasKind, serviceName, SERVICES_MAX } from '../sections/services'
+import { type ComposeSection, hasKind, serviceName, SERVICES_MAX } from '../sections/services'
 import { withoutPlaceholders } from '../texts/names'
 import { readChoice, valuesOfChoice } from './choice'
 import type { Project, ProjectService } from './found'
@@ -59,7 +59,7 @@ export function readProject(root: PlanMap, parts: Parts): DescribedProject | nul
   return new DescribedProject(root, { ...found.project, services: started }, { ...choice, files, without }, parts)
 }
 
-export class DescribedProject implements Containers {
+export class DescribedProject implements ComposeSection {
   readonly name: string
   readonly names: string[]
   /** by our names */

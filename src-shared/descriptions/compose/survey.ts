@@ -37,14 +37,14 @@ export const surveySchema = z.object({
   ),
 })
 
-export type Survey = z.infer<typeof surveySchema>
+export type ProjectSurvey = z.infer<typeof surveySchema>
 export type { ServiceSurvey }
 
 /**
  * Returns a description with `compose` as a survey has found it. What the description says stays. A service that the
  * survey lacks has the ports of the compose file and only its written links, so the first survey starts from an empty one.
  */
-export function withSurvey(description: Description, { services }: Pick<Survey, 'services'>): Description {
+export function withSurvey(description: Description, { services }: Pick<ProjectSurvey, 'services'>): Description {
   const surveyed = completed(description, ({ name, composed }) =>
     Object.hasOwn(services, name) ? services[name]! : { ...composed!.expected, speaks: 'tcp', calls: [], page: null },
   )

@@ -1,12 +1,12 @@
 /** Reads what a named request does with its answer: `ok`, `redirect`, `okErrors`, `contains`, `has`, `lacks` and `keep`. */
 import { isMap, isScalar, isSeq, type Node } from 'yaml'
 import { message } from '../../languages/message'
-import { described, text } from '../../yaml/field'
+import { describeValue, text } from '../../yaml/field'
 import { openAnyMap, openList, type PlanMap, valuesIn } from '../../yaml/map'
 import { type Source, writtenText } from '../../yaml/source'
 import { namesIn } from '../texts/placeholders'
 import { isFreeName } from './lists'
-import { piecesOf, targetOf } from './pages'
+import { splitTarget, targetOf } from './pages'
 import { type FieldCheck, type FieldPath, KEPT_PLACES, type KeptFrom, type NamedRequest } from './request'
 import { isNull } from './sent'
 import { readRequestText, type RequestNames } from './texts'
@@ -31,7 +31,7 @@ export function readStatuses(map: PlanMap): NamedRequest['ok'] {
       const [, hundreds, from, to = from] = /^(?:([2-5])xx|([2-5]\d\d)(?:\s*-\s*([2-5]\d\d))?)$/i.exec(word) ?? []
       if (hundreds) return [Number(hundreds) * 100, Number(hundreds) * 100 + 99]
       if (!(Number(from) <= Number(to)))
-        map.source.error(path, say.notStatus(described(node)), /[2-5]\d\d/.exec(word)?.[0] ?? '200 | 2xx', node)
+        map.source.error(path, say.notStatus(describeValue(node)), /[2-5]\d\d/.exec(word)?.[0] ?? '200 | 2xx', node)
       return [Number(from), Number(to)]
     }),
   )
@@ -82,7 +82,7 @@ export const readOkErrors = (map: PlanMap): string[] =>
   oneOrMore(map, 'okErrors').map(({ path, node }) => {
     const written = writtenText(node) ?? ''
     if (!/^[\w.-]+$/.test(written) || /^(?:true|false)$/.test(written))
-      map.source.error(path, say.notRpcError(described(node)), 'NOT_FOUND | -32001 | any', node)
+      map.source.error(path, say.notRpcError(describeValue(node)), 'NOT_FOUND | -32001 | any', node)
     return written
   })
 
@@ -102,7 +102,7 @@ export function readKeep(map: PlanMap, names: RequestNames, taken: readonly stri
       oneOrMore(map, 'keep').map(({ path, node }) => {
         const name = writtenText(node) ?? ''
         if (!/^[A-Za-z]\w{0,39}$/.test(name) || taken.includes(name))
-          map.source.error(path, say.keepNeedsName(described(node)), `{ value: ${name || 'id'} }`, node)
+          map.source.error(path, say.keepNeedsName(describeValue(node)), `{ value: ${name || 'id'} }`, node)
         return [name, { kind: 'field', path: [name] }]
       }),
     )
@@ -121,7 +121,7 @@ function readKeptFrom(keep: PlanMap, name: string, names: RequestNames): KeptFro
       if (!keep.source.isBroken(path)) keep.source.error(path, say.onePlace(KEPT_PLACES), '{ header: Location }', node)
     } else if (kind === 'cookies' && written !== 'all')
       keep.source.error(path, say.allCookies, '{ cookies: all }', node)
-    else if ((kind === 'link' || kind === 'location') && !piecesOf(written).includes('*'))
+    else if ((kind === 'link' || kind === 'location') && !splitTarget(written).includes('*'))
       keep.source.error(path, say.noStar, `{ ${kind}: /orders/* }`, node)
     return { kind, name: written ?? '' }
   }
@@ -135,6 +135,6 @@ function readPath(source: Source, path: string, node: Node | null): FieldPath {
   const rest = written.replace(/^\$(?=$|[.[])/, '')
   const steps = [...rest.matchAll(STEP)]
   if (written === '' || steps.map(([step]) => step).join('') !== rest)
-    source.error(path, say.notField(described(node)), 'items[0].id', node)
+    source.error(path, say.notField(describeValue(node)), 'items[0].id', node)
   return steps.map(([, key, index, quoted]) => (key ?? index ?? quoted)!)
 }

@@ -1,10 +1,10 @@
 /** Reads `lists`: the values and rows from which requests take theirs. */
 import { isMap, isScalar, isSeq, type Node } from 'yaml'
 import { message } from '../../languages/message'
-import { described } from '../../yaml/field'
+import { describeValue } from '../../yaml/field'
 import { openAnyMap, type PlanMap } from '../../yaml/map'
 import { type Source, writtenText } from '../../yaml/source'
-import type { Item, List } from './request'
+import type { ListItem, List } from './request'
 
 /** Whether a list or a kept value can have this name. If not, that is reported. */
 export function isFreeName(map: PlanMap, name: string, taken: readonly string[]): boolean {
@@ -29,7 +29,7 @@ export const namesOfLists = (lists: Record<string, List>): string[] =>
     'file' in list ? [] : (columnsOf(list.items[0])?.map((column) => `${name}.${column}`) ?? [name]),
   )
 
-const columnsOf = (item: Item | Record<string, Item> | undefined): string[] | null =>
+const columnsOf = (item: ListItem | Record<string, ListItem> | undefined): string[] | null =>
   typeof item === 'object' ? Object.keys(item).toSorted() : null
 
 function readList(lists: PlanMap, name: string): List {
@@ -38,7 +38,7 @@ function readList(lists: PlanMap, name: string): List {
   const file = writtenText(node)?.trim()
   if (file) return { file }
   if (!isSeq(node) || node.items.length === 0) {
-    source.error(lists.at(name), message.requests.read.notList(described(node)), '[red, green] | users.csv', node)
+    source.error(lists.at(name), message.requests.read.notList(describeValue(node)), '[red, green] | users.csv', node)
     return { items: [] }
   }
   const written = lists.items(name)
@@ -48,16 +48,16 @@ function readList(lists: PlanMap, name: string): List {
   return { items }
 }
 
-function readRow(source: Source, path: string, node: Node | null): Record<string, Item> {
+function readRow(source: Source, path: string, node: Node | null): Record<string, ListItem> {
   const row = openAnyMap(source, path, node)!
   return Object.fromEntries(row.keys.map((column) => [column, readItem(source, row.at(column), row.node(column))]))
 }
 
 /** A number such as `01067` or `1.10` stays the text that it is, since it would change as a number. */
-function readItem(source: Source, path: string, node: Node | null): Item {
+function readItem(source: Source, path: string, node: Node | null): ListItem {
   const written = writtenText(node)
-  if (written === null) source.error(path, message.requests.read.notItem(described(node)), null, node)
+  if (written === null) source.error(path, message.requests.read.notItem(describeValue(node)), null, node)
   const value = isScalar(node) ? node.value : null
   const isTyped = (typeof value === 'boolean' || Number.isFinite(value)) && String(value) === written
-  return isTyped ? (value as Item) : (written ?? '')
+  return isTyped ? (value as ListItem) : (written ?? '')
 }

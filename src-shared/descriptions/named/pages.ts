@@ -64,14 +64,14 @@ export const targetOf = (address: string): string =>
   address.replace(/^(?:https?:)?\/\/[^/?#]*\/?/i, '/').replace(/;jsessionid=[^?#]*|#.*/gis, '')
 
 /** Splits a path and its query into words. The odd items are the signs between them. */
-export const piecesOf = (target: string): string[] => target.split(/([/?&=])/)
+export const splitTarget = (target: string): string[] => target.split(/([/?&=])/)
 
 /**
  * Compares the start of an address with a pattern such as `/orders/*`, in which `*` stands for a whole word.
  * @returns the word at the last `*`, decoded; undefined if the address doesn't begin so
  */
 export function starredIn(address: string, pattern: string): string | undefined {
-  const [pieces, wanted] = [piecesOf(targetOf(address)), piecesOf(pattern)]
+  const [pieces, wanted] = [splitTarget(targetOf(address)), splitTarget(pattern)]
   const word = beginsWith(pieces, wanted) ? pieces[wanted.lastIndexOf('*')] : undefined
   return word && decoded(word)
 }
@@ -79,7 +79,7 @@ export function starredIn(address: string, pattern: string): string | undefined 
 /** Whether an address has the path of a pattern. Its query counts only if the pattern has one. */
 export function leadsTo(address: string, pattern: string): boolean {
   const target = targetOf(address)
-  const [pieces, wanted] = [piecesOf(pattern.includes('?') ? target : target.split('?')[0]!), piecesOf(pattern)]
+  const [pieces, wanted] = [splitTarget(pattern.includes('?') ? target : target.split('?')[0]!), splitTarget(pattern)]
   return pieces.length === wanted.length && beginsWith(pieces, wanted)
 }
 

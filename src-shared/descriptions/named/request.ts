@@ -89,10 +89,10 @@ export type KeptFrom =
   /** a text with placeholders of the request, such as the `${uuid}` that it has sent */
   | { kind: 'sent'; text: string }
 
-export type Item = string | number | boolean
+export type ListItem = string | number | boolean
 
 /** Values, rows with named columns, or a file relative to the description. */
-export type List = { items: (Item | Record<string, Item>)[] } | { file: string }
+export type List = { items: (ListItem | Record<string, ListItem>)[] } | { file: string }
 
 /** Placeholders that every request can have. */
 export const BUILT_IN = ['key', 'counter', 'uuid', 'run', 'now', '$'] as const

@@ -1,7 +1,7 @@
 /** Reads what a named request sends: method, path, headers and body. */
 import { isMap, isScalar, isSeq, type Node } from 'yaml'
 import { message } from '../../languages/message'
-import { described } from '../../yaml/field'
+import { describeValue } from '../../yaml/field'
 import { openAnyMap, openList, type PlanMap } from '../../yaml/map'
 import { writtenText } from '../../yaml/source'
 import { recognizeRpc, type RpcRequest } from '../../protocols/rpc/request'
@@ -60,7 +60,7 @@ export function readLine(path: string, node: Node | null, names: RequestNames): 
   else if (!names.source.isBroken(path) && !(METHODS.includes(method) && /^(?:\/|\$\{).*$/.test(target)))
     names.source.error(
       path,
-      message.descriptions.requests.notMethodAndPath(described(node)),
+      message.descriptions.requests.notMethodAndPath(describeValue(node)),
       METHODS.includes(method) && /^[a-z]\S*$/.test(target) ? `${method} /${target}` : 'GET /health',
       node,
     )

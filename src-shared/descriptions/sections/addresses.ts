@@ -1,7 +1,7 @@
 /** Reads the addresses and ports that a user writes for services: `at`, `host` and `calls`. */
 import { isSeq } from 'yaml'
 import { message } from '../../languages/message'
-import { described, integer, text } from '../../yaml/field'
+import { describeValue, integer, text } from '../../yaml/field'
 import type { PlanMap } from '../../yaml/map'
 import { nearestWord } from '../../yaml/nearest'
 import { writtenText } from '../../yaml/source'
@@ -79,7 +79,7 @@ export function readCalls(
     if (name === null && isContainer(caller))
       map.source.error(item.path, message.composed.read.callsAreNames, `[${others[0] ?? 'db'}]`, item.node)
     else if (name === null || others.includes(name))
-      map.source.error(map.at('calls'), say.callsNeedPorts(described(node)), example, node)
+      map.source.error(map.at('calls'), say.callsNeedPorts(describeValue(node)), example, node)
     else map.source.error(item.path, say.unknownService(name, others), nearestWord(name, others), item.node)
     return []
   })

@@ -33,7 +33,7 @@ import {
 import { type Common, readBody, readCommon, readLine, recognizeWritten } from '../named/sent'
 import type { RequestNames } from '../named/texts'
 import { namesIn } from '../texts/placeholders'
-import type { Names } from '../texts/texts'
+import type { PlaceholderNames } from '../texts/texts'
 import { readPort, readProgram } from './requests'
 
 export type { Endpoint, NamedClient, NamedRequest, NamedWorkload } from '../named/request'
@@ -81,7 +81,7 @@ export interface RequestContext {
  */
 export function readNamedRequests(
   root: PlanMap,
-  names: Names,
+  names: PlaceholderNames,
   services: readonly RequestTarget[],
   ports: readonly string[] = [],
 ): { client: NamedClient; reading: RequestContext } {

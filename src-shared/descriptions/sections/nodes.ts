@@ -1,14 +1,14 @@
 /** Reads the keys of a description that say how nodes start. Clusters and services share them. */
 import { isMap, isSeq, type Node } from 'yaml'
 import { message } from '../../languages/message'
-import { described, duration, integer, text } from '../../yaml/field'
+import { describeValue, duration, integer, text } from '../../yaml/field'
 import { missing } from '../../yaml/format'
 import { openMap, type PlanMap } from '../../yaml/map'
 import { type Source, writtenText } from '../../yaml/source'
 import { NAME, NAME_RULE } from '../../services/names'
 import type { ByNode, Description, Value } from '../description'
 import { CALLER_NAMES } from '../texts/callers'
-import { type Names, readText } from '../texts/texts'
+import { type PlaceholderNames, readText } from '../texts/texts'
 import { settingFrom } from './settings'
 
 export const fields = {
@@ -41,7 +41,7 @@ export function readNames(root: PlanMap, key: string, reserved: readonly string[
   for (const { path, node } of root.items(key)) {
     const name = writtenText(node) ?? ''
     if (!NAME.test(name))
-      root.source.error(path, message.descriptions.names.notName(described(node), NAME_RULE), null, node)
+      root.source.error(path, message.descriptions.names.notName(describeValue(node), NAME_RULE), null, node)
     else if (names.includes(name)) root.source.error(path, message.descriptions.names.givenTwice(name), null, node)
     else if (reserved.includes(name))
       root.source.error(
@@ -61,7 +61,7 @@ export function readChildren(root: PlanMap, run: Description['run']): string[] {
     if (!/^[\w.+-]+$/.test(name))
       root.source.error(
         path,
-        message.descriptions.names.notProgram(described(node)),
+        message.descriptions.names.notProgram(describeValue(node)),
         name.split('/').at(-1) || null,
         node,
       )
@@ -123,7 +123,7 @@ function readVersions(map: PlanMap, settings: readonly string[]): Record<string,
 }
 
 /** A value can contain the values before it. */
-export function readValues(root: PlanMap, names: Names, key = 'values'): Description['values'] {
+export function readValues(root: PlanMap, names: PlaceholderNames, key = 'values'): Description['values'] {
   const map = root.openMap(key)
   const values: Record<string, Value> = {}
   for (const name of map?.keys ?? []) {
@@ -140,7 +140,7 @@ export function readValues(root: PlanMap, names: Names, key = 'values'): Descrip
   return values
 }
 
-function readJoined(path: string, node: Node, names: Names): Value {
+function readJoined(path: string, node: Node, names: PlaceholderNames): Value {
   const map = openMap(names.source, path, node, { known: ['all', 'others', 'join'] })!
   const isWithItself = map.has('all')
   if (isWithItself && map.has('others')) names.source.error(map.at('others'), message.descriptions.names.allOrOthers)
@@ -152,7 +152,7 @@ function readJoined(path: string, node: Node, names: Names): Value {
   }
 }
 
-function readForCallers(path: string, node: Node, names: Names): Value {
+function readForCallers(path: string, node: Node, names: PlaceholderNames): Value {
   const map = openMap(names.source, path, node, { known: ['callers', 'join'] })!
   const each = readText(map.at('callers'), map.node('callers'), { ...names, known: [...names.known, ...CALLER_NAMES] })
   return { kind: 'callers', each, separator: separatorOf(map) }
@@ -160,7 +160,12 @@ function readForCallers(path: string, node: Node, names: Names): Value {
 
 const separatorOf = (map: PlanMap): string => (map.has('join') ? (writtenText(map.node('join')) ?? '') : ',')
 
-export function readTexts(root: PlanMap, key: string, names: Names, read = readText): Record<string, ByNode> {
+export function readTexts(
+  root: PlanMap,
+  key: string,
+  names: PlaceholderNames,
+  read = readText,
+): Record<string, ByNode> {
   const map = root.openMap(key)
   for (const file of key === 'files' ? (map?.keys ?? []) : []) {
     if (/^[\w.-]+$/.test(file) && !/^\.+$/.test(file)) continue
@@ -172,7 +177,7 @@ export function readTexts(root: PlanMap, key: string, names: Names, read = readT
 }
 
 /** Reads one text for all nodes, or a map such as `{ lb: TEXT, else: TEXT }`. */
-function readByNode(path: string, node: Node | null, names: Names, read = readText): ByNode {
+function readByNode(path: string, node: Node | null, names: PlaceholderNames, read = readText): ByNode {
   if (!isMap(node) || names.nodes.length === 0) return { own: {}, others: read(path, node, names) }
   const map = openMap(names.source, path, node, { known: [...names.nodes, 'else'] })!
   const own = map.keys.filter((id) => id !== 'else').map((id) => [id, read(map.at(id), map.node(id), names)])

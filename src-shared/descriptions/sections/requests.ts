@@ -2,25 +2,33 @@
 import { isMap, type Node } from 'yaml'
 import { message } from '../../languages/message'
 import type { Message } from '../../languages/text'
-import { choice, described, integer, text } from '../../yaml/field'
+import { choice, describeValue, integer, text } from '../../yaml/field'
 import { missing } from '../../yaml/format'
 import { PlanMap } from '../../yaml/map'
 import { writtenText } from '../../yaml/source'
-import type { Ask, Client, ClientProgram, ClientRequests, Pattern, ReadyCheck, Status } from '../description'
+import type {
+  Ask,
+  ClientDescription,
+  ClientProgram,
+  ClientRequests,
+  Pattern,
+  ReadyCheck,
+  StatusQuery,
+} from '../description'
 import { namesIn } from '../texts/placeholders'
-import { type Names, readCommand, readText } from '../texts/texts'
+import { type PlaceholderNames, readCommand, readText } from '../texts/texts'
 
 const ASK_KEYS = ['port', 'http', 'headers', 'body', 'send']
 const METHODS = /^(GET|HEAD|POST|PUT|PATCH|DELETE|OPTIONS) (\/\S*)$/
 const READY_KEYS = ['on', ...ASK_KEYS, 'ok']
 
-export const readReady = (root: PlanMap, names: Names, ports: readonly string[]): ReadyCheck[] =>
+export const readReady = (root: PlanMap, names: PlaceholderNames, ports: readonly string[]): ReadyCheck[] =>
   openReady(root, READY_KEYS).map((map) => readCheck(map, names, ports))
 
 /** A service can also wait for a line of its output, instead of a request or beside it. */
 export function readReadyOfService(
   service: PlanMap,
-  names: Names,
+  names: PlaceholderNames,
   ports: readonly string[],
 ): { ready: ReadyCheck[]; readyLine: Pattern | null } {
   const { logsOfOthers, logsTwice } = message.workers.description
@@ -42,14 +50,14 @@ function openReady(root: PlanMap, known: readonly string[]): PlanMap[] {
   return isMap(node) ? [root.map('ready', { known })] : root.maps('ready', known)
 }
 
-function readCheck(map: PlanMap, names: Names, ports: readonly string[]): ReadyCheck {
+function readCheck(map: PlanMap, names: PlaceholderNames, ports: readonly string[]): ReadyCheck {
   const on = map.readOptional('on', choice({ help: message.descriptions.help.on, options: ['all', ...names.nodes] }))
   const ask = readAsk(map, names, ports)
   const ok = ask.kind === 'http' && !map.has('ok') ? '^2' : readPattern(map, 'ok', names)
   return { node: on === 'all' ? null : on, ask, ok }
 }
 
-export function readStatus(root: PlanMap, names: Names, ports: readonly string[]): Status | null {
+export function readStatus(root: PlanMap, names: PlaceholderNames, ports: readonly string[]): StatusQuery | null {
   if (!root.has('status')) return null
   const map = root.map('status', { known: [...ASK_KEYS, 'leader', 'follower', 'term'] })
   const status = {
@@ -70,7 +78,7 @@ const programFields = {
   atOnce: { ...integer({ help: message.descriptions.help.atOnce, min: 1, max: 10_000 }), initial: 1 },
 }
 
-export function readClient(root: PlanMap, names: Names, ports: readonly string[]): Client {
+export function readClient(root: PlanMap, names: PlaceholderNames, ports: readonly string[]): ClientDescription {
   if (!root.has('client'))
     missing(
       root,
@@ -94,7 +102,7 @@ export function readClient(root: PlanMap, names: Names, ports: readonly string[]
 }
 
 /** Returns null if the client is not a program. */
-export function readProgram(client: PlanMap, names: Names): ClientProgram | null {
+export function readProgram(client: PlanMap, names: PlaceholderNames): ClientProgram | null {
   if (!client.has('program')) {
     for (const key of Object.keys(programFields))
       if (client.has(key))
@@ -116,12 +124,12 @@ export function readProgram(client: PlanMap, names: Names): ClientProgram | null
 function readRequests(
   root: PlanMap,
   client: PlanMap,
-  names: Names,
+  names: PlaceholderNames,
   ports: readonly string[],
   port: string,
 ): ClientRequests {
-  const ofRequest: Names = { ...names, known: [...names.known, 'key', 'value'] }
-  const ofRead: Names = { ...names, known: [...names.known, 'key'] } // the value is not known before it is read
+  const ofRequest: PlaceholderNames = { ...names, known: [...names.known, 'key', 'value'] }
+  const ofRead: PlaceholderNames = { ...names, known: [...names.known, 'key'] } // the value is not known before it is read
   const request = (key: 'write' | 'read', more: string[]): { map: PlanMap; ask: Ask; ok: Pattern } => {
     const map = client.map(key, { known: [...ASK_KEYS, 'ok', ...more] })
     return {
@@ -164,7 +172,7 @@ export function readPort(map: PlanMap, ports: readonly string[]): string {
 }
 
 /** @param first the port without `port` */
-function readAsk(map: PlanMap, names: Names, ports: readonly string[], first = ports[0] ?? ''): Ask {
+function readAsk(map: PlanMap, names: PlaceholderNames, ports: readonly string[], first = ports[0] ?? ''): Ask {
   const { source } = names
   const port = map.has('port') ? readPort(map, ports) : first
   if (map.has('http') === map.has('send')) {
@@ -194,7 +202,7 @@ function readAsk(map: PlanMap, names: Names, ports: readonly string[], first = p
   if (method === undefined && !source.isBroken(map.at('http')))
     source.error(
       map.at('http'),
-      message.descriptions.requests.notMethodAndPath(described(map.node('http'))),
+      message.descriptions.requests.notMethodAndPath(describeValue(map.node('http'))),
       written.startsWith('/') ? `GET ${written}` : 'GET /health',
       map.node('http'),
     )
@@ -209,12 +217,12 @@ function readAsk(map: PlanMap, names: Names, ports: readonly string[], first = p
   }
 }
 
-function readHeader(headers: PlanMap, name: string, names: Names): string {
+function readHeader(headers: PlanMap, name: string, names: PlaceholderNames): string {
   const value = headers.read(name, text({ help: message.descriptions.help.header, maxLength: 1_000 }))
   return value === undefined ? '' : readText(headers.at(name), headers.node(name), names)
 }
 
-function readPattern(map: PlanMap, key: string, names: Names): Pattern {
+function readPattern(map: PlanMap, key: string, names: PlaceholderNames): Pattern {
   const { source } = names
   const node: Node | null = map.node(key)
   if (!map.has(key)) {

@@ -5,14 +5,14 @@
 import { isMap } from 'yaml'
 import { message } from '../../languages/message'
 import type { Message } from '../../languages/text'
-import { described, text } from '../../yaml/field'
+import { describeValue, text } from '../../yaml/field'
 import { openMap, type PlanMap } from '../../yaml/map'
 import { nearestWord } from '../../yaml/nearest'
 import { writtenText } from '../../yaml/source'
 import { parseDuration, parseSize } from '../../yaml/units'
 import type { Setting, SettingValue } from './settings'
 
-export interface Rule {
+export interface SettingRule {
   /** as written */
   text: string
   /** the reason, for people; null = none is given */
@@ -44,7 +44,7 @@ const because = text({ help: message.descriptions.help.because, maxLength: 300 }
  * @param nodes the number of nodes, without support nodes
  */
 export function brokenRules(
-  { name: system, rules }: { name: string; rules: readonly Rule[] },
+  { name: system, rules }: { name: string; rules: readonly SettingRule[] },
   settings: Readonly<Record<string, SettingValue>>,
   nodes: number,
 ): { key: 'nodes' | 'settings'; message: Message }[] {
@@ -63,7 +63,7 @@ export function brokenRules(
 }
 
 /** Reads `rules`: each is a text, or a map with `is` and `because`. */
-export function readRules(root: PlanMap, settings: Readonly<Record<string, Setting>>): Rule[] {
+export function readRules(root: PlanMap, settings: Readonly<Record<string, Setting>>): SettingRule[] {
   if (!root.has('rules')) return []
   const kinds = new Map([
     ['nodes', 'integer'],
@@ -79,7 +79,7 @@ export function readRules(root: PlanMap, settings: Readonly<Record<string, Setti
       return []
     }
     if (comparison === undefined || more.length > 0)
-      return refuse(message.descriptions.rules.notComparison(described(at), Object.keys(comparisons)), 'nodes >= 3')
+      return refuse(message.descriptions.rules.notComparison(describeValue(at), Object.keys(comparisons)), 'nodes >= 3')
 
     const sides = [left, right].map((side) => side.split('+').map((term) => termOf(term.trim(), kinds)))
     const unknown = sides.flat().find(({ kind }) => kind === null)
@@ -97,7 +97,7 @@ export function readRules(root: PlanMap, settings: Readonly<Record<string, Setti
       text: written,
       because: map?.readOptional('because', because) ?? null,
       left: sides[0]!,
-      comparison: comparison as Rule['comparison'],
+      comparison: comparison as SettingRule['comparison'],
       right: sides[1]!,
     }
   })

@@ -5,7 +5,7 @@ import { text } from '../../yaml/field'
 import type { PlanMap } from '../../yaml/map'
 import type { Description } from '../description'
 import { namesIn } from '../texts/placeholders'
-import { type Names, readCommand } from '../texts/texts'
+import { type PlaceholderNames, readCommand } from '../texts/texts'
 
 const say = message.parts
 
@@ -26,7 +26,7 @@ export function readSeed(map: PlanMap, part: string, { loaders }: Description): 
 }
 
 /** Reads `setup` and `loaders` of a part. */
-export function readPreparation(root: PlanMap, names: Names): Pick<Description, 'setup' | 'loaders'> {
+export function readPreparation(root: PlanMap, names: PlaceholderNames): Pick<Description, 'setup' | 'loaders'> {
   const map = root.openMap('loaders')
   const loaders = (map?.keys ?? []).map((extension) => {
     if (!EXTENSION.test(extension))

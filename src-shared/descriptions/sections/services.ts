@@ -1,7 +1,7 @@
 /** Reads `services`: what runs each service, and which services it calls. */
 import { isMap, isSeq, type Node } from 'yaml'
 import { message } from '../../languages/message'
-import { choice, described, integer, text } from '../../yaml/field'
+import { choice, describeValue, integer, text } from '../../yaml/field'
 import { missing } from '../../yaml/format'
 import { openMap, PlanMap, valuesIn } from '../../yaml/map'
 import { nearestWord } from '../../yaml/nearest'
@@ -19,7 +19,7 @@ import {
 } from '../description'
 import { assignmentsOf } from '../texts/command'
 import { knownNames, namesIn } from '../texts/placeholders'
-import { type Names, readCommand, readText } from '../texts/texts'
+import { type PlaceholderNames, readCommand, readText } from '../texts/texts'
 import { useAccountsOfCallers } from './accounts'
 import { readAddress, readCalls, readHost } from './addresses'
 import { readAnswers } from './answers'
@@ -90,7 +90,7 @@ const fields = {
 }
 
 /** The compose project of a description, as far as `services` is concerned. */
-export interface Containers {
+export interface ComposeSection {
   /** our names of its services */
   names: readonly string[]
   /** Completes any service of the description, before the links and the order of the start are known. */
@@ -105,7 +105,7 @@ export const hasKind = (map: PlanMap): boolean => KINDS.some((kind) => map.has(k
  *
  * @param whole the description so far, whose settings and programs apply to all services
  */
-export function readServices(root: PlanMap, whole: Description, parts: Parts, containers?: Containers): Service[] {
+export function readServices(root: PlanMap, whole: Description, parts: Parts, containers?: ComposeSection): Service[] {
   const maps = openServices(root, whole, containers?.names ?? [])
   const used = new Map(
     [...maps].flatMap(([name, map]) => (map.has('use') ? [[name, readPart(name, map, whole, parts)] as const] : [])),
@@ -152,7 +152,12 @@ function openServices(root: PlanMap, { settings }: Description, containers: read
     else if (isReserved(name)) source.error(path, say.reserved(name), `${name}_service`, key)
     else if (Object.hasOwn(settings, name)) source.error(path, say.takenBySetting(name), null, key)
     if (!isMap(node)) {
-      source.error(path, say.notService(described(node)), `{ run: ${JSON.stringify(writtenText(node) ?? '…')} }`, node)
+      source.error(
+        path,
+        say.notService(describeValue(node)),
+        `{ run: ${JSON.stringify(writtenText(node) ?? '…')} }`,
+        node,
+      )
       continue
     }
     const written = valuesIn(source, node)
@@ -225,7 +230,7 @@ function readOwn(
     ...knownNames({ ports: more, settings: whole.settings, values: {} }).filter((word) => !word.includes('.public')),
     ...[MAIN_PORT, 'PORT', ...addresses],
   ]
-  const names: Names = { source, nodes: [], known, unchecked: unknown }
+  const names: PlaceholderNames = { source, nodes: [], known, unchecked: unknown }
   const command = (key: string): string => {
     const written = readCommand(map.at(key), map.node(key), names)
     if (written.trim() === '' && !source.isBroken(map.at(key)))
@@ -292,13 +297,13 @@ function readReplicas(map: PlanMap, { settings }: Description): Pick<Service, 'r
 }
 
 /** Reads a map, or a list of `KEY=value` as in a compose file. A name alone takes the value from the environment. */
-function readEnv(map: PlanMap, names: Names): Record<string, ByNode> {
+function readEnv(map: PlanMap, names: PlaceholderNames): Record<string, ByNode> {
   if (!isSeq(map.node('env'))) return readTexts(map, 'env', names)
   return Object.fromEntries(
     map.items('env').flatMap(({ path, node }) => {
       const [, name, value] = /^([A-Za-z_][\w.-]*)(?:=(.*))?$/s.exec(writtenText(node) ?? '') ?? []
       if (name === undefined) {
-        map.source.error(path, say.notAssignment(described(node)), assignmentMeantBy(map, node), node)
+        map.source.error(path, say.notAssignment(describeValue(node)), assignmentMeantBy(map, node), node)
         return []
       }
       readText(path, node, names)

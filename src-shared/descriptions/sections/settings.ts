@@ -6,7 +6,7 @@
 import { isScalar, isSeq, type Node, parseDocument, Scalar } from 'yaml'
 import { message } from '../../languages/message'
 import type { Message } from '../../languages/text'
-import { choice, described, duration, type Field, flag, integer, size } from '../../yaml/field'
+import { choice, describeValue, duration, type Field, flag, integer, size } from '../../yaml/field'
 import { anyOf } from '../../yaml/nearest'
 import { writtenText } from '../../yaml/source'
 import { parseDuration, parseSize } from '../../yaml/units'
@@ -41,7 +41,8 @@ export function settingFrom(
     return { kind: 'choice', initial: options[0]!, text: options[0]!, options: options as string[] }
   }
   const written = writtenText(node)
-  if (written === null) return { problem: message.descriptions.settings.notDefault(described(node)), suggestion: '5s' }
+  if (written === null)
+    return { problem: message.descriptions.settings.notDefault(describeValue(node)), suggestion: '5s' }
   const typed = (kind: Setting['kind'], initial: SettingValue): Setting => {
     const setting = { kind, initial, text: '', options: [] }
     return { ...setting, text: settingText(setting, written, initial) }
@@ -52,7 +53,7 @@ export function settingFrom(
   if (time.ok) return typed('duration', time.value)
   if (bytes.ok) return typed('size', bytes.value)
   return {
-    problem: message.descriptions.settings.unknownKind(described(node)),
+    problem: message.descriptions.settings.unknownKind(describeValue(node)),
     suggestion: `[${written}, OTHER]`,
   }
 }

@@ -1,6 +1,6 @@
 /** Decides what each service and step waits for before it starts: what it calls, its `after`, and the steps. */
 import { message } from '../../languages/message'
-import { described } from '../../yaml/field'
+import { describeValue } from '../../yaml/field'
 import type { PlanMap } from '../../yaml/map'
 import { nearestWord } from '../../yaml/nearest'
 import { writtenText } from '../../yaml/source'
@@ -29,7 +29,7 @@ export function orderStart(services: readonly Service[], maps: ReadonlyMap<strin
       const name = writtenText(node) ?? ''
       const cycle = waitingPath(services, name, service.name)
       if (!others.includes(name))
-        map.source.error(path, say.unknownAfter(described(node), others), nearestWord(name, others), node)
+        map.source.error(path, say.unknownAfter(describeValue(node), others), nearestWord(name, others), node)
       else if (cycle) map.source.error(path, say.cycle(service.name, cycle), null, node)
       else addUnlessCycle(service, name)
       if (service.kind !== 'step') namedByServices.add(name)

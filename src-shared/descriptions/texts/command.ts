@@ -11,7 +11,7 @@ const PATH = /(?:^|\.)(?:dir|home)$|^file$/
  * Returns program and arguments of a command. Words are separated first and filled in afterwards, so a value never adds
  * an argument. A word without quotes that is empty afterwards is left out.
  */
-export function commandOf(text: string, context: PlaceholderContext, node: string): string[] {
+export function parseCommand(text: string, context: PlaceholderContext, node: string): string[] {
   const values: { name: string; value: string }[] = []
   const words = wordsOf(
     fill(context.given ? withPort(text) : text, context, node, {}, (value, name) =>

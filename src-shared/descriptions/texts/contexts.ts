@@ -8,7 +8,7 @@ import { settingsOfPart } from '../sections/parts'
 import { MAIN_PORT } from '../sections/services'
 import type { SettingTexts } from '../sections/settings'
 import { callersOf, withPortsFor } from './callers'
-import { fill, knownNames, type Place, type PlaceholderContext } from './placeholders'
+import { fill, knownNames, type NodeLocation, type PlaceholderContext } from './placeholders'
 import type { Secrets } from './secrets'
 
 /** A description with the choices of a plan. */
@@ -24,7 +24,7 @@ export type Shape = readonly Pick<PlanService, 'name' | 'nodes'>[]
 
 /** Where the nodes of a running system are. */
 export interface Layout {
-  placeOf(node: string, group: Description, service: Service): Place
+  placeOf(node: string, group: Description, service: Service): NodeLocation
   /** Returns the port with this `addressName`. */
   portOf(address: string): number
   secrets: Secrets
@@ -118,7 +118,7 @@ export const withFile = (context: PlaceholderContext, path: string): Placeholder
   given: (name, node) => (name === 'file' ? path : context.given?.(name, node)),
 })
 
-const unplaced = (id: string, { ports }: Description): Place => ({
+const unplaced = (id: string, { ports }: Description): NodeLocation => ({
   id,
   dir: '',
   ports: Object.fromEntries(ports.map((name) => [name, { own: 0, public: 0 }])),

@@ -1,6 +1,6 @@
 /** Replaces the secrets in other tools' files with placeholders, so that a draft can be shared. */
 import { PLACEHOLDER } from './names'
-import { isSecretName, SCHEME } from './secret-names'
+import { isSecretName, AUTH_SCHEME } from './secret-names'
 import { isCredentialName } from './words'
 
 /** `USE_SECRETS_MANAGER=false` only switches something off. */
@@ -67,7 +67,7 @@ export function withoutSecretSettings(text: string, variable: string | null, isH
 
 /** In lower case, a word such as `token` is rather the secret itself. */
 const schemeAt = (text: string, at: number): string =>
-  /[A-Z]/.test(text[at] ?? '') ? (SCHEME.exec(text.slice(at, at + 20))?.[0] ?? '') : ''
+  /[A-Z]/.test(text[at] ?? '') ? (AUTH_SCHEME.exec(text.slice(at, at + 20))?.[0] ?? '') : ''
 
 function matchAt(sticky: RegExp, text: string, at: number): string | undefined {
   sticky.lastIndex = at

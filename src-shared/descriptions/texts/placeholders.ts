@@ -16,7 +16,7 @@ const FILLED_CHARS_MAX = 16 * 1024 * 1024
 const TOO_LONG = message.systems.tooLong
 
 /** Where a node of the running system is. */
-export interface Place {
+export interface NodeLocation {
   id: string
   /** where a service already runs; absent = on 127.0.0.1, without TLS */
   at?: Address
@@ -31,7 +31,7 @@ export interface PlaceholderContext {
   description: Description
   /** the folder of the description's file */
   home: string
-  places: readonly Place[]
+  places: readonly NodeLocation[]
   settings: SettingTexts
   /** the service that the nodes belong to; absent where the client is the only place */
   service?: Service

@@ -11,7 +11,7 @@ const KEY_VARIABLE = /^[A-Z\d_]+(?<!PUBLIC|PUBLISHABLE|CACHE|ROUTING|PARTITION|S
 const SUFFIX = /(?:\]|_(?:\d+|prod|production|staging|dev|test))$/i
 
 /** What comes before the credential in a header such as `Authorization`. */
-export const SCHEME = /^(?:Bearer|Basic|Token|JWT|Api-?Key|OAuth|Bot) +/i
+export const AUTH_SCHEME = /^(?:Bearer|Basic|Token|JWT|Api-?Key|OAuth|Bot) +/i
 
 export const isPasswordName = (name: string): boolean => PASSWORD.test(name.replace(SUFFIX, ''))
 

@@ -17,7 +17,7 @@ export const TOO_COMMON = /^(?:.{0,3}|true|false|null|none)$/i
 export const variableOf = (name: string): string | null => /^env\.([A-Za-z_]\w*)$/.exec(name)?.[1] ?? null
 
 /** Returns the variables that the texts of a description, or of a part of it, name. */
-export const variablesIn = (part: unknown): string[] => [
+export const usedVariables = (part: unknown): string[] => [
   ...new Set([...(JSON.stringify(part) ?? '').matchAll(SECRET)].map((match) => match[1]!)),
 ]
 
@@ -35,7 +35,7 @@ export class Secrets {
    * @throws FaultlineError `missing` that names all those that are not set or empty
    */
   static of(part: unknown, env: Readonly<Record<string, string | undefined>>): Secrets {
-    const variables = variablesIn(part)
+    const variables = usedVariables(part)
     const unset = variables.filter((variable) => !env[variable]?.trim())
     if (unset.length > 0)
       throw new FaultlineError(

@@ -1,15 +1,15 @@
 /** Reads the texts of a description and checks their placeholders. */
 import { isScalar, type Node } from 'yaml'
 import { message } from '../../languages/message'
-import { described } from '../../yaml/field'
+import { describeValue } from '../../yaml/field'
 import { nearestWord } from '../../yaml/nearest'
 import { type Source, writtenText } from '../../yaml/source'
 import { argumentsOf, isComplete, shellSyntaxIn, withPort } from './command'
 import { DOLLAR, namesIn, SECRET } from './placeholders'
-import { variablesIn } from './secrets'
+import { usedVariables } from './secrets'
 
 /** The names that placeholders can have, and the source that gets the problems. */
-export interface Names {
+export interface PlaceholderNames {
   source: Source
   nodes: readonly string[]
   known: readonly string[]
@@ -18,12 +18,12 @@ export interface Names {
 }
 
 /** Reads a text, which may be empty, and checks its placeholders. */
-export function readText(path: string, node: Node | null, names: Names): string {
+export function readText(path: string, node: Node | null, names: PlaceholderNames): string {
   const written = writtenText(node)
   if (written === null) {
     names.source.error(
       path,
-      message.descriptions.texts.notText(described(node), node !== null && !isScalar(node)),
+      message.descriptions.texts.notText(describeValue(node), node !== null && !isScalar(node)),
       isScalar(node) || node === null ? '""' : null,
       node,
     )
@@ -42,14 +42,14 @@ export function readText(path: string, node: Node | null, names: Names): string 
 }
 
 /** Reads a command, and checks its quotes too. */
-export function readCommand(path: string, node: Node | null, names: Names): string {
+export function readCommand(path: string, node: Node | null, names: PlaceholderNames): string {
   const command = readText(path, node, names)
   if (command.includes('\0')) names.source.error(path, message.descriptions.texts.nul, null, node)
   else if (!isComplete(command)) names.source.error(path, message.descriptions.texts.openQuote, null, node)
   else {
     const word = shellSyntaxIn(names.known.includes('PORT') ? withPort(command) : command)
     if (word !== null) names.source.warn(path, message.descriptions.texts.shellSyntax(word))
-    const [secret] = variablesIn(argumentsOf(command))
+    const [secret] = usedVariables(argumentsOf(command))
     if (secret !== undefined) names.source.warn(path, message.requests.secrets.inArgument(secret))
   }
   return command

@@ -7,13 +7,13 @@ import { interpolate, type Lookup, nameAndValue, markerFor } from '../../descrip
 import type { Build, Mount } from '../../descriptions/compose/project'
 
 /** Words, or a line that a shell runs. */
-export type Command = string[] | string
+export type ImageCommand = string[] | string
 
 export interface Image {
   /** the image of a registry that it is built on */
   base: string
-  entrypoint: Command | null
-  command: Command | null
+  entrypoint: ImageCommand | null
+  command: ImageCommand | null
   env: Record<string, string>
   workingDir: string
   ports: number[]

@@ -39,7 +39,7 @@ export function loadProject(source: DraftSource): Pick<Resolution, 'project' | '
   const given = { ...markers, ...fixed }
   const paths = files.map(({ path }) => path)
   const canAsk = !first.hasRemoteFiles && paths.every((path) => path !== undefined)
-  const ofCompose = canAsk ? projectIn(compose?.config(paths, given) ?? null) : null
+  const ofCompose = canAsk ? parseComposeOutput(compose?.config(paths, given) ?? null) : null
   const own = ofCompose ? first : resolveFiles(input, given)
   const order = new Map(own.project.map(({ name }, index) => [name, index]))
   return {
@@ -70,7 +70,7 @@ function unreadFiles(files: readonly ComposeFile[], beside: ComposeFile | null, 
 }
 
 /** Reads what Compose has printed, in which each `$` is doubled. */
-export function projectIn(printed: string | null): ComposeProject | null {
+export function parseComposeOutput(printed: string | null): ComposeProject | null {
   const read = projectOf(jsonOf(printed?.replaceAll('$$', '$') ?? ''))
   return 'project' in read ? read.project : null
 }

@@ -4,16 +4,16 @@
  */
 import { pathIn } from '../../descriptions/compose/paths'
 import { nameAndValue } from '../../descriptions/compose/interpolation'
-import { isMapping, type Mapping, mapValues, Replacement, settled, type Value } from './values'
+import { isMapping, type Mapping, mapValues, Replacement, applyReplacements, type ComposeValue } from './values'
 
 /** @param folder in which the paths of the file begin */
-type Form = (value: Value, folder: string) => Value
+type Form = (value: ComposeValue, folder: string) => ComposeValue
 
 /** Of a range of ports, only so many are kept. */
 const RANGE_MAX = 20
 
 /** Applies a form also inside `!override`. */
-function applied(form: Form | undefined, value: Value, folder: string): Value {
+function applied(form: Form | undefined, value: ComposeValue, folder: string): ComposeValue {
   if (form === undefined) return value
   if (!(value instanceof Replacement)) return form(value, folder)
   return value.value === undefined ? value : new Replacement(form(value.value, folder))
@@ -35,7 +35,7 @@ const eachItem =
   (value, folder) =>
     value === null ? null : (Array.isArray(value) ? value : [value]).flatMap((item) => form(item, folder))
 const orText =
-  (expand: (text: string) => Value, form: Form = (value) => value): Form =>
+  (expand: (text: string) => ComposeValue, form: Form = (value) => value): Form =>
   (value, folder) =>
     form(typeof value === 'string' ? expand(value) : value, folder)
 const replacing =
@@ -53,7 +53,7 @@ const variables: Form = (value) => {
 
 /** `[a, b]` as a map with these keys. */
 const names =
-  (entry: Value): Form =>
+  (entry: ComposeValue): Form =>
   (value) =>
     isTexts(value) ? Object.fromEntries(value.map((name) => [name, entry])) : value
 
@@ -82,17 +82,17 @@ const service = withKeys({
 /** By each key with a command: the one that keeps what `wordsOf` cuts off, and that is merged along with it. */
 const REST_KEYS = { command: 'x-rest-of-command', entrypoint: 'x-rest-of-entrypoint' }
 
-function withRests(value: Value): Value {
+function withRests(value: ComposeValue): ComposeValue {
   if (!isMapping(value)) return value
   const rests = Object.entries(REST_KEYS).flatMap(([key, restKey]) => {
-    const line = settled(value[key] ?? null)
+    const line = applyReplacements(value[key] ?? null)
     return Object.hasOwn(value, key) ? [[restKey, typeof line === 'string' ? line.replace(WORD, '').trim() : '']] : []
   })
   return { ...value, ...Object.fromEntries(rests) }
 }
 
 /** Whether the command of a service in the long form has lost its end. */
-export const isCut = (written: Value): boolean =>
+export const isCut = (written: ComposeValue): boolean =>
   isMapping(written) && Object.values(REST_KEYS).some((key) => written[key])
 
 export const longForm: Form = withKeys({
@@ -107,7 +107,7 @@ export const longForm: Form = withKeys({
   secrets: files,
 })
 
-const isTexts = (value: Value): value is string[] =>
+const isTexts = (value: ComposeValue): value is string[] =>
   Array.isArray(value) && value.every((item) => typeof item === 'string')
 
 const WORD = /[ \t\r\n]*((?:'[^']*'|"[^"\\]*(?:\\.[^"\\]*)*"|\\.|[^ \t\r\n'"\\;&|<>])+)/gsy

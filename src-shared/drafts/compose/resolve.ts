@@ -13,11 +13,19 @@ import {
   lookupIn,
   type OnUse,
   type Variables,
-  variablesIn,
+  parseEnvFile,
 } from '../../descriptions/compose/interpolation'
 import { isCut, longForm } from './long-form'
 import { type ComposeProject, projectOf } from '../../descriptions/compose/project'
-import { isMapping, type Mapping, mapValues, merged, settled, type Value, valuesIn } from './values'
+import {
+  isMapping,
+  type Mapping,
+  mapValues,
+  mergeValues,
+  applyReplacements,
+  type ComposeValue,
+  parseComposeValues,
+} from './values'
 
 const { leftOut: say, problems } = message.drafts
 
@@ -106,7 +114,7 @@ class Resolver {
     let whole: Mapping = {}
     for (const file of files) {
       const { include, ...own } = this.contentOf(file, scope)
-      const included = listAt(settled({ include: include ?? null }), 'include').filter(isMapping)
+      const included = listAt(applyReplacements({ include: include ?? null }), 'include').filter(isMapping)
       for (const entry of included) whole = this.mergedInto(whole, this.included(entry, scope))
       const known = { ...mappingAt(whole, 'services'), ...mappingAt(own, 'services') }
       const services = mapValues(mappingAt(own, 'services'), (service) => this.extended(service, known, scope))
@@ -121,7 +129,7 @@ class Resolver {
   }
 
   private mergedInto(earlier: Mapping, later: Mapping): Mapping {
-    const whole = settled(merged(earlier, later)) as Mapping
+    const whole = applyReplacements(mergeValues(earlier, later)) as Mapping
     this.count(JSON.stringify(whole).length / 8)
     return whole
   }
@@ -130,7 +138,7 @@ class Resolver {
     if (depth > DEPTH_MAX) throw new FaultlineError('usage', problems.cycle(this.title))
     const lookup = this.lookup(variables)
     const content = longForm(
-      valuesIn(file, (text, key) => interpolate(text, lookup, key), this.count),
+      parseComposeValues(file, (text, key) => interpolate(text, lookup, key), this.count),
       folder,
     )
     const known = Object.entries(isMapping(content) ? content : {}).filter(([key]) => !key.startsWith('x-'))
@@ -155,7 +163,7 @@ class Resolver {
   }
 
   /** @param siblings the services of its file */
-  private extended(service: Value, siblings: Mapping, scope: Scope): Value {
+  private extended(service: ComposeValue, siblings: Mapping, scope: Scope): ComposeValue {
     if (!isMapping(service) || !isMapping(service['extends'])) return service
     if (scope.depth > DEPTH_MAX) throw new FaultlineError('usage', problems.cycle(this.title))
     const { extends: reference, ...own } = service
@@ -168,9 +176,9 @@ class Resolver {
       this.leaveOut(say.noBase(name))
       return own
     }
-    const base = settled(this.extended(others[name]!, others, inner))
+    const base = applyReplacements(this.extended(others[name]!, others, inner))
     this.count(JSON.stringify(base ?? null).length)
-    return merged(base, own)
+    return mergeValues(base, own)
   }
 
   /** Returns the services that have no profile, or one of those in COMPOSE_PROFILES. */
@@ -206,7 +214,7 @@ class Resolver {
       const found =
         textAt(entry, 'format') === 'raw'
           ? Object.fromEntries([...file.text.matchAll(/^([^\s#=]+)=(.*)/gm)].map((line) => line.slice(1)))
-          : variablesIn(file.text, (earlier) => this.lookup(variables, own, earlier, ofFiles))
+          : parseEnvFile(file.text, (earlier) => this.lookup(variables, own, earlier, ofFiles))
       this.source.onEnvFile?.(file.name, found)
       Object.assign(ofFiles, found)
     }
@@ -227,7 +235,7 @@ class Resolver {
   private withEnvFiles(given: Variables, files: readonly (ComposeFile | null)[]): Variables {
     const ofFiles: Record<string, string> = {}
     for (const { name, text } of files.filter((file) => file !== null)) {
-      const found = variablesIn(text, (earlier) => this.lookup(given, earlier, ofFiles))
+      const found = parseEnvFile(text, (earlier) => this.lookup(given, earlier, ofFiles))
       this.source.onEnvFile?.(name, found)
       Object.assign(ofFiles, found)
     }
@@ -255,21 +263,22 @@ class Resolver {
 
 const withoutAccount = (url: string): string => url.replace(/(?<=:\/\/)[^/]*@/, '')
 
-const valueAt = (owner: Value, key: string): Value => (isMapping(owner) ? (owner[key] ?? null) : null)
+const valueAt = (owner: ComposeValue, key: string): ComposeValue => (isMapping(owner) ? (owner[key] ?? null) : null)
 
-function mappingAt(owner: Value, key: string): Mapping {
+function mappingAt(owner: ComposeValue, key: string): Mapping {
   const value = valueAt(owner, key)
   return isMapping(value) ? value : {}
 }
 
-function listAt(owner: Value, key: string): Value[] {
+function listAt(owner: ComposeValue, key: string): ComposeValue[] {
   const value = valueAt(owner, key)
   return Array.isArray(value) ? value : []
 }
 
-function textAt(owner: Value, key: string): string | null {
+function textAt(owner: ComposeValue, key: string): string | null {
   const value = valueAt(owner, key)
   return typeof value === 'string' ? value : null
 }
 
-const textsAt = (owner: Value, key: string): string[] => listAt(owner, key).filter((item) => typeof item === 'string')
+const textsAt = (owner: ComposeValue, key: string): string[] =>
+  listAt(owner, key).filter((item) => typeof item === 'string')

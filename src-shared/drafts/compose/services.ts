@@ -3,13 +3,13 @@ import { message } from '../../languages/message'
 import type { Message } from '../../languages/text'
 import { ACCOUNT } from '../../descriptions/sections/known-as'
 import { isSecretName } from '../../descriptions/texts/secret-names'
-import { lineOf, needsShell } from '../commands'
+import { shellLine, needsShell } from '../commands'
 import { type KnownPart, partKnownAs } from '../../descriptions/known-parts'
 import { isOutside, isRemote, pathBelow, pathIn } from '../../descriptions/compose/paths'
 import { withoutSecretSettings } from '../../descriptions/texts/found-secrets'
-import { type DraftService, draftService, type DraftSource, type Findings } from '../types'
+import { type DraftService, draftService, type DraftSource, type DraftContent } from '../types'
 import { asDescribed, describedVariables, expansionLimit } from '../../descriptions/compose/interpolation'
-import { type Command, type Image, imageOf } from './dockerfile'
+import { type ImageCommand, type Image, imageOf } from './dockerfile'
 import { ContainerFiles, isInitScript } from './files'
 import { loadProject } from './load'
 import { type ComposeProject, type Container, imageName } from '../../descriptions/compose/project'
@@ -28,7 +28,7 @@ const HEALTH_URL =
   /(?<=http:\/\/| )(?:localhost|127\.0\.0\.1|0\.0\.0\.0)(?::(\d+)|:\$\{?PORT\}?)?(\/[^\s"'|;)$]*)(?![^\s"'|;)])/
 
 /** Returns null if the file has no services. */
-export function readCompose(source: DraftSource, parts: readonly KnownPart[]): Findings | null {
+export function readCompose(source: DraftSource, parts: readonly KnownPart[]): DraftContent | null {
   const { project, cut, leftOut } = loadProject(source)
   if (project.length === 0 && leftOut.length === 0) return null
   const count = expansionLimit(source.name)
@@ -190,14 +190,14 @@ function asProgram(service: DraftService, inside: Inside) {
 
 /** Returns the entry point and the command as one line of a shell; empty = there are none. */
 function commandLineOf({ container, image }: Inside): string {
-  const entrypoint: Command = container.entrypoint ?? image?.entrypoint ?? []
-  const command: Command = container.command ?? (container.entrypoint ? null : image?.command) ?? []
+  const entrypoint: ImageCommand = container.entrypoint ?? image?.entrypoint ?? []
+  const command: ImageCommand = container.command ?? (container.entrypoint ? null : image?.command) ?? []
   if (typeof entrypoint === 'string') return entrypoint // Docker then ignores the command
-  const program = lineOf(entrypoint).replace(INIT_PROCESS, '')
+  const program = shellLine(entrypoint).replace(INIT_PROCESS, '')
   const first = program === '' ? [] : entrypoint
-  if (Array.isArray(command)) return lineOf([...first, ...command]).replace(INIT_PROCESS, '')
+  if (Array.isArray(command)) return shellLine([...first, ...command]).replace(INIT_PROCESS, '')
   const isScript = program !== '' && needsShell(command.replaceAll('$', ''))
-  return isScript ? lineOf([...first, 'sh', '-c', command]) : `${program} ${command}`.trim()
+  return isScript ? shellLine([...first, 'sh', '-c', command]) : `${program} ${command}`.trim()
 }
 
 /**

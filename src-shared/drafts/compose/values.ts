@@ -8,15 +8,15 @@ import { formatSize } from '../../yaml/units'
 const { problems } = message.drafts
 
 /** Every scalar is its text, so that `8080:80` and `1.10` stay as they are. */
-export type Value = string | null | Value[] | Mapping | Replacement
-export type Mapping = { [key: string]: Value }
+export type ComposeValue = string | null | ComposeValue[] | Mapping | Replacement
+export type Mapping = { [key: string]: ComposeValue }
 
 /** A value that is not merged with an earlier one: `!override`. Without a value, it removes the key: `!reset`. */
 export class Replacement {
-  constructor(readonly value?: Value) {}
+  constructor(readonly value?: ComposeValue) {}
 }
 
-export const isMapping = (value: Value | undefined): value is Mapping =>
+export const isMapping = (value: ComposeValue | undefined): value is Mapping =>
   typeof value === 'object' && value !== null && !Array.isArray(value) && !(value instanceof Replacement)
 
 export const COMPOSE_CHARS_MAX = 256 * 1024
@@ -29,25 +29,25 @@ const CHARS_PER_VALUE = 16
  * @param count is given the size of each value, also of each one that an alias repeats
  * @throws FaultlineError `usage` for invalid YAML, or too much of it
  */
-export function valuesIn(
+export function parseComposeValues(
   { name, text }: { name: string; text: string },
   resolved: (text: string, key?: string) => string,
   count: (chars: number) => void,
-): Value {
+): ComposeValue {
   if (text.length > COMPOSE_CHARS_MAX)
     throw new FaultlineError('usage', problems.largerThan(name, formatSize(COMPOSE_CHARS_MAX)))
   const invalid = (reason: Message | string) => new FaultlineError('usage', problems.notYaml(name, reason))
   // The library's check of keys takes quadratic time, and its limit of aliases refuses large real files.
   const document = parseDocument(text, { schema: 'failsafe', customTags: ['null'], uniqueKeys: false })
   if (document.errors.length > 0) throw invalid(document.errors[0]!.message.split(/:?\n/)[0]!)
-  const anchors = new Map<string, { value: Value; size: number }>()
+  const anchors = new Map<string, { value: ComposeValue; size: number }>()
   let size = 0
   const grow = (chars: number): void => {
     size += chars
     count(chars)
   }
 
-  function valueOf(node: Node | null, key?: string): Value {
+  function valueOf(node: Node | null, key?: string): ComposeValue {
     if (node === null) return null
     if (isAlias(node)) {
       const anchor = anchors.get(node.source)
@@ -63,11 +63,11 @@ export function valuesIn(
     return value
   }
 
-  function untagged(node: Node, ownKey?: string): Value {
+  function untagged(node: Node, ownKey?: string): ComposeValue {
     if (isSeq<Node>(node)) return node.items.map((item) => valueOf(item))
     if (!isMap<Node, Node>(node))
       return isScalar(node) && node.value !== null ? resolved(String(node.value), ownKey) : null
-    const [own, inherited] = [new Map<string, Value>(), [] as Mapping[]]
+    const [own, inherited] = [new Map<string, ComposeValue>(), [] as Mapping[]]
     for (const pair of node.items) {
       const key = String(isScalar(pair.key) ? pair.key.source : valueOf(pair.key))
       const value = valueOf(pair.value, key)
@@ -76,30 +76,35 @@ export function valuesIn(
       if (key === '<<') inherited.push(...(Array.isArray(value) ? value : [value]).filter(isMapping))
       else own.set(key, value)
     }
-    return Object.fromEntries([...inherited.toReversed().flatMap(Object.entries<Value>), ...own])
+    return Object.fromEntries([...inherited.toReversed().flatMap(Object.entries<ComposeValue>), ...own])
   }
 
   return valueOf(document.contents)
 }
 
 /** Merges maps by key, and appends to lists. The replacements in `later` stay, for a further merge. */
-export function merged(earlier: Value | undefined, later: Value): Value {
+export function mergeValues(earlier: ComposeValue | undefined, later: ComposeValue): ComposeValue {
   if (Array.isArray(earlier) && Array.isArray(later)) return [...earlier, ...later]
   if (!isMapping(earlier) || !isMapping(later)) return later ?? earlier ?? null
-  const ofLater = mapValues(later, (value, key) => merged(Object.hasOwn(earlier, key) ? earlier[key] : null, value))
+  const ofLater = mapValues(later, (value, key) =>
+    mergeValues(Object.hasOwn(earlier, key) ? earlier[key] : null, value),
+  )
   return { ...earlier, ...ofLater }
 }
 
 /** Carries out the replacements. */
-export function settled<T extends Value>(value: T): T
-export function settled(value: Value): Value | undefined {
-  if (value instanceof Replacement) return value.value && settled(value.value)
-  if (Array.isArray(value)) return value.map(settled).filter((item) => item !== undefined)
-  return isMapping(value) ? mapValues(value, settled) : value
+export function applyReplacements<T extends ComposeValue>(value: T): T
+export function applyReplacements(value: ComposeValue): ComposeValue | undefined {
+  if (value instanceof Replacement) return value.value && applyReplacements(value.value)
+  if (Array.isArray(value)) return value.map(applyReplacements).filter((item) => item !== undefined)
+  return isMapping(value) ? mapValues(value, applyReplacements) : value
 }
 
 /** A key is dropped if `change` returns undefined. */
-export const mapValues = (mapping: Mapping, change: (value: Value, key: string) => Value | undefined): Mapping =>
+export const mapValues = (
+  mapping: Mapping,
+  change: (value: ComposeValue, key: string) => ComposeValue | undefined,
+): Mapping =>
   Object.fromEntries(
     Object.entries(mapping).flatMap(([key, value]) => {
       const changed = change(value, key)

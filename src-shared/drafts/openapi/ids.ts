@@ -2,11 +2,11 @@
 import type { FieldPath } from '../../descriptions/named/request'
 import { fieldsOf, textOf } from '../data'
 import { nounOf } from '../../descriptions/texts/words'
-import type { Operation } from './operations'
+import type { ApiOperation } from './operations'
 
 /** Where a value can be kept. */
 export interface IdSource {
-  operation: Operation
+  operation: ApiOperation
   /** `sent`: the field of the request's body, since the client chooses the id */
   from: { field: FieldPath } | { header: string } | { sent: string }
   /** for the placeholder, such as `petId` */
@@ -22,16 +22,16 @@ const WRAPPER = /^(?:data|result|item|record|content|payload|value)$/
 
 export class IdSources {
   /** POST and GET, by their paths without the names of parameters */
-  private readonly byRoute: Map<string, Operation[]>
+  private readonly byRoute: Map<string, ApiOperation[]>
   /** POST, by the last word of their paths */
-  private readonly byNoun: Map<string, Operation[]>
+  private readonly byNoun: Map<string, ApiOperation[]>
   /** by the `operationId` or the line of the link's target, and the parameter */
   private readonly byLink = new Map<string, IdSource>()
 
   /** @param sentFieldsOf returns the names of the fields in the body of an operation */
   constructor(
-    operations: readonly Operation[],
-    private readonly sentFieldsOf: (operation: Operation) => string[],
+    operations: readonly ApiOperation[],
+    private readonly sentFieldsOf: (operation: ApiOperation) => string[],
   ) {
     const creating = operations.filter(({ method }) => method === 'POST')
     const listing = operations.filter(({ method }) => method === 'GET')
@@ -41,7 +41,7 @@ export class IdSources {
   }
 
   /** Returns the sources for a parameter of a path, the best first. What was created is better than what was there. */
-  ofPath(operation: Operation, parameter: string): IdSource[] {
+  ofPath(operation: ApiOperation, parameter: string): IdSource[] {
     const collection = operation.path.slice(0, operation.path.indexOf(`{${parameter}}`))
     const noun = lastNounOf(collection)
     const above = this.byRoute.get(routeOf(collection)) ?? []
@@ -49,14 +49,14 @@ export class IdSources {
     const candidates = [...above.filter(isCreating), ...elsewhere, ...above.filter((one) => !isCreating(one))]
     const described = candidates.flatMap((one) => this.sourceIn(one, noun, parameter))
     const guessed = above
-      .filter((one) => isCreating(one) && one.answer.length === 0 && plain(parameter).endsWith('id'))
+      .filter((one) => isCreating(one) && one.answer.length === 0 && normalizeName(parameter).endsWith('id'))
       .map((one) => ({ operation: one, from: { field: ['id'] }, name: nameFor(noun, 'id'), isGuessed: true }))
     const related = this.ofName(parameter)
     return [...this.linkedTo(operation, parameter), ...described, ...guessed, ...related]
   }
 
   /** Returns the sources for another parameter, or a field of the body. */
-  ofField(operation: Operation, field: string): IdSource[] {
+  ofField(operation: ApiOperation, field: string): IdSource[] {
     return [...this.linkedTo(operation, field), ...this.ofName(field)]
   }
 
@@ -68,8 +68,8 @@ export class IdSources {
     return creating.slice(0, 3).flatMap((one) => this.sourceIn(one, singular(noun), name))
   }
 
-  private sourceIn(operation: Operation, noun: string, parameter: string): IdSource[] {
-    const own = plain(parameter)
+  private sourceIn(operation: ApiOperation, noun: string, parameter: string): IdSource[] {
+    const own = normalizeName(parameter)
     const short = own.startsWith(noun) ? own.slice(noun.length) : own
     const names = [own, short, ...(own.endsWith('id') || short === '' ? ID_FIELDS : [])]
     const isOwn = (path: FieldPath): boolean =>
@@ -77,18 +77,18 @@ export class IdSources {
         ? path.slice(0, -1).every((step) => WRAPPER.test(step) || singular(step) === noun)
         : path.at(-2) === '0' && path.indexOf('0') === path.length - 2
     const paths = operation.answer.filter(isOwn)
-    const field = names.flatMap((name) => paths.filter((path) => plain(path.at(-1)!) === name))[0]
+    const field = names.flatMap((name) => paths.filter((path) => normalizeName(path.at(-1)!) === name))[0]
     if (field) return [{ operation, from: { field }, name: nameFor(noun, field.at(-1)!) }]
     const sent = isCreating(operation) ? this.sentFieldsOf(operation) : []
-    const chosen = sent.find((name) => [own, short].includes(plain(name)))
+    const chosen = sent.find((name) => [own, short].includes(normalizeName(name)))
     return chosen === undefined ? [] : [{ operation, from: { sent: chosen }, name: nameFor(noun, chosen) }]
   }
 
-  private linkedTo({ id, method, path }: Operation, parameter: string): IdSource[] {
+  private linkedTo({ id, method, path }: ApiOperation, parameter: string): IdSource[] {
     return [id, `${path}/${method.toLowerCase()}`].flatMap((target) => this.byLink.get(`${target} ${parameter}`) ?? [])
   }
 
-  private addLinksOf(operation: Operation): void {
+  private addLinksOf(operation: ApiOperation): void {
     for (const { operationId, operationRef, parameters } of operation.links) {
       const target = textOf(operationId) || unescaped(textOf(operationRef).replace(/^#\/paths\//, ''))
       for (const [written, expression] of Object.entries(fieldsOf(parameters))) {
@@ -104,20 +104,20 @@ export class IdSources {
   }
 }
 
-export const isCreating = ({ method }: Operation): boolean => method === 'POST'
+export const isCreating = ({ method }: ApiOperation): boolean => method === 'POST'
 
 /** Returns a name without what differs between `pet_id`, `pet-id` and `petId`. */
-export const plain = (name: string): string => name.toLowerCase().replace(/[^a-z\d]/g, '')
+export const normalizeName = (name: string): string => name.toLowerCase().replace(/[^a-z\d]/g, '')
 
 const routeOf = (path: string): string => path.replace(/\{[^{}]*\}/g, '{}').replace(/(?:\.json|\/)$/, '')
 
 const lastNounOf = (path: string): string => singular(routeOf(path).split('/').at(-1)!)
 
 /** `pet-types` is `pettype`, as in `petTypeId`. */
-const singular = (word: string): string => nounOf(plain(word)) || plain(word)
+const singular = (word: string): string => nounOf(normalizeName(word)) || normalizeName(word)
 
 const nameFor = (noun: string, field: string): string =>
-  plain(field).startsWith(noun) ? field : `${noun}${field.charAt(0).toUpperCase()}${field.slice(1)}`
+  normalizeName(field).startsWith(noun) ? field : `${noun}${field.charAt(0).toUpperCase()}${field.slice(1)}`
 
 const unescaped = (pointer: string): string =>
   pointer.replace(/~1|~0|%7B|%7D/gi, (code) => ({ '~1': '/', '~0': '~' })[code] ?? decodeURIComponent(code))

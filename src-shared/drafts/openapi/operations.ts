@@ -4,7 +4,7 @@ import { type Fields, fieldsOf, listOf, textOf } from '../data'
 import type { OpenApiDocument } from './document'
 import { pathsInExample, pathsInSchema } from './schemas'
 
-export interface Operation {
+export interface ApiOperation {
   /** its `operationId`, or an empty text */
   id: string
   summary: string
@@ -33,7 +33,7 @@ const METHOD = /^(?:get|put|post|delete|options|head|patch|trace|query)$/
 const BODY_TYPES = [/^application\/json/, /json|^\*\/\*/, /x-www-form-urlencoded/, /^multipart\/form-data/, /./]
 
 /** Each is read on demand, so that a caller with a limit opens no more files than it needs. */
-export const operationsOf = (document: OpenApiDocument): (() => Operation)[] =>
+export const operationsOf = (document: OpenApiDocument): (() => ApiOperation)[] =>
   Object.entries(document.at(document.root.paths)).flatMap(([path, written]) => {
     const item = path.startsWith('/') ? document.at(written) : {}
     const methods = Object.keys(item).filter((key) => METHOD.test(key))
@@ -44,9 +44,9 @@ export const operationsOf = (document: OpenApiDocument): (() => Operation)[] =>
 export const exampleOf = (document: OpenApiDocument, holder: Fields): unknown =>
   holder.example ?? document.at(Object.values(fieldsOf(holder.examples))[0]).value ?? holder['x-example']
 
-export const lineOf = ({ method, path }: Operation): string => `${method} ${path}`
+export const lineOf = ({ method, path }: ApiOperation): string => `${method} ${path}`
 
-function operationOf(document: OpenApiDocument, path: string, method: string, item: Fields): Operation {
+function operationOf(document: OpenApiDocument, path: string, method: string, item: Fields): ApiOperation {
   const own = document.at(item[method])
   const parameters = [...listOf(item.parameters), ...listOf(own.parameters)]
     .map((one) => document.at(one))

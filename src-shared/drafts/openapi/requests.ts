@@ -9,19 +9,19 @@ import { looksDestructive } from '../destructive'
 import { emptyRequest, findingsIn, IMPORTED_MAX, named, placeholderName, queryOf } from '../imported'
 import { Needs } from '../needs'
 import { isSecret, secretFor } from '../../descriptions/texts/found-secrets'
-import { isLocal, isOtherServer, mainServerOf, originOf, remoteHostOf } from '../servers'
-import type { DraftRequest, DraftSource, Findings } from '../types'
+import { isLocalServer, isOtherServer, mainServerOf, requestOrigin, remoteHostOf } from '../servers'
+import type { DraftRequest, DraftSource, DraftContent } from '../types'
 import { nameByPath } from '../writing'
 import { withoutPlaceholders } from '../../descriptions/texts/names'
 import { madeFor, PASSWORD } from '../recorded/made'
 import { nounOfPath } from '../../descriptions/texts/words'
 import { OpenApiDocument } from './document'
-import { type IdSource, IdSources, isCreating, plain } from './ids'
-import { exampleOf, lineOf, type Operation, operationsOf, urlsOf } from './operations'
+import { type IdSource, IdSources, isCreating, normalizeName } from './ids'
+import { exampleOf, lineOf, type ApiOperation, operationsOf, urlsOf } from './operations'
 import { fits, type Leaf, Sampler } from './samples'
 import { schemaOf } from './schemas'
 import { addBody, put, serialized } from './sent'
-import { credentialsOf, type Login, loginOf, TOKEN, usesLogin } from './security'
+import { credentialsOf, type ApiLogin, loginOf, TOKEN, usesLogin } from './security'
 
 const { doubts: say, leftOut: omitted } = message.importers
 
@@ -34,7 +34,7 @@ export const looksLikeOpenApi = (text: string): boolean =>
   /(?:^|[{,"])["']?(?:openapi|swagger)["']? ?:\s{0,20}["']?\d/m.test(text)
 
 /** @throws FaultlineError `usage` for a file that can't be read */
-export function readOpenApi(source: DraftSource): Findings | null {
+export function readOpenApi(source: DraftSource): DraftContent | null {
   const written = fieldsOf(dataOf(source))
   if (textOf(written.openapi ?? written.swagger) === '') return null
   const document = new OpenApiDocument(source, written)
@@ -47,7 +47,7 @@ export function readOpenApi(source: DraftSource): Findings | null {
   const drafted = operations.filter((_, index) => reasons[index] === null)
   const requests = new Drafter(document, drafted)
     .requests()
-    .map((request, index) => ({ ...request, origin: originOf(servers.get(drafted[index]!)!, main) }))
+    .map((request, index) => ({ ...request, origin: requestOrigin(servers.get(drafted[index]!)!, main) }))
   const remote = remoteHostOf(main)
   const leftOut = [
     ...(remote === null ? [] : [omitted.server(remote)]),
@@ -60,7 +60,7 @@ export function readOpenApi(source: DraftSource): Findings | null {
   return findingsIn(source, requests, leftOut)
 }
 
-function reasonToLeaveOut(document: OpenApiDocument, { method, body, isDeprecated }: Operation) {
+function reasonToLeaveOut(document: OpenApiDocument, { method, body, isDeprecated }: ApiOperation) {
   if (isDeprecated) return 'deprecated'
   if (method === 'TRACE' || method === 'QUERY') return 'otherMethod'
   if (body === null || /json|^\*\/\*|urlencoded|^text\/(?!xml)/.test(body.type)) return null
@@ -78,37 +78,37 @@ function isFile(document: OpenApiDocument, written: unknown): boolean {
 }
 
 /** The main server is that of the whole file, unless all operations have their own. */
-function serversOf(document: OpenApiDocument, operations: readonly Operation[]) {
+function serversOf(document: OpenApiDocument, operations: readonly ApiOperation[]) {
   const serverIn = (url: string): string => URL.parse(url)?.origin ?? ''
   const urls = urlsOf(document.root.servers)
   const [ofFile, alternatives] = [serverIn(bestOf(urls)), new Set(urls.map(serverIn))]
-  const serverOf = (own: string): string => (!isLocal(own) && alternatives.has(own) ? ofFile : own)
+  const serverOf = (own: string): string => (!isLocalServer(own) && alternatives.has(own) ? ofFile : own)
   const servers = new Map(operations.map((one) => [one, serverOf(serverIn(bestOf(one.servers)))]))
   const all = [...servers.values()]
   return { servers, main: all.includes(ofFile) ? ofFile : mainServerOf(all) }
 }
 
 /** Of the URLs of servers, one on this computer is the best. */
-const bestOf = (urls: readonly string[]): string => urls.find(isLocal) ?? urls[0] ?? '/'
+const bestOf = (urls: readonly string[]): string => urls.find(isLocalServer) ?? urls[0] ?? '/'
 
 class Drafter {
-  private readonly drafts: Map<Operation, DraftRequest>
+  private readonly drafts: Map<ApiOperation, DraftRequest>
   /** the names in the body of each POST */
-  private readonly fields: Map<Operation, string[]>
+  private readonly fields: Map<ApiOperation, string[]>
   private readonly ids: IdSources
-  private readonly login: Login | null
-  private readonly needs = new Needs<Operation>()
+  private readonly login: ApiLogin | null
+  private readonly needs = new Needs<ApiOperation>()
   /** the placeholders, by the operation that keeps them and their place in its answer */
   private readonly kept = new Map<string, string>()
   private readonly names = new Set([TOKEN])
   /** the fields that each operation sends, by name, with their values */
-  private readonly sent = new Map<Operation, Map<string, unknown>>()
+  private readonly sent = new Map<ApiOperation, Map<string, unknown>>()
   /** what is kept as it was sent, which is known only when all requests are drafted */
-  private readonly keptAsSent: { operation: Operation; field: string; name: string }[] = []
+  private readonly keptAsSent: { operation: ApiOperation; field: string; name: string }[] = []
 
   constructor(
     private readonly document: OpenApiDocument,
-    operations: readonly Operation[],
+    operations: readonly ApiOperation[],
   ) {
     this.drafts = new Map(operations.map((one) => [one, { ...emptyRequest(one.method), keep: {} }]))
     this.fields = new Map(operations.filter(isCreating).map((one) => [one, this.fieldsSentBy(one)]))
@@ -138,18 +138,18 @@ class Drafter {
     return [...this.drafts.values()]
   }
 
-  private fieldsSentBy({ body }: Operation): string[] {
+  private fieldsSentBy({ body }: ApiOperation): string[] {
     const names: string[] = []
     const sampler = new Sampler(this.document, false, ({ name, depth }) => depth <= 2 && names.push(name))
     if (body) sampler.valueOf(body.media.schema, '', exampleOf(this.document, body.media))
     return names
   }
 
-  private roleOf(operation: Operation) {
+  private roleOf(operation: ApiOperation) {
     return accountRoleOf(operation.method, operation.path, this.fields.get(operation) ?? [])
   }
 
-  private addLogin({ operation, token, isGuessed, signUp }: Login): void {
+  private addLogin({ operation, token, isGuessed, signUp }: ApiLogin): void {
     const request = Object.assign(this.drafts.get(operation)!, { isSetup: true })
     request.keep![TOKEN] = pathText(token)
     if (isGuessed) request.doubts.push(say.guessedField(pathText(token)))
@@ -158,7 +158,7 @@ class Drafter {
     request.doubts.push(say.newAccount)
   }
 
-  private addCredentials(operation: Operation, request: DraftRequest): void {
+  private addCredentials(operation: ApiOperation, request: DraftRequest): void {
     for (const credential of credentialsOf(this.document, operation, this.login !== null)) {
       if (usesLogin(credential) && !this.needs.add(operation, this.login!.operation)) continue
       if (credential.in === 'nowhere') request.doubts.push(credential.doubt)
@@ -167,7 +167,7 @@ class Drafter {
     }
   }
 
-  private fill(operation: Operation, request: DraftRequest): void {
+  private fill(operation: ApiOperation, request: DraftRequest): void {
     const { document } = this
     const inPath = new Map<string, string>()
     const sampler = new Sampler(document, !isCreating(operation), (leaf) => this.valueFor(leaf, operation, inPath))
@@ -196,14 +196,14 @@ class Drafter {
   }
 
   /** @param values gets the value of each parameter, by its plain name; `id` is the last one */
-  private pathOf(operation: Operation, values: Map<string, string>): string {
+  private pathOf(operation: ApiOperation, values: Map<string, string>): string {
     const path = withoutPlaceholders(operation.path.split('#')[0]!).replace(
       /(?<!\$)\{([^{}]+)\}/g,
       (_, name: string) => {
         const sources = [...this.ids.ofPath(operation, name), ...this.accountSources(name)]
         const source = sources.find((one) => this.needs.add(operation, one.operation))
         const value = source ? this.placeholderFor(source) : this.fixedValue(operation, name)
-        values.set(plain(name), value).set('id', value)
+        values.set(normalizeName(name), value).set('id', value)
         return value
       },
     )
@@ -214,11 +214,12 @@ class Drafter {
   private accountSources(name: string): IdSource[] {
     const operation = this.login?.signUp?.operation
     const sent =
-      operation && this.fields.get(operation)!.find((one) => USER_FIELD.test(one) && plain(one) === plain(name))
+      operation &&
+      this.fields.get(operation)!.find((one) => USER_FIELD.test(one) && normalizeName(one) === normalizeName(name))
     return sent ? [{ operation, from: { sent }, name: sent }] : []
   }
 
-  private fixedValue(operation: Operation, name: string): string {
+  private fixedValue(operation: ApiOperation, name: string): string {
     const parameter = operation.parameters.find((one) => one.in === 'path' && one.name === name) ?? {}
     const sampler = new Sampler(this.document, false, ({ value, isMadeUp }) =>
       isMadeUp ? value : withoutCredentials(name, textOf(value)),
@@ -243,7 +244,7 @@ class Drafter {
     return `\${${name}}`
   }
 
-  private valueFor(leaf: Leaf, operation: Operation, inPath: ReadonlyMap<string, string>): unknown {
+  private valueFor(leaf: Leaf, operation: ApiOperation, inPath: ReadonlyMap<string, string>): unknown {
     const value =
       this.accountValueFor(leaf, operation) ?? this.idFor(leaf, operation, inPath) ?? this.ownValueFor(leaf, operation)
     const sent = this.sent.get(operation) ?? new Map<string, unknown>()
@@ -252,7 +253,7 @@ class Drafter {
   }
 
   /** A login uses the account that the sign-up has created, or else one that the environment names. */
-  private accountValueFor({ name, schema }: Leaf, operation: Operation): string | undefined {
+  private accountValueFor({ name, schema }: Leaf, operation: ApiOperation): string | undefined {
     const isPassword = isPasswordName(name) && (schema.type ?? 'string') === 'string'
     if (operation !== this.login?.operation)
       return isPassword && this.roleOf(operation) !== 'login' ? PASSWORD : undefined
@@ -265,16 +266,17 @@ class Drafter {
   }
 
   /** A body repeats the ids of the path. `PUT /pets` has the id only in its body. */
-  private idFor({ name, depth, value }: Leaf, operation: Operation, inPath: ReadonlyMap<string, string>): unknown {
-    const isSubject = plain(name) === 'id' && depth === 1 && !isCreating(operation)
-    const repeated = isSubject || (plain(name) !== 'id' && depth <= 2) ? inPath.get(plain(name)) : undefined
+  private idFor({ name, depth, value }: Leaf, operation: ApiOperation, inPath: ReadonlyMap<string, string>): unknown {
+    const isSubject = normalizeName(name) === 'id' && depth === 1 && !isCreating(operation)
+    const repeated =
+      isSubject || (normalizeName(name) !== 'id' && depth <= 2) ? inPath.get(normalizeName(name)) : undefined
     if (repeated !== undefined) return repeated.startsWith('${') ? repeated : value
     const sources = this.ids.ofField(operation, isSubject ? `${nounOfPath(operation.path)}Id` : name)
     const source = sources.find((one) => this.needs.add(operation, one.operation))
     return source ? this.placeholderFor(source) : isSubject ? value : undefined
   }
 
-  private ownValueFor({ name, schema, value, isMadeUp, depth }: Leaf, operation: Operation): unknown {
+  private ownValueFor({ name, schema, value, isMadeUp, depth }: Leaf, operation: ApiOperation): unknown {
     if (schema.enum !== undefined || schema.const !== undefined)
       return typeof value === 'string' ? withoutInnerCredentials(name, value) : value
     const { doubts } = this.drafts.get(operation)!
@@ -308,10 +310,13 @@ class Drafter {
   }
 }
 
-const titlesOf = (operation: Operation): string[] => [...(operation.id ? [nameOf(operation)] : []), operation.summary]
+const titlesOf = (operation: ApiOperation): string[] => [
+  ...(operation.id ? [nameOf(operation)] : []),
+  operation.summary,
+]
 
 /** FastAPI appends the path and the method to the name of the function. */
-function nameOf({ id, method, path }: Operation): string {
+function nameOf({ id, method, path }: ApiOperation): string {
   const suffix = `${path.replace(/\W/g, '_')}_${method.toLowerCase()}`
   const own = id.endsWith(suffix) ? id.slice(0, -suffix.length) : id
   return /[a-z]/i.test(own) ? own : nameByPath(method, path)

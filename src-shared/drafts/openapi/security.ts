@@ -6,18 +6,18 @@ import { accountRoleOf, loginRankOf, USER_FIELD } from '../accounts'
 import { type Fields, fieldsOf, textOf } from '../data'
 import { secretFor } from '../../descriptions/texts/found-secrets'
 import type { OpenApiDocument } from './document'
-import { plain } from './ids'
-import type { Operation } from './operations'
+import { normalizeName } from './ids'
+import type { ApiOperation } from './operations'
 
-export interface Login {
-  operation: Operation
+export interface ApiLogin {
+  operation: ApiOperation
   /** the field of its answer with the token */
   token: FieldPath
   isGuessed: boolean
   /** the field of its body that names the user */
   user: string
   /** creates an account for it; `user` is the field of that body */
-  signUp: { operation: Operation; user: string } | null
+  signUp: { operation: ApiOperation; user: string } | null
 }
 
 /** What a security scheme adds to a request. */
@@ -34,20 +34,22 @@ const TOKEN_FIELDS = ['accesstoken', 'token', 'jwt', 'authtoken', 'access', 'idt
 /** @param sentFieldsOf returns the names of the fields in the body of an operation */
 export function loginOf(
   document: OpenApiDocument,
-  operations: readonly Operation[],
-  sentFieldsOf: (operation: Operation) => string[],
-): Login | null {
-  const roleOf = (one: Operation) =>
+  operations: readonly ApiOperation[],
+  sentFieldsOf: (operation: ApiOperation) => string[],
+): ApiLogin | null {
+  const roleOf = (one: ApiOperation) =>
     one.path.includes('{') ? null : accountRoleOf(one.method, one.path, sentFieldsOf(one))
   const signUp = operations.find((one) => isPublic(one) && roleOf(one) === 'signUp')
-  const usersOf = (one: Operation): string[] => sentFieldsOf(one).filter((name) => USER_FIELD.test(name))
+  const usersOf = (one: ApiOperation): string[] => sentFieldsOf(one).filter((name) => USER_FIELD.test(name))
   const tokenUrls = Object.values(schemesOf(document)).map((one) => fieldsOf(fieldsOf(document.at(one).flows).password))
   const logins = operations
     .filter((one) => roleOf(one) === 'login')
     .flatMap((operation) => {
       // RFC 6749, 5.1 gives the answer of a token URL.
       const isOAuth = tokenUrls.some(({ tokenUrl }) => `/${textOf(tokenUrl)}`.endsWith(operation.path))
-      const fields = TOKEN_FIELDS.flatMap((name) => operation.answer.filter((path) => plain(path.at(-1)!) === name))
+      const fields = TOKEN_FIELDS.flatMap((name) =>
+        operation.answer.filter((path) => normalizeName(path.at(-1)!) === name),
+      )
       const token = fields[0] ?? (isOAuth ? ['access_token'] : operation.answer.length === 0 ? ['token'] : null)
       return token === null ? [] : [{ operation, token, isGuessed: fields.length === 0 && !isOAuth }]
     })
@@ -57,12 +59,13 @@ export function loginOf(
   const [login] = logins.toSorted((a, b) => rankOf(b) - rankOf(a))
   if (!login) return null
   const user = usersOf(login.operation)[0]!
-  const named = signUp && (usersOf(signUp).find((name) => plain(name) === plain(user)) ?? usersOf(signUp)[0]!)
+  const named =
+    signUp && (usersOf(signUp).find((name) => normalizeName(name) === normalizeName(user)) ?? usersOf(signUp)[0]!)
   return { ...login, user, signUp: signUp ? { operation: signUp, user: named! } : null }
 }
 
 /** Of the alternatives, one that the login serves is the best. An operation that also works without gets none. */
-export function credentialsOf(document: OpenApiDocument, operation: Operation, hasLogin: boolean): Credential[] {
+export function credentialsOf(document: OpenApiDocument, operation: ApiOperation, hasLogin: boolean): Credential[] {
   if (isPublic(operation)) return []
   const alternatives = operation.security.map((names) =>
     names.map((name) => credentialOf(name, document.at(schemesOf(document)[name]), hasLogin)),
@@ -74,7 +77,7 @@ export function credentialsOf(document: OpenApiDocument, operation: Operation, h
 export const usesLogin = (credential: Credential): boolean =>
   'value' in credential && credential.value.endsWith(`\${${TOKEN}}`)
 
-const isPublic = ({ security }: Operation): boolean =>
+const isPublic = ({ security }: ApiOperation): boolean =>
   security.length === 0 || security.some((names) => names.length === 0)
 
 const schemesOf = (document: OpenApiDocument): Fields => document.at(fieldsOf(document.root.components).securitySchemes)

@@ -8,11 +8,11 @@ import { placeholderName } from '../imported'
 import { Needs } from '../needs'
 import type { DraftRequest } from '../types'
 import { reasonsToWithhold } from '../withheld'
-import type { Item } from './collection'
+import type { CollectionItem } from './collection'
 import type { ScriptValue } from './scripts'
 import { sentBy } from './sent'
-import { isSignUp, roleOf } from './sign-up'
-import { VARIABLE, type Variables } from './variables'
+import { isSignUp, itemRole } from './sign-up'
+import { VARIABLE, type CollectionVariables } from './variables'
 
 const say = message.importers.doubts
 
@@ -21,18 +21,18 @@ const DEPTH_MAX = 5
 
 export class Chain {
   /** by variable, in the order of the collection; empty if only running a script would tell its value */
-  private readonly setters = new Map<string, { item: Item; value: ScriptValue }[]>()
-  private readonly needs = new Needs<Item>()
+  private readonly setters = new Map<string, { item: CollectionItem; value: ScriptValue }[]>()
+  private readonly needs = new Needs<CollectionItem>()
   /** by variable */
   private readonly placeholders = new Map<string, string>()
   private readonly taken = new Set<string>()
-  private readonly keeps: Map<Item, NonNullable<DraftRequest['keep']>>
+  private readonly keeps: Map<CollectionItem, NonNullable<DraftRequest['keep']>>
 
   /** @param withheld are never sent, so no request can have a value from them */
   constructor(
-    private readonly items: readonly Item[],
-    private readonly variables: Variables,
-    private readonly withheld: ReadonlySet<Item> = new Set(),
+    private readonly items: readonly CollectionItem[],
+    private readonly variables: CollectionVariables,
+    private readonly withheld: ReadonlySet<CollectionItem> = new Set(),
   ) {
     this.keeps = new Map(items.map((item) => [item, {}]))
     for (const item of items) {
@@ -60,13 +60,13 @@ export class Chain {
       const item = this.items[index]!
       const keep = this.keeps.get(item)!
       const names = Object.keys(keep)
-      const isAboutAccount = roleOf(item) === 'login' || isSignUp(item) || names.every(isSecretName)
+      const isAboutAccount = itemRole(item) === 'login' || isSignUp(item) || names.every(isSecretName)
       const isSetup = item.method !== 'GET' && names.length > 0 && isAboutAccount && !looksDestructive(request)
       return { ...request, keep, isSetup }
     })
   }
 
-  private requestOf(item: Item): DraftRequest {
+  private requestOf(item: CollectionItem): DraftRequest {
     const computed = new Set<string>()
     const request = sentBy(this.withoutLackingCredentials(item), (text) =>
       this.variables.fill(text, item, (name) => {
@@ -76,7 +76,7 @@ export class Chain {
     )
     request.doubts.push(...[...computed].map((name) => say.computed(name)))
     if ([...item.before, ...item.after].some(({ doesMore }) => doesMore)) request.doubts.push(say.script)
-    if (roleOf(item) === 'signUp' && !/\$\{(?:uuid|counter)\}/.test(JSON.stringify(request.body)))
+    if (itemRole(item) === 'signUp' && !/\$\{(?:uuid|counter)\}/.test(JSON.stringify(request.body)))
       request.doubts.push(say.sameAccount)
     const statuses = new Set(item.after.findLast((script) => script.statuses.length > 0)?.statuses)
     statuses.delete('2xx')
@@ -84,7 +84,7 @@ export class Chain {
   }
 
   /** A login inherits the header with the token that it is about to get, and goes without it. */
-  private withoutLackingCredentials(item: Item): Item {
+  private withoutLackingCredentials(item: CollectionItem): CollectionItem {
     const isLacking = (text: string): boolean =>
       [...text.matchAll(VARIABLE)].some(([, name]) => this.setters.get(name!)?.[0] && !this.canWait(item, name!))
     return {
@@ -94,13 +94,13 @@ export class Chain {
     }
   }
 
-  private canWait(item: Item, variable: string): boolean {
+  private canWait(item: CollectionItem, variable: string): boolean {
     const first = this.setters.get(variable)?.[0]
     return first !== undefined && this.needs.add(item, first.item)
   }
 
   /** Returns what a request sends for a variable that scripts set; undefined = it can't have it from them. */
-  private valueOf(variable: string, user: Item, depth: number): string | undefined {
+  private valueOf(variable: string, user: CollectionItem, depth: number): string | undefined {
     const [first] = this.setters.get(variable) ?? []
     if (first === undefined || depth > DEPTH_MAX) return undefined
     const keptFrom = ({ item, value }: typeof first) => {

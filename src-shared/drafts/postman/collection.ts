@@ -7,7 +7,7 @@ import { readScript, type Script } from './scripts'
 export type Pairs = [name: string, value: string][]
 
 /** A request as the collection has it. Its texts still have their `{{variables}}`. */
-export interface Item {
+export interface CollectionItem {
   name: string
   method: string
   url: string
@@ -35,7 +35,7 @@ export interface Variable {
   isSecret: boolean
 }
 
-type Inherited = Pick<Item, 'auth' | 'before' | 'after' | 'variables'>
+type Inherited = Pick<CollectionItem, 'auth' | 'before' | 'after' | 'variables'>
 
 const FOLDERS_DEEP_MAX = 30
 /** The content types that Postman sends for the language of a raw body. */
@@ -60,8 +60,8 @@ export function environmentIn(file: Fields): Variable[] | null {
  * @returns the enabled requests in their order, each to be read on demand, and the names of the disabled items
  * @throws FaultlineError `usage` if folders are nested too deeply
  */
-export function itemsOf(file: string, collection: Fields): { items: (() => Item)[]; disabled: string[] } {
-  const found = { items: [] as (() => Item)[], disabled: [] as string[] }
+export function itemsOf(file: string, collection: Fields): { items: (() => CollectionItem)[]; disabled: string[] } {
+  const found = { items: [] as (() => CollectionItem)[], disabled: [] as string[] }
   const add = (entry: Fields, above: Inherited, depth: number): void => {
     if (depth > FOLDERS_DEEP_MAX)
       throw new FaultlineError('usage', message.importers.problems.tooDeep(file, FOLDERS_DEEP_MAX))
@@ -95,7 +95,7 @@ function inheritedBy(entry: Fields, auth: unknown, above: Inherited): Inherited 
   }
 }
 
-function itemOf(entry: Fields, above: Inherited): Item {
+function itemOf(entry: Fields, above: Inherited): CollectionItem {
   const request = isFields(entry.request) ? entry.request : { url: entry.request }
   const method = textOf(request.method).toUpperCase() || 'GET'
   const isPruned = /^(?:GET|HEAD)$/.test(method) && fieldsOf(entry.protocolProfileBehavior).disableBodyPruning !== true

@@ -5,13 +5,13 @@ import { METHODS } from '../../descriptions/named/sent'
 import { dataOf, fieldsOf } from '../data'
 import { findingsIn, IMPORTED_MAX, named } from '../imported'
 import { secretFor } from '../../descriptions/texts/found-secrets'
-import { isOtherServer, mainServerOf, originOf, remoteHostOf } from '../servers'
-import type { DraftSource, Findings } from '../types'
+import { isOtherServer, mainServerOf, requestOrigin, remoteHostOf } from '../servers'
+import type { DraftSource, DraftContent } from '../types'
 import { Chain } from './chain'
-import { collectionIn, environmentIn, type Item, itemsOf } from './collection'
+import { collectionIn, environmentIn, type CollectionItem, itemsOf } from './collection'
 import { partsOfUrl } from './sent'
 import { renewAccount } from './sign-up'
-import { Variables } from './variables'
+import { CollectionVariables } from './variables'
 
 const { leftOut: omitted, problems } = message.importers
 
@@ -22,7 +22,7 @@ export const looksLikePostman = (text: string): boolean =>
  * Reads a collection, with the environments among the other files. An environment adds nothing by itself.
  * @throws FaultlineError `usage` for a file that can't be read
  */
-export function readPostman(source: DraftSource, sources: readonly DraftSource[]): Findings | null {
+export function readPostman(source: DraftSource, sources: readonly DraftSource[]): DraftContent | null {
   const file = fieldsOf(dataOf(source))
   const beside = () =>
     sources.filter((one) => one !== source && looksLikePostman(one.text)).map((one) => fieldsOf(dataOf(one)))
@@ -34,7 +34,7 @@ export function readPostman(source: DraftSource, sources: readonly DraftSource[]
     if (!beside().some(collectionIn)) throw new FaultlineError('usage', problems.onlyEnvironment(source.name))
     return { services: [], requests: [], leftOut: [] }
   }
-  const variables = new Variables(
+  const variables = new CollectionVariables(
     source.name,
     beside().flatMap((one) => environmentIn(one) ?? []),
   )
@@ -47,10 +47,10 @@ export function readPostman(source: DraftSource, sources: readonly DraftSource[]
   renewAccount(drafted)
   const requests = new Chain(drafted, variables)
     .requests()
-    .map((request, index) => ({ ...request, origin: originOf(servers.get(drafted[index]!)!.server, main) }))
+    .map((request, index) => ({ ...request, origin: requestOrigin(servers.get(drafted[index]!)!.server, main) }))
   const unknown = [...servers.values()].find(({ server }) => server === main)?.unknown ?? []
   const remote = remoteHostOf(main)
-  const labelOf = (item: Item): string => {
+  const labelOf = (item: CollectionItem): string => {
     const { server, unknown: lacking } = servers.get(item)!
     return `${item.name || item.method}${server !== main && lacking.length > 0 ? ` (${lacking.join(', ')})` : ''}`
   }
@@ -75,7 +75,7 @@ interface ItemServer {
 }
 
 /** A URL that comes from an answer, such as a `Location`, names no server. */
-function serversOf(items: readonly Item[], variables: Variables): Map<Item, ItemServer> {
+function serversOf(items: readonly CollectionItem[], variables: CollectionVariables): Map<CollectionItem, ItemServer> {
   const sets = items.flatMap(({ after }) => after.flatMap((script) => [...script.sets]))
   const fromAnswers = new Set(sets.flatMap(([name, value]) => (value === null || 'text' in value ? [] : [name])))
   return new Map(
@@ -89,7 +89,7 @@ function serversOf(items: readonly Item[], variables: Variables): Map<Item, Item
   )
 }
 
-function reasonToLeaveOut({ method, body }: Item, { server, unknown }: ItemServer, main: string) {
+function reasonToLeaveOut({ method, body }: CollectionItem, { server, unknown }: ItemServer, main: string) {
   if (!METHODS.includes(method)) return 'otherMethod'
   if (body?.mode === 'file') return 'upload'
   if (!isOtherServer(server, main)) return null

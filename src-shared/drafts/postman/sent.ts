@@ -5,11 +5,11 @@ import { PLACEHOLDER } from '../../descriptions/texts/names'
 import { withoutCredentials } from '../credentials'
 import { bodyOf, headersOf } from '../curl'
 import { emptyRequest, multipartOf, queryOf } from '../imported'
-import { operationOf } from '../operation'
+import { toDraftOperation } from '../operation'
 import { hidden } from '../../descriptions/texts/found-secrets'
 import type { DraftRequest } from '../types'
 import { withoutWrittenSecrets } from '../written-secrets'
-import type { Item, ItemBody, Pairs } from './collection'
+import type { CollectionItem, ItemBody, Pairs } from './collection'
 
 const say = message.importers.doubts
 
@@ -32,7 +32,7 @@ export function partsOfUrl(url: string): { server: string; account: string | und
   return { server: host && `${scheme}${host}`, account, target: target.startsWith('/') ? target : `/${target}` }
 }
 
-export function sentBy(item: Item, fill: Fill): DraftRequest {
+export function sentBy(item: CollectionItem, fill: Fill): DraftRequest {
   const request = emptyRequest(item.method)
   const url = item.url
     .split(PATH_VARIABLE)
@@ -54,7 +54,7 @@ export function sentBy(item: Item, fill: Fill): DraftRequest {
 }
 
 /** Sets `basicAuth` itself. */
-function credentialsOf({ auth }: Item, fill: Fill, request: DraftRequest): { headers: Pairs; query: Pairs } {
+function credentialsOf({ auth }: CollectionItem, fill: Fill, request: DraftRequest): { headers: Pairs; query: Pairs } {
   const setting = (name: string, otherwise = ''): string => fill(auth!.settings.get(name) || otherwise)
   const at = (isInQuery: boolean, name: string, value: string): { headers: Pairs; query: Pairs } =>
     isInQuery ? { headers: [], query: [[name, value]] } : { headers: [[name, value]], query: [] }
@@ -101,7 +101,7 @@ function addBody(request: DraftRequest, body: ItemBody, fill: Fill): void {
       'application/json',
     )
     if (!isValid && variables !== '') request.doubts.push(say.graphqlVariables)
-    request.isRead = operationOf(request).isQuery
+    request.isRead = toDraftOperation(request).isQuery
   } else if (body.mode !== 'file') {
     const fields = body.fields.map(([name, value]): Pairs[number] => [fill(name), fill(value)])
     delete headers[typeHeader]

@@ -1,14 +1,14 @@
 /** Makes the sign-up of a collection repeatable: it gets fresh values, and the requests with the same ones follow it. */
 import { accountRoleOf, USER_FIELD } from '../accounts'
 import { isSignUpName } from '../../descriptions/texts/words'
-import type { Item, Pairs } from './collection'
+import type { CollectionItem, Pairs } from './collection'
 import { textSetBy } from './variables'
 
 const JSON_FIELD = /"([\w-]{1,60})"\s*:\s*"([^"\\]{1,200})"/g
 
-const pathOf = ({ url }: Item): string => url.replace(/^(?:\w+:\/\/)?[^/]*|\?.*/g, '')
+const pathOf = ({ url }: CollectionItem): string => url.replace(/^(?:\w+:\/\/)?[^/]*|\?.*/g, '')
 
-export const roleOf = (item: Item) =>
+export const itemRole = (item: CollectionItem) =>
   accountRoleOf(
     item.method,
     pathOf(item),
@@ -19,13 +19,13 @@ export const roleOf = (item: Item) =>
  * A request with credentials creates an account for someone else. One that is named as a sign-up often inherits a token
  * from its collection, and doesn't need it.
  */
-export function isSignUp(item: Item): boolean {
+export function isSignUp(item: CollectionItem): boolean {
   const hasAuth = item.auth !== null && !(item.auth.isInherited && isSignUpName(pathOf(item)))
-  return roleOf(item) === 'signUp' && !hasAuth && !item.headers.some(([name]) => /^authorization$/i.test(name))
+  return itemRole(item) === 'signUp' && !hasAuth && !item.headers.some(([name]) => /^authorization$/i.test(name))
 }
 
 /** Changes the items in place, as if a script of the sign-up had set variables for the user's name and address. */
-export function renewAccount(items: readonly Item[]): void {
+export function renewAccount(items: readonly CollectionItem[]): void {
   const signUp = items.find(isSignUp)
   for (const [field, value] of signUp ? bodyFieldsOf(signUp).filter(([name]) => USER_FIELD.test(name)) : []) {
     const variable = /^\{\{([^{}$]+)\}\}$/.exec(value)?.[1]
@@ -37,12 +37,12 @@ export function renewAccount(items: readonly Item[]): void {
   }
 }
 
-function bodyFieldsOf({ body }: Item): Pairs {
+function bodyFieldsOf({ body }: CollectionItem): Pairs {
   if (body?.mode === 'raw') return [...body.text.matchAll(JSON_FIELD)].map(([, name, value]) => [name!, value!])
   return body && 'fields' in body ? body.fields : []
 }
 
-function replaceUser({ body }: Item, user: string, variable: string): void {
+function replaceUser({ body }: CollectionItem, user: string, variable: string): void {
   const isUser = (name: string, value: string): boolean => value === user && USER_FIELD.test(name)
   if (body?.mode === 'raw')
     body.text = body.text.replace(JSON_FIELD, (field, name, value) =>

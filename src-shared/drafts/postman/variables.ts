@@ -5,7 +5,7 @@ import { isWhollySecret } from '../credentials'
 import { secretFor } from '../../descriptions/texts/found-secrets'
 import { withoutPlaceholders } from '../../descriptions/texts/names'
 import { PASSWORD, UNIQUE } from '../recorded/made'
-import type { Item, Variable } from './collection'
+import type { CollectionItem, Variable } from './collection'
 
 export const VARIABLE = /\{\{([^{}]{1,200})\}\}/g
 /** Values can contain variables, also in a circle. */
@@ -34,7 +34,7 @@ const APPROXIMATIONS: [RegExp, string][] = [
 ]
 
 /** The variables of one collection. Those of an environment count more than its own. */
-export class Variables {
+export class CollectionVariables {
   /** dynamic variables that were approximated */
   readonly approximated = new Set<string>()
   private readonly scopes = new Map<readonly Variable[], Map<string, Variable>>()
@@ -49,7 +49,7 @@ export class Variables {
    * @param keptAs returns the placeholder of a variable that another request sets, if this one can wait for it
    * @throws FaultlineError `usage` if the texts grow beyond their bound
    */
-  fill(text: string, item: Item, keptAs: (name: string) => string | undefined, depth = 0): string {
+  fill(text: string, item: CollectionItem, keptAs: (name: string) => string | undefined, depth = 0): string {
     this.charsLeft -= text.length + CHARS_PER_VARIABLE
     if (this.charsLeft < 0) throw new FaultlineError('usage', message.importers.problems.endless(this.file))
     const valueOf = (name: string): string => {
@@ -90,7 +90,7 @@ export class Variables {
 }
 
 /** Returns the text that a script gives to a variable before the request is sent. */
-export function textSetBy({ before }: Item, name: string): string | undefined {
+export function textSetBy({ before }: CollectionItem, name: string): string | undefined {
   const value = before.findLast(({ sets }) => sets.has(name))?.sets.get(name)
   return value && 'text' in value && !value.text.includes(`{{${name}}}`) ? value.text : undefined
 }

@@ -4,7 +4,7 @@
 export type HeaderList = readonly (readonly [name: string, value: string])[]
 
 /** A request with its answer. */
-export interface Exchange {
+export interface RecordedExchange {
   method: string
   /** the whole URL, as the client has addressed it */
   url: string
@@ -12,10 +12,10 @@ export interface Exchange {
   /** null = it has none, or none that is text */
   body: string | null
   /** null = none came */
-  answer: Answer | null
+  answer: RecordedAnswer | null
 }
 
-export interface Answer {
+export interface RecordedAnswer {
   status: number
   headers: HeaderList
   /** decompressed and decoded; null = it is not text, or was not recorded */
@@ -23,12 +23,12 @@ export interface Answer {
 }
 
 /** An exchange that has succeeded. */
-export interface Answered extends Omit<Exchange, 'url'> {
+export interface Answered extends Omit<RecordedExchange, 'url'> {
   url: URL
-  answer: Answer
+  answer: RecordedAnswer
 }
 
-type WithHeaders = Pick<Answer, 'headers'>
+type WithHeaders = Pick<RecordedAnswer, 'headers'>
 
 /** @param name in lower case */
 export const headersOf = ({ headers }: WithHeaders, name: string): string[] =>
@@ -40,6 +40,6 @@ export const headerOf = (message: WithHeaders, name: string): string | undefined
 export const typeOf = (message: WithHeaders): string =>
   (headerOf(message, 'content-type') ?? '').split(';')[0]!.trim().toLowerCase()
 
-export const isPage = (answer: Answer): boolean => typeOf(answer).includes('html')
+export const isPage = (answer: RecordedAnswer): boolean => typeOf(answer).includes('html')
 
-export const locationOf = (answer: Answer): string | undefined => headerOf(answer, 'location')
+export const locationOf = (answer: RecordedAnswer): string | undefined => headerOf(answer, 'location')

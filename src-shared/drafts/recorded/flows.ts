@@ -5,15 +5,15 @@
  */
 import { isDestructiveVerb } from '../destructive'
 import type { Offer } from './offers'
-import type { Field } from './sent'
-import { placeOf, type Source, type Step } from './trace'
+import type { SentField } from './sent'
+import { valueLocation, type ValueSource, type TracedRequest } from './trace'
 
 /** A request of the draft. */
 export interface Flow {
-  step: Step
+  step: TracedRequest
   /** by the place of the value */
   keeps: Map<string, Kept>
-  needs: Map<Field | 'cookies', Kept>
+  needs: Map<SentField | 'cookies', Kept>
   /** the request that creates what this one lists */
   after: Flow | null
 }
@@ -29,7 +29,7 @@ const ONLY_ONCE = /^(?:pay|cancel|confirm|checkout|complete|approve|reject|refun
 const COOKIES = { cookies: 'all' }
 
 /** @returns the requests in the order of the recording, and the number of routes beyond `routesMax` */
-export function flowsOf(steps: readonly Step[], routesMax: number): { flows: Flow[]; beyond: number } {
+export function flowsOf(steps: readonly TracedRequest[], routesMax: number): { flows: Flow[]; beyond: number } {
   const routes = [...Map.groupBy(steps, ({ route }) => route).values()]
   const chosen = routes
     .slice(0, routesMax)
@@ -50,14 +50,14 @@ export function flowsOf(steps: readonly Step[], routesMax: number): { flows: Flo
 }
 
 /** Returns the id in a path such as `/orders/7/pay`, which the request uses up. */
-export function usedUpIn({ sent, role }: Step): Field | undefined {
+export function usedUpIn({ sent, role }: TracedRequest): SentField | undefined {
   const [verb, id] = sent.fields.filter(({ place }) => place === 'path').toReversed()
   return verb && role !== 'read' && (ONLY_ONCE.test(verb.value) || isDestructiveVerb(verb.value)) ? id : undefined
 }
 
 /** If the recording has paid an order and then refunded it, the payment keeps the id anew for the refund. */
-function chainStages(flows: readonly Flow[], steps: readonly Step[]): void {
-  const sourceOf = (step: Step): Source | undefined => {
+function chainStages(flows: readonly Flow[], steps: readonly TracedRequest[]): void {
+  const sourceOf = (step: TracedRequest): ValueSource | undefined => {
     const origin = step.origins.get(usedUpIn(step)!)
     return origin?.kind === 'kept' && !step.isDestructive ? origin.source : undefined
   }
@@ -76,7 +76,7 @@ function chainStages(flows: readonly Flow[], steps: readonly Step[]): void {
 }
 
 /** Ranks the repeats of a route. The best one has the ids of what the recording has created, and a user who is logged in. */
-function flawsOf({ origins, role, exchange, session }: Step): number {
+function flawsOf({ origins, role, exchange, session }: TracedRequest): number {
   const all = [...origins.values()]
   const unknown = all.filter(({ kind }) => kind === 'fixed' || kind === 'lost' || kind === 'secret').length
   const isListed = all.some((origin) => origin.kind === 'kept' && origin.source.kind === 'listed')
@@ -87,12 +87,12 @@ function flawsOf({ origins, role, exchange, session }: Step): number {
 class Connections {
   /** It grows while it is read: a request can need a value that the chosen repeat of a route doesn't have. */
   readonly flows: Flow[] = []
-  private readonly byStep = new Map<Step, Flow>()
-  private readonly chosen: Map<string, Step>
+  private readonly byStep = new Map<TracedRequest, Flow>()
+  private readonly chosen: Map<string, TracedRequest>
   /** by route, session and place: the first request whose answer has a value there */
-  private readonly firsts = new Map<string, Step>()
+  private readonly firsts = new Map<string, TracedRequest>()
 
-  constructor(steps: readonly Step[], chosen: readonly Step[]) {
+  constructor(steps: readonly TracedRequest[], chosen: readonly TracedRequest[]) {
     this.chosen = new Map(chosen.map((step) => [step.route, step]))
     for (const step of steps.toReversed())
       for (const place of [...step.places.keys(), '']) this.firsts.set(keyOf(step, place), step)
@@ -100,7 +100,7 @@ class Connections {
     for (const flow of this.flows) this.connect(flow)
   }
 
-  private flowOf(step: Step): Flow {
+  private flowOf(step: TracedRequest): Flow {
     const flow = this.byStep.get(step) ?? { step, keeps: new Map(), needs: new Map(), after: null }
     if (!this.byStep.has(step)) this.flows.push(flow)
     this.byStep.set(step, flow)
@@ -112,7 +112,10 @@ class Connections {
     for (const [field, origin] of step.origins) {
       if (origin.kind !== 'kept') continue
       const { source } = origin
-      const usual = keptBy(this.keeperFor(step, source.step, source.kind === 'listed' ? '' : placeOf(source)), source)
+      const usual = keptBy(
+        this.keeperFor(step, source.step, source.kind === 'listed' ? '' : valueLocation(source)),
+        source,
+      )
       // A transfer between two accounts needs two requests that create one.
       const kept =
         (values.get(usual) ?? source.value) === source.value ? usual : keptBy(this.flowOf(source.step), source)
@@ -132,7 +135,7 @@ class Connections {
   }
 
   /** @param place '' = any repeat in the same session will do */
-  private keeperFor(needing: Step, recorded: Step, place: string): Flow {
+  private keeperFor(needing: TracedRequest, recorded: TracedRequest, place: string): Flow {
     const chosen = this.chosen.get(recorded.route)
     const fits =
       chosen &&
@@ -145,10 +148,10 @@ class Connections {
   }
 }
 
-const keyOf = ({ route, session }: Step, place: string): string => `${route}\n${session}\n${place}`
+const keyOf = ({ route, session }: TracedRequest, place: string): string => `${route}\n${session}\n${place}`
 
 function keptBy(flow: Flow, offer: Omit<Kept, 'by'>): Kept {
-  const place = placeOf(offer)
+  const place = valueLocation(offer)
   const { from } = flow.step.places.get(place) ?? offer
   if (!flow.keeps.has(place)) flow.keeps.set(place, { ...offer, from, by: flow })
   return flow.keeps.get(place)!

@@ -3,8 +3,8 @@ import { z } from 'zod'
 import { FaultlineError } from '../../failure'
 import { message } from '../../languages/message'
 import { jsonOf } from '../../text'
-import { type Reader, SOURCE_BYTES_MAX } from '../types'
-import { type Exchange, type HeaderList, headerOf, isPage } from './exchange'
+import { type DraftReader, SOURCE_BYTES_MAX } from '../types'
+import { type RecordedExchange, type HeaderList, headerOf, isPage } from './exchange'
 import { requestsOfExchanges } from './requests'
 
 const { problems, leftOut } = message.recordings
@@ -26,7 +26,7 @@ const TEXT = /^$|^text\/(?!css|javascript)|json|xml|form/i
 /** Chrome removes them, unless it is told to export sensitive data. */
 const SENSITIVE = /^(?:cookie|set-cookie|authorization)$/i
 
-export const harReader: Reader = {
+export const harReader: DraftReader = {
   recognizes: (start) => /^\s*\{\s*"log"\s*:/.test(start),
   charsMax: SOURCE_BYTES_MAX,
   read({ name, text: json }) {
@@ -57,7 +57,7 @@ export const harReader: Reader = {
   },
 }
 
-function exchangeOf({ request, response }: z.infer<typeof entry>): Exchange {
+function exchangeOf({ request, response }: z.infer<typeof entry>): RecordedExchange {
   const { method, url, postData, cookies } = request
   const cookie = cookies.map(({ name, value }) => `${name}=${value}`).join('; ')
   const body = textOf(postData) ?? formOf(postData)
@@ -111,7 +111,7 @@ function formOf(body: Content): string | null {
 }
 
 /** Whether an answer had HTML or JSON that the file lacks. */
-const lacksBody = ({ method, answer }: Exchange): boolean =>
+const lacksBody = ({ method, answer }: RecordedExchange): boolean =>
   answer?.body === null &&
   method !== 'HEAD' &&
   [200, 201].includes(answer.status) &&

@@ -1,6 +1,6 @@
 /** Makes up the values that a service accepts only once, in a form that passes the usual validation. */
 import { withoutPlaceholders } from '../../descriptions/texts/names'
-import type { Field, Filling } from './sent'
+import type { SentField, Filling } from './sent'
 import { isPasswordName } from '../../descriptions/texts/secret-names'
 import { isIdName, nounOf, UUID, wordsOf } from '../../descriptions/texts/words'
 
@@ -18,11 +18,11 @@ export interface Making {
   noun: string
   method: string
   /** the end of its path, which a PUT creates */
-  last: Field | undefined
+  last: SentField | undefined
 }
 
 /** Returns what to send in place of a value; undefined if the recorded one can be sent again. */
-export function madeFor(field: Field, { role, noun, method, last }: Making): Filling | undefined {
+export function madeFor(field: SentField, { role, noun, method, last }: Making): Filling | undefined {
   const { place, name, value, isNumber } = field
   const isUuid = UUID.test(value)
   if (value === '' || place === 'text') return undefined

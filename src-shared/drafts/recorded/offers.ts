@@ -1,9 +1,9 @@
 /** Finds the values in a recorded answer that a later request could send, and how `keep` would get each of them. */
 import { setCookieOf } from '../../descriptions/named/cookies'
-import { decoded, findInPage, piecesOf, targetOf, wordFollowing } from '../../descriptions/named/pages'
-import { SCHEME } from '../../descriptions/texts/secret-names'
+import { decoded, findInPage, splitTarget, targetOf, wordFollowing } from '../../descriptions/named/pages'
+import { AUTH_SCHEME } from '../../descriptions/texts/secret-names'
 import type { KeptAs } from '../types'
-import { type Answer, headersOf, isPage, locationOf } from './exchange'
+import { type RecordedAnswer, headersOf, isPage, locationOf } from './exchange'
 import { keysTo, type Leaf, leavesOf } from '../json-leaves'
 import {
   isCredentialName,
@@ -53,7 +53,7 @@ const LABEL = /<([a-z][\w:-]{0,40})>|(?<![\w-])"?([a-z][\w-]{0,40})(?:" ?: ?"|="
 const TOKENS_MAX = 10
 
 /** Returns the offers in the order in which they are preferred. */
-export function offersOf(answer: Answer, asked: Asked): Offer[] {
+export function offersOf(answer: RecordedAnswer, asked: Asked): Offer[] {
   const body = answer.body !== null && answer.body.length <= BODY_CHARS_MAX ? answer.body : ''
   const leaves = leavesOf(body)
   return [
@@ -65,7 +65,7 @@ export function offersOf(answer: Answer, asked: Asked): Offer[] {
 }
 
 /** Returns an address as a pattern, with `*` for each word that may be different next time. */
-export const patternOf = (pieces: readonly string[], slugs: ReadonlySet<string>): string =>
+export const addressPattern = (pieces: readonly string[], slugs: ReadonlySet<string>): string =>
   pieces.map((piece) => (isVarying(decoded(piece), slugs) ? '*' : piece)).join('')
 
 const isVarying = (word: string, slugs: ReadonlySet<string>): boolean =>
@@ -121,13 +121,13 @@ function pathOf(path: Leaf['path']): string | null {
 }
 
 function inAddress(address: string, place: 'location' | 'link', { slugs, isRead }: Asked): Offer[] {
-  const pieces = address.length > LINK_CHARS_MAX ? [] : piecesOf(targetOf(address))
+  const pieces = address.length > LINK_CHARS_MAX ? [] : splitTarget(targetOf(address))
   return pieces.flatMap((piece, index): Offer[] => {
     const [value, name] = [decoded(piece), pieces[index - 2] ?? '']
     const isInQuery = pieces[index - 1] === '='
     if (!isVarying(value, slugs) || nounOf(name) === 'page') return []
     if (isInQuery && !isIdName(name) && !looksRandom(value)) return []
-    const from = { [place]: patternOf(pieces.slice(0, index + 1), slugs) }
+    const from = { [place]: addressPattern(pieces.slice(0, index + 1), slugs) }
     if (isInQuery && !isIdName(name)) return [token(name, value, from)]
     const noun = nounOf(name) || (isInQuery ? nounOf(pieces[pieces.indexOf('?') - 1] ?? '') : '')
     return [{ ...idOf(value, from, [noun]), ...(place === 'link' && isRead && { kind: 'listed' }) }]
@@ -169,9 +169,9 @@ function inText(text: string): Offer[] {
   return [...labels].flatMap(([following, offer]) => (wordFollowing(text, following) === offer.value ? offer : []))
 }
 
-function inHeaders(answer: Answer): Offer[] {
+function inHeaders(answer: RecordedAnswer): Offer[] {
   const own = answer.headers.flatMap(([header, written]): Offer[] => {
-    const value = written.replace(SCHEME, '')
+    const value = written.replace(AUTH_SCHEME, '')
     const isOffered = /^x-/i.test(header) || (isCredentialName(header) && !/cookie/i.test(header))
     const offer = { ...token(value === written ? header : 'token', value, { header }), hasScheme: value !== written }
     return isOffered && isToken(header, value) ? [offer] : []

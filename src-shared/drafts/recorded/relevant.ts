@@ -4,7 +4,7 @@ import type { Message } from '../../languages/text'
 import { leadsTo } from '../../descriptions/named/pages'
 import { named } from '../imported'
 import { LOCAL_HOSTS } from '../links'
-import { type Answered, type Exchange, headerOf, isPage, locationOf, typeOf } from './exchange'
+import { type Answered, type RecordedExchange, headerOf, isPage, locationOf, typeOf } from './exchange'
 import { looksLikeId, looksRandom } from '../../descriptions/texts/words'
 
 const say = message.recordings.leftOut
@@ -26,7 +26,7 @@ type Reason = 'static' | 'preflights' | 'otherHosts' | 'failed' | 'streams' | 'p
 
 /** @param hasOtherSites whether only the requests to one site count */
 export function relevantOf(
-  all: readonly Exchange[],
+  all: readonly RecordedExchange[],
   hasOtherSites: boolean,
 ): { exchanges: Answered[]; leftOut: Message[] } {
   const overHttp = all.flatMap((one) => {
@@ -70,7 +70,7 @@ export function relevantOf(
   }
 }
 
-type Seen = Omit<Exchange, 'url'> & { url: URL }
+type Seen = Omit<RecordedExchange, 'url'> & { url: URL }
 
 /** Returns method and path. It has no ids and no query, which may be secret. */
 function lineOf({ method, url }: Seen): string {

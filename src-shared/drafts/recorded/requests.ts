@@ -2,16 +2,16 @@
 import { message } from '../../languages/message'
 import type { Message } from '../../languages/text'
 import { KEYS_MAX } from '../../yaml/map'
-import { piecesOf, targetOf } from '../../descriptions/named/pages'
+import { splitTarget, targetOf } from '../../descriptions/named/pages'
 import { placeholderName } from '../imported'
-import type { Operation } from '../operation'
+import type { DraftOperation } from '../operation'
 import { secretFor } from '../../descriptions/texts/found-secrets'
 import type { DraftRequest, FoundRequests, KeptAs } from '../types'
-import { type Exchange, locationOf } from './exchange'
+import { type RecordedExchange, locationOf } from './exchange'
 import { type Flow, flowsOf, type Kept, usedUpIn } from './flows'
-import { patternOf } from './offers'
+import { addressPattern } from './offers'
 import { relevantOf } from './relevant'
-import type { Field, Filling } from './sent'
+import type { SentField, Filling } from './sent'
 import { Trace } from './trace'
 import { isVerb, looksLikeId, nounOf } from '../../descriptions/texts/words'
 
@@ -26,7 +26,7 @@ interface Recording {
 
 /** @param exchanges in the order in which their requests were sent */
 export function requestsOfExchanges(
-  exchanges: readonly Exchange[],
+  exchanges: readonly RecordedExchange[],
   { lacksCookies = false, hasOtherSites = false }: Recording = {},
 ): FoundRequests {
   const relevant = relevantOf(exchanges, hasOtherSites)
@@ -64,7 +64,7 @@ interface Context {
   slugs: ReadonlySet<string>
   hasLogin: boolean
   /** Returns where other requests send what this one keeps. */
-  usesOf(flow: Flow): { flow: Flow; field: Field | 'cookies'; kept: Kept }[]
+  usesOf(flow: Flow): { flow: Flow; field: SentField | 'cookies'; kept: Kept }[]
 }
 
 const isEntrance = ({ step }: Flow): boolean => step.role === 'login' || step.role === 'signUp'
@@ -90,7 +90,7 @@ function requestOf(flow: Flow, isSetup: boolean, context: Context): DraftRequest
   const { step, needs, keeps } = flow
   const { names, slugs } = context
   const { method, answer } = step.exchange
-  const fill = (field: Field): Filling | undefined => {
+  const fill = (field: SentField): Filling | undefined => {
     const [kept, origin] = [needs.get(field), step.origins.get(field)]
     if (kept) return { text: `\${${names.get(kept)}}`, isNumber: kept.isNumber, hasScheme: kept.hasScheme }
     return origin && 'filling' in origin ? origin.filling : undefined
@@ -107,7 +107,7 @@ function requestOf(flow: Flow, isSetup: boolean, context: Context): DraftRequest
     name: nameOf(written, step.operation),
     ...(location !== undefined && {
       ok: [answer.status],
-      redirect: patternOf(piecesOf(targetOf(location).split('?')[0]!), slugs) || undefined,
+      redirect: addressPattern(splitTarget(targetOf(location).split('?')[0]!), slugs) || undefined,
     }),
     keep: Object.fromEntries(
       [...keeps.values()].flatMap((kept) => (names.has(kept) ? [[names.get(kept)!, fromOf(kept)]] : [])),
@@ -120,7 +120,7 @@ function requestOf(flow: Flow, isSetup: boolean, context: Context): DraftRequest
 }
 
 /** Returns the procedure, or names such as `get_notes`, `get_note`, `post_note_like` and `post_api_create`. */
-function nameOf({ path }: DraftRequest, { method, procedures, actions }: Operation): string {
+function nameOf({ path }: DraftRequest, { method, procedures, actions }: DraftOperation): string {
   if (procedures[0]) return procedures[0]
   const segments = path.split('?')[0]!.split('/').filter(Boolean)
   const isValue = (segment = ''): boolean => segment.includes('${') || looksLikeId(segment)

@@ -1,13 +1,13 @@
 /** Tells what a recorded request does: it reads, writes, creates something, makes an account, or logs in. */
 import { isPasswordName } from '../../descriptions/texts/secret-names'
 import { roleByName } from '../accounts'
-import type { Operation } from '../operation'
+import type { DraftOperation } from '../operation'
 import { isLoginName, isSignUpName, looksLikeId } from '../../descriptions/texts/words'
 import { type Answered, locationOf } from './exchange'
 import type { Making } from './made'
-import type { Field } from './sent'
+import type { SentField } from './sent'
 
-export type Role = Making['role']
+export type RequestRole = Making['role']
 
 interface Circumstances {
   isLoggedIn: boolean
@@ -15,12 +15,12 @@ interface Circumstances {
   addsCookie: boolean
 }
 
-export function roleOf(
+export function requestRole(
   { url, answer }: Answered,
-  fields: readonly Field[],
-  { method, procedures, actions, isQuery }: Operation,
+  fields: readonly SentField[],
+  { method, procedures, actions, isQuery }: DraftOperation,
   { isLoggedIn, addsCookie }: Circumstances,
-): Role {
+): RequestRole {
   if (['GET', 'HEAD', 'OPTIONS'].includes(method) || isQuery) return 'read'
   if (method !== 'POST') return 'write'
 

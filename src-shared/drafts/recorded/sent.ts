@@ -1,7 +1,7 @@
 /** Takes a recorded request apart into its values, and writes it again with placeholders for some of them. */
-import { decoded, piecesOf, targetOf } from '../../descriptions/named/pages'
+import { decoded, splitTarget, targetOf } from '../../descriptions/named/pages'
 import { PLACEHOLDER, withoutPlaceholders } from '../../descriptions/texts/names'
-import { SCHEME } from '../../descriptions/texts/secret-names'
+import { AUTH_SCHEME } from '../../descriptions/texts/secret-names'
 import { labelledCredentialsIn, withoutInnerCredentials } from '../credentials'
 import { isNoise, withOwnHost } from '../curl'
 import { multipartOf } from '../imported'
@@ -11,7 +11,7 @@ import { keysTo, type Leaf, leavesOf } from '../json-leaves'
 import { isCredentialName, looksRandom } from '../../descriptions/texts/words'
 
 /** A value in a request. */
-export interface Field {
+export interface SentField {
   /** `text` is a word in a body of another format */
   place: 'path' | 'query' | 'header' | 'body' | 'text'
   /** for a segment of a path, the segment before it */
@@ -31,17 +31,17 @@ export interface Filling {
   hasScheme?: boolean | undefined
 }
 
-type Fill = (field: Field) => Filling | undefined
+type Fill = (field: SentField) => Filling | undefined
 
 export interface Sent {
-  fields: Field[]
+  fields: SentField[]
   /** whether a form had a file */
   hasFile: boolean
   write(fill: Fill): DraftRequest
 }
 
 /** A text with the fields in it. */
-type Parts = (string | Field)[]
+type Parts = (string | SentField)[]
 
 /** They are about one connection, one cache or one trace. Cookies are kept as a whole. */
 const OF_ONE_TIME =
@@ -95,7 +95,7 @@ function partsOfTarget(target: string): Parts {
   const ofPath = segments.flatMap((segment, index): Parts => {
     // In 7.json, only the number is an id.
     const [, word = segment, rest = ''] = /^(\d+)(\.[a-z]+)$/.exec(segment) ?? []
-    const field: Field = { place: 'path', name: segments[index - 1] ?? '', value: decoded(word) }
+    const field: SentField = { place: 'path', name: segments[index - 1] ?? '', value: decoded(word) }
     const isSyntax = /[;=$(+]/.test(word.slice(0, 15)) && !looksRandom(word)
     return [index > 0 ? '/' : '', word === '' || isSyntax ? word : field, rest]
   })
@@ -109,9 +109,9 @@ function partsOfTarget(target: string): Parts {
 }
 
 /** A value such as `/orders/7` has the ids of a path. */
-function partsOfValue(field: Field): Parts {
+function partsOfValue(field: SentField): Parts {
   if (!/^\/[\w/-]+$/.test(field.value) || isCredentialName(field.name)) return [field]
-  return piecesOf(field.value).map((piece, index, pieces) =>
+  return splitTarget(field.value).map((piece, index, pieces) =>
     index % 2 === 1 || piece === '' ? piece : { place: 'text', name: pieces[index - 2] ?? '', value: piece },
   )
 }
@@ -128,14 +128,14 @@ function headersOf(exchange: Answered): {
     const lower = name.toLowerCase()
     if (isNoise(name, value) || OF_ONE_TIME.test(name) || !/^[\w-]+$/.test(name) || (isRead && lower === 'origin'))
       continue
-    const scheme = SCHEME.exec(value)?.[0] ?? ''
+    const scheme = AUTH_SCHEME.exec(value)?.[0] ?? ''
     const basic = lower === 'authorization' ? accountIn(value) : null
     if (basic) account = basic
     // The version that it names is gone after the first request.
     else if (lower === 'if-match') headers.set(name, { scheme, parts: ['*'] })
     else if (lower === 'accept') headers.set(name, { scheme, parts: [value.replace(/^(text\/html),.*/, '$1')] })
     else {
-      const field: Field = { place: 'header', name: scheme ? 'token' : name, value: value.slice(scheme.length) }
+      const field: SentField = { place: 'header', name: scheme ? 'token' : name, value: value.slice(scheme.length) }
       headers.set(name, { scheme, parts: [field] })
     }
   }
@@ -160,7 +160,7 @@ function accountIn(authorization: string): Parts | null {
   const text = new TextDecoder().decode(Uint8Array.from(atob(base64 ?? ''), (char) => char.charCodeAt(0)))
   const [, user, password] = /^([^:]*):(.*)$/s.exec(text) ?? []
   if (user === undefined) return null
-  const field = (name: string, value: string): Field => ({ place: 'header', name, value })
+  const field = (name: string, value: string): SentField => ({ place: 'header', name, value })
   return password ? [field('username', user), ':', field('password', password)] : [field('api_key', user), ':']
 }
 

@@ -23,7 +23,7 @@ export interface Asked {
 }
 
 /** Splits `250ms, 1s` or `[1s, 2s], [2s, 4s]` into its values. Brackets around all of them are optional. */
-export function valuesIn(typed: string): string[] {
+export function splitValues(typed: string): string[] {
   const list = `[${typed}\n]`
   const { contents, errors } = parseDocument(list)
   if (errors.length > 0 || !isSeq(contents)) return typed.split(',').map((value) => value.trim())

@@ -4,7 +4,7 @@
  */
 import type { MetricUnit, Relation } from '../../yaml/condition'
 import { type Capability, lacking } from '../capabilities'
-import { measuredOf, splitCondition } from '../expectations/condition'
+import { conditionMetric, splitCondition } from '../expectations/condition'
 import {
   liveMetricNames,
   liveMetrics,
@@ -37,10 +37,10 @@ export const subjects = {
   guard: liveMetricNames,
   when: [...Object.keys(startEvents), ...liveMetricNames],
 }
-export type Subject = keyof typeof subjects
+export type ConditionSubject = keyof typeof subjects
 
 /** Returns those that a plan with these capabilities can use. */
-export function subjectsWith(capabilities: readonly Capability[], subject: Subject): string[] {
+export function subjectsWith(capabilities: readonly Capability[], subject: ConditionSubject): string[] {
   const needsOf = (name: string): readonly Capability[] | undefined => {
     if (isEvent(name)) return startEventNeeds
     return subject === 'expect' ? needsOfMetric(name as Metric) : liveMetrics[name as LiveMetric].needs
@@ -63,7 +63,7 @@ function unitOf(metric: string): MetricUnit | null {
 }
 
 /** Returns a valid condition to start from. */
-export function exampleOf(metric: string, subject: Subject): ConditionParts {
+export function exampleOf(metric: string, subject: ConditionSubject): ConditionParts {
   const unit = unitOf(metric)
   const isLow = subject !== 'expect' && metric === 'availability'
   const relation =
@@ -72,7 +72,7 @@ export function exampleOf(metric: string, subject: Subject): ConditionParts {
       : unit === 'word'
         ? '=='
         : subject === 'expect'
-          ? measuredOf(metric as Metric).usual
+          ? conditionMetric(metric as Metric).usual
           : isLow
             ? '<'
             : '>'
@@ -94,7 +94,10 @@ export function partsOf(text: string, metric: string | null): ConditionParts {
 }
 
 /** The opposite of `partsOf`. */
-export function conditionText({ metric, relation, value, duration }: ConditionParts, subject: Subject): string {
+export function conditionText(
+  { metric, relation, value, duration }: ConditionParts,
+  subject: ConditionSubject,
+): string {
   if (subject === 'expect') return unitOf(metric) === 'word' && relation === '==' ? value : `${relation} ${value}`
   const condition = isEvent(metric) ? metric : `${metric} ${relation} ${value}`
   return duration === '' ? condition : `${condition} for ${duration}`

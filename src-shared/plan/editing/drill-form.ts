@@ -21,7 +21,7 @@ import { withFittingTarget, withSystem } from './fitting'
 
 /** An entry of a timeline: its values by key, as in a plan. An empty value is left out. */
 const entry = z.record(z.string(), z.string())
-export type Entry = z.infer<typeof entry>
+export type FormEntry = z.infer<typeof entry>
 
 export const drillForm = z.object({
   /** the plan without `timeline` and `drill` */
@@ -113,7 +113,7 @@ function parseAsTyped(text: string): unknown {
 
 type Written = Record<string, unknown>
 
-const entryOf = (written: Written): Entry =>
+const entryOf = (written: Written): FormEntry =>
   Object.fromEntries(
     Object.entries(written).map(([key, value]) => [
       key,
@@ -179,9 +179,9 @@ function quoted(typed: string): string {
 
 const listOf = (key: string, items: readonly string[]): string[] =>
   items.length === 0 ? [] : [`${key}:`, ...items.map((item) => `  - ${item}`)]
-const pairsOf = (values: Entry): string[] =>
+const pairsOf = (values: FormEntry): string[] =>
   Object.entries(values).flatMap(([key, value]) => (value.trim() === '' ? [] : `${key}: ${asYaml(value.trim())}`))
-const itemOf = (values: Entry): string => `{ ${pairsOf(values).join(', ')} }`
+const itemOf = (values: FormEntry): string => `{ ${pairsOf(values).join(', ')} }`
 
 /** Returns the form with another system. Faults get targets that exist there, or are removed. */
 export function withDrillSystem(form: DrillForm, system: string, systems: Systems): DrillForm {
@@ -197,8 +197,8 @@ export function newFaultEntry(
   { example }: CatalogueFault,
   systems: Systems,
   id = unusedId(form.faults, 'fault'),
-): Entry {
-  const added: Entry = { ...entryOf(parseAsTyped(example) as Written), id, at: '0s', for: '' }
+): FormEntry {
+  const added: FormEntry = { ...entryOf(parseAsTyped(example) as Written), id, at: '0s', for: '' }
   if (!('target' in added)) return added
   const fitted = withFittingTarget(planText({ ...form, faults: [added] }, systems), 'timeline[0]', systems)
   return entryOf((parseAsTyped(fitted) as { timeline: Written[] }).timeline[0]!)
@@ -208,7 +208,7 @@ export function newFaultEntry(
  * Returns the entries that perform a trainee's action in the reference run, where possible on the first fault's node.
  * None = the system has nothing for this action.
  */
-export function newSteps(form: DrillForm, action: DrillAction, systems: Systems): Entry[] {
+export function newSteps(form: DrillForm, action: DrillAction, systems: Systems): FormEntry[] {
   const plan = outlineOf(planText(form, systems), systems)?.plan ?? undefined
   const { on, lasts, faults } = drillActions[action]
   const deployed = (plan?.timeline ?? []).map((spec) => ({
@@ -238,7 +238,7 @@ function nodeToFix(action: DrillAction, plan: Plan | undefined): string {
   return isLink || (action === 'isolate' && hasReplicas) ? named : `same as ${hit.id}`
 }
 
-function unusedId(entries: readonly Entry[], stem: string): string {
+function unusedId(entries: readonly FormEntry[], stem: string): string {
   let number = 1
   while (entries.some(({ id }) => id === `${stem}-${number}`)) number++
   return `${stem}-${number}`

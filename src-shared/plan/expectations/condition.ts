@@ -4,12 +4,12 @@
 import { message } from '../../languages/message'
 import { type Condition, type Measured, parseCondition, type Relation } from '../../yaml/condition'
 import type { StartCondition } from '../plan'
-import type { Reading } from '../../yaml/field'
+import type { FieldReading } from '../../yaml/field'
 import { eachChoice, nearestWord } from '../../yaml/nearest'
 import { parseDuration } from '../../yaml/units'
 import { type LiveMetric, liveMetricNames, liveMetrics, type Metric, metrics, startEvents } from './metrics'
 
-export function measuredOf(metric: Metric): Measured {
+export function conditionMetric(metric: Metric): Measured {
   const { unit, words, isProof } = metrics[metric]
   const usual = unit === 'ratio' || unit === 'rate' ? '>=' : isProof ? '==' : '<='
   // A negative limit asks that service is back before the fault ends.
@@ -18,7 +18,7 @@ export function measuredOf(metric: Metric): Measured {
 
 /** Returns the condition of an expectation in a result; null = this version does not accept it. */
 export function conditionOf({ metric, expected }: { metric: string; expected: string }): Condition | null {
-  const read = parseCondition(expected, measuredOf(metric as Metric))
+  const read = parseCondition(expected, conditionMetric(metric as Metric))
   return read.ok ? read.value : null
 }
 
@@ -61,7 +61,7 @@ export interface LiveCondition {
 const EXAMPLE = '"availability < 20% for 20s"'
 
 /** Reads `METRIC OP VALUE [for DURATION]`. */
-export function parseLiveCondition(text: string): Reading<LiveCondition> {
+export function parseLiveCondition(text: string): FieldReading<LiveCondition> {
   const parts = splitCondition(text)
   if (!parts) return { ok: false, message: message.planValues.condition.form(text), suggestion: EXAMPLE }
   const metric = liveMetricNames.find((name) => name === parts.metric)
@@ -94,7 +94,7 @@ export function parseLiveCondition(text: string): Reading<LiveCondition> {
 }
 
 /** Reads the `when` of a fault: `leader elected`, `leader lost for 2s`, or a condition on a metric. */
-export function parseStart(text: string): Reading<Omit<StartCondition, 'withinMs'>> {
+export function parseStart(text: string): FieldReading<Omit<StartCondition, 'withinMs'>> {
   const match = /^\s*(leader\s+\S+)(?:\s+for\s+(\S.*?))?\s*$/i.exec(text)
   if (!match) {
     const read = parseLiveCondition(text)
@@ -122,7 +122,7 @@ export function parseStart(text: string): Reading<Omit<StartCondition, 'withinMs
   return { ok: true, value: { text, kind, forMs: held.value } }
 }
 
-function heldFor(written: string | null): Reading<number> {
+function heldFor(written: string | null): FieldReading<number> {
   if (written === null) return { ok: true, value: 0 }
   const read = parseDuration(written, 's')
   return !read.ok || read.value >= 0

@@ -8,7 +8,7 @@ import type { PlanNode } from '../plan'
 import { factor, flag, integer, optional, text } from '../../yaml/field'
 import { nearestNode } from '../../yaml/nearest'
 import type { AwaitedState, Call } from '../schedule'
-import { placeOf } from '../targets/roles'
+import { followerNumber } from '../targets/roles'
 import { type Conflict, faultsWith, type FaultContext } from './fault'
 import { restartInTurn, startEmpty, startNode, startWithTimeouts, stopNode } from './node-calls'
 
@@ -56,7 +56,7 @@ export const operatorFaults = {
     parameters: {
       to: optional(nodeOrFollower(message.faultHelp.transfer.to)),
     },
-    misfit: ({ to }, nodes) => (to === null || placeOf(to) >= 0 ? null : unknownNode('to', to, nodes)),
+    misfit: ({ to }, nodes) => (to === null || followerNumber(to) >= 0 ? null : unknownNode('to', to, nodes)),
     calls: ({ drawn, values: { to } }) => ({
       calls: drawn.nodes
         .slice(0, 1)

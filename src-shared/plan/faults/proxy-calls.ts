@@ -7,7 +7,7 @@
 import { message } from '../../languages/message'
 import { choice, type Field } from '../../yaml/field'
 import { writtenText } from '../../yaml/source'
-import type { Quantity } from '../../yaml/units'
+import type { ParsedQuantity } from '../../yaml/units'
 import type { Call } from '../schedule'
 import { type Conflict, type FaultCalls, faultsWith, type FaultContext } from './fault'
 
@@ -147,7 +147,7 @@ export const clientProxies = ({ drawn, clientGroups }: NetworkContext): string[]
  */
 export function exceptCut(
   field: Field<number>,
-  parse: (written: string) => Quantity,
+  parse: (written: string) => ParsedQuantity,
   cutsAt: number,
   mode: CutMode,
 ): Field<number> {

@@ -11,7 +11,7 @@ import { nearestWord } from '../../yaml/nearest'
 import { writtenText } from '../../yaml/source'
 import { namedServices } from '../../services/names'
 import { linkNames } from '../topology/services'
-import { namedTargets, type Parts } from './entry'
+import { namedTargets, type PlanParts } from './entry'
 import { answerFields, changeFields, drillFields, hintField, messageFields } from './fields'
 import { readTimeline } from './timeline'
 
@@ -26,7 +26,7 @@ const say = message.planSections.drill
  */
 export function readDrill(
   plan: PlanMap,
-  parts: Parts,
+  parts: PlanParts,
   timeline: readonly TimelineEntry[],
   description: Description | null,
 ): DrillSection | null {
@@ -57,7 +57,7 @@ export function readDrill(
 
 function readChange(
   map: PlanMap,
-  parts: Parts,
+  parts: PlanParts,
   timeline: readonly TimelineEntry[],
   description: Description | null,
 ): DrillSection['changes'][number] | null {
@@ -78,7 +78,7 @@ function readChange(
   return { ...values, was: Object.fromEntries(was?.keys.map((key) => [key, writtenText(was.node(key)) ?? '']) ?? []) }
 }
 
-function readAnswer(map: PlanMap, parts: Parts): DrillSection['answers'][number] | null {
+function readAnswer(map: PlanMap, parts: PlanParts): DrillSection['answers'][number] | null {
   const values = map.values(answerFields)
   const services = namedServices(parts)
   const places = [...services.map(({ name }) => name), ...parts.nodes.map(({ id }) => id), ...linkNames({ services })]
@@ -87,7 +87,7 @@ function readAnswer(map: PlanMap, parts: Parts): DrillSection['answers'][number]
 }
 
 /** `services.ts` has turned these numbers into spare nodes, as far as a service can have them. */
-function checkScale(drill: PlanMap, parts: Parts): void {
+function checkScale(drill: PlanMap, parts: PlanParts): void {
   const services = namedServices(parts).filter(({ control, hasPeers }) => control === 'signals' && !hasPeers)
   const map = drill.map('scale', { known: services.map(({ name }) => name) })
   for (const { name, nodes } of services) {

@@ -7,7 +7,7 @@ import { type Fault, faultCalled, faultKinds, faultMeantBy, findFault } from '..
 import { replicasAmong } from '../faults/operator'
 import { shapeConflict } from '../faults/shapes'
 import type { FaultSpec, PlanNode, PlanService, Target } from '../plan'
-import { choice, described, text } from '../../yaml/field'
+import { choice, describeValue, text } from '../../yaml/field'
 import { openMap, valuesIn, type PlanMap } from '../../yaml/map'
 import { nearestWord } from '../../yaml/nearest'
 import { writtenText } from '../../yaml/source'
@@ -18,7 +18,7 @@ import { groupTarget, NO_TARGET, parseTarget } from '../targets/targets'
 import { allLinks } from '../topology/services'
 
 /** The parts of a plan that faults can act on. */
-export interface Parts {
+export interface PlanParts {
   capabilities: readonly Capability[]
   nodes: readonly PlanNode[]
   services: readonly PlanService[]
@@ -76,7 +76,7 @@ export function openEntry(
 export function readFault(
   map: PlanMap,
   fault: Fault | null,
-  parts: Parts,
+  parts: PlanParts,
 ): Pick<FaultSpec, 'fault' | 'values' | 'target'> | null {
   const target = readTarget(map, fault, parts)
   if (!fault) return null
@@ -105,12 +105,12 @@ function faultOfItem(plan: PlanMap, item: Item): Fault | null {
   const path = `${item.path}.fault`
   const called = word && faultCalled(word)
   const { otherName, unknownFault } = message.planSections.entry
-  const why = called ? otherName(described(node), called) : unknownFault(described(node))
+  const why = called ? otherName(describeValue(node), called) : unknownFault(describeValue(node))
   plan.source.error(path, why, called || (word && faultMeantBy(word)), node)
   return null
 }
 
-function readTarget(map: PlanMap, fault: Fault | null, parts: Parts): Target | null {
+function readTarget(map: PlanMap, fault: Fault | null, parts: PlanParts): Target | null {
   const { nodes, services, groups, named } = parts
   const whole = fault?.wholeServices(parts)
   if (whole) return readService(map, whole.among, whole.help)
@@ -151,7 +151,7 @@ function checkTarget(
   map: PlanMap,
   fault: Fault,
   { target: written, values }: Pick<FaultSpec, 'values' | 'target'>,
-  { capabilities, nodes, services }: Parts,
+  { capabilities, nodes, services }: PlanParts,
 ): void {
   const target = settled(written)
   if (target.kind === 'groups' || target.kind === 'none') return

@@ -7,7 +7,7 @@
 import { message } from '../../languages/message'
 import type { Message } from '../../languages/text'
 import type { PlanEnv } from '../plan'
-import { described } from '../../yaml/field'
+import { describeValue } from '../../yaml/field'
 import type { PlanMap } from '../../yaml/map'
 import { nearestWord } from '../../yaml/nearest'
 import { type ValueHelp, writtenText } from '../../yaml/source'
@@ -76,7 +76,7 @@ export function readPlanEnv(cluster: PlanMap, description: Description | null): 
       if (wrong) {
         const node = { service: all!.keyNode(service), name: map!.keyNode(name), value: map!.node(name) }[wrong.place]
         cluster.source.error(map!.at(name), wrong.problem, wrong.suggestion, node)
-      } else if (value === null) cluster.source.error(map!.at(name), say.notText(described(map!.node(name))), '""')
+      } else if (value === null) cluster.source.error(map!.at(name), say.notText(describeValue(map!.node(name))), '""')
       else env[service] = { ...env[service], [name]: value }
     }
   }

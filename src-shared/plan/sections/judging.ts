@@ -5,18 +5,18 @@
 import { isScalar, type Node } from 'yaml'
 import { message } from '../../languages/message'
 import { defaultRules } from '../expectations/alert-rules'
-import { measuredOf, parseLiveCondition } from '../expectations/condition'
+import { conditionMetric, parseLiveCondition } from '../expectations/condition'
 import { metricNames, metrics } from '../expectations/metrics'
 import { REGISTER, type Workload } from '../../workload/workload'
 import { parseCondition } from '../../yaml/condition'
 import type { AlertRule, Expectation, Guard, Metric, Slo } from '../plan'
-import { choice, described, type Field, text } from '../../yaml/field'
+import { choice, describeValue, type Field, text } from '../../yaml/field'
 import type { PlanMap } from '../../yaml/map'
 import { nearestWord } from '../../yaml/nearest'
 import { writtenText } from '../../yaml/source'
 import { formatDuration } from '../../yaml/units'
 import { ALERT_STEP_MS, alertFields, goodFields, opField, scopeFields, sloFields } from './fields'
-import { metricMeantBy, translated } from './metric-names'
+import { metricMeantBy, translateMetric } from './metric-names'
 
 const fields = {
   metric: metricField(),
@@ -52,7 +52,7 @@ export function readExpectations(
     .maps('expect', ['metric', 'slo', 'check', 'is', 'fault', 'during', 'phase', 'op', 'group', 'link'])
     .flatMap((map): Expectation[] => {
       const [name, written] = [writtenText(map.node('metric')), writtenText(map.node('is'))]
-      const meant = name === null || written === null ? null : translated(name, written, isOkGood)
+      const meant = name === null || written === null ? null : translateMetric(name, written, isOkGood)
       if (meant !== null) {
         const correct = map.keys.map(
           (key) =>
@@ -104,7 +104,7 @@ export function readExpectations(
       if (narrowing.fault !== null && narrowing.phase !== null && metrics[metric].narrowedBy.includes('phase')) {
         plan.source.error(map.at('phase'), message.planSections.expect.faultAndPhase)
       }
-      const condition = is === undefined ? undefined : parseCondition(is, measuredOf(metric))
+      const condition = is === undefined ? undefined : parseCondition(is, conditionMetric(metric))
       if (condition && !condition.ok) plan.source.error(map.at('is'), condition.message, condition.suggestion)
       return is !== undefined && condition?.ok ? [{ metric, slo, ...check, ...narrowing, is, ...condition.value }] : []
     })
@@ -187,7 +187,7 @@ function quotedText(unquoted?: RegExp): Field<string> {
         ok: false,
         message:
           plain === null
-            ? message.planSections.expect.notCondition(described(node))
+            ? message.planSections.expect.notCondition(describeValue(node))
             : message.planSections.expect.notQuoted(plain),
         suggestion: plain === null ? '">= 95%"' : JSON.stringify(plain),
       }

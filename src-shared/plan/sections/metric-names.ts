@@ -117,7 +117,11 @@ const MIRRORED: Record<Relation, Relation> = { '<': '>', '<=': '>=', '>': '<', '
  * @param isOkGood whether every successful request counts as good, so that availability and errors add up to 100 %
  * @returns null if no expectation has exactly this meaning
  */
-export function translated(name: string, condition: string, isOkGood: boolean): { metric: Metric; is: string } | null {
+export function translateMetric(
+  name: string,
+  condition: string,
+  isOkGood: boolean,
+): { metric: Metric; is: string } | null {
   if (Object.hasOwn(metrics, name)) return null // a metric keeps its own meaning, whatever other tools call so
   const [, of = '', relation, value = ''] =
     /^\s*(rate|p\([\d.]+\)|max|med)?\s*(<=|>=|==|!=|<|>)\s*(\S+)\s*$/.exec(condition) ?? []

@@ -5,7 +5,7 @@ import type { Description } from '../../descriptions/description'
 import { reservedNames } from '../../services/names'
 import { jitterConflict, LATENCY_MS_MAX } from '../faults/slow-link'
 import type { PlanNode, ZoneLink } from '../plan'
-import { described, duration, integer } from '../../yaml/field'
+import { describeValue, duration, integer } from '../../yaml/field'
 import { openMap, type PlanMap } from '../../yaml/map'
 import { nearestWord } from '../../yaml/nearest'
 import { joinPath } from '../../yaml/source'
@@ -49,7 +49,7 @@ export function readNodes(cluster: PlanMap, system?: Pick<Description, 'nodes' |
     if (isScalar(item.node)) {
       source.error(
         item.path,
-        message.planSyntax.map.notMap(described(item.node), []),
+        message.planSyntax.map.notMap(describeValue(item.node), []),
         `{ id: ${String(item.node.value)} }`,
         item.node,
       )

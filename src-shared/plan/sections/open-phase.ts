@@ -4,7 +4,7 @@
  */
 import { isMap, type Node } from 'yaml'
 import { message } from '../../languages/message'
-import { described, type Field, type Reading } from '../../yaml/field'
+import { describeValue, type Field, type FieldReading } from '../../yaml/field'
 import { editDistance, eachChoice } from '../../yaml/nearest'
 import { writtenText } from '../../yaml/source'
 import { readYaml } from '../../yaml/yaml'
@@ -41,7 +41,7 @@ export function orOpen<F extends Field<number, 'duration'>>(
   field: F,
   limitField: Field<number> = field,
 ): F {
-  const read = (node: Node | null): Reading<number> => {
+  const read = (node: Node | null): FieldReading<number> => {
     const rest = afterCondition(phase, node)
     if (rest === undefined) return unlessOpen(field.read(node), node) ?? refused(phase, node)
     if (rest.trim() === '') return { ok: true, value: OPEN_PHASES[phase].limitMs }
@@ -53,7 +53,7 @@ export function orOpen<F extends Field<number, 'duration'>>(
 
 /** A duration of a phase that can't end on a condition, which says so to those who try. */
 export function fixedOnly<F extends Field<number, 'duration'>>(phase: string, field: F): F {
-  const read = (node: Node | null): Reading<number> =>
+  const read = (node: Node | null): FieldReading<number> =>
     unlessOpen(field.read(node), node) ?? {
       ok: false,
       message: say.needsDuration(phase),
@@ -67,7 +67,7 @@ const afterCondition = (phase: OpenPhase, node: Node | null): string | undefined
   new RegExp(`^until[ _-]?${OPEN_PHASES[phase].state}(?![a-z])(.*)$`, 'is').exec(writtenText(node)?.trim() ?? '')?.[1]
 
 /** Returns the reading of a duration; null = the value was meant as an open phase. */
-function unlessOpen(reading: Reading<number>, node: Node | null): Reading<number> | null {
+function unlessOpen(reading: FieldReading<number>, node: Node | null): FieldReading<number> | null {
   if (reading.ok) return reading
   const written = writtenText(node)?.trim().toLowerCase() ?? ''
   const isMisspelt = [openText('warmup'), openText('recovery')].some(
@@ -77,9 +77,9 @@ function unlessOpen(reading: Reading<number>, node: Node | null): Reading<number
 }
 
 /** The suggestion keeps a limit that was written. */
-function refused(phase: OpenPhase, node: Node | null): Reading<number> {
+function refused(phase: OpenPhase, node: Node | null): FieldReading<number> {
   const limit = /\d+(?:\.\d+)?(?:ms|s|m|h)\b/.exec(String(node))?.[0] ?? ''
-  return { ok: false, message: say.neither(described(node), openText(phase)), suggestion: openText(phase, limit) }
+  return { ok: false, message: say.neither(describeValue(node), openText(phase)), suggestion: openText(phase, limit) }
 }
 
 /** Between braces, `until recovered, at most 20s` makes a key of the limit. */

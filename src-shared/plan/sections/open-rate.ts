@@ -1,6 +1,6 @@
 /** Reads a rate that the warm-up may lower: `up to 40/s`. */
 import type { Node } from 'yaml'
-import type { Field, Reading } from '../../yaml/field'
+import type { Field, FieldReading } from '../../yaml/field'
 import { eachChoice } from '../../yaml/nearest'
 import { writtenText } from '../../yaml/source'
 import { formatRate } from '../../yaml/units'
@@ -14,7 +14,7 @@ export const upToText = (ratePerS: number): string => `up to ${formatRate(ratePe
 
 /** A rate, which may follow the words `up to`. */
 export function orUpTo<F extends Field<number, 'rate'>>(field: F): F {
-  const read = (node: Node | null): Reading<number> => {
+  const read = (node: Node | null): FieldReading<number> => {
     const [, rest] = UP_TO.exec(writtenText(node) ?? '') ?? []
     if (rest === undefined) return field.read(node)
     const rate = field.read(readYaml(JSON.stringify(rest))!.contents)

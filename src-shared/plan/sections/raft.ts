@@ -3,7 +3,7 @@ import { isMap, isSeq } from 'yaml'
 import { message } from '../../languages/message'
 import type { Message } from '../../languages/text'
 import { CHAIN_MAX_MOST, type RaftSettings, SNAPSHOT_DEFAULTS, type TimerSettings } from '../../raft'
-import { choice, described, duration, flag, integer, orNever } from '../../yaml/field'
+import { choice, describeValue, duration, flag, integer, orNever } from '../../yaml/field'
 import type { PlanMap } from '../../yaml/map'
 import { nearestWord } from '../../yaml/nearest'
 import { type ValueHelp, writtenText } from '../../yaml/source'
@@ -82,7 +82,7 @@ function readElectionTimeout(raft: PlanMap): [number, number] {
     const suggestion = single.ok
       ? `[${formatDuration(single.value)}, ${formatDuration(2 * single.value)}]`
       : '[150ms, 300ms]'
-    source.error(path, message.planSections.raft.notRange(described(node)), suggestion, node)
+    source.error(path, message.planSections.raft.notRange(describeValue(node)), suggestion, node)
     return ELECTION_TIMEOUT_MS
   }
   const items = raft.items('electionTimeout')
@@ -134,7 +134,7 @@ export function readTimers(raft: PlanMap): TimerSettings {
     const kinds = Object.keys(written) as (keyof typeof written)[]
     const word = writtenText(node)?.toLowerCase() ?? ''
     const kind = kinds.find((known) => known === word || known === nearestWord(word, kinds))
-    const why = message.planSections.raft.notStrategy(described(node), written.backoff, written.adaptive)
+    const why = message.planSections.raft.notStrategy(describeValue(node), written.backoff, written.adaptive)
     raft.source.error(raft.at('timers'), why, kind === undefined ? null : written[kind], node)
     return fixed
   }

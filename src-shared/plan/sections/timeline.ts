@@ -6,14 +6,14 @@ import { parseStart } from '../expectations/condition'
 import type { Fault } from '../faults'
 import { BASE_TOXIC } from '../faults/proxy-calls'
 import type { Monkey, MonkeyFault, Plan, Repeat, StartCondition, TimelineEntry } from '../plan'
-import { choice, duration, type Field, integer, type Reading, text } from '../../yaml/field'
+import { choice, duration, type Field, integer, type FieldReading, text } from '../../yaml/field'
 import { type PlanMap, valuesIn } from '../../yaml/map'
 import { writtenText } from '../../yaml/source'
 import { formatDuration } from '../../yaml/units'
 import { HOLD_MS } from '../time/phases'
 import { MONKEY } from '../time/unfold'
 import { WARM_UP_MS_MIN } from '../time/until-steady'
-import { namedTargets, openEntry, type Parts, readFault } from './entry'
+import { namedTargets, openEntry, type PlanParts, readFault } from './entry'
 import { planPhases } from './fields'
 import { fixedOnly, isOpen, LIMIT_AS_KEY, orOpen } from './open-phase'
 
@@ -99,7 +99,7 @@ export function readPhases(plan: PlanMap): Plan['phases'] {
  */
 export function readTimeline(
   plan: PlanMap,
-  parts: Parts,
+  parts: PlanParts,
   key = 'timeline',
 ): { entries: { path: string; spec: TimelineEntry }[]; ids: string[] } {
   const entries: { path: string; spec: TimelineEntry }[] = []
@@ -124,7 +124,7 @@ export function readTimeline(
   return { entries, ids: [...ids.keys()] }
 }
 
-function readEntry(map: PlanMap, id: string | undefined, fault: Fault | null, parts: Parts): TimelineEntry | null {
+function readEntry(map: PlanMap, id: string | undefined, fault: Fault | null, parts: PlanParts): TimelineEntry | null {
   const phase = map.read('phase', entryFields.phase)
   const when = readWhen(map)
   const atMs = map.has('when') ? 0 : map.read('at', entryFields.at)
@@ -207,7 +207,7 @@ const monkeyFields = {
 }
 
 /** Returns null if the plan has no monkey. */
-export function readMonkey(plan: PlanMap, parts: Parts): Monkey | null {
+export function readMonkey(plan: PlanMap, parts: PlanParts): Monkey | null {
   if (!plan.has('monkey')) return null
   const map = plan.map('monkey', { known: ['phase', 'gap', 'faults'] })
   const faults = map.items('faults').flatMap((item): MonkeyFault[] => {
@@ -238,7 +238,7 @@ function span(of: {
     kind: 'text',
     ...of,
     format: ([least, most]) => (least === most ? one.format(least) : `[${one.format(least)}, ${one.format(most)}]`),
-    read(node: Node | null): Reading<[number, number]> {
+    read(node: Node | null): FieldReading<[number, number]> {
       if (!isSeq(node)) {
         const both = one.read(node)
         return both.ok ? { ok: true, value: [both.value, both.value] } : both

@@ -11,7 +11,7 @@ import { cutLinks, linksBetween } from '../faults/shapes'
 import type { FaultSpec, Target, TargetPart } from '../plan'
 import type { DrawnTarget, RoleView } from '../schedule'
 import { largestMinority } from './outage'
-import { isRole, placeOf, symbolicFollower } from './roles'
+import { isRole, followerNumber, symbolicFollower } from './roles'
 import { settled } from './same'
 
 /** Returns the roles for a dry run: voters have symbolic names, and learners keep their ids. */
@@ -46,7 +46,7 @@ export function drawTarget(spec: FaultSpec, view: RoleView, random: () => number
   if (spec.target.kind === 'same') return drawSame(spec, spec.target, view, random)
   const drawn = drawSymbolic(spec, symbolicOf(view), random)
   const inValues = Object.values(spec.values).filter(
-    (value): value is string => typeof value === 'string' && placeOf(value) >= 0,
+    (value): value is string => typeof value === 'string' && followerNumber(value) >= 0,
   )
   const { names, refusal } = castOf(spec.target, drawn.ranks, view, inValues)
   const roles: Record<string, string> = {}
@@ -240,9 +240,9 @@ function castOf(
     target.kind === 'numbered'
       ? [target.text]
       : target.kind === 'link'
-        ? [target.from, target.to].filter((end) => placeOf(end) >= 0)
+        ? [target.from, target.to].filter((end) => followerNumber(end) >= 0)
         : target.kind === 'links'
-          ? target.links.flatMap(({ from, to }) => [from, to]).filter((end) => placeOf(end) >= 0)
+          ? target.links.flatMap(({ from, to }) => [from, to]).filter((end) => followerNumber(end) >= 0)
           : []
   const numbered = [...inTarget, ...inValues]
   const isDown = (id: string): boolean => view.down?.includes(id) ?? false
@@ -254,7 +254,7 @@ function castOf(
   const settled = new Set<number>()
   let refusal: Message | null = null
   const settle = (name: string, matches: (id: string) => boolean): void => {
-    const at = placeOf(name)
+    const at = followerNumber(name)
     if (at < 0) return
     const free = players
       .map((_, step) => (at + step) % players.length)
@@ -276,7 +276,7 @@ function castOf(
   }
   const asked = target.kind === 'set' ? target.parts.map(({ take }) => take ?? 0) : []
   const isShort =
-    numbered.some((name) => placeOf(name) >= players.length) ||
+    numbered.some((name) => followerNumber(name) >= players.length) ||
     ranks.some((names, index) => names.length < (asked[index] ?? 1))
   if (isShort || (ranks.length > 0 && ranks.flat().length === 0))
     refusal ??= message.planValues.target.tooFewMembers(target.text)

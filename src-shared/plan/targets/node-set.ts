@@ -8,7 +8,7 @@ import { message } from '../../languages/message'
 import type { Message } from '../../languages/text'
 import { setWords } from '../../services/names'
 import type { PlanNode, PlanService, Target, TargetPart } from '../plan'
-import type { Reading } from '../../yaml/field'
+import type { FieldReading } from '../../yaml/field'
 import { nearestNode, nearestWord } from '../../yaml/nearest'
 import { independentNodes } from '../topology/services'
 import { learnersOf, membersOf, votersOf } from './outage'
@@ -36,7 +36,7 @@ export function parseNodeSet(
   text: string,
   nodes: readonly PlanNode[],
   services: readonly PlanService[] = [],
-): Reading<Target> {
+): FieldReading<Target> {
   const parser = new Parser(text, nodes, services)
   const terms = parser.whole()
   if (parser.problem) return { ok: false, ...parser.problem }

@@ -26,7 +26,7 @@ export const learnersOf = (nodes: readonly PlanNode[]): string[] =>
  * Returns the ids of the nodes that the blast radius counts: the voters, and the support nodes of their own service.
  * The services around a cluster are no part of it.
  */
-export function countedOf(cluster: Plan['cluster'], voters = votersOf(cluster.nodes)): string[] {
+export function countedNodes(cluster: Plan['cluster'], voters = votersOf(cluster.nodes)): string[] {
   const around = independentNodes(cluster)
   return [...voters, ...supportOf(cluster.nodes).filter((id) => !around.includes(id))]
 }

@@ -7,6 +7,6 @@
 export const symbolicFollower = (index: number): string => `follower#${index + 1}`
 
 /** Returns the position of a follower among all, from 0; -1 = the name is not that of a numbered follower. */
-export const placeOf = (name: string): number => Number(/^follower#([1-9]\d?)$/.exec(name)?.[1] ?? 0) - 1
+export const followerNumber = (name: string): number => Number(/^follower#([1-9]\d?)$/.exec(name)?.[1] ?? 0) - 1
 
-export const isRole = (name: string): boolean => name === 'leader' || placeOf(name) >= 0
+export const isRole = (name: string): boolean => name === 'leader' || followerNumber(name) >= 0

@@ -7,7 +7,7 @@ import type { FaultSpec, Plan, Target } from '../plan'
 import { nearestWord } from '../../yaml/nearest'
 import type { EntryPaths, Source } from '../../yaml/source'
 import { faultTimes } from '../time/phases'
-import { placeOf } from './roles'
+import { followerNumber } from './roles'
 
 export const SAME_AS = /^\s*same\s+as\s+(.*?)\s*$/i
 
@@ -66,8 +66,8 @@ function nodesOf(target: Target): SameTarget['of'] | null {
   const [node = ''] = ends
   if (ends.length !== 1) return null
   if (node === 'leader') return { text: node, kind: 'leader' }
-  return placeOf(node) >= 0
-    ? { text: node, kind: 'numbered', place: placeOf(node) }
+  return followerNumber(node) >= 0
+    ? { text: node, kind: 'numbered', place: followerNumber(node) }
     : { text: node, kind: 'node', node }
 }
 

@@ -3,12 +3,12 @@ import { message } from '../../languages/message'
 import { setWords } from '../../services/names'
 import { linksBetween } from '../faults/shapes'
 import type { PlanNode, PlanService, Target } from '../plan'
-import type { Reading } from '../../yaml/field'
+import type { FieldReading } from '../../yaml/field'
 import { anyOf, nearestWord } from '../../yaml/nearest'
 import { callLinks, carriesData, linkNames, serviceOf } from '../topology/services'
 import { parseNodeSet } from './node-set'
 import { votersOf } from './outage'
-import { isRole, placeOf } from './roles'
+import { isRole, followerNumber } from './roles'
 
 const say = message.services.plan
 
@@ -24,7 +24,7 @@ export function parseServiceTarget(
   text: string,
   nodes: readonly PlanNode[],
   services: readonly PlanService[],
-): Reading<Target> | null {
+): FieldReading<Target> | null {
   if (services.length === 0) return null
   const names = [...new Set(services.flatMap(({ name, nodes: ids }) => [name, ...ids]))]
   if (ROLES.test(text) && !services.some(({ isLed }) => isLed))
@@ -47,14 +47,14 @@ function parseLink(
   both: boolean,
   nodes: readonly PlanNode[],
   services: readonly PlanService[],
-): Reading<Target> | null {
+): FieldReading<Target> | null {
   const cluster = { services }
   const ids = nodes.map(({ id }) => id)
   const isMember = (end: string): boolean => isRole(end) || (ids.includes(end) && serviceOf(cluster, end)!.hasPeers)
   if (ends.every((end) => end === '*' || isMember(end))) return null
   const nodesOf = (end: string): string[] | null => {
     if (end === '*') return ids
-    if (isRole(end)) return placeOf(end) < votersOf(nodes).length - 1 ? [end] : null
+    if (isRole(end)) return followerNumber(end) < votersOf(nodes).length - 1 ? [end] : null
     return services.find(({ name }) => name === end)?.nodes ?? (ids.includes(end) ? [end] : null)
   }
   const [from, to] = ends.map(nodesOf)

@@ -2,12 +2,12 @@
 import { message } from '../../languages/message'
 import { linksBetween } from '../faults/shapes'
 import type { PlanNode, PlanService, Target } from '../plan'
-import type { Reading } from '../../yaml/field'
+import type { FieldReading } from '../../yaml/field'
 import { nearestNode } from '../../yaml/nearest'
 import { namedServices, roleTargets, setWords } from '../../services/names'
 import { parseNodeSet } from './node-set'
 import { largestMinority, membersOf, votersOf } from './outage'
-import { isRole, placeOf } from './roles'
+import { isRole, followerNumber } from './roles'
 import { type NamedTargets, SAME_AS, sameTarget } from './same'
 import { parseServiceTarget } from './service-targets'
 
@@ -30,7 +30,7 @@ export function parseTarget(
   nodes: readonly PlanNode[],
   named: NamedTargets = new Map(),
   services: readonly PlanService[] = [],
-): Reading<Target> {
+): FieldReading<Target> {
   if (text === CURRENT_LEADER) return parseTarget('leader', nodes, named, services)
   if (SAME_AS.test(text)) return sameTarget(text, named, (written) => parseTarget(written, nodes, new Map(), services))
   const byName = parseServiceTarget(text, nodes, namedServices({ services }))
@@ -43,8 +43,8 @@ export function parseTarget(
       : parseLink(text, link[1]!, link[3]!, link[2] === '<->', nodes)
   const role = roleTargets.find((candidate) => candidate === text)
   if (role !== undefined) return fitting(text, role, votersOf(nodes).length)
-  if (placeOf(text) >= 0)
-    return missingFollower(text, nodes) ?? { ok: true, value: { text, kind: 'numbered', place: placeOf(text) } }
+  if (followerNumber(text) >= 0)
+    return missingFollower(text, nodes) ?? { ok: true, value: { text, kind: 'numbered', place: followerNumber(text) } }
   if (ids.includes(text)) return { ok: true, value: { text, kind: 'node', node: text } }
   const numbered = /^nodes?[\s#_-]*(\d+)$/i.exec(text)
   if (numbered && ids.includes(`n${numbered[1]}`))
@@ -73,7 +73,7 @@ function parseZoneLinks(
   to: string,
   both: boolean,
   nodes: readonly PlanNode[],
-): Reading<Target> {
+): FieldReading<Target> {
   const members = membersOf(nodes)
   const ends: string[][] = []
   for (const end of [from, to]) {
@@ -98,7 +98,7 @@ function parseZoneLinks(
   return { ok: true, value: { text, kind: 'links', links: [...apart.values()] } }
 }
 
-function fitting(text: string, kind: RoleTarget, voters: number): Reading<Target> {
+function fitting(text: string, kind: RoleTarget, voters: number): FieldReading<Target> {
   if (kind === 'follower' && voters < 2)
     return { ok: false, message: message.planValues.target.noFollower, suggestion: 'leader' }
   if ((kind === 'minority' || kind === 'majority') && largestMinority(voters) === 0) {
@@ -112,9 +112,12 @@ function fitting(text: string, kind: RoleTarget, voters: number): Reading<Target
 }
 
 /** Returns an error if the cluster has fewer followers than this number. */
-function missingFollower(name: string, nodes: readonly PlanNode[]): Extract<Reading<Target>, { ok: false }> | null {
+function missingFollower(
+  name: string,
+  nodes: readonly PlanNode[],
+): Extract<FieldReading<Target>, { ok: false }> | null {
   const followers = votersOf(nodes).length - 1
-  return placeOf(name) < followers
+  return followerNumber(name) < followers
     ? null
     : {
         ok: false,
@@ -123,10 +126,16 @@ function missingFollower(name: string, nodes: readonly PlanNode[]): Extract<Read
       }
 }
 
-function parseLink(text: string, from: string, to: string, both: boolean, nodes: readonly PlanNode[]): Reading<Target> {
+function parseLink(
+  text: string,
+  from: string,
+  to: string,
+  both: boolean,
+  nodes: readonly PlanNode[],
+): FieldReading<Target> {
   const ids = nodes.map(({ id }) => id)
   for (const end of [from, to]) {
-    const missing = placeOf(end) >= 0 ? missingFollower(end, nodes) : null
+    const missing = followerNumber(end) >= 0 ? missingFollower(end, nodes) : null
     if (missing) return { ...missing, suggestion: null }
     if (!isRole(end) && end !== '*' && !ids.includes(end)) {
       const nearest = nearestNode(end, [...ids, 'leader'])

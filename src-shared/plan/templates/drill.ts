@@ -15,7 +15,7 @@ import { phaseTimes } from '../time/phases'
 import { isAction, isAdded } from './drill-actions'
 
 /** The times of a drill that its author doesn't choose. */
-export interface Pace {
+export interface DrillTimes {
   /** the longest wait for the players to say that they are ready; 0 = nobody waits */
   waitMs: number
   /** from then to the first fault */
@@ -29,13 +29,13 @@ const WAIT_MS = 60_000
 const [CALM_MS_MIN, CALM_MS_MAX] = [8_000, 35_000]
 
 /** Returns the pace of a drill that people play. They can't know when its first fault comes. */
-export const playedPace = (seed: number): Pace => ({
+export const playedPace = (seed: number): DrillTimes => ({
   waitMs: WAIT_MS,
   calmMs: CALM_MS_MIN + Math.round(seededRandom(seed, 'drill/onset')() * (CALM_MS_MAX - CALM_MS_MIN)),
 })
-export const SLOWEST_PACE: Pace = { waitMs: WAIT_MS, calmMs: CALM_MS_MAX }
+export const SLOWEST_PACE: DrillTimes = { waitMs: WAIT_MS, calmMs: CALM_MS_MAX }
 /** The game master starts and ends the incident. The calm time is the baseline of its figures. */
-export const GAME_DAY_PACE: Pace = { waitMs: 30 * 60_000, calmMs: 5_000, incidentMs: 45 * 60_000 }
+export const GAME_DAY_PACE: DrillTimes = { waitMs: 30 * 60_000, calmMs: 5_000, incidentMs: 45 * 60_000 }
 
 /** time to find and fix an incident, for plans that are not written as drills */
 const INCIDENT_MS = 240_000
@@ -51,7 +51,7 @@ export function drillPlan(
   text: string,
   systems: Systems,
   seed: number,
-  { waitMs, calmMs, incidentMs = 0 }: Pace = { waitMs: 0, calmMs: WAIT_MS },
+  { waitMs, calmMs, incidentMs = 0 }: DrillTimes = { waitMs: 0, calmMs: WAIT_MS },
 ): { text: string; plan: Plan } | null {
   const written = parsePlan(text, systems).plan
   if (!written) return null

@@ -10,7 +10,7 @@ import { cutLinks, linksBetween } from '../faults/shapes'
 import type { FaultSpec, Plan, Target, TargetPart } from '../plan'
 import type { EntryPaths, Source } from '../../yaml/source'
 import type { DrawnTarget } from '../schedule'
-import { countedOf, type DrawnFault, largestMinority, membersOf, nodesOut, votersOf } from '../targets/outage'
+import { countedNodes, type DrawnFault, largestMinority, membersOf, nodesOut, votersOf } from '../targets/outage'
 import { isRole } from '../targets/roles'
 import { rootOf, settled } from '../targets/same'
 import { faultTimes } from '../time/phases'
@@ -65,7 +65,7 @@ export function excess(worst: WorstMoment, plan: Plan): Message {
     faults: worst.ids.slice(0, NAMES_MAX),
     more: Math.max(0, worst.ids.length - NAMES_MAX),
     out: worst.out,
-    all: countedOf(plan.cluster).length,
+    all: countedNodes(plan.cluster).length,
     kind: kindOf(plan),
     allowed: plan.blastRadius.nodes,
     loss: isQuorumLost(worst, plan) ? lossOf(plan) : null,
@@ -87,9 +87,9 @@ const lossOf = ({ cluster: { system } }: Plan): Message =>
 export function worstMoments(plan: Plan, faults: readonly FaultSpec[] = unfold(plan, plan.seed)): WorstMoment[] {
   const { nodes } = plan.cluster
   // With no quorum and no limit, the number decides nothing. Services can have too many nodes to try all combinations.
-  if (!has(plan, 'quorum') && plan.blastRadius.nodes >= countedOf(plan.cluster).length) return []
+  if (!has(plan, 'quorum') && plan.blastRadius.nodes >= countedNodes(plan.cluster).length) return []
   const worstOf = worstCases(
-    { ids: membersOf(nodes), voters: votersOf(nodes), counted: countedOf(plan.cluster) },
+    { ids: membersOf(nodes), voters: votersOf(nodes), counted: countedNodes(plan.cluster) },
     faults,
   )
   const harmful = faults

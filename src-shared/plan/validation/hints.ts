@@ -9,7 +9,7 @@ import { metrics } from '../expectations/metrics'
 import { outlineOf } from '../parse'
 import type { Expectation, FaultSpec, Plan, TimelineEntry } from '../plan'
 import type { Problem, Source } from '../../yaml/source'
-import { inOrder } from '../../yaml/syntax'
+import { sortProblems } from '../../yaml/syntax'
 import { CURRENT_LEADER, parseTarget } from '../targets/targets'
 import { faultTimes } from '../time/phases'
 import { MONKEY, unfold } from '../time/unfold'
@@ -28,7 +28,7 @@ export function hintsOf(text: string, systems: Systems): Problem[] {
   // Comparisons and drills need no expectations.
   if (!document.has('compare') && !document.has('drill')) checkCoverage(plan, source)
   checkLeaders(plan, document, source)
-  return inOrder(source.problems.slice(known))
+  return sortProblems(source.problems.slice(known))
 }
 
 /** Warns once, of all faults of the phase `faults` whose impact decides nothing. Those of other phases prepare or repair. */

@@ -9,12 +9,12 @@ import type { Message } from '../../languages/text'
 import { NOISE } from '../../vocabulary/studies'
 import { fewestValues } from '../../stats/ranks'
 import type { Plan } from '../plan'
-import { described, duration, integer, type ValuesOf } from '../../yaml/field'
+import { describeValue, duration, integer, type ValuesOf } from '../../yaml/field'
 import { openAnyMap, openList, type PlanMap } from '../../yaml/map'
 import { type Problem, writtenText } from '../../yaml/source'
 import { parseDuration } from '../../yaml/units'
 import { CLUSTER_KEYS } from '../sections/cluster'
-import { readSettings, type Setting, type Variant } from './variants'
+import { readSettings, type VariedValue, type Variant } from './variants'
 
 export const CONFIGURATIONS_MAX = 25
 export const TRIALS_MAX = 500
@@ -184,7 +184,7 @@ function readVaried(section: PlanMap, unused: WhyUnused): Variant[] | null {
 }
 
 /** Reports values without effect, because the configurations would only seem to differ. */
-function usedSettings(values: PlanMap, unused: WhyUnused): Setting[] {
+function usedSettings(values: PlanMap, unused: WhyUnused): VariedValue[] {
   const settings = readSettings(values)
   for (const { path, key } of settings) {
     const found = unused(path)
@@ -202,13 +202,13 @@ const whyUnused: WhyUnused = (path) => {
 }
 
 /** Returns the setting once for each value in its list. */
-function alternatives(setting: Setting, values: PlanMap): Setting[] {
+function alternatives(setting: VariedValue, values: PlanMap): VariedValue[] {
   const { source } = values
   const path = values.at(setting.path)
   if (!isSeq(setting.value)) {
     source.error(
       path,
-      message.planChecks.compare.notList(described(setting.value)),
+      message.planChecks.compare.notList(describeValue(setting.value)),
       `[${writtenText(setting.value) ?? '…'}]`,
       setting.value,
     )
@@ -221,15 +221,15 @@ function alternatives(setting: Setting, values: PlanMap): Setting[] {
 export const isUsed = (path: string): boolean => /^(cluster|zones)\b/.test(path)
 
 /** Returns every combination of the alternatives. The last path varies fastest. */
-const combinations = (paths: readonly Setting[][]): Setting[][] =>
-  paths.reduce<Setting[][]>(
+const combinations = (paths: readonly VariedValue[][]): VariedValue[][] =>
+  paths.reduce<VariedValue[][]>(
     (all, values) =>
       all.slice(0, CONFIGURATIONS_MAX + 1).flatMap((before) => values.map((value) => [...before, value])),
     [[]],
   )
 
 /** Gives each configuration a unique name that lists its values. */
-function named(configurations: readonly Setting[][]): Variant[] {
+function named(configurations: readonly VariedValue[][]): Variant[] {
   const names = new Map<string, number>()
   return configurations.map((settings) => {
     const name = settings.map(valueName).join(' · ')
@@ -245,7 +245,7 @@ const NAME_LENGTH_MAX = 60
  * "150–300 ms" for election timeouts and "etcd" for systems, otherwise the end of the path and the value: "preVote
  * false".
  */
-function valueName({ path, value }: Setting): string {
+function valueName({ path, value }: VariedValue): string {
   const ends = isSeq(value) ? value.items.map((item) => parseDuration(writtenText(item as Node) ?? '')) : []
   const range =
     ends.length === 2 && ends.every((end) => end.ok)
@@ -270,7 +270,7 @@ const HEARTBEAT = 'cluster.raft.heartbeat'
  * Returns the heartbeat interval that a configuration needs because it shortens the election timeout and keeps the
  * plan's heartbeat. So timeouts can be compared without a second list.
  */
-export function heartbeatFor({ settings }: Variant, problems: readonly Problem[]): Setting | null {
+export function heartbeatFor({ settings }: Variant, problems: readonly Problem[]): VariedValue | null {
   const timeout = settings.find(({ path }) => path === 'cluster.raft.electionTimeout')
   const tooLong = problems.find(
     ({ path, severity, suggestion }) => path === HEARTBEAT && severity === 'error' && suggestion !== null,
@@ -283,6 +283,6 @@ export function heartbeatFor({ settings }: Variant, problems: readonly Problem[]
 }
 
 /** Returns the values of a configuration by path, as they are written. */
-export function settingsByPath(settings: readonly Setting[]): Record<string, unknown> {
+export function settingsByPath(settings: readonly VariedValue[]): Record<string, unknown> {
   return Object.fromEntries(settings.map(({ path, value }) => [path, value.toJSON() as unknown]))
 }

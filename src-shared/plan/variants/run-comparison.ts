@@ -5,10 +5,10 @@
 import { isMap, isScalar, type Node, Scalar, YAMLMap } from 'yaml'
 import { message } from '../../languages/message'
 import type { MetricUnit } from '../../yaml/condition'
-import { measuredOf } from '../expectations/condition'
+import { conditionMetric } from '../expectations/condition'
 import { type Metric, metrics } from '../expectations/metrics'
 import type { Plan } from '../plan'
-import { described, duration, type Field, integer, percentage, rate, text } from '../../yaml/field'
+import { describeValue, duration, type Field, integer, percentage, rate, text } from '../../yaml/field'
 import { type PlanMap, valuesIn } from '../../yaml/map'
 import { type Problem, writtenText } from '../../yaml/source'
 import { expectedRunMs, runsMs } from '../time/phases'
@@ -96,7 +96,7 @@ export function expectedMs(comparison: FigureComparison | Search, runs = expecte
 }
 
 /** Whether a larger value of the metric is the better one. */
-export const isMoreBetter = (metric: string): boolean => measuredOf(metric as Metric).usual === '>='
+export const isMoreBetter = (metric: string): boolean => conditionMetric(metric as Metric).usual === '>='
 
 /** @param variants those of the plan, which are compared if there is no `vary` */
 export function readFigureComparison(
@@ -192,7 +192,7 @@ function measureOf(section: PlanMap, key: string): YAMLMap | null {
   const node = section.node(key)
   const parts = isMap(node) ? valuesIn(source, node) : new Map([['metric', node]])
   const metric = writtenText(parts.get('metric') ?? null)
-  if (metric === null) source.error(section.at(key), say.notFigure(described(node)), 'availability')
+  if (metric === null) source.error(section.at(key), say.notFigure(describeValue(node)), 'availability')
   else if (parts.has('is')) source.error(section.at(key), say.noLimit, null, parts.get('is'))
   else if (Object.hasOwn(metrics, metric) && metrics[metric as Metric].unit === 'word')
     source.error(section.at(key), say.notNumber(metric), 'availability')
@@ -214,7 +214,7 @@ const ALWAYS: Record<MetricUnit, string> = {
 }
 
 function measure(parts: { metric: string } & Record<string, string>): YAMLMap {
-  const known = Object.hasOwn(metrics, parts.metric) ? measuredOf(parts.metric as Metric) : null
+  const known = Object.hasOwn(metrics, parts.metric) ? conditionMetric(parts.metric as Metric) : null
   const is = new Scalar(known?.isSigned ? '>= -1h' : ALWAYS[known?.unit ?? 'count'])
   is.type = 'QUOTE_DOUBLE'
   const map = new YAMLMap()
@@ -244,7 +244,11 @@ function widthField(scale: Scale): Field<number> {
     read(node) {
       const value = scale.parse(writtenText(node) ?? '')
       if (value !== null && value >= 0) return { ok: true, value }
-      return { ok: false, message: say.notDifference(described(node), scale.format(10 * scale.step)), suggestion: null }
+      return {
+        ok: false,
+        message: say.notDifference(describeValue(node), scale.format(10 * scale.step)),
+        suggestion: null,
+      }
     },
   }
 }

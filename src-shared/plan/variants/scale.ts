@@ -12,7 +12,7 @@ import {
   parseRate,
   parseSize,
   parseThroughput,
-  type Quantity,
+  type ParsedQuantity,
 } from '../../yaml/units'
 
 export interface Scale {
@@ -24,7 +24,7 @@ export interface Scale {
   step: number
 }
 
-const scale = (parse: (text: string) => Quantity, format: Scale['format'], step: number): Scale => ({
+const scale = (parse: (text: string) => ParsedQuantity, format: Scale['format'], step: number): Scale => ({
   parse(text) {
     const read = parse(text)
     return read.ok ? read.value : null

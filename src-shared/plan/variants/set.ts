@@ -12,8 +12,8 @@ import { applyEdit, asYaml, pathSteps, setValue } from '../../yaml/edit'
 import { outlineOf, type ParsedPlan, parsePlan, PLAN_BYTES_MAX } from '../parse'
 import { nearestWord } from '../../yaml/nearest'
 import { joinPath, type Source } from '../../yaml/source'
-import { inOrder, problemAt } from '../../yaml/syntax'
-import { masked, PLACEHOLDER, unmasked, withVariablesHidden, withVariablesShown } from '../../yaml/template'
+import { sortProblems, problemAt } from '../../yaml/syntax'
+import { masked, TEMPLATE_PLACEHOLDER, unmasked, withVariablesHidden, withVariablesShown } from '../../yaml/template'
 import { applySettings } from './variants'
 
 /** Why a value can't be set, and what to write instead. */
@@ -87,7 +87,7 @@ export function parseTemplate(text: string, systems: Systems, capacityPerS?: num
   const parsed = parsePlan(text, systems, capacityPerS)
   if (parsed.plan || text.length > PLAN_BYTES_MAX) return parsed
   const template = withVariablesHidden(text)
-  const places = [...template.matchAll(PLACEHOLDER)]
+  const places = [...template.matchAll(TEMPLATE_PLACEHOLDER)]
   if (places.length === 0 || wrongKindOf(text, 'plan') !== null) return parsed
   const problems = places.map(({ 0: placeholder, index }) => {
     const before = text.slice(0, index).split('\n')
@@ -101,7 +101,7 @@ export function parseTemplate(text: string, systems: Systems, capacityPerS?: num
   const others = parsePlan(withVariablesShown(masked(template)), systems, capacityPerS).problems.filter(
     ({ line, column }) => problems.every((one) => one.line !== line || one.column !== column),
   )
-  return { ...parsed, problems: inOrder([...problems, ...others]) }
+  return { ...parsed, problems: sortProblems([...problems, ...others]) }
 }
 
 /** Whether the plan has an unknown key on the way to this value. */

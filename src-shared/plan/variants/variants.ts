@@ -28,7 +28,7 @@ const TITLE_LENGTH_MAX = 200
 const NAME = /^[\w.-]{1,40}$/
 
 /** One value that differs from the plan as it is written. */
-export interface Setting {
+export interface VariedValue {
   /** as written, e.g. `cluster.raft.preVote`, `timeline[0].for` or `timeline.crash-1.for` */
   path: string
   steps: Step[]
@@ -45,7 +45,7 @@ interface Step {
 
 export interface Variant {
   name: string
-  settings: Setting[]
+  settings: VariedValue[]
 }
 
 /** Reads the plan's `variants`; wrong ones are reported and left out. */
@@ -65,8 +65,8 @@ export function readVariants(plan: PlanMap): Variant[] {
 }
 
 /** Reads a map of plan paths to values. */
-export function readSettings(values: PlanMap): Setting[] {
-  return values.keys.flatMap((path): Setting[] => {
+export function readSettings(values: PlanMap): VariedValue[] {
+  return values.keys.flatMap((path): VariedValue[] => {
     const key = values.keyNode(path)!
     const setting = settingAt(path, key, values.source, values.at(path))
     return setting ? [{ ...setting, value: values.node(path) ?? emptyValueAt(key) }] : []
@@ -79,7 +79,12 @@ export function readSettings(values: PlanMap): Setting[] {
  * @param key the node with its text
  * @param at where to report
  */
-export function settingAt(path: string, key: Node, source: Source, at = 'compare.find'): Omit<Setting, 'value'> | null {
+export function settingAt(
+  path: string,
+  key: Node,
+  source: Source,
+  at = 'compare.find',
+): Omit<VariedValue, 'value'> | null {
   const steps = stepsOf(path, key)
   if (steps !== null && steps[0]!.part !== 'variants') return { path, steps, key }
   const why = steps === null ? message.planSyntax.variants.notPath(path) : message.planSyntax.variants.nested
@@ -94,7 +99,7 @@ export function settingAt(path: string, key: Node, source: Source, at = 'compare
  * @param document a copy of the plan's document; it is changed
  * @param source of the plan's own document; a path that leads nowhere is reported there
  */
-export function applySettings(document: Document, settings: readonly Setting[], source: Source): void {
+export function applySettings(document: Document, settings: readonly VariedValue[], source: Source): void {
   const copied = source.forCopy(document)
   visit(document, { Scalar: (_, scalar) => keepDigits(scalar) })
   for (const setting of settings) {
@@ -156,7 +161,7 @@ function stepsOf(path: string, key: Node): Step[] | null {
 }
 
 /** @returns why the path leads nowhere, or null when the value is in place */
-function putValue(root: Node, { path, steps, value }: Setting, source: Source): Message | null {
+function putValue(root: Node, { path, steps, value }: VariedValue, source: Source): Message | null {
   let parent = root
   for (const [index, written] of steps.entries()) {
     const soFar = path.slice(0, written.offset - steps[0]!.offset).replace(/[.[]$/, '')

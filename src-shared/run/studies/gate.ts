@@ -20,7 +20,7 @@ import type { Host, Verdict } from '../report'
 import { type FailedPercentile, guardOf, type Repeat, type RepeatedExpectation } from './repeat'
 
 /** The values of a plan's expectations on the version to compare with. `baseline save` writes them to a file. */
-export interface Baseline {
+export interface GateBaseline {
   title: string
   /** ISO 8601 */
   saved: string
@@ -115,7 +115,7 @@ export interface Tolerance {
 export function gatePlan(
   plan: string,
   result: Repeat,
-  given: Baseline | 'not in baseline' | null,
+  given: GateBaseline | 'not in baseline' | null,
   { worseBy = WORSE_BY, least = {} }: Partial<Tolerance> = {},
 ): GatedPlan {
   const { repeat, title, end, valid, held, not_held, of, planned, usable } = result
@@ -179,7 +179,7 @@ function limitAnswer(one: Pick<RepeatedExpectation, 'metric' | 'held' | 'missed'
 
 function changesOf(
   expectations: readonly RepeatedExpectation[],
-  baseline: Baseline | null,
+  baseline: GateBaseline | null,
   tolerance: Tolerance,
 ): (Change | null)[] {
   const compared = expectations.map((one) => {
@@ -218,7 +218,7 @@ function changesOf(
   })
 }
 
-type Saved = Baseline['expectations'][number]
+type Saved = GateBaseline['expectations'][number]
 type Measured = Omit<Saved, 'values'>
 
 /** Returns the values of the gate and of its baseline, with the sign that makes less better. */
@@ -234,7 +234,7 @@ function costsOf(now: Saved, then: Saved, sign: number): Samples {
   return { a, b, differences }
 }
 
-const savedIn = (baseline: Baseline | null, one: Measured): Saved | undefined =>
+const savedIn = (baseline: GateBaseline | null, one: Measured): Saved | undefined =>
   baseline?.expectations.find((other) => identityOf(other) === identityOf(one))
 
 /** Expectations are the same if they measure the same. Their limits may differ. */

@@ -4,7 +4,7 @@
  */
 import { repeatOf } from '@shared/result/studies/repeat-summary'
 import type { Report } from '@shared/run/report'
-import { type Baseline, canChange, gatePlan, type Tolerance } from '@shared/run/studies/gate'
+import { type GateBaseline, canChange, gatePlan, type Tolerance } from '@shared/run/studies/gate'
 import type { Repeat } from '@shared/run/studies/repeat'
 import { seededRandom } from '@shared/stats/random'
 import type { GateAnswer } from '@shared/vocabulary/studies'
@@ -31,7 +31,7 @@ export function drawnGates(
     const old = shuffled(before, random)
     const runs = before === now ? old.slice(size) : shuffled(now, random)
     const { title, expectations } = repeated(old.slice(0, size))
-    const baseline: Baseline = { title, saved: '', host: NOBODY, planText: '', expectations }
+    const baseline: GateBaseline = { title, saved: '', host: NOBODY, planText: '', expectations }
     let result = gatePlan('', repeated(runs.slice(0, gate)), baseline, tolerance)
     if (canChange(result)) {
       found.repeated++

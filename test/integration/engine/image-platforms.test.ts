@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { LAB_IMAGE } from '../../../src-main/lab/containers/engine'
 import { provideImages } from '../../../src-main/applications/compose/images'
-import { descriptionFor } from '../../../src-main/applications/loading/located'
+import { loadPlanDescription } from '../../../src-main/applications/loading/located'
 import { folderWith } from '../../folder'
 import { isInstalled } from './command-line'
 
@@ -47,7 +47,7 @@ async function provide(images: Record<string, string[]>, service: string, dotEnv
   await once(server.listen(join(folder, 's')), 'listening')
   vi.stubEnv('FAULTLINE_ENGINE', `unix://${folder}/s`)
   vi.stubEnv('FAULTLINE_DATA', join(folder, 'data'))
-  const configured = descriptionFor({ reference: join(folder, 'compose.yaml'), settings: {} })
+  const configured = loadPlanDescription({ reference: join(folder, 'compose.yaml'), settings: {} })
   await provideImages(configured, { onProgress: (text) => shown!.push(`${text}`) })
   return { pulled: pulled!.toSorted(), shown: shown!.join('\n') }
 }

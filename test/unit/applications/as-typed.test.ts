@@ -11,10 +11,10 @@ import type { ClientRequests } from '@shared/descriptions/description'
 import { noDescriptions } from '@shared/descriptions/in-plan'
 import { parseDescription } from '@shared/descriptions/parse'
 import { likeDefault } from '@shared/descriptions/sections/settings'
-import { commandOf } from '@shared/descriptions/texts/command'
+import { parseCommand } from '@shared/descriptions/texts/command'
 import type { PlaceholderContext } from '@shared/descriptions/texts/placeholders'
 import { systemsFrom } from '../../../src-main/applications/loading/read-system'
-import { descriptionFor } from '../../../src-main/applications/loading/located'
+import { loadPlanDescription } from '../../../src-main/applications/loading/located'
 import { settingsOf } from '../../../src-main/applications/loading/setting-texts'
 import { describedApi } from '../../../src-main/load/described-api'
 import { newFolder } from '../../folder'
@@ -36,7 +36,7 @@ const context: PlaceholderContext = {
   settings: settingsOf(description!, {}, String),
   places: ['n1', 'n2'].map((id) => ({ id, dir: `/my data/${id}`, ports: {} })),
 }
-const wordsOf = (command: string): string[] => commandOf(command, context, 'n1')
+const wordsOf = (command: string): string[] => parseCommand(command, context, 'n1')
 
 function planWith(description: string, settings = '', more = '', sets: string[] = []) {
   const folder = newFolder()
@@ -53,9 +53,9 @@ describe('a setting', () => {
     ['lease: 2m', '2m|120000|0022|2000KB|a: b'],
     ['lease: 3 s', '3s|3000|0022|2000KB|a: b'],
   ])('of a plan with "%s" arrives as %s', (settings, args) => {
-    const found = descriptionFor(planWith(descriptionWith(SETTINGS), settings).plan!.cluster.described!)
+    const found = loadPlanDescription(planWith(descriptionWith(SETTINGS), settings).plan!.cluster.described!)
     expect(
-      commandOf(SETTINGS, { ...context, ...found }, 'n1')
+      parseCommand(SETTINGS, { ...context, ...found }, 'n1')
         .slice(1)
         .join('|'),
     ).toBe(args)

@@ -6,7 +6,7 @@ import { inRoot } from '../../../src-main/setup/places.mjs'
 import type { Description } from '../../../src-shared/descriptions/description'
 import { parseDescription } from '../../../src-shared/descriptions/parse'
 import { fieldOf } from '../../../src-shared/descriptions/sections/settings'
-import { commandOf } from '../../../src-shared/descriptions/texts/command'
+import { parseCommand } from '../../../src-shared/descriptions/texts/command'
 import { fill, patternFor, type PlaceholderContext } from '../../../src-shared/descriptions/texts/placeholders'
 
 const valid = `
@@ -53,7 +53,7 @@ it.each(readdirSync(inRoot('resources', 'systems')).filter((name) => name.endsWi
 it('fills in ports, settings with their units, and values for each node', () => {
   const description = described(valid)
   const context = contextOf(description)
-  expect(commandOf(description.run['api']!.others!, context, 'n2')).toEqual([
+  expect(parseCommand(description.run['api']!.others!, context, 'n2')).toEqual([
     './server',
     '--name',
     'a b',
@@ -64,7 +64,7 @@ it('fills in ports, settings with their units, and values for each node', () => 
     '1.5',
     '16777216',
   ])
-  expect(commandOf(description.run['api']!.others!, context, 'n1').slice(0, 4)).toEqual([
+  expect(parseCommand(description.run['api']!.others!, context, 'n1').slice(0, 4)).toEqual([
     './server',
     '--name',
     'a b',

@@ -1,6 +1,6 @@
 import { draftDescription } from '@shared/drafts/draft'
 import { parseDescription } from '@shared/descriptions/parse'
-import { commandOf, shellSyntaxIn } from '@shared/descriptions/texts/command'
+import { parseCommand, shellSyntaxIn } from '@shared/descriptions/texts/command'
 import { describe, expect, it } from 'vitest'
 import { parse } from 'yaml'
 import { shippedParts } from '../../../src-main/applications/loading/read-system'
@@ -465,6 +465,6 @@ describe('a command', () => {
   it('gets the text ${i} for ${$}{i}', () => {
     const [{ description }] = parseDescription(ofProcfile('web: a').text).description.services
     const context = { description, home: '', places: [{ id: 'web', dir: '', ports: {} }], settings: {} }
-    expect(commandOf("sh -c 'a ${$}{i}'", context, 'web')).toEqual(['sh', '-c', 'a ${i}'])
+    expect(parseCommand("sh -c 'a ${$}{i}'", context, 'web')).toEqual(['sh', '-c', 'a ${i}'])
   })
 })

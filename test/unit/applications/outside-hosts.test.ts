@@ -3,7 +3,7 @@ import { expect, it, onTestFinished, vi } from 'vitest'
 import { planRelays, withEgress } from '@shared/descriptions/compose/egress'
 import { parseSystem } from '../../../src-main/applications/loading/read-system'
 import {
-  answerTo,
+  dnsAnswer,
   NO_SUCH_NAME,
   questionIn,
   refusalOf,
@@ -78,7 +78,7 @@ it('reads a DNS query, but no part of one, and answers that its name does not ex
   const query = Buffer.from('\x12\x34\x01\0\0\x01\0\0\0\0\0\0\x02DB\x04test\0\0\x01\0\x01', 'latin1')
   expect(questionIn(query)).toEqual({ name: 'db.test', type: 1, endBytes: query.length })
   expect([...query.keys()].flatMap((length) => questionIn(query.subarray(0, length)) ?? [])).toEqual([])
-  expect(answerTo(query, questionIn(query)!, NO_SUCH_NAME).toString('hex', 0, 8)).toBe('1234818300010000')
+  expect(dnsAnswer(query, questionIn(query)!, NO_SUCH_NAME).toString('hex', 0, 8)).toBe('1234818300010000')
 })
 
 const [A, TXT, AAAA, SRV] = [1, 16, 28, 33]

@@ -13,7 +13,7 @@ import { portable } from '../../../src-main/plans/plan-files'
 import type { DataFolder } from '../../../src-main/lab/processes/paths'
 import { wiringOf } from '../../../src-main/applications/links/wiring'
 import { SystemLibrary } from '../../../src-main/applications/loading/library'
-import { descriptionFor, systemEntryOf, trustVersion } from '../../../src-main/applications/loading/located'
+import { loadPlanDescription, systemEntryOf, trustVersion } from '../../../src-main/applications/loading/located'
 import { newFolder } from '../../folder'
 
 const DESCRIPTION = `system: 1
@@ -129,7 +129,7 @@ describe('a value with callers', () => {
   function placed(each: string) {
     const { folder, file } = team(`${PART}values: { all: { callers: "${each}", join: " " } }\n`)
     const { services } = parsePlan(PLAN, systemsFrom(folder)).plan!.cluster
-    const configured = descriptionFor({ reference: file, settings: {} })
+    const configured = loadPlanDescription({ reference: file, settings: {} })
     const { addresses } = wiringOf(configured.description, services)
     const layout: Layout = {
       secrets: new Secrets(),

@@ -13,7 +13,7 @@ import { systemsFrom } from '../../../src-main/applications/loading/read-system'
 import { portable } from '../../../src-main/plans/plan-files'
 import type { DataFolder } from '../../../src-main/lab/processes/paths'
 import {
-  descriptionFor,
+  loadPlanDescription,
   systemEntryOf,
   trustVersion,
   withTrustOfEnds,
@@ -65,7 +65,7 @@ const planWith = (env: PlanEnv = {}, system = './shop.yaml'): string =>
 it('gives the value to the service, and leaves its other variables', () => {
   const { file, systems } = shop()
   const { plan } = parsePlan(planWith({ web: { PAYMENTS_URL: 'http://${payments}/v2' } }, file), systems)
-  const [web] = descriptionFor(plan!.cluster.described!).description.services
+  const [web] = loadPlanDescription(plan!.cluster.described!).description.services
   expect(web!.description.env).toMatchObject({
     PAYMENTS_URL: { others: 'http://${payments}/v2' },
     PAY_TIMEOUT_MS: { others: '${wait.ms}' },
@@ -90,7 +90,7 @@ it.each<[PlanEnv, RegExp, string | null]>([
   const [first] = parsePlan(planWith(env), systems).problems
   expect([String(first!.message), first!.suggestion]).toEqual([expect.stringMatching(problem), suggestion])
   expect(String(first!.message)).not.toContain('hunter2')
-  expect(() => descriptionFor({ reference: file, settings: {}, env })).toThrow(problem)
+  expect(() => loadPlanDescription({ reference: file, settings: {}, env })).toThrow(problem)
 })
 
 it.each(['etcd', 'http-service'])('is refused for %s, which has no services', (system) => {

@@ -5,7 +5,7 @@ import { noDescriptions } from '@shared/descriptions/in-plan'
 import { judgeChecks } from '../../../src-main/judge/checks'
 import { findUnreadWrites } from '../../../src-main/judge/checks/lost-writes'
 import { inRoot } from '../../../src-main/setup/places.mjs'
-import type { Attempt } from '../../../src-main/load/attempt'
+import type { ExchangeResult } from '../../../src-main/load/attempt'
 import { describedApi } from '../../../src-main/load/described-api'
 import { parsePlan } from '../../../src-shared/plan/parse'
 import { type OperationRecord, READ_BACK } from '../../../src-shared/run/records/operation'
@@ -97,7 +97,7 @@ const api = describedApi({
   read: { ask: { ...http, method: 'GET', body: '' }, ok: '^200 (.*)$', absent: '^404' },
   elsewhere: '^421',
 })
-const answered = (status: number, body = ''): Attempt => ({
+const answered = (status: number, body = ''): ExchangeResult => ({
   kind: 'answer',
   status,
   body,

@@ -12,7 +12,7 @@ import { LinkUse } from '../../../src-main/cluster/link-use'
 import { parseSystem } from '../../../src-main/applications/loading/read-system'
 import { disclosureOf } from '../../../src-main/applications/loading/disclosure'
 import { commandsOf } from '../../../src-main/applications/nodes/commands'
-import { findingOf, unproxiedCallers } from '../../../src-main/applications/third-parties/findings'
+import { explainMiss, unproxiedCallers } from '../../../src-main/applications/third-parties/findings'
 import {
   directConnection,
   standInLinks,
@@ -164,7 +164,7 @@ describe('the warnings about a stand-in', () => {
   it('suggest the origin to a caller with fixed ports, which can have no list under calls', () => {
     const web = (env: string) => `\n  web: { run: a, calls: { db: 15432 }${env} }\n  db: { use: valkey }${API}`
     const { services } = described(web(''))
-    const { remedy } = findingOf({ why: 'refused', target: 'api.provider.example:443' }, services[0]!, services)
+    const { remedy } = explainMiss({ why: 'refused', target: 'api.provider.example:443' }, services[0]!, services)
     expect(String(remedy)).toContain('${api.origin} to the env of web')
     expect(linksIn(described(web(', env: { API: "${api.origin}" }')))).toEqual(['web->db', 'web->api'])
   })

@@ -1,10 +1,10 @@
 // What the Tab key offers.
 import { expect, it } from 'vitest'
-import { completions, type Names } from '../../../src-main/cli/verbs/completion'
+import { completions, type CompletionNames } from '../../../src-main/cli/verbs/completion'
 import { verbNamed, verbNames } from '../../../src-main/cli/verbs'
 
 const verbs = Object.fromEntries(verbNames.map((name) => [name, () => verbNamed(name)]))
-const names: Names = {
+const names: CompletionNames = {
   plan: () => ['quick', 'steady'],
   run: () => ['20261223-1'],
   comparison: () => ['20261224-1'],

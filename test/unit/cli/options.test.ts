@@ -4,12 +4,12 @@ import type { FaultlineError } from '@shared/failure'
 import { widthOf } from '@shared/result/words/width'
 import { commandOf } from '../../../src-main/cli/command'
 import { helpOf, overview } from '../../../src-main/cli/help'
-import { aligned, cut, described } from '../../../src-main/cli/layout'
+import { aligned, cut, definitionList } from '../../../src-main/cli/layout'
 import { flag, oneWord, withDefault } from '../../../src-main/cli/options'
 import { choice, integer } from '../../../src-main/cli/values'
 import { optionsOf, verb } from '../../../src-main/cli/verb'
 import { verbNamed, type VerbName, verbNames } from '../../../src-main/cli/verbs'
-import { completions, type Names } from '../../../src-main/cli/verbs/completion'
+import { completions, type CompletionNames } from '../../../src-main/cli/verbs/completion'
 
 afterEach(() => vi.restoreAllMocks())
 
@@ -152,7 +152,8 @@ it('help and completion of a new option follow from its declaration', async () =
   expect(help).toMatch(/--colour NAME +paint it \(red, green; default: red\)/)
   expect(help).toMatch(/--coats N +how often \(1 to 3; default: 2\)/)
   expect(help).toMatch(/--dry +wait \(only with --coats\)/)
-  const offered = (...words: string[]) => completions(['run', ...words], { run: async () => declared }, {} as Names)
+  const offered = (...words: string[]) =>
+    completions(['run', ...words], { run: async () => declared }, {} as CompletionNames)
   expect(await offered('--co')).toEqual(['--colour', '--coats'])
   expect(await offered('--colour', 'g')).toEqual(['green'])
 })
@@ -186,7 +187,7 @@ describe('Chinese characters take two columns', () => {
   })
 
   it('in a description, which wraps in its column', () => {
-    const lines = described([['--out DIR', '输出目录'.repeat(10)]], 50)
+    const lines = definitionList([['--out DIR', '输出目录'.repeat(10)]], 50)
     expect(lines.length).toBeGreaterThan(1)
     expect(Math.max(...lines.map(widthOf))).toBeLessThanOrEqual(50)
     expect(lines[1]).toMatch(/^ {13}\S/)

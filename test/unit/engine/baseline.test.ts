@@ -1,7 +1,7 @@
 /** A baseline is compared only with runs under its own conditions. */
 import { expect, it, vi } from 'vitest'
 import { parsePlan } from '@shared/plan/parse'
-import type { Baseline } from '@shared/run/studies/gate'
+import type { GateBaseline } from '@shared/run/studies/gate'
 import { noDescriptions } from '@shared/descriptions/in-plan'
 import { VERSION } from '@shared/version'
 import { baselineFor } from '../../../src-main/studies/repeat/baseline'
@@ -16,12 +16,13 @@ timeline: [{ id: crash-1, at: 1s, for: 1s, fault: crash, target: leader }]
 expect: [{ metric: recovery, is: "<= 2s" }]
 `
 const host = hostWith('', `faultline ${VERSION}`)
-const saved: Baseline = { title: 'Crash', saved: '', host, planText: TEXT, expectations: [] }
+const saved: GateBaseline = { title: 'Crash', saved: '', host, planText: TEXT, expectations: [] }
 const find = (
-  baseline: Baseline,
+  baseline: GateBaseline,
   text = TEXT,
   onNote: (note: string) => void = () => undefined,
-): Promise<Baseline | null> => baselineFor({ plan: parsePlan(text, noDescriptions).plan!, text }, [baseline], onNote)
+): Promise<GateBaseline | null> =>
+  baselineFor({ plan: parsePlan(text, noDescriptions).plan!, text }, [baseline], onNote)
 
 it('a change of the cluster or of a limit is what a gate judges', async () => {
   expect(await find(saved)).toBe(saved)

@@ -4,7 +4,7 @@ import type { FaultKind } from '@shared/plan/faults'
 import { parsePlan } from '@shared/plan/parse'
 import { noDescriptions } from '@shared/descriptions/in-plan'
 import { observerOf } from '../../../src-main/faults'
-import type { Observation } from '../../../src-main/faults/fault'
+import type { FaultObservation } from '../../../src-main/faults/fault'
 import { ClientLoad } from '../../../src-main/faults/client-load'
 import type { GroupReading } from '../../../src-main/load/protocol'
 
@@ -61,7 +61,7 @@ class Load {
       drawn,
       acknowledgedNs,
       untilNs: acknowledgedNs + 4e9,
-    } as unknown as Observation
+    } as unknown as FaultObservation
     const { isThere, isGone, size } = observerOf(kind)
     return { there: isThere(observation), gone: isGone(observation), size: size?.(observation) ?? null }
   }

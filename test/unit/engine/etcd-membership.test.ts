@@ -4,7 +4,7 @@ import type { RunEvent } from '@shared/run/records/event'
 import { applyNodeEvent, Members } from '../../../src-main/cluster/members'
 import { freshNode } from '../../../src-main/cluster/node-process'
 import type { ClusterContext } from '../../../src-main/cluster/system'
-import { Membership } from '../../../src-main/systems/etcd/membership'
+import { EtcdMembership } from '../../../src-main/systems/etcd/membership'
 import { reply, serve } from '../../integration/workload/servers'
 
 const closing: (() => unknown)[] = []
@@ -38,7 +38,7 @@ it('a learner that was promoted has its vote at once, on every node', async () =
     mesh: { nodes: ids.map((id, i) => ({ id, peer: i + 1 })) },
   }
   const events: RunEvent[] = []
-  const membership = new Membership(cluster as unknown as ClusterContext, (event) => {
+  const membership = new EtcdMembership(cluster as unknown as ClusterContext, (event) => {
     events.push(
       ...applyNodeEvent(
         nodes.find(({ id }) => id === event.node)!,

@@ -8,7 +8,7 @@ import type { InnerSample } from '@shared/run/records/event'
 import type { Failpoint } from '@shared/plan/faults/failpoint'
 import { freshNode, remember } from '../../../src-main/cluster/node-process'
 import { observerOf } from '../../../src-main/faults'
-import type { Observation } from '../../../src-main/faults/fault'
+import type { FaultObservation } from '../../../src-main/faults/fault'
 
 const REPORT_NS = 200e6
 const MIB = 1024 * 1024
@@ -45,7 +45,7 @@ function observe(
     requestedNs: own.fromS * 1e9,
     acknowledgedNs: own.fromS * 1e9,
     untilNs: own.toS * 1e9,
-  } as unknown as Observation
+  } as unknown as FaultObservation
   const { isThere, size } = observerOf(kind)
   return { there: isThere(observation), size: size!(observation) }
 }

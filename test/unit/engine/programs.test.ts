@@ -3,7 +3,7 @@ import { mkdirSync, rmSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { expect, it } from 'vitest'
 import { filesOf, Programs } from '../../../src-main/studies/programs'
-import { descriptionFor } from '../../../src-main/applications/loading/located'
+import { loadPlanDescription } from '../../../src-main/applications/loading/located'
 import { newFolder } from '../../folder'
 
 const DESCRIPTION = `system: 1
@@ -40,7 +40,7 @@ it.each([
   }
   write('my lab/shop.yaml', DESCRIPTION)
   for (const name of ['app/server.mjs', 'my lab/cache', edited]) write(name, 'before')
-  const options = descriptionFor({ reference: join(root, 'my lab/shop.yaml'), settings: {} })
+  const options = loadPlanDescription({ reference: join(root, 'my lab/shop.yaml'), settings: {} })
   // Without Node.js itself, which takes long to read.
   const read = (): Promise<Programs> =>
     Programs.read(filesOf(options, [{ name: '', nodes: ['n1'] }]).filter((file) => file.startsWith(root)))
@@ -67,7 +67,7 @@ requests:
 `,
   )
   for (const path of [script!, log!]) writeFileSync(path, 'before')
-  const options = descriptionFor({ reference: file!, settings: {} })
+  const options = loadPlanDescription({ reference: file!, settings: {} })
   const programs = await Programs.read(filesOf(options))
   writeFileSync(log!, 'written by a run')
   expect(await programs.changed()).toBeNull()

@@ -6,7 +6,7 @@ import { connect } from 'node:net'
 import { gzipSync } from 'node:zlib'
 import { expect, it, onTestFinished } from 'vitest'
 import { freePorts, listening } from '../../../src-main/lab/processes/ports'
-import { Recorder } from '../../../src-main/applications/recording/recorder'
+import { RecordingProxy } from '../../../src-main/applications/recording/recorder'
 import { Recording } from '../../../src-main/applications/recording/recording'
 import { certificateFor } from '../../certificate'
 import { until } from '../../until'
@@ -15,7 +15,7 @@ async function recorderFor(handle, { server = createServer(handle), limits, onFu
   const upstream = { host: '127.0.0.1', port: await listening(server), isTls: false, origin: null, ...given }
   const recording = new Recording(onFull, limits)
   const statuses = []
-  const recorder = new Recorder(upstream, recording, (_, status) => statuses.push(status))
+  const recorder = new RecordingProxy(upstream, recording, (_, status) => statuses.push(status))
   const [port] = await freePorts(1)
   await recorder.listen(port)
   onTestFinished(() => {

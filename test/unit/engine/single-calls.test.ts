@@ -1,6 +1,6 @@
 /** The measured size of a fault that counts its calls. */
 import { expect, it } from 'vitest'
-import type { Observation } from '../../../src-main/faults/fault'
+import type { FaultObservation } from '../../../src-main/faults/fault'
 import { singleCallObservers } from '../../../src-main/faults/single-calls'
 
 /** @param hits by the two replicas of web and by a worker, which all call db */
@@ -16,7 +16,7 @@ function sizeOfFirst(first: number, hits: Record<string, number>) {
     cluster,
     drawn,
     values: { first },
-  } as unknown as Observation)
+  } as unknown as FaultObservation)
 }
 
 it.each([

@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest'
 import type { NodeSample } from '@shared/run/records/event'
 import { observerOf } from '../../../src-main/faults'
-import { medianSizeOf, type Observation, sizeOf } from '../../../src-main/faults/fault'
+import { medianSizeOf, type FaultObservation, sizeOf } from '../../../src-main/faults/fault'
 
 const many = (value: number): number[] => Array.from({ length: 40 }, (_, index) => value + (index % 2) / 10)
 
@@ -37,6 +37,6 @@ it.each([
     drawn: { links: [{ from: 'n1', to: 'n2' }] },
     values: { share: 0.1 },
     acknowledgedNs: 0,
-  } as unknown as Observation
+  } as unknown as FaultObservation
   expect(observerOf('loss').size!(observation)!.isWeaker === true).toBe(isWeaker)
 })

@@ -6,7 +6,7 @@ import { SHIPPED_SYSTEMS } from '@shared/descriptions/shipped'
 import { Secrets } from '@shared/descriptions/texts/secrets'
 import type { ClusterContext } from '../../../src-main/cluster/system'
 import { systemsFrom } from '../../../src-main/applications/loading/read-system'
-import { descriptionFor } from '../../../src-main/applications/loading/located'
+import { loadPlanDescription } from '../../../src-main/applications/loading/located'
 import { describedSystem } from '../../../src-main/applications/system'
 import { etcdSystem } from '../../../src-main/systems/etcd/system'
 import { faultlineSystem } from '../../../src-main/systems/faultline/system'
@@ -20,7 +20,7 @@ const PROTOCOLS = {
 
 function factoryOf({ system, described }) {
   if (!described) return system === 'etcd' ? etcdSystem('etcd', []) : faultlineSystem
-  const configured = descriptionFor(described)
+  const configured = loadPlanDescription(described)
   return describedSystem(configured, Secrets.of(configured.description, {}))
 }
 

@@ -8,7 +8,7 @@ import type { Plan } from '@shared/plan/plan'
 import type { RunEvent } from '@shared/run/records/event'
 import type { OperationRecord } from '@shared/run/records/operation'
 import { judge } from '../../../src-main/judge/judge'
-import { type NodeState, RecoveryWatch, type SystemState } from '../../../src-main/run/until-recovered'
+import { type RecoveringNode, RecoveryWatch, type SystemState } from '../../../src-main/run/until-recovered'
 import type { GroupReading } from '../../../src-main/load/protocol'
 import { atNs, fault, load, records, REFUSED, role, timedOut } from '../judge/run'
 import { validPlan } from '../plan/valid-plan'
@@ -32,7 +32,7 @@ const FAILOVER: Span = [FAULT_MS, 3_300]
 
 /** n2 leads, and all nodes report that they are up to date. */
 function healthy(nowMs: number): SystemState {
-  const nodes = ['n1', 'n2', 'n3'].map((id): NodeState => ({
+  const nodes = ['n1', 'n2', 'n3'].map((id): RecoveringNode => ({
     id,
     role: id === 'n2' ? 'leader' : 'follower',
     leader: 'n2',
@@ -49,7 +49,7 @@ interface Replay {
   plan?: Plan
   /** how the system differs from a healthy one */
   system?: (nowMs: number) => Partial<SystemState> | false
-  n1?: (nowMs: number) => Partial<NodeState> | false
+  n1?: (nowMs: number) => Partial<RecoveringNode> | false
   /** how much later than its reading a settled request arrives */
   lateMs?: number
 }

@@ -1,6 +1,6 @@
 /** Effects that take nearly as long as their fault, or longer, show in unfinished probes. */
 import { afterEach, describe, expect, it } from 'vitest'
-import type { Observation } from '../../../src-main/faults/fault'
+import type { FaultObservation } from '../../../src-main/faults/fault'
 import { ownDelays, probesOf, waitsOn } from '../../../src-main/faults/probed'
 import { type Outcome, type Probe, Prober } from '../../../src-main/lab/probes/prober'
 
@@ -27,7 +27,7 @@ describe('a slow probe', () => {
       cluster: { node: () => ({ client: 1 }), system: { clients: {} } },
       drawn: { links: [], clients: ['n1'] },
       values: {},
-    } as unknown as Observation
+    } as unknown as FaultObservation
     prober.start('late', probesOf(context, { onLink: () => unanswered, onClientPath: () => unanswered }, takesMs))
     await expect.poll(() => prober.waitingMs('late', 'client-n1', 0).length).toBe(atOnce)
     nowMs = 60
@@ -44,7 +44,7 @@ describe('unfinished probes', () => {
       acknowledgedNs: 0,
       untilNs: 9e9,
       waitingMs: () => waitingMs,
-    } as unknown as Observation)
+    } as unknown as FaultObservation)
 
   it.each([
     ['a delay of 5 s in a fault of 9 s', 5_000, [3_100, 3_050]],

@@ -6,7 +6,7 @@ import { judge } from '../../../src-main/judge/judge'
 import { asRun } from '../../../src-main/export/elsewhere/judge'
 import { parseSystem } from '../../../src-main/applications/loading/read-system'
 import { hostWith } from '../../../src-main/run/host'
-import type { FaultMoment } from '../../../src-main/export/journal-entries'
+import type { JournalMoment } from '../../../src-main/export/journal-entries'
 
 const { description } = parseSystem(`system: 1
 name: Store
@@ -29,7 +29,7 @@ interface Experiment {
   failing?: [number, number]
   slow?: [number, number]
   seconds?: number
-  moment?: Partial<FaultMoment>
+  moment?: Partial<JournalMoment>
   settings?: string
 }
 
@@ -52,7 +52,7 @@ expect: [{ metric: availability, is: ">= 85%" }]
     return { client: 'a', op, outcome: isIn(failing) ? 'fail' : 'ok', start_ns: ms * 1e6, end_ns: endMs * 1e6 } as const
   })
   const times = { requestedMs: START_MS + 6_000, effectiveMs: START_MS + 6_000, endedMs: START_MS + 9_000 }
-  const faults: FaultMoment[] = [{ id: 'f', ...times, evidence: { kind: 'applied', text: '' }, ...moment }]
+  const faults: JournalMoment[] = [{ id: 'f', ...times, evidence: { kind: 'applied', text: '' }, ...moment }]
   const given = { planText, seed: 1, startedWallMs: START_MS }
   const written = parsePlan(planText, () => ({ description: description! })).plan!
   const { plan, ...records } = asRun({ ...given, plan: written, operations, faults })

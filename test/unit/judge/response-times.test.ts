@@ -13,7 +13,7 @@ import type { OperationRecord } from '@shared/run/records/operation'
 import { ELSEWHERE, type Report, type ReportModel } from '@shared/run/report'
 import { withKnownTimes, withRecordedTimes } from '../../../src-main/judge/earlier-times'
 import { judge } from '../../../src-main/judge/judge'
-import { summaryOf, summaryOfDocument } from '../../../src-main/cli/summary'
+import { terminalSummary, summaryOfDocument } from '../../../src-main/cli/summary'
 import { textFormats } from '../../../src-main/report/formats'
 import { expectation, load, plan, records, REFUSED, timedOut } from './run'
 
@@ -89,8 +89,8 @@ describe('response times', () => {
   })
 
   it('have a line for failures on the terminal, if there were any', () => {
-    expect(summaryOf(fast, 100)).toMatch(/^Time, ok .*\nTime, failed /m)
-    expect(summaryOf(healthy, 100)).not.toContain('Time, failed')
+    expect(terminalSummary(fast, 100)).toMatch(/^Time, ok .*\nTime, failed /m)
+    expect(terminalSummary(healthy, 100)).not.toContain('Time, failed')
   })
 })
 

@@ -1,6 +1,6 @@
 // How operations become requests to etcd's gateway, and what its answers mean.
 import { expect, it } from 'vitest'
-import type { Attempt } from '../../../src-main/load/attempt'
+import type { ExchangeResult } from '../../../src-main/load/attempt'
 import { etcdApi } from '../../../src-main/load/etcd-api'
 import type { ClientRequest } from '../../../src-main/load/outcome'
 
@@ -14,7 +14,7 @@ const request = (part: Partial<ClientRequest>): ClientRequest => ({
   seq: 1,
   ...part,
 })
-const answer = (status: number, body: object): Attempt => ({
+const answer = (status: number, body: object): ExchangeResult => ({
   begunNs: 1,
   startNs: 1,
   endNs: 2,
@@ -67,7 +67,7 @@ it('a write that changes nothing has no place in the order of writes, because et
   })
 })
 
-const error = (status: number, message: string): Attempt => answer(status, { code: 0, message, details: [] })
+const error = (status: number, message: string): ExchangeResult => answer(status, { code: 0, message, details: [] })
 
 // Status and message as the gateway of etcd 3.4 to 3.6 sends them. `put`: the outcome of a write. `moves`: whether the
 // client goes on to another member.

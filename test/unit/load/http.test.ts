@@ -5,7 +5,7 @@ import { type AddressInfo, createServer, type Server, type Socket } from 'node:n
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import fc from 'fast-check'
 import { afterEach, describe, expect, it } from 'vitest'
-import type { Attempt, Exchange } from '../../../src-main/load/attempt'
+import type { ExchangeResult, Exchange } from '../../../src-main/load/attempt'
 import { HttpConnections } from '../../../src-main/load/http-attempt'
 import { HttpParser } from '../../../src-main/load/http-parser'
 import { Pace } from '../../../src-main/load/pace'
@@ -30,7 +30,7 @@ async function clientOf(server: Server) {
     server.close()
     for (const socket of sockets) socket.destroy()
   })
-  const ask = (exchange = GET, readTimeoutMs = 20_000): Promise<Attempt> =>
+  const ask = (exchange = GET, readTimeoutMs = 20_000): Promise<ExchangeResult> =>
     connections.attempt(exchange, { connectByNs: now() + 20e9, readTimeoutMs, deadlineNs: Infinity })
   return { ask, port, sockets, pace }
 }

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { withSendable } from '@shared/descriptions/description'
 import { parseDescription } from '@shared/descriptions/parse'
-import { variablesIn } from '@shared/descriptions/texts/secrets'
+import { usedVariables } from '@shared/descriptions/texts/secrets'
 import { workloadOf } from './named-setup'
 
 const REQUESTS = `requests:
@@ -17,8 +17,8 @@ it('a request with the weight 0 needs its variables only if a mix names it', () 
   expect(prepared('view')).toEqual(['view'])
   expect(() => prepared('change')).toThrow('FAULTLINE_TEST_UNSET')
   const { description } = parseDescription(`system: 1\nname: T\nservices: { web: { run: a } }\n${REQUESTS}`)
-  expect(variablesIn(withSendable(description))).toEqual([])
-  expect(variablesIn(withSendable(description, mixOf('change')))).toEqual(['FAULTLINE_TEST_UNSET'])
+  expect(usedVariables(withSendable(description))).toEqual([])
+  expect(usedVariables(withSendable(description, mixOf('change')))).toEqual(['FAULTLINE_TEST_UNSET'])
 })
 
 it('a request with the weight 0 is not sent for the value that another one needs', () => {

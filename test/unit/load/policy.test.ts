@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { OperationKind, OperationRecord } from '@shared/run/records/operation'
-import type { Attempt } from '../../../src-main/load/attempt'
+import type { ExchangeResult } from '../../../src-main/load/attempt'
 import { createLeaderBelief } from '../../../src-main/load/client'
 import { faultlineApi } from '../../../src-main/load/faultline-api'
 import { LastKnownValues } from '../../../src-main/load/register'
@@ -8,13 +8,13 @@ import { Sessions } from '../../../src-main/load/sessions'
 
 const { verdictOf, redirectOf } = faultlineApi
 const moments = { begunNs: 1, startNs: 1, endNs: 2 }
-const answer = (status: number, body: object | string = {}): Attempt => ({
+const answer = (status: number, body: object | string = {}): ExchangeResult => ({
   ...moments,
   kind: 'answer',
   status,
   body: typeof body === 'string' ? body : JSON.stringify(body),
 })
-const lost = (isSent: boolean, isTimedOut = false): Attempt => ({
+const lost = (isSent: boolean, isTimedOut = false): ExchangeResult => ({
   ...moments,
   kind: 'lost',
   isSent,

@@ -1,11 +1,11 @@
 /** The form of an answer, which attempts store in place of its content. */
 import { expect, it } from 'vitest'
-import { Answer } from '../../../src-main/load/named/answer'
+import { HttpAnswer } from '../../../src-main/load/named/answer'
 import { shapeOf } from '../../../src-main/load/named/shape'
 
 /** As a client program answers. */
 const shape = (json: string): string =>
-  shapeOf(new Answer({ kind: 'answer', body: `{"value":${json}}` } as ConstructorParameters<typeof Answer>[0]))
+  shapeOf(new HttpAnswer({ kind: 'answer', body: `{"value":${json}}` } as ConstructorParameters<typeof HttpAnswer>[0]))
 
 it.each([
   ['{"tags":[],"id":7,"items":[{"name":"tea"},{"name":"rice"}]}', '{id:number,items:[{name:string}],tags:[]}'],

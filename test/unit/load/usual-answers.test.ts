@@ -4,7 +4,7 @@ import { setImmediate as nextTurn } from 'node:timers/promises'
 import { gzipSync } from 'node:zlib'
 import { describe, expect, it } from 'vitest'
 import { GARBLED, isWrongAnswer } from '@shared/run/figures/wrong-answer'
-import type { Attempt } from '../../../src-main/load/attempt'
+import type { ExchangeResult } from '../../../src-main/load/attempt'
 import { NamedRequests } from '../../../src-main/load/named/requests'
 import { UsualAnswers } from '../../../src-main/load/named/usual-answers'
 import { serviceOf, usersOf, workloadOf } from './named-setup'
@@ -118,6 +118,6 @@ it('the value of a client program is compared too', () => {
   const requests = new NamedRequests(workloadOf('requests: { tide: GET / }'), 1, undefined, undefined, usual)
   const answer = { outcome: 'ok', value: { error: GARBLED } }
   const attempt = { kind: 'answer', status: 0, body: JSON.stringify(answer), ofProgram: answer, endNs: 1 }
-  const verdict = requests.all[0]!.judge.verdictOf(attempt as unknown as Attempt, new Map())
+  const verdict = requests.all[0]!.judge.verdictOf(attempt as unknown as ExchangeResult, new Map())
   expect(isWrongAnswer(verdict)).toBe(true)
 })

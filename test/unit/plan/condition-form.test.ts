@@ -1,13 +1,13 @@
 // Conditions that are chosen in the planner's forms are valid, and a written condition is shown and stored unchanged.
 import { expect, it } from 'vitest'
 import { exampleOf, partsOf, subjects, conditionText } from '@shared/plan/editing/condition-form'
-import { measuredOf, parseLiveCondition, parseStart } from '@shared/plan/expectations/condition'
+import { conditionMetric, parseLiveCondition, parseStart } from '@shared/plan/expectations/condition'
 import type { Metric } from '@shared/plan/plan'
 import { parseCondition } from '@shared/yaml/condition'
 
 it.each(subjects.expect)('an expectation about %s begins with a valid condition', (metric) => {
   expect(
-    parseCondition(conditionText(exampleOf(metric, 'expect'), 'expect'), measuredOf(metric as Metric)),
+    parseCondition(conditionText(exampleOf(metric, 'expect'), 'expect'), conditionMetric(metric as Metric)),
   ).toMatchObject({
     ok: true,
   })

@@ -1,7 +1,7 @@
 /** `compare` with `by` and `find`, the two costs of a timeout, and the edits that options and the window make. */
 import { readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
-import { valuesIn, withComparison, withSituations } from '@shared/plan/editing/compare-edit'
+import { splitValues, withComparison, withSituations } from '@shared/plan/editing/compare-edit'
 import { parsePlan } from '@shared/plan/parse'
 import type { FigureComparison, Search } from '@shared/plan/variants/run-comparison'
 import { setValues } from '@shared/plan/variants/set'
@@ -111,13 +111,13 @@ compare: { vary: { cluster.settings.payTimeout: [200ms, 1s] }, by: { metric: cal
 })
 
 it('replaces the question of any plan, and what belonged to the old one', () => {
-  const search = withComparison(shipped('read-timeout'), { find: 'load.rate', between: valuesIn('50/s,500/s') })
+  const search = withComparison(shipped('read-timeout'), { find: 'load.rate', between: splitValues('50/s,500/s') })
   expect(comparisonIn<Search>(search)).toMatchObject({ path: 'load.rate', between: [50, 500], trials: 3 })
   const figures = withComparison(shipped('timeouts'), { by: '{ metric: attempts, op: write }' })
   expect(comparisonIn(figures)).toMatchObject({ kind: 'figures', trials: 6, configurations: { length: 3 } })
-  const vary = [['cluster.raft.electionTimeout', valuesIn('[200ms,400ms], [500ms,1s]')]] as const
+  const vary = [['cluster.raft.electionTimeout', splitValues('[200ms,400ms], [500ms,1s]')]] as const
   expect(comparisonIn(withComparison(search, { vary, by: 'elections' })).configurations).toHaveLength(2)
-  expect(valuesIn('[1s, 2s]')).toEqual(['1s', '2s'])
+  expect(splitValues('[1s, 2s]')).toEqual(['1s', '2s'])
 })
 
 it('the form of the window understands numbers without units, and keeps what a plan asks itself', () => {

@@ -9,7 +9,7 @@ import { expect, it } from 'vitest'
 import type { Node } from 'yaml'
 import { applyEdit, setValue } from '@shared/yaml/edit'
 import { fixesOf } from '@shared/plan/editing/fix'
-import { measuredOf } from '@shared/plan/expectations/condition'
+import { conditionMetric } from '@shared/plan/expectations/condition'
 import { metricNames } from '@shared/plan/expectations/metrics'
 import { catalogue } from '@shared/plan/faults/catalogue'
 import { outlineOf, parsePlan } from '@shared/plan/parse'
@@ -148,10 +148,10 @@ it('each suggested condition is valid, for every metric', () => {
   )
   const wrong = metricNames.flatMap((metric) =>
     typed.flatMap((text) => {
-      const reading = parseCondition(text, measuredOf(metric))
+      const reading = parseCondition(text, conditionMetric(metric))
       const choices = reading.ok ? [] : choicesOf(reading.suggestion)
       return choices
-        .filter((choice) => !parseCondition(choice.replaceAll('"', ''), measuredOf(metric)).ok)
+        .filter((choice) => !parseCondition(choice.replaceAll('"', ''), conditionMetric(metric)).ok)
         .map((choice) => `${metric}: ${text} → ${choice}`)
     }),
   )

@@ -10,10 +10,10 @@ import {
   parsePercentage,
   parseRate,
   parseSize,
-  type Quantity,
+  type ParsedQuantity,
 } from '@shared/yaml/units'
 
-const value = (quantity: Quantity): number => {
+const value = (quantity: ParsedQuantity): number => {
   if (!quantity.ok) throw new Error(quantity.message)
   return quantity.value
 }

@@ -11,7 +11,7 @@ import {
   HEARTBEAT,
   removeColumn,
   ROWS_MAX,
-  setValue,
+  setComparisonValue,
   type Setup,
   TIMEOUT,
   typedTimes,
@@ -38,7 +38,7 @@ it('gives each row its own values', () => {
   const setup = table()
   addRow(setup)
   addColumn(setup, HEARTBEAT)
-  setValue(setup, 2, 1, '100ms')
+  setComparisonValue(setup, 2, 1, '100ms')
   expect(configurationsOf(setup).map(({ name }) => name)).toEqual([
     '50–100 ms · heartbeat 25ms',
     '150–300 ms · heartbeat 50ms',
@@ -55,10 +55,10 @@ it('adds only configurations that the table lacks', () => {
 it('shortens the heartbeat interval with the election timeout, so that the plan stays valid', () => {
   const setup = table()
   addColumn(setup, HEARTBEAT)
-  setValue(setup, 1, 0, '[40ms, 300ms]')
+  setComparisonValue(setup, 1, 0, '[40ms, 300ms]')
   expect(setup.rows[1]).toEqual(['[40ms, 300ms]', '20ms'])
   removeColumn(setup, 0)
-  setValue(setup, 0, 0, '200ms')
+  setComparisonValue(setup, 0, 0, '200ms')
   expect(configurationsOf(setup)[0]!.plan.cluster.raft.heartbeatMs).toBe(75) // half of the default timeout
 })
 
@@ -66,7 +66,7 @@ it('completes two varied values to a grid, which has a heatmap', () => {
   const setup = table()
   addColumn(setup, 'cluster.raft.preVote')
   expect(combinations(setup)).toEqual(setup.rows)
-  setValue(setup, 1, 1, 'false')
+  setComparisonValue(setup, 1, 1, 'false')
   const heatmap = () =>
     heatmapPlot(configurationsOf(setup).map(({ name, settings }) => ({ name, settings, trials: 1, medianMs: 1 })))
   expect(heatmap()).toBeNull()
@@ -93,7 +93,7 @@ it('accepts any path of a plan, and ignores a column until it has one', () => {
   addColumn(setup, '')
   expect(configurationsOf(setup)).toHaveLength(2)
   setup.paths[1] = 'cluster.network'
-  setValue(setup, 1, 1, '{ latency: 5ms, jitter: 2ms }')
+  setComparisonValue(setup, 1, 1, '{ latency: 5ms, jitter: 2ms }')
   expect(configurationsOf(setup).map(({ plan }) => plan.cluster.network.jitterMs)).toEqual([0, 2])
 })
 

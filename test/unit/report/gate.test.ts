@@ -5,7 +5,7 @@ import { afterEach, describe, expect, it, vi } from 'vitest'
 import { describeGate, gateSummary, reasonsOf } from '@shared/result/studies/gate'
 import type { RepeatModel } from '@shared/result/studies/repeat'
 import type { ExpectationResult, Report } from '@shared/run/report'
-import { type Baseline, canChange, type GatedPlan, gatePlan, worst } from '@shared/run/studies/gate'
+import { type GateBaseline, canChange, type GatedPlan, gatePlan, worst } from '@shared/run/studies/gate'
 import { tellGitHub } from '../../../src-main/cli/github'
 import { toleranceOptions } from '../../../src-main/cli/tolerance'
 import { baselineOf, formatBaselines, parseBaselines } from '../../../src-main/studies/repeat/baseline'
@@ -36,15 +36,17 @@ const around = (ms: number, count: number): number[] =>
   Array.from({ length: count }, (_, i) => ms + 10 * (i - count / 2))
 /** The first seeds, which a gate shares with it, have the middle values. */
 const middleFirst = around(200, 20).toSorted((a, b) => Math.abs(a - 195) - Math.abs(b - 195))
-const baseline: Baseline = baselineOf(recoveries(middleFirst), host)
-const gated = (model: RepeatModel, before: Baseline | null = baseline): GatedPlan =>
+const baseline: GateBaseline = baselineOf(recoveries(middleFirst), host)
+const gated = (model: RepeatModel, before: GateBaseline | null = baseline): GatedPlan =>
   gatePlan('plan.yaml', model.result, before)
 
 describe('if seeds differ much, runs are compared with those of the same seed', () => {
   const rest = around(200, 15)
   const hardFirst = [500, 520, 540, 560, 580]
-  const saved = (ms: number[]): Baseline => parseBaselines(formatBaselines([baselineOf(recoveries(ms), host)]), '')[0]!
-  const answerOf = (ms: number[], before: Baseline) => gated(recoveries(ms), before).expectations[0]!.baseline!.answer
+  const saved = (ms: number[]): GateBaseline =>
+    parseBaselines(formatBaselines([baselineOf(recoveries(ms), host)]), '')[0]!
+  const answerOf = (ms: number[], before: GateBaseline) =>
+    gated(recoveries(ms), before).expectations[0]!.baseline!.answer
 
   it('so that a plan passes whose first seeds are the hard ones', () => {
     expect(answerOf(hardFirst, saved([...hardFirst, ...rest]))).toBe('not worse')

@@ -4,12 +4,12 @@ import { withoutActions } from '@shared/run/drills/without-actions'
 import type { EventDetails } from '@shared/run/records/event'
 import { closedByLab } from '../../../src-main/checkup/weaknesses/wording'
 import { failoversOf, interventionsOf } from '../../../src-main/judge/interventions'
-import { summaryOf } from '../../../src-main/cli/summary'
+import { terminalSummary } from '../../../src-main/cli/summary'
 import { planOfContainers, planOfShop } from '../plan/faults/shop'
 import { changed } from './model'
 
 const summaryWith = (...events: EventDetails[]): string =>
-  summaryOf(
+  terminalSummary(
     changed(({ report }) => void Object.assign(report, interventionsOf(events))),
     400,
   )
@@ -71,5 +71,5 @@ it('it says that the lab has failed over for a container, if a fault leaves some
   expect(failovers('crash', ['db'])).toEqual({})
   expect(failovers('crash', ['payments1'], planOfShop)).toEqual({})
   const model = changed(({ report }) => void Object.assign(report, said))
-  expect(summaryOf(model, 400)).toMatch(/During f, .* on web→payments .* doesn’t show that the callers fail over/)
+  expect(terminalSummary(model, 400)).toMatch(/During f, .* on web→payments .* doesn’t show that the callers fail over/)
 })

@@ -7,7 +7,7 @@ import { figuresOf } from '@shared/result/runs'
 import { localTime } from '@shared/result/words/numbers'
 import type { FaultResult, Report } from '@shared/run/report'
 import { judge } from '../../../src-main/judge/judge'
-import { summaryOf as summaryOfModel } from '../../../src-main/cli/summary'
+import { terminalSummary } from '../../../src-main/cli/summary'
 import { textFormats } from '../../../src-main/report/formats'
 import { renderHtml } from '../../../src-main/report/html'
 import { crash, expectation, load, plan, records, REFUSED, timedOut } from '../judge/run'
@@ -20,7 +20,7 @@ const figure = (name: string, of: Report) => {
   const { value, quantity, note } = keyFigures(of).find((one) => one.name === name)!
   return { value: plain(cellText(value, quantity)), note }
 }
-const terminalText = (of: Report) => summaryOfModel({ ...model, report: of }, 200)
+const terminalText = (of: Report) => terminalSummary({ ...model, report: of }, 200)
 
 describe('an invalid run', () => {
   const invalid: Report = {
@@ -78,7 +78,7 @@ describe('an objective that was missed, although the plan holds', () => {
 
   it('is named in every format, but not in the opening, and leaves it as it is', () => {
     expect(judged.report).toMatchObject({ verdict: 'HELD', summary: `HELD: The one expectation was met. ${sentence}` })
-    expect(summaryOfModel(judged, 400).trim().split('\n')[0]).not.toContain('objective')
+    expect(terminalSummary(judged, 400).trim().split('\n')[0]).not.toContain('objective')
     for (const [format, render] of Object.entries(textFormats)) expect(render(judged), format).toContain(sentence)
   })
 
@@ -260,7 +260,7 @@ describe('an outage without an alert', () => {
 
 describe('the time of a run', () => {
   it('is local on the terminal, like the one in the list of runs', () => {
-    expect(summaryOfModel(model, 200)).toContain(` · ${localTime(model.startedAt)} · `)
+    expect(terminalSummary(model, 200)).toContain(` · ${localTime(model.startedAt)} · `)
   })
 
   it('is UTC, and says so, in a file that leaves this computer', () => {

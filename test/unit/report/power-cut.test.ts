@@ -1,6 +1,6 @@
 /** What a result says about its power cuts. */
 import { expect, it } from 'vitest'
-import { summaryOf } from '../../../src-main/cli/summary'
+import { terminalSummary } from '../../../src-main/cli/summary'
 import { changed, model } from './model'
 
 function summaryWith(droppedBytes: readonly number[], lostWrites: number): string {
@@ -8,7 +8,7 @@ function summaryWith(droppedBytes: readonly number[], lostWrites: number): strin
     report.lost_writes = lostWrites
     droppedBytes.forEach((bytes, index) => (report.faults[index]!.dropped_bytes = bytes))
   })
-  return summaryOf(cut, 300)
+  return terminalSummary(cut, 300)
 }
 
 it('it gives the dropped bytes of all cuts', () => {
@@ -27,5 +27,5 @@ it('a cut that found nothing to discard is called a plain crash', () => {
 })
 
 it('a run without a power cut mentions none', () => {
-  expect(summaryOf(model, 300)).not.toContain('power cut')
+  expect(terminalSummary(model, 300)).not.toContain('power cut')
 })

@@ -3,7 +3,7 @@ import { compareRuns } from '@shared/result/studies/side-by-side'
 import { formatOperation, readHistory, readNamedHistory } from '@shared/run/records/history'
 import type { AnyOperation } from '@shared/run/records/operation'
 import { noDescriptions } from '@shared/descriptions/in-plan'
-import { summaryOf } from '../../../src-main/cli/summary'
+import { terminalSummary } from '../../../src-main/cli/summary'
 import { textFormats } from '../../../src-main/report/formats'
 import { expectation } from '../judge/run'
 import { judgeShop, ofOrders, REFUSED, retrying } from '../judge/shop'
@@ -13,7 +13,7 @@ const slow = judgeShop({ course: ofOrders((ms) => retrying(ms, 3)), plan: { expe
 const squeezed = (text: string): string => text.replaceAll(/ +/g, ' ')
 
 it('the terminal has faults × requests, and names the timeout', () => {
-  const text = squeezed(summaryOf(slow, 100))
+  const text = squeezed(terminalSummary(slow, 100))
   expect(text).toContain(
     ['Fault order search', 'baseline ✓ 100 % · 4 ms ✓ 100 % · 4 ms', 'f ✕ 25 % · 3.00 s · 500 ✓ 100 % · 4 ms'].join(
       '\n',
@@ -39,20 +39,20 @@ it.each([
       return { ...period, requests, sent_bytes: sent }
     })
     const model = { ...slow, report: { ...slow.report, links: [{ ...link, periods }] } }
-    expect(summaryOf(model, 100).includes('▼')).toBe(isMarked)
+    expect(terminalSummary(model, 100).includes('▼')).toBe(isMarked)
   },
 )
 
 it('the terminal has the whole text of an error that the table shortens', () => {
   const open = { ...REFUSED, failure: { status: 503, error: '503 Breaker is open' } }
-  expect(summaryOf(judgeShop({ course: ofOrders(() => open) }), 100)).toContain(
+  expect(terminalSummary(judgeShop({ course: ofOrders(() => open) }), 100)).toContain(
     '- order failed with “503 Breaker is open” (during f).',
   )
-  expect(summaryOf(slow, 100)).not.toContain('order failed with')
+  expect(terminalSummary(slow, 100)).not.toContain('order failed with')
 })
 
 it('a narrow terminal continues the table below itself', () => {
-  expect(squeezed(summaryOf(slow, 40))).toContain('f ✕ 25 % · 3.00 s · 500\n\nFault search\nbaseline ✓')
+  expect(squeezed(terminalSummary(slow, 40))).toContain('f ✕ 25 % · 3.00 s · 500\n\nFault search\nbaseline ✓')
 })
 
 it('slow answers are marked although they are good', () => {

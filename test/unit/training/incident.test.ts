@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest'
 import { parsePlan } from '@shared/plan/parse'
 import { noDescriptions } from '@shared/descriptions/in-plan'
-import { Incident } from '../../../src-main/training/incident'
+import { IncidentWatch } from '../../../src-main/training/incident'
 
 const { plan } = parsePlan(
   `faultline: 1
@@ -16,7 +16,7 @@ slos: [{ name: a, objective: 99%, good: { outcome: ok } }]
 
 /** Returns when and why the incident is over. @param goodAt ratio of good requests at a time in s */
 function play(goodAt: (second: number) => number, declaredFromS = Infinity): [number, string] {
-  const incident = new Incident(plan!)
+  const incident = new IncidentWatch(plan!)
   for (let ms = 0; ; ms += 200) {
     const over = incident.update(ms, goodAt(ms / 1_000), ms / 1_000 >= declaredFromS)
     if (over) return [ms / 1_000, over]

@@ -13,9 +13,9 @@ import { isMainThread } from 'node:worker_threads'
 import { Gate } from '../../../tap/relay/gate'
 import { Holder, holdPorts } from '../../../tap/relay/holder'
 import { PortWatch } from '../../../tap/relay/port-watch'
-import { isConfirmed } from './lookups'
+import { isLookupConfirmed } from './lookups'
 import { ALIVE_EVERY_MS, type FromBridge, type FromAmbassador, type LookUp, AMBASSADOR_ENV } from './messages'
-import { type Channel, Tunnel } from './tunnel'
+import { type TunnelChannel, Tunnel } from './tunnel'
 
 const BRIDGE_WITHIN_MS = 120_000
 const TOKEN_WITHIN_MS = 10_000
@@ -36,7 +36,7 @@ class ContainerPort {
     this.watch = new PortWatch(address, port, () => report(this.watch.isListening))
   }
 
-  connect(channel: Channel): void {
+  connect(channel: TunnelChannel): void {
     const socket = this.watch.connect()
     this.opening.add(socket)
     socket.once('connect', () => {
@@ -147,6 +147,7 @@ async function lookUp(order: LookUp): Promise<void> {
   const untilMs = performance.now() + LOOK_UP_FOR_MS
   for (; performance.now() < untilMs; await delay(LOOK_UP_EVERY_MS)) {
     const own = { name: hostname(), addresses: ownAddresses().map(({ address }) => address) }
-    if (await isConfirmed(order, resolver, own)) return tunnel.send({ type: 'looked-up', resolves: order.resolves })
+    if (await isLookupConfirmed(order, resolver, own))
+      return tunnel.send({ type: 'looked-up', resolves: order.resolves })
   }
 }

@@ -4,7 +4,7 @@ import type { Duplex } from 'node:stream'
 import { setTimeout as delay } from 'node:timers/promises'
 import type { Engine } from '../../../lab/containers/engine'
 import { ALIVE_EVERY_MS, type FromBridge, type FromAmbassador, type AmbassadorConfig } from './messages'
-import { type Channel, Tunnel, type TunnelListener } from './tunnel'
+import { type TunnelChannel, Tunnel, type TunnelListener } from './tunnel'
 
 const RETRY_AFTER_MS = 50
 
@@ -65,7 +65,7 @@ export class Control {
     return this.sent.done
   }
 
-  open(node: string, port: number): Channel {
+  open(node: string, port: number): TunnelChannel {
     return this.tunnel.open({ node, port })
   }
 

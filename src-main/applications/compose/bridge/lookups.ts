@@ -6,7 +6,7 @@ import type { LookUp } from './messages'
  * The engine passes an unknown name on to other servers, which may never answer. So silence counts as a name that
  * doesn't resolve, but only if the ambassador's own name does.
  */
-export async function isConfirmed(
+export async function isLookupConfirmed(
   { names, resolves }: LookUp,
   resolver: Resolver,
   own: { name: string; addresses: readonly string[] },

@@ -5,14 +5,14 @@ import { forwarderProcess } from '../../../tap/relay/protocol'
 import { stateUnder } from '../../../tap/messages'
 import { Addresses, addressesOf } from './addresses'
 import type { BridgeConfig, BridgeOrder, BridgeReport } from './messages'
-import { Seen } from './seen'
+import { ConnectionCounts } from './seen'
 import { BridgedService } from './service'
 
 const { config, report, onOrder, ready } = forwarderProcess<BridgeConfig, BridgeReport>()
 const engine = await Engine.at(config.engine)
 const addresses = new Addresses(({ id }) => addressesOf(engine, id), config.containers)
 const routes = new Map<string, GateState>()
-const traffic = { addresses, routes, seen: new Seen(report) }
+const traffic = { addresses, routes, seen: new ConnectionCounts(report) }
 const services = config.services.map((service) => new BridgedService(service, traffic, report))
 const named = (name: string): BridgedService | undefined => services.find((service) => service.config.name === name)
 

@@ -3,7 +3,7 @@ import type { Socket } from 'node:net'
 import { Gate } from '../../../tap/relay/gate'
 import { Target } from '../../../tap/target'
 import type { PortConfig } from './messages'
-import type { Channel } from './tunnel'
+import type { TunnelChannel } from './tunnel'
 
 export type ReplicaAddress = PortConfig['replicas'][number]
 
@@ -21,7 +21,7 @@ export class ContainerReplica implements Replica {
   /** @param open returns a new connection to the container */
   constructor(
     readonly address: ReplicaAddress,
-    open: () => Channel,
+    open: () => TunnelChannel,
     lostPort: (port: number) => void,
   ) {
     this.gate = new Gate(address.port, { holder: null, lostPort }, (socket) => {

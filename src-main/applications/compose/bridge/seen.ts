@@ -16,7 +16,7 @@ function countCall(calls: SeenLink['calls'], first: Buffer): void {
   calls[route] = (calls[route] ?? 0) + 1
 }
 
-export class Seen {
+export class ConnectionCounts {
   private readonly links = new Map<string, SeenLink>()
   private readonly changed = new Set<SeenLink>()
   private readonly intervened = new Map<string, ClosedConnections>()

@@ -6,15 +6,15 @@ import { type GateState, mildest, stateBefore } from '../../../tap/relay/gate'
 import type { Addresses } from './addresses'
 import type { PortConfig } from './messages'
 import { LocalReplica, type Replica } from './replicas'
-import { beginsHttp1, type Seen } from './seen'
-import type { Channel } from './tunnel'
+import { beginsHttp1, type ConnectionCounts } from './seen'
+import type { TunnelChannel } from './tunnel'
 
 /** A tap opens its address a moment after the ambassador has opened its port. */
 const [TAP_OPEN_WITHIN_MS, RETRY_AFTER_MS] = [100, 2]
 
 /** What all ports of the bridge share. */
 export interface Traffic {
-  readonly seen: Seen
+  readonly seen: ConnectionCounts
   /** by proxy: what its faults do to a new connection; absent = nothing */
   readonly routes: ReadonlyMap<string, GateState>
   readonly addresses: Pick<Addresses, 'containerAt' | 'exitsOf'>
@@ -51,7 +51,7 @@ export class ServicePort {
   }
 
   /** @param address the IP address of the caller @param owner the caller of the ambassador; null = it is the shared one */
-  async accept(channel: Channel, address: string, owner: string | null = null): Promise<void> {
+  async accept(channel: TunnelChannel, address: string, owner: string | null = null): Promise<void> {
     const isHttp = new Promise((resolve) => channel.once('data', (first) => resolve(beginsHttp1(first))))
     const caller = await this.traffic.addresses.containerAt(address)
     if (!caller) return this.acceptStranger(channel, address)
@@ -71,7 +71,7 @@ export class ServicePort {
   }
 
   /** A connection that was accepted during a drop waits for its end with all its data. As in the tap, that is lost if its caller dies. */
-  private async passToLink(channel: Channel, link: PortConfig['links'][number], name: string): Promise<void> {
+  private async passToLink(channel: TunnelChannel, link: PortConfig['links'][number], name: string): Promise<void> {
     const { seen, addresses } = this.traffic
     const exits = addresses.exitsOf(link.from)
     if (this.stateFor(link.from) === 'dropping') seen.wronglyAccepted(name, 'not-dropped')
@@ -94,7 +94,7 @@ export class ServicePort {
   }
 
   /** It could reach a container without the lab too, but not a process of this computer or a host elsewhere. */
-  private async acceptStranger(channel: Channel, address: string): Promise<void> {
+  private async acceptStranger(channel: TunnelChannel, address: string): Promise<void> {
     this.traffic.seen.stranger(address, this.service, this.config.number)
     if (this.replicas.some((replica) => replica instanceof LocalReplica)) channel.abort()
     else await this.passUnchanged(channel)
@@ -115,7 +115,7 @@ export class ServicePort {
     )
   }
 
-  private async passUnchanged(channel: Channel): Promise<void> {
+  private async passUnchanged(channel: TunnelChannel): Promise<void> {
     const listening = this.replicas.filter(({ isListening }) => isListening)
     const address = listening[this.turn++ % listening.length]?.address
     if (address && (await attachTo(channel, address.host, address.port))) return
@@ -130,7 +130,7 @@ export class ServicePort {
 }
 
 /** Connects a channel with a port. Resolves with false if the port refuses. */
-function attachTo(channel: Channel, host: string, port: number): Promise<boolean> {
+function attachTo(channel: TunnelChannel, host: string, port: number): Promise<boolean> {
   const socket = connect({ host, port, noDelay: true, allowHalfOpen: true }).on('error', () => undefined)
   return new Promise((resolve) => {
     socket.once('close', () => resolve(false))

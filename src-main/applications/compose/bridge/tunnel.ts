@@ -27,12 +27,12 @@ export interface Sent {
 
 export interface TunnelListener<Other extends Sent> {
   message(message: Other['message']): void
-  opened(channel: Channel, header: Other['header']): void
+  opened(channel: TunnelChannel, header: Other['header']): void
   closed(): void
 }
 
 export class Tunnel<Own extends Sent, Other extends Sent> {
-  private readonly channels = new Map<number, Channel>()
+  private readonly channels = new Map<number, TunnelChannel>()
   /** the start of a frame whose rest has not arrived */
   private unread: Buffer = NOTHING
   /** resumes the channels that have paused for the queue */
@@ -55,7 +55,7 @@ export class Tunnel<Own extends Sent, Other extends Sent> {
     this.write(MESSAGE, 0, Buffer.from(JSON.stringify(message)))
   }
 
-  open(header: Own['header']): Channel {
+  open(header: Own['header']): TunnelChannel {
     const id = this.nextId
     this.nextId = (id + 2) % 2 ** 32
     this.write(OPEN, id, Buffer.from(JSON.stringify(header)))
@@ -67,8 +67,8 @@ export class Tunnel<Own extends Sent, Other extends Sent> {
     for (const channel of this.channels.values()) channel.abort()
   }
 
-  private add(id: number): Channel {
-    const channel = new Channel(
+  private add(id: number): TunnelChannel {
+    const channel = new TunnelChannel(
       (kind, payload) => this.write(kind, id, payload),
       () => this.channels.delete(id),
       (resume) => this.socket.writableLength > QUEUE_BYTES && this.waiting.push(resume) > 0,
@@ -110,7 +110,7 @@ export class Tunnel<Own extends Sent, Other extends Sent> {
 }
 
 /** One connection in a tunnel. It emits `data` as it arrives, even before it has a socket. */
-export class Channel extends EventEmitter<{ data: [Buffer] }> {
+export class TunnelChannel extends EventEmitter<{ data: [Buffer] }> {
   private socket: Socket | null = null
   /** the frames that wait for the socket */
   private readonly early: [kind: number, payload: Buffer][] = []

@@ -14,7 +14,7 @@ const RECORD = [0xc0, HEADER_BYTES, 0, TYPE_A, 0, 1, 0, 0, 0, 60, 0, 4]
 const OF_CONTAINER = /^(?:[\da-f]{12}|faultline-[^.]+(?:\.[^.]+)?\.faultline-[^.]+)$/
 const NEVER_OUTSIDE = /^$|(?:^|\.)(?:arpa|localhost)$/
 
-export interface Question {
+export interface DnsQuestion {
   /** in lower case */
   name: string
   type: number
@@ -23,7 +23,7 @@ export interface Question {
 }
 
 /** Returns null if the query is cut off or not valid. */
-export function questionIn(query: Buffer): Question | null {
+export function questionIn(query: Buffer): DnsQuestion | null {
   const labels: string[] = []
   let at = HEADER_BYTES
   for (; query[at] !== 0; at += query[at]! + 1) {
@@ -37,7 +37,7 @@ export function questionIn(query: Buffer): Question | null {
 }
 
 /** @param result an IPv4 address, or the code of an error */
-export function answerTo(query: Buffer, { type, endBytes }: Question, result: string | number): Buffer {
+export function dnsAnswer(query: Buffer, { type, endBytes }: DnsQuestion, result: string | number): Buffer {
   const record = typeof result === 'string' && type === TYPE_A ? [...RECORD, ...result.split('.').map(Number)] : []
   const answer = Buffer.concat([query.subarray(0, endBytes), Buffer.from(record)])
   answer.writeUInt16BE(FLAGS + (typeof result === 'number' ? result : 0), 2)
@@ -46,7 +46,7 @@ export function answerTo(query: Buffer, { type, endBytes }: Question, result: st
 }
 
 /** What the resolver knows about names, for one caller. */
-export interface Names {
+export interface KnownNames {
   /** the names within the project */
   own: readonly string[]
   allowed: readonly string[]
@@ -55,7 +55,10 @@ export interface Names {
 }
 
 /** Returns the error for a name without a relay, and the outside host that the caller wanted; null = it wanted none. */
-export function refusalOf({ name: asked, type }: Question, names: Names): { code: number; stopped: string | null } {
+export function refusalOf(
+  { name: asked, type }: DnsQuestion,
+  names: KnownNames,
+): { code: number; stopped: string | null } {
   const isOwn = (name: string): boolean => names.own.includes(name) || OF_CONTAINER.test(name)
   // Without the lab, Docker on Linux usually answers so for a service that is away. With a search domain it must not:
   // musl and c-ares would give up before they try the name itself.

@@ -21,7 +21,7 @@ import { visible } from '@shared/visible'
 import type { Engine } from '../../../lab/containers/engine'
 import { isAtLeast } from '../../../setup/environment.mjs'
 import { withoutSecrets } from '../../../lab/processes/logs'
-import type { Finding } from '../../third-parties/findings'
+import type { ProxyFinding } from '../../third-parties/findings'
 import type { UserProject } from '../user-project'
 import { Helper, type HelperSetting } from './helper'
 
@@ -33,7 +33,7 @@ const NO_GATEWAY = { 'com.docker.network.bridge.inhibit_ipv4': 'true' }
 
 export interface EgressListener {
   /** gets each pair of a service and a host once */
-  stopped(finding: Finding): void
+  stopped(finding: ProxyFinding): void
   broken(what: Message): void
 }
 
@@ -57,7 +57,7 @@ interface Stop {
 const keyOf = ({ service, host }: Omit<Stop, 'what'>): string => `${service} ${host}`
 
 export class Egress {
-  readonly findings: Finding[] = []
+  readonly findings: ProxyFinding[] = []
   /** null = all */
   private readonly allowed: Host[] | null
   private readonly helpers: Helper[] = []

@@ -8,7 +8,7 @@ import { BlockList, connect, createServer, type Socket } from 'node:net'
 import { networkInterfaces } from 'node:os'
 import { createInterface } from 'node:readline'
 import { setTimeout as delay } from 'node:timers/promises'
-import { answerTo, NO_SUCH_NAME, questionIn, refusalOf } from './dns'
+import { dnsAnswer, NO_SUCH_NAME, questionIn, refusalOf } from './dns'
 
 export type EgressOrder =
   | { role: 'relay'; host: string; ports: number[] }
@@ -65,7 +65,7 @@ function resolve({ relays, own, searched }: Extract<EgressOrder, { role: 'resolv
     const question = questionIn(query)
     if (!question) return
     const reply = (result: string | number): void =>
-      server.send(answerTo(query, question, result), port, from, () => {})
+      server.send(dnsAnswer(query, question, result), port, from, () => {})
     if (Object.hasOwn(relays, question.name)) return reply(relays[question.name]!.find(isBeside(from)) ?? NO_SUCH_NAME)
     const { code, stopped: host } = refusalOf(question, {
       own,

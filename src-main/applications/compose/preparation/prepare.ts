@@ -8,14 +8,14 @@ import { message } from '@shared/languages/message'
 import type { Message, Text } from '@shared/languages/text'
 import { outlinedPlanOf, parsePlan } from '@shared/plan/parse'
 import type { Plan } from '@shared/plan/plan'
-import type { Survey } from '@shared/descriptions/compose/survey'
+import type { ProjectSurvey } from '@shared/descriptions/compose/survey'
 import { type Description, namedRequestsOf } from '@shared/descriptions/description'
 import { type TrialStep, unusedLinksIn } from '@shared/descriptions/trial'
 import { readSystem, systemPath, systemsFrom } from '../../loading/read-system'
 import type { DataFolder } from '../../../lab/processes/paths'
 import { provideImages } from '../images'
 import { rememberUnusedLinks } from '../../links/unused-links'
-import { descriptionFor, trustedAt, useOf } from '../../loading/located'
+import { loadPlanDescription, trustedAt, useOf } from '../../loading/located'
 import { currentSurvey, saveSurvey, wasSurveyed } from '../../loading/surveys'
 import { trySystem } from '../../trial/trial'
 import { requireComposeFor } from '../../loading/compose-files'
@@ -119,7 +119,7 @@ export async function prepareProject(
   }
   if (earlier) saveSurvey(description, home, extended(earlier, currentSurvey(description, home) ?? earlier))
   else if (!steps.some(hasFailed)) rememberUnusedLinks(data, file, text, unusedLinksIn(steps))
-  const surveyed = descriptionFor({ reference: file, settings: {} }).description
+  const surveyed = loadPlanDescription({ reference: file, settings: {} }).description
   onNote(say.found(contentsOf(surveyed)))
   const [failures, warnings] = [steps.filter(hasFailed).length, steps.filter(({ warning }) => warning).length]
   if (failures + warnings > 0 && !lacksRequests(surveyed)) onNote(say.problems(failures, warnings, shown))
@@ -127,7 +127,7 @@ export async function prepareProject(
 }
 
 /** A plan may set a value that breaks requests, in order to measure that. What was found with other values stays. */
-function extended(earlier: Survey, survey: Survey): Survey {
+function extended(earlier: ProjectSurvey, survey: ProjectSurvey): ProjectSurvey {
   const services = Object.entries(survey.services).map(([name, found]) => {
     const { page, mainPort, speaks } = earlier.services[name] ?? found
     return [name, page === null || mainPort !== found.mainPort ? found : { ...found, page, speaks }]

@@ -5,7 +5,7 @@ import { promisesOf } from '../../base-plan'
 import { type Experiment, missingIn } from '../../experiments/experiment'
 import { duringFault } from '../../judged'
 import { type Case, type Cause, type Explanation, failures, hangs } from '../cause'
-import { badShareOf, endingOf, namesOf, affectedRequests } from '../evidence'
+import { badShareOf, endingOf, symptomNames, affectedRequests } from '../evidence'
 import { situationOf, sufferingOf } from '../wording'
 
 const { title, seen: say } = message.weaknesses
@@ -31,7 +31,7 @@ function ofBystanders(
     ({ op }) =>
       op !== undefined && (judgesBystanders(experiment) || observed.isBystander(op, service)) && isMeant(op, service),
   )
-  const [names, callers] = [namesOf(symptoms), observed.callersOf(service)]
+  const [names, callers] = [symptomNames(symptoms), observed.callersOf(service)]
   const isCleared = callers !== null && !names.some((name) => callers.includes(name))
   const seen = [
     situationOf(one),
@@ -83,7 +83,7 @@ export const fallbackGap: Cause = {
         hasErrors && observed.dependence(op!, service) !== 'needed' && observed.survived(op!, service) !== undefined
       )
     })
-    const names = namesOf(symptoms)
+    const names = symptomNames(symptoms)
     if (names.length === 0) return []
     const other = observed.survived(names[0]!, service)!
     const same = names.filter((name) => observed.survived(name, service) === other)
@@ -98,7 +98,7 @@ const hasDeclaredNeeds = ({ basis }: Case): boolean => Object.keys(promisesOf(ba
 
 function ofNeed(symptoms: ExpectationResult[], one: Case): Pick<Explanation, 'symptoms' | 'seen' | 'weight'> {
   const hasErrors = affectedRequests(symptoms, one.report).every((impact) => endingOf(impact) === 'error')
-  const weight = Number(hasErrors) * namesOf(symptoms).length
+  const weight = Number(hasErrors) * symptomNames(symptoms).length
   return { symptoms, seen: [situationOf(one), ...sufferingOf(symptoms, one)], weight }
 }
 
@@ -109,7 +109,7 @@ export const hardDependency: Cause = {
     const service = missingIn(one.experiment)
     if (service === null || hasDeclaredNeeds(one)) return []
     const symptoms = failedAs('needed', service, one)
-    return [{ place: service, title: title.hardDependency(namesOf(symptoms), service), ...ofNeed(symptoms, one) }]
+    return [{ place: service, title: title.hardDependency(symptomNames(symptoms), service), ...ofNeed(symptoms, one) }]
   },
 }
 

@@ -8,7 +8,7 @@ import { findingOf } from '../../experiments/metrics'
 import { noticedFor } from '../../sentences'
 import { type Case, type Cause, unrecovered } from '../cause'
 import { isPlain, missingIn, placeIn } from '../../experiments/experiment'
-import { byLoss, hurtAfterwards, namesOf, affectedRequests, waitOn } from '../evidence'
+import { byLoss, hurtAfterwards, symptomNames, affectedRequests, waitOn } from '../evidence'
 import { linksTowards } from '../../paths'
 import { aftermathOf, newLineOf, outcomesOf } from '../wording'
 import { precedesExit } from './exits'
@@ -62,7 +62,7 @@ function placeOf(finding: FindingKind, symptoms: ExpectationResult[], one: Case)
   if (missing === null) return leaderOf(experiment) ?? id
   // An answer that is wrong only if a call is cut short, or late, has a cause of its own.
   const isUsual = (request: string): boolean => observed.reliance(request, missing) === 'wrong-answers'
-  return finding !== 'wrong-answers' || isPlain(experiment) || namesOf(symptoms).some(isUsual) ? missing : id
+  return finding !== 'wrong-answers' || isPlain(experiment) || symptomNames(symptoms).some(isUsual) ? missing : id
 }
 
 /** Returns the service that its callers can't use during an experiment, if only for a moment. */

@@ -11,7 +11,7 @@ import { duringFault } from '../../judged'
 import { noticedFor } from '../../sentences'
 import { type Case, type Cause, type Explanation, failures, hangs, withMetric } from '../cause'
 import { missingIn } from '../../experiments/experiment'
-import { endingOf, namesOf, type Wait, waitOn } from '../evidence'
+import { endingOf, symptomNames, type Wait, waitOn } from '../evidence'
 import { canReach, linksTowards } from '../../paths'
 import { plainly, situationOf, sufferingOf } from '../wording'
 
@@ -32,7 +32,7 @@ export const headOnlyTimeout: Cause = {
       observed.of(request, experiment.service!).some((it) => it.experiment.kind === 'silent' && it.outcome !== 'hangs')
     if (experiment.kind !== 'stalled') return []
     return waitsIn(one).flatMap((found) => {
-      const hung = namesOf(hangs(found))
+      const hung = symptomNames(hangs(found))
       if (found.link !== found.place || hung.length === 0 || !hung.every(hadTimeout)) return []
       const seen = [...found.seen, say.notWhenSilent(hung, experiment.service!)]
       return [{ ...found, title: title.headOnlyTimeout(...endsOf(found.place)), seen }]
@@ -77,7 +77,7 @@ function waitsIn(one: Case): Explanation[] {
   const { experiment, report, observed } = one
   const missing = experiment.kind === 'fallback' ? experiment.service : missingIn(experiment)
   if (missing === null) return []
-  const hung = namesOf(hangs(one))
+  const hung = symptomNames(hangs(one))
   const hasWaited = ({ op }: ExpectationResult): boolean => {
     const impact = duringFault(report).find(({ name }) => name === op)
     if (op === undefined || observed.dependence(op, missing) === 'needed') return false
@@ -114,7 +114,7 @@ const ENDLESS_MS = 31_000
 function ofWait(place: string, symptoms: ExpectationResult[], one: Case): Explanation {
   const { basis, longReport } = one
   const [caller, called] = endsOf(place)
-  const hung = namesOf(hangs({ symptoms }))
+  const hung = symptomNames(hangs({ symptoms }))
   const endsIn = (report: Report) =>
     duringFault(report).filter(({ name, real_ends }) => hung.includes(name) && real_ends)
   const report = longReport && endsIn(longReport).length > 0 ? longReport : one.report

@@ -6,7 +6,7 @@
 import { existsSync } from 'node:fs'
 import { delimiter, isAbsolute, join } from 'node:path'
 import type { Processes } from '../platform'
-import { ask } from '../tools'
+import { runTool } from '../tools'
 import { privateFile } from './proc'
 
 const TRIAL_MARK = '8999999999999999999'
@@ -39,5 +39,7 @@ function workingPrlimit(): string | null {
   const folders = ['/usr/bin', '/bin', ...(process.env['PATH'] ?? '').split(delimiter).filter(isAbsolute)]
   const path = folders.map((folder) => join(folder, 'prlimit')).find(existsSync)
   if (path === undefined) return null
-  return markIn(ask([path, optionFor(TRIAL_MARK), '--', 'cat', '/proc/self/limits']).text) === TRIAL_MARK ? path : null
+  return markIn(runTool([path, optionFor(TRIAL_MARK), '--', 'cat', '/proc/self/limits']).text) === TRIAL_MARK
+    ? path
+    : null
 }

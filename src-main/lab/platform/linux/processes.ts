@@ -1,5 +1,5 @@
 /** The processes of Linux, from /proc (proc(5)). */
-import type { Processes, ProcessState, ProcessTable, Usage } from '../platform'
+import type { Processes, OsProcessState, ProcessTable, Usage } from '../platform'
 import { canMark, marked, markOf, wasNotExecuted } from './marks'
 import { allPids, privateFile, privateLink, procFile, unprivilegedUser } from './proc'
 
@@ -30,7 +30,7 @@ function byPid<T>(pids: readonly number[], read: (pid: number) => T | null): Map
   return found
 }
 
-function stateOf(pid: number): ProcessState | null {
+function stateOf(pid: number): OsProcessState | null {
   const stat = statOf(pid)
   if (!stat) return null
   const [letter, parent, , session, terminal] = stat.fields

@@ -6,7 +6,7 @@ import { createReadStream, readFileSync } from 'node:fs'
 import { createInterface } from 'node:readline'
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import type { OpenSocket, Protocol, Sockets } from '../platform'
-import { endIn, type Row, rowsIn } from '../socket-tables'
+import { endIn, type SocketRow, rowsIn } from '../socket-tables'
 import { askSoon } from '../tools'
 import { allPids, privateFolder, privateLink } from './proc'
 
@@ -56,7 +56,7 @@ async function ownersOf(unknown: Set<string>, groups: AsyncIterable<readonly num
 }
 
 /** Lets other work run after each process: there can be thousands, and the caller may be carrying connections. */
-async function heldBy(pids: readonly number[], rows: readonly Row[]): Promise<OpenSocket[]> {
+async function heldBy(pids: readonly number[], rows: readonly SocketRow[]): Promise<OpenSocket[]> {
   const byInode = new Map(rows.map(({ inode, ...socket }) => [inode, socket]))
   const found: OpenSocket[] = []
   for (const pid of byInode.size === 0 ? [] : pids) {
@@ -71,13 +71,13 @@ const inodesOf = (pid: number): string[] =>
     (fd) => /^socket:\[(\d+)\]$/.exec(privateLink(pid, `fd/${fd}`) ?? '')?.[1] ?? [],
   )
 
-async function openRows(protocol: Protocol): Promise<Row[]> {
+async function openRows(protocol: Protocol): Promise<SocketRow[]> {
   if (protocol === 'udp') return (await ss('-uanHe')) ?? readTables('udp', /./)
   return (await ss('-tnHe', 'state', 'established', 'state', 'listening')) ?? readTables('tcp')
 }
 
 /** Returns null if `ss` is missing or fails. */
-async function ss(...args: string[]): Promise<Row[] | null> {
+async function ss(...args: string[]): Promise<SocketRow[] | null> {
   const { code, text } = await askSoon(['ss', ...args])
   if (code !== 0) return null
   return [...text.matchAll(/(\S+):(\d+)\s+(\S+):(\d+|\*)\s.*\bino:(\d+)/g)].map(
@@ -93,7 +93,7 @@ async function ss(...args: string[]): Promise<Row[] | null> {
 
 const CONNECTED_OR_LISTENING = /01|0A/
 
-function readTables(protocol: Protocol, states = CONNECTED_OR_LISTENING): Row[] {
+function readTables(protocol: Protocol, states = CONNECTED_OR_LISTENING): SocketRow[] {
   return [`/proc/net/${protocol}`, `/proc/net/${protocol}6`].flatMap((table) => rowsIn(textOf(table), states))
 }
 

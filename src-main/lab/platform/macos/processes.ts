@@ -5,7 +5,7 @@
  * `-ww`, and exit code 1 if nothing is found. ps/keyword.c has the keywords of `-o`, and ps/print.c their formats.
  */
 import { setTimeout as delay } from 'node:timers/promises'
-import type { Processes, ProcessState, ProcessTable, Usage } from '../platform'
+import type { Processes, OsProcessState, ProcessTable, Usage } from '../platform'
 import { search, searchSoon, type Tool } from '../tools'
 import { foldersIn, foldersQuery } from './lsof'
 
@@ -66,8 +66,8 @@ const rowsIn = (text: string): Map<number, string> =>
   new Map([...text.matchAll(/^ *(\d+) +(.*)$/gm)].map(([, pid, rest = '']) => [Number(pid), rest]))
 
 /** Reads lines such as `501 1 501 Ss ?? Tue Mar  3 09:15:02 2026 valkey-server`. */
-export function statesIn(text: string): Map<number, ProcessState> {
-  const states = new Map<number, ProcessState>()
+export function statesIn(text: string): Map<number, OsProcessState> {
+  const states = new Map<number, OsProcessState>()
   for (const [pid, row] of rowsIn(text)) {
     const [parent, group, letters = '', terminal = '', ...rest] = row.trim().split(/ +/)
     if (letters.startsWith('Z')) continue
@@ -94,7 +94,7 @@ function listIn(text: string, isSettled: IsSettled = () => false) {
 }
 
 function tableOf(
-  states: Map<number, ProcessState>,
+  states: Map<number, OsProcessState>,
   commands: () => Map<number, string>,
   folders: () => Map<number, string>,
 ): ProcessTable {

@@ -6,7 +6,7 @@ import type { ChangeInProgress } from '../../core/types'
 import type { NodeParts } from '../assemble'
 import { say } from '../say'
 import { readBody } from './body'
-import { type NodeApi, type Route, sendError, sendJson, sendMethodNotAllowed } from './route'
+import { type NodeApi, type HttpRoute, sendError, sendJson, sendMethodNotAllowed } from './route'
 
 const { declined } = say
 
@@ -23,7 +23,7 @@ type Action = (context: Context, body: Record<string, unknown>) => void | Promis
 /** To add an action, write its function below and list it here. */
 const ACTIONS: Record<string, Action> = { transfer, snapshot, members }
 
-export const admin: Route = {
+export const admin: HttpRoute = {
   prefix: '/admin/',
   handle({ request, response, method, path, node }) {
     if (!isAuthorized(request.headers.authorization, node.config.token)) {

@@ -9,7 +9,7 @@ export const BODY_BYTES_MAX = 16 * 1024 * 1024
 /** Memory for the bodies of all requests of this node together. */
 const BUFFERED_BYTES_MAX = 256 * 1024 * 1024
 
-export type Body =
+export type ReceivedBody =
   | { kind: 'whole'; bytes: Buffer }
   | { kind: 'too-large' }
   /** larger than BODY_BYTES_MAX and still arriving */
@@ -20,11 +20,11 @@ export type Body =
 let bufferedBytes = 0
 
 /** @param done called once; not called if the client disconnects first */
-export function readBody(request: IncomingMessage, keptBytesMax: number, done: (body: Body) => void): void {
+export function readBody(request: IncomingMessage, keptBytesMax: number, done: (body: ReceivedBody) => void): void {
   const chunks: Buffer[] = []
   let keptBytes = 0
   let bytes = 0
-  let verdict: Exclude<Body['kind'], 'whole'> | null = null
+  let verdict: Exclude<ReceivedBody['kind'], 'whole'> | null = null
   const release = (): void => {
     bufferedBytes -= keptBytes
     keptBytes = 0
@@ -47,7 +47,7 @@ export function readBody(request: IncomingMessage, keptBytesMax: number, done: (
   })
   request.on('end', () => {
     if (verdict === 'endless') return
-    const body: Body =
+    const body: ReceivedBody =
       verdict !== null
         ? { kind: verdict }
         : { kind: 'whole', bytes: chunks.length === 1 ? chunks[0]! : Buffer.concat(chunks, keptBytes) }

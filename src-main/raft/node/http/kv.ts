@@ -10,8 +10,8 @@ import type { ReadAnswer, Refused, WriteAnswer } from '../answers'
 import type { Op, Outcome } from '../metrics'
 import { type CommandOp, encodeCommand, type Session } from '../state/command'
 import { VALUE_BYTES_MAX } from '../state/machine'
-import { type Body, BODY_BYTES_MAX, readBody } from './body'
-import { type Exchange, type NodeApi, type Route, send, sendError, sendMethodNotAllowed } from './route'
+import { type ReceivedBody, BODY_BYTES_MAX, readBody } from './body'
+import { type HttpExchange, type NodeApi, type HttpRoute, send, sendError, sendMethodNotAllowed } from './route'
 
 const PREFIX = '/kv/'
 const KEY_BYTES_MAX = 512
@@ -29,7 +29,7 @@ export interface KeyValueCall {
   /** @param name in lower case */
   header: (name: string) => string | undefined
   /** @param done called once; not called if the client disconnects first */
-  readBody: (keptBytesMax: number, done: (body: Body) => void) => void
+  readBody: (keptBytesMax: number, done: (body: ReceivedBody) => void) => void
   /** called once */
   answer: (status: number, json: string) => void
 }
@@ -43,7 +43,7 @@ export function serveKeyValue(call: KeyValueCall): void {
 }
 
 /** Takes requests that came through `node:http`. */
-export const kv: Route = {
+export const kv: HttpRoute = {
   prefix: PREFIX,
   handle(exchange) {
     const [encodedKey, action, ...more] = exchange.path.slice(PREFIX.length).split('/')
@@ -82,7 +82,7 @@ function operationOf(method: string, action: string | undefined): Op | null {
 }
 
 /** Closes the connection after the answer, because the client is still sending. */
-function closeAfterAnswer({ request, response }: Exchange): void {
+function closeAfterAnswer({ request, response }: HttpExchange): void {
   response.setHeader('connection', 'close')
   response.on('finish', () => request.destroy())
 }
@@ -104,7 +104,13 @@ function write(call: KeyValueCall, reply: Reply, op: CommandOp, key: string): vo
 }
 
 /** @returns the bytes for the log; null if the request was invalid and has been answered */
-function commandOf(op: CommandOp, key: string, session: Session | null, body: Body, reply: Reply): Buffer | null {
+function commandOf(
+  op: CommandOp,
+  key: string,
+  session: Session | null,
+  body: ReceivedBody,
+  reply: Reply,
+): Buffer | null {
   const refuse = (status: number, error: string): null => {
     reply.error(status, error)
     return null

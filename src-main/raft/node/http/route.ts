@@ -22,7 +22,7 @@ export interface NodeApi {
   transfer(to: string): Promise<TransferAnswer>
 }
 
-export interface Exchange {
+export interface HttpExchange {
   request: IncomingMessage
   response: ServerResponse
   method: string
@@ -33,10 +33,10 @@ export interface Exchange {
   node: NodeApi
 }
 
-export interface Route {
+export interface HttpRoute {
   /** The first matching route wins. A prefix without a trailing slash must match the whole path. */
   prefix: string
-  handle: (exchange: Exchange) => void
+  handle: (exchange: HttpExchange) => void
 }
 
 export function sendJson(response: ServerResponse, status: number, body: object): void {

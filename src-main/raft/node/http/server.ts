@@ -3,12 +3,12 @@ import { once } from 'node:events'
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http'
 import type { Socket } from 'node:net'
 import { admin } from './admin'
-import { type NodeApi, type Route, sendError } from './route'
+import { type NodeApi, type HttpRoute, sendError } from './route'
 import { healthz, prometheus, status } from './status'
 import { kv, serveKeyValue } from './kv'
 import { FastPathConnection } from './fast-path'
 
-const ROUTES: readonly Route[] = [kv, status, healthz, prometheus, admin, { ...admin, prefix: '/admin' }]
+const ROUTES: readonly HttpRoute[] = [kv, status, healthz, prometheus, admin, { ...admin, prefix: '/admin' }]
 
 /** Off: closing an idle connection can race with a request that was just sent, and a timer per request costs time. */
 const KEEP_ALIVE_MS = 0

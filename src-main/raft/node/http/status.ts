@@ -1,8 +1,8 @@
 /** GET /status: the node's identity, its view of the cluster, and the progress of its log and its peers. */
 import type { NodeParts } from '../assemble'
-import { type NodeApi, type Route, send, sendError, sendJson, sendMethodNotAllowed } from './route'
+import { type NodeApi, type HttpRoute, send, sendError, sendJson, sendMethodNotAllowed } from './route'
 
-export const status: Route = {
+export const status: HttpRoute = {
   prefix: '/status',
   handle({ method, response, node }) {
     if (method !== 'GET') return sendMethodNotAllowed(response, ['GET'])
@@ -45,7 +45,7 @@ function statusOf({ config: { id }, boot }: NodeApi, { driver, transport, startS
 }
 
 /** GET /healthz: 200 once the log is replayed and the node takes part in the cluster. */
-export const healthz: Route = {
+export const healthz: HttpRoute = {
   prefix: '/healthz',
   handle({ method, response, node }) {
     if (method !== 'GET') return sendMethodNotAllowed(response, ['GET'])
@@ -55,7 +55,7 @@ export const healthz: Route = {
 }
 
 /** GET /metrics in the Prometheus text format. */
-export const prometheus: Route = {
+export const prometheus: HttpRoute = {
   prefix: '/metrics',
   handle({ method, response, node }) {
     if (method !== 'GET') return sendMethodNotAllowed(response, ['GET'])

@@ -5,7 +5,7 @@
  * messages would only delay new ones once the link recovers.
  */
 import type { Message } from '../../core/types'
-import type { Connection, Host, Timer } from '../host'
+import type { Connection, NodeHost, TimerHandle } from '../host'
 import { FRAME_HEADER_BYTES, FrameType, FrameWriter } from './frame'
 import type { FrameFate } from './frame-delivery'
 import { encodeHello, type Hello } from './hello'
@@ -47,13 +47,13 @@ export class OutgoingLink {
   private lastSentMs = 0
   private number = 0
   private readonly delayed: { type: FrameType; buffer: Buffer }[] = []
-  private delayedTimer: Timer | null = null
+  private delayedTimer: TimerHandle | null = null
   /** the frame that is written now must not be delayed itself */
   private isOvertaking = false
   private socket: Connection | null = null
   private writer = new FrameWriter()
   private redialMs = REDIAL_MS_MIN
-  private redialTimer: Timer | null = null
+  private redialTimer: TimerHandle | null = null
   private isClosed = false
   private isCorked = false
   /** at most one message per type: a newer heartbeat, vote or reply replaces an older one */
@@ -65,7 +65,7 @@ export class OutgoingLink {
     private readonly hello: Hello,
     private readonly roundTrip: RoundTrip,
     private readonly nowMs: () => number,
-    private readonly host: Pick<Host, 'network' | 'timers'>,
+    private readonly host: Pick<NodeHost, 'network' | 'timers'>,
   ) {}
 
   dial(): void {

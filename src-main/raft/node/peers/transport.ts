@@ -4,7 +4,7 @@
 import type { Message } from '../../core/types'
 import type { Clock } from '../clocks'
 import type { Failpoints } from '../failpoints'
-import { type Host, realHost, type Timer } from '../host'
+import { type NodeHost, realHost, type TimerHandle } from '../host'
 import { FrameType } from './frame'
 import { FrameFailpoints, FrameSequence } from './frame-delivery'
 import { clusterHash } from './hello'
@@ -25,7 +25,7 @@ export interface TransportOptions {
   clock: Clock
   failpoints: Failpoints
   /** default: the computer of this process */
-  host?: Pick<Host, 'network' | 'timers'>
+  host?: Pick<NodeHost, 'network' | 'timers'>
   /** default: PING_TICK_MS */
   pingTickMs?: number | undefined
   /** @param transitMs how long ago it was sent, at most; null if that is not known */
@@ -64,8 +64,8 @@ interface Link {
 export class Transport {
   private readonly links = new Map<string, Link>()
   private readonly listener: PeerListener
-  private readonly host: Pick<Host, 'network' | 'timers'>
-  private pinging: Timer | null = null
+  private readonly host: Pick<NodeHost, 'network' | 'timers'>
+  private pinging: TimerHandle | null = null
   /** connections closed for a bad frame, a wrong hello or an invalid message */
   badFrames = 0
   /**

@@ -4,7 +4,7 @@
  */
 import type { Capture } from '../state/machine'
 import { crc32c } from '../crc32c'
-import { type Host, nextTurn } from '../host'
+import { type NodeHost, nextTurn } from '../host'
 import { decodePart, encodePart } from '../state/part'
 import { writeAll } from '../storage/disk'
 import type { PartFile } from './manifest'
@@ -27,7 +27,7 @@ export class CorruptSnapshot extends Error {
 
 /** Writes and syncs a capture; the file's name is not durable yet. A failed write leaves no file. */
 export async function writePart(
-  { files }: Host,
+  { files }: NodeHost,
   path: string,
   capture: Capture,
 ): Promise<{ bytes: number; crc: number }> {
@@ -50,7 +50,7 @@ export async function writePart(
 }
 
 /** Checks the file in pieces. @returns what is wrong with it, or null */
-export async function partFault({ files }: Host, path: string, { bytes, crc }: PartFile): Promise<string | null> {
+export async function partFault({ files }: NodeHost, path: string, { bytes, crc }: PartFile): Promise<string | null> {
   const handle = await files.open(path, 'r').catch((error: unknown) => String(error))
   if (typeof handle === 'string') return handle
   try {
@@ -73,7 +73,7 @@ export async function partFault({ files }: Host, path: string, { bytes, crc }: P
 }
 
 /** @throws CorruptSnapshot if the file does not match the manifest */
-export async function readPart(host: Host, path: string, { bytes, crc }: PartFile): Promise<Capture> {
+export async function readPart(host: NodeHost, path: string, { bytes, crc }: PartFile): Promise<Capture> {
   const content = await host.files.readFile(path).catch((error: unknown) => {
     throw new CorruptSnapshot(path, String(error))
   })

@@ -3,7 +3,7 @@
  * lengths tell where to continue. The manifest's checksums verify the content at the end.
  */
 import { join } from 'node:path'
-import type { FileHandle, Host } from '../host'
+import type { FileHandle, NodeHost } from '../host'
 import { ifExists, syncFolder, writeAll } from '../storage/disk'
 import { totalBytes, type Manifest } from './manifest'
 import type { StreamId } from './wire'
@@ -16,7 +16,7 @@ export function partialDir(root: string, { index, sum }: StreamId): string {
 }
 
 /** Removes partial snapshots up to `index`, since this node has a snapshot of that index. */
-export async function removeStale(host: Host, root: string, index: number): Promise<void> {
+export async function removeStale(host: NodeHost, root: string, index: number): Promise<void> {
   await removeAll(host, root, (name) => !(Number(NAME.exec(name)?.[1]) > index))
 }
 
@@ -25,7 +25,7 @@ export class PartialSnapshot {
   private file: { part: number; handle: FileHandle } | null = null
 
   private constructor(
-    private readonly host: Host,
+    private readonly host: NodeHost,
     readonly id: StreamId,
     readonly manifest: Manifest,
     private readonly dir: string,
@@ -36,7 +36,7 @@ export class PartialSnapshot {
   }
 
   /** Continues with the files of this stream, and removes those of all others. */
-  static async open(host: Host, root: string, id: StreamId, manifest: Manifest): Promise<PartialSnapshot> {
+  static async open(host: NodeHost, root: string, id: StreamId, manifest: Manifest): Promise<PartialSnapshot> {
     const dir = partialDir(root, id)
     await host.files.mkdir(dir, { recursive: true })
     await removeAll(host, root, (name) => join(root, name) !== dir)
@@ -82,7 +82,7 @@ export class PartialSnapshot {
 }
 
 /** Counts the received bytes. It syncs them first, since the previous process may have died before it did. */
-async function receivedIn({ files }: Host, dir: string, { parts }: Manifest): Promise<number> {
+async function receivedIn({ files }: NodeHost, dir: string, { parts }: Manifest): Promise<number> {
   const found = new Set(await files.readdir(dir))
   let received = 0
   for (const { file, bytes } of parts) {
@@ -100,7 +100,7 @@ async function receivedIn({ files }: Host, dir: string, { parts }: Manifest): Pr
   return received
 }
 
-async function removeAll({ files }: Host, root: string, isUnwanted: (name: string) => boolean): Promise<void> {
+async function removeAll({ files }: NodeHost, root: string, isUnwanted: (name: string) => boolean): Promise<void> {
   const names = (await ifExists(files.readdir(root))) ?? []
   for (const name of names) if (isUnwanted(name)) await files.rm(join(root, name), { recursive: true, force: true })
 }

@@ -4,7 +4,7 @@
  * to continue.
  */
 import { join } from 'node:path'
-import type { FileHandle, Timer } from '../host'
+import type { FileHandle, TimerHandle } from '../host'
 import { totalBytes, type Manifest } from './manifest'
 import type { SnapshotStore } from './store'
 import { idOf, isSame, type SnapshotFrame, type StreamId } from './wire'
@@ -51,7 +51,7 @@ export class SnapshotSender {
   private delayMs = 0
   private lastAckMs: number
   private silenceMs = SILENCE_MS_MIN
-  private timer: Timer | null = null
+  private timer: TimerHandle | null = null
   private hasAnswered = false
   private isReading = false
   private hasEnded = false

@@ -7,7 +7,7 @@
  */
 import { join } from 'node:path'
 import type { SnapshotMeta } from '../../core/types'
-import { type Host, nextTurn, realHost } from '../host'
+import { type NodeHost, nextTurn, realHost } from '../host'
 import { type Capture, StateMachine } from '../state/machine'
 import { ifExists, syncFolder, writeSynced } from '../storage/disk'
 import { decodeManifest, encodeManifest, type Manifest, type PartFile } from './manifest'
@@ -24,7 +24,7 @@ export class SnapshotStore {
   private work: Promise<unknown> = Promise.resolve()
 
   private constructor(
-    readonly host: Host,
+    readonly host: NodeHost,
     readonly dir: string,
     public manifest: Manifest | null,
   ) {}
@@ -32,7 +32,7 @@ export class SnapshotStore {
   /** @throws CorruptSnapshot if there is a snapshot that can't be trusted */
   static async open(
     nodeDir: string,
-    host: Host = realHost(),
+    host: NodeHost = realHost(),
   ): Promise<{ store: SnapshotStore; machine: StateMachine | null }> {
     const dir = join(nodeDir, 'snapshots')
     const { files } = host
@@ -149,13 +149,13 @@ export class SnapshotStore {
 }
 
 /** Returns eight hexadecimal digits. */
-function randomName({ random }: Host): string {
+function randomName({ random }: NodeHost): string {
   return Math.floor(random() * 2 ** 32)
     .toString(16)
     .padStart(8, '0')
 }
 
-async function loadState(host: Host, dir: string, manifest: Manifest): Promise<StateMachine> {
+async function loadState(host: NodeHost, dir: string, manifest: Manifest): Promise<StateMachine> {
   const chain: Capture[] = []
   for (const part of manifest.parts) chain.push(await readPart(host, join(dir, part.file), part))
   try {

@@ -16,7 +16,7 @@ export interface Session {
   seq: number
 }
 
-export interface Command {
+export interface KeyCommand {
   op: CommandOp
   key: string
   /** put, cas: the new value; append: the appended part; delete: empty */
@@ -32,7 +32,7 @@ const OPS: readonly CommandOp[] = ['put', 'delete', 'cas', 'append']
 const FLAG_SESSION = 1
 const FLAG_EXPECT = 2
 
-export function encodeCommand(command: Command): Buffer {
+export function encodeCommand(command: KeyCommand): Buffer {
   const { session, expect, value } = command
   const key = Buffer.from(command.key)
   const client = Buffer.from(session?.client ?? '')
@@ -54,7 +54,7 @@ export function encodeCommand(command: Command): Buffer {
 }
 
 /** @returns views into `bytes`; null if they are not a command of this version */
-export function decodeCommand(bytes: Uint8Array): Command | null {
+export function decodeCommand(bytes: Uint8Array): KeyCommand | null {
   const buffer = Buffer.isBuffer(bytes) ? bytes : Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength)
   if (buffer.length < HEAD_BYTES || buffer.readUInt8(0) !== VERSION) return null
   const op = OPS[buffer.readUInt8(1)]

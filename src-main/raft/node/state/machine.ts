@@ -4,7 +4,7 @@
  * and are decoded only for an answer.
  */
 import type { Entry } from '../../core/types'
-import { decodeCommand, type Command } from './command'
+import { decodeCommand, type KeyCommand } from './command'
 import { KeyValues, type KeyValuesView } from './key-values'
 import { withOwnMemory } from './own-memory'
 import { Sessions, type SessionChanges } from './sessions'
@@ -144,7 +144,7 @@ export class StateMachine {
     return answer
   }
 
-  private execute(command: Command, { index, term }: Entry): Applied {
+  private execute(command: KeyCommand, { index, term }: Entry): Applied {
     const { key, value } = command
     const prior = this.values.get(key) ?? null
     const done: Applied = { kind: 'done', index, term, prior, swapped: null }

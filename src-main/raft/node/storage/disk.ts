@@ -7,13 +7,13 @@
 import { constants } from 'node:fs'
 import { dirname } from 'node:path'
 import { Failpoints } from '../failpoints'
-import { type Clock, type FileHandle, type Host, realHost } from '../host'
+import { type Clock, type FileHandle, type NodeHost, realHost } from '../host'
 
 export interface DiskOptions {
   /** the failpoints of this node; default none */
   failpoints?: Failpoints
   /** default: the computer of this process */
-  host?: Host
+  host?: NodeHost
 }
 
 /** Less than the shortest record, so that a torn write damages only its last record. */
@@ -125,7 +125,7 @@ export async function writeAll(handle: FileHandle, bytes: Buffer, position: numb
 }
 
 /** Replaces the content of a file, or creates it. The name of a new file is not durable yet. */
-export async function writeSynced({ files }: Host, path: string, content: string | Buffer): Promise<void> {
+export async function writeSynced({ files }: NodeHost, path: string, content: string | Buffer): Promise<void> {
   const handle = await files.open(path, 'w', 0o600)
   try {
     await handle.writeFile(content)
@@ -136,7 +136,7 @@ export async function writeSynced({ files }: Host, path: string, content: string
 }
 
 /** Replaces a small file, or creates it. Whatever happens meanwhile, it has its old or its new content. */
-export async function replaceFile(host: Host, path: string, content: string): Promise<void> {
+export async function replaceDurably(host: NodeHost, path: string, content: string): Promise<void> {
   await writeSynced(host, `${path}.new`, content)
   await host.files.rename(`${path}.new`, path)
   await syncFolder(host, dirname(path))
@@ -151,7 +151,7 @@ export function ifExists<T>(operation: Promise<T>): Promise<T | null> {
 }
 
 /** Makes file names durable: they are stored in the folder, which must be synced separately. */
-export async function syncFolder({ files }: Pick<Host, 'files'>, path: string): Promise<void> {
+export async function syncFolder({ files }: Pick<NodeHost, 'files'>, path: string): Promise<void> {
   const handle = await files.open(path, constants.O_RDONLY)
   try {
     await handle.sync()

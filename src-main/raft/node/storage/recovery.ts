@@ -9,7 +9,7 @@
 import { join } from 'node:path'
 import { countKept } from '../../core/log'
 import type { Entry, HardState, KeptEntries } from '../../core/types'
-import { type Host, nextTurn, realHost } from '../host'
+import { type NodeHost, nextTurn, realHost } from '../host'
 import { type DiskOptions, type LogFile, openLogFile } from './disk'
 import { decodeFileHeader, FILE_HEADER_BYTES, parseRecord, type FileHeader, type WalRecord } from './record'
 
@@ -167,7 +167,7 @@ export async function recoverSegment(
   bytes: Buffer,
   path: string,
   before: RecoveredSegment | null = null,
-  host: Host = realHost(),
+  host: NodeHost = realHost(),
 ): Promise<RecoveredSegment | null> {
   if (bytes.length < FILE_HEADER_BYTES) return null
   const header = decodeFileHeader(bytes)
@@ -242,7 +242,7 @@ async function throwIfLaterBatchIsValid(
   bytes: Buffer,
   badOffset: number,
   found: RecoveredSegment,
-  host: Host,
+  host: NodeHost,
 ): Promise<void> {
   const damagedBatch = found.batch + 1
   for (let offset = badOffset, tried = 1; offset < bytes.length; tried++) {

@@ -6,7 +6,7 @@
  * a retry that wrote nothing.
  */
 import type { Durable, Entry, HardState, KeptEntries } from '../../core/types'
-import { type Host, realHost } from '../host'
+import { type NodeHost, realHost } from '../host'
 import { openLogFile, syncFolder, type DiskOptions, type LogFile } from './disk'
 import { encodeBatch, encodeFileHeader, FILE_HEADER_BYTES } from './record'
 import { readLog, segmentPath, type LoadedLog, type LogPosition, type Segment } from './recovery'
@@ -66,7 +66,7 @@ interface OpenSegment {
 export class Wal {
   private events: WalEvents | null = null
   private readonly queue = new WriteQueue()
-  private readonly host: Host
+  private readonly host: NodeHost
   private readonly segments: Segment[]
   private current: OpenSegment | null
   private hardState: HardState

@@ -27,7 +27,7 @@ import {
 } from '@shared/run/studies/study'
 import { pairedDifferenceOf, pairedEquivalenceP, type Samples, samplesOf } from '@shared/stats/pairs'
 import { finite } from '@shared/stats/quantiles'
-import { blindSpotsOfStudy, conditionsOf, hasHeld, measuredOf, seriesOf, spreadsOf, valueOf } from './measured'
+import { blindSpotsOfStudy, conditionsOf, hasHeld, measuredOf, seriesOf, spreadsOf, measureOfRun } from './measured'
 import { duel, type Entrant, gapsOf, isClearlyBehind, ranked, type Score } from './ranking'
 import { tryNext } from './try-next'
 import { unfeltSituations } from './unfelt'
@@ -71,7 +71,7 @@ function contendersOf(comparison: FigureComparison, soFar: StudyRuns): Contender
     const counted = rounds.filter((run) => run !== null)
     const reports = counted.map(({ report }) => report)
     const scores = reports.flatMap((report): Score[] => {
-      const [value, isMissed] = [valueOf(report, 0), hasHeld(report) === false]
+      const [value, isMissed] = [measureOfRun(report, 0), hasHeld(report) === false]
       if (value === null && !isMissed) return []
       return [{ seed: report.plan.seed, isMissed, cost: value === null ? Infinity : sign * value }]
     })
@@ -177,7 +177,7 @@ function measuresOf(a: Contender, b: Contender): Samples {
   const bySeed = ({ counted }: Contender): Map<number, number> =>
     new Map(
       counted.flatMap(({ report }) => {
-        const value = valueOf(report, 0)
+        const value = measureOfRun(report, 0)
         return value === null ? [] : [[report.plan.seed, value]]
       }),
     )

@@ -34,7 +34,7 @@ export function hasHeld(report: Report): boolean | null {
 }
 
 /** Returns a measure of a run: Infinity = not reached, as a recovery; null = the run is not usable, or has no value. */
-export function valueOf(report: Report, index: number): number | null {
+export function measureOfRun(report: Report, index: number): number | null {
   const measure = report.measures?.[index]
   if (!measure || !isUsable(report)) return null
   return typeof measure.observed === 'number' ? measure.observed : measure.held === null ? null : Infinity
@@ -54,7 +54,7 @@ export function measuredOf({ name, settings }: Configuration, soFar: StudyRuns):
       if (variant !== name) return []
       const { run, end, verdict, valid, plan } = report
       const counts = counted.includes(report)
-      const value = counts ? finite(valueOf(report, 0)) : null
+      const value = counts ? finite(measureOfRun(report, 0)) : null
       return [{ run, end, verdict, valid, seed: plan.seed, order: index + 1, counts, value, reason: reasonOf(report) }]
     }),
   }

@@ -3,14 +3,14 @@
 import { computed } from 'vue'
 import { texts } from '@shared/languages'
 import { translated } from '@shared/languages/translated'
-import type { Entry } from '@shared/plan/editing/drill-form'
+import type { FormEntry } from '@shared/plan/editing/drill-form'
 import { catalogue } from '@shared/plan/faults/catalogue'
 import { linkNames } from '@shared/plan/topology/services'
 import { writer } from '../../../stores/drillWriter'
 import FormField from './FormField.vue'
 
 const props = defineProps<{ path: string; name: string }>()
-const entry = defineModel<Entry>({ required: true })
+const entry = defineModel<FormEntry>({ required: true })
 defineEmits<{ remove: [] }>()
 
 const say = texts.training.writer

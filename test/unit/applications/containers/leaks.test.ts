@@ -2,7 +2,7 @@
 import { mkdirSync, rmSync } from 'node:fs'
 import { afterEach, expect, it, vi } from 'vitest'
 import { withSurvey } from '@shared/descriptions/compose/survey'
-import { isConfirmed } from '../../../../src-main/applications/compose/bridge/lookups'
+import { isLookupConfirmed } from '../../../../src-main/applications/compose/bridge/lookups'
 import { leakOf } from '../../../../src-main/applications/compose/unknown-links'
 import { readSurvey, saveSurvey } from '../../../../src-main/applications/loading/surveys'
 import { newFolder } from '../../../folder'
@@ -39,5 +39,5 @@ it.each([
   const answer = async (question) => answers[question] ?? Promise.reject(new Error('ENOTFOUND'))
   const resolver = { resolve4: answer, resolve6: (name) => answer(`${name} 6`) }
   const own = { name: 'self', addresses: ['10.0.0.2'] }
-  expect(await isConfirmed({ names: ['pay', 'pay.test'], resolves: false }, resolver, own)).toBe(isGone)
+  expect(await isLookupConfirmed({ names: ['pay', 'pay.test'], resolves: false }, resolver, own)).toBe(isGone)
 })

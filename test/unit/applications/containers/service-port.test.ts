@@ -8,9 +8,9 @@ import { listening } from '../../../../src-main/lab/processes/ports'
 import type { GateState } from '../../../../src-main/tap/relay/gate'
 import { Addresses } from '../../../../src-main/applications/compose/bridge/addresses'
 import { LocalReplica } from '../../../../src-main/applications/compose/bridge/replicas'
-import { Seen } from '../../../../src-main/applications/compose/bridge/seen'
+import { ConnectionCounts } from '../../../../src-main/applications/compose/bridge/seen'
 import { ServicePort } from '../../../../src-main/applications/compose/bridge/service-port'
-import { Channel } from '../../../../src-main/applications/compose/bridge/tunnel'
+import { TunnelChannel } from '../../../../src-main/applications/compose/bridge/tunnel'
 import { until } from '../../../until'
 
 /** @param callers a name that begins with `migrate` is a step @param replicas by node: whether it listens */
@@ -55,7 +55,7 @@ async function portOfDb({ isLocal = false, fault = 'open', served = [] } = {}) {
     replicas: [],
     links: ['web', ...served].map((from) => ({ from, port: address.port, isStep: false })),
   }
-  const traffic = { routes, addresses, seen: new Seen((report) => reports.push(report)) }
+  const traffic = { routes, addresses, seen: new ConnectionCounts((report) => reports.push(report)) }
   const port = new ServicePort('db', config, [replica], traffic, () => changes.push(port.stateAt(null)), served)
   return { port, server, reports, routes, changes, addresses }
 }
@@ -63,7 +63,7 @@ async function portOfDb({ isLocal = false, fault = 'open', served = [] } = {}) {
 const [DATA, END] = [2, 4]
 function newChannel() {
   const state = { isOver: false }
-  const channel = new Channel(
+  const channel = new TunnelChannel(
     () => undefined,
     () => (state.isOver = true),
     () => false,

@@ -4,7 +4,7 @@ import { composeWithout } from '@shared/descriptions/compose/choice'
 import { isHelper } from '@shared/descriptions/compose/helpers'
 import { withEnv } from '@shared/plan/sections/env'
 import { withSurvey } from '@shared/descriptions/compose/survey'
-import { Seen } from '../../../../src-main/applications/compose/bridge/seen'
+import { ConnectionCounts } from '../../../../src-main/applications/compose/bridge/seen'
 import {
   configurationsWith,
   currentSurvey,
@@ -237,7 +237,11 @@ describe('the steps of a survey', () => {
     const linksAfter = (...lines) => {
       let links
       vi.useFakeTimers()
-      const { sent } = new Seen((report) => ({ links } = report)).connected({ from: 'web', to: 'my_api', port: 3000 })
+      const { sent } = new ConnectionCounts((report) => ({ links } = report)).connected({
+        from: 'web',
+        to: 'my_api',
+        port: 3000,
+      })
       for (const line of lines) sent(Buffer.from(`${line} HTTP/1.1\r\n\r\n`))
       vi.runAllTimers()
       vi.useRealTimers()

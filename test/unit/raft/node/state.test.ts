@@ -1,6 +1,11 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { type Command, decodeCommand, encodeCommand, type Session } from '../../../../src-main/raft/node/state/command'
+import {
+  type KeyCommand,
+  decodeCommand,
+  encodeCommand,
+  type Session,
+} from '../../../../src-main/raft/node/state/command'
 import { KeyValues } from '../../../../src-main/raft/node/state/key-values'
 import { type Applied, StateMachine, VALUE_BYTES_MAX } from '../../../../src-main/raft/node/state/machine'
 import { EXPIRED_PER_SESSION } from '../../../../src-main/raft/node/state/sessions'
@@ -10,7 +15,7 @@ describe('commands', () => {
   const key = fc.string({ unit: 'binary', minLength: 1, maxLength: 40 })
   const bytes = fc.uint8Array({ maxLength: 60 })
   const session = fc.record({ client: fc.string({ maxLength: 20 }), seq: fc.maxSafeNat() })
-  const command: fc.Arbitrary<Command> = fc.record({
+  const command: fc.Arbitrary<KeyCommand> = fc.record({
     op: fc.constantFrom('put', 'delete', 'cas', 'append'),
     key,
     value: bytes,
@@ -180,7 +185,7 @@ it('the store behaves like a map, and a view keeps the content of its moment', (
 function machine(sessionsMax?: number) {
   const state = new StateMachine(sessionsMax)
   const write = (
-    op: Command['op'],
+    op: KeyCommand['op'],
     key: string,
     value = '',
     session: Session | null = null,
@@ -207,6 +212,6 @@ function text(bytes: Uint8Array | null): string | null {
   return bytes === null ? null : Buffer.from(bytes).toString()
 }
 
-function plain(command: Command | null): unknown {
+function plain(command: KeyCommand | null): unknown {
   return command && { ...command, value: [...command.value], expect: command.expect && [...command.expect] }
 }

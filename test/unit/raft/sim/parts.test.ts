@@ -2,7 +2,7 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { seededRandom } from '../../../../src-shared/stats/random'
-import { Link } from '../../../../src-main/raft/sim/connections'
+import { SimulatedLink } from '../../../../src-main/raft/sim/connections'
 import { EventQueue } from '../../../../src-main/raft/sim/event-queue'
 import { judgeHistory } from '../../../../src-main/raft/sim/judge-history'
 import { SimulatedNodes } from '../../../../src-main/raft/sim/nodes'
@@ -36,9 +36,9 @@ describe('the event queue, after a point in time', () => {
 })
 
 describe('a link', () => {
-  const arrivals = (run: (link: Link, send: () => void, queue: EventQueue) => void): number[] => {
+  const arrivals = (run: (link: SimulatedLink, send: () => void, queue: EventQueue) => void): number[] => {
     const queue = new EventQueue()
-    const link = new Link(queue, () => 0)
+    const link = new SimulatedLink(queue, () => 0)
     const arrivedMs: number[] = []
     run(
       link,
@@ -55,7 +55,7 @@ describe('a link', () => {
   }
 
   it('that is narrow carries one write after another, and what waits leaves at once when it is wide again', () => {
-    const narrow = (link: Link, send: () => void, queue: EventQueue): void => {
+    const narrow = (link: SimulatedLink, send: () => void, queue: EventQueue): void => {
       link.bytesPerMs = 1
       for (let i = 0; i < 4; i++) send()
       queue.at(2500, () => (link.bytesPerMs = Infinity))
@@ -64,7 +64,7 @@ describe('a link', () => {
   })
 
   it('that is cut twice holds everything until both cuts end', () => {
-    const cut = (link: Link, send: () => void, queue: EventQueue): void => {
+    const cut = (link: SimulatedLink, send: () => void, queue: EventQueue): void => {
       link.cut()
       link.cut()
       send()
