@@ -140,7 +140,7 @@ function whyNoRequest(name: string, { plan, run, links }: Records): Text {
 
 /** Whether a request may have caused a call during a fault, or one that was still open when it began. */
 function mayHaveCalls(link: SeenLink, { fromMs, toMs }: Interval): boolean {
-  if (!link.isHttp || isStream(link) || unseenIn(link, [{ fromMs, toMs }]) !== undefined) return true
+  if (!link.traits.sendsOnlyCalls || isStream(link) || unseenIn(link, [{ fromMs, toMs }]) !== undefined) return true
   const wasOpen = link.unusual.some(({ atMs, tookMs }) => atMs < fromMs && atMs + tookMs >= fromMs)
   return wasOpen || countIn(link.callsMs, { fromMs: fromMs - LONG_MS, toMs }) > 0
 }
@@ -155,7 +155,7 @@ function reachOf(plan: Plan, run: TimedRun, seen: readonly SeenLink[], checks: r
   const load = { fromMs: 0, toMs: run.horizonMs }
   const mixed = dueMs.filter(([name]) => !workload.requests.find((one) => one.name === name)?.isSetup)
   const used = seen.filter(
-    (link) => isUsedIn(link, load) && (link.isHttp || link.isFeed || !isHeartbeat(link, mixed, load)),
+    (link) => isUsedIn(link, load) && (link.traits.sendsOnlyCalls || link.isFeed || !isHeartbeat(link, mixed, load)),
   )
   const workers = checks.flatMap((result) => workersShownBy(result, plan, used))
   return reachFrom([...entries, ...workers], used)
@@ -193,12 +193,12 @@ const isStream = ({ isFeed, unread }: SeenLink): boolean => isFeed || unread !==
 
 /** On an HTTP link, data alone may be health checks. It counts only on a stream, or while an earlier upload is open. */
 function isUsedIn(link: SeenLink, interval: Interval): boolean {
-  if (link.isFeed || (link.isHttp && countIn(link.callsMs, interval) > 0)) return true
+  if (link.isFeed || (link.traits.sendsOnlyCalls && countIn(link.callsMs, interval) > 0)) return true
   const { fromMs } = interval
   const hasUpload = link.unusual.some(
     ({ atMs, tookMs, isChanging }) => isChanging && atMs < fromMs && atMs + tookMs > fromMs,
   )
-  return (!link.isHttp || isStream(link) || hasUpload) && sendingMs(link, interval).length > 0
+  return (!link.traits.sendsOnlyCalls || isStream(link) || hasUpload) && sendingMs(link, interval).length > 0
 }
 
 /** Returns the times of the readings that show data from the caller. */

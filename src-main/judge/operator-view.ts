@@ -7,7 +7,7 @@ import type { Plan } from '@shared/plan/plan'
 import { learnersOf, votersOf } from '@shared/plan/targets/outage'
 import { alertMessage } from '@shared/result/words/alert-text'
 import type { AlertResult } from '@shared/run/figures/slo'
-import { isBlocking, isErrorAnswer } from '@shared/run/records/call-outcomes'
+import { isErrorAnswer } from '@shared/run/records/call-outcomes'
 import { type Call, type Observed, type Probe, type Request, type Signal, signals } from './diagnosis/observed'
 import type { Good } from './requests'
 import type { TimedProbe, TimedRun } from './timed-run'
@@ -70,7 +70,7 @@ function* seenByClients({ requests }: TimedRun, good: Good): Iterable<Request> {
 function* seenOnLinks({ calls }: TimedRun): Iterable<Call> {
   for (const call of calls) {
     const { link, atMs, tookMs, ending, request } = call
-    if (isBlocking(call) && ending === 'answered') continue
+    if (call.kind === 'delivery' && ending === 'answered') continue
     const isAnswer = ending === 'answered' || ending === 'injected'
     const seen = isAnswer ? (isErrorAnswer(call) ? 'error' : 'answer') : ending
     yield { link, atMs, tookMs, isRead: request !== undefined, ending: seen }

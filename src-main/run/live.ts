@@ -14,6 +14,7 @@ import { objectiveOf } from '@shared/run/figures/slo'
 import { innerOf, type InnerSample, type Phase, type RunEvent } from '@shared/run/records/event'
 import { currentLeader, isStaleLeader, type NodeProcess } from '../cluster/node-process'
 import type { ActiveFault } from '../faults/active-fault'
+import { proxyName } from '../tap/relay/proxy-name'
 import type { LoadWindow } from './live-load'
 import {
   ElectionSeries,
@@ -320,7 +321,7 @@ const cutLinks = (faults: LiveSource['faults']): ReadonlySet<string> =>
       .flatMap(({ drawn }) => drawn.links.map(linkName)),
   )
 const cutsLinks = ({ spec }: ActiveFault): boolean => faultOf(spec.fault).takesOut(spec.values) === 'links'
-const linkName = ({ from, to }: { from: string; to: string }): string => `${from}-${to}`
+const linkName = ({ from, to }: { from: string; to: string }): string => proxyName(from, to)
 
 function nodeState(node: NodeProcess, nodes: readonly NodeProcess[]): LiveFrame['nodes'][number]['state'] {
   if (node.state !== 'running') return node.state

@@ -5,6 +5,7 @@
 import { splitOperations } from '@shared/protocols/call-name'
 import { CALL_NAME_CHARS_MAX, type LinkCall } from '@shared/run/records/calls'
 import type { RunEvent } from '@shared/run/records/event'
+import { traitsOf } from '@shared/protocols/protocols'
 import type { Secrets } from '@shared/descriptions/texts/secrets'
 import type { Appended } from '../store/records'
 import type { Store } from '../store/store'
@@ -97,11 +98,11 @@ export class Recorder {
       // A path is shortened only afterwards, because half a secret would not be recognized.
       const stored = (request: string): string =>
         withoutSecrets(credentials.scrub(request)).slice(0, CALL_NAME_CHARS_MAX)
+      const nameOf = (call: LinkCall): string =>
+        traitsOf(call.protocol).namedBy === 'statement' ? this.shapeOf(call) : stored(this.routeOf(call))
       this.add(
         'calls',
-        calls.map((call) =>
-          call.request ? { ...call, request: call.protocol ? this.shapeOf(call) : stored(this.routeOf(call)) } : call,
-        ),
+        calls.map((call) => (call.request ? { ...call, request: nameOf(call) } : call)),
       )
     }
   }

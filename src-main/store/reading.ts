@@ -12,6 +12,7 @@ import { groupedByKey, isOfRegister, type OperationsByKey, type RegisterRecord }
 import type { TraceRecord } from '@shared/run/records/trace'
 import type { JudgedAgain, ReportModel } from '@shared/run/report'
 import { jsonOf } from '@shared/text'
+import { completeAttempt, completeCall } from './earlier-calls'
 import { fromJson } from './json'
 import { unpackedBatch } from './link-records'
 import {
@@ -55,15 +56,18 @@ export function recordReader(database: Database.Database) {
     timed<ProbeReading>('probes'),
   ]
   const readings = timed<CheckReading>('readings')
-  const batched = <T extends { atNs: number }>(kind: keyof typeof batchTables): ((id: number) => Iterable<T>) => {
+  const batched = <T extends { atNs: number }>(
+    kind: keyof typeof batchTables,
+    complete = (record: T): T => record,
+  ): ((id: number) => Iterable<T>) => {
     const rows = select<{ body: Buffer }>(`SELECT body FROM ${batchTables[kind]} WHERE run_id = ? ORDER BY id`)
     return (id) => ({
       *[Symbol.iterator]() {
-        for (const { body } of rows.iterate(id)) yield* unpackedBatch<T>(body)
+        for (const { body } of rows.iterate(id)) yield* unpackedBatch<T>(body).map(complete)
       },
     })
   }
-  const [calls, traffic] = [batched<LinkCall>('calls'), batched<LinkTraffic>('traffic')]
+  const [calls, traffic] = [batched<LinkCall>('calls', completeCall), batched<LinkTraffic>('traffic')]
   const logs = batched<LogRecord>('logs')
   const intervals = select<IntervalRow>(
     `SELECT second, intended, ok, fail, unknown, response_histogram AS response, send_lag_histogram AS sendLag
@@ -74,7 +78,9 @@ export function recordReader(database: Database.Database) {
 
   const attemptRows = select<{ body: Buffer }>('SELECT body FROM attempt WHERE run_id = ? ORDER BY id')
   const attempts = (id: number): Pick<RunRecords, 'attempts'> => {
-    const all = Array.from(attemptRows.iterate(id), ({ body }) => fromJson<Attempt>(inflateRawSync(body).toString()))
+    const all = Array.from(attemptRows.iterate(id), ({ body }) =>
+      completeAttempt(fromJson<Attempt>(inflateRawSync(body).toString())),
+    )
     return all.length > 0 ? { attempts: all } : {}
   }
 

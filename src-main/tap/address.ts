@@ -1,5 +1,6 @@
 /** The port at which one caller reaches a service. Connections take turns among the replicas that listen. */
 import type { Socket } from 'node:net'
+import { traitsOf } from '@shared/protocols/protocols'
 import { Gate, type GateSetting, type GateState, mildest, stateBefore } from './relay/gate'
 import type { TappedConnection } from './connection'
 import type { TapAddress } from './messages'
@@ -63,7 +64,7 @@ export class Address {
 
   private passOn(socket: Socket, { route, target }: Replica): void {
     const { link, speaks } = this.config
-    const isOfInterest = link !== null || speaks === 'http'
+    const isOfInterest = link !== null || (speaks !== 'routed' && traitsOf(speaks).callsApplication)
     const connection = route.accept(socket, target, isOfInterest ? speaks : null, this.recording)
     if (!this.config.followsLeader) return
     this.toLeader.add(connection)

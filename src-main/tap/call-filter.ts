@@ -3,7 +3,8 @@
  * before its request is passed on and before its answer is. It changes no byte of a call that no fault hits.
  *
  * A fault leaves only states that a real connection can have. Calls ahead of the one that it hits get their answers.
- * After a request that is lost, no later one arrives: a `COMMIT` can't overtake a lost `INSERT`.
+ * After a request that is lost, no later one of its stream arrives: a `COMMIT` can't overtake a lost `INSERT`. An error
+ * or a silence leaves the other streams alone. A reset, a close or a message that is cut short affects them all.
  *
  * If the connection turns out to carry something else, a `ByteFilter` takes over.
  */
@@ -23,7 +24,8 @@ import {
 import type { ActiveHooks, Candidate, Hit } from './hooks'
 import { MessageValve } from './message-valve'
 import { OpenCall } from './open-call'
-import type { Answer, Conversation, Outcome, Protocol, Request } from './protocols/protocol'
+import type { Answer, Conversation, Outcome, Place, Protocol, Request } from './protocols/protocol'
+import { type Stream, Streams } from './streams'
 
 export interface CallContext {
   record(call: SeenCall): void
@@ -49,9 +51,8 @@ const DRAIN_WITHIN_MS = 200
 const NOTHING = Buffer.alloc(0)
 
 export class CallFilter implements Filter {
-  isSilenced = false
-  /** in the order of their requests, and so of their answers */
-  private readonly calls: OpenCall[] = []
+  private readonly streams = new Streams()
+  private readonly main = this.streams.main
   private readonly conversation: Conversation
   private readonly requests: MessageValve
   private readonly answers: MessageValve
@@ -64,8 +65,6 @@ export class CallFilter implements Filter {
   private other: ByteFilter | null = null
   /** why the connection can't be read; null = it can, or both sides have agreed on another protocol */
   private unreadAs: UnreadReason | null = null
-  /** a fault has hit a request after which the connection carries nothing to the service */
-  private isWithholding = false
   /** a fault has ended the connection, so the rest of its data is not read */
   private isEnded = false
   /** a fault may stop this answer after its head, so the tap has to find where the head ends */
@@ -77,49 +76,60 @@ export class CallFilter implements Filter {
     private readonly context: CallContext,
   ) {
     this.conversation = protocol.open({
-      requestBegan: (request) => this.requestBegan(request),
-      requestEnded: () => (this.current!.isSent = true),
-      answerBegan: (answer) => this.answerBegan(answer),
-      answerEnded: (outcome) => this.answerEnded(outcome),
-      skipped: () => this.skipped(),
-      awaited: () => this.awaited?.request,
+      requestBegan: (request, place) => this.requestBegan(request, place),
+      requestContinued: (stream) => this.requestContinued(stream),
+      requestEnded: (stream) => this.requestEnded(stream),
+      answerBegan: (answer, stream) => this.answerBegan(answer, stream),
+      answerContinued: (stream) => this.answerContinued(stream),
+      answerEnded: (outcome, stream) => this.answerEnded(outcome, stream),
+      skipped: (stream) => this.skipped(stream),
+      canceled: (stream) => this.canceled(stream),
+      awaited: (stream) => this.awaited(stream)?.request,
     })
     this.requests = new MessageValve(
       this.conversation.requests,
-      (piece) => this.isWithholding || output.toService(piece),
+      (piece) => this.main.isWithholding || output.toService(piece),
     )
     this.answers = new MessageValve(this.conversation.answers, output.toCaller)
   }
 
+  get isSilenced(): boolean {
+    return this.main.isSilenced
+  }
+
+  get hasSilence(): boolean {
+    return this.isSilenced || [...this.streams.hit].some(({ isSilenced }) => isSilenced)
+  }
+
   get isWaiting(): boolean {
-    return this.other ? this.other.isWaiting : this.calls.some(({ isRecorded }) => !isRecorded)
+    return this.other ? this.other.isWaiting : this.streams.calls.some(({ isRecorded }) => !isRecorded)
   }
 
   waiting(): WaitingCall[] {
     if (this.other) return this.other.waiting()
-    return this.calls.flatMap(({ atNs, request, isRecorded }) => (isRecorded ? [] : [{ atNs, request: request.name }]))
+    return this.streams.calls.flatMap((call) => (call.isRecorded ? [] : call.describe(this.protocol.name)))
   }
 
   fromCaller(chunk: Buffer): void {
     const { reader } = this.requests
     const isReadable = (): boolean =>
-      reader.state !== 'broken' && reader.state !== 'encrypted' && this.calls.length <= OPEN_CALLS_MAX
+      reader.state !== 'broken' && reader.state !== 'encrypted' && this.streams.size <= OPEN_CALLS_MAX
     this.lastSentNs = monotonicNs()
     let at = 0
-    while (at < chunk.length && !this.other && !this.isEnded && (!this.isWithholding || isReadable())) {
+    while (at < chunk.length && !this.other && !this.isEnded && (!this.main.isWithholding || isReadable())) {
       if (reader.state === 'idle') this.beginRequest()
       const end = reader.read(chunk, at)
       if (isReadable()) {
         this.requests.pass(chunk.subarray(at, end))
         at = end
-        if (!this.isWithholding) this.actInTurn()
-      } else if (!this.isWithholding) {
+        if (!this.main.isWithholding) this.actInTurn()
+      } else if (!this.main.isWithholding) {
         this.unreadAs = reader.state === 'encrypted' ? 'tls' : 'other'
-        this.stopReading(!this.protocol.isMultiplexed?.(chunk.subarray(at)))
+        this.stopReading(!this.protocol.beginsMultiplexed?.(chunk.subarray(at)))
       }
     }
     // The calls that were sent together with a lost one are read first, so that they are recorded too.
-    if (this.isWithholding) return this.actInTurn()
+    if (this.main.isWithholding) return this.actInTurn()
     if (at === chunk.length || this.isEnded) return
     if (this.unreadAs) this.context.unread(this.unreadAs)
     this.other!.fromCaller(chunk.subarray(at))
@@ -149,12 +159,13 @@ export class CallFilter implements Filter {
     this.announce()
     this.requests.release()
     // A caller that shares one connection among its requests goes on sending until its oldest call times out.
-    const isOverdue = this.calls.length > 1 && msSince(this.calls[0]!.atNs) >= GOODBYE_WITHIN_MS
+    const { calls } = this.streams
+    const isOverdue = calls.length > 1 && msSince(calls[0]!.atNs) >= GOODBYE_WITHIN_MS
     const isStillWaiting =
       !isOverdue && this.current?.isSent && ending === 'end' && msSince(this.lastSentNs) < HALF_CLOSE_WITHIN_MS
     // No later close can be seen after a half-close, so this silence lasts until the run ends.
     if (isStillWaiting && this.isSilenced) return
-    if (!isStillWaiting) for (const call of this.calls) this.settle(call, 'given-up')
+    if (!isStillWaiting) for (const call of calls) this.settle(call, 'given-up')
     this.heldClose?.()
     this.heldClose = null
   }
@@ -163,8 +174,8 @@ export class CallFilter implements Filter {
     if (this.other) return this.other.serviceClosed(passOn)
     if (this.isAnswering) this.answers.reader.close()
     this.answers.release()
-    if (this.calls[0]?.taken) this.stopDraining(this.calls[0])
-    const [first] = this.calls
+    for (const { calls } of [this.main, ...this.streams.hit]) if (calls[0]?.taken) this.stopDraining(calls[0])
+    const [first] = this.main.calls
     // The service may close this connection as idle, because it has answered, or the tap has withheld the request.
     if (first?.hit && !first.isRecorded && (this.isSilenced || !(first.isSent || first.isSubstituted)))
       this.heldClose = passOn
@@ -177,12 +188,12 @@ export class CallFilter implements Filter {
   cut(): void {
     this.other?.cut()
     this.announce()
-    for (const call of this.calls.splice(0)) this.settle(call, 'cut')
+    for (const call of this.streams.clear()) this.settle(call, 'cut')
   }
 
   finish(): void {
     this.announce()
-    for (const call of this.calls) this.settle(call, 'open')
+    for (const call of this.streams.calls) this.settle(call, 'open')
   }
 
   /** Whether anything from the service may still reach the caller. */
@@ -190,10 +201,8 @@ export class CallFilter implements Filter {
     return !this.isSilenced && !this.isEnded
   }
 
-  /** The call that the service answers next. An answered call is first in line only until its fault has acted. */
-  private get awaited(): OpenCall | undefined {
-    const call = this.calls[this.calls[0]?.isAnswered ? 1 : 0]
-    return call?.isWithheld && !call.isSubstituted ? undefined : call
+  private awaited(stream: number | undefined): OpenCall | undefined {
+    return this.streams.find(stream)?.awaited
   }
 
   /** Makes a call of a request whose body is incomplete, so that it is recorded. */
@@ -204,37 +213,58 @@ export class CallFilter implements Filter {
   private beginRequest(): void {
     this.current = null
     this.beganNs = this.lastSentNs
-    const mayChange = this.context.mayHit('request') || this.conversation.mayRewrite?.() === true
-    this.requests.begin(!this.isWithholding && mayChange)
+    const mayChange =
+      this.context.mayHit('request') || this.streams.hit.size > 0 || this.conversation.mayRewrite?.() === true
+    this.requests.begin(!this.main.isWithholding && mayChange)
   }
 
   private beginAnswer(): void {
     this.isSeekingBody = this.context.mayHit('body')
-    const hasSubstitute = this.calls[0]?.isSubstituted === true
-    this.answers.begin(this.isSeekingBody || hasSubstitute || this.context.mayHit('answer'))
+    const isHit = this.main.calls[0]?.isSubstituted === true || this.streams.hit.size > 0
+    this.answers.begin(this.isSeekingBody || isHit || this.context.mayHit('answer'))
   }
 
-  private requestBegan(request: Request): void {
-    const call = (this.current = new OpenCall(this.beganNs, request))
+  private requestBegan(request: Request, place: Place | undefined): void {
+    const { main } = this
+    const call = (this.current = new OpenCall(this.beganNs, request, place?.stream, place?.transaction))
+    const stream = this.streams.add(call)
     // A caller that never gives up goes on sending into a silence. The connection has to stay silent all the same.
-    if (this.calls.push(call) > OPEN_CALLS_MAX && this.isSilenced) this.isWithholding = true
-    const { hit, turns } = this.context.hooks.offerRequest(this.candidate(call, null), this.requests.isHolding)
+    if (this.streams.size > OPEN_CALLS_MAX && this.hasSilence) main.isWithholding = true
+    const isHeld = this.requests.isHolding && !stream.isWithholding
+    const { hit, turns } = this.context.hooks.offerRequest(this.candidate(call, null), isHeld)
     call.turns = turns
-    call.isWithheld = hit !== null || this.isWithholding
+    call.isWithheld = hit !== null || stream.isWithholding || main.isWithholding
+    if (call.isWithheld) this.requests.discard()
     if (!hit) return request.rewrite && this.requests.rewriteWith(request.rewrite)
     this.assign(call, hit)
-    this.requests.discard()
     const substitute = call.failure?.substitute?.()
     if (substitute) this.output.toService(substitute)
     // The rest of the request has to come, or the connection could not carry another call.
-    if (request.goAhead && this.calls.length === 1) this.output.answer(request.goAhead, false)
-    this.isWithholding = !call.failure || call.failure.isLast === true || request.isLast === true
+    if (request.goAhead && stream.calls.length === 1) this.output.answer(request.goAhead, false)
+    stream.isWithholding = !call.failure || call.failure.isLast === true || request.isLast === true
     const { flush } = this.conversation
-    if (flush && this.isWithholding && (substitute || this.calls.length > 1)) this.output.toService(flush)
+    if (flush && stream.isWithholding && (substitute || stream.calls.length > 1)) this.output.toService(flush)
   }
 
-  private answerBegan(answer: Answer): void {
-    const call = this.awaited
+  private requestContinued(stream: number): void {
+    if (this.streams.find(stream)?.calls.at(-1)?.isWithheld) this.requests.discard()
+  }
+
+  private requestEnded(stream: number | undefined): void {
+    const call = stream === undefined ? this.current : this.streams.find(stream)?.calls.at(-1)
+    if (call) call.isSent = true
+  }
+
+  private canceled(stream: number): void {
+    const calls = [...(this.streams.find(stream)?.calls ?? [])]
+    // The service doesn't know a stream of which it has got nothing.
+    if (calls[0]?.isWithheld && !calls[0].isSubstituted) this.requests.discard()
+    for (const call of calls) this.conclude(call, 'given-up')
+  }
+
+  private answerBegan(answer: Answer, stream: number | undefined): void {
+    if (this.streams.find(stream)?.isSilenced) return this.answers.discard()
+    const call = this.awaited(stream)
     if (!call) return
     // A fault can't take an answer from a caller that has given up.
     if (!call.hit && this.answers.isHolding && !call.isRecorded)
@@ -249,9 +279,14 @@ export class CallFilter implements Filter {
     if (!call.isSubstituted) setTimeout(() => this.stopDraining(call), DRAIN_WITHIN_MS)
   }
 
-  private answerEnded(outcome: Outcome | undefined): void {
-    const call = this.awaited
-    if (!call) return
+  private answerContinued(id: number): void {
+    const stream = this.streams.find(id)
+    if (stream?.isSilenced || stream?.awaited?.taken) this.answers.discard()
+  }
+
+  private answerEnded(outcome: Outcome | undefined, stream: number | undefined): void {
+    const call = this.awaited(stream)
+    if (!call || this.streams.find(stream)!.isSilenced) return
     call.isAnswered = true
     if (call.taken) call.taken.answer = { ...call.taken.answer, ...outcome }
     if (call.hit) return
@@ -259,8 +294,8 @@ export class CallFilter implements Filter {
     this.conclude(call, 'answered')
   }
 
-  private skipped(): void {
-    const call = this.awaited
+  private skipped(stream: number | undefined): void {
+    const call = this.awaited(stream)
     if (!call) return
     call.outcome = { error: SKIPPED }
     this.conclude(call, 'answered')
@@ -275,11 +310,12 @@ export class CallFilter implements Filter {
     }
     const { name, isLogin = false } = request
     const call = { name, status: answer?.status ?? null }
-    return { call, protocol: this.protocol.name, isLogin, isEmpty: answer?.isEmpty === true, allows }
+    return { call, namedBy: this.protocol.traits.namedBy, isLogin, isEmpty: answer?.isEmpty === true, allows }
   }
 
   private assign(call: OpenCall, hit: Hit | null): void {
     call.hit = hit
+    if (hit && call.stream !== undefined) this.streams.hit.add(this.streams.find(call.stream)!)
     if (hit?.action.kind === 'error') call.failure = this.conversation.failure(call.request, hit.action)
   }
 
@@ -288,19 +324,29 @@ export class CallFilter implements Filter {
     this.actInTurn()
   }
 
-  /** Carries out the actions whose turn has come: earlier calls are answered, and the message that was hit is over. */
   private actInTurn(): void {
-    for (let call = this.calls[0]; call?.hit && this.isAnswering; call = this.calls[0]) {
-      const { state } = this.answers.reader
-      const isDue = call.taken
-        ? call.isAnswered || !call.isDraining || state !== 'body'
-        : !call.isSubstituted && call.isSent && state === 'idle'
-      if (!isDue) return
-      this.act(call, call.hit)
+    this.actOn(this.main)
+    if (this.streams.hit.size > 0) for (const stream of this.streams.hit) this.actOn(stream)
+  }
+
+  /** Carries out the actions whose turn has come: earlier calls are answered, and the message that was hit is over. */
+  private actOn(stream: Stream): void {
+    for (let call = stream.calls[0]; call?.hit && this.isAnswering && !stream.isSilenced; call = stream.calls[0]) {
+      if (!this.isDue(call)) return
+      this.act(stream, call, call.hit)
     }
   }
 
-  private act(call: OpenCall, { action, before, carriedOut }: Hit): void {
+  private isDue({ taken, stream, isAnswered, isDraining, isSubstituted, isSent }: OpenCall): boolean {
+    const { state } = this.answers.reader
+    if (!taken) return !isSubstituted && isSent && state === 'idle'
+    // Between the parts of a stream's answer, a message of another one may be on its way to the caller.
+    return stream === undefined
+      ? isAnswered || !isDraining || state !== 'body'
+      : (isAnswered || !isDraining) && state === 'idle'
+  }
+
+  private act(stream: Stream, call: OpenCall, { action, before, carriedOut }: Hit): void {
     const taken = call.taken ? Buffer.concat(call.taken.pieces) : NOTHING
     if (before === 'body') {
       const { answer, headBytes } = call.taken!
@@ -311,7 +357,8 @@ export class CallFilter implements Filter {
     switch (action.kind) {
       case 'error': {
         const failure = call.failure!
-        const isEnding = call.taken?.answer.isLast || this.answers.reader.state !== 'idle' || this.heldClose !== null
+        const isUnfinished = this.answers.reader.state !== 'idle' || (call.taken !== null && !call.isAnswered)
+        const isEnding = call.taken?.answer.isLast || isUnfinished || this.heldClose !== null
         const isLast = (this.isEnded = call.request.isLast || failure.isLast || isEnding)
         call.outcome = 'status' in action ? { status: action.status } : { error: failure.code! }
         this.conclude(call, 'injected')
@@ -323,25 +370,25 @@ export class CallFilter implements Filter {
         this.cut()
         return this.output.cut(action.kind === 'reset' ? 'reset' : 'end')
       case 'silence':
-        this.isSilenced = true
+        // Nothing can follow a part of a message, whatever its stream.
+        if (before === 'body') this.main.isSilenced = true
+        stream.isSilenced = true
         return carriedOut()
     }
   }
 
   /** @param showsGiveUps false where data without an answer is normal: HTTP/2, WebSocket */
   private stopReading(showsGiveUps: boolean): void {
-    const owesAnswer = this.calls.some(({ hit }) => hit !== null)
+    const owesAnswer = this.streams.clear().some(({ hit }) => hit !== null)
     this.requests.release()
     this.answers.release()
     this.other = new ByteFilter(this.output, showsGiveUps ? (call) => this.context.record(call) : () => undefined)
     if (owesAnswer) this.output.answer(NOTHING, true)
-    this.calls.length = 0
   }
 
-  /** Records a call that has its answer, and takes it out of the line. */
+  /** Records a call that has its answer, and takes it out of its stream. */
   private conclude(call: OpenCall, ending: CallEnding): void {
-    if (call === this.calls[0]) this.calls.shift()
-    else this.calls.splice(1, 1)
+    this.streams.remove(call)
     this.settle(call, ending)
   }
 

@@ -57,7 +57,11 @@ export interface ConnectionListener {
 /** A close within this time after the service's last data is taken as a part of its answer. */
 const AFTER_ANSWER_MS = 100
 
+let lastNumber = 0
+
 export class TappedConnection {
+  /** is recorded with its calls. No two connections of this process have the same */
+  readonly number = ++lastNumber
   readonly filter: Filter
   /** null = the service has not got the connection */
   private service: Socket | null = null

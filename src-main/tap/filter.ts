@@ -1,5 +1,5 @@
 /** Watches a connection at the caller's end, and records its calls. This file has what works for any protocol. */
-import type { LinkCall } from '@shared/run/records/calls'
+import type { CallFacts, LinkCall } from '@shared/run/records/calls'
 import type { Ending } from '../lab/processes/sockets'
 
 /** All data of a connection passes its filter. */
@@ -8,6 +8,8 @@ export interface Filter {
   readonly isWaiting: boolean
   /** a fault on a call keeps everything from the caller, for as long as the connection lasts */
   readonly isSilenced: boolean
+  /** a fault does so at least for one of its streams */
+  readonly hasSilence: boolean
   /** Returns the calls that wait for an answer. */
   waiting(): WaitingCall[]
   fromCaller(chunk: Buffer): void
@@ -33,7 +35,7 @@ export interface FilterOutput {
 /** A call whose `atNs` is on CLOCK_MONOTONIC. */
 export type SeenCall = Omit<LinkCall, 'link'>
 
-export type WaitingCall = Pick<SeenCall, 'atNs' | 'request'>
+export type WaitingCall = Pick<SeenCall, 'atNs' | 'request' | keyof CallFacts>
 
 export const monotonicNs = (): number => Number(process.hrtime.bigint())
 
@@ -46,6 +48,7 @@ export const GOODBYE_WITHIN_MS = 50
 /** Records a call as given up if the caller closes the connection while its last data has had no answer. */
 export class ByteFilter implements Filter {
   readonly isSilenced = false
+  readonly hasSilence = false
   /** when the first data arrived that has had no answer; null = there is none */
   private askedNs: number | null = null
 

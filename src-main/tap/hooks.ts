@@ -3,6 +3,7 @@ import {
   type CallAction,
   type CallHook,
   type HookSetting,
+  namingOf,
   type OfferedCall,
   selectionOf,
 } from '@shared/plan/faults/call-hook'
@@ -10,14 +11,14 @@ import { routeMatcher } from '@shared/protocols/route'
 import { statementMatcher } from '@shared/protocols/statement'
 import type { FaultValues } from '@shared/plan/plan'
 import { callName, namesFor } from '@shared/protocols/call-name'
-import type { ProtocolName } from '@shared/protocols/protocols'
+import type { ProtocolTraits } from '@shared/protocols/protocols'
 import { seededRandom } from '@shared/stats/random'
 import type { HookCounts } from './messages'
 
 /** A request or an answer that a fault could hit. */
 export interface Candidate {
   call: OfferedCall
-  protocol: ProtocolName
+  namedBy: ProtocolTraits['namedBy']
   isLogin: boolean
   /** the answer has nothing in it */
   isEmpty: boolean
@@ -145,14 +146,15 @@ export class ActiveHooks {
   }
 }
 
-/** Returns a test for the calls that a fault names. A route fits only HTTP calls, and a statement only others. */
+/** Returns a test for the calls that a fault names. A route never fits a statement, nor the reverse. */
 function matcherOf({ values, call: exact, words }: HookSetting): ActiveHook['fits'] {
   const { route, statement } = selectionOf(values)
   const ids = new Set(words)
   if (exact !== undefined) return ({ call }) => namesFor(callName(call.name, ids)).includes(exact)
-  if (route === null && statement === null) return () => true
+  const naming = namingOf(values)
+  if (naming === null) return () => true
   const fitsName = statement === null ? routeMatcher(route) : statementMatcher(statement)
-  return ({ call, protocol }) => (protocol === 'http') === (statement === null) && fitsName(call.name)
+  return ({ call, namedBy }) => namedBy === naming && fitsName(call.name)
 }
 
 /** Counts a call for `first` or `nth`, and returns whether it is one of those that they choose. */

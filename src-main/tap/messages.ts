@@ -1,7 +1,7 @@
 /** The messages between the engine and a tap, which runs in the relay process or in a process that holds fixed ports. */
 import type { HookSetting } from '@shared/plan/faults/call-hook'
 import type { ClosingReason } from '@shared/run/figures/interventions'
-import type { LinkCall, LinkTraffic } from '@shared/run/records/calls'
+import type { CallFacts, LinkCall, LinkTraffic } from '@shared/run/records/calls'
 import type { Speaks } from '@shared/protocols/protocols'
 import type { GateState } from './relay/gate'
 
@@ -190,4 +190,4 @@ export interface PortChange {
   atNs: number
 }
 
-export type WaitingOnLink = Pick<LinkCall, 'link' | 'atNs' | 'request'>
+export type WaitingOnLink = Pick<LinkCall, 'link' | 'atNs' | 'request' | keyof CallFacts>

@@ -1,7 +1,7 @@
 /** What the tap knows about one call until it ends, and the record that it makes of it. */
 import type { CallAnswer, CallEnding } from '@shared/run/records/calls'
 import type { ProtocolName } from '@shared/protocols/protocols'
-import { msSince, type SeenCall } from './filter'
+import { msSince, type SeenCall, type WaitingCall } from './filter'
 import type { Hit, Turns } from './hooks'
 import type { Answer, Failure, Request } from './protocols/protocol'
 
@@ -27,6 +27,8 @@ export class OpenCall {
   constructor(
     readonly atNs: number,
     readonly request: Request,
+    readonly stream: number | undefined,
+    private readonly transaction: number | undefined,
   ) {}
 
   /** Whether the service has got another request in place of this one. */
@@ -34,12 +36,23 @@ export class OpenCall {
     return this.isWithheld && this.failure?.substitute !== undefined
   }
 
+  /** Returns what is known before its answer. */
+  describe(protocol: ProtocolName): WaitingCall {
+    const { atNs, request, stream, transaction } = this
+    const call: WaitingCall = { atNs, request: request.name, protocol, kind: request.kind }
+    if (stream !== undefined) call.stream = stream
+    if (transaction !== undefined) call.transaction = transaction
+    if (request.transactionStep) call.transactionStep = request.transactionStep
+    return call
+  }
+
   /** Returns its record; null for a login that has not failed. */
   recordOf(protocol: ProtocolName, ending: CallEnding): SeenCall | null {
     const { atNs, hit, request, outcome, lostAnswer } = this
     if (request.isLogin && (ending === 'open' || (ending === 'answered' && outcome.error === undefined))) return null
-    const call: SeenCall = { atNs, tookMs: msSince(atNs), ending, request: request.name }
-    if (protocol !== 'http') call.protocol = protocol
+    const call = this.describe(protocol) as SeenCall
+    call.tookMs = msSince(atNs)
+    call.ending = ending
     addAnswer(call, outcome)
     if (request.isChanging) call.isChanging = true
     if (request.keyHash !== undefined) call.keyHash = request.keyHash

@@ -11,7 +11,6 @@ import type { Ending } from '../lab/processes/sockets'
 import { type CallContext, CallFilter } from './call-filter'
 import { ByteFilter, type Filter, type FilterOutput, type SeenCall, type WaitingCall } from './filter'
 import { JoinedOutput } from './joined-output'
-import { http1 } from './protocols/http1'
 import type { Protocol } from './protocols/protocol'
 
 /** A protocol that can't tell by then is not the one. */
@@ -65,6 +64,10 @@ export class RecognizingFilter implements Filter {
     return this.calls?.isSilenced === true
   }
 
+  get hasSilence(): boolean {
+    return this.calls?.hasSilence === true
+  }
+
   waiting(): WaitingCall[] {
     return (this.calls && !this.unreadAs ? this.calls : this.bytes).waiting()
   }
@@ -110,7 +113,7 @@ export class RecognizingFilter implements Filter {
 
   /** What records the waits outside of calls; null = there are none, as with HTTP. */
   private get waits(): ByteFilter | null {
-    return this.protocol === http1 ? null : this.bytes
+    return this.protocol?.traits.sendsOnlyCalls ? null : this.bytes
   }
 
   private passFirstLine(chunk: Buffer): void {
@@ -145,8 +148,10 @@ export class RecognizingFilter implements Filter {
     this.protocol = protocol
     // On a link that is declared as HTTP, `CallFilter` knows which other protocols show a wait.
     const leave = (reason: UnreadReason): void => {
-      if (protocol !== http1 || this.expected.protocols.length > 1) this.unreadAs = reason
+      if (!protocol.traits.sendsOnlyCalls || this.expected.protocols.length > 1) this.unreadAs = reason
     }
+    const isStatementInLine = ({ request, stream }: SeenCall): boolean =>
+      protocol.traits.namedBy === 'statement' && request !== undefined && stream === undefined
     const toCaller = (chunk: Buffer, send: () => void): void => {
       this.bytes.toCaller(chunk)
       if (!this.isCatchingUp) send()
@@ -164,7 +169,7 @@ export class RecognizingFilter implements Filter {
         record: (call) => {
           if (call.status === SWITCHING_PROTOCOLS && call.ending === 'answered') leave('other')
           if (this.isDeclinedLogin(call)) return
-          if (call.ending === 'given-up' && call.protocol && this.givenUp++ > 0) call.isBehind = true
+          if (call.ending === 'given-up' && isStatementInLine(call) && this.givenUp++ > 0) call.isBehind = true
           context.record(call)
         },
         unread: (reason) => {

@@ -108,11 +108,13 @@ export class Route implements RouteState {
 
   /** Resets the connections that a fault on a call has left silent. */
   endSilences(): void {
-    for (const connection of this.connections) if (connection.filter.isSilenced) connection.cut('silence', 'reset')
+    for (const connection of this.connections) if (connection.filter.hasSilence) connection.cut('silence', 'reset')
   }
 
   waiting(): WaitingCall[] {
-    return [...this.connections].flatMap((one) => (this.probes.has(one) ? [] : one.filter.waiting()))
+    return [...this.connections].flatMap((one) =>
+      this.probes.has(one) ? [] : one.filter.waiting().map((call) => ({ ...call, connection: one.number })),
+    )
   }
 
   removeHook(id: string): void {
@@ -136,8 +138,12 @@ export class Route implements RouteState {
   /** @param speaks null = its calls are of no interest */
   accept(caller: Socket, target: Target, speaks: TapAddress['speaks'] | null, recording: Recording): TappedConnection {
     this.counts.used++
+    const record = (call: SeenCall): void => {
+      call.connection = connection.number
+      recording.call(call)
+    }
     const context: CallContext = {
-      record: recording.call,
+      record,
       mayHit: (before) => this.hooks.has(before) && this.state === 'open' && !connection.isDead,
       hooks: this.hooks,
       unread: (reason) => {
@@ -154,8 +160,7 @@ export class Route implements RouteState {
         silentAfterMs: protocol?.opener === 'caller' ? SILENT_AFTER_MS : 0,
         mayBeAnswered: protocol !== undefined && this.hooks.has('request'),
       },
-      (output) =>
-        speaks === null ? new ByteFilter(output, recording.call) : new RecognizingFilter(expected, output, context),
+      (output) => (speaks === null ? new ByteFilter(output, record) : new RecognizingFilter(expected, output, context)),
       {
         counts: () => this.counts,
         carried: recording.carried,
@@ -206,6 +211,6 @@ export class Route implements RouteState {
   }
 }
 
-const isSilent = ({ isDead, filter }: TappedConnection): boolean => isDead || filter.isSilenced
+const isSilent = ({ isDead, filter }: TappedConnection): boolean => isDead || filter.hasSilence
 
 const noCounts = (): RouteCounts => structuredClone(NO_COUNTS)

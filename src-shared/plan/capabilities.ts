@@ -2,7 +2,7 @@
  * What a system under test has, and what its workload can show. Faults, metrics, sections of a result and diagnosis
  * rules name the capabilities that they need, so that no other code has to ask which kind of system runs.
  */
-import type { Speaks } from '../protocols/protocols'
+import { type Speaks, traitsOf } from '../protocols/protocols'
 import type { Workload } from '../workload/workload'
 import { namedServices } from '../services/names'
 
@@ -108,11 +108,12 @@ export function capabilitiesOf({ cluster: { system, services }, workload, callBy
 
 type Services = Pick<Capable['cluster'], 'services'>
 
-/** Returns the names of the links that carry HTTP, such as `web->payments`. */
-export const httpLinks = (cluster: Services): string[] => linksTo(cluster, (speaks) => speaks === 'http')
+/** Returns the names of the links whose answers have HTTP's statuses, such as `web->payments`. */
+export const httpLinks = (cluster: Services): string[] => linksTo(cluster, (speaks) => traitsOf(speaks).hasStatuses)
 
 /** Returns those whose calls are known to be counted: HTTP requests, or statements. */
-export const countedLinks = (cluster: Services): string[] => linksTo(cluster, (speaks) => speaks !== 'tcp')
+export const countedLinks = (cluster: Services): string[] =>
+  linksTo(cluster, (speaks) => traitsOf(speaks).namedBy !== null)
 
 const linksTo = ({ services }: Services, fits: (speaks: Speaks) => boolean): string[] =>
   services.flatMap(({ name, calls }) =>

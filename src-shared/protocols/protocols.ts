@@ -1,15 +1,10 @@
-/** The protocols whose calls the tap can read, and the errors that it can make in those of databases. */
+/**
+ * The protocols whose calls the tap can read, and what each declares about itself. Code above the tap asks for one of
+ * these traits, or reads the record of a call. It never compares the name of a protocol.
+ */
 
-export const DATABASE_PROTOCOLS = ['postgresql', 'mysql', 'redis'] as const
-export const PROTOCOLS = ['http', ...DATABASE_PROTOCOLS] as const
+export const PROTOCOLS = ['http', 'postgresql', 'mysql', 'redis'] as const
 export type ProtocolName = (typeof PROTOCOLS)[number]
-
-export const PROTOCOL_NAMES: Record<ProtocolName, string> = {
-  http: 'HTTP',
-  postgresql: 'PostgreSQL',
-  mysql: 'MySQL',
-  redis: 'Redis',
-}
 
 /** What a service says that it speaks. With `tcp`, the tap recognizes the protocol of each connection by its first bytes. */
 export const SPEAKS = [...PROTOCOLS, 'tcp'] as const
@@ -27,9 +22,96 @@ export const DATABASE_ERRORS = [
 ] as const
 export type DatabaseError = (typeof DATABASE_ERRORS)[number]
 
-/** The errors that each kind of database has. Redis takes no locks. */
-export const ERRORS_OF: Record<(typeof DATABASE_PROTOCOLS)[number], readonly DatabaseError[]> = {
-  postgresql: DATABASE_ERRORS,
-  mysql: DATABASE_ERRORS,
-  redis: ['read-only', 'disk-full', 'shutdown', 'too-many-connections'],
+export interface ProtocolTraits {
+  /** its name in a sentence */
+  title: string
+  /** The called service is an application, which may call others for a call. Otherwise it is a store. */
+  callsApplication: boolean
+  /** how a call is named, and so which parameter of a fault chooses it: `POST /charges`, or `DELETE FROM jobs` */
+  namedBy: 'route' | 'statement' | null
+  /** Each answer has a `status` as in HTTP, and a fault can make one up. Otherwise an error has a code in `error`. */
+  hasStatuses: boolean
+  /** A caller sends nothing but calls. With a database, it also logs in, prepares statements and says goodbye. */
+  sendsOnlyCalls: boolean
+  hasTransactions: boolean
+  /** what the store keeps its data in */
+  dataIn: 'tables' | 'keys' | null
+  /** the errors that the fault `database-error` can make */
+  errors: readonly DatabaseError[]
+  /** one of them that fails ordinary statements, but no `ROLLBACK`, and leaves the connection open */
+  transientError: DatabaseError | null
+  /**
+   * The codes with which the service says that it could not do its work. Others, such as a duplicate key, a wrong
+   * password or the refusal of `HELLO` by an old Redis, are its answer.
+   */
+  failures: RegExp | null
+  /** the call with which a caller closes its connection; null = it does that without a call */
+  goodbye: string | null
 }
+
+/** Nothing is known about data that the tap can't read. */
+const UNREAD: ProtocolTraits = {
+  title: 'TCP',
+  callsApplication: false,
+  namedBy: null,
+  hasStatuses: false,
+  sendsOnlyCalls: false,
+  hasTransactions: false,
+  dataIn: null,
+  errors: [],
+  transientError: null,
+  failures: null,
+  goodbye: null,
+}
+
+const SQL: ProtocolTraits = {
+  ...UNREAD,
+  namedBy: 'statement',
+  hasTransactions: true,
+  dataIn: 'tables',
+  errors: DATABASE_ERRORS,
+  transientError: 'deadlock',
+}
+
+const anyOf = (codes: readonly number[]): RegExp => new RegExp(`^(?:${codes.join('|')})$`)
+
+const TRAITS: Record<Speaks, ProtocolTraits> = {
+  http: { ...UNREAD, title: 'HTTP', callsApplication: true, namedBy: 'route', hasStatuses: true, sendsOnlyCalls: true },
+  postgresql: {
+    ...SQL,
+    title: 'PostgreSQL',
+    // the classes of connections, rollbacks, resources, operators, the system and internal errors; read-only; a lock
+    failures: /^(?:08|40|53|57|58|XX)|^(?:25006|55P03)$/,
+  },
+  mysql: {
+    ...SQL,
+    title: 'MySQL',
+    failures: anyOf([
+      ...[1021, 1030, 1037, 1038, 1041, 1114, 1180], // disk, memory, the storage engine
+      ...[1040, 1129, 1135, 1203, 1226, 1461, 1637], // limits of connections, statements and transactions
+      ...[1047, 1053, 1927, 3169], // a Galera node that isn't ready, a shutdown, a killed connection
+      ...[1020, 1205, 1206, 1213, 1613, 1614, 3101, 3572], // locks and conflicts
+      ...[1290, 1792, 1836], // read-only
+      ...[1317, 1969, 3024], // interrupted, or timed out in MariaDB or MySQL
+    ]),
+  },
+  redis: {
+    ...UNREAD,
+    title: 'Redis',
+    namedBy: 'statement',
+    hasTransactions: true,
+    dataIn: 'keys',
+    // Redis takes no locks.
+    errors: ['read-only', 'disk-full', 'shutdown', 'too-many-connections'],
+    transientError: 'shutdown',
+    failures: /^(?:READONLY|OOM|MISCONF|LOADING|BUSY|MASTERDOWN|CLUSTERDOWN|TRYAGAIN|NOREPLICAS|MAXCLIENTS)$/,
+    goodbye: 'QUIT',
+  },
+  tcp: UNREAD,
+}
+
+/** Returns the traits of a protocol. One that is not known has none. */
+export const traitsOf = (protocol: Speaks | null | undefined): ProtocolTraits => TRAITS[protocol ?? 'tcp']
+
+export const protocolsWith = (hasTrait: (traits: ProtocolTraits) => boolean): ProtocolName[] =>
+  PROTOCOLS.filter((protocol) => hasTrait(TRAITS[protocol]))

@@ -2,6 +2,7 @@
 import { basename } from 'node:path'
 import { imageName } from '@shared/descriptions/compose/project'
 import { message } from '@shared/languages/message'
+import { traitsOf } from '@shared/protocols/protocols'
 import { isContainer, textFor } from '@shared/descriptions/description'
 import { type KnownPart, knownPartsOf, partKnownAs } from '@shared/descriptions/known-parts'
 import { fill, type PlaceholderContext } from '@shared/descriptions/texts/placeholders'
@@ -50,7 +51,7 @@ export async function storeOf(
 ): Promise<Store | null> {
   const { service, description, places } = context
   if (service!.kind === 'step' || service!.canned) return null
-  const isApplication = service!.kind === 'worker' || service!.speaks === 'http'
+  const isApplication = service!.kind === 'worker' || traitsOf(service!.speaks).callsApplication
   if (service!.at) return isApplication ? null : unreadStore(say.notOurs)
   const start = service!.part ? null : await startOf(context, containers)
   const part = isApplication && start ? null : partOf(context, start)

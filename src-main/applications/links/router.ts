@@ -13,6 +13,7 @@ import type { LinkOrder } from '../../tap/relay/protocol'
 import { linkProcess } from '../../cluster/peer-links/link-end'
 import type { LinkedNode } from '../../cluster/peer-links/protocol'
 import { Routes } from '../../cluster/peer-links/routes'
+import { proxyName } from '../../tap/relay/proxy-name'
 import { findLeaks } from './leaks'
 import { PublicPort } from './public-port'
 
@@ -53,7 +54,7 @@ const publicPorts = new Map(
 )
 const refused = (node: string, service: string): void => publicPorts.get(node)!.get(service)!.refused()
 const ofCallers = Object.entries(callers).flatMap(([from, ports]) =>
-  Object.entries(ports).map(([to, port]) => [`${from}-${to}`, port] as const),
+  Object.entries(ports).map(([to, port]) => [proxyName(from, to), port] as const),
 )
 const routes = new Routes({ proxies: { ...dial, ...Object.fromEntries(ofCallers) }, loops, dialersOf, refused })
 

@@ -4,7 +4,7 @@
  */
 import type { SeenCall, Try } from '@shared/run/records/attempt'
 import { type Background, hasFoundWork } from '../search/background'
-import { isHttp, nameKey } from '../search/calls'
+import { callsApplication, nameKey } from '../search/calls'
 
 /** The silence that ends a try in which nothing more is expected. Calls in a row follow each other much faster. */
 export const QUIET_MS = 30
@@ -118,7 +118,7 @@ function pendingRetries(moment: Moment, { pace, background, ofWorkers }: Knowled
     const isDetached = ofWorkers.has(call.link) || call.atMs > answeredMs
     if (call.hitBy === undefined || isRedone(call) || !(isDetached || call.isChanging)) return []
     // Statements whose failure is passed on to the user are many, and are handled alike.
-    const what = isDetached || isOk || isHttp(call) ? nameKey(call) : call.link
+    const what = isDetached || isOk || callsApplication(call) ? nameKey(call) : call.link
     const key = `${what} ${restartedMs === null ? 'lost' : 'restarted'}`
     return pace.abandoned.has(key) ? [] : { key, sinceMs: Math.max(endOf(call), answeredMs, restartedMs ?? 0) }
   })

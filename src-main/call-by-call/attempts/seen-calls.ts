@@ -1,6 +1,6 @@
 /** Turns what the taps report into the calls of an attempt: named without values, numbered, and on its time axis. */
 import type { SeenCall, TriedFault } from '@shared/run/records/attempt'
-import type { LinkCall } from '@shared/run/records/calls'
+import type { CallFacts, LinkCall } from '@shared/run/records/calls'
 import type { Background } from '../search/background'
 import { nameKey } from '../search/calls'
 import type { WatchedCalls } from '../../cluster/call-watch'
@@ -28,7 +28,11 @@ export function seenCalls({ calls, open }: WatchedCalls, view: Viewpoint): SeenC
     .sort((a, b) => a.atNs - b.atNs)
     .flatMap(({ atNs, request, fault, ...facts }): SeenCall[] => {
       if (request === undefined) return []
-      const seen: SeenCall = { ...facts, call: names.of(request), atMs: rounded(atNs - sentNs) }
+      const seen: SeenCall = {
+        ...(facts as typeof facts & CallFacts),
+        call: names.of(request),
+        atMs: rounded(atNs - sentNs),
+      }
       if (fault !== undefined) seen.hitBy = Number(fault)
       const key = nameKey(seen)
       const hasWork = fault !== undefined || (seen.ending === 'answered' && !seen.isEmpty)

@@ -2,7 +2,7 @@
 import { calleeOf, type CallName } from '@shared/call-by-call/settings'
 import type { SeenCall } from '@shared/run/records/attempt'
 import { serviceAnswerOf } from '@shared/run/records/call-outcomes'
-import { transactionStepOf } from '@shared/run/records/transactions'
+import { traitsOf } from '@shared/protocols/protocols'
 
 const WRITTEN_TABLE = /^(?:UPDATE(?: ONLY)?|(?:INSERT|REPLACE)(?: IGNORE)? INTO|DELETE FROM) ([^\s(]+)/i
 const ASSIGNMENTS = /^UPDATE .*?\bSET (.*?)(?: WHERE .*| RETURNING .*)?$/is
@@ -13,10 +13,12 @@ export const nameKey = ({ link, call }: CallName): string => `${link} ${call}`
 /** Identifies one call of a request. */
 export const callKey = (call: CallName & { nth?: number | undefined }): string => `${call.nth} ${nameKey(call)}`
 
-export const isHttp = ({ protocol }: SeenCall): boolean => protocol === undefined
+/** Whether the called service is an application. Otherwise it is a store. */
+export const callsApplication = ({ protocol }: SeenCall): boolean => traitsOf(protocol).callsApplication
 
-export const isRedis = (store: string, calls: readonly SeenCall[]): boolean =>
-  calls.some(({ link, protocol }) => protocol === 'redis' && calleeOf(link) === store)
+/** Whether the calls to a store show that it has keys, and no tables. */
+export const hasKeys = (store: string, calls: readonly SeenCall[]): boolean =>
+  calls.some(({ link, protocol }) => traitsOf(protocol).dataIn === 'keys' && calleeOf(link) === store)
 
 /** Whether the called service got it, and was not seen to refuse it. Its own answer counts, also if that was lost. */
 export function wasAccepted(call: SeenCall): boolean {
@@ -24,28 +26,34 @@ export function wasAccepted(call: SeenCall): boolean {
   return !call.isWithheld && status < 400 && error === undefined
 }
 
-export const isCommit = ({ call }: CallName): boolean => transactionStepOf(call) === 'commit'
+export const isCommit = ({ transactionStep }: SeenCall): boolean => transactionStep === 'commit'
 
-/** Returns the `COMMIT` that ends the transaction of a statement; null = none surrounds it. Some drivers send no `BEGIN`. */
+/** Returns the `COMMIT` that ends the transaction of a statement; null = it is in none, or in one that ends otherwise. */
 export function commitOf(call: SeenCall, calls: readonly SeenCall[]): SeenCall | null {
-  const next = laterOnLink(call, calls).find(boundsTransaction)
-  return !isHttp(call) && !isCommit(call) && next !== undefined && isCommit(next) ? next : null
+  const next = laterInTransaction(call, calls).find(boundsTransaction)
+  return !isCommit(call) && next !== undefined && isCommit(next) ? next : null
 }
 
 export const isInTransaction = (call: SeenCall, calls: readonly SeenCall[]): boolean => commitOf(call, calls) !== null
 
-/** Whether a `COMMIT` was accepted after a statement, before anything else ended the transaction or the connection. */
+/**
+ * Whether a statement is in no transaction, or its `COMMIT` was accepted before anything else ended the transaction or
+ * the connection.
+ */
 export function wasCommitted(call: SeenCall, calls: readonly SeenCall[]): boolean {
-  const end = [call, ...laterOnLink(call, calls)].find(
+  if (call.transaction === undefined) return true
+  const end = [call, ...laterInTransaction(call, calls)].find(
     (one) => boundsTransaction(one) || one.ending !== 'answered' || one.error !== undefined,
   )
   return end !== undefined && isCommit(end) && wasAccepted(end)
 }
 
-const boundsTransaction = ({ call }: SeenCall): boolean => transactionStepOf(call) !== null
+const boundsTransaction = ({ transactionStep }: SeenCall): boolean => transactionStep !== undefined
 
-const laterOnLink = (call: SeenCall, calls: readonly SeenCall[]): SeenCall[] =>
-  calls.slice(calls.indexOf(call) + 1).filter(({ link }) => link === call.link)
+function laterInTransaction(call: SeenCall, calls: readonly SeenCall[]): SeenCall[] {
+  const later = call.transaction === undefined ? [] : calls.slice(calls.indexOf(call) + 1)
+  return later.filter(({ link, transaction }) => link === call.link && transaction === call.transaction)
+}
 
 /** Returns the table that a statement writes to, without its schema; '' = none. */
 export const writtenTable = (statement: string): string => bare(WRITTEN_TABLE.exec(statement)?.[1] ?? '')

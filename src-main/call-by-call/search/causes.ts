@@ -5,9 +5,10 @@
 import { calleeOf, callerOf } from '@shared/call-by-call/settings'
 import type { Effect } from '@shared/call-by-call/effects'
 import type { SeenCall, Try } from '@shared/run/records/attempt'
+import { traitsOf } from '@shared/protocols/protocols'
 import { meantStatus } from '@shared/protocols/rpc/errors'
 import { FINDING_KINDS } from '@shared/vocabulary/call-by-call'
-import { isCommit, isHttp, nameKey, writesTo } from './calls'
+import { callsApplication, isCommit, nameKey, writesTo } from './calls'
 import type { Footprint } from './footprint'
 import { effectKey } from './effects'
 import type { Suspicion } from './outcome'
@@ -119,7 +120,8 @@ function outermostFailure(failed: SeenCall, calls: readonly SeenCall[]): SeenCal
   const outer = calls
     .slice(0, calls.indexOf(failed))
     .findLast(
-      (one) => isHttp(one) && calleeOf(one.link) === callerOf(failed.link) && one.atMs + one.tookMs >= failed.atMs,
+      (one) =>
+        callsApplication(one) && calleeOf(one.link) === callerOf(failed.link) && one.atMs + one.tookMs >= failed.atMs,
     )
   const hasFailed = outer !== undefined && (outer.ending !== 'answered' || meantStatus(outer) >= 400)
   return hasFailed ? outermostFailure(outer, calls) : failed
@@ -130,7 +132,9 @@ function tornStore({ subjects: present, differences }: Suspicion, { calls }: Foo
   const makes = ({ link, call, protocol }: SeenCall, effects: readonly Effect[]): boolean =>
     effects.some(({ kind, at, name }) => {
       if (kind === 'calls') return at === link && name === call
-      return at === calleeOf(link) && (protocol === 'redis' ? call.includes(name) : writesTo(call, name))
+      return (
+        at === calleeOf(link) && (traitsOf(protocol).dataIn === 'keys' ? call.includes(name) : writesTo(call, name))
+      )
     })
   const next = writes.find((call) => makes(call, differences))
   if (next === undefined) {
@@ -139,6 +143,6 @@ function tornStore({ subjects: present, differences }: Suspicion, { calls }: Foo
     return all.every(({ kind, at }) => kind !== 'calls' && at === all[0]!.at) ? all[0]!.at : null
   }
   const previous = writes.slice(0, writes.indexOf(next)).findLast(({ link }) => callerOf(link) === callerOf(next.link))
-  const isTorn = !isHttp(next) && (makes(next, present) || previous?.link === next.link)
+  const isTorn = !callsApplication(next) && (makes(next, present) || previous?.link === next.link)
   return isTorn ? calleeOf(next.link) : null
 }

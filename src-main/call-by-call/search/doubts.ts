@@ -4,7 +4,7 @@ import type { Text } from '@shared/languages/text'
 import { calleeOf, callerOf } from '@shared/call-by-call/settings'
 import type { SeenCall, Try } from '@shared/run/records/attempt'
 import { type Background, ownCalls } from './background'
-import { briefName, isHttp, nameKey, wasAccepted, writtenTable } from './calls'
+import { briefName, callsApplication, nameKey, wasAccepted, writtenTable } from './calls'
 import { type Footprint, otherEffects } from './footprint'
 import { isNamedInPassing } from './incidental'
 import type { Suspicion } from './outcome'
@@ -37,7 +37,10 @@ export function doubtsAbout(suspicion: Suspicion, sent: Try, footprint: Footprin
 /** Whether a changing call may undo or replace a step, unlike a `COMMIT` or a line in a log. */
 function isWork(call: SeenCall): boolean {
   const table = writtenTable(call.call)
-  return isHttp(call) || (table !== '' && !isNamedInPassing({ at: calleeOf(call.link), name: table }, { calls: [] }))
+  return (
+    callsApplication(call) ||
+    (table !== '' && !isNamedInPassing({ at: calleeOf(call.link), name: table }, { calls: [] }))
+  )
 }
 
 const few = (names: readonly string[]): string[] => [...new Set(names)].slice(0, NAMED_MAX)

@@ -3,7 +3,7 @@ import { calleeOf } from '@shared/call-by-call/settings'
 import type { Effect } from '@shared/call-by-call/effects'
 import type { Observation, SeenCall } from '@shared/run/records/attempt'
 import { serviceAnswerOf } from '@shared/run/records/call-outcomes'
-import { isHttp, isIncrement, nameKey, wasAccepted, wasCommitted, writesTo } from './calls'
+import { callsApplication, isIncrement, nameKey, wasAccepted, wasCommitted, writesTo } from './calls'
 
 /** A second call with one of these methods leaves the same state (RFC 9110, 9.2.2). */
 const IDEMPOTENT = /^(PUT|DELETE) /
@@ -32,7 +32,7 @@ export const dataEffects = ({ changes }: Observation): Effect[] =>
 
 /** Calls with the same idempotency key count once. */
 function callEffects(calls: readonly SeenCall[]): Effect[] {
-  const accepted = calls.filter((call) => isHttp(call) && call.isChanging && wasAccepted(call))
+  const accepted = calls.filter((call) => callsApplication(call) && call.isChanging && wasAccepted(call))
   return [...Map.groupBy(accepted, nameKey).values()].map((same) => ({
     kind: 'calls',
     at: same[0]!.link,

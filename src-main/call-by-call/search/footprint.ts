@@ -6,7 +6,7 @@ import { calleeOf, callerOf } from '@shared/call-by-call/settings'
 import type { Effect } from '@shared/call-by-call/effects'
 import type { RequestAttempt, RequestOrder, SeenCall, Try } from '@shared/run/records/attempt'
 import { type Background, ownCalls } from './background'
-import { callKey, isHttp, isInTransaction, nameKey, writesTo } from './calls'
+import { callKey, callsApplication, isInTransaction, nameKey, writesTo } from './calls'
 import { type Incidental, type Surroundings, whyIncidental } from './incidental'
 import { countIn, dataEffects, effectKey, effectsOf } from './effects'
 import { pathsOf } from './shapes'
@@ -122,7 +122,7 @@ function isEvidence({ kind, at, name }: Effect, steady: readonly Effect[], calls
   if (kind !== 'calls') return true
   const later = calls.slice(calls.findIndex(({ link, call }) => link === at && call === name) + 1)
   const leadsToEffect = (call: SeenCall): boolean =>
-    isHttp(call) ||
+    callsApplication(call) ||
     steady.some((one) => one.at === calleeOf(call.link) && call.call.includes(one.name.split(/[*.]/)[0]!))
   return !later.some((call) => callerOf(call.link) === callee && call.isChanging && leadsToEffect(call))
 }

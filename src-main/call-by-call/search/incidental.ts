@@ -3,7 +3,7 @@ import { calleeOf } from '@shared/call-by-call/settings'
 import type { Effect } from '@shared/call-by-call/effects'
 import type { Observation, Try } from '@shared/run/records/attempt'
 import type { Background } from './background'
-import { assignmentsOf, isRedis, mayUpdate, nameKey, writesTo } from './calls'
+import { assignmentsOf, hasKeys, mayUpdate, nameKey, writesTo } from './calls'
 import { effectKey } from './effects'
 
 /**
@@ -54,5 +54,5 @@ export function whyIncidental(effect: Effect, sent: Try, { background, ofReads }
 
 /** Whether a table or a key pattern has the name of a cache, a log or the like. */
 export function isNamedInPassing({ at, name }: Pick<Effect, 'at' | 'name'>, sent: Pick<Observation, 'calls'>): boolean {
-  return (isRedis(at, sent.calls) ? PASSING_KEYS : PASSING_TABLE).test(name.replace(/([a-z])([A-Z])/g, '$1_$2'))
+  return (hasKeys(at, sent.calls) ? PASSING_KEYS : PASSING_TABLE).test(name.replace(/([a-z])([A-Z])/g, '$1_$2'))
 }

@@ -6,7 +6,7 @@ import type { Plan } from '@shared/plan/plan'
 import type { BlindSpot } from '@shared/run/blind-spots'
 import type { Attempt } from '@shared/run/records/attempt'
 import type { BlindSpotKind } from '@shared/vocabulary/runs'
-import { briefName, isHttp } from './calls'
+import { briefName, callsApplication } from './calls'
 import type { Footprint } from './footprint'
 import type { Incidental } from './incidental'
 import { isMisleading } from './outcome'
@@ -34,7 +34,7 @@ export function listGaps(
   const footprints = requests.flatMap(({ footprint }) => footprint ?? [])
   const unreadStores = footprints.flatMap(({ calls, example }) =>
     calls
-      .filter((call) => !isHttp(call) && call.isChanging)
+      .filter((call) => !callsApplication(call) && call.isChanging)
       .map(({ link }) => calleeOf(link))
       .filter((store) => !example.stores.includes(store) && !example.unseen.some((one) => one.store === store)),
   )

@@ -4,7 +4,7 @@ import type { Message, Text } from '@shared/languages/text'
 import { calleeOf, callerOf, type FaultOnCall } from '@shared/call-by-call/settings'
 import type { Effect, EffectDifference, EffectFinding } from '@shared/call-by-call/effects'
 import type { SeenAnswer, Try } from '@shared/run/records/attempt'
-import { briefName, isHttp, isRedis, nameKey } from './calls'
+import { briefName, callsApplication, hasKeys, nameKey } from './calls'
 import { resentCalls } from './causes'
 import type { Footprint } from './footprint'
 import { extentOf, isReadable } from './outcome'
@@ -70,7 +70,12 @@ function retryIn(sent: Try, footprint: Footprint): Message[] {
     .map(({ call, retry }) => {
       const key = keyOf({ call, retry })
       const afterMs = Math.round(retry.atMs - call.atMs)
-      return say.evidence.sentAgain(callerOf(call.link), briefName(call.call), afterMs, isHttp(call) ? key : null)
+      return say.evidence.sentAgain(
+        callerOf(call.link),
+        briefName(call.call),
+        afterMs,
+        callsApplication(call) ? key : null,
+      )
     })
 }
 
@@ -137,7 +142,7 @@ function effectClauses(effects: readonly EffectDifference[], example: Try, befor
     if (kind === 'calls' || kind === 'increments')
       return say.effects[kind](calleeOf(at), briefName(name), count, expected)
     const previous = effects[index - 1] ?? (before.length > NAMED_MAX ? undefined : before.at(-1))
-    return say.effects.data(kind, previous?.at === at ? null : at, name, count, expected, isRedis(at, example.calls))
+    return say.effects.data(kind, previous?.at === at ? null : at, name, count, expected, hasKeys(at, example.calls))
   })
   return effects.length > NAMED_MAX ? [...clauses, say.effects.more(effects.length - NAMED_MAX)] : clauses
 }
@@ -152,7 +157,7 @@ function remedyOf({ suspicion, cause, shownBy }: Confirmed, footprint: Footprint
   switch (kind) {
     case 'done-twice': {
       if (isByRepeat) return remedies.keyFromUser
-      if (!resent || !isHttp(resent)) return remedies.idempotent(resent ? callerOf(resent.link) : service)
+      if (!resent || !callsApplication(resent)) return remedies.idempotent(resent ? callerOf(resent.link) : service)
       const [again] = resentCalls(shownBy.at(-1)!.first!, footprint)
       const remedy = again && keyOf(again) === 'same' ? remedies.keyIgnored : remedies.keyOnCall
       return remedy(briefName(resent.call), calleeOf(resent.link))

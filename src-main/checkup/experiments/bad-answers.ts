@@ -1,6 +1,7 @@
 /** The experiments in which a dependency runs, but its answers or its connections are bad. */
 import { message } from '@shared/languages/message'
 import { formatDuration } from '@shared/yaml/units'
+import { traitsOf } from '@shared/protocols/protocols'
 import type { Report } from '@shared/run/report'
 import { duringFault } from '../judged'
 import { CALLS_MIN, noAbandonedCalls, noEarlyRetries, noStorms } from './call-limits'
@@ -38,7 +39,7 @@ type Choice = (subject: Subject, seen: Seen) => Experiment | null
 /** Requests may fail on the dead connections, but not for good. */
 const deadConnections: Choice = (subject, seen) => {
   const { service, inbound } = subject
-  const after = service.speaks === 'http' ? [`${service.name}-silent`] : []
+  const after = traitsOf(service.speaks).callsApplication ? [`${service.name}-silent`] : []
   const [silent] = firstRuns(after, seen) ?? []
   const mayKeepOne = (link: string): boolean => {
     const usual = linkIn(seen.control, link)?.periods[0]
@@ -57,7 +58,7 @@ const deadConnections: Choice = (subject, seen) => {
 /** A caller may pass the error on, or wait and try again. Waiting makes its users late, so their requests are not judged. */
 const throttled: Choice = (subject) => {
   const { service, inbound } = subject
-  if (service.speaks !== 'http') return null
+  if (!traitsOf(service.speaks).hasStatuses) return null
   const keys = { fault: 'http-error', status: '429', retryAfter: formatDuration(RETRY_AFTER_MS) }
   return {
     ...on(subject, 'throttled', keys),
@@ -72,7 +73,7 @@ export const stalled: Choice = (subject, seen) => {
   const { service, inbound } = subject
   const after = [`${service.name}-silent`]
   const earlier = firstRuns(after, seen) ?? []
-  if (service.speaks !== 'http' || earlier.some(haveAllHung)) return null
+  if (!traitsOf(service.speaks).callsApplication || earlier.some(haveAllHung)) return null
   const experiment = on(subject, 'stalled', { fault: 'stalled-answer' }, after)
   return beyond(earlier, {
     ...experiment,
@@ -89,7 +90,7 @@ function haveAllHung(report: Report): boolean {
 
 const cutShort: Choice = (subject, seen) => {
   const { name, speaks } = subject.service
-  if (speaks !== 'http') return null
+  if (!traitsOf(speaks).callsApplication) return null
   const after = [`${name}-failing`]
   const experiment = { ...on(subject, 'cut-short', { fault: 'cut-answer' }, after), name: say.cutShort(name) }
   return beyond(firstRuns(after, seen) ?? [], experiment)
@@ -102,7 +103,7 @@ const cutShort: Choice = (subject, seen) => {
 const garbled: Choice = (subject, seen) => {
   const { name, speaks, calls, isBalanced } = subject.service
   const isProxied = subject.plan.cluster.services.some((one) => one.isStock && one.calls.includes(name))
-  if (speaks !== 'http' || calls.length > 0 || isBalanced || isProxied) return null
+  if (!traitsOf(speaks).hasStatuses || calls.length > 0 || isBalanced || isProxied) return null
   const after = [`${name}-failing`]
   const experiment = { ...on(subject, 'garbled', { fault: 'lost-answer', as: '200' }, after), name: say.garbled(name) }
   return beyond(firstRuns(after, seen) ?? [], experiment)
@@ -115,19 +116,13 @@ const prolonged: Choice = (subject, seen) => {
   const earlier = firstRuns(after, seen) ?? []
   const isRare = (link: string): boolean =>
     [linkIn(seen.control, link)?.periods[0], linkDuring(earlier[0], link)].every((one) => (one?.calls ?? 0) < CALLS_MIN)
-  if (service.speaks !== 'http' || !inUse(inbound, seen).some(isRare)) return null
+  if (!traitsOf(service.speaks).hasStatuses || !inUse(inbound, seen).some(isRare)) return null
   return beyond(earlier, {
     ...on(subject, 'prolonged', { fault: 'http-error', status: '503' }, after),
     name: say.prolonged(service.name, PROLONGED_MS),
     lengthMs: () => PROLONGED_MS,
   })
 }
-
-/** Returns an error that leaves the connection to a database open. It doesn't hit a `ROLLBACK`. */
-export const errorOf = (protocol: string) => ({
-  fault: 'database-error',
-  error: protocol === 'redis' ? 'shutdown' : 'deadlock',
-})
 
 /**
  * The connection stays open, unlike under the other faults on a database. So it can return to its pool inside an aborted
@@ -136,11 +131,14 @@ export const errorOf = (protocol: string) => ({
 const refusedStatements: Choice = (subject, seen) => {
   const { service, inbound } = subject
   const read = inUse(inbound, seen).flatMap((link) => linkIn(seen.control, link)?.protocol ?? [])
-  const protocol = seen.control ? read[0] : service.speaks
-  if (protocol === undefined || protocol === 'http' || protocol === 'tcp') return null
+  const error = traitsOf(seen.control ? read[0] : service.speaks).transientError
+  if (error === null) return null
   const after = [`${service.name}-failing`]
-  const name = (protocol === 'redis' ? say.loading : say.deadlocks)(service.name)
-  return beyond(firstRuns(after, seen) ?? [], { ...on(subject, 'errors', errorOf(protocol), after), name })
+  const name = (error === 'shutdown' ? say.loading : say.deadlocks)(service.name)
+  return beyond(firstRuns(after, seen) ?? [], {
+    ...on(subject, 'errors', { fault: 'database-error', error }, after),
+    name,
+  })
 }
 
 /** Returns an experiment with one fault on all calls to a service. */

@@ -2,6 +2,7 @@
 import { message } from '@shared/languages/message'
 import { formatDuration } from '@shared/yaml/units'
 import { endsOf } from '@shared/run/figures/impact'
+import { traitsOf } from '@shared/protocols/protocols'
 import type { Report } from '@shared/run/report'
 import { MARGIN_MS } from '../base-plan'
 import { linkDuring } from './earlier'
@@ -27,7 +28,7 @@ export const deployment: Family = (subject, seen) => {
   const { service, nodes, isEntry, ofNodes, plan } = subject
   const { name, speaks, isWorker, isBalanced, isStock } = service
   // Only a check shows what becomes of a worker's job. Databases and brokers are not deployed with an application.
-  const isOwn = isWorker ? (plan.workload.checks ?? []).length > 0 : isEntry || speaks === 'http'
+  const isOwn = isWorker ? (plan.workload.checks ?? []).length > 0 : isEntry || traitsOf(speaks).callsApplication
   if (service.hasPeers || service.control !== 'signals' || isStock || !isOwn) return []
   // The lab can't tell when a balancer of the system has taken a replica back, so it must not stop the next one.
   const stopped = isBalanced ? nodes.slice(0, 1) : nodes

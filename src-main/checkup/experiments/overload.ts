@@ -10,10 +10,10 @@ import type { Plan } from '@shared/plan/plan'
 import { linkNames } from '@shared/plan/topology/services'
 import { deepestLinks } from '@shared/result/facts/blame'
 import { endsOf } from '@shared/run/figures/impact'
+import { traitsOf } from '@shared/protocols/protocols'
 import type { Report } from '@shared/run/report'
 import { duringFault, judgedPeriod } from '../judged'
 import { isWorker } from '../paths'
-import { errorOf } from './bad-answers'
 import { firstRuns, hasNoRecovery, inUse, timeoutMsIn } from './earlier'
 import { always } from './expectations'
 import type { Entry, Experiment, Seen } from './experiment'
@@ -73,14 +73,17 @@ function withDelays(plan: Plan, factor: number, seen: Seen): Experiment[] {
 
 /** Hundreds of calls fail, which uses up what each failure leaks: a permit, a connection, or a place in a queue. */
 function withErrors(plan: Plan, factor: number, seen: Seen): Experiment[] {
-  const speaksOn = (link: string) => plan.cluster.services.find(({ name }) => name === endsOf(link)[1])!.speaks
-  const kindOn = (link: string): string => (speaksOn(link) === 'http' ? 'failing' : 'errors')
+  const traitsOn = (link: string) =>
+    traitsOf(plan.cluster.services.find(({ name }) => name === endsOf(link)[1])!.speaks)
+  const kindOn = (link: string): string => (traitsOn(link).hasStatuses ? 'failing' : 'errors')
   const { links, after } = lastLinks(countedLinks(plan.cluster), kindOn, plan, seen)
   const id = 'spike-with-errors'
   const errors = links.map((target, at): Entry => ({
     id: `${id}-${at + 1}`,
     keys: {
-      ...(speaksOn(target) === 'http' ? { fault: 'http-error', status: '500' } : errorOf(speaksOn(target))),
+      ...(traitsOn(target).hasStatuses
+        ? { fault: 'http-error', status: '500' }
+        : { fault: 'database-error', error: traitsOn(target).transientError! }),
       target,
       share: ERROR_SHARE,
     },

@@ -1,5 +1,6 @@
 /** The experiments on the replicas of a service that is no cluster, and on workers: they die, freeze, or are slow. */
 import { message } from '@shared/languages/message'
+import { linkTraits } from '@shared/run/figures/impact'
 import type { Report } from '@shared/run/report'
 import { promisesOf } from '../base-plan'
 import { FAILOVER, RESTART, RETURN, type Terms } from './demands'
@@ -50,7 +51,7 @@ function atWork(dies: Experiment, subject: Subject, control: Report | null): Exp
   )
   // Its jobs come over one of the others, or from the same database.
   const link = (
-    used.find(({ speaks }) => speaks === 'http') ?? used.find(({ protocol = 'redis' }) => protocol !== 'redis')
+    used.find((one) => linkTraits(one).callsApplication) ?? used.find((one) => linkTraits(one).dataIn === 'tables')
   )?.link
   if (!isChecked(subject) || link === undefined || used.length < 2) return dies
   const held: Entry = { id: `${id}-held`, keys: { fault: 'partition', target: link, mode: 'drop' }, forMs: 2 * HELD_MS }

@@ -1,6 +1,6 @@
 /** A service starts while one of its dependencies is down. */
 import { message } from '@shared/languages/message'
-import { endsOf } from '@shared/run/figures/impact'
+import { endsOf, linkTraits } from '@shared/run/figures/impact'
 import type { Report } from '@shared/run/report'
 import { MARGIN_MS, promisesOf } from '../base-plan'
 import { duringFault } from '../judged'
@@ -71,6 +71,7 @@ function mayStartWithout(called: string, subject: Subject, control: Report | nul
     ({ name, total }) => total > 0 && (!areKnown || own.includes(name) || users.flat().includes(name)),
   )
   const worked = served.filter(({ good, total }) => good >= total - 1 && good > 1)
-  const isHttp = control?.links?.some(({ link, speaks }) => endsOf(link)[1] === called && speaks === 'http') ?? false
-  return !service.isWorker && worked.length > 0 && (worked.length === served.length || (isHttp && areKnown))
+  const isApplication =
+    control?.links?.some((one) => endsOf(one.link)[1] === called && linkTraits(one).callsApplication) ?? false
+  return !service.isWorker && worked.length > 0 && (worked.length === served.length || (isApplication && areKnown))
 }

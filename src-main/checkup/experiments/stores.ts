@@ -1,6 +1,7 @@
 /** The experiments in which a database, a cache or a broker is back at once, but may have lost what it held. */
 import { message } from '@shared/languages/message'
 import type { PlanService } from '@shared/plan/plan'
+import { traitsOf } from '@shared/protocols/protocols'
 import type { Report } from '@shared/run/report'
 import { needsOf, promisesOf } from '../base-plan'
 import { duringFault } from '../judged'
@@ -19,7 +20,7 @@ const RESTART_MS = 300
  */
 export const bounce: Family = (subject) => {
   const { name, speaks } = subject.service
-  if (subject.inbound.length === 0 || !isStore(subject.service) || (speaks !== 'redis' && speaks !== 'tcp')) return []
+  if (subject.inbound.length === 0 || !isStore(subject.service) || traitsOf(speaks).dataIn === 'tables') return []
   const experiment: Experiment = {
     ...briefly(subject, 'restarts', 'crash'),
     name: say.bounces(name),
@@ -49,7 +50,7 @@ export const powerCut: Family = (subject, seen) => {
 }
 
 export const isStore = ({ speaks, control, hasPeers, isWorker }: PlanService): boolean =>
-  !isWorker && !hasPeers && control === 'signals' && speaks !== 'http'
+  !isWorker && !hasPeers && control === 'signals' && !traitsOf(speaks).callsApplication
 
 const briefly = (
   { service: { name }, inbound }: Subject,

@@ -8,6 +8,7 @@
 import type { Socket } from 'node:net'
 import { dial, join, passOn, whenRefused } from '../../lab/processes/sockets'
 import { firstLine, type ProxyLoops } from '../../tap/relay/proxy-loops'
+import { proxyName } from '../../tap/relay/proxy-name'
 
 /** Connections that are younger than this cost no look-up. */
 const DIRECT_MS = 250
@@ -104,7 +105,7 @@ export class Routes {
 
   private route(connection: Unrouted, from: string | null): void {
     const { socket, to, service, direct } = connection
-    const proxy = from === null ? undefined : this.context.proxies[`${from}-${to}`]
+    const proxy = from === null ? undefined : this.context.proxies[proxyName(from, to)]
     this.noteWait(connection)
     if (proxy === undefined) connection.direct ??= this.connectDirectly(connection)
     else if (direct) this.move(connection, direct, proxy)

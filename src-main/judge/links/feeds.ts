@@ -5,7 +5,7 @@
 import type { LinkCall, LinkTraffic } from '@shared/run/records/calls'
 
 export type Reading = Pick<LinkTraffic, 'link' | 'connections' | 'sentBytes' | 'receivedBytes' | 'unread'>
-export type Call = Pick<LinkCall, 'link' | 'tookMs' | 'ending' | 'request' | 'isLogin'>
+export type Call = Pick<LinkCall, 'link' | 'tookMs' | 'ending' | 'request' | 'protocol' | 'isLogin'>
 
 /** The tap reads its counters every 200 ms, so an answer can go on in the next reading. */
 const NEXT_READING_MS = 250

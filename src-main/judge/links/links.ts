@@ -1,6 +1,12 @@
 /** The calls, connections and bytes on each link between services, for each request of a user. */
 import type { Plan } from '@shared/plan/plan'
-import type { LinkPeriod, LinkResult, LinkSeries, SeenTimeout } from '@shared/run/figures/impact'
+import {
+  type LinkPeriod,
+  type LinkResult,
+  type LinkSeries,
+  protocolFields,
+  type SeenTimeout,
+} from '@shared/run/figures/impact'
 import type { Timeline } from '@shared/run/timeline'
 import { ascending } from '@shared/stats/quantiles'
 import type { FaultFinding } from '../faults'
@@ -36,7 +42,7 @@ export function judgeLinks(
     const nextMs = Math.min(run.horizonMs, ...periods.flatMap(({ fromMs }) => (fromMs >= period.toMs ? fromMs : [])))
     const compared = { baseline, period, after: { fromMs: period.toMs, toMs: nextMs } }
     const statement = onlyStatement(givenUp, link.seen, baseline)
-    const repeated = link.seen.isHttp ? link : statement && withUsers(statement)
+    const repeated = link.seen.traits.namedBy === 'route' ? link : statement && withUsers(statement)
     const counted = timesOf(timeout.ms, link, period)
     return { ...timeout, ...attemptsOf(counted, givenUp.length, { link, repeated }, used, compared) }
   }
@@ -45,8 +51,7 @@ export function judgeLinks(
     const own = ownGiveUps(plan, seen, links, faults, run)
     return {
       link: seen.link,
-      speaks: seen.isHttp ? 'http' : 'tcp',
-      ...(seen.protocol && seen.protocol !== 'http' && { protocol: seen.protocol }),
+      ...protocolFields(seen.protocol),
       ...(seen.unread && { unread: seen.unread }),
       ...(seen.isFeed && { feed: true as const }),
       used_by: usedBy,

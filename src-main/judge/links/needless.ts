@@ -7,6 +7,7 @@
  */
 import type { Plan } from '@shared/plan/plan'
 import { endsOf } from '@shared/run/figures/impact'
+import { traitsOf } from '@shared/protocols/protocols'
 import { ascending } from '@shared/stats/quantiles'
 import type { FaultFinding } from '../faults'
 import { type Interval, lengthMs } from '../intervals'
@@ -111,7 +112,7 @@ function trafficOf(link: string, { plan, run }: Records): { jobs: Job[]; routes:
   for (const call of run.calls) {
     if (call.request === undefined || call.isLogin) continue
     if (call.link === link) own.push(call)
-    else if (!call.protocol && endsOf(call.link)[1] === caller)
+    else if (traitsOf(call.protocol).callsApplication && endsOf(call.link)[1] === caller)
       jobs.push({
         fromMs: call.atMs,
         toMs: call.atMs + call.tookMs,
@@ -137,7 +138,9 @@ function trafficOf(link: string, { plan, run }: Records): { jobs: Job[]; routes:
 
 /** Returns a name that the calls for different things share: without segments that have digits, and without the last. */
 const routeOf = ({ request, protocol }: TimedCall): string =>
-  protocol ? request! : request!.replace(/(?<=\/.*)\/[^/]*$/, '').replace(/\/[^/]*\d[^/]*/g, '/')
+  traitsOf(protocol).namedBy === 'statement'
+    ? request!
+    : request!.replace(/(?<=\/.*)\/[^/]*$/, '').replace(/\/[^/]*\d[^/]*/g, '/')
 
 /**
  * Gives each call to a job that was open when it began. The job that ends first takes it, which leaves the fewest over.

@@ -52,10 +52,10 @@ export function attemptsOf(
   const calls = countIn(repeated.seen.callsMs, period)
   // A cache that no longer fills causes more calls too, but no more than one for each request.
   const beyondOne = calls - requestsIn(repeated.requests, period).length
-  const isUpstreamRead = upstream.every(({ seen }) => seen.isHttp)
+  const isUpstreamRead = upstream.every(({ seen }) => seen.traits.callsApplication)
   if (isUpstreamRead && Math.min(extra.least, beyondOne) >= RETRIED_MIN * givenUp) return { ...counted, retried: true }
   // A retry may have waited for a login, or have used another statement.
-  if (!link.seen.isHttp) return counted
+  if (link.seen.traits.namedBy !== 'route') return counted
 
   const isExplained =
     calls - givenUp <= UNEXPLAINED_MAX * givenUp || Math.max(extra.most, -extra.least) <= UNEXPLAINED_MAX * givenUp

@@ -2,9 +2,9 @@
 import type { Plan, PlanService } from '@shared/plan/plan'
 import { linksOfCalls } from '@shared/result/facts/fault-links'
 import type { LinkPeriod } from '@shared/run/figures/impact'
-import { isBlocking, isErrorAnswer } from '@shared/run/records/call-outcomes'
+import { isErrorAnswer } from '@shared/run/records/call-outcomes'
 import { SKIPPED, type UnreadReason } from '@shared/run/records/calls'
-import type { ProtocolName } from '@shared/protocols/protocols'
+import { type ProtocolName, type ProtocolTraits, traitsOf } from '@shared/protocols/protocols'
 import { type FaultRecord, ranElsewhere } from '@shared/run/report'
 import { ascending } from '@shared/stats/quantiles'
 import { firstIndex } from '@shared/stats/search'
@@ -21,13 +21,13 @@ export interface SeenLink {
   caller: PlanService
   /** of its calls; null = only connections, bytes and waits that were given up are seen */
   protocol: ProtocolName | null
-  /** All that the caller sends is a call. With a database, it also logs in, prepares statements and pings. */
-  isHttp: boolean
+  /** of that protocol */
+  traits: ProtocolTraits
   /** why some or all of the caller's data could not be read */
   unread: UnreadReason | null
   /** when each call for a user began; ascending */
   callsMs: Float64Array
-  /** the same for each statement, by its name; empty for HTTP */
+  /** the same for each statement, by its name; empty for routes */
   statementsMs: Map<string, Float64Array>
   /** when each call that failed counts (see `countedAt`); ascending */
   failedMs: Float64Array
@@ -82,19 +82,19 @@ export function seenLinks({ cluster: { services } }: Plan, run: TimedRun, around
   for (const call of run.calls) {
     const own = found.get(call.link)
     if (own === undefined) continue
-    const { atMs, tookMs, ending, request, error } = call
+    const { atMs, tookMs, ending, request, error, protocol, kind } = call
     own.pushes.addCall(call, atMs)
-    if (request !== undefined) own.protocols.add(call.protocol ?? 'http')
+    if (protocol) own.protocols.add(protocol)
     if (own.isBackground(call)) {
       own.background.push(atMs)
       continue
     }
     if (request !== undefined && !call.isLogin) {
       own.all.push(atMs)
-      if (call.protocol) addTo(own.statements, request, atMs)
+      if (traitsOf(protocol).namedBy === 'statement') addTo(own.statements, request, atMs)
     }
     const isFailure = request !== undefined && (ending === 'cut' || isErrorAnswer(call))
-    const isUnusual = ending === 'given-up' || ending === 'cut' || (tookMs >= LONG_MS && !isBlocking(call))
+    const isUnusual = ending === 'given-up' || ending === 'cut' || (tookMs >= LONG_MS && kind !== 'delivery')
     const isError = error !== undefined && error !== SKIPPED
     if (!isFailure && !isUnusual && !isError) continue
     const countedMs = countedAt({ fromMs: atMs, toMs: atMs + tookMs }, isFailure || ending === 'given-up', around.hits)
@@ -116,7 +116,7 @@ export function seenLinks({ cluster: { services } }: Plan, run: TimedRun, around
       link,
       caller,
       protocol,
-      isHttp: protocol === 'http',
+      traits: traitsOf(protocol),
       unread: traffic.find(({ unread }) => unread)?.unread ?? null,
       callsMs: counted(all),
       statementsMs: new Map([...statements].map(([name, timesMs]) => [name, counted(timesMs)])),

@@ -104,7 +104,7 @@ export function timeoutOf(givenUp: readonly TimedCall[]): SeenTimeout | null {
  */
 export function isIdleClose(
   { ms }: SeenTimeout,
-  { isHttp, caller: { name } }: SeenLink,
+  { traits, caller: { name } }: SeenLink,
   { cluster, workload, loads }: Plan,
   requests: readonly Request[],
 ): boolean {
@@ -113,7 +113,7 @@ export function isIdleClose(
     cluster.services.some(({ calls }) => calls.includes(name))
   const hasWaited = (request: Request): boolean =>
     hasLeft(request) || request.settledMs - request.sentMs >= ms - toleranceMs(ms)
-  return !isHttp && servesUsers && !requests.some(hasWaited)
+  return !traits.sendsOnlyCalls && servesUsers && !requests.some(hasWaited)
 }
 
 /** The counts may be off by this share, because of requests in flight when the fault begins. */

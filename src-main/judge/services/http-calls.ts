@@ -19,7 +19,7 @@ export interface HttpCalls extends OpenTimes {
 export function httpCallsOf(links: readonly SeenLink[], { calls }: TimedRun): Map<string, HttpCalls> {
   const found = new Map(
     links
-      .filter(({ isHttp }) => isHttp)
+      .filter(({ traits }) => traits.callsApplication)
       .map(({ link }) => [link, { starts: [] as number[], ends: [] as number[], errors: [] as HttpCalls['errors'] }]),
   )
   for (const { link, atMs, tookMs, ending, request, status = 0, error } of found.size > 0 ? calls : []) {

@@ -4,7 +4,7 @@
  */
 import type { Plan } from '@shared/plan/plan'
 import { linkNames } from '@shared/plan/topology/services'
-import { GOODBYE } from '@shared/run/records/call-outcomes'
+import { traitsOf } from '@shared/protocols/protocols'
 import { firstIndex } from '@shared/stats/search'
 import { type Call, Pushes, PUSHES_MIN, type Reading } from '../links/feeds'
 
@@ -30,9 +30,9 @@ class Sendings implements Uses {
     if (sentBytes > 0) this.all.push({ atMs, hasCall: false })
   }
 
-  addCall({ request, isLogin }: Call, atMs: number): void {
+  addCall({ request, protocol, isLogin }: Call, atMs: number): void {
     const use = this.all[firstIndex(this.all.length, (i) => this.all[i]!.atMs >= atMs)]
-    if (use && request !== undefined && request !== GOODBYE && !isLogin) use.hasCall = true
+    if (use && request !== undefined && request !== traitsOf(protocol).goodbye && !isLogin) use.hasCall = true
   }
 
   around(isBefore: (ms: number) => boolean): ReturnType<Uses['around']> {

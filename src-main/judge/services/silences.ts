@@ -10,7 +10,6 @@ import type { PlanService } from '@shared/plan/plan'
 import { isIn } from '@shared/run/figures/fault-spans'
 import { endsOf } from '@shared/run/figures/impact'
 import type { ServiceFact } from '@shared/run/figures/service-facts'
-import { GOODBYE } from '@shared/run/records/call-outcomes'
 import { inForce } from '../faults'
 import { clip, gapsBetween, type Interval, lengthMs } from '../intervals'
 import { countIn, type SeenLink } from '../links/seen'
@@ -87,8 +86,8 @@ function keptSending(link: SeenLink, all: readonly Silence[], context: ServicesC
 }
 
 /** Whether an HTTP link had traffic that is no recorded call, such as connections that a fault reset at once. */
-function hasUnreadCalls({ isHttp, traffic, background }: SeenLink, { fromMs, toMs }: Silence): boolean {
-  const own = traffic.filter(({ atMs }) => isHttp && isIn({ fromMs: fromMs + READING_MS, toMs }, atMs))
+function hasUnreadCalls({ traits, traffic, background }: SeenLink, { fromMs, toMs }: Silence): boolean {
+  const own = traffic.filter(({ atMs }) => traits.sendsOnlyCalls && isIn({ fromMs: fromMs + READING_MS, toMs }, atMs))
   const periodic = countIn(background.callsMs, { fromMs: fromMs - READING_MS, toMs })
   const opened = own.reduce((sum, { connections }) => sum + connections, 0)
   return opened > periodic + 1 || (periodic === 0 && own.filter(({ sentBytes }) => sentBytes > 0).length > 1)
@@ -123,26 +122,26 @@ const readingsWith = (
     ({ atMs }) => atMs,
   )
 
-const hasReadCalls = ({ isHttp, protocol, unread }: SeenLink): boolean =>
-  isHttp || (protocol !== null && unread === null)
+const hasReadCalls = ({ traits, protocol, unread }: SeenLink): boolean =>
+  traits.sendsOnlyCalls || (protocol !== null && unread === null)
 
 /**
  * Returns when the caller used a link: its calls for users, or else any byte or connection. Ascending. Bytes are the
  * weaker evidence, because a pool also sends some to close an idle connection.
  */
 function usesOf(link: SeenLink): Float64Array {
-  const { statementsMs, traffic } = link
-  const goodbyesMs = new Set(statementsMs.get(GOODBYE))
+  const { statementsMs, traffic, traits } = link
+  const goodbyesMs = new Set(traits.goodbye === null ? [] : statementsMs.get(traits.goodbye))
   const callsMs = link.callsMs.filter((ms) => !goodbyesMs.has(ms))
   // A worker may send a database nothing but its polls.
-  if (hasReadCalls(link)) return link.isHttp || callsMs.length > 0 ? callsMs : link.background.callsMs
+  if (hasReadCalls(link)) return traits.sendsOnlyCalls || callsMs.length > 0 ? callsMs : link.background.callsMs
   const used = traffic.filter(({ sentBytes, connections }) => sentBytes + connections > 0)
   return Float64Array.from(used, ({ atMs }) => atMs)
 }
 
 /** Returns when the caller connected to a database, but sent no statement. It may have failed to log in. */
 function attemptsWithoutCall(link: SeenLink): Interval[] {
-  if (link.isHttp || !hasReadCalls(link)) return []
+  if (link.traits.sendsOnlyCalls || !hasReadCalls(link)) return []
   const usesMs = usesOf(link)
   return [...readingsWith('connections', link)]
     .filter((atMs) => countIn(usesMs, { fromMs: atMs - READING_MS, toMs: atMs + READING_MS }) === 0)

@@ -5,6 +5,7 @@ import type { HttpError } from '@shared/plan/faults/call-hook'
 import { GARBLED, INJECTED } from '@shared/run/figures/wrong-answer'
 import type { RpcKind } from '@shared/protocols/rpc/request'
 import { withOperations } from '@shared/protocols/call-name'
+import { traitsOf } from '@shared/protocols/protocols'
 import { type HttpHead, HttpParser } from '../../load/http-parser'
 import { AnswerBody, RequestBody } from '../http-bodies'
 import type { CallListener, MessageReader, Protocol, Request } from './protocol'
@@ -29,6 +30,7 @@ const KEY_HEADER =
 
 export const http1: Protocol<HttpRequest> = {
   name: 'http',
+  traits: traitsOf('http'),
   opener: 'caller',
 
   recognizes(start) {
@@ -66,7 +68,7 @@ export const http1: Protocol<HttpRequest> = {
     }
   },
 
-  isMultiplexed: (bytes) => bytes.toString('latin1', 0, HTTP2.length) === HTTP2,
+  beginsMultiplexed: (bytes) => bytes.toString('latin1', 0, HTTP2.length) === HTTP2,
 }
 
 /** Reports a request once its name is known. If its body may name an operation, that body counts as a part of its head. */
@@ -113,7 +115,7 @@ class RequestReader implements MessageReader {
     const { request, body } = this.current
     const rpc = isWhole || !this.isAnnounced ? body.recognize() : null
     if (rpc) request.rpc = rpc.kind
-    if (rpc?.isRead) request.isChanging = false
+    if (rpc?.isRead) Object.assign(request, { kind: 'read', isChanging: false })
     if (this.isAnnounced) return
     this.isAnnounced = true
     if (rpc) request.name = withOperations(request.name, rpc.operations)
@@ -129,6 +131,7 @@ function requestOf(head: HttpHead): HttpRequest {
     method,
     rpc: null,
     name: `${method} ${pathOf(head.target)}`,
+    kind: isChanging ? 'write' : 'read',
     isChanging,
     ...(key !== undefined && { keyHash: hash('sha256', key).slice(0, 12) }),
     isLast: !head.isPersistent,

@@ -1,13 +1,16 @@
 /**
- * What the tap has to know about a protocol: where a call begins and ends, what it is named, and what an error looks
- * like. A protocol only reads. `../call-filter.ts` pairs requests with answers in their order, records, and applies faults.
+ * What the tap has to know about a protocol: where a call begins and ends, what it is, which answer belongs to it, and
+ * what an error looks like. A protocol only reads. `../call-filter.ts` records the calls, and applies faults.
  */
 import type { CallError } from '@shared/plan/faults/call-hook'
-import type { ProtocolName } from '@shared/protocols/protocols'
+import type { CallKind } from '@shared/run/records/calls'
+import type { ProtocolName, ProtocolTraits } from '@shared/protocols/protocols'
+import type { TransactionStep } from '@shared/run/records/transactions'
 
 /** @typeParam R may carry what the protocol has to remember about a request */
 export interface Protocol<R extends Request = Request> {
   name: ProtocolName
+  traits: ProtocolTraits
   /** who sends the first bytes of a connection */
   opener: 'caller' | 'service'
   /**
@@ -18,7 +21,7 @@ export interface Protocol<R extends Request = Request> {
   /** Begins to follow one connection. */
   open(listener: CallListener<R>): Conversation<R>
   /** Whether bytes that can't be read begin a protocol in which data without an answer is normal. */
-  isMultiplexed?(bytes: Buffer): boolean
+  beginsMultiplexed?(bytes: Buffer): boolean
 }
 
 export interface Conversation<R extends Request = Request> {
@@ -84,25 +87,43 @@ export interface MessageReader {
 /**
  * A protocol reports requests and their answers here. It reads all other messages without a word, and they pass: a
  * greeting, the preparation of a statement, a goodbye, a notification. Many requests may wait at once.
+ *
+ * An answer belongs to the oldest request of its `stream`. A protocol whose answers come in the order of its requests
+ * names none. Streams don't wait for each other, and their messages may interleave. A message belongs to one stream.
  */
 export interface CallListener<R extends Request = Request> {
-  requestBegan(request: R): void
-  requestEnded(): void
-  answerBegan(answer: Answer): void
+  requestBegan(request: R, place?: Place): void
+  /** The message that is being read is a further part of the stream's latest request. Report it within its head. */
+  requestContinued(stream: number): void
+  requestEnded(stream?: number): void
+  answerBegan(answer: Answer, stream?: number): void
+  /** The message that is being read is a further part of the stream's answer. Report it within its head. */
+  answerContinued(stream: number): void
   /** @param outcome what only the end of the answer shows, such as an error after the first rows */
-  answerEnded(outcome?: Outcome): void
+  answerEnded(outcome?: Outcome, stream?: number): void
   /** The service has passed over the awaited request without an answer, because an earlier one of its pipeline failed. */
-  skipped(): void
+  skipped(stream?: number): void
+  /** With the message that is being read, the caller gives up the calls of a stream. Report it within its head. */
+  canceled(stream: number): void
   /** Returns the request that the next answer belongs to. */
-  awaited(): R | undefined
+  awaited(stream?: number): R | undefined
+}
+
+/** Where a request stands among the others. */
+export interface Place {
+  stream?: number
+  /** the same for all calls of one transaction, and for no others on the link. `Transactions` makes such numbers */
+  transaction?: number | undefined
 }
 
 export interface Request {
   /** is recorded, so it holds no values: `POST /charges`, `DELETE FROM jobs WHERE id = ?` */
   name: string
+  kind: CallKind
+  transactionStep?: TransactionStep | undefined
   /** it asks the service to change something: `POST`, `UPDATE`, `COMMIT`, `LPUSH` */
   isChanging: boolean
-  /** HTTP: a hash of its idempotency key */
+  /** a hash of its idempotency key */
   keyHash?: string
   /** It opens a session, and is named `LOGIN`. It is recorded only if it fails, and is hit only by faults on logins. */
   isLogin?: boolean
@@ -117,7 +138,7 @@ export interface Request {
   rewrite?(this: void, start: Buffer): Buffer
 }
 
-export const LOGIN: Request = { name: 'LOGIN', isChanging: false, isLogin: true }
+export const LOGIN: Request = { name: 'LOGIN', kind: 'housekeeping', isChanging: false, isLogin: true }
 
 export interface Outcome {
   /** the code of a statement's error, such as `40P01`, `1213` or `READONLY`, or an error of GraphQL or JSON-RPC; never its text, which may hold values */
@@ -128,7 +149,7 @@ export interface Outcome {
 
 /** What the head of an answer shows. */
 export interface Answer extends Outcome {
-  /** HTTP only */
+  /** only in a protocol that `hasStatuses` */
   status?: number
   /** the service closes the connection after it */
   isLast?: boolean

@@ -5,6 +5,7 @@ import type { live as texts } from '@shared/languages/en/window/live'
 import { calledByContainers } from '@shared/plan/capabilities'
 import { entryServices } from '@shared/plan/topology/services'
 import { USERS } from '@shared/result/maps/call-layers'
+import { traitsOf } from '@shared/protocols/protocols'
 import type { Place } from './placeMenu'
 
 export type Action = RequestOf<'run:inject'> & { label: Exclude<keyof (typeof texts)['actions'], 'of' | 'end'> }
@@ -51,18 +52,18 @@ const onLink = (from: string, to: string, called: Service): Action[] => [
 
 /** Returns the faults on single calls. There are none for a service whose protocol isn't declared. */
 function errors(target: string, { speaks }: Service): Action[] {
-  if (speaks === 'tcp') return []
-  const ofProtocol: Action[] =
-    speaks === 'http'
-      ? [
-          { label: 'allErrors', fault: 'http-error', target, values: { status: '503' } },
-          { label: 'someErrors', fault: 'http-error', target, values: { status: '500', share: '20%' } },
-          { label: 'throttle', fault: 'http-error', target, values: { status: '429', retryAfter: '2s' } },
-        ]
-      : [
-          { label: 'readOnly', fault: 'database-error', target, values: { error: 'read-only', share: '20%' } },
-          { label: 'refuseLogins', fault: 'database-error', target, values: { error: 'too-many-connections' } },
-        ]
+  const { namedBy, hasStatuses } = traitsOf(speaks)
+  if (namedBy === null) return []
+  const ofProtocol: Action[] = hasStatuses
+    ? [
+        { label: 'allErrors', fault: 'http-error', target, values: { status: '503' } },
+        { label: 'someErrors', fault: 'http-error', target, values: { status: '500', share: '20%' } },
+        { label: 'throttle', fault: 'http-error', target, values: { status: '429', retryAfter: '2s' } },
+      ]
+    : [
+        { label: 'readOnly', fault: 'database-error', target, values: { error: 'read-only', share: '20%' } },
+        { label: 'refuseLogins', fault: 'database-error', target, values: { error: 'too-many-connections' } },
+      ]
   return [...ofProtocol, { label: 'resetAnswers', fault: 'lost-answer', target, values: { as: 'reset', share: '20%' } }]
 }
 

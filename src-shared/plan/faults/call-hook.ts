@@ -5,11 +5,12 @@
 import { message } from '../../languages/message'
 import type { Message } from '../../languages/text'
 import {
-  DATABASE_PROTOCOLS,
   type DatabaseError,
   type ProtocolName,
-  PROTOCOLS,
+  type ProtocolTraits,
+  protocolsWith,
   type Speaks,
+  traitsOf,
 } from '../../protocols/protocols'
 import type { FaultValues } from '../plan'
 import { type Fields, integer, optional, percentage } from '../../yaml/field'
@@ -27,8 +28,8 @@ export interface CallHook<V = FaultValues> {
   before: 'request' | 'answer' | 'body'
   /** Returns what the caller gets in place of the service's answer; null = the fault leaves this call alone. */
   act(values: V, call: OfferedCall): CallAction | null
-  /** Returns the protocols in which it can do this; absent = all that the tap reads. */
-  protocols?(values: V): readonly ProtocolName[]
+  /** Returns whether it can do this in a protocol; absent = in all that the tap reads. */
+  worksIn?(protocol: ProtocolTraits, values: V): boolean
   /** Returns the evidence that the fault acts on a link: it has hit `hit` of the `matched` calls. */
   evidence(link: string, hit: number, matched: number, values: V): Message
   /** the name of its measured size, which is the share of calls that it has hit */
@@ -87,9 +88,16 @@ export const selectionOf = ({ share = 1, route = null, statement = null, first =
 
 /** Returns the protocols whose calls a fault with these values can hit. */
 export function protocolsOf(hook: CallHook, values: FaultValues): readonly ProtocolName[] {
+  const namedBy = namingOf(values)
+  return protocolsWith(
+    (traits) => (namedBy ?? traits.namedBy) === traits.namedBy && (hook.worksIn?.(traits, values) ?? true),
+  )
+}
+
+/** Returns the parameter by which a fault names its calls; null = it names none. */
+export function namingOf(values: FaultValues): ProtocolTraits['namedBy'] {
   const { route, statement } = selectionOf(values)
-  const named: readonly ProtocolName[] = route !== null ? ['http'] : statement !== null ? DATABASE_PROTOCOLS : PROTOCOLS
-  return (hook.protocols?.(values) ?? PROTOCOLS).filter((protocol) => named.includes(protocol))
+  return route !== null ? 'route' : statement !== null ? 'statement' : null
 }
 
 /** Returns the default of each parameter of a fault on calls. None of them is required. */
@@ -98,7 +106,7 @@ export const defaultsOf = ({ parameters }: { parameters: Fields }): FaultValues 
 
 /** Whether the calls to a service can be of one of these protocols. Only a run shows which database `tcp` stands for. */
 export const maySpeak = (speaks: Speaks, protocols: readonly ProtocolName[]): boolean =>
-  speaks === 'tcp' ? protocols.some((protocol) => protocol !== 'http') : protocols.includes(speaks)
+  speaks === 'tcp' ? protocols.some((protocol) => !traitsOf(protocol).callsApplication) : protocols.includes(speaks)
 
 /** Tells the tap to use the hook of a fault. */
 export interface HookSetting {

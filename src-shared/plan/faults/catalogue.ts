@@ -1,5 +1,6 @@
 /** The list of faults as plain data: for the command line, the window and the handbook. */
 import type { Message } from '../../languages/text'
+import { traitsOf } from '../../protocols/protocols'
 import type { Capability } from '../capabilities'
 import type { Field } from '../../yaml/field'
 import { defaultsOf, protocolsOf } from './call-hook'
@@ -77,7 +78,8 @@ function exampleOf(fault: Fault, parameters: readonly CatalogueParameter[]): str
     .map((parameter) => `, ${parameter.name}: ${valueFor(parameter)}`)
   const change = fault.membersChange({}, ['n6'])
   const target = change?.kind === 'change' && change.joins.includes('n6') ? ', target: n6' : EXAMPLE_TARGET[targets]
-  const isOnDatabase = fault.hook !== null && !protocolsOf(fault.hook, defaultsOf(fault)).includes('http')
+  const isOnDatabase =
+    fault.hook !== null && !protocolsOf(fault.hook, defaultsOf(fault)).some((one) => traitsOf(one).callsApplication)
   const ofServices = isOnDatabase ? ', target: web->db' : fault.needs.map((need) => SERVICE_TARGET[need]).find(Boolean)
   return `{ id: ${kind}-1, at: 2s, for: 5s, fault: ${kind}${ofServices ?? target}${required.join('')} }`
 }

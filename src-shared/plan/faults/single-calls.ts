@@ -1,6 +1,6 @@
 /** Faults on single calls between services. Each has a hook, from which the tap and its observer follow. */
 import { message } from '../../languages/message'
-import { DATABASE_ERRORS, DATABASE_PROTOCOLS, ERRORS_OF, PROTOCOLS } from '../../protocols/protocols'
+import { DATABASE_ERRORS } from '../../protocols/protocols'
 import { choice, duration, integer, optional } from '../../yaml/field'
 import type { Call, DrawnTarget } from '../schedule'
 import { serviceOf } from '../topology/services'
@@ -66,7 +66,7 @@ export const singleCallFaults = {
     hook: {
       before: 'request',
       act: ({ status, retryAfter }) => ({ kind: 'error', status, retryAfterMs: retryAfter }),
-      protocols: () => ['http'],
+      worksIn: ({ hasStatuses }) => hasStatuses,
       evidence: (link, hit, matched, { status }) => effects.answered(link, hit, matched, status),
       sizeName: effects.errorShare,
     },
@@ -116,7 +116,7 @@ export const singleCallFaults = {
     hook: {
       before: 'answer',
       act: ({ as }) => LOSSES[as],
-      protocols: ({ as }) => (isStatus(as) ? ['http'] : PROTOCOLS),
+      worksIn: ({ hasStatuses }, { as }) => hasStatuses || !isStatus(as),
       evidence: (link, hit, matched) => lostAnswer.evidence(link, hit, matched),
       sizeName: lostAnswer.sizeName,
     },
@@ -180,7 +180,7 @@ export const singleCallFaults = {
     hook: {
       before: 'request',
       act: ({ error }) => ({ kind: 'error', database: error }),
-      protocols: ({ error }) => DATABASE_PROTOCOLS.filter((protocol) => ERRORS_OF[protocol].includes(error)),
+      worksIn: ({ errors }, { error }) => errors.includes(error),
       evidence: (link, hit, matched, { error }) => databaseError.evidence(link, hit, matched, error),
       sizeName: effects.errorShare,
     },

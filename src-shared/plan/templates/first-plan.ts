@@ -1,6 +1,7 @@
 /** Writes a first plan for a described system, which its user then adapts. */
 import { sendable } from '../../workload/workload'
 import { texts } from '../../languages'
+import { traitsOf } from '../../protocols/protocols'
 import { type Description, namedRequestsOf } from '../../descriptions/description'
 import { isMixed } from '../../descriptions/named/request'
 import { reachedFrom } from '../../services/service'
@@ -87,7 +88,7 @@ export function firstPlan(
  * errors: the last one that speaks HTTP, if any does.
  */
 function faultsOfDependencies(called: readonly PlanService[], services: readonly PlanService[]): FirstFault[] {
-  const closer = called.findLast(({ speaks }) => speaks === 'http') ?? called.at(-1)!
+  const closer = called.findLast(({ speaks }) => traitsOf(speaks).hasStatuses) ?? called.at(-1)!
   return called.flatMap(({ name, control, isLed, speaks }) => {
     const callers = services.filter(({ calls }) => calls.includes(name))
     const link = `${callers.length === 1 ? callers[0]!.name : '*'}->${name}`
@@ -101,7 +102,7 @@ function faultsOfDependencies(called: readonly PlanService[], services: readonly
     return [
       { id: `${name}-slow`, fault: `fault: latency, latency: ${SLOW_MS}ms, target: ${asYaml(link)}` },
       { id: `${name}-down`, fault: down },
-      ...(name === closer.name ? [hangs, ...(speaks === 'http' ? [errors] : [])] : []),
+      ...(name === closer.name ? [hangs, ...(traitsOf(speaks).hasStatuses ? [errors] : [])] : []),
     ]
   })
 }

@@ -1,7 +1,7 @@
 /** Checks that the faults of a plan can act on its services and their links. */
 import { message } from '../../languages/message'
 import type { Message } from '../../languages/text'
-import { PROTOCOL_NAMES } from '../../protocols/protocols'
+import { traitsOf } from '../../protocols/protocols'
 import { mayResolveOutside } from '../../descriptions/compose/networks'
 import type { Description } from '../../descriptions/description'
 import { settingsOfPart } from '../../descriptions/sections/parts'
@@ -143,7 +143,7 @@ function refusalOfProtocol({ cluster }: Plan, { fault, values, target }: FaultSp
       protocolsOf(hook, { ...values, [name]: other as never }).length > protocols.length
     return (options ?? [null]).some(isWiderWith) ? [`${name}: ${String(values[name])}`] : []
   })
-  const names = protocols.map((protocol) => PROTOCOL_NAMES[protocol])
+  const names = protocols.map((protocol) => traitsOf(protocol).title)
   const why = message.links.calls.otherProtocol(fault, reason ?? null, names, target.text, known)
   return { key: 'target', why, suggestion: anyOf(known) }
 }

@@ -1,7 +1,7 @@
 /** The calls between services for each request of a user, and the timeouts that the callers really use. */
 import { grammar, texts, words } from '../../languages'
 import { translated } from '../../languages/translated'
-import { endsOf, hasCalls, type LinkPeriod, type LinkResult } from '../../run/figures/impact'
+import { endsOf, hasCalls, linkTraits, type LinkPeriod, type LinkResult } from '../../run/figures/impact'
 import type { Report, ReportModel } from '../../run/report'
 import { linkTitle } from '../charts/link-charts'
 import {
@@ -62,7 +62,7 @@ function cellOf(period: LinkPeriod, link: LinkResult): Text {
   const usual = valueOf(baseline)
   const notable = usedBy ? NOTABLE : Math.max(NOTABLE, chanceOfMix(baseline.requests, requests))
   const mark = value > notable * usual ? '▲' : value < usual / notable && !why ? '▼' : null
-  const text = `${why ? '≥ ' : ''}${hasCalls(link) ? (link.protocol ? say.statements : say.calls)(factor(value)) : byteCount(value)}`
+  const text = `${why ? '≥ ' : ''}${hasCalls(link) ? (linkTraits(link).namedBy === 'statement' ? say.statements : say.calls)(factor(value)) : byteCount(value)}`
   const marked: Inline = mark ? { kind: 'tone', tone: 'weak', text: `${mark} ${text}` } : text
   if (hasCalls(link)) return [marked, aside(say.per(usedBy))]
   const opened = factor(connections / requests)

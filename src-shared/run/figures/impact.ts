@@ -1,5 +1,6 @@
 /** What the faults of a run did to each named request, and to the calls between services. Ratios are 0…1. */
-import type { LinkCall, UnreadReason } from '../records/calls'
+import type { UnreadReason } from '../records/calls'
+import { type ProtocolName, type ProtocolTraits, traitsOf } from '../../protocols/protocols'
 import type { Times } from './response'
 
 /** How many requests were bad for one reason: the `error` of their operation, or `LATE`. */
@@ -82,7 +83,7 @@ export interface LinkResult {
   /** `tcp` also for a database, and for HTTP that the lab can't read, as with TLS */
   speaks: 'http' | 'tcp'
   /** present if its calls are statements */
-  protocol?: LinkCall['protocol']
+  protocol?: Exclude<ProtocolName, 'http'>
   /** why the lab could not read its data, or a part of it if the link has calls */
   unread?: UnreadReason
   /** the called service sends data on it without being asked, as on a subscription. Any request may depend on that */
@@ -145,9 +146,16 @@ export interface LinkSeries extends Pick<LinkResult, 'link' | 'speaks' | 'protoc
   perRequest: (number | null)[]
 }
 
+type LinkProtocol = Pick<LinkResult, 'speaks' | 'protocol'>
+
+/** Returns the two fields in which a result names the protocol of a link. @param protocol null = it was not read */
+export const protocolFields = (protocol: ProtocolName | null): LinkProtocol =>
+  protocol === 'http' ? { speaks: 'http' } : { speaks: 'tcp', ...(protocol && { protocol }) }
+
+export const linkTraits = ({ speaks, protocol }: LinkProtocol): ProtocolTraits => traitsOf(protocol ?? speaks)
+
 /** Whether the figures of a link count calls. Otherwise they count bytes. */
-export const hasCalls = ({ speaks, protocol }: Pick<LinkResult, 'speaks' | 'protocol'>): boolean =>
-  speaks === 'http' || protocol !== undefined
+export const hasCalls = (link: LinkProtocol): boolean => linkTraits(link).namedBy !== null
 
 /** Returns the caller and the called service of a link. */
 export const endsOf = (link: string): [from: string, to: string] => link.split('->') as [string, string]

@@ -4,7 +4,7 @@
  */
 import type { CallName, FaultOnCall } from '../../call-by-call/settings'
 import type { TableChange, UnseenData } from '../../call-by-call/data/changes'
-import type { LinkCall } from './calls'
+import type { CallFacts, LinkCall } from './calls'
 import type { Outcome } from './operation'
 
 export type AttemptOrder = IdleOrder | RequestOrder
@@ -105,7 +105,7 @@ export interface SeenAnswer {
 }
 
 /** `request` of the tap's record is replaced by `call`. Waits on links that the tap can't read are not included. */
-export interface SeenCall extends CallName, Omit<LinkCall, 'atNs' | 'request' | 'fault'> {
+export interface SeenCall extends CallName, CallFacts, Omit<LinkCall, 'atNs' | 'request' | 'fault' | keyof CallFacts> {
   /** since the request was sent. Negative for a call that was already waiting, such as a blocking pop */
   atMs: number
   /** as `nth` of a fault that would hit it; absent = no fault can, as for a poll that found nothing */

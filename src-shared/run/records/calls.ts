@@ -4,21 +4,44 @@
  */
 
 import type { ProtocolName } from '../../protocols/protocols'
+import type { TransactionStep } from './transactions'
 
 /**
  * - `answered`: the answer came from the called service.
  * - `injected`: a fault made up the answer. Under `http-error`, the called service got nothing.
- * - `given-up`: the caller closed the connection before the answer was complete.
- * - `cut`: the other side closed it before that.
+ * - `given-up`: the caller closed the connection or canceled the stream before the answer was complete. `tookMs` says when.
+ * - `cut`: the other side closed the connection before that.
  * - `open`: the call was still waiting when the run ended.
  */
 export type CallEnding = 'answered' | 'injected' | 'given-up' | 'cut' | 'open'
 
 /**
- * An HTTP request or a statement of one service to another. Where the tap can't tell where a request ends, it records
- * only the waits that the caller has given up, and these have no `request`.
+ * - `read`: it asks for data. So does a `SELECT` that calls a function, whatever that does.
+ * - `write`: it asks for a change.
+ * - `transaction`: it begins or ends one.
+ * - `housekeeping`: it works only on the connection or the server, as a login, a ping or a setting does.
+ * - `delivery`: it hands the caller work as soon as there is some, so its duration says nothing about the service.
  */
-export interface LinkCall extends CallAnswer {
+export type CallKind = 'read' | 'write' | 'transaction' | 'housekeeping' | 'delivery'
+
+/** What every protocol says about a call. */
+export interface CallFacts {
+  protocol: ProtocolName
+  /** Calls of a link with the same number have shared a connection. */
+  connection: number
+  /** its id on that connection; absent = answers come in the order of their requests */
+  stream?: number
+  kind: CallKind
+  /** Calls of a link with the same number are in one transaction, as are its `BEGIN` and its end; absent = in none. */
+  transaction?: number
+  transactionStep?: TransactionStep
+}
+
+/**
+ * A call of one service to another, in any protocol. Where the tap can't tell where a request ends, it records only the
+ * waits that the caller has given up. These have no `request`, and of the `CallFacts` only their `connection`.
+ */
+export interface LinkCall extends CallAnswer, Partial<CallFacts> {
   link: string
   /** when its first byte arrived from the caller */
   atNs: number
@@ -29,11 +52,9 @@ export interface LinkCall extends CallAnswer {
    * of GraphQL or JSON-RPC follows the path: `POST /graphql Gene`.
    */
   request?: string
-  /** of a statement; absent = HTTP */
-  protocol?: Exclude<ProtocolName, 'http'>
   /** It asks for a change, as `POST`, `UPDATE` and `COMMIT` do. A `SELECT` that calls a function doesn't count. */
   isChanging?: true
-  /** HTTP only: a hash of its idempotency key, so that equal keys can be told from different ones */
+  /** a hash of its idempotency key, so that equal keys can be told from different ones */
   keyHash?: string
   /** a login that has failed. Other logins are not recorded, and none counts as a call of a request */
   isLogin?: true
@@ -49,7 +70,7 @@ export interface LinkCall extends CallAnswer {
 
 /** What an answer says. In a `LinkCall`, it is the answer that the caller got. A statement that succeeded may have none of these. */
 export interface CallAnswer {
-  /** HTTP only */
+  /** only in a protocol that `hasStatuses` */
   status?: number
   /** the code of a statement's error, such as `40P01`, or `SKIPPED`. HTTP: an error of GraphQL or JSON-RPC */
   error?: string

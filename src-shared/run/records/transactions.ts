@@ -8,6 +8,6 @@ const STEPS = [
 
 export type TransactionStep = (typeof STEPS)[number][0]
 
-/** Returns what a statement does to its transaction; null = it neither begins nor ends one. */
-export const transactionStepOf = (statement: string): TransactionStep | null =>
-  STEPS.find(([, pattern]) => pattern.test(statement))?.[0] ?? null
+/** Returns what a statement does to its transaction; undefined = it neither begins nor ends one. */
+export const transactionStepOf = (statement: string): TransactionStep | undefined =>
+  STEPS.find(([, pattern]) => pattern.test(statement))?.[0]

@@ -6,11 +6,17 @@ import { delimiter, join } from 'node:path'
 import pg from 'pg'
 import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import type { FaultValues } from '@shared/plan/plan'
+import type { Try } from '@shared/run/records/attempt'
 import type { Speaks } from '@shared/protocols/protocols'
+import { CallNames } from '../../../src-main/call-by-call/attempts/call-names'
+import { seenCalls } from '../../../src-main/call-by-call/attempts/seen-calls'
+import { backgroundOf } from '../../../src-main/call-by-call/search/background'
+import { effectsOf } from '../../../src-main/call-by-call/search/effects'
+import { footprintOf } from '../../../src-main/call-by-call/search/footprint'
 import { postgresqlFolders } from '../../../src-main/setup/environment.mjs'
 import { findOnPath } from '../../../src-main/setup/run.mjs'
 import { certificateFor } from '../../certificate'
-import { summaryOf } from '../../unit/tap/reader-properties'
+import { kindsAndTransactions, summaryOf } from '../../unit/tap/reader-properties'
 import { tapped } from '../../unit/tap/tapped'
 import { until } from '../../until'
 import { Sandbox } from '../engine/command-line'
@@ -112,6 +118,68 @@ describe.skipIf(['initdb', 'psql', 'pgbench'].some((name) => !programOf(name)))(
     expect(calls[1]).toMatchObject({ protocol: 'postgresql', isChanging: true })
     expect(JSON.stringify([calls, traffic])).not.toMatch(/secret|unread/)
   })
+
+  it('has the connection, the kind and the transaction of each statement recorded', async () => {
+    const { client, seen, calls } = await link()
+    const [one, other] = [await client(), await client()]
+    const expected = [
+      [one, 'BEGIN', 'transaction 1'],
+      [other, 'INSERT INTO orders VALUES (1)', 'write'],
+      [other, 'SET jit = off; BEGIN', 'housekeeping'],
+      [one, 'TABLE orders', 'read 1'],
+      [other, 'DELETE FROM orders', 'write 2'],
+      [one, 'COMMIT AND CHAIN', 'transaction 1'],
+      [one, 'SAVEPOINT a', 'housekeeping 3'],
+      [one, 'ROLLBACK TO a', 'housekeeping 3'],
+      [one, 'ROLLBACK', 'transaction 3'],
+      [other, 'DELETE FROM orders; COMMIT', 'write 2'],
+      [other, 'TABLE orders', 'read'],
+    ] as const
+    for (const [db, sql] of expected) await db.query(sql)
+    await seen(expected.length)
+    expect(kindsAndTransactions(calls)).toEqual(expected.map(([, , facts]) => facts))
+    expect(calls.map(({ connection }) => connection === calls[0]!.connection)).toEqual(
+      expected.map(([db]) => db === one),
+    )
+  })
+
+  it.each([
+    { where: 'on another connection', times: 2 },
+    { where: 'on the same connection', times: 1 },
+  ])(
+    'counts a debit $where as the server does, if a transaction is rolled back and repeated',
+    async ({ where, times }) => {
+      const { client, order, calls } = await link()
+      const db = await client()
+      const debiting = where === 'on the same connection' ? db : await client()
+      const background = backgroundOf([])
+      /** Makes one transaction for each of these ends. Resolves with the record of that, and with the real debits. */
+      async function send(...ends: string[]): Promise<[Try, number]> {
+        const before = (await rows())[0]!
+        for (const end of ends) {
+          await db.query('BEGIN')
+          await debiting.query('UPDATE orders SET id = id - 1')
+          await db.query(end)
+        }
+        await order({ type: 'waiting' })
+        const watched = { calls: calls.splice(0), open: [], hits: [], lastTrafficNs: null, isTruncated: false }
+        const view = { sentNs: 0, nowNs: 0, names: new CallNames(String), background, wasStarting: () => false }
+        const sent: Try = {
+          calls: seenCalls(watched, view),
+          changes: [{ store: 'pay', table: 'orders', gained: 0, lost: 0, changed: 1 }],
+          answer: { outcome: 'ok', tookMs: 1 },
+          ...{ unseen: [], stores: ['pay'], watchedMs: 1, isQuiet: true },
+        }
+        return [sent, before - (await rows())[0]!]
+      }
+      await direct.query('INSERT INTO orders VALUES (100)')
+      const [usual] = await send('COMMIT')
+      const { inTransactions } = footprintOf([usual], 'quiet', { background, ofReads: new Set() })
+      const [repeated, debits] = await send('ROLLBACK', 'COMMIT')
+      const counted = effectsOf([repeated], inTransactions).find(({ kind }) => kind === 'increments')?.count
+      expect({ debits, counted }).toEqual({ debits: times, counted: times })
+    },
+  )
 
   it('is read from psql, which first asks for TLS and then copies', async () => {
     const { psql, seen } = await link('tcp')

@@ -3,6 +3,7 @@ import { Readable } from 'node:stream'
 import mysql, { type ConnectionOptions } from 'mysql2/promise'
 import { expect, it, onTestFinished, type TestContext } from 'vitest'
 import { isErrorAnswer } from '@shared/run/records/call-outcomes'
+import { kindsAndTransactions } from '../../unit/tap/reader-properties'
 import { until } from '../../until'
 import { tapBefore } from './drivers'
 
@@ -82,6 +83,26 @@ export function mysqlWires(portOf: (context: TestContext) => number): void {
     await rows("SET sql_mode = 'NO_BACKSLASH_ESCAPES'")
     await rows("SELECT 'a\\', 'secret', 'b\\'")
     expect((await tap.taken())[1]).toBe('SELECT ?, ?, ?')
+  })
+
+  it('knows the transaction of each statement, also without a BEGIN and after an implicit end', async (context) => {
+    const { tap, rows } = await through(context)
+    await tap.once('database-error', { error: 'deadlock', statement: 'DELETE' })
+    const expected = [
+      ['BEGIN', 'transaction 1'],
+      ['DELETE FROM items', 'write 1'],
+      ['INSERT INTO items VALUES (1, NULL)', 'write'],
+      ['SET autocommit = 0', 'housekeeping'],
+      ['INSERT INTO items VALUES (2, NULL)', 'write 2'],
+      ['SELECT id FROM items', 'read 2'],
+      ['COMMIT', 'transaction 2'],
+      ['INSERT INTO items VALUES (3, NULL)', 'write 3'],
+      ['SET autocommit = 1', 'housekeeping 3'],
+      ['SELECT id FROM items', 'read'],
+    ] as const
+    for (const [sql] of expected) await rows(sql).catch(() => undefined)
+    await tap.order({ type: 'waiting' })
+    expect(kindsAndTransactions(tap.calls)).toEqual(expected.map(([, facts]) => facts))
   })
 
   it('releases the locks in a deadlock, and keeps the transaction after a lock timeout', async (context) => {

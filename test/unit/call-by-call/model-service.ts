@@ -5,6 +5,7 @@ import type { Plan } from '@shared/plan/plan'
 import type { Attempt, AttemptOrder, RequestAttempt, SeenCall, TriedFault, Try } from '@shared/run/records/attempt'
 import { parseDescription } from '@shared/descriptions/parse'
 import { nextAttempt } from '../../../src-main/call-by-call/search/search'
+import { completeSeenCalls } from '../../../src-main/store/earlier-calls'
 
 const { description } = parseDescription(`system: 1
 name: Model
@@ -151,6 +152,7 @@ export const nameOf = ({ faults }: { faults: readonly FaultOnCall[] }): string =
   faults.map(({ fault, link, call, nth }) => `${fault} ${link.slice(5)} ${call}${nth > 1 ? ` ${nth}` : ''}`).join(' + ')
 
 function observed({ calls, rows }: Sending) {
+  completeSeenCalls(calls)
   const changes = [...Map.groupBy(rows, String)].map(([table, { length: gained }]) => ({
     store: 'db',
     table,

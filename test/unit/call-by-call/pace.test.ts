@@ -21,6 +21,7 @@ const ANSWERED_MS = 10
 const call = (link: string, name: string, atMs: number, more: Partial<SeenCall> = {}): SeenCall => ({
   link,
   call: name,
+  protocol: name.includes(' /') ? 'http' : link.endsWith('queue') ? 'redis' : 'postgresql',
   atMs,
   tookMs: 1,
   ending: 'answered',

@@ -7,6 +7,7 @@ import type { TableChange } from '@shared/call-by-call/data/changes'
 import type { EffectFinding } from '@shared/call-by-call/effects'
 import type { Attempt, RequestAttempt, SeenCall, Try } from '@shared/run/records/attempt'
 import { judgeEffects } from '../../../src-main/call-by-call/search/judge'
+import { completeSeenCalls } from '../../../src-main/store/earlier-calls'
 
 type Call = Partial<SeenCall> & Pick<SeenCall, 'link' | 'call'> & { broken?: CallFaultKind }
 
@@ -46,6 +47,7 @@ export function sent(status: number, calls: Call[], left: Left = {}, facts: Part
     const hitBy = fault && faults.push({ link: one.link, call: one.call, nth, fault, isHit: true }) - 1
     return { atMs: index, tookMs: 0.5, ending: 'answered', nth, ...one, ...(hitBy !== undefined && { hitBy }) }
   })
+  completeSeenCalls(seen)
   const changes = Object.entries(left).map(([table, change]) => ({
     ...{ store: 'db', table, gained: 0, lost: 0, changed: 0 },
     ...(typeof change === 'number' ? { gained: change } : change),

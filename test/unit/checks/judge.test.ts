@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest'
 import type { PlanCheck } from '@shared/workload/plan-check'
 import type { CheckReading } from '@shared/run/records/check-reading'
 import type { TimedCall } from '../../../src-main/judge/timed-run'
+import { completeCall } from '../../../src-main/store/earlier-calls'
 import { judged } from './judged'
 
 const TIMES = Array.from({ length: 200 }, (_, index) => 100 * index)
@@ -124,10 +125,11 @@ describe('at most one row', () => {
 
 describe('at most one call', () => {
   const ONCE: PlanCheck = { ...STAYS, kind: 'one-call', link: 'a->b', call: 'POST /charges' }
-  const callAt = (ms: number, more: Partial<TimedCall> = {}): TimedCall => ({
-    ...{ link: 'a->b', request: 'POST /charges', atMs: ms + 1, tookMs: 1, ending: 'answered', status: 201 },
-    ...more,
-  })
+  const callAt = (ms: number, more: Partial<TimedCall> = {}): TimedCall =>
+    completeCall({
+      ...{ link: 'a->b', request: 'POST /charges', atMs: ms + 1, tookMs: 1, ending: 'answered', status: 201 },
+      ...more,
+    })
   const LOST = { ending: 'injected', status: 504, fault: 'lost' } as const
   const oneEach = TIMES.map((ms) => callAt(ms, { keyHash: `k${ms}` }))
   const resultOf = (calls: TimedCall[]) => judged(ONCE, { requests, calls }, CRASH)

@@ -12,6 +12,7 @@ import type { LogRecord } from '@shared/run/records/logs'
 import type { OperationRecord } from '@shared/run/records/operation'
 import type { ReportModel } from '@shared/run/report'
 import { judge } from '../../../src-main/judge/judge'
+import { completeCall } from '../../../src-main/store/earlier-calls'
 import { atNs, fault, plan, records, TOTAL_MS } from './run'
 
 export const [FROM_MS, TO_MS] = [17_000, 25_000]
@@ -126,11 +127,11 @@ function traffic({ course, orderEvery = 5, moreCalls = [], moreTraffic = [] }: S
 
 export function callAt(ms: number, call: Partial<LinkCall> = {}): LinkCall {
   const { ending = 'answered' } = call
-  return {
+  return completeCall({
     ...{ link: 'web->payments', atNs: atNs(ms), tookMs: 2, ending, request: 'POST /charges' },
     ...(ending === 'answered' && { status: 200 }),
     ...call,
-  }
+  })
 }
 
 /** An order that tries payments several times. A call succeeds if it begins after the fault. */

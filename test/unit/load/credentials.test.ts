@@ -108,7 +108,14 @@ it('a path is recorded without a token that the lab learns only after the call',
   const store = { append: (_run: string, _kind: string, records: typeof stored) => stored.push(...records) }
   const [recorder, credentials] = [new Recorder(store as unknown as Store, 'run', () => undefined), new Secrets()]
   const token = 'T0ken'.repeat(100)
-  const call = { link: 'a->b', atNs: 0, tookMs: 1, ending: 'answered', request: `PUT /sessions/${token}` } as const
+  const call = {
+    link: 'a->b',
+    protocol: 'http',
+    atNs: 0,
+    tookMs: 1,
+    ending: 'answered',
+    request: `PUT /sessions/${token}`,
+  } as const
   recorder.addCalls([call], credentials, true)
   vi.advanceTimersByTime(5_000)
   credentials.hide(token, '${token}')

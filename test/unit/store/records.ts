@@ -169,7 +169,10 @@ export const records = (run: string): RunRecords => ({
   intervals: [interval(0), interval(1)],
   operations,
   calls: [
-    { link: 'web->payments', atNs: 40, tookMs: 1.25, ending: 'answered', request: 'POST /charges', status: 201 },
+    {
+      ...{ link: 'web->payments', atNs: 40, tookMs: 1.25, ending: 'answered', request: 'POST /charges', status: 201 },
+      ...{ protocol: 'http', connection: 7, kind: 'write' },
+    },
     { link: 'web->cache', atNs: 25, tookMs: 2000, ending: 'given-up' },
   ],
   traffic: [{ link: 'web->cache', atNs: 50, connections: 0, sentBytes: 31, receivedBytes: 5 }],

@@ -4,7 +4,7 @@ import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { mysql } from '../../../src-main/tap/protocols/mysql/mysql'
 import { frame } from '../../../src-main/tap/protocols/mysql/packets'
 import { redis } from '../../../src-main/tap/protocols/redis/redis'
-import { itReads, play, type Script, type Turn } from './reader-properties'
+import { itReads, kindsAndTransactions, play, type Script, type Turn } from './reader-properties'
 
 /** a request, the reply to it, and the call that they make */
 type Exchange = [request: Buffer, reply: Buffer, call: string]
@@ -56,6 +56,29 @@ describe('Redis', () => {
       'a line without an end': () => repeated([], ['caller', MEGABYTE], 200),
       'commands without answers': () => repeated([], ['caller', command('PING')], 200_000),
     },
+  })
+
+  it('says the kind of each command, and which MULTI it follows', () => {
+    const expected = [
+      ['PING', 'housekeeping'],
+      ['WATCH stock', 'housekeeping'],
+      ['GET stock', 'read'],
+      ['MULTI', 'transaction 1'],
+      ['DECR stock', 'write 1'],
+      ['EXEC', 'transaction 1'],
+      ['PUBLISH news 1', 'write'],
+      ['MULTI', 'transaction 2'],
+      ['RESET', 'housekeeping 2'],
+      ['BRPOP jobs 0', 'delivery'],
+    ] as const
+    const { records } = play(
+      [redis],
+      [
+        ['caller', Buffer.concat(expected.map(([text]) => command(...text.split(' '))))],
+        ['service', bytes('+OK\r\n'.repeat(expected.length))],
+      ],
+    )
+    expect(kindsAndTransactions(records)).toEqual(expected.map(([, facts]) => facts))
   })
 
   it('has given up its oldest command if it closes a shared connection, even just after a new one', () => {

@@ -35,6 +35,14 @@ export function summaryOf({ request, ending, error, status, isEmpty, isBehind }:
   return outcome === undefined ? `${request}` : `${request} → ${outcome}${isBehind ? ' behind' : ''}`
 }
 
+/** Returns `write 2` for each call: its kind, and which of these calls' transactions it is in. */
+export function kindsAndTransactions(calls: readonly SeenCall[]): string[] {
+  const numbers = [...new Set(calls.flatMap(({ transaction }) => transaction ?? []))]
+  return calls.map(({ kind, transaction }) =>
+    transaction === undefined ? kind! : `${kind} ${numbers.indexOf(transaction) + 1}`,
+  )
+}
+
 interface Playing {
   /** of the pieces, taken in turn */
   sizes?: number[]
@@ -54,6 +62,7 @@ export function play(
 ) {
   const passed = { caller: [] as Buffer[], service: [] as Buffer[] }
   const calls: string[] = []
+  const records: SeenCall[] = []
   /** the waits that were given up, and belong to no call */
   const waits: SeenCall[] = []
   const unread = new Set<UnreadReason>()
@@ -68,7 +77,12 @@ export function play(
       cut: () => expect.unreachable('a cut'),
     },
     {
-      record: (call) => isKept && (call.request === undefined ? waits.push(call) : calls.push(summaryOf(call))),
+      record(call) {
+        if (!isKept) return
+        if (call.request === undefined) return void waits.push(call)
+        records.push(call)
+        calls.push(summaryOf(call))
+      },
       mayHit: (before) => isHolding || hooks.has(before),
       hooks,
       unread: (reason) => unread.add(reason),
@@ -81,7 +95,7 @@ export function play(
         bytes.subarray(at, (at += sizes[piece++ % sizes.length]!)),
       )
   const sent = () => ({ caller: Buffer.concat(passed.caller), service: Buffer.concat(passed.service) })
-  return { filter, calls, waits, passed, unread: [...unread], sent }
+  return { filter, calls, records, waits, passed, unread: [...unread], sent }
 }
 
 const RETAINED_BYTES_MAX = 16 * 2 ** 20

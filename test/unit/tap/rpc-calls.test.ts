@@ -106,7 +106,7 @@ it('a link records only so many different operations, and further calls by their
   const stored: LinkCall[] = []
   const store = { append: (_run: string, _kind: string, records: LinkCall[]) => stored.push(...records) }
   const recorder = new Recorder(store as unknown as Store, 'run', () => undefined)
-  const call = { link: 'a->b', atNs: 0, tookMs: 1, ending: 'answered' } as const
+  const call = { link: 'a->b', protocol: 'http', atNs: 0, tookMs: 1, ending: 'answered' } as const
   const calls = [...Array(300).keys(), 0].map((number) => ({ ...call, request: `POST /rpc get${number}` }))
   recorder.addCalls(calls, new Secrets(), false)
   recorder.close()

@@ -51,7 +51,14 @@ describe('a request with a good answer', () => {
 
   it('is damage if it caused a call too many', () => {
     const check = { name: 'once', kind: 'one-call', each: 'order', link: 'a->b', call: 'POST /c', withinMs: 0 } as const
-    const call = { link: 'a->b', tookMs: 1, ending: 'answered', request: 'POST /c', status: 201 } as const
+    const call = {
+      link: 'a->b',
+      protocol: 'http',
+      tookMs: 1,
+      ending: 'answered',
+      request: 'POST /c',
+      status: 201,
+    } as const
     const damage = (repeatsMs: number[]): number => {
       const timesMs = [...GREEN.map(({ start_ns }) => start_ns / 1e6), ...repeatsMs]
       const calls = timesMs.map((ms) => ({ ...call, atNs: atNs(ms + 1) }))

@@ -132,6 +132,7 @@ describe('a live frame', () => {
       ...{ end_ns: tookMs * 1e6, settled_ns: tookMs * 1e6, ...more },
     }) as OperationRecord
   const call = (more: Partial<LinkCall>): LinkCall => ({
+    protocol: 'http',
     ...{ link: 'orders->payments', atNs: 0, tookMs: 20, ending: 'answered', request: 'POST /charges', status: 201 },
     ...more,
   })

@@ -4,6 +4,7 @@ import type { Message } from '@shared/languages/text'
 import { linkNames } from '@shared/plan/topology/services'
 import { waitClause } from '@shared/result/words/waits'
 import { type Aftermath, endsOf } from '@shared/run/figures/impact'
+import { traitsOf } from '@shared/protocols/protocols'
 import { promisesOf } from '../../base-plan'
 import { callsPerRequest, inUse, linkDuring, linkIn } from '../../experiments/earlier'
 import { judgedFault } from '../../judged'
@@ -160,7 +161,9 @@ export const stampede: Cause = {
   explain(one) {
     const { experiment, report, basis } = one
     const { kind, service: cache } = experiment
-    const isCache = basis.plan.cluster.services.some(({ name, speaks }) => name === cache && speaks === 'redis')
+    const isCache = basis.plan.cluster.services.some(
+      ({ name, speaks }) => name === cache && traitsOf(speaks).dataIn === 'keys',
+    )
     if (!isCache || (kind !== 'bounce' && kind !== 'down')) return []
     const symptoms = [...unrecovered(one), ...(kind === 'bounce' ? failures(one) : [])]
     const above = linksTowards(cache!, basis.plan)

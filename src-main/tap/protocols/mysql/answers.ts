@@ -12,7 +12,9 @@ const [OK, FILE_REQUEST, EOF, ERROR] = [0x00, 0xfb, 0xfe, 0xff]
 const PROTOCOL_VERSION = 10
 /** MariaDB reports the progress of a statement as an error with this code. */
 const PROGRESS = 0xffff
-const STATUS = { inTransaction: 0x1, moreResults: 0x8, cursorExists: 0x40, noBackslashEscapes: 0x200 }
+/** After this error, the server has rolled the transaction back. An error has no status that would say so. */
+const DEADLOCK = 1213
+const STATUS = { inTransaction: 0x1, autocommit: 0x2, moreResults: 0x8, cursorExists: 0x40, noBackslashEscapes: 0x200 }
 
 const GREETING_BYTES = 256
 /** an OK up to its status */
@@ -111,6 +113,7 @@ export class AnswerReader implements MessageReader, PayloadListener {
   private readError(code: number): void {
     const { step } = this
     if (code === PROGRESS || !step) return
+    if (code === DEADLOCK) this.followTransaction(false)
     this.note({ error: String(code), isEmpty: false }, step.reply === 'login')
     this.endResult(0)
   }
@@ -184,7 +187,14 @@ export class AnswerReader implements MessageReader, PayloadListener {
 
   private readStatus(status: number): void {
     this.session.isInTransaction = (status & STATUS.inTransaction) !== 0
+    this.session.isAutocommit = (status & STATUS.autocommit) !== 0
     this.session.dialect.hasBackslashEscapes = (status & STATUS.noBackslashEscapes) === 0
+    this.followTransaction(this.session.isInTransaction)
+  }
+
+  /** With later commands on their way, the server's word is out of date. */
+  private followTransaction(isOpen: boolean): void {
+    if (this.session.steps.length === 1) this.session.transactions.follow(isOpen)
   }
 
   private endResult(status: number): void {

@@ -2,6 +2,7 @@
  * The protocol of MySQL and MariaDB, without TLS and compression. A call is named by the shape of its statement.
  * https://dev.mysql.com/doc/dev/mysql-server/latest/PAGE_PROTOCOL.html
  */
+import { traitsOf } from '@shared/protocols/protocols'
 import type { Protocol } from '../protocol'
 import { AnswerReader } from './answers'
 import { failureOf } from './failures'
@@ -14,6 +15,7 @@ const GREETING_START_BYTES = 7
 
 export const mysql: Protocol<MysqlRequest> = {
   name: 'mysql',
+  traits: traitsOf('mysql'),
   opener: 'service',
 
   recognizes(start) {

@@ -3,7 +3,7 @@
  * as a ping. The preparation of a statement only gives its executions their name, and always reaches the server.
  */
 import { type CallListener, LOGIN, type MessageReader } from '../protocol'
-import { type Statement, STATEMENT_BYTES_MAX, statementOf, UNKNOWN_STATEMENT } from '../sql/statement'
+import { namedStatement, type Statement, STATEMENT_BYTES_MAX, statementOf, UNKNOWN_STATEMENT } from '../sql/statement'
 import { Fields, FrameReader, FULL_FRAME, type PayloadListener } from './packets'
 import { hasRoomFor, textAfterAttributes, typesPlaceIn, withTypes } from './parameters'
 import { CAN, COMMAND, type MysqlRequest, type Prepared, type Session, type Step } from './session'
@@ -25,13 +25,13 @@ const LAST_PREPARED = 0xffffffff
 /** A caller that sends more without reading the answers is no longer followed. */
 const STEPS_MAX = 10_000
 
-const control = (name: string): Statement => ({ name, kinds: ['control'], isChanging: false })
+const control = (name: string): Statement => namedStatement(name, ['control'])
 const SIMPLE_CALLS = new Map([
   [COMMAND.initDb, control('USE ?')],
   [COMMAND.ping, control('PING')],
   [COMMAND.resetConnection, control('RESET CONNECTION')],
 ])
-const FETCH: Statement = { name: 'FETCH ?', kinds: ['read'], isChanging: false }
+const FETCH = namedStatement('FETCH ?', ['read'])
 /** the commands that are no calls, and whose reply is more than one packet */
 const LONG_REPLIES = new Map<number, Step['reply']>([
   [COMMAND.fieldList, 'rows'],
@@ -164,9 +164,13 @@ export class RequestReader implements MessageReader, PayloadListener {
   }
 
   private call(reply: Step['reply'], request: MysqlRequest): void {
-    this.session.steps.push({ reply, isCall: true })
+    const { steps, transactions, isAutocommit } = this.session
+    const isWork = request.kind === 'read' || request.kind === 'write'
+    steps.push({ reply, isCall: true })
     this.isInCall = true
-    this.listener.requestBegan(request)
+    this.listener.requestBegan(request, {
+      transaction: transactions.enter(request.transactionStep, isWork && !isAutocommit),
+    })
     delete this.sending.text
   }
 

@@ -2,6 +2,7 @@
 import type { Request } from '../protocol'
 import type { Statement } from '../sql/statement'
 import type { Dialect } from '../sql/tokens'
+import { Transactions } from '../transactions'
 
 export type MysqlRequest = Request | Statement
 
@@ -63,6 +64,7 @@ export interface Step {
 export class Session {
   /** oldest first */
   readonly steps: Step[] = []
+  readonly transactions = new Transactions()
   /** by the server's id */
   readonly prepared = new Map<number, Prepared>()
   readonly dialect: Dialect = { name: 'mysql', hasBackslashEscapes: true }
@@ -72,6 +74,8 @@ export class Session {
   capabilities = 0
   mariaCapabilities = 0
   isInTransaction = false
+  /** false = each statement opens a transaction, without a `BEGIN` */
+  isAutocommit = true
   hasOwedTypes = false
 
   can(capability: number): boolean {

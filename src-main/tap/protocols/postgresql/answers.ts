@@ -78,8 +78,12 @@ export class AnswerReader implements MessageReader, PacketListener {
   }
 
   ended(type: string): void {
-    const { steps } = this.session
-    if (type === 'Z') return this.becomeReady()
+    const { steps, transactions, transaction } = this.session
+    if (type === 'Z') {
+      this.becomeReady()
+      if (steps.length === 0) transactions.follow(transaction !== 'I')
+      return
+    }
     this.isReplicating = type === 'W'
     if (this.outcome === null) return
     const [step, next] = steps

@@ -2,6 +2,7 @@
  * PostgreSQL's protocol 3 without TLS, which PgBouncer speaks too. A call is named by the shape of its statement.
  * https://www.postgresql.org/docs/current/protocol-flow.html
  */
+import { traitsOf } from '@shared/protocols/protocols'
 import type { Protocol } from '../protocol'
 import { AnswerReader } from './answers'
 import { failureOf } from './failures'
@@ -13,6 +14,7 @@ const FLUSH = packet('H')
 
 export const postgresql: Protocol<PostgresRequest> = {
   name: 'postgresql',
+  traits: traitsOf('postgresql'),
   opener: 'caller',
 
   recognizes(start) {

@@ -112,7 +112,7 @@ export class RequestReader implements MessageReader, PacketListener {
     this.session.steps.push({ type })
     this.isInCall = true
     this.session.text = text
-    this.listener.requestBegan(request)
+    this.listener.requestBegan(request, { transaction: this.session.transactions.enter(request.transactionStep) })
     this.session.text = undefined
   }
 

@@ -2,6 +2,7 @@
 import type { Request } from '../protocol'
 import type { Statement } from '../sql/statement'
 import type { Dialect } from '../sql/tokens'
+import { Transactions } from '../transactions'
 
 export type PostgresRequest = Request | Statement
 
@@ -18,6 +19,7 @@ export interface Step {
 export class Session {
   /** oldest first */
   readonly steps: Step[] = []
+  readonly transactions = new Transactions()
   readonly dialect: Dialect = { name: 'postgresql', hasBackslashEscapes: false }
   /** the text of the Query that is being reported; it is there only within `requestBegan` */
   text: Buffer | undefined

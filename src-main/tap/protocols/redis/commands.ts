@@ -1,12 +1,13 @@
 /** Names a command of Redis by its verb and the pattern of its first key: `SET order:17 …` becomes `SET order:*`. */
 import { keyPattern } from '@shared/call-by-call/data/key-pattern'
+import type { CallKind } from '@shared/run/records/calls'
 
 export interface Command {
   /** in capitals, with the subcommand if it has one: `GET`, `CLIENT REPLY` */
   verb: string
   name: string
   /** `control` works only on the connection or the server. A `message` is sent on, and is not stored */
-  kind: 'read' | 'write' | 'message' | 'control'
+  access: 'read' | 'write' | 'message' | 'control'
 }
 
 const wordsOf = (list: string): Set<string> => new Set(list.split(/\s+/))
@@ -31,6 +32,8 @@ const WRITES = wordsOf(
   ZDIFFSTORE ZINCRBY ZINTERSTORE ZMPOP ZPOPMAX ZPOPMIN ZRANGESTORE ZREM ZREMRANGEBYLEX ZREMRANGEBYRANK ZREMRANGEBYSCORE
   ZUNIONSTORE`,
 )
+/** These wait for work. */
+const DELIVERIES = wordsOf('BLPOP BRPOP BRPOPLPUSH BLMOVE BLMPOP BZPOPMIN BZPOPMAX BZMPOP XREAD XREADGROUP')
 const MESSAGES = wordsOf('PUBLISH SPUBLISH')
 export const SUBSCRIPTIONS = wordsOf('SUBSCRIBE PSUBSCRIBE SSUBSCRIBE UNSUBSCRIBE PUNSUBSCRIBE SUNSUBSCRIBE')
 const CONTROLS = wordsOf(
@@ -62,7 +65,7 @@ export const WORDS_MAX = 13
 /** also the command of a module, such as `FT.SEARCH` */
 const VERB = /^[A-Z]{2,20}(?:[._-][A-Z]{2,20}){0,4}$/
 
-export const isKnown = (verb: string): boolean => kindOf(verb) !== null
+export const isKnown = (verb: string): boolean => accessOf(verb) !== null
 
 /**
  * Returns a command; null = its name needs more words.
@@ -72,10 +75,10 @@ export const isKnown = (verb: string): boolean => kindOf(verb) !== null
  */
 export function commandOf(words: readonly string[], isAll: boolean): Command | null {
   const first = words[0]?.toUpperCase() ?? ''
-  const kind = kindOf(first)
+  const access = accessOf(first)
   // Any argument of an unknown command may be a value.
-  if (kind === null) return { verb: '', name: VERB.test(first) ? first : '?', kind: 'write' }
-  const keyAt = keyPositionOf(first, kind, words)
+  if (access === null) return { verb: '', name: VERB.test(first) ? first : '?', access: 'write' }
+  const keyAt = keyPositionOf(first, access, words)
   const hasSubcommand = WITH_SUBCOMMAND.has(first)
   const lastNeeded = first === 'CLIENT' ? 2 : Math.max(keyAt, Number(hasSubcommand))
   if (!isAll && words.length <= lastNeeded) return null
@@ -86,10 +89,17 @@ export function commandOf(words: readonly string[], isAll: boolean): Command | n
   // Libraries run all their scripts on the same keys, so only the digest tells a poll from a new job.
   const digest = first.startsWith('EVALSHA') && /^[\da-f]{40}$/i.test(words[1] ?? '') ? words[1]!.slice(0, 6) : ''
   const name = [verb, key && keyPattern(key), digest && `#${digest.toLowerCase()}`].filter(Boolean).join(' ')
-  return { verb, name, kind }
+  return { verb, name, access }
 }
 
-function kindOf(verb: string): Command['kind'] | null {
+/** Returns the kind of a command that neither begins nor ends a transaction. */
+export function callKindOf({ verb, access }: Command): CallKind {
+  if (DELIVERIES.has(verb)) return 'delivery'
+  if (access === 'control' || verb === 'PING') return 'housekeeping'
+  return access === 'read' ? 'read' : 'write'
+}
+
+function accessOf(verb: string): Command['access'] | null {
   if (READS.has(verb)) return 'read'
   if (WRITES.has(verb)) return 'write'
   if (MESSAGES.has(verb)) return 'message'
@@ -97,11 +107,11 @@ function kindOf(verb: string): Command['kind'] | null {
 }
 
 /** Returns the position of the first key or channel; 0 = the command has none. */
-function keyPositionOf(verb: string, kind: Command['kind'], words: readonly string[]): number {
+function keyPositionOf(verb: string, access: Command['access'], words: readonly string[]): number {
   if (verb === 'XREAD' || verb === 'XREADGROUP') {
     const optionsAt = verb === 'XREAD' ? 1 : 4
     return words.findIndex((word, at) => at >= optionsAt && word.toUpperCase() === 'STREAMS') + 1 || WORDS_MAX
   }
-  if (kind === 'control') return Number(verb === 'WATCH' || SUBSCRIPTIONS.has(verb))
+  if (access === 'control') return Number(verb === 'WATCH' || SUBSCRIPTIONS.has(verb))
   return WITHOUT_KEY.has(verb) ? 0 : (KEY_AT.get(verb) ?? 1)
 }

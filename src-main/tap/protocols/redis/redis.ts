@@ -1,5 +1,5 @@
 /** The protocol of Redis and Valkey without TLS, and their errors. */
-import type { DatabaseError } from '@shared/protocols/protocols'
+import { type DatabaseError, traitsOf } from '@shared/protocols/protocols'
 import type { Failure, Protocol } from '../protocol'
 import { AnswerReader, MAX_CLIENTS } from './answers'
 import { type RedisRequest, RequestReader } from './requests'
@@ -10,6 +10,7 @@ const PART_OF_ARRAY_START = /^(?:\*(?:[1-9]\d{0,6}(?:\r(?:\n(?:\$(?:\d{1,2}(?:\r
 
 export const redis: Protocol<RedisRequest> = {
   name: 'redis',
+  traits: traitsOf('redis'),
   opener: 'caller',
 
   recognizes(start) {
@@ -25,10 +26,10 @@ export const redis: Protocol<RedisRequest> = {
 }
 
 /** The texts are those of Redis' own source, because drivers match them. A server that has restarted is `LOADING`. */
-const ERRORS: Partial<Record<DatabaseError, { text: string; kinds: RedisRequest['kind'][] }>> = {
-  'read-only': { text: "READONLY You can't write against a read only replica.", kinds: ['write'] },
-  'disk-full': { text: 'MISCONF Errors writing to the AOF file: No space left on device', kinds: ['write'] },
-  shutdown: { text: 'LOADING Redis is loading the dataset in memory', kinds: ['read', 'write'] },
+const ERRORS: Partial<Record<DatabaseError, { text: string; accesses: RedisRequest['access'][] }>> = {
+  'read-only': { text: "READONLY You can't write against a read only replica.", accesses: ['write'] },
+  'disk-full': { text: 'MISCONF Errors writing to the AOF file: No space left on device', accesses: ['write'] },
+  shutdown: { text: 'LOADING Redis is loading the dataset in memory', accesses: ['read', 'write'] },
 }
 const TOO_MANY = Buffer.from('-ERR max number of clients reached\r\n')
 
@@ -41,9 +42,9 @@ function failureOf(request: RedisRequest, error: DatabaseError): Failure | null 
   if (error === 'too-many-connections')
     return request.isFirst ? { code: MAX_CLIENTS, isLast: true, answer: () => TOO_MANY } : null
   const isExec = request.verb === 'EXEC' && request.isInTransaction
-  const kind = isExec ? (request.isChanging ? 'write' : 'read') : request.kind
+  const access = isExec ? (request.isChanging ? 'write' : 'read') : request.access
   const real = ERRORS[error]
-  if (!real?.kinds.includes(kind)) return null
+  if (!real?.accesses.includes(access)) return null
   const text = isExec ? `EXECABORT Transaction discarded because of: ${real.text}` : real.text
   return {
     code: text.slice(0, text.indexOf(' ')),

@@ -1,6 +1,8 @@
 /** Reads what a caller sends to Redis: arrays of strings, or inline commands. Each command that gets an answer is a call. */
+import { transactionStepOf } from '@shared/run/records/transactions'
 import { type CallListener, LOGIN, type MessageReader, type Request } from '../protocol'
-import { type Command, commandOf, isKnown, WORDS_MAX } from './commands'
+import { Transactions } from '../transactions'
+import { callKindOf, type Command, commandOf, isKnown, WORDS_MAX } from './commands'
 import { type RespListener, RespReader, sizeIn, STRING_BYTES_KEPT } from './resp'
 
 export interface RedisRequest extends Request, Command {
@@ -29,6 +31,7 @@ export class RequestReader implements MessageReader, RespListener {
   private isEncrypted = false
   /** null = there is no MULTI */
   private transaction: { isChanging: boolean } | null = null
+  private readonly transactions = new Transactions()
   /** as set by CLIENT REPLY */
   private replies: 'ON' | 'OFF' | 'SKIP' = 'ON'
 
@@ -92,8 +95,10 @@ export class RequestReader implements MessageReader, RespListener {
     const { words, transaction, isFirst } = this
     const command = words && commandOf(words, isAll)
     if (!command) return
-    const { verb, kind } = command
-    const isChanging = verb === 'EXEC' ? transaction?.isChanging === true : kind === 'write' || kind === 'message'
+    const { verb, access } = command
+    const transactionStep = transactionStepOf(verb)
+    const number = this.transactions.enter(verb === 'RESET' ? 'rollback' : transactionStep)
+    const isChanging = verb === 'EXEC' ? transaction?.isChanging === true : access === 'write' || access === 'message'
     this.words = null
     this.isFirst = false
     if (verb === 'MULTI') this.transaction ??= { isChanging: false }
@@ -101,14 +106,19 @@ export class RequestReader implements MessageReader, RespListener {
     else if (transaction && isChanging) transaction.isChanging = true
     this.isInCall = this.getsAnswer(verb, words)
     if (!this.isInCall) return
-    this.listener.requestBegan({
-      ...command,
-      isChanging,
-      ...((verb === 'AUTH' || verb === 'HELLO') && LOGIN),
-      argumentCount: this.count - 1,
-      isFirst,
-      isInTransaction: transaction !== null,
-    })
+    this.listener.requestBegan(
+      {
+        ...command,
+        kind: transactionStep ? 'transaction' : callKindOf(command),
+        transactionStep,
+        isChanging,
+        ...((verb === 'AUTH' || verb === 'HELLO') && LOGIN),
+        argumentCount: this.count - 1,
+        isFirst,
+        isInTransaction: transaction !== null,
+      },
+      { transaction: number },
+    )
   }
 
   /** Follows CLIENT REPLY. `SKIP` suppresses its own answer and the next one. */

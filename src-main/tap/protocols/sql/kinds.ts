@@ -1,4 +1,5 @@
 /** Says what a SQL statement does, and so with which errors a real server can answer it. */
+import type { CallKind } from '@shared/run/records/calls'
 import type { DatabaseError } from '@shared/protocols/protocols'
 import { type Dialect, wordsOf } from './tokens'
 
@@ -22,6 +23,12 @@ const FAILING: Record<Exclude<DatabaseError, 'shutdown'>, readonly Kind[]> = {
 }
 
 export const isChanging = (kind: Kind): boolean => WRITING.includes(kind)
+
+/** Returns the kind of a call with these statements, unless it begins or ends a transaction. */
+export function callKindOf(kinds: readonly Kind[]): CallKind {
+  if (kinds.some(isChanging)) return 'write'
+  return kinds.some((kind) => WORKING.includes(kind)) ? 'read' : 'housekeeping'
+}
 
 /**
  * Returns the position of the first statement that a real server can answer with this error; null = there is none.

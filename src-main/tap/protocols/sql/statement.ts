@@ -4,8 +4,9 @@
  */
 import { hash } from 'node:crypto'
 import { CALL_NAME_CHARS_MAX } from '@shared/run/records/calls'
+import { transactionStepOf } from '@shared/run/records/transactions'
 import type { Request } from '../protocol'
-import { isChanging, type Kind, kindOf } from './kinds'
+import { callKindOf, isChanging, type Kind, kindOf } from './kinds'
 import { type Dialect, isKeyword, MORE, tokensOf, VALUE, wordsOf } from './tokens'
 
 export interface Statement extends Request {
@@ -17,7 +18,7 @@ export interface Statement extends Request {
 export const STATEMENT_BYTES_MAX = 64 * 1024
 
 /** A prepared statement whose text the reader has not seen, or has forgotten. */
-export const UNKNOWN_STATEMENT: Statement = { name: `EXECUTE ${VALUE}`, kinds: ['write'], isChanging: true }
+export const UNKNOWN_STATEMENT: Statement = namedStatement(`EXECUTE ${VALUE}`, ['write'])
 
 /**
  * Returns the shape of a text, which may have several statements.
@@ -32,6 +33,13 @@ export function statementOf(text: string, dialect: Dialect, isCut = false): Stat
   if (known.size === REMEMBERED_MAX) known.clear()
   known.set(text, (statement = shapeOf(text, dialect, false)))
   return statement
+}
+
+/** Returns the request for a text of this name. Its first statement says what it does to the transaction. */
+export function namedStatement(name: string, kinds: readonly Kind[]): Statement {
+  const transactionStep = transactionStepOf(name)
+  const kind = transactionStep ? 'transaction' : callKindOf(kinds)
+  return { name, kind, transactionStep, kinds, isChanging: kinds.some(isChanging) }
 }
 
 /** Most drivers send the same few texts again and again. This keeps their shapes, for each dialect. */
@@ -50,12 +58,8 @@ function shapeOf(text: string, dialect: Dialect, isCut: boolean): Statement {
     .filter((one, index) => !isSame(one, statements[index - 1] ?? []))
     .flatMap((one, index) => (index === 0 ? one : [';', ...one]))
   if (isCut && tokens.at(-1) !== MORE) tokens.push(MORE)
-  return {
-    // A slice of a string keeps the whole string in memory, and a copy doesn't.
-    name: tokens.length === 0 ? ';' : Buffer.from(shortened(tokens)).toString(),
-    kinds,
-    isChanging: kinds.some(isChanging),
-  }
+  // A slice of a string keeps the whole string in memory, and a copy doesn't.
+  return namedStatement(tokens.length === 0 ? ';' : Buffer.from(shortened(tokens)).toString(), kinds)
 }
 
 /**
