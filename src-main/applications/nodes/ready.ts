@@ -5,6 +5,7 @@ import type { Message } from '@shared/languages/text'
 import { isApplication } from '@shared/descriptions/description'
 import { addressText } from '@shared/descriptions/sections/addresses'
 import { patternFor, type PlaceholderContext } from '@shared/descriptions/texts/placeholders'
+import { traitsOf } from '@shared/protocols/protocols'
 import { CUT_ABOVE_BYTES } from '../../lab/janitor/log-limit'
 import type { NewLines } from '../../lab/janitor/new-lines'
 import { isAccepting, isAcceptingAt } from '../../lab/processes/ports'
@@ -53,7 +54,7 @@ export async function unmetCheck(context: PlaceholderContext, id: string): Promi
     const accepting = await Promise.all(ports.map(isAccepting))
     if (ports.length === 0 || accepting.includes(true)) return null
     const notListening = message.systems.node.notListening(ports.join(', '))
-    const mayBeWorker = isApplication(context.service) && context.service!.speaks !== 'http'
+    const mayBeWorker = isApplication(context.service) && !traitsOf(context.service!.speaks).callsApplication
     return mayBeWorker ? message.grammar.noted(notListening, say.ifWorker) : notListening
   }
   const unmet = await Promise.all(
