@@ -1,5 +1,5 @@
 /** Client requests: when they were due, how long they took, and whether they were good. */
-import { P99_REQUESTS_MIN } from '@shared/plan/expectations/metrics'
+import { P99_REQUESTS_MIN } from '@shared/plan/expectations/latency-window'
 import type { Plan, Slo } from '@shared/plan/plan'
 import { LATE } from '@shared/run/figures/impact'
 import { type LatencyMs, latencyOf } from '@shared/run/figures/latency'

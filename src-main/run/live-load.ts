@@ -2,7 +2,7 @@
  * Live figures of the load. Operations count when they settle, in bins of 200 ms. Requests in flight that can no longer
  * be good already lower the availability, long before they are known to have failed.
  */
-import { LATENCY_WINDOW, P99_REQUESTS_MIN } from '@shared/plan/expectations/metrics'
+import { LATENCY_WINDOW, P99_REQUESTS_MIN } from '@shared/plan/expectations/latency-window'
 import type { LiveFrame, LiveTimes } from '@shared/run/live'
 import type { Plan } from '@shared/plan/plan'
 import type { OperationRecord } from '@shared/run/records/operation'

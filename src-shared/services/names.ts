@@ -1,5 +1,4 @@
 /** The names of services and nodes, which plans and descriptions share. */
-import { message } from '../languages/message'
 
 /**
  * The name of the only service of a system whose file has no `services`: our own nodes, etcd, or a described cluster.
@@ -13,8 +12,6 @@ export const namedServices = <S extends { name: string }>({ services }: { servic
 
 /** Names can't contain `-`, `>` or `*`, because proxies are named `n1-n2` and links `n1->n2`. */
 export const NAME = /^[A-Za-z][A-Za-z0-9_]{0,15}$/
-
-export const NAME_RULE = message.planFields.node.nameRule
 
 export const roleTargets = ['leader', 'follower', 'any', 'all', 'minority', 'majority'] as const
 

@@ -2,7 +2,7 @@
 import { type Document, LineCounter } from 'yaml'
 import { message } from '../languages/message'
 import type { Message, Text } from '../languages/text'
-import { type Problem, Source } from './source'
+import type { Problem, Source } from './source'
 import { withVariablesHidden } from './template'
 
 const SYNTAX_PROBLEMS_MAX = 20

@@ -5,7 +5,7 @@ import { describeValue, duration, integer, text } from '../../yaml/field'
 import { missing } from '../../yaml/format'
 import { openMap, type PlanMap } from '../../yaml/map'
 import { type Source, writtenText } from '../../yaml/source'
-import { NAME, NAME_RULE } from '../../services/names'
+import { NAME } from '../../services/names'
 import type { ByNode, Description, Value } from '../description'
 import { CALLER_NAMES } from '../texts/callers'
 import { type PlaceholderNames, readText } from '../texts/texts'
@@ -41,7 +41,12 @@ export function readNames(root: PlanMap, key: string, reserved: readonly string[
   for (const { path, node } of root.items(key)) {
     const name = writtenText(node) ?? ''
     if (!NAME.test(name))
-      root.source.error(path, message.descriptions.names.notName(describeValue(node), NAME_RULE), null, node)
+      root.source.error(
+        path,
+        message.descriptions.names.notName(describeValue(node), message.planFields.node.nameRule),
+        null,
+        node,
+      )
     else if (names.includes(name)) root.source.error(path, message.descriptions.names.givenTwice(name), null, node)
     else if (reserved.includes(name))
       root.source.error(

@@ -4,11 +4,13 @@
  */
 import { message } from '../../languages/message'
 import type { Message } from '../../languages/text'
-import { NAME, NAME_RULE } from '../../services/names'
+import { NAME } from '../../services/names'
 import { drillCauses } from '../../vocabulary/diagnosis'
 import { RETRIES_MAX, RETRY_DEFAULTS } from '../load/retries'
 import { choice, duration, factor, flag, integer, optional, percentage, rate, size, text } from '../../yaml/field'
 import { orUpTo } from './open-rate'
+
+const NAME_RULE = message.planFields.node.nameRule
 
 export const planPhases = ['warmup', 'baseline', 'faults', 'recovery'] as const
 
