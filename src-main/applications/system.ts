@@ -40,14 +40,14 @@ import { type Bypass, findBypasses, howToLink } from './links/bypasses'
 import type { RoutedNode } from './links/router'
 import { routedAddress, wiringOf } from './links/wiring'
 import { AddressRunner } from './nodes/address-runner'
-import { answerText, ask, askedText } from './nodes/ask'
+import { answerText, askNode, askedText } from './nodes/ask'
 import { CommandRunner } from './nodes/command-runner'
 import { givenPorts } from './nodes/commands'
 import { nodeFolder } from './nodes/folders'
 import { NodeProcesses } from './nodes/node-processes'
 import { NodeSettings } from './nodes/node-settings'
 import { runCommandStep, startOrderOf } from './nodes/one-time-steps'
-import { Roles, type WatchedNode } from './nodes/roles'
+import { RoleWatch, type WatchedNode } from './nodes/roles'
 import { seedFilesOf } from './nodes/seed-files'
 import { noteOf, unansweredCalls } from './third-parties/findings'
 import { HttpsProxy } from './third-parties/https-proxy'
@@ -85,7 +85,7 @@ export class Described implements System<WatchedNode> {
   private opened: Clients | null = null
   private hasWarnedOfStandIns = false
   private readonly router: LinkProcess
-  private readonly roles: Roles
+  private readonly roles: RoleWatch
 
   constructor(
     private readonly cluster: ClusterContext,
@@ -142,7 +142,7 @@ export class Described implements System<WatchedNode> {
       (command) => this.httpsProxy.variablesFor(command),
     )
     this.router = new LinkProcess(cluster, 'router')
-    this.roles = new Roles(cluster, {
+    this.roles = new RoleWatch(cluster, {
       contextOf: (node) => this.deployments.launchOf(node)?.context ?? contextOf(this.contexts, node),
       usageOf: (node) => this.nodeProcesses.usageOf(node),
       linksOf: (node) => this.router.linksOf(node),
@@ -306,7 +306,7 @@ export class Described implements System<WatchedNode> {
         : `printf ${text} | nc -w1 ${at.host} ${at.port}`
     return {
       command,
-      answer: ask(asked, context, node, {}, () => false, LOOK_WITHIN_MS).then(
+      answer: askNode(asked, context, node, {}, () => false, LOOK_WITHIN_MS).then(
         (answer) => withoutSecrets(answer.text) || message.grammar.labelled(node, answerText(answer)),
       ),
     }

@@ -7,7 +7,7 @@ import { valueText } from '../load/named/template'
 import type { Data } from '../cluster/data'
 import { withoutSecrets } from '../lab/processes/logs'
 import { Questions } from './questions'
-import type { RequestCheck, Subject, Subjects } from './subjects'
+import type { RequestCheck, CheckSubject, Subjects } from './subjects'
 
 const say = message.declaredChecks.found
 
@@ -17,7 +17,7 @@ export type ReadCheck = Exclude<DeclaredCheck, { kind: 'one-call' }>
 
 /** One thing to ask about. `finally` has one without a subject. */
 export interface AskedItem {
-  subject: Subject | null
+  subject: CheckSubject | null
   /** null = it was not asked yet */
   last: CheckReading | null
   /** Each of its readings goes to the next replica, since one of them may lack what another one has. */
@@ -61,7 +61,7 @@ export class Asker {
   }
 
   private async find(
-    subject: Subject | null,
+    subject: CheckSubject | null,
     turn: number,
   ): Promise<Pick<CheckReading, 'found' | 'why' | 'rows'> & Pick<ReadFinding, 'isDoubled' | 'isThrottled'>> {
     const { check, questions } = this
@@ -77,7 +77,7 @@ export class Asker {
     return check.isImplied && !finding.isGone ? { found: 'excused' } : finding
   }
 
-  private requestOf({ values, outcome, startNs, settledNs }: Subject): NonNullable<CheckReading['request']> {
+  private requestOf({ values, outcome, startNs, settledNs }: CheckSubject): NonNullable<CheckReading['request']> {
     const { asks } = this.check as RequestCheck
     const { requests } = this.reader
     const telling = (names: string[]): string[] => names.filter((one) => values.has(one) && !requests.isCredential(one))

@@ -10,7 +10,7 @@ import {
 } from '@shared/descriptions/checks/check'
 import { PLACEHOLDER } from '@shared/descriptions/texts/names'
 import { isMet } from '@shared/yaml/condition'
-import { type ReadFinding, type NamedReader, textsOf } from '../load/named/reader'
+import { type ReadFinding, type NamedReader, valueTexts } from '../load/named/reader'
 import type { TemplateValues } from '../load/named/template'
 import type { Data, NoAnswer, QueryAnswer, QueryValues } from '../cluster/data'
 import { meaningOfRedis } from './redis-answers'
@@ -110,7 +110,7 @@ export class Questions {
       const value = values.get(name) ?? this.reader.requests.fixedValueOf(name)
       return value === undefined ? [] : [[name, value] as const]
     })
-    return textsOf(new Map(all))
+    return valueTexts(new Map(all))
   }
 }
 

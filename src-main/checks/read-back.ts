@@ -5,7 +5,7 @@ import type { CheckReading } from '@shared/run/records/check-reading'
 import type { OperationRecord } from '@shared/run/records/operation'
 import type { WorkloadConfig } from '../load/protocol'
 import { KeysToRead, readKeys } from './keys'
-import { type ReadingContext, readChecks } from './readings'
+import { type ReadingContext, takeCheckReadings } from './readings'
 import { Subjects } from './subjects'
 import { CheckWatch, isWatched } from './watch'
 
@@ -65,7 +65,7 @@ export class ReadBack {
     const checks = subjects?.workload.checks!.filter((check) => !this.watching || !isWatched(check))
     return {
       operations: await readKeys(config, keys.all(), context.now, context.leader, context.onBroken),
-      readings: subjects ? await readChecks(subjects, { ...context, nodes: this.nodesOf(context) }, checks) : [],
+      readings: subjects ? await takeCheckReadings(subjects, { ...context, nodes: this.nodesOf(context) }, checks) : [],
     }
   }
 

@@ -39,7 +39,7 @@ export interface ReadingContext {
 }
 
 /** All checks are read at the same time, so that none waits for the `within` of another. Calls need no reading. */
-export async function readChecks(
+export async function takeCheckReadings(
   subjects: Subjects,
   context: ReadingContext,
   checks: readonly DeclaredCheck[] = subjects.workload.checks ?? [],

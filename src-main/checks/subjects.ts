@@ -18,7 +18,7 @@ interface Sent extends Pick<SettledRequest, 'op' | 'outcome'> {
   values: TemplateValues
 }
 
-export interface Subject extends Sent {
+export interface CheckSubject extends Sent {
   /** another request may have deleted its effect */
   isDeleted: boolean
   /** another request may have changed its effect */
@@ -66,7 +66,7 @@ export class Subjects {
    * Returns the requests to ask about, newest first. Only an acknowledged one has to have its effect, but any one may
    * have it twice.
    */
-  of(check: RequestCheck): Subject[] {
+  of(check: RequestCheck): CheckSubject[] {
     const { requests } = this.workload
     const request = this.requestOf(check)
     const address = addressOf(check.asks)
@@ -81,7 +81,7 @@ export class Subjects {
       // A PUT replaces what was there, unless it had certainly ended before the other one began.
       const ends = acting.map((one) => ({ one, ns: one.outcome === 'ok' ? one.settledNs : Infinity }))
       const latest = ends.toSorted((a, b) => (a.ns === b.ns ? 0 : a.ns < b.ns ? 1 : -1)).slice(0, 2)
-      return group.flatMap((sent, index): Subject[] => {
+      return group.flatMap((sent, index): CheckSubject[] => {
         if (check.kind === 'effect' && sent.outcome !== 'ok') return []
         const isDeleted = [...sent.values].some(
           ([name, value]) => !isLogin(name) && deleted.has(`${name}=${valueText(value)}`),

@@ -95,7 +95,7 @@ export const feedsIn = (control: Report | null): string[] =>
  * Returns the baseline of a plan with a fault, if it differs from the usual one. It is shorter if the rate allows that,
  * because the run without a fault shows the rest. It is longer if it has to show a feed.
  */
-export function baselineOf(plan: Plan, control: Report | null): Record<string, string> {
+export function baselinePhase(plan: Plan, control: Report | null): Record<string, string> {
   if (feedsIn(control).length > 0) return { 'phases.baseline': '3s' }
   const perS = control?.warm_up ? totalPerS(control.warm_up.rates) : totalRatePerS(plan)
   // A warm run records nothing before its baseline, which has to show the pace of a worker.

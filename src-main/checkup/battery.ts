@@ -13,7 +13,7 @@ import {
   type Family,
   judgedKeys,
   NOTHING_SEEN,
-  type Seen,
+  type EarlierResults,
   type Subject,
 } from './experiments/experiment'
 import { withoutFallback } from './experiments/fallbacks'
@@ -39,7 +39,7 @@ const FAMILIES: Family[] = [
 ]
 
 /** Returns the experiments in the order of their rows. The first has no fault. */
-export const batteryOf = (plan: Plan, seen: Seen = NOTHING_SEEN): Experiment[] => [
+export const batteryOf = (plan: Plan, seen: EarlierResults = NOTHING_SEEN): Experiment[] => [
   CONTROL,
   ...plan.cluster.services
     .map((service) => subjectOf(service, plan))

@@ -73,7 +73,7 @@ const noteOf = ({ finding: { request, faults } }: Replay): NotExamined => ({
   sentence: say.dismissed(request, faults[0]!.call),
 })
 
-export interface SearchResult {
+export interface CallByCallRows {
   /** one for each finding, or else one for the search */
   rows: CheckupRow[]
   weaknesses: Weakness[]
@@ -86,7 +86,7 @@ export function resultOfSearch(
   search: ExperimentRuns | undefined,
   all: readonly Replay[],
   forPeople: PlanWriter['forPeople'],
-): SearchResult {
+): CallByCallRows {
   if (search === undefined) return { rows: [], weaknesses: [], notExamined: [], blindSpots: [] }
   const report = search.runs[0]?.report
   const planOf = (text: string): string => forPeople(text, search.basis.plan.seed)

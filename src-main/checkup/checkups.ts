@@ -87,7 +87,7 @@ export function checkupStudy(examined: Examined, remedies: Remedy[], request: Ch
 const endingBudgetMs = (result: Checkup | null): number | undefined => result?.left_out && result.subject.budgetMs
 
 /** Returns the experiments, and the time that they take. */
-export function previewOf(examined: Examined): CheckupPreview {
+export function previewCheckup(examined: Examined): CheckupPreview {
   const { experiments, ...times } = new CheckupDesign(examined).preview()
   return {
     experiments: experiments.map((one) => ({

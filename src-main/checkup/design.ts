@@ -18,19 +18,19 @@ import { type Experiment, missingIn } from './experiments/experiment'
 import { withLimitsOfLogins } from './logins'
 import { type Wanted, wantedBy } from './order'
 import { type TimeEstimate, paceOf } from './pace'
-import { type Examined, isUsableRun, notTried, type Progress, progressOf } from './progress'
+import { type Examined, isUsableRun, notTried, type RowsProgress, progressOf } from './progress'
 import { remedyOf } from './remedies'
 import { type ExperimentRuns, conclusionOf, rowOf } from './rows'
-import { isExperiment, type Schedule, scheduleOf } from './schedule'
+import { isExperiment, type CheckupSchedule, scheduleOf } from './schedule'
 import { PlanWriter, type RowProgress, runsOf } from './variants'
 import { diagnosisOf } from './weaknesses/weaknesses'
 
 export type { Examined }
 
-interface State extends Progress {
+interface State extends RowsProgress {
   wanted: Wanted[]
   pace: TimeEstimate
-  schedule: Schedule
+  schedule: CheckupSchedule
 }
 
 export class CheckupDesign implements Design<Checkup> {
@@ -161,7 +161,7 @@ export class CheckupDesign implements Design<Checkup> {
 }
 
 /** Returns what the system was held to. */
-function promisesIn(control: RowProgress, basis: Progress['basis']): Checkup['promises'] {
+function promisesIn(control: RowProgress, basis: RowsProgress['basis']): Checkup['promises'] {
   const { withinMs, outageMs, waitsMs } = promisesOf(basis.description)
   const expects = (metric: string): boolean => control.plan?.expect.some((one) => one.metric === metric) ?? false
   const checks = expectedChecks(basis)

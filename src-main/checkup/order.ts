@@ -13,9 +13,9 @@
  */
 import type { Slot, StudyRuns } from '@shared/run/studies/study'
 import { isOpen } from './call-by-call'
-import { rankOf } from './experiments/experiment'
+import { experimentRank } from './experiments/experiment'
 import { mayGetLongRun } from './long-runs'
-import type { Progress } from './progress'
+import type { RowsProgress } from './progress'
 import { isUndecided } from './remedies'
 import type { RowProgress, StoredVariant } from './variants'
 
@@ -37,7 +37,7 @@ export interface Wanted {
   mayHang: boolean
 }
 
-export function wantedBy({ rows, sequels, replays, long, remedies, probe }: Progress, soFar: StudyRuns): Wanted[] {
+export function wantedBy({ rows, sequels, replays, long, remedies, probe }: RowsProgress, soFar: StudyRuns): Wanted[] {
   const ran = new Set(soFar.runs.filter(({ report }) => report.end !== 'CANCELED').map(({ variant }) => variant))
   const wanted = (of: StoredVariant, purpose: Purpose, row: string): Wanted => {
     const isWarm = (purpose === 'first' || purpose === 'probe') && !ran.has(of.variant)
@@ -84,7 +84,9 @@ const isUnjudged = (need: RowProgress['need']): boolean => need === 'first' || n
 
 /** Within a rank, the services take turns. So none gets its second experiment before the others have had their first. */
 function likeliestFirst(rows: readonly RowProgress[]): RowProgress[] {
-  const alike = Map.groupBy(rows, ({ experiment }) => `${rankOf(experiment)} ${experiment.service}`)
+  const alike = Map.groupBy(rows, ({ experiment }) => `${experimentRank(experiment)} ${experiment.service}`)
   const turns = new Map([...alike.values()].flatMap((own) => own.map((row, turn) => [row, turn] as const)))
-  return rows.toSorted((a, b) => rankOf(a.experiment) - rankOf(b.experiment) || turns.get(a)! - turns.get(b)!)
+  return rows.toSorted(
+    (a, b) => experimentRank(a.experiment) - experimentRank(b.experiment) || turns.get(a)! - turns.get(b)!,
+  )
 }

@@ -8,7 +8,7 @@ import type { StudyRun, StudyRuns } from '@shared/run/studies/study'
 import { median } from '@shared/stats/quantiles'
 import { isFresh } from './findings'
 import { mayGetLongRun } from './long-runs'
-import type { Progress } from './progress'
+import type { RowsProgress } from './progress'
 
 export interface TimeEstimate {
   /** the time that the stored runs have taken */
@@ -47,7 +47,7 @@ const GUESS_WEIGHT = 8
 const BETWEEN_MS_MAX = 60_000
 
 /** @param base the plan that all experiments share */
-export function paceOf(base: Plan, { rows, gone, long }: Progress, { runs }: StudyRuns): TimeEstimate {
+export function paceOf(base: Plan, { rows, gone, long }: RowsProgress, { runs }: StudyRuns): TimeEstimate {
   const timed = timesOf(runs)
   const aroundOf = (isOfFresh: boolean, guessMs: number): number => {
     const own = timed.filter(({ run }) => isFresh(run) === isOfFresh && run.report.end === 'COMPLETED')

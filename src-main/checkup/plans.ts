@@ -10,7 +10,7 @@ import { applyEdits, setValue } from '@shared/yaml/edit'
 import { formatDuration } from '@shared/yaml/units'
 import { votersOf } from '@shared/plan/targets/outage'
 import { holdMsOf } from '@shared/plan/time/phases'
-import { baselineOf, inLine, loweredRates, MARGIN_MS } from './base-plan'
+import { baselinePhase, inLine, loweredRates, MARGIN_MS } from './base-plan'
 import type { Basis, Experiment, TimedEntry } from './experiments/experiment'
 import { wholeSeconds } from './experiments/lengths'
 
@@ -33,7 +33,7 @@ export function planOf(experiment: Experiment, basis: Basis, settings: Record<st
     'phases.faults': formatDuration(Math.max(lengthMs, ...timeline.map(({ atMs, forMs }) => atMs + forMs))),
     'phases.recovery': `until recovered or ${formatDuration(returnMs + holdMs + MARGIN_MS)}`,
     'phases.hold': formatDuration(holdMs),
-    ...(timeline.length > 0 && baselineOf(basis.plan, basis.control)),
+    ...(timeline.length > 0 && baselinePhase(basis.plan, basis.control)),
     ...loweredRates(basis.plan, basis.control),
     ...experiment.values?.(trial),
     ...Object.fromEntries(Object.entries(settings).map(([key, value]) => [`cluster.settings.${key}`, value])),

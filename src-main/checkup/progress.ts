@@ -15,7 +15,7 @@ import { promisesOf } from './base-plan'
 import { isSearch, type Replay, replaysOf } from './call-by-call'
 import { CHANCES, needOf } from './confirmation'
 import { CONTROL } from './experiments/control'
-import type { Basis, Experiment, Seen } from './experiments/experiment'
+import type { Basis, Experiment, EarlierResults } from './experiments/experiment'
 import { faultMsFor, shortestFaultMs } from './experiments/lengths'
 import { CONFIRMATIONS, countsOf, freshFirst, isClean, isFresh, isRepeated, missedNodes } from './findings'
 import { judgedFault } from './judged'
@@ -49,7 +49,7 @@ export interface Examined {
   isStrict?: boolean
 }
 
-export interface Progress {
+export interface RowsProgress {
   /** the first one has no fault */
   rows: RowProgress[]
   /** the experiments that were announced, but that earlier runs have made pointless */
@@ -78,7 +78,7 @@ export interface Sources {
   soFar: StudyRuns
 }
 
-export function progressOf(sources: Sources): Progress {
+export function progressOf(sources: Sources): RowsProgress {
   const { remedies, writer, soFar } = sources
   const { rows: all, ...rest } = settled(sources)
   const isBroken = hasFailed(all[0]!)
@@ -98,7 +98,7 @@ export function progressOf(sources: Sources): Progress {
   }
 }
 
-type Battery = Pick<Progress, 'rows' | 'gone' | 'basis' | 'probe' | 'reactionMs'>
+type Battery = Pick<RowsProgress, 'rows' | 'gone' | 'basis' | 'probe' | 'reactionMs'>
 
 /** Returns the rows, once the battery knows all experiments that are over without a usable run. */
 function settled(sources: Sources): Battery {
@@ -125,7 +125,7 @@ function settled(sources: Sources): Battery {
   }
 }
 
-function rowsOf(seen: Seen, sources: Sources): Battery {
+function rowsOf(seen: EarlierResults, sources: Sources): Battery {
   const { text, plan, systems, subject, isStrict } = sources.examined
   const { experiments, probe, gone, asked } = selectExperiments(plan, subject.only, seen)
   const description = descriptionFor(plan, systems)
@@ -155,7 +155,7 @@ function unlessKnown(row: RowProgress, rows: readonly RowProgress[]): RowProgres
   return isDispensable && isConfirmedElsewhere(row, underLoad) ? { ...row, need: null, isKnown: true } : row
 }
 
-type Context = Sources & { seen: Seen; probe: string | undefined }
+type Context = Sources & { seen: EarlierResults; probe: string | undefined }
 
 /**
  * Returns the experiment with a fault that is long enough, as far as its runs tell. Before it come the attempts that

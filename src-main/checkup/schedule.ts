@@ -5,7 +5,7 @@ import { LONG_FAULT_MS } from './long-runs'
 import type { Wanted } from './order'
 import { measuredMs, type TimeEstimate, plannedMs } from './pace'
 
-export type Schedule = Pick<Agenda, 'next' | 'left'> & { leftMs: number }
+export type CheckupSchedule = Pick<Agenda, 'next' | 'left'> & { leftMs: number }
 
 /**
  * Returns the first run that fits the budget, and an estimate of all that will follow. An experiment begins only if
@@ -14,7 +14,7 @@ export type Schedule = Pick<Agenda, 'next' | 'left'> & { leftMs: number }
  *
  * @param wanted in order
  */
-export function scheduleOf(wanted: readonly Wanted[], pace: TimeEstimate, budgetMs = Infinity): Schedule {
+export function scheduleOf(wanted: readonly Wanted[], pace: TimeEstimate, budgetMs = Infinity): CheckupSchedule {
   const fits = (one: Wanted, afterMs: number): boolean =>
     one.purpose === 'control' ||
     one.purpose === 'confirmation' ||

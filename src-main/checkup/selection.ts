@@ -3,12 +3,12 @@ import type { Plan } from '@shared/plan/plan'
 import { isAmong, isSelected } from '@shared/checkup/checkup'
 import { batteryOf, probeOf } from './battery'
 import { CONTROL } from './experiments/control'
-import type { Demand, Experiment, Seen } from './experiments/experiment'
+import type { Demand, Experiment, EarlierResults } from './experiments/experiment'
 
 /** Faults with these demands last as long as they do, however long a failover takes. */
 const OWN_LENGTH: readonly Demand['kind'][] = ['steady', 'dependency', 'restart', 'recovery']
 
-export interface Selection {
+export interface ExperimentSelection {
   /** in the order of their rows */
   experiments: Experiment[]
   /** the id of the one that shows how long faults on nodes have to last; undefined = none needs that */
@@ -20,7 +20,7 @@ export interface Selection {
 }
 
 /** @param only patterns for ids; empty = all */
-export function selectExperiments(plan: Plan, only: readonly string[], seen: Seen): Selection {
+export function selectExperiments(plan: Plan, only: readonly string[], seen: EarlierResults): ExperimentSelection {
   const announced = batteryOf(plan)
   const battery = batteryOf(plan, seen)
   // What has run for the sake of an experiment keeps its row, even if that experiment is gone.

@@ -18,7 +18,7 @@ import { isSevere } from '@shared/vocabulary/checkup'
 import { MARGIN_MS } from './base-plan'
 import { type Need, needOf } from './confirmation'
 import { CONTROL } from './experiments/control'
-import { dataKept, scopesOf, shortOutages } from './experiments/expectations'
+import { dataKept, requestScopes, shortOutages } from './experiments/expectations'
 import type { Written } from './experiments/metrics'
 import { type Experiment, judgedKeys, type TimedEntry } from './experiments/experiment'
 import { wholeSeconds } from './experiments/lengths'
@@ -208,7 +208,7 @@ function withoutLater(earlier: readonly Earlier[], laterMs: number): Experiment 
     expect: (trial) => [
       ...dataKept(trial),
       ...shortOutages(trial).map(({ fault: _, ...outage }) => ({ ...outage, phase })),
-      ...scopesOf(trial).map((one): Written => ({ metric: 'availability', phase, ...one, is: '>= 95%' })),
+      ...requestScopes(trial).map((one): Written => ({ metric: 'availability', phase, ...one, is: '>= 95%' })),
     ],
   }
 }

@@ -7,7 +7,7 @@ import { helpOf, usageLines } from './help'
 import type { Options } from './options'
 import { outputOf } from './output'
 import { suggesting, usageError, validValues } from './values'
-import { actionsOf, type Form, optionsOf, type Verb } from './verb'
+import { actionsOf, type VerbForm, optionsOf, type Verb } from './verb'
 import { verbNamed, verbNames } from './verbs'
 
 const say = message.usage
@@ -59,7 +59,7 @@ function split(args: string[], options: Options, usage: Message): { given: Given
 }
 
 /** @param first the first word after the verb that is not an option */
-function formOf(verb: Verb, first: string | undefined, usage: Message): Form {
+function formOf(verb: Verb, first: string | undefined, usage: Message): VerbForm {
   const named = verb.forms.find(({ action }) => action === first)
   if (named) return named
   if (first === undefined) throw usageError(say.missingArgument, usage)

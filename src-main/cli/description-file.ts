@@ -7,14 +7,14 @@ import type { Description } from '@shared/descriptions/description'
 import { parseSystem } from '../applications/loading/read-system'
 import { requireComposeFor } from '../applications/loading/compose-files'
 import { BadPlan } from './output'
-import { readText } from './plan-file'
+import { readFileOrStdin } from './plan-file'
 
 /**
  * @param name how a message names the file
  * @throws BadPlan for a description with errors; FaultlineError for a compose file, whose errors have no line
  */
 export function readDescription(file: string, name: string): { text: string; description: Description } {
-  const written = readText(file)
+  const written = readFileOrStdin(file)
   const text = asDescription(basename(file), written)
   const { description, problems } = parseSystem(text, dirname(file))
   if (description) return { text, description }

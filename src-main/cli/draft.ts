@@ -7,7 +7,7 @@ import { type DraftSource, SOURCE_BYTES_MAX } from '@shared/drafts/types'
 import { shippedParts } from '../applications/loading/read-system'
 import { draftNameOf, draftSourceAt } from '../applications/loading/draft-source'
 import { note } from './output'
-import { readText } from './plan-file'
+import { readFileOrStdin } from './plan-file'
 import { usageError, type ValueType } from './values'
 
 /** Reads `NAME=COMMAND` as a line of a Procfile. */
@@ -40,5 +40,5 @@ export async function draftFrom(paths: readonly string[], commands: readonly str
 
 function pasted(): string {
   if (process.stdin.isTTY) note(texts.drafts.paste)
-  return readText('-', undefined, SOURCE_BYTES_MAX)
+  return readFileOrStdin('-', undefined, SOURCE_BYTES_MAX)
 }

@@ -2,7 +2,7 @@
 import { join } from 'node:path'
 import { texts } from '@shared/languages'
 import type { ReportFormat } from '@shared/result/formats'
-import type { Purpose } from '../files/recognize'
+import type { FilePurpose } from '../files/recognize'
 import { writeNew } from '../files/write'
 import type { Printer } from '../report/formats'
 import { reportFileName } from '../report/save'
@@ -37,7 +37,7 @@ export async function exporter<M, F extends ReportFormat>(
   { format = [], paper }: ExportValues,
   known: readonly F[],
   render: Render<M, F>,
-  purpose?: Purpose,
+  purpose?: FilePurpose,
 ) {
   const formats = [...new Set(format)].map((name) => oneOf(known, name, '--format'))
   const print: Printer = format.includes('pdf')

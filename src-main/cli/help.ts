@@ -5,7 +5,7 @@ import { VERSION } from '@shared/version'
 import { EXIT } from '../setup/exit-codes.mjs'
 import { definitionList, WIDTH } from './layout'
 import { commonOptions, type Option, type Options } from './options'
-import { type Form, listedForms, type Verb } from './verb'
+import { type VerbForm, listedForms, type Verb } from './verb'
 import { verbGroups, type VerbName } from './verbs'
 
 const say = texts.help
@@ -92,7 +92,7 @@ export const usageLines = (name: VerbName, verb: Verb): string[] =>
       .join(' '),
   )
 
-export const optionRows = ({ options = {} }: Pick<Form, 'options'>): HelpRow[] =>
+export const optionRows = ({ options = {} }: Pick<VerbForm, 'options'>): HelpRow[] =>
   Object.entries(options).map(([name, option]) => [syntaxOf(name, option), descriptionOf(option)])
 
 const syntaxOf = (name: string, { short, type }: Option<unknown>): string =>

@@ -39,7 +39,7 @@ export const planOptions = {
  * @throws FaultlineError for an unreadable file, or a path that a plan doesn't have
  */
 export function readPlanWithSets(file: string, sets: readonly string[]): string {
-  return withValues(readText(file === '-' ? file : fileNamed(file)), sets, systemsOf(file))
+  return withValues(readFileOrStdin(file === '-' ? file : fileNamed(file)), sets, systemsOf(file))
 }
 
 /** @throws FaultlineError for a path that a plan doesn't have */
@@ -127,7 +127,7 @@ export function comparisonPlanIn(
  * @param wanted what it has to be; plans, descriptions and targets are checked by their parsers
  * @throws FaultlineError for a file that can't be read or decoded, or that is known to be something else
  */
-export function readText(
+export function readFileOrStdin(
   file: string,
   wanted?: Wanted,
   bytesMax = wanted ? GENERATED_BYTES_MAX : WRITTEN_BYTES_MAX,
@@ -146,7 +146,7 @@ const readBytes = (file: string, bytesMax: number): Buffer => reading(file, () =
 const inputOf = (file: string): Input => (file === '-' ? 0 : resolve(file))
 const inputName = (file: string): Text => (file === '-' ? say.standardInput : file)
 
-/** Yields the text of a history, which can be too long for one string. @throws as `readText` */
+/** Yields the text of a history, which can be too long for one string. @throws as `readFileOrStdin` */
 export function* readInPieces(file: string): Generator<string> {
   const pieces = piecesOf(inputOf(file))
   try {

@@ -188,7 +188,7 @@ function statusOf(frame: LiveFrame): string {
   return [
     seconds.padStart(8),
     words.timeline.phases[phase],
-    stateOf(frame),
+    serviceStateText(frame),
     ...(isLed ? [leader ? say.leader(leader.node, leader.term) : say.noLeader] : []),
     say.requests(load.ok, load.fail, load.unknown),
     say.availability(share(load.availability)),
@@ -198,7 +198,7 @@ function statusOf(frame: LiveFrame): string {
 }
 
 /** Returns the state of the service, with its reason if it has one. */
-export function stateOf({ state, reason }: Pick<LiveFrame, 'state' | 'reason'>): string {
+export function serviceStateText({ state, reason }: Pick<LiveFrame, 'state' | 'reason'>): string {
   const name = texts.window.live.state[state]
   return reason === '' ? name : texts.grammar.noted(name, translated(reason))
 }

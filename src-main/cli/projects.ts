@@ -9,7 +9,7 @@ import { dataFolder } from '../lab/processes/paths'
 import { systemFileNamed } from '../plans/shipped'
 import { composeFileFor, descriptionBeside } from '../applications/loading/compose-files'
 import {
-  keyOf,
+  preparationKey,
   OWN_USE,
   pagesNote,
   prepareProject,
@@ -108,7 +108,7 @@ const prepared = new Set<string>()
 /** Asks for trust, takes a turn, and provides the images and the survey. @returns the project with its survey */
 export async function prepare(project: Project, permissions: Permissions): Promise<Project> {
   const { file, named, description, use } = project
-  if (prepared.has(keyOf(project)) && description.compose!.isSurveyed) return project
+  if (prepared.has(preparationKey(project)) && description.compose!.isSurveyed) return project
   if (named !== file) note(say.usesDescription(displayPath(file), displayPath(named)))
   await trustedDescription(referenceOf(displayPath(file)), permissions.trust, use)
   using _turn = await takeTurn(description.name, permissions)
@@ -127,6 +127,6 @@ export async function prepare(project: Project, permissions: Permissions): Promi
       note(translated(text))
     },
   })
-  prepared.add(keyOf(project))
+  prepared.add(preparationKey(project))
   return { ...project, description: surveyed }
 }

@@ -7,11 +7,11 @@ export interface Verb {
   example: string
   /** a paragraph below the options in its help */
   notes?: string
-  forms: readonly Form[]
+  forms: readonly VerbForm[]
 }
 
 /** One way to call a verb: `plan check` and `plan expand` are two. */
-export interface Form<A = unknown, O extends Options = Options> {
+export interface VerbForm<A = unknown, O extends Options = Options> {
   /** the word after the verb; absent = the form without such a word */
   action?: string
   /** what the action does; the help doesn't list an action without it */
@@ -29,21 +29,25 @@ export interface Invocation<A, O extends Options> {
 }
 
 /** Declares a verb with a single form. */
-export const verb = <A, O extends Options>({ example, notes, ...only }: Omit<Verb, 'forms'> & Form<A, O>): Verb => ({
+export const verb = <A, O extends Options>({
+  example,
+  notes,
+  ...only
+}: Omit<Verb, 'forms'> & VerbForm<A, O>): Verb => ({
   example,
   ...(notes !== undefined && { notes }),
   forms: [form(only)],
 })
 
 /** Gives `run` the types of the argument and the options that stand beside it. */
-export const form = <A, O extends Options>(declared: Form<A, O>): Form => declared
+export const form = <A, O extends Options>(declared: VerbForm<A, O>): VerbForm => declared
 
 /** Returns the options of these forms, and those of every verb. */
-export const optionsOf = (forms: readonly Form[]): Options =>
+export const optionsOf = (forms: readonly VerbForm[]): Options =>
   Object.assign({}, ...forms.map(({ options }) => options), commonOptions) as Options
 
 /** Returns the forms that the help lists. */
-export const listedForms = ({ forms }: Verb): Form[] =>
+export const listedForms = ({ forms }: Verb): VerbForm[] =>
   forms.filter(({ action, help }) => action === undefined || help !== undefined)
 
 export const actionsOf = (declared: Verb): string[] => listedForms(declared).flatMap(({ action }) => action ?? [])

@@ -30,7 +30,7 @@ import { Disks } from './disks'
 import { portsBeside } from './fixed-ports'
 import { type GracePeriod, GracePeriods, MEMBER_GRACE_MS, SERVICE_GRACE_MS, SUSPENDED } from './grace'
 import type { ClusterListener } from './listener'
-import { applyNodeEvent, Members } from './members'
+import { applyNodeEvent, MemberWatch } from './members'
 import { proxyName } from '../tap/relay/proxy-name'
 import { clientPort, dialPort, type Mesh, planMesh, portsNeeded, portsOf } from './mesh'
 import {
@@ -60,7 +60,7 @@ const ABORT_EVERY_MS = 100
 export class Cluster implements ClusterContext {
   readonly nodes: NodeProcess[] = []
   readonly prober = new Prober(() => this.clock.nowNs())
-  readonly members: Members
+  readonly members: MemberWatch
   readonly burners: Burners
   readonly disks = new Disks(this)
   readonly system: System
@@ -90,7 +90,7 @@ export class Cluster implements ClusterContext {
     private readonly listener: ClusterListener,
   ) {
     this.burners = new Burners(lab, this.disturbed)
-    this.members = new Members(votersOf(settings.nodes), learnersOf(settings.nodes))
+    this.members = new MemberWatch(votersOf(settings.nodes), learnersOf(settings.nodes))
     this.system = settings.system(this)
   }
 

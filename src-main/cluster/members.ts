@@ -4,7 +4,7 @@ import { type NodeProcess, roleOf } from './node-process'
 
 type MembershipEvent = Extract<RunEvent, { kind: 'membership' }>
 
-export class Members {
+export class MemberWatch {
   outgoing: readonly string[] = []
   private term = 0
   private index = 0
@@ -38,7 +38,7 @@ export class Members {
 export function applyNodeEvent(
   node: NodeProcess,
   event: RunEvent,
-  { nodes, members }: { nodes: readonly NodeProcess[]; members: Members },
+  { nodes, members }: { nodes: readonly NodeProcess[]; members: MemberWatch },
 ): RunEvent[] {
   switch (event.kind) {
     case 'role': {

@@ -172,10 +172,10 @@ export interface Names {
   take(service: string, fault: string): Promise<void>
   giveBack(service: string, fault: string): Promise<void>
   /** Returns the lookup that has confirmed the last change; null = there is none yet. */
-  lookupOf(service: string): Lookup | null
+  lookupOf(service: string): NameLookup | null
 }
 
-export interface Lookup {
+export interface NameLookup {
   name: string
   resolves: boolean
   /** true if the name has another IP address than before it was taken away */

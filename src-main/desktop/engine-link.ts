@@ -9,7 +9,7 @@ import {
   type Channel,
   contract,
   type EngineStatus,
-  type Message,
+  type ChannelSpec,
   type ProcessMessage,
   type ProcessRequest,
   type RequestOf,
@@ -19,7 +19,7 @@ import {
 import { texts } from '@shared/languages'
 import { message } from '@shared/languages/message'
 import { type Text, unpacked } from '@shared/languages/text'
-import { readLog } from '../lab/janitor/log-limit'
+import { readLogEnds } from '../lab/janitor/log-limit'
 import { logError } from '../lab/processes/error-log'
 import { exited } from '../lab/processes/processes'
 import { OLDEST_NODE } from '../setup/environment.mjs'
@@ -97,7 +97,7 @@ export class EngineLink {
   call<C extends Channel>(
     channel: C,
     request: RequestOf<C>,
-    withinMs = (contract[channel] as Message).withinMs ?? ANSWER_MS_MAX,
+    withinMs = (contract[channel] as ChannelSpec).withinMs ?? ANSWER_MS_MAX,
   ): Promise<Result<ResponseOf<C>>> {
     const child = this.#child
     if (!child?.connected) return Promise.resolve(engineGone())
@@ -184,7 +184,7 @@ function openLog(path: string): number {
 }
 
 const lastLinesOf = (path: string): string[] =>
-  readLog(path)
+  readLogEnds(path)
     .subarray(-TAIL_BYTES)
     .toString('utf8')
     .split('\n')

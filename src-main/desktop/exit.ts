@@ -19,7 +19,7 @@ export interface ExitParts {
   quit: () => void
 }
 
-export class Exit {
+export class AppExit {
   #state: 'open' | 'asking' | 'leaving' | 'free' = 'open'
 
   constructor(private readonly parts: ExitParts) {}

@@ -9,7 +9,7 @@ import {
   type Failure,
   failureOf,
   type Handlers,
-  type Message,
+  type ChannelSpec,
   type RequestOf,
   type Result,
 } from '@shared/api/contract'
@@ -64,7 +64,7 @@ function isChannel(channel: unknown): channel is Channel {
   return (
     typeof channel === 'string' &&
     Object.hasOwn(contract, channel) &&
-    !(contract[channel as Channel] as Message).isPrivate
+    !(contract[channel as Channel] as ChannelSpec).isPrivate
   )
 }
 

@@ -16,13 +16,13 @@ import { shellHandlers } from './channels'
 import { choosePath, confirmStop } from './dialogs'
 import { Backend } from './backend'
 import { EngineLink, type EngineLinkOptions } from './engine-link'
-import { Exit, type InProgress } from './exit'
+import { AppExit, type InProgress } from './exit'
 import { handle } from './ipc'
 import { MasterWindow } from './master-window'
 import { ORIGIN, SCHEME } from './pages'
 import { printReport } from './pdf'
 import { engineRuntime } from './runtime'
-import { applyToEnvironment, readSettings } from './settings'
+import { applyToEnvironment, readAppSettings } from './settings'
 import { smokeTest } from './smoke'
 import { openMainWindow, restrictPages, setMenu } from './window'
 
@@ -44,7 +44,7 @@ async function boot(): Promise<void> {
   }
   let lastFrame: unknown = null
   const settingsPath = join(app.getPath('userData'), 'settings.json')
-  let settings = readSettings(settingsPath)
+  let settings = readAppSettings(settingsPath)
   applyToEnvironment(settings, process.env)
   nativeTheme.themeSource = settings.theme
   const dataDir = dataFolder().root
@@ -73,7 +73,7 @@ async function boot(): Promise<void> {
     restarts &&= mayStop
     return mayStop
   }
-  const exit = new Exit({ engine, confirm, quit: () => app.quit() })
+  const exit = new AppExit({ engine, confirm, quit: () => app.quit() })
   const requestExit = (event: { preventDefault(): void }): void => exit.request(event)
   app.on('before-quit', requestExit)
   app.on('second-instance', () => {

@@ -38,7 +38,7 @@ const TYPES: Record<string, string> = {
  * @param root absolute folder of the built page
  * @returns the file and its type; null for another origin, a path outside the folder, or an unknown file type
  */
-export function locate(address: string, root: string): { path: string; type: string } | null {
+export function locatePage(address: string, root: string): { path: string; type: string } | null {
   if (!URL.canParse(address)) return null
   const url = new URL(address)
   if (`${url.protocol}//${url.host}` !== ORIGIN) return null
@@ -51,7 +51,7 @@ export function locate(address: string, root: string): { path: string; type: str
 
 /** Handles a request of the custom protocol. */
 export async function servePage(request: { url: string; method: string }, root: string): Promise<Response> {
-  const found = request.method === 'GET' ? locate(request.url, root) : null
+  const found = request.method === 'GET' ? locatePage(request.url, root) : null
   if (!found) return refusal(404)
   try {
     const nonce = randomBytes(16).toString('base64')

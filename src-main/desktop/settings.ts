@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs'
 import { DEFAULT_SETTINGS, settings, type Settings } from '@shared/api/settings'
 import { texts } from '@shared/languages'
 
-export function readSettings(path: string): Settings {
+export function readAppSettings(path: string): Settings {
   try {
     return settings.parse({ ...DEFAULT_SETTINGS, ...(JSON.parse(readFileSync(path, 'utf8')) as object) })
   } catch (error) {

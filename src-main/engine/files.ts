@@ -17,7 +17,7 @@ import { forecastOf } from '../raft/sim/forecast'
 import { answerRequests, endWith } from './answering'
 import { Archive } from '../run/archive/archive'
 import { callByCallPlanText } from '../plans/system-plan'
-import { examineSystem, listCheckups, previewOf, storedCheckup } from '../checkup/checkups'
+import { examineSystem, listCheckups, previewCheckup, storedCheckup } from '../checkup/checkups'
 import { Comparisons } from '../studies/compare/comparisons'
 import { examine, MEASURED } from './doctor'
 import { findingDrills } from '../training/findings'
@@ -175,7 +175,7 @@ function boot(): void {
     'comparisons:list': () => comparisons.list(),
     'comparison:result': ({ comparison }) => comparisons.result(comparison),
     'call-by-call:plan': (chosen) => ({ text: callByCallPlanText(chosen, homedir()) }),
-    'checkup:preview': async (subject) => previewOf(await examineSystem(subject, homedir(), archive.data)),
+    'checkup:preview': async (subject) => previewCheckup(await examineSystem(subject, homedir(), archive.data)),
     'checkup:drills': ({ checkup }) =>
       findingDrills(archive.store, checkup).map((one) => ('refusal' in one ? one.refusal : null)),
     'checkups:list': () => listCheckups(archive.store),

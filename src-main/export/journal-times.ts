@@ -70,7 +70,7 @@ export const timeText = (ms: number): string => new Date(Math.round(ms)).toISOSt
 export const spanText = ({ fromMs, toMs }: WallSpan): string => `${timeText(fromMs)} – ${timeText(toMs)}`
 
 /** Returns the time from the first to the last of some moments. */
-export const spanOf = (timesMs: readonly number[]): WallSpan => ({
+export const wallSpanOf = (timesMs: readonly number[]): WallSpan => ({
   fromMs: Math.min(...timesMs),
   toMs: Math.max(...timesMs),
 })

@@ -10,7 +10,7 @@ import type { Text } from '@shared/languages/text'
 import { jsonOf } from '@shared/text'
 import { distinct } from './exported'
 import { type JournalEvidence, type JournalMoment, lastLine, listAt, textAt, valueAtKeys } from './journal-entries'
-import { type WallSpan, spanOf, spanText, timeOf } from './journal-times'
+import { type WallSpan, wallSpanOf, spanText, timeOf } from './journal-times'
 import { FIND_LEADER, kubernetesName, templateNames } from './names'
 
 const say = message.journals
@@ -69,7 +69,12 @@ const leadsTo = (node: unknown, template: string): boolean =>
 function ownNodes(nodes: readonly unknown[], { title, span, workflow }: WantedExperiment): unknown[] {
   if (nodes.length === 0) throw new FaultlineError('usage', say.workflow.noNodes, say.workflow.saveEarlier)
   const runs = [...Map.groupBy(nodes, (node) => `${textAt(node, 'metadata', 'namespace')}/${workflowOf(node)}`)].map(
-    ([path, own]) => ({ path: path.replace(/^\//, ''), name: workflowOf(own[0]), own, ...spanOf(own.map(startOf)) }),
+    ([path, own]) => ({
+      path: path.replace(/^\//, ''),
+      name: workflowOf(own[0]),
+      own,
+      ...wallSpanOf(own.map(startOf)),
+    }),
   )
   // `generateName` in place of `name` adds five of these characters.
   const exported = new RegExp(`^(?:${kubernetesName(title)}(?:-[b-df-hj-np-tv-xz24-9]{5})?)?$`)

@@ -8,7 +8,7 @@ import { setTimeout as delay } from 'node:timers/promises'
 import { errorText } from '@shared/failure'
 import { message } from '@shared/languages/message'
 import type { Message, Text } from '@shared/languages/text'
-import type { Prepared } from '@shared/plan/expand'
+import type { PreparedFault } from '@shared/plan/expand'
 import { faultOf } from '@shared/plan/faults'
 import type { FaultSpec } from '@shared/plan/plan'
 import { type Call, type DrawnTarget, isOnProxy } from '@shared/plan/schedule'
@@ -96,7 +96,7 @@ export class ActiveFault {
    * Applies the fault and starts to observe it. Resolves with null when the calls were acknowledged, else with the
    * reason.
    */
-  async apply({ drawn, calls, undo }: Prepared, untilWallMs: number): Promise<Text | null> {
+  async apply({ drawn, calls, undo }: PreparedFault, untilWallMs: number): Promise<Text | null> {
     this.drawn = drawn
     this.undo = undo
     this.untilNs = (untilWallMs - this.cluster.clock.startedWallMs) * 1e6

@@ -20,7 +20,7 @@ const counts = ['intended', 'toFirstKey', 'values', 'valueBytes', 'waited', 'pac
 type Count = (typeof counts)[number]
 
 /** What a group did between two consecutive readings: the increase of each count, and the other values at the end. */
-export interface Span extends GroupReading {
+export interface LoadSpan extends GroupReading {
   fromNs: number
   toNs: number
 }
@@ -33,7 +33,7 @@ export class ClientLoad {
   isOver = false
   private readonly groups: Map<
     string,
-    { settings: LoadSettings; last: { atNs: number; reading: GroupReading } | null; spans: Span[] }
+    { settings: LoadSettings; last: { atNs: number; reading: GroupReading } | null; spans: LoadSpan[] }
   >
 
   /** @param loads the client groups of the plan */
@@ -66,7 +66,7 @@ export class ClientLoad {
   }
 
   /** Returns the spans that begin at a moment or later, oldest first. */
-  spans(group: string, since: number): Span[] {
+  spans(group: string, since: number): LoadSpan[] {
     return this.group(group).spans.filter(({ fromNs }) => fromNs >= since)
   }
 
@@ -80,11 +80,12 @@ export class ClientLoad {
 function spanBetween(
   before: { atNs: number; reading: GroupReading },
   now: { atNs: number; reading: GroupReading },
-): Span {
+): LoadSpan {
   const increases = Object.fromEntries(counts.map((count) => [count, now.reading[count] - before.reading[count]]))
   return { ...now.reading, ...increases, fromNs: before.atNs, toNs: now.atNs }
 }
 
-export const sumOf = (spans: readonly Span[], count: Count): number => spans.reduce((sum, span) => sum + span[count], 0)
-export const secondsOf = (spans: readonly Span[]): number =>
+export const sumOf = (spans: readonly LoadSpan[], count: Count): number =>
+  spans.reduce((sum, span) => sum + span[count], 0)
+export const secondsOf = (spans: readonly LoadSpan[]): number =>
   spans.reduce((sum, { fromNs, toNs }) => sum + (toNs - fromNs) / 1e9, 0)

@@ -13,7 +13,7 @@ import { meanOf, medianOf } from '@shared/stats/quantiles'
 import type { Cluster } from '../cluster/cluster'
 import type { NodeProcess } from '../cluster/node-process'
 import { clientTarget } from '../lab/probes/health'
-import type { Probe, Reading } from '../lab/probes/prober'
+import type { Probe, ProberReading } from '../lab/probes/prober'
 import type { ClientLoad } from './client-load'
 
 /** One observer for each definition in a record of faults, with the types of that definition's parameters. */
@@ -70,7 +70,7 @@ export interface FaultObservation<V = FaultValues> {
   /** the planned end */
   untilNs: number
   /** results of the fault's own probes that began at a moment or later, oldest first */
-  readings(fromNs: number): Reading[]
+  readings(fromNs: number): ProberReading[]
   /**
    * how long the unfinished probes of a target have been running, in ms; only those that began since the
    * acknowledgement

@@ -9,7 +9,7 @@ import { beatOnPathProbe } from '../lab/probes/client-path'
 import { Silences } from '../lab/probes/conversation'
 import { CONTROL_PROBES, healthProbe } from '../lab/probes/health'
 import { beatProbe } from '../lab/probes/link'
-import type { Reading } from '../lab/probes/prober'
+import type { ProberReading } from '../lab/probes/prober'
 import {
   type FaultEvidence,
   medianSizeOf,
@@ -120,7 +120,7 @@ export const partitionObservers: ObserversOf<typeof partitionFaults> = {
 }
 
 /** The last readings of every client path meet the condition. */
-function onClientPaths(observation: Partition, holds: (reading: Reading) => boolean): FaultEvidence {
+function onClientPaths(observation: Partition, holds: (reading: ProberReading) => boolean): FaultEvidence {
   const { cluster, values, acknowledgedNs, readings } = observation
   const evidence = pathsOf(observation).map(({ target: path, node }) => {
     const last = readings(acknowledgedNs)
@@ -134,7 +134,7 @@ function onClientPaths(observation: Partition, holds: (reading: Reading) => bool
   return joined(evidence)
 }
 
-const resultOf = (reading?: Reading) => (reading?.failure ? failures[reading.failure] : say.responds)
+const resultOf = (reading?: ProberReading) => (reading?.failure ? failures[reading.failure] : say.responds)
 
 /** Counts the frames that arrived although the link was cut. */
 function framesThrough(observation: Partition): FaultSize | null {
@@ -171,7 +171,7 @@ function silencesOf(values: Flapping['values']): Silences {
 }
 
 /** Returns the silences of a target that are long enough to be cuts. */
-const cutsOf = ({ readings, acknowledgedNs }: Flapping, target: string): Reading[] =>
+const cutsOf = ({ readings, acknowledgedNs }: Flapping, target: string): ProberReading[] =>
   readings(acknowledgedNs).filter((reading) => reading.target === target && (reading.value ?? 0) > 0)
 
 /** Returns the time since the last beat of a target, or since the fault began. */

@@ -8,7 +8,7 @@ import type { Path, Stream } from '@shared/plan/faults/proxy-calls'
 import type { FaultSize } from '@shared/run/records/event'
 import { clientTarget } from '../lab/probes/health'
 import type { LinkEnd } from '../lab/probes/link'
-import type { Probe, Reading } from '../lab/probes/prober'
+import type { Probe, ProberReading } from '../lab/probes/prober'
 import {
   type FaultEvidence,
   type FaultObserver,
@@ -46,16 +46,16 @@ interface ProbedFault<V> {
   /** readings are times that include every delay on the path: subtract the delays that are not this fault's */
   isDelay?: true
   /** whether the reading shows the effect; null = it says nothing about it */
-  shows(reading: Reading, values: V): boolean | null
+  shows(reading: ProberReading, values: V): boolean | null
   /** the reading as text */
-  says(reading: Reading): Message
+  says(reading: ProberReading): Message
   /** an additional condition for the end: a periodic fault is not over in the pause between two periods */
   isOver?(observation: FaultObservation<V>): boolean
-  size?(readings: Reading[], observation: FaultObservation<V>): FaultSize | null
+  size?(readings: ProberReading[], observation: FaultObservation<V>): FaultSize | null
 }
 
 export function probed<V extends OnPath>(fault: ProbedFault<V>): FaultObserver<V> {
-  const readingsOf = (observation: FaultObservation<V>): Reading[] => {
+  const readingsOf = (observation: FaultObservation<V>): ProberReading[] => {
     const readings = observation.readings(observation.acknowledgedNs)
     return fault.isDelay ? ownDelays(readings, observation) : readings
   }
@@ -118,7 +118,10 @@ export function waitsOn(target: string, takesMs: number, observation: FaultObser
 }
 
 /** Subtracts the delays of the standing network and of other faults. Leaves out readings during which these changed. */
-export function ownDelays(readings: readonly Reading[], { besideMs }: Pick<FaultObservation, 'besideMs'>): Reading[] {
+export function ownDelays(
+  readings: readonly ProberReading[],
+  { besideMs }: Pick<FaultObservation, 'besideMs'>,
+): ProberReading[] {
   return readings.flatMap((reading) => {
     const { target, atNs, value } = reading
     if (value === null) return [reading]
@@ -137,5 +140,5 @@ export function probedTargets(of: Parameters<typeof pathsOf>[0]): string[] {
   return [...linksProbed(of).map(({ from, to }) => `${from}->${to}`), ...pathsProbed(of).map(({ target }) => target)]
 }
 
-export const readingValues = (readings: readonly Reading[]): number[] =>
+export const readingValues = (readings: readonly ProberReading[]): number[] =>
   readings.flatMap(({ value }) => (value === null ? [] : [value]))

@@ -5,7 +5,7 @@
 import { message } from '@shared/languages/message'
 import type { Message } from '@shared/languages/text'
 import type { trafficFaults } from '@shared/plan/faults/traffic'
-import { type ClientLoad, secondsOf, type Span, sumOf } from './client-load'
+import { type ClientLoad, secondsOf, type LoadSpan, sumOf } from './client-load'
 import {
   type FaultEvidence,
   type FaultObserver,
@@ -173,9 +173,9 @@ interface Figure<V> {
   /** the group's figure without the fault */
   baseline(group: string, observation: Where): number
   /** the figure over all these spans; null = too few requests to tell the configured value from the baseline */
-  measured(spans: readonly Span[], configured: number, baseline: number): number | null
+  measured(spans: readonly LoadSpan[], configured: number, baseline: number): number | null
   /** the figure of each span */
-  readings(spans: readonly Span[], baseline: number, observation: Where): number[]
+  readings(spans: readonly LoadSpan[], baseline: number, observation: Where): number[]
 }
 
 /**
@@ -217,11 +217,11 @@ const retriesAre = (observation: Where, expected: (group: string) => number): Fa
 /** Returns how often a group retries a request without the fault. */
 const retriesOf = (load: ClientLoad, group: string): number => load.configured(group).client.retry?.times ?? 0
 
-const ratePerS = (spans: readonly Span[]): number => sumOf(spans, 'intended') / secondsOf(spans)
-const bytesPerS = (spans: readonly Span[]): number => (sumOf(spans, 'pacedBytes') * 1_000) / sumOf(spans, 'pacedMs')
+const ratePerS = (spans: readonly LoadSpan[]): number => sumOf(spans, 'intended') / secondsOf(spans)
+const bytesPerS = (spans: readonly LoadSpan[]): number => (sumOf(spans, 'pacedBytes') * 1_000) / sumOf(spans, 'pacedMs')
 
 /** Returns the requests per second, or null as long as there are too few to tell two rates apart. */
-function distinctRate(spans: readonly Span[], one: number, other: number): number | null {
+function distinctRate(spans: readonly LoadSpan[], one: number, other: number): number | null {
   const requests = Math.max(one, other) * secondsOf(spans)
   const isEnough = spans.length > 0 && Math.abs(one - other) * secondsOf(spans) >= DEVIATIONS * Math.sqrt(requests)
   return isEnough ? ratePerS(spans) : null
@@ -249,7 +249,7 @@ function isRamping(observation: FaultObservation<Values<'ramp'>>): FaultEvidence
 /** Joins the evidence of all groups; null if one of them has none. */
 function eachGroup(
   { drawn, load, acknowledgedNs }: Where,
-  evidenceOf: (spans: Span[], group: string) => FaultEvidence,
+  evidenceOf: (spans: LoadSpan[], group: string) => FaultEvidence,
 ): FaultEvidence {
   const evidence = drawn.groups.map((group) => evidenceOf(load.spans(group, acknowledgedNs), group))
   return evidence.every((text) => text !== null) ? message.grammar.series(evidence) : null

@@ -8,12 +8,12 @@ import { piecesOf } from './read'
 export type Content = string | Uint8Array | Iterable<string> | ((path: string) => void)
 
 /** A file under a temporary name. It is removed at the end of its block, unless it was renamed. */
-export interface Draft extends Disposable {
+export interface TemporaryFile extends Disposable {
   path: string
 }
 
 /** Writes a draft into `dir`. Its name is random, so that it can't be the name of another file. */
-export function draftIn(dir: string, content: Content): Draft {
+export function draftIn(dir: string, content: Content): TemporaryFile {
   makeFolder(dir)
   const path = join(dir, `.faultline-${randomBytes(8).toString('hex')}.partial`)
   const remove = (): void => rmSync(path, { force: true })

@@ -8,7 +8,7 @@ import { z } from 'zod'
 import { jsonOf } from '@shared/text'
 import { hashOf } from './disk'
 import { textOrNothing } from './read'
-import { isRecognized, type Purpose } from './recognize'
+import { isRecognized, type FilePurpose } from './recognize'
 
 /** It has no extension, so that `*.json` does not match it. */
 export const LIST_FILE = '.faultline-files'
@@ -43,7 +43,7 @@ export function listIn(dir: string): FileList {
 export const listText = (list: FileList): string => `${JSON.stringify(Object.fromEntries(list), null, 2)}\n`
 
 /** @returns null if the name is free, or if its file may be replaced */
-export function obstacleAt(dir: string, name: string, purpose: Purpose, list: FileList): Obstacle | null {
+export function obstacleAt(dir: string, name: string, purpose: FilePurpose, list: FileList): Obstacle | null {
   const path = join(dir, name)
   const stats = lstatSync(path, { bigint: true, throwIfNoEntry: false })
   if (!stats) return null

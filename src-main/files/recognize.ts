@@ -10,7 +10,7 @@ import { readFileStart } from './disk'
 import { textOrNothing } from './read'
 
 /** What a file was written for. A file replaces only one with the same purpose. */
-export type Purpose =
+export type FilePurpose =
   /** the result of a run, a repeat, a comparison or a check-up */
   | 'result'
   | 'gate'
@@ -42,7 +42,7 @@ const has =
     shape.safeParse(jsonOf(textOrNothing(path, JSON_BYTES_MAX))).success
 /** For files whose own content proves too little: Faultline's `name` has to be in the same folder. */
 const beside =
-  (name: string, purpose: Purpose, test: Test): Test =>
+  (name: string, purpose: FilePurpose, test: Test): Test =>
   (path, dir) =>
     statSync(join(dir, name), { throwIfNoEntry: false })?.isFile() === true &&
     isRecognized(dir, name, purpose) &&
@@ -79,7 +79,7 @@ const UNEDITED_TARGET = new RegExp(
 )
 
 /** For each purpose, the test for each name, or one test for all names. */
-const tests: Record<Purpose, Record<string, Test> | Test> = {
+const tests: Record<FilePurpose, Record<string, Test> | Test> = {
   result: {
     'report.json': has(z.object({ run: ID, plan: z.object({ title: z.string() }) })),
     'repeat.json': has(z.object({ repeat: ID, title: z.string() })),
@@ -123,7 +123,7 @@ const tests: Record<Purpose, Record<string, Test> | Test> = {
   table: begins(/^\| (?:scenario \| measured|Fault .*\| Mean recovery) \|(?:.*\|\n)+$/),
 }
 
-export function isRecognized(dir: string, name: string, purpose: Purpose): boolean {
+export function isRecognized(dir: string, name: string, purpose: FilePurpose): boolean {
   const own = tests[purpose]
   const test = typeof own === 'function' ? own : Object.hasOwn(own, name) ? own[name]! : null
   return test !== null && test(join(dir, name), dir)

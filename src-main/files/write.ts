@@ -22,9 +22,9 @@ import { basename, dirname, extname, join, resolve } from 'node:path'
 import { FaultlineError, messageOf, writingTo } from '@shared/failure'
 import { message } from '@shared/languages/message'
 import { translated } from '@shared/languages/translated'
-import { type Content, type Draft, draftIn, writeContent, hashOf, makeFolder } from './disk'
+import { type Content, type TemporaryFile, draftIn, writeContent, hashOf, makeFolder } from './disk'
 import { type FileList, LIST_FILE, listIn, listText, type Obstacle, obstacleAt } from './ownership'
-import type { Purpose } from './recognize'
+import type { FilePurpose } from './recognize'
 
 const say = message.output
 
@@ -34,7 +34,7 @@ const say = message.output
  * @param option how the user named the folder
  * @throws FaultlineError `usage` if they can't
  */
-export function requireOutput(dir: string, purpose: Purpose, names: readonly string[], option = '--out'): void {
+export function requireOutput(dir: string, purpose: FilePurpose, names: readonly string[], option = '--out'): void {
   try {
     using _ = draftIn(dir, '\n')
   } catch (error) {
@@ -57,14 +57,14 @@ export function requireOutput(dir: string, purpose: Purpose, names: readonly str
 }
 
 /** The same for a file that the user named. A symbolic link stands for its target. */
-export function requireOutputFile(path: string, purpose: Purpose): void {
+export function requireOutputFile(path: string, purpose: FilePurpose): void {
   if (isDevice(path)) return
   const file = targetOf(path)
   requireOutput(dirname(file), purpose, [basename(file)])
 }
 
 /** Whether files can be written under these names, without a number. */
-export const areWritable = (dir: string, purpose: Purpose, names: readonly string[]): boolean =>
+export const areWritable = (dir: string, purpose: FilePurpose, names: readonly string[]): boolean =>
   writingTo(dir, () => names.every((name) => obstacleAt(dir, name, purpose, listIn(dir)) === null))
 
 /**
@@ -76,11 +76,11 @@ export const areWritable = (dir: string, purpose: Purpose, names: readonly strin
  */
 export function writeFiles(
   dir: string,
-  purpose: Purpose,
+  purpose: FilePurpose,
   files: Readonly<Record<string, Content>>,
   { removesOthers = false } = {},
 ): string[] {
-  const drafts = new Map<string, Draft>()
+  const drafts = new Map<string, TemporaryFile>()
   const write = (): string[] => {
     makeFolder(dir)
     for (const [name, content] of Object.entries(files)) drafts.set(name, draftIn(dir, content))
@@ -110,7 +110,7 @@ export function writeFiles(
 }
 
 /** Writes a file that the user named, and returns its path. */
-export function writeOutputFile(path: string, purpose: Purpose, content: Content): string {
+export function writeOutputFile(path: string, purpose: FilePurpose, content: Content): string {
   if (isDevice(path)) return replaceFile(path, content)
   const file = targetOf(path)
   const [written] = writeFiles(dirname(file), purpose, { [basename(file)]: content })
@@ -122,13 +122,13 @@ export function writeOutputFile(path: string, purpose: Purpose, content: Content
  *
  * @param purpose a later file with this purpose may replace or remove it; without one, it is the user's to keep
  */
-export function writeNew(path: string, content: Content, purpose?: Purpose): string {
+export function writeNew(path: string, content: Content, purpose?: FilePurpose): string {
   for (const candidate of numbered(path)) if (createFile(candidate, content, purpose)) return candidate
   throw new RangeError(path)
 }
 
 /** Writes a file unless its name is in use. @returns whether it was written */
-export function createFile(path: string, content: Content, purpose?: Purpose): boolean {
+export function createFile(path: string, content: Content, purpose?: FilePurpose): boolean {
   const dir = dirname(path)
   return writingTo(dir, () => {
     makeFolder(dir)
@@ -165,7 +165,7 @@ export function replaceFile(path: string, content: Content): string {
 }
 
 /** Returns a function that appends to a file of Faultline. The file is chosen when the first text arrives. */
-export function appender(dir: string, wanted: string, purpose: Purpose): (text: string) => void {
+export function appender(dir: string, wanted: string, purpose: FilePurpose): (text: string) => void {
   let path: string | null = null
   return (text) => {
     if (path === null) {
@@ -200,7 +200,7 @@ interface Place {
 }
 
 /** Finds the first name that is free or may be replaced. */
-function placeOf(dir: string, wanted: string, sha256: string | null, purpose: Purpose, list: FileList): Place {
+function placeOf(dir: string, wanted: string, sha256: string | null, purpose: FilePurpose, list: FileList): Place {
   const obstacle = obstacleAt(dir, wanted, purpose, list)
   if (obstacle === null) return { name: wanted, obstacle, isThere: false }
   if (sha256 !== null && hasHash(join(dir, wanted), sha256)) return { name: wanted, obstacle, isThere: true }
@@ -219,7 +219,7 @@ function hasHash(path: string, sha256: string): boolean {
 }
 
 /** An empty file may be replaced, but it is removed only if it is known to be Faultline's. */
-const isLeftOver = (dir: string, name: string, purpose: Purpose, list: FileList): boolean =>
+const isLeftOver = (dir: string, name: string, purpose: FilePurpose, list: FileList): boolean =>
   (list.has(name) ? list.get(name)!.purpose === purpose : sizeOf(join(dir, name)) > 0) &&
   obstacleAt(dir, name, purpose, list) === null
 
@@ -231,7 +231,7 @@ function explain(obstacle: Obstacle, dir: string, wanted: string, name: string):
 }
 
 /** The new file gets the permissions of the one that it replaces. */
-function moveOver(draft: Draft, path: string): void {
+function moveOver(draft: TemporaryFile, path: string): void {
   const before = lstatSync(path, { throwIfNoEntry: false })
   if (before?.isFile() && before.mode !== statSync(draft.path).mode) chmodSync(draft.path, before.mode)
   renameSync(draft.path, path)

@@ -37,7 +37,7 @@ export interface TextExchange {
   isWhole(text: string): boolean
 }
 
-export interface Address {
+export interface HostAndPort {
   host: string
   port: number
 }

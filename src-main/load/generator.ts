@@ -11,7 +11,7 @@ import type { Outbox } from './outbox'
 import type { AnyRequest, Settled } from './outcome'
 import type { GroupConfig, GroupReading } from './protocol'
 import { RequestSchedule, type ScheduledRequest } from './schedule'
-import { Sessions } from './sessions'
+import { SessionPool } from './sessions'
 import type { WorkloadDriver } from './workload'
 
 /** Requests that are later than this are not sent. Otherwise an overload would also distort the time after it. */
@@ -48,7 +48,7 @@ export class Generator {
   private pendingChars = 0
   /** due, but not yet passed to the client; oldest first */
   private readonly due: ScheduledRequest[] = []
-  private readonly sessions: Sessions
+  private readonly sessions: SessionPool
   private inFlightMax: number
   /** highest rate so far; the limit of requests in flight must not decrease while there are any */
   private maxRatePerS: number
@@ -66,7 +66,7 @@ export class Generator {
     private readonly nextTrace: () => string | undefined = () => undefined,
   ) {
     this.schedule = new RequestSchedule(seed, group.load, durationMs, workload.kinds)
-    this.sessions = new Sessions(group.clientPrefix)
+    this.sessions = new SessionPool(group.clientPrefix)
     this.maxRatePerS = group.load.ratePerS
     this.inFlightMax = inFlightMax(group.load)
   }

@@ -9,7 +9,7 @@
 import { connect, isIP, type Socket } from 'node:net'
 import { type ConnectionOptions, connect as connectTls, type TLSSocket } from 'node:tls'
 import {
-  type Address,
+  type HostAndPort,
   Alarm,
   ANSWER_CHARS_MAX,
   type ExchangeResult,
@@ -41,7 +41,7 @@ export class HttpConnections {
 
   /** @param now monotonic time, ns */
   constructor(
-    private readonly address: Address,
+    private readonly address: HostAndPort,
     readonly now: () => number,
     readonly pace: Pace,
   ) {

@@ -14,7 +14,7 @@ export interface ClientSession {
 export type SessionFate = 'kept' | 'executed' | 'lost'
 
 /** Hands out client ids, one for each operation in flight. */
-export class Sessions {
+export class SessionPool {
   private readonly free: ClientSession[] = []
   private made = 0
 

@@ -4,7 +4,7 @@
  */
 import { connect, type Socket } from 'node:net'
 import {
-  type Address,
+  type HostAndPort,
   ANSWER_CHARS_MAX,
   type ExchangeResult,
   type AttemptLimits,
@@ -18,11 +18,11 @@ export class TextConnections {
   private readonly idle = new Map<string, Socket[]>()
 
   /** Returns an idle connection to a node, or null. */
-  take(to: Address): Socket | null {
+  take(to: HostAndPort): Socket | null {
     return this.idle.get(addressKey(to))?.pop() ?? null
   }
 
-  keep(to: Address, socket: Socket): void {
+  keep(to: HostAndPort, socket: Socket): void {
     const name = addressKey(to)
     const others = this.idle.get(name) ?? []
     this.idle.set(name, [...others, socket])
@@ -40,11 +40,11 @@ export class TextConnections {
   }
 }
 
-const addressKey = ({ host, port }: Address): string => `${host}:${port}`
+const addressKey = ({ host, port }: HostAndPort): string => `${host}:${port}`
 
 export function attemptText(
   connections: TextConnections,
-  to: Address,
+  to: HostAndPort,
   { send, isWhole }: TextExchange,
   limits: AttemptLimits,
   now: () => number,

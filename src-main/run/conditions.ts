@@ -5,12 +5,13 @@ import type { Guard, LiveMetric, StartCondition } from '@shared/plan/plan'
 import { innerOf, type InnerSample, type QuorumAck, type RunEvent } from '@shared/run/records/event'
 import { largest } from '@shared/stats/quantiles'
 import { isMet } from '@shared/yaml/condition'
+import { BIN_MS } from '@shared/run/live'
 import type { Cluster } from '../cluster/cluster'
 import type { NodeProcess } from '../cluster/node-process'
 import type { RunClock } from '../lab/processes/clock'
 import type { Halt } from './halt'
 import type { LiveSource } from './live'
-import { BIN_MS, type LoadNow } from './live-load'
+import type { LoadNow } from './live-load'
 
 const say = message.lab.fault
 

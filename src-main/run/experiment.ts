@@ -27,7 +27,7 @@ import type { RunClock } from '../lab/processes/clock'
 import { TraceCollector } from './telemetry/collector'
 import { calibrate } from './calibrate'
 import { firstToFire, Leaders, type RunConditions, runConditions } from './conditions'
-import { type Generator, workloadOf } from './generator'
+import { type GeneratorProcess, generatorConfig } from './generator'
 import type { Halt } from './halt'
 import type { Journal } from './journal'
 import type { LiveSource } from './live'
@@ -80,7 +80,7 @@ export interface ExperimentContext {
 
 export class Experiment {
   readonly cluster: Cluster
-  private generator: Generator | null = null
+  private generator: GeneratorProcess | null = null
   private toRead: ReadBack | null = null
   notSent = 0
   /** null = the plan has no `traces` section */
@@ -168,7 +168,7 @@ export class Experiment {
     const { described, node: clientNode } = cluster.system.clients
     const usable = cluster.nodes.filter(({ id }) => id === (clientNode ?? id) && entryNodes(plan).includes(id))
     const wanted: WorkloadConfig = {
-      ...workloadOf(
+      ...generatorConfig(
         plan,
         seed,
         clock,

@@ -30,11 +30,11 @@ const SETTLE_MARGIN_MS = 2_000
 
 type ReadyReport = Extract<WorkloadReport, { type: 'ready' }>
 export type Batch = Extract<WorkloadReport, { type: 'batch' }>
-export type Interval = Extract<WorkloadReport, { type: 'interval' }>['interval']
+export type LoadReportInterval = Extract<WorkloadReport, { type: 'interval' }>['interval']
 
 export interface GeneratorListener {
   batch(batch: Batch): void
-  interval(interval: Interval): void
+  interval(interval: LoadReportInterval): void
   /** @param endNs since the start of the load */
   longWait?(wait: LongWait, endNs: number): void
   /** @param firstNs since the start of the load */
@@ -47,7 +47,7 @@ export interface GeneratorListener {
  * Returns the configuration for the load of a plan.
  * @param nodesOf returns where a client group reaches each node
  */
-export function workloadOf(
+export function generatorConfig(
   plan: Plan,
   seed: number,
   { originNs }: RunClock,
@@ -69,7 +69,7 @@ export function workloadOf(
 }
 
 /** Returns what sets the keys and client ids of a later load apart. @param turn 2 for the second load on a system */
-export const markOf = (turn: number): string => `r${turn}`
+export const loadSuffix = (turn: number): string => `r${turn}`
 
 /**
  * Returns the configuration of a later load on the same system. Its register has keys of its own, so that its history
@@ -77,7 +77,7 @@ export const markOf = (turn: number): string => `r${turn}`
  * requests keep their keys, which may name a seed's rows. The generator gives them the next counters, UUIDs and rows.
  */
 export function followingLoad(config: WorkloadConfig, turn: number): WorkloadConfig {
-  const mark = markOf(turn)
+  const mark = loadSuffix(turn)
   const groups = config.groups.map(({ load, clientPrefix: prefix, nodes }) => ({
     load: config.described?.kind === 'named' ? load : { ...load, keyPrefix: mark + load.keyPrefix },
     clientPrefix: prefix + mark,
@@ -86,7 +86,7 @@ export function followingLoad(config: WorkloadConfig, turn: number): WorkloadCon
   return { ...config, groups }
 }
 
-export class Generator {
+export class GeneratorProcess {
   private readonly child: ChildProcess
   /** null = the generator waits until it is told to prepare */
   private ready: Promise<ReadyReport | null> | null

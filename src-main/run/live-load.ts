@@ -3,14 +3,13 @@
  * be good already lower the availability, long before they are known to have failed.
  */
 import { LATENCY_WINDOW, P99_REQUESTS_MIN } from '@shared/plan/expectations/latency-window'
-import type { LiveFrame, LiveTimes } from '@shared/run/live'
+import { BIN_MS, type LiveFrame, type LiveTimes } from '@shared/run/live'
 import type { Plan } from '@shared/plan/plan'
 import type { OperationRecord } from '@shared/run/records/operation'
 import { ascending } from '@shared/stats/quantiles'
 import { type Good, goodOf, isOk, percentileOf, requestReader } from '../judge/requests'
 import { ServiceWindow } from './live-services'
 
-export const BIN_MS = 200
 const SECOND_BINS = 1_000 / BIN_MS
 const WINDOW_BINS_MAX = LATENCY_WINDOW.mostMs / BIN_MS
 /** A request counts as overdue after this time. */

@@ -14,7 +14,7 @@ import type { NamedWorkload } from '@shared/descriptions/named/request'
 import { verdictsIn } from '@shared/run/figures/data-checks'
 import { shortestValueBytesOf } from '../load/schedule'
 import { type ClusterSettings, monitoringOf } from '../cluster/system'
-import { markOf } from './generator'
+import { loadSuffix } from './generator'
 
 /** Set to 1, a run is a control: nothing of the lab is between nodes and clients, so faults on links fail. */
 export const DIRECT_ENV = 'FAULTLINE_DIRECT'
@@ -66,7 +66,7 @@ export function repeatsNothing(earlier: readonly Plan[], next: Plan, described?:
   const usedIds = new Set(earlier.flatMap(({ timeline }) => timeline.map(({ id }) => id)))
   if (next.timeline.some(({ id }) => usedIds.has(id))) return false
   if (described?.kind === 'named') return countsOwnRows(described)
-  const markBytes = markOf(earlier.length + 1).length
+  const markBytes = loadSuffix(earlier.length + 1).length
   return next.loads.every(
     (load) => load.valueSizeBytes >= shortestValueBytesOf(load, longestDurationMs(next)) + markBytes,
   )

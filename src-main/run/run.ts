@@ -3,7 +3,7 @@
  * Whatever goes wrong, all faults are undone, all processes end, and the recorded part can be read.
  */
 import { join } from 'node:path'
-import type { LiveFrame } from '@shared/run/live'
+import { BIN_MS, type LiveFrame } from '@shared/run/live'
 import { FaultlineError, errorText } from '@shared/failure'
 import { message } from '@shared/languages/message'
 import type { Text } from '@shared/languages/text'
@@ -39,7 +39,7 @@ import { Halt } from './halt'
 import { hostWith } from './host'
 import { Journal, type JournalListener } from './journal'
 import type { LiveSource } from './live'
-import { BIN_MS, LoadWindow } from './live-load'
+import { LoadWindow } from './live-load'
 import { type ControlledRun, ManualFaults } from './manual-faults'
 import { Recorder } from './recorder'
 import { type CleanupItem, faultChecks, faultItems, performSteps, type Step, UNDO_WITHIN_MS, undoSteps } from './steps'

@@ -108,7 +108,7 @@ function reasonOf(now: ServiceReadings, hasQuorum: boolean): Message {
 
 const SEVERITY: readonly ServiceLevel[] = ['SERVING', 'DEGRADED', 'NOT SERVING']
 /** An improvement must last this long before it is shown. */
-export const HOLD_MS = 2_000
+export const IMPROVEMENT_HOLD_MS = 2_000
 
 /** Shows the worst state of the last two seconds, so that the state does not flicker. */
 export class HeldServiceState {
@@ -121,7 +121,8 @@ export class HeldServiceState {
   /** @returns the state to show, and since when it has been shown */
   update(nowMs: number, now: ServiceState): ServiceState & { sinceMs: number } {
     this.lastMs.set(now.state, nowMs)
-    const worst = SEVERITY.findLast((level) => nowMs - (this.lastMs.get(level) ?? -Infinity) < HOLD_MS) ?? now.state
+    const worst =
+      SEVERITY.findLast((level) => nowMs - (this.lastMs.get(level) ?? -Infinity) < IMPROVEMENT_HOLD_MS) ?? now.state
     if (worst !== this.shown || this.sinceMs === null) [this.shown, this.sinceMs] = [worst, nowMs]
     this.betterSinceMs = now.state === worst ? null : (this.betterSinceMs ?? nowMs)
     const reason = this.betterSinceMs === null ? now.reason : say.recovering(nowMs - this.betterSinceMs)

@@ -6,7 +6,7 @@ import { differenceOf } from '@shared/stats/ranks'
 import { errorOf, isFailed, isOk, type Request } from '../judge/requests'
 
 /** A settled request. */
-export interface Answer {
+export interface SteadinessSample {
   request: Request
   isGood: boolean
 }
@@ -19,7 +19,7 @@ const CHANGE_BY_CHANCE = 0.01
 const TIMES_MAX = 30
 
 /** Returns what went wrong with each request that had a bad answer, the highest share first. */
-export function troublesIn(answers: readonly Answer[], plan: Plan, ratePerS: number): Trouble[] {
+export function troublesIn(answers: readonly SteadinessSample[], plan: Plan, ratePerS: number): Trouble[] {
   const troubles = byName(answers).flatMap((own): Trouble[] => {
     const bad = own.flatMap(({ request, isGood }) => (isGood ? [] : request))
     if (bad.length === 0) return []
@@ -39,11 +39,11 @@ export function troublesIn(answers: readonly Answer[], plan: Plan, ratePerS: num
     ]
   })
   // If a login is as bad as the requests that wait for it, it is their cause.
-  const rank = (trouble: Trouble): number => Number(isOfSetup(trouble, plan))
+  const rank = (trouble: Trouble): number => Number(isSetupRequest(trouble, plan))
   return troubles.sort((a, b) => badShareOf(b) - badShareOf(a) || rank(b) - rank(a) || b.requests - a.requests)
 }
 
-export const isOfSetup = ({ request }: Pick<Trouble, 'request'>, { workload }: Plan): boolean =>
+export const isSetupRequest = ({ request }: Pick<Trouble, 'request'>, { workload }: Plan): boolean =>
   workload.requests.some(({ name, isSetup }) => isSetup && name === request)
 
 /**
@@ -52,7 +52,7 @@ export const isOfSetup = ({ request }: Pick<Trouble, 'request'>, { workload }: P
  * @param answers in the order in which they were due
  * @returns the medians of the halves for a request whose times fall or rise; null = there is none
  */
-export function changeIn(answers: readonly Answer[]): { fromMs: number; toMs: number } | null {
+export function changeIn(answers: readonly SteadinessSample[]): { fromMs: number; toMs: number } | null {
   for (const own of byName(answers)) {
     const requests = own.map(({ request }) => request).filter(isOk)
     const half = requests.length >> 1
@@ -66,7 +66,7 @@ export function changeIn(answers: readonly Answer[]): { fromMs: number; toMs: nu
   return null
 }
 
-const byName = (answers: readonly Answer[]): Answer[][] => [
+const byName = (answers: readonly SteadinessSample[]): SteadinessSample[][] => [
   ...Map.groupBy(answers, ({ request }) => request.op).values(),
 ]
 

@@ -18,7 +18,7 @@ import type { RunClock } from '../lab/processes/clock'
 import { logRecordsOf } from '../lab/processes/log-records'
 import type { DataFolder } from '../lab/processes/paths'
 import type { LocatedSystem } from '../systems'
-import { followingLoad, Generator, type GeneratorListener } from './generator'
+import { followingLoad, GeneratorProcess, type GeneratorListener } from './generator'
 import { clusterSettingsOf, isSameSystem, repeatsNothing } from './reuse'
 import { type CleanupItem, clusterStep, labStep, type Step, type Undo, undoSteps } from './steps'
 import { SystemFacts } from './system-facts'
@@ -55,7 +55,7 @@ export class Testbed {
   /** the runs so far, oldest first */
   private readonly runs: Pick<TestbedUser, 'id' | 'plan'>[] = []
   private user: TestbedUser | null = null
-  private generator: Generator | null = null
+  private generator: GeneratorProcess | null = null
   private isDamaged = false
   /** the first thing that has gone wrong between two runs, which neither of them has recorded */
   unrecordedDamage: Text | null = null
@@ -170,10 +170,10 @@ export class Testbed {
   loadWith(
     wanted: WorkloadConfig,
     listener: GeneratorListener,
-  ): { generator: Generator; /** as the generator has got it */ config: WorkloadConfig } {
+  ): { generator: GeneratorProcess; /** as the generator has got it */ config: WorkloadConfig } {
     const config = this.generator ? followingLoad(wanted, this.runs.length) : wanted
     this.generator?.next(config, listener)
-    this.generator ??= new Generator(this.lab, config, listener)
+    this.generator ??= new GeneratorProcess(this.lab, config, listener)
     return { generator: this.generator, config }
   }
 

@@ -18,7 +18,7 @@ import { objectiveOf } from '@shared/run/figures/slo'
 import { badShareOf, type Overload, totalPerS, type Trouble, type WarmUp } from '@shared/run/records/warm-up'
 import { goodOf, isOk, requestReader } from '../judge/requests'
 import type { Batch } from './generator'
-import { type Answer, changeIn, isOfSetup, troublesIn } from './steadiness'
+import { type SteadinessSample, changeIn, isSetupRequest, troublesIn } from './steadiness'
 
 const say = message.warming.waitsFor
 
@@ -52,7 +52,7 @@ interface RateTrial {
   /** when it failed; null = it goes on */
   toMs: number | null
   /** in the order in which they were due */
-  answers: Answer[]
+  answers: SteadinessSample[]
 }
 
 const endAfter = (atMs: number): number => Math.ceil(atMs / END_STEP_MS) * END_STEP_MS
@@ -153,7 +153,7 @@ export class WarmUpWatch {
   private isStillSteady(late: number): boolean {
     const { trial, previous, plan } = this
     if (!this.wasSteady || previous !== null || this.isPaused || late > 0) return false
-    const ofMix = trial.answers.filter(({ request }) => !isOfSetup({ request: request.op }, plan))
+    const ofMix = trial.answers.filter(({ request }) => !isSetupRequest({ request: request.op }, plan))
     return ofMix.length >= STILL_STEADY_REQUESTS && trial.answers.every(({ isGood }) => isGood)
   }
 
@@ -211,7 +211,7 @@ export class WarmUpWatch {
     )
     const answeredPerS = (served.length * this.step * 1_000) / (trial.toMs! - fromMs)
     // A login is too rare to show whether a lower rate helps.
-    const trouble = this.troublesOf(trial).find((one) => !isOfSetup(one, this.plan))
+    const trouble = this.troublesOf(trial).find((one) => !isSetupRequest(one, this.plan))
     if (!trouble) return this.begin(trial.share, atMs)
     if (trial.share === 1) {
       const overload = { ...trouble, answered_per_s: Math.round(answeredPerS) }
@@ -246,7 +246,7 @@ export class WarmUpWatch {
   }
 
   /** Returns the answers of a stretch of time, and earlier ones if those are too few. */
-  private lastOf(trial: RateTrial, toMs: number, lengthMs: number): Answer[] {
+  private lastOf(trial: RateTrial, toMs: number, lengthMs: number): SteadinessSample[] {
     const due = trial.answers.filter(({ request }) => request.dueMs <= toMs)
     const inStretch = due.filter(({ request }) => request.dueMs >= toMs - lengthMs).length
     return due.slice(-Math.max(inStretch, this.requestsMin(trial)))

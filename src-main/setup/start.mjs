@@ -6,7 +6,7 @@ import { inRoot } from './places.mjs'
 import { makeReady } from './ready.mjs'
 import { replacedBy } from './run.mjs'
 import { say } from './say.mjs'
-import { openWindow } from './window.mjs'
+import { startWindow } from './window.mjs'
 
 /** @type {ReturnType<typeof findElectron> | undefined} */
 let electron
@@ -17,7 +17,7 @@ if (!isReady) process.exit(EXIT.missing)
 if (electron === undefined)
   say('there is no display (DISPLAY and WAYLAND_DISPLAY are not set): running a short experiment in the terminal')
 else {
-  const obstacle = await openWindow(await electron, process.argv.slice(2))
+  const obstacle = await startWindow(await electron, process.argv.slice(2))
   say(`${obstacle.message}\n${obstacle.remedy}`)
   say('running a short experiment in the terminal instead')
 }

@@ -13,7 +13,7 @@ import { say } from './say.mjs'
  * @param {string[]} args for the app
  * @returns {Promise<import('./sandbox.mjs').Obstacle>}
  */
-export async function openWindow(electron, args) {
+export async function startWindow(electron, args) {
   if (!electron.ok) {
     say(`${electron.message}\n${electron.remedy}`)
     const missing = await missingPackages({ virtualDisplay: false })

@@ -23,7 +23,7 @@ import {
   SELECT_OPERATIONS_BY_ID,
 } from './operations'
 import { batchTables, type LongRecords, type RunRecords, type RunTraces, timedTables } from './records'
-import { closingOf, headerOf, type HeaderRow, SELECT_CLOSING, SELECT_HEADERS } from './runs'
+import { closingOf, toRunHeader, type HeaderRow, SELECT_CLOSING, SELECT_HEADERS } from './runs'
 
 type IntervalRow = Omit<LoadInterval, 'responseHistogram' | 'sendLagHistogram'> & { response: Buffer; sendLag: Buffer }
 
@@ -87,7 +87,7 @@ export function recordReader(database: Database.Database) {
   const header = (id: number): Pick<RunRecords, 'header' | 'closing'> => {
     const row = headerRow.get(id)
     if (!row) throw new Error(`run ${id} is no longer in the database`)
-    return { header: headerOf(row), closing: closingOf(closingRow.get(id)!) }
+    return { header: toRunHeader(row), closing: closingOf(closingRow.get(id)!) }
   }
 
   const shortRecords = (id: number): Omit<RunRecords, 'operations' | 'calls'> => ({
@@ -139,7 +139,7 @@ export function recordReader(database: Database.Database) {
     }),
     logs,
     traces: (id: number): RunTraces => ({
-      header: headerOf(headerRow.get(id)!),
+      header: toRunHeader(headerRow.get(id)!),
       events: events(id),
       traces: traces.all(id).map(({ body }) => JSON.parse(body) as TraceRecord),
     }),

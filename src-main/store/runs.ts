@@ -28,7 +28,7 @@ export const headerRowOf = (header: RunHeader): HeaderRow => ({
   host: JSON.stringify(header.host),
 })
 
-export const headerOf = (row: HeaderRow): RunHeader => ({ ...row, host: JSON.parse(row.host) as Host })
+export const toRunHeader = (row: HeaderRow): RunHeader => ({ ...row, host: JSON.parse(row.host) as Host })
 
 export function closingRowOf({ loadStartNs, endedNs, invalid, stoppedBy, ...closing }: RunClosing): ClosingRow {
   return {

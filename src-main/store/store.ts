@@ -27,7 +27,7 @@ import {
 } from './run-list'
 import {
   closingRowOf,
-  headerOf,
+  toRunHeader,
   headerRowOf,
   type HeaderRow,
   INSERT_HEADER,
@@ -134,7 +134,7 @@ export function openStore(path: string, options: OpenOptions = {}) {
         database
           .prepare<[], HeaderRow>(`${SELECT_HEADERS} WHERE end IS NULL ORDER BY started_wall_ms, id`)
           .all()
-          .map(headerOf),
+          .map(toRunHeader),
       ),
     /** Writes `history.jsonl` in order of start_ns, without loading it into memory. */
     writeHistory: (run: string, target: string): void =>

@@ -7,7 +7,7 @@ import type { Message } from '@shared/languages/text'
 import { type Checked, hasViolation } from '@shared/run/evidence'
 import type { RunEnd, Verdict } from '@shared/run/report'
 import type { RunLabels } from '@shared/run/run-summary'
-import type { Attempt } from '@shared/run/studies/repeat'
+import type { CountableRun } from '@shared/run/studies/repeat'
 import type { StudyRecord } from '@shared/run/studies/study'
 import type { StudyKind } from '@shared/vocabulary/studies'
 import type Database from 'better-sqlite3'
@@ -39,7 +39,7 @@ interface Row extends Pick<StudyRecord, 'study' | 'kind' | 'title' | 'planText' 
   result: string | null
 }
 
-interface AttemptRow extends Omit<Attempt, 'end' | 'valid' | 'hasViolation'> {
+interface AttemptRow extends Omit<CountableRun, 'end' | 'valid' | 'hasViolation'> {
   variant: string
   verdict: Verdict | null
   end: RunEnd | null

@@ -11,9 +11,9 @@ import { dirname, extname, isAbsolute, join, normalize, resolve } from 'node:pat
 import { clientProgramOf, isApplication, isContainer, textFor } from '@shared/descriptions/description'
 import { parseCommand, isComplete } from '@shared/descriptions/texts/command'
 import { fill, type PlaceholderContext } from '@shared/descriptions/texts/placeholders'
-import { type Configured, contextsOf, type Shape, wholeContext } from '@shared/descriptions/texts/contexts'
+import { type Configured, contextsOf, type NodeLayout, wholeContext } from '@shared/descriptions/texts/contexts'
 import { mountsOf } from '../applications/compose/user-project'
-import { findPrograms, folderOf } from '../applications/nodes/commands'
+import { findPrograms, programsFolder } from '../applications/nodes/commands'
 
 const SOURCE = /\.([cm]?[jt]s|py|rb|php|pl|lua|sh|go|rs|java|kt|scala|clj|exs?|erl|beam|class|jar|dll|so|node|wasm)$/
 const CONFIG = /\.(conf|cfg|ini|toml|ya?ml|properties|xml|env)$/
@@ -27,13 +27,15 @@ const BYTES_MAX = 500e6
 const HOME = '\0'
 
 /** Returns the paths of a described system's programs, of the files that it names, and of the source files there. */
-export function filesOf(configured: Configured, shape?: Shape): string[] {
+export function filesOf(configured: Configured, shape?: NodeLayout): string[] {
   const { home } = configured
   const contexts = contextsOf({ ...configured, home: HOME }, shape)
   const words = [...new Set([...contexts, wholeContext({ ...configured, home: HOME }, contexts)])].flatMap(wordsIn)
   const applications = contextsOf(configured, shape).filter(({ service }) => isApplication(service))
   const paths = words.map((word) => normalize(word.replace(HOME, () => home))).filter((path) => isAbsolute(path))
-  const relative = applications.flatMap((context) => wordsIn(context).map((word) => resolve(folderOf(context), word)))
+  const relative = applications.flatMap((context) =>
+    wordsIn(context).map((word) => resolve(programsFolder(context), word)),
+  )
   const mounted = mountedPathsOf(configured)
   const named = [
     ...findPrograms(configured, shape).values(),
@@ -42,7 +44,7 @@ export function filesOf(configured: Configured, shape?: Shape): string[] {
   ].filter((path) => !OF_KERNEL.test(path) && statOf(path)?.isFile())
   const folders = [
     home,
-    ...applications.map(folderOf),
+    ...applications.map(programsFolder),
     ...named.filter((path) => SOURCE.test(path)).map((path) => dirname(path)),
     ...words.filter((word) => word.startsWith(HOME)).map((word) => join(home, word.slice(HOME.length))),
   ]

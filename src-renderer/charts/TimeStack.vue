@@ -2,7 +2,7 @@
 <script setup lang="ts">
 import { computed, provide, reactive, ref, watchEffect } from 'vue'
 import { timeLabel, timeTicks } from '@shared/result/charts/chart'
-import { GUTTER_PX, RIGHT_PX, TIME_AXIS, useSizePx } from './axis'
+import { GUTTER_PX, RIGHT_PX, TIME_AXIS_KEY, useSizePx } from './axis'
 
 const props = defineProps<{
   fromMs: number
@@ -33,7 +33,7 @@ function x(ms: number): number {
 
 const axis = reactive({ fromMs: 0, toMs: 1, plotPx: 0, x })
 watchEffect(() => Object.assign(axis, { fromMs: props.fromMs, toMs: props.toMs, plotPx: plotPx.value }))
-provide(TIME_AXIS, axis)
+provide(TIME_AXIS_KEY, axis)
 
 const cursorPx = computed(() => {
   const ms = props.cursorMs

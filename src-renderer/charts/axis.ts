@@ -16,10 +16,10 @@ export interface TimeAxis {
   x(ms: number): number
 }
 
-export const TIME_AXIS: InjectionKey<TimeAxis> = Symbol('time axis')
+export const TIME_AXIS_KEY: InjectionKey<TimeAxis> = Symbol('time axis')
 
 export function useTimeAxis(): TimeAxis {
-  const axis = inject(TIME_AXIS)
+  const axis = inject(TIME_AXIS_KEY)
   if (!axis) throw new Error('This component must be inside a TimeStack.')
   return axis
 }

@@ -1,7 +1,7 @@
 /** The actions of links in a document. A link without an action is shown as text. */
 import { inject, type InjectionKey } from 'vue'
 
-export interface Links {
+export interface DocumentLinks {
   /** opens the details of a fault */
   fault?(id: string): void
   /** opens the result of a run */
@@ -10,6 +10,6 @@ export interface Links {
   moment?(atMs: number): void
 }
 
-export const LINKS: InjectionKey<Links> = Symbol('links')
+export const LINKS: InjectionKey<DocumentLinks> = Symbol('links')
 
-export const useLinks = (): Links => inject(LINKS, {})
+export const useLinks = (): DocumentLinks => inject(LINKS, {})

@@ -4,7 +4,7 @@
  */
 import type { Film } from '@shared/film/film'
 import { faultStarts, type FilmMoves, moveOf, speedFrom, speeds, stepFrom } from '@shared/film/playback'
-import { focusOf, type Interval, marked, type View, within } from '@shared/film/view'
+import { focusOf, type Interval, withSpanEnd, type View, within } from '@shared/film/view'
 import { markup, type Markup } from '@shared/markup'
 import { seconds } from '@shared/result/words/numbers'
 import { Errors, errorsMarkup } from './errors'
@@ -40,7 +40,7 @@ export class Player {
       ),
     fault: (direction) => this.step(faultStarts(this.film.faults), direction),
     speed: (direction) => void (this.speed.value = String(speedFrom(Number(this.speed.value), direction))),
-    mark: (end) => this.move(marked(this.film, this.view, end)),
+    mark: (end) => this.move(withSpanEnd(this.film, this.view, end)),
     search: () => this.lines.search.focus(),
   }
 

@@ -9,14 +9,14 @@ import type { Description } from '@shared/descriptions/description'
 import { likeDefault } from '@shared/descriptions/sections/settings'
 
 /** How a value is edited: a range of times, a time in ms with the slider's limits and steps, or one of a few words. */
-export type Control =
+export type ValueEditor =
   | { kind: 'range' }
   | { kind: 'time'; min: number; max: number; step: number }
   | { kind: 'choice'; options: readonly string[] }
   | { kind: 'text' }
 
 /** The values that the window offers by name. Any other one can be added by its path. */
-export const OFFERED: Readonly<Record<string, { initial: string; control: Control }>> = {
+export const OFFERED: Readonly<Record<string, { initial: string; control: ValueEditor }>> = {
   'cluster.raft.electionTimeout': { initial: '[150ms, 300ms]', control: { kind: 'range' } },
   'cluster.raft.heartbeat': { initial: '50ms', control: { kind: 'time', min: 5, max: 250, step: 5 } },
   'cluster.raft.preVote': { initial: 'true', control: { kind: 'choice', options: ['true', 'false'] } },
@@ -33,7 +33,7 @@ export const SHORTEST_MS_MAX = 1_000
 const STEP_MS = 50
 
 /** Values without a name in the window are typed as in a plan. */
-export const controlOf = (path: string): Control => OFFERED[path]?.control ?? { kind: 'text' }
+export const controlOf = (path: string): ValueEditor => OFFERED[path]?.control ?? { kind: 'text' }
 
 export interface Setup {
   /** paths of the plan values that differ; empty while the user has not named one yet */
@@ -64,12 +64,12 @@ const FEW_TRIALS = 6
 const DIFFERENCE_MS = 500
 
 /** The paths of the settings that a description has, with their defaults. */
-export const settingsOf = ({ settings }: Description): Map<string, string> =>
+export const settingPaths = ({ settings }: Description): Map<string, string> =>
   new Map(Object.entries(settings).map(([name, setting]) => [SETTINGS + name, setting.text]))
 
 /** How a comparison of a described system begins: with two values of its first setting. */
 export function describedSetup(system: string, description: Description): Setup {
-  const [first] = settingsOf(description)
+  const [first] = settingPaths(description)
   const setting = Object.entries(description.settings)[0]
   const other = !setting
     ? ''

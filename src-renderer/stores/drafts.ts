@@ -3,7 +3,7 @@ import { jsonOf } from '@shared/text'
 
 const DRAFTS = 'faultline.drafts'
 
-export interface Draft {
+export interface PlanDraft {
   /** id of the plan in the library, or `new-…` for a plan that was never saved */
   key: string
   name: string
@@ -12,16 +12,16 @@ export interface Draft {
   version?: string
 }
 
-const stored = (): Draft[] => (jsonOf(localStorage.getItem(DRAFTS) ?? '') ?? []) as Draft[]
+const stored = (): PlanDraft[] => (jsonOf(localStorage.getItem(DRAFTS) ?? '') ?? []) as PlanDraft[]
 
 /** Returns all drafts, the newest first. */
-export const allDrafts = (): Draft[] => stored().toReversed()
+export const allDrafts = (): PlanDraft[] => stored().toReversed()
 
 /** @throws when there is no space left */
-const store = (all: readonly Draft[]): void => localStorage.setItem(DRAFTS, JSON.stringify(all))
+const store = (all: readonly PlanDraft[]): void => localStorage.setItem(DRAFTS, JSON.stringify(all))
 
 /** Keeps a draft in place of the former one with its key. @throws when there is no space left */
-export const storeDraft = (draft: Draft): void => store([...stored().filter(({ key }) => key !== draft.key), draft])
+export const storeDraft = (draft: PlanDraft): void => store([...stored().filter(({ key }) => key !== draft.key), draft])
 
 export const forgetDraft = (key: string): void => store(stored().filter((draft) => draft.key !== key))
 
@@ -35,7 +35,7 @@ export function moveDraft(from: string, to: string): void {
 }
 
 /** Removes a draft, and returns it so that `storeDraft` can restore it. */
-export function takeDraft(key: string): Draft | null {
+export function takeDraft(key: string): PlanDraft | null {
   const taken = allDrafts().find((draft) => draft.key === key) ?? null
   forgetDraft(key)
   return taken

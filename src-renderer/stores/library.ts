@@ -3,7 +3,7 @@ import { computed, ref, shallowRef } from 'vue'
 import type { OwnPlan } from '@shared/api/plans'
 import { message } from '@shared/languages/message'
 import { decodeText } from '@shared/text'
-import { allDrafts, type Draft, moveDraft, storeDraft, takeDraft } from './drafts'
+import { allDrafts, type PlanDraft, moveDraft, storeDraft, takeDraft } from './drafts'
 import { call, loadable } from './engine'
 import { notice, valueOf } from './notice'
 import { planner } from './planner'
@@ -14,7 +14,7 @@ interface Deleted {
   /** null = it was never saved */
   id: string | null
   name: string
-  draft: Draft | null
+  draft: PlanDraft | null
 }
 
 export const library = createStore('library', () => {
@@ -22,7 +22,7 @@ export const library = createStore('library', () => {
   /** the last changed first */
   const files = computed(() => value.value ?? [])
   const plans = computed(() => files.value.filter(({ unreadable }) => unreadable === null))
-  const drafts = ref<Draft[]>([])
+  const drafts = ref<PlanDraft[]>([])
   /** drafts without a file, the newest first: new plans, and those whose file is gone */
   const unsaved = computed(() => drafts.value.filter(({ key }) => !files.value.some(({ id }) => id === key)))
   const isEmpty = computed(() => value.value !== null && files.value.length + unsaved.value.length === 0)
@@ -58,7 +58,7 @@ export const library = createStore('library', () => {
     await load()
   }
 
-  function discard({ key, name }: Draft): void {
+  function discard({ key, name }: PlanDraft): void {
     deleted.value = { id: null, name, draft: takeDraft(key) }
     void load()
   }

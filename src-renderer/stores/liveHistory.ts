@@ -1,5 +1,5 @@
 /** The recent past of a live run: request bins, leadership, preflight steps and events. */
-import type { LiveFrame } from '@shared/run/live'
+import { BIN_MS, type LiveFrame } from '@shared/run/live'
 import type { Text } from '@shared/languages/text'
 import { shownLine } from '@shared/result/words/events'
 import type { NodeReading } from '@shared/run/drills/node-readings'
@@ -8,7 +8,6 @@ import type { Span } from '@shared/run/timeline'
 export const WINDOW_MS = 60_000
 /** The graphs of a drill's nodes reach back this far, so that they still show what was normal. */
 export const READINGS_MS = 180_000
-export const BIN_MS = 200
 const BINS_MAX = WINDOW_MS / BIN_MS + 20
 const SPANS_MAX = 500
 const STEPS_MAX = 40
@@ -19,7 +18,7 @@ const LOG_MAX = 500
  */
 const REPEAT_AFTER_LINES = 30
 
-export interface Step {
+export interface ShownStep {
   text: Text
   startedAtMs: number
   /** null = still in progress */
@@ -33,7 +32,7 @@ export class LiveHistory {
   /** oldest first */
   bins: Bin[] = []
   leadership: Span<'led' | 'none'>[] = []
-  steps: Step[] = []
+  steps: ShownStep[] = []
   log: LogLine[] = []
   /** of the nodes in a drill */
   readings: NodeReading[] = []

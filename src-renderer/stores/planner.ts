@@ -18,7 +18,7 @@ import { emptyPlan } from '@shared/plan/templates/new-plan'
 import type { Problem } from '@shared/yaml/source'
 import { t } from '../i18n'
 import { descriptions } from './descriptions'
-import { allDrafts, type Draft, forgetDraft, storeDraft } from './drafts'
+import { allDrafts, type PlanDraft, forgetDraft, storeDraft } from './drafts'
 import { call } from './engine'
 import { valueOf } from './notice'
 import { planEditor, parseCached } from './planEditor'
@@ -112,7 +112,7 @@ export const planner = createStore('planner', () => {
   }
 
   /** Shows a draft. If its file has not changed since, Undo leads back to the saved text. */
-  function show(draft: Draft, saved: OwnPlanText | null): void {
+  function show(draft: PlanDraft, saved: OwnPlanText | null): void {
     leave()
     file.value = saved && { ...saved, version: draft.version ?? saved.version }
     key.value = draft.key
@@ -195,7 +195,7 @@ export const planner = createStore('planner', () => {
     }
   }
 
-  const openDraft = (draft: Draft): void => show(draft, null)
+  const openDraft = (draft: PlanDraft): void => show(draft, null)
 
   /** Opens the plan that was open before a restart. */
   async function reopen(): Promise<void> {
@@ -321,7 +321,7 @@ export const planner = createStore('planner', () => {
   }
 
   function keepDraft(): void {
-    const own: Draft = {
+    const own: PlanDraft = {
       key: key.value,
       name: name.value,
       text: text.value,

@@ -158,7 +158,7 @@ export type ComparisonSummary = z.infer<typeof comparisonSummary>
 const savedFile = z.object({ path: z.string().nullable() })
 
 /** Describes a channel. */
-export interface Message {
+export interface ChannelSpec {
   /** The files process handles everything that would disturb a run. Both processes behind the shell handle `both`. */
   by: 'shell' | 'engine' | 'files' | 'both'
   /** a page can't send it */
@@ -399,7 +399,7 @@ export const contract = {
     request: z.object({}),
     response: z.object({ cleanup: z.object({ done: z.number(), of: z.number() }).nullable() }),
   },
-} as const satisfies Record<string, Message>
+} as const satisfies Record<string, ChannelSpec>
 
 type Contract = typeof contract
 export type Channel = keyof Contract
@@ -413,7 +413,7 @@ type HandledBy<P> = { [C in Channel]: Contract[C]['by'] extends P ? C : never }[
  * What a process has to provide: a function for each channel that it handles. It throws a `FaultlineError` for an
  * expected failure.
  */
-export type Handlers<P extends Message['by']> = {
+export type Handlers<P extends ChannelSpec['by']> = {
   [C in HandledBy<P | 'both'>]: (request: RequestOf<C>) => ResponseOf<C> | Promise<ResponseOf<C>>
 }
 

@@ -37,7 +37,7 @@ export function descriptionFor(
  * Returns the settings of a plan as texts. A value that reaches a program with its unit stays as it was typed. With the
  * description at hand, all others have one form, so that equal configurations have equal texts.
  */
-export function readSettings(cluster: PlanMap, found: FoundSystem | null): SettingTexts {
+export function readPlanSettings(cluster: PlanMap, found: FoundSystem | null): SettingTexts {
   if (found && 'description' in found) {
     const { settings } = found.description
     for (const warning of found.warnings ?? []) cluster.source.warn(cluster.at('system'), warning)

@@ -25,7 +25,7 @@ import {
 } from './sections/nodes'
 import type { Parts } from './sections/parts'
 import { readPromises, readRemedies, USUAL_PROMISES } from './sections/promises'
-import { readClient, readReady, readStatus } from './sections/requests'
+import { readClientSection, readReady, readStatus } from './sections/requests'
 import { readRules } from './sections/rules'
 import { readPreparation } from './sections/seed'
 import { MAIN_PORT, readServices, speaksField } from './sections/services'
@@ -182,7 +182,7 @@ function readUse(root: PlanMap, names: PlaceholderNames, ports: string[], isPart
   if (root.has('checks'))
     root.source.error('checks', message.declaredChecks.read.needsRequests, null, root.keyNode('checks'))
   if (isPart && !root.has('client')) return { client: { kind: 'none', node: null, port: ports[0] ?? '' }, checks: [] }
-  return { client: readClient(root, names, ports), checks: [] }
+  return { client: readClientSection(root, names, ports), checks: [] }
 }
 
 type Use = Pick<Description, 'client' | 'checks'>

@@ -62,7 +62,7 @@ export const mayBeSecret = (name: string, value: string): boolean =>
 const isSlug = (value: string): boolean =>
   value.split(/[_./:-]|(?<=[a-z]{2})(?=[A-Z][a-z]{2})/).every((word) => /^(?:[a-z]{0,15}|\d{1,4})$/i.test(word))
 
-export interface Labelled {
+export interface NamedValue {
   name: string
   value: string
   /** where the value begins in the text */
@@ -72,8 +72,8 @@ export interface Labelled {
 }
 
 /** Returns the values in a text whose labels name a credential. Each goes up to its closing tag, quote or line end. */
-export function labelledCredentialsIn(text: string): Labelled[] {
-  const found: Labelled[] = []
+export function labelledCredentialsIn(text: string): NamedValue[] {
+  const found: NamedValue[] = []
   const labels = new RegExp(LABEL)
   for (let label = labels.exec(text); label; label = labels.exec(text)) {
     const name = label[1] ?? label[3]!
@@ -91,7 +91,7 @@ export function labelledCredentialsIn(text: string): Labelled[] {
   return found
 }
 
-function withoutLabelled(text: string, counts: (one: Labelled) => boolean): string {
+function withoutLabelled(text: string, counts: (one: NamedValue) => boolean): string {
   let [result, copied] = ['', 0]
   for (const { name, value, from } of labelledCredentialsIn(text).filter(counts)) {
     if (!isCredential(name, value)) continue

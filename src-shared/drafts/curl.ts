@@ -104,7 +104,7 @@ function requestOf(url: string, options: CurlOptions, source: DraftSource): Draf
   ]
   const query = added.length > 0 ? `${target.includes('?') ? '&' : '?'}${added.join('&')}` : ''
   const path = `${target.startsWith('/') ? '' : '/'}${target}${query}`
-  const headers = withOwnHost(headersOf(options), origin)
+  const headers = withOwnHost(curlHeaders(options), origin)
   const body = isGet || data.length === 0 ? null : bodyOf(data.join('&'), headers, last('json') !== undefined)
   // Without a colon, curl asks for the password of `--user`.
   const basicAuth = last('user')?.replace(/^[^:]*$/, (user) => `${user}:${secretFor('password')}`) ?? account ?? null
@@ -138,7 +138,7 @@ export function withOwnHost(headers: Record<string, string>, { origin, host, hos
   return isAtRisk ? { ...headers, Host: host } : headers
 }
 
-export function headersOf(options: CurlOptions): Record<string, string> {
+export function curlHeaders(options: CurlOptions): Record<string, string> {
   const lines = options.flatMap(([name, value]) => {
     if (name === 'header') return [value]
     if (name === 'cookie') return [`Cookie: ${value}`]

@@ -13,7 +13,7 @@ import { destructionBy, possibleVerbs, isReadMethod, looksDestructive, segmentsO
 import { leavesOf } from './json-leaves'
 import { bodyFields, toDraftOperation } from './operation'
 import type { DraftRequest } from './types'
-import { isLoginName, looksLikeId, nounOfPath, wordsOf } from '../descriptions/texts/words'
+import { isLoginName, isIdWord, nounOfPath, wordsOf } from '../descriptions/texts/words'
 import { valuesUsedBy } from './writing'
 
 const say = message.drafts.withheld
@@ -148,7 +148,7 @@ function subjectOf({ path, body }: DraftRequest): string | undefined {
   const [route, query] = path.split('?')
   const inPath = route!
     .split('/')
-    .findLast((segment) => segment.includes('${') || looksLikeId(segment.replace(/\.[a-z]+$/, '')))
+    .findLast((segment) => segment.includes('${') || isIdWord(segment.replace(/\.[a-z]+$/, '')))
   const text = body === null || 'form' in body ? '' : 'json' in body ? body.json : body.body.replace(BARE, '"$&"')
   const inBody =
     body !== null && 'form' in body

@@ -74,7 +74,7 @@ export function matcherOf(search: string): (text: string) => boolean {
 }
 
 /** Returns the view in which the span begins or ends at the moment. Its other end stays if it can. */
-export function marked(film: Interval, view: View, end: keyof Interval): View {
+export function withSpanEnd(film: Interval, view: View, end: keyof Interval): View {
   const atMs = view.atMs ?? view.span?.fromMs ?? film.fromMs
   const candidates = [view.span ?? film, film].map(({ fromMs, toMs }) => ({ fromMs, toMs, [end]: atMs }))
   return { atMs, span: candidates.find(({ fromMs, toMs }) => fromMs < toMs) ?? view.span }

@@ -46,7 +46,7 @@ export function expand(plan: Plan, seed: number): Schedule {
   }
 }
 
-export interface Prepared {
+export interface PreparedFault {
   drawn: DrawnTarget
   calls: Call[]
   undo: Call[]
@@ -55,7 +55,7 @@ export interface Prepared {
 /**
  * Returns all faults in order of time, then of the plan, each prepared for the members that the cluster has by then.
  */
-export function inOrder(plan: Plan, seed: number): (Prepared & { spec: FaultSpec; members: Members })[] {
+export function inOrder(plan: Plan, seed: number): (PreparedFault & { spec: FaultSpec; members: Members })[] {
   const { nodes } = plan.cluster
   let members = membersAtStart(nodes)
   const earlier: Record<string, readonly string[]> = {}
@@ -75,7 +75,7 @@ export function inOrder(plan: Plan, seed: number): (Prepared & { spec: FaultSpec
  * Draws the target of a fault and returns its calls. A run does this with the actual roles, a dry run with symbolic
  * ones.
  */
-export function prepareFault(spec: FaultSpec, plan: Plan, seed: number, view: RoleView): Prepared {
+export function prepareFault(spec: FaultSpec, plan: Plan, seed: number, view: RoleView): PreparedFault {
   const random = seededRandom(seed, targetStream(spec.id))
   const drawn = drawExisting(spec, plan, view, random)
   const context = {

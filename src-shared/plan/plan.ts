@@ -103,11 +103,11 @@ export interface FaultSpec extends FaultBase {
 
 /** An entry of the timeline: one fault, or a fault that repeats. `unfold` turns it into single faults. */
 export interface TimelineEntry extends FaultSpec {
-  repeat: Repeat | null
+  repeat: FaultRepetition | null
 }
 
 /** Repetition k, counted from 0, begins at `atMs + k·everyMs` or up to `spreadMs` later, drawn from the seed. */
-export interface Repeat {
+export interface FaultRepetition {
   count: number
   everyMs: number
   spreadMs: number

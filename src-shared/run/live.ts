@@ -10,6 +10,9 @@ import { faultSize } from './records/event'
 import { SPEAKS } from '../protocols/protocols'
 import { liveDrill } from './drills/live'
 
+/** The time between two frames, and so the width of a bin in the live charts. */
+export const BIN_MS = 200
+
 export const LIVE_VERSION = 7
 
 /** Single requests and links are seen over this time, because a second may have too few of them. */

@@ -2,7 +2,7 @@
 import { message } from '../languages/message'
 import type { FieldReading } from './field'
 import { anyOf, choicesOf, eachChoice, nearestWord } from './nearest'
-import { numbersIn, parseDuration, parsePercentage, parseRate } from './units'
+import { numberReadings, parseDuration, parsePercentage, parseRate } from './units'
 
 export type Relation = '<' | '<=' | '>' | '>=' | '==' | '!='
 
@@ -50,7 +50,7 @@ export function isMet({ relation, value: limit }: Condition, least: number | str
 }
 
 /** The metric of a condition. */
-export interface Measured {
+export interface ConditionMetric {
   name: string
   unit: MetricUnit
   /** operator to suggest for a value without one */
@@ -62,7 +62,7 @@ export interface Measured {
 }
 
 /** Reads `OP VALUE`. A word alone means `==`. */
-export function parseCondition(text: string, measured: Measured): FieldReading<Condition> {
+export function parseCondition(text: string, measured: ConditionMetric): FieldReading<Condition> {
   const read = readCondition(text, measured)
   if (read.ok) return read
   const suggested = choicesOf(read.suggestion).map((suggestion) => ({
@@ -77,7 +77,10 @@ export function parseCondition(text: string, measured: Measured): FieldReading<C
 }
 
 /** As `parseCondition`, but also suggests conditions that are out of range. */
-function readCondition(text: string, { name, unit, usual, isSigned, words = [] }: Measured): FieldReading<Condition> {
+function readCondition(
+  text: string,
+  { name, unit, usual, isSigned, words = [] }: ConditionMetric,
+): FieldReading<Condition> {
   const match = /^\s*([^\w\s.%-]{0,3})\s*(.*?)\s*$/s.exec(text)
   const [, operator = '', rest = ''] = match ?? []
   const relation = relations.find((candidate) => candidate === operator)
@@ -136,10 +139,10 @@ function valueOf(text: string, unit: MetricUnit): FieldReading<number> {
   if (unit === 'rate') return parseRate(text)
   if (unit === 'factor') {
     if (/^-?\d*\.?\d+$/.test(text)) return { ok: true, value: Number(text) }
-    return { ok: false, message: message.needs.notFactor(text), suggestion: anyOf(numbersIn(text)) }
+    return { ok: false, message: message.needs.notFactor(text), suggestion: anyOf(numberReadings(text)) }
   }
   if (/^-?\d+$/.test(text)) return { ok: true, value: Number(text) }
-  const numbers = numbersIn(text)
+  const numbers = numberReadings(text)
     .map(Number)
     .filter((number) => Number.isInteger(number))
   return {

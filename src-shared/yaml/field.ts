@@ -15,7 +15,7 @@ import {
   formatRate,
   formatSize,
   formatThroughput,
-  numbersIn,
+  numberReadings,
   parseDuration,
   parseFactor,
   parsePercentage,
@@ -114,7 +114,7 @@ export function integer({ unit = '', ...of }: Bounds & { unit?: string }): Field
       const written = unit !== '' && text.endsWith(unit) ? text.slice(0, -unit.length).trimEnd() : text
       const value = isScalar(node) ? node.value : null
       const [, sign = '', amount = '', multiple = ''] = /^(-?)([\d.,'’_\s]*\d)\s*([kM]?)$/.exec(written) ?? []
-      const numbers = numbersIn(amount)
+      const numbers = numberReadings(amount)
         .map(Number)
         .filter((number) => Number.isInteger(number))
       if (numbers.length > 1)

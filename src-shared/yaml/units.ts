@@ -195,7 +195,7 @@ function partsOf(text: string, scale: Scale): Part[] | null {
   let rest = text
   while (rest !== '') {
     const [all = '', amount = '', written = ''] = /^(\d+(?:[.,'’_\s]\d+)*)\s*(\D*)/.exec(rest) ?? []
-    const numbers = numbersIn(amount)
+    const numbers = numberReadings(amount)
     const unit = unitCalled(written.trim(), scale)
     if (numbers.length === 0 || unit === null) return null
     parts.push({ numbers, unit, isPlain: PLAIN.test(amount), isExact: PLAIN.test(amount) && unit === written.trim() })
@@ -221,7 +221,7 @@ function unitCalled(written: string, scale: Scale): string | null {
  * are 1000 or 1.
  * The reading with a decimal point is the last.
  */
-export function numbersIn(written: string): string[] {
+export function numberReadings(written: string): string[] {
   const groups = /^[1-9]\d{0,2}(?:([.,'’_\s])\d{3})(?:\1\d{3})*$/
   const digits = (text: string): string => text.replace(/\D/g, '')
   const readings = /^\d+$/.test(written) || groups.test(written) ? [digits(written)] : []

@@ -8,7 +8,7 @@ import { parseTemplate } from '@shared/plan/variants/set'
 import { noDescriptions } from '@shared/descriptions/in-plan'
 import { parseDescription } from '@shared/descriptions/parse'
 import { Handbook } from '../../src-main/cli/handbook'
-import { readInPieces, readPlan, readText } from '../../src-main/cli/plan-file'
+import { readInPieces, readPlan, readFileOrStdin } from '../../src-main/cli/plan-file'
 import { parseProxyTarget } from '../../src-main/export/proxy-target'
 import { inRoot } from '../../src-main/setup/places.mjs'
 import { newFolder } from '../folder'
@@ -144,7 +144,7 @@ describe('the sentence is all that is said about', () => {
   })
 
   it('a journal or a baseline', () => {
-    expect(() => readText(saved(COMPOSE), 'journal')).toThrow(SENTENCE)
+    expect(() => readFileOrStdin(saved(COMPOSE), 'journal')).toThrow(SENTENCE)
   })
 
   it('a long history, or one that is too long for a plan', () => {

@@ -3,7 +3,7 @@
  * that `isolation.ts` keeps, so a key that nobody has thought about never reaches the engine.
  */
 import { join } from 'node:path'
-import { keysThatAre, ownerOf } from '@shared/descriptions/compose/isolation'
+import { keysThatAre, sharedServiceKey } from '@shared/descriptions/compose/isolation'
 import { type Copy, type Mount, type Mounts, reachesEngine } from '@shared/descriptions/compose/mounts'
 import { hostNamesOf, networkKeysOf } from '@shared/descriptions/compose/networks'
 import { extraHostsOf } from '@shared/descriptions/compose/outside-hosts'
@@ -117,7 +117,7 @@ function serviceOf(project: ResolvedProject, node: LabNode, nodes: readonly LabN
   const own = project.services[node.key]!
   const renamed = (key: string): string => serviceKeyOf(nodes.find((other) => other.key === key)!)
   const shared = (['network_mode', 'ipc', 'pid'] as const).flatMap((mode) => {
-    const owner = ownerOf(own[mode])
+    const owner = sharedServiceKey(own[mode])
     return owner === null ? [] : [[mode, `service:${renamed(owner)}`]]
   })
   const mounted = (kind: 'configs' | 'secrets'): FileUse[] =>

@@ -37,7 +37,7 @@ import { provideImages } from './images'
 import { inlineFilesOf, variablesFor, writeInlineFiles } from './inline-files'
 import { refuseNeighbours } from './neighbours'
 import { planOwnAmbassadors } from './own-ambassadors'
-import { type Composing, lookAt, mountsOf, type UserProject, userProjectOf } from './user-project'
+import { type Composing, inspectHostPath, mountsOf, type UserProject, userProjectOf } from './user-project'
 
 const say = message.labProject
 
@@ -212,7 +212,7 @@ export class LabProject {
   private remedyForCopies(node: string): Message | null {
     const folders = this.mounts.services[this.keyOf(node)]!.flatMap((mount) => {
       if (mount.kind !== 'copy' || mount.written.read_only) return []
-      const { path, kind } = lookAt(mount.written.source!)
+      const { path, kind } = inspectHostPath(mount.written.source!)
       const isEmpty = mount.copy.empty.some((empty) => contains(empty, mount.below))
       return kind !== 'folder' || isEmpty || this.isCode(path) ? [] : this.asWritten(path)
     })
@@ -232,12 +232,12 @@ export class LabProject {
 
   /** A folder with the project itself in it is taken for code. */
   private isCode(path: string): boolean {
-    return contains(path, lookAt(this.user.folder).path)
+    return contains(path, inspectHostPath(this.user.folder).path)
   }
 
   /** Returns a path as `compose.empty` would list it. */
   private asWritten(path: string): string {
-    const below = relative(lookAt(this.configured.home).path, path)
+    const below = relative(inspectHostPath(this.configured.home).path, path)
     return below.startsWith('../..') ? path : below.startsWith('..') ? below : `./${below}`
   }
 

@@ -5,7 +5,7 @@
 import { errorText, FaultlineError } from '@shared/failure'
 import { message } from '@shared/languages/message'
 import { mayResolveOutside } from '@shared/descriptions/compose/networks'
-import type { ClusterContext, Lookup, Names } from '../../cluster/system'
+import type { ClusterContext, NameLookup, Names } from '../../cluster/system'
 import type { BridgeOrder } from './bridge/messages'
 import type { Ambassador } from './ambassadors'
 
@@ -23,7 +23,7 @@ export class ServiceNames implements Names {
   private readonly taken = new Map<string, { faults: Set<string>; addresses: string[] }>()
   private readonly returning = new Set<string>()
   /** by service: what its ambassador was last asked to find, and whether it has */
-  private readonly lookups = new Map<string, Lookup & { isConfirmed: boolean }>()
+  private readonly lookups = new Map<string, NameLookup & { isConfirmed: boolean }>()
   /** Ambassadors move one after the other, or they would get each other's addresses. */
   private moved: Promise<unknown> = Promise.resolve()
 
@@ -78,7 +78,7 @@ export class ServiceNames implements Names {
     }).finally(() => this.returning.delete(service))
   }
 
-  lookupOf(service: string): Lookup | null {
+  lookupOf(service: string): NameLookup | null {
     const lookup = this.lookups.get(service)
     return lookup?.isConfirmed ? lookup : null
   }
@@ -89,7 +89,10 @@ export class ServiceNames implements Names {
     lookup.isConfirmed ||= lookup.resolves === resolves
   }
 
-  private lookUp({ service, hostName: name, hostNames }: Ambassador, expected: Omit<Lookup, 'name'>): Promise<void> {
+  private lookUp(
+    { service, hostName: name, hostNames }: Ambassador,
+    expected: Omit<NameLookup, 'name'>,
+  ): Promise<void> {
     this.lookups.set(service, { ...expected, name, isConfirmed: false })
     // Another service may share one of the other names, and be the only answer.
     const names = expected.resolves ? [name] : hostNames

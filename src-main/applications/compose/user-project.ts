@@ -52,7 +52,7 @@ export function userProjectOf({ description, home }: Composing): UserProject {
 export function mountsOf(configured: Composing): Mounts {
   const { project, keys } = userProjectOf(configured)
   const empty = configured.description.compose!.empty.map((path) => resolve(configured.home, path))
-  return planMounts(project, keys, { lookAt, hasSocket, empty, dataFolder: dataFolder().root })
+  return planMounts(project, keys, { lookAt: inspectHostPath, hasSocket, empty, dataFolder: dataFolder().root })
 }
 
 /** Looks into the folder, and into its first subfolders. */
@@ -79,12 +79,12 @@ export function accessOf(configured: Composing): string[] {
     mounts.filter(({ written }) => written.type === 'bind'),
   )
   return [
-    ...[...files, ...binds.map(({ written }) => written.source!)].map((path) => lookAt(path).path),
+    ...[...files, ...binds.map(({ written }) => written.source!)].map((path) => inspectHostPath(path).path),
     ...binds.map((mount) => (mount.kind === 'host' && mount.reason !== 'read-only' ? mount.reason : 'protected')),
   ]
 }
 
-export function lookAt(path: string): HostPath {
+export function inspectHostPath(path: string): HostPath {
   try {
     const stats = statSync(path)
     return {
@@ -95,6 +95,6 @@ export function lookAt(path: string): HostPath {
     // The engine can read what the user can't, such as the inside of a database's folder.
     const kind = (error as NodeJS.ErrnoException).code === 'EACCES' ? 'unknown' : 'missing'
     const parent = dirname(path)
-    return { path: parent === path ? resolve(path) : join(lookAt(parent).path, basename(path)), kind }
+    return { path: parent === path ? resolve(path) : join(inspectHostPath(parent).path, basename(path)), kind }
   }
 }

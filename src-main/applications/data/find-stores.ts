@@ -10,27 +10,27 @@ import { currentLeader, type NodeProcess } from '../../cluster/node-process'
 import type { ClusterContext } from '../../cluster/system'
 import { shippedParts } from '../loading/read-system'
 import type { Containers } from '../compose/containers'
-import { commandsOf, folderOf } from '../nodes/commands'
-import { mysqlLogins, postgresqlLogins, redisLogins, type Start } from './logins'
+import { commandsOf, programsFolder } from '../nodes/commands'
+import { mysqlLogins, postgresqlLogins, redisLogins, type ServerStart } from './logins'
 import { MysqlReader } from './mysql'
 import { PostgresqlReader } from './postgresql'
-import { type Login, type Reader, Unreadable } from './reader'
+import { type StoreLogin, type Reader, Unreadable } from './reader'
 import { RedisReader } from './redis'
 import { SqliteStore } from './sqlite'
-import { ServerStore, type Store, unreadStore } from './store'
+import { ServerStore, type DataStore, unreadStore } from './store'
 
 const say = message.stores.store
 
 const FILE_WITHIN_MS = 3_000
 
 /** By the name of the part that runs such a server. Its `knownAs` says how to recognize one. */
-const KINDS: Record<string, { reader(): Reader; logins(start: Start): Promise<Login[]> }> = {
+const KINDS: Record<string, { reader(): Reader; logins(start: ServerStart): Promise<StoreLogin[]> }> = {
   postgresql: { reader: () => new PostgresqlReader(), logins: postgresqlLogins },
   mysql: { reader: () => new MysqlReader(), logins: mysqlLogins },
   valkey: { reader: () => new RedisReader(), logins: redisLogins },
 }
 
-interface Launch extends Start {
+interface Launch extends ServerStart {
   /** null = it is no container, or its image is built */
   image: string | null
   /** the first word of its command, and for a container also that of its entry point */
@@ -48,7 +48,7 @@ export interface Surroundings {
 export async function storeOf(
   context: PlaceholderContext,
   { cluster, containers, sinceMs }: Surroundings,
-): Promise<Store | null> {
+): Promise<DataStore | null> {
   const { service, description, places } = context
   if (service!.kind === 'step' || service!.canned) return null
   const isApplication = service!.kind === 'worker' || traitsOf(service!.speaks).callsApplication
@@ -57,7 +57,7 @@ export async function storeOf(
   const part = isApplication && start ? null : partOf(context, start)
   if (start && !part) {
     const texts = [...Object.values(start.variables), ...start.words]
-    const userFolder = isContainer(service) ? null : folderOf(context)
+    const userFolder = isContainer(service) ? null : programsFolder(context)
     const otherwise = isApplication ? null : say.unknownKind
     return new SqliteStore({ places, userFolder, texts, scratch: cluster.lab.dir, sinceMs, otherwise })
   }
@@ -113,8 +113,8 @@ async function startOf(context: PlaceholderContext, containers: Containers | nul
   }
 }
 
-function loginOfPart(context: PlaceholderContext): Login {
-  const valueOf = (key: keyof Login): string =>
+function loginOfPart(context: PlaceholderContext): StoreLogin {
+  const valueOf = (key: keyof StoreLogin): string =>
     Object.hasOwn(context.description.values, key) ? fill(`\${${key}}`, context, context.places[0]!.id) : ''
   return { user: valueOf('user'), password: valueOf('password'), database: valueOf('database') }
 }

@@ -1,8 +1,8 @@
 /** Finds the accounts of a database in the variables and the command that start it, as the usual images name them. */
-import type { Login } from './reader'
+import type { StoreLogin } from './reader'
 
 /** How a server was started. It has secrets, so it stays in memory. */
-export interface Start {
+export interface ServerStart {
   variables: Readonly<Record<string, string>>
   /** the command's program and arguments */
   words: readonly string[]
@@ -10,7 +10,7 @@ export interface Start {
   linesOf(path: string, word?: string): Promise<string | null>
 }
 
-export async function postgresqlLogins(start: Start): Promise<Login[]> {
+export async function postgresqlLogins(start: ServerStart): Promise<StoreLogin[]> {
   const of = (...keys: string[]) => firstOf(start, ['POSTGRES', 'POSTGRESQL'], keys)
   const [user, password] = [(await of('USER', 'USERNAME')) || 'postgres', await of('PASSWORD')]
   const database = (await of('DB', 'DATABASE')) || user
@@ -23,7 +23,7 @@ export async function postgresqlLogins(start: Start): Promise<Login[]> {
 }
 
 /** Root comes first, since it sees all databases. Some images let it log in only from the container itself. */
-export async function mysqlLogins(start: Start): Promise<Login[]> {
+export async function mysqlLogins(start: ServerStart): Promise<StoreLogin[]> {
   const of = (key: string) => firstOf(start, ['MARIADB', 'MYSQL'], [key])
   const [user, database] = [await of('USER'), await of('DATABASE')]
   const root = { user: 'root', password: await of('ROOT_PASSWORD'), database }
@@ -31,7 +31,7 @@ export async function mysqlLogins(start: Start): Promise<Login[]> {
   return [...(isRandom ? [] : [root]), ...(user ? [{ user, password: await of('PASSWORD'), database }] : [])]
 }
 
-export async function redisLogins(start: Start): Promise<Login[]> {
+export async function redisLogins(start: ServerStart): Promise<StoreLogin[]> {
   const { variables, words, linesOf } = start
   const command = [
     ...words,
@@ -50,7 +50,7 @@ export async function redisLogins(start: Start): Promise<Login[]> {
 }
 
 /** Returns the first variable that is set, or else the file that its twin with `_FILE` names; '' = there is none. */
-async function firstOf({ variables, linesOf }: Start, prefixes: string[], keys: string[]): Promise<string> {
+async function firstOf({ variables, linesOf }: ServerStart, prefixes: string[], keys: string[]): Promise<string> {
   for (const name of prefixes.flatMap((prefix) => keys.map((key) => `${prefix}_${key}`))) {
     const path = variables[`${name}_FILE`]
     const value = variables[name] || (path && (await linesOf(path))?.replace(/[\r\n]+$/, ''))

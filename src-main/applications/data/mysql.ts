@@ -6,7 +6,7 @@ import { ANSWER_ROWS_MAX, type Column, type Table } from '../../cluster/data'
 import { MYSQL_QUOTING, withParameters } from './parameters'
 import {
   failedStatement,
-  type Login,
+  type StoreLogin,
   type Reader,
   type Rows,
   type StoreSession,
@@ -50,7 +50,7 @@ const RUNNING_DEFINITIONS = `select count(*) from information_schema.processlist
 export class MysqlReader implements Reader {
   private readonly tables = new SqlTables()
 
-  async connect(port: number, { user, password, database }: Login, signal: AbortSignal): Promise<StoreSession> {
+  async connect(port: number, { user, password, database }: StoreLogin, signal: AbortSignal): Promise<StoreSession> {
     const { default: driver } = await import('mysql2')
     signal.throwIfAborted()
     const socket = connect({ host: '127.0.0.1', port, noDelay: true })

@@ -7,7 +7,7 @@ import { POSTGRESQL_QUOTING, withParameters } from './parameters'
 import { BOOLEAN, resultColumns, EXPLAIN, isNumeric, type QueryPlanNode, WITHOUT_INDEXES } from './postgresql-columns'
 import {
   failedStatement,
-  type Login,
+  type StoreLogin,
   type Reader,
   type Rows,
   type StoreSession,
@@ -64,7 +64,7 @@ export class PostgresqlReader implements Reader {
   /** by database */
   private readonly tables = new Map<string, SqlTables>()
 
-  async connect(port: number, login: Login, signal: AbortSignal): Promise<StoreSession> {
+  async connect(port: number, login: StoreLogin, signal: AbortSignal): Promise<StoreSession> {
     const { default: driver } = await import('pg')
     for (const tables of this.tables.values()) tables.forgetRows()
     const open = (database: string) => Connection.open(driver, port, { ...login, database }, signal)
@@ -131,7 +131,7 @@ class Connection {
   private readonly plans = new Map<string, QueryPlanNode | null>()
 
   /** Each option is given, since the driver would take a missing one from variables such as PGSSLMODE, or from ~/.pgpass. */
-  static async open(driver: typeof pg, port: number, login: Login, signal: AbortSignal): Promise<Connection> {
+  static async open(driver: typeof pg, port: number, login: StoreLogin, signal: AbortSignal): Promise<Connection> {
     signal.throwIfAborted()
     const client = new driver.Client({
       host: '127.0.0.1',

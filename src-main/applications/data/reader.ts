@@ -15,7 +15,7 @@ const OF_FUNCTION = /^(?:P0|45)/
 /** There is one for each store, for the whole run. It loads its driver when it first connects. */
 export interface Reader {
   /** @param signal ends all connections of the session, also those that are still being opened */
-  connect(port: number, login: Login, signal: AbortSignal): Promise<StoreSession>
+  connect(port: number, login: StoreLogin, signal: AbortSignal): Promise<StoreSession>
   /** Whether an error of `connect` means that another account may work. */
   isRefusal(error: unknown): boolean
 }
@@ -32,7 +32,7 @@ export type ValueOf = (name: string) => string | null
 export type Rows = Table['rows']
 
 /** An empty text stands for none. */
-export interface Login {
+export interface StoreLogin {
   user: string
   password: string
   /** where the statements of checks run. Its tables are named without it */

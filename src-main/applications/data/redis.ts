@@ -7,7 +7,7 @@ import { keyPattern } from '@shared/call-by-call/data/key-pattern'
 import type { RowHash, Tables, TableSnapshot } from '@shared/call-by-call/data/snapshot'
 import { PLACEHOLDER } from '@shared/descriptions/texts/names'
 import { ANSWER_ROWS_MAX, type Table } from '../../cluster/data'
-import { type Login, type Reader, type StoreSession, Unreadable, type ValueOf } from './reader'
+import { type StoreLogin, type Reader, type StoreSession, Unreadable, type ValueOf } from './reader'
 
 const say = message.stores
 
@@ -59,7 +59,7 @@ export class RedisReader implements Reader {
   /** Those that have been seen keep their names, so that snapshots can be compared. Further ones are `*`. */
   private readonly patterns = new Set<string>()
 
-  async connect(port: number, { user, password, database }: Login, signal: AbortSignal): Promise<StoreSession> {
+  async connect(port: number, { user, password, database }: StoreLogin, signal: AbortSignal): Promise<StoreSession> {
     const { Redis } = await import('ioredis')
     signal.throwIfAborted()
     const client = new Redis({

@@ -23,7 +23,7 @@ import { hashedTablesIn } from '../../store/other-database'
 import type { QueryAnswer } from '../../cluster/data'
 import { Unreadable } from './reader'
 import { HASHED } from './sql-tables'
-import type { Store } from './store'
+import type { DataStore } from './store'
 
 const say = message.stores
 
@@ -53,7 +53,7 @@ export interface SqliteFiles {
   otherwise: Message | null
 }
 
-export class SqliteStore implements Store {
+export class SqliteStore implements DataStore {
   /** by path */
   private readonly known = new Map<string, { version: string; tables: Tables }>()
 

@@ -5,13 +5,20 @@ import type { Message, Text } from '@shared/languages/text'
 import type { StoreSnapshot } from '@shared/call-by-call/data/snapshot'
 import type { QueryAnswer } from '../../cluster/data'
 import { withoutSecrets } from '../../lab/processes/logs'
-import { type Login, type Reader, type StoreSession, STATEMENT_WITHIN_MS, Unreadable, type ValueOf } from './reader'
+import {
+  type StoreLogin,
+  type Reader,
+  type StoreSession,
+  STATEMENT_WITHIN_MS,
+  Unreadable,
+  type ValueOf,
+} from './reader'
 
 const say = message.stores.store
 
 const WITHIN_MS = STATEMENT_WITHIN_MS + 3_000
 
-export interface Store {
+export interface DataStore {
   /** Resolves with null if the service has no data of its own. */
   snapshot(): Promise<StoreSnapshot | null>
   query(statement: string, valueOf: ValueOf): Promise<QueryAnswer>
@@ -23,16 +30,16 @@ export interface Server {
   /** Returns its port on 127.0.0.1, which changes with the primary. @throws Unreadable */
   port(): number
   /** Returns the accounts to try, in order. They stay in memory. */
-  logins(): Promise<Login[]>
+  logins(): Promise<StoreLogin[]>
 }
 
-export const unreadStore = (why: Text): Store => ({
+export const unreadStore = (why: Text): DataStore => ({
   snapshot: async () => ({ kind: 'unread', why }),
   query: async () => ({ kind: 'unknown', why }),
   close: () => undefined,
 })
 
-export class ServerStore implements Store {
+export class ServerStore implements DataStore {
   private open: { port: number; session: Promise<StoreSession>; end: AbortController } | null = null
   private last: Promise<unknown> = Promise.resolve()
   private isClosed = false

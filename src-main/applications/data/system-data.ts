@@ -10,13 +10,13 @@ import type { ClusterContext } from '../../cluster/system'
 import type { Containers } from '../compose/containers'
 import { runCheckCommand } from './check-command'
 import { storeOf } from './find-stores'
-import { type Store, unreadStore } from './store'
+import { type DataStore, unreadStore } from './store'
 
 const say = message.stores
 
 export class SystemData implements Data {
   /** by service */
-  private readonly stores = new Map<string, Promise<Store | null>>()
+  private readonly stores = new Map<string, Promise<DataStore | null>>()
   private readonly closed = new AbortController()
   private readonly sinceMs = Date.now()
 
@@ -59,7 +59,7 @@ export class SystemData implements Data {
     for (const found of this.stores.values()) void found.then((store) => store?.close())
   }
 
-  private async storeOf(context: PlaceholderContext): Promise<Store | null> {
+  private async storeOf(context: PlaceholderContext): Promise<DataStore | null> {
     const { name } = context.service!
     if (this.closed.signal.aborted && !this.stores.has(name)) return unreadStore(say.store.closed)
     if (!this.stores.has(name)) {

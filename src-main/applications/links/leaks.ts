@@ -7,7 +7,7 @@ import { message } from '@shared/languages/message'
 import type { Message, Text } from '@shared/languages/text'
 import type { NodeLocation } from '@shared/descriptions/texts/placeholders'
 import { platform } from '../../lab/platform'
-import type { OpenSocket, Protocol } from '../../lab/platform/platform'
+import type { OpenSocket, SocketProtocol } from '../../lab/platform/platform'
 import { ephemeralStart } from '../../lab/processes/ports'
 
 export interface Leak {
@@ -32,7 +32,7 @@ export async function findLeaks(
   nodes: readonly Addressed[],
 ): Promise<Leak[]> {
   const owners = new Map(nodes.flatMap(({ id }) => (pids.get(id) ?? []).map((pid) => [pid, id] as const)))
-  const owned = async (protocol: Protocol): Promise<Owned[]> =>
+  const owned = async (protocol: SocketProtocol): Promise<Owned[]> =>
     (await platform.socketsOf([...owners.keys()], protocol)).map((row) => ({ ...row, node: owners.get(row.pid)! }))
   return [directConnection(await owned('tcp'), nodes), datagrams(await owned('udp'))].filter((leak) => leak !== null)
 }

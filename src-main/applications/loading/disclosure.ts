@@ -32,7 +32,7 @@ import { fill, type PlaceholderContext } from '@shared/descriptions/texts/placeh
 import { type Configured, contextsOf, wholeContext, withFile } from '@shared/descriptions/texts/contexts'
 import { usedVariables } from '@shared/descriptions/texts/secrets'
 import { visible, visibleLines } from '@shared/visible'
-import { lookAt, mountsOf, userProjectOf } from '../compose/user-project'
+import { inspectHostPath, mountsOf, userProjectOf } from '../compose/user-project'
 import { locate } from '../nodes/commands'
 import { neededFor, seedNamesOf } from '../nodes/seed-files'
 import { hostsOfProcesses } from './process-hosts'
@@ -61,7 +61,12 @@ export function disclosureOf(given: Configured, nodes: readonly string[] = [], e
   // The answer also holds for the pages that a later survey finds.
   const pages = { name: visible(given.description.name), text: 'GET /', note: message.composed.disclosure.pages }
   const [containers, ...reached] = compose
-    ? disclosureOfProject({ ...userProjectOf(given), mounts: mountsOf(given), lookAt, allow: compose.allow })
+    ? disclosureOfProject({
+        ...userProjectOf(given),
+        mounts: mountsOf(given),
+        lookAt: inspectHostPath,
+        allow: compose.allow,
+      })
     : []
   const own: Disclosure = [
     ...contexts

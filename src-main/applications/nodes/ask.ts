@@ -26,7 +26,7 @@ const ANSWER_CHARS_MAX = 1_000_000
  *
  * @param isEnough whether the text that arrived over TCP is a whole answer; HTTP knows that by itself
  */
-export function ask(
+export function askNode(
   asked: Ask,
   context: PlaceholderContext,
   node: string,

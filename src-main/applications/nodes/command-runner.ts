@@ -8,7 +8,7 @@ import type { ClusterContext } from '../../cluster/system'
 import { hasExited, tell } from '../../lab/processes/processes'
 import type { LinkProcess } from '../../cluster/peer-links/link-process'
 import type { RouterOrder } from '../links/router'
-import { changesBetween, commandsOf } from './commands'
+import { changedVariables, commandsOf } from './commands'
 import { hasFolder, prepareFolder, writeNodeFiles } from './folders'
 import type { NodeProcesses } from './node-processes'
 import type { NodeSettings } from './node-settings'
@@ -65,7 +65,7 @@ export class CommandRunner implements Runner<RunningNode> {
       context.description.children,
     )
     this.running = running
-    const changed = before === context ? [] : [...changesBetween(commandsOf(before, id), commands), ...files]
+    const changed = before === context ? [] : [...changedVariables(commandsOf(before, id), commands), ...files]
     this.settings.launched(id, { context, pid: running.pid!, changed })
     this.tellRouter({ type: 'started', node: id, pids: running.children.map(({ pid }) => pid!) })
     running.once('exit', () => {

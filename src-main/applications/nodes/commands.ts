@@ -23,7 +23,7 @@ import {
   type PlaceholderContext,
   filledTextFor,
 } from '@shared/descriptions/texts/placeholders'
-import { type Configured, contextsOf, type Shape, wholeContext } from '@shared/descriptions/texts/contexts'
+import { type Configured, contextsOf, type NodeLayout, wholeContext } from '@shared/descriptions/texts/contexts'
 import { TOKEN_ENV } from '../../lab/janitor/identity'
 import { NODE_ENV } from '../../lab/janitor/node-finder'
 import { postgresqlFolders } from '../../setup/environment.mjs'
@@ -35,7 +35,7 @@ import { nodeRuntime } from '../../lab/processes/processes'
 import { cannedProgram } from '../third-parties/canned'
 import { neededFor, seedFilesOf } from './seed-files'
 
-export interface Command {
+export interface CommandToRun {
   node: string
   /** the command's name in `run` */
   name: string
@@ -52,7 +52,7 @@ export interface Command {
  * Returns the commands of a node in the order of the description.
  * @throws FaultlineError `missing` for a program that is not installed
  */
-export function commandsOf(context: PlaceholderContext, node: string): Command[] {
+export function commandsOf(context: PlaceholderContext, node: string): CommandToRun[] {
   const { dir } = context.places.find(({ id }) => id === node)!
   if (context.service?.canned)
     return [{ node, name: context.service.name, ...cannedProgram(dir), dir, isUnprivileged: false }]
@@ -63,7 +63,12 @@ export function commandsOf(context: PlaceholderContext, node: string): Command[]
 }
 
 /** Returns null for an empty command. @throws FaultlineError `missing` */
-export function commandFrom(name: string, text: string, context: PlaceholderContext, node: string): Command | null {
+export function commandFrom(
+  name: string,
+  text: string,
+  context: PlaceholderContext,
+  node: string,
+): CommandToRun | null {
   const { description, places, service } = context
   const place = places.find(({ id }) => id === node)!
   const { env: before, program: word, args } = splitCommand(parseCommand(text, context, node))
@@ -82,11 +87,19 @@ export function commandFrom(name: string, text: string, context: PlaceholderCont
     ...before,
   }
   const isUnprivileged = description.unprivileged.includes(name)
-  return { node, name, program: found.program, args, env, dir: isUsers ? folderOf(context) : place.dir, isUnprivileged }
+  return {
+    node,
+    name,
+    program: found.program,
+    args,
+    env,
+    dir: isUsers ? programsFolder(context) : place.dir,
+    isUnprivileged,
+  }
 }
 
 /** Returns the names of the variables that differ between two starts of a node, and of the commands whose words do. */
-export function changesBetween(before: readonly Command[], after: readonly Command[]): string[] {
+export function changedVariables(before: readonly CommandToRun[], after: readonly CommandToRun[]): string[] {
   const changes = after.flatMap(({ name, program, args, env }) => {
     const old = before.find((command) => command.name === name)
     const variables = Object.keys(env).filter((variable) => old?.env[variable] !== env[variable])
@@ -96,7 +109,7 @@ export function changesBetween(before: readonly Command[], after: readonly Comma
 }
 
 /** Writes a command for people. */
-export const commandLine = ({ program, args }: Command): string =>
+export const commandLine = ({ program, args }: CommandToRun): string =>
   [program, ...args.map(withoutSecrets)]
     .map((word) => (/^[\w@%+=:,./-]+$/.test(word) ? word : JSON.stringify(word)))
     .join(' ')
@@ -119,7 +132,7 @@ function pathOfPrograms({ description }: PlaceholderContext): Record<string, str
 }
 
 /** Returns the folder to which the paths of programs are relative. The commands of a service run there. */
-export const folderOf = ({ home, service }: PlaceholderContext): string => resolve(home, service?.cwd ?? '.')
+export const programsFolder = ({ home, service }: PlaceholderContext): string => resolve(home, service?.cwd ?? '.')
 
 /** Returns the own ports of all nodes that the commands, variables or files of a node name. */
 export function givenPorts(context: PlaceholderContext, node: string): number[] {
@@ -137,7 +150,7 @@ export const ownPorts = ({ ports }: NodeLocation): number[] => Object.values(por
  * @returns their paths, by their names in the description
  * @throws FaultlineError `missing` that says how to get the first one that is not installed, or names a missing seed
  */
-export function findPrograms(configured: Configured, shape?: Shape): Map<string, string> {
+export function findPrograms(configured: Configured, shape?: NodeLayout): Map<string, string> {
   const contexts = contextsOf(configured, shape)
   const client = clientProgramOf(configured.description)
   const ofChecks = configured.description.checks
@@ -161,8 +174,8 @@ function commandsIn({ description, places, service }: PlaceholderContext, home: 
 
 function programsIn(context: PlaceholderContext, commands: readonly string[]): [string, string][] {
   const { service, places } = context
-  if (service && isApplication(service) && !statSync(folderOf(context), { throwIfNoEntry: false })?.isDirectory())
-    throw new FaultlineError('missing', message.services.run.noFolder(service.name, folderOf(context)))
+  if (service && isApplication(service) && !statSync(programsFolder(context), { throwIfNoEntry: false })?.isDirectory())
+    throw new FaultlineError('missing', message.services.run.noFolder(service.name, programsFolder(context)))
   return [...new Set(commands.flatMap((text) => programOf(text) ?? []))]
     .filter((word) => !/\$\{(?:dir|file|env\.\w+)\}/.test(word)) // the node's folder is still empty
     .flatMap((word) => fill(word, context, places[0]!.id) || [])
@@ -186,7 +199,7 @@ export const replacementsIn = (found: ReadonlyMap<string, string>, description: 
  * Node.js is always there: Faultline runs on it. etcd is the one that plans on etcd use.
  */
 export function locate(word: string, context: PlaceholderContext): { program: string; env: Record<string, string> } {
-  const [{ description, service }, home] = [context, folderOf(context)]
+  const [{ description, service }, home] = [context, programsFolder(context)]
   const { get, or = null } = description.programs[basename(word)] ?? {}
   const chosen = word === 'etcd' ? process.env['FAULTLINE_ETCD'] : undefined
   const program = find(chosen ? resolve(chosen) : word, home) ?? (or === null ? null : find(or, home))
@@ -233,7 +246,7 @@ export function clientCommand(
   command: string,
   context: PlaceholderContext,
   lab: Lab,
-): Pick<Command, 'program' | 'args' | 'env' | 'dir'> {
+): Pick<CommandToRun, 'program' | 'args' | 'env' | 'dir'> {
   const { env: before, program: word = '', args } = splitCommand(parseCommand(command, context, context.places[0]!.id))
   const { program, env } = locate(word, context)
   return {

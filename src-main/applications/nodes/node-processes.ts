@@ -10,7 +10,7 @@ import { isLoopback } from '../../lab/platform/addresses'
 import { NAME_CHARS, type OpenSocket, USER_NAME } from '../../lab/platform/platform'
 import type { Lab } from '../../lab/lab'
 import { logEnd } from '../../lab/processes/logs'
-import type { Command } from './commands'
+import type { CommandToRun } from './commands'
 
 const LOOK_EVERY_MS = 20
 /** Stopped and killed processes start no others, so this many looks find all. */
@@ -39,19 +39,19 @@ export class NodeProcesses {
   constructor(
     private readonly lab: Lab,
     private readonly children: readonly string[] = [],
-    private readonly variablesFor: (command: Command) => Record<string, string> = () => ({}),
+    private readonly variablesFor: (command: CommandToRun) => Record<string, string> = () => ({}),
   ) {
     this.finder = new NodeFinder(lab.token, lab.nodesDir)
   }
 
   /** Starts the processes of a node in the node's folder. They share its log. */
-  start(commands: readonly Command[]): ChildProcess[] {
+  start(commands: readonly CommandToRun[]): ChildProcess[] {
     for (const { node } of commands) this.cpuMs.set(node, new Map())
     return commands.map((command) => this.startOne(command))
   }
 
   /** Starts one more process of a node. @param log the name of its log, if that isn't the node's */
-  startOne(command: Command, log = command.node): ChildProcess {
+  startOne(command: CommandToRun, log = command.node): ChildProcess {
     const { node, name, program, args, env, dir, isUnprivileged } = command
     const user = isUnprivileged ? platform.unprivilegedUser() : null
     const mark = commandMark(this.lab.token, node, name)
@@ -98,7 +98,7 @@ export class NodeProcesses {
   }
 
   /** Explains the exit of a command that could not be executed, or that went into the background; else null. */
-  explainExit({ node, name, program }: Command, exitCode: number | null): Message | null {
+  explainExit({ node, name, program }: CommandToRun, exitCode: number | null): Message | null {
     if (platform.wasNotExecuted(program, exitCode, () => logEnd(this.lab.logFile(node))))
       return message.processes.cannotExecute(node, program)
     const programs = exitCode === 0 ? this.pidsOf(node, name).map((pid) => this.finder.stateOf(pid)!.name) : []

@@ -9,7 +9,7 @@ import { traitsOf } from '@shared/protocols/protocols'
 import { CUT_ABOVE_BYTES } from '../../lab/janitor/log-limit'
 import type { NewLines } from '../../lab/janitor/new-lines'
 import { isAccepting, isAcceptingAt } from '../../lab/processes/ports'
-import { answerText, ask, askedText } from './ask'
+import { answerText, askNode, askedText } from './ask'
 import { givenPorts, ownPorts } from './commands'
 
 const say = message.workers.ready
@@ -60,7 +60,7 @@ export async function unmetCheck(context: PlaceholderContext, id: string): Promi
   const unmet = await Promise.all(
     checks.map(async ({ ask: asked, ok }) => {
       const matches = (text: string): boolean => patternFor(ok, context, id).test(text)
-      const answer = await ask(asked, context, id, {}, matches, ANSWER_WITHIN_MS)
+      const answer = await askNode(asked, context, id, {}, matches, ANSWER_WITHIN_MS)
       if (matches(answer.text)) return null
       return message.systems.node.unmet(askedText(asked, context, id, {}), ok, answerText(answer))
     }),

@@ -9,7 +9,7 @@ import type { NodeReport } from '../../raft/node/protocol'
 import type { NodeProcess } from '../../cluster/node-process'
 import type { ClusterContext } from '../../cluster/system'
 import type { Running } from '../../lab/processes/processes'
-import { ask } from './ask'
+import { askNode } from './ask'
 import { CountedTerms } from './counted-terms'
 import { readinessOf } from './ready'
 
@@ -43,7 +43,7 @@ export interface Nodes {
   linksOf(node: string): LinkSample[]
 }
 
-export class Roles {
+export class RoleWatch {
   /** by node: what it has not done yet while it starts */
   readonly unmet = new Map<string, Message>()
   private readonly statuses = new Map<string, Status>()
@@ -148,7 +148,7 @@ export class Roles {
     const { status } = context.description
     if (status === null) return state === 'paused' ? null : { role: 'running', term: 0 }
     const matches = (pattern: string, text: string): boolean => patternFor(pattern, context, id).test(text)
-    const { text, why } = await ask(
+    const { text, why } = await askNode(
       status.ask,
       context,
       id,

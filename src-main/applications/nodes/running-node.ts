@@ -17,7 +17,7 @@ import { Lives, type ProcessState } from '../../cluster/node-process'
 import type { NodePart } from '../../cluster/runner'
 import { isAccepting } from '../../lab/processes/ports'
 import { hasExited, type Running } from '../../lab/processes/processes'
-import type { Command } from './commands'
+import type { CommandToRun } from './commands'
 import type { NodeProcesses } from './node-processes'
 import type { PreparationStep } from './preparation'
 
@@ -53,7 +53,7 @@ export class RunningNode extends EventEmitter implements Running {
   /** @param children programs that the processes start themselves */
   constructor(
     readonly setting: NodeSetting,
-    commands: readonly Command[],
+    commands: readonly CommandToRun[],
     children: readonly string[],
   ) {
     super()
@@ -128,7 +128,7 @@ export class NodePartProcess implements NodePart {
   constructor(
     private readonly node: RunningNode,
     readonly name: string,
-    private readonly command: Command | null,
+    private readonly command: CommandToRun | null,
     public child: ChildProcess | null,
   ) {
     this.lives.started(node.setting.nowNs())

@@ -9,7 +9,7 @@ import type { Address } from '@shared/descriptions/description'
 import type { HeaderList } from '@shared/drafts/recorded/exchange'
 import { listening } from '../../lab/processes/ports'
 import { headerForClient, headerForService, headBytes, isFromOtherSite, isLocalUrl } from './headers'
-import { headersOf, type Recording } from './recording'
+import { rawHeaderList, type Recording } from './recording'
 
 /** Where a service listens, and how clients address it. */
 export interface Upstream extends Address {
@@ -67,7 +67,7 @@ export class RecordingProxy {
     if (local === null) return refuse(421, texts.recording.otherHost(this.url))
     const forwarded = this.forward(incoming, local)
     forwarded.on('response', (answer) => {
-      const headers = headersOf(answer).map((header) => headerForClient(header, local, this.upstream.origin))
+      const headers = rawHeaderList(answer).map((header) => headerForClient(header, local, this.upstream.origin))
       response.writeHead(answer.statusCode!, headers.flat())
       response.write(Buffer.alloc(0)) // sends the head of a stream now. `flushHeaders` would encode it as UTF-8
       pipeline(answer, response, () => undefined) // either side sees that the other has left
@@ -91,13 +91,13 @@ export class RecordingProxy {
       void client.write(headBytes(`HTTP/1.1 ${statusCode} ${statusMessage}`, headers))
     forwarded.on('upgrade', (answer, service, restOfAnswer) => {
       this.closeAtEnd(service)
-      writeHead(answer, headersOf(answer))
+      writeHead(answer, rawHeaderList(answer))
       client.write(restOfAnswer)
       service.write(rest)
       pipeline(client, service, client, () => service.destroy())
     })
     forwarded.on('response', (answer) => {
-      const headers = headersOf(answer).filter(([name]) => !/^(?:transfer-encoding|connection)$/i.test(name))
+      const headers = rawHeaderList(answer).filter(([name]) => !/^(?:transfer-encoding|connection)$/i.test(name))
       writeHead(answer, [...headers, ['Connection', 'close']])
       pipeline(answer, client, () => client.destroy())
     })
@@ -108,7 +108,7 @@ export class RecordingProxy {
 
   /** Java's HttpClient offers HTTP/2 with every first request. The server reads that request again without the offer. */
   private ignoreUpgrade(incoming: IncomingMessage, client: Duplex, rest: Buffer): void {
-    const headers = headersOf(incoming).filter(([name]) => !/^(?:upgrade|connection|http2-settings)$/i.test(name))
+    const headers = rawHeaderList(incoming).filter(([name]) => !/^(?:upgrade|connection|http2-settings)$/i.test(name))
     client.unshift(Buffer.concat([headBytes(`${incoming.method} ${incoming.url} HTTP/1.1`, headers), rest]))
     this.server.emit('connection', client)
   }
@@ -116,7 +116,7 @@ export class RecordingProxy {
   private forward(incoming: IncomingMessage, local: string): ClientRequest {
     const { host, port, isTls, origin, ca, isInsecure } = this.upstream
     const { method, url: path } = incoming
-    const headers = headersOf(incoming).flatMap((header) => headerForService(header, method!, local, origin))
+    const headers = rawHeaderList(incoming).flatMap((header) => headerForService(header, method!, local, origin))
     const options = { host, port, method, path, maxHeaderSize, setHost: false, agent: false }
     const tls = { ca, rejectUnauthorized: !isInsecure, servername: isIP(host) === 0 ? host : '' }
     const forwarded = isTls ? requestWithTls({ ...options, ...tls }) : request(options)

@@ -34,7 +34,7 @@ export class Recording {
     this.exchanges.push(exchange)
     this.keepBody(request, exchange)
     return (answer) => {
-      exchange.answer = { status: answer.statusCode!, headers: headersOf(answer), body: null }
+      exchange.answer = { status: answer.statusCode!, headers: rawHeaderList(answer), body: null }
       if (!STATIC_TYPE.test(answer.headers['content-type'] ?? '')) this.keepBody(answer, exchange.answer)
     }
   }
@@ -59,5 +59,5 @@ export class Recording {
   }
 }
 
-export const headersOf = ({ rawHeaders }: IncomingMessage): HeaderList =>
+export const rawHeaderList = ({ rawHeaders }: IncomingMessage): HeaderList =>
   rawHeaders.flatMap((name, index) => (index % 2 === 0 ? [[name, rawHeaders[index + 1]!] as const] : []))

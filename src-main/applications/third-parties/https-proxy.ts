@@ -7,7 +7,7 @@ import type { PlaceholderContext } from '@shared/descriptions/texts/placeholders
 import { addressName, contextOf } from '@shared/descriptions/texts/contexts'
 import { Forwarder } from '../../cluster/forwarder'
 import type { ClusterContext } from '../../cluster/system'
-import type { Command } from '../nodes/commands'
+import type { CommandToRun } from '../nodes/commands'
 import { type ProxyFinding, explainMiss, noteOf, unproxiedCallers } from './findings'
 import type { ProxyConfig, ProxyReport } from './proxy-process'
 import { rubyVariables } from './ruby'
@@ -43,7 +43,7 @@ export class HttpsProxy extends Forwarder<ProxyReport> {
   }
 
   /** Returns the variables that a command needs in addition to its own ones, or in their place. */
-  variablesFor({ node, env, dir }: Command): Record<string, string> {
+  variablesFor({ node, env, dir }: CommandToRun): Record<string, string> {
     const port = this.cluster.mesh.httpsProxies.get(node)
     if (port === undefined) return {}
     const own = { ...process.env, ...env }

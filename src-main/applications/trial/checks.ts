@@ -3,7 +3,7 @@ import { message } from '@shared/languages/message'
 import type { CheckReading } from '@shared/run/records/check-reading'
 import type { DeclaredCheck, Question } from '@shared/descriptions/checks/check'
 import type { TrialStep } from '@shared/descriptions/trial'
-import { type ReadingContext, readChecks } from '../../checks/readings'
+import { type ReadingContext, takeCheckReadings } from '../../checks/readings'
 import type { Subjects } from '../../checks/subjects'
 import type { TrialSteps } from './steps'
 
@@ -27,7 +27,7 @@ export async function tryChecks(
     onBroken: () => undefined, // its requests have shown that
     onCredential: steps.lab.hide,
   }
-  const readings = await readChecks(subjects, context, checks)
+  const readings = await takeCheckReadings(subjects, context, checks)
   if (steps.isAborted()) return false
   const all = checks.map((check) => {
     const own = readings.filter(({ name }) => name === check.name)

@@ -17,7 +17,7 @@ import { freePorts, listening } from '../../lab/processes/ports'
 import { passOn } from '../../lab/processes/sockets'
 import { findLeaks, type Leak } from '../links/leaks'
 import { answerText, askedText } from '../nodes/ask'
-import { type Command, commandsOf, findPrograms, givenPorts } from '../nodes/commands'
+import { type CommandToRun, commandsOf, findPrograms, givenPorts } from '../nodes/commands'
 import { nodeFolder, prepareFolder } from '../nodes/folders'
 import { NodeProcesses } from '../nodes/node-processes'
 import { unmetCheck } from '../nodes/ready'
@@ -99,7 +99,7 @@ class ClusterTrial {
     this.steps.report(stopStep(left.join(', ')))
   }
 
-  private start(command: Command): void {
+  private start(command: CommandToRun): void {
     const { node, name } = command
     const child = this.processes.start([command])[0]!
     this.watched.add(child.pid!)

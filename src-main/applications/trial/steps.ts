@@ -10,8 +10,8 @@ import type { TrialStep } from '@shared/descriptions/trial'
 import { Lab } from '../../lab/lab'
 import { logEnd, logTail } from '../../lab/processes/logs'
 import type { DataFolder } from '../../lab/processes/paths'
-import { type NodeAnswer, answerText, ask, askedText } from '../nodes/ask'
-import { type Command, commandLine } from '../nodes/commands'
+import { type NodeAnswer, answerText, askNode, askedText } from '../nodes/ask'
+import { type CommandToRun, commandLine } from '../nodes/commands'
 import type { NodeProcesses } from '../nodes/node-processes'
 
 export const ANSWER_WITHIN_MS = 2_000
@@ -31,7 +31,7 @@ export function stepOf({ step, ...given }: GivenStep): TrialStep {
 }
 
 /** @param written the command as it stands in the description, which no shell will read */
-export function startStep(command: Command, written: string): GivenStep {
+export function startStep(command: CommandToRun, written: string): GivenStep {
   const word = shellSyntaxIn(written)
   const warning = word !== null && { warning: true, remedy: message.descriptions.texts.shellSyntax(word) }
   return { step: 'start', node: command.node, request: commandLine(command), ok: true, ...warning }
@@ -158,7 +158,7 @@ export class TrialSteps {
   }
 
   ask(asked: Ask, node: string, patterns: readonly Pattern[], values = VALUES): Promise<NodeAnswer> {
-    return ask(
+    return askNode(
       asked,
       this.context,
       node,

@@ -13,7 +13,7 @@ import {
   type ExperimentKind,
   type Family,
   type FaultKeys,
-  type Seen,
+  type EarlierResults,
   single,
   type Subject,
 } from './experiment'
@@ -34,7 +34,7 @@ export const withBadAnswers: Family = (subject, seen) => {
 }
 
 /** null = it can teach nothing on this service */
-type Choice = (subject: Subject, seen: Seen) => Experiment | null
+type Choice = (subject: Subject, seen: EarlierResults) => Experiment | null
 
 /** Requests may fail on the dead connections, but not for good. */
 const deadConnections: Choice = (subject, seen) => {

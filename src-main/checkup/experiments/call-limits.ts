@@ -5,7 +5,7 @@ import type { Plan } from '@shared/plan/plan'
 import { endsOf } from '@shared/run/figures/impact'
 import { callsPerRequest, linkIn } from './earlier'
 import type { Written } from './metrics'
-import type { Basis, Trial } from './experiment'
+import type { Basis, TimedExperiment } from './experiment'
 
 /** Three retries are common. More calls than that, relative to the run without a fault, are a retry storm. */
 const CALLS_FACTOR_MAX = 5
@@ -29,7 +29,7 @@ export const usualCalls = ({ plan, control }: Pick<Basis, 'plan' | 'control'>): 
  *
  * @param isCut no call reaches the service. Attempts on its links can't be counted then, so a limit could never hold
  */
-export function noStorms(service: string, isCut: boolean, trial: Trial): Written[] {
+export function noStorms(service: string, isCut: boolean, trial: TimedExperiment): Written[] {
   const http = httpLinks(trial.plan.cluster)
   return usualCalls(trial).flatMap(([link, calls]): Written[] => {
     const isBroken = endsOf(link)[1] === service
@@ -52,13 +52,13 @@ function shareOfUsers(link: string, { control }: Basis): number {
 }
 
 /** Returns that no caller on these links repeats a call before it may. */
-export const noEarlyRetries = (links: readonly string[], trial: Trial): Written[] =>
+export const noEarlyRetries = (links: readonly string[], trial: TimedExperiment): Written[] =>
   regular(links, trial)
     .filter((link) => isCalled(link, trial) || hasUsers(link, trial.plan))
     .map((link) => ({ metric: 'early_retries', fault: trial.fault, link, is: `<= ${EARLY_RETRIES_MAX}` }))
 
 /** Returns that no caller on these links goes on waiting when its own callers have given up. */
-export const noAbandonedCalls = (links: readonly string[], trial: Trial): Written[] =>
+export const noAbandonedCalls = (links: readonly string[], trial: TimedExperiment): Written[] =>
   regular(links, trial)
     .filter((link) => isCalled(link, trial))
     .map((link) => ({ metric: 'abandoned_calls', fault: trial.fault, link, is: `<= ${ABANDONED_CALLS_MAX}` }))

@@ -12,7 +12,7 @@ import {
   type Family,
   type FaultKeys,
   judgedKeys,
-  type Seen,
+  type EarlierResults,
   single,
 } from './experiment'
 
@@ -73,7 +73,7 @@ const SLOW_FOR_MS = 16_000
  *
  * @param hasCallers the delay also hits their links, so users notice it anyway
  */
-function slowForLong(roles: readonly Experiment[], hasCallers: boolean, { runs }: Seen): Experiment[] {
+function slowForLong(roles: readonly Experiment[], hasCallers: boolean, { runs }: EarlierResults): Experiment[] {
   const [crash, slow] = (['member-dies', 'member-slow'] as const).map((kind) =>
     roles.find((one) => one.kind === kind && judgedKeys(one)!.target.startsWith('leader')),
   )

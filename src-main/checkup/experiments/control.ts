@@ -2,7 +2,7 @@
 import { message } from '@shared/languages/message'
 import { has } from '@shared/plan/capabilities'
 import { USUAL_PROMISES } from '@shared/descriptions/sections/promises'
-import { dataKept, scopesOf } from './expectations'
+import { dataKept, requestScopes } from './expectations'
 import type { Written } from './metrics'
 import type { Experiment } from './experiment'
 import { shortestFaultMs } from './lengths'
@@ -16,7 +16,7 @@ export const CONTROL: Experiment = {
   demand: { kind: 'steady' },
   lengthMs: () => shortestFaultMs(USUAL_PROMISES),
   expect: (trial) => {
-    const scopes = scopesOf(trial)
+    const scopes = requestScopes(trial)
     return [
       // The plan of this run stays the same once the run is there.
       ...dataKept({ ...trial, control: null }),

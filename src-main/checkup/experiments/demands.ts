@@ -1,9 +1,9 @@
 /** The usual demands on a system whose nodes fail, each with the length of its fault and its expectations. */
 import { USUAL_PROMISES } from '@shared/descriptions/sections/promises'
 import { promisesOf } from '../base-plan'
-import { always, scopesOf, shortOutages } from './expectations'
+import { always, requestScopes, shortOutages } from './expectations'
 import type { Written } from './metrics'
-import type { Experiment, Trial } from './experiment'
+import type { Experiment, TimedExperiment } from './experiment'
 import { shortestFaultMs, wholeSeconds } from './lengths'
 
 export type Terms = Pick<Experiment, 'demand' | 'lengthMs' | 'expect'>
@@ -29,9 +29,9 @@ export const FAILOVER: Terms = {
 }
 
 /** `recovery` would also count the good time between a failover and a hiccup when the node returns. */
-function goodSeconds(trial: Trial): Written[] {
+function goodSeconds(trial: TimedExperiment): Written[] {
   const { fault, lengthMs, description } = trial
   const share = 1 - wholeSeconds(promisesOf(description).outageMs) / lengthMs
   const is = `>= ${Math.floor(share * 1_000) / 10}%`
-  return scopesOf(trial).map((one) => ({ metric: 'availability.slices', fault, during: 'fault', ...one, is }))
+  return requestScopes(trial).map((one) => ({ metric: 'availability.slices', fault, during: 'fault', ...one, is }))
 }

@@ -7,7 +7,7 @@ import type { Terms } from './demands'
 import { areOnlyFeeds, linkIn } from './earlier'
 import { always, atMost, leastGood, shortOutages } from './expectations'
 import type { Written } from './metrics'
-import { type Experiment, type Family, single, type Subject, type Trial } from './experiment'
+import { type Experiment, type Family, single, type Subject, type TimedExperiment } from './experiment'
 import { shortestFaultMs, wholeSeconds } from './lengths'
 
 const say = message.checkups.experiments
@@ -66,7 +66,7 @@ export const without = (service: string, isCut: boolean): Terms => ({
   expect: (trial) => [...always(trial), ...ofDependency(service, isCut, trial)],
 })
 
-function ofDependency(service: string, isCut: boolean, trial: Trial): Written[] {
+function ofDependency(service: string, isCut: boolean, trial: TimedExperiment): Written[] {
   const { fault, lengthMs } = trial
   const outages = shortOutages(trial)
   const { waitsMs } = promisesOf(trial.description)

@@ -8,7 +8,7 @@ import { MARGIN_MS } from '../base-plan'
 import { linkDuring } from './earlier'
 import { always, strayLimit } from './expectations'
 import type { Written } from './metrics'
-import type { Entry, Experiment, Family, Seen, Subject, Trial } from './experiment'
+import type { ExperimentFault, Experiment, Family, EarlierResults, Subject, TimedExperiment } from './experiment'
 import { startMsOf, wholeSeconds } from './lengths'
 
 const say = message.lifeCycle.experiments
@@ -62,7 +62,7 @@ export const deployment: Family = (subject, seen) => {
  * Only a balancer of the system can keep every request from failing. The lab's own also uses a replica that is draining
  * or not ready yet, and an only replica is away for a moment.
  */
-function gracefully({ service, nodes }: Subject, { fault, control }: Trial): Written[] {
+function gracefully({ service, nodes }: Subject, { fault, control }: TimedExperiment): Written[] {
   const killed: Written = { metric: 'shutdown.killed', fault, is: '== 0' }
   if (service.isWorker) return [killed]
   const { ok = 1, total = 1 } = control?.requests ?? {}
@@ -79,8 +79,8 @@ function gracefully({ service, nodes }: Subject, { fault, control }: Trial): Wri
 function delayOf(
   id: string,
   { service, nodes }: Subject,
-  { control, runs }: Seen,
-): { entry: Entry; after: string } | null {
+  { control, runs }: EarlierResults,
+): { entry: ExperimentFault; after: string } | null {
   const [busiest] = (control?.links ?? [])
     .filter(({ link }) => endsOf(link)[0] === service.name && !control!.unused_links?.includes(link))
     .flatMap(({ link, periods: [usual] }) =>

@@ -2,13 +2,13 @@
 import type { LinkPeriod, LinkResult } from '@shared/run/figures/impact'
 import type { ExpectationResult, Report } from '@shared/run/report'
 import { judgedPeriod } from '../judged'
-import type { Experiment, Seen } from './experiment'
+import type { Experiment, EarlierResults } from './experiment'
 
 /**
  * Returns the first usable run of each of these experiments that has one; null = one of them is not over yet. Later runs
  * are left out, so that a plan stays the same.
  */
-export const firstRuns = (ids: readonly string[], { control, runs }: Seen): Report[] | null =>
+export const firstRuns = (ids: readonly string[], { control, runs }: EarlierResults): Report[] | null =>
   control !== null && ids.every((id) => runs.has(id)) ? ids.flatMap((id) => runs.get(id)![0] ?? []) : null
 
 export const linkIn = (report: Report | null | undefined, link: string): LinkResult | undefined =>
@@ -19,11 +19,11 @@ export const linkDuring = (report: Report | undefined, link: string): LinkPeriod
   report && judgedPeriod(report, linkIn(report, link)?.periods ?? [])
 
 /** Returns those of the links that requests use without a fault; all of them, as long as that is not known. */
-export const inUse = (links: readonly string[], { control }: Seen): string[] =>
+export const inUse = (links: readonly string[], { control }: EarlierResults): string[] =>
   links.filter((link) => !control?.unused_links?.includes(link))
 
 /** Whether the links in use carry only feeds. No fault on single calls can act on them. */
-export function areOnlyFeeds(links: readonly string[], seen: Seen): boolean {
+export function areOnlyFeeds(links: readonly string[], seen: EarlierResults): boolean {
   const used = inUse(links, seen).map((link) => linkIn(seen.control, link))
   return used.length > 0 && used.every((one) => one?.feed && !(one.periods[0]?.calls ?? one.periods[0]?.sent_bytes))
 }

@@ -6,7 +6,7 @@ import { formatDuration } from '@shared/yaml/units'
 import { deriveProcessFacts } from '@shared/result/facts/facts'
 import { isWrongAnswer } from '@shared/run/figures/wrong-answer'
 import { canRead, feedsIn, promisesOf } from '../base-plan'
-import type { Basis, Trial } from './experiment'
+import type { Basis, TimedExperiment } from './experiment'
 import { checkOf, type Written } from './metrics'
 
 /**
@@ -38,7 +38,7 @@ export function dataKept(basis: Basis): Written[] {
 }
 
 /** Returns what every fault has to leave intact: the data, the recovery, and answers that are right. */
-export function always(trial: Trial): Written[] {
+export function always(trial: TimedExperiment): Written[] {
   const { fault, returnMs } = trial
   return [
     ...dataKept(trial),
@@ -49,7 +49,7 @@ export function always(trial: Trial): Written[] {
 }
 
 /** Users may not notice that a replica has died, that a worker is stuck, or that a feed has stopped. */
-function processesGoOn({ plan, control, fault, returnMs }: Trial): Written[] {
+function processesGoOn({ plan, control, fault, returnMs }: TimedExperiment): Written[] {
   if (!has(plan, 'services')) return []
   const exitsAnyway = control && deriveProcessFacts(control).exits.length > 0
   const hasWorker = plan.cluster.services.some(({ isWorker, calls }) => isWorker && calls.length > 0)
@@ -61,12 +61,12 @@ function processesGoOn({ plan, control, fault, returnMs }: Trial): Written[] {
 }
 
 /** Returns the requests that are judged separately: those of each name, or else those of the users. */
-export const scopesOf = ({ plan }: Basis): Pick<Written, 'op' | 'group'>[] =>
+export const requestScopes = ({ plan }: Basis): Pick<Written, 'op' | 'group'>[] =>
   has(plan, 'named-requests') ? requestsSent(plan).map(({ name }) => ({ op: name })) : [{ group: plan.loads[0]!.name }]
 
 /** Returns, for each scope, that no outage is longer than promised. */
-export const shortOutages = (trial: Trial): Written[] =>
-  scopesOf(trial).map((one) => ({
+export const shortOutages = (trial: TimedExperiment): Written[] =>
+  requestScopes(trial).map((one) => ({
     metric: 'unavailability.longest',
     fault: trial.fault,
     ...one,

@@ -68,7 +68,7 @@ export type Demand =
 export type FaultKeys = { fault: string; target: string } & Partial<Record<string, string>>
 
 /** An entry in the timeline of an experiment. */
-export interface Entry {
+export interface ExperimentFault {
   /** The judged entry has the id of its experiment. */
   id: string
   keys: FaultKeys
@@ -80,7 +80,7 @@ export interface Entry {
   endsEarlyMs?: number
 }
 
-export type TimedEntry = Required<Omit<Entry, 'endsEarlyMs'>>
+export type TimedEntry = Required<Omit<ExperimentFault, 'endsEarlyMs'>>
 
 export interface Experiment {
   id: string
@@ -91,16 +91,16 @@ export interface Experiment {
   /** the only link that is broken; absent = none, or all that lead to the service */
   link?: string
   /** empty = there is no fault */
-  entries: Entry[]
+  entries: ExperimentFault[]
   demand: Demand
   /** the ids of the experiments from whose runs it follows; until those are over, it is a placeholder */
   after?: string[]
   /** Returns how long the judged fault lasts, in ms. */
   lengthMs(basis: Basis): number
   /** Returns the expectations of its plan. The first one that names a fault must name the judged one. */
-  expect(trial: Trial): Written[]
+  expect(trial: TimedExperiment): Written[]
   /** Returns values that its plan has instead of the usual ones, by their paths. */
-  values?(trial: Trial): Record<string, string>
+  values?(trial: TimedExperiment): Record<string, string>
   /** Returns why a run without a finding has not put the system to the test; null = it has. */
   whyUnmet?(report: Report): Message | null
   /** the ids of the milder experiments whose broken limits it leaves out; absent = it has all its limits */
@@ -127,7 +127,7 @@ export interface Basis {
 }
 
 /** An experiment whose times are settled. */
-export interface Trial extends Basis {
+export interface TimedExperiment extends Basis {
   /** the id of the judged fault */
   fault: string
   lengthMs: number
@@ -136,14 +136,14 @@ export interface Trial extends Basis {
 }
 
 /** What the runs of a check-up have shown so far. */
-export interface Seen {
+export interface EarlierResults {
   /** the run without a fault; null = there is none yet */
   control: Report | null
   /** the usable runs by the id of their experiment: those on fresh systems first, and then the oldest */
   runs: ReadonlyMap<string, readonly Report[]>
 }
 
-export const NOTHING_SEEN: Seen = { control: null, runs: new Map() }
+export const NOTHING_SEEN: EarlierResults = { control: null, runs: new Map() }
 
 /** A service with its place in the system. */
 export interface Subject {
@@ -160,7 +160,7 @@ export interface Subject {
 }
 
 /** Returns the experiments of one family on a service. An id must mean the same plan once it has been returned. */
-export type Family = (subject: Subject, seen: Seen) => Experiment[]
+export type Family = (subject: Subject, seen: EarlierResults) => Experiment[]
 
 /** Returns the id and the timeline of an experiment with one fault. */
 export const single = (id: string, keys: FaultKeys): Pick<Experiment, 'id' | 'entries'> => ({
@@ -172,7 +172,7 @@ export const single = (id: string, keys: FaultKeys): Pick<Experiment, 'id' | 'en
 export const judgedKeys = ({ id, entries }: Pick<Experiment, 'id' | 'entries'>): FaultKeys | null =>
   entries.find((entry) => entry.id === id)?.keys ?? null
 
-export const rankOf = ({ kind }: Experiment): number => RANKS[kind]
+export const experimentRank = ({ kind }: Experiment): number => RANKS[kind]
 
 /** Returns the service that the requests have to do without; null = the experiment is of another kind. */
 export const missingIn = ({ demand }: Experiment): string | null =>

@@ -9,7 +9,7 @@ import { isWorker, linksTowards } from '../paths'
 import { CALLS_MIN } from './call-limits'
 import { callsTo, without } from './dependencies'
 import { beyond, callsPerRequest, firstRuns, hasNoRecovery, inUse, linkDuring } from './earlier'
-import type { Entry, Family } from './experiment'
+import type { ExperimentFault, Family } from './experiment'
 
 /** A link has taken over if it carries this many times its usual calls, and more than chance explains. */
 const CALLS_FACTOR_MIN = 1.6
@@ -35,9 +35,12 @@ export const withoutFallback: Family = (subject, seen) => {
 
   const id = `${service.name}-fallback`
   const { lengthMs, expect } = without(service.name, true)
-  const first: Entry = { id: `${id}-cause`, keys: { fault: 'partition', target: callsTo(subject), mode: 'refuse' } }
+  const first: ExperimentFault = {
+    id: `${id}-cause`,
+    keys: { fault: 'partition', target: callsTo(subject), mode: 'refuse' },
+  }
   // The lab sees the calls that a stall holds up. It would not see attempts to connect under a drop.
-  const silent = fallbacks.map((target, at): Entry => ({
+  const silent = fallbacks.map((target, at): ExperimentFault => ({
     id: at === 0 ? id : `${id}-${at + 1}`,
     keys: { fault: 'partition', target, mode: 'stall' },
     atMs: MARGIN_MS,

@@ -16,8 +16,8 @@ import { duringFault, judgedPeriod } from '../judged'
 import { isWorker } from '../paths'
 import { firstRuns, hasNoRecovery, inUse, timeoutMsIn } from './earlier'
 import { always } from './expectations'
-import type { Entry, Experiment, Seen } from './experiment'
-import { BELOW, delayOfAnswers, rounded } from './timeouts'
+import type { ExperimentFault, Experiment, EarlierResults } from './experiment'
+import { BELOW, delayOfAnswers, roundToTens } from './timeouts'
 
 const say = message.linkExperiments
 
@@ -35,7 +35,7 @@ const DELAY_MS = 500
 const ERROR_SHARE = '30%'
 
 /** Returns the experiments on the whole system. */
-export function underLoad(plan: Plan, seen: Seen): Experiment[] {
+export function underLoad(plan: Plan, seen: EarlierResults): Experiment[] {
   if (!has(plan, 'services')) return []
   const usualPerS = seen.control?.goodput?.asked_per_s ?? totalRatePerS(plan)
   const factor = Math.floor(Math.min(FACTOR_MAX, RATE_MAX / usualPerS))
@@ -60,11 +60,11 @@ function lower(plan: Plan, spikeFactor: number): Experiment[] {
 }
 
 /** Slow dependencies lower the capacity, so queues build up even in a system that has kept up with the spike. */
-function withDelays(plan: Plan, factor: number, seen: Seen): Experiment[] {
+function withDelays(plan: Plan, factor: number, seen: EarlierResults): Experiment[] {
   const { links, after, earlier } = lastLinks(linkNames(plan.cluster), () => 'slow', plan, seen)
   const id = 'spike-with-delays'
   const delays = links.map((link, at) => {
-    const ms = rounded(Math.min(DELAY_MS, BELOW * (timeoutMsIn(earlier, link) ?? Infinity)))
+    const ms = roundToTens(Math.min(DELAY_MS, BELOW * (timeoutMsIn(earlier, link) ?? Infinity)))
     return delayOfAnswers(`${id}-${at + 1}`, { link, ms })
   })
   const name = say.names.spikeWithDelays(factor, calledOn(links))
@@ -72,13 +72,13 @@ function withDelays(plan: Plan, factor: number, seen: Seen): Experiment[] {
 }
 
 /** Hundreds of calls fail, which uses up what each failure leaks: a permit, a connection, or a place in a queue. */
-function withErrors(plan: Plan, factor: number, seen: Seen): Experiment[] {
+function withErrors(plan: Plan, factor: number, seen: EarlierResults): Experiment[] {
   const traitsOn = (link: string) =>
     traitsOf(plan.cluster.services.find(({ name }) => name === endsOf(link)[1])!.speaks)
   const kindOn = (link: string): string => (traitsOn(link).hasStatuses ? 'failing' : 'errors')
   const { links, after } = lastLinks(countedLinks(plan.cluster), kindOn, plan, seen)
   const id = 'spike-with-errors'
-  const errors = links.map((target, at): Entry => ({
+  const errors = links.map((target, at): ExperimentFault => ({
     id: `${id}-${at + 1}`,
     keys: {
       ...(traitsOn(target).hasStatuses
@@ -98,7 +98,7 @@ function withErrors(plan: Plan, factor: number, seen: Seen): Experiment[] {
  *
  * @param kindOn returns the kind of the experiment with that fault
  */
-function lastLinks(all: readonly string[], kindOn: (link: string) => string, plan: Plan, seen: Seen) {
+function lastLinks(all: readonly string[], kindOn: (link: string) => string, plan: Plan, seen: EarlierResults) {
   const used = inUse(all, seen).filter((link) => !isWorker(endsOf(link)[0], plan))
   const last = deepestLinks(used)
   const aloneOn = (link: string): string => `${endsOf(link)[1]}-${kindOn(link)}`
@@ -117,7 +117,7 @@ const loaded = (
   id: 'spike' | 'spike-lower' | 'spike-with-delays' | 'spike-with-errors',
   { loads }: Plan,
   factor: number,
-  others: Entry[],
+  others: ExperimentFault[],
 ): Omit<Experiment, 'name'> => ({
   id,
   kind: id === 'spike-lower' ? SPIKE : id,

@@ -4,9 +4,9 @@ import { linkTraits } from '@shared/run/figures/impact'
 import type { Report } from '@shared/run/report'
 import { promisesOf } from '../base-plan'
 import { FAILOVER, RESTART, RETURN, type Terms } from './demands'
-import { always, scopesOf } from './expectations'
+import { always, requestScopes } from './expectations'
 import type { Written } from './metrics'
-import { type Entry, type Experiment, type Family, single, type Subject } from './experiment'
+import { type ExperimentFault, type Experiment, type Family, single, type Subject } from './experiment'
 import { wholeSeconds } from './lengths'
 
 const say = message.lifeCycle.experiments
@@ -54,7 +54,11 @@ function atWork(dies: Experiment, subject: Subject, control: Report | null): Exp
     used.find((one) => linkTraits(one).callsApplication) ?? used.find((one) => linkTraits(one).dataIn === 'tables')
   )?.link
   if (!isChecked(subject) || link === undefined || used.length < 2) return dies
-  const held: Entry = { id: `${id}-held`, keys: { fault: 'partition', target: link, mode: 'drop' }, forMs: 2 * HELD_MS }
+  const held: ExperimentFault = {
+    id: `${id}-held`,
+    keys: { fault: 'partition', target: link, mode: 'drop' },
+    forMs: 2 * HELD_MS,
+  }
   return { ...dies, name: say.killedAtWork(name), entries: [held, { ...entries[0]!, atMs: HELD_MS }] }
 }
 
@@ -91,7 +95,7 @@ const avoided = (replicas: number): Terms => ({
   lengthMs: ({ description }) => wholeSeconds(3 * promisesOf(description).outageMs),
   expect: (trial) => [
     ...always(trial),
-    ...scopesOf(trial).map((one): Written => ({
+    ...requestScopes(trial).map((one): Written => ({
       metric: 'availability',
       fault: trial.fault,
       during: 'fault',

@@ -12,7 +12,7 @@ import { linkNames } from '@shared/plan/topology/services'
 import { hasCalls } from '@shared/run/figures/impact'
 import { inLine } from '../base-plan'
 import { areOnlyFeeds } from './earlier'
-import type { Basis, Experiment, Seen } from './experiment'
+import type { Basis, Experiment, EarlierResults } from './experiment'
 
 /** The search may take this long. It tries the cheapest faults first, and `faultline calls` does the rest. */
 const BUDGET_MS = { base: 15_000, eachRequest: 15_000, max: 120_000 }
@@ -30,7 +30,7 @@ const SEARCH: Experiment = {
 }
 
 /** Returns the experiment, unless the system makes no call that the lab can read. */
-export function onSingleCalls(plan: Plan, seen: Seen): Experiment[] {
+export function onSingleCalls(plan: Plan, seen: EarlierResults): Experiment[] {
   const { control } = seen
   if (!has(plan, 'services') || !has(plan, 'named-requests') || linkNames(plan.cluster).length === 0) return []
   const isUsed = (link: string): boolean => !control?.unused_links?.includes(link) && !areOnlyFeeds([link], seen)

@@ -8,7 +8,7 @@ import { stalled } from './bad-answers'
 import { noAbandonedCalls } from './call-limits'
 import { SLOW_CALL_MS, without } from './dependencies'
 import { areOnlyFeeds, beyond, callsPerRequest, firstRuns, inUse, linkIn, timeoutMsIn } from './earlier'
-import type { Entry, Experiment, Family, Seen, Subject } from './experiment'
+import type { ExperimentFault, Experiment, Family, EarlierResults, Subject } from './experiment'
 import { wholeSeconds } from './lengths'
 
 const say = message.linkExperiments.names
@@ -42,7 +42,7 @@ export const aroundTimeouts: Family = (subject, seen) => {
   const below = links.flatMap((link): Delay[] => {
     const timeoutMs = earlier ? timeoutMsIn(earlier, link) : USUAL_TIMEOUT_MS
     if (timeoutMs === null || timeoutMs > TIMEOUT_MS_MAX) return []
-    const ms = rounded(BELOW * timeoutMs)
+    const ms = roundToTens(BELOW * timeoutMs)
     // The usual delay has piled up about as many calls, unless they timed out and a breaker stopped them.
     const isNew = timeoutMs > SLOW_CALL_MS ? ms > ABOVE * SLOW_CALL_MS : ms >= PILING_MS_MIN && hasStopped(link, slow)
     return isNew ? [{ link, ms }] : []
@@ -50,7 +50,7 @@ export const aroundTimeouts: Family = (subject, seen) => {
   const above = links.flatMap((link): Delay[] => {
     const timeoutMs = earlier ? (timeoutMsIn(earlier, link) ?? longestWaitMs(silent)) : USUAL_TIMEOUT_MS
     if (timeoutMs === null || timeoutMs <= SLOW_CALL_MS || timeoutMs > TIMEOUT_MS_MAX) return []
-    return [{ link, ms: rounded(Math.max(ABOVE * timeoutMs, timeoutMs + LATE_MS_MIN)) }]
+    return [{ link, ms: roundToTens(Math.max(ABOVE * timeoutMs, timeoutMs + LATE_MS_MIN)) }]
   })
   const users = usersOf(links, seen, slow)
   return (
@@ -100,12 +100,12 @@ function delayed(
 const longestOf = (delays: readonly Delay[]): number => Math.max(...delays.map(({ ms }) => ms))
 
 /** The call arrives in time, so it acts even if its caller gives up. */
-export const delayOfAnswers = (id: string, { link, ms }: Delay): Entry => ({
+export const delayOfAnswers = (id: string, { link, ms }: Delay): ExperimentFault => ({
   id,
   keys: { fault: 'latency', target: endsOf(link).toReversed().join('->'), latency: formatDuration(ms) },
 })
 
-export const rounded = (ms: number): number => Math.round(ms / 10) * 10
+export const roundToTens = (ms: number): number => Math.round(ms / 10) * 10
 
 /** Whether a caller made clearly fewer calls during the fault of a run than before it. */
 function hasStopped(link: string, report: Report | undefined): boolean {
@@ -126,7 +126,7 @@ function longestWaitMs(silent: Report | undefined): number | null {
 }
 
 /** Returns the names of the requests that use these links. If the baseline doesn't tell, they are those that a delay slowed. */
-function usersOf(links: readonly string[], { control }: Seen, slow: Report | undefined): string[] {
+function usersOf(links: readonly string[], { control }: EarlierResults, slow: Report | undefined): string[] {
   const known = links.map((link) => linkIn(control, link)?.used_by ?? null)
   if (!known.includes(null)) return known.flatMap((names) => names!)
   return (control?.impact?.[0]?.requests ?? []).flatMap(({ name, response_ms: usual }) => {

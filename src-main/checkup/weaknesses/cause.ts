@@ -36,7 +36,7 @@ export interface Explanation {
   weight?: number
 }
 
-export interface Cause {
+export interface WeaknessRule {
   kind: WeaknessKind
   /** Returns nothing unless the run has the evidence. */
   explain(one: Case): Explanation[]

@@ -19,7 +19,7 @@ export const endingOf = ({ error }: RequestImpact): RequestEnding =>
       ? 'unanswered'
       : 'error'
 
-export const badShareOf = ({ good, total }: RequestImpact): number => (total === 0 ? 0 : 1 - good / total)
+export const badRequestShare = ({ good, total }: RequestImpact): number => (total === 0 ? 0 : 1 - good / total)
 
 /** A request that fails this often fails as a rule. */
 export const MOST = 0.8
@@ -33,12 +33,12 @@ export const aftermathIn = (report: Report): Aftermath | undefined =>
 export const stillFailing = (report: Report): RequestImpact[] => {
   const hurt = hurtAfterwards(report)
   // The others may only have shared the first moments.
-  return hurt.filter((one) => badShareOf(one) >= badShareOf(hurt[0]!) / 2)
+  return hurt.filter((one) => badRequestShare(one) >= badRequestShare(hurt[0]!) / 2)
 }
 
 /** Returns all requests that fail after the fault, the worst first. */
 export const hurtAfterwards = (report: Report): RequestImpact[] =>
-  (aftermathIn(report)?.requests ?? []).filter(isHurt).sort((a, b) => badShareOf(b) - badShareOf(a))
+  (aftermathIn(report)?.requests ?? []).filter(isHurt).sort((a, b) => badRequestShare(b) - badRequestShare(a))
 
 export const symptomNames = (symptoms: readonly ExpectationResult[]): string[] => [
   ...new Set(symptoms.flatMap(({ op }) => op ?? [])),

@@ -14,7 +14,7 @@ import { missedFor } from '../findings'
 import { duringFault } from '../judged'
 import { canReach } from '../paths'
 import type { ExperimentRuns } from '../rows'
-import { badShareOf, endingOf, factsOf, isHurt, MOST } from './evidence'
+import { badRequestShare, endingOf, factsOf, isHurt, MOST } from './evidence'
 
 /** How the requests of one name fared in one experiment, the worst first. `late` ones got the right answer. */
 const OUTCOMES = ['wrong-answers', 'hangs', 'fails', 'late', 'works'] as const
@@ -88,7 +88,7 @@ export class CheckupObservations {
     // A cache can carry a request through one short fault, and expire in the next one.
     const hasFallback =
       hasSurvived &&
-      (this.callersOf(service)?.includes(request) ?? failed.some(({ impact }) => badShareOf(impact) >= MOST))
+      (this.callersOf(service)?.includes(request) ?? failed.some(({ impact }) => badRequestShare(impact) >= MOST))
     return hasFallback || this.isBystander(request, service) ? 'needless' : 'needed'
   }
 
@@ -165,5 +165,5 @@ function judgeOutcome(impact: RequestImpact, run: StudyRun): Outcome | null {
   if (impact.total < REQUESTS_MIN) return null
   if (!isHurt(impact)) return (impact.unsent ?? 0) > impact.total ? null : 'works'
   if (endingOf(impact) === 'late') return 'late'
-  return badShareOf(impact) >= FAILING_SHARE_MIN ? 'fails' : null
+  return badRequestShare(impact) >= FAILING_SHARE_MIN ? 'fails' : null
 }

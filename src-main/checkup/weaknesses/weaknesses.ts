@@ -8,13 +8,13 @@ import type { Checkup, CheckupRow } from '@shared/checkup/checkup'
 import type { StudyRun } from '@shared/run/studies/study'
 import type { Weakness } from '@shared/checkup/weaknesses'
 import { type FindingKind, FINDINGS, type WeaknessKind } from '@shared/vocabulary/checkup'
-import type { SearchResult } from '../call-by-call'
+import type { CallByCallRows } from '../call-by-call'
 import { findingOf } from '../experiments/metrics'
 import type { Basis } from '../experiments/experiment'
 import { type Count, countsOf, isConfirmed, isFresh, missedFor } from '../findings'
 import { type ExperimentRuns, caveatOf } from '../rows'
 import type { Explanation } from './cause'
-import { CAUSES } from './causes'
+import { WEAKNESS_RULES } from './causes'
 import { affectedRequests } from './evidence'
 import { notExamined } from './not-examined'
 import { CheckupObservations } from './reliance'
@@ -27,7 +27,7 @@ export function diagnosisOf(
   attempts: readonly ExperimentRuns[],
   rows: readonly CheckupRow[],
   basis: Basis,
-  searched: SearchResult,
+  searched: CallByCallRows,
 ): Pick<Checkup, 'weaknesses' | 'matrix' | 'likely_needs' | 'not_examined'> {
   const observed = new CheckupObservations(attempts, basis)
   const parts = rows.flatMap((row) => {
@@ -68,7 +68,7 @@ function partsOf(attempt: ExperimentRuns, observed: CheckupObservations): Part[]
   const missed = new Map(runs.map((run) => [run, counts.flatMap(({ finding }) => missedFor(run, finding))]))
   const onFresh = new Set(runs.filter(isFresh).flatMap((run) => missed.get(run)!.map(keyOf)))
   const parts: Part[] = []
-  for (const { kind, explain } of CAUSES)
+  for (const { kind, explain } of WEAKNESS_RULES)
     for (const run of runs) {
       const symptoms = missed.get(run)!.filter((symptom) => open.has(keyOf(symptom)))
       if (symptoms.length === 0) continue

@@ -7,7 +7,7 @@ import type { ExpectationResult, Report } from '@shared/run/report'
 import { judgedFault } from '../judged'
 import { noticedFor } from '../sentences'
 import type { Case } from './cause'
-import { aftermathIn, badShareOf, endingOf, factsOf, MOST, stillFailing, affectedRequests } from './evidence'
+import { aftermathIn, badRequestShare, endingOf, factsOf, MOST, stillFailing, affectedRequests } from './evidence'
 
 const say = message.weaknesses.seen
 
@@ -18,7 +18,7 @@ export function outcomesOf(requests: readonly RequestImpact[]): Message[] {
     ({ error }) => error!.error,
   )
   return [...alike.values()].slice(0, ERRORS_MAX).map((same) => {
-    const shares = same.map(badShareOf)
+    const shares = same.map(badRequestShare)
     const names = same.map(({ name }) => name)
     return say.during(names, Math.min(...shares), Math.max(...shares), endingOf(same[0]!), same[0]!.error!.error)
   })
@@ -34,14 +34,14 @@ export function sufferingOf(symptoms: readonly ExpectationResult[], { report, ba
 }
 
 /** Says how requests fared after the fault had ended. */
-export function aftermathOf(symptoms: readonly ExpectationResult[], { report, basis }: Case): Message[] {
+export function describeAftermath(symptoms: readonly ExpectationResult[], { report, basis }: Case): Message[] {
   const after = aftermathIn(report)
   const alike = Map.groupBy(stillFailing(report), ({ error }) => error!.error)
   if (after === undefined || alike.size === 0) return [noticedFor(symptoms, report, basis)]
   const isOver = judgedFault(report)!.restored_ms !== null
   return [...alike.values()].slice(0, ERRORS_MAX).map((same) => {
     const names = same.map(({ name }) => name)
-    const isAll = same.every((one) => badShareOf(one) >= MOST)
+    const isAll = same.every((one) => badRequestShare(one) >= MOST)
     return say.after(names, isAll, after.to_ms - after.from_ms, isOver, endingOf(same[0]!), same[0]!.error!.error)
   })
 }

@@ -17,7 +17,7 @@ import {
   checkupStudy,
   examineSystem,
   listCheckups,
-  previewOf,
+  previewCheckup,
   usableRemedies,
 } from '../../checkup/checkups'
 import { findingDrills } from '../../training/findings'
@@ -147,7 +147,7 @@ function inShort(run: StudyRun): string {
 }
 
 function listExperiments(examined: Examined, out: Output): void {
-  const { experiments, durationMs, expectedMs } = previewOf(examined)
+  const { experiments, durationMs, expectedMs } = previewCheckup(examined)
   out.line(aligned(experiments.map(({ id, name }) => [id, translated(name)])).join('\n'))
   out.line(`\n${screen.about(experiments.length, roughTime(expectedMs))}`)
   out.line(help.order)

@@ -30,7 +30,7 @@ import { onInterrupt } from '../interrupt'
 import { aligned, definitionList } from '../layout'
 import { flag, optional, optionalWord } from '../options'
 import { planOptions, withValues } from '../plan-file'
-import { stateOf } from '../progress'
+import { serviceStateText } from '../progress'
 import { terminalSummary } from '../summary'
 import { trustOption, trustSystemOf } from '../trust'
 import { takeTurn, waitOption } from '../turn'
@@ -149,7 +149,7 @@ function statusPrinter(print: (line: string) => void): (frame: LiveFrame) => voi
     nextMs = nowMs + STATUS_EVERY_MS
     const { status } = texts.story
     const parts = [
-      stateOf({ state, reason }),
+      serviceStateText({ state, reason }),
       ...(load.availability === null ? [] : [say.good(share(load.availability))]),
       ...requests.flatMap(({ name, availability, error }) => (error === null ? [] : `${name} ${share(availability)}`)),
       `p99 ${load.p99 === null ? duration(load.max) : liveP99Text(load)}`,

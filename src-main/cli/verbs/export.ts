@@ -19,7 +19,7 @@ import { newKubernetesTarget, parseKubernetesTarget } from '../../export/target'
 import { createFile, requireOutput, writeFiles } from '../../files/write'
 import { optional, required } from '../options'
 import { BadPlan } from '../output'
-import { planArgument, planOptions, readPlan, readText, seedFor } from '../plan-file'
+import { planArgument, planOptions, readPlan, readFileOrStdin, seedFor } from '../plan-file'
 import { choice, path, text as anyText, usageError } from '../values'
 import { verb } from '../verb'
 
@@ -116,14 +116,14 @@ function targetIn<T>(dir: string, first: () => string, parse: (text: string) => 
     requireOutput(dir, 'export', [TARGET])
     writeFiles(dir, 'export', { [TARGET]: text })
   } else if (!existsSync(file)) createFile(file, first(), 'export')
-  const { value, problems } = parse(readText(file))
+  const { value, problems } = parse(readFileOrStdin(file))
   if (value === null) throw new BadPlan(file, problems, 'target')
   return value
 }
 
 function upLine(file: string): UpLine {
   try {
-    const line = JSON.parse(readText(file, 'cluster')) as UpLine
+    const line = JSON.parse(readFileOrStdin(file, 'cluster')) as UpLine
     if (Array.isArray(line?.nodes) && typeof line.toxiproxy === 'string') return line
   } catch (error) {
     if (!(error instanceof SyntaxError)) throw error

@@ -23,7 +23,7 @@ import { EXIT } from '../../setup/exit-codes.mjs'
 import { tellGitHub } from '../github'
 import { flag, optional, withDefault, words } from '../options'
 import { note, type Output } from '../output'
-import { planOptions, readText } from '../plan-file'
+import { planOptions, readFileOrStdin } from '../plan-file'
 import { verboseOption } from '../progress'
 import { type NamedPlan, readPlans, repeatRuns } from '../repeating'
 import { summaryOfDocument } from '../summary'
@@ -122,5 +122,5 @@ function readBaselines(place: string): GateBaseline[] {
         .map((name) => join(place, name))
     : [place]
   if (files.length === 0) throw usageError(emptyFolder(place), saveBaseline)
-  return files.flatMap((file) => parseBaselines(readText(file, 'baseline'), file))
+  return files.flatMap((file) => parseBaselines(readFileOrStdin(file, 'baseline'), file))
 }

@@ -18,7 +18,7 @@ import { requireOutput } from '../../files/write'
 import { render } from '../../report/formats'
 import { exporter, exportOptions } from '../export'
 import { optional, required } from '../options'
-import { planOptions, readInPieces, readPlan, readText, seedFor } from '../plan-file'
+import { planOptions, readInPieces, readPlan, readFileOrStdin, seedFor } from '../plan-file'
 import { exitOf, terminalSummary } from '../summary'
 import { path, planName, text, usageError } from '../values'
 import { verb } from '../verb'
@@ -46,7 +46,7 @@ export const judge = verb({
     const hasReadings = plan.workload.checks !== undefined && existsSync(checked)
     const readings = hasReadings ? parseReadings([...readInPieces(checked)].join(''), checked, load) : []
     if (readings === null) out.line(texts.declaredChecks.file.ofOtherHistory(checked))
-    const faults = readJournal(readText(options.journal, 'journal'), {
+    const faults = readJournal(readFileOrStdin(options.journal, 'journal'), {
       title: plan.title,
       ids: unfold(plan, seed).map(({ id }) => id),
       span: spanOfHistory(load),

@@ -3,7 +3,7 @@ import { message } from '@shared/languages/message'
 import { findElectron } from '../../setup/electron.mjs'
 import { hasDisplay } from '../../setup/packages.mjs'
 import { say } from '../../setup/say.mjs'
-import { openWindow } from '../../setup/window.mjs'
+import { startWindow } from '../../setup/window.mjs'
 import { verb } from '../verb'
 
 export const open = verb({
@@ -11,7 +11,7 @@ export const open = verb({
   async run() {
     if (!hasDisplay())
       throw new FaultlineError('missing', message.commands.open.noDisplay, message.commands.open.useDesktop)
-    const obstacle = await openWindow(await findElectron({ log: say }), [])
+    const obstacle = await startWindow(await findElectron({ log: say }), [])
     throw new FaultlineError('missing', obstacle.message, obstacle.remedy)
   },
 })

@@ -21,7 +21,7 @@ import {
   isAsWanted,
   isRecoveryPlan,
   formatScenarioRun,
-  marked,
+  betweenMarkers,
   mergedTable,
   pad,
   recoveryPlan,
@@ -257,5 +257,5 @@ function saveTable<R extends Pick<ReportModel, 'report'>>(
   if (conclusive.length === 0) return
   const file = resourcePath('handbook', 'evidence', 'scenarios.md')
   const page = readFileSync(file, 'utf8')
-  replaceFile(file, withMarked(page, name, table(marked(page, name), conclusive)))
+  replaceFile(file, withMarked(page, name, table(betweenMarkers(page, name), conclusive)))
 }

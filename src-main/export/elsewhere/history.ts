@@ -23,7 +23,7 @@ import { seededRandom } from '@shared/stats/random'
 import { merged } from '../../judge/intervals'
 import { activeMs } from '../exported'
 import type { JournalEvidence, JournalMoment } from '../journal-entries'
-import { type WallSpan, spanOf, spanText, timeText } from '../journal-times'
+import { type WallSpan, wallSpanOf, spanText, timeText } from '../journal-times'
 
 const say = message.journals
 
@@ -67,7 +67,7 @@ export function checkSameTime(recorded: RunElsewhere): void {
   const history = spanOfHistory(recorded)
   const isBefore = faults.some(({ requestedMs }) => requestedMs < history.fromMs - PRECISION_MS)
   if (faults.length === 0 || (!isBefore && faults.some(({ requestedMs }) => requestedMs <= history.toMs))) return
-  const journal = spanOf(faults.flatMap(({ requestedMs, endedMs }) => [requestedMs, endedMs ?? requestedMs]))
+  const journal = wallSpanOf(faults.flatMap(({ requestedMs, endedMs }) => [requestedMs, endedMs ?? requestedMs]))
   const plannedMs = Math.min(...unfold(plan, seed).map((spec) => faultTimes(spec, plan).atMs))
   const offMs = journal.fromMs - history.fromMs - plannedMs
   const zoneMs = Math.round(offMs / QUARTER_HOUR_MS) * QUARTER_HOUR_MS

@@ -13,13 +13,13 @@ import type { OperationRecord } from '@shared/run/records/operation'
 import { requestsOf } from '@shared/descriptions/client/client'
 import { fill } from '@shared/descriptions/texts/placeholders'
 import { usedVariables } from '@shared/descriptions/texts/secrets'
-import type { Address } from '../../load/attempt'
+import type { HostAndPort } from '../../load/attempt'
 import { prepareNamed } from '../../load/named/prepare'
 import type { WorkloadConfig } from '../../load/protocol'
 import { Lab } from '../../lab/lab'
 import { RunClock } from '../../lab/processes/clock'
 import type { DataFolder } from '../../lab/processes/paths'
-import { Generator, workloadOf } from '../../run/generator'
+import { GeneratorProcess, generatorConfig } from '../../run/generator'
 import { ReadBack } from '../../checks/read-back'
 import { loadPlanDescription } from '../../applications/loading/located'
 
@@ -31,7 +31,7 @@ const LONGER_MAX = 2
 const EXPERIMENT_START_MS_MAX = 60_000
 
 /** Where clients reach a node, or a replica of a service. */
-export interface LoadTarget extends Address {
+export interface LoadTarget extends HostAndPort {
   id: string
   /** empty in a cluster */
   service: string
@@ -73,7 +73,7 @@ export async function sendLoad(
   const clock = new RunClock()
   const nodes = targets.map(({ id, host, port }) => ({ id, host, port }))
   const config: WorkloadConfig = {
-    ...workloadOf(
+    ...generatorConfig(
       plan,
       seed,
       clock,
@@ -91,11 +91,11 @@ export async function sendLoad(
   void halted.then(() => (isHalted = true))
   const lab = new Lab(data)
   const operations: OperationRecord[] = []
-  let generator: Generator | null = null
+  let generator: GeneratorProcess | null = null
   let startedWallMs = 0
   try {
     const broken = new Promise<never>((_resolve, reject) => {
-      generator = new Generator(lab, config, {
+      generator = new GeneratorProcess(lab, config, {
         batch: (batch) => {
           toRead.add(batch.operations)
           for (const operation of batch.operations) operations.push(operation)
@@ -135,7 +135,7 @@ export async function sendLoad(
     if (operations.length === 0) throw failure
     return { operations: operations.toSorted((a, b) => a.start_ns - b.start_ns), startedWallMs, notSent: 0, failure }
   } finally {
-    const isGone = (await (generator as Generator | null)?.end()) ?? true
+    const isGone = (await (generator as GeneratorProcess | null)?.end()) ?? true
     await lab.close(isGone)
   }
 }

@@ -12,7 +12,7 @@ import { SOURCE_BYTES_MAX } from '@shared/drafts/types'
 import { type OnUse, type Variables, parseEnvFile } from '@shared/descriptions/compose/interpolation'
 import { z } from 'zod'
 import { askCompose, findCompose } from './compose'
-import { type PrintedFormat, readProject } from './round-trip'
+import { type PrintedFormat, parseComposeConfig } from './round-trip'
 
 export type { ResolvedProject }
 
@@ -114,7 +114,7 @@ function configOf(
   if (ended.status === null) throw refusal(ended.error?.message ?? `${ended.signal}`)
   if (/COMPOSE_EXPERIMENTAL_\w+_REMOTE/.test(ended.stderr) && ended.status !== 0)
     return new FaultlineError('usage', say.remoteFiles(paths[0]!), say.copyRemoteFiles)
-  const project = resolvedProject.safeParse(readProject(ended.stdout, ended.format)).data
+  const project = resolvedProject.safeParse(parseComposeConfig(ended.stdout, ended.format)).data
   return ended.status === 0 && project ? project : refusal(reasonIn(ended.stderr, inputs))
 }
 

@@ -45,7 +45,7 @@ export function writeProject(project: ResolvedProject): string {
 }
 
 /** Returns what `compose config` has printed, with literal texts; null if it is not in that format. */
-export function readProject(printed: string, format: PrintedFormat): unknown {
+export function parseComposeConfig(printed: string, format: PrintedFormat): unknown {
   const text = printed.split('$$').join('$') // Compose prints each `$` twice, in keys too
   try {
     if (format === 'json') return JSON.parse(text, withAllDigits)

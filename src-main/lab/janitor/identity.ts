@@ -38,7 +38,7 @@ export function identify(pid: number, token: string | null = null): Identity | n
 }
 
 /** @returns true only if the recorded process still exists, and false for another process with its pid */
-export function isSame(identity: Identity): boolean {
+export function isSameProcess(identity: Identity): boolean {
   if (!Number.isSafeInteger(identity.pid) || identity.pid <= 1) return false
   const state = stateOf(identity.pid)
   if (!state || state.startTime !== identity.startTime || identity.bootId !== platform.bootId()) return false
@@ -67,11 +67,11 @@ const KILL_WAIT_MS = 3000
  * signal, and its pid be reused. That is very unlikely, since pids are assigned in a cycle.
  */
 export async function endProcess(identity: Identity): Promise<KillResult> {
-  if (!isSame(identity)) return { result: 'gone', wasThere: false }
+  if (!isSameProcess(identity)) return { result: 'gone', wasThere: false }
   const refused = sendSignal(identity, 'SIGKILL')
   if (refused) return { result: 'alive', why: refused }
   const deadline = performance.now() + KILL_WAIT_MS
-  while (isSame(identity)) {
+  while (isSameProcess(identity)) {
     if (performance.now() >= deadline)
       return { result: 'alive', why: message.janitor.survived(identity.pid, KILL_WAIT_MS) }
     await delay(POLL_MS)
@@ -81,7 +81,7 @@ export async function endProcess(identity: Identity): Promise<KillResult> {
 
 /** @returns why the signal could not be sent; null if it was sent, or if the process has ended */
 export function sendSignal(identity: Identity, name: NodeJS.Signals): Text | null {
-  if (!isSame(identity)) return null
+  if (!isSameProcess(identity)) return null
   try {
     process.kill(identity.pid, name)
     return null

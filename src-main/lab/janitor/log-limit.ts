@@ -51,7 +51,7 @@ export function cutLogs(folder: string): void {
 }
 
 /** Returns at most 1 MiB of a log: its start and its end, with a line between them that says how much is missing. */
-export const readLog = (file: string): Buffer => readLogFrom(file, 0).text
+export const readLogEnds = (file: string): Buffer => readLogFrom(file, 0).text
 
 /**
  * The same for a part of a log.

@@ -11,7 +11,7 @@ import type { Text } from '@shared/languages/text'
 import { Engine, findEngine, isEngineInstalled } from '../containers/engine'
 import { type Labelled, removeBuiltImages, removeLabelled } from '../containers/labels'
 import { pidsWithVariable } from '../platform'
-import { endProcess, identify, isSame, isStopped, sendSignal, TOKEN_ENV, type Identity } from './identity'
+import { endProcess, identify, isSameProcess, isStopped, sendSignal, TOKEN_ENV, type Identity } from './identity'
 import { NodeFinder } from './node-finder'
 import { openLedger, readLedger, type Outstanding } from './ledger'
 import { LOCK_FILE, lockFile, type Lock } from './lock'
@@ -143,7 +143,7 @@ export function removeLab(labDir: string, lock: Lock): void {
 async function endProcesses(found: readonly Found[], swept: Swept): Promise<void> {
   const processes = found.filter(({ identity }) => identity.pid !== process.pid)
   for (const { name, identity } of processes) {
-    if (!isSame(identity) || !isStopped(identity.pid)) continue
+    if (!isSameProcess(identity) || !isStopped(identity.pid)) continue
     const what = say.process(name, identity.pid)
     const refused = sendSignal(identity, 'SIGCONT')
     if (refused) swept.failed.push({ kind: 'stopped process', what, why: refused })
@@ -172,7 +172,7 @@ function unrecorded(left: Outstanding, finder: NodeFinder): Found[] {
   if (left.token === null) return []
   // A recorded process that has replaced its environment, as with `env -i`, no longer matches its record.
   const isRecorded = (pid: number): boolean =>
-    left.processes.some(({ identity }) => identity.pid === pid && isSame(identity))
+    left.processes.some(({ identity }) => identity.pid === pid && isSameProcess(identity))
   const pids = new Set([
     ...pidsWithVariable(TOKEN_ENV, left.token),
     ...markedPids(left.token),
@@ -186,7 +186,7 @@ function unrecorded(left: Outstanding, finder: NodeFinder): Found[] {
 
 function finderOf(left: Outstanding, labDir: string): NodeFinder {
   const finder = new NodeFinder(left.token ?? '', join(labDir, 'nodes'))
-  for (const { name, identity } of left.processes) if (isSame(identity)) finder.add(name, identity.pid)
+  for (const { name, identity } of left.processes) if (isSameProcess(identity)) finder.add(name, identity.pid)
   return finder
 }
 

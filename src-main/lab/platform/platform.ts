@@ -78,7 +78,7 @@ export const USER_NAME = 'nobody'
 
 export interface Sockets {
   /** Returns the sockets of these processes. Of TCP, only those that listen or are connected. */
-  socketsOf(pids: readonly number[], protocol: Protocol): Promise<OpenSocket[]>
+  socketsOf(pids: readonly number[], protocol: SocketProtocol): Promise<OpenSocket[]>
   /** Returns whether a process listens on a TCP port. */
   isListening(pid: number, port: number): Promise<boolean>
   /** Returns whether any process listens on a TCP port. Null if that can't be found out cheaply. */
@@ -92,7 +92,7 @@ export interface Sockets {
   dialersOf(ends: readonly Accepted[], candidates: AsyncIterable<readonly number[]>): Promise<(number | null)[]>
 }
 
-export type Protocol = 'tcp' | 'udp'
+export type SocketProtocol = 'tcp' | 'udp'
 
 export interface OpenSocket {
   pid: number

@@ -1,6 +1,6 @@
 /** One connection of a probe, with a deadline; and the measurement of silences on a path. */
 import { connect, type Socket } from 'node:net'
-import type { ProbeFailure, Note, Outcome, Probe } from './prober'
+import type { ProbeFailure, AddReading, Outcome, Probe } from './prober'
 
 export interface Conversation {
   socket: Socket
@@ -8,7 +8,7 @@ export interface Conversation {
   beganMs: number
   /** ends the connection with this result */
   done(value: number): void
-  note: Note
+  note: AddReading
 }
 
 /** Returns the result if the connection ends before `done` was called. */
@@ -128,7 +128,7 @@ export class Silences {
    * @param atMs ms since the run's origin, never earlier than the previous arrival
    * @param note receives the start of a silence and its length in ms; length 0 = the path works
    */
-  arrived(atMs: number, note: Note): void {
+  arrived(atMs: number, note: AddReading): void {
     const sinceMs = this.lastMs === null ? 0 : atMs - this.lastMs
     if (sinceMs >= this.silentMs) {
       // On average, the last beat before a cut was sent half an interval earlier.

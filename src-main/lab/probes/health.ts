@@ -3,7 +3,7 @@ import { connect, type Socket } from 'node:net'
 import type { ProbeReading } from '@shared/run/records/event'
 import { usageOf } from '../platform'
 import { connecting, Line } from './conversation'
-import type { Probe, Reading } from './prober'
+import type { Probe, ProberReading } from './prober'
 
 export const HEALTH_REQUEST = 'GET /healthz HTTP/1.1\r\nhost: 127.0.0.1\r\n\r\n'
 const HEALTH_DEADLINE_MS = 1_000
@@ -107,7 +107,7 @@ export function controlProbes(
 
 /** Converts a reading to the form in which the run records it. */
 export function controlReading(
-  { target, atNs, value, failure }: Reading,
+  { target, atNs, value, failure }: ProberReading,
   pidOf: (node: string) => number | null,
 ): ProbeReading {
   const way = target.startsWith(CLIENT) ? 'client' : 'straight'

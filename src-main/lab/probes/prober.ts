@@ -4,7 +4,7 @@ import { setTimeout as delay } from 'node:timers/promises'
 export type ProbeFailure = 'refused' | 'reset' | 'closed' | 'timeout'
 export type Outcome = { value: number } | { failure: ProbeFailure }
 
-export interface Reading {
+export interface ProberReading {
   target: string
   /** when the probe began, ns since the origin */
   atNs: number
@@ -14,7 +14,7 @@ export interface Reading {
 }
 
 /** Adds a reading before the probe ends. `atNs` is in ns since the run's origin. */
-export type Note = (atNs: number, value: number) => void
+export type AddReading = (atNs: number, value: number) => void
 
 export interface Probe {
   /** what it measures: a link `n1->n2`, a client path `client-n1`, or a node */
@@ -27,7 +27,7 @@ export interface Probe {
    * Runs the probe once. It has to end in bounded time, and at once when aborted. `note` is for probes with several
    * readings.
    */
-  take(signal: AbortSignal, note: Note): Promise<Outcome>
+  take(signal: AbortSignal, note: AddReading): Promise<Outcome>
 }
 
 const READINGS_MAX = 5_000
@@ -35,10 +35,10 @@ const READINGS_MAX = 5_000
 /** The probes that were started under one id. */
 interface ProbeGroup {
   abort: AbortController
-  readings: Reading[]
+  readings: ProberReading[]
   /** probes that have not finished */
   unfinished: Set<{ target: string; atNs: number }>
-  onReading: (reading: Reading) => void
+  onReading: (reading: ProberReading) => void
 }
 
 export class Prober {
@@ -47,7 +47,7 @@ export class Prober {
   constructor(private readonly nowNs: () => number) {}
 
   /** Starts probes under an id, and releases earlier ones with the same id. */
-  start(id: string, probes: readonly Probe[], onReading: (reading: Reading) => void = () => undefined): void {
+  start(id: string, probes: readonly Probe[], onReading: (reading: ProberReading) => void = () => undefined): void {
     this.release(id)
     const group: ProbeGroup = { abort: new AbortController(), readings: [], unfinished: new Set(), onReading }
     this.groups.set(id, group)
@@ -65,7 +65,7 @@ export class Prober {
   }
 
   /** Returns the readings of probes that began between two moments, oldest first. Empty for an unknown id. */
-  readings(id: string, fromNs = 0, toNs = Infinity): Reading[] {
+  readings(id: string, fromNs = 0, toNs = Infinity): ProberReading[] {
     return (this.groups.get(id)?.readings ?? []).filter(({ atNs }) => atNs >= fromNs && atNs < toNs)
   }
 
@@ -98,7 +98,7 @@ export class Prober {
     beganNs: number,
   ): Promise<void> {
     const keep = (atNs: number, outcome: Outcome): void => {
-      const reading: Reading = { target: probe.target, atNs, value: null, failure: null, ...outcome }
+      const reading: ProberReading = { target: probe.target, atNs, value: null, failure: null, ...outcome }
       readings.push(reading)
       onReading(reading)
       if (readings.length > READINGS_MAX) readings.shift()

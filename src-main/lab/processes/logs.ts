@@ -5,7 +5,7 @@ import { messageOf } from '@shared/failure'
 import { message } from '@shared/languages/message'
 import type { Text } from '@shared/languages/text'
 import type { Secrets } from '@shared/descriptions/texts/secrets'
-import { readLog } from '../janitor/log-limit'
+import { readLogEnds } from '../janitor/log-limit'
 
 const TAIL_BYTES = 64 * 1024
 const SHOWN_LINES = 200
@@ -38,7 +38,7 @@ export const withoutSecrets = (text: string): string =>
 
 /** Returns a log without colours and secrets. Cut it only afterwards, because half a secret is not recognized. */
 export const readableLog = (logFile: string): string =>
-  withoutSecrets(stripVTControlCharacters(readLog(logFile).toString('utf8')))
+  withoutSecrets(stripVTControlCharacters(readLogEnds(logFile).toString('utf8')))
 
 /** Returns the last lines of a log as they were printed, without colours. A process that never started has none. */
 export function logEnd(logFile: string): string {

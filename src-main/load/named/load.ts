@@ -18,7 +18,7 @@ import type { TemplateValue } from './template'
 import type { NamedVerdict } from './verdict'
 
 /** A named request with its values. Retries send the same ones. */
-export interface NamedCall extends AnyRequest {
+export interface FilledRequest extends AnyRequest {
   prepared: PreparedRequest
   values: Map<string, TemplateValue>
   /** the values that the call shares with other requests */
@@ -35,9 +35,9 @@ interface Replicas {
   turns: number
 }
 
-export class NamedLoad implements WorkloadDriver<NamedCall> {
+export class NamedLoad implements WorkloadDriver<FilledRequest> {
   readonly kinds: RequestKinds
-  readonly api: ServiceApi<NamedCall>
+  readonly api: ServiceApi<FilledRequest>
   private readonly byName: Map<string, PreparedRequest>
   /** by service */
   private readonly replicas = new Map<string | null, Replicas>()
@@ -81,7 +81,7 @@ export class NamedLoad implements WorkloadDriver<NamedCall> {
     return this.gateOf(lacking, prepared)?.awaited() ?? this.awaited(this.keeperOf(lacking))
   }
 
-  begin({ op, key }: Pick<ScheduledRequest, 'op' | 'key'>): NamedCall {
+  begin({ op, key }: Pick<ScheduledRequest, 'op' | 'key'>): FilledRequest {
     const prepared = this.byName.get(op)!
     const { to, isRead, isIdempotent, forget } = prepared.request
     const cells = this.kept.draw(prepared.needs, forget)
@@ -99,7 +99,7 @@ export class NamedLoad implements WorkloadDriver<NamedCall> {
     return { op, isRead, isIdempotent, prepared, values, cells, turn: replicas.turns++ }
   }
 
-  end(call: NamedCall, settled: Settled, record: Pick<OperationRecord, 'status' | 'remembered'>): SessionFate {
+  end(call: FilledRequest, settled: Settled, record: Pick<OperationRecord, 'status' | 'remembered'>): SessionFate {
     const { prepared, values, cells } = call
     const { outcome, status, kept, error, isLoggedOut } = settled as Settled & NamedVerdict
     if (status !== undefined) record.status = status
@@ -125,7 +125,7 @@ export class NamedLoad implements WorkloadDriver<NamedCall> {
   }
 
   /** Begins the request that keeps a value, or a still earlier one that it needs. */
-  private beginKeeper(name: string, needing: PreparedRequest, key: string): NamedCall {
+  private beginKeeper(name: string, needing: PreparedRequest, key: string): FilledRequest {
     const op = this.keeperOf(name)
     const call = this.begin({ op, key })
     const gate = call.op === op ? this.gateOf(name, needing) : undefined

@@ -12,7 +12,7 @@ import type { Secrets } from '@shared/descriptions/texts/secrets'
 import { type Client, type ClientNode, createClient } from '../client'
 import { ClientPrograms } from '../client-programs'
 import type { Settled } from '../outcome'
-import { type NamedCall, NamedLoad } from './load'
+import { type FilledRequest, NamedLoad } from './load'
 import { NamedRequests, type PreparedRequest, secretsOf } from './requests'
 import { type TemplateValue, type TemplateValues, valueText } from './template'
 import type { NamedVerdict } from './verdict'
@@ -45,7 +45,7 @@ type Answered = Settled & NamedVerdict
 
 export class NamedReader {
   readonly requests: NamedRequests
-  private readonly client: Client<NamedCall>
+  private readonly client: Client<FilledRequest>
   /** by the request and the credentials that they replace */
   private readonly logins = new Map<string, Login>()
   /** the keys of `logins` whose earlier credentials have got a good answer */
@@ -152,7 +152,7 @@ export class NamedReader {
 }
 
 /** Returns the values as texts, as a query takes them. */
-export const textsOf = (values: TemplateValues): Record<string, string> =>
+export const valueTexts = (values: TemplateValues): Record<string, string> =>
   Object.fromEntries([...values].map(([name, value]) => [name, valueText(value)]))
 
 /** Only an answer about the data refutes a check. An error of the server, or a refused request, says nothing. */

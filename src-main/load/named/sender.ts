@@ -10,7 +10,7 @@ import type { ExchangeResult } from '../attempt'
 import { type ClientNode, createClient } from '../client'
 import { ClientPrograms } from '../client-programs'
 import { HttpAnswer } from './answer'
-import { type NamedCall, NamedLoad } from './load'
+import { type FilledRequest, NamedLoad } from './load'
 import { NamedRequests, secretsOf } from './requests'
 import { shapeOf } from './shape'
 import { type TemplateValue, valueText } from './template'
@@ -132,13 +132,13 @@ export class NamedSender {
   }
 
   /** Sends a request once, on a new connection. */
-  private async execute(call: NamedCall, withinMs: number, node?: string) {
+  private async execute(call: FilledRequest, withinMs: number, node?: string) {
     const { load, nodes, requests } = this
     const { program } = this.workload
     if (program && call.prepared.request.http === null)
       this.programs ??= new ClientPrograms({ ...program, copies: 1 }, this.onBroken, requests.secrets)
     let last = null as ExchangeResult | null
-    const api: ServiceApi<NamedCall> = {
+    const api: ServiceApi<FilledRequest> = {
       ...load.api,
       exchangeOf: ({ prepared, values }) => ({
         ...prepared.exchangeOf(values, this.closing.signal),

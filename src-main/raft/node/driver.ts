@@ -27,7 +27,7 @@ import type {
 } from '../core/types'
 import type { ReadAnswer, ReadConsistency, WriteAnswer } from './answers'
 import type { Clock } from './clocks'
-import { realHost, type TimerHandle, type Timers } from './host'
+import { realHost, type TimerHandle, type HostTimers } from './host'
 import { LocalAge } from './local-age'
 import { Pauses } from './pauses'
 import { PendingReads } from './pending-reads'
@@ -51,7 +51,7 @@ export interface DriverOptions {
   /** a clock that no fault changes, to notice pauses of this process; default: `clock` */
   trueClock?: Clock
   /** default: those of this process */
-  timers?: Timers
+  timers?: HostTimers
   requestTimeoutMs: number
   /** how often `beat` is called; default: 50 ms */
   beatMs?: number | undefined
@@ -75,7 +75,7 @@ export class Driver {
   private durableMs = 0
   private isScheduled = false
   private isStopped = false
-  private readonly timers: Timers
+  private readonly timers: HostTimers
   private timer: TimerHandle | null = null
   private timerMs = Infinity
   private leaderTerm = 0

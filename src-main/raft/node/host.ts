@@ -10,7 +10,7 @@ import { connect, createServer } from 'node:net'
 export interface NodeHost {
   readonly files: Files
   readonly network: Network
-  readonly timers: Timers
+  readonly timers: HostTimers
   /** monotonic time since the run's origin */
   readonly clock: Clock
   /** uniform in [0, 1) */
@@ -67,7 +67,7 @@ export interface Connection {
 export type TimerHandle = object
 
 /** The global timer functions. */
-export interface Timers {
+export interface HostTimers {
   setTimeout(run: () => void, ms: number): TimerHandle
   clearTimeout(timer: TimerHandle): void
   setInterval(run: () => void, ms: number): TimerHandle
@@ -120,7 +120,7 @@ const network: Network = {
 }
 
 /** The functions are looked up at each call, so that tests can replace them. */
-const timers: Timers = {
+const timers: HostTimers = {
   setTimeout: (run, ms) => setTimeout(run, ms),
   clearTimeout: (timer) => clearTimeout(timer as NodeJS.Timeout),
   setInterval: (run, ms) => setInterval(run, ms),

@@ -3,9 +3,9 @@
  * request.
  */
 import { Counter, Gauge, Histogram, Registry } from 'prom-client'
+import type { Outcome } from '@shared/run/records/operation'
 
 export type Op = 'get' | 'put' | 'delete' | 'cas' | 'append'
-export type Outcome = 'ok' | 'fail' | 'unknown'
 
 const OPS: readonly Op[] = ['get', 'put', 'delete', 'cas', 'append']
 const OUTCOMES: readonly Outcome[] = ['ok', 'fail', 'unknown']

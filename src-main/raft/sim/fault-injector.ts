@@ -11,7 +11,7 @@ import type { CoverageEvent } from './coverage'
 import { violated } from './failure'
 import type { SimulatedFault } from './fault-schedule'
 import type { FileOperation } from './files'
-import type { Links } from './links'
+import type { SimulatedLinks } from './links'
 import { operate } from './operator'
 import type { LinkConditions, SimulationPlan } from './plan'
 
@@ -45,7 +45,7 @@ export class FaultInjector {
   /** @param random for the duration of writes */
   constructor(
     private readonly cluster: SimulatedCluster,
-    private readonly links: Links,
+    private readonly links: SimulatedLinks,
     private readonly plan: SimulationPlan,
     random: () => number,
   ) {

@@ -1,7 +1,7 @@
 /** Draws the fault schedule of a seed: what fails when, and what an operator does in between. */
 import { drawIndex } from '@shared/stats/random'
 
-export type FaultKind =
+export type SimulatedFaultKind =
   | 'crash'
   | 'kill'
   | 'stop'
@@ -28,7 +28,7 @@ export type OperatorAction = 'transfer' | 'snapshot' | 'add' | 'add-and-crash' |
 export interface SimulatedFault {
   /** Position in the seed's schedule, from 1. `sim --keep` refers to it. */
   id: number
-  kind: FaultKind | OperatorAction
+  kind: SimulatedFaultKind | OperatorAction
   atMs: number
   forMs: number
   target: number | 'leader'
@@ -38,7 +38,7 @@ export interface SimulatedFault {
 
 export const FAULTS_UNTIL_MS = 50_000
 
-const FAULTS: readonly (readonly [FaultKind, number])[] = [
+const FAULTS: readonly (readonly [SimulatedFaultKind, number])[] = [
   ['crash', 3],
   ['kill', 1],
   ['stop', 1],

@@ -10,7 +10,7 @@ import type { LinkConditions } from './plan'
 
 const FRAMES = 'frames'
 
-export class Links {
+export class SimulatedLinks {
   private conditions: LinkConditions
 
   constructor(

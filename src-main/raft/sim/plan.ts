@@ -93,7 +93,7 @@ const SPARES_MAX = 2
 /** Segments that a log may fill before a snapshot is due, if that does not depend on the number of entries. */
 const LOG_SEGMENTS = 8
 
-export const idOf = (number: number): NodeId => `n${number + 1}`
+export const simulatedNodeId = (number: number): NodeId => `n${number + 1}`
 
 export function planOf(seed: number, { faults, nodes }: PlanOptions): SimulationPlan {
   const random = seededRandom(seed, 'plan')

@@ -1,5 +1,5 @@
 /** One life of a simulated node process: the host that its parts use. It can be killed and frozen. */
-import type { Clock, Files, NodeHost, Network, TimerHandle, Timers } from '../node/host'
+import type { Clock, Files, NodeHost, Network, TimerHandle, HostTimers } from '../node/host'
 import type { EventQueue } from './event-queue'
 
 /**
@@ -17,7 +17,7 @@ interface VirtualTimer {
 export class SimulatedProcess implements NodeHost {
   readonly files: Files
   readonly network: Network
-  readonly timers: Timers
+  readonly timers: HostTimers
   readonly clock: Clock
   isDead = false
   /** when the process last continued after a freeze */

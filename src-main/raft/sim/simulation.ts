@@ -16,12 +16,12 @@ import { FaultInjector } from './fault-injector'
 import { readSnapshot } from './final-state'
 import { HistoryHash } from './history-hash'
 import { Invariants } from './invariants'
-import { Links } from './links'
+import { SimulatedLinks } from './links'
 import { type NodeObserver, SimulatedNodes } from './nodes'
 import type { SimulationObservation } from './observation'
 import { ObservedCore } from './observed-core'
 import { Phases } from './phases'
-import { idOf, OPERATIONS_MIN, type SimulationPlan, VIRTUAL_MS_MIN } from './plan'
+import { simulatedNodeId, OPERATIONS_MIN, type SimulationPlan, VIRTUAL_MS_MIN } from './plan'
 
 /**
  * Checks whether the clients' history is linearizable. It is passed in, because only `judge-history.ts` may import the
@@ -59,7 +59,7 @@ class Simulation implements SimulationObservation, SimulatedCluster, NodeObserve
   readonly maxElectionTimeoutMs: number
   #elections = 0
   readonly #coreEvents: CoreEventCoverage
-  readonly #links: Links
+  readonly #links: SimulatedLinks
   readonly #faultInjector: FaultInjector
   readonly #phases: Phases
   readonly #clients: readonly SimulatedClient[]
@@ -71,7 +71,7 @@ class Simulation implements SimulationObservation, SimulatedCluster, NodeObserve
     const { coverage } = this
     const { seed, raft } = plan
     const stream = (name: string): (() => number) => seededRandom(seed, name)
-    const ids = plan.clockPpm.map((_ppm, i) => idOf(i))
+    const ids = plan.clockPpm.map((_ppm, i) => simulatedNodeId(i))
     const learners = ids.slice(plan.voters, plan.voters + plan.learners)
     this.random = stream('faults')
     const [min, max] = raft.electionTimeoutMs
@@ -92,7 +92,7 @@ class Simulation implements SimulationObservation, SimulatedCluster, NodeObserve
       () => this.queue.nowMs,
     )
     this.#coreEvents = new CoreEventCoverage(coverage, plan.voters)
-    this.#links = new Links(this.nodes, plan.conditions, plan.distancesMs, seed)
+    this.#links = new SimulatedLinks(this.nodes, plan.conditions, plan.distancesMs, seed)
     this.#faultInjector = new FaultInjector(this, this.#links, plan, stream('disk'))
     this.#phases = new Phases(plan, this, this.#faultInjector)
     this.#clients = plan.clients.map(
@@ -206,7 +206,7 @@ class Simulation implements SimulationObservation, SimulatedCluster, NodeObserve
     const { plan } = this
     const number = this.numberOf(id)
     const peerPriorities = plan.priorities
-      ? Object.fromEntries(plan.priorities.map((priority, i) => [idOf(i), priority]))
+      ? Object.fromEntries(plan.priorities.map((priority, i) => [simulatedNodeId(i), priority]))
       : undefined
     const clock: Record<string, Failpoint> =
       plan.clockPpm[number] === 0 ? {} : { clock: { kind: 'clock-drift', ppm: plan.clockPpm[number]! } }

@@ -4,7 +4,7 @@ import { sentenceOf } from '@shared/result/words/events'
 import type { RunEvent } from '@shared/run/records/event'
 import { clientSpanOf, type NodeRequest, type TraceRecord } from '@shared/run/records/trace'
 import { appender } from '../../files/write'
-import { type LogLine, logLine, type Origin, traceLine } from './otlp'
+import { type ExportedLogLine, logLine, type Origin, traceLine } from './otlp'
 import { CLIENT, requestSpanId, spansOf } from './spans'
 
 const TRACES = 'traces.jsonl'
@@ -80,7 +80,7 @@ export class TelemetryFiles {
 /**
  * Lines are created while they are written, because all lines together need several times the memory of the records.
  */
-function* logChunks(lines: readonly LogLine[], origin: Origin): Generator<string> {
+function* logChunks(lines: readonly ExportedLogLine[], origin: Origin): Generator<string> {
   for (let from = 0; from < lines.length; from += CHUNK_LINES)
     yield `${logLine(lines.slice(from, from + CHUNK_LINES), origin)}\n`
 }
@@ -98,7 +98,7 @@ const WARNINGS: ReadonlySet<RunEvent['kind']> = new Set([
 ])
 
 /** @returns null for events that are not logged */
-function eventLine(event: RunEvent): LogLine | null {
+function eventLine(event: RunEvent): ExportedLogLine | null {
   const sentence = sentenceOf(event)
   if (sentence === null) return null
   const process = 'node' in event ? event.node : 'engine'
@@ -113,8 +113,8 @@ function eventLine(event: RunEvent): LogLine | null {
 }
 
 /** Lines of a request name its span. */
-export function requestLines({ trace, client, requests }: TraceRecord): LogLine[] {
-  const lines: LogLine[] = requests.map((request) => ({
+export function requestLines({ trace, client, requests }: TraceRecord): ExportedLogLine[] {
+  const lines: ExportedLogLine[] = requests.map((request) => ({
     process: request.node,
     atNs: request.answeredNs,
     ...outcomeOf(request),
@@ -131,7 +131,7 @@ export function requestLines({ trace, client, requests }: TraceRecord): LogLine[
   ]
 }
 
-function levelOf(event: RunEvent): LogLine['level'] {
+function levelOf(event: RunEvent): ExportedLogLine['level'] {
   if (event.kind === 'note') return event.level
   if (
     event.kind === 'instrument' ||
@@ -142,7 +142,7 @@ function levelOf(event: RunEvent): LogLine['level'] {
   return WARNINGS.has(event.kind) ? 'warning' : 'info'
 }
 
-function outcomeOf({ op, answer, reason, index, term }: NodeRequest): Pick<LogLine, 'level' | 'text'> {
+function outcomeOf({ op, answer, reason, index, term }: NodeRequest): Pick<ExportedLogLine, 'level' | 'text'> {
   switch (answer) {
     case 'done':
       return { level: 'info', text: `${op} applied at index ${index} of term ${term}` }

@@ -14,7 +14,7 @@ export interface Origin {
   startedWallMs: number
 }
 
-export interface LogLine {
+export interface ExportedLogLine {
   /** name of the process that the line is about */
   process: string
   atNs: number
@@ -41,7 +41,7 @@ export function traceLine(trace: string, spans: readonly Span[], origin: Origin)
   return JSON.stringify({ resourceSpans })
 }
 
-export function logLine(lines: readonly LogLine[], origin: Origin): string {
+export function logLine(lines: readonly ExportedLogLine[], origin: Origin): string {
   const resourceLogs = byProcess(lines, origin, (own, scope) => ({
     scopeLogs: [{ scope, logRecords: own.map((line) => recordOf(line, origin)) }],
   }))
@@ -89,7 +89,7 @@ function spanOf(
   }
 }
 
-function recordOf({ atNs, level, text, attributes, span }: LogLine, origin: Origin): object {
+function recordOf({ atNs, level, text, attributes, span }: ExportedLogLine, origin: Origin): object {
   return {
     timeUnixNano: unixNano(atNs, origin),
     observedTimeUnixNano: unixNano(atNs, origin),

@@ -110,7 +110,7 @@ const end = (name: string): string => `<!-- end ${name} -->`
  * Returns the text between the markers `begin NAME` and `end NAME` of a page.
  * @throws Error if the page has no such markers
  */
-export function marked(page: string, name: string): string {
+export function betweenMarkers(page: string, name: string): string {
   const from = page.indexOf(begin(name))
   const to = page.indexOf(end(name))
   if (from < 0 || to < from) throw new Error(`the page has no markers "${begin(name)}" and "${end(name)}"`)
@@ -119,7 +119,7 @@ export function marked(page: string, name: string): string {
 
 /** Replaces the text between the markers. */
 export function withMarked(page: string, name: string, text: string): string {
-  marked(page, name)
+  betweenMarkers(page, name)
   const [before, rest] = [
     page.slice(0, page.indexOf(begin(name))),
     page.slice(page.indexOf(end(name)) + end(name).length),

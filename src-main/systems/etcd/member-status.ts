@@ -48,7 +48,7 @@ const roleWithoutLeader = (before: MemberStatus | null): Role =>
  * Returns the events that explain a new status.
  * @param preVote whether the member asks for pre-votes before it stands for election
  */
-export function changesBetween(
+export function statusEvents(
   { id: node, preVote }: { id: string; preVote: boolean },
   before: MemberStatus | null,
   now: MemberStatus,

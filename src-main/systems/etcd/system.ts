@@ -22,7 +22,7 @@ import { LinkProcess } from '../../cluster/peer-links/link-process'
 import { askGateway } from './gateway'
 import type { EtcdMember } from './links'
 import {
-  changesBetween,
+  statusEvents,
   longestFsyncMs,
   type MemberMetrics,
   type MemberStatus,
@@ -196,7 +196,7 @@ class Etcd implements System<ChildProcess> {
         seenNs = isTermOld ? changedNs : null
         if (!isTermOld) {
           if (status.leader !== null) this.leaders.set(status.term, status.leader)
-          for (const event of changesBetween(
+          for (const event of statusEvents(
             { id, preVote: settings.raft.preVote },
             last?.status ?? null,
             status,

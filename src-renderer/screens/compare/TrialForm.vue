@@ -15,7 +15,7 @@ import MissingProgram from '../../parts/MissingProgram.vue'
 import PanelBox from '../../parts/PanelBox.vue'
 import SystemSelect from '../../parts/SystemSelect.vue'
 import { comparison } from '../../stores/comparison'
-import { comparisonPlan, describedSetup, initialSetup, OFFERED, settingsOf } from '../../stores/comparisonSetup'
+import { comparisonPlan, describedSetup, initialSetup, OFFERED, settingPaths } from '../../stores/comparisonSetup'
 import { live } from '../../stores/live'
 import { systems } from '../../stores/systems'
 import ConfigurationTable from './ConfigurationTable.vue'
@@ -24,7 +24,7 @@ const { setup } = storeToRefs(comparison)
 const labelOf = (path: string): string => (path in OFFERED ? fieldName(path) : path.replace(/^cluster\.settings\./, ''))
 /** null = Faultline knows the system, or the description is still being read */
 const description = computed(() => systems.descriptionOf(setup.value.system))
-const settings = computed(() => description.value && settingsOf(description.value))
+const settings = computed(() => description.value && settingPaths(description.value))
 
 /** The settings of one system mean nothing to another, so the table begins again. */
 function choose(system: string): void {

@@ -12,7 +12,7 @@ import ClusterMap from '../live/ClusterMap.vue'
 import LiveLog from '../live/LiveLog.vue'
 import LiveStrip from '../live/LiveStrip.vue'
 import NodeTable from '../live/NodeTable.vue'
-import type { Place } from '../live/placeMenu'
+import type { MapPlace } from '../live/placeMenu'
 import PreflightSteps from '../live/PreflightSteps.vue'
 import ServiceMap from '../live/ServiceMap.vue'
 import { mapOf, mapPanelPx } from '../live/services'
@@ -36,7 +36,7 @@ watch(
   },
 )
 
-function menuOf(at: Place): MenuItem[] {
+function menuOf(at: MapPlace): MenuItem[] {
   if (!('node' in at) || isPreparing.value || drills.isFinishing) return []
   if (!live.frame?.nodes.some(({ id }) => id === at.node)) return [] // a service with several replicas
   return actionsOn('node', live.frame.capabilities).map((action) => ({

@@ -8,12 +8,12 @@ import { t } from '../../i18n'
 import MenuBox, { type MenuItem } from '../../parts/MenuBox.vue'
 import { faultsOnLinks } from './faults'
 import MapNode from './MapNode.vue'
-import { type Place, usePlaceMenu } from './placeMenu'
+import { type MapPlace, usePlaceMenu } from './placeMenu'
 
 const props = defineProps<{
   frame: Pick<LiveFrame, 'nodes' | 'links' | 'faults' | 'leader'>
   /** what can be done to a node or a link; no items = it has no menu */
-  menuOf?: (at: Place) => readonly MenuItem[]
+  menuOf?: (at: MapPlace) => readonly MenuItem[]
 }>()
 
 const ids = computed(() => props.frame.nodes.map((node) => node.id).join(' '))

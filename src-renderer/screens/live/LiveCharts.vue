@@ -1,7 +1,7 @@
 <!-- The last 60 s on one time axis: faults, leadership, requests, requests in flight and response times. -->
 <script setup lang="ts">
 import { shallowRef, watch } from 'vue'
-import type { LiveFrame } from '@shared/run/live'
+import { BIN_MS, type LiveFrame } from '@shared/run/live'
 import { words } from '@shared/languages'
 import { type Chart, rateAxis, requestsChart, responseChart } from '@shared/result/charts/chart'
 import { type FaultLane, faultLanes, type LaneSpan } from '@shared/result/charts/timeline'
@@ -11,7 +11,7 @@ import LaneRow from '../../charts/LaneRow.vue'
 import TimeStack from '../../charts/TimeStack.vue'
 import { t } from '../../i18n'
 import { isImportantChange, live } from '../../stores/live'
-import { BIN_MS, WINDOW_MS, pointsOf } from '../../stores/liveHistory'
+import { WINDOW_MS, pointsOf } from '../../stores/liveHistory'
 import { faultText, targetText } from './faults'
 
 const props = defineProps<{ frame: LiveFrame }>()

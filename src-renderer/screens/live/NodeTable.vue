@@ -10,13 +10,13 @@ import FamilyGlyph from '../../parts/FamilyGlyph.vue'
 import MenuBox, { type MenuItem } from '../../parts/MenuBox.vue'
 import { faultsAt, faultsOnLinks, faultTitle } from './faults'
 import NodeShape from './NodeShape.vue'
-import { type Place, usePlaceMenu } from './placeMenu'
+import { type MapPlace, usePlaceMenu } from './placeMenu'
 
 const props = defineProps<{
   frame: LiveFrame
   hasLinks: boolean
   /** what can be done to a node or a link; absent = the map has the menus */
-  menuOf?: (at: Place) => readonly MenuItem[]
+  menuOf?: (at: MapPlace) => readonly MenuItem[]
 }>()
 
 const { menu, close, choosing } = usePlaceMenu((at) => props.menuOf?.(at) ?? [])

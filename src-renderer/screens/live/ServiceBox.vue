@@ -2,12 +2,12 @@
 <script setup lang="ts">
 import { REPLICA_PX } from '@shared/result/maps/call-geometry'
 import type { ShownBox } from '@shared/result/maps/service-map'
-import type { Place } from './placeMenu'
+import type { MapPlace } from './placeMenu'
 
 defineProps<{
   box: ShownBox
   titleOf: (name: string, shown: Pick<ShownBox, 'state' | 'faults'>) => string
-  button: (at: Place, name: string) => Record<string, unknown>
+  button: (at: MapPlace, name: string) => Record<string, unknown>
 }>()
 </script>
 

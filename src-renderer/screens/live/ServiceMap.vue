@@ -9,16 +9,16 @@ import type { CallGraph } from '@shared/services/service'
 import { useSizePx } from '../../charts/axis'
 import { t } from '../../i18n'
 import MenuBox, { type MenuItem } from '../../parts/MenuBox.vue'
-import { linkName, type Place, usePlaceMenu } from './placeMenu'
+import { linkName, type MapPlace, usePlaceMenu } from './placeMenu'
 import ServiceBox from './ServiceBox.vue'
 
 const props = defineProps<{
   graph: CallGraph
   moment: MapMoment
   /** what can be done to a service, a replica or a link; no items = it has no menu */
-  menuOf?: (at: Place) => readonly MenuItem[]
+  menuOf?: (at: MapPlace) => readonly MenuItem[]
   /** returns the attributes that make a button of a place, instead of a menu; links then have no labels */
-  buttonOf?: (at: Place, name: string) => Record<string, unknown>
+  buttonOf?: (at: MapPlace, name: string) => Record<string, unknown>
 }>()
 
 /** Below this scale the names can't be read, so the map scrolls instead. */
@@ -35,7 +35,7 @@ const scale = computed(() =>
 const shown = computed(() => serviceMap(props.graph, places.value, props.moment))
 
 const { menu, close, choosing } = usePlaceMenu((at) => props.menuOf?.(at) ?? [])
-const button = (at: Place, name: string): Record<string, unknown> => (props.buttonOf ?? choosing)(at, name)
+const button = (at: MapPlace, name: string): Record<string, unknown> => (props.buttonOf ?? choosing)(at, name)
 
 const titled = (name: string, facts: readonly string[]): string =>
   facts.length === 0 ? name : grammar.labelled(name, facts.join(', '))

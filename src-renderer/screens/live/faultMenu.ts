@@ -10,11 +10,11 @@ import { USERS } from '@shared/result/maps/call-layers'
 import { t } from '../../i18n'
 import type { MenuItem } from '../../parts/MenuBox.vue'
 import { live } from '../../stores/live'
-import type { Place } from './placeMenu'
+import type { MapPlace } from './placeMenu'
 import { type Action, serviceActions } from './serviceActions'
 
 /** Lists the actions on a place, then the injected faults that act there and can be ended. */
-export function faultMenu(at: Place): MenuItem[] {
+export function faultMenu(at: MapPlace): MenuItem[] {
   const { frame } = live
   if (!frame || !live.canInject) return []
   const active = frame.faults.filter(
@@ -33,14 +33,14 @@ export function faultMenu(at: Place): MenuItem[] {
 /** Lists the faults that the system allows at a place. */
 export const offeredFaults = (
   frame: LiveFrame,
-  at: Place,
+  at: MapPlace,
   inject: (fault: RequestOf<'run:inject'>) => unknown,
 ): MenuItem[] =>
   actionsAt(frame, at)
     .filter(({ fault }) => lacking(frame.capabilities, faultOf(fault).needs) === null)
     .map(({ label, ...fault }) => ({ text: t.live.actions[label], run: () => void inject(fault) }))
 
-function actionsAt(frame: LiveFrame, at: Place): Action[] {
+function actionsAt(frame: LiveFrame, at: MapPlace): Action[] {
   if (frame.capabilities.includes('services')) return serviceActions(frame, at)
   return 'node' in at ? nodeActions(frame, at.node) : linkActions(at.from, at.to)
 }
@@ -77,7 +77,7 @@ function linkActions(from: string, to: string): Action[] {
 }
 
 /** The link between two services carries both directions. */
-function actsAt({ at }: LiveFrame['faults'][number], place: Place, { services }: LiveFrame): boolean {
+function actsAt({ at }: LiveFrame['faults'][number], place: MapPlace, { services }: LiveFrame): boolean {
   const isIn = (id: string, name: string): boolean =>
     id === name || services.some((service) => service.name === name && service.nodes.includes(id))
   const hasLink = (a: string, b: string): boolean => at.links.some(({ from, to }) => isIn(from, a) && isIn(to, b))

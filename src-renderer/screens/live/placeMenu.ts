@@ -6,18 +6,18 @@ import { t } from '../../i18n'
 import type { MenuItem } from '../../parts/MenuBox.vue'
 
 /** On the map of services, `node` can be a service, and a link is between services or begins at `USERS`. */
-export type Place = { node: string } | { from: string; to: string }
+export type MapPlace = { node: string } | { from: string; to: string }
 
 export const linkName = ({ from, to }: { from: string; to: string }): string =>
   `${from === USERS ? texts.liveServices.users : from} → ${to}`
 
 /** @param menuOf returns what can be done to a node or a link; nothing = it has no menu */
-export function usePlaceMenu(menuOf: (at: Place) => readonly MenuItem[]) {
+export function usePlaceMenu(menuOf: (at: MapPlace) => readonly MenuItem[]) {
   /** the open menu, with the style of an element at its place */
   const menu = shallowRef<{ title: string; items: readonly MenuItem[]; style: StyleValue } | null>(null)
   let opener: HTMLElement | SVGElement | null = null
 
-  function open(event: Event, at: Place): void {
+  function open(event: Event, at: MapPlace): void {
     event.preventDefault()
     opener = event.currentTarget as HTMLElement | SVGElement
     const { x, y, width, height } = opener.getBoundingClientRect()
@@ -34,7 +34,7 @@ export function usePlaceMenu(menuOf: (at: Place) => readonly MenuItem[]) {
   }
 
   /** Returns the attributes that make a button of a node or a link; none if it has no menu now. */
-  function choosing(at: Place, name: string): Record<string, unknown> {
+  function choosing(at: MapPlace, name: string): Record<string, unknown> {
     if (menuOf(at).length === 0) return {}
     const onKeydown = (event: KeyboardEvent): void => {
       if (event.key === 'Enter' || event.key === ' ') open(event, at)

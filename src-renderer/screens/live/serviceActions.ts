@@ -6,13 +6,13 @@ import { calledByContainers } from '@shared/plan/capabilities'
 import { entryServices } from '@shared/plan/topology/services'
 import { USERS } from '@shared/result/maps/call-layers'
 import { traitsOf } from '@shared/protocols/protocols'
-import type { Place } from './placeMenu'
+import type { MapPlace } from './placeMenu'
 
 export type Action = RequestOf<'run:inject'> & { label: Exclude<keyof (typeof texts)['actions'], 'of' | 'end'> }
 
 type Service = LiveFrame['services'][number]
 
-export function serviceActions(frame: LiveFrame, at: Place): Action[] {
+export function serviceActions(frame: LiveFrame, at: MapPlace): Action[] {
   const name = 'node' in at ? at.node : at.to
   const service = frame.services.find((one) => one.name === name || one.nodes.includes(name))!
   if (!('node' in at)) return at.from === USERS ? onUsers(name) : onLink(at.from, name, service)

@@ -15,7 +15,7 @@ import { offeredFaults } from '../live/faultMenu'
 import LiveCharts from '../live/LiveCharts.vue'
 import LiveStrip from '../live/LiveStrip.vue'
 import NodeTable from '../live/NodeTable.vue'
-import type { Place } from '../live/placeMenu'
+import type { MapPlace } from '../live/placeMenu'
 import ServiceMap from '../live/ServiceMap.vue'
 import { mapOf, mapPanelPx } from '../live/services'
 import HideButton from './HideButton.vue'
@@ -31,7 +31,7 @@ const say = t.gameDay.master
 const ofServices = computed(() => props.frame.capabilities.includes('services'))
 const canAdd = computed(() => master.isPlaying && props.view.isStarted)
 
-const menuOf = (at: Place): MenuItem[] =>
+const menuOf = (at: MapPlace): MenuItem[] =>
   canAdd.value ? offeredFaults(props.frame, at, (fault) => master.move({ kind: 'add-fault', ...fault })) : []
 </script>
 

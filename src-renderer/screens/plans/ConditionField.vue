@@ -4,9 +4,9 @@ import { computed, reactive, watch } from 'vue'
 import { capabilitiesOf, countedLinks, USUAL_CAPABILITIES } from '@shared/plan/capabilities'
 import {
   relationsOf,
-  exampleOf,
+  exampleCondition,
   isEvent,
-  partsOf,
+  conditionParts,
   type ConditionSubject,
   subjectsWith,
   conditionText,
@@ -31,7 +31,7 @@ const SIGNS = { '<': '<', '<=': '≤', '>': '>', '>=': '≥', '==': '=', '!=': '
 
 const valueOf = (path: string): string => (valueAt(planner.checkedText, path) ?? '').replace(/^"([^"\\]*)"$/, '$1')
 const written = computed(() =>
-  partsOf(valueOf(props.path), props.expectation ? valueOf(`${props.expectation}.metric`) : null),
+  conditionParts(valueOf(props.path), props.expectation ? valueOf(`${props.expectation}.metric`) : null),
 )
 const parts = reactive({ ...written.value })
 watch(written, (value) => Object.assign(parts, value))
@@ -49,14 +49,14 @@ const meant = computed(() => {
     parts.value === written.value.value
       ? null
       : understood(planner.checkedText, props.path, conditionText(parts, props.subject), descriptions.value)
-  const { value } = found ? partsOf(found.value, parts.metric) : parts
+  const { value } = found ? conditionParts(found.value, parts.metric) : parts
   return value === parts.value ? null : value
 })
 
 /** The former number would rarely fit another metric, so that begins with an example. */
 function choose(): void {
   const { expectation } = props
-  Object.assign(parts, exampleOf(parts.metric, props.subject))
+  Object.assign(parts, exampleCondition(parts.metric, props.subject))
   const fault = planner.selected ?? planner.valid?.plan.timeline.at(-1)?.id ?? null
   const [link] = planner.valid ? countedLinks(planner.valid.plan.cluster) : []
   store(...(expectation ? setMetric(planner.text, expectation, parts.metric, fault, link) : []))

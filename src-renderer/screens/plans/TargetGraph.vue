@@ -8,7 +8,7 @@ import { entryServices } from '@shared/plan/topology/services'
 import { USERS } from '@shared/result/maps/call-layers'
 import type { MapMoment } from '@shared/result/maps/service-map'
 import { t } from '../../i18n'
-import type { Place } from '../live/placeMenu'
+import type { MapPlace } from '../live/placeMenu'
 import ServiceMap from '../live/ServiceMap.vue'
 
 const props = defineProps<{ target: string; isOnUsers: boolean; fault: Fault; plan: Plan }>()
@@ -47,7 +47,7 @@ const directions = computed(() => {
 
 const choose = (target: string, isOnUsers = false): void => emit('choose', target, isOnUsers)
 
-function isOffered(at: Place): boolean {
+function isOffered(at: MapPlace): boolean {
   if ('node' in at) return true
   if (at.from === USERS) return 'path' in props.fault.parameters
   const { targets, hook } = props.fault
@@ -55,13 +55,13 @@ function isOffered(at: Place): boolean {
   return targets === 'nodes or links' && canAct
 }
 
-function isChosen(at: Place): boolean {
+function isChosen(at: MapPlace): boolean {
   if ('node' in at) return !props.isOnUsers && props.target === at.node
   if (at.from === USERS) return props.isOnUsers && serviceOf(props.target)?.name === at.to
   return link.value !== null && serviceOf(link.value.from)!.name === at.from && serviceOf(link.value.to)!.name === at.to
 }
 
-function buttonOf(at: Place, name: string): Record<string, unknown> {
+function buttonOf(at: MapPlace, name: string): Record<string, unknown> {
   if (!isOffered(at)) return {}
   const onClick = (): void =>
     'node' in at ? choose(at.node) : at.from === USERS ? choose(at.to, true) : choose(`${at.from}->${at.to}`)

@@ -7,7 +7,7 @@ import type { MapMoment } from '@shared/result/maps/service-map'
 import { type Description, namedRequestsOf } from '@shared/descriptions/description'
 import { t } from '../../i18n'
 import PanelBox from '../../parts/PanelBox.vue'
-import type { Place } from '../live/placeMenu'
+import type { MapPlace } from '../live/placeMenu'
 import ServiceMap from '../live/ServiceMap.vue'
 
 const props = defineProps<{
@@ -50,7 +50,7 @@ const moment = computed((): MapMoment => ({
 const places = computed(() => placeNodes(props.nodes, RING))
 const ring = computed(() => props.nodes.map((id) => ({ id, ...places.value.nodes.get(id)! })))
 
-function buttonOf(at: Place): Record<string, unknown> {
+function buttonOf(at: MapPlace): Record<string, unknown> {
   if (!props.show || !('node' in at) || !graph.value?.services.some(({ name }) => name === at.node)) return {}
   const show = (): void => props.show?.(at.node)
   return {

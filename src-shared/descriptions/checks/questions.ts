@@ -1,7 +1,7 @@
 /** Reads what a check asks: a request by its name, a request that is written in place, a query or a command. */
 import { isMap, isScalar } from 'yaml'
 import { message } from '../../languages/message'
-import { type Measured, parseCondition } from '../../yaml/condition'
+import { type ConditionMetric, parseCondition } from '../../yaml/condition'
 import { choice } from '../../yaml/field'
 import { type PlanMap, valuesIn } from '../../yaml/map'
 import { nearestWord } from '../../yaml/nearest'
@@ -19,7 +19,7 @@ export const QUERY_KEYS = ['sql', 'redis', 'in']
 const QUESTION_KEYS = [...READER_KEYS, ...QUERY_KEYS, 'is']
 /** the keys that go with each kind of question, after the one that chooses it */
 const KEYS_OF = { sql: ['in', 'is'], redis: ['in', 'is'], command: ['is'] }
-const NUMBER: Measured = { name: 'is', unit: 'factor', usual: '==', isSigned: true }
+const NUMBER: ConditionMetric = { name: 'is', unit: 'factor', usual: '==', isSigned: true }
 
 export interface CheckContext {
   requests: readonly NamedRequest[]

@@ -9,7 +9,7 @@ import type { NamedRequest } from '../named/request'
 import { addressOf, type DeclaredCheck, hasOneValue, placeholdersIn, type Question } from './check'
 import { impliedChecks } from './implied'
 import { type CheckContext, QUERY_KEYS, readQuery, readQuestion } from './questions'
-import { headOf, isOfSetup, OWN_VALUES, valuesLeftBy } from './values'
+import { placeholderHead, isOfSetup, OWN_VALUES, valuesLeftBy } from './values'
 
 const { help, read: say } = message.declaredChecks
 
@@ -121,13 +121,15 @@ function checkValues(
 ): void {
   const left = each ? valuesLeftBy(each, requests) : new Set<string>()
   const isKept = (name: string): boolean => requests.some(({ keep }) => Object.hasOwn(keep, name))
-  const isDrawn = (name: string): boolean => [...OWN_VALUES, 'key', ...reading.lists].includes(headOf(name))
+  const isDrawn = (name: string): boolean => [...OWN_VALUES, 'key', ...reading.lists].includes(placeholderHead(name))
   const isLogin = (name: string): boolean => question.kind === 'request' && isOfSetup(name, requests)
   // A request may draw values of its own for its headers, and for all of it if it isn't about another request.
   const isRequest = question.kind === 'request'
   const ofEach = !isRequest ? placeholdersIn(question) : each ? placeholdersIn(withoutHeaders(question)) : []
   const lacking = placeholdersIn(question).find(
-    (name) => !left.has(headOf(name)) && ((isKept(name) && !isLogin(name)) || (isDrawn(name) && ofEach.includes(name))),
+    (name) =>
+      !left.has(placeholderHead(name)) &&
+      ((isKept(name) && !isLogin(name)) || (isDrawn(name) && ofEach.includes(name))),
   )
   if (lacking !== undefined)
     return source.error(path, each ? say.notLeft(lacking, each.name) : say.ofNoRequest(lacking))

@@ -5,11 +5,11 @@ import { keptValuesOf, type NamedRequest, placeholdersOf } from '../named/reques
 export const OWN_VALUES: readonly string[] = ['counter', 'uuid', 'now']
 
 /** A list's name stands for all of its columns. */
-export const headOf = (placeholder: string): string => placeholder.split('.')[0]!
+export const placeholderHead = (placeholder: string): string => placeholder.split('.')[0]!
 
 /** Returns the names of the values that a request has sent or kept, or has taken over from earlier requests. */
 export function valuesLeftBy(request: NamedRequest, all: readonly NamedRequest[]): Set<string> {
-  const own = (one: NamedRequest): string[] => [...placeholdersOf(one), ...Object.keys(one.keep)].map(headOf)
+  const own = (one: NamedRequest): string[] => [...placeholdersOf(one), ...Object.keys(one.keep)].map(placeholderHead)
   const chain = new Set([request])
   for (const one of chain)
     for (const name of keptValuesOf(one, all)) {

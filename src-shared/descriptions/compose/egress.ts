@@ -5,7 +5,7 @@
 import { normalHost } from '../host-names'
 import { type Host, isAddress } from '../texts/hosts'
 import { networkKeysOf } from './networks'
-import { extraHostsOf, leadsOutside, ownNamesOf, textsOf } from './outside-hosts'
+import { extraHostsOf, leadsOutside, ownNamesOf, hostTexts } from './outside-hosts'
 import type { ResolvedProject, ResolvedService } from './resolved'
 
 /** A host without a port is allowed on these, and on each number in the project's variables and commands. */
@@ -35,7 +35,7 @@ export interface EgressAddresses {
 export function planRelays(project: ResolvedProject, keys: readonly string[], allowed: readonly Host[]): RelayPlan[] {
   const services = keys.map((key) => project.services[key]!)
   const written = keys
-    .flatMap((key) => textsOf(project, key).flatMap(([, text]) => text.match(/(?<!\w)[1-9]\d{4}(?!\w)/g) ?? []))
+    .flatMap((key) => hostTexts(project, key).flatMap(([, text]) => text.match(/(?<!\w)[1-9]\d{4}(?!\w)/g) ?? []))
     .map(Number)
   const usual = [...LOW_PORTS, ...HIGH_PORTS, ...written.filter((port) => port < 2 ** 16)]
   const listOf = (key: string): string[] => [...new Set(services.flatMap((one) => (one[key] ?? []) as string[]))]

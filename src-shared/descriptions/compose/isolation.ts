@@ -87,9 +87,10 @@ function treatmentOf(key: string, value: unknown): Treatment {
 
 /** Returns the keys of the services whose namespaces or volumes a service shares. They have to be containers too. */
 export function sharedServicesOf({ network_mode, ipc, pid, volumes_from = [] }: ResolvedService): string[] {
-  const owners = [network_mode, ipc, pid].flatMap((mode) => ownerOf(mode) ?? [])
+  const owners = [network_mode, ipc, pid].flatMap((mode) => sharedServiceKey(mode) ?? [])
   return [...new Set([...owners, ...volumes_from.flatMap((entry) => /^(?!container:)[^:]+/.exec(entry) ?? [])])]
 }
 
 /** Returns the key in `service:KEY`; null = the mode names no service. */
-export const ownerOf = (mode: string | undefined): string | null => /^service:(.+)$/.exec(mode ?? '')?.[1] ?? null
+export const sharedServiceKey = (mode: string | undefined): string | null =>
+  /^service:(.+)$/.exec(mode ?? '')?.[1] ?? null

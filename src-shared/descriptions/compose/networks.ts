@@ -1,5 +1,5 @@
 /** Says on which networks of a compose project a service is, and under which names the others reach it there. */
-import { ownerOf } from './isolation'
+import { sharedServiceKey } from './isolation'
 import type { ResolvedProject } from './resolved'
 
 const DEFAULT_NETWORK = 'default'
@@ -7,7 +7,7 @@ const DEFAULT_NETWORK = 'default'
 /** Returns the keys of a service's networks. A service in another one's namespace is on that one's. */
 export function networkKeysOf(project: ResolvedProject, key: string): string[] {
   const { network_mode: mode, networks = {} } = project.services[key] ?? {}
-  const owner = ownerOf(mode)
+  const owner = sharedServiceKey(mode)
   if (owner !== null) return networkKeysOf(project, owner) // Compose has refused cycles
   if (mode === 'none') return []
   return Object.keys(networks).length > 0 ? Object.keys(networks) : [DEFAULT_NETWORK]
@@ -16,7 +16,7 @@ export function networkKeysOf(project: ResolvedProject, key: string): string[] {
 /** Returns the names that lead to a service on one of its networks, without the lab. */
 export function hostNamesOf(project: ResolvedProject, key: string, network: string): string[] {
   const { network_mode, networks, container_name, hostname, domainname, deploy, scale } = project.services[key]!
-  if (ownerOf(network_mode) !== null) return []
+  if (sharedServiceKey(network_mode) !== null) return []
   const numbered = Array.from({ length: deploy?.replicas ?? scale ?? 1 }, (_, i) => `${project.name}-${key}-${i + 1}`)
   const linked = Object.entries(project.services)
     .filter(([caller]) => networkKeysOf(project, caller).includes(network))

@@ -36,14 +36,14 @@ export const ownNamesOf = (project: ResolvedProject): Set<string> =>
 export function outsideHostsOf(project: ResolvedProject, keys: readonly string[]): OutsideHost[] {
   const own = ownNamesOf(project)
   return keys.flatMap((key) =>
-    textsOf(project, key).flatMap(([place, text]) =>
+    hostTexts(project, key).flatMap(([place, text]) =>
       hostsIn(place, text).flatMap((host) => (own.has(host.name) || isLocal(host.name) ? [] : { ...host, key, place })),
     ),
   )
 }
 
 /** Returns the texts of a service that may name a host, each with its place. */
-export function textsOf(project: ResolvedProject, key: string): [place: string, text: string][] {
+export function hostTexts(project: ResolvedProject, key: string): [place: string, text: string][] {
   const { environment, entrypoint, command, healthcheck, post_start, pre_stop, configs = [] } = project.services[key]!
   const hooks = [...(post_start ?? []), ...(pre_stop ?? [])].map((hook) => hook.command)
   const commands = [entrypoint, command, isFields(healthcheck) ? healthcheck['test'] : [], ...hooks]

@@ -6,7 +6,7 @@ import { z } from 'zod'
 import { parseDuration } from '../../yaml/units'
 import { nameOf, pathIn } from './paths'
 import type { Variables } from './interpolation'
-import { ownerOf } from './isolation'
+import { sharedServiceKey } from './isolation'
 
 /** Its services in the active profiles. Paths on this computer begin in the folder of its first file. */
 export type ComposeProject = Container[]
@@ -161,7 +161,7 @@ function portsOf({ ports, expose }: Service): Container['ports'] {
 }
 
 function dependenciesOf({ depends_on, links, network_mode }: Service): Container['dependsOn'] {
-  const shared = ownerOf(network_mode ?? undefined) ?? []
+  const shared = sharedServiceKey(network_mode ?? undefined) ?? []
   const names = new Set([...Object.keys(depends_on), ...links.map((link) => link.split(':')[0]!)].concat(shared))
   return [...names]
     .toSorted()

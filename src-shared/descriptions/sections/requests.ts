@@ -78,7 +78,7 @@ const programFields = {
   atOnce: { ...integer({ help: message.descriptions.help.atOnce, min: 1, max: 10_000 }), initial: 1 },
 }
 
-export function readClient(root: PlanMap, names: PlaceholderNames, ports: readonly string[]): ClientDescription {
+export function readClientSection(root: PlanMap, names: PlaceholderNames, ports: readonly string[]): ClientDescription {
   if (!root.has('client'))
     missing(
       root,

@@ -20,7 +20,7 @@ export interface Configured {
 }
 
 /** The nodes that a plan gives to its services. */
-export type Shape = readonly Pick<PlanService, 'name' | 'nodes'>[]
+export type NodeLayout = readonly Pick<PlanService, 'name' | 'nodes'>[]
 
 /** Where the nodes of a running system are. */
 export interface Layout {
@@ -53,7 +53,7 @@ export function wholeContext(configured: Configured, contexts: readonly Placehol
  * @param shape a service that it doesn't list has the nodes of its description
  * @param layout absent = nothing runs yet: ports are 0, and addresses of services and secrets stay placeholders
  */
-export function contextsOf(configured: Configured, shape: Shape = [], layout?: Layout): PlaceholderContext[] {
+export function contextsOf(configured: Configured, shape: NodeLayout = [], layout?: Layout): PlaceholderContext[] {
   const { description: whole, home, settings } = configured
   const contexts = servicesOf(whole).map((service): PlaceholderContext => {
     const { name, part } = service

@@ -52,7 +52,7 @@ export const isSessionName = (name: string): boolean =>
 export const isCredentialName = (name: string): boolean => isSecretName(name) || isCsrfName(name) || isSessionName(name)
 
 /** Whether a segment of a path looks like an id, unlike `v2`, `oauth2` and `app.4f2a.js`. */
-export const looksLikeId = (word: string): boolean =>
+export const isIdWord = (word: string): boolean =>
   /^\d+$/.test(word) || (word.length >= 6 && /\d/.test(word) && !/^[a-z]+\d$/i.test(word) && !EXTENSION.test(word))
 
 export const isDate = (value: string): boolean => /^\d{4}-\d\d(?:$|-\d\d(?:$|[T ]))/.test(value)

@@ -44,7 +44,7 @@ export const operationsOf = (document: OpenApiDocument): (() => ApiOperation)[] 
 export const exampleOf = (document: OpenApiDocument, holder: Fields): unknown =>
   holder.example ?? document.at(Object.values(fieldsOf(holder.examples))[0]).value ?? holder['x-example']
 
-export const lineOf = ({ method, path }: ApiOperation): string => `${method} ${path}`
+export const operationLine = ({ method, path }: ApiOperation): string => `${method} ${path}`
 
 function operationOf(document: OpenApiDocument, path: string, method: string, item: Fields): ApiOperation {
   const own = document.at(item[method])

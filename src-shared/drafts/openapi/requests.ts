@@ -17,8 +17,8 @@ import { madeFor, PASSWORD } from '../recorded/made'
 import { nounOfPath } from '../../descriptions/texts/words'
 import { OpenApiDocument } from './document'
 import { type IdSource, IdSources, isCreating, normalizeName } from './ids'
-import { exampleOf, lineOf, type ApiOperation, operationsOf, urlsOf } from './operations'
-import { fits, type Leaf, Sampler } from './samples'
+import { exampleOf, operationLine, type ApiOperation, operationsOf, urlsOf } from './operations'
+import { fits, type SampleLeaf, ValueSampler } from './samples'
 import { schemaOf } from './schemas'
 import { addBody, put, serialized } from './sent'
 import { credentialsOf, type ApiLogin, loginOf, TOKEN, usesLogin } from './security'
@@ -52,7 +52,7 @@ export function readOpenApi(source: DraftSource): DraftContent | null {
   const leftOut = [
     ...(remote === null ? [] : [omitted.server(remote)]),
     ...(['deprecated', 'otherHost', 'upload', 'otherBody', 'otherMethod'] as const).flatMap((reason) =>
-      named(omitted[reason], operations.filter((_, index) => reasons[index] === reason).map(lineOf)),
+      named(omitted[reason], operations.filter((_, index) => reasons[index] === reason).map(operationLine)),
     ),
     ...(all.length > IMPORTED_MAX ? [omitted.unread(all.length - IMPORTED_MAX, IMPORTED_MAX)] : []),
     ...named(omitted.references, [...document.unresolved]),
@@ -140,7 +140,7 @@ class Drafter {
 
   private fieldsSentBy({ body }: ApiOperation): string[] {
     const names: string[] = []
-    const sampler = new Sampler(this.document, false, ({ name, depth }) => depth <= 2 && names.push(name))
+    const sampler = new ValueSampler(this.document, false, ({ name, depth }) => depth <= 2 && names.push(name))
     if (body) sampler.valueOf(body.media.schema, '', exampleOf(this.document, body.media))
     return names
   }
@@ -170,7 +170,7 @@ class Drafter {
   private fill(operation: ApiOperation, request: DraftRequest): void {
     const { document } = this
     const inPath = new Map<string, string>()
-    const sampler = new Sampler(document, !isCreating(operation), (leaf) => this.valueFor(leaf, operation, inPath))
+    const sampler = new ValueSampler(document, !isCreating(operation), (leaf) => this.valueFor(leaf, operation, inPath))
     const path = this.pathOf(operation, inPath)
     for (const parameter of operation.parameters) {
       const [name, place] = [textOf(parameter.name), parameter.in]
@@ -221,7 +221,7 @@ class Drafter {
 
   private fixedValue(operation: ApiOperation, name: string): string {
     const parameter = operation.parameters.find((one) => one.in === 'path' && one.name === name) ?? {}
-    const sampler = new Sampler(this.document, false, ({ value, isMadeUp }) =>
+    const sampler = new ValueSampler(this.document, false, ({ value, isMadeUp }) =>
       isMadeUp ? value : withoutCredentials(name, textOf(value)),
     )
     const value = textOf(sampler.valueOf(parameter.schema, name, exampleOf(this.document, parameter)))
@@ -232,7 +232,7 @@ class Drafter {
 
   /** Makes the source keep the value. */
   private placeholderFor({ operation, from, name: wanted, isGuessed }: IdSource): string {
-    const key = `${lineOf(operation)} ${JSON.stringify(from)}`
+    const key = `${operationLine(operation)} ${JSON.stringify(from)}`
     if (this.kept.has(key)) return this.kept.get(key)!
     const name = placeholderName(wanted, this.names)
     const { keep, doubts } = this.drafts.get(operation)!
@@ -244,7 +244,7 @@ class Drafter {
     return `\${${name}}`
   }
 
-  private valueFor(leaf: Leaf, operation: ApiOperation, inPath: ReadonlyMap<string, string>): unknown {
+  private valueFor(leaf: SampleLeaf, operation: ApiOperation, inPath: ReadonlyMap<string, string>): unknown {
     const value =
       this.accountValueFor(leaf, operation) ?? this.idFor(leaf, operation, inPath) ?? this.ownValueFor(leaf, operation)
     const sent = this.sent.get(operation) ?? new Map<string, unknown>()
@@ -253,7 +253,7 @@ class Drafter {
   }
 
   /** A login uses the account that the sign-up has created, or else one that the environment names. */
-  private accountValueFor({ name, schema }: Leaf, operation: ApiOperation): string | undefined {
+  private accountValueFor({ name, schema }: SampleLeaf, operation: ApiOperation): string | undefined {
     const isPassword = isPasswordName(name) && (schema.type ?? 'string') === 'string'
     if (operation !== this.login?.operation)
       return isPassword && this.roleOf(operation) !== 'login' ? PASSWORD : undefined
@@ -266,7 +266,11 @@ class Drafter {
   }
 
   /** A body repeats the ids of the path. `PUT /pets` has the id only in its body. */
-  private idFor({ name, depth, value }: Leaf, operation: ApiOperation, inPath: ReadonlyMap<string, string>): unknown {
+  private idFor(
+    { name, depth, value }: SampleLeaf,
+    operation: ApiOperation,
+    inPath: ReadonlyMap<string, string>,
+  ): unknown {
     const isSubject = normalizeName(name) === 'id' && depth === 1 && !isCreating(operation)
     const repeated =
       isSubject || (normalizeName(name) !== 'id' && depth <= 2) ? inPath.get(normalizeName(name)) : undefined
@@ -276,7 +280,7 @@ class Drafter {
     return source ? this.placeholderFor(source) : isSubject ? value : undefined
   }
 
-  private ownValueFor({ name, schema, value, isMadeUp, depth }: Leaf, operation: ApiOperation): unknown {
+  private ownValueFor({ name, schema, value, isMadeUp, depth }: SampleLeaf, operation: ApiOperation): unknown {
     if (schema.enum !== undefined || schema.const !== undefined)
       return typeof value === 'string' ? withoutInnerCredentials(name, value) : value
     const { doubts } = this.drafts.get(operation)!

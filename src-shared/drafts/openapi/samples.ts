@@ -9,7 +9,7 @@ import type { OpenApiDocument } from './document'
 import { type Schema, schemaOf } from './schemas'
 
 /** A text, a number or a boolean in a sample. */
-export interface Leaf {
+export interface SampleLeaf {
   name: string
   schema: Schema
   value: unknown
@@ -28,7 +28,7 @@ const JSON_NUMBER = /^-?(?:0|[1-9]\d*)(?:\.\d+)?(?:e[+-]?\d+)?$/i
 const FORMAT = /^(?:date|time|date-time|email|uuid|uri|hostname|ipv[46])$/
 
 /** One sampler makes the values of one request, which share its bounds. */
-export class Sampler {
+export class ValueSampler {
   /** whether values are missing, because the schema is too large or requires itself */
   isCut = false
   private valuesLeft = VALUES_MAX
@@ -37,7 +37,7 @@ export class Sampler {
   constructor(
     private readonly document: OpenApiDocument,
     private readonly isUpdate: boolean,
-    private readonly replaced: (leaf: Leaf) => unknown,
+    private readonly replaced: (leaf: SampleLeaf) => unknown,
   ) {}
 
   /** @param given the example for this value; undefined = there is none */

@@ -3,7 +3,7 @@ import { message } from '../../languages/message'
 import { jsonOf } from '../../text'
 import { PLACEHOLDER } from '../../descriptions/texts/names'
 import { withoutCredentials } from '../credentials'
-import { bodyOf, headersOf } from '../curl'
+import { bodyOf, curlHeaders } from '../curl'
 import { emptyRequest, multipartOf, queryOf } from '../imported'
 import { toDraftOperation } from '../operation'
 import { hidden } from '../../descriptions/texts/found-secrets'
@@ -47,7 +47,9 @@ export function sentBy(item: CollectionItem, fill: Fill): DraftRequest {
     ...credentials.headers,
   ]
   request.path = `${target}${query}`.replace(/\p{Cc}/gu, '')
-  request.headers = headersOf(headers.map(([name, value]) => ['header', `${name}: ${value.replace(/[\r\n]+/g, ' ')}`]))
+  request.headers = curlHeaders(
+    headers.map(([name, value]) => ['header', `${name}: ${value.replace(/[\r\n]+/g, ' ')}`]),
+  )
   if (account !== undefined) request.basicAuth ??= account
   if (item.body) addBody(request, item.body, fill)
   return withoutWrittenSecrets(request)

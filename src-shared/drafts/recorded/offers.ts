@@ -10,7 +10,7 @@ import {
   isCsrfName,
   isIdName,
   isKeyName,
-  looksLikeId,
+  isIdWord,
   looksRandom,
   nounOf,
   wordsOf,
@@ -69,7 +69,7 @@ export const addressPattern = (pieces: readonly string[], slugs: ReadonlySet<str
   pieces.map((piece) => (isVarying(decoded(piece), slugs) ? '*' : piece)).join('')
 
 const isVarying = (word: string, slugs: ReadonlySet<string>): boolean =>
-  looksLikeId(word) || looksRandom(word) || slugs.has(word.toLowerCase())
+  isIdWord(word) || looksRandom(word) || slugs.has(word.toLowerCase())
 
 const token = (name: string, value: string, from: KeptAs): Offer => ({
   value,

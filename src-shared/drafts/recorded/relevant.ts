@@ -5,7 +5,7 @@ import { leadsTo } from '../../descriptions/named/pages'
 import { named } from '../imported'
 import { LOCAL_HOSTS } from '../links'
 import { type Answered, type RecordedExchange, headerOf, isPage, locationOf, typeOf } from './exchange'
-import { looksLikeId, looksRandom } from '../../descriptions/texts/words'
+import { isIdWord, looksRandom } from '../../descriptions/texts/words'
 
 const say = message.recordings.leftOut
 
@@ -75,7 +75,7 @@ type Seen = Omit<RecordedExchange, 'url'> & { url: URL }
 /** Returns method and path. It has no ids and no query, which may be secret. */
 function lineOf({ method, url }: Seen): string {
   const segments = url.pathname.split(';')[0]!.split('/')
-  return `${method} ${segments.map((one) => (looksLikeId(one) || looksRandom(one) ? '*' : one)).join('/')}`
+  return `${method} ${segments.map((one) => (isIdWord(one) || looksRandom(one) ? '*' : one)).join('/')}`
 }
 
 const hasSucceeded = ({ answer }: Seen): boolean => answer !== null && answer.status >= 200 && answer.status < 400

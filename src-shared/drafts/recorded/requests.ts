@@ -13,7 +13,7 @@ import { addressPattern } from './offers'
 import { relevantOf } from './relevant'
 import type { SentField, Filling } from './sent'
 import { Trace } from './trace'
-import { isVerb, looksLikeId, nounOf } from '../../descriptions/texts/words'
+import { isVerb, isIdWord, nounOf } from '../../descriptions/texts/words'
 
 const { doubts: say, leftOut: sayLeftOut } = message.recordings
 
@@ -123,7 +123,7 @@ function requestOf(flow: Flow, isSetup: boolean, context: Context): DraftRequest
 function nameOf({ path }: DraftRequest, { method, procedures, actions }: DraftOperation): string {
   if (procedures[0]) return procedures[0]
   const segments = path.split('?')[0]!.split('/').filter(Boolean)
-  const isValue = (segment = ''): boolean => segment.includes('${') || looksLikeId(segment)
+  const isValue = (segment = ''): boolean => segment.includes('${') || isIdWord(segment)
   const words = segments.flatMap((segment, index) =>
     isValue(segment) ? [] : isValue(segments[index + 1]) ? nounOf(segment) : segment,
   )

@@ -2,7 +2,7 @@
 import { isPasswordName } from '../../descriptions/texts/secret-names'
 import { roleByName } from '../accounts'
 import type { DraftOperation } from '../operation'
-import { isLoginName, isSignUpName, looksLikeId } from '../../descriptions/texts/words'
+import { isLoginName, isSignUpName, isIdWord } from '../../descriptions/texts/words'
 import { type Answered, locationOf } from './exchange'
 import type { Making } from './made'
 import type { SentField } from './sent'
@@ -38,5 +38,5 @@ export function requestRole(
 
   const hasResult =
     answer.status === 201 || locationOf(answer) !== undefined || /"_?(?:id|uuid|slug)"/.test(answer.body ?? '')
-  return hasResult && !looksLikeId(last) ? 'creation' : 'write'
+  return hasResult && !isIdWord(last) ? 'creation' : 'write'
 }

@@ -17,7 +17,7 @@ import {
   isDate,
   isIdName,
   isSessionName,
-  looksLikeId,
+  isIdWord,
   looksRandom,
   nounOf,
   nounOfPath,
@@ -200,7 +200,7 @@ export class Trace {
       return { kind: 'lost', filling: { text: secretFor(own || known || 'token') } }
     if (isWhollySecret(own, value)) return { kind: 'secret', filling: { text: secretFor(own || 'api_key') } }
     const isNamedAsId = place === 'path' || (place !== 'header' && isIdName(name))
-    if (isNamedAsId && looksLikeId(value) && !isDate(value)) return role === 'login' ? undefined : { kind: 'fixed' }
+    if (isNamedAsId && isIdWord(value) && !isDate(value)) return role === 'login' ? undefined : { kind: 'fixed' }
     return mayBeSecret('', value) ? { kind: 'random' } : undefined
   }
 

@@ -11,7 +11,7 @@ import { addItem, applyEdits, asYaml, type EditResult, removeValue, setValue, va
 import { withRoom } from './timeline-edit'
 
 /** Values as they are typed. What is absent stays as the plan has it. */
-export interface Asked {
+export interface TypedComparison {
   /** paths, each with its values */
   vary?: readonly (readonly [path: string, values: readonly string[]])[]
   by?: string | undefined
@@ -33,7 +33,7 @@ export function splitValues(typed: string): string[] {
 }
 
 /** Returns the plan with these values in `compare`, and without those that belong to another question. */
-export function withComparison(text: string, { vary = [], between, trials, ...asked }: Asked): string {
+export function withComparison(text: string, { vary = [], between, trials, ...asked }: TypedComparison): string {
   const has = (key: string): boolean => valueAt(text, `compare.${key}`) !== null
   const list = (values: readonly string[]): string => `[${values.map(asYaml).join(', ')}]`
   const values = Object.entries({

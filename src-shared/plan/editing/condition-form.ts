@@ -63,7 +63,7 @@ function unitOf(metric: string): MetricUnit | null {
 }
 
 /** Returns a valid condition to start from. */
-export function exampleOf(metric: string, subject: ConditionSubject): ConditionParts {
+export function exampleCondition(metric: string, subject: ConditionSubject): ConditionParts {
   const unit = unitOf(metric)
   const isLow = subject !== 'expect' && metric === 'availability'
   const relation =
@@ -80,7 +80,7 @@ export function exampleOf(metric: string, subject: ConditionSubject): ConditionP
 }
 
 /** @param metric of an expectation, whose text begins with the relation */
-export function partsOf(text: string, metric: string | null): ConditionParts {
+export function conditionParts(text: string, metric: string | null): ConditionParts {
   const event = /^\s*(leader\s+\w+)(?:\s+for\s+(.*))?$/i.exec(text)
   if (metric === null && event) return { metric: event[1]!, relation: '', value: '', duration: event[2] ?? '' }
   const live = metric === null ? splitCondition(text) : null
@@ -93,7 +93,7 @@ export function partsOf(text: string, metric: string | null): ConditionParts {
   }
 }
 
-/** The opposite of `partsOf`. */
+/** The opposite of `conditionParts`. */
 export function conditionText(
   { metric, relation, value, duration }: ConditionParts,
   subject: ConditionSubject,

@@ -4,7 +4,7 @@
  */
 import type { Systems } from '../../descriptions/in-plan'
 import { parsePlan } from '../parse'
-import { numbersIn } from '../../yaml/units'
+import { numberReadings } from '../../yaml/units'
 import { applyEdit, asYaml, type EditResult, setValue, valueAt } from '../../yaml/edit'
 import { fixesOf } from './fix'
 
@@ -60,7 +60,8 @@ function rangeIn(typed: string): string | null {
  * is no reading.
  */
 function hasSameNumbers(typed: string, correction: string): boolean {
-  const numbers = (text: string): number[] => (text.match(/\d+(?:[.,'’\s]\d+)*/g) ?? []).flatMap(numbersIn).map(Number)
+  const numbers = (text: string): number[] =>
+    (text.match(/\d+(?:[.,'’\s]\d+)*/g) ?? []).flatMap(numberReadings).map(Number)
   const meant = numbers(typed).flatMap((number) => [number, Number((number * 100).toPrecision(12))])
   const found = numbers(correction)
   return found.length > 0 && found.every((number) => meant.includes(number))

@@ -2,14 +2,14 @@
  * Conditions on metrics: `>= 95%` in an expectation, `availability < 20% for 20s` in a guard or a fault's `when`.
  */
 import { message } from '../../languages/message'
-import { type Condition, type Measured, parseCondition, type Relation } from '../../yaml/condition'
+import { type Condition, type ConditionMetric, parseCondition, type Relation } from '../../yaml/condition'
 import type { StartCondition } from '../plan'
 import type { FieldReading } from '../../yaml/field'
 import { eachChoice, nearestWord } from '../../yaml/nearest'
 import { parseDuration } from '../../yaml/units'
 import { type LiveMetric, liveMetricNames, liveMetrics, type Metric, metrics, startEvents } from './metrics'
 
-export function conditionMetric(metric: Metric): Measured {
+export function conditionMetric(metric: Metric): ConditionMetric {
   const { unit, words, isProof } = metrics[metric]
   const usual = unit === 'ratio' || unit === 'rate' ? '>=' : isProof ? '==' : '<='
   // A negative limit asks that service is back before the fault ends.
@@ -74,7 +74,7 @@ export function parseLiveCondition(text: string): FieldReading<LiveCondition> {
       suggestion: meant,
     }
   }
-  const measured: Measured = { name: metric, unit: liveMetrics[metric].unit, usual: '>', isSigned: false }
+  const measured: ConditionMetric = { name: metric, unit: liveMetrics[metric].unit, usual: '>', isSigned: false }
   const condition = parseCondition(parts.condition, measured)
   if (!condition.ok)
     return {

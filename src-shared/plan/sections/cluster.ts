@@ -4,7 +4,7 @@
  */
 import { message } from '../../languages/message'
 import { type RaftSettings, SNAPSHOT_DEFAULTS } from '../../raft'
-import { descriptionFor, isFileReference, readSettings, type Systems } from '../../descriptions/in-plan'
+import { descriptionFor, isFileReference, readPlanSettings, type Systems } from '../../descriptions/in-plan'
 import { readPlanEnv } from './env'
 import { SHIPPED_SYSTEMS, type ShippedSystem } from '../../descriptions/shipped'
 import { has } from '../capabilities'
@@ -105,7 +105,7 @@ function readSystem(cluster: PlanMap, systems: Systems): Pick<Plan['cluster'], '
   const written = writtenText(cluster.node('system')) ?? ''
   const named = isFileReference(written) ? written : cluster.readOr('system', fields.system)
   const system = SYSTEMS.find((name) => name === named) ?? 'described'
-  const settings = system === 'described' ? readSettings(cluster, systems(named)) : {}
+  const settings = system === 'described' ? readPlanSettings(cluster, systems(named)) : {}
   if (cluster.has('settings') && system !== 'described')
     cluster.source.error(cluster.at('settings'), message.planSections.cluster.onlyDescribed, 'raft')
   const described = system === 'described' ? { reference: named, settings } : null

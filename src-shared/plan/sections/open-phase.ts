@@ -26,7 +26,7 @@ const LIMIT = /^[\s,;(]*(?:or after|or|at most|up to|within|maximum|max\.?|limit
 const SIMILAR = /^(un?till?|till|auto|adaptive|dynamic|recover|steady|when )/i
 
 /** Whether the phase is written as one that ends on its condition. */
-export const isOpen = (phase: OpenPhase, node: Node | null): boolean => afterCondition(phase, node) !== undefined
+export const isOpenPhase = (phase: OpenPhase, node: Node | null): boolean => afterCondition(phase, node) !== undefined
 
 /** Returns the text of an open phase. @param limit such as `20s`; empty = the default */
 export const openText = (phase: OpenPhase, limit = ''): string =>

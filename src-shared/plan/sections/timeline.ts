@@ -5,7 +5,7 @@ import type { Message } from '../../languages/text'
 import { parseStart } from '../expectations/condition'
 import type { Fault } from '../faults'
 import { BASE_TOXIC } from '../faults/proxy-calls'
-import type { Monkey, MonkeyFault, Plan, Repeat, StartCondition, TimelineEntry } from '../plan'
+import type { Monkey, MonkeyFault, Plan, FaultRepetition, StartCondition, TimelineEntry } from '../plan'
 import { choice, duration, type Field, integer, type FieldReading, text } from '../../yaml/field'
 import { type PlanMap, valuesIn } from '../../yaml/map'
 import { writtenText } from '../../yaml/source'
@@ -15,7 +15,7 @@ import { MONKEY } from '../time/unfold'
 import { WARM_UP_MS_MIN } from '../time/until-steady'
 import { namedTargets, openEntry, type PlanParts, readFault } from './entry'
 import { planPhases } from './fields'
-import { fixedOnly, isOpen, LIMIT_AS_KEY, orOpen } from './open-phase'
+import { fixedOnly, isOpenPhase, LIMIT_AS_KEY, orOpen } from './open-phase'
 
 const HOUR_MS = 3_600_000
 export const PHASE_MAX_MS = HOUR_MS
@@ -86,8 +86,8 @@ export function readPhases(plan: PlanMap): Plan['phases'] {
   const holdMs = map.readOptional('hold', hold) ?? HOLD_MS
   return {
     ...lengths,
-    ...(isOpen('warmup', map.node('warmup')) && { warmupMs: WARM_UP_MS_MIN, steadyWithinMs: lengths.warmupMs }),
-    ...(isOpen('recovery', map.node('recovery')) && { untilRecovered: true }),
+    ...(isOpenPhase('warmup', map.node('warmup')) && { warmupMs: WARM_UP_MS_MIN, steadyWithinMs: lengths.warmupMs }),
+    ...(isOpenPhase('recovery', map.node('recovery')) && { untilRecovered: true }),
     ...(holdMs !== HOLD_MS && { holdMs }),
   }
 }
@@ -169,7 +169,7 @@ function readWhen(map: PlanMap): StartCondition | null {
   return start?.ok ? ({ ...start.value, withinMs } as StartCondition) : null
 }
 
-function readRepeat(map: PlanMap, forMs: number | null): Repeat | null {
+function readRepeat(map: PlanMap, forMs: number | null): FaultRepetition | null {
   const { source } = map
   const spreadMs = map.readOr('spread', entryFields.spread)
   if (!map.has('repeat')) {

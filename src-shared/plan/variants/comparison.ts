@@ -14,7 +14,7 @@ import { openAnyMap, openList, type PlanMap } from '../../yaml/map'
 import { type Problem, writtenText } from '../../yaml/source'
 import { parseDuration } from '../../yaml/units'
 import { CLUSTER_KEYS } from '../sections/cluster'
-import { readSettings, type VariedValue, type Variant } from './variants'
+import { readVariedValues, type VariedValue, type Variant } from './variants'
 
 export const CONFIGURATIONS_MAX = 25
 export const TRIALS_MAX = 500
@@ -185,7 +185,7 @@ function readVaried(section: PlanMap, unused: WhyUnused): Variant[] | null {
 
 /** Reports values without effect, because the configurations would only seem to differ. */
 function usedSettings(values: PlanMap, unused: WhyUnused): VariedValue[] {
-  const settings = readSettings(values)
+  const settings = readVariedValues(values)
   for (const { path, key } of settings) {
     const found = unused(path)
     // at the path that it names, so that the other values are checked too

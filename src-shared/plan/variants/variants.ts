@@ -60,12 +60,12 @@ export function readVariants(plan: PlanMap): Variant[] {
       return []
     }
     const values = all.openMap(name)
-    return [{ name, settings: values ? readSettings(values) : [] }]
+    return [{ name, settings: values ? readVariedValues(values) : [] }]
   })
 }
 
 /** Reads a map of plan paths to values. */
-export function readSettings(values: PlanMap): VariedValue[] {
+export function readVariedValues(values: PlanMap): VariedValue[] {
   return values.keys.flatMap((path): VariedValue[] => {
     const key = values.keyNode(path)!
     const setting = settingAt(path, key, values.source, values.at(path))

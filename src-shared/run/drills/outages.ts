@@ -6,12 +6,12 @@ import { countBadIn } from '../timeline'
 import type { Debrief } from './drill'
 import { type TrueFault, trueFaultsOf } from './true-faults'
 
-export interface Tally {
+export interface DueAndBad {
   due: number
   bad: number
 }
 
-type NamedTally = Tally & { name: string }
+type NamedTally = DueAndBad & { name: string }
 
 /** A time in which requests missed the objective. */
 export interface Outage {
@@ -30,7 +30,7 @@ export const SETTLED_MS = 5_000
 /** Fewer bad requests are no outage. */
 export const BAD_REQUESTS_MIN = 3
 
-export const goodShare = ({ due, bad }: Tally): number | null => (due === 0 ? null : 1 - bad / due)
+export const goodShare = ({ due, bad }: DueAndBad): number | null => (due === 0 ? null : 1 - bad / due)
 
 export class ServiceHistory {
   readonly objective: number
@@ -87,7 +87,7 @@ export class ServiceHistory {
     return counts.requests.map(({ name, due, bad }) => ({ name, due: sum(due), bad: sum(bad) }))
   }
 
-  tally(fromMs: number, toMs: number): Tally {
+  tally(fromMs: number, toMs: number): DueAndBad {
     return totalOf(this.byRequest(fromMs, toMs))
   }
 
@@ -132,7 +132,7 @@ export class ServiceHistory {
   }
 }
 
-export const totalOf = (tallies: readonly Tally[]): Tally =>
+export const totalOf = (tallies: readonly DueAndBad[]): DueAndBad =>
   tallies.reduce((sum, { due, bad }) => ({ due: sum.due + due, bad: sum.bad + bad }), { due: 0, bad: 0 })
 
 /** The result of an earlier version has only the bins of its timeline. They are joined to a second or more. */

@@ -18,10 +18,10 @@ export const causeKinds = {
   data: ['duplicates'],
 } as const satisfies Record<string, readonly DrillCause[]>
 
-export type CauseKind = keyof typeof causeKinds
+export type CauseGroup = keyof typeof causeKinds
 
-export const kindOf = (cause: DrillCause): CauseKind =>
-  (Object.keys(causeKinds) as CauseKind[]).find((kind) => (causeKinds[kind] as readonly DrillCause[]).includes(cause))!
+export const kindOf = (cause: DrillCause): CauseGroup =>
+  (Object.keys(causeKinds) as CauseGroup[]).find((kind) => (causeKinds[kind] as readonly DrillCause[]).includes(cause))!
 
 /**
  * Whether naming one cause is the right answer for another. A caller that gets no answer can't tell why, so

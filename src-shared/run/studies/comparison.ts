@@ -2,7 +2,7 @@
 import type { Text } from '../../languages/text'
 import type { StudyKind } from '../../vocabulary/studies'
 import type { BreakingPoint, FigureResult } from './run-comparison'
-import type { Answer, StudyHeader, StudyProgress } from './study'
+import type { StudyAnswer, StudyHeader, StudyProgress } from './study'
 
 /**
  * One crash of the leader of an idle, healthy cluster. Times are in ms since the crash; null = not within the limit.
@@ -70,7 +70,7 @@ export interface PairResult {
   p_adjusted: number
   /** probability that a trial of `a` takes longer than one of `b` */
   effect: number
-  answer: Answer
+  answer: StudyAnswer
   /**
    * trials of each configuration that would probably give an answer; null unless a difference shows that is not certain
    * yet

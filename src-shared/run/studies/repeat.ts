@@ -10,13 +10,13 @@ import type { ExpectationResult, Report, RunEnd, Verdict } from '../report'
 import type { RunFigures } from '../run-summary'
 
 /** What decides whether a run counts. */
-export interface Attempt extends RunStatus {
+export interface CountableRun extends RunStatus {
   run: string
   seed: number
   stoppedBy: Text | null
 }
 
-export const attemptOf = ({ run, plan, end, stopped_by, verdict, valid, expectations }: Report): Attempt => ({
+export const attemptOf = ({ run, plan, end, stopped_by, verdict, valid, expectations }: Report): CountableRun => ({
   run,
   seed: plan.seed,
   end,
@@ -36,7 +36,7 @@ const ATTEMPTS_MAX = 2
  * Returns the run that counts for a seed: one with a violation such as a lost write, else the first undisturbed one,
  * else the second disturbed one. Null = the seed has to run (again). A verdict never makes a run start again.
  */
-export function countedOf(seed: number, attempts: readonly Attempt[]): Attempt | null {
+export function countedOf(seed: number, attempts: readonly CountableRun[]): CountableRun | null {
   const own = attempts.filter((one) => one.seed === seed && one.end !== 'RUNNING')
   const ended = own.filter((one) => one.end !== 'CANCELED' || guardOf(one.stoppedBy) !== null)
   return (

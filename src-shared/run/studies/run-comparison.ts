@@ -6,7 +6,7 @@ import type { MissingSituation } from '../../plan/variants/timeout-costs'
 import type { Situation } from '../../vocabulary/studies'
 import type { Report } from '../report'
 import type { RepeatedExpectation } from './repeat'
-import type { Answer, StudyHeader } from './study'
+import type { StudyAnswer, StudyHeader } from './study'
 
 /** A figure over the usable runs of a configuration, in its unit: ms, ratio 0…1, count or per second. */
 export type Spread = Omit<RepeatedExpectation, 'expected' | 'held' | 'missed' | 'of' | 'worst'>
@@ -73,7 +73,7 @@ export interface RankedPair {
   p_adjusted: number
   /** probability that a run of `a` ranks below one of `b`; one with the same seed, if the pairs gave `p_adjusted` */
   effect: number
-  answer: Answer
+  answer: StudyAnswer
 }
 
 export interface FigureResult extends StudyHeader, WithBlindSpots {

@@ -8,7 +8,7 @@ import { seededRandom, shuffled } from '../../stats/random'
 import type { StudyKind } from '../../vocabulary/studies'
 import type { ReportModel, RunEnd } from '../report'
 import type { RunLabels } from '../run-summary'
-import { type Attempt, attemptOf, countedOf } from './repeat'
+import { type CountableRun, attemptOf, countedOf } from './repeat'
 
 export interface StudyRecord extends RunLabels {
   study: string
@@ -28,7 +28,7 @@ export interface StudyRecord extends RunLabels {
   /** as it was when the study last ended; null = it never did */
   result: unknown
   /** its runs, in the order in which they ran */
-  attempts: (Attempt & { variant: string })[]
+  attempts: (CountableRun & { variant: string })[]
 }
 
 /** One measurement of one variant. Rounds count from 0, and all variants of a round have the same seed. */
@@ -65,7 +65,7 @@ export interface StudyProgress extends Pick<Agenda, 'done'> {
 }
 
 /** different: one is better. equivalent: any difference is too small to matter. unclear: more measurements are needed. */
-export type Answer = 'different' | 'equivalent' | 'unclear'
+export type StudyAnswer = 'different' | 'equivalent' | 'unclear'
 
 /** The fields with which the result of every comparison begins. */
 export interface StudyHeader {

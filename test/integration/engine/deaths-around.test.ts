@@ -4,7 +4,7 @@ import { appendFileSync, mkdirSync, rmSync, statSync, writeFileSync } from 'node
 import { join } from 'node:path'
 import Database from 'better-sqlite3'
 import { afterEach, describe, expect, it } from 'vitest'
-import { identify, isSame } from '../../../src-main/lab/janitor/identity'
+import { identify, isSameProcess } from '../../../src-main/lab/janitor/identity'
 import { openStore } from '../../../src-main/store/store'
 import { emptySandbox, kill } from './command-line'
 import { expectErrored, expectNothingLeft, ledgerOf, midRun, NOTHING, onlyRun, PAUSE_PLAN, waitForLog } from './mid-run'
@@ -124,7 +124,7 @@ describe('the machine was restarted', () => {
       const cleaned = await sandbox.run('clean', '--json')
       expect(cleaned.code).toBe(0)
       expect(JSON.parse(cleaned.stdout)).toEqual({ undone: [{ kind: 'fault', what: 'pause fault-1' }], failed: [] })
-      expect(isSame(identity)).toBe(true)
+      expect(isSameProcess(identity)).toBe(true)
     } finally {
       stranger.kill('SIGKILL')
     }

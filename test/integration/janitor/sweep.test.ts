@@ -1,7 +1,7 @@
 import { existsSync, utimesSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
-import { endProcess, isSame, isStopped } from '../../../src-main/lab/janitor/identity'
+import { endProcess, isSameProcess, isStopped } from '../../../src-main/lab/janitor/identity'
 import { openLedger, type LedgerRecord } from '../../../src-main/lab/janitor/ledger'
 import { acquireLock, isHeld } from '../../../src-main/lab/janitor/lock'
 import { commandMark } from '../../../src-main/lab/janitor/marks'
@@ -29,7 +29,7 @@ describe('ending a process', () => {
     await until('stopped', () => isStopped(stopped.pid))
     for (const one of [deaf, stopped]) {
       expect(await endProcess(one)).toEqual({ result: 'gone', wasThere: true })
-      expect(isSame(one)).toBe(false)
+      expect(isSameProcess(one)).toBe(false)
     }
   })
 
@@ -39,7 +39,7 @@ describe('ending a process', () => {
       expect(await endProcess({ ...foreign, ...wrong })).toEqual({ result: 'gone', wasThere: false })
     }
     expect(isAlive(foreign.pid)).toBe(true)
-    expect(isSame(foreign)).toBe(true)
+    expect(isSameProcess(foreign)).toBe(true)
   })
 })
 

@@ -5,7 +5,7 @@ import type { Query } from '@shared/descriptions/checks/check'
 import type { NamedClient } from '@shared/descriptions/named/request'
 import { parseDescription } from '@shared/descriptions/parse'
 import { Questions } from '../../../src-main/checks/questions'
-import { readChecks } from '../../../src-main/checks/readings'
+import { takeCheckReadings } from '../../../src-main/checks/readings'
 import { Subjects } from '../../../src-main/checks/subjects'
 import { CheckWatch } from '../../../src-main/checks/watch'
 import { ANSWER_ROWS_MAX, type Column, type Data } from '../../../src-main/cluster/data'
@@ -45,7 +45,7 @@ async function runOf(text: string, reply: Reply) {
     },
     async check(isHalted = () => false) {
       const now = () => performance.now() * 1e6
-      const readings = await readChecks(subjects, { nodes, now, isHalted, onBroken: () => undefined })
+      const readings = await takeCheckReadings(subjects, { nodes, now, isHalted, onBroken: () => undefined })
       const requests = operations.map(({ op, outcome }) => ({ op, outcome }))
       return { readings, ...judged(checks[0]!, { readings, requests }) }
     },

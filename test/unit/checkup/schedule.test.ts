@@ -1,6 +1,6 @@
 /** The order of a check-up's runs, its estimate, and its time budget. */
 import { describe, expect, it } from 'vitest'
-import { previewOf } from '../../../src-main/checkup/checkups'
+import { previewCheckup } from '../../../src-main/checkup/checkups'
 import { checkedUp, type Draw, type Drawn, endMsOf, examined } from './drawn'
 
 const STUCK: Drawn = { values: { 'recovery.from_heal': 20_000 }, backMs: 23_000 }
@@ -15,7 +15,7 @@ describe('the order', () => {
 
   it('is that of the preview', async () => {
     const { variants } = await checkedUp('etcd')
-    const announced = previewOf(await examined('etcd')).experiments.map(({ id }) => id)
+    const announced = previewCheckup(await examined('etcd')).experiments.map(({ id }) => id)
     // The runs show that this one is pointless.
     expect(announced.filter((id) => id !== 'slow-leader-long')).toEqual(variants)
   })
@@ -95,7 +95,7 @@ describe('the estimate', () => {
   })
 
   it('before any run counts each experiment with its own length, and the confirmations to expect', async () => {
-    const of = async (id: string) => previewOf(await examined('etcd', { only: [id] }))
+    const of = async (id: string) => previewCheckup(await examined('etcd', { only: [id] }))
     const [short, long] = [await of('freeze-leader'), await of('rolling-restart')]
     expect(long.durationMs - short.durationMs).toBeGreaterThanOrEqual(3_000)
     expect(short.expectedMs).toBeGreaterThan(short.durationMs)

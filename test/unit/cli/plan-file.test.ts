@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { readInPieces, readText } from '../../../src-main/cli/plan-file'
+import { readInPieces, readFileOrStdin } from '../../../src-main/cli/plan-file'
 import { newFolder } from '../../folder'
 
 const PLAN = 'faultline: 1\ntitle: Müde Knoten\n'
@@ -9,7 +9,7 @@ const folder = newFolder()
 
 function read(bytes: Buffer | string): string {
   writeFileSync(join(folder, 'plan.yaml'), bytes)
-  return readText(join(folder, 'plan.yaml'))
+  return readFileOrStdin(join(folder, 'plan.yaml'))
 }
 
 describe('a text file named on the command line', () => {

@@ -1,6 +1,6 @@
 /** Closing the app asks only while a run is in progress, and always waits for the cleanup. */
 import { expect, it } from 'vitest'
-import { Exit } from '../../../src-main/desktop/exit'
+import { AppExit } from '../../../src-main/desktop/exit'
 
 /** @param run the run in progress; 'hung' = the engine does not respond */
 function appWith({
@@ -18,7 +18,7 @@ function appWith({
     run === 'hung'
       ? { ok: false, error: { code: 'timeout', message: '', remedy: null } }
       : { ok: true, value: { run, study } }
-  const exit: Exit = new Exit({
+  const exit: AppExit = new AppExit({
     engine: { call: async () => answer as never, shutdown: async () => void steps.push('cleaned up') },
     confirm: async (what) => (steps.push(`asked about the ${what}`), agrees),
     quit: () => (steps.push('quit'), exit.request(event)),

@@ -3,15 +3,18 @@ import { sep } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { type Channel, contract } from '@shared/api/contract'
 import { mayCall } from '../../../src-main/desktop/access'
-import { locate } from '../../../src-main/desktop/pages'
+import { locatePage } from '../../../src-main/desktop/pages'
 import { engineRuntime } from '../../../src-main/desktop/runtime'
 import { placeApart, placeWindow, SIZE_DEFAULT } from '../../../src-main/desktop/window-state'
 
 describe('the custom protocol', () => {
   const root = `${sep}app${sep}renderer`
   it('serves known types from its own folder', () => {
-    expect(locate('app://lab/', root)).toEqual({ path: `${root}${sep}index.html`, type: 'text/html; charset=utf-8' })
-    expect(locate('app://lab/assets/a.js?v=1', root)?.type).toMatch(/javascript/)
+    expect(locatePage('app://lab/', root)).toEqual({
+      path: `${root}${sep}index.html`,
+      type: 'text/html; charset=utf-8',
+    })
+    expect(locatePage('app://lab/assets/a.js?v=1', root)?.type).toMatch(/javascript/)
   })
   it.each([
     'app://lab/..%2f..%2fsecret.js',
@@ -21,9 +24,9 @@ describe('the custom protocol', () => {
     'app://lab/data.db',
     'app://lab/%',
     'nonsense',
-  ])('refuses %s', (address) => expect(locate(address, root)).toBeNull())
+  ])('refuses %s', (address) => expect(locatePage(address, root)).toBeNull())
   it('refuses a folder whose name only starts like its own', () => {
-    expect(locate('app://lab/..%2frenderer-evil%2fx.js', root)).toBeNull()
+    expect(locatePage('app://lab/..%2frenderer-evil%2fx.js', root)).toBeNull()
   })
 })
 

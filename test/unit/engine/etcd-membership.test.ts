@@ -1,7 +1,7 @@
 // The members of an etcd cluster, as one of them reports them: here a small real server in its place.
 import { afterEach, expect, it } from 'vitest'
 import type { RunEvent } from '@shared/run/records/event'
-import { applyNodeEvent, Members } from '../../../src-main/cluster/members'
+import { applyNodeEvent, MemberWatch } from '../../../src-main/cluster/members'
 import { freshNode } from '../../../src-main/cluster/node-process'
 import type { ClusterContext } from '../../../src-main/cluster/system'
 import { EtcdMembership } from '../../../src-main/systems/etcd/membership'
@@ -32,7 +32,7 @@ it('a learner that was promoted has its vote at once, on every node', async () =
   Object.assign(nodes[0]!, { role: 'leader' })
   const cluster = {
     nodes,
-    members: new Members(['n1', 'n2', 'n3']),
+    members: new MemberWatch(['n1', 'n2', 'n3']),
     clock: { nowNs: () => 5 },
     settings: { direct: true, nodes: ids.map((id) => ({ id, learner: false, spare: id === 'n4' })) },
     mesh: { nodes: ids.map((id, i) => ({ id, peer: i + 1 })) },

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest'
 import { Answers } from '../../../src-main/cluster/peer-links/traffic'
 import {
-  changesBetween,
+  statusEvents,
   longestFsyncMs,
   type MemberStatus,
   metricsIn,
@@ -19,16 +19,16 @@ const status = (role: MemberStatus['role'], term: number, leader: string | null)
 describe('a changed status', () => {
   it('is a change of the role, and the loss of the leader is a campaign', () => {
     expect(
-      changesBetween({ id: 'n1', preVote: true }, status('follower', 2, 'n2'), status('follower', 2, 'n2'), 5),
+      statusEvents({ id: 'n1', preVote: true }, status('follower', 2, 'n2'), status('follower', 2, 'n2'), 5),
     ).toEqual([])
     expect(
-      changesBetween({ id: 'n1', preVote: true }, status('follower', 2, 'n2'), status('candidate', 2, null), 5),
+      statusEvents({ id: 'n1', preVote: true }, status('follower', 2, 'n2'), status('candidate', 2, null), 5),
     ).toEqual([
       { atNs: 5, kind: 'campaign', node: 'n1', term: 3, pre: true },
       { atNs: 5, kind: 'role', node: 'n1', role: 'candidate', term: 2, leader: null },
     ])
     expect(
-      changesBetween({ id: 'n1', preVote: true }, status('candidate', 3, null), status('leader', 3, 'n1'), 5),
+      statusEvents({ id: 'n1', preVote: true }, status('candidate', 3, null), status('leader', 3, 'n1'), 5),
     ).toEqual([{ atNs: 5, kind: 'role', node: 'n1', role: 'leader', term: 3, leader: 'n1' }])
   })
 })

@@ -4,7 +4,8 @@ import { parsePlan } from '@shared/plan/parse'
 import { sentenceOf } from '@shared/result/words/events'
 import type { OperationRecord } from '@shared/run/records/operation'
 import { noDescriptions } from '@shared/descriptions/in-plan'
-import { type Backlog, BIN_MS, LoadWindow } from '../../../src-main/run/live-load'
+import { BIN_MS } from '@shared/run/live'
+import { type Backlog, LoadWindow } from '../../../src-main/run/live-load'
 
 const planWith = (slos: string) =>
   parsePlan(

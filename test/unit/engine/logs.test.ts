@@ -4,7 +4,7 @@ import { appendFileSync, closeSync, openSync, statSync, truncateSync, writeFileS
 import { dirname, join } from 'node:path'
 import { expect, it } from 'vitest'
 import { logTail } from '../../../src-main/lab/processes/logs'
-import { CUT_ABOVE_BYTES, cutLogs, readLog, readLogFrom } from '../../../src-main/lab/janitor/log-limit'
+import { CUT_ABOVE_BYTES, cutLogs, readLogEnds, readLogFrom } from '../../../src-main/lab/janitor/log-limit'
 import { newFolder } from '../../folder'
 
 function logWith(text: string): string {
@@ -40,7 +40,7 @@ it.each([0, 100, 300_000, 1_000_000])('leaves a log of %i bytes whole', (size) =
   const text = Array.from({ length: size / 10 }, (_, index) => `${index}\n`.padStart(10)).join('')
   const file = logWith(text)
   cutLogs(dirname(file))
-  expect(readLog(file).toString() === text).toBe(true)
+  expect(readLogEnds(file).toString() === text).toBe(true)
 })
 
 it('keeps the start and the end of a log that a process goes on writing, and says how much is missing', () => {
@@ -55,7 +55,7 @@ it('keeps the start and the end of a log that a process goes on writing, and say
   expect(logTail(file, 1)).toBe('turn 9') // directly after a cut
   writeSync(handle, 'the last line\n')
   closeSync(handle)
-  const log = readLog(file).toString()
+  const log = readLogEnds(file).toString()
   expect(log.length).toBeLessThanOrEqual(2 ** 20)
   expect(log.split('\n').filter((line) => !/^x*$/.test(line))).toEqual([
     'the first line',

@@ -4,7 +4,7 @@ import type { Plan } from '@shared/plan/plan'
 import type { RunEvent } from '@shared/run/records/event'
 import type { Report } from '@shared/run/report'
 import { RunClock } from '../../../src-main/lab/processes/clock'
-import { followingLoad, workloadOf } from '../../../src-main/run/generator'
+import { followingLoad, generatorConfig } from '../../../src-main/run/generator'
 import { Recorder } from '../../../src-main/run/recorder'
 import {
   canShareSystem,
@@ -34,7 +34,7 @@ function planWith(parts: Record<string, string> = {}): Plan {
   return validPlan(['faultline: 1', 'title: Reuse', ...lines].join('\n'))
 }
 
-const loadOf = (plan: Plan) => workloadOf(plan, 1, new RunClock(), () => [{ id: 'n1', port: 1 }])
+const loadOf = (plan: Plan) => generatorConfig(plan, 1, new RunClock(), () => [{ id: 'n1', port: 1 }])
 
 describe('a plan gets the system of another one', () => {
   it.each([

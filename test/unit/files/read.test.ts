@@ -4,7 +4,7 @@ import { truncateSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { readHistory } from '@shared/run/records/history'
-import { readInPieces, readText } from '../../../src-main/cli/plan-file'
+import { readInPieces, readFileOrStdin } from '../../../src-main/cli/plan-file'
 import { readTextFile } from '../../../src-main/files/text-files'
 import { MIB, readInput, textOrNothing, TooLarge } from '../../../src-main/files/read'
 import { certificatesOf, rowsOf } from '../../../src-main/load/named/files'
@@ -32,13 +32,13 @@ it('a file may be as large as the limit, and no larger', () => {
 
 it('a file of 20 GB is refused by every reader', () => {
   const file = fileOf(20e9)
-  for (const read of [...ofRegularFiles, readText, () => readText(file, 'journal')])
+  for (const read of [...ofRegularFiles, readFileOrStdin, () => readFileOrStdin(file, 'journal')])
     expect(() => read(file)).toThrow(/is larger than \d+ Mi?B/)
   expect(textOrNothing(file)).toBe('')
 })
 
 it('a device without an end is refused, also as a history', () => {
-  expect(() => readText('/dev/zero')).toThrow("/dev/zero can't be read: it is larger than 4 MiB.")
+  expect(() => readFileOrStdin('/dev/zero')).toThrow("/dev/zero can't be read: it is larger than 4 MiB.")
   expect(readHistory(readInPieces('/dev/zero'), () => undefined)).toMatchObject({ line: 1 })
 })
 
@@ -48,11 +48,11 @@ it('only the command line reads pipes and devices', () => {
 })
 
 it('a pipe to which nothing writes is refused', () => {
-  expect(() => readText(pipe())).toThrow('it is a pipe to which nothing was written')
+  expect(() => readFileOrStdin(pipe())).toThrow('it is a pipe to which nothing was written')
 })
 
 it('a pipe is read to its end, although its writer pauses', () => {
   const path = pipe()
   spawn('sh', ['-c', '{ printf one; sleep 0.1; printf two; } >"$0"', path], { stdio: 'ignore' })
-  expect(readText(path)).toBe('onetwo')
+  expect(readFileOrStdin(path)).toBe('onetwo')
 })

@@ -15,9 +15,9 @@ import {
 } from 'node:fs'
 import { basename, join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
-import { readText } from '../../../src-main/cli/plan-file'
+import { readFileOrStdin } from '../../../src-main/cli/plan-file'
 import { LIST_FILE } from '../../../src-main/files/ownership'
-import type { Purpose } from '../../../src-main/files/recognize'
+import type { FilePurpose } from '../../../src-main/files/recognize'
 import { saveRecording } from '../../../src-main/files/recording'
 import {
   appender,
@@ -98,7 +98,7 @@ describe.each<[string, string, () => void]>([
     'is an input',
     () => {
       write({ 'a.json': 'kept' })
-      readText(pathOf(join(newFolder(), 'other')))
+      readFileOrStdin(pathOf(join(newFolder(), 'other')))
     },
   ]),
 ])('%s', (_, reason, arrange) => {
@@ -230,7 +230,7 @@ describe('a kept cluster', () => {
 })
 
 /** `earlier` has what Faultline wrote before folders had lists. The long files are cut off. */
-describe.each<[string, Purpose, string[]]>([
+describe.each<[string, FilePurpose, string[]]>([
   ['run', 'result', ['report.json', 'report.html', 'history.jsonl', 'traces.jsonl', 'logs.jsonl']],
   ['run', 'prometheus', ['prometheus.yml', 'prometheus-rules.yml']],
   ['gate', 'gate', ['gate.json', 'summary.md', 'junit.xml']],

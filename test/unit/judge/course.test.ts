@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest'
 import { filmOf } from '@shared/film/film'
 import { fragmentOfSpan, spanOf } from '@shared/film/playback'
-import { badRequestsIn, focusOf, marked, matcherOf } from '@shared/film/view'
+import { badRequestsIn, focusOf, withSpanEnd, matcherOf } from '@shared/film/view'
 import { describeRun } from '@shared/result/describe'
 import { plain, cellText } from '@shared/result/document'
 import { deriveFacts } from '@shared/result/facts/facts'
@@ -126,10 +126,14 @@ describe('a moment or a span in the player', () => {
   })
 
   it('can be marked with keys and named in an address', () => {
-    const { span } = marked(film, { ...marked(film, { atMs: 5_000, span: null }, 'fromMs'), atMs: 7_500 }, 'toMs')
+    const { span } = withSpanEnd(
+      film,
+      { ...withSpanEnd(film, { atMs: 5_000, span: null }, 'fromMs'), atMs: 7_500 },
+      'toMs',
+    )
     expect(fragmentOfSpan(span!)).toBe('#t=5,7.5')
     expect(['#t=5,7.5', '#t=7,5', '#t=5'].map(spanOf)).toEqual([span, null, null])
-    expect(marked(film, { atMs: 9_000, span }, 'fromMs').span).toEqual({ fromMs: 9_000, toMs: film.toMs })
+    expect(withSpanEnd(film, { atMs: 9_000, span }, 'fromMs').span).toEqual({ fromMs: 9_000, toMs: film.toMs })
   })
 
   it('is searched by all words, without those after a minus', () => {

@@ -4,7 +4,7 @@ import type { ExchangeResult } from '../../../src-main/load/attempt'
 import { createLeaderBelief } from '../../../src-main/load/client'
 import { faultlineApi } from '../../../src-main/load/faultline-api'
 import { LastKnownValues } from '../../../src-main/load/register'
-import { Sessions } from '../../../src-main/load/sessions'
+import { SessionPool } from '../../../src-main/load/sessions'
 
 const { verdictOf, redirectOf } = faultlineApi
 const moments = { begunNs: 1, startNs: 1, endNs: 2 }
@@ -109,7 +109,7 @@ describe('the presumed leader', () => {
 
 describe('client sessions', () => {
   it('have one id for each operation in flight, and reuse it afterwards', () => {
-    const sessions = new Sessions('')
+    const sessions = new SessionPool('')
     const [a, b] = [sessions.take(), sessions.take()]
     expect([a.id, b.id]).toEqual(['c1', 'c2'])
     sessions.giveBack(a, 'executed')
@@ -117,13 +117,13 @@ describe('client sessions', () => {
   })
 
   it('reuse a sequence number that was not executed, because a session begins with 1', () => {
-    const sessions = new Sessions('')
+    const sessions = new SessionPool('')
     sessions.giveBack(sessions.take(), 'kept')
     expect(sessions.take()).toEqual({ id: 'c1', seq: 1 })
   })
 
   it('never reuse an id whose last write is unknown', () => {
-    const sessions = new Sessions('')
+    const sessions = new SessionPool('')
     sessions.giveBack(sessions.take(), 'lost')
     expect(sessions.take()).toEqual({ id: 'c2', seq: 1 })
   })

@@ -1,7 +1,7 @@
 // Which time an expectation is about, as the planner's form shows and changes it.
 import { expect, it } from 'vitest'
 import { USUAL_CAPABILITIES } from '@shared/plan/capabilities'
-import { exampleOf, subjectsWith, conditionText } from '@shared/plan/editing/condition-form'
+import { exampleCondition, subjectsWith, conditionText } from '@shared/plan/editing/condition-form'
 import { applyEdits, type EditResult, valueAt } from '@shared/yaml/edit'
 import { scopeAt, scopesOf, setMetric, setScope } from '@shared/plan/editing/scope'
 import { parsePlan } from '@shared/plan/parse'
@@ -24,7 +24,7 @@ const errorsOf = (text: string): string[] =>
 it('every time that the form offers is valid, and is shown as it was chosen', () => {
   for (const metric of subjectsWith(USUAL_CAPABILITIES, 'expect').filter((name) => name !== 'slo')) {
     const text = plan(
-      `{ metric: ${metric}, is: ${JSON.stringify(conditionText(exampleOf(metric, 'expect'), 'expect'))} }`,
+      `{ metric: ${metric}, is: ${JSON.stringify(conditionText(exampleCondition(metric, 'expect'), 'expect'))} }`,
     )
     for (const scope of scopesOf(metric, ['slow-1', 'crash-1'])) {
       const limited = applyEdits(text, setScope('expect[0]', scope))
@@ -58,7 +58,7 @@ const setIs = (text: string, metric: string): EditResult => {
     edit: {
       from,
       to: text.indexOf('"', from + 1) + 1,
-      insert: JSON.stringify(conditionText(exampleOf(metric, 'expect'), 'expect')),
+      insert: JSON.stringify(conditionText(exampleCondition(metric, 'expect'), 'expect')),
     },
   }
 }

@@ -1,7 +1,7 @@
 /** Reading the output of Apple's tools. The samples follow the format strings in their sources. */
 import { expect, it } from 'vitest'
 import { isLoopback } from '../../../src-main/lab/platform/addresses'
-import { socketsIn } from '../../../src-main/lab/platform/macos/lsof'
+import { parseLsofSockets } from '../../../src-main/lab/platform/macos/lsof'
 import { timeIn, unusedIn } from '../../../src-main/lab/platform/macos/machine'
 import { statesIn, usageIn } from '../../../src-main/lab/platform/macos/processes'
 
@@ -27,7 +27,7 @@ it('reads CPU time, whose minutes go beyond an hour', () => {
 it('reads sockets of both families, and tells which other computers can reach', () => {
   const fields =
     'p7 f3 n*:80 TST=LISTEN TQR=0 f4 n[::1]:81 TST=LISTEN f5 n*:* TST=CLOSED p8 f3 n[::1]:50123->[::1]:81 TST=SYN_SENT'
-  const sockets = socketsIn(fields.replaceAll(' ', '\n'))
+  const sockets = parseLsofSockets(fields.replaceAll(' ', '\n'))
   expect(sockets).toMatchObject([
     { pid: 7, port: 80, remotePort: 0, state: 'LISTEN' },
     { pid: 7, port: 81, remotePort: 0, state: 'LISTEN' },

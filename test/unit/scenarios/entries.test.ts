@@ -5,7 +5,7 @@ import { fileURLToPath } from 'node:url'
 import { expect, it } from 'vitest'
 import { contract } from '@shared/api/contract'
 import type { RunSummary } from '@shared/run/run-summary'
-import { readText } from '../../../src-main/cli/plan-file'
+import { readFileOrStdin } from '../../../src-main/cli/plan-file'
 import { readPlanText, variantPath } from '../../../src-main/plans/plan-files'
 import { recordedRuns, scenarioEntries, scenarioPlanText } from '../../../src-main/studies/scenarios/entries'
 import { scenarios } from '../../../src-main/studies/scenarios/scenario'
@@ -68,7 +68,7 @@ it('reads the plans that were files of their own in the first version', () => {
   const folder = fileURLToPath(new URL('../../../resources/scenarios/07-leader-hears-nobody', import.meta.url))
   const { bad } = all.find(({ id }) => id === '07-leader-hears-nobody')!.plans
   expect(variantPath(join(folder, 'plan.yaml'), 'bad')).toBe(join(folder, 'bad.yaml'))
-  expect(readText(join(folder, 'bad.yaml'))).toBe(bad.text)
+  expect(readFileOrStdin(join(folder, 'bad.yaml'))).toBe(bad.text)
   expect(readPlanText(join(folder, 'bad.yaml'))).toBe(bad.text)
-  expect(() => readText(join(folder, 'ugly.yaml'))).toThrow('does not exist')
+  expect(() => readFileOrStdin(join(folder, 'ugly.yaml'))).toThrow('does not exist')
 })

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import type { FaultResult, Report } from '@shared/run/report'
 import {
   isAsWanted,
-  marked,
+  betweenMarkers,
   mergedTable,
   recoveryTable,
   type ScenarioRun,
@@ -72,7 +72,7 @@ describe('verdicts of scenarios', () => {
 
   it('a page changes between its markers only', () => {
     const page = 'above\n<!-- begin t -->\nold\n<!-- end t -->\nbelow\n'
-    expect(marked(page, 't')).toBe('old')
+    expect(betweenMarkers(page, 't')).toBe('old')
     expect(withMarked(page, 't', 'new')).toBe('above\n<!-- begin t -->\nnew\n<!-- end t -->\nbelow\n')
     expect(() => withMarked('nothing', 't', 'new')).toThrow('<!-- begin t -->')
   })

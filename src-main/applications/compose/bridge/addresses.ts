@@ -19,7 +19,7 @@ export async function addressesOf(engine: Engine, container: string): Promise<st
   return (['IPAddress', 'GlobalIPv6Address'] as const).flatMap((family) => networks.flatMap((one) => one[family] || []))
 }
 
-export class Addresses {
+export class AddressBook {
   /** by node, from the announcement of its start to that of its exit */
   private readonly running = new Map<string, Promise<string[]>>()
   /** by address */

@@ -3,14 +3,14 @@ import { Engine } from '../../../lab/containers/engine'
 import type { GateState } from '../../../tap/relay/gate'
 import { forwarderProcess } from '../../../tap/relay/protocol'
 import { stateUnder } from '../../../tap/messages'
-import { Addresses, addressesOf } from './addresses'
+import { AddressBook, addressesOf } from './addresses'
 import type { BridgeConfig, BridgeOrder, BridgeReport } from './messages'
 import { ConnectionCounts } from './seen'
 import { BridgedService } from './service'
 
 const { config, report, onOrder, ready } = forwarderProcess<BridgeConfig, BridgeReport>()
 const engine = await Engine.at(config.engine)
-const addresses = new Addresses(({ id }) => addressesOf(engine, id), config.containers)
+const addresses = new AddressBook(({ id }) => addressesOf(engine, id), config.containers)
 const routes = new Map<string, GateState>()
 const traffic = { addresses, routes, seen: new ConnectionCounts(report) }
 const services = config.services.map((service) => new BridgedService(service, traffic, report))

@@ -3,7 +3,7 @@ import { connect } from 'node:net'
 import { setTimeout as delay } from 'node:timers/promises'
 import { proxyName } from '../../../tap/relay/proxy-name'
 import { type GateState, mildest, stateBefore } from '../../../tap/relay/gate'
-import type { Addresses } from './addresses'
+import type { AddressBook } from './addresses'
 import type { PortConfig } from './messages'
 import { LocalReplica, type Replica } from './replicas'
 import { beginsHttp1, type ConnectionCounts } from './seen'
@@ -17,7 +17,7 @@ export interface Traffic {
   readonly seen: ConnectionCounts
   /** by proxy: what its faults do to a new connection; absent = nothing */
   readonly routes: ReadonlyMap<string, GateState>
-  readonly addresses: Pick<Addresses, 'containerAt' | 'exitsOf'>
+  readonly addresses: Pick<AddressBook, 'containerAt' | 'exitsOf'>
 }
 
 export class ServicePort {

@@ -20,18 +20,18 @@ const QUEUE_BYTES = 4 * WINDOW_BYTES
 const NOTHING = Buffer.alloc(0)
 
 /** What one end sends: messages, and a header with each channel that it opens. */
-export interface Sent {
+export interface TunnelMessage {
   message: object
   header: object
 }
 
-export interface TunnelListener<Other extends Sent> {
+export interface TunnelListener<Other extends TunnelMessage> {
   message(message: Other['message']): void
   opened(channel: TunnelChannel, header: Other['header']): void
   closed(): void
 }
 
-export class Tunnel<Own extends Sent, Other extends Sent> {
+export class Tunnel<Own extends TunnelMessage, Other extends TunnelMessage> {
   private readonly channels = new Map<number, TunnelChannel>()
   /** the start of a frame whose rest has not arrived */
   private unread: Buffer = NOTHING

@@ -82,7 +82,7 @@ function projectOf(plan: Plan | null, folder: string): Project | null {
 }
 
 /** Tells apart what is prepared separately. */
-export const keyOf = ({ file, use }: Pick<Project, 'file' | 'use'>): string =>
+export const preparationKey = ({ file, use }: Pick<Project, 'file' | 'use'>): string =>
   JSON.stringify([file, use.settings, use.env ?? {}])
 
 /**

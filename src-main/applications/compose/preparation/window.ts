@@ -11,7 +11,7 @@ import type { DataFolder } from '../../../lab/processes/paths'
 import { forgetImages } from '../images'
 import { trustedAt } from '../../loading/located'
 import {
-  keyOf,
+  preparationKey,
   OWN_USE,
   prepareProject,
   type Project,
@@ -57,7 +57,7 @@ export class WindowProjects {
     this.current = { stopping, ended: preparing.catch(() => null) }
     try {
       requireRequests(await preparing, file)
-      this.prepared.add(keyOf({ file, use }))
+      this.prepared.add(preparationKey({ file, use }))
     } finally {
       measuring.release()
       this.current = this.progress = null
@@ -76,7 +76,7 @@ export class WindowProjects {
   }
 
   private require(project: Project | null): void {
-    if (!project || this.prepared.has(keyOf(project))) return
+    if (!project || this.prepared.has(preparationKey(project))) return
     const { file, description, use } = project
     trustedAt(file, this.data, use)
     throw new FaultlineError('unprepared', message.composeVerbs.preparing(description.name), null, { file, use })

@@ -4,8 +4,8 @@ import type { ExpectationResult } from '@shared/run/report'
 import { promisesOf } from '../../base-plan'
 import { type Experiment, missingIn } from '../../experiments/experiment'
 import { duringFault } from '../../judged'
-import { type Case, type Cause, type Explanation, failures, hangs } from '../cause'
-import { badShareOf, endingOf, symptomNames, affectedRequests } from '../evidence'
+import { type Case, type WeaknessRule, type Explanation, failures, hangs } from '../cause'
+import { badRequestShare, endingOf, symptomNames, affectedRequests } from '../evidence'
 import { situationOf, sufferingOf } from '../wording'
 
 const { title, seen: say } = message.weaknesses
@@ -42,7 +42,7 @@ function ofBystanders(
 }
 
 /** A request that doesn't call the service fails with it. A health check that includes dependencies does this. */
-export const spreads: Cause = {
+export const spreads: WeaknessRule = {
   kind: 'spreads',
   explain: (one) => ofBystanders(one, (request, service) => failsWithoutWaits(request, service, one), title.spreads),
 }
@@ -51,10 +51,10 @@ export const spreads: Cause = {
 const BAD_SHARE_MIN = 0.2
 
 const isOftenBad = (request: string, { report }: Case): boolean =>
-  duringFault(report).some((impact) => impact.name === request && badShareOf(impact) >= BAD_SHARE_MIN)
+  duringFault(report).some((impact) => impact.name === request && badRequestShare(impact) >= BAD_SHARE_MIN)
 
 /** Such a request suffers while calls to the service wait. Workers or connections that all requests share do this. */
-export const crowdsOut: Cause = {
+export const crowdsOut: WeaknessRule = {
   kind: 'crowds-out',
   explain(one) {
     const { experiment } = one
@@ -70,7 +70,7 @@ function failedAs(dependence: 'needed' | 'needless', service: string, one: Case)
 }
 
 /** A request gets by without the service in one kind of fault, but fails in another. */
-export const fallbackGap: Cause = {
+export const fallbackGap: WeaknessRule = {
   kind: 'fallback-gap',
   explain(one) {
     const { experiment, observed, report } = one
@@ -103,7 +103,7 @@ function ofNeed(symptoms: ExpectationResult[], one: Case): Pick<Explanation, 'sy
 }
 
 /** Requests fail without the service, and the description declares no needs. */
-export const hardDependency: Cause = {
+export const hardDependency: WeaknessRule = {
   kind: 'hard-dependency',
   explain(one) {
     const service = missingIn(one.experiment)
@@ -114,7 +114,7 @@ export const hardDependency: Cause = {
 }
 
 /** The same against declared needs. Each request has its own id, so that accepting one doesn't accept the next. */
-export const newDependency: Cause = {
+export const newDependency: WeaknessRule = {
   kind: 'new-dependency',
   explain(one) {
     const service = missingIn(one.experiment)

@@ -8,10 +8,10 @@ import { placeIn } from '../../experiments/experiment'
 import { type CheckedMetric, checkOf, findingOf } from '../../experiments/metrics'
 import { judgedFault } from '../../judged'
 import { refusedAfterwards } from '../../sentences'
-import { type Case, type Cause, type Explanation, failures, unrecovered, withMetric } from '../cause'
+import { type Case, type WeaknessRule, type Explanation, failures, unrecovered, withMetric } from '../cause'
 import { byLoss, factsOf, stillFailing } from '../evidence'
 import { canReach, isWorker } from '../../paths'
-import { aftermathOf, newLineOf, plainly, situationOf, sufferingOf } from '../wording'
+import { describeAftermath, newLineOf, plainly, situationOf, sufferingOf } from '../wording'
 
 const { title, seen: say } = message.weaknesses
 
@@ -46,14 +46,14 @@ function ofExit(one: Case, exit: ReturnType<typeof exitsIn>[number]): Omit<Expla
       situationOf(one),
       exit.port_closed ? say.closedPort(node, afterMs) : ended,
       ...newLineOf(service, one.report),
-      ...(lasting.length > 0 ? aftermathOf(lasting, one) : sufferingOf([...failed, ...jobs], one)),
+      ...(lasting.length > 0 ? describeAftermath(lasting, one) : sufferingOf([...failed, ...jobs], one)),
     ],
     service,
   }
 }
 
 /** A service exits, or is not ready, when it starts while a dependency is down. */
-export const noStart: Cause = {
+export const noStart: WeaknessRule = {
   kind: 'no-start',
   explain(one) {
     const { kind, link, service } = one.experiment
@@ -67,7 +67,7 @@ export const noStart: Cause = {
 }
 
 /** A process that the lab has ended exits again when it is started. */
-export const noRestart: Cause = {
+export const noRestart: WeaknessRule = {
   kind: 'no-restart',
   explain(one) {
     const ended = factsOf(one.report, 'exited').filter(({ by_lab }) => by_lab)
@@ -81,7 +81,7 @@ export const noRestart: Cause = {
 }
 
 /** A process ends by itself when another service is broken, or under load. */
-export const died: Cause = {
+export const died: WeaknessRule = {
   kind: 'died',
   explain(one) {
     const { service: broken } = one.experiment
@@ -95,7 +95,7 @@ export const died: Cause = {
 }
 
 /** After a restart, requests are refused with a status such as 404 or 401, which none was without a fault. */
-export const forgets: Cause = {
+export const forgets: WeaknessRule = {
   kind: 'forgets',
   explain(one) {
     const { report, basis, experiment } = one
@@ -111,7 +111,7 @@ export const forgets: Cause = {
 }
 
 /** A worker that still runs no longer uses its links. */
-export const stuckWorker: Cause = {
+export const stuckWorker: WeaknessRule = {
   kind: 'stuck-worker',
   explain(one) {
     const idle = withMetric(one, 'workers.resumed')
@@ -128,7 +128,7 @@ export const stuckWorker: Cause = {
 }
 
 /** A feed has not resumed, although its subscriber still runs. */
-export const lostFeed: Cause = {
+export const lostFeed: WeaknessRule = {
   kind: 'lost-feed',
   explain: (one) =>
     withMetric(one, 'feeds.resumed').flatMap((symptom) =>
@@ -141,7 +141,7 @@ export const lostFeed: Cause = {
 }
 
 /** A check misses effects after a worker was killed or stopped. */
-export const lostJobs: Cause = {
+export const lostJobs: WeaknessRule = {
   kind: 'lost-jobs',
   explain(one) {
     const { kind, service } = one.experiment
@@ -156,7 +156,11 @@ export const lostJobs: Cause = {
 }
 
 /** @param metrics the first is the evidence, and the others follow from it */
-const inDeployment = (kind: CauseKind, titleOf: (service: string) => Message, ...metrics: CheckedMetric[]): Cause => ({
+const inDeployment = (
+  kind: CauseKind,
+  titleOf: (service: string) => Message,
+  ...metrics: CheckedMetric[]
+): WeaknessRule => ({
   kind,
   explain(one) {
     const { service } = one.experiment
@@ -166,7 +170,7 @@ const inDeployment = (kind: CauseKind, titleOf: (service: string) => Message, ..
   },
 })
 
-export const DEPLOYMENT: Cause[] = [
+export const DEPLOYMENT: WeaknessRule[] = [
   inDeployment('ignores-stop', title.ignoresStop, 'shutdown.killed'),
   inDeployment('no-drain', title.noDrain, 'shutdown.dropped', 'failures'),
   inDeployment('ready-too-early', title.readyTooEarly, 'startup.errors', 'failures'),

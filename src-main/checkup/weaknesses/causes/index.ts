@@ -1,5 +1,5 @@
 /** The causes in their order. Each sees only the symptoms that those before it have left unexplained. */
-import type { Cause } from '../cause'
+import type { WeaknessRule } from '../cause'
 import { crowdsOut, fallbackGap, hardDependency, newDependency, spreads } from './coupling'
 import { DEPLOYMENT, died, forgets, lostFeed, lostJobs, noRestart, noStart, stuckWorker } from './exits'
 import {
@@ -16,7 +16,7 @@ import { reconnectStorm, retryAfterIgnored, retryStorm } from './retries'
 import { SYMPTOMS } from './symptoms'
 import { headOnlyTimeout, innerTimeout, longWait, unprotectedFallback } from './waits'
 
-export const CAUSES: readonly Cause[] = [
+export const WEAKNESS_RULES: readonly WeaknessRule[] = [
   noStart,
   noRestart,
   died,

@@ -8,11 +8,11 @@ import { traitsOf } from '@shared/protocols/protocols'
 import { promisesOf } from '../../base-plan'
 import { callsPerRequest, inUse, linkDuring, linkIn } from '../../experiments/earlier'
 import { judgedFault } from '../../judged'
-import { type Case, type Cause, type Explanation, failures, hangs, unrecovered } from '../cause'
+import { type Case, type WeaknessRule, type Explanation, failures, hangs, unrecovered } from '../cause'
 import { isPlain, placeIn } from '../../experiments/experiment'
 import { aftermathIn, endingOf, factsOf, stillFailing, waitOn } from '../evidence'
 import { isWorker, linksTowards } from '../../paths'
-import { aftermathOf, newLineOf, situationOf, sufferingOf } from '../wording'
+import { describeAftermath, newLineOf, situationOf, sufferingOf } from '../wording'
 
 const { title, seen: say } = message.weaknesses
 
@@ -25,7 +25,7 @@ function suspectsOf({ experiment: { link, service }, basis: { plan } }: Case): s
 }
 
 /** A caller goes on using connections that give no answer, or its calls on them never end. */
-export const deadConnections: Cause = {
+export const deadConnections: WeaknessRule = {
   kind: 'dead-connections',
   explain(one) {
     const { report, experiment, basis } = one
@@ -58,7 +58,7 @@ export const deadConnections: Cause = {
 /** PostgreSQL refuses all statements in a transaction that has failed. */
 const IN_FAILED_TRANSACTION = '25P02'
 
-export const abortedTransaction: Cause = {
+export const abortedTransaction: WeaknessRule = {
   kind: 'aborted-transaction',
   explain: (one) =>
     (aftermathIn(one.report)?.links ?? []).flatMap(({ link, errors }) => {
@@ -69,19 +69,19 @@ export const abortedTransaction: Cause = {
 }
 
 /** A service that has started without a dependency doesn't call it when it is there. */
-export const neverConnects: Cause = {
+export const neverConnects: WeaknessRule = {
   kind: 'never-connects',
   explain: (one) => (one.experiment.kind === 'start-without' ? ofSilence(one, title.neverConnects) : []),
 }
 
 /** No call is made any more, and requests fail with an error. A breaker that stays open looks like this. */
-export const neverCallsAgain: Cause = {
+export const neverCallsAgain: WeaknessRule = {
   kind: 'never-calls-again',
   explain: (one) => (areWaiting(one) ? [] : ofSilence(one, title.neverCallsAgain)),
 }
 
 /** No call is made any more, and requests wait. A pool or a semaphore whose slots have leaked looks like this. */
-export const blocked: Cause = {
+export const blocked: WeaknessRule = {
   kind: 'blocked',
   explain(one) {
     if (!areWaiting(one) || unrecovered(one).length === 0) return []
@@ -156,7 +156,7 @@ function loadAfter({ report, basis: { control } }: Case): (Aftermath['links'][nu
 }
 
 /** After a cache has restarted, the calls on another link multiply, pile up, or take long. */
-export const stampede: Cause = {
+export const stampede: WeaknessRule = {
   kind: 'stampede',
   explain(one) {
     const { experiment, report, basis } = one
@@ -181,7 +181,11 @@ export const stampede: Cause = {
       place: link,
       symptoms,
       title: title.stampede(cache!, endsOf(link)[1]),
-      seen: [situationOf(one), ...seen, ...(unrecovered(one).length > 0 ? aftermathOf : sufferingOf)(symptoms, one)],
+      seen: [
+        situationOf(one),
+        ...seen,
+        ...(unrecovered(one).length > 0 ? describeAftermath : sufferingOf)(symptoms, one),
+      ],
       link,
       service: endsOf(link)[0],
     }))
@@ -189,7 +193,7 @@ export const stampede: Cause = {
 }
 
 /** A link still carries multiplied calls, most of which fail. Or requests still wait when the load is normal again. */
-export const lastingOverload: Cause = {
+export const lastingOverload: WeaknessRule = {
   kind: 'lasting-overload',
   explain(one) {
     const [busiest] = loadAfter(one)
@@ -204,7 +208,7 @@ export const lastingOverload: Cause = {
     const { kind } = one.experiment
     if ((kind !== 'spike' && kind !== 'spike-with-delays') || !areWaiting(one)) return []
     const symptoms = unrecovered(one)
-    const seen = [situationOf(one), ...aftermathOf(symptoms, one)]
+    const seen = [situationOf(one), ...describeAftermath(symptoms, one)]
     return [{ place: placeIn(one.experiment), symptoms, title: title.lastingOverload, seen }]
   },
 }
@@ -219,6 +223,6 @@ function onLink(link: string, ownTitle: Message, what: Message, one: Case): Expl
   const start = isPlain(experiment)
     ? [say.backBut(experiment.service, ms, what)]
     : [situationOf(one), say.backBut(null, ms, what)]
-  const seen = [...start, ...aftermathOf(symptoms, one), ...newLineOf(service, report)]
+  const seen = [...start, ...describeAftermath(symptoms, one), ...newLineOf(service, report)]
   return { place: link, symptoms, title: ownTitle, seen, link, service, weight: Number(isPlain(experiment)) }
 }

@@ -3,7 +3,7 @@ import { message } from '@shared/languages/message'
 import type { Message } from '@shared/languages/text'
 import { type Experiment, judgedKeys } from '../../experiments/experiment'
 import { judgedFault } from '../../judged'
-import { type Case, type Cause, failures } from '../cause'
+import { type Case, type WeaknessRule, failures } from '../cause'
 import { affectedRequests } from '../evidence'
 import { outcomesOf, plainly } from '../wording'
 
@@ -39,7 +39,7 @@ export const leaderOf = (experiment: Experiment): string | null =>
 const BAD_REPLICAS = { 'replica-dies': 'down', 'replica-frozen': 'frozen', 'replica-slow': 'slow' } as const
 
 /** Requests suffer for as long as one of several replicas is bad. Each way of being bad needs its own detection. */
-export const badReplicaUsed: Cause = {
+export const badReplicaUsed: WeaknessRule = {
   kind: 'bad-replica-used',
   explain(one) {
     const { kind, demand, service } = one.experiment
@@ -51,7 +51,7 @@ export const badReplicaUsed: Cause = {
 }
 
 /** Service returns while a leader or a replica is still away, but later than promised. */
-export const slowFailover: Cause = {
+export const slowFailover: WeaknessRule = {
   kind: 'slow-failover',
   explain(one) {
     const { experiment, report } = one
@@ -67,7 +67,7 @@ export const slowFailover: Cause = {
 }
 
 /** No other node becomes the leader while requests fail. Each shape of a fault needs its own detection. */
-export const noFailover: Cause = {
+export const noFailover: WeaknessRule = {
   kind: 'no-failover',
   explain(one) {
     const { experiment, report } = one

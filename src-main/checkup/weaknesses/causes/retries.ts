@@ -6,14 +6,18 @@ import type { CauseKind } from '@shared/vocabulary/checkup'
 import { callsPerRequest } from '../../experiments/earlier'
 import type { CheckedMetric } from '../../experiments/metrics'
 import { judgedFault } from '../../judged'
-import { type Case, type Cause, withMetric } from '../cause'
+import { type Case, type WeaknessRule, withMetric } from '../cause'
 import { linksTowards } from '../../paths'
 import { plainly } from '../wording'
 
 const { title, seen: say } = message.weaknesses
 
 /** One metric names the cause and its link. It also explains why that link carried too many calls. */
-const onEachLink = (kind: CauseKind, metric: CheckedMetric, titleOf: (from: string, to: string) => Message): Cause => ({
+const onEachLink = (
+  kind: CauseKind,
+  metric: CheckedMetric,
+  titleOf: (from: string, to: string) => Message,
+): WeaknessRule => ({
   kind,
   explain: (one) =>
     withMetric(one, metric).map((symptom) => {
@@ -29,7 +33,7 @@ export const reconnectStorm = onEachLink('reconnect-storm', 'connections', title
 export const retryAfterIgnored = onEachLink('retry-after-ignored', 'early_retries', title.retryAfterIgnored)
 
 /** Calls multiply on a link towards the broken service. Each link is a storm of its own, so accepting one hides no other. */
-export const retryStorm: Cause = {
+export const retryStorm: WeaknessRule = {
   kind: 'retry-storm',
   explain(one) {
     const { experiment, basis } = one

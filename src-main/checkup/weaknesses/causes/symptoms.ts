@@ -6,17 +6,17 @@ import type { ExpectationResult } from '@shared/run/report'
 import { type FindingKind, FINDINGS } from '@shared/vocabulary/checkup'
 import { findingOf } from '../../experiments/metrics'
 import { noticedFor } from '../../sentences'
-import { type Case, type Cause, unrecovered } from '../cause'
+import { type Case, type WeaknessRule, unrecovered } from '../cause'
 import { isPlain, missingIn, placeIn } from '../../experiments/experiment'
 import { byLoss, hurtAfterwards, symptomNames, affectedRequests, waitOn } from '../evidence'
 import { linksTowards } from '../../paths'
-import { aftermathOf, newLineOf, outcomesOf } from '../wording'
+import { describeAftermath, newLineOf, outcomesOf } from '../wording'
 import { precedesExit } from './exits'
 import { leaderOf } from './nodes'
 
 const { title, seen: say } = message.weaknesses
 
-export const SYMPTOMS: Cause[] = FINDINGS.map((finding) => ({
+export const SYMPTOMS: WeaknessRule[] = FINDINGS.map((finding) => ({
   kind: finding,
   explain(one) {
     const own = one.symptoms.filter((symptom) => findingOf(symptom, one.report) === finding)
@@ -36,7 +36,7 @@ export const SYMPTOMS: Cause[] = FINDINGS.map((finding) => ({
           following,
           title:
             check && finding === 'lost-writes' ? title.missingEffects(check, name) : title.ofSymptom(finding, name),
-          seen: [...seenOf(finding, symptoms, one), ...(following.length > 0 ? aftermathOf(following, one) : [])],
+          seen: [...seenOf(finding, symptoms, one), ...(following.length > 0 ? describeAftermath(following, one) : [])],
         }
       })
   },
@@ -80,7 +80,7 @@ function seenOf(finding: FindingKind, symptoms: ExpectationResult[], one: Case):
     const logged = towards.map((link) => newLineOf(endsOf(link)[0], report)).find((line) => line.length > 0)
     return [
       ...(others.length > 0 ? [noticedFor(others, report, basis)] : []),
-      ...(lasting.length > 0 ? aftermathOf(lasting, one) : []),
+      ...(lasting.length > 0 ? describeAftermath(lasting, one) : []),
       ...(logged ?? []),
     ]
   }

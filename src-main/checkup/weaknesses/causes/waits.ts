@@ -9,7 +9,7 @@ import { promisesOf } from '../../base-plan'
 import { linkDuring, linkIn } from '../../experiments/earlier'
 import { duringFault } from '../../judged'
 import { noticedFor } from '../../sentences'
-import { type Case, type Cause, type Explanation, failures, hangs, withMetric } from '../cause'
+import { type Case, type WeaknessRule, type Explanation, failures, hangs, withMetric } from '../cause'
 import { missingIn } from '../../experiments/experiment'
 import { endingOf, symptomNames, type Wait, waitOn } from '../evidence'
 import { canReach, linksTowards } from '../../paths'
@@ -21,10 +21,10 @@ const { title, seen: say } = message.weaknesses
  * Users hang while a service is broken, or get right answers too late although they can do without it. The id names
  * the link to the broken service, and `link` the deepest one that waited.
  */
-export const longWait: Cause = { kind: 'long-wait', explain: (one) => waitsIn(one) }
+export const longWait: WeaknessRule = { kind: 'long-wait', explain: (one) => waitsIn(one) }
 
 /** Users hang when an answer stalls after its head, but did not when there was no answer at all. */
-export const headOnlyTimeout: Cause = {
+export const headOnlyTimeout: WeaknessRule = {
   kind: 'head-only-timeout',
   explain(one) {
     const { experiment, observed } = one
@@ -41,7 +41,7 @@ export const headOnlyTimeout: Cause = {
 }
 
 /** Users hang on a link that is used only while another service is down. */
-export const unprotectedFallback: Cause = {
+export const unprotectedFallback: WeaknessRule = {
   kind: 'unprotected-fallback',
   explain(one) {
     const { kind, link } = one.experiment
@@ -51,7 +51,7 @@ export const unprotectedFallback: Cause = {
 }
 
 /** A service goes on waiting for a call when its own caller has given up. */
-export const innerTimeout: Cause = {
+export const innerTimeout: WeaknessRule = {
   kind: 'inner-timeout',
   explain: (one) =>
     withMetric(one, 'abandoned_calls').map((symptom) => {

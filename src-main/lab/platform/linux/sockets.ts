@@ -5,7 +5,7 @@
 import { createReadStream, readFileSync } from 'node:fs'
 import { createInterface } from 'node:readline'
 import { setImmediate as nextTurn } from 'node:timers/promises'
-import type { OpenSocket, Protocol, Sockets } from '../platform'
+import type { OpenSocket, SocketProtocol, Sockets } from '../platform'
 import { endIn, type SocketRow, rowsIn } from '../socket-tables'
 import { askSoon } from '../tools'
 import { allPids, privateFolder, privateLink } from './proc'
@@ -71,7 +71,7 @@ const inodesOf = (pid: number): string[] =>
     (fd) => /^socket:\[(\d+)\]$/.exec(privateLink(pid, `fd/${fd}`) ?? '')?.[1] ?? [],
   )
 
-async function openRows(protocol: Protocol): Promise<SocketRow[]> {
+async function openRows(protocol: SocketProtocol): Promise<SocketRow[]> {
   if (protocol === 'udp') return (await ss('-uanHe')) ?? readTables('udp', /./)
   return (await ss('-tnHe', 'state', 'established', 'state', 'listening')) ?? readTables('tcp')
 }
@@ -93,7 +93,7 @@ async function ss(...args: string[]): Promise<SocketRow[] | null> {
 
 const CONNECTED_OR_LISTENING = /01|0A/
 
-function readTables(protocol: Protocol, states = CONNECTED_OR_LISTENING): SocketRow[] {
+function readTables(protocol: SocketProtocol, states = CONNECTED_OR_LISTENING): SocketRow[] {
   return [`/proc/net/${protocol}`, `/proc/net/${protocol}6`].flatMap((table) => rowsIn(textOf(table), states))
 }
 

@@ -5,7 +5,7 @@
  * block on a network volume, `-w` drops warnings, `-n` and `-P` keep numbers, and `-F` chooses fields. Its
  * dialects/darwin/libproc/dsock.c shows that a socket without a peer has no remote address.
  */
-import type { OpenSocket, Protocol } from '../platform'
+import type { OpenSocket, SocketProtocol } from '../platform'
 import type { Tool } from '../tools'
 
 const lsof = (...args: string[]): Tool => ['lsof', '-b', '-w', '-n', '-P', '-a', ...args]
@@ -13,7 +13,10 @@ const lsof = (...args: string[]): Tool => ['lsof', '-b', '-w', '-n', '-P', '-a',
 export const foldersQuery = (pids: readonly number[]): Tool => lsof('-Ffn', '-d', 'cwd', '-p', pids.join())
 
 /** @param of which processes, or which ports at either end. Naming processes is faster: `lsof` skips the others */
-export function socketsQuery(protocol: Protocol, of: { pids: readonly number[] } | { ports: readonly number[] }): Tool {
+export function socketsQuery(
+  protocol: SocketProtocol,
+  of: { pids: readonly number[] } | { ports: readonly number[] },
+): Tool {
   const internet = `-i${protocol.toUpperCase()}`
   return lsof('-FfnT', ...('pids' in of ? [internet, '-p', of.pids.join()] : [`${internet}:${of.ports.join()}`]))
 }
@@ -22,7 +25,7 @@ export const foldersIn = (text: string): Map<number, string> =>
   new Map(filesIn(text).map(({ pid, name }) => [pid, unescaped(name)]))
 
 /** Reads names such as `*:80`, `[::1]:80` and `127.0.0.1:50123->127.0.0.1:80`. */
-export function socketsIn(text: string): (OpenSocket & { state: string | null })[] {
+export function parseLsofSockets(text: string): (OpenSocket & { state: string | null })[] {
   return filesIn(text).flatMap(({ pid, name, state }) => {
     const [, address, port, remoteAddress = '*', remotePort = 0] = /^(\S+?):(\d+)(?:->(\S+):(\d+))?$/.exec(name) ?? []
     if (address === undefined) return [] // `*:*` is not bound yet

@@ -1,7 +1,7 @@
 /** The sockets of macOS, from `lsof`. Without root, it shows only the processes of this user. */
-import type { Accepted, OpenSocket, Protocol, Sockets } from '../platform'
+import type { Accepted, OpenSocket, SocketProtocol, Sockets } from '../platform'
 import { searchSoon } from '../tools'
-import { socketsIn, socketsQuery } from './lsof'
+import { parseLsofSockets, socketsQuery } from './lsof'
 
 export const macosSockets: Sockets = {
   socketsOf,
@@ -12,7 +12,7 @@ export const macosSockets: Sockets = {
   hasListener: async () => null,
 
   async listenersOn(ports) {
-    const sockets = ports.length === 0 ? [] : socketsIn(await searchSoon(socketsQuery('tcp', { ports })))
+    const sockets = ports.length === 0 ? [] : parseLsofSockets(await searchSoon(socketsQuery('tcp', { ports })))
     return sockets.filter(({ state }) => state === 'LISTEN')
   },
 
@@ -27,12 +27,15 @@ export const macosSockets: Sockets = {
   },
 }
 
-async function socketsOf(pids: readonly number[], protocol: Protocol): Promise<OpenSocket[]> {
+async function socketsOf(pids: readonly number[], protocol: SocketProtocol): Promise<OpenSocket[]> {
   return (await inAnyState(pids, protocol)).flatMap(({ state, ...socket }) =>
     protocol === 'udp' || state === 'LISTEN' || state === 'ESTABLISHED' ? [socket] : [],
   )
 }
 
-async function inAnyState(pids: readonly number[], protocol: Protocol): Promise<ReturnType<typeof socketsIn>> {
-  return pids.length === 0 ? [] : socketsIn(await searchSoon(socketsQuery(protocol, { pids })))
+async function inAnyState(
+  pids: readonly number[],
+  protocol: SocketProtocol,
+): Promise<ReturnType<typeof parseLsofSockets>> {
+  return pids.length === 0 ? [] : parseLsofSockets(await searchSoon(socketsQuery(protocol, { pids })))
 }

@@ -5,7 +5,7 @@ import { type Message, packed } from '@shared/languages/text'
 import type { ChangeInProgress } from '../../core/types'
 import type { NodeParts } from '../assemble'
 import { say } from '../say'
-import { readBody } from './body'
+import { receiveBody } from './body'
 import { type NodeApi, type HttpRoute, sendError, sendJson, sendMethodNotAllowed } from './route'
 
 const { declined } = say
@@ -35,7 +35,7 @@ export const admin: HttpRoute = {
     if (action === undefined)
       return sendError(response, 404, `unknown path ${path}; the actions are ${Object.keys(ACTIONS).join(', ')}`)
     if (method !== 'POST') return sendMethodNotAllowed(response, ['POST'])
-    readBody(request, BODY_BYTES_MAX, (body) => {
+    receiveBody(request, BODY_BYTES_MAX, (body) => {
       if (body.kind !== 'whole') return sendError(response, 413, `the body may have at most ${BODY_BYTES_MAX} bytes`)
       const fields = parse(body.bytes)
       if (fields === null) return sendError(response, 400, 'the body is not a JSON object')

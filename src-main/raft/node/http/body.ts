@@ -20,7 +20,7 @@ export type ReceivedBody =
 let bufferedBytes = 0
 
 /** @param done called once; not called if the client disconnects first */
-export function readBody(request: IncomingMessage, keptBytesMax: number, done: (body: ReceivedBody) => void): void {
+export function receiveBody(request: IncomingMessage, keptBytesMax: number, done: (body: ReceivedBody) => void): void {
   const chunks: Buffer[] = []
   let keptBytes = 0
   let bytes = 0

@@ -6,12 +6,13 @@
  */
 import { isUtf8 } from 'node:buffer'
 import { TRACEPARENT } from '@shared/run/records/trace'
+import type { Outcome } from '@shared/run/records/operation'
 import type { ReadAnswer, Refused, WriteAnswer } from '../answers'
-import type { Op, Outcome } from '../metrics'
+import type { Op } from '../metrics'
 import { type CommandOp, encodeCommand, type Session } from '../state/command'
 import { VALUE_BYTES_MAX } from '../state/machine'
-import { type ReceivedBody, BODY_BYTES_MAX, readBody } from './body'
-import { type HttpExchange, type NodeApi, type HttpRoute, send, sendError, sendMethodNotAllowed } from './route'
+import { type ReceivedBody, BODY_BYTES_MAX, receiveBody } from './body'
+import { type HttpExchange, type NodeApi, type HttpRoute, respond, sendError, sendMethodNotAllowed } from './route'
 
 const PREFIX = '/kv/'
 const KEY_BYTES_MAX = 512
@@ -64,12 +65,12 @@ export const kv: HttpRoute = {
         return Array.isArray(value) ? value.join(', ') : value
       },
       readBody: (keptBytesMax, done) => {
-        readBody(request, keptBytesMax, (body) => {
+        receiveBody(request, keptBytesMax, (body) => {
           if (body.kind === 'endless') closeAfterAnswer(exchange)
           done(body)
         })
       },
-      answer: (status, json) => send(response, status, 'application/json', json),
+      answer: (status, json) => respond(response, status, 'application/json', json),
     })
   },
 }

@@ -40,7 +40,7 @@ export interface HttpRoute {
 }
 
 export function sendJson(response: ServerResponse, status: number, body: object): void {
-  send(response, status, 'application/json', JSON.stringify(body))
+  respond(response, status, 'application/json', JSON.stringify(body))
 }
 
 export function sendError(response: ServerResponse, status: number, error: string): void {
@@ -48,7 +48,7 @@ export function sendError(response: ServerResponse, status: number, error: strin
 }
 
 /** Answers with a content length, which is cheaper than a chunked answer. */
-export function send(response: ServerResponse, status: number, type: string, body: string): void {
+export function respond(response: ServerResponse, status: number, type: string, body: string): void {
   if (response.destroyed || response.headersSent) return // the client disconnected, or was answered when the node stopped
   response.writeHead(status, { 'content-type': type, 'content-length': Buffer.byteLength(body) })
   response.end(body)

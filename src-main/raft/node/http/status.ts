@@ -1,6 +1,6 @@
 /** GET /status: the node's identity, its view of the cluster, and the progress of its log and its peers. */
 import type { NodeParts } from '../assemble'
-import { type NodeApi, type HttpRoute, send, sendError, sendJson, sendMethodNotAllowed } from './route'
+import { type NodeApi, type HttpRoute, respond, sendError, sendJson, sendMethodNotAllowed } from './route'
 
 export const status: HttpRoute = {
   prefix: '/status',
@@ -61,7 +61,7 @@ export const prometheus: HttpRoute = {
     if (method !== 'GET') return sendMethodNotAllowed(response, ['GET'])
     const { registry } = node.metrics
     registry.metrics().then(
-      (text) => send(response, 200, registry.contentType, text),
+      (text) => respond(response, 200, registry.contentType, text),
       (error: unknown) => sendError(response, 500, `metrics: ${String(error)}`),
     )
   },

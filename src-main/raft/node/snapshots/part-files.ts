@@ -73,7 +73,7 @@ export async function partFault({ files }: NodeHost, path: string, { bytes, crc 
 }
 
 /** @throws CorruptSnapshot if the file does not match the manifest */
-export async function readPart(host: NodeHost, path: string, { bytes, crc }: PartFile): Promise<Capture> {
+export async function readSnapshotPart(host: NodeHost, path: string, { bytes, crc }: PartFile): Promise<Capture> {
   const content = await host.files.readFile(path).catch((error: unknown) => {
     throw new CorruptSnapshot(path, String(error))
   })

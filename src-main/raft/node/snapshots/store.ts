@@ -11,7 +11,7 @@ import { type NodeHost, nextTurn, realHost } from '../host'
 import { type Capture, StateMachine } from '../state/machine'
 import { ifExists, syncFolder, writeSynced } from '../storage/disk'
 import { decodeManifest, encodeManifest, type Manifest, type PartFile } from './manifest'
-import { CorruptSnapshot, partFault, readPart, writePart } from './part-files'
+import { CorruptSnapshot, partFault, readSnapshotPart, writePart } from './part-files'
 import { partialDir, removeStale } from './partial'
 import { idOf } from './wire'
 
@@ -157,7 +157,7 @@ function randomName({ random }: NodeHost): string {
 
 async function loadState(host: NodeHost, dir: string, manifest: Manifest): Promise<StateMachine> {
   const chain: Capture[] = []
-  for (const part of manifest.parts) chain.push(await readPart(host, join(dir, part.file), part))
+  for (const part of manifest.parts) chain.push(await readSnapshotPart(host, join(dir, part.file), part))
   try {
     const machine = new StateMachine()
     for (const steps = machine.load(chain); !steps.next().done;) await nextTurn(host) // lets the node answer heartbeats and /healthz

@@ -18,7 +18,7 @@ interface Append {
   taken: number
 }
 
-export interface Batch {
+export interface WriteBatch {
   hardState: HardState | null
   entries: Entry[]
   /** the last append that is complete with this batch; null if none is */
@@ -57,8 +57,8 @@ export class WriteQueue {
   /**
    * @returns at least one entry if any waits; a later append's hard state is written only after all entries before it
    */
-  take(): Batch {
-    const batch: Batch = { hardState: null, entries: [], seq: null }
+  take(): WriteBatch {
+    const batch: WriteBatch = { hardState: null, entries: [], seq: null }
     let bytes = 0
     let done = 0
     for (const append of this.appends) {
@@ -78,7 +78,7 @@ export class WriteQueue {
     return this.finishBatch(batch, done)
   }
 
-  private finishBatch(batch: Batch, done: number): Batch {
+  private finishBatch(batch: WriteBatch, done: number): WriteBatch {
     this.appends = done === this.appends.length ? [] : this.appends.slice(done)
     this.size -= batch.entries.length
     return batch

@@ -18,7 +18,7 @@ import {
   type StudyHeader,
   type StudyRuns,
 } from '@shared/run/studies/study'
-import { blindSpotsOfStudy, conditionsOf, countedIn, hasHeld, measuredOf, spreadsOf } from './measured'
+import { blindSpotsOfStudy, describeConditions, countedIn, hasHeld, measuredOf, spreadsOf } from './measured'
 
 const say = message.studies.search
 
@@ -228,7 +228,7 @@ function resultOf(search: Search, bounds: Bounds, soFar: StudyRuns, header: Stud
     holds_up_to: holding && configurationName(holding),
     breaks_from: breaking && configurationName(breaking),
     sentence: message.grammar.sentences([...sentences[answer](), ...doubts]),
-    conditions: conditionsOf((bounds.holding ?? points[0]!).configuration.plan, header.system),
+    conditions: describeConditions((bounds.holding ?? points[0]!).configuration.plan, header.system),
     configurations: [...tried.values()].filter(({ runs }) => runs.length > 0).toSorted((a, b) => a.value - b.value),
   }
 }

@@ -14,7 +14,7 @@ import type {
   ElectionTrial,
   TrialTimes,
 } from '@shared/run/studies/comparison'
-import type { Answer } from '@shared/run/studies/study'
+import type { StudyAnswer } from '@shared/run/studies/study'
 import { ascending, median, quantile } from '@shared/stats/quantiles'
 import { differenceOf, equivalenceP, fewestValues, holm, medianInterval, valuesNeeded } from '@shared/stats/ranks'
 
@@ -107,7 +107,7 @@ function pairsOf(samples: readonly { name: string; times: number[] }[], differen
   const adjusted = holm(pairs.map(({ p }) => p))
   const equivalence = holm(pairs.map(({ a, b }) => equivalenceP(a.times, b.times, differenceMs)))
   return pairs.map(({ a, b, value, low, high, p, effect }, i) => {
-    const answer: Answer = equivalence[i]! < ALPHA ? 'equivalent' : adjusted[i]! < ALPHA ? 'different' : 'unclear'
+    const answer: StudyAnswer = equivalence[i]! < ALPHA ? 'equivalent' : adjusted[i]! < ALPHA ? 'different' : 'unclear'
     return {
       a: a.name,
       b: b.name,

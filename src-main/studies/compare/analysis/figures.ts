@@ -27,7 +27,15 @@ import {
 } from '@shared/run/studies/study'
 import { pairedDifferenceOf, pairedEquivalenceP, type Samples, samplesOf } from '@shared/stats/pairs'
 import { finite } from '@shared/stats/quantiles'
-import { blindSpotsOfStudy, conditionsOf, hasHeld, measuredOf, seriesOf, spreadsOf, measureOfRun } from './measured'
+import {
+  blindSpotsOfStudy,
+  describeConditions,
+  hasHeld,
+  measuredOf,
+  seriesOf,
+  spreadsOf,
+  measureOfRun,
+} from './measured'
 import { duel, type Entrant, gapsOf, isClearlyBehind, ranked, type Score } from './ranking'
 import { tryNext } from './try-next'
 import { unfeltSituations } from './unfelt'
@@ -160,7 +168,7 @@ function resultOf(comparison: FigureComparison, soFar: StudyRuns, header: StudyH
         ...missing.map(({ situation, unjudged }) => say.missing(situation, unjudged)),
         ...unfelt.map(({ situation, faults }) => say.unfelt(situation, faults)),
       ]),
-      conditions: conditionsOf(plan, header.system),
+      conditions: describeConditions(plan, header.system),
       try_next: answer.next ?? null,
     },
   }

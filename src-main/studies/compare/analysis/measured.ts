@@ -105,7 +105,7 @@ export function seriesOf(runs: readonly StudyRun[]): Series | null {
 }
 
 /** Says under which conditions a plan measures: system, load and faults. */
-export function conditionsOf(plan: Plan, system: string): Message {
+export function describeConditions(plan: Plan, system: string): Message {
   const { cluster, timeline, monkey } = plan
   const faults = timeline.map((entry) =>
     say.fault(

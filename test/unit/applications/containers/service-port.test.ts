@@ -6,7 +6,7 @@ import { setTimeout as delay } from 'node:timers/promises'
 import { expect, it, onTestFinished } from 'vitest'
 import { listening } from '../../../../src-main/lab/processes/ports'
 import type { GateState } from '../../../../src-main/tap/relay/gate'
-import { Addresses } from '../../../../src-main/applications/compose/bridge/addresses'
+import { AddressBook } from '../../../../src-main/applications/compose/bridge/addresses'
 import { LocalReplica } from '../../../../src-main/applications/compose/bridge/replicas'
 import { ConnectionCounts } from '../../../../src-main/applications/compose/bridge/seen'
 import { ServicePort } from '../../../../src-main/applications/compose/bridge/service-port'
@@ -48,7 +48,7 @@ async function portOfDb({ isLocal = false, fault = 'open', served = [] } = {}) {
   })
   await until('it listens', () => replica.isListening)
   const [reports, routes, changes] = [[], new Map([['web-db', fault]]), []]
-  const addresses = new Addresses(async () => [], [])
+  const addresses = new AddressBook(async () => [], [])
   addresses.containerAt = async (name) => (name === 'nobody' ? null : containerOf(name))
   const config = {
     number: 5432,
@@ -145,7 +145,7 @@ it('bytes that arrive before their caller is known are counted', async () => {
 it('an address names its latest container, also just after an exit', async () => {
   const [a, b, brief] = ['a', 'b', 'brief'].map(containerOf)
   const running = new Map([[a, ['10.0.0.2']]])
-  const addresses = new Addresses(async (one) => running.get(one) ?? [], [a, b, brief])
+  const addresses = new AddressBook(async (one) => running.get(one) ?? [], [a, b, brief])
   await addresses.started(a)
   running.clear()
   running.set(b, ['10.0.0.2'])
@@ -156,7 +156,7 @@ it('an address names its latest container, also just after an exit', async () =>
   addresses.exited(b)
   expect(await addresses.containerAt('10.0.0.2')).toBe(b)
 
-  const fresh = new Addresses(async () => [], [brief])
+  const fresh = new AddressBook(async () => [], [brief])
   expect(await fresh.containerAt('10.0.0.3')).toBeNull()
   const caller = fresh.containerAt('10.0.0.3')
   await delay(0)
