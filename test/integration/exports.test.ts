@@ -1,6 +1,6 @@
 /**
  * Files for other programs are checked with the code of these programs: all plans that ship, exported to each engine,
- * and the pipeline for GitHub. The first run compiles Chaos Mesh's types, which takes minutes.
+ * and the pipeline for GitHub. The first run compiles actionlint and Chaos Mesh's types.
  */
 import { execFileSync, spawnSync } from 'node:child_process'
 import { mkdtempSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
@@ -26,7 +26,9 @@ const ACTIONLINT = 'github.com/rhysd/actionlint/cmd/actionlint@v1.7.12'
 const FAST_BUILD = ['-gcflags=all=-N -l -dwarf=false', '-ldflags=-s -w']
 
 setPriority(constants.priority.PRIORITY_LOW) // the compiler must not delay the requests of other tests
-vi.setConfig({ testTimeout: 1_500_000 }) // at that priority, the first compilation has taken 17 minutes
+vi.setConfig({ testTimeout: 1_500_000 }) // at that priority, a busy machine leaves little time for the first compilation
+vi.stubEnv('CGO_ENABLED', '0')
+vi.stubEnv('GOGC', '400') // the compiler spends less time collecting garbage
 
 const place = newFolder()
 

@@ -1,0 +1,5 @@
+package log
+
+import "github.com/go-logr/logr"
+
+var Log = logr.Discard()
