@@ -8,6 +8,7 @@ import type { Archive } from '../run/archive/archive'
 import { findingDrills, findingPlan } from '../training/findings'
 import {
   bundledDrills,
+  findBundledDrill,
   type Drill,
   drillIn,
   drillOfRun,
@@ -77,12 +78,11 @@ export function findDrill(
     const changed = change(text, systemsFrom('.'))
     return drillOfRun({ text: changed, drill: changed === text ? drill : null })
   }
-  const { found } = bundledDrills()
-  const drill = found.find(({ brief }) => brief.id === name)
+  const drill = findBundledDrill(name)
   if (drill) return drill
   const near = nearestWord(
     name,
-    found.map(({ brief }) => brief.id),
+    bundledDrills().found.map(({ brief }) => brief.id),
   )
   throw usageError(refusal.unknown(name), suggesting(near, refusal.areListed))
 }

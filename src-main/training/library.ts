@@ -77,7 +77,7 @@ export class DrillLibrary {
 /** A recorded run of a drill is the same drill, with the same references. */
 export function drillOfRun({ text, drill }: ReturnType<Archive['planOf']>): Drill {
   if (drill === null) return drillOf(text, idOf(text))
-  return bundledDrills().found.find(({ brief }) => brief.id === drill) ?? drillOf(withWholeIncident(text), drill)
+  return findBundledDrill(drill) ?? drillOf(withWholeIncident(text), drill)
 }
 
 export type PlanChange = (text: string, systems: Systems) => string
@@ -139,19 +139,19 @@ export const sealed = (plan: string, references: DrillReference[] = [], id?: str
 
 /** @throws FaultlineError when no such drill ships */
 export function bundledDrillNamed(id: string): Drill {
-  const drill = bundledDrills().found.find(({ brief }) => brief.id === id)
+  const drill = findBundledDrill(id)
   if (!drill) throw new FaultlineError('not-found', message.debriefs.errors.notFound(id), message.debriefs.errors.list)
   return drill
 }
 
+/** Reads only this drill, since reading all of them takes seconds. */
+export const findBundledDrill = (id: string): Drill | undefined =>
+  bundledDrills(undefined, (name) => name === `${id}.yaml`).found[0]
+
 const bundledDrill = remembered((file, text): Drill => drillOf(text, basename(file, '.yaml')))
 
-export function bundledDrills(folder = resourcePath('drills')) {
-  return readFolder(
-    folder,
-    (name) => name.endsWith('.yaml'),
-    (name) => bundledDrill(`${folder}/${name}`),
-  )
+export function bundledDrills(folder = resourcePath('drills'), isWanted = (name: string) => name.endsWith('.yaml')) {
+  return readFolder(folder, isWanted, (name) => bundledDrill(`${folder}/${name}`))
 }
 
 /** The id of a drill without a name: the same for the same plan. */
