@@ -1,6 +1,6 @@
 /**
  * Converts the calls and the traffic of links, and log lines, to rows and back. Services make thousands of calls a
- * second, so a row holds a whole batch: one list for each field, compressed. That takes about 10 bytes for a call.
+ * second, so a row holds a whole batch: one list for each field, compressed. That takes 10 to 15 bytes for a call.
  */
 import { deflateRawSync, inflateRawSync } from 'node:zlib'
 

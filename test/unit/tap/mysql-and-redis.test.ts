@@ -122,6 +122,26 @@ describe('MySQL', () => {
     },
   })
 
+  it('says which transaction a statement is in, also without a BEGIN and after a deadlock', () => {
+    const okWith = (status: number): string => `\0\x01\0${String.fromCharCode(status)}\0\0\0`
+    const [IN_TRANSACTION, AUTOCOMMIT] = [1, 2]
+    const expected = [
+      ['begin', okWith(IN_TRANSACTION | AUTOCOMMIT), 'transaction 1'],
+      ['delete from a', '\xff\xbd\x04#40001', 'write 1'],
+      ['delete from b', okWith(AUTOCOMMIT), 'write'],
+      ['set autocommit = 0', okWith(0), 'housekeeping'],
+      ['delete from c', okWith(IN_TRANSACTION), 'write 2'],
+      ['commit', okWith(0), 'transaction 2'],
+      ['delete from d', okWith(IN_TRANSACTION), 'write 3'],
+    ] as const
+    const turns = expected.flatMap(([text, reply]): Turn[] => [
+      ['caller', query(text)],
+      ['service', packets(1, reply)],
+    ])
+    const { records } = play([mysql], [...LOGIN, ...turns])
+    expect(kindsAndTransactions(records)).toEqual(expected.map(([, , facts]) => facts))
+  })
+
   it.each([1, 7, Infinity])('adds the types that a fault took to the next execution, in pieces of %d bytes', (size) => {
     const execution = (types: string): Buffer => packets(0, `\x17\x07\0\0\0\0\x01\0\0\0\0${types}\x06secret`)
     const [typed, untyped] = [execution('\x01\xfd\0'), execution('\0')]

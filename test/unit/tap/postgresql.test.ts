@@ -4,7 +4,7 @@ import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { protocols } from '../../../src-main/tap/protocols'
 import { packet } from '../../../src-main/tap/protocols/postgresql/packets'
 import { postgresql } from '../../../src-main/tap/protocols/postgresql/postgresql'
-import { itReads, play, type Script, type Turn } from './reader-properties'
+import { itReads, kindsAndTransactions, play, type Script, type Turn } from './reader-properties'
 
 const up = (...packets: Buffer[]): Turn => ['caller', Buffer.concat(packets)]
 const down = (...packets: Buffer[]): Turn => ['service', Buffer.concat(packets)]
@@ -201,4 +201,31 @@ describe('a connection of unknown protocol', () => {
     for (const size of [1, 3, Infinity])
       expect(play(protocols, turns, { sizes: [size] }).calls).toEqual(['POST /charges → 204'])
   })
+})
+
+it('says which transaction a statement is in, by its text and by what the server reports', () => {
+  const expected = [
+    ['BEGIN', 'T', 'transaction 1'],
+    ['TABLE t', 'T', 'read 1'],
+    ['COMMIT AND CHAIN', 'T', 'transaction 1'],
+    ['DELETE FROM t; COMMIT', 'I', 'write 2'],
+    ['DELETE FROM t', 'I', 'write'],
+    ['SET jit = off; BEGIN', 'T', 'housekeeping'],
+    ['ROLLBACK', 'I', 'transaction 3'],
+  ] as const
+  const turns = expected.flatMap(([text, status]) => [up(query(text)), down(done('DONE'), packet('Z', status))])
+  const { records } = play([postgresql], [...LOGIN, ...turns])
+  expect(kindsAndTransactions(records)).toEqual(expected.map(([, , facts]) => facts))
+})
+
+it('keeps a transaction open if an earlier statement is answered after its BEGIN was sent', () => {
+  const inTransaction = [done('DONE'), packet('Z', 'T')]
+  const { records } = play(
+    [postgresql],
+    [
+      ...[...LOGIN, up(query('TABLE t'), query('BEGIN')), down(done('DONE'), READY)],
+      ...[up(query('DELETE FROM t')), down(...inTransaction, ...inTransaction)],
+    ],
+  )
+  expect(kindsAndTransactions(records)).toEqual(['read', 'transaction 1', 'write 1'])
 })
