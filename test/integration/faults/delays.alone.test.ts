@@ -1,4 +1,7 @@
-/** Delays on real processes: several on one link, and two of seconds on one client path. */
+/**
+ * Delays on real processes: several on one link, and two of seconds on one client path. It runs alone, because a delay
+ * is measured against the round trips before it, and other labs would lengthen those.
+ */
 import { expect, it } from 'vitest'
 import { expectNothingLeft, runPlanOnce } from './run-plan'
 

@@ -1,4 +1,7 @@
-/** Delays on one link add up in a real Toxiproxy, even when messages are sent faster than they arrive. */
+/**
+ * Delays on one link add up in a real Toxiproxy, even when messages are sent faster than they arrive. It runs alone,
+ * because it compares round trips to within 20 ms.
+ */
 import { once } from 'node:events'
 import { connect, createServer, type Server, type Socket } from 'node:net'
 import { join } from 'node:path'
