@@ -43,15 +43,16 @@ class DeafReceiver {
   }
 }
 
-/** Sends until all buffers on the way are full. Resolves with the number of bytes. */
+const ZEROS = Buffer.alloc(2 * 1024 * 1024)
+
+/** Sends zeros until all buffers on the way are full. Resolves with the number of bytes. */
 async function fill(socket: Socket): Promise<number> {
   let bytes = 0
-  const chunk = Buffer.alloc(2 * 1024 * 1024)
   let blockedSinceMs = 0
   await until('every buffer on the way is full', () => {
     if (socket.writableLength === 0) {
-      socket.write(chunk)
-      bytes += chunk.length
+      socket.write(ZEROS)
+      bytes += ZEROS.length
       blockedSinceMs = performance.now()
     }
     return performance.now() - blockedSinceMs > 500
@@ -100,12 +101,18 @@ const toxicsOf = async (proxy: string) => (await stateOf(proxy)).toxics.map(({ n
 
 const STALL = add('cut', 'bandwidth', { rate: 0 })
 
-/** Keeps what arrives behind the proxy `n1-n2`. */
+/**
+ * Counts the bytes that arrive behind the proxy `n1-n2`, and keeps their text without the zeros. A stall holds back some
+ * 70 MB. A receiver that kept those would read so slowly that Toxiproxy hangs when the toxics are removed.
+ */
 async function receiving() {
-  const got = { text: '', sockets: [] as Socket[] }
+  const got = { text: '', bytes: 0, sockets: [] as Socket[] }
   const server = createServer((socket) => {
     got.sockets.push(socket.on('error', () => undefined))
-    socket.on('data', (chunk) => (got.text += chunk))
+    socket.on('data', (chunk: Buffer) => {
+      got.bytes += chunk.length
+      if (!chunk.equals(ZEROS.subarray(0, chunk.length))) got.text += String(chunk).replaceAll('\0', '')
+    })
   })
   await listening(server, ports[2])
   const sender = connect({ port: ports[1]!, host: '127.0.0.1' }).on('error', () => undefined)
@@ -136,12 +143,12 @@ describe('a stall', () => {
     sender.write('during ')
     const sent = await fill(sender)
     await proxies.undo(remove('slow'))
-    expect(got.text).toBe('before ')
+    expect(got.bytes).toBe('before '.length)
     await proxies.undo(remove('cut'))
     sender.write('after')
     await until('all has arrived', () => got.text.endsWith('after'))
-    expect(got.text.length).toBe('before during after'.length + sent)
-    expect(got.text.replaceAll('\0', '')).toBe('before during after')
+    expect(got.bytes).toBe('before during after'.length + sent)
+    expect(got.text).toBe('before during after')
     await until('both toxics are removed', async () => (await toxicsOf('n1-n2')).length === 1)
     expect(replaced).toEqual([])
   })
@@ -154,7 +161,7 @@ describe('a stall', () => {
     await proxies.perform(add('other', 'bandwidth', { rate: 0 }))
     await proxies.undo(remove('cut'))
     await fill(sender)
-    expect(got.text).toBe('before ')
+    expect(got.bytes).toBe('before '.length)
     await proxies.undo(remove('other'))
     sender.write('after')
     await until('all has arrived', () => got.text.endsWith('after'))
@@ -187,6 +194,7 @@ describe('Toxiproxy', () => {
     const sender = connect({ port: ports[1]!, host: '127.0.0.1' }).on('error', () => undefined)
     await fill(sender)
     await proxies.undo(remove('slow'))
+    await until('it is replaced', () => replaced.length > 0) // the end of the toxic hangs, or its removal a second later
     sender.destroy()
     receiver.close()
     expect(replaced).toHaveLength(1)
