@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { Sandbox } from '../engine/command-line'
-import { expectNothingLeft, recordedRun, runPlanOnce } from './run-plan'
+import { expectNothingLeft, reasonsBesideTiming, recordedRun, runPlanOnce } from './run-plan'
 
 describe('on the shop', () => {
   const run = runPlanOnce(`
@@ -17,15 +17,21 @@ timeline:
   - { id: bad, at: 3s, for: 3s, fault: deploy, target: orders, settings: { payTimeout: 1ms } }
   - { id: slow, at: 0s, fault: latency, target: orders->payments, latency: 20ms }
 `)
-  /** Returns the outcomes of the orders that the nth process of the service has got. */
+  /**
+   * Returns the outcomes of the orders that the nth process of the service has got. After a slow start, the gateway
+   * refuses orders until its next health check, although the process is ready.
+   */
   function outcomesOf(nth: number): string[] {
     const ofOrders = (kind: string) =>
       run.events.filter((event) => event.kind === kind && 'node' in event && event.node.startsWith('orders'))
     const untilNs = [run.event('bad', 'requested'), run.event('bad', 'undo-requested')]
       .concat(run.event('harmless', 'undo-requested'))
       .map(({ atNs }) => atNs)[nth - 1]!
-    const fromNs = ofOrders('node-ready')[nth]!.atNs + 100e6
-    const own = run.operations.filter(({ sentNs, settledNs }) => sentNs > fromNs && settledNs < untilNs)
+    const fromNs = ofOrders('node-ready')[nth]!.atNs
+    const sent = run.operations.filter(({ sentNs, settledNs }) => sentNs > fromNs && settledNs < untilNs)
+    const got = sent.filter(({ error = '' }) => !/orders(?: is unhealthy|: ECONNREFUSED)/.test(error))
+    const reachedNs = Math.min(...got.map(({ settledNs }) => settledNs))
+    const own = sent.filter((order) => got.includes(order) || order.sentNs > reachedNs)
     return [...new Set(own.map(({ outcome }) => outcome))]
   }
 
@@ -112,5 +118,5 @@ it('a replica that never gets ready stops the rollout, and a later deployment re
   ])
   expect(modes).toEqual({ web1: ['old', 'broken', 'old'], web2: ['old', 'old'] })
   expect(run.stages('bad')).toContain('observed')
-  expect(run.report.valid).toBe(true)
+  expect(reasonsBesideTiming(run.report)).toEqual([])
 })

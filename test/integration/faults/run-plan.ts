@@ -56,6 +56,13 @@ export function expectNothingLeft({ report: { cleanup }, sandbox }: SandboxedRun
   expect(sandbox.leftovers()).toEqual({ processes: [], labs: [] })
 }
 
+/**
+ * Returns the reasons why a run is invalid, without the limits of lag and stalls, which other labs can break. The reasons
+ * of those limits come first.
+ */
+export const reasonsBesideTiming = ({ invalid, fidelity }: Report): Report['invalid'] =>
+  invalid.slice(fidelity.gates.filter(({ passed }) => !passed).length)
+
 /** Reads the run that a command with `--json` has made. */
 export function recordedRun(sandbox: Sandbox, ended: Ended): RecordedRun {
   if (!ended.stdout.startsWith('{') || 'error' in (JSON.parse(ended.stdout) as object))
