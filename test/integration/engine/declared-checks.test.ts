@@ -1,5 +1,5 @@
 /** Checks that a description declares, on the ticket shop with real PostgreSQL and Valkey. */
-import { cpSync, readFileSync } from 'node:fs'
+import { cpSync, globSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { parse } from 'yaml'
@@ -18,14 +18,17 @@ const sandbox = emptySandbox()
 const ROWS = 'select * from charges where order_id = ${uuid}'
 const UNMAILED = 'select count(*) from orders where id not in (select order_id from mails)'
 
+/** Copies the shop without its short timeouts. After one, a slow charge would be repeated and a slow job dropped. */
 function shopWith(checks: object): string {
   for (const folder of ['shop', 'ticket-shop'])
     cpSync(inRoot('resources', 'systems', folder), join(sandbox.dir, folder), { recursive: true })
+  for (const file of globSync(join(sandbox.dir, '*shop', '*.mjs')))
+    writeFileSync(file, readFileSync(file, 'utf8').replaceAll(/(timeoutMs(?::| =)) \d+/g, '$1 60_000'))
   const shop = parse(readFileSync(inRoot('resources', 'systems', 'ticket-shop.yaml'), 'utf8')) as object
   return sandbox.file('ours.yaml', JSON.stringify({ ...shop, checks }))
 }
 
-/** The mailer is slower than the load, so it always has a job when it is killed. One charge loses its answer. */
+/** One charge loses its answer. Then a query of the mailer stays unanswered, so it has a job when it is killed. */
 async function runOf(isFixed: boolean, within: string) {
   shopWith({
     mailed: { each: 'order', then: { http: 'GET /orders/${id}', has: { mailed: true } }, within },
@@ -37,12 +40,13 @@ async function runOf(isFixed: boolean, within: string) {
     'plan.yaml',
     `faultline: 1
 title: Tickets
-cluster: { system: ./ours.yaml, settings: { printTime: 150ms, acknowledge: ${isFixed}, idempotencyKey: ${isFixed} } }
-load: { rate: 8/s, mix: { order: 100 } }
-phases: { warmup: 1s, baseline: 1s, faults: 3s, recovery: 1s }
+cluster: { system: ./ours.yaml, settings: { acknowledge: ${isFixed}, idempotencyKey: ${isFixed} } }
+load: { rate: 8/s, arrivals: constant, mix: { order: 100 } }
+phases: { warmup: 0s, baseline: 1s, faults: 5s, recovery: 1s }
 timeline:
-  - { id: lost, at: 0s, for: 1s, fault: lost-answer, as: reset, target: orders->payments, nth: 2 }
-  - { id: killed, at: 2s, for: 500ms, fault: crash, target: mailer }
+  - { id: lost, at: 0s, for: 2s, fault: lost-answer, as: reset, target: orders->payments, nth: 2 }
+  - { id: held, at: 2s, for: 2s, fault: lost-call, target: mailer->db, first: 1 }
+  - { id: killed, at: 4s, for: 500ms, fault: crash, target: mailer }
 expect:
   - { metric: check, check: mailed, is: ok }
   - { metric: check, check: one-row, is: ok }
