@@ -42,6 +42,7 @@ describe.skipIf(!hasEtcd)('real etcd members', () => {
   it('a link that is cut in one direction keeps only the receiver behind', async () => {
     const leader = await leaderAmong(line.nodes)
     const [silenced, ...others] = line.nodes.filter((node) => node !== leader) as [Member, ...Member[]]
+    await untilEqual(line.nodes) // or the receiver could apply an earlier write after the cut
     const heal = await cut(`${leader.id}->${silenced.id}`, leader)
     const before = await applied(silenced)
     await write(leader, 20)
@@ -63,10 +64,10 @@ describe.skipIf(!hasEtcd)('real etcd members', () => {
     const majority = line.nodes.filter((node) => !cutOff.includes(node))
     const heal = await cut(cutOff.map(({ id }) => id).join(' or '), old)
     const next = await leaderAmong(majority)
-    const before = await applied(old)
+    const before = await Promise.all(cutOff.map(applied))
     await write(next, 10)
-    expect(await applied(next)).toBeGreaterThanOrEqual(before + 10)
-    expect(await Promise.all(cutOff.map(applied))).toEqual(cutOff.map(() => before))
+    expect(await applied(next)).toBeGreaterThanOrEqual(before[0]! + 10)
+    expect(await Promise.all(cutOff.map(applied))).toEqual(before)
     await heal()
     await untilEqual(line.nodes)
   })

@@ -8,23 +8,25 @@ const { ok: hasEtcd } = await findEtcd({ make: false })
 const FAULTS = ['slow', 'cut', 'paused', 'moved', 'crashed', 'added', 'compacted', 'saved', 'removed', 'patient']
 
 describe.skipIf(!hasEtcd)('a run on etcd', () => {
+  // A fault ends at its planned time, however late it took effect. Beside other labs, the calls of a cut take over a
+  // second. etcd accepts a new member only when the others have been connected for 5 s.
   const run = runPlanOnce(`
 faultline: 1
 title: Faults on etcd
 cluster: { system: etcd, nodes: [{ id: n1 }, { id: n2 }, { id: n3 }, { id: n4, spare: true }], raft: { heartbeat: 100ms, electionTimeout: [500ms, 1s] } }
 load: { rate: 20/s, keys: 20, mix: { put: 40, get: 40, cas: 10, delete: 10 } }
-phases: { warmup: 1s, baseline: 3s, faults: 33s, recovery: 8s }
+phases: { warmup: 1s, baseline: 3s, faults: 37s, recovery: 8s }
 timeline:
-  - { id: slow, at: 0s, for: 2s, fault: latency, latency: 60ms, target: "n1<->n2" }
-  - { id: cut, at: 3s, for: 2s, fault: partition, mode: drop, target: follower }
-  - { id: paused, at: 7s, for: 1500ms, fault: pause, target: follower }
-  - { id: moved, at: 10s, for: 1s, fault: transfer, target: leader }
-  - { id: crashed, at: 12s, for: 2s, fault: crash, target: leader }
-  - { id: added, at: 16s, for: 4s, fault: add-node, target: n4 }
-  - { id: compacted, at: 20s, for: 500ms, fault: defragment, target: follower }
-  - { id: saved, at: 20s, for: 500ms, fault: snapshot, target: leader }
-  - { id: removed, at: 21s, for: 2s, fault: remove-node, target: follower }
-  - { id: patient, at: 24s, for: 8s, fault: timeouts, times: 2x, target: n4 }
+  - { id: slow, at: 0s, for: 4s, fault: latency, latency: 150ms, target: "n1<->n2" }
+  - { id: cut, at: 5s, for: 4s, fault: partition, mode: drop, target: follower }
+  - { id: paused, at: 11s, for: 2500ms, fault: pause, target: follower }
+  - { id: moved, at: 14s, for: 3s, fault: transfer, target: leader }
+  - { id: crashed, at: 17s, for: 2s, fault: crash, target: leader }
+  - { id: added, at: 21s, for: 7s, fault: add-node, target: n4 }
+  - { id: compacted, at: 22s, for: 3s, fault: defragment, target: follower }
+  - { id: saved, at: 22s, for: 3s, fault: snapshot, target: leader }
+  - { id: removed, at: 28s, for: 3s, fault: remove-node, target: follower }
+  - { id: patient, at: 31s, for: 6s, fault: timeouts, times: 2x, target: n4 }
 expect:
   - { metric: lost_writes, is: "== 0" }
   - { metric: linearizable, is: "ok" }
@@ -48,8 +50,8 @@ expect:
     expect(run.report.closing_drops).toEqual(['cut'])
   })
   it('measures the delay of the link and the time of the election', () => {
-    expect(run.size('slow')).toMatchObject({ asked: 60, unit: 'ms' })
-    expect(run.size('slow').seen).toBeGreaterThan(40)
+    expect(run.size('slow')).toMatchObject({ asked: 150, unit: 'ms' })
+    expect(run.size('slow').seen).toBeGreaterThan(100)
     const crashed = run.report.faults.find(({ id }) => id === 'crashed')!
     expect(crashed.elected_ms! - crashed.effective_ms!).toBeGreaterThan(0)
     expect(run.report.leaderless_ms!.longest).toBeGreaterThan(100)
