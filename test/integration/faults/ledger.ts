@@ -21,8 +21,8 @@ export const planOf = (cluster: string, nodes: number, fault: string): string =>
 faultline: 1
 title: All nodes go down
 cluster: { nodes: ${nodes}, ${cluster} }
-load: { rate: 50/s, mix: { put: 100 }, keys: 100000 }
-phases: { warmup: 0s, baseline: 2s, faults: 5s, recovery: 8s }
+load: { rate: 50/s, mix: { put: 100 }, keys: 100000, client: { readTimeout: 30s } }
+phases: { warmup: 0s, baseline: 2s, faults: 5s, recovery: 3s, hold: 1s }
 blastRadius: { nodes: ${nodes}, allowQuorumLoss: true }
 timeline:
   - { id: down, at: 0s, for: 5s, fault: ${fault}, restart: 100ms, target: all }

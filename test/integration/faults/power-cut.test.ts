@@ -13,25 +13,34 @@ import type { RecordedRun } from './run-plan'
 const refusal = await powerCutRefusal(newFolder())
 const sandbox = emptySandbox()
 
-/** Any program can flush the disk. The result then says so, and the cut is tried again. */
-async function unflushed<T extends { report: Pick<Report, 'faults'> }>(attempt: () => Promise<T>): Promise<T> {
+/**
+ * Any program can flush the disk, and some computers do so several times a minute. The result then says so, and the cut
+ * is tried again.
+ *
+ * @param hasLoss whether the cut has dropped what it should. Then the flush came too early to matter
+ */
+async function unflushed<T extends { report: Report }>(
+  attempt: () => Promise<T>,
+  hasLoss: (result: T) => boolean,
+): Promise<T> {
   for (let attempts = 1; ; attempts++) {
     const result = await attempt()
-    if (attempts === 3 || !result.report.faults?.some(({ flushed }) => flushed)) return result
+    if (attempts === 3 || hasLoss(result) || !result.report.faults?.some(({ flushed }) => flushed)) return result
   }
 }
 
-const run = (cluster: string, nodes: number, fault?: string): Promise<RecordedRun> =>
-  unflushed(() => runDown(sandbox, cluster, nodes, fault))
 const lostWrites = ({ report }: RecordedRun) => report.expectations[0]!.observed
+const run = (cluster: string, nodes: number, fault?: string): Promise<RecordedRun> =>
+  unflushed(
+    () => runDown(sandbox, cluster, nodes, fault),
+    (cut) => Number(lostWrites(cut)) > 0,
+  )
 
 describe('on ext4', { timeout: 240_000 }, () => {
   beforeEach(({ skip }) => skip(refusal !== null, String(refusal)))
 
   it('a program that answers before it syncs loses writes, and keeps its config file', async () => {
-    let cut = await run(ledger(false), 1)
-    // In one of 512 cuts, the length of the file looks as if it was set in advance. The kernel may also write early.
-    if (cut.report.faults[0]!.dropped_bytes === 0) cut = await run(ledger(false), 1)
+    const cut = await run(ledger(false), 1)
     expect(cut.report.faults[0]!.dropped_bytes).toBeGreaterThan(0)
     expect(String(cut.event('down', 'observed').detail)).toMatch(/^n1 lost power; [\d,]+ unsynced bytes were dropped$/)
     expect(lostWrites(cut)).toBeGreaterThan(0)
@@ -126,10 +135,13 @@ ${['lax', 'safe', 'db', 'users'].map((node) => `  - { id: ${node}, at: 0s, for: 
 expect:
 ${forStores((name) => `- { metric: check, check: ${name}, is: ok }`)}
 `
-    const { report, stdout, stderr } = await unflushed(async () => {
-      const ended = await sandbox.run('run', sandbox.file('plan.yaml', plan), '--trust', '--json')
-      return { ...ended, report: JSON.parse(ended.stdout) as Report }
-    })
+    const { report, stdout, stderr } = await unflushed(
+      async () => {
+        const ended = await sandbox.run('run', sandbox.file('plan.yaml', plan), '--trust', '--json')
+        return { ...ended, report: JSON.parse(ended.stdout) as Report }
+      },
+      (ended) => ended.report.expectations?.filter(({ held }) => held === false).length === 2,
+    )
     expect(
       report.expectations?.map(({ observed }) => observed),
       stdout + stderr,
