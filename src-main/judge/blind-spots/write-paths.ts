@@ -1,14 +1,11 @@
 /** Follows each request that writes along the links that may carry its changes. */
 import { isIn } from '@shared/run/figures/fault-spans'
 import { endsOf } from '@shared/run/figures/impact'
-import { isErrorAnswer, serviceAnswerOf } from '@shared/run/records/call-outcomes'
-import { ascending } from '@shared/stats/quantiles'
 import { reachFrom } from '../exercise'
 import type { Interval } from '../intervals'
 import { countIn, type SeenLink, unseenIn } from '../links/seen'
 import { flightsIn, usersOf } from '../links/users'
 import type { Request } from '../requests'
-import type { TimedCall, TimedRun } from '../timed-run'
 import type { RunRecords } from './records'
 
 export interface WritePath {
@@ -37,12 +34,11 @@ export function writePaths({ plan, run, links }: RunRecords, calm: Interval): Wr
   )
   const writes = plan.workload.requests.filter(({ name, isSetup }) => !isSetup && confirmed.has(name))
   if (writes.length === 0) return []
-  const changes = changesOn(links, run)
   const flights = flightsIn(run.requests, calm)
   const carrying = links.flatMap((seen) => {
-    const own = seen.protocol === null ? null : changes.get(seen.link)!
-    if (own === null) return seen.traffic.some(({ sentBytes }) => sentBytes > 0) ? { seen, link: byBytes(seen) } : []
-    return own.all.length > 0 ? { seen, link: byCalls(seen, own, usersOf(own.all, flights, calm)) } : []
+    const { protocol, traffic, changesMs } = seen
+    if (protocol === null) return traffic.some(({ sentBytes }) => sentBytes > 0) ? { seen, link: byBytes(seen) } : []
+    return changesMs.length > 0 ? { seen, link: byCalls(seen, usersOf(changesMs, flights, calm)) } : []
   })
   return writes.map(({ name, to }) => {
     const possible = carrying.filter(({ link }) => link.users?.includes(name) ?? true)
@@ -56,39 +52,13 @@ export function writePaths({ plan, run, links }: RunRecords, calm: Interval): Wr
   })
 }
 
-/** When the calls that ask for a change began; ascending. */
-interface Changes {
-  all: Float64Array
-  delivered: Float64Array
-}
-
-function changesOn(links: readonly SeenLink[], { calls }: TimedRun): Map<string, Changes> {
-  const found = new Map(
-    links.map(({ link, background }) => [link, { background, all: [] as number[], delivered: [] as number[] }]),
-  )
-  for (const call of calls) {
-    const own = found.get(call.link)
-    if (own === undefined || !call.isChanging || own.background.routes.includes(call.request!)) continue
-    own.all.push(call.atMs)
-    if (wasDelivered(call)) own.delivered.push(call.atMs)
-  }
-  return new Map(
-    [...found].map(([link, own]) => [link, { all: ascending(own.all), delivered: ascending(own.delivered) }]),
-  )
-}
-
-function wasDelivered(call: TimedCall): boolean {
-  const answer = serviceAnswerOf(call)
-  return answer !== null && !call.isWithheld && !isErrorAnswer({ ...call, ...answer })
-}
-
 /** The number of calls for each request varies, so a smaller shortfall may be chance. */
 const CALLS_SHARE_MIN = 0.9
 /** Bytes vary far more, because those of reads are among them. */
 const BYTES_SHARE_MIN = 0.25
 
-function byCalls(seen: SeenLink, changes: Changes, users: string[] | null): WriteLink {
-  const delivered = (interval: Interval): number => countIn(changes.delivered, interval)
+function byCalls(seen: SeenLink, users: string[] | null): WriteLink {
+  const delivered = (interval: Interval): number => countIn(seen.deliveredMs, interval)
   return {
     link: seen.link,
     users,
@@ -97,7 +67,7 @@ function byCalls(seen: SeenLink, changes: Changes, users: string[] | null): Writ
       const count = delivered(interval)
       // A transaction that fails at its BEGIN never sends a change, so any failed call counts.
       const hasFailed =
-        count < countIn(changes.all, interval) ||
+        count < countIn(seen.changesMs, interval) ||
         countIn(seen.failedMs, interval) > 0 ||
         seen.unusual.some(({ ending, countedMs }) => ending !== 'answered' && isIn(interval, countedMs)) ||
         unseenIn(seen, [interval]) !== undefined

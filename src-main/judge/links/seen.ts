@@ -2,7 +2,7 @@
 import type { Plan, PlanService } from '@shared/plan/plan'
 import { linksOfCalls } from '@shared/result/facts/fault-links'
 import type { LinkPeriod } from '@shared/run/figures/impact'
-import { isErrorAnswer } from '@shared/run/records/call-outcomes'
+import { isErrorAnswer, serviceAnswerOf } from '@shared/run/records/call-outcomes'
 import { SKIPPED, type UnreadReason } from '@shared/run/records/calls'
 import { type ProtocolName, type ProtocolTraits, traitsOf } from '@shared/protocols/protocols'
 import { type FaultRecord, ranElsewhere } from '@shared/run/report'
@@ -29,6 +29,9 @@ export interface SeenLink {
   callsMs: Float64Array
   /** the same for each statement, by its name; empty for routes */
   statementsMs: Map<string, Float64Array>
+  /** the same for the calls that ask for a change, and for those of them that the called service has carried out */
+  changesMs: Float64Array
+  deliveredMs: Float64Array
   /** when each call that failed counts (see `countedAt`); ascending */
   failedMs: Float64Array
   /** the same for the statements and logins that got an error, by its code */
@@ -69,6 +72,8 @@ export function seenLinks({ cluster: { services } }: Plan, run: TimedRun, around
       const clocks = clocksOf(routes.get(link) ?? new Map(), caller.isWorker ? presence : { ...presence, jobs: [] })
       const times = { all: [] as number[], failed: [] as number[], background: [] as number[] }
       const others = {
+        changes: [] as number[],
+        delivered: [] as number[],
         unusual: [] as SeenLink['unusual'],
         errors: new Map<string, number[]>(),
         statements: new Map<string, number[]>(),
@@ -85,6 +90,10 @@ export function seenLinks({ cluster: { services } }: Plan, run: TimedRun, around
     const { atMs, tookMs, ending, request, error, protocol, kind } = call
     own.pushes.addCall(call, atMs)
     if (protocol) own.protocols.add(protocol)
+    if (call.isChanging && !own.clocks.has(request!)) {
+      own.changes.push(atMs)
+      if (wasDelivered(call)) own.delivered.push(atMs)
+    }
     if (own.isBackground(call)) {
       own.background.push(atMs)
       continue
@@ -108,7 +117,8 @@ export function seenLinks({ cluster: { services } }: Plan, run: TimedRun, around
   // So does what a service loads for its start, and so do the last answers after the load.
   const isUnderLoad = (ms: number): boolean => ms >= 0 && ms <= run.horizonMs
   return links.map(({ link, caller, called }) => {
-    const { all, failed, background, clocks, unusual, errors, statements, protocols, pushes } = found.get(link)!
+    const own = found.get(link)!
+    const { all, failed, background, clocks, unusual, errors, statements, protocols, pushes } = own
     const traffic = run.traffic.filter((reading) => reading.link === link)
     const protocol = protocolOf(called, [...protocols], traffic)
     const counted = (timesMs: number[]): Float64Array => ascending(protocol ? timesMs : [])
@@ -120,6 +130,8 @@ export function seenLinks({ cluster: { services } }: Plan, run: TimedRun, around
       unread: traffic.find(({ unread }) => unread)?.unread ?? null,
       callsMs: counted(all),
       statementsMs: new Map([...statements].map(([name, timesMs]) => [name, counted(timesMs)])),
+      changesMs: counted(own.changes),
+      deliveredMs: counted(own.delivered),
       failedMs: counted(failed),
       errorsMs: new Map([...errors].map(([code, timesMs]) => [code, counted(timesMs)])),
       background: { routes: protocol ? [...clocks.keys()].sort() : [], callsMs: counted(background) },
@@ -132,6 +144,11 @@ export function seenLinks({ cluster: { services } }: Plan, run: TimedRun, around
       ],
     }
   })
+}
+
+function wasDelivered(call: TimedCall): boolean {
+  const answer = serviceAnswerOf(call)
+  return answer !== null && !call.isWithheld && !isErrorAnswer({ ...call, ...answer })
 }
 
 function addTo(timesMs: Map<string, number[]>, key: string, ms: number): void {
