@@ -24,6 +24,9 @@ const LONG = [
   'integration/engine/deaths',
 ].map((name) => `/test/${name}.test.ts`)
 
+/** These files compare lists of all that the container engine has, or run `clean`. No other lab may use it meanwhile. */
+const WHOLE_ENGINE = ['test/containers/{clean-up,lab-project,up,users-things}.test.ts']
+
 class LongFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
     const place = ({ moduleId }: TestSpecification): number => {
@@ -87,9 +90,20 @@ export default defineConfig({
         test: {
           name: 'containers',
           include: ['test/containers/**/*.test.ts'],
+          exclude: WHOLE_ENGINE,
           setupFiles: [here('own-ports.ts')],
-          maxWorkers: 1, // they share one engine
+          maxWorkers: 2, // they mostly wait, but some expect a valid run
           sequence: { groupOrder: 3 },
+        },
+      },
+      {
+        extends: true,
+        test: {
+          name: 'containers-alone',
+          include: WHOLE_ENGINE,
+          setupFiles: [here('own-ports.ts')],
+          maxWorkers: 1,
+          sequence: { groupOrder: 4 },
         },
       },
     ],

@@ -19,10 +19,11 @@ import { createServer } from 'node:http'
 import { Resolver } from 'node:dns/promises'
 const { PORT, BY_ADDRESS, NEEDS } = process.env
 const own = readFileSync('/etc/hosts', 'utf8').match(/^(\\d+\\.\\d+\\.\\d+)\\.\\d+\\s+[\\da-f]{12}$/m)[1]
-const asked = await new Resolver().resolve4('db.shop.test').catch(() => ['db.shop.test'])
+const resolver = new Resolver({ timeout: 2500, tries: 1 }) // without the lab's resolver, no name server answers
+const asked = await resolver.resolve4('db.shop.test').catch(() => ['db.shop.test'])
 const hosts = { name: 'db.shop.test', dns: asked[0], other: 'mail.shop.test', address: BY_ADDRESS, gateway: own + '.1' }
 const call = (way, host) => fetch('http://' + host + ':' + PORT + '/' + way, { signal: AbortSignal.timeout(2500) })
-await new Resolver().resolveTxt('_grpc_config.web').catch(() => {}) // as gRPC does; that is no outside host
+await resolver.resolveTxt('_grpc_config.web').catch(() => {}) // as gRPC does; that is no outside host
 if (NEEDS) await call('needed', 'packages.shop.invalid')
 await Promise.allSettled(Object.entries(hosts).map(([way, host]) => call(way, host)))
 createServer((_, response) => response.end('ok')).listen(8080)

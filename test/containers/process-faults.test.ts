@@ -1,30 +1,13 @@
 /** Holds what a run says about containers against what they printed themselves. */
-import { copyFileSync, readFileSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import type { Report } from '@shared/run/report'
-import { findEngine } from '../../src-main/lab/containers/engine'
-import { inRoot } from '../../src-main/setup/places.mjs'
-import { BASE_IMAGE } from '../container-engine/images.mjs'
-import { isServed, request, Sandbox } from '../integration/engine/command-line'
-import { until } from '../until'
-import { namesWith } from './things'
+import { Sandbox } from '../integration/engine/command-line'
+import { describeProject } from './heartbeats'
 
 const sandbox = new Sandbox()
-const engine = await findEngine()
-copyFileSync(inRoot('test', 'services', 'heartbeat.mjs'), join(sandbox.dir, 'heartbeat.mjs'))
 afterAll(() => sandbox.close())
-
-/** Writes a compose file whose services all run `heartbeat.mjs`, and a description of it. */
-function describeProject(name: string, services: Record<string, object>, description: object = {}): string {
-  const common = { image: BASE_IMAGE, command: 'node /heartbeat.mjs', volumes: ['./heartbeat.mjs:/heartbeat.mjs:ro'] }
-  const all = Object.entries(services).map(([key, service]) => [key, { ...common, ...service }])
-  sandbox.file(`${name}.compose.yaml`, JSON.stringify({ services: Object.fromEntries(all) }))
-  return sandbox.file(
-    `${name}.yaml`,
-    JSON.stringify({ system: 1, name, compose: `./${name}.compose.yaml`, ...description }),
-  )
-}
 
 describe('in a run', () => {
   const PLAN = `faultline: 1
@@ -47,6 +30,7 @@ timeline:
   beforeAll(async () => {
     const healthcheck = { test: 'test -f /tmp/warm', interval: '1h' }
     describeProject(
+      sandbox,
       'hearts',
       {
         app: {
@@ -172,7 +156,8 @@ timeline:
 
 describe('with hooks', () => {
   const runOf = (name: string, services: Record<string, object>, timeline: string[]) => {
-    const workers = Object.keys(services).map((key) => [key, { ready: { logs: '^start ' } }])
+    // Without `port: none`, the survey would wait 15 s for each to open a port.
+    const workers = Object.keys(services).map((key) => [key, { port: 'none', ready: { logs: '^start ' } }])
     const web = { environment: { PORT: 8080 } }
     const description = {
       services: { web: { port: 8080, speaks: 'http' }, ...Object.fromEntries(workers) },
@@ -180,7 +165,7 @@ describe('with hooks', () => {
     }
     const plan = `faultline: 1
 title: t
-cluster: { system: ${describeProject(name, { web, ...services }, description)} }
+cluster: { system: ${describeProject(sandbox, name, { web, ...services }, description)} }
 load: { rate: 10/s }
 phases: { warmup: 1s, baseline: 1s, faults: 5s, recovery: 1s, hold: 1s }
 timeline: [${timeline.join()}]
@@ -232,54 +217,8 @@ timeline: [${timeline.join()}]
   })
 })
 
-it('up serves a local process beside a container, takes signals in any state, and leaves nothing', async () => {
-  const before = await namesWith(engine)
-  sandbox.file(
-    'front.mjs',
-    `import { createServer } from 'node:http'
-createServer((_, response) =>
-  fetch(process.env.BACK).then((answer) => answer.text(), () => 'down').then((text) => response.end(text)),
-).listen(process.env.PORT, '127.0.0.1')`,
-  )
-  const file = describeProject(
-    'mixed',
-    { back: { environment: { PORT: 8080 } } },
-    {
-      services: {
-        back: { port: 8080, speaks: 'http' },
-        front: { run: 'node front.mjs', env: { BACK: 'http://${back}' } },
-      },
-      requests: { home: { to: 'front', http: 'GET /' } },
-    },
-  )
-  const plan = sandbox.file('up.yaml', `faultline: 1\ntitle: t\ncluster: { system: ${file} }\n`)
-  const { going, line } = await sandbox.up('--plan', plan, '--trust')
-  const [back, front] = ['back', 'front'].map((id) => line.nodes.find((node) => node.id === id)!)
-  const answer = async (): Promise<string> => (await fetch(front!.client)).text()
-  const call = (name: string) =>
-    request('POST', `${line.admin}/nodes/back/calls/${name}`, '', { authorization: `Bearer ${line.token}` })
-  expect([back!.pid, typeof front!.pid]).toEqual([null, 'number'])
-  expect(await answer()).toBe('ok')
-
-  await call('SIGSTOP')
-  await call('SIGKILL')
-  await until('the paused container is dead', async () => !(await isServed(back!.http)))
-  expect(await answer()).toBe('down')
-  const starting = call('START')
-  await until('it is starting', async () => (await call('SIGSTOP')).status === 200)
-  await call('SIGKILL')
-  await starting
-  expect(await call('START')).toMatchObject({ status: 200 })
-  await until('it serves again', async () => (await answer()) === 'ok')
-
-  going.child.kill('SIGINT')
-  expect(await going.ended).toMatchObject({ code: 0 })
-  expect(await namesWith(engine)).toEqual(before)
-  expect(sandbox.leftovers()).toEqual({ processes: [], labs: [] })
-}, 120_000)
-
 it('a trial names a lack of memory, and does not wait for a health check that cannot pass', async () => {
-  const file = describeProject('hungry', {
+  const file = describeProject(sandbox, 'hungry', {
     checked: { environment: { PORT: 8080 }, expose: [8080], healthcheck: { test: 'no-such-tool || exit 1' } },
     hungry: { environment: { GROWS: 1 }, mem_limit: '100m', memswap_limit: '100m', depends_on: ['checked'] },
   })

@@ -79,7 +79,7 @@ export function stagesOf(level) {
     {
       level: 'containers',
       program: vitest,
-      projects: ['containers'],
+      projects: ['containers', 'containers-alone'],
       mayRepeat: true,
       besideEngine: 'test/containers/**/*.test.ts',
     },
