@@ -9,7 +9,7 @@ faultline: 1
 title: on each platform
 cluster: ${cluster}
 load: { rate: 20/s }
-phases: { warmup: 1s, baseline: 1s, faults: ${faultsS}s, recovery: 7s }
+phases: { warmup: 1s, baseline: 1s, faults: ${faultsS}s, recovery: until recovered or 7s, hold: 1s }
 slos: [{ name: availability, objective: 99%, good: { within: 4s } }]
 timeline: [${timeline}]
 expect: [${expectation}]
