@@ -47,7 +47,7 @@ it.each([
 
 it('a run replaces the files of an earlier version and its own, but no edited one', async () => {
   const out = join(sandbox.dir, 'out')
-  cpSync(inRoot('test', 'unit', 'output', 'earlier', 'run'), out, { recursive: true })
+  cpSync(inRoot('test', 'unit', 'files', 'earlier', 'run'), out, { recursive: true })
   const words = ['run', sandbox.file('plan.yaml', plan('Tiny')), '--out', out, '--json']
   for (const format of ['md', 'csv']) {
     const { run } = JSON.parse((await sandbox.run(...words, '--format', format)).stdout) as { run: string }
