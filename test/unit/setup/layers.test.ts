@@ -1,6 +1,7 @@
 // Checks that `npm run lint` reports each kind of violation, in a source tree that contains one of each.
 import { spawnSync } from 'node:child_process'
-import { mkdirSync, realpathSync, symlinkSync, writeFileSync } from 'node:fs'
+import { mkdirSync, readdirSync, realpathSync, symlinkSync, writeFileSync } from 'node:fs'
+import { createRequire } from 'node:module'
 import { dirname, join } from 'node:path'
 import { beforeAll, describe, expect, it } from 'vitest'
 import { inRoot } from '../../../src-main/setup/places.mjs'
@@ -227,6 +228,15 @@ beforeAll(() => {
 it('a valid tree has no violations', () => {
   expect(cruise()).toMatchObject({ code: 0, output: expect.stringContaining('no dependency violations found') })
   expect(lint()).toMatchObject({ code: 0 })
+})
+
+it.each(['src-shared', 'src-main'])('each folder of %s has a layer, since no rule would hold it otherwise', (part) => {
+  const { forbidden } = createRequire(import.meta.url)('../../dependency-cruiser.cjs')
+  const layered = forbidden
+    .filter(({ name }) => name.startsWith('no-import-upwards-'))
+    .flatMap(({ from, to }) => [from.path, ...to.path])
+  const folders = readdirSync(inRoot(part), { withFileTypes: true }).filter((entry) => entry.isDirectory())
+  expect(folders.map(({ name }) => name).filter((name) => !layered.includes(`^${part}/${name}/`))).toEqual([])
 })
 
 describe('with a violation of each kind', () => {
