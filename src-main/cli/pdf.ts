@@ -12,7 +12,7 @@ import { say } from '../setup/say.mjs'
 import { temporaryFolder } from './temporary-folder'
 
 const PRINTING_MS = 60_000
-/** makes the app print a file instead of opening its window (app/main.ts) */
+/** makes the app print a file instead of opening its window (desktop/main.ts) */
 const PRINT_SWITCH = '--print-report'
 
 export const papers = { a4: 'A4', letter: 'Letter' } as const

@@ -22,7 +22,7 @@ const DARK = `
 --ok:#3f8f72; --late:#f7e26b; --fail:#e5481f; --unknown:#a493e0; --p50:#6d92b8; --p99:#dfe6ee; --max:#7b858f; --availability:#86a3f9; --grid:#262c32;`
 
 /**
- * Uses system fonts, because Inter would add 65 KB to every file. Only a PDF brings a Chinese one (app/pdf.ts). The
+ * Uses system fonts, because Inter would add 65 KB to every file. Only a PDF brings a Chinese one (desktop/pdf.ts). The
  * layout fits DejaVu Sans, the widest of them.
  */
 const PAGE = `

@@ -46,7 +46,7 @@ export type LoadBatch = Pick<Batch, 'operations' | 'atNs' | 'oldestMs' | 'late'>
 
 /** A time at one rate. */
 interface RateTrial {
-  /** the share of the rates that may be lowered, 0…1 */
+  /** the factor, 0…1, on each rate that may be lowered */
   share: number
   fromMs: number
   /** when it failed; null = it goes on */

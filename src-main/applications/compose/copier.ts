@@ -15,7 +15,7 @@ export interface CopyOrder {
    * and every user may write what every user may read.
    */
   isForAnyUser: boolean
-  /** the user id of the files' owner on this computer */
+  /** the id of the user who runs Faultline */
   hostUid: number
 }
 

@@ -4,7 +4,7 @@ import type { StoreLogin } from './reader'
 /** How a server was started. It has secrets, so it stays in memory. */
 export interface ServerStart {
   variables: Readonly<Record<string, string>>
-  /** the command's program and arguments */
+  /** the server's program and arguments */
   words: readonly string[]
   /** Returns the lines of one of its files, or only those with this word; null = there are none. */
   linesOf(path: string, word?: string): Promise<string | null>

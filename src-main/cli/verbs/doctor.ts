@@ -74,7 +74,7 @@ export const doctor = verb({
 // Starts the window of this installation for a test, with a data folder of its own.
 const SMOKE_MS_MAX = 120_000
 
-/** @returns what the app printed: one JSON object with `ok` (see app/smoke.ts) */
+/** @returns what the app printed: one JSON object with `ok` (see desktop/smoke.ts) */
 async function smoke(): Promise<{ ok: boolean }> {
   const electron = await startableElectron(say)
   if (!electron.ok) throw new FaultlineError('missing', electron.message, electron.remedy)

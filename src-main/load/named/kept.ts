@@ -10,7 +10,7 @@ export interface SharedValue {
   readonly value: TemplateValue
   /** requests in flight that use it */
   users: number
-  /** true if the kept thing was deleted, or has expired */
+  /** true if the value was deleted, or has expired */
   isGone: boolean
 }
 

@@ -21,9 +21,9 @@ import type { NamedVerdict } from './verdict'
 export interface FilledRequest extends AnyRequest {
   prepared: PreparedRequest
   values: Map<string, TemplateValue>
-  /** the values that the call shares with other requests */
+  /** the values that the request shares with others */
   cells: Cells
-  /** the call's place in the turns of the replicas; each attempt takes the next one */
+  /** the request's place in the turns of the replicas; each attempt takes the next one */
   turn: number
   /** present if other requests wait for its answer */
   gate?: SetupGate
