@@ -20,14 +20,13 @@ interface StoredRun {
   title: string
   end: string | null
   valid: number | null
-  reasons: string | null
+  summary: string | null
 }
 
-/** A study repeats a disturbed run, so only the last run of each of its variants and seeds counts. */
-const COUNTED_RUNS = `SELECT max(run.id), run, run.title, run.end, valid, reasons FROM run
-  LEFT JOIN run_entry ON run_entry.run_id = run.id
+/** A study repeats a disturbed run, so only the best run of each of its variants counts. */
+const COUNTED_RUNS = `SELECT max(run.end = 'COMPLETED' AND valid IS 1), run, run.title, run.end, valid, model ->> '$.report.summary.english' AS summary FROM run
   LEFT JOIN study_run ON study_run.run_id = run.id LEFT JOIN study ON study.id = study_id
-  WHERE @id IS NULL OR @id IN (run, study) GROUP BY study_id, coalesce(variant, run), seed`
+  WHERE @id IS NULL OR @id IN (run, study) GROUP BY study_id, coalesce(variant, run)`
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
@@ -86,9 +85,9 @@ function adopt(name: string, data: string, id: string): void {
 
 /** Writes the database of a record. Returns false if a run is refused; the record then stays as it was. */
 function save(name: string, { allows = [] }: RecordFile, data: string, id?: string): boolean {
-  const refused = countedRuns(data, id).flatMap(({ run, end, valid, reasons }) => {
+  const refused = countedRuns(data, id).flatMap(({ run, end, valid, summary }) => {
     const flaw = end === null || end === 'ERRORED' ? 'errored' : valid === 0 ? 'invalid' : null
-    return flaw === null || allows.includes(flaw) ? [] : [`run ${run} is ${flaw}: ${reasons}`]
+    return flaw === null || allows.includes(flaw) ? [] : [`run ${run} is ${flaw}. ${summary ?? ''}`]
   })
   if (refused.length > 0) {
     refuse(`${name}: not taken; ${refused.join('; ')}`)

@@ -28,7 +28,7 @@ export function serve(answer, { warmUpMs = 0 } = {}) {
   if (has('abrupt-stop')) return
   process.once('SIGTERM', async () => {
     state = 'stopping'
-    await delay(DRAIN_MS)
+    if (!has('early-close')) await delay(DRAIN_MS)
     server.close(() => has('endless-stop') || process.exit(0))
   })
 }

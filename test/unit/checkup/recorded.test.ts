@@ -1,0 +1,61 @@
+/** Holds the check-up against real ones of systems with a planted weakness, in `test/records/weaknesses`. */
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { expect, it } from 'vitest'
+import { CAUSES, type CauseKind } from '@shared/vocabulary/checkup'
+import { judgeCheckupRecord } from '../../records/judged'
+import { listRecords, readRecordFile } from '../../records/records'
+
+/** The kinds without a record, each with the test in this folder that expects it from invented runs. */
+const TESTED_ELSEWHERE: Partial<Record<CauseKind, string>> = {
+  died: 'weaknesses',
+  forgets: 'weaknesses',
+  'lost-feed': 'feeds',
+  'aborted-transaction': 'weaknesses',
+  'dead-connections': 'weaknesses',
+  'never-calls-again': 'weaknesses',
+  blocked: 'weaknesses',
+  'lasting-overload': 'weaknesses',
+  'retry-storm': 'accepted',
+  spreads: 'weaknesses',
+  'crowds-out': 'weaknesses',
+  'head-only-timeout': 'weaknesses',
+  'long-wait': 'weaknesses',
+  'fallback-gap': 'weaknesses',
+  'hard-dependency': 'logins',
+  'new-dependency': 'weaknesses',
+}
+
+/** The kinds that still need a record. `test/bench/checkup/planted.mjs` plants most of them. Add no kind here. */
+const UNTESTED: CauseKind[] = [
+  'stuck-worker',
+  'stampede',
+  'reconnect-storm',
+  'inner-timeout',
+  'bad-replica-used',
+  'no-failover',
+  'single-point',
+]
+
+const records = listRecords('weaknesses').map((name) => ({ name, ids: readRecordFile(name).weaknesses! }))
+
+it.each(records)('$name names exactly its weaknesses', ({ name, ids }) => {
+  const { checkup } = judgeCheckupRecord(name)
+  expect(checkup.weaknesses!.map(({ id }) => id).toSorted()).toEqual(ids.toSorted())
+})
+
+it('the control has survived all its experiments', () => {
+  const { answer, rows } = judgeCheckupRecord('weaknesses/none').checkup
+  expect([answer, rows.map(({ runs }) => runs.length > 0)]).toEqual(['passed', [true, true, true]])
+})
+
+it('every kind of weakness has a record, or a test that names it, except for the known gaps', () => {
+  const isRecorded = (kind: CauseKind): boolean =>
+    records.some(({ ids }) => ids.some((id) => id.startsWith(`${kind}:`)))
+  const isNamed = (kind: CauseKind): boolean => {
+    const test = TESTED_ELSEWHERE[kind]
+    const text = test === undefined ? '' : readFileSync(join(import.meta.dirname, `${test}.test.ts`), 'utf8')
+    return new RegExp(`['\`]${kind}[':]`).test(text)
+  }
+  expect(CAUSES.filter((kind) => !isRecorded(kind) && !isNamed(kind))).toEqual(UNTESTED)
+})
