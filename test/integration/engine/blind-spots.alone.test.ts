@@ -1,17 +1,18 @@
 /** For each way to a green result: a system that is broken where that way can't see it, and a result that says so first. */
 import { copyFileSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { expect } from 'vitest'
+import { expect, it } from 'vitest'
 import { inRoot } from '../../../src-main/setup/places.mjs'
-import type { Sandbox } from './command-line'
-import { it, WIDE_OBJECTIVE } from './side-by-side'
+import { emptySandbox } from './command-line'
+
+const sandbox = emptySandbox()
 
 const SAID_FIRST = String.raw`\W+Not everything was judged\. `
 const DROPPED = 'order requests were confirmed while calls from web to queue failed'
 const BACKLOG_IS_EMPTY = 'no-backlog: { finally: { http: GET /backlog, has: { waiting: 0 } } }'
 const ORDERS_ARRIVE = 'arrived: { each: order, then: { http: "GET /orders/${uuid}" }, within: 1s }'
 
-function shop(sandbox: Sandbox, { isCareful = false, check = '' } = {}): string {
+function shop({ isCareful = false, check = '' } = {}): string {
   copyFileSync(inRoot('test', 'services', 'forgetful.mjs'), join(sandbox.dir, 'forgetful.mjs'))
   return sandbox.file(
     'system.yaml',
@@ -30,7 +31,8 @@ ${check && `checks: { ${check} }`}
   )
 }
 
-const plan = (sandbox: Sandbox, expectation = '{ metric: availability, is: ">= 95%" }'): string =>
+/** The objective is wide, so that a request that is sent a little late doesn't make the run invalid. */
+const plan = (expectation = '{ metric: availability, is: ">= 95%" }'): string =>
   sandbox.file(
     'plan.yaml',
     `faultline: 1
@@ -38,14 +40,14 @@ title: The queue refuses
 cluster: { system: ./system.yaml }
 load: { rate: 20/s }
 phases: { warmup: 500ms, baseline: 1s, faults: 2s, recovery: 1s }
-${WIDE_OBJECTIVE}
+slos: [{ name: availability, objective: 99%, good: { within: 4s } }]
 timeline: [{ id: away, at: 0s, for: 2s, fault: partition, mode: refuse, target: web->queue }]
 expect: [${expectation}]
 `,
   )
 
 /** Returns what the terminal shows, without its line breaks, and the JSON file of the result. */
-async function resultOf(sandbox: Sandbox, file: string, ...words: string[]) {
+async function resultOf(file: string, ...words: string[]) {
   const out = join(sandbox.dir, 'out')
   const { code, stdout, stderr } = await sandbox.run(...words, '--trust', '--out', out)
   const text = stdout.replace(/\s+/g, ' ')
@@ -53,89 +55,60 @@ async function resultOf(sandbox: Sandbox, file: string, ...words: string[]) {
   return { code, text, json: JSON.parse(readFileSync(join(out, file), 'utf8')) }
 }
 
-it.concurrent('a run that holds says first that its confirmed writes may be lost', async ({ sandbox }) => {
-  shop(sandbox)
-  const { code, text, json } = await resultOf(sandbox, 'report.json', 'run', plan(sandbox))
+it('a run that holds says first that its confirmed writes may be lost', async () => {
+  shop()
+  const { code, text, json } = await resultOf('report.json', 'run', plan())
   expect(text).toMatch(new RegExp(`HELD${SAID_FIRST}${DROPPED}`))
   expect([code, json.verdict]).toEqual([0, 'HELD'])
   expect(json.blind_spots).toMatchObject([{ kind: 'undelivered-writes', names: ['order'], link: 'web->queue' }])
 })
 
-it.concurrent('a shop that confirms only what its queue has taken leaves no doubt', async ({ sandbox }) => {
-  shop(sandbox, { isCareful: true })
-  const { json } = await resultOf(sandbox, 'report.json', 'run', plan(sandbox))
+it('a shop that confirms only what its queue has taken leaves no doubt', async () => {
+  shop({ isCareful: true })
+  const { json } = await resultOf('report.json', 'run', plan())
   expect([json.verdict, json.blind_spots]).toEqual(['NOT_HELD', undefined])
 })
 
-it.concurrent(
-  'a check that holds in the end, and knows nothing of single orders, does not remove the doubt',
-  async ({ sandbox }) => {
-    shop(sandbox, { check: BACKLOG_IS_EMPTY })
-    const { text } = await resultOf(
-      sandbox,
-      'report.json',
-      'run',
-      plan(sandbox, '{ metric: check, check: no-backlog, is: ok }'),
-    )
-    expect(text).toMatch(new RegExp(`HELD${SAID_FIRST}${DROPPED}`))
-  },
-)
+it('a check that holds in the end, and knows nothing of single orders, does not remove the doubt', async () => {
+  shop({ check: BACKLOG_IS_EMPTY })
+  const { text } = await resultOf('report.json', 'run', plan('{ metric: check, check: no-backlog, is: ok }'))
+  expect(text).toMatch(new RegExp(`HELD${SAID_FIRST}${DROPPED}`))
+})
 
-it.concurrent('a check of each order replaces the doubt by the loss', async ({ sandbox }) => {
-  shop(sandbox, { check: ORDERS_ARRIVE })
-  const { json } = await resultOf(
-    sandbox,
-    'report.json',
-    'run',
-    plan(sandbox, '{ metric: check, check: arrived, is: ok }'),
-  )
+it('a check of each order replaces the doubt by the loss', async () => {
+  shop({ check: ORDERS_ARRIVE })
+  const { json } = await resultOf('report.json', 'run', plan('{ metric: check, check: arrived, is: ok }'))
   expect([json.verdict, json.blind_spots]).toEqual(['NOT_HELD', undefined])
   expect(json.checks[0].violations).toBeGreaterThan(10)
 })
 
-it.concurrent(
-  'a run that holds says first that a check has failed which its plan does not expect',
-  async ({ sandbox }) => {
-    shop(sandbox, { check: ORDERS_ARRIVE })
-    const { text } = await resultOf(sandbox, 'report.json', 'run', plan(sandbox))
-    expect(text).toMatch(new RegExp(`HELD${SAID_FIRST}arrived failed, but the verdict ignores`))
-  },
-)
+it('a run that holds says first that a check has failed which its plan does not expect', async () => {
+  shop({ check: ORDERS_ARRIVE })
+  const { text } = await resultOf('report.json', 'run', plan())
+  expect(text).toMatch(new RegExp(`HELD${SAID_FIRST}arrived failed, but the verdict ignores`))
+})
 
-it.concurrent(
-  'a check-up neither says that the system has survived, nor that the queue is optional',
-  async ({ sandbox }) => {
-    const { code, text, json } = await resultOf(
-      sandbox,
-      'checkup.json',
-      'checkup',
-      shop(sandbox),
-      '--only',
-      'queue-down',
-    )
-    expect(text).toMatch(new RegExp(`INCONCLUSIVE${SAID_FIRST}${DROPPED}`))
-    expect([code, json.rows[1].state]).toEqual([98, 'unverified'])
-    expect(json.matrix).toMatchObject({
-      services: ['queue', 'stats'],
-      requests: [{ cells: ['unverified', 'not-seen'] }],
-    })
-  },
-)
+it('a check-up neither says that the system has survived, nor that the queue is optional', async () => {
+  const { code, text, json } = await resultOf('checkup.json', 'checkup', shop(), '--only', 'queue-down')
+  expect(text).toMatch(new RegExp(`INCONCLUSIVE${SAID_FIRST}${DROPPED}`))
+  expect([code, json.rows[1].state]).toEqual([98, 'unverified'])
+  expect(json.matrix).toMatchObject({ services: ['queue', 'stats'], requests: [{ cells: ['unverified', 'not-seen'] }] })
+})
 
-it.concurrent('call by call says first that it could not break the calls to the queue', async ({ sandbox }) => {
-  const { text, json } = await resultOf(sandbox, 'report.json', 'calls', shop(sandbox))
+it('call by call says first that it could not break the calls to the queue', async () => {
+  const { text, json } = await resultOf('report.json', 'calls', shop())
   expect(text).toMatch(new RegExp(`HELD${SAID_FIRST}The calls on web->queue can’t be read`))
   expect(json.verdict).toBe('HELD')
 })
 
-it.concurrent('a gate that passes says it first', async ({ sandbox }) => {
-  shop(sandbox)
-  const { code, text, json } = await resultOf(sandbox, 'gate.json', 'gate', plan(sandbox), '--repeat', '1')
+it('a gate that passes says it first', async () => {
+  shop()
+  const { code, text, json } = await resultOf('gate.json', 'gate', plan(), '--repeat', '1')
   expect(text).toMatch(new RegExp(`PASSED${SAID_FIRST}${DROPPED}`))
   expect([code, json.plans[0].blind_spots.length]).toEqual([0, 1])
 })
 
-it.concurrent('a history that nobody has read is linearizable, and its check says first why', async ({ sandbox }) => {
+it('a history that nobody has read is linearizable, and its check says first why', async () => {
   const put = { client: 'c1', key: 'k1', op: 'put', value: 'a', outcome: 'ok', start_ns: 1, end_ns: 2 }
   const { code, stdout } = await sandbox.run('check', sandbox.file('history.jsonl', `${JSON.stringify(put)}\n`))
   expect(stdout).toMatch(/^Not everything was judged\. No answer shows the value of 1 written key, such as k1.* ok: /)

@@ -34,8 +34,6 @@ export interface RunningCommand {
 export class Sandbox {
   readonly dir = mkdtempSync(join(tmpdir(), 'faultline-lab-test-'))
   readonly data = join(this.dir, 'data')
-  /** more variables for all its commands */
-  readonly env: Record<string, string> = {}
   private readonly going: RunningCommand[] = []
 
   /** @param cli the command line to run; the one in `out/` by default */
@@ -55,7 +53,7 @@ export class Sandbox {
   launch(command: string, args: string[], env: Record<string, string> = {}, cwd?: string): RunningCommand {
     const child = spawn(command, args, {
       cwd,
-      env: { ...process.env, FAULTLINE_DATA: this.data, XDG_RUNTIME_DIR: this.dir, ...this.env, ...env },
+      env: { ...process.env, FAULTLINE_DATA: this.data, XDG_RUNTIME_DIR: this.dir, ...env },
       stdio: ['pipe', 'pipe', 'pipe'],
       detached: true,
     })

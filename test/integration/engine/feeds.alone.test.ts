@@ -1,18 +1,19 @@
 /** Links on which only the server sends: server-sent events, a WebSocket and plain TCP, all opened before the load. */
-import { expect } from 'vitest'
+import { expect, it } from 'vitest'
 import type { Report } from '@shared/run/report'
 import { inRoot } from '../../../src-main/setup/places.mjs'
-import { it } from './side-by-side'
+import { emptySandbox } from './command-line'
 
+const sandbox = emptySandbox()
 const PLAN = inRoot('test', 'services', 'feeds', 'plan.yaml')
 const LINKS = ['web->events', 'web->socket', 'web->ticker']
 /** what `source.mjs raw` sends: the time and a line break, twice a second */
 const [TICK_BYTES, TICK_MS] = [14, 500]
 
-it.concurrent.for([
+it.each([
   [true, 'HELD'],
   [false, 'NOT_HELD'],
-])('faults act on each feed, and with reconnects=%s the run is %s', async ([reconnects, verdict], { sandbox }) => {
+])('faults act on each feed, and with reconnects=%s the run is %s', async (reconnects, verdict) => {
   const { stdout } = await sandbox.run(
     'run',
     PLAN,

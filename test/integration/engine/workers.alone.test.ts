@@ -1,13 +1,13 @@
 /** Workers, which listen on no port, and steps that run once, with real processes. */
 import { copyFileSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { expect } from 'vitest'
+import { expect, it } from 'vitest'
 import type { Report } from '@shared/run/report'
 import type { TrialStep } from '@shared/descriptions/trial'
 import { inRoot } from '../../../src-main/setup/places.mjs'
-import type { Sandbox } from './command-line'
-import { it } from './side-by-side'
+import { emptySandbox } from './command-line'
 
+const sandbox = emptySandbox()
 const NOTHING = { processes: [], labs: [] }
 
 const WEB = '\n  web: { run: node service.mjs, env: { CALLS: "${queue.url}" } }\n  queue: { run: node service.mjs }'
@@ -18,46 +18,25 @@ const WORKER = `import { setTimeout as delay } from 'node:timers/promises'
 console.log('taking jobs')
 for (;;) await fetch(process.argv[2] + '/jobs').then((answer) => answer.text(), () => null).then(() => delay(100))`
 
-function describing(sandbox: Sandbox, services: string): string {
+function describing(services: string): string {
   copyFileSync(inRoot('test', 'services', 'service.mjs'), join(sandbox.dir, 'service.mjs'))
   sandbox.file('step.mjs', STEP)
   sandbox.file('worker.mjs', WORKER)
   return sandbox.file('ours.yaml', `system: 1\nname: Ours\nrequests: { view: GET /orders }\nservices:${services}\n`)
 }
 
-async function tried(sandbox: Sandbox, services: string) {
-  const { code, stdout } = await sandbox.run('system', 'try', describing(sandbox, services), '--trust', '--json')
+async function tried(services: string) {
+  const { code, stdout } = await sandbox.run('system', 'try', describing(services), '--trust', '--json')
   const { steps } = JSON.parse(stdout) as { steps: TrialStep[] }
   expect(sandbox.leftovers()).toEqual(NOTHING)
   return { code, steps, failed: steps.filter(({ ok, warning }) => !ok && !warning) }
 }
 
-it.concurrent(
-  'warns early of a service that nobody needs and that does not listen, and of an idle link of a worker',
-  async ({ sandbox }) => {
-    const { code, steps } = await tried(
-      sandbox,
-      `${WEB}
-  late: { run: "sh -c 'sleep 13; exec node service.mjs'" }
-  jobs: { run: sleep 600, port: none, env: { QUEUE: "\${queue.url}" } }`,
-    )
-    expect(steps.filter(({ warning }) => warning)).toMatchObject([
-      { step: 'ready', node: 'late', remedy: expect.stringContaining('write port: none') },
-      { request: 'jobs->queue', answer: expect.stringMatching(/^jobs has not used this link/) },
-      { step: 'link', node: 'late' },
-    ])
-    expect(code).toBe(0)
-  },
-)
-
-it.concurrent('runs each step after what it calls and before the rest, through a link', async ({ sandbox }) => {
-  const { code, steps } = await tried(
-    sandbox,
-    `${WEB}
+it('runs each step after what it calls and before the rest, through a link', async () => {
+  const { code, steps } = await tried(`${WEB}
   jobs: { run: "node worker.mjs \${queue.url}", port: none }
   migrate: { run: "node step.mjs \${queue.url}", once: true }
-  seed: { run: "node step.mjs \${web.url}", once: true }`,
-  )
+  seed: { run: "node step.mjs \${web.url}", once: true }`)
   expect(steps.map(({ step, node, request }) => `${step} ${node ?? request}`).join(', ')).toBe(
     'start queue, ready queue, start migrate, once migrate, start web, ready web, start seed, once seed, ' +
       'start jobs, ready jobs, request web, link web->queue, link jobs->queue',
@@ -65,30 +44,39 @@ it.concurrent('runs each step after what it calls and before the rest, through a
   expect([code, steps.every(({ ok }) => ok)]).toEqual([0, true])
 })
 
-it.concurrent.for([
+it.each([
   ['a step that fails', '{ run: "sh -c \'echo no such table; exit 4\'", once: true }', /exit code 4.*no such table/],
   ['a step that does not end', '{ run: sleep 600, once: true, readyWithin: 1s }', /did not end within 1 s/],
   ['a worker that exits at once', '{ run: "sh -c \'echo no broker; exit 1\'", port: none }', /code 1.*no broker/],
-])('says what is wrong with %s', async ([, service, why], { sandbox }) => {
-  const { code, steps, failed } = await tried(sandbox, `\n  web: { run: node service.mjs }\n  other: ${service}`)
+])('says what is wrong with %s', async (_, service, why) => {
+  const { code, steps, failed } = await tried(`\n  web: { run: node service.mjs }\n  other: ${service}`)
   expect(failed).toMatchObject([{ node: 'other', remedy: expect.stringMatching(why) }])
   expect(steps).not.toContainEqual(expect.objectContaining({ step: 'ready', node: 'other' }))
   expect(code).not.toBe(0)
 })
 
-it.concurrent('suggests port: none for a service that never listens', async ({ sandbox }) => {
-  // A trial waits as long as the most patient service allows, so the limit is that of the whole system.
-  const { failed } = await tried(sandbox, `${WEB}\n  jobs: { run: sleep 600 }\nreadyWithin: 8s`)
+it('suggests port: none for a service that never listens', async () => {
+  // A trial waits as long as the most patient service allows. The limit outlasts the early warning, which comes after 10 s.
+  const { failed } = await tried(`${WEB}\n  jobs: { run: sleep 600 }\nreadyWithin: 15s`)
   expect(failed).toMatchObject([{ answer: expect.stringMatching(/nothing listens on port \d+ .*port: none/) }])
 })
 
-it.concurrent('keeps steps out of the result, and does not call a worker’s faults survived', async ({ sandbox }) => {
-  describing(
-    sandbox,
-    `${WEB}
+it('warns early of a service that nobody needs and that does not listen, and of an idle link of a worker', async () => {
+  const { code, steps } = await tried(`${WEB}
+  late: { run: "sh -c 'sleep 13; exec node service.mjs'" }
+  jobs: { run: sleep 600, port: none, env: { QUEUE: "\${queue.url}" } }`)
+  expect(steps.filter(({ warning }) => warning)).toMatchObject([
+    { step: 'ready', node: 'late', remedy: expect.stringContaining('write port: none') },
+    { request: 'jobs->queue', answer: expect.stringMatching(/^jobs has not used this link/) },
+    { step: 'link', node: 'late' },
+  ])
+  expect(code).toBe(0)
+})
+
+it('keeps steps out of the result, and does not call a worker’s faults survived', async () => {
+  describing(`${WEB}
   jobs: { run: "node worker.mjs \${queue.url}", port: none, replicas: 2, ready: { logs: "^taking jobs$" } }
-  migrate: { run: "node step.mjs \${queue.url}", once: true }`,
-  )
+  migrate: { run: "node step.mjs \${queue.url}", once: true }`)
   const plan = sandbox.file(
     'plan.yaml',
     `faultline: 1\ntitle: t\ncluster: { system: ./ours.yaml }\nload: { rate: 10/s }
