@@ -24,8 +24,11 @@ const LONG = [
   'integration/engine/deaths',
 ].map((name) => `/test/${name}.test.ts`)
 
-/** These files compare lists of all that the container engine has, or run `clean`. No other lab may use it meanwhile. */
-const WHOLE_ENGINE = ['test/containers/{clean-up,lab-project,up,users-things}.test.ts']
+/**
+ * These files can share the container engine. The others run alone: they expect a valid run, depend on timing, compare
+ * lists of all that the engine has, or run `clean`.
+ */
+const SHARING_ENGINE = ['test/containers/{doctor,engine,outside-hosts,stores}.test.ts']
 
 class LongFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
@@ -89,10 +92,9 @@ export default defineConfig({
         extends: true,
         test: {
           name: 'containers',
-          include: ['test/containers/**/*.test.ts'],
-          exclude: WHOLE_ENGINE,
+          include: SHARING_ENGINE,
           setupFiles: [here('own-ports.ts')],
-          maxWorkers: 2, // they mostly wait, but some expect a valid run
+          maxWorkers: 2, // they mostly wait
           sequence: { groupOrder: 3 },
         },
       },
@@ -100,7 +102,8 @@ export default defineConfig({
         extends: true,
         test: {
           name: 'containers-alone',
-          include: WHOLE_ENGINE,
+          include: ['test/containers/**/*.test.ts'],
+          exclude: SHARING_ENGINE,
           setupFiles: [here('own-ports.ts')],
           maxWorkers: 1,
           sequence: { groupOrder: 4 },
