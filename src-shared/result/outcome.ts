@@ -23,8 +23,7 @@ import {
 } from '../run/report'
 import type { RunSummary } from '../run/run-summary'
 import { type Figure, type Tone, toneSigns } from './document'
-import { SLOW_MS } from './facts/blame'
-import { countBad } from './facts/facts'
+import { countBad, findSlowestMs } from './facts/facts'
 import { isOfEntry } from './facts/faults'
 import { atPrecision, headlineRecovery, isFromEnd, longestRecovery } from './facts/recovery'
 import { faultName } from './words/fault-name'
@@ -277,8 +276,8 @@ export function keyFigures(report: Report): Figure[] {
 function noImpactNote(report: LoadReport): string {
   const bad = countBad(report)
   if (bad > 0) return say.scattered(bad)
-  const slowestMs = report.response_ms?.ok.max ?? 0
-  return slowestMs >= SLOW_MS ? say.slow(duration(slowestMs)) : say.continued
+  const slowestMs = findSlowestMs(report)
+  return slowestMs === null ? say.continued : say.slow(duration(slowestMs))
 }
 
 function recoveryFigure(report: LoadReport): Pick<Figure, 'value' | 'note'> {

@@ -1,5 +1,6 @@
 /** Reads from the report of a run what its requests, links and services did. */
 import type { Message } from '@shared/languages/text'
+import { waitMsOf } from '@shared/result/facts/blame'
 import { waitClause } from '@shared/result/words/waits'
 import { type Aftermath, LATE, type LinkPeriod, type RequestImpact } from '@shared/run/figures/impact'
 import type { ServiceFact } from '@shared/run/figures/service-facts'
@@ -84,7 +85,5 @@ export interface Wait {
 export function waitOn(link: string, report: Report): Wait | null {
   const period = linkDuring(report, link)
   const clause = period && waitClause(linkIn(report, link)!, period)
-  if (!period || !clause) return null
-  const { timeout, waited_ms: waitedMs } = period
-  return { link, period, clause, ms: timeout ? timeout.ms * (timeout.times ?? 1) : waitedMs! }
+  return period && clause ? { link, period, clause, ms: waitMsOf(period) } : null
 }

@@ -1,10 +1,7 @@
 /** Decides which links are to blame for what users suffered during a fault. */
 import { endsOf, type LinkPeriod } from '../../run/figures/impact'
-import type { ProcessFacts } from './facts'
+import { type ProcessFacts, SLOW_MS } from './facts'
 import type { FaultFacts } from './faults'
-
-/** An answer after this time is worth a word, even if the plan has no time limit. */
-export const SLOW_MS = 1_000
 
 export interface Blame {
   /** `slow`: their callers waited too long. `out`: their calls failed, and requests can't do without them */
@@ -45,7 +42,7 @@ export const deepestLinks = (links: readonly string[]): string[] =>
   links.filter((link) => !links.some((other) => endsOf(other)[0] === endsOf(link)[1]))
 
 /** Returns how long the caller was seen to wait for one request, with all its attempts; 0 = no long wait was seen. */
-const waitMsOf = ({ waited_ms, timeout }: LinkPeriod): number =>
+export const waitMsOf = ({ waited_ms, timeout }: LinkPeriod): number =>
   timeout ? timeout.ms * (timeout.times ?? 1) : (waited_ms ?? 0)
 
 const isTroubled = (period: LinkPeriod): boolean =>

@@ -44,6 +44,15 @@ export function deriveProcessFacts({ service_facts: groups = [] }: Report): Proc
 /** Counts the requests of the whole run that were bad for the first objective, or that failed if there is none. */
 export const countBad = ({ requests, slos }: LoadReport): number => requests.total - (slos?.[0]?.good ?? requests.ok)
 
+/** An answer after this time counts as slow, even if the plan has no time limit. */
+export const SLOW_MS = 1_000
+
+/** Returns the response time of the slowest successful request; null = none was slow. */
+export function findSlowestMs({ response_ms: times }: LoadReport): number | null {
+  const ms = times?.ok.max ?? 0
+  return ms >= SLOW_MS ? ms : null
+}
+
 /** Returns the only fault, or the one with the most bad requests. Faults with a missed expectation come first. */
 function chooseMain(faults: readonly FaultFacts[]): FaultFacts | undefined {
   if (faults.length === 1) return faults[0]

@@ -5,8 +5,7 @@ import { tellWithBlindSpots } from '../../run/blind-spots'
 import { isProof } from '../../run/evidence'
 import { keptWorking, LATE, type RequestImpact } from '../../run/figures/impact'
 import { hadLoad, type LoadReport, type Report } from '../../run/report'
-import { SLOW_MS } from '../facts/blame'
-import { countBad, deriveFacts, type RunFacts } from '../facts/facts'
+import { countBad, deriveFacts, findSlowestMs, type RunFacts } from '../facts/facts'
 import { type FactSource, type FaultFacts, overlapping } from '../facts/faults'
 import { atPrecision, failedToTheEnd, recoveryOf } from '../facts/recovery'
 import { headlineOf, reasonOf, remarksOn, withoutEffect } from '../outcome'
@@ -78,8 +77,8 @@ function harmOf({ name, total, good, error }: RequestImpact): Message {
 function usersInAll(report: LoadReport, { timeline }: FactSource): Message {
   const [{ total }, bad] = [report.requests, countBad(report)]
   if (bad > 0) return (timeline.bins.hasWrongValues ? say.users.notGood : say.users.inAll)(bad, total)
-  const slowestMs = report.response_ms?.ok.max ?? 0
-  return slowestMs >= SLOW_MS ? say.users.onlySlow(total, slowestMs) : say.users.noneFailed(total)
+  const slowestMs = findSlowestMs(report)
+  return slowestMs === null ? say.users.noneFailed(total) : say.users.onlySlow(total, slowestMs)
 }
 
 const DEATHS_MAX = 2

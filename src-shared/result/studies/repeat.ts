@@ -30,6 +30,7 @@ import {
   type Tone,
   warning,
 } from '../document'
+import { deriveFacts } from '../facts/facts'
 import type { FactSource } from '../facts/faults'
 import { accountOf } from '../opening/account'
 import { adviceFor, isAllClear } from '../opening/advice'
@@ -63,10 +64,11 @@ export function trackOf(model: FactSource): RepeatTrack {
   const { report, timeline } = model
   const { bins, faults, toMs, availabilityWindowMs } = timeline
   const all = bins.startMs.map((atMs, i): [number, number | null] => [atMs, bins.availability[i] ?? null])
+  const runFacts = deriveFacts(model)
   return {
     run: report.run,
-    account: accountOf(model),
-    advice: adviceFor(model),
+    account: accountOf(model, runFacts),
+    advice: adviceFor(model, runFacts),
     toMs,
     windowMs: availabilityWindowMs,
     availability: all.filter(([, value], i) => i === 0 || value !== all[i - 1]![1]),
