@@ -33,6 +33,7 @@ export default defineConfig({
         input: {
           app: here('src-main/desktop/start.ts'),
           cli: here('src-main/cli/main.ts'),
+          'command-line': here('src-main/cli/command-line.ts'), // tests call it without starting a process
           engine: here('src-main/engine/main.ts'),
           files: here('src-main/engine/files.ts'),
           node: here('src-main/raft/node/main.ts'),

@@ -4,11 +4,12 @@ import { once } from 'node:events'
 import { join } from 'node:path'
 import { text } from 'node:stream/consumers'
 import { fileURLToPath } from 'node:url'
-import { afterAll, describe, expect, it } from 'vitest'
+import type { Plugin } from 'vite'
+import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { mutate } from '../sim-mutants/build-mutant'
 import { type Mutant, mutants } from '../sim-mutants/mutants'
 import { buildEntries } from './built'
-import { newFolder } from '../folder'
+import { emptySandbox } from './engine/command-line'
 
 const BUILT = fileURLToPath(new URL('../../out/main/cli.js', import.meta.url))
 
@@ -20,9 +21,9 @@ interface Answer {
   [figure: string]: unknown
 }
 
-const dir = newFolder()
+const sandbox = emptySandbox()
 
-const environment = { ...process.env, FAULTLINE_DATA: join(dir, 'data'), XDG_RUNTIME_DIR: dir }
+const environment = { ...process.env, FAULTLINE_DATA: sandbox.data, XDG_RUNTIME_DIR: sandbox.dir }
 
 /** Runs a command line to its end. */
 function sim(cli: string, ...words: string[]): Promise<{ code: number; stdout: string; stderr: string }> {
@@ -36,11 +37,14 @@ function sim(cli: string, ...words: string[]): Promise<{ code: number; stdout: s
 const answerOf = ({ stdout }: { stdout: string }): Answer => JSON.parse(stdout) as Answer
 
 describe('sim', () => {
-  it('covers in every seed what is required, and gives the same history twice', async () => {
-    const words = ['--seeds', '3', '--faults', 'all', '--json']
-    const first = await sim(BUILT, ...words)
+  let answer: Answer
+  beforeAll(async () => {
+    const first = await sim(BUILT, '--seeds', '3', '--faults', 'all', '--json')
     expect(first.code, first.stderr).toBe(0)
-    const answer = answerOf(first)
+    answer = answerOf(first)
+  })
+
+  it('covers in every seed what is required, and gives the same history twice', async () => {
     expect(answer).toMatchObject({
       seeds: 3,
       failed: [],
@@ -57,18 +61,17 @@ describe('sim', () => {
     }
     expect(answer.coverage['snapshot installed or membership change finished']).toBeGreaterThan(0) // how many of three seeds is chance
     const { seconds: _first, ...same } = answer
-    const { seconds: _second, ...again } = answerOf(await sim(BUILT, ...words))
+    const { seconds: _second, ...again } = answerOf(await sim(BUILT, '--seeds', '1..3', '--json'))
     expect(again).toEqual(same)
   })
 
   it('gives the same totals for a range of seeds and for its parts, and other seeds give another history', async () => {
-    const whole = answerOf(await sim(BUILT, '--seeds', '1..3', '--json'))
     const [left, right] = [
       answerOf(await sim(BUILT, '--seeds', '1', '--json')),
       answerOf(await sim(BUILT, '--seeds', '2..3', '--json')),
     ]
     expect([left.seeds, right.seeds]).toEqual([1, 2])
-    expect(Number(left.steps) + Number(right.steps)).toBe(whole.steps)
+    expect(Number(left.steps) + Number(right.steps)).toBe(answer.steps)
     expect(left.hash).not.toBe(right.hash)
   })
 
@@ -135,11 +138,18 @@ describe('sim', () => {
     [['election', '--keep', '1'], 'takes no --keep'],
     [['election', '--timeout', '300..150'], 'ends before it starts'],
   ])('%j is a usage error', async (words, said) => {
-    const { code, stdout, stderr } = await sim(BUILT, ...words)
+    const { code, stdout, stderr } = await sandbox.call('sim', ...words)
     expect({ code, stdout }).toEqual({ code: 2, stdout: '' })
     expect(stderr).toContain(said)
   })
 })
+
+/** Leaves the other verbs out of a build. They are most of the source. */
+const withoutOtherVerbs: Plugin = {
+  name: 'without-other-verbs',
+  enforce: 'pre',
+  resolveId: (id, importer) => (importer?.endsWith('/cli/verbs/index.ts') && id !== './sim' ? false : null),
+}
 
 describe('sim with a mutant of the core', () => {
   const built: Awaited<ReturnType<typeof buildEntries>>[] = []
@@ -151,6 +161,7 @@ describe('sim with a mutant of the core', () => {
   async function edited(mistake: Pick<Mutant, 'id' | 'edits'>): Promise<string> {
     const one = await buildEntries({ cli: 'src-main/cli/main.ts', sim: 'src-main/raft/sim/worker.ts' }, [
       mutate(mistake),
+      withoutOtherVerbs,
     ])
     built.push(one)
     return join(one.dir, 'cli.js')

@@ -62,7 +62,7 @@ describe.each(releases)('release %s', (name) => {
   }
 
   async function ended(line: string): Promise<Ended> {
-    const { stdout, ...rest } = await sandbox.run(...placed(line, named), '--json')
+    const { stdout, ...rest } = await sandbox.call(...placed(line, named), '--json')
     return { ...rest, document: JSON.parse(stdout) }
   }
 

@@ -18,7 +18,7 @@ it.each([
   [['ticket-shop', '--set', 'outbx=true'], 'outbox'],
   [['etcd'], 'services'],
 ])('refuses %j before it starts anything', async (words, hint) => {
-  const { code, stderr } = await sandbox.run('calls', ...words)
+  const { code, stderr } = await sandbox.call('calls', ...words)
   expect(stderr).toContain(hint)
   expect(code).toBe(2)
 })
@@ -48,7 +48,7 @@ it.skipIf(!hasServers)(
     const fixed = await sandbox.run('run', plan, '--set', 'cluster.settings.idempotencyKey=true', '--json')
     expect(fixed.code).toBe(0)
     const runs = [again, fixed].map((one) => (JSON.parse(one.stdout) as Report).run)
-    const compared = (await sandbox.run('compare', ...runs)).stdout
+    const compared = (await sandbox.call('compare', ...runs)).stdout
     expect(compared).toContain('findings 1 → 0')
     expect(compared).not.toContain('Availability')
   },

@@ -4,16 +4,19 @@
  */
 import { type ChildProcess, spawn } from 'node:child_process'
 import { existsSync, mkdtempSync, readdirSync, rmdirSync, rmSync, writeFileSync } from 'node:fs'
+import { createRequire } from 'node:module'
 import { tmpdir } from 'node:os'
-import { delimiter, join } from 'node:path'
+import { delimiter, dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { afterAll, afterEach } from 'vitest'
+import type * as CommandLine from '../../../src-main/cli/command-line'
 import type { UpLine } from '../../../src-main/run/up'
 import { pidsWithVariable, platform } from '../../../src-main/lab/platform'
 import { findOnPath } from '../../../src-main/setup/run.mjs'
 import { until } from '../../until'
 
 const CLI = fileURLToPath(new URL('../../../out/main/cli.js', import.meta.url))
+const STREAMS = ['stdout', 'stderr'] as const
 
 export interface Ended {
   code: number | null
@@ -69,6 +72,35 @@ export class Sandbox {
 
   run(...words: string[]): Promise<Ended> {
     return this.start(words).ended
+  }
+
+  /**
+   * Runs the built command line in the test's own process, in the folder of the sandbox. That saves its start, which
+   * takes most of the time of a short command. Use `run` for a command that starts processes, reads standard input,
+   * gets a signal or sets `--lang`, and for two commands at a time.
+   */
+  async call(...words: string[]): Promise<Ended> {
+    // `require` loads the built files as Node does; vitest would transform an import.
+    const built = createRequire(import.meta.url)(join(dirname(this.cli), 'command-line.js')) as typeof CommandLine
+    const env = { FAULTLINE_DATA: this.data, XDG_RUNTIME_DIR: this.dir }
+    const before = {
+      env: { ...process.env },
+      cwd: process.cwd(),
+      stdout: process.stdout.write,
+      stderr: process.stderr.write,
+    }
+    const output = { stdout: '', stderr: '' }
+    for (const stream of STREAMS) process[stream].write = (text: string) => Boolean((output[stream] += text))
+    Object.assign(process.env, env)
+    process.chdir(this.dir)
+    try {
+      return { code: await built.runCommandLine(words), ...output }
+    } finally {
+      process.chdir(before.cwd)
+      for (const name of Object.keys(env)) delete process.env[name]
+      Object.assign(process.env, before.env)
+      for (const stream of STREAMS) process[stream].write = before[stream]
+    }
   }
 
   file(name: string, text: string): string {

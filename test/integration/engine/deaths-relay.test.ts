@@ -7,7 +7,7 @@ import { expectErrored, expectGone, midRun, PAUSE_PLAN } from './mid-run'
 
 const sandbox = emptySandbox()
 const dropFor = (seconds: number): string =>
-  PAUSE_PLAN.replace('faults: 20s', `faults: ${seconds}s`).replace(
+  PAUSE_PLAN.replace('faults: 20s, recovery: 7s', `faults: ${seconds}s, recovery: 3s, hold: 1s`).replace(
     'for: 18s, fault: pause, target: leader',
     'fault: partition, mode: drop, target: n1',
   )

@@ -68,7 +68,7 @@ title: Ours
 cluster: { system: ./ours.yaml }
 blastRadius: { allowQuorumLoss: true }
 load: { rate: 10/s }
-phases: { warmup: 1s, baseline: 1s, faults: 5s, recovery: 7s }
+phases: { warmup: 1s, baseline: 1s, faults: 5s, recovery: 3s, hold: 1s }
 timeline: [${timeline}]
 expect: [{ metric: availability, is: ">= 1%" }]
 `,

@@ -62,17 +62,17 @@ it('has its updates beside the truth, a postmortem, and a place in the team’s 
 
   const asMarkdown = ['--format', 'md', '--out', sandbox.dir]
   const textOf = ({ stdout }: Ended): string => readFileSync(stdout.trim(), 'utf8')
-  const debrief = textOf(await sandbox.run('report', run, ...asMarkdown))
+  const debrief = textOf(await sandbox.call('report', run, ...asMarkdown))
   expect(debrief).toMatch(/into it\.” .*Users had been affected for .*Bad: .*browse.*Active fault: .* on cache/)
   expect(debrief).toMatch(/It is over\.” .*The service had recovered .*No fault was active/)
-  const postmortem = textOf(await sandbox.run('postmortem', run, ...asMarkdown))
+  const postmortem = textOf(await sandbox.call('postmortem', run, ...asMarkdown))
   expect(postmortem).toContain('The operator took the action “Restart cache”.')
   expect(postmortem).toContain('They saw the cache at once.')
   // A busy machine makes a drill void, and its draft then has no observations.
   expect(postmortem).toMatch(/after “Restart cache” \(at .*\), requests met the objective again|The lab failed/)
 
-  const { stdout: file } = await sandbox.run('team', 'result', run, '--out', sandbox.dir)
-  const report = JSON.parse((await sandbox.run('team', file.trim(), '--json')).stdout) as Team
+  const { stdout: file } = await sandbox.call('team', 'result', run, '--out', sandbox.dir)
+  const report = JSON.parse((await sandbox.call('team', file.trim(), '--json')).stdout) as Team
   expect(report).toMatchObject({ people: [], gameDays: [{ severity: 2, updates: 2, recovery: 'recovered' }] })
   expect(report.gameDays[0]!.team.map(({ name }) => name)).toEqual(['Ada', 'Bo', '陈静'])
   await expectNothingLeft(sandbox, { ports: [] })

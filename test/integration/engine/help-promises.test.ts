@@ -3,11 +3,11 @@
  * `unit/cli/tested-flags.test.ts` names those that are missing.
  */
 import { once } from 'node:events'
-import { existsSync, readFileSync } from 'node:fs'
+import { existsSync, readFileSync, rmSync } from 'node:fs'
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { join } from 'node:path'
-import { afterAll, describe, expect, it } from 'vitest'
+import { afterAll, beforeEach, describe, expect, it } from 'vitest'
 import { sealed } from '../../../src-main/training/library'
 import { joinQueue, runtimeFolder } from '../../../src-main/lab/janitor/measuring'
 import { inRoot } from '../../../src-main/setup/places.mjs'
@@ -34,19 +34,21 @@ await once(server, 'listening')
 afterAll(() => void server.close())
 const ADDRESS = `127.0.0.1:${(server.address() as AddressInfo).port}`
 
-/** Runs in the folder of the sandbox, with two plans and a description. */
-function start(words: string[]): RunningCommand {
+beforeEach(() => {
   sandbox.file('plan.yaml', PLAN)
   sandbox.file(
     'ours.yaml',
     'system: 1\nname: Ours\nservices: { web: { run: node web.js } }\nrequests: { home: GET / }\n',
   )
   sandbox.file('on-ours.yaml', 'faultline: 1\ntitle: Ours\ncluster: { system: ./ours.yaml }\n')
-  return sandbox.launch(process.execPath, [inRoot('out', 'main', 'cli.js'), ...words], {}, sandbox.dir)
-}
+})
+
+/** Starts a process in the folder of the sandbox. */
+const start = (words: string[]): RunningCommand =>
+  sandbox.launch(process.execPath, [inRoot('out', 'main', 'cli.js'), ...words], {}, sandbox.dir)
 
 async function said(...words: string[]): Promise<string> {
-  const { code, stdout, stderr } = await start(words).ended
+  const { code, stdout, stderr } = await sandbox.call(...words)
   expect(code, stderr).toBe(0)
   return stdout
 }
@@ -83,7 +85,7 @@ describe('without a cluster', () => {
   })
 
   it('plan check sees a value that --set overrides, and a variant that does not exist', async () => {
-    const checked = (...words: string[]) => start(['plan', 'check', 'plan.yaml', ...words]).ended
+    const checked = (...words: string[]) => sandbox.call('plan', 'check', 'plan.yaml', ...words)
     expect(await checked('--variant', 'long')).toMatchObject({ code: 0 })
     expect(await checked('--variant', 'lung')).toMatchObject({ code: 2, stderr: expect.stringContaining('long') })
     expect(await checked('--set', 'cluster.nodes=0')).toMatchObject({ code: 2 })
@@ -97,7 +99,7 @@ describe('without a cluster', () => {
     const limited = `${PLAN.replace(/^timeline:[^]*/m, '')}blastRadius: { nodes: 1 }\ntimeline: [${faults}]\n`
     const file = sandbox.file('spread.yaml', `${limited}seed: 3\n`)
     await said('plan', 'check', file)
-    expect(await start(['plan', 'check', file, '--seed', '1']).ended).toMatchObject({
+    expect(await sandbox.call('plan', 'check', file, '--seed', '1')).toMatchObject({
       code: 2,
       stderr: expect.stringContaining('errors with seed 1'),
     })
@@ -181,7 +183,7 @@ describe('without a cluster', () => {
 
   it('sim election gives other times if every survivor can win', async () => {
     const election = (...words: string[]) => said('sim', 'election', '--trials', '20', '--json', ...words)
-    const [equal, handicapped] = await Promise.all([election('--logs', 'equal'), election()])
+    const [equal, handicapped] = [await election('--logs', 'equal'), await election()]
     expect(equal.replace('equal', '')).not.toBe(handicapped.replace('handicapped', ''))
   })
 
@@ -197,7 +199,7 @@ describe('without a cluster', () => {
         '--set',
         'phases.recovery=0s',
       ]
-      await said(
+      const { code, stderr } = await start([
         'load',
         '--plan',
         'plan.yaml',
@@ -210,7 +212,8 @@ describe('without a cluster', () => {
         `touch ${seed}`,
         '--out',
         `${seed}.jsonl`,
-      )
+      ]).ended
+      expect(code, stderr).toBe(0)
       expect(written(seed)).toBe('')
       return written(`${seed}.jsonl`).match(/"key":"\w+"/g)!
     }
@@ -222,8 +225,8 @@ describe('without a cluster', () => {
       ['scenarios', 'run', '1', '--recorded'],
       ['scenarios', 'recovery', '--recorded'],
     ])
-      expect(await start(words).ended).toMatchObject({ code: 2, stderr: expect.stringMatching(/record/) })
-    const { code, stderr } = await start([
+      expect(await sandbox.call(...words)).toMatchObject({ code: 2, stderr: expect.stringMatching(/record/) })
+    const { code, stderr } = await sandbox.call(
       'scenarios',
       '--recorded',
       '--out',
@@ -231,7 +234,7 @@ describe('without a cluster', () => {
       '--update',
       '--verbose',
       '--wait',
-    ]).ended
+    )
     expect([code, stderr]).toEqual([0, expect.stringMatching(/--out.*only/)])
   })
 
@@ -247,7 +250,7 @@ describe('without a cluster', () => {
     [['compare', 'plan.yaml', '--find', 'load.rate', '--between', '10/s,10/s'], 'both ends are the same'],
     [['compare', 'plan.yaml', '--find', 'load.rate', '--between', '10/s,90/s', '--difference', 'tiny'], 'difference'],
   ])('faultline %j is refused before anything starts', async (words, cause) => {
-    expect(await start(words).ended).toMatchObject({ code: 2, stderr: expect.stringContaining(cause) })
+    expect(await sandbox.call(...words)).toMatchObject({ code: 2, stderr: expect.stringContaining(cause) })
   })
 })
 
@@ -279,24 +282,25 @@ timeline: [{ id: dead, at: 0s, for: 5s, fault: crash, target: web }]
     'system: 1\nname: Theirs\nservices: { web: { run: node web.js } }\nrequests: { home: GET / }\n',
   )
   sandbox.file('on-theirs.yaml', plan)
-  const refused = await start(['drill', 'on-theirs.yaml']).ended
+  const refused = await sandbox.call('drill', 'on-theirs.yaml')
   expect(refused).toMatchObject({ code: 2, stderr: expect.stringMatching(/node web\.js[^]*--trust/) })
   await stoppedInQueue(['drill', 'on-theirs.yaml', '--trust', '--wait'])
   await stoppedInQueue(['drill', 'on-theirs.yaml', '--wait'])
 })
 
 it('drill says which system a sealed file needs, and takes it from --system', async () => {
+  rmSync(join(sandbox.dir, 'ours.yaml')) // the drill would take a description of this name
   const system = sandbox.file(
     'moved.yaml',
     'system: 1\nname: Ours\nservices: { web: { run: ./web } }\nrequests: { home: GET / }\n',
   )
   const file = sandbox.file('moved.drill', sealed('faultline: 1\ntitle: Calm\ncluster: { system: /gone/ours.yaml }\n'))
-  expect(await sandbox.run('drill', file)).toMatchObject({
+  expect(await sandbox.call('drill', file)).toMatchObject({
     code: 2,
     stderr: expect.stringContaining('/gone/ours.yaml'),
   })
-  expect((await sandbox.run('drill', file, '--system', system)).stderr).toContain(`accepted the commands of ${system}`)
-  expect((await sandbox.run('drill', file, '--finding', '1')).stderr).toContain('needs the id of a check-up')
+  expect((await sandbox.call('drill', file, '--system', system)).stderr).toContain(`accepted the commands of ${system}`)
+  expect((await sandbox.call('drill', file, '--finding', '1')).stderr).toContain('needs the id of a check-up')
 })
 
 it('compare --add-missing adds something slow to a comparison of timeouts', async () => {

@@ -42,7 +42,10 @@ beforeAll(() => {
     execFileSync('npm', [...args, '--ignore-scripts'], { cwd, encoding: 'utf8', stdio: ['ignore', 'pipe', 'ignore'] })
   const listing: object = JSON.parse(npm(['pack', '--json', '--pack-destination', sandbox.dir], CHECKOUT))
   packed = Object.values(listing)[0] // a list, and from npm 12 on an object
-  npm(['install', '--prefer-offline', '--prefix', home, join(sandbox.dir, packed.filename)], home)
+  npm(
+    ['install', '--prefer-offline', '--no-audit', '--no-fund', '--prefix', home, join(sandbox.dir, packed.filename)],
+    home,
+  )
 })
 afterAll(() => sandbox.close())
 
@@ -96,7 +99,13 @@ describe(`under Node ${OLDEST_NODE}, the oldest that it accepts`, () => {
     sandbox.launch(node, [join(home, 'node_modules/.bin/faultline'), ...args], { FAULTLINE_NODE_PATH: '' }, home).ended
 
   it('every verb loads', async () => {
-    for (const verb of verbNames) expect(await oldest(verb, '--help'), verb).toMatchObject({ code: 0, stderr: '' })
+    const script = `const [, built, ...verbs] = process.argv
+      const { runCommandLine } = await import(built)
+      for (const verb of verbs) process.exitCode ||= await runCommandLine([verb, '--help'])`
+    const built = join(home, 'node_modules/faultline/out/main/command-line.js')
+    const ended = await sandbox.launch(node, ['--input-type=module', '-e', script, built, ...verbNames], {}, home).ended
+    expect(ended).toMatchObject({ code: 0, stderr: '' })
+    for (const verb of verbNames) expect(ended.stdout).toContain(`Usage: faultline ${verb}`)
   })
 
   it('`quick` runs to its end, and its report can be written in all text formats', async () => {

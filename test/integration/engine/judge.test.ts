@@ -43,7 +43,7 @@ function historyOf({ seconds = 20, failing = [0, 0], missing = [0, 0] }: Load): 
 }
 
 async function judged(journal: object, load: Load = {}, plan = planOf(3)) {
-  const { code, stdout } = await sandbox.run(
+  const { code, stdout } = await sandbox.call(
     ...['judge', '--json', '--plan', sandbox.file('plan.yaml', plan)],
     ...['--history', sandbox.file('history.jsonl', historyOf(load))],
     ...['--journal', sandbox.file('journal.json', JSON.stringify(journal))],
@@ -148,7 +148,7 @@ it('an outage after the planned end counts, and healthy time there does not rais
 it('a history without writes is inconclusive, and no report describes a lab that was not there', async () => {
   const reads = historyOf({}).replaceAll(/"op":"put","value":"\d+"/g, '"op":"get","result":null')
   const out = join(sandbox.dir, 'out')
-  const { code, stdout } = await sandbox.run(
+  const { code, stdout } = await sandbox.call(
     ...['judge', '--out', out, '--plan', sandbox.file('plan.yaml', planOf(3))],
     ...['--history', sandbox.file('reads.jsonl', reads)],
     ...['--journal', sandbox.file('journal.json', JSON.stringify({ faults: [stated(6, 9)] }))],
@@ -183,7 +183,7 @@ expect:
 `
   const history = historyOf({}).replaceAll(/"key":"k","op":"put","value":"\d+"/g, '"op":"browse"')
   const judgedWith = async (journal: object) => {
-    const { code, stdout } = await sandbox.run(
+    const { code, stdout } = await sandbox.call(
       ...['judge', '--json', '--plan', sandbox.file('plan.yaml', plan)],
       ...['--history', sandbox.file('named.jsonl', history)],
       ...['--journal', sandbox.file('journal.json', JSON.stringify(journal))],
@@ -208,7 +208,7 @@ expect:
 it('judges the variant, the values and the seed that are given, in a Workflow that was renamed', async () => {
   const plan = `${planOf(3)}variants: { strict: { "expect[0].is": "<= 1s" } }\n`
   const renamed = { ...step, spec: { ...step.spec, workflowName: 'renamed' } }
-  const { code, stdout } = await sandbox.run(
+  const { code, stdout } = await sandbox.call(
     ...['judge', '--json', '--plan', sandbox.file('plan.yaml', plan), '--workflow', 'renamed'],
     ...['--history', sandbox.file('history.jsonl', historyOf({ failing: [6, 8] }))],
     ...['--journal', sandbox.file('journal.json', JSON.stringify({ items: [renamed] }))],

@@ -1,4 +1,7 @@
-/** What was recorded in one language opens wholly in the other, and its JSON is English in both. */
+/**
+ * What was recorded in Chinese opens wholly in either language, and its JSON is English. A text that was stored in the
+ * language of the recording shows on the English page, and one that is always stored in English on the Chinese page.
+ */
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, describe, expect, it } from 'vitest'
@@ -64,22 +67,23 @@ function englishIn(page: string): string[] {
 
 const chineseIn = (text: string): string[] => text.split('\n').filter((line) => /\p{Script=Han}/u.test(line))
 
-describe.each([
-  ['en', 'zh'],
-  ['zh', 'en'],
-])('recorded with --lang %s and opened with --lang %s', (recorded, opened) => {
+describe('recorded with --lang zh, and opened in each language', () => {
   const sandbox = new Sandbox()
   afterAll(() => sandbox.close())
 
   async function record<T>(...words: string[]): Promise<T> {
-    const { stdout, stderr } = await sandbox.run(...words, '--json', '--lang', recorded)
+    const { stdout, stderr } = await sandbox.run(...words, '--json', '--lang', 'zh')
     expect(stdout, stderr).toMatch(/^\{\s+"(?!error)/)
     expect(chineseIn(stdout)).toEqual([])
     return JSON.parse(stdout) as T
   }
 
   async function expectOpened(id: string): Promise<void> {
-    const dir = join(sandbox.dir, id)
+    for (const language of ['en', 'zh']) await expectOpenedIn(language, id)
+  }
+
+  async function expectOpenedIn(opened: string, id: string): Promise<void> {
+    const dir = join(sandbox.dir, `${id}-${opened}`)
     const { code, stderr } = await sandbox.run('report', id, '--format', 'md', '--out', dir, '--lang', opened)
     expect(code, stderr).toBe(0)
     const page = readFileSync(
@@ -108,7 +112,7 @@ describe.each([
   })
 
   it('so is a drill', async () => {
-    const going = sandbox.start(['drill', sandbox.file('drill.yaml', DRILL), '--json', '--lang', recorded], {
+    const going = sandbox.start(['drill', sandbox.file('drill.yaml', DRILL), '--json', '--lang', 'zh'], {
       FAULTLINE_TEST_DRILL_HEALTHY_MS: '3000',
     })
     const twoNodes = /n\d(, |、)n\d/

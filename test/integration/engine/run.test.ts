@@ -60,7 +60,7 @@ describe('run', () => {
     expect(JSON.parse(readFileSync(join(out, 'report.json'), 'utf8'))).toEqual(report)
     expect(readFileSync(join(out, 'report.html'), 'utf8')).toContain(report.run)
     const history = join(out, 'history.jsonl')
-    const checked = await sandbox.run('check', history, '--json')
+    const checked = await sandbox.call('check', history, '--json')
     expect(checked.code).toBe(0)
     expect(JSON.parse(checked.stdout)).toMatchObject({ verdict: 'ok' })
 
@@ -79,10 +79,10 @@ describe('run', () => {
     expect(followed.length).toBeGreaterThan(20)
     expect(followed.filter((problems) => problems.length > 0)).toEqual([])
 
-    const listed = JSON.parse((await sandbox.run('runs', '--json')).stdout) as { runs: { run: string }[] }
+    const listed = JSON.parse((await sandbox.call('runs', '--json')).stdout) as { runs: { run: string }[] }
     expect(listed.runs.map(({ run }) => run)).toEqual([report.run])
-    expect(JSON.parse((await sandbox.run('show', report.run, '--json')).stdout)).toEqual(report)
-    const written = await sandbox.run(
+    expect(JSON.parse((await sandbox.call('show', report.run, '--json')).stdout)).toEqual(report)
+    const written = await sandbox.call(
       'report',
       report.run,
       '--format',
@@ -111,7 +111,7 @@ describe('run', () => {
     expect(report.calibration!.timer_lag_ms!.n).toBeGreaterThan(10)
 
     // the dry run with the recorded roles makes the same calls as the run
-    const dry = JSON.parse((await sandbox.run('plan', 'expand', file, '--json')).stdout) as Schedule
+    const dry = JSON.parse((await sandbox.call('plan', 'expand', file, '--json')).stdout) as Schedule
     const store = openStore(join(sandbox.data, 'faultline.db'))
     const { events, probes } = store.loadRecords(report.run)
     const { diagnosis } = store.loadModel(report.run)!
@@ -167,7 +167,7 @@ describe('run', () => {
 describe('bad input', () => {
   it('is reported with line, column and a suggested fix, exit code 2', async () => {
     const file = sandbox.file('plan.yaml', PLAN.replace('fault: crash, target: leader', 'fault: crush, target: leader'))
-    const checked = await sandbox.run('plan', 'check', file, '--json')
+    const checked = await sandbox.call('plan', 'check', file, '--json')
     expect(checked.code).toBe(2)
     const { ok, problems } = JSON.parse(checked.stdout) as {
       ok: boolean
@@ -192,7 +192,7 @@ describe('bad input', () => {
     [['show', 'no-such-run'], 'no run "no-such-run"'],
     [['check', '/nowhere.jsonl'], "can't be read"],
   ])('%j → exit 2, %s', async (words, says) => {
-    const ended = await sandbox.run(...words)
+    const ended = await sandbox.call(...words)
     expect(ended.code).toBe(2)
     expect(ended.stderr).toContain(says)
   })

@@ -48,7 +48,8 @@ for (const [name, text] of Object.entries(readersFiles)) writeFileSync(join(sand
 
 it.each(commands.map((words) => [words.join(' '), words] as const))('faultline %s', async (_command, words) => {
   rmSync(join(sandbox.dir, 'ours.yaml'), { force: true }) // several examples draft it, each in its own way
-  const { code, stdout, stderr } = await sandbox.launch(process.execPath, [CLI, ...words], {}, sandbox.dir).ended
+  // A process has one language.
+  const { code, stdout, stderr } = await (words.includes('--lang') ? sandbox.run(...words) : sandbox.call(...words))
   expect(code, stderr).toBe(0)
   expect(stdout).not.toBe('')
 })

@@ -40,13 +40,13 @@ it('options compare any value of a plan; the comparison is stopped, continued, s
   for (const [i, { usable, figure }] of result.configurations.entries())
     expect(figure && Math.abs(figure.median! / [20, 80][i]! - 1) < 0.5).toBe(usable === 1 ? true : null)
   expect(readFileSync(join(out, 'trials.csv'), 'utf8').trimEnd().split('\n')).toHaveLength(3)
-  expect(JSON.parse((await sandbox.run('show', result.comparison, '--json')).stdout)).toEqual(result)
+  expect(JSON.parse((await sandbox.call('show', result.comparison, '--json')).stdout)).toEqual(result)
 
-  const listed = async () => (JSON.parse((await sandbox.run('runs', '--json')).stdout) as { runs: RunSummary[] }).runs
+  const listed = async () => (JSON.parse((await sandbox.call('runs', '--json')).stdout) as { runs: RunSummary[] }).runs
   expect((await listed())[0]).toMatchObject({
     title: expect.stringMatching(/^Quiet \(rate/),
     tags: [result.comparison],
   })
-  expect(await sandbox.run('runs', '--delete', result.comparison)).toMatchObject({ code: 0 })
+  expect(await sandbox.call('runs', '--delete', result.comparison)).toMatchObject({ code: 0 })
   expect(await listed()).toEqual([])
 })

@@ -41,7 +41,7 @@ describe('an HTTP proxy in the environment', () => {
         no_proxy: '',
       }
       const run = await sandbox.start(
-        ['run', sandbox.file('plan.yaml', PLAN.replace('recovery: 0s', 'recovery: 7s') + TRANSFER), '--json'],
+        ['run', sandbox.file('plan.yaml', PLAN.replace('recovery: 0s', 'recovery: 3s, hold: 1s') + TRANSFER), '--json'],
         env,
       ).ended
       expect(proxied).toEqual([])

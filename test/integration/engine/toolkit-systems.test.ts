@@ -42,7 +42,7 @@ it.for([
 title: Exported
 cluster: { system: ${system}${nodes === null ? '' : `, nodes: ${nodes}`} }
 load: { rate: 20/s${nodes === null ? '' : ', mix: { put: 100 }'} }
-phases: { warmup: 0s, baseline: 1s, faults: ${faults.length}s, recovery: 7s }
+phases: { warmup: 0s, baseline: 1s, faults: ${faults.length}s, recovery: 3s, hold: 1s }
 timeline: [${faults.map((fault, index) => `{ id: ${ids[index]}, at: ${index}s, for: 500ms, fault: ${fault} }`).join(', ')}]
 `,
   )
@@ -53,7 +53,7 @@ timeline: [${faults.map((fault, index) => `{ id: ${ids[index]}, at: ${index}s, f
   const answering = (): Promise<boolean[]> => Promise.all(line.nodes.map(({ http }) => answers(http)))
   const before = await answering()
   const [dir, cluster] = [join(sandbox.dir, 'toolkit'), sandbox.file('cluster.json', JSON.stringify(line))]
-  const exported = await sandbox.run('export', plan, '--to', 'chaos-toolkit', '--cluster', cluster, '--out', dir)
+  const exported = await sandbox.call('export', plan, '--to', 'chaos-toolkit', '--cluster', cluster, '--out', dir)
   expect(exported).toMatchObject({ code: 0 })
 
   const env = { PATH: `${programs}:${process.env.PATH}` }

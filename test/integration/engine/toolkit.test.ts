@@ -63,7 +63,7 @@ const script = readFileSync(inRoot('resources/export/faults.py'), 'utf8')
 const exported = (planText: string, line: UpLine | null) => {
   const { plan, problems } = parsePlan(planText, noDescriptions)
   const target = plan && parseProxyTarget(newProxyTarget(plan, line && { ...line, toxiproxy: line.toxiproxy! })).value!
-  const short = plan && { ...plan, phases: { ...plan.phases, recoveryMs: 0 } } // the tests wait for health instead
+  const short = plan && { ...plan, phases: { ...plan.phases, baselineMs: 0, recoveryMs: 0 } } // the tests wait for health instead
   return { problems, ...(short && chaosToolkitExperiment(short, 1, target!, script, null)) }
 }
 
@@ -129,7 +129,8 @@ const UNDONE = { evidence: { kind: 'applied' }, endedMs: expect.any(Number) }
 describe.each(FAULTS)('%s', (fault) => {
   it('is applied and undone', async (context) => {
     const values = fault.replace('LONG', '200ms').replace('PERIOD', '1s')
-    const { chaos, moments } = started(context, `{ id: f, at: 0s, for: 2s, fault: ${values} }`, 2)
+    const seconds = /PERIOD|rolling/.test(fault) ? 2 : 1 // two periods, or three restarts
+    const { chaos, moments } = started(context, `{ id: f, at: 0s, for: ${seconds}s, fault: ${values} }`, seconds)
     expect(await chaos.ended).toMatchObject({ code: 0 })
     expect(moments()).toMatchObject([UNDONE])
     expect(moments()[0]).not.toHaveProperty('undoFailure')

@@ -39,10 +39,10 @@ it.each([
     FILE: file,
     '127.0.0.1:PORT': await server(),
   }
-  const { code, stderr } = await sandbox.run(...words.map((word) => named[word] ?? word))
+  const { code, stderr } = await sandbox.call(...words.map((word) => named[word] ?? word))
   expect([code, stderr]).toEqual([2, expect.stringContaining(`${file} is not known to be Faultline's output`)])
   expect(textOf(file)).toBe('mine\n')
-  expect(JSON.parse((await sandbox.run('runs', '--json')).stdout)).toMatchObject({ runs: [] })
+  expect(JSON.parse((await sandbox.call('runs', '--json')).stdout)).toMatchObject({ runs: [] })
 })
 
 it('a run replaces the files of an earlier version and its own, but no edited one', async () => {
@@ -64,7 +64,7 @@ it('a run replaces the files of an earlier version and its own, but no edited on
     ])
   }
   appendFileSync(join(out, 'report.html'), '<p>Notes for the review</p>')
-  expect(await sandbox.run(...words)).toMatchObject({ code: 2, stderr: expect.stringContaining('was changed after') })
+  expect(await sandbox.call(...words)).toMatchObject({ code: 2, stderr: expect.stringContaining('was changed after') })
 })
 
 it('judge leaves the history in its folder as it is, so that it can be judged again', async () => {
@@ -81,7 +81,7 @@ it('judge leaves the history in its folder as it is, so that it can be judged ag
     sandbox.file('j.json', '{"faults":[]}'),
   ]
   for (let time = 0; time < 2; time++) {
-    const { stdout } = await sandbox.run('judge', ...inputs, '--history', history, '--out', sandbox.dir, '--json')
+    const { stdout } = await sandbox.call('judge', ...inputs, '--history', history, '--out', sandbox.dir, '--json')
     expect(textOf(sandbox.dir, 'report.json')).toContain((JSON.parse(stdout) as { run: string }).run)
     expect(textOf(history)).toBe(lines.join(''))
   }
