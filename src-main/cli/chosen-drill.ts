@@ -5,7 +5,7 @@ import { message } from '@shared/languages/message'
 import { translated } from '@shared/languages/translated'
 import { nearestWord } from '@shared/yaml/nearest'
 import type { Archive } from '../run/archive/archive'
-import { findingDrills, findingPlan } from '../training/findings'
+import { findingDrills, loadFindingPlan } from '../training/findings'
 import {
   bundledDrills,
   findBundledDrill,
@@ -50,7 +50,7 @@ export async function chosenDrill(name: string, archive: Archive, change: PlanCh
   const read = (): Drill =>
     finding === undefined
       ? findDrill(name, archive, change)
-      : drillOfText(change(findingPlan(archive.store, name, finding), systemsFrom('.')))
+      : drillOfText(change(loadFindingPlan(archive.store, name, finding), systemsFrom('.')))
   await prepareForLoad(projectIn(read().text, '.'), choice)
   return read() // its survey may have changed the system
 }

@@ -1,5 +1,5 @@
 /** Lays out cells for the terminal by their display width, in which a Chinese character takes two columns. */
-import { columnsOf, padded, widthOf, wrapped } from '@shared/result/words/width'
+import { terminalCells, padded, widthOf, wrapped } from '@shared/result/words/width'
 
 /** Number of columns for running text. */
 export const WIDTH = Math.min(process.stdout.columns || 100, 120)
@@ -32,6 +32,6 @@ export const rightAligned = (text: string, width: number): string =>
 
 /** Returns the part of a text that fits into `width` columns. */
 export function cut(text: string, width: number): string {
-  const columns = columnsOf(text)
+  const columns = terminalCells(text)
   return columns.slice(0, columns[width] === '' ? width - 1 : width).join('')
 }

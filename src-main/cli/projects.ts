@@ -13,7 +13,7 @@ import {
   OWN_USE,
   pagesNote,
   prepareProject,
-  type Project,
+  type ProjectToPrepare,
   projectIn,
   projectNamed,
   requireRequests,
@@ -68,13 +68,17 @@ export function displayPath(file: string): string {
  * @param system a result of `systemNamed`
  * @returns null for any other system
  */
-export async function prepareSystem(system: string, permissions: Permissions, use = OWN_USE): Promise<Project | null> {
+export async function prepareSystem(
+  system: string,
+  permissions: Permissions,
+  use = OWN_USE,
+): Promise<ProjectToPrepare | null> {
   const project = projectNamed(referenceOf(system), resolve('.'), use)
   return project && prepare(project, permissions)
 }
 
 /** Prepares the project of a plan, before that is parsed. @throws FaultlineError for one without requests */
-export async function prepareForLoad(project: Project | null, permissions: Permissions): Promise<void> {
+export async function prepareForLoad(project: ProjectToPrepare | null, permissions: Permissions): Promise<void> {
   if (project) checkRequests(await prepare(project, permissions))
 }
 
@@ -91,14 +95,14 @@ export async function readPlanToRun(
 }
 
 /** Says if pages replace the requests of a surveyed project. @throws FaultlineError if it has neither */
-export function checkRequests({ file, description }: Project): void {
+export function checkRequests({ file, description }: ProjectToPrepare): void {
   requireRequests(description, typedPath(file))
   const pages = pagesNote(description, typedPath(file))
   if (pages !== null) note(translated(pages))
 }
 
 /** For the verbs that start nothing. */
-export function noteUnknownLinks(project: Project | null): void {
+export function noteUnknownLinks(project: ProjectToPrepare | null): void {
   if (project?.description.compose!.isSurveyed === false) note(say.notSurveyed(typedPath(project.file)))
 }
 
@@ -106,7 +110,7 @@ export function noteUnknownLinks(project: Project | null): void {
 const prepared = new Set<string>()
 
 /** Asks for trust, takes a turn, and provides the images and the survey. @returns the project with its survey */
-export async function prepare(project: Project, permissions: Permissions): Promise<Project> {
+export async function prepare(project: ProjectToPrepare, permissions: Permissions): Promise<ProjectToPrepare> {
   const { file, named, description, use } = project
   if (prepared.has(preparationKey(project)) && description.compose!.isSurveyed) return project
   if (named !== file) note(say.usesDescription(displayPath(file), displayPath(named)))

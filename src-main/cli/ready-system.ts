@@ -3,7 +3,7 @@ import { resolve } from 'node:path'
 import { FaultlineError } from '@shared/failure'
 import { texts } from '@shared/languages'
 import { message } from '@shared/languages/message'
-import { lacksRequests, type Project, projectIn } from '../applications/compose/preparation/prepare'
+import { lacksRequests, type ProjectToPrepare, projectIn } from '../applications/compose/preparation/prepare'
 import { answerTo, note, type Output } from './output'
 import { checkRequests, type Permissions, prepare } from './projects'
 import { recordRequests } from './recording'
@@ -30,14 +30,18 @@ export async function readySystem(
 }
 
 /** @returns the description that has got requests, also if a later step has failed; null = none were saved */
-async function recordFor({ file, use }: Project, permissions: Permissions, out: Output): Promise<string | null> {
+async function recordFor(
+  { file, use }: ProjectToPrepare,
+  permissions: Permissions,
+  out: Output,
+): Promise<string | null> {
   using trial = await prepareTrial(file, use, permissions, out)
   const { saved, isCanceled } = await recordRequests(trial, [], [], out)
   if (isCanceled) throw new FaultlineError('canceled', message.composeVerbs.canceled)
   return saved?.names.length ? saved.file : null
 }
 
-async function wantsRecording({ description }: Project): Promise<boolean> {
+async function wantsRecording({ description }: ProjectToPrepare): Promise<boolean> {
   if (!process.stdin.isTTY || !process.stderr.isTTY) return false
   note(texts.composeVerbs.noRequests(description.name))
   return /^(y(es)?)?$/i.test(await answerTo(texts.composeVerbs.offerRecording))

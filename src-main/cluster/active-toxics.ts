@@ -13,7 +13,7 @@ import { clientToxics } from '@shared/plan/faults/proxy-calls'
 import type { Call } from '@shared/plan/schedule'
 import type { Toxic } from '../lab/processes/toxiproxy-api'
 import type { LinkState } from '../tap/relay/protocol'
-import { type Effect, type Effects, stricter } from '../tap/messages'
+import { type Effect, type RouteEffects, stricter } from '../tap/messages'
 import { SpentToxics } from './spent-toxics'
 import { isStall, StalledStream } from './stalls'
 
@@ -84,7 +84,7 @@ export class ActiveToxics {
   }
 
   /** Returns what the faults on a proxy do to each direction. */
-  effectsOf(proxy: string): Effects {
+  effectsOf(proxy: string): RouteEffects {
     const effectOn = (stream: string): Effect =>
       this.on(proxy)
         .filter((toxic) => toxic.stream === stream)

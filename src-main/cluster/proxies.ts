@@ -17,7 +17,7 @@ import { type RunningToxiproxy, startToxiproxy } from '../lab/processes/toxiprox
 import { type Toxic, ToxiproxySilent } from '../lab/processes/toxiproxy-api'
 import type { Lab } from '../lab/lab'
 import { LINK_STATES, type LinkState } from '../tap/relay/protocol'
-import { type Effects, together } from '../tap/messages'
+import { type RouteEffects, together } from '../tap/messages'
 import { ActiveToxics, parseToxicPath } from './active-toxics'
 import type { Proxy } from './mesh'
 import { isRelease } from './spent-toxics'
@@ -44,7 +44,7 @@ export interface ProxiesListener {
   /** Is told each new state of a proxy: a stricter one before Toxiproxy gets it, a milder one afterwards. */
   setLink?(proxy: string, state: LinkState): Promise<void>
   /** The same for each direction. It may be told effects that it knows already. */
-  setEffects?(proxy: string, effects: Effects): Promise<void>
+  setEffects?(proxy: string, effects: RouteEffects): Promise<void>
   /** whether the node behind a proxy is suspended, so that it reads nothing */
   isPaused?(proxy: string): boolean
 }
@@ -138,7 +138,7 @@ export class Proxies {
     const [before, calls, after] = [this.toxics.stateOf(proxy), take(), this.toxics.stateOf(proxy)]
     const announce = async (): Promise<unknown> => after !== before && this.listener.setLink?.(proxy, after)
     const has = this.toxics.effectsOf(proxy)
-    const tell = async (effects: Effects): Promise<void> => this.listener.setEffects?.(proxy, effects)
+    const tell = async (effects: RouteEffects): Promise<void> => this.listener.setEffects?.(proxy, effects)
     const send = (): Promise<void> =>
       tell(together(had, has))
         .finally(() => this.send(toxiproxy, proxy, calls, act))

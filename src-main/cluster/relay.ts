@@ -13,7 +13,7 @@ import { portTaken } from '../tap/relay/held-ports'
 import type { LinkState, RelayConfig, RelayReport } from '../tap/relay/protocol'
 import {
   type DeadCounts,
-  type Effects,
+  type RouteEffects,
   NO_COUNTS,
   NO_EFFECTS,
   type RouteCounts,
@@ -115,7 +115,7 @@ export class Relay {
   }
 
   /** Does nothing if the proxy has no tap, or these effects already. */
-  async setEffects(proxy: string, effects: Effects): Promise<void> {
+  async setEffects(proxy: string, effects: RouteEffects): Promise<void> {
     const json = JSON.stringify(effects)
     if (json === (this.effects.get(proxy) ?? JSON.stringify(NO_EFFECTS))) return
     const order = { type: 'effects', proxy, effects } as const

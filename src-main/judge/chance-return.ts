@@ -16,7 +16,7 @@
 import { binomialTail } from '@shared/stats/binomial'
 import type { Interval } from './intervals'
 import type { Recovery } from './recovery'
-import type { FaultSpan } from './request-recovery'
+import type { HitSpan } from './request-recovery'
 import { type Good, type Request, requestsIn } from './requests'
 
 const BY_CHANCE_MAX = 0.01
@@ -32,7 +32,7 @@ export function withoutChanceReturn(
   found: Recovery,
   requests: readonly Request[],
   good: Good,
-  { force, window, observedUntilMs }: FaultSpan,
+  { force, window, observedUntilMs }: HitSpan,
 ): Recovery {
   const { restoredMs, recoveredMs } = found
   if (restoredMs === null || restoredMs >= force.toMs - ENDING_MS) return found

@@ -4,7 +4,7 @@ import { findFault } from '@shared/plan/faults'
 import type { Plan, PlanService } from '@shared/plan/plan'
 import { namedServices } from '@shared/services/names'
 import {
-  type Finding,
+  type DiagnosisFinding,
   type Incident,
   isRightFor,
   type ScoredDiagnosis,
@@ -44,12 +44,12 @@ export function compare(
   incidents: readonly Incident[],
   services: readonly PlanService[] = [],
 ): TruthRow[] {
-  const isAbout = (finding: Finding, fault: Truth): boolean =>
+  const isAbout = (finding: DiagnosisFinding, fault: Truth): boolean =>
     isMeanwhile(finding, fault) && touches(finding, fault, services)
-  const names = (finding: Finding, fault: Truth): boolean =>
+  const names = (finding: DiagnosisFinding, fault: Truth): boolean =>
     isRightFor(finding.cause, fault.cause) && isAbout(finding, fault)
   return truth.map((fault) => {
-    const isAccountedFor = (finding: Finding): boolean =>
+    const isAccountedFor = (finding: DiagnosisFinding): boolean =>
       truth.some(
         (other) =>
           other !== fault && (names(finding, other) || (isMeanwhile(finding, other) && !isMeanwhile(finding, fault))),
@@ -77,7 +77,7 @@ export function compare(
 
 /** Returns whether the finding overlaps the fault or its aftermath. */
 export function isMeanwhile(
-  finding: Pick<Finding, 'fromMs' | 'toMs'>,
+  finding: Pick<DiagnosisFinding, 'fromMs' | 'toMs'>,
   { fromMs, toMs }: Pick<Truth, 'fromMs' | 'toMs'>,
 ): boolean {
   return finding.fromMs <= toMs + AFTERMATH_MS && finding.toMs >= fromMs
@@ -88,7 +88,7 @@ export function isMeanwhile(
  * nodes. Between services, one caller is an end of most links, so it has to be the same link, or one to the same
  * service.
  */
-function touches(finding: Finding, fault: Truth, services: readonly PlanService[]): boolean {
+function touches(finding: DiagnosisFinding, fault: Truth, services: readonly PlanService[]): boolean {
   const serviceOf = (place: string): string => services.find(({ nodes }) => nodes.includes(place))?.name ?? place
   const calls = finding.links.filter((link) => endsOf(link).every((end) => services.some(({ name }) => name === end)))
   if (calls.length > 0 && fault.links.length + fault.nodes.length > 0)

@@ -5,7 +5,7 @@ import type { Interval } from './intervals'
 import { type Good, latenciesMs, type Request } from './requests'
 
 /** Consecutive bad requests: when the first and the last of them were due. */
-export interface Outage {
+export interface BadStreak {
   firstMs: number
   lastMs: number
 }
@@ -26,8 +26,8 @@ export class DueRequests {
   }
 
   /** Returns all runs of at least `requestsMin` consecutive bad requests that were due before `untilMs`. */
-  outages(requestsMin: number, untilMs: number): Outage[] {
-    const found: Outage[] = []
+  outages(requestsMin: number, untilMs: number): BadStreak[] {
+    const found: BadStreak[] = []
     const end = this.indexOf(untilMs)
     let first = 0
     for (let index = 0; index <= end; index++) {
@@ -51,7 +51,7 @@ export class DueRequests {
   }
 
   /** Returns the time between the good requests on both sides of an outage; Infinity if one of them is missing. */
-  gapMs({ firstMs, lastMs }: Outage): number {
+  gapMs({ firstMs, lastMs }: BadStreak): number {
     const after = firstIndex(this.inOrder.length, (i) => this.inOrder[i]!.dueMs > lastMs)
     return (this.inOrder[after]?.dueMs ?? Infinity) - (this.inOrder[this.indexOf(firstMs) - 1]?.dueMs ?? -Infinity)
   }

@@ -16,7 +16,7 @@ import {
 } from '@shared/run/report'
 import type { Timeline } from '@shared/run/timeline'
 import { chartBins } from './chart-bins'
-import { requestsOf } from './groups'
+import { requestsOfGroup } from './groups'
 import { goodOf, type Request, requestReader, requestsIn, response } from './requests'
 
 /** Computes the times from the run's operations, for the intervals of its result. */
@@ -31,7 +31,7 @@ export function withRecordedTimes(model: ReportModel, plan: Plan, operations: It
     report: {
       ...timed(report, measured),
       expectations: withFailuresMarked(report, plan),
-      groups: report.groups.map((group) => timed(group, requestsOf(group.name, measured, plan))),
+      groups: report.groups.map((group) => timed(group, requestsOfGroup(group.name, measured, plan))),
       ...(report.goodput && {
         goodput: {
           ...report.goodput,

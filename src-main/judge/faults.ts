@@ -17,7 +17,7 @@ import type { FaultResult, StrayFailures } from '@shared/run/report'
 import { pageWithin } from './alerts'
 import { recoveryBinMs } from './bins'
 import { withoutChanceReturn } from './chance-return'
-import type { Outage } from './due-requests'
+import type { BadStreak } from './due-requests'
 import { hitOf } from './in-flight'
 import { type Interval, roundToUs } from './intervals'
 import { newLeaders } from './leadership'
@@ -181,7 +181,12 @@ export const listInjections = (
  * A partition needs a call for each link, which can take seconds on a slow machine. If an outage begins between the
  * request and the acknowledgement, the fault takes effect then.
  */
-function timesOf(spec: FaultSpec, plan: Plan, events: readonly TimedEvent[], outages: readonly Outage[]): FaultTimes {
+function timesOf(
+  spec: FaultSpec,
+  plan: Plan,
+  events: readonly TimedEvent[],
+  outages: readonly BadStreak[],
+): FaultTimes {
   const own = events.filter((event): event is FaultEvent => event.kind === 'fault' && event.id === spec.id)
   const at = (stage: FaultStage): number | null => own.find((event) => event.stage === stage)?.atMs ?? null
   const observedMs = at('observed')

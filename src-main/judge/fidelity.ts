@@ -7,7 +7,7 @@ import { message } from '@shared/languages/message'
 import type { Text, Message } from '@shared/languages/text'
 import { faultOf } from '@shared/plan/faults'
 import type { Plan } from '@shared/plan/plan'
-import type { Fidelity, Gate } from '@shared/run/figures/fidelity'
+import type { Fidelity, FidelityGate } from '@shared/run/figures/fidelity'
 import { mergeHistograms } from '@shared/stats/histogram'
 import { ascending, quantile } from '@shared/stats/quantiles'
 import type { GateName } from '@shared/vocabulary/runs'
@@ -85,7 +85,7 @@ function hasFaultsOnLinks({ cluster, timeline, callByCall }: Plan): boolean {
   )
 }
 
-function gate(name: GateName, measured: number | null, limit: number): Gate {
+function gate(name: GateName, measured: number | null, limit: number): FidelityGate {
   return {
     gate: name,
     measured,

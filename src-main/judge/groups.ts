@@ -8,11 +8,14 @@ import { type Good, latency, type Request, response } from './requests'
 
 /** Returns the results of the plan's client groups, in the plan's order. */
 export function judgeGroups(requests: readonly Request[], good: Good, interval: Interval, plan: Plan): GroupResult[] {
-  return plan.loads.map(({ name }) => ({ name, ...serviceOf(requestsOf(name, requests, plan), good, interval, plan) }))
+  return plan.loads.map(({ name }) => ({
+    name,
+    ...serviceFigures(requestsOfGroup(name, requests, plan), good, interval, plan),
+  }))
 }
 
 /** @param requests those that were due in `interval` */
-export function serviceOf(
+export function serviceFigures(
   requests: readonly Request[],
   good: Good,
   interval: Interval,
@@ -30,7 +33,7 @@ export function serviceOf(
   }
 }
 
-export function requestsOf(group: string, requests: readonly Request[], plan: Pick<Plan, 'loads'>): Request[] {
+export function requestsOfGroup(group: string, requests: readonly Request[], plan: Pick<Plan, 'loads'>): Request[] {
   return requests.filter(({ client }) => isOfGroup(client, group, plan))
 }
 

@@ -4,7 +4,7 @@ import type { Plan } from '@shared/plan/plan'
 import type { ErrorCount, ImpactRow, Period, RequestImpact } from '@shared/run/figures/impact'
 import type { FaultResult, RequestResult } from '@shared/run/report'
 import { inForce } from './faults'
-import { serviceOf } from './groups'
+import { serviceFigures } from './groups'
 import { type Hit, requestsCountedIn } from './in-flight'
 import { gapsBetween, type Interval, lengthMs, overlap, roundToUs } from './intervals'
 import { realEndsOf } from './long-waits'
@@ -26,7 +26,7 @@ export function judgeRequests(plan: Plan, run: TimedRun, good: Good): RequestRes
   return namesSent(plan, run).map((name) => {
     const own = all.filter(({ op }) => op === name)
     const errors = errorsOf(own, good).slice(0, ERRORS_MAX)
-    return { name, ...serviceOf(own, good, measured, plan), errors, ...unsentOf(name, all) }
+    return { name, ...serviceFigures(own, good, measured, plan), errors, ...unsentOf(name, all) }
   })
 }
 

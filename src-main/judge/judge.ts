@@ -31,7 +31,7 @@ import { faultRecords } from './fault-records'
 import { analyseFaults, type FaultFinding } from './faults'
 import { judgeFidelity } from './fidelity'
 import { degradedReads, goodput } from './goodput'
-import { judgeGroups, serviceOf } from './groups'
+import { judgeGroups, serviceFigures } from './groups'
 import { judgeImpact, judgeRequests, periodsOf } from './impact'
 import { hitsOf } from './in-flight'
 import { clip, type Interval, lengthMs, roundToUs, totalAndLongest } from './intervals'
@@ -131,7 +131,7 @@ function judgeLoad(records: LongRecords, written: Plan, options: JudgeOptions): 
     ...originOf(run, plan),
     expectations,
     ...(plan.measures && { measures: judgeExpectations(plan.measures, findings) }),
-    ...serviceOf(requests, good, measured, plan),
+    ...serviceFigures(requests, good, measured, plan),
     groups: judgeGroups(requests, good, measured, plan),
     ...(has(plan, 'named-requests') && {
       by_request: judgeRequests(plan, run, good),

@@ -8,7 +8,14 @@ import { learnersOf, votersOf } from '@shared/plan/targets/outage'
 import { alertMessage } from '@shared/result/words/alert-text'
 import type { AlertResult } from '@shared/run/figures/slo'
 import { isErrorAnswer } from '@shared/run/records/call-outcomes'
-import { type Call, type Observed, type Probe, type Request, type Signal, signals } from './diagnosis/observed'
+import {
+  type ObservedCall,
+  type Observed,
+  type Probe,
+  type ObservedRequest,
+  type Signal,
+  signals,
+} from './diagnosis/observed'
 import type { Good } from './requests'
 import type { TimedProbe, TimedRun } from './timed-run'
 
@@ -50,7 +57,7 @@ export function operatorView(run: TimedRun, plan: Plan, good: Good, alerts: read
   }
 }
 
-function* seenByClients({ requests }: TimedRun, good: Good): Iterable<Request> {
+function* seenByClients({ requests }: TimedRun, good: Good): Iterable<ObservedRequest> {
   for (const request of requests) {
     const { dueMs, sentMs, settledMs, responseMs, isRead, outcome, attempts, node } = request
     yield {
@@ -67,7 +74,7 @@ function* seenByClients({ requests }: TimedRun, good: Good): Iterable<Request> {
 }
 
 /** An answer that a fault made up looks like any other. */
-function* seenOnLinks({ calls }: TimedRun): Iterable<Call> {
+function* seenOnLinks({ calls }: TimedRun): Iterable<ObservedCall> {
   for (const call of calls) {
     const { link, atMs, tookMs, ending, request } = call
     if (call.kind === 'delivery' && ending === 'answered') continue

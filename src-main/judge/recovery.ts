@@ -31,7 +31,7 @@ import { holdMsOf } from '@shared/plan/time/phases'
 import { objectiveOf } from '@shared/run/figures/slo'
 import { median, medianAbsoluteDeviation, quantile } from '@shared/stats/quantiles'
 import { binService, goodRatio, goodRatios, recoveryBinMs, type ServiceBins } from './bins'
-import { DueRequests, type Outage } from './due-requests'
+import { DueRequests, type BadStreak } from './due-requests'
 import { type Interval, lengthMs, roundToUs } from './intervals'
 import { type Good, latenciesMs, type Request, requestsIn } from './requests'
 import type { TimedRun } from './timed-run'
@@ -55,7 +55,7 @@ export interface ObservedService {
   bins: ServiceBins
   baseline: Baseline
   /** ascending */
-  outages: readonly Outage[]
+  outages: readonly BadStreak[]
   requests: DueRequests
   ratePerS: number
   holdMs: number
@@ -242,13 +242,13 @@ export function isFailing({ bins, baseline, outages }: ObservedService, bin: num
   return ratio < baseline.succeedsFrom || isTouched(outages, binAt(bin, bins.widthMs))
 }
 
-const isTouched = (outages: readonly Outage[], { fromMs, toMs }: Interval): boolean =>
+const isTouched = (outages: readonly BadStreak[], { fromMs, toMs }: Interval): boolean =>
   outages.some(({ firstMs, lastMs }) => firstMs < toMs && lastMs >= fromMs)
 
 const binAt = (bin: number, widthMs: number): Interval => ({ fromMs: bin * widthMs, toMs: (bin + 1) * widthMs })
 
 /** Returns the outages without the one that begins with the next fault, at `endMs`. */
-const outagesBefore = ({ bins, outages }: ObservedService, endMs: number): Outage[] =>
+const outagesBefore = ({ bins, outages }: ObservedService, endMs: number): BadStreak[] =>
   outages.filter(({ firstMs, lastMs }) => lastMs < endMs || firstMs <= endMs - bins.widthMs)
 
 /**

@@ -26,7 +26,7 @@ import { type Good, type Request, requestsIn } from './requests'
 import type { TimedRun } from './timed-run'
 
 /** The requests of one name, prepared once for all faults. */
-export interface NamedRequests {
+export interface RequestsOfName {
   /** ascending by `dueMs` */
   requests: Request[]
   good: Good
@@ -41,7 +41,7 @@ export const UNCLEAR_FROM = 0.5
 /** Where the baseline has bad requests, long runs of good ones are rare even in a healthy service. */
 export const BACK_REQUESTS_IF_NOISY = 3
 
-export function observeRequests({ requests, phases }: TimedRun, good: Good): NamedRequests[] {
+export function observeRequests({ requests, phases }: TimedRun, good: Good): RequestsOfName[] {
   const isBad = (request: Request): boolean => !good(request)
   const byName = [...Map.groupBy(requests, ({ op }) => op).values()].map((own) => {
     const baseline = requestsIn(own, phases.baseline)
@@ -57,7 +57,7 @@ export function observeRequests({ requests, phases }: TimedRun, good: Good): Nam
   }))
 }
 
-export interface FaultSpan {
+export interface HitSpan {
   hit: Hit
   /** from the effect to the undo */
   force: Interval
@@ -70,8 +70,8 @@ export interface FaultSpan {
 export function withEachRequest(
   whole: Recovery,
   service: ObservedService,
-  all: readonly NamedRequests[],
-  span: FaultSpan,
+  all: readonly RequestsOfName[],
+  span: HitSpan,
 ): Recovery {
   const { window, observedUntilMs } = span
   const found = all.map((named) => recoveryOf(named, service, span))
@@ -101,7 +101,7 @@ interface Hurt {
   isHeld: boolean
 }
 
-function recoveryOf(named: NamedRequests, service: ObservedService, span: FaultSpan): Hurt | 'unhurt' | 'unclear' {
+function recoveryOf(named: RequestsOfName, service: ObservedService, span: HitSpan): Hurt | 'unhurt' | 'unclear' {
   const { requests, good, usualBad, chance } = named
   const { hit, force, window, observedUntilMs } = span
   if (usualBad >= UNCLEAR_FROM) return 'unhurt' // it never worked, so no fault is to blame
@@ -149,7 +149,7 @@ export function firstOutage(requests: readonly Request[], good: Good, length: nu
 /** Returns the good request with which service was back. @param requests from the first bad one on */
 function firstBack(
   requests: readonly Request[],
-  { good, usualBad }: NamedRequests,
+  { good, usualBad }: RequestsOfName,
   holdMs: number,
   undoneMs: number,
 ): Request | undefined {

@@ -23,7 +23,7 @@ import {
   plain,
   type Section,
   type Table,
-  type Text,
+  type RichText,
   cellText,
 } from '@shared/result/document'
 import { markedMapSvg } from '@shared/result/maps/marked-map'
@@ -206,7 +206,7 @@ ${new Markup(plotSvg(block.plot))}
     return this.text(cellText(cell, quantity))
   }
 
-  private text(text: Text): Markup {
+  private text(text: RichText): Markup {
     const parts = typeof text !== 'string' && 'length' in text ? text : [text]
     return new Markup(parts.map((part) => this.inline(part).text).join(''))
   }

@@ -14,7 +14,7 @@ import {
   markOf,
   plain,
   type Table,
-  type Text,
+  type RichText,
   cellText,
 } from '@shared/result/document'
 import type { ReportModel } from '@shared/run/report'
@@ -113,18 +113,18 @@ export function markdownTable({ columns, rows }: Table): string {
 }
 
 /** A summary is HTML: Markdown has no effect there. */
-function folded(summary: readonly Text[], blocks: readonly Block[]): string {
+function folded(summary: readonly RichText[], blocks: readonly Block[]): string {
   const [first = '', ...others] = summary
     .map((part) => inert(plain(part), escapeText, (word) => `<code>${escapeText(word)}</code>`))
     .filter((part) => part !== '')
   return `<details>\n<summary><b>${first}</b> ${others.join(' · ')}</summary>\n\n${drawn(blocks)}\n\n</details>`
 }
 
-const text = (whole: Text): string =>
+const text = (whole: RichText): string =>
   typeof whole !== 'string' && 'length' in whole ? whole.map(inline).join('') : inline(whole)
 
 /** A text at the start of a line must not look like an item of a list, or like a rule. */
-const opening = (whole: Text): string =>
+const opening = (whole: RichText): string =>
   text(whole)
     .trimStart()
     .replace(/^(\d+(?=[.)](?: |$))|(?=[-+](?:[- ]|$)))/, '$1\\')

@@ -2,7 +2,7 @@
 import { describeComparison } from '@shared/result/studies/comparison'
 import { describeRepeat, type RepeatModel } from '@shared/result/studies/repeat'
 import type { ComparisonOutcome, ElectionTrial } from '@shared/run/studies/comparison'
-import type { Measured } from '@shared/run/studies/run-comparison'
+import type { MeasuredVariant } from '@shared/run/studies/run-comparison'
 import { writeFiles } from '../files/write'
 import { htmlOf } from './html'
 
@@ -32,7 +32,7 @@ export function saveComparison(outcome: ComparisonOutcome, dir: string): string[
 }
 
 /** A row for each run that counts. `value` is the figure of `by`, or availability; it is empty unless the run is usable. */
-function runsCsv(configurations: readonly Measured[]): string {
+function runsCsv(configurations: readonly MeasuredVariant[]): string {
   const rows = configurations.flatMap(({ name, runs }) =>
     runs
       .filter(({ counts }) => counts)

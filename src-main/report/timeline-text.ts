@@ -3,7 +3,7 @@ import { words } from '@shared/languages'
 import { type Chart, comparedLooks, rateAxis, timeLabel, timeTicks } from '@shared/result/charts/chart'
 import { isOfLinks } from '@shared/result/charts/link-charts'
 import type { Lane, Look, TimelineChart } from '@shared/result/charts/timeline'
-import { columnsOf, padded, widthOf } from '@shared/result/words/width'
+import { terminalCells, padded, widthOf } from '@shared/result/words/width'
 import type { NodeState } from '@shared/vocabulary/runs'
 
 const NAME_WIDTH = 14
@@ -37,7 +37,7 @@ export function timelineText(
   const nameWidth = Math.max(NAME_WIDTH + (others === undefined ? 0 : 1), ...linkWidths)
   const line = (name: string, text: string): string =>
     `${padded(
-      columnsOf(name)
+      terminalCells(name)
         .slice(0, nameWidth - 1)
         .join(''),
       nameWidth,
@@ -92,7 +92,7 @@ interface Mark {
 
 function written(columns: number, marks: readonly Mark[], cells = Array.from({ length: columns }, () => ' ')): string {
   for (const { from, text } of marks) {
-    const shown = columnsOf(text)
+    const shown = terminalCells(text)
     if (from + shown.length <= columns) cells.splice(from, shown.length, ...shown)
   }
   return cells.join('')

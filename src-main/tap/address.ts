@@ -5,12 +5,12 @@ import { Gate, type GateSetting, type GateState, mildest, stateBefore } from './
 import type { TappedConnection } from './connection'
 import type { TapAddress } from './messages'
 import type { Recording, Route } from './route'
-import type { Target } from './target'
+import type { WatchedPort } from './target'
 
 export interface Replica {
   node: string
   route: Route
-  target: Target
+  target: WatchedPort
 }
 
 export class Address {

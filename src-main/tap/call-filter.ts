@@ -18,17 +18,17 @@ import {
   GOODBYE_WITHIN_MS,
   monotonicNs,
   msSince,
-  type SeenCall,
+  type FilteredCall,
   type WaitingCall,
 } from './filter'
-import type { ActiveHooks, Candidate, Hit } from './hooks'
+import type { ActiveHooks, Candidate, HookHit } from './hooks'
 import { MessageValve } from './message-valve'
 import { OpenCall } from './open-call'
-import type { Answer, Conversation, Outcome, Place, Protocol, Request } from './protocols/protocol'
+import type { Answer, Conversation, Outcome, RequestPosition, Protocol, Request } from './protocols/protocol'
 import { type Stream, Streams } from './streams'
 
 export interface CallContext {
-  record(call: SeenCall): void
+  record(call: FilteredCall): void
   /** whether a fault may hit a call at this point now */
   mayHit(before: CallHook['before']): boolean
   hooks: Pick<ActiveHooks, 'offerRequest' | 'offerAnswer'>
@@ -224,7 +224,7 @@ export class CallFilter implements Filter {
     this.answers.begin(this.isSeekingBody || isHit || this.context.mayHit('answer'))
   }
 
-  private requestBegan(request: Request, place: Place | undefined): void {
+  private requestBegan(request: Request, place: RequestPosition | undefined): void {
     const { main } = this
     const call = (this.current = new OpenCall(this.beganNs, request, place?.stream, place?.transaction))
     const stream = this.streams.add(call)
@@ -313,7 +313,7 @@ export class CallFilter implements Filter {
     return { call, namedBy: this.protocol.traits.namedBy, isLogin, isEmpty: answer?.isEmpty === true, allows }
   }
 
-  private assign(call: OpenCall, hit: Hit | null): void {
+  private assign(call: OpenCall, hit: HookHit | null): void {
     call.hit = hit
     if (hit && call.stream !== undefined) this.streams.hit.add(this.streams.find(call.stream)!)
     if (hit?.action.kind === 'error') call.failure = this.conversation.failure(call.request, hit.action)
@@ -346,7 +346,7 @@ export class CallFilter implements Filter {
       : (isAnswered || !isDraining) && state === 'idle'
   }
 
-  private act(stream: Stream, call: OpenCall, { action, before, carriedOut }: Hit): void {
+  private act(stream: Stream, call: OpenCall, { action, before, carriedOut }: HookHit): void {
     const taken = call.taken ? Buffer.concat(call.taken.pieces) : NOTHING
     if (before === 'body') {
       const { answer, headBytes } = call.taken!

@@ -19,7 +19,7 @@ import type { Filter, FilterOutput } from './filter'
 import { HeldData } from './held-data'
 import {
   type DeadCounts,
-  type Effects,
+  type RouteEffects,
   isDropping,
   type RouteCounts,
   type RoutePorts,
@@ -30,7 +30,7 @@ import { ProxyChannel } from './proxy-channel'
 
 /** What a connection needs to know about its route. The values change while it is open. */
 export interface RouteState {
-  readonly effects: Effects
+  readonly effects: RouteEffects
   readonly ports: RoutePorts | null
   readonly loops: ProxyLoops
 }

@@ -33,9 +33,9 @@ export interface FilterOutput {
 }
 
 /** A call whose `atNs` is on CLOCK_MONOTONIC. */
-export type SeenCall = Omit<LinkCall, 'link'>
+export type FilteredCall = Omit<LinkCall, 'link'>
 
-export type WaitingCall = Pick<SeenCall, 'atNs' | 'request' | keyof CallFacts>
+export type WaitingCall = Pick<FilteredCall, 'atNs' | 'request' | keyof CallFacts>
 
 export const monotonicNs = (): number => Number(process.hrtime.bigint())
 
@@ -54,7 +54,7 @@ export class ByteFilter implements Filter {
 
   constructor(
     private readonly output: FilterOutput,
-    private readonly record: (call: SeenCall) => void,
+    private readonly record: (call: FilteredCall) => void,
   ) {}
 
   /** A caller that has half-closed does not count, because its last data may have been a goodbye. */

@@ -26,7 +26,7 @@ export interface Candidate {
   allows(action: CallAction): boolean
 }
 
-export interface Hit {
+export interface HookHit {
   /** of the fault */
   id: string
   before: CallHook['before']
@@ -39,13 +39,13 @@ export interface Hit {
 export type Turns = object[] | null
 
 /** What the routes of one link share about a fault. */
-export interface Tally {
+export interface HookTally {
   /** the calls that `first` and `nth` have counted */
   calls: number
 }
 
 export interface HookOptions {
-  tally: Tally
+  tally: HookTally
   /** is called when the action on a call has been carried out */
   onHit?(): void
 }
@@ -107,7 +107,7 @@ export class ActiveHooks {
     return this.active.some(({ hook }) => hook.before === before)
   }
 
-  tallyOf(id: string): Tally | undefined {
+  tallyOf(id: string): HookTally | undefined {
     return this.active.find((one) => one.id === id)?.tally
   }
 
@@ -117,9 +117,9 @@ export class ActiveHooks {
    *
    * @param isHeld the service has got nothing of it, so a fault can still take it
    */
-  offerRequest(candidate: Candidate, isHeld: boolean): { hit: Hit | null; turns: Turns } {
+  offerRequest(candidate: Candidate, isHeld: boolean): { hit: HookHit | null; turns: Turns } {
     if (this.active.length === 0) return UNTOUCHED
-    let [hit, turns]: [Hit | null, Turns] = [null, null]
+    let [hit, turns]: [HookHit | null, Turns] = [null, null]
     for (const one of this.active) {
       if (!one.fits(candidate)) noteOther(one.counts, candidate)
       else if (one.hook.before !== 'request') {
@@ -134,8 +134,8 @@ export class ActiveHooks {
   }
 
   /** Offers an answer of which the caller has got nothing. @param turns what the offer of its request has returned */
-  offerAnswer(candidate: Candidate, turns: Turns): Hit | null {
-    let hit: Hit | null = null
+  offerAnswer(candidate: Candidate, turns: Turns): HookHit | null {
+    let hit: HookHit | null = null
     for (const one of this.active) {
       if (one.hook.before === 'request' || candidate.isLogin || !one.fits(candidate)) continue
       if (one.isPoll && candidate.isEmpty) continue
@@ -167,7 +167,7 @@ function actionOf({ hook, values }: ActiveHook, { call, allows }: Candidate): Ca
 }
 
 /** Counts a call that fits a fault, and returns the hit if the fault chooses it. */
-function decide(one: ActiveHook, { isLogin }: Candidate, action: CallAction | null, isTurn: boolean): Hit | null {
+function decide(one: ActiveHook, { isLogin }: Candidate, action: CallAction | null, isTurn: boolean): HookHit | null {
   const { id, hook, counts } = one
   if (action === null && isLogin) return null
   if (counts.offered++ === 0) delete counts.others

@@ -58,30 +58,30 @@ export type Way = 'up' | 'down'
 export const EFFECTS = ['none', 'toxic', 'lingering', 'dropping'] as const
 export type Effect = (typeof EFFECTS)[number]
 
-export interface Effects extends Record<Way, Effect> {
+export interface RouteEffects extends Record<Way, Effect> {
   /** a fault has disabled the proxy */
   isRefusing: boolean
 }
 
-export const NO_EFFECTS: Effects = { up: 'none', down: 'none', isRefusing: false }
+export const NO_EFFECTS: RouteEffects = { up: 'none', down: 'none', isRefusing: false }
 
-export const isDropping = ({ up, down }: Effects): boolean => up === 'dropping' || down === 'dropping'
+export const isDropping = ({ up, down }: RouteEffects): boolean => up === 'dropping' || down === 'dropping'
 
 /** Returns what these effects do to a new connection. */
-export const stateUnder = (effects: Effects): GateState =>
+export const stateUnder = (effects: RouteEffects): GateState =>
   isDropping(effects) ? 'dropping' : effects.isRefusing ? 'refusing' : 'open'
 
 export const stricter = (a: Effect, b: Effect): Effect => (EFFECTS.indexOf(a) > EFFECTS.indexOf(b) ? a : b)
 
 /** Returns the effects of two sets of toxics together. */
-export const together = (a: Effects, b: Effects): Effects => ({
+export const together = (a: RouteEffects, b: RouteEffects): RouteEffects => ({
   up: stricter(a.up, b.up),
   down: stricter(a.down, b.down),
   isRefusing: a.isRefusing || b.isRefusing,
 })
 
 export type TapOrder =
-  | { type: 'effects'; proxy: string; effects: Effects }
+  | { type: 'effects'; proxy: string; effects: RouteEffects }
   /** begins a fault on single calls; `hook` null ends it */
   | { type: 'hook'; proxy: string; id: string; hook: HookSetting | null }
   /** begins faults on the calls of whole links, whose hits are reported at once */

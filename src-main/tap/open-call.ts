@@ -1,9 +1,9 @@
 /** What the tap knows about one call until it ends, and the record that it makes of it. */
 import type { CallAnswer, CallEnding } from '@shared/run/records/calls'
 import type { ProtocolName } from '@shared/protocols/protocols'
-import { msSince, type SeenCall, type WaitingCall } from './filter'
-import type { Hit, Turns } from './hooks'
-import type { Answer, Failure, Request } from './protocols/protocol'
+import { msSince, type FilteredCall, type WaitingCall } from './filter'
+import type { HookHit, Turns } from './hooks'
+import type { Answer, ErrorReply, Request } from './protocols/protocol'
 
 export class OpenCall {
   /** the whole request has come from the caller */
@@ -14,9 +14,9 @@ export class OpenCall {
   isAnswered = false
   isRecorded = false
   turns: Turns = null
-  hit: Hit | null = null
+  hit: HookHit | null = null
   /** the error of the hit, in the form of the protocol */
-  failure: Failure | null = null
+  failure: ErrorReply | null = null
   /** the service's answer, which the fault has taken, and the pieces of it that the fault needs */
   taken: { answer: Answer; pieces: Buffer[]; headBytes: number } | null = null
   /** the fault waits for the rest of that answer */
@@ -47,10 +47,10 @@ export class OpenCall {
   }
 
   /** Returns its record; null for a login that has not failed. */
-  recordOf(protocol: ProtocolName, ending: CallEnding): SeenCall | null {
+  recordOf(protocol: ProtocolName, ending: CallEnding): FilteredCall | null {
     const { atNs, hit, request, outcome, lostAnswer } = this
     if (request.isLogin && (ending === 'open' || (ending === 'answered' && outcome.error === undefined))) return null
-    const call = this.describe(protocol) as SeenCall
+    const call = this.describe(protocol) as FilteredCall
     call.tookMs = msSince(atNs)
     call.ending = ending
     addAnswer(call, outcome)

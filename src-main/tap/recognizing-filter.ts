@@ -9,7 +9,7 @@
 import type { UnreadReason } from '@shared/run/records/calls'
 import type { Ending } from '../lab/processes/sockets'
 import { type CallContext, CallFilter } from './call-filter'
-import { ByteFilter, type Filter, type FilterOutput, type SeenCall, type WaitingCall } from './filter'
+import { ByteFilter, type Filter, type FilterOutput, type FilteredCall, type WaitingCall } from './filter'
 import { JoinedOutput } from './joined-output'
 import type { Protocol } from './protocols/protocol'
 
@@ -150,7 +150,7 @@ export class RecognizingFilter implements Filter {
     const leave = (reason: UnreadReason): void => {
       if (!protocol.traits.sendsOnlyCalls || this.expected.protocols.length > 1) this.unreadAs = reason
     }
-    const isStatementInLine = ({ request, stream }: SeenCall): boolean =>
+    const isStatementInLine = ({ request, stream }: FilteredCall): boolean =>
       protocol.traits.namedBy === 'statement' && request !== undefined && stream === undefined
     const toCaller = (chunk: Buffer, send: () => void): void => {
       this.bytes.toCaller(chunk)
@@ -182,7 +182,7 @@ export class RecognizingFilter implements Filter {
   }
 
   /** A caller that leaves when it is asked for a password, as `psql` does at first, has not given up on the server. */
-  private isDeclinedLogin({ isLogin, ending }: SeenCall): boolean {
+  private isDeclinedLogin({ isLogin, ending }: FilteredCall): boolean {
     return isLogin === true && ending === 'given-up' && !this.bytes.isWaiting
   }
 }

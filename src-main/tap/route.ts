@@ -8,10 +8,10 @@ import { Gate, type GateSetting, type GateState } from './relay/gate'
 import { ProxyLoops } from './relay/proxy-loops'
 import type { CallContext } from './call-filter'
 import { type ConnectionListener, type Destination, type RouteState, TappedConnection } from './connection'
-import { ByteFilter, type Filter, type FilterOutput, type SeenCall, type WaitingCall } from './filter'
-import { ActiveHooks, type HookOptions, type Tally } from './hooks'
+import { ByteFilter, type Filter, type FilterOutput, type FilteredCall, type WaitingCall } from './filter'
+import { ActiveHooks, type HookOptions, type HookTally } from './hooks'
 import {
-  type Effects,
+  type RouteEffects,
   NO_COUNTS,
   NO_EFFECTS,
   type RouteCounts,
@@ -24,11 +24,11 @@ import { answerProbes } from './probe-responder'
 import { protocols } from './protocols'
 import { http1 } from './protocols/http1'
 import { RecognizingFilter } from './recognizing-filter'
-import type { Target } from './target'
+import type { WatchedPort } from './target'
 
 /** Receives what passes an address. */
 export interface Recording {
-  call(call: SeenCall): void
+  call(call: FilteredCall): void
   carried(way: Way, bytes: number): void
   unread(reason: UnreadReason): void
 }
@@ -91,7 +91,7 @@ export class Route implements RouteState {
   }
 
   /** @param changeAddress changes the port of the link. It comes first, because a caller that is cut off connects again */
-  async setEffects(effects: Effects, changeAddress?: () => Promise<unknown>): Promise<void> {
+  async setEffects(effects: RouteEffects, changeAddress?: () => Promise<unknown>): Promise<void> {
     this.effects = effects
     await Promise.all([changeAddress?.(), this.probeGate?.set(this.state)])
     for (const connection of this.connections) connection.follow()
@@ -102,7 +102,7 @@ export class Route implements RouteState {
   }
 
   /** Returns what a fault that is in force here has counted on the whole link. */
-  tallyOf(id: string): Tally | undefined {
+  tallyOf(id: string): HookTally | undefined {
     return this.hooks.tallyOf(id)
   }
 
@@ -136,9 +136,14 @@ export class Route implements RouteState {
   }
 
   /** @param speaks null = its calls are of no interest */
-  accept(caller: Socket, target: Target, speaks: TapAddress['speaks'] | null, recording: Recording): TappedConnection {
+  accept(
+    caller: Socket,
+    target: WatchedPort,
+    speaks: TapAddress['speaks'] | null,
+    recording: Recording,
+  ): TappedConnection {
     this.counts.used++
-    const record = (call: SeenCall): void => {
+    const record = (call: FilteredCall): void => {
       call.connection = connection.number
       recording.call(call)
     }

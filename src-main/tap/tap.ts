@@ -9,7 +9,7 @@ import { Address, type Replica } from './address'
 import { monotonicNs } from './filter'
 import {
   type ArmedHook,
-  type Effects,
+  type RouteEffects,
   NO_EFFECTS,
   type PortChange,
   type TapAddress,
@@ -21,10 +21,10 @@ import {
   type WaitingOnLink,
 } from './messages'
 import { Route } from './route'
-import { Target } from './target'
+import { WatchedPort } from './target'
 
 const REPORT_EVERY_MS = 200
-const PROXIED: Effects = { up: 'toxic', down: 'toxic', isRefusing: false }
+const PROXIED: RouteEffects = { up: 'toxic', down: 'toxic', isRefusing: false }
 
 export interface TapListener {
   report(report: TapReport): void
@@ -37,7 +37,7 @@ export class Tap {
   /** by proxy */
   private readonly routes = new Map<string, Route>()
   /** by host and port */
-  private readonly targets = new Map<string, Target>()
+  private readonly targets = new Map<string, WatchedPort>()
   /** null = nothing is recorded */
   private originNs: number | null = null
   /** the effects of a route without faults */
@@ -233,14 +233,14 @@ export class Tap {
     return address
   }
 
-  private targetOf({ host, port }: TapRoute): Target {
+  private targetOf({ host, port }: TapRoute): WatchedPort {
     const name = `${host} ${port}`
-    const target: Target = this.targets.get(name) ?? new Target(host, port, () => this.follow(target))
+    const target: WatchedPort = this.targets.get(name) ?? new WatchedPort(host, port, () => this.follow(target))
     this.targets.set(name, target)
     return target
   }
 
-  private follow(target: Target): void {
+  private follow(target: WatchedPort): void {
     for (const address of this.addresses.values())
       if (address.replicas.some((replica) => replica.target === target)) void address.update()
     const replica = this.replicas().find((one) => one.target === target)

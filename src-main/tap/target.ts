@@ -7,7 +7,7 @@ import { PAUSE_MS_MIN, PortWatch } from './relay/port-watch'
 
 const CHECK_EVERY_MS = 1_000
 
-export class Target extends PortWatch {
+export class WatchedPort extends PortWatch {
   constructor(host: string, port: number, onChange: () => void) {
     super(host, port, onChange, host === 'localhost' || host === '::1' || host.startsWith('127.'))
   }

@@ -21,7 +21,7 @@ export function findingDrills(store: Store, id: string): ({ weakness: Weakness }
 }
 
 /** Returns the plan of a drill. @throws FaultlineError also if there is no such weakness, or it makes no drill */
-export function findingPlan(store: Store, id: string, number: number): string {
+export function loadFindingPlan(store: Store, id: string, number: number): string {
   const sources = sourcesOf(store, id)
   const weaknesses = weaknessesOf(sources.checkup)
   const weakness = weaknesses[number - 1]

@@ -23,8 +23,8 @@ import { systemsFrom } from '../applications/loading/read-system'
 import { fileErrorText, readFolder, remembered, sha256Of } from '../files/text-files'
 import { portable, readPlanText } from '../plans/plan-files'
 import { resourcePath } from '../lab/processes/paths'
-import { findingPlan } from './findings'
-import { type Relocated, relocated, type Search, systemsOf } from './own-system'
+import { loadFindingPlan } from './findings'
+import { type Relocated, relocated, type DescriptionSearch, sealedSystems } from './own-system'
 import { readSealed, type SealedDrill, sealedText } from './sealed'
 
 export interface Drill {
@@ -51,7 +51,7 @@ export class DrillLibrary {
   /** @throws FaultlineError when there is no such drill, or its plan has errors */
   find(source: DrillSource): Drill {
     if ('text' in source) return drillOf(source.text, idOf(source.text))
-    if ('checkup' in source) return drillOfText(findingPlan(this.archive.store, source.checkup, source.finding))
+    if ('checkup' in source) return drillOfText(loadFindingPlan(this.archive.store, source.checkup, source.finding))
     if ('run' in source) return drillOfRun(this.archive.planOf(source.run))
     return this.opened.get(source.drill) ?? bundledDrillNamed(source.drill)
   }
@@ -63,7 +63,7 @@ export class DrillLibrary {
   }
 
   /** Opens a sealed file or a plan, unless its system is missing. @throws FaultlineError when it is neither */
-  open(path: string, search: Search): OpenedDrill {
+  open(path: string, search: DescriptionSearch): OpenedDrill {
     const { missing } = planOfDrillIn(path, undefined, search)
     return missing ? { missing } : { brief: this.add(drillIn(path, undefined, search)) }
   }
@@ -89,7 +89,7 @@ export type PlanChange = (text: string, systems: Systems) => string
  * @param search for the system of a sealed one
  * @throws FaultlineError when it is neither
  */
-export function drillIn(path: string, change?: PlanChange, search: Search = {}): Drill {
+export function drillIn(path: string, change?: PlanChange, search: DescriptionSearch = {}): Drill {
   const { text, folder, file } = planOfDrillIn(path, change, search)
   if (file === null) return drillOf(text, idOf(text), folder)
   try {
@@ -105,7 +105,7 @@ export function drillIn(path: string, change?: PlanChange, search: Search = {}):
 export function planOfDrillIn(
   path: string,
   change: PlanChange = (text) => text,
-  search: Search = {},
+  search: DescriptionSearch = {},
 ): Relocated & { folder: string; file: SealedDrill | null } {
   const [text, folder] = [textIn(path), dirname(resolve(path))]
   const file = readSealed(text)
@@ -135,7 +135,7 @@ const drillOfSealed = ({ plan, id, references }: SealedDrill, text = plan): Dril
 
 /** Returns the content of a sealed file. */
 export const sealed = (plan: string, references: DrillReference[] = [], id?: string): string =>
-  sealedText({ plan, id, references, systems: systemsOf(plan) })
+  sealedText({ plan, id, references, systems: sealedSystems(plan) })
 
 /** @throws FaultlineError when no such drill ships */
 export function bundledDrillNamed(id: string): Drill {

@@ -16,7 +16,7 @@ export interface SealedSystems {
 }
 
 /** Where a description may be, apart from the folder of the sealed file. */
-export interface Search {
+export interface DescriptionSearch {
   /** the current folder */
   folder?: string
   /** the descriptions that the user has opened in the window */
@@ -34,7 +34,7 @@ export interface Relocated {
   missing: MissingSystem | null
 }
 
-export function systemsOf(plan: string): SealedSystems {
+export function sealedSystems(plan: string): SealedSystems {
   const descriptions = referencesIn(plan).flatMap((path) => descriptionAt(path) ?? [])
   return { marks: descriptions.map(markOf), names: descriptions.map(({ name }) => name) }
 }
@@ -46,7 +46,12 @@ export function systemsOf(plan: string): SealedSystems {
  * @param folder of the sealed file
  * @throws FaultlineError if the named file is not a valid description
  */
-export function relocated(plan: string, { marks, names }: SealedSystems, folder: string, search: Search): Relocated {
+export function relocated(
+  plan: string,
+  { marks, names }: SealedSystems,
+  folder: string,
+  search: DescriptionSearch,
+): Relocated {
   const paths = referencesIn(plan)
   const folders = new Set([folder, search.folder ?? folder].flatMap(withParents))
   const fits = (path: string): boolean => {

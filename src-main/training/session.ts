@@ -13,7 +13,13 @@ import { controlsText } from '@shared/result/live/controls'
 import { nodesText } from '@shared/result/live/node-graphs'
 import { servicesText } from '@shared/result/live/services'
 import { hintsFor } from '@shared/result/words/drill-words'
-import { type DrillEntry, type DrillMove, type DrillReference, entriesOf, type Entry } from '@shared/run/drills/drill'
+import {
+  type DrillEntry,
+  type DrillMove,
+  type DrillReference,
+  entriesOf,
+  type DrillLogEntry,
+} from '@shared/run/drills/drill'
 import type { NodeReading } from '@shared/run/drills/node-readings'
 import { descriptionFor } from '@shared/descriptions/in-plan'
 import type { DrillBrief, LiveDrill } from '@shared/run/drills/live'
@@ -190,7 +196,7 @@ export class DrillSession {
   }
 
   /** Only the first end counts. */
-  endIncident(why: Entry<'over'>['why']): void {
+  endIncident(why: DrillLogEntry<'over'>['why']): void {
     if (!this.last('over')) this.record({ what: 'over', why })
     if (this.request.unplayed) this.run.stop('person') // there is nobody to say what it was
   }
@@ -199,11 +205,11 @@ export class DrillSession {
     if (this.all(what).length >= SAID_MAX) throw new FaultlineError('usage', errors.tooMuchSaid(SAID_MAX))
   }
 
-  private all<W extends DrillEntry['what']>(what: W): Entry<W>[] {
+  private all<W extends DrillEntry['what']>(what: W): DrillLogEntry<W>[] {
     return entriesOf(this.entries, what)
   }
 
-  private last<W extends DrillEntry['what']>(what: W): Entry<W> | undefined {
+  private last<W extends DrillEntry['what']>(what: W): DrillLogEntry<W> | undefined {
     return this.all(what).at(-1)
   }
 

@@ -1,12 +1,12 @@
 <!-- Text of a document, with links to faults and moments. -->
 <script setup lang="ts">
 import { computed } from 'vue'
-import { type Inline, plain, type Text } from '@shared/result/document'
+import { type Inline, plain, type RichText } from '@shared/result/document'
 import { localTime } from '@shared/result/words/numbers'
 import { t } from '../i18n'
 import { useLinks } from './links'
 
-const props = defineProps<{ text: Text }>()
+const props = defineProps<{ text: RichText }>()
 const links = useLinks()
 const parts = computed<readonly Inline[]>(() =>
   typeof props.text === 'string' || !('length' in props.text) ? [props.text] : props.text,

@@ -3,7 +3,7 @@ import { computed, ref, shallowRef, watch } from 'vue'
 import type { Failure } from '@shared/api/contract'
 import { translated } from '@shared/languages/translated'
 import { findEntries, rowsOf } from '@shared/result/run-tree'
-import { everyRun, type ListEntry, partsOf, type RunFilter, type RunOrder } from '@shared/result/runs'
+import { everyRun, type ListEntry, runsOfStudy, type RunFilter, type RunOrder } from '@shared/result/runs'
 import type { RunLabels, RunSummary } from '@shared/run/run-summary'
 import { call, loadable } from './engine'
 import { createStore } from './store'
@@ -14,7 +14,7 @@ export const runs = createStore('runs', () => {
   const runs = computed(() => (value.value ?? []).map((run): ListEntry => ({ ...run, title: translated(run.title) })))
   const isKnown = computed(() => value.value !== null)
   /** with the runs of studies */
-  const all = computed(() => runs.value.flatMap((entry) => [entry, ...partsOf(entry)]))
+  const all = computed(() => runs.value.flatMap((entry) => [entry, ...runsOfStudy(entry)]))
   const byId = computed(() => new Map(all.value.map((entry) => [entry.run, entry])))
   const find = (id = ''): ListEntry | undefined => byId.value.get(id)
 

@@ -84,7 +84,7 @@ export function draftDescription(
 ): Draft {
   const known = knownPartsOf(parts)
   const found = withComposeFilesJoined(sources).map((source) => {
-    const findings = findingsOf(source, known, sources)
+    const findings = readDraftContent(source, known, sources)
     if (findings) return findings
     throw new FaultlineError('usage', problems.unknown(source.name), problems.kinds)
   })
@@ -143,7 +143,7 @@ export function draftDescription(
  * Returns what a file has; null = no reader knows its kind.
  * @throws FaultlineError `usage` if it is too large, or can't be read
  */
-export function findingsOf(
+export function readDraftContent(
   source: DraftSource,
   parts: readonly KnownPart[],
   all: readonly DraftSource[] = [],

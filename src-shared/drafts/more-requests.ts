@@ -8,7 +8,7 @@ import { applyEdit, type EditResult, removeValue, setValue, startOf } from '../y
 import { KEYS_MAX } from '../yaml/map'
 import { readYaml } from '../yaml/yaml'
 import { requestsOfTyped } from './curl'
-import { findingsOf } from './draft'
+import { readDraftContent } from './draft'
 import { type Existing, existingIn, matchExisting } from './existing'
 import { named } from './imported'
 import type { DraftRequest, DraftSource, FoundRequests } from './types'
@@ -37,7 +37,7 @@ const FILE_START = /^\s*(?:(?:#[^\n]*\n|---\s)\s*)*(?:\{|["']?[\w-]+["']?:\s)/
  */
 export function withRequests(text: string, typed: string, to: string | null): string {
   const source = { name: texts.ownSystems.typed, text: typed, folder: '.', read: () => null }
-  const file = FILE_START.test(typed) ? findingsOf(source, []) : null
+  const file = FILE_START.test(typed) ? readDraftContent(source, []) : null
   if (file?.services.length === 0) return withFindings(text, [file], to)
   const requests = requestsOfTyped(source)
   if (existingIn(text).length + requests.length > KEYS_MAX)
@@ -58,7 +58,7 @@ export function withRequestsOf(
 ): string {
   const sources = files.map((file) => ({ ...file, folder: '.', read: () => null }))
   const found = sources.map((source) => {
-    const findings = findingsOf(source, [], sources)
+    const findings = readDraftContent(source, [], sources)
     if (findings?.services.length === 0) return findings
     throw new FaultlineError('usage', message.importers.problems.noRequests(source.name))
   })

@@ -12,7 +12,7 @@ import { type BlindSpot, blindSpotsField, type WithBlindSpots } from '@shared/ru
 import { type HistoryError, readHistory, sortByStart } from '@shared/run/records/history'
 import { groupedByKey, type Operation, type OperationsByKey } from '@shared/run/records/operation'
 import type { Violation } from '../run/figures/data-checks'
-import { step, type Value } from './register'
+import { step, type RegisterValue } from './register'
 import { type SearchLimits, searchOrder } from './search'
 import { prefixUntil, shrinkViolation } from './shrink'
 
@@ -213,7 +213,7 @@ export function isLogOrderLinearization(operations: readonly Operation[]): boole
   )
   const open = operations.filter(({ outcome, op }) => outcome === 'unknown' && op !== 'get')
 
-  let state: Value = null
+  let state: RegisterValue = null
   let latestStartNs = -Infinity
   for (const operation of answered) {
     let after = step(state, operation)
@@ -232,7 +232,7 @@ export function isLogOrderLinearization(operations: readonly Operation[]): boole
 }
 
 /** Removes from `open` a write that explains the answer of `next`, and returns it; null when there is none. */
-function takeMissing(open: Operation[], state: Value, next: Operation): Operation | null {
+function takeMissing(open: Operation[], state: RegisterValue, next: Operation): Operation | null {
   const at = open.findIndex((write) => {
     const between = step(state, write)
     return between !== undefined && step(between, next) !== undefined

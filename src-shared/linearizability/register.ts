@@ -2,14 +2,14 @@
 import type { Operation } from '@shared/run/records/operation'
 
 /** null = key absent */
-export type Value = string | null
+export type RegisterValue = string | null
 
 /**
  * Returns the register's value after the operation, or undefined if the operation's answer is impossible in this state.
  * The answer contains the value read, the value before a write, and whether a cas swapped. An operation without an
  * answer is possible in any state.
  */
-export function step(state: Value, operation: Operation): Value | undefined {
+export function step(state: RegisterValue, operation: Operation): RegisterValue | undefined {
   const isAnswered = operation.outcome === 'ok'
   if (isAnswered && operation.prior !== undefined && operation.op !== 'get' && operation.prior !== state)
     return undefined

@@ -14,7 +14,7 @@
  */
 import type { Operation } from '@shared/run/records/operation'
 import { firstIndex } from '@shared/stats/search'
-import { isBlind, step, type Value } from './register'
+import { isBlind, step, type RegisterValue } from './register'
 
 /** `gave-up`: the search exceeded its time or its number of configurations */
 export type SearchResult = 'ok' | 'violated' | 'gave-up'
@@ -68,8 +68,8 @@ export function searchOrder(
   const states = new StateNumbers()
   const seen = new Set<string>()
   let entered = 0
-  const path: { entry: Entry; state: Value; isUnknown: boolean }[] = []
-  let state: Value = null
+  const path: { entry: Entry; state: RegisterValue; isUnknown: boolean }[] = []
+  let state: RegisterValue = null
   let steps = 0
   let longest = 0
   let entry = head.next
@@ -209,7 +209,7 @@ class ShownValues {
     return op === 'append' ? this.together.includes(value) : this.canBeginWith(value)
   }
 
-  canBeginWith(value: Value): boolean {
+  canBeginWith(value: RegisterValue): boolean {
     if (value === null || this.isAnyPossible) return true
     return this.sorted[firstIndex(this.sorted.length, (i) => this.sorted[i]! >= value)]?.startsWith(value) ?? false
   }
@@ -217,13 +217,13 @@ class ShownValues {
 
 /** Assigns a small number to each state, so that a remembered configuration doesn't contain the value itself. */
 class StateNumbers {
-  private readonly numbers = new Map<Value, number>()
+  private readonly numbers = new Map<RegisterValue, number>()
 
   clear(): void {
     this.numbers.clear()
   }
 
-  numberOf(state: Value): number {
+  numberOf(state: RegisterValue): number {
     let number = this.numbers.get(state)
     if (number === undefined) {
       number = this.numbers.size

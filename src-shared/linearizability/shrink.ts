@@ -4,7 +4,7 @@
  */
 import type { Operation } from '@shared/run/records/operation'
 import type { Violation } from '../run/figures/data-checks'
-import type { Value } from './register'
+import type { RegisterValue } from './register'
 import { type SearchLimits, searchOrder } from './search'
 
 /**
@@ -131,12 +131,12 @@ function without(operations: readonly Operation[], chosen: ReadonlySet<Operation
   return operations.filter((operation) => !chosen.has(operation))
 }
 
-function leftBy({ op, value }: Operation): Value {
+function leftBy({ op, value }: Operation): RegisterValue {
   return op === 'delete' ? null : (value ?? '')
 }
 
 /** An append after a delete leaves only its own value. So with appends, a delete may always have been observed. */
-function isShown(left: Value, shown: ReadonlySet<Value>, hasAppend: boolean): boolean {
+function isShown(left: RegisterValue, shown: ReadonlySet<RegisterValue>, hasAppend: boolean): boolean {
   if (!hasAppend) return shown.has(left)
   return left === null || [...shown].some((value) => value !== null && value.includes(left))
 }

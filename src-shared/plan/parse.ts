@@ -11,7 +11,7 @@ import { type Plan, TITLE_LENGTH_MAX } from './plan'
 import { describeValue, integer, text } from '../yaml/field'
 import { openMap, type PlanMap } from '../yaml/map'
 import { type Problem, Source, writtenText } from '../yaml/source'
-import { areAliasesValid, causesOf, sortProblems, linesOf, problemAt, syntaxProblems } from '../yaml/syntax'
+import { areAliasesValid, causesOf, sortProblems, countLines, problemAt, syntaxProblems } from '../yaml/syntax'
 import { DEPTH_MAX, readYaml } from '../yaml/yaml'
 import { withCallByCall } from './sections/call-by-call'
 import { readBlastRadius, readCluster } from './sections/cluster'
@@ -120,7 +120,7 @@ export function parsePlan(text: string, systems: Systems, capacityPerS = Infinit
   if (wrongKind !== null) return failed([problemAt(1, 1, wrongKind)])
   const tooMuch = refusalOfSize(planText)
   if (tooMuch) return failed([tooMuch])
-  const lines = linesOf(planText)
+  const lines = countLines(planText)
   const document = readYaml(planText)
   if (document === null) return failed([problemAt(1, 1, message.planSyntax.plan.tooDeep(DEPTH_MAX))])
   const refused = (problems: readonly Problem[]): ParsedPlan => failed(causesOf(planText, problems) ?? problems)
@@ -185,7 +185,7 @@ export function outlineOf(
   if (refusalOfSize(text)) return null
   const document = readYaml(text)
   if (document?.contents == null) return null
-  const source = new Source(document, linesOf(text))
+  const source = new Source(document, countLines(text))
   const root = openPlan(source, document)
   return { document, source, root, plan: root && readPlan(root, { capacityPerS: Infinity, systems }) }
 }

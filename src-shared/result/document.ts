@@ -36,10 +36,10 @@ export type Inline =
   | { kind: 'code' | 'strong' | 'note'; text: string }
   | { kind: 'tone'; tone: Tone; text: string }
 
-export type Text = Inline | readonly Inline[]
+export type RichText = Inline | readonly Inline[]
 
 /** A number is formatted by the quantity of its column or figure. null = there is no value. */
-export type Cell = number | Text | null
+export type Cell = number | RichText | null
 
 export interface Column {
   name: string
@@ -83,18 +83,18 @@ export interface Details {
   kind: 'details'
   id: string
   /** the line that is always visible, in columns */
-  summary: readonly Text[]
+  summary: readonly RichText[]
   blocks: readonly Block[]
 }
 
 export type Block =
   | { kind: 'verdict'; tone: Tone; sign: string; headline: string; sentence: string; end: string }
-  | { kind: 'text'; text: Text; look?: 'note' | 'warning' | 'quote' | 'advice' }
-  | { kind: 'list'; items: readonly Text[]; isNumbered?: true }
+  | { kind: 'text'; text: RichText; look?: 'note' | 'warning' | 'quote' | 'advice' }
+  | { kind: 'list'; items: readonly RichText[]; isNumbered?: true }
   /** text to copy; with a title, it is also part of a table in CSV */
   | { kind: 'code'; text: string; title?: string }
   | { kind: 'figures'; figures: readonly Figure[] }
-  | { kind: 'facts'; facts: readonly { name: string; value: Text }[] }
+  | { kind: 'facts'; facts: readonly { name: string; value: RichText }[] }
   | { kind: 'timeline'; chart: TimelineChart }
   | { kind: 'plot'; plot: Plot }
   /** operations on lanes, which show why a history is not linearizable, with the faults of the run */
@@ -113,7 +113,7 @@ export interface Section {
   id: string
   title: string
   /** the section in one line, for readers who don't open it */
-  summary?: Text
+  summary?: RichText
   /** in the first part: below the timeline and as wide as the window, not beside other blocks */
   isBelow?: true
   /** in the first part: its blocks need its title, so the window, the terminal and Markdown show that too */
@@ -132,7 +132,7 @@ export interface Part {
 export interface Document {
   title: string
   /** what it is about: run, start, seed */
-  facts: readonly Text[]
+  facts: readonly RichText[]
   parts: readonly Part[]
 }
 
@@ -173,7 +173,7 @@ export const table = (
   columns: columns.map((column) => (typeof column === 'string' ? { name: column } : column)),
   rows,
 })
-export const facts = (all: readonly Optional<readonly [name: string, value: Text]>[]): Block => ({
+export const facts = (all: readonly Optional<readonly [name: string, value: RichText]>[]): Block => ({
   kind: 'facts',
   facts: present(all).map(([name, value]) => ({ name, value })),
 })
@@ -186,16 +186,16 @@ export const verdictBlock = (tone: Tone, headline: string, sentence: string, end
   end,
 })
 export const signed = (tone: Tone, text: string): Inline => ({ kind: 'tone', tone, text: `${toneSigns[tone]} ${text}` })
-export const paragraph = (text: Text): Block => ({ kind: 'text', text })
-export const note = (text: Text): Block => ({ kind: 'text', look: 'note', text })
-export const warning = (text: Text): Block => ({ kind: 'text', look: 'warning', text })
+export const paragraph = (text: RichText): Block => ({ kind: 'text', text })
+export const note = (text: RichText): Block => ({ kind: 'text', look: 'note', text })
+export const warning = (text: RichText): Block => ({ kind: 'text', look: 'warning', text })
 /** Says what to do. */
 export const advice = (text: string): Block => ({
   kind: 'text',
   look: 'advice',
   text: [strong(words.summary.next), ` ${text}`],
 })
-export const list = (items: readonly Text[]): Block => ({ kind: 'list', items })
+export const list = (items: readonly RichText[]): Block => ({ kind: 'list', items })
 /** Returns the mark before an item of a list, in outputs that have only text. */
 export const markOf = ({ isNumbered }: { isNumbered?: true }, index: number): string =>
   isNumbered ? `${index + 1}.` : '-'
@@ -210,7 +210,7 @@ export function toned(isGood: boolean | null, good: string, bad: string, open = 
 }
 
 /** Formats a cell, with a dash for a missing value. */
-export function cellText(cell: Cell, quantity?: Quantity): Text {
+export function cellText(cell: Cell, quantity?: Quantity): RichText {
   if (cell === null) return NONE
   if (typeof cell !== 'number') return cell
   if (quantity === 'moment') return { kind: 'moment', atMs: cell }
@@ -218,7 +218,7 @@ export function cellText(cell: Cell, quantity?: Quantity): Text {
 }
 
 /** Returns a function that removes links and emphasis from a text, and formats times with `timeText`. */
-export function plainWith(timeText: (iso: string) => string): (text: Text) => string {
+export function plainWith(timeText: (iso: string) => string): (text: RichText) => string {
   return function plain(text): string {
     if (typeof text === 'string') return text
     if ('length' in text) return text.map(plain).join('')

@@ -5,7 +5,7 @@ import {
   detailOf,
   type ListEntry,
   matcherOf,
-  partsOf,
+  runsOfStudy,
   type RunFilter,
   type RunOrder,
   sortRuns,
@@ -26,8 +26,8 @@ export interface FoundEntry {
 export function findEntries(entries: readonly ListEntry[], filter: RunFilter): FoundEntry[] {
   const matches = matcherOf(filter)
   return entries.flatMap((entry): FoundEntry[] => {
-    if (matches(entry)) return [{ entry, isWhole: true, runs: partsOf(entry) }]
-    const runs = partsOf(entry).filter((run) => matches(run))
+    if (matches(entry)) return [{ entry, isWhole: true, runs: runsOfStudy(entry) }]
+    const runs = runsOfStudy(entry).filter((run) => matches(run))
     return runs.length > 0 ? [{ entry, isWhole: false, runs }] : []
   })
 }
@@ -86,8 +86,8 @@ export function rowsOf(
  * Returns the line below the name of an entry: the kind of a study, what tells a run apart, and why it is invalid.
  * @param foundRuns how many runs of a study the filter has found
  */
-export function subtitleOf(entry: ListEntry, foundRuns = partsOf(entry).length): string {
-  const [kind, runs] = [studyKindOf(entry), partsOf(entry).length]
+export function subtitleOf(entry: ListEntry, foundRuns = runsOfStudy(entry).length): string {
+  const [kind, runs] = [studyKindOf(entry), runsOfStudy(entry).length]
   const isNarrowed = foundRuns < runs
   return grammar.separate(
     [
@@ -115,11 +115,11 @@ export function deletionOf(selected: readonly ListEntry[], find: (id: string) =>
   for (const [id, parts] of Map.groupBy(selected, ({ part_of }) => part_of)) {
     const study = id === undefined ? undefined : find(id)
     if (!study) continue
-    if (entries.has(study) || parts.length === partsOf(study).length) {
+    if (entries.has(study) || parts.length === runsOfStudy(study).length) {
       entries.add(study)
       for (const part of parts) entries.delete(part)
     } else needing.push({ study, count: parts.length })
   }
-  const runCount = [...entries].reduce((sum, one) => sum + (studyKindOf(one) ? partsOf(one).length : 1), 0)
+  const runCount = [...entries].reduce((sum, one) => sum + (studyKindOf(one) ? runsOfStudy(one).length : 1), 0)
   return { entries: [...entries], runCount, needing }
 }

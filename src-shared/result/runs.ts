@@ -46,7 +46,7 @@ export const studyKindOf = ({ repeat, study }: ListEntry): StudyKind | null =>
   repeat ? 'repeat' : (study?.kind ?? null)
 
 /** Returns the runs of a study, oldest first; none for a single run. */
-export const partsOf = ({ repeat, study }: ListEntry): ListEntry[] => repeat?.runs ?? study?.runs ?? []
+export const runsOfStudy = ({ repeat, study }: ListEntry): ListEntry[] => repeat?.runs ?? study?.runs ?? []
 
 /** Returns the name of a system as people know it. */
 export const systemText = (system = 'faultline'): string =>
@@ -84,7 +84,7 @@ export const kindText = (kind: OutcomeKind): string => (kind === 'DRILL' ? say.d
 export const outcomeKinds = [...Object.keys(headlineSigns), 'DRILL'] as OutcomeKind[]
 
 /** What a run came to, in one or two words. */
-export interface Outcome {
+export interface ListedOutcome {
   /** null = the answer of a comparison, which no filter for a verdict finds */
   kind: OutcomeKind | null
   text: string
@@ -100,7 +100,7 @@ export function outcomeOf({
   ...run
 }: Omit<Judged, 'verdict'> & { verdict: Verdict | null } & Partial<
     Pick<ListEntry, 'figures' | 'study'>
-  >): Outcome | null {
+  >): ListedOutcome | null {
   if (figures?.drill)
     return { kind: 'DRILL', text: say.points(figures.drill.points), sign: '', tone: scoreTone(figures.drill.points) }
   const kind = verdict && headlineOf({ verdict, ...run })
@@ -171,7 +171,7 @@ export const runColumns = {
 } as const satisfies Record<string, RunColumn>
 
 /** Drills are in the order of their scores. */
-const orderOf = (outcome: Outcome | null, { figures }: RunSummary): number | null =>
+const orderOf = (outcome: ListedOutcome | null, { figures }: RunSummary): number | null =>
   outcome?.kind ? ORDER.indexOf(outcome.kind) + (figures?.drill?.points ?? 0) / 101 : null
 
 export type RunColumnId = keyof typeof runColumns

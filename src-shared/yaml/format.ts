@@ -5,7 +5,7 @@ import type { Message } from '../languages/text'
 import { describeValue } from './field'
 import { openMap, type PlanMap } from './map'
 import { type Problem, Source, writtenText } from './source'
-import { areAliasesValid, causesOf, sortProblems, linesOf, problemAt, syntaxProblems } from './syntax'
+import { areAliasesValid, causesOf, sortProblems, countLines, problemAt, syntaxProblems } from './syntax'
 import { readYaml } from './yaml'
 
 export interface Format {
@@ -45,7 +45,7 @@ export function readFormat<T>(
   if (ownText.length > bytesMax) return atStart(message.planSyntax.file.tooLarge(what, bytesMax / 1024))
   const document = readYaml(ownText)
   if (document === null) return atStart(message.planSyntax.file.tooDeep(what))
-  const lines = linesOf(ownText)
+  const lines = countLines(ownText)
   const syntax = syntaxProblems(document, lines)
   if (syntax.length > 0) return refused(syntax)
   const source = new Source(document, lines)

@@ -209,7 +209,7 @@ export function areAliasesValid(source: Source): boolean {
 }
 
 /** Counts lines without the YAML library, which stops counting at a syntax error although other errors may follow. */
-export function linesOf(planText: string): LineCounter {
+export function countLines(planText: string): LineCounter {
   const lines = new LineCounter()
   lines.addNewLine(0)
   for (let at = planText.indexOf('\n'); at >= 0; at = planText.indexOf('\n', at + 1)) lines.addNewLine(at + 1)

@@ -4,7 +4,7 @@
  */
 import type { Socket } from 'node:net'
 import { Gate, type GateOptions } from '../../tap/relay/gate'
-import { Target } from '../../tap/target'
+import { WatchedPort } from '../../tap/target'
 
 /** A node may use the number of a public port for UDP, which the router doesn't carry. */
 const OPTIONS: GateOptions = { accept: { pauseOnConnect: true }, isMarked: false }
@@ -12,7 +12,7 @@ const OPTIONS: GateOptions = { accept: { pauseOnConnect: true }, isMarked: false
 export class PublicPort {
   private readonly gate: Gate
   /** null = the process behind it is down */
-  private target: Target | null = null
+  private target: WatchedPort | null = null
 
   /**
    * @param onConnection receives each connection, paused
@@ -29,7 +29,7 @@ export class PublicPort {
   /** Refuses connections until the own port accepts them. */
   follow(): Promise<void> {
     const closed = this.close()
-    this.target = new Target('127.0.0.1', this.ports.own, () => void this.update())
+    this.target = new WatchedPort('127.0.0.1', this.ports.own, () => void this.update())
     return closed
   }
 

@@ -18,7 +18,7 @@ import type { Repeating } from './requests'
 import { repeatWhileLinksAppear } from './rounds'
 import { type RunningTrial, withServices } from './running'
 import { ASK_EVERY_MS, openPortSteps, stepOf, type TrialOptions } from './steps'
-import { type ServiceObservations, surveyOf } from './survey'
+import { type ServiceObservations, surveyServices } from './survey'
 import { ProjectWatch } from './watch'
 
 const say = message.surveys
@@ -87,7 +87,7 @@ async function survey(trial: RunningTrial, watch: ProjectWatch, earlier: Project
   const { hasOwnRequests, version } = description.compose!
   const seen = (): SeenLink[] => trial.system.containers!.links.seen()
   const serviceSurveys = (pages: ReadonlyMap<string, Page>, atStart: readonly SeenLink[]): ProjectSurvey['services'] =>
-    surveyOf(observedBy(trial, watch, pages), { links: seen(), atStart }, earlier)
+    surveyServices(observedBy(trial, watch, pages), { links: seen(), atStart }, earlier)
   const repeating: Required<Repeating> = {
     mayRecover: (sinceMs) => watch.mayRecover(sinceMs),
     repeat: (sends) =>

@@ -25,7 +25,7 @@ export interface ServiceObservations {
  * @param links all that were seen @param atStart those that were seen before the first request
  * @param earlier a survey of the same version of the project, whose links stay
  */
-export function surveyOf(
+export function surveyServices(
   observed: readonly ServiceObservations[],
   { links, atStart }: { links: readonly SeenLink[]; atStart: readonly SeenLink[] },
   earlier: ProjectSurvey['services'],

@@ -9,7 +9,15 @@ import type { Cluster } from '../../cluster/cluster'
 import { withoutSecrets } from '../../lab/processes/logs'
 import { CallNames } from './call-names'
 import type { Nodes, Waiting } from './nodes'
-import { type Knowledge, learnedPace, type Moment, type Pace, quietFromMs, UNKNOWN_PACE, withAbandoned } from './pace'
+import {
+  type Knowledge,
+  learnedPace,
+  type Moment,
+  type RequestPace,
+  quietFromMs,
+  UNKNOWN_PACE,
+  withAbandoned,
+} from './pace'
 import { readWhenQuiet, type Watching } from './quiet-reading'
 import { TimeWindow } from './time-window'
 
@@ -25,7 +33,7 @@ export interface TryOrder {
 
 export class Observer {
   private background = backgroundOf([])
-  private readonly paces = new Map<string, Pace>()
+  private readonly paces = new Map<string, RequestPace>()
   private readonly names: CallNames
   private readonly ofWorkers: Set<string>
   /** links on which the taps have found calls, or on which the idle system sends data. Their bytes say nothing new */
@@ -43,7 +51,7 @@ export class Observer {
     this.ofWorkers = new Set(linkNames({ services: cluster.settings.services.filter(({ isWorker }) => isWorker) }))
   }
 
-  paceOf(request: string): Pace {
+  paceOf(request: string): RequestPace {
     return this.paces.get(request) ?? UNKNOWN_PACE
   }
 

@@ -16,7 +16,7 @@ const MARGIN_MS = 100
 const LONG_POLL_MS = 200
 
 /** What a request does without faults. */
-export interface Pace {
+export interface RequestPace {
   /** by `nameKey`: how often each try that was watched to the end has made a call. null = there was no such try */
   usual: ReadonlyMap<string, number> | null
   /** the usual calls that have ever ended after the user had the answer */
@@ -27,7 +27,7 @@ export interface Pace {
   abandoned: ReadonlySet<string>
 }
 
-export const UNKNOWN_PACE: Pace = { usual: null, late: new Set(), pauseMs: 0, abandoned: new Set() }
+export const UNKNOWN_PACE: RequestPace = { usual: null, late: new Set(), pauseMs: 0, abandoned: new Set() }
 
 /** A try in progress, whose user has an answer or has given up. */
 export interface Moment {
@@ -45,7 +45,7 @@ export interface Moment {
 }
 
 export interface Knowledge {
-  pace: Pace
+  pace: RequestPace
   background: Background
   /** the links that begin at a worker */
   ofWorkers: ReadonlySet<string>
@@ -53,7 +53,7 @@ export interface Knowledge {
 }
 
 /** @param sent has succeeded without a fault */
-export function learnedPace(sent: Try, { pace, background, settleMs }: Knowledge): Pace {
+export function learnedPace(sent: Try, { pace, background, settleMs }: Knowledge): RequestPace {
   const work = workIn(sent.calls, background)
   const counts = countsOf(work)
   const isWhole = sent.watchedMs >= sent.answer.tookMs + settleMs
@@ -74,7 +74,7 @@ export function learnedPace(sent: Try, { pace, background, settleMs }: Knowledge
 }
 
 /** Adds the broken calls that nobody has repeated, so that the next fault on them needs no long wait. */
-export function withAbandoned(moment: Moment, knowledge: Knowledge): Pace {
+export function withAbandoned(moment: Moment, knowledge: Knowledge): RequestPace {
   const { pace, background, settleMs } = knowledge
   const lastMs = Math.max(moment.unreadMs, ...workIn(moment.calls, background).map(endOf))
   const abandoned = pendingRetries(moment, knowledge).filter(
@@ -125,10 +125,10 @@ function pendingRetries(moment: Moment, { pace, background, ofWorkers }: Knowled
 }
 
 /** Returns the longest silence after which one of the usual late calls is still expected. */
-const lateMs = ({ pauseMs }: Pace): number => 2 * pauseMs + MARGIN_MS
+const lateMs = ({ pauseMs }: RequestPace): number => 2 * pauseMs + MARGIN_MS
 
 /** Returns the links that a request always uses. */
-export const usualLinks = ({ usual }: Pace): Set<string> =>
+export const usualLinks = ({ usual }: RequestPace): Set<string> =>
   new Set([...(usual?.keys() ?? [])].map((key) => key.slice(0, key.indexOf(' '))))
 
 /** Returns the calls that have ended, and that the idle system doesn't make. */

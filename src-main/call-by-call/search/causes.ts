@@ -14,7 +14,7 @@ import { effectKey } from './effects'
 import type { Suspicion } from './outcome'
 
 /** What the records say about the origin of a suspicion. */
-export interface Cause {
+export interface SuspicionOrigin {
   /** the service at which the failure ended, because it gave up, hid the error, or answered the user */
   service: string
   isKilled: boolean
@@ -28,10 +28,10 @@ export interface Cause {
 
 interface Caused {
   suspicion: Suspicion
-  cause: Cause
+  cause: SuspicionOrigin
 }
 
-export function causeOf(suspicion: Suspicion, sent: Try, footprint: Footprint): Cause {
+export function causeOf(suspicion: Suspicion, sent: Try, footprint: Footprint): SuspicionOrigin {
   const { kind, faults, isByRepeat, differences } = suspicion
   const last = faults.at(-1)!
   const hit = sent.calls.findLast(({ hitBy }) => hitBy !== undefined)

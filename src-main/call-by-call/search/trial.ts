@@ -6,7 +6,7 @@ import type { FaultOnCall } from '@shared/call-by-call/settings'
 import type { RequestAttempt, RequestOrder } from '@shared/run/records/attempt'
 import { type Background, ownCalls } from './background'
 import { callKey } from './calls'
-import { type Cause, causeOf, resultKey } from './causes'
+import { type SuspicionOrigin, causeOf, resultKey } from './causes'
 import type { Footprint } from './footprint'
 import { effectKey } from './effects'
 import { extentOf, type Harmless, isSuspicion, isUsual, type Outcome, type Suspicion } from './outcome'
@@ -26,7 +26,7 @@ export interface Confirmed {
   state: 'confirmed'
   /** see `resultKey` */
   key: string
-  cause: Cause
+  cause: SuspicionOrigin
   suspicion: Suspicion
   /** the attempts that showed it; the suspicion is that of the last one */
   shownBy: RequestAttempt[]

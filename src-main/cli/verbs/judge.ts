@@ -6,7 +6,7 @@ import { has } from '@shared/plan/capabilities'
 import type { Plan } from '@shared/plan/plan'
 import { unfold } from '@shared/plan/time/unfold'
 import { reportFormatNames } from '@shared/result/formats'
-import { type Clock, readHistory, readNamedHistory, sortByStart } from '@shared/run/records/history'
+import { type HistoryClock, readHistory, readNamedHistory, sortByStart } from '@shared/run/records/history'
 import type { AnyOperation } from '@shared/run/records/operation'
 import { Archive } from '../../run/archive/archive'
 import { type RunElsewhere, spanOfHistory } from '../../export/elsewhere/history'
@@ -68,7 +68,7 @@ export const judge = verb({
 /** Reads a history. The load begins with its first request. */
 function readLoad(file: string, plan: Plan): Pick<RunElsewhere, 'operations' | 'startedWallMs'> {
   const operations: AnyOperation[] = []
-  const clock: Clock = { startNs: null }
+  const clock: HistoryClock = { startNs: null }
   const take = (operation: AnyOperation): void => void operations.push(operation)
   const names = plan.workload.requests.map(({ name }) => name)
   const error = has(plan, 'register')

@@ -13,7 +13,7 @@ import {
   type ListEntry,
   type OutcomeKind,
   outcomeKinds,
-  partsOf,
+  runsOfStudy,
   runColumnIds,
   runColumns,
   runText,
@@ -141,7 +141,7 @@ async function deleteRuns(
   const chosen = new Set(ids)
   const affected = all.map((entry) => {
     const [kind, isWhole] = [studyKindOf(entry), chosen.has(entry.run)]
-    const runs = kind === null ? [entry] : partsOf(entry)
+    const runs = kind === null ? [entry] : runsOfStudy(entry)
     return { entry, kind, isWhole, lost: runs.map(({ run }) => run).filter((run) => isWhole || chosen.has(run)) }
   })
   const runs = affected.flatMap(({ lost }) => lost)
@@ -151,7 +151,7 @@ async function deleteRuns(
   for (const { entry, kind, isWhole, lost } of affected) {
     if (kind === null || keepResults) continue
     if (isWhole) out.line(ofStudies.deleted(kind, entry.run, lost.length))
-    else if (lost.length > 0) warn(ofStudies.lost(kind, entry.run, lost.length, partsOf(entry).length))
+    else if (lost.length > 0) warn(ofStudies.lost(kind, entry.run, lost.length, runsOfStudy(entry).length))
   }
   out.document({
     deleted: ids.length === 1 ? ids[0] : ids,
@@ -161,7 +161,7 @@ async function deleteRuns(
 }
 
 /** Returns all entries, and the runs of each study among them. */
-const withParts = (entries: readonly ListEntry[]): ListEntry[] => [...entries, ...entries.flatMap(partsOf)]
+const withParts = (entries: readonly ListEntry[]): ListEntry[] => [...entries, ...entries.flatMap(runsOfStudy)]
 
 /** Keeps the part that isn't given. */
 function changeLabels(archive: Archive, id: string, note: string | undefined, tags: string[] | undefined): void {

@@ -3,11 +3,11 @@ import { message } from '@shared/languages/message'
 import type { BlindSpot } from '@shared/run/blind-spots'
 import { firstIndex } from '@shared/stats/search'
 import type { TimedCall, TimedRun } from '../timed-run'
-import type { RunRecords } from './records'
+import type { BlindSpotRecords } from './records'
 
 const say = message.blindSpots
 
-export function unjudgedAnswers({ run }: RunRecords): BlindSpot[] {
+export function unjudgedAnswers({ run }: BlindSpotRecords): BlindSpot[] {
   const compared = run.events.filter((event) => event.kind === 'answers')
   const garbled = compared.length === 0 ? [] : garbledCalls(run)
   return compared.flatMap(({ op, fault, unjudged, departures }): BlindSpot[] => {

@@ -2,12 +2,12 @@
 import { type BlindSpot, blindSpotsField, type WithBlindSpots } from '@shared/run/blind-spots'
 import { unjudgedAnswers } from './answers'
 import { failedChecks } from './failed-checks'
-import type { RunRecords } from './records'
+import type { BlindSpotRecords } from './records'
 import { stoppedCalls } from './stopped-calls'
 import { unsentRequests, withheldRequests } from './unsent'
 import { unverifiedWrites } from './writes'
 
-const FINDERS: readonly ((records: RunRecords) => BlindSpot[])[] = [
+const FINDERS: readonly ((records: BlindSpotRecords) => BlindSpot[])[] = [
   failedChecks,
   stoppedCalls,
   unverifiedWrites,
@@ -16,5 +16,5 @@ const FINDERS: readonly ((records: RunRecords) => BlindSpot[])[] = [
   ({ plan }) => withheldRequests(plan),
 ]
 
-export const blindSpotsOf = (records: RunRecords): WithBlindSpots =>
+export const blindSpotsOf = (records: BlindSpotRecords): WithBlindSpots =>
   blindSpotsField(FINDERS.flatMap((find) => find(records)))

@@ -6,7 +6,7 @@ import type { NodeSpan } from '../leadership'
 import type { SeenLink } from '../links/seen'
 import type { TimedRun } from '../timed-run'
 
-export interface RunRecords {
+export interface BlindSpotRecords {
   plan: Plan
   run: TimedRun
   links: readonly SeenLink[]

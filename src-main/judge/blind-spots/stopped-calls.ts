@@ -2,12 +2,12 @@
 import { isAbout } from '@shared/languages/message'
 import { isMessage } from '@shared/languages/text'
 import type { BlindSpot } from '@shared/run/blind-spots'
-import type { RunRecords } from './records'
+import type { BlindSpotRecords } from './records'
 
 /** Their values begin with the service, and with the host if it is known. */
 const FINDINGS = ['egress.stopped', 'egress.unreachable', 'egress.triedAddress'] as const
 
-export const stoppedCalls = ({ run }: Pick<RunRecords, 'run'>): BlindSpot[] =>
+export const stoppedCalls = ({ run }: Pick<BlindSpotRecords, 'run'>): BlindSpot[] =>
   run.events.flatMap((event): BlindSpot[] => {
     // The note has the finding, and then its remedy.
     const [what] = event.kind === 'note' && isMessage(event.text) ? event.text.values : []

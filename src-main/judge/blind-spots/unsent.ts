@@ -3,11 +3,11 @@ import { message } from '@shared/languages/message'
 import { type Mixes, sendable, type Workload } from '@shared/workload/workload'
 import type { BlindSpot } from '@shared/run/blind-spots'
 import { isSent, requestsIn } from '../requests'
-import type { RunRecords } from './records'
+import type { BlindSpotRecords } from './records'
 
 const NAMED_MAX = 5
 
-export function unsentRequests({ plan, run }: RunRecords): BlindSpot[] {
+export function unsentRequests({ plan, run }: BlindSpotRecords): BlindSpot[] {
   const unsent = requestsIn(run.requests, run.measured).filter((request) => !isSent(request))
   return [...Map.groupBy(unsent, ({ op }) => op)].map(([login, own]) => {
     const due = new Set(own.map(({ dueAs }) => dueAs))

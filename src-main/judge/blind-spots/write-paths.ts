@@ -6,7 +6,7 @@ import type { Interval } from '../intervals'
 import { countIn, type SeenLink, unseenIn } from '../links/seen'
 import { flightsIn, usersOf } from '../links/users'
 import type { Request } from '../requests'
-import type { RunRecords } from './records'
+import type { BlindSpotRecords } from './records'
 
 export interface WritePath {
   request: string
@@ -27,7 +27,7 @@ export interface WriteLink {
 }
 
 /** @param calm the time before the first fault */
-export function writePaths({ plan, run, links }: RunRecords, calm: Interval): WritePath[] {
+export function writePaths({ plan, run, links }: BlindSpotRecords, calm: Interval): WritePath[] {
   const confirmed = Map.groupBy(
     run.requests.filter(({ isRead, outcome }) => !isRead && outcome === 'ok'),
     ({ op }) => op,

@@ -13,12 +13,12 @@ import type { FaultResult } from '@shared/run/report'
 import { inForce } from '../faults'
 import type { Interval } from '../intervals'
 import type { Request } from '../requests'
-import type { RunRecords } from './records'
+import type { BlindSpotRecords } from './records'
 import { type WriteLink, type WritePath, writePaths } from './write-paths'
 
 const say = message.blindSpots
 
-export function unverifiedWrites(records: RunRecords): BlindSpot[] {
+export function unverifiedWrites(records: BlindSpotRecords): BlindSpot[] {
   const { plan, run, faults, checks } = records
   if (!has(plan, 'services')) return []
   const calm = { fromMs: 0, toMs: Math.min(run.horizonMs, ...faults.map((one) => one.requested_ms ?? Infinity)) }
@@ -42,7 +42,7 @@ function undelivered(
   paths: readonly WritePath[],
   checks: readonly DeclaredResult[],
   calm: Interval,
-  records: RunRecords,
+  records: BlindSpotRecords,
 ): BlindSpot[] {
   return [...new Set(paths.flatMap(({ links }) => links))].flatMap((link): BlindSpot[] => {
     const users = paths.filter(({ links }) => links.includes(link))
@@ -62,13 +62,13 @@ function undelivered(
 }
 
 /** Whether a fault is on a link, or on a node at one of its ends. */
-function isOn({ link }: WriteLink, { targets }: FaultResult, { plan }: RunRecords): boolean {
+function isOn({ link }: WriteLink, { targets }: FaultResult, { plan }: BlindSpotRecords): boolean {
   const ends: (string | undefined)[] = endsOf(link)
   return targets.some((target) => endsOf(target).every((node) => ends.includes(serviceOf(plan.cluster, node)?.name)))
 }
 
 /** Returns the writes that were confirmed before a service went down in which they end. */
-function unchecked(paths: readonly WritePath[], { plan, spans, checks }: RunRecords): BlindSpot[] {
+function unchecked(paths: readonly WritePath[], { plan, spans, checks }: BlindSpotRecords): BlindSpot[] {
   return plan.cluster.services.flatMap(({ name, nodes }): BlindSpot[] => {
     const downMs = Math.max(
       ...spans.flatMap(({ node, isDown, fromMs }) => (isDown && nodes.includes(node) ? fromMs : [])),

@@ -7,7 +7,7 @@ import type { CheckReading } from '@shared/run/records/check-reading'
 import { listInjections } from '../faults'
 import type { Conclusion, History } from './checker'
 import { isLossByFault } from './implied-loss'
-import { placed, type Seen } from './near-faults'
+import { placed, type ViolatingRequest } from './near-faults'
 import { judgeCalls } from './one-call'
 
 const say = message.declaredChecks.result
@@ -115,7 +115,7 @@ function judgeRows(check: PlanCheck, history: History): Conclusion {
   return { of, verdict: 'ok', summary: sentences([say.noneDoubled(of, each), ...rest]) }
 }
 
-const seenIn = ({ request, why }: CheckReading): Seen => ({
+const seenIn = ({ request, why }: CheckReading): ViolatingRequest => ({
   request: request!.label,
   outcome: request!.outcome,
   fromMs: request!.startNs / 1e6,

@@ -19,7 +19,7 @@ import { has } from '@shared/plan/capabilities'
 import { READ_BACK, type RegisterRecord } from '@shared/run/records/operation'
 import { firstIndex } from '@shared/stats/search'
 import { hasLeaders } from '../leadership'
-import { step, type Value } from '../../../src-shared/linearizability/register'
+import { step, type RegisterValue } from '../../../src-shared/linearizability/register'
 import { prefixUntil } from '../../../src-shared/linearizability/shrink'
 import type { TimedEvent } from '../timed-run'
 import type { Checker } from './checker'
@@ -153,7 +153,7 @@ function lostOfKey(operations: readonly RegisterRecord[]): Set<RegisterRecord> {
   const placed = operations.filter(isPlacedWrite).sort((a, b) => a.index - b.index)
   if (placed.length === 0) return lost
   const couldBeUnplaced = unplacedEffects(operations)
-  const lastIndexLeaving = new Map<Value, number>()
+  const lastIndexLeaving = new Map<RegisterValue, number>()
   let unclearFrom = -1
   for (const write of placed) {
     const left = leaves(write)
@@ -184,7 +184,7 @@ function isPlacedWrite(operation: RegisterRecord): operation is Write {
 }
 
 /** Returns the value after the write; undefined for an append whose answer lacks `prior`. */
-function leaves(write: Write): Value | undefined {
+function leaves(write: Write): RegisterValue | undefined {
   if (write.op === 'append' && write.prior === undefined) return undefined
   const before = write.op === 'cas' ? (write.expect ?? null) : (write.prior ?? null)
   const { prior: _prior, ...rest } = write
@@ -192,14 +192,14 @@ function leaves(write: Write): Value | undefined {
 }
 
 /** Returns a function that tells whether a write without a known log index could have left a value. */
-function unplacedEffects(operations: readonly RegisterRecord[]): (value: Value) => boolean {
+function unplacedEffects(operations: readonly RegisterRecord[]): (value: RegisterValue) => boolean {
   const writes = operations.filter(
     (operation) =>
       operation.op !== 'get' &&
       !isPlacedWrite(operation) &&
       !(operation.outcome === 'ok' && operation.swapped === false),
   )
-  const whole = new Set<Value>(writes.map(({ op, value }) => (op === 'delete' ? null : (value ?? ''))))
+  const whole = new Set<RegisterValue>(writes.map(({ op, value }) => (op === 'delete' ? null : (value ?? ''))))
   const tails = writes.filter(({ op }) => op === 'append').map(({ value }) => value ?? '')
   return (shown) => whole.has(shown) || (shown !== null && tails.some((tail) => shown.endsWith(tail)))
 }

@@ -15,7 +15,7 @@ const AS_NEAR_MS = 250
 const FAULTS_NAMED_MAX = 8
 
 /** A request or a call that violates a check. It lasted from `fromMs` to `atMs`. */
-export interface Seen extends Pick<CheckViolation, 'request' | 'outcome' | 'found'> {
+export interface ViolatingRequest extends Pick<CheckViolation, 'request' | 'outcome' | 'found'> {
   fromMs: number
   atMs: number
 }
@@ -25,7 +25,7 @@ export interface Seen extends Pick<CheckViolation, 'request' | 'outcome' | 'foun
  * @returns the figures of the violations, and a sentence for each of the largest groups
  */
 export function placed(
-  violations: readonly Seen[],
+  violations: readonly ViolatingRequest[],
   spans: readonly Injection[],
   tell: (count: number, firstMs: number, lastMs: number, place: Message) => Message,
 ): Pick<DeclaredResult, 'violations' | 'around' | 'examples'> & { where: Message[] } {

@@ -14,7 +14,7 @@ interface Reading {
   median?: number | null
 }
 
-export class Baseline {
+export class RollingBaseline {
   private readonly readings = new Map<string, Reading>()
 
   /** Returns null while there are too few values. */
@@ -37,7 +37,7 @@ export class Baseline {
 
 /** Adds the readings of a second to the baseline, except those of nodes and links with a problem. */
 export function learn(
-  baseline: Baseline,
+  baseline: RollingBaseline,
   { nodes, links, clients }: Second,
   hasProblem: (about: string) => boolean,
 ): void {
@@ -61,7 +61,7 @@ export function learn(
   for (const name of ['due', 'good', 'waiting', 'attempts'] as const) baseline.add(name, clients[name])
 }
 
-export function learnDependencies(baseline: Baseline, links: readonly DependencySecond[]): void {
+export function learnDependencies(baseline: RollingBaseline, links: readonly DependencySecond[]): void {
   for (const { link, calls, errors, cut, answerMs, givenUp, overdue, receivedBytes } of links) {
     const readings = {
       calls,

@@ -4,21 +4,21 @@
  * It is pure and works second by second, as it would during the run: no second uses information from a later one.
  */
 import type { Diagnosis } from '@shared/run/figures/diagnosis'
-import { Baseline, learn, learnDependencies } from './baseline'
+import { RollingBaseline, learn, learnDependencies } from './baseline'
 import { episodesOf, findingsOf, SignLog } from './findings'
 import { incidentsOf, symptomsOf } from './incidents'
 import type { Observed } from './observed'
 import { DELAYS, LOOK_BACK_S, PINGS_MISSED_MS, type RuleContext } from './rule'
 import { rules as allRules } from './rules'
 import { troubleOf } from './rules/dependency'
-import { MACHINE, seconds } from './seconds'
+import { MACHINE, splitIntoSeconds } from './seconds'
 
 export function diagnose(observed: Observed): Diagnosis {
-  const all = seconds(observed)
+  const all = splitIntoSeconds(observed)
   const { signals, timers, services = [] } = observed
   const rules = allRules.filter(({ needs = [] }) => needs.every((signal) => signals.includes(signal)))
   const [heartbeatMs, silenceMs] = [timers?.heartbeatMs ?? 0, timers?.electionTimeoutMs ?? PINGS_MISSED_MS]
-  const baseline = new Baseline()
+  const baseline = new RollingBaseline()
   const logs = rules.map(() => new SignLog())
   for (const [index, second] of all.entries()) {
     const before = all.slice(Math.max(0, index - LOOK_BACK_S), index)

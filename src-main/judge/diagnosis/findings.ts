@@ -5,7 +5,7 @@
  * agree, or when one sign is proof. Episodes of one cause that begin together become one finding: an isolated node has
  * many silent links.
  */
-import type { Evidence, Finding } from '@shared/run/figures/diagnosis'
+import type { Evidence, DiagnosisFinding } from '@shared/run/figures/diagnosis'
 import type { Rule, Sign } from './rule'
 import { CLIENTS, MACHINE, type Second, SECOND_MS } from './seconds'
 
@@ -92,7 +92,7 @@ export class SignLog {
 const TOGETHER_S = 3
 const EVIDENCE_MAX = 3
 
-export function findingsOf(rule: Rule, episodes: readonly Episode[], all: readonly Second[]): Finding[] {
+export function findingsOf(rule: Rule, episodes: readonly Episode[], all: readonly Second[]): DiagnosisFinding[] {
   const groups: Episode[][] = []
   for (const episode of episodes.filter(({ confirmed }) => confirmed !== null).toSorted((a, b) => a.first - b.first)) {
     const group = groups.find(([begun]) => episode.first - begun!.first <= TOGETHER_S)
@@ -120,7 +120,7 @@ function supports(confirmed: Episode, weak: Episode): boolean {
 
 const endsOf = (about: string): string[] => (about.includes('->') ? about.split('->') : [])
 
-function findingOf(rule: Rule, group: readonly Episode[], all: readonly Second[]): Finding {
+function findingOf(rule: Rule, group: readonly Episode[], all: readonly Second[]): DiagnosisFinding {
   const abouts = [...new Set(group.map(({ about }) => about))].sort()
   const links = abouts.filter((about) => about.includes('->'))
   const nodes = abouts.filter((about) => !about.includes('->') && about !== CLIENTS && about !== MACHINE)

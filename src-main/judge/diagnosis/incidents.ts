@@ -3,7 +3,7 @@
  * of the rules if they begin together, because a cause precedes its effects.
  */
 import { message } from '@shared/languages/message'
-import type { Evidence, Finding, Incident, Symptom } from '@shared/run/figures/diagnosis'
+import type { Evidence, DiagnosisFinding, Incident, Symptom } from '@shared/run/figures/diagnosis'
 import { median } from '@shared/stats/quantiles'
 import type { Cause, SymptomKind } from '@shared/vocabulary/diagnosis'
 import type { Alert } from './observed'
@@ -13,11 +13,11 @@ import { linkName, type Second, SECOND_MS } from './seconds'
 /** With a longer gap between them, two findings belong to different incidents. */
 const GAP_MS = 2_000
 
-type Part = { fromMs: number; toMs: number } & ({ finding: Finding } | { symptom: Symptom })
+type Part = { fromMs: number; toMs: number } & ({ finding: DiagnosisFinding } | { symptom: Symptom })
 
 /** @param all every second of the run */
 export function incidentsOf(
-  findings: readonly Finding[],
+  findings: readonly DiagnosisFinding[],
   symptoms: readonly Symptom[],
   alerts: readonly Alert[],
   all: readonly Second[],
@@ -59,7 +59,7 @@ const TURNS_WITHIN_MS = 30_000
 const SLOWS_WITHIN_MS = 5_000
 
 /** Removes findings that a later finding explains better. */
-function withoutAbsorbed(findings: readonly Finding[]): Finding[] {
+function withoutAbsorbed(findings: readonly DiagnosisFinding[]): DiagnosisFinding[] {
   return findings.filter((finding) => {
     const { cause, links } = finding
     return !findings.some((later) => {
@@ -81,7 +81,7 @@ function withoutAbsorbed(findings: readonly Finding[]): Finding[] {
 }
 
 /** Returns whether a finding began at most `withinMs` before the later one and didn't outlast it. */
-const isWithin = (finding: Finding, later: Finding, withinMs: number): boolean =>
+const isWithin = (finding: DiagnosisFinding, later: DiagnosisFinding, withinMs: number): boolean =>
   finding.fromMs >= later.fromMs - withinMs && finding.toMs <= later.toMs + GAP_MS
 
 /** from the worst on */
@@ -187,7 +187,7 @@ function thinSymptom(
 
 const badShare = ({ clients }: Second): number => (clients.judged === 0 ? 0 : clients.bad / clients.judged)
 
-type Affected = Pick<Finding, 'nodes' | 'links' | 'fromMs' | 'toMs'>
+type Affected = Pick<DiagnosisFinding, 'nodes' | 'links' | 'fromMs' | 'toMs'>
 
 /**
  * Returns the nodes that reach a majority without any affected node or link. A commit needs the disk of the leader, the

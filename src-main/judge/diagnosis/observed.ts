@@ -14,17 +14,17 @@ export interface Observed {
   /** end of the observations */
   endMs: number
   /** this and all other lists are in order of time */
-  reports: NodeReport[]
+  reports: ObservedNodeReport[]
   probes: Probe[]
   lastWords: LastWords[]
   members: Members[]
   /** read once; a long run has millions */
-  requests: Iterable<Request>
+  requests: Iterable<ObservedRequest>
   alerts: Alert[]
   /** the call graph; absent for a cluster, like the three below */
-  services?: readonly Service[]
+  services?: readonly DiagnosedService[]
   /** read once, in the order in which they ended */
-  calls?: Iterable<Call>
+  calls?: Iterable<ObservedCall>
   traffic?: readonly Traffic[]
   /** when processes ended, as their supervisor shows it */
   exits?: readonly { atMs: number; node: string }[]
@@ -41,7 +41,7 @@ export const signals = ['probes', 'event-loop', 'fsync', 'last-words', 'raft'] a
 export type Signal = (typeof signals)[number] | 'calls'
 
 /** A node's report about itself, five times a second. It lacks the readings that the system has no signal for. */
-export interface NodeReport {
+export interface ObservedNodeReport {
   atMs: number
   node: string
   /** id of its process; a restart changes it */
@@ -101,7 +101,7 @@ export interface Members {
 }
 
 /** A client's request. */
-export interface Request {
+export interface ObservedRequest {
   dueMs: number
   sentMs: number
   /** answer or timeout */
@@ -121,7 +121,7 @@ export interface Alert {
   text: Text
 }
 
-export interface Service {
+export interface DiagnosedService {
   name: string
   nodes: readonly string[]
   /** names of the services that it calls */
@@ -129,7 +129,7 @@ export interface Service {
 }
 
 /** A call of one service to another. Where the link isn't HTTP, only waits that the caller gave up are seen. */
-export interface Call {
+export interface ObservedCall {
   /** such as `web->payments` */
   link: string
   atMs: number

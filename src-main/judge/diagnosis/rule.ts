@@ -2,8 +2,8 @@
 import type { Message } from '@shared/languages/text'
 import type { Evidence } from '@shared/run/figures/diagnosis'
 import type { Cause } from '@shared/vocabulary/diagnosis'
-import type { Baseline } from './baseline'
-import type { Service, Signal } from './observed'
+import type { RollingBaseline } from './baseline'
+import type { DiagnosedService, Signal } from './observed'
 import type { LinkSecond, NodeSecond, Second } from './seconds'
 
 /** To add a rule, write it in a file of this folder's `rules/` and add it to the list in `rules/index.ts`. */
@@ -30,10 +30,10 @@ export interface RuleContext {
   second: Second
   /** the seconds before it, newest last; at most `LOOK_BACK_S` */
   before: readonly Second[]
-  baseline: Baseline
+  baseline: RollingBaseline
   signals: readonly Signal[]
   /** empty for a cluster */
-  services: readonly Service[]
+  services: readonly DiagnosedService[]
   /** 0 if the system's is not known */
   heartbeatMs: number
   /** a link that is silent for longer is interrupted: the election timeout, or `PINGS_MISSED_MS` */

@@ -3,7 +3,7 @@
  */
 import { ascending, finite, median, quantile } from '@shared/stats/quantiles'
 import { type DependencySecond, dependencySeconds } from './dependencies'
-import type { LinkReport, NodeReport, Observed, Probe, Request } from './observed'
+import type { LinkReport, ObservedNodeReport, Observed, Probe, ObservedRequest } from './observed'
 
 export const SECOND_MS = 1_000
 
@@ -53,7 +53,7 @@ export interface Second {
   changedMs: number | null
 }
 
-export function seconds(observed: Observed): Second[] {
+export function splitIntoSeconds(observed: Observed): Second[] {
   const count = Math.floor(observed.endMs / SECOND_MS)
   const reports = bySecond(observed.reports, count)
   const probes = bySecond(fromFirstAnswer(observed.probes), count)
@@ -111,7 +111,7 @@ export function seconds(observed: Observed): Second[] {
 
 /** The latest information about a node before a second. */
 interface Known {
-  report: NodeReport
+  report: ObservedNodeReport
   probe: Probe | null
   lastWords: string | null
 }
@@ -131,7 +131,7 @@ function bySecond<T extends { atMs: number }>(all: readonly T[], count: number):
 
 function nodeSecond(
   node: string,
-  own: readonly NodeReport[],
+  own: readonly ObservedNodeReport[],
   probes: readonly Probe[],
   before: Known | null,
 ): Omit<NodeSecond, 'lastWords' | 'hasExited'> {
@@ -202,7 +202,7 @@ export interface ClientsSecond {
 
 const OVERDUE_MS = 1_000
 
-export function clientSeconds(requests: Iterable<Request>, count: number): ClientsSecond[] {
+export function clientSeconds(requests: Iterable<ObservedRequest>, count: number): ClientsSecond[] {
   const settled = Array.from({ length: count }, (): Settled => ({
     latenciesMs: [],
     good: 0,
@@ -295,7 +295,11 @@ export const MACHINE = 'machine'
  *
  * @param before its last report before this second
  */
-export function linkSeconds(node: string, own: readonly NodeReport[], before: NodeReport | null): LinkSecond[] {
+export function linkSeconds(
+  node: string,
+  own: readonly ObservedNodeReport[],
+  before: ObservedNodeReport | null,
+): LinkSecond[] {
   const peers = Map.groupBy(
     own.flatMap(({ links }) => links),
     ({ peer }) => peer,

@@ -6,7 +6,7 @@
 import { totalRatePerS } from '@shared/plan/load/loads'
 import type { Plan } from '@shared/plan/plan'
 import {
-  type Answer,
+  type RightDiagnosis,
   type Debrief,
   type DrillReference,
   entriesOf,
@@ -86,7 +86,7 @@ function diagnosisPoints(
   )
 }
 
-function rightShare(said: Answer, cause: DrillCause | null, nodes: readonly string[], plan: Plan): number {
+function rightShare(said: RightDiagnosis, cause: DrillCause | null, nodes: readonly string[], plan: Plan): number {
   if (cause === null) return 0
   const isKind = kindOf(said.cause) === kindOf(cause)
   return ((isKind ? 1 : 0) + (isRightFor(said.cause, cause) ? 1 : 0) + placeShare(said.nodes, nodes, plan)) / 3

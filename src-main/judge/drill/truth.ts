@@ -3,7 +3,7 @@ import { has } from '@shared/plan/capabilities'
 import { findFault } from '@shared/plan/faults'
 import type { Plan } from '@shared/plan/plan'
 import { serviceOf } from '@shared/plan/topology/services'
-import type { Answer, Debrief } from '@shared/run/drills/drill'
+import type { RightDiagnosis, Debrief } from '@shared/run/drills/drill'
 import type { TruthRow } from '@shared/run/figures/diagnosis'
 import type { FaultRecord } from '@shared/run/report'
 import type { DrillCause } from '@shared/vocabulary/diagnosis'
@@ -18,7 +18,7 @@ export function trueCauseOf(row: TruthRow, records: readonly FaultRecord[], plan
   return { id, fault, cause, ...(alike.length > 0 && { alike }), nodes: placesOf(row, plan), fromMs, toMs, isFelt }
 }
 
-export const answersOf = ({ drill }: Plan): Answer[] =>
+export const answersOf = ({ drill }: Plan): RightDiagnosis[] =>
   (drill?.answers ?? []).map(({ cause, at }) => ({ cause, nodes: at === null ? [] : [at] }))
 
 /**

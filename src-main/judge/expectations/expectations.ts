@@ -5,8 +5,8 @@ import { type ExpectationResult, withoutNegativeTime } from '@shared/run/report'
 import type { FaultFinding } from '../faults'
 import { isSent, type Request } from '../requests'
 import { observe, ofLifeCycle } from './metrics'
-import { isHeld, NO_VALUE, type Observation } from './observation'
-import { type Findings, findingsOf, type Records, scopeOf } from './scope'
+import { meetsExpectation, NO_VALUE, type MetricObservation } from './observation'
+import { type Findings, faultFindingsOfEntry, type Records, scopeOf } from './scope'
 
 export function judgeExpectations(expectations: readonly Expectation[], findings: Findings): ExpectationResult[] {
   return expectations.map((expectation) => {
@@ -27,7 +27,7 @@ export function judgeExpectations(expectations: readonly Expectation[], findings
 }
 
 interface Judged {
-  observation: Observation
+  observation: MetricObservation
   held: boolean | null
   unsent?: ExpectationResult['with_unsent']
 }
@@ -40,7 +40,10 @@ const BY_TIME: readonly Metric[] = ['unavailability.longest', 'availability.upti
  * But such a limit is met only if it also is with these requests as failures.
  */
 function judged(expectation: Expectation, findings: Findings): Judged {
-  const verdictOf = (observation: Observation): Judged => ({ observation, held: isHeld(observation, expectation) })
+  const verdictOf = (observation: MetricObservation): Judged => ({
+    observation,
+    held: meetsExpectation(observation, expectation),
+  })
   const ofUsers = expectation.op === null ? [] : (scopeOf(expectation, findings, true)?.requests ?? [])
   const unsent = ofUsers.filter((request) => !isSent(request) && request.op !== expectation.op)
   if (unsent.length === 0) return verdictOf(observe(expectation, findings))
@@ -59,7 +62,7 @@ function judged(expectation: Expectation, findings: Findings): Judged {
 
 /** Whether no request has met any of the faults that an expectation covers. */
 function isAboutUnexercised({ fault, phase }: Expectation, findings: Findings): boolean {
-  const faults = fault === null ? findings.faults : findingsOf(fault, findings)
+  const faults = fault === null ? findings.faults : faultFindingsOfEntry(fault, findings)
   const isBefore = phase === 'warmup' || phase === 'baseline'
   return !isBefore && faults.length > 0 && faults.every(({ result }) => result.unexercised)
 }
@@ -67,7 +70,9 @@ function isAboutUnexercised({ fault, phase }: Expectation, findings: Findings): 
 /** Returns the faults that have harmed a process or a worker, as a missed expectation of the life cycle shows. */
 export const harmfulFaults = (records: Records): FaultFinding[] =>
   records.plan.expect.flatMap((one) =>
-    one.fault !== null && isOfLifeCycle(one.metric) && isHeld(ofLifeCycle(one.metric, one, records), one) === false
-      ? findingsOf(one.fault, records)
+    one.fault !== null &&
+    isOfLifeCycle(one.metric) &&
+    meetsExpectation(ofLifeCycle(one.metric, one, records), one) === false
+      ? faultFindingsOfEntry(one.fault, records)
       : [],
   )

@@ -3,7 +3,7 @@ import type { Expectation, Metric } from '@shared/plan/plan'
 import type { Effects } from '@shared/call-by-call/effects'
 import type { ExpectationResult } from '@shared/run/report'
 import type { FindingKind } from '@shared/vocabulary/call-by-call'
-import { exactly, isHeld, NO_VALUE, type Observation } from './observation'
+import { exactly, meetsExpectation, NO_VALUE, type MetricObservation } from './observation'
 
 /** The kind of findings that each metric counts; null = all. */
 const COUNTED = {
@@ -21,12 +21,12 @@ export const judgeEffectExpectations = (expectations: readonly Expectation[], ef
   expectations.map((expectation) => {
     const { metric, is: expected } = expectation
     const observation = isAboutFindings(metric) ? countOfFindings(effects, COUNTED[metric]) : NO_VALUE
-    const held = isHeld(observation, expectation)
+    const held = meetsExpectation(observation, expectation)
     return { metric, expected, observed: observation.value, held, ...observation.coverage }
   })
 
 /** A run that is not conclusive may have missed findings, so it gives only a lower bound. */
-function countOfFindings(effects: Effects, kind: FindingKind | null): Observation {
+function countOfFindings(effects: Effects, kind: FindingKind | null): MetricObservation {
   const count = effects.findings.filter((one) => !kind || one.kind === kind || one.also_kinds?.includes(kind)).length
   if (effects.inconclusive === null) return exactly(count)
   return count === 0 ? NO_VALUE : { value: null, atLeast: count, coverage: { at_least: count } }

@@ -18,18 +18,18 @@ import { countIn, type SeenLink, unseenIn } from '../links/seen'
 import { isFailed, isOk, isSent, latency, percentileOf, type Request, requestsIn, responsesMs } from '../requests'
 import { measureLifeCycle } from '../services/life-cycle'
 import { isAboutFindings, type FindingMetric } from './findings'
-import { exactly, NO_VALUE, type Observation } from './observation'
-import { catchUpOf, recoveryOf, slowestOf } from './recovery-times'
-import { type Findings, findingsOf, type Records, type Scope, scopeOf } from './scope'
+import { exactly, NO_VALUE, type MetricObservation } from './observation'
+import { catchUpOf, observeRecovery, slowestOf } from './recovery-times'
+import { type Findings, faultFindingsOfEntry, type Records, type Scope, scopeOf } from './scope'
 
 /** @param withUnsent as in `scopeOf` */
-export function observe(expectation: Expectation, findings: Findings, withUnsent = false): Observation {
+export function observe(expectation: Expectation, findings: Findings, withUnsent = false): MetricObservation {
   const { metric } = expectation
   if (isAboutFindings(metric)) return NO_VALUE
   if (isOfLifeCycle(metric)) return ofLifeCycle(metric, expectation, findings)
   // A link that has carried nothing has no value: the caller may have reached the service in another way.
   const seen = findings.links.find((one) => one.link === expectation.link && hasCarried(one, metric))
-  const measure: Record<Exclude<Metric, FindingMetric | LifeCycleMetric>, (scope: Scope) => Observation> = {
+  const measure: Record<Exclude<Metric, FindingMetric | LifeCycleMetric>, (scope: Scope) => MetricObservation> = {
     availability: (scope) => exactly(requestAvailability(scope.requests, findings.good)),
     'availability.slices': ({ requests, intervals }) =>
       exactly(sliceAvailability(requests, findings.good, intervals, findings.plan.slos[0]?.objective ?? null)),
@@ -47,8 +47,8 @@ export function observe(expectation: Expectation, findings: Findings, withUnsent
     'response.p99': responseOf('p99'),
     'response.p999': responseOf('p999'),
     'response.max': responseOf('max'),
-    recovery: () => recoveryOf(expectation, findings, (fault) => fault.result.effective_ms),
-    'recovery.from_heal': () => recoveryOf(expectation, findings, (fault) => fault.result.undone_ms),
+    recovery: () => observeRecovery(expectation, findings, (fault) => fault.result.effective_ms),
+    'recovery.from_heal': () => observeRecovery(expectation, findings, (fault) => fault.result.undone_ms),
     caught_up: () => slowestOf(expectation, findings, ({ result }) => catchUpOf(result, findings.run)),
     'unavailability.longest': ({ intervals, requests }) =>
       exactly(
@@ -83,22 +83,23 @@ export function observe(expectation: Expectation, findings: Findings, withUnsent
   }
   const needsNoScope = !metrics[expectation.metric].narrowedBy.includes('phase')
   const hasWeakerFault =
-    expectation.fault !== null && findingsOf(expectation.fault, findings).some(({ result }) => result.size?.isWeaker)
+    expectation.fault !== null &&
+    faultFindingsOfEntry(expectation.fault, findings).some(({ result }) => result.size?.isWeaker)
   if (hasWeakerFault) return NO_VALUE
   const scope = scopeOf(expectation, findings, withUnsent)
   return scope === null && !needsNoScope ? NO_VALUE : measure[metric](scope ?? { intervals: [], requests: [] })
 }
 
-export function ofLifeCycle(metric: LifeCycleMetric, { fault }: Expectation, records: Records): Observation {
+export function ofLifeCycle(metric: LifeCycleMetric, { fault }: Expectation, records: Records): MetricObservation {
   const resultsOf = (some: readonly FaultFinding[]): FaultResult[] => some.map(({ result }) => result)
-  const own = resultsOf(fault === null ? records.faults : findingsOf(fault, records))
+  const own = resultsOf(fault === null ? records.faults : faultFindingsOfEntry(fault, records))
   const { places, value, atLeast } = measureLifeCycle(metric, own, { ...records, faults: resultsOf(records.faults) })
   const coverage = { ...(places.length > 0 && { places }), ...(atLeast !== null && { at_least: atLeast }) }
   return { value, atLeast, coverage }
 }
 
 /** A count of 0 says nothing about a run without requests. */
-function resultOfCheck(name: CheckName, { checks, run }: Findings): Observation {
+function resultOfCheck(name: CheckName, { checks, run }: Findings): MetricObservation {
   const result = checks[name] ?? null
   if (typeof result === 'number') return run.requests.length === 0 ? NO_VALUE : exactly(result)
   return exactly(result && result.verdict)
@@ -114,14 +115,14 @@ function perRequestOn(
   link: SeenLink | undefined,
   { intervals, requests }: Scope,
   count: (link: SeenLink, interval: Interval) => number,
-): Observation {
+): MetricObservation {
   if (link === undefined) return NO_VALUE
   const value = perRequest(sum(intervals.map((interval) => count(link, interval))), requests.filter(isSent).length)
   if (value === null || unseenIn(link, intervals) === undefined) return exactly(value)
   return { value: null, atLeast: value, coverage: { at_least: value } }
 }
 
-function latencyOf(percentile: Percentile): (scope: Scope) => Observation {
+function latencyOf(percentile: Percentile): (scope: Scope) => MetricObservation {
   return ({ requests }) => {
     const { [percentile]: value = null, unanswered, failed } = latency(requests)
     const isOnFailure = value !== null && !requests.some((request) => isOk(request) && request.latencyMs === value)
@@ -133,7 +134,7 @@ function latencyOf(percentile: Percentile): (scope: Scope) => Observation {
 }
 
 /** A request whose end was not recorded may have taken any time, so the percentile then lies between two bounds. */
-function responseOf(percentile: Percentile): (scope: Scope) => Observation {
+function responseOf(percentile: Percentile): (scope: Scope) => MetricObservation {
   return ({ requests }) => ({
     value: percentileOf(responsesMs(requests), percentile),
     atLeast: percentileOf(responsesMs(requests, 0), percentile),
@@ -146,6 +147,7 @@ function failuresIn(requests: readonly Request[]): Pick<ExpectationResult, 'fail
   return failed === 0 ? {} : { failed_share: failed / requests.length }
 }
 
-const metOrMissed = (isMet: boolean | null): Observation => exactly(isMet === null ? null : isMet ? 'met' : 'missed')
+const metOrMissed = (isMet: boolean | null): MetricObservation =>
+  exactly(isMet === null ? null : isMet ? 'met' : 'missed')
 
 const sum = (numbers: readonly number[]): number => numbers.reduce((total, number) => total + number, 0)

@@ -4,7 +4,7 @@ import type { ExpectationResult } from '@shared/run/report'
 import { isMet } from '@shared/yaml/condition'
 
 /** The measured value of one metric. */
-export interface Observation {
+export interface MetricObservation {
   /** null = no value */
   value: number | string | null
   /** a lower bound if there is no value, as for a censored recovery, or if the value is an upper one; null = none */
@@ -13,9 +13,9 @@ export interface Observation {
   coverage?: Pick<ExpectationResult, 'unanswered' | 'failed' | 'failed_share' | 'on_failure' | 'at_least' | 'places'>
 }
 
-export const NO_VALUE: Observation = { value: null, atLeast: null }
+export const NO_VALUE: MetricObservation = { value: null, atLeast: null }
 
-export function exactly(value: number | string | null): Observation {
+export function exactly(value: number | string | null): MetricObservation {
   return { value, atLeast: null }
 }
 
@@ -25,7 +25,7 @@ export function exactly(value: number | string | null): Observation {
  * A lower bound is enough to show that an upper limit is exceeded or that a lower limit is met. A recovery before the
  * fault's end counts as 0, unless the condition asks for an earlier one, as `< 0s` and `<= -500ms` do.
  */
-export function isHeld({ value, atLeast }: Observation, expectation: Expectation): boolean | null {
+export function meetsExpectation({ value, atLeast }: MetricObservation, expectation: Expectation): boolean | null {
   if (value === 'unknown') return null // the verdict of a check is shown, but decides nothing
   const { relation, value: limit } = expectation
   const isSigned = Number(limit) < 0 || (limit === 0 && relation === '<')

@@ -5,14 +5,14 @@ import { largest } from '@shared/stats/quantiles'
 import type { FaultFinding } from '../faults'
 import { roundToUs } from '../intervals'
 import type { TimedRun } from '../timed-run'
-import { exactly, NO_VALUE, type Observation } from './observation'
-import { type Findings, findingsOf } from './scope'
+import { exactly, NO_VALUE, type MetricObservation } from './observation'
+import { type Findings, faultFindingsOfEntry } from './scope'
 
-export function recoveryOf(
+export function observeRecovery(
   expectation: Expectation,
   findings: Findings,
   since: (fault: FaultFinding) => number | null,
-): Observation {
+): MetricObservation {
   return slowestOf(expectation, findings, (finding) => recoveryOfOne(finding, since(finding)))
 }
 
@@ -20,19 +20,19 @@ export function recoveryOf(
 export function slowestOf(
   { fault }: Expectation,
   findings: Findings,
-  timeOf: (fault: FaultFinding) => Observation | null,
-): Observation {
-  const faults = fault === null ? findings.faults : findingsOf(fault, findings)
+  timeOf: (fault: FaultFinding) => MetricObservation | null,
+): MetricObservation {
+  const faults = fault === null ? findings.faults : faultFindingsOfEntry(fault, findings)
   return longestOf(faults.map(timeOf).filter((time) => time !== null))
 }
 
 /** Returns the longest time. It is only a lower bound if one of them has no value. */
-function longestOf(times: readonly Observation[]): Observation {
+function longestOf(times: readonly MetricObservation[]): MetricObservation {
   const longestMs = largest(times.map(({ value, atLeast }) => (typeof value === 'number' ? value : atLeast)))
   return times.every(({ value }) => value !== null) ? exactly(longestMs) : { value: null, atLeast: longestMs }
 }
 
-function recoveryOfOne({ result, restoredNotBeforeMs }: FaultFinding, sinceMs: number | null): Observation {
+function recoveryOfOne({ result, restoredNotBeforeMs }: FaultFinding, sinceMs: number | null): MetricObservation {
   if (result.effective_ms === null) return NO_VALUE
   if (result.onset_ms === null) return result.censored_at_ms === null ? exactly(0) : NO_VALUE
   if (sinceMs === null) return NO_VALUE
@@ -52,7 +52,7 @@ function recoveryOfOne({ result, restoredNotBeforeMs }: FaultFinding, sinceMs: n
  * @returns the time of the slowest node that a fault affected; null = the fault affects no node, as a change of the
  *   load
  */
-export function catchUpOf(fault: FaultResult, run: TimedRun): Observation | null {
+export function catchUpOf(fault: FaultResult, run: TimedRun): MetricObservation | null {
   const known = new Set(run.events.flatMap((event) => (event.kind === 'node-started' ? event.node : [])))
   const nodes = new Set(fault.targets.flatMap((target) => target.split('->')).filter((node) => known.has(node)))
   if (nodes.size === 0) return fault.effective_ms === null ? NO_VALUE : null
@@ -60,7 +60,11 @@ export function catchUpOf(fault: FaultResult, run: TimedRun): Observation | null
   return each.includes(NO_VALUE) ? NO_VALUE : longestOf(each)
 }
 
-function catchUpOfNode(node: string, fault: FaultResult, { events, nodeSamples, horizonMs }: TimedRun): Observation {
+function catchUpOfNode(
+  node: string,
+  fault: FaultResult,
+  { events, nodeSamples, horizonMs }: TimedRun,
+): MetricObservation {
   const returnedMs = returnOf(node, fault, events)
   if (returnedMs === null || returnedMs >= horizonMs) return NO_VALUE
   let committed = 0

@@ -4,7 +4,7 @@ import type { Expectation, Metric, Plan } from '@shared/plan/plan'
 import type { CheckResults } from '@shared/run/figures/data-checks'
 import type { SloResult } from '@shared/run/figures/slo'
 import { type FaultFinding, inForce } from '../faults'
-import { requestsOf } from '../groups'
+import { requestsOfGroup } from '../groups'
 import { type Hit, requestsCountedIn } from '../in-flight'
 import { type Interval, lengthMs, merged } from '../intervals'
 import type { SeenLink } from '../links/seen'
@@ -67,19 +67,19 @@ export function scopeOf(
       isByStart ? requestsIn(all, interval) : requestsCountedIn(all, interval, findings.good, findings.hits),
     )
     .filter((request) => names === null || names.includes(request.op) || (withUnsent && names.includes(request.dueAs!)))
-  return { intervals, requests: group === null ? requests : requestsOf(group, requests, findings.plan) }
+  return { intervals, requests: group === null ? requests : requestsOfGroup(group, requests, findings.plan) }
 }
 
 /** Returns the times of a plan entry's faults. A window that several faults share is returned once. */
 function timesOf(fault: string, during: Expectation['during'], findings: Findings): Interval[] {
   return merged(
-    findingsOf(fault, findings).flatMap(
+    faultFindingsOfEntry(fault, findings).flatMap(
       ({ window, result }) => (during === 'fault' ? inForce(result, findings.run.horizonMs) : window) ?? [],
     ),
   )
 }
 
 /** Returns the faults of one entry of the plan's timeline. */
-export function findingsOf(entry: string, findings: Pick<Records, 'faults'>): FaultFinding[] {
+export function faultFindingsOfEntry(entry: string, findings: Pick<Records, 'faults'>): FaultFinding[] {
   return findings.faults.filter((finding) => finding.spec.entry === entry)
 }

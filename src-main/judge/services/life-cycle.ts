@@ -14,7 +14,7 @@ import type { TimedCall, TimedEvent, TimedRun } from '../timed-run'
 import { endsIn, type NodeEnd, timesAway } from './exits'
 import { RegularLinks, type Resumed } from './resumption'
 
-export interface Measured {
+export interface MeasuredTime {
   /** null = the records don't tell, or only `atLeast` does */
   value: number | null
   atLeast: number | null
@@ -30,7 +30,7 @@ interface Records {
 }
 
 /** @param own the faults that the expectation names */
-export function measureLifeCycle(metric: LifeCycleMetric, own: readonly FaultResult[], records: Records): Measured {
+export function measureLifeCycle(metric: LifeCycleMetric, own: readonly FaultResult[], records: Records): MeasuredTime {
   const begun = own.filter(({ effective_ms }) => effective_ms !== null)
   if (begun.length === 0 || ranElsewhere(records.run.header)) return UNKNOWN
   const fromMs = Math.min(...begun.map(({ requested_ms }) => requested_ms!))
@@ -49,9 +49,9 @@ interface Episode extends Records {
   untilMs: number
 }
 
-const UNKNOWN: Measured = { value: null, atLeast: null, places: [] }
+const UNKNOWN: MeasuredTime = { value: null, atLeast: null, places: [] }
 
-const MEASURES: Record<LifeCycleMetric, (episode: Episode) => Measured> = {
+const MEASURES: Record<LifeCycleMetric, (episode: Episode) => MeasuredTime> = {
   exits: (episode) => countOf(ownExits(episode).map(({ node }) => [node, 1])),
   'exits.final': (episode) => countOf(ownExits(episode).map((exit) => [exit.node, isFinal(exit, episode) ? 1 : 0])),
   'shutdown.killed': ({ own, run }) =>
@@ -71,13 +71,13 @@ const MEASURES: Record<LifeCycleMetric, (episode: Episode) => Measured> = {
   'feeds.resumed': (episode) => resumption('feeds.resumed', episode),
 }
 
-function countOf(counts: readonly [place: string, count: number][]): Measured {
+function countOf(counts: readonly [place: string, count: number][]): MeasuredTime {
   const places = new Set(counts.flatMap(([place, count]) => (count > 0 ? place : [])))
   return { value: counts.reduce((sum, [, count]) => sum + count, 0), atLeast: null, places: [...places] }
 }
 
 /** @param times `ms` is a lower bound if `isOpen` */
-function longestOf(times: readonly { place: string; ms: number; isOpen: boolean }[]): Measured {
+function longestOf(times: readonly { place: string; ms: number; isOpen: boolean }[]): MeasuredTime {
   const longestMs = Math.max(0, ...times.map(({ ms }) => ms))
   const places = times.filter(({ ms, isOpen }) => isOpen || (ms > 0 && ms === longestMs)).map(({ place }) => place)
   const isOpen = times.some((one) => one.isOpen)
@@ -188,7 +188,7 @@ function noticedOf(node: string, { plan, run }: Records, selects: Failures): num
 }
 
 /** A process that exits and is started again counts from its first start. */
-function startTime(episode: Episode): Measured {
+function startTime(episode: Episode): MeasuredTime {
   const starts = [...Map.groupBy(ofTargets('node-started', episode), ({ node }) => node)]
   if (starts.length === 0) return UNKNOWN
   return longestOf(
@@ -199,7 +199,7 @@ function startTime(episode: Episode): Measured {
   )
 }
 
-function resumption(metric: Resumed, { plan, run, faults, undoneMs, untilMs }: Episode): Measured {
+function resumption(metric: Resumed, { plan, run, faults, undoneMs, untilMs }: Episode): MeasuredTime {
   if (undoneMs > untilMs) return UNKNOWN
   const links = new RegularLinks(plan, metric)
   for (const reading of run.traffic) links.add(reading, reading.atMs)

@@ -12,7 +12,7 @@ import { has } from '@shared/plan/capabilities'
 import type { Plan } from '@shared/plan/plan'
 import type { TrialComparison } from '@shared/plan/variants/comparison'
 import type { Comparison } from '@shared/run/studies/comparison'
-import { type Agenda, interleaved, lackingIn, type Slot, type StudyHeader } from '@shared/run/studies/study'
+import { type Agenda, interleaved, lackingSlots, type Slot, type StudyHeader } from '@shared/run/studies/study'
 import { ascending, quantile } from '@shared/stats/quantiles'
 import { seededRandom } from '@shared/stats/random'
 import { comparisonOf } from './analysis/compare'
@@ -86,7 +86,7 @@ export class TrialStudy extends Study<Comparison> {
     const { seeds } = this.request
     const done = new Set(this.records().trials.map(({ configuration, block }) => `${configuration}/${block - 1}`))
     const lacking = this.all.flatMap((_, index) =>
-      lackingIn(
+      lackingSlots(
         String(index),
         seeds.map((_seed, round) => done.has(`${index}/${round}`)),
       ),

@@ -2,7 +2,7 @@
 import type { LiveFrame } from '@shared/run/live'
 import type { Plan } from '@shared/plan/plan'
 import { attemptOf, tallyOf } from '@shared/run/studies/repeat'
-import { type Design, lackingIn, roundsOf } from '@shared/run/studies/study'
+import { type Design, lackingSlots, roundsOf } from '@shared/run/studies/study'
 import type { Tally } from '@shared/vocabulary/studies'
 import { RunStudy, type RunStudyRequest } from '../run-study'
 
@@ -41,7 +41,7 @@ const designOf = (plan: Plan, text: string): Design<Tally> => ({
   endsOnFailure: true,
   variant: () => ({ plan, text }),
   agenda(soFar) {
-    const lacking = lackingIn(ONLY, roundsOf(ONLY, soFar))
+    const lacking = lackingSlots(ONLY, roundsOf(ONLY, soFar))
     return { next: lacking[0] ?? null, done: soFar.seeds.length - lacking.length, left: lacking.length }
   },
   combine: (soFar) =>

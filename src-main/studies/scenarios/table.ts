@@ -25,7 +25,7 @@ export function isAsWanted({ configuration, report }: ScenarioRun): boolean {
 }
 
 /** Formats the metrics that differ between the configurations, with their expected values. */
-export function keyFigures({ scenario, report }: ScenarioRun): string {
+export function differingFigures({ scenario, report }: ScenarioRun): string {
   return report.expectations
     .filter(({ metric }) => scenario.tells.metrics.includes(metric))
     .map((one) => texts.scenarios.figure(one.metric, observedText(one, report), one.expected, one.held === false))
@@ -96,7 +96,7 @@ export function formatScenarioRun(run: ScenarioRun): string {
   const { scenario, configuration, report } = run
   const mark = !report.valid ? '?' : isAsWanted(run) ? '✓' : '✗'
   const why = report.valid ? '' : `${invalidText(report)} `
-  return `${mark} ${pad(scenario.number)} ${configuration.padEnd(4)} ${padded(texts.results.headlines[headlineOf(report)], 12)} ${why}${translated(scenario.title)}  ${keyFigures(run)}`
+  return `${mark} ${pad(scenario.number)} ${configuration.padEnd(4)} ${padded(texts.results.headlines[headlineOf(report)], 12)} ${why}${translated(scenario.title)}  ${differingFigures(run)}`
 }
 
 /** Formats the number of a scenario. */

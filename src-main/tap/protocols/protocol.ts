@@ -31,7 +31,7 @@ export interface Conversation<R extends Request = Request> {
    * Returns how a request fails with an error; null = the protocol has no such error for this request. It changes no
    * state, so the tap may also call it only to ask.
    */
-  failure(request: R, error: CallError): Failure | null
+  failure(request: R, error: CallError): ErrorReply | null
   /**
    * What the service gets in place of a request that is lost, if earlier ones still wait. It makes the service send the
    * answers that it has buffered, and is not answered itself.
@@ -47,7 +47,7 @@ export interface Conversation<R extends Request = Request> {
 export const KEPT_BYTES_MAX = 65_536
 
 /** An error that leaves the caller and the service in the state which the real error would leave. */
-export interface Failure {
+export interface ErrorReply {
   /**
    * Returns what the service gets in place of the request, such as a statement that aborts the transaction. The tap calls
    * it once, within `requestBegan`. The reader then reports the service's reply as the answer to the request.
@@ -92,7 +92,7 @@ export interface MessageReader {
  * names none. Streams don't wait for each other, and their messages may interleave. A message belongs to one stream.
  */
 export interface CallListener<R extends Request = Request> {
-  requestBegan(request: R, place?: Place): void
+  requestBegan(request: R, place?: RequestPosition): void
   /** The message that is being read is a further part of the stream's latest request. Report it within its head. */
   requestContinued(stream: number): void
   requestEnded(stream?: number): void
@@ -110,7 +110,7 @@ export interface CallListener<R extends Request = Request> {
 }
 
 /** Where a request stands among the others. */
-export interface Place {
+export interface RequestPosition {
   stream?: number
   /** the same for all calls of one transaction, and for no others on the link. `Transactions` makes such numbers */
   transaction?: number | undefined

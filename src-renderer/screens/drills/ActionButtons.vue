@@ -10,7 +10,7 @@ import type { DrillAction } from '@shared/vocabulary/drills'
 import { t } from '../../i18n'
 import MenuBox from '../../parts/MenuBox.vue'
 import { drills } from '../../stores/drills'
-import { helpOf } from './actions'
+import { helpOfAction } from './actions'
 
 const props = defineProps<{ frame: LiveFrame | null; isOff: boolean }>()
 
@@ -54,7 +54,7 @@ const actionLabel = (action: DrillAction, node: string): string =>
             type="button"
             class="action"
             :disabled="isOff || items.length === 0"
-            :title="helpOf(action, drill?.brief)"
+            :title="helpOfAction(action, drill?.brief)"
           >
             {{ drillWords.actions[action] }}
           </button>
@@ -64,7 +64,7 @@ const actionLabel = (action: DrillAction, node: string): string =>
           type="button"
           class="action"
           :disabled="isOff"
-          :title="helpOf(action, drill?.brief)"
+          :title="helpOfAction(action, drill?.brief)"
           @click="press(action)"
         >
           {{ drillWords.actions[action] }}

@@ -10,7 +10,7 @@ import { t } from '../../i18n'
 import PanelBox from '../../parts/PanelBox.vue'
 import { drills } from '../../stores/drills'
 import { live } from '../../stores/live'
-import { helpOf } from './actions'
+import { helpOfAction } from './actions'
 
 const props = defineProps<{ drill: DrillBrief }>()
 const root = useTemplateRef('root')
@@ -84,7 +84,7 @@ const tools = computed(() => (props.drill.services > 0 ? t.drills.ofServices : t
         <ul class="bullets">
           <li v-for="action in drill.actions" :key="action">
             <strong>{{ drillWords.actions[action] }}</strong>
-            <span class="soft">{{ helpOf(action, drill) }}</span>
+            <span class="soft">{{ helpOfAction(action, drill) }}</span>
           </li>
         </ul>
       </PanelBox>

@@ -8,5 +8,5 @@ import type { DrillAction } from '@shared/vocabulary/drills'
 export const actionsOn = (what: Action['on'], capabilities: readonly Capability[] = []): DrillAction[] =>
   actionsFor(capabilities).filter((action) => drillActions[action].on === what)
 
-export const helpOf = (action: DrillAction, drill: DrillBrief | undefined): string =>
+export const helpOfAction = (action: DrillAction, drill: DrillBrief | undefined): string =>
   actionHelp(action, Boolean(drill?.services))

@@ -5,7 +5,7 @@ import type { LiveFrame } from '@shared/run/live'
 import { t } from '../../i18n'
 import FamilyGlyph from '../../parts/FamilyGlyph.vue'
 import { live } from '../../stores/live'
-import { activeFaults, faultText, faultTitle, measuredText, targetText } from './faults'
+import { activeFaults, faultLabel, faultTitle, measuredText, targetText } from './faults'
 
 const props = defineProps<{ faults: LiveFrame['faults'] }>()
 
@@ -33,7 +33,7 @@ const active = computed(() => activeFaults(props.faults))
           <th scope="row">
             <FamilyGlyph :family="fault.family" /> {{ fault.id }} <span class="soft">{{ targetText(fault) }}</span>
           </th>
-          <td>{{ faultText(fault) }}</td>
+          <td>{{ faultLabel(fault) }}</td>
           <td>
             <div class="flexible gap-1">
               <span class="cut-off">{{ measuredText(fault) || t.live.faultState[fault.state] }}</span>

@@ -12,7 +12,7 @@ import TimeStack from '../../charts/TimeStack.vue'
 import { t } from '../../i18n'
 import { isImportantChange, live } from '../../stores/live'
 import { WINDOW_MS, pointsOf } from '../../stores/liveHistory'
-import { faultText, targetText } from './faults'
+import { faultLabel, targetText } from './faults'
 
 const props = defineProps<{ frame: LiveFrame }>()
 
@@ -114,7 +114,7 @@ function leadership(): LaneSpan[] {
 /** Includes planned faults, so that the charts below keep their places when a fault begins. */
 function lanesOf(frame: LiveFrame): Omit<FaultLane, 'freeFromMs'>[] {
   const faults = frame.faults.map((fault) => ({
-    ...{ id: fault.id, fault: faultText(fault), family: fault.family, targets: [targetText(fault)] },
+    ...{ id: fault.id, fault: faultLabel(fault), family: fault.family, targets: [targetText(fault)] },
     planned: [fault.plannedFromMs, fault.plannedToMs] as [number, number],
     effective:
       fault.effectiveFromMs === null

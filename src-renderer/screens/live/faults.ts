@@ -19,7 +19,7 @@ export function faultsOnLinks(faults: readonly Fault[]): ReadonlyMap<string, str
   const texts = new Map<string, string>()
   for (const fault of activeFaults(faults)) {
     for (const { from, to } of fault.at.links) {
-      const [key, text] = [`${from}-${to}`, faultText(fault)]
+      const [key, text] = [`${from}-${to}`, faultLabel(fault)]
       texts.set(key, texts.has(key) ? `${texts.get(key)}, ${text}` : text)
     }
   }
@@ -62,7 +62,7 @@ export function currentOrNextFault({
 }
 
 /** Returns the kind and the main parameter, for example `fsync-slow 200ms`. */
-export const faultText = ({ fault, label }: Pick<Fault, 'fault' | 'label'>): string =>
+export const faultLabel = ({ fault, label }: Pick<Fault, 'fault' | 'label'>): string =>
   label === '' ? fault : `${fault} ${label}`
 
 /** Returns the affected links if there are only a few; otherwise the targets. */
@@ -82,5 +82,5 @@ export function measuredText({ size, measured }: Fault): string {
 /** Returns the full description for tooltips and screen readers. */
 export function faultTitle(fault: Fault): string {
   const measured = measuredText(fault)
-  return t.live.faultTitle(fault.id, faultText(fault), targetText(fault), measured === '' ? null : measured)
+  return t.live.faultTitle(fault.id, faultLabel(fault), targetText(fault), measured === '' ? null : measured)
 }

@@ -6,7 +6,7 @@ import { perSecond, trafficText } from '@shared/result/live/services'
 import { USERS } from '@shared/result/maps/call-layers'
 import type { Flow, MapFault, MapMoment } from '@shared/result/maps/service-map'
 import type { CallGraph } from '@shared/services/service'
-import { activeFaults, faultText } from './faults'
+import { activeFaults, faultLabel } from './faults'
 
 export const REQUEST_WIDTHS = ['24%', '19%', '24%', '33%']
 
@@ -17,7 +17,7 @@ export function mapOf(frame: LiveFrame): { graph: CallGraph; moment: MapMoment }
     const isCut = faultOf(fault.fault).takesOut({}) === 'links'
     return {
       ...fault.at,
-      text: faultText(fault),
+      text: faultLabel(fault),
       family: fault.family,
       size: fault.label,
       effect: isCut ? 'cut' : 'touched',

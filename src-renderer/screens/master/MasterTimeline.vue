@@ -11,7 +11,7 @@ import { t } from '../../i18n'
 import PanelBox from '../../parts/PanelBox.vue'
 import SendField from '../../parts/SendField.vue'
 import { master } from '../../stores/master'
-import { faultText } from '../live/faults'
+import { faultLabel } from '../live/faults'
 
 const props = defineProps<{ view: MasterView }>()
 
@@ -21,7 +21,7 @@ const lines = computed(() => {
     .filter(({ state }) => state === 'active' || state === 'over')
     .map((fault) => ({
       ...{ key: fault.id, what: 'fault', atMs: fault.fromMs ?? 0 },
-      text: say.fault(faultText(fault), grammar.series(fault.targets)),
+      text: say.fault(faultLabel(fault), grammar.series(fault.targets)),
     }))
   const entries = props.view.entries.map((entry, key) => ({
     ...{ key, what: entry.what, atMs: entry.atMs },

@@ -7,7 +7,7 @@ import { translated } from '@shared/languages/translated'
 import { clock, seconds } from '@shared/result/words/numbers'
 import { t } from '../../i18n'
 import { master } from '../../stores/master'
-import { faultText } from '../live/faults'
+import { faultLabel } from '../live/faults'
 
 const props = defineProps<{ view: MasterView }>()
 
@@ -37,7 +37,7 @@ const story = computed(() =>
         <ul class="divided" :aria-label="t.live.chart.faults">
           <li v-for="fault in view.faults" :key="fault.id" class="in-line gap-2" :data-state="fault.state">
             <span class="grow selectable">
-              {{ faultText(fault) }}
+              {{ faultLabel(fault) }}
               <span class="soft">{{ grammar.series(fault.targets) }} {{ translated(fault.reason) }}</span>
             </span>
             <span class="one-line" :class="fault.state === 'active' ? 'tone-weak' : 'soft'">
@@ -47,7 +47,7 @@ const story = computed(() =>
               v-if="fault.isAdded && fault.state === 'active'"
               type="button"
               class="action inline"
-              :aria-label="t.live.actions.end(faultText(fault))"
+              :aria-label="t.live.actions.end(faultLabel(fault))"
               @click="master.move({ kind: 'end-fault', id: fault.id })"
             >
               {{ t.live.end }}

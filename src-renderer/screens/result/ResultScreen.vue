@@ -4,7 +4,7 @@ import { computed, nextTick, onBeforeUnmount, watch } from 'vue'
 import { filmWords, words } from '@shared/languages'
 import { describeRun } from '@shared/result/describe'
 import { reportFormatNames } from '@shared/result/formats'
-import { partsOf } from '@shared/result/runs'
+import { runsOfStudy } from '@shared/result/runs'
 import { isDrill } from '@shared/run/drills/outages'
 import { had } from '@shared/run/report'
 import DocumentView from '../../document/DocumentView.vue'
@@ -73,7 +73,7 @@ async function showStory(): Promise<void> {
       <template #labels><RunLabels v-if="run" :run="run" /></template>
       <template #actions>
         <button v-if="whole" type="button" class="action" @click="result.open(whole.run)">
-          {{ t.repeat.all(partsOf(whole).length) }}
+          {{ t.repeat.all(runsOfStudy(whole).length) }}
         </button>
         <button v-if="hasStory" type="button" class="action" @click="showStory">{{ words.questions.why }}</button>
         <button

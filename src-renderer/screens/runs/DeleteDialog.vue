@@ -4,7 +4,7 @@ import { computed, ref, shallowRef } from 'vue'
 import type { Failure } from '@shared/api/contract'
 import { texts } from '@shared/languages'
 import { deletionOf } from '@shared/result/run-tree'
-import { type ListEntry, partsOf, studyKindOf } from '@shared/result/runs'
+import { type ListEntry, runsOfStudy, studyKindOf } from '@shared/result/runs'
 import { localTime, megabytes } from '@shared/result/words/numbers'
 import { t } from '../../i18n'
 import DialogBox from '../../parts/DialogBox.vue'
@@ -35,7 +35,7 @@ const isAllowed = computed(() => keepResults.value || deletion.value.needing.len
 
 function detailOf(entry: ListEntry): string {
   const kind = studyKindOf(entry)
-  return [...(kind ? [say.entry(kind, partsOf(entry).length)] : []), localTime(entry.started)].join(' · ')
+  return [...(kind ? [say.entry(kind, runsOfStudy(entry).length)] : []), localTime(entry.started)].join(' · ')
 }
 
 async function confirm(): Promise<void> {
@@ -86,7 +86,7 @@ function close(): void {
         <p>{{ say.needs(studyKindOf(study)!, study.title, count) }}</p>
         <label
           ><input v-model="wholes" type="checkbox" :value="study.run" :disabled="isDeleting" />
-          {{ say.whole(studyKindOf(study)!, partsOf(study).length) }}</label
+          {{ say.whole(studyKindOf(study)!, runsOfStudy(study).length) }}</label
         >
       </div>
     </div>

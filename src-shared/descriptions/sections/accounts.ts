@@ -9,7 +9,7 @@ import { type Description, forAll, type Service, type Value } from '../descripti
 import { DOLLAR, fill, namesIn, PLACEHOLDER, type PlaceholderContext, SECRET } from '../texts/placeholders'
 import { readText } from '../texts/texts'
 import { ACCOUNT } from './known-as'
-import { LOGIN, type Login, loginInUrl, type LoginKey, loginsInVariables } from './logins'
+import { LOGIN_VALUES, type Login, loginInUrl, type LoginKey, loginsInVariables } from './logins'
 
 const say = message.services.description
 
@@ -27,7 +27,7 @@ const password = text({ help: message.parts.help.password, maxLength: 200 })
 
 /** Reads `user`, `database` and `password` of a service into the values of its part. */
 export function readAccount(map: PlanMap, part: string, { values }: Description): void {
-  for (const key of LOGIN.filter((one) => map.has(one))) {
+  for (const key of LOGIN_VALUES.filter((one) => map.has(one))) {
     if (!Object.hasOwn(values, key)) map.source.error(map.at(key), say.notOfPart(key, part))
     const written = map.read(key, key === 'password' ? password : name)
     if (key === 'password' && written)
@@ -49,7 +49,7 @@ export function useAccountsOfCallers(
   const values = (part.description.values = { ...part.description.values })
   const line = textOf(values[ACCOUNTS])
   const checksPasswords = namesIn(line).includes('password')
-  const keys = (checksPasswords ? LOGIN : ACCOUNT).filter((key) => Object.hasOwn(values, key))
+  const keys = (checksPasswords ? LOGIN_VALUES : ACCOUNT).filter((key) => Object.hasOwn(values, key))
   const inUrls = texts.map((written) => loginInUrl(written, part.name))
   const logins = [...services.flatMap((caller) => (caller.part ? [] : loginsInVariables(caller, part))), ...inUrls]
   const named = logins.map((login) => accountOf(login, keys, part.name))

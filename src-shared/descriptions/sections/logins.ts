@@ -1,12 +1,12 @@
 /** Finds what the texts of a caller say about how it logs in to a part. */
 import type { Service } from '../description'
-import { assignmentsOf } from '../texts/command'
+import { leadingVariables } from '../texts/command'
 import { literally, namesIn } from '../texts/placeholders'
 import { ACCOUNT } from './known-as'
 
 /** The values of a part that its service can choose, and that its callers can name. */
-export const LOGIN = [...ACCOUNT, 'password'] as const
-export type LoginKey = (typeof LOGIN)[number]
+export const LOGIN_VALUES = [...ACCOUNT, 'password'] as const
+export type LoginKey = (typeof LOGIN_VALUES)[number]
 /** Each value is as it is written. null = the caller has one, but not in a form that is known here */
 export type Login = Partial<Record<LoginKey, string | null>>
 
@@ -39,7 +39,7 @@ export function loginInUrl(written: string, service: string): Login {
 export function loginsInVariables({ name: caller, description }: Service, part: Service): Login[] {
   const variables: Pairs = [
     ...Object.entries(description.env).map(([variable, { others }]) => [variable, others ?? ''] as const),
-    ...Object.entries(assignmentsOf(description.run[caller]?.others ?? '')),
+    ...Object.entries(leadingVariables(description.run[caller]?.others ?? '')),
   ]
   const address = new RegExp(String.raw`\$\{${part.name}(?:\.hosts?)?\}`)
   const offered = `\${${part.name}.password}`
@@ -70,7 +70,7 @@ function among(pairs: Pairs, prefix: string): Login {
     const word = new RegExp(`^${literally(prefix)}_?(?:${WORDS[key]})$`)
     return pairs.find(([name]) => word.test(plain(name)))?.[1]
   }
-  return defined(Object.fromEntries(LOGIN.map((key) => [key, valueOf(key)])))
+  return defined(Object.fromEntries(LOGIN_VALUES.map((key) => [key, valueOf(key)])))
 }
 
 /** Returns the fields of a query, or of a connection string such as `Server=…;User Id=shop` or `host=… user=shop`. */

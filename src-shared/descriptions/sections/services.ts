@@ -17,13 +17,13 @@ import {
   type ServiceCall,
   type Value,
 } from '../description'
-import { assignmentsOf } from '../texts/command'
+import { leadingVariables } from '../texts/command'
 import { knownNames, namesIn } from '../texts/placeholders'
 import { type PlaceholderNames, readCommand, readText } from '../texts/texts'
 import { useAccountsOfCallers } from './accounts'
 import { readAddress, readCalls, readHost } from './addresses'
 import { readAnswers } from './answers'
-import { LOGIN } from './logins'
+import { LOGIN_VALUES } from './logins'
 import { fields as common, readChildren, readNames, readTexts } from './nodes'
 import { linkOrigins, ORIGIN, originFormsOf, originOf } from './origins'
 import { type Parts, readPart } from './parts'
@@ -68,7 +68,7 @@ const KEYS = {
     'once',
     'after',
   ],
-  use: ['settings', ...LOGIN, 'seed'],
+  use: ['settings', ...LOGIN_VALUES, 'seed'],
   at: ['stop', 'start', 'env', 'cwd', 'calls', 'speaks', 'ready', 'readyWithin'],
   answers: ['host', 'delay'],
 } as const
@@ -201,7 +201,7 @@ const ELSEWHERE: Record<string, string> = {
 function offersOf(part: Description | undefined): Description['offers'] {
   const each = `\${${part?.client.port ?? MAIN_PORT}}`
   const hosts: Value = { kind: 'joined', each, isWithItself: true, separator: ',' }
-  const account = Object.entries(part?.values ?? {}).filter(([name]) => LOGIN.some((key) => key === name))
+  const account = Object.entries(part?.values ?? {}).filter(([name]) => LOGIN_VALUES.some((key) => key === name))
   return {
     hosts,
     ...Object.fromEntries(account),
@@ -319,7 +319,7 @@ function assignmentMeantBy({ source }: PlanMap, node: Node | null): string {
 
 /** Returns the number that a command or the environment gives as PORT, as a Procfile does. */
 function portIn(command: ByNode | undefined, env: Record<string, ByNode>): number | null {
-  const written = assignmentsOf(command?.others ?? '')['PORT'] ?? env['PORT']?.others ?? ''
+  const written = leadingVariables(command?.others ?? '')['PORT'] ?? env['PORT']?.others ?? ''
   return /^\d{1,5}$/.test(written) && Number(written) > 0 && Number(written) < 2 ** 16 ? Number(written) : null
 }
 

@@ -54,7 +54,7 @@ export function splitCommand(words: readonly string[]) {
 }
 
 /** Returns the variables before the program of a command, with their placeholders. */
-export const assignmentsOf = (text: string): Record<string, string> =>
+export const leadingVariables = (text: string): Record<string, string> =>
   isComplete(text) ? splitCommand(wordsOf(text)).env : {}
 
 /** The command of a service can write `$PORT`, as a Procfile does. */

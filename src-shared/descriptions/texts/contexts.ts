@@ -3,7 +3,7 @@ import type { PlanService } from '../../services/service'
 import { type Description, isApplication, isContainer, type Service, servicesOf } from '../description'
 import { ACCOUNTS, filledAccounts } from '../sections/accounts'
 import { addressText } from '../sections/addresses'
-import { LOGIN } from '../sections/logins'
+import { LOGIN_VALUES } from '../sections/logins'
 import { settingsOfPart } from '../sections/parts'
 import { MAIN_PORT } from '../sections/services'
 import type { SettingTexts } from '../sections/settings'
@@ -156,7 +156,8 @@ function offered(form: string, called: PlaceholderContext, reach: Reach): string
       const [port = '', part] = word.split('.')
       if (description.ports.includes(port) && knownNames(description).includes(word) && part !== 'public')
         return part === 'port' ? String(reach({ node, port }).port) : addressText(reach({ node, port }))
-      const isInUrl = /url$/i.test(form) && LOGIN.some((key) => key === word) && Object.hasOwn(description.values, word)
+      const isInUrl =
+        /url$/i.test(form) && LOGIN_VALUES.some((key) => key === word) && Object.hasOwn(description.values, word)
       return isInUrl ? encodeURIComponent(fill(`\${${word}}`, called, node)) : undefined
     },
   }

@@ -15,7 +15,7 @@ import { parseDuration } from '../../yaml/units'
 import { scaleOf } from '../variants/scale'
 import { type Description, forAll, isApplication, type Service, servicesAndSteps } from '../../descriptions/description'
 import { withoutPasswords, withoutSecret, withoutSecretSettings } from '../../descriptions/texts/found-secrets'
-import { assignmentsOf } from '../../descriptions/texts/command'
+import { leadingVariables } from '../../descriptions/texts/command'
 import { fill, namesIn } from '../../descriptions/texts/placeholders'
 import { variableOf } from '../../descriptions/texts/secrets'
 
@@ -157,7 +157,7 @@ const serviceNamed = (whole: Description, name: string): Service =>
 /** The lab has to know the port before the start, and an assignment in the command wins over `env`. */
 const isFixed = (description: Description, service: string, name: string): boolean =>
   name === 'PORT' ||
-  Object.hasOwn(assignmentsOf(serviceNamed(description, service).description.run[service]?.others ?? ''), name)
+  Object.hasOwn(leadingVariables(serviceNamed(description, service).description.run[service]?.others ?? ''), name)
 
 function isHarmless(description: Description, service: string, name: string, value: string): boolean {
   const usual = defaultOf(description, service, name)

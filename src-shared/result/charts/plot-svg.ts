@@ -2,7 +2,7 @@
  * Draws a plot as SVG, for the window and for HTML files. Text and axes take the colour of their surroundings; the
  * other colours are visible on light and dark grounds.
  */
-import type { Mark, Place, Plot } from './plot'
+import type { Mark, PlotPoint, Plot } from './plot'
 
 const WIDTH = 720
 const CHARACTER = 6.4
@@ -24,7 +24,7 @@ export function plotSvg(plot: Plot): string {
   const legend = legendRows(series, WIDTH - left)
   const top = TOP + legend.length * LINE + (y.name === '' ? 0 : LINE)
   const height = top + inner + BOTTOM
-  const at = ([px, py]: Place): [number, number] => [left + px * (WIDTH - left - 12), top + (1 - py) * inner]
+  const at = ([px, py]: PlotPoint): [number, number] => [left + px * (WIDTH - left - 12), top + (1 - py) * inner]
   const text = (px: number, py: number, anchor: string, words: string, more = ''): string =>
     `<text x="${round(px)}" y="${round(py)}" text-anchor="${anchor}"${more}>${escaped(words)}</text>`
   const parts = [
@@ -53,7 +53,7 @@ export function plotSvg(plot: Plot): string {
 
 function drawn(
   mark: Mark,
-  at: (place: Place) => [number, number],
+  at: (place: PlotPoint) => [number, number],
   text: (x: number, y: number, anchor: string, words: string, more?: string) => string,
 ): string {
   switch (mark.kind) {

@@ -9,16 +9,16 @@ import { duration, PERCENT, share } from '../words/numbers'
 import { logScale } from './chart'
 
 /** [x, y], each 0…1 */
-export type Place = readonly [number, number]
+export type PlotPoint = readonly [number, number]
 
 /** `series` is the index of its configuration, which determines the colour. */
 export type Mark =
-  | { kind: 'line'; series: number; points: readonly Place[]; isDashed?: true }
-  | { kind: 'point'; series: number; at: Place; title: string }
-  | { kind: 'box'; series: number; from: Place; to: Place }
+  | { kind: 'line'; series: number; points: readonly PlotPoint[]; isDashed?: true }
+  | { kind: 'point'; series: number; at: PlotPoint; title: string }
+  | { kind: 'box'; series: number; from: PlotPoint; to: PlotPoint }
   /** a cell of a heatmap; `strength` 0…1 determines its colour */
-  | { kind: 'cell'; from: Place; to: Place; strength: number; text: string; note: string }
-  | { kind: 'label'; at: Place; text: string }
+  | { kind: 'cell'; from: PlotPoint; to: PlotPoint; strength: number; text: string; note: string }
+  | { kind: 'label'; at: PlotPoint; text: string }
 
 export interface PlotAxis {
   name: string
@@ -303,8 +303,8 @@ function timeScale(curves: readonly Curve[]): { axis: PlotAxis; place(ms: number
 }
 
 /** @param height of a share of finished trials */
-function steps({ sorted, count }: Curve, place: (ms: number) => number, height: (done: number) => number): Place[] {
-  const points: Place[] = [[0, height(0)]]
+function steps({ sorted, count }: Curve, place: (ms: number) => number, height: (done: number) => number): PlotPoint[] {
+  const points: PlotPoint[] = [[0, height(0)]]
   for (let i = 0; i < sorted.length; i++)
     points.push([place(sorted[i]!), height(i / count)], [place(sorted[i]!), height((i + 1) / count)])
   return [...points, [1, height(sorted.length / count)]]

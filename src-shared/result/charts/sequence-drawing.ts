@@ -2,7 +2,7 @@
 import { texts } from '../../languages'
 import { type Markup, markup } from '../../markup'
 import { duration } from '../words/numbers'
-import { columnsOf, padded, widthOf } from '../words/width'
+import { terminalCells, padded, widthOf } from '../words/width'
 import type { Arrow, Sequence, SequenceRow } from './sequence'
 
 const LANE_COLUMNS_MAX = 16
@@ -29,7 +29,7 @@ function fitted(name: string, columns: number): string {
 
 const cut = (text: string, columns: number): string =>
   widthOf(text) > columns
-    ? `${columnsOf(text)
+    ? `${terminalCells(text)
         .slice(0, columns - 1)
         .join('')}…`
     : text

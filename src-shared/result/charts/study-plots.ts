@@ -9,15 +9,15 @@ import type {
   BreakingPoint,
   ComparedConfiguration,
   FigureResult,
-  Series,
+  MedianSeries,
   Spread,
   TriedValue,
 } from '../../run/studies/run-comparison'
 import { expectationLabel } from '../outcome'
 import { PERCENT } from '../words/numbers'
-import { endsOf, figureText, medianText, spreadText } from '../words/spread'
+import { medianBounds, figureText, medianText, spreadText } from '../words/spread'
 import { logScale, timeLabel, timeTicks } from './chart'
-import { gridPlot, type Mark, type Place, type Plot, type PlotAxis } from './plot'
+import { gridPlot, type Mark, type PlotPoint, type Plot, type PlotAxis } from './plot'
 
 const say = texts.studies.plots
 
@@ -56,10 +56,10 @@ function drawable(spread: Spread | null): { median: number; ends: number[] } | n
   const isMeasured = (value: number | null): value is number =>
     value !== null && value <= (spread?.failures?.above_ms ?? Infinity)
   if (!spread || !isMeasured(spread.median)) return null
-  return { median: spread.median, ends: [spread.median, ...[...(endsOf(spread) ?? [])].filter(isMeasured)] }
+  return { median: spread.median, ends: [spread.median, ...[...(medianBounds(spread) ?? [])].filter(isMeasured)] }
 }
 
-const rangeLine = (series: number, places: readonly Place[]): Mark => ({ kind: 'line', series, points: places })
+const rangeLine = (series: number, places: readonly PlotPoint[]): Mark => ({ kind: 'line', series, points: places })
 
 /** The figure against its price, with a point for each configuration. */
 export function tradeOffPlot({ configurations }: FigureResult): Plot | null {
@@ -165,13 +165,13 @@ export function seriesPlot({ configurations }: FigureResult, which: 'availabilit
   const metric = which === 'availability' ? 'availability' : 'response.max'
   const endMs = Math.max(...drawn.map(({ series }) => series.step_ms * series[which].length))
   const y = axisOf('', metric, which === 'availability' ? [0] : values)
-  const worstOf = (series: Series): number =>
+  const worstOf = (series: MedianSeries): number =>
     (which === 'availability' ? Math.min : Math.max)(...series[which].filter(isDrawn))
-  const linesOf = (series: Series): Place[][] =>
-    series[which].reduce<Place[][]>((lines, value, i, all) => {
+  const linesOf = (series: MedianSeries): PlotPoint[][] =>
+    series[which].reduce<PlotPoint[][]>((lines, value, i, all) => {
       if (!isDrawn(value)) return lines
       if (!isDrawn(all[i - 1] ?? null)) lines.push([])
-      lines.at(-1)!.push(...[i, i + 1].map((step): Place => [(step * series.step_ms) / endMs, y.place(value)]))
+      lines.at(-1)!.push(...[i, i + 1].map((step): PlotPoint => [(step * series.step_ms) / endMs, y.place(value)]))
       return lines
     }, [])
   return {
@@ -244,7 +244,7 @@ export function curvePlot(result: BreakingPoint, which: 'availability' | 'respon
         ? [{ kind: 'box', series: LOOK.other, from: [place(bounds[0]!), 0], to: [place(bounds[1]!), 1] } as const]
         : []),
       ...curves.flatMap((curve, series): Mark[] => {
-        const placeOf = ({ one, median }: (typeof curve)[number]): Place => [place(one), y.place(median)]
+        const placeOf = ({ one, median }: (typeof curve)[number]): PlotPoint => [place(one), y.place(median)]
         return [
           { kind: 'line', series, points: curve.map(placeOf) },
           ...curve.flatMap((point): Mark[] => [

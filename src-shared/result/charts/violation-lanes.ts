@@ -21,14 +21,14 @@ export interface LaneBar {
   isExplained: boolean
 }
 
-export interface Lane {
+export interface ClientLane {
   client: string
   /** by ascending start, without overlaps */
   bars: LaneBar[]
 }
 
 export interface Lanes {
-  lanes: Lane[]
+  lanes: ClientLane[]
   /** start and end times of all operations, ascending */
   momentsNs: number[]
 }
@@ -41,7 +41,7 @@ export function layOut({ operations, longest_order }: Violation): Lanes {
   momentsNs.sort((a, b) => a - b)
   const rank = new Map(momentsNs.map((atNs, index) => [atNs, index]))
   const shorten = shortenerFor(operations)
-  const lanes: Lane[] = []
+  const lanes: ClientLane[] = []
   for (const [position, operation] of operations.entries()) {
     const bar: LaneBar = {
       position,
@@ -130,7 +130,7 @@ export function laneLines(violation: Violation): string[] {
   return lanes.map((lane) => `  ${lane.client.padEnd(nameWidth)}  ${drawn(lane, momentsNs.length)}`)
 }
 
-function drawn({ bars }: Lane, moments: number): string {
+function drawn({ bars }: ClientLane, moments: number): string {
   const cells = Array.from({ length: moments * COLUMNS_A_MOMENT }, () => ' ')
   for (const { position, from, to } of bars) {
     const first = from * COLUMNS_A_MOMENT

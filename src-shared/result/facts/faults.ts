@@ -1,5 +1,5 @@
 /** The facts of each fault that took effect. Times are in ms since load start. */
-import { type Fault, faultKinds } from '../../plan/faults'
+import { type Fault, findFault } from '../../plan/faults'
 import type { BadRequests } from '../../run/figures/bad-requests'
 import { type FaultSpan, faultSpans, isIn } from '../../run/figures/fault-spans'
 import type { LinkPeriod, LinkResult, RequestImpact } from '../../run/figures/impact'
@@ -57,7 +57,7 @@ export function listFaultFacts(model: FactSource): FaultFacts[] {
     const span = spans.find(isOwn)
     return {
       ...{ id, result, record, ...force, span, delay },
-      definition: faultKinds.find(({ kind }) => kind === result.fault),
+      definition: findFault(result.fault),
       size: delay ?? valueOf('status'),
       isOnLeader: leader !== undefined,
       newLeader: leader && findNewLeader(leader, force, timeline),

@@ -1,5 +1,5 @@
 /** Whether and when service came back after each fault. */
-import { faultKinds } from '../../plan/faults'
+import { findFault } from '../../plan/faults'
 import type { FaultResult, Report } from '../../run/report'
 
 /** How service recovered from a fault. `ms` counts from the fault's effect, or from `sinceMs`. */
@@ -54,7 +54,7 @@ export function atPrecision(ms: number, { goodput }: Pick<Report, 'goodput'>): n
  * can't recover while it has too much load.
  */
 function startOf({ fault, effective_ms, undone_ms }: FaultResult): number | null {
-  const isLoad = faultKinds.some(({ kind, family }) => kind === fault && family === 'traffic')
+  const isLoad = findFault(fault)?.family === 'traffic'
   return isLoad ? (undone_ms ?? effective_ms) : effective_ms
 }
 

@@ -4,7 +4,7 @@
  * through a box.
  */
 import type { CallGraph } from '../../services/service'
-import { inLayers, type Route, type Slot, USERS } from './call-layers'
+import { inLayers, type MapRoute, type LayerSlot, USERS } from './call-layers'
 import type { Point, Size } from './ring-geometry'
 
 export const REPLICA_PX = 8
@@ -39,7 +39,7 @@ export interface Box extends Point, Size {
   replicas: (Point & { id: string })[]
 }
 
-export interface CallPlace extends Pick<Route, 'from' | 'to' | 'isBackward'> {
+export interface CallPlace extends Pick<MapRoute, 'from' | 'to' | 'isBackward'> {
   path: string
   /** corners of the arrowhead at the called service */
   arrow: string
@@ -60,7 +60,7 @@ export interface CallPlaces extends Size {
 export function placeServices(graph: CallGraph, size: Size, hasLabels = true): CallPlaces {
   const { layers, routes } = inLayers(graph)
   const nodesOf = (name: string): readonly string[] => graph.services.find((one) => one.name === name)?.nodes ?? []
-  const sizeOf = ({ name }: Slot): Size =>
+  const sizeOf = ({ name }: LayerSlot): Size =>
     name === null ? { width: 0, height: LANE_PX } : name === USERS ? USERS_SIZE : boxSize(name, nodesOf(name).length)
   const widths = layers.map((layer) => Math.max(...layer.map((slot) => sizeOf(slot).width)))
   const gapPx = within(
@@ -82,9 +82,9 @@ export function placeServices(graph: CallGraph, size: Size, hasLabels = true): C
   })
 
   /** Spreads the links of a box along its side, in the order of their other ends. */
-  const portOf = (route: Route, end: 0 | -1): number => {
+  const portOf = (route: MapRoute, end: 0 | -1): number => {
     const slot = route.slots.at(end)!
-    const next = ({ slots }: Route): number => middles.get(slots.at(end === 0 ? 1 : -2)!)!
+    const next = ({ slots }: MapRoute): number => middles.get(slots.at(end === 0 ? 1 : -2)!)!
     const all = routes.filter(({ slots }) => slots.at(end) === slot).toSorted((a, b) => next(a) - next(b))
     const stepPx = Math.min(PORT_STEP_PX, (sizeOf(slot).height - 4) / all.length)
     return middles.get(slot)! + (all.indexOf(route) - (all.length - 1) / 2) * stepPx
@@ -130,7 +130,7 @@ function boxAt(name: string, nodes: readonly string[], frame: Point & Size): Box
 }
 
 /** Returns the middle of each slot, with the widest gap between rows that fits. */
-function placeRows(layers: readonly Slot[][], heightOf: (slot: Slot) => number, availablePx: number) {
+function placeRows(layers: readonly LayerSlot[][], heightOf: (slot: LayerSlot) => number, availablePx: number) {
   for (let gapPx = ROW_GAP_PX.max; ; gapPx -= 8) {
     const middles = aligned(layers, heightOf, gapPx)
     const edges = [...middles].flatMap(([slot, y]) => [y - heightOf(slot) / 2, y + heightOf(slot) / 2])
@@ -142,7 +142,11 @@ function placeRows(layers: readonly Slot[][], heightOf: (slot: Slot) => number, 
 }
 
 /** Moves each slot towards the mean of its neighbours, as far as the order and the gaps of its layer allow. */
-function aligned(layers: readonly Slot[][], heightOf: (slot: Slot) => number, gapPx: number): Map<Slot, number> {
+function aligned(
+  layers: readonly LayerSlot[][],
+  heightOf: (slot: LayerSlot) => number,
+  gapPx: number,
+): Map<LayerSlot, number> {
   const middles = new Map(layers.flat().map((slot) => [slot, 0]))
   for (let round = 0; round < ALIGNMENTS; round++)
     for (const layer of round % 2 === 0 ? layers : layers.toReversed()) {
@@ -171,7 +175,7 @@ function ascendingFit(values: readonly number[]): number[] {
 type Line = Omit<CallPlace, 'label'> & { spots: Point[] }
 
 /** @param corners where it enters and leaves each column, from left to right */
-function lineOf({ from, to, isBackward }: Route, corners: readonly Point[]): Line {
+function lineOf({ from, to, isBackward }: MapRoute, corners: readonly Point[]): Line {
   const tip = corners.at(isBackward ? 0 : -1)!
   const base = { x: tip.x + (isBackward ? ARROW_PX : -ARROW_PX), y: tip.y }
   const through = corners.map((corner) => (corner === tip ? base : corner))

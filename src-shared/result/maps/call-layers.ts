@@ -8,28 +8,28 @@ import type { CallGraph } from '../../services/service'
 export const USERS = '(users)'
 
 /** A place in a layer: a service, the users, or the lane of a link that passes the layer. */
-export interface Slot {
+export interface LayerSlot {
   /** null = a lane */
   name: string | null
   layer: number
   /** its neighbours in the layer before, and in the next one */
-  left: Slot[]
-  right: Slot[]
+  left: LayerSlot[]
+  right: LayerSlot[]
 }
 
-export interface Route {
+export interface MapRoute {
   from: string
   to: string
   /** one in each layer that it touches, from left to right */
-  slots: Slot[]
+  slots: LayerSlot[]
   /** the caller is at the right, because the link closes a cycle */
   isBackward: boolean
 }
 
 export interface Layers {
   /** each from top to bottom */
-  layers: Slot[][]
-  routes: Route[]
+  layers: LayerSlot[][]
+  routes: MapRoute[]
 }
 
 const SWEEPS = 8
@@ -43,14 +43,14 @@ export function inLayers({ services, entries }: CallGraph): Layers {
       depths.set(name, 1 + Math.max(0, ...links.flatMap(({ ends }) => (ends[1] === name ? depthOf(ends[0]) : []))))
     return depths.get(name)!
   }
-  const layers: Slot[][] = []
-  const slotIn = (layer: number, name: string | null): Slot => {
+  const layers: LayerSlot[][] = []
+  const slotIn = (layer: number, name: string | null): LayerSlot => {
     const slot = { name, layer, left: [], right: [] }
     ;(layers[layer] ??= []).push(slot)
     return slot
   }
   const named = new Map(names.map((name) => [name, slotIn(depthOf(name), name)]))
-  const routes = links.map(({ ends, ...link }): Route => {
+  const routes = links.map(({ ends, ...link }): MapRoute => {
     const [first, last] = [named.get(ends[0])!, named.get(ends[1])!]
     const lanes = Array.from({ length: last.layer - first.layer - 1 }, (_, i) => slotIn(first.layer + 1 + i, null))
     const slots = [first, ...lanes, last]
@@ -65,7 +65,7 @@ export function inLayers({ services, entries }: CallGraph): Layers {
 
 /** Returns all links with their left and right ends. A search from the users finds those that close a cycle. */
 function withoutCycles(callers: readonly { name: string; calls: readonly string[] }[]) {
-  const links: (Omit<Route, 'slots'> & { ends: [string, string] })[] = []
+  const links: (Omit<MapRoute, 'slots'> & { ends: [string, string] })[] = []
   const seen = new Set<string>()
   const visit = (from: string, path: readonly string[]): void => {
     if (seen.has(from)) return
@@ -82,7 +82,7 @@ function withoutCycles(callers: readonly { name: string; calls: readonly string[
 }
 
 /** Sorts each layer by the mean position of its neighbours, back and forth, and returns the best order found. */
-function untangled(first: Slot[][]): Slot[][] {
+function untangled(first: LayerSlot[][]): LayerSlot[][] {
   let [best, layers] = [first, first]
   for (let sweep = 0; sweep < SWEEPS && crossings(best) > 0; sweep++) {
     layers = layers.map((layer) => [...layer])
@@ -102,22 +102,23 @@ function untangled(first: Slot[][]): Slot[][] {
   return best
 }
 
-function swapNeighbours(layers: Slot[][]): void {
+function swapNeighbours(layers: LayerSlot[][]): void {
   for (const layer of layers)
     for (let i = 1; i < layer.length; i++) {
       const [upper, lower] = [layer[i - 1]!, layer[i]!]
-      const cost = (a: Slot, b: Slot): number => crossed(a, b, 'left', layers) + crossed(a, b, 'right', layers)
+      const cost = (a: LayerSlot, b: LayerSlot): number =>
+        crossed(a, b, 'left', layers) + crossed(a, b, 'right', layers)
       if (cost(lower, upper) < cost(upper, lower)) layer.splice(i - 1, 2, lower, upper)
     }
 }
 
 /** Returns how often links cross between the layers. */
-export const crossings = (layers: readonly Slot[][]): number =>
+export const crossings = (layers: readonly LayerSlot[][]): number =>
   layers
     .flatMap((layer) => layer.flatMap((upper, i) => layer.slice(i + 1).map((lower) => [upper, lower] as const)))
     .reduce((sum, [upper, lower]) => sum + crossed(upper, lower, 'right', layers), 0)
 
-function crossed(upper: Slot, lower: Slot, side: 'left' | 'right', layers: readonly Slot[][]): number {
-  const placeOf = (slot: Slot): number => layers[slot.layer]!.indexOf(slot)
+function crossed(upper: LayerSlot, lower: LayerSlot, side: 'left' | 'right', layers: readonly LayerSlot[][]): number {
+  const placeOf = (slot: LayerSlot): number => layers[slot.layer]!.indexOf(slot)
   return upper[side].reduce((sum, a) => sum + lower[side].filter((b) => placeOf(a) > placeOf(b)).length, 0)
 }

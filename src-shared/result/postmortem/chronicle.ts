@@ -1,7 +1,7 @@
 /** The timeline of a postmortem, as a table and as a picture. Its sentences name roles, and never people. */
 import { drillWords, grammar, texts } from '../../languages'
 import { translated } from '../../languages/translated'
-import { type Debrief, type DrillEntry, entriesOf, type Entry } from '../../run/drills/drill'
+import { type Debrief, type DrillEntry, entriesOf, type DrillLogEntry } from '../../run/drills/drill'
 import { roleNames, type Roles } from '../../run/drills/game-day'
 import type { DrillModel, ServiceHistory } from '../../run/drills/outages'
 import type { Timeline } from '../../run/timeline'
@@ -54,7 +54,7 @@ function actor(role: keyof Roles, atMs: number, { entries }: Debrief): string {
   return say.actors[roles?.[role] ? role : 'team']
 }
 
-const lines: { [W in DrillEntry['what']]: (entry: Entry<W>, drill: Debrief) => Line | null } = {
+const lines: { [W in DrillEntry['what']]: (entry: DrillLogEntry<W>, drill: Debrief) => Line | null } = {
   begun: () => null,
   ready: () => null,
   look: () => null,

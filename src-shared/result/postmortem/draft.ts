@@ -1,7 +1,7 @@
 /** Drafts the texts of a postmortem. A draft says only what was seen, and names no cause for a recovery. */
 import { grammar, texts } from '../../languages'
 import { translated } from '../../languages/translated'
-import { type Observation, observationsOf, type Seen, WATCHED_MS } from '../../run/drills/aftereffects'
+import { type ActionObservation, observationsOf, type Aftereffect, WATCHED_MS } from '../../run/drills/aftereffects'
 import { type Debrief, entriesOf } from '../../run/drills/drill'
 import { type ServiceHistory, totalOf } from '../../run/drills/outages'
 import type { WrittenPart } from '../../run/drills/postmortem'
@@ -11,7 +11,7 @@ import { actionName, faultText, roughly, tenths } from './words'
 
 const say = texts.postmortems.draft
 
-const HELPFUL: readonly Seen['kind'][] = ['recovered', 'better']
+const HELPFUL: readonly Aftereffect['kind'][] = ['recovered', 'better']
 
 /** Returns plain texts. A line that begins with "- " is an item of a list. */
 export function draftOf(drill: Debrief, history: ServiceHistory): Record<WrittenPart, string> {
@@ -70,8 +70,8 @@ function causes({ cause }: Debrief, { faults }: ServiceHistory): string {
   return [cause === null ? '' : translated(cause), items(injected)].filter(Boolean).join('\n\n') || say.noFault
 }
 
-function observationText({ actions, seen, lasting, begun, ended }: Observation): string {
-  const quoted = (some: Observation['actions']): string[] => some.map((one) => say.action(actionName(one)))
+function observationText({ actions, seen, lasting, begun, ended }: ActionObservation): string {
+  const quoted = (some: ActionObservation['actions']): string[] => some.map((one) => say.action(actionName(one)))
   const isChange = !['same', 'healthy', 'unseen'].includes(seen.kind)
   const besides = [
     ...(actions.length > 1 && isChange ? [say.together] : []),

@@ -22,7 +22,7 @@ import {
   type Section,
   section,
   table,
-  type Text,
+  type RichText,
   warning,
 } from '../document'
 import { reasonText } from '../words/logs'
@@ -131,7 +131,7 @@ function impact({ drill, badRequests = [] }: DrillModel, history: ServiceHistory
 
 function detection({ signals, entries }: Debrief, { impact: whole, fromMs }: ServiceHistory): Block {
   const signMs = whole?.fromMs
-  const timed = (atMs: number | undefined): Text => {
+  const timed = (atMs: number | undefined): RichText => {
     if (atMs === undefined) return say.detection.none
     const at = { kind: 'moment', atMs: tenths(atMs) } as const
     if (signMs === undefined || atMs === signMs) return at

@@ -1,7 +1,7 @@
 /** Phrases that the parts of a postmortem share. */
 import { drillWords, grammar, texts, words } from '../../languages'
 import { isAdded } from '../../plan/templates/drill-actions'
-import type { Entry } from '../../run/drills/drill'
+import type { DrillLogEntry } from '../../run/drills/drill'
 import type { TrueFault } from '../../run/drills/true-faults'
 import { duration } from '../words/numbers'
 
@@ -22,4 +22,5 @@ export function faultText({ id, fault, cause, nodes }: TrueFault): string {
 }
 
 /** Returns for example "Restart cache". */
-export const actionName = ({ action, node }: Entry<'action'>): string => `${drillWords.actions[action]} ${node}`.trim()
+export const actionName = ({ action, node }: DrillLogEntry<'action'>): string =>
+  `${drillWords.actions[action]} ${node}`.trim()

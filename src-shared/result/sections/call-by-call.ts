@@ -22,7 +22,7 @@ import {
   section,
   strong,
   table,
-  type Text,
+  type RichText,
 } from '../document'
 import { count, duration } from '../words/numbers'
 
@@ -90,7 +90,7 @@ function blocksOf(finding: EffectFinding, { report, planText, planPaths }: Shown
   ])
 }
 
-const details = (id: string, summary: Text[], blocks: Block[]): Block => ({ kind: 'details', id, summary, blocks })
+const details = (id: string, summary: RichText[], blocks: Block[]): Block => ({ kind: 'details', id, summary, blocks })
 
 const effectName = ({ kind, at, name }: Effect): string => say.effects[kind](name, at)
 

@@ -1,7 +1,7 @@
 /** Why it happened: the diagnosis of each incident. */
 import { texts, words } from '../../languages'
 import { translated } from '../../languages/translated'
-import type { Evidence, Finding, Incident, TruthRow } from '../../run/figures/diagnosis'
+import type { Evidence, DiagnosisFinding, Incident, TruthRow } from '../../run/figures/diagnosis'
 import { had, type ReportModel } from '../../run/report'
 import { countBadIn, type Timeline } from '../../run/timeline'
 import {
@@ -18,12 +18,12 @@ import {
   strong,
   table,
   type Table,
-  type Text,
+  type RichText,
   toned,
 } from '../document'
 import { duration, moment, PERCENT } from '../words/numbers'
 
-type Advice = (finding: Finding) => string[]
+type Advice = (finding: DiagnosisFinding) => string[]
 
 /** The diagnosis is measured to be right only for clusters. Services have their facts instead. */
 export function diagnosis(model: ReportModel): Section | null {
@@ -75,7 +75,7 @@ function badIn({ bins }: Timeline, fromMs: number, toMs: number): number {
 }
 
 /** "Slow disk: n3" */
-function causeText(finding: Finding): string {
+function causeText(finding: DiagnosisFinding): string {
   const [cause, place] = [words.diagnosis.causes[finding.cause], placeText(finding)]
   return place === '' ? cause : texts.grammar.labelled(cause, place)
 }
@@ -122,7 +122,7 @@ function incidentDetails(incident: Incident, index: number, remediesOf: Advice, 
 }
 
 /** @param earlier advice of the same incident, which is not repeated */
-function findingBlocks(finding: Finding, all: readonly string[], earlier: readonly string[]): Block[] {
+function findingBlocks(finding: DiagnosisFinding, all: readonly string[], earlier: readonly string[]): Block[] {
   const say = words.diagnosis
   const remedies = all.filter((remedy) => !earlier.includes(remedy))
   const known = say.known(
@@ -137,7 +137,7 @@ function findingBlocks(finding: Finding, all: readonly string[], earlier: readon
 }
 
 const evidenceList = (evidence: readonly Evidence[]): Block =>
-  list(evidence.map((one): Text => [`${evidenceText(one)} `, { kind: 'moment', atMs: one.atMs }]))
+  list(evidence.map((one): RichText => [`${evidenceText(one)} `, { kind: 'moment', atMs: one.atMs }]))
 
 /** "slowest fsync of n3: 59.4 ms, baseline 2 ms" */
 export function evidenceText({ what, value, usual, unit }: Evidence): string {
@@ -161,7 +161,7 @@ const arrows = (text: string): string => text.replaceAll('->', '→')
 const PLACES_MAX = 4
 
 /** Lists the affected nodes and links. Of a long list it names the first ones and the number of the others. */
-export function placeText({ nodes, links, detail }: Pick<Finding, 'nodes' | 'links' | 'detail'>): string {
+export function placeText({ nodes, links, detail }: Pick<DiagnosisFinding, 'nodes' | 'links' | 'detail'>): string {
   const places = [...nodes, ...links]
   const named =
     places.length > PLACES_MAX

@@ -18,7 +18,7 @@ import {
   section,
   strong,
   table,
-  type Text,
+  type RichText,
 } from '../document'
 import { type RunFacts, sumRequests } from '../facts/facts'
 import { type BadGroup, type FaultFacts, overlapping } from '../facts/faults'
@@ -45,7 +45,7 @@ interface Story extends FaultSpan {
   lines: ProcessLine[]
 }
 
-type Step = [atMs: number, what: Text]
+type Step = [atMs: number, what: RichText]
 
 export function course(model: ReportModel, { faults }: RunFacts): Section | null {
   const { report } = model
@@ -109,7 +109,7 @@ function proofOf({ lines }: Story, { report }: ReportModel): Inline[][] {
   return had(report, 'raft') ? [] : lines.filter(readsAsTrouble).slice(0, 1).map(quoted)
 }
 
-function summaryOf(story: Story, faults: number, model: ReportModel): Text {
+function summaryOf(story: Story, faults: number, model: ReportModel): RichText {
   const { fault, bad, earlier } = story
   if (bad === null || (bad.length === 0 && earlier.length > 0)) return say.withoutCounts(faults)
   if (bad.length === 0) return say.harmless

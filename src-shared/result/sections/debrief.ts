@@ -4,7 +4,17 @@ import { translated } from '../../languages/translated'
 import { isAdded } from '../../plan/templates/drill-actions'
 import type { Debrief, DrillEntry } from '../../run/drills/drill'
 import type { ReportModel } from '../../run/report'
-import { type Cell, columnsOf, facts, type Figure, note, type Section, section, table, type Text } from '../document'
+import {
+  type Cell,
+  columnsOf,
+  facts,
+  type Figure,
+  note,
+  type Section,
+  section,
+  table,
+  type RichText,
+} from '../document'
 import { scoreTone } from '../runs'
 import { entryText } from '../words/drill-words'
 import { moment } from '../words/numbers'
@@ -103,7 +113,7 @@ export function damage({ drill, report }: ReportModel): Section | null {
 
 interface Moment {
   atMs: number
-  what: Text
+  what: RichText
   question: string
 }
 
@@ -113,7 +123,7 @@ export function story({ drill }: ReportModel): Section | null {
   const moments: Moment[] = [
     ...drill.truth.map(({ fault, nodes, fromMs, id }) => ({
       atMs: fromMs,
-      what: [{ kind: 'fault', id }, say.story.fault(fault, grammar.and(nodes))] as Text,
+      what: [{ kind: 'fault', id }, say.story.fault(fault, grammar.and(nodes))] as RichText,
       question: '',
     })),
     ...drill.signals.map(({ atMs, kind, text, evidence }) => ({

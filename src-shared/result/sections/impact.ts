@@ -15,7 +15,7 @@ import {
   section,
   signed,
   table,
-  type Text,
+  type RichText,
 } from '../document'
 import { count, duration, NONE, PERCENT } from '../words/numbers'
 import { realEndSentences } from '../words/real-ends'
@@ -91,7 +91,7 @@ const MOSTLY = 0.5
 /** Answers are slow if their median is this many times that of the baseline, and this much longer. */
 const SLOW = { times: 3, moreMs: 100 }
 
-function cellOf(own: RequestImpact, usual: RequestImpact | undefined, objective: number): Text {
+function cellOf(own: RequestImpact, usual: RequestImpact | undefined, objective: number): RichText {
   const { availability, response_ms: times, error } = own
   const unsent = own.unsent === undefined ? [] : [say.unsent(count(own.unsent))]
   if (availability === null) return unsent[0] ?? NONE

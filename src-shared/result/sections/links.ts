@@ -14,7 +14,7 @@ import {
   type Section,
   section,
   table,
-  type Text,
+  type RichText,
 } from '../document'
 import { byteCount, factor, NONE } from '../words/numbers'
 import { waitClause } from '../words/waits'
@@ -51,7 +51,7 @@ const NOTABLE = 1.5
  */
 const chanceOfMix = (before: number, during: number): number => Math.exp(4 * Math.sqrt(1 / before + 1 / during))
 
-function cellOf(period: LinkPeriod, link: LinkResult): Text {
+function cellOf(period: LinkPeriod, link: LinkResult): RichText {
   const { used_by: usedBy, periods } = link
   const { requests, connections, unseen: why } = period
   if (requests === 0) return NONE

@@ -2,7 +2,7 @@
 import { texts, words } from '../../languages'
 import { isAbout } from '../../languages/message'
 import { translated } from '../../languages/translated'
-import type { Gate } from '../../run/figures/fidelity'
+import type { FidelityGate } from '../../run/figures/fidelity'
 import { had, hadLoad, ranElsewhere, type Report, type ReportModel } from '../../run/report'
 import type { Deciles } from '../../stats/quantiles'
 import {
@@ -16,7 +16,7 @@ import {
   type Section,
   section,
   table,
-  type Text,
+  type RichText,
   toned,
 } from '../document'
 import { objectivesOf } from '../outcome'
@@ -27,7 +27,7 @@ export function validity({ report }: ReportModel): Section | null {
   const say = words.validity
   if (!hadLoad(report)) return section('validity', say.title, [list(report.invalid.map(translated))])
   const { gates } = report.fidelity
-  const value = ({ unit }: Gate, of: number | null): string => (unit === 'ms' ? duration(of) : count(of))
+  const value = ({ unit }: FidelityGate, of: number | null): string => (unit === 'ms' ? duration(of) : count(of))
   const checks = gates.map((gate) => [
     say.checks[gate.gate],
     value(gate, gate.measured),
@@ -71,7 +71,7 @@ export function overhead({ report }: ReportModel): Section | null {
 }
 
 /** Median with the 10th to 90th percentile. */
-const spread = ({ p10, p50, p90 }: Deciles): Text => [
+const spread = ({ p10, p50, p90 }: Deciles): RichText => [
   duration(p50),
   { kind: 'note', text: words.overhead.range(duration(p10), duration(p90)) },
 ]

@@ -2,7 +2,7 @@
 import { grammar, texts } from '../../languages'
 import { rankOf, type ServiceFact, type ServiceFacts } from '../../run/figures/service-facts'
 import { ranElsewhere, type ReportModel } from '../../run/report'
-import { type Block, code, list, note, paragraph, type Section, section, strong, type Text } from '../document'
+import { type Block, code, list, note, paragraph, type Section, section, strong, type RichText } from '../document'
 import { count, seconds } from '../words/numbers'
 
 const say = texts.serviceFacts
@@ -47,7 +47,7 @@ export const mostImportant = (all: readonly ServiceFacts[], most: number): Servi
 const timeText = (ms: number): string => seconds(ms, 1)
 const endText = (ms: number | null): string | null => (ms === null ? null : timeText(ms))
 
-export function factText(fact: ServiceFact): Text {
+export function factText(fact: ServiceFact): RichText {
   const [{ service }, at] = [fact, timeText(fact.at_ms)]
   switch (fact.kind) {
     case 'exited': {

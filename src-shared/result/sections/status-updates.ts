@@ -1,6 +1,6 @@
 /** What a team told the others during a game day, beside what was true at that moment. The wording is never judged. */
 import { drillWords, grammar, texts } from '../../languages'
-import type { Entry } from '../../run/drills/drill'
+import type { DrillLogEntry } from '../../run/drills/drill'
 import { goodShare, isDrill, type Outage, ServiceHistory, SETTLED_MS, totalOf } from '../../run/drills/outages'
 import type { ReportModel } from '../../run/report'
 import { withoutControls } from '../../visible'
@@ -10,7 +10,7 @@ import { duration, roughShare } from '../words/numbers'
 
 const say = texts.postmortems.updates
 
-type Said = Entry<'status' | 'severity'>
+type Said = DrillLogEntry<'status' | 'severity'>
 
 export function statusUpdates(model: ReportModel): Section | null {
   if (!isDrill(model) || !model.drill.isGameDay || model.drill.void?.kind === 'early') return null

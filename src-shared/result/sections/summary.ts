@@ -20,7 +20,7 @@ import {
   type Section,
   section,
   table,
-  type Text,
+  type RichText,
   toned,
   warning,
 } from '../document'
@@ -106,7 +106,7 @@ function unmet(report: Report): Block[] {
   const all = [false, null].flatMap((answer) => report.expectations.filter(({ held }) => held === answer))
   const items = all
     .slice(0, UNMET_MAX)
-    .map((one): Text => [
+    .map((one): RichText => [
       resultOf(one),
       ` · ${translated(plainItem(one, report))} `,
       { kind: 'note', text: `(${one.metric})` },

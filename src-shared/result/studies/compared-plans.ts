@@ -7,7 +7,7 @@ import { parsePlan } from '../../plan/parse'
 import { type PlanDifference, shortNames } from '../../plan/variants/difference'
 import type { Systems } from '../../descriptions/in-plan'
 import { letterOf } from '../charts/shared-timeline'
-import { type Cell, code, strong, table, type Table, type Text } from '../document'
+import { type Cell, code, strong, table, type Table, type RichText } from '../document'
 import { brokenText } from '../words/figure-names'
 
 const say = words.comparison
@@ -65,7 +65,7 @@ export function differencesTable(
   return table('differences', [say.planValue, ...letters], rows, say.differencesTitle)
 }
 
-export const comparedFact = (letter: string, title: string, iso: string, id: string): Text => [
+export const comparedFact = (letter: string, title: string, iso: string, id: string): RichText => [
   strong(letter),
   ` ${title}, `,
   { kind: 'time', iso },

@@ -3,7 +3,7 @@ import { configurationWords, texts, words } from '../../languages'
 import { translated } from '../../languages/translated'
 import type { PlannedFault } from '../../plan/faults/planned'
 import type { RepeatedExpectation } from '../../run/studies/repeat'
-import type { FigureResult, Measured, Spread } from '../../run/studies/run-comparison'
+import type { FigureResult, MeasuredVariant, Spread } from '../../run/studies/run-comparison'
 import { type Block, type Cell, type Inline, note, table, type Table, type Tone } from '../document'
 import { plainLimit } from '../opening/expectations'
 import { expectationLabel, headlineOf, headlineTones } from '../outcome'
@@ -21,7 +21,7 @@ const GLANCE_FIGURES_MAX = 4
  * The table of the first page. It has the first figure, the expectations that were not always met,
  * and the other figures if their medians differ.
  */
-export function glanceBlocks<M extends Measured>(
+export function glanceBlocks<M extends MeasuredVariant>(
   heading: string,
   all: readonly M[],
   figuresOf: (one: M) => (Spread | null)[],
@@ -67,7 +67,7 @@ function medianCell(spread: Spread | null | undefined): Inline[] | null {
 }
 
 /** A row for each configuration; a column for each expectation, and for each figure that no expectation has. */
-export function resultTable<M extends Measured>(
+export function resultTable<M extends MeasuredVariant>(
   heading: string,
   all: readonly M[],
   figuresOf: (one: M) => (Spread | null)[],
@@ -130,7 +130,7 @@ export function pairBlocks({ pairs, by, difference }: FigureResult): Block[] {
   ]
 }
 
-export function runTable(all: readonly Measured[]): Table | null {
+export function runTable(all: readonly MeasuredVariant[]): Table | null {
   const { verdict, run, seed, reason } = texts.repeats.runColumns
   const runs = all.flatMap(({ name, runs: own }) => own.map((one) => ({ ...one, name })))
   if (runs.length === 0) return null

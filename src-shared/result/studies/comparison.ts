@@ -9,7 +9,7 @@ import type {
   BreakingPoint,
   ComparedConfiguration,
   FigureResult,
-  Measured,
+  MeasuredVariant,
   Spread,
   TriedValue,
 } from '../../run/studies/run-comparison'
@@ -34,7 +34,7 @@ import { duration } from '../words/numbers'
 import { glanceBlocks, pairBlocks, resultTable, runTable } from './comparison-tables'
 import { describeConfigurations, settingsTable } from './configurations'
 import { decidingFigure, figureAnswer } from './figure-answer'
-import { type Answer, drawn, firstPage } from './first-page'
+import { type StudyHeadline, drawn, firstPage } from './first-page'
 
 const say = texts.studies.document
 const answers = texts.comparisonAnswers
@@ -121,7 +121,7 @@ function describeSearch(result: BreakingPoint): Document {
   })
 }
 
-function searchAnswer(result: BreakingPoint): Answer {
+function searchAnswer(result: BreakingPoint): StudyHeadline {
   const { valid, answer, end, find, holds_up_to: holds, breaks_from: breaks } = result
   const { next } = answers
   const looks: Record<BreakingPoint['answer'], [Tone, string, string]> = {
@@ -143,7 +143,7 @@ function searchAnswer(result: BreakingPoint): Answer {
 }
 
 interface Contents {
-  answer: Answer
+  answer: StudyHeadline
   warnings: readonly Text[]
   picture: Plot | null
   glance: readonly Block[]
@@ -154,7 +154,7 @@ interface Contents {
 function documentOf(result: FigureResult | BreakingPoint, contents: Contents): Document {
   const { title, started, comparison, seed, system, seconds, invalid } = result
   const { answer, warnings, picture, glance, evidence, method } = contents
-  const configurations: readonly Measured[] = result.configurations
+  const configurations: readonly MeasuredVariant[] = result.configurations
   const runs = configurations.reduce((sum, { trials }) => sum + trials, 0)
   const first = firstPage(answer, {
     end: say.end(runs, duration(seconds * 1_000)),

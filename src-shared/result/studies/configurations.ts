@@ -30,7 +30,7 @@ import {
 } from '../document'
 import { duration } from '../words/numbers'
 import { isDescribed, suitabilityOf } from './election-choice'
-import { type Answer, drawn, firstPage } from './first-page'
+import { type StudyHeadline, drawn, firstPage } from './first-page'
 
 const answers = texts.comparisonAnswers
 
@@ -104,7 +104,7 @@ export function describeConfigurations(comparison: Comparison, trials: readonly 
   }
 }
 
-function answerOf(comparison: Comparison): Answer {
+function answerOf(comparison: Comparison): StudyHeadline {
   const { valid, recommendation, configurations, stall_ms: stallMs = NOISE.stallMs } = comparison
   const { headlines, next, elections } = answers
   const { measured, equal, safe, doubts, advice } = suitabilityOf(configurations, stallMs)
@@ -133,7 +133,7 @@ function winnerOf(
   winner: ConfigurationResult,
   safe: readonly ConfigurationResult[],
   among: number,
-): Omit<Answer, 'story'> {
+): Omit<StudyHeadline, 'story'> {
   const { headlines, next, elections } = answers
   const timeOf = ({ first_commit_ms: { median } }: ConfigurationResult): number => median ?? Infinity
   const answerAgainst = ({ name }: ConfigurationResult) =>

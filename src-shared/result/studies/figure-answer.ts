@@ -5,19 +5,19 @@ import { shortPath } from '../../plan/variants/comparison'
 import { RUNS_MIN } from '../../plan/variants/run-comparison'
 import { isMost, isProof } from '../../run/evidence'
 import type { RepeatedExpectation } from '../../run/studies/repeat'
-import type { ComparedConfiguration, FigureResult, Measured, Spread } from '../../run/studies/run-comparison'
+import type { ComparedConfiguration, FigureResult, MeasuredVariant, Spread } from '../../run/studies/run-comparison'
 import { plainLimit } from '../opening/expectations'
 import { expectationLabel } from '../outcome'
 import { brokenText, figureName } from '../words/figure-names'
 import { figureText, medianText } from '../words/spread'
-import type { Answer } from './first-page'
+import type { StudyHeadline } from './first-page'
 import { cheaperRivalOf, hasBeatenAll, isFit, variedTestPaths } from './winner-rules'
 
 const say = texts.comparisonAnswers
 const { headlines, next } = say
 const stored = texts.studies.answers
 
-export function figureAnswer(result: FigureResult): Answer {
+export function figureAnswer(result: FigureResult): StudyHeadline {
   const { valid, recommendation, faults } = result
   const broken = faults ? (variesFaults(result) ? [] : brokenText(faults)) : [translated(recommendation.conditions)]
   const ranking = rankingOf(result)
@@ -48,14 +48,18 @@ function rankingOf({ pairs, configurations }: FigureResult): ComparedConfigurati
 }
 
 /** Returns the expectations that a configuration did not meet in most runs, or that one run disproved. */
-export const unmetOf = ({ expectations, trials }: Measured): RepeatedExpectation[] =>
+export const unmetOf = ({ expectations, trials }: MeasuredVariant): RepeatedExpectation[] =>
   expectations.filter((one) => !isMost(one.held, trials) || (one.missed > 0 && isProof(one)))
 
 /** Returns the first configuration with the fewest unmet expectations. */
-export const closestOf = <M extends Measured>(ranking: readonly M[]): M =>
+export const closestOf = <M extends MeasuredVariant>(ranking: readonly M[]): M =>
   ranking.reduce((best, one) => (unmetOf(one).length < unmetOf(best).length ? one : best))
 
-export const variesFaults = ({ configurations }: { configurations: readonly Pick<Measured, 'settings'>[] }): boolean =>
+export const variesFaults = ({
+  configurations,
+}: {
+  configurations: readonly Pick<MeasuredVariant, 'settings'>[]
+}): boolean =>
   configurations.some(({ settings }) => Object.keys(settings).some((path) => /^(timeline|monkey)\b/.test(path)))
 
 /**
@@ -87,7 +91,7 @@ function noticed(result: FigureResult, [best, rival]: readonly ComparedConfigura
 }
 
 /** Says what differed and what happened. It recommends nothing, because the easier test would win. */
-function otherTestsOf(result: FigureResult, ranking: readonly ComparedConfiguration[], paths: string[]): Answer {
+function otherTestsOf(result: FigureResult, ranking: readonly ComparedConfiguration[], paths: string[]): StudyHeadline {
   const unfit = ranking.filter((one) => !isFit(one)).map(({ name }) => name)
   return {
     tone: 'open',
@@ -98,7 +102,7 @@ function otherTestsOf(result: FigureResult, ranking: readonly ComparedConfigurat
   }
 }
 
-function winnerOf(result: FigureResult, ranking: readonly ComparedConfiguration[]): Answer {
+function winnerOf(result: FigureResult, ranking: readonly ComparedConfiguration[]): StudyHeadline {
   const [best, rival] = ranking as [ComparedConfiguration, ComparedConfiguration]
   const isHeldMore = best.expectations.length > 0 && best.held / best.trials > rival.held / rival.trials
   const tally = say.held(best.held, best.trials, rival.name, rival.held, rival.trials, ranking.length)
@@ -114,7 +118,7 @@ function winnerOf(result: FigureResult, ranking: readonly ComparedConfiguration[
   }
 }
 
-function adviceFor({ name, settings }: Measured, { missing, unfelt = [] }: FigureResult): string {
+function adviceFor({ name, settings }: MeasuredVariant, { missing, unfelt = [] }: FigureResult): string {
   if (missing.length > 0) return next.addMissing(name)
   if (unfelt.length > 0)
     return next.aim(
@@ -140,14 +144,14 @@ function priceOf({ faults }: FigureResult, ranking: readonly ComparedConfigurati
 }
 
 /** The first configuration is fit, but has not beaten all others. */
-function tieOf(result: FigureResult, ranking: readonly ComparedConfiguration[]): Answer {
+function tieOf(result: FigureResult, ranking: readonly ComparedConfiguration[]): StudyHeadline {
   const best = ranking[0]!
   const open = result.pairs.filter(({ answer }) => answer !== 'different')
   const tied = [best, ...ranking.filter(({ name }) => open.some(({ b }) => b === name))]
   const names = tied.map(({ name }) => name)
   const unfit = ranking.filter((one) => !isFit(one)).map(({ name }) => name)
   const story = [...noticed(result, ranking), ...(unfit.length > 0 ? [stored.unfit(unfit)] : [])]
-  const answer = (headline: string, sentence: string, advice: string): Answer => ({
+  const answer = (headline: string, sentence: string, advice: string): StudyHeadline => ({
     tone: 'open',
     headline,
     sentences: [sentence, ...gapsOf(result)],
@@ -170,7 +174,7 @@ function tieOf(result: FigureResult, ranking: readonly ComparedConfiguration[]):
     : answer(headlines.unclear, say.unclear(names), next.moreRuns(2 * runs))
 }
 
-function noneOf(result: FigureResult, ranking: readonly ComparedConfiguration[]): Answer {
+function noneOf(result: FigureResult, ranking: readonly ComparedConfiguration[]): StudyHeadline {
   const { noneFits, tryOther } = stored
   const closest = closestOf(ranking)
   const unmet = unmetOf(closest).map((one) => {

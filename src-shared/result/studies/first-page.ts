@@ -7,7 +7,7 @@ import { shellWord } from '../words/shell'
 
 const say = texts.comparisonAnswers
 
-export interface Answer {
+export interface StudyHeadline {
   tone: Tone
   headline: string
   /** the evidence for the headline, and then its caveat */
@@ -30,7 +30,7 @@ interface Around {
 }
 
 /** Returns the section that opens a comparison. The window keeps the order of its blocks. */
-export function firstPage(answer: Answer, { end, warnings, picture, glance = [] }: Around): Section {
+export function firstPage(answer: StudyHeadline, { end, warnings, picture, glance = [] }: Around): Section {
   const { tone, headline, sentences, story, next, settings = {} } = answer
   const pasted = pastedOf(settings)
   return section(

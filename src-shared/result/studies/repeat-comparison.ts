@@ -23,7 +23,7 @@ import { figureName } from '../words/figure-names'
 import { failuresText } from '../words/times'
 import { brokenInAll, comparedFact, differencesTable, labelsOf, whatDiffers } from './compared-plans'
 import { pText } from './configurations'
-import { type Answer, drawn, firstPage, setOption } from './first-page'
+import { type StudyHeadline, drawn, firstPage, setOption } from './first-page'
 import { type RepeatModel, trackOf } from './repeat'
 import { repeatOf } from './repeat-summary'
 import { isFit, isSetting, isWorse } from './winner-rules'
@@ -228,7 +228,7 @@ export function describeRepeatComparison(a: RepeatModel, b: RepeatModel): Docume
 }
 
 /** A repeat wins if it is fit, ahead beyond chance in something, behind in nothing, and held at least as often. */
-function answerOf({ differences, metrics, held, of }: RepeatComparison, both: readonly RepeatModel[]): Answer {
+function answerOf({ differences, metrics, held, of }: RepeatComparison, both: readonly RepeatModel[]): StudyHeadline {
   const { headlines, stored } = answers
   const plans = both.map(({ planText }) => planText)
   const labels = labelsOf(differences, plans)
@@ -239,7 +239,7 @@ function answerOf({ differences, metrics, held, of }: RepeatComparison, both: re
   const second = 1 - first
   const tally = stored.held(labels[first]!, held[first]!, of[first]!, labels[second]!, held[second]!, of[second]!)
   const story = [...brokenInAll(plans, noDescriptions), ...changed.flatMap(noticedIn)]
-  const open = (sentence: string, step: string): Answer => ({
+  const open = (sentence: string, step: string): StudyHeadline => ({
     tone: 'open',
     headline: headlines.unclear,
     sentences: [tally, sentence],
@@ -260,7 +260,7 @@ function answerOf({ differences, metrics, held, of }: RepeatComparison, both: re
     return open(stored.fewUsable(labels[first]!, leader.usable, leader.planned), stored.makeUsable)
   if (!isFit({ ...leader, trials: leader.planned })) return open(stored.unfit(labels[first]!), stored.makeFit)
   if (held[first]! / of[first]! < held[second]! / of[second]!) return open(stored.mixed, stored.weigh)
-  const won = (caveat: string, step: string): Answer => ({
+  const won = (caveat: string, step: string): StudyHeadline => ({
     tone: 'good',
     headline: headlines.winner(labels[first]!, 2),
     sentences: [tally, caveat],

@@ -13,7 +13,7 @@ import type { Verdict } from '../../run/report'
 import type { Repeat, RepeatedExpectation, RepeatedRun } from '../../run/studies/repeat'
 import type { MetricUnit } from '../../yaml/condition'
 import { timeLabel, timeTicks } from '../charts/chart'
-import type { Mark, Place, Plot } from '../charts/plot'
+import type { Mark, PlotPoint, Plot } from '../charts/plot'
 import {
   advice,
   type Block,
@@ -332,7 +332,7 @@ export function runsPlot({ runs }: Repeat, tracks: readonly RepeatTrack[]): Plot
         ...linesOf(track).map((line): Mark => ({
           kind: 'line',
           series: valid && found === 'HELD' ? LOOK.held : LOOK.other,
-          points: line.map(([atMs, value]): Place => [atMs / endMs, heightOf(value)]),
+          points: line.map(([atMs, value]): PlotPoint => [atMs / endMs, heightOf(value)]),
         })),
       ]
     }),

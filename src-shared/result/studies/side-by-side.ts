@@ -20,7 +20,7 @@ import { checkValue, SHOWN_CHECKS } from '../sections/data'
 import { timelineSection } from '../sections/summary'
 import { count, NONE } from '../words/numbers'
 import { brokenInAll, comparedFact, differencesTable, labelsOf, whatDiffers } from './compared-plans'
-import { type Answer, firstPage } from './first-page'
+import { type StudyHeadline, firstPage } from './first-page'
 
 const say = words.comparison
 /** Summary and warnings are also written as JSON, so they are messages. */
@@ -302,7 +302,7 @@ export function describeSideBySide(runs: readonly ReportModel[], systems: System
 const RUNS_ADVISED = 6
 
 /** Single runs have no winner, so the answer only says how each of them ended. */
-function answerOf(runs: readonly ReportModel[], systems: Systems): Answer {
+function answerOf(runs: readonly ReportModel[], systems: Systems): StudyHeadline {
   const { headlines, stored } = texts.comparisonAnswers
   const plans = runs.map(({ planText }) => planText)
   const labels = labelsOf(planDifferences(plans, systems), plans)

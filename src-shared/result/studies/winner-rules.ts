@@ -2,12 +2,12 @@
 import { type Metric, metrics } from '../../plan/expectations/metrics'
 import { isMoreBetter, RESOLUTION, RUNS_MIN } from '../../plan/variants/run-comparison'
 import { isMost, isProof } from '../../run/evidence'
-import type { ComparedConfiguration, Measured, RankedPair, Spread } from '../../run/studies/run-comparison'
+import type { ComparedConfiguration, MeasuredVariant, RankedPair, Spread } from '../../run/studies/run-comparison'
 import { pairedDifferenceOf, type Samples, samplesOf } from '../../stats/pairs'
 
 const ALPHA = 0.05
 
-interface Counts extends Pick<Measured, 'trials' | 'held' | 'not_held'> {
+interface Counts extends Pick<MeasuredVariant, 'trials' | 'held' | 'not_held'> {
   hasExpectations: boolean
   /** a run proved a defect, such as a lost write */
   hasViolation: boolean
@@ -18,7 +18,7 @@ export const isFitBy = ({ trials, held, not_held: notHeld, hasExpectations, hasV
   isMost(hasExpectations ? held : trials - notHeld, trials) && !hasViolation
 
 /** Applies `isFitBy` to a summary of runs. */
-export const isFit = (runs: Pick<Measured, 'trials' | 'held' | 'not_held' | 'expectations'>): boolean =>
+export const isFit = (runs: Pick<MeasuredVariant, 'trials' | 'held' | 'not_held' | 'expectations'>): boolean =>
   isFitBy({
     ...runs,
     hasExpectations: runs.expectations.length > 0,
@@ -37,7 +37,7 @@ const DESCRIPTION = /^(title|hypothesis|seed)$/
 export const isSetting = (path: string): boolean => SETTING.test(path)
 
 /** Returns the paths of the values that give the configurations different tests, such as `load.rate`. */
-export function variedTestPaths(configurations: readonly Pick<Measured, 'settings'>[]): string[] {
+export function variedTestPaths(configurations: readonly Pick<MeasuredVariant, 'settings'>[]): string[] {
   const paths = new Set(configurations.flatMap(({ settings }) => Object.keys(settings)))
   const varies = (path: string): boolean =>
     new Set(configurations.map(({ settings }) => JSON.stringify(settings[path]))).size > 1

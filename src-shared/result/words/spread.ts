@@ -35,14 +35,14 @@ const INTERVAL_MIN = 6
  * Returns the ends of the median's 95 % interval, or with fewer runs the lowest and the highest value; null = there are
  * not even two. An end is null if it was not reached.
  */
-export function endsOf({ low, high, values }: Spread): [number | null, number | null] | null {
+export function medianBounds({ low, high, values }: Spread): [number | null, number | null] | null {
   if (values.length < 2) return null
   return values.length >= INTERVAL_MIN ? [low, high] : [values[0]!, values.at(-1)!]
 }
 
 /** Returns null if the ends look the same. */
 export function rangeText(spread: Spread): Message | null {
-  const [low, high] = endsOf(spread)?.map((end) => figureText(spread, end)) ?? []
+  const [low, high] = medianBounds(spread)?.map((end) => figureText(spread, end)) ?? []
   return low === undefined || String(low) === String(high) ? null : message.configurations.between(low, high!)
 }
 

@@ -3,10 +3,10 @@
 const WIDE = /[\u1100-\u115F\u2E80-\uA4CF\uAC00-\uD7A3\uF900-\uFAFF\uFE30-\uFE6F\uFF00-\uFF60\uFFE0-\uFFE6]/
 
 /** Returns what each column of a terminal shows. The second column of a wide character is empty. */
-export const columnsOf = (text: string): string[] =>
+export const terminalCells = (text: string): string[] =>
   Array.from(text).flatMap((character) => (WIDE.test(character) ? [character, ''] : character.split('')))
 
-export const widthOf = (text: string): number => columnsOf(text).length
+export const widthOf = (text: string): number => terminalCells(text).length
 
 export const padded = (text: string, width: number): string => text + ' '.repeat(Math.max(0, width - widthOf(text)))
 

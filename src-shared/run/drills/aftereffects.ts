@@ -3,7 +3,7 @@
  * not effects.
  */
 import { drillActions } from '../../plan/templates/drill-actions'
-import { type Debrief, entriesOf, type Entry } from './drill'
+import { type Debrief, entriesOf, type DrillLogEntry } from './drill'
 import { goodShare, type Outage, type ServiceHistory, SETTLED_MS, totalOf } from './outages'
 import type { TrueFault } from './true-faults'
 
@@ -16,9 +16,9 @@ const EARLY_MS = 1_000
 /** The share of good requests has changed if it differs by this much. */
 const CHANGE_MIN = 0.1
 
-type Action = Entry<'action'>
+type Action = DrillLogEntry<'action'>
 
-export type Seen =
+export type Aftereffect =
   /** an outage ended, or one began */
   | { kind: 'recovered' | 'broke'; atMs: number }
   /** the outage went on; `before` and `after` are shares of good requests */
@@ -26,10 +26,10 @@ export type Seen =
   /** `healthy`: there was no outage. `unseen`: the incident ended too soon to tell */
   | { kind: 'healthy' | 'unseen'; atMs: number }
 
-export interface Observation {
+export interface ActionObservation {
   /** none = the service recovered without a recent action */
   actions: Action[]
-  seen: Seen
+  seen: Aftereffect
   /** what else could explain it: earlier actions that were still in effect, and faults that began or ended */
   lasting: Action[]
   begun: TrueFault[]
@@ -37,14 +37,14 @@ export interface Observation {
 }
 
 /** Returns an observation for each group of actions, and for each recovery that followed none. Oldest first. */
-export function observationsOf(drill: Debrief, history: ServiceHistory): Observation[] {
+export function observationsOf(drill: Debrief, history: ServiceHistory): ActionObservation[] {
   const taken = entriesOf(drill.entries, 'action').filter(({ refused, atMs }) => !refused && atMs < drill.overMs)
   const groups = groupsOf(taken, history.outages)
   const followed = groups.map(({ actions, outage }, i) => {
     const next = groups[i + 1]
     const untilMs = Math.min(actions.at(-1)!.atMs + WATCHED_MS, next?.actions[0]!.atMs ?? drill.overMs)
     const isRecovered = outage?.isOver && outage.toMs <= untilMs && next?.outage !== outage
-    const seen: Seen = isRecovered
+    const seen: Aftereffect = isRecovered
       ? { kind: 'recovered', atMs: outage.toMs }
       : seenAfter(actions, outage, untilMs, history)
     return { actions, seen }
@@ -58,7 +58,7 @@ export function observationsOf(drill: Debrief, history: ServiceHistory): Observa
     .map(({ toMs }) => ({ actions: [], seen: { kind: 'recovered', atMs: toMs } as const }))
   return [...followed, ...unprompted]
     .toSorted((a, b) => a.seen.atMs - b.seen.atMs)
-    .map(({ actions, seen }): Observation => {
+    .map(({ actions, seen }): ActionObservation => {
       const fromMs = actions[0]?.atMs ?? seen.atMs - WATCHED_MS
       const isMeanwhile = (ms: number): boolean => ms >= fromMs - SETTLED_MS && ms <= seen.atMs + EARLY_MS
       // A recovery can follow the end of a fault as late as it can follow an action.
@@ -97,7 +97,12 @@ function groupsOf(taken: readonly Action[], outages: readonly Outage[]): { actio
   return groups
 }
 
-function seenAfter(actions: Action[], outage: Outage | undefined, untilMs: number, history: ServiceHistory): Seen {
+function seenAfter(
+  actions: Action[],
+  outage: Outage | undefined,
+  untilMs: number,
+  history: ServiceHistory,
+): Aftereffect {
   const [firstMs, lastMs] = [actions[0]!.atMs, actions.at(-1)!.atMs]
   if (!outage) {
     const next = history.outages.find(({ fromMs }) => fromMs > firstMs - EARLY_MS && fromMs <= untilMs)

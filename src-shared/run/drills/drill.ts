@@ -107,10 +107,10 @@ export type DrillEntry =
   | { what: 'over'; why: 'held' | 'time' | 'trainee' | 'master' }
 
 /** An entry of one kind, with its time. */
-export type Entry<W extends DrillEntry['what']> = Extract<DrillEntry, { what: W }> & { atMs: number }
+export type DrillLogEntry<W extends DrillEntry['what']> = Extract<DrillEntry, { what: W }> & { atMs: number }
 
-export const entriesOf = <W extends DrillEntry['what']>(entries: Debrief['entries'], what: W): Entry<W>[] =>
-  entries.filter((entry) => entry.what === what) as Entry<W>[]
+export const entriesOf = <W extends DrillEntry['what']>(entries: Debrief['entries'], what: W): DrillLogEntry<W>[] =>
+  entries.filter((entry) => entry.what === what) as DrillLogEntry<W>[]
 
 /** what each hint costs */
 export const HINT_POINTS = 5
@@ -150,7 +150,7 @@ export function declaredAfterMs({ entries, signals }: Debrief): number | null {
 }
 
 /** A right diagnosis. Without `nodes`, any place is right. */
-export type Answer = Hypothesis['causes'][number]
+export type RightDiagnosis = Hypothesis['causes'][number]
 
 /**
  * Returns the cause with which an answer is compared: the answer itself if it looks the same as the fault. No fault
@@ -229,7 +229,7 @@ export interface Debrief {
     isFelt: boolean
   }[]
   /** those of the drill's author. Each is as right as the causes of all faults together */
-  answers?: Answer[]
+  answers?: RightDiagnosis[]
   signals: Signal[]
   /** everything that the trainee was told and did, oldest first */
   entries: (DrillEntry & { atMs: number })[]

@@ -44,7 +44,7 @@ export interface Evidence {
   atMs: number
 }
 
-export interface Finding extends Affected {
+export interface DiagnosisFinding extends Affected {
   cause: Cause
   /** further information, e.g. the shape of a partition or the leader */
   detail: Text | null
@@ -75,7 +75,7 @@ export interface Incident {
   /** null = clients were not affected */
   symptom: Symptom | null
   /** causes before effects; empty = the symptom has no explanation */
-  findings: Finding[]
+  findings: DiagnosisFinding[]
 }
 
 export interface Diagnosis {

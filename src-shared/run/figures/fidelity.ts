@@ -1,7 +1,7 @@
 /** The fidelity checks, which decide whether a run is valid: measured values of the lab itself and their limits. */
 import type { GateName } from '../../vocabulary/runs'
 
-export interface Gate {
+export interface FidelityGate {
   gate: GateName
   /** null = not measured, which counts as passed */
   measured: number | null
@@ -18,5 +18,5 @@ export interface Fidelity {
   /** null = not measured */
   engine_stall_ms_max: number | null
   generator_stall_ms_max: number | null
-  gates: Gate[]
+  gates: FidelityGate[]
 }

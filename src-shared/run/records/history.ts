@@ -49,7 +49,7 @@ export function sortByStart(operations: AnyOperation[]): void {
 export const readHistory = (
   chunks: Iterable<string>,
   take: (operation: Operation) => void,
-  clock: Clock = { startNs: null },
+  clock: HistoryClock = { startNs: null },
 ): HistoryError | null => readLines(chunks, clock, ofRegister, take)
 
 /** The same for a history of named requests. @param names the requests that it may hold */
@@ -57,13 +57,13 @@ export const readNamedHistory = (
   chunks: Iterable<string>,
   names: readonly string[],
   take: (operation: AnyOperation) => void,
-  clock: Clock,
+  clock: HistoryClock,
 ): HistoryError | null => readLines(chunks, clock, (fields) => ofNamedRequest(fields, names, clock), take)
 
 function readLines<O extends AnyOperation>(
   chunks: Iterable<string>,
-  clock: Clock,
-  parse: (fields: Fields, clock: Clock) => O | Message,
+  clock: HistoryClock,
+  parse: (fields: Fields, clock: HistoryClock) => O | Message,
   take: (operation: O) => void,
 ): HistoryError | null {
   for (const { line, text } of recordsIn(chunks)) {
@@ -79,7 +79,7 @@ function readLines<O extends AnyOperation>(
 type Fields = Record<string, unknown>
 
 /** What the times of a history count from. */
-export interface Clock {
+export interface HistoryClock {
   /** ns since 1970 to subtract; null = the times count from the load start */
   startNs: bigint | null
 }
@@ -88,7 +88,7 @@ export interface Clock {
 const CLOCK_NS_MIN = 1e17
 
 /** Counts times since 1970 from the first operation instead. As numbers they would be too large to be exact. */
-function fromStart(fields: Fields, text: string, clock: Clock): void {
+function fromStart(fields: Fields, text: string, clock: HistoryClock): void {
   if (typeof fields.start_ns !== 'number' || fields.start_ns < CLOCK_NS_MIN) return
   for (const key of ['start_ns', 'end_ns', 'intended_ns', 'settled_ns']) {
     if (fields[key] === undefined) continue
@@ -100,7 +100,7 @@ function fromStart(fields: Fields, text: string, clock: Clock): void {
 }
 
 /** Returns the fields of a line, or an error message. */
-function fieldsOf(text: string, clock: Clock): Fields | Message {
+function fieldsOf(text: string, clock: HistoryClock): Fields | Message {
   let json: unknown
   try {
     json = JSON.parse(text)
@@ -116,13 +116,13 @@ function fieldsOf(text: string, clock: Clock): Fields | Message {
 const KINDS = ['get', 'put', 'delete', 'cas', 'append']
 const OUTCOMES = ['ok', 'fail', 'unknown']
 
-function ofRegister(fields: Fields, clock: Clock): Operation | Message {
+function ofRegister(fields: Fields, clock: HistoryClock): Operation | Message {
   const { key, op } = fields
   if (key === undefined && typeof op === 'string' && !KINDS.includes(op)) return say.namedRequest(op)
   return wrongRequest(fields) ?? wrongTimes(fields, clock) ?? wrongAnswer(fields) ?? pick(fields)
 }
 
-function ofNamedRequest(fields: Fields, names: readonly string[], clock: Clock): AnyOperation | Message {
+function ofNamedRequest(fields: Fields, names: readonly string[], clock: HistoryClock): AnyOperation | Message {
   const { client, op, outcome, intended_ns, start_ns, end_ns, settled_ns } = fields
   if (typeof client !== 'string' || client === '') return must('client', say.nonEmptyString, client)
   if (!names.includes(op as string)) return must('op', say.requestOf(names), op)
@@ -155,7 +155,7 @@ function wrongRequest({ client, key, op, value, expect, outcome }: Fields): Mess
   return null
 }
 
-function wrongTimes({ outcome, intended_ns, start_ns, end_ns }: Fields, { startNs }: Clock): Message | null {
+function wrongTimes({ outcome, intended_ns, start_ns, end_ns }: Fields, { startNs }: HistoryClock): Message | null {
   const moment = say.moment
   // The first operation of a file may have begun later than others.
   const isMoment = (value: unknown): value is number =>

@@ -23,7 +23,7 @@ export interface ComparedRun extends Pick<Report, 'run' | 'end' | 'verdict' | 'v
 }
 
 /** The runs of one variant of a plan. */
-export interface Measured {
+export interface MeasuredVariant {
   name: string
   /** the values that differ from the plan, by path, as written */
   settings: Record<string, unknown>
@@ -41,7 +41,7 @@ export interface Measured {
 }
 
 /** The middle run at each moment. Element i is about the time from i × `step_ms` on; null = no requests. */
-export interface Series {
+export interface MedianSeries {
   step_ms: number
   availability: (number | null)[]
   /** the longest time that a request waited, whatever its outcome */
@@ -50,7 +50,7 @@ export interface Series {
   faults: { id: string; from_ms: number; to_ms: number }[]
 }
 
-export interface ComparedConfiguration extends Measured {
+export interface ComparedConfiguration extends MeasuredVariant {
   /** the figure of `by`, and that of `against`; null = no run was usable */
   figure: Spread | null
   against: Spread | null
@@ -58,7 +58,7 @@ export interface ComparedConfiguration extends Measured {
   stopped_early: boolean
   /** an earlier configuration with the same values, however they are written; null = there is none */
   same_as: string | null
-  series: Series | null
+  series: MedianSeries | null
 }
 
 /** Compares the first configuration of the ranking with another one. */
@@ -105,7 +105,7 @@ export interface FigureResult extends StudyHeader, WithBlindSpots {
   }
 }
 
-export interface TriedValue extends Measured {
+export interface TriedValue extends MeasuredVariant {
   /** in ms, bytes, per second or as a ratio */
   value: number
   /** holds, breaks: in every run with a verdict. unknown: no run has one */

@@ -126,5 +126,5 @@ export function roundsOf(variant: string, { seeds, runs }: StudyRuns): (StudyRun
 }
 
 /** Returns the slots of a variant whose rounds lack a measurement. */
-export const lackingIn = (variant: string, rounds: readonly unknown[]): Slot[] =>
+export const lackingSlots = (variant: string, rounds: readonly unknown[]): Slot[] =>
   rounds.flatMap((found, round) => (found ? [] : [{ variant, round }]))

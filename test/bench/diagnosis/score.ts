@@ -3,7 +3,7 @@
  * the lab saw its effect and one of the causes fits it; faults that overlap are one incident with several right
  * answers.
  */
-import type { Finding, ScoredDiagnosis, TruthRow } from '@shared/run/figures/diagnosis'
+import type { DiagnosisFinding, ScoredDiagnosis, TruthRow } from '@shared/run/figures/diagnosis'
 import { median } from '@shared/stats/quantiles'
 import { type Cause, causes } from '@shared/vocabulary/diagnosis'
 import { AFTERMATH_MS, isMeanwhile } from '../../../src-main/judge/diagnosis-truth'
@@ -59,7 +59,7 @@ export function score(runs: readonly ScoredDiagnosis[], counts: (fault: TruthRow
 }
 
 /** Findings that no fault accounts for. More load that the cluster copes with accounts for nothing. */
-export function falseAlarms({ incidents, truth }: ScoredDiagnosis): Finding[] {
+export function falseAlarms({ incidents, truth }: ScoredDiagnosis): DiagnosisFinding[] {
   const faults = truth.filter(({ cause, nodes, links }) => cause !== null || nodes.length + links.length > 0)
   return incidents
     .flatMap(({ findings }) => findings)

@@ -1,7 +1,7 @@
 // The diagnosis' input, and its comparison with the injected faults, which the diagnosis itself never sees.
 import { describe, expect, it } from 'vitest'
 import { parsePlan } from '@shared/plan/parse'
-import type { Finding, Incident } from '@shared/run/figures/diagnosis'
+import type { DiagnosisFinding, Incident } from '@shared/run/figures/diagnosis'
 import { noDescriptions } from '@shared/descriptions/in-plan'
 import { compare, truthOf } from '../../../src-main/judge/diagnosis-truth'
 import { operatorView } from '../../../src-main/judge/operator-view'
@@ -11,7 +11,11 @@ import { confusion, score } from '../../bench/diagnosis/score'
 import { atNs, records } from '../judge/run'
 import { model } from '../report/model'
 
-const finding = (cause: Finding['cause'], fromMs: number, places: Partial<Finding>): Finding => ({
+const finding = (
+  cause: DiagnosisFinding['cause'],
+  fromMs: number,
+  places: Partial<DiagnosisFinding>,
+): DiagnosisFinding => ({
   ...{
     cause,
     nodes: [],
@@ -25,7 +29,7 @@ const finding = (cause: Finding['cause'], fromMs: number, places: Partial<Findin
     ...places,
   },
 })
-const incident = (...findings: Finding[]): Incident => ({
+const incident = (...findings: DiagnosisFinding[]): Incident => ({
   fromMs: findings[0]!.fromMs,
   toMs: findings.at(-1)!.toMs,
   alert: null,

@@ -1,13 +1,13 @@
 /** Observations of three healthy nodes, of which n1 leads. Each test overrides some of them in certain seconds. */
-import type { Finding } from '@shared/run/figures/diagnosis'
+import type { DiagnosisFinding } from '@shared/run/figures/diagnosis'
 import type { Cause } from '@shared/vocabulary/diagnosis'
 import { diagnose } from '../../../src-main/judge/diagnosis/diagnose'
 import {
   type LinkReport,
-  type NodeReport,
+  type ObservedNodeReport,
   type Observed,
   type Probe,
-  type Request,
+  type ObservedRequest,
   signals,
 } from '../../../src-main/judge/diagnosis/observed'
 
@@ -15,12 +15,12 @@ export interface Odd {
   seconds?: number
   nodes?: readonly string[]
   /** a node's reports in this second; null = none */
-  report?(node: string, second: number): Partial<NodeReport> | null
+  report?(node: string, second: number): Partial<ObservedNodeReport> | null
   /** a node's report about a peer */
   link?(node: string, peer: string, second: number): Partial<LinkReport>
   probe?(node: string, second: number, way: Probe['way']): Partial<Probe>
   /** each of the 20 requests of a second */
-  request?(second: number): Partial<Request> & { lateMs?: number }
+  request?(second: number): Partial<ObservedRequest> & { lateMs?: number }
   rest?: Partial<Observed>
 }
 
@@ -56,7 +56,7 @@ export function watched({
       alerts: [],
     },
     reports: every(REPORTS, (second, atMs) =>
-      nodes.flatMap((node): NodeReport[] => {
+      nodes.flatMap((node): ObservedNodeReport[] => {
         const said = report ? report(node, second) : {}
         if (said === null) return []
         const links = nodes
@@ -123,5 +123,6 @@ export const trip = (medianMs: number, minMs = medianMs, maxMs = medianMs): NonN
 /** Returns whether the second lies in the faulty interval, which begins with the eleventh second. */
 export const isOdd = (second: number, lasts = 6): boolean => second >= ODD_FROM && second < ODD_FROM + lasts
 
-export const findingsOf = (odd: Odd): Finding[] => diagnose(watched(odd)).incidents.flatMap(({ findings }) => findings)
+export const findingsOf = (odd: Odd): DiagnosisFinding[] =>
+  diagnose(watched(odd)).incidents.flatMap(({ findings }) => findings)
 export const causesOf = (odd: Odd): Cause[] => findingsOf(odd).map(({ cause }) => cause)

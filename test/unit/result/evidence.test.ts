@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { describeRun } from '@shared/result/describe'
 import { type Block, blocksOf } from '@shared/result/document'
 import { evidenceText, placeText } from '@shared/result/sections/causes'
-import type { Finding } from '@shared/run/figures/diagnosis'
+import type { DiagnosisFinding } from '@shared/run/figures/diagnosis'
 import { changed, model } from '../report/model'
 
 it('evidence has its unit and the baseline', () => {
@@ -20,13 +20,13 @@ it('a long list of links is shortened', () => {
   )
 })
 
-const crashed = (...nodes: string[]): Finding => ({
+const crashed = (...nodes: string[]): DiagnosisFinding => ({
   ...{ cause: 'crash', nodes, links: [], detail: null },
   ...{ fromMs: 0, toMs: 1, foundMs: 1, agreement: 1, evidence: [] },
 })
 
 /** Returns the blocks of a result with one incident, in which the nodes `down` stay down and `failed` requests fail. */
-function diagnosed(findings: Finding[], down: string[] = [], failed = 0): Block[] {
+function diagnosed(findings: DiagnosisFinding[], down: string[] = [], failed = 0): Block[] {
   const run = changed(({ timeline }) => {
     const { fromMs, toMs, bins } = timeline
     timeline.nodes = ['n1', 'n2'].map((id) => ({
@@ -55,7 +55,7 @@ it('the same advice is given once for each incident', () => {
 it('nobody is advised to start a node that runs again, or to restore a link that works again', () => {
   expect(adviceIn(diagnosed([crashed('n1')]))).toEqual(['Read what n1 logged before the crash.'])
   expect(adviceIn(diagnosed([crashed('n1', 'n2')], ['n2']))[0]).toBe('Start n2 again, and read the end of its log.')
-  const cut: Finding = { ...crashed(), cause: 'partition', links: ['n1->n2'] }
+  const cut: DiagnosisFinding = { ...crashed(), cause: 'partition', links: ['n1->n2'] }
   expect(adviceIn(diagnosed([cut]))).toEqual(['Find why the links were cut.'])
   expect(adviceIn(diagnosed([{ ...cut, toMs: model.timeline.toMs }]))[0]).toMatch(/^Restore the links/)
 })

@@ -1,7 +1,7 @@
 /** A study is one entry in the list, under its system, and is deleted by its id. */
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { deletionOf, findEntries, rowsOf, subtitleOf } from '@shared/result/run-tree'
-import { everyRun, type ListEntry, outcomeKinds, outcomeOf, partsOf, type RunFilter } from '@shared/result/runs'
+import { everyRun, type ListEntry, outcomeKinds, outcomeOf, runsOfStudy, type RunFilter } from '@shared/result/runs'
 import { Archive } from '../../../src-main/run/archive/archive'
 import { dataFolder } from '../../../src-main/lab/processes/paths'
 import { ResultList } from '../../../src-main/run/archive/result-list'
@@ -26,7 +26,7 @@ afterEach(() => {
 })
 
 const entry = (id: string): ListEntry => list.entries().find(({ run }) => run === id)!
-const namesIn = (id: string) => partsOf(entry(id)).map(({ name }) => name)
+const namesIn = (id: string) => runsOfStudy(entry(id)).map(({ name }) => name)
 
 function rows(filter: Partial<RunFilter> = {}, unfolded: Record<string, boolean> = {}): string[] {
   const found = findEntries(list.entries(), { ...everyRun, ...filter })
@@ -51,7 +51,7 @@ it('names the runs of a study by what differs, and drops the tag that repeats th
   expect(namesIn('comparison')).toContain('readTimeout 500ms, seed 3')
   expect(namesIn('checkup')).toContain('stock doesn’t answer')
   expect(new Set(namesIn('checkup')).size).toBe(4)
-  expect(partsOf(entry('checkup')).flatMap(({ tags }) => tags)).toEqual([])
+  expect(runsOfStudy(entry('checkup')).flatMap(({ tags }) => tags)).toEqual([])
 })
 
 it('a check-up that was cut off, or whose result is damaged, has no answer and keeps its runs', () => {
@@ -86,7 +86,7 @@ it('a comparison shows its answer, but no filter for a verdict finds it', () => 
 })
 
 it('deletes a study by its id, and keeps it when all its runs are deleted', async () => {
-  await archive.delete(['checkup', ...partsOf(entry('comparison')).map(({ run }) => run)])
+  await archive.delete(['checkup', ...runsOfStudy(entry('comparison')).map(({ run }) => run)])
   expect(list.entries().map(({ run }) => run)).toEqual(['comparison', 'repeat'])
   expect(archive.list()).toHaveLength(2)
 })
@@ -94,8 +94,8 @@ it('deletes a study by its id, and keeps it when all its runs are deleted', asyn
 it('tells the window which studies a deletion would damage, and which it includes', () => {
   const [checkup, comparison, repeat] = list.entries() as [ListEntry, ListEntry, ListEntry]
   const find = (id: string) => [checkup, comparison, repeat].find(({ run }) => run === id)
-  const [needed, included] = [partsOf(checkup)[0]!, partsOf(comparison)[0]!]
-  expect(deletionOf([needed, comparison, included, ...partsOf(repeat)], find)).toEqual({
+  const [needed, included] = [runsOfStudy(checkup)[0]!, runsOfStudy(comparison)[0]!]
+  expect(deletionOf([needed, comparison, included, ...runsOfStudy(repeat)], find)).toEqual({
     entries: [needed, comparison, repeat],
     runCount: 1 + 9 + 2,
     needing: [{ study: checkup, count: 1 }],

@@ -4,7 +4,7 @@ import { createServer, type Socket } from 'node:net'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { freePorts } from '../../../src-main/lab/processes/ports'
 import { GOODBYE_WITHIN_MS } from '../../../src-main/tap/filter'
-import { type Effects, NO_EFFECTS, type Way } from '../../../src-main/tap/messages'
+import { type RouteEffects, NO_EFFECTS, type Way } from '../../../src-main/tap/messages'
 import { until } from '../../until'
 import { attempt, caller, served, tapped, waited } from './tapped'
 
@@ -138,7 +138,7 @@ describe('the address of a link', () => {
 
 describe('a drop', () => {
   /** Starts a drop on an open connection to a service that echoes, and keeps what arrives there. */
-  async function dropped(effects: Partial<Effects>) {
+  async function dropped(effects: Partial<RouteEffects>) {
     const arrived = { text: '', hasEnded: false }
     const server = createServer({ allowHalfOpen: true }, (socket) => {
       socket.on('data', (data) => (arrived.text += data.toString('latin1'))).pipe(socket)
@@ -148,7 +148,7 @@ describe('a drop', () => {
     const busy = await caller(tap.port)
     busy.socket.write('a')
     await busy.reads(/a/)
-    const become = (now: Partial<Effects>) =>
+    const become = (now: Partial<RouteEffects>) =>
       tap.order({ type: 'effects', proxy: 'web-pay1', effects: { ...NO_EFFECTS, ...now } })
     await become(effects)
     const met = (way: Way) => until('data in the drop', () => tap.counts['web-pay1']?.[way] > 0)

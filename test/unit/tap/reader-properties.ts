@@ -6,7 +6,7 @@ import { expect, it } from 'vitest'
 import { faultOf } from '@shared/plan/faults'
 import type { HookSetting } from '@shared/plan/faults/call-hook'
 import type { UnreadReason } from '@shared/run/records/calls'
-import type { SeenCall } from '../../../src-main/tap/filter'
+import type { FilteredCall } from '../../../src-main/tap/filter'
 import { ActiveHooks } from '../../../src-main/tap/hooks'
 import { protocols } from '../../../src-main/tap/protocols'
 import type { Protocol } from '../../../src-main/tap/protocols/protocol'
@@ -30,13 +30,13 @@ export interface Specimens {
 }
 
 /** Returns `UPDATE t SET a = ? → empty`, or the call's error, status or unusual ending after the arrow. */
-export function summaryOf({ request, ending, error, status, isEmpty, isBehind }: SeenCall): string {
+export function summaryOf({ request, ending, error, status, isEmpty, isBehind }: FilteredCall): string {
   const outcome = error ?? status ?? (ending !== 'answered' ? ending : isEmpty ? 'empty' : undefined)
   return outcome === undefined ? `${request}` : `${request} → ${outcome}${isBehind ? ' behind' : ''}`
 }
 
 /** Returns `write 2` for each call: its kind, and which of these calls' transactions it is in. */
-export function kindsAndTransactions(calls: readonly SeenCall[]): string[] {
+export function kindsAndTransactions(calls: readonly FilteredCall[]): string[] {
   const numbers = [...new Set(calls.flatMap(({ transaction }) => transaction ?? []))]
   return calls.map(({ kind, transaction }) =>
     transaction === undefined ? kind! : `${kind} ${numbers.indexOf(transaction) + 1}`,
@@ -62,9 +62,9 @@ export function play(
 ) {
   const passed = { caller: [] as Buffer[], service: [] as Buffer[] }
   const calls: string[] = []
-  const records: SeenCall[] = []
+  const records: FilteredCall[] = []
   /** the waits that were given up, and belong to no call */
-  const waits: SeenCall[] = []
+  const waits: FilteredCall[] = []
   const unread = new Set<UnreadReason>()
   const hooks = new ActiveHooks('web-db')
   if (fault) hooks.add('f', faultOf(fault.fault).hook!, { ...fault, seed: 1 }, { tally: { calls: 0 } })

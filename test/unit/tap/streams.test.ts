@@ -3,7 +3,7 @@ import fc from 'fast-check'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { faultOf } from '@shared/plan/faults'
 import type { FaultValues } from '@shared/plan/plan'
-import type { SeenCall } from '../../../src-main/tap/filter'
+import type { FilteredCall } from '../../../src-main/tap/filter'
 import { ActiveHooks } from '../../../src-main/tap/hooks'
 import { RecognizingFilter } from '../../../src-main/tap/recognizing-filter'
 import '../../seed'
@@ -12,7 +12,7 @@ import { multiplexed } from './multiplexed'
 /** Opens a connection. @param size of the pieces in which its data arrives */
 function connection(size: number, fault?: string, values: FaultValues = {}) {
   const got = { service: '', caller: '', ending: null as string | null }
-  const calls: SeenCall[] = []
+  const calls: FilteredCall[] = []
   const hooks = new ActiveHooks('web-api')
   if (fault) hooks.add('f', faultOf(fault).hook!, { fault, values, seed: 1 }, { tally: { calls: 0 } })
   const filter = new RecognizingFilter(

@@ -1,7 +1,7 @@
 /** A port of one node as it is reached on the host: a port of the bridge for a container, else the node's own. */
 import type { Socket } from 'node:net'
 import { Gate } from '../../../tap/relay/gate'
-import { Target } from '../../../tap/target'
+import { WatchedPort } from '../../../tap/target'
 import type { PortConfig } from './messages'
 import type { TunnelChannel } from './tunnel'
 
@@ -41,7 +41,7 @@ export class ContainerReplica implements Replica {
   }
 }
 
-export class LocalReplica extends Target implements Replica {
+export class LocalReplica extends WatchedPort implements Replica {
   constructor(
     readonly address: ReplicaAddress,
     onChange: () => void,

@@ -25,7 +25,7 @@ const say = message.composeVerbs
 const LINKS_NAMED_MAX = 8
 
 /** A compose file, or a description with `compose`. */
-export interface Project {
+export interface ProjectToPrepare {
   /** the absolute path of the project's file */
   file: string
   /** the path of the file that was named; it differs for a compose file that has a description beside it */
@@ -53,7 +53,7 @@ export const OWN_USE: SystemUse = { nodes: [], settings: {} }
  * Returns null for any other system, and for a file with errors, which the plan reports.
  * @throws FaultlineError `missing` if it needs Compose, which isn't installed
  */
-export function projectNamed(reference: string, folder: string, use = OWN_USE): Project | null {
+export function projectNamed(reference: string, folder: string, use = OWN_USE): ProjectToPrepare | null {
   const { file, found } = readSystem(reference, folder)
   if ('problem' in found) requireComposeFor(file)
   if (!('description' in found) || !found.description.compose) return null
@@ -61,14 +61,14 @@ export function projectNamed(reference: string, folder: string, use = OWN_USE): 
 }
 
 /** Returns the project that a plan or its variant runs. The plan needn't be valid, since that may depend on the survey. */
-export const projectIn = (planText: string, folder: string, variant?: string): Project | null =>
+export const projectIn = (planText: string, folder: string, variant?: string): ProjectToPrepare | null =>
   projectOf(outlinedPlanOf(planText, systemsFrom(folder), variant), folder)
 
 /**
  * Returns the projects that a comparison runs, each once: with the plan's own values, or else with those of its first
  * configuration. A plan with errors gives its own project, whose survey may fix them.
  */
-export function projectsComparedIn(planText: string, folder: string): Project[] {
+export function projectsComparedIn(planText: string, folder: string): ProjectToPrepare[] {
   const own = projectIn(planText, folder)
   const { plan, comparison } = parsePlan(planText, systemsFrom(folder))
   if (!plan) return own ? [own] : []
@@ -76,13 +76,13 @@ export function projectsComparedIn(planText: string, folder: string): Project[] 
   return [...Map.groupBy(compared, ({ file }) => file)].map(([file, [first]]) => (file === own?.file ? own : first!))
 }
 
-function projectOf(plan: Plan | null, folder: string): Project | null {
+function projectOf(plan: Plan | null, folder: string): ProjectToPrepare | null {
   const described = plan?.cluster.described
   return described ? projectNamed(described.reference, folder, useOf({ described, nodes: [] })) : null
 }
 
 /** Tells apart what is prepared separately. */
-export const preparationKey = ({ file, use }: Pick<Project, 'file' | 'use'>): string =>
+export const preparationKey = ({ file, use }: Pick<ProjectToPrepare, 'file' | 'use'>): string =>
   JSON.stringify([file, use.settings, use.env ?? {}])
 
 /**
@@ -90,7 +90,7 @@ export const preparationKey = ({ file, use }: Pick<Project, 'file' | 'use'>): st
  * @throws FaultlineError `untrusted` until a person has accepted the project, `canceled`, or `missing` if it doesn't start
  */
 export async function prepareProject(
-  { file, use }: Pick<Project, 'file' | 'use'>,
+  { file, use }: Pick<ProjectToPrepare, 'file' | 'use'>,
   preparing: Preparing,
 ): Promise<Description> {
   const { data, shown, signal, onProgress, onNote } = preparing

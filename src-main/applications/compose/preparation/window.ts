@@ -14,7 +14,7 @@ import {
   preparationKey,
   OWN_USE,
   prepareProject,
-  type Project,
+  type ProjectToPrepare,
   projectIn,
   projectNamed,
   projectsComparedIn,
@@ -75,7 +75,7 @@ export class WindowProjects {
     this.prepared.clear()
   }
 
-  private require(project: Project | null): void {
+  private require(project: ProjectToPrepare | null): void {
     if (!project || this.prepared.has(preparationKey(project))) return
     const { file, description, use } = project
     trustedAt(file, this.data, use)

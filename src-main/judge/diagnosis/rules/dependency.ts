@@ -6,7 +6,7 @@ import { message } from '@shared/languages/message'
 import type { Message } from '@shared/languages/text'
 import type { Evidence } from '@shared/run/figures/diagnosis'
 import type { Cause } from '@shared/vocabulary/diagnosis'
-import type { Baseline } from '../baseline'
+import type { RollingBaseline } from '../baseline'
 import type { DependencySecond } from '../dependencies'
 import type { Rule, RuleContext, Sign } from '../rule'
 import { endsOf } from '../seconds'
@@ -39,7 +39,7 @@ const trouble = (
 })
 
 /** Returns what is wrong with a link in one second, whoever is to blame; null = nothing. */
-export function troubleOf(second: DependencySecond, baseline: Baseline): Trouble | null {
+export function troubleOf(second: DependencySecond, baseline: RollingBaseline): Trouble | null {
   const { link, answered, errors, answerMs, givenUp, cut, overdue, sentBytes, receivedBytes } = second
   const usual = (reading: string): number | null => baseline.of(`${reading} ${link}`)
   const [usualBytes, usualMs] = [usual('received'), usual('answer')]

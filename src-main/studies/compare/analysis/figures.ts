@@ -19,7 +19,7 @@ import type { ComparedConfiguration, FigureResult, RankedPair } from '@shared/ru
 import {
   type Design,
   interleaved,
-  lackingIn,
+  lackingSlots,
   roundsOf,
   type StudyHeader,
   type StudyRun,
@@ -60,7 +60,7 @@ export function figureDesign(comparison: FigureComparison): Design<FigureResult>
     variant: (name) => configurations.find((one) => one.name === name)!,
     agenda(soFar) {
       const all = contendersOf(comparison, soFar)
-      const lacking = all.flatMap(({ name, rounds, isOut }) => (isOut ? [] : lackingIn(name, rounds)))
+      const lacking = all.flatMap(({ name, rounds, isOut }) => (isOut ? [] : lackingSlots(name, rounds)))
       const done = all.reduce((sum, { counted }) => sum + counted.length, 0)
       return { next: interleaved(lacking, soFar.seeds[0]!)[0] ?? null, done, left: lacking.length }
     },

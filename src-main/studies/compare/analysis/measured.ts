@@ -13,7 +13,7 @@ import { joinBlindSpots, type WithBlindSpots } from '@shared/run/blind-spots'
 import { countedVerdict, isDisturbed, isUsable } from '@shared/run/evidence'
 import type { Report } from '@shared/run/report'
 import { attemptOf, guardOf } from '@shared/run/studies/repeat'
-import type { Measured, Series, Spread } from '@shared/run/studies/run-comparison'
+import type { MeasuredVariant, MedianSeries, Spread } from '@shared/run/studies/run-comparison'
 import { roundsOf, type StudyRun, type StudyRuns } from '@shared/run/studies/study'
 import { ascending, finite, largest } from '@shared/stats/quantiles'
 
@@ -40,7 +40,7 @@ export function measureOfRun(report: Report, index: number): number | null {
   return typeof measure.observed === 'number' ? measure.observed : measure.held === null ? null : Infinity
 }
 
-export function measuredOf({ name, settings }: Configuration, soFar: StudyRuns): Measured {
+export function measuredOf({ name, settings }: Configuration, soFar: StudyRuns): MeasuredVariant {
   const counted = countedIn(name, soFar).map(({ report }) => report)
   return {
     name,
@@ -72,7 +72,7 @@ export function spreadsOf(runs: readonly StudyRun[]): Spread[] {
 const POINTS_MAX = 150
 
 /** Takes the middle value at each moment, or the worse of two: their mean could be a time that no request took. */
-export function seriesOf(runs: readonly StudyRun[]): Series | null {
+export function seriesOf(runs: readonly StudyRun[]): MedianSeries | null {
   const timelines = runs.filter(({ report }) => isUsable(report)).map(({ timeline }) => timeline)
   if (!timelines[0]) return null
   const { widthMs } = timelines[0].bins

@@ -5,7 +5,7 @@
 import { MONKEY } from '@shared/plan/time/unfold'
 import type { Configuration } from '@shared/plan/variants/comparison'
 import { judgedCauses, timeoutsOf } from '@shared/plan/variants/timeout-costs'
-import type { FigureResult, Series } from '@shared/run/studies/run-comparison'
+import type { FigureResult, MedianSeries } from '@shared/run/studies/run-comparison'
 
 /** A request has met a fault if it waited longer than before, by this share of the shortest timeout. */
 const LONGER_BY = 0.1
@@ -13,7 +13,7 @@ const LONGER_BY = 0.1
 /** @param series of each configuration that has one */
 export function unfeltSituations(
   configurations: readonly Configuration[],
-  series: readonly Series[],
+  series: readonly MedianSeries[],
 ): FigureResult['unfelt'] {
   const timeouts = timeoutsOf(configurations)
   if (!timeouts) return []
@@ -24,7 +24,7 @@ export function unfeltSituations(
 }
 
 /** Returns for each fault of these entries whether more requests failed, or some waited longer, than before any fault. */
-function feltIn(series: Series, entries: readonly string[], longerByMs: number): boolean[] {
+function feltIn(series: MedianSeries, entries: readonly string[], longerByMs: number): boolean[] {
   const within = (fromMs: number, toMs: number) => {
     const of = (values: readonly (number | null)[]): number[] =>
       values.slice(Math.floor(fromMs / series.step_ms), Math.floor(toMs / series.step_ms)).filter((one) => one !== null)

@@ -5,7 +5,7 @@
  * What comes before an answer passes by itself: the greeting, the exchange of credentials, the request for a file.
  */
 import type { CallListener, MessageReader, Outcome } from '../protocol'
-import { Fields, FrameReader, FULL_FRAME, HEADER_BYTES, type PayloadListener } from './packets'
+import { PayloadReader, FrameReader, FULL_FRAME, HEADER_BYTES, type PayloadListener } from './packets'
 import { CAN, CAN_CACHE_COLUMNS, type MysqlRequest, type Session, type Step } from './session'
 
 const [OK, FILE_REQUEST, EOF, ERROR] = [0x00, 0xfb, 0xfe, 0xff]
@@ -67,7 +67,7 @@ export class AnswerReader implements MessageReader, PayloadListener {
 
   began(start: Buffer, length: number): void {
     const { part, step } = this
-    if (start[0] === ERROR) return this.readError(new Fields(start, 1).fixed(2))
+    if (start[0] === ERROR) return this.readError(new PayloadReader(start, 1).fixed(2))
     if (this.session.phase === 'greeting') return this.readGreeting(start)
     if (!step) return this.frames.refuse()
     if (part === 'rows' || step.reply === 'rows') this.readRow(start, length)
@@ -101,7 +101,7 @@ export class AnswerReader implements MessageReader, PayloadListener {
   private readGreeting(start: Buffer): void {
     const { session } = this
     const afterVersion = start.indexOf(0) + 1
-    const fields = new Fields(start, afterVersion + 13)
+    const fields = new PayloadReader(start, afterVersion + 13)
     const lower = fields.fixed(2)
     session.capabilities = lower | (fields.skip(3).fixed(2) << 16)
     session.mariaCapabilities = lower & CAN.mysql ? 0 : fields.skip(7).fixed(4)
@@ -119,7 +119,7 @@ export class AnswerReader implements MessageReader, PayloadListener {
   }
 
   private readFirst(start: Buffer, step: Step): void {
-    const fields = new Fields(start)
+    const fields = new PayloadReader(start)
     if (step.reply === 'stream') this.isStreaming = true
     else if (step.reply === 'packet') this.part = 'done'
     else if (step.reply === 'prepared') this.readPrepared(fields.skip(1), step)
@@ -136,7 +136,7 @@ export class AnswerReader implements MessageReader, PayloadListener {
     }
   }
 
-  private readOk(fields: Fields): void {
+  private readOk(fields: PayloadReader): void {
     const hasChanged = fields.encoded() > 0
     fields.encoded() // the last id that was inserted
     const status = fields.fixed(2)
@@ -146,7 +146,7 @@ export class AnswerReader implements MessageReader, PayloadListener {
     this.endResult(status)
   }
 
-  private readPrepared(fields: Fields, step: Step): void {
+  private readPrepared(fields: PayloadReader, step: Step): void {
     const { session } = this
     const [id, columns, parameters] = [fields.fixed(4), fields.fixed(2), fields.fixed(2)]
     const isOmitted = session.can(CAN.omitColumns) && fields.skip(3).fixed(1) === 0 && fields.isWithin
@@ -160,7 +160,7 @@ export class AnswerReader implements MessageReader, PayloadListener {
 
   /** The rows of a cursor come only when they are fetched. */
   private readEndOfColumns(start: Buffer): void {
-    const status = new Fields(start, 3).fixed(2)
+    const status = new PayloadReader(start, 3).fixed(2)
     if (start[0] !== EOF) this.frames.refuse()
     else if (status & STATUS.cursorExists) this.endRows(status)
     else this.part = 'rows'
@@ -172,7 +172,7 @@ export class AnswerReader implements MessageReader, PayloadListener {
       this.part = 'rows'
       return void (this.outcome?.isEmpty === false || this.note({ isEmpty: false }))
     }
-    const fields = new Fields(start, 1)
+    const fields = new PayloadReader(start, 1)
     // Before its status, an OK has two counts, and an EOF the number of warnings.
     if (this.session.can(CAN.omitEof)) for (let count = 0; count < 2; count++) fields.encoded()
     else fields.skip(2)

@@ -5,7 +5,7 @@
  * In a query with several statements, those before the failing one run. So `BEGIN; INSERT …` opens its transaction.
  */
 import type { DatabaseError } from '@shared/protocols/protocols'
-import { type Failure, KEPT_BYTES_MAX } from '../protocol'
+import { type ErrorReply, KEPT_BYTES_MAX } from '../protocol'
 import { failingIn } from '../sql/kinds'
 import { textBefore } from '../sql/statement'
 import { frame, HEADER_BYTES } from './packets'
@@ -58,7 +58,7 @@ export function failureOf(
   sending: Sending,
   request: MysqlRequest,
   error: DatabaseError,
-): Failure | null {
+): ErrorReply | null {
   const { isHandshake = false, isReplaceable } = sending
   const kinds = 'kinds' in request ? request.kinds : null
   const failing = failingIn(kinds ?? [], error)

@@ -75,7 +75,7 @@ export class FrameReader {
 }
 
 /** Reads the fields of a payload in turn. Beyond its end they are 0. */
-export class Fields {
+export class PayloadReader {
   constructor(
     private readonly payload: Buffer,
     public at = 0,

@@ -2,7 +2,7 @@
  * Steps over the parameters in a command, without reading their values: the attributes before the text of a query, and
  * the types with which a prepared statement is executed.
  */
-import { Fields, FULL_FRAME, HEADER_BYTES } from './packets'
+import { PayloadReader, FULL_FRAME, HEADER_BYTES } from './packets'
 
 /** the sizes of binary values by their type. All others begin with their length */
 const VALUE_BYTES: Record<number, number> = { 1: 1, 2: 2, 3: 4, 4: 4, 5: 8, 6: 0, 8: 8, 9: 4, 13: 2 }
@@ -11,7 +11,7 @@ const EXECUTE_BYTES = 10
 
 /** Returns where the text of a COM_QUERY with attributes begins; null = beyond these bytes. */
 export function textAfterAttributes(start: Buffer): number | null {
-  const fields = new Fields(start, 1)
+  const fields = new PayloadReader(start, 1)
   const count = fields.encoded()
   fields.encoded() // the number of sets, which is always 1
   if (count > 0) {
@@ -38,7 +38,7 @@ export interface TypesPlace {
  * @param hasAttributes the caller states the number of parameters, and gives each a name
  */
 export function typesPlaceIn(start: Buffer, parameterCount: number, hasAttributes: boolean): TypesPlace | null {
-  const fields = new Fields(start, EXECUTE_BYTES)
+  const fields = new PayloadReader(start, EXECUTE_BYTES)
   const count = hasAttributes ? fields.encoded() : parameterCount
   const hasTypes = fields.skip(Math.ceil(count / 8)).fixed(1) !== 0
   const { at } = fields
@@ -58,7 +58,7 @@ export function withTypes(start: Buffer, at: number, types: Buffer): Buffer {
   return rewritten
 }
 
-function typesIn(fields: Fields, count: number, hasNames: boolean): number[] {
+function typesIn(fields: PayloadReader, count: number, hasNames: boolean): number[] {
   const types: number[] = []
   while (types.length < count && fields.isWithin) {
     types.push(fields.fixed(2) & 0xff)

@@ -4,7 +4,7 @@
  */
 import { type CallListener, LOGIN, type MessageReader } from '../protocol'
 import { namedStatement, type Statement, STATEMENT_BYTES_MAX, statementOf, UNKNOWN_STATEMENT } from '../sql/statement'
-import { Fields, FrameReader, FULL_FRAME, type PayloadListener } from './packets'
+import { PayloadReader, FrameReader, FULL_FRAME, type PayloadListener } from './packets'
 import { hasRoomFor, textAfterAttributes, typesPlaceIn, withTypes } from './parameters'
 import { CAN, COMMAND, type MysqlRequest, type Prepared, type Session, type Step } from './session'
 
@@ -92,7 +92,7 @@ export class RequestReader implements MessageReader, PayloadListener {
 
   private readHandshake(start: Buffer): void {
     const { session } = this
-    const fields = new Fields(start)
+    const fields = new PayloadReader(start)
     const own = fields.fixed(4)
     const ownOfMaria = fields.skip(24).fixed(4)
     if (!fields.isWithin || !(own & CAN.protocol41)) return this.frames.refuse()
@@ -183,4 +183,4 @@ export class RequestReader implements MessageReader, PayloadListener {
   }
 }
 
-const idIn = (start: Buffer): number => new Fields(start, 1).fixed(4)
+const idIn = (start: Buffer): number => new PayloadReader(start, 1).fixed(4)

@@ -5,7 +5,7 @@
  * In a Query with several statements, those before the failing one run. So `BEGIN; INSERT …` leaves an aborted transaction.
  */
 import type { DatabaseError } from '@shared/protocols/protocols'
-import { type Failure, KEPT_BYTES_MAX } from '../protocol'
+import { type ErrorReply, KEPT_BYTES_MAX } from '../protocol'
 import { failingIn } from '../sql/kinds'
 import { textBefore } from '../sql/statement'
 import { packet } from './packets'
@@ -31,7 +31,7 @@ const BAD_EXECUTE = packet('E', `${MARK}\0\0\0\0\0`)
 const ROLLBACK = `ROLLBACK /* ${MARK} */\0`
 
 /** Returns how the request that is being read fails; null = the server would not answer it with this error. */
-export function failureOf(session: Session, request: PostgresRequest, error: DatabaseError): Failure | null {
+export function failureOf(session: Session, request: PostgresRequest, error: DatabaseError): ErrorReply | null {
   const kinds = 'kinds' in request ? request.kinds : null
   const failing = failingIn(kinds ?? [], error)
   if (kinds ? failing === null : error !== 'too-many-connections') return null

@@ -1,6 +1,6 @@
 /** The protocol of Redis and Valkey without TLS, and their errors. */
 import { type DatabaseError, traitsOf } from '@shared/protocols/protocols'
-import type { Failure, Protocol } from '../protocol'
+import type { ErrorReply, Protocol } from '../protocol'
 import { AnswerReader, MAX_CLIENTS } from './answers'
 import { type RedisRequest, RequestReader } from './requests'
 
@@ -37,7 +37,7 @@ const TOO_MANY = Buffer.from('-ERR max number of clients reached\r\n')
 const UNKNOWN_COMMAND = Buffer.from('*1\r\n$21\r\ninjected-by-Faultline\r\n')
 const DISCARD = Buffer.from('*1\r\n$7\r\nDISCARD\r\n')
 
-function failureOf(request: RedisRequest, error: DatabaseError): Failure | null {
+function failureOf(request: RedisRequest, error: DatabaseError): ErrorReply | null {
   // Redis has no login. It sends this error to a new connection, whose caller reads it as its first answer.
   if (error === 'too-many-connections')
     return request.isFirst ? { code: MAX_CLIENTS, isLast: true, answer: () => TOO_MANY } : null

@@ -1,7 +1,7 @@
 /** Says what a SQL statement does, and so with which errors a real server can answer it. */
 import type { CallKind } from '@shared/run/records/calls'
 import type { DatabaseError } from '@shared/protocols/protocols'
-import { type Dialect, wordsOf } from './tokens'
+import { type Dialect, wordSet } from './tokens'
 
 /**
  * - `control` works only on the session or the transaction, as `BEGIN`, `ROLLBACK` and `SET` do.
@@ -39,14 +39,14 @@ export function failingIn(kinds: readonly Kind[], error: DatabaseError): number 
   return at < 0 ? null : at
 }
 
-const CHANGES = wordsOf('INSERT UPDATE DELETE MERGE')
+const CHANGES = wordSet('INSERT UPDATE DELETE MERGE')
 /** What a procedure or a prepared statement does can't be seen, so it counts as a write. */
-const WRITES = wordsOf(
+const WRITES = wordSet(
   'REPLACE TRUNCATE CREATE ALTER DROP RENAME GRANT REVOKE REASSIGN COMMENT REFRESH LOAD IMPORT NOTIFY CALL DO EXECUTE',
 )
 /** These can contain a change, as in `WITH gone AS (DELETE …) SELECT …`. */
-const WRAPPERS = wordsOf('WITH COPY EXPLAIN')
-const CONTROLS = wordsOf(
+const WRAPPERS = wordSet('WITH COPY EXPLAIN')
+const CONTROLS = wordSet(
   'BEGIN START ROLLBACK ABORT SAVEPOINT RELEASE SET RESET SHOW USE DISCARD DEALLOCATE PREPARE CLOSE LISTEN UNLISTEN UNLOCK XA',
 )
 
@@ -78,11 +78,11 @@ export function kindOf(tokens: readonly string[], { name: dialect }: Dialect): K
 /** What a standby of PostgreSQL refuses, and MySQL or MariaDB with `--read-only`. */
 const REFUSED = {
   postgresql: {
-    verbs: wordsOf('VACUUM ANALYZE REINDEX CLUSTER'),
-    functions: wordsOf('NEXTVAL SETVAL TXID_CURRENT PG_CURRENT_XACT_ID PG_NOTIFY'),
+    verbs: wordSet('VACUUM ANALYZE REINDEX CLUSTER'),
+    functions: wordSet('NEXTVAL SETVAL TXID_CURRENT PG_CURRENT_XACT_ID PG_NOTIFY'),
     locks: ['FOR UPDATE', 'FOR NO KEY UPDATE', 'FOR SHARE', 'FOR KEY SHARE'],
   },
-  mysql: { verbs: wordsOf('OPTIMIZE'), functions: wordsOf('NEXTVAL SETVAL'), locks: ['FOR UPDATE'] },
+  mysql: { verbs: wordSet('OPTIMIZE'), functions: wordSet('NEXTVAL SETVAL'), locks: ['FOR UPDATE'] },
 }
 const WEAK_LOCKS = ['IN ACCESS SHARE', 'IN ROW SHARE', 'IN ROW EXCLUSIVE']
 

@@ -7,7 +7,7 @@ import { CALL_NAME_CHARS_MAX } from '@shared/run/records/calls'
 import { transactionStepOf } from '@shared/run/records/transactions'
 import type { Request } from '../protocol'
 import { callKindOf, isChanging, type Kind, kindOf } from './kinds'
-import { type Dialect, isKeyword, MORE, tokensOf, VALUE, wordsOf } from './tokens'
+import { type Dialect, isKeyword, MORE, tokensOf, VALUE, wordSet } from './tokens'
 
 export interface Statement extends Request {
   /** of each statement of its text, in order */
@@ -75,9 +75,9 @@ export function textBefore(text: Buffer, index: number, dialect: Dialect): Buffe
 }
 
 /** Drivers number their savepoints, cursors and prepared statements. */
-const BEFORE_MADE_UP_NAME = wordsOf('SAVEPOINT RELEASE DEALLOCATE PREPARE DECLARE CLOSE FETCH MOVE ROLLBACK')
+const BEFORE_MADE_UP_NAME = wordSet('SAVEPOINT RELEASE DEALLOCATE PREPARE DECLARE CLOSE FETCH MOVE ROLLBACK')
 const FETCH_WORDS = /^(?:FORWARD|BACKWARD|NEXT|PRIOR|FIRST|LAST|ABSOLUTE|RELATIVE|WORK|PREPARED|NO|CHAIN|\W)$/i
-const DEFINITIONS = wordsOf('CREATE ALTER DROP RENAME')
+const DEFINITIONS = wordSet('CREATE ALTER DROP RENAME')
 const ACCOUNTS = /^(?:USER|ROLE|GROUP|SERVER|SUBSCRIPTION)$/i
 
 function split(tokens: readonly string[]): string[][] {
@@ -167,8 +167,8 @@ function endOfGroup(tokens: readonly string[], from: number): number {
 const isSame = (a: readonly string[], b: readonly string[]): boolean =>
   a.length === b.length && a.every((token, at) => token === b[at])
 
-const NO_SPACE_BEFORE = wordsOf(', ; ) ] [ . ::')
-const NO_SPACE_AFTER = wordsOf('( [ . :: @ @@')
+const NO_SPACE_BEFORE = wordSet(', ; ) ] [ . ::')
+const NO_SPACE_AFTER = wordSet('( [ . :: @ @@')
 
 function joined(tokens: readonly string[]): string {
   const parts: string[] = []
@@ -197,7 +197,7 @@ function shortened(tokens: readonly string[]): string {
   return (text.length <= room ? text : text.slice(0, room - 1).replace(/[\ud800-\udbff]$/, '') + MORE) + mark
 }
 
-const AFTER_LIST = wordsOf(') ; FROM WHERE RETURNING ORDER GROUP HAVING LIMIT FOR UNION SELECT INSERT UPDATE DELETE')
+const AFTER_LIST = wordSet(') ; FROM WHERE RETURNING ORDER GROUP HAVING LIMIT FOR UNION SELECT INSERT UPDATE DELETE')
 
 function withShortLists(tokens: readonly string[]): string[] {
   const kept: string[] = []

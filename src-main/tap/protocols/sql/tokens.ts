@@ -11,10 +11,10 @@ export const VALUE = '?'
 /** stands for text that is left out */
 export const MORE = '…'
 
-export const wordsOf = (list: string): Set<string> => new Set(list.split(/\s+/))
+export const wordSet = (list: string): Set<string> => new Set(list.split(/\s+/))
 
 /** These are shown in capitals wherever they stand. So is the first word of a statement. */
-const RESERVED = wordsOf(
+const RESERVED = wordSet(
   `ALL ALTER ANALYZE AND ANY ARRAY AS ASC BETWEEN BY CASE CREATE CROSS DEFAULT DELETE DESC DISTINCT DO DROP ELSE END EXCEPT
   EXISTS FETCH FOR FROM FULL GRANT GROUP HAVING IF IGNORE ILIKE IN INNER INSERT INTERSECT INTO IS JOIN LEFT LIKE LIMIT NOT
   NOWAIT NULL OFFSET ON OR ORDER OUTER RETURNING RIGHT SELECT SET TABLE THEN TO UNION UPDATE USING VALUES WHEN WHERE WITH`,
@@ -25,7 +25,7 @@ const PHRASES = new Set(
   BEGIN TRANSACTION, START TRANSACTION, SET TRANSACTION, PREPARE TRANSACTION, COMMIT TRANSACTION, ROLLBACK TRANSACTION,
   ISOLATION LEVEL, DEALLOCATE PREPARE, XA COMMIT, XA ROLLBACK, MERGE INTO`.split(/,\s+/),
 )
-const IN_PHRASES = wordsOf([...PHRASES].join(' '))
+const IN_PHRASES = wordSet([...PHRASES].join(' '))
 
 export const isKeyword = (token = ''): boolean => RESERVED.has(token) || IN_PHRASES.has(token)
 

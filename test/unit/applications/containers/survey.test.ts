@@ -17,7 +17,7 @@ import { Activity, missingPorts } from '../../../../src-main/applications/trial/
 import { innerAmong, storablePath } from '../../../../src-main/applications/trial/pages'
 import { repeatWhileLinksAppear } from '../../../../src-main/applications/trial/rounds'
 import { linkSteps, socketSteps, unseenSteps } from '../../../../src-main/applications/trial/project-steps'
-import { surveyOf as concluded } from '../../../../src-main/applications/trial/survey'
+import { surveyServices } from '../../../../src-main/applications/trial/survey'
 import { newFolder } from '../../../folder'
 import { byName, dependsOn, published, read, SHOP, SURVEY, surveyOf } from '../compose/projects'
 
@@ -36,7 +36,7 @@ const linkOf = (from, to, port, more = {}) => ({
 function surveyWith(seen, { links = [], atStart = [], earlier = {} } = {}) {
   const nothing = { listening: [], exposed: [], isStep: false, page: null, awaitedSteps: [] }
   const observed = Object.values(byName(unlinked, (service) => ({ service, ...nothing, ...seen[service.name] })))
-  return concluded(observed, { links, atStart }, earlier)
+  return surveyServices(observed, { links, atStart }, earlier)
 }
 
 describe('a container that starts', () => {
