@@ -36,7 +36,7 @@ function recoveryOfOne({ result, restoredNotBeforeMs }: FaultFinding, sinceMs: n
   if (result.effective_ms === null) return NO_VALUE
   if (result.onset_ms === null) return result.censored_at_ms === null ? exactly(0) : NO_VALUE
   if (sinceMs === null) return NO_VALUE
-  // Negative if service was back before the fault was undone. Only `isHeld` uses the sign.
+  // Negative if service was back before the fault was undone. Only `meetsExpectation` uses the sign.
   const lasted = (untilMs: number): number => Math.round((untilMs - sinceMs) * 1e3) / 1e3
   if (result.restored_ms !== null) return exactly(lasted(result.restored_ms))
   return { value: null, atLeast: restoredNotBeforeMs === null ? null : lasted(restoredNotBeforeMs) }

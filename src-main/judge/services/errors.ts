@@ -1,4 +1,5 @@
 /** Finds the errors that services answered and logged, if these were new since the baseline. */
+import { findFault } from '@shared/plan/faults'
 import { isIn } from '@shared/run/figures/fault-spans'
 import { endsOf } from '@shared/run/figures/impact'
 import { newLinesIn } from '@shared/run/figures/new-lines'
@@ -39,16 +40,13 @@ export const answersToCallers = (context: ServicesContext): ServiceFact[] =>
     return commonest({ service, caller }, answers, context)
   })
 
-/** By fault: the parameter that can hold the status of its answers. */
-const STATUS_KEYS: Record<string, string> = { 'http-error': 'status', 'lost-answer': 'as' }
-
 /** Returns when a fault answered users in place of a service, and with which status. */
 function madeUpAnswers({ plan, run, results, faults }: ServicesContext): (Interval & { status: number })[] {
   const names = plan.cluster.services.flatMap(({ name, nodes }) => [name, ...nodes])
   const isBetweenServices = (target: string): boolean => target.includes('->') && names.includes(endsOf(target)[0])
   return results.flatMap(({ id, fault, targets, requested_ms: fromMs, undone_ms: toMs }) => {
-    const key = STATUS_KEYS[fault]
-    if (key === undefined || fromMs === null || targets.every(isBetweenServices)) return []
+    const key = findFault(fault)?.statusParameter
+    if (!key || fromMs === null || targets.every(isBetweenServices)) return []
     const status = Number(faults.find((one) => one.id === id)?.parameters.find(({ name }) => name === key)?.value)
     return Number.isNaN(status) ? [] : [{ fromMs, toMs: toMs ?? run.horizonMs, status }]
   })

@@ -70,6 +70,8 @@ interface OptionalParts<V> {
   addsReplicas: boolean
   /** It discards what its nodes have not synced, which not every file system allows. */
   discardsUnsynced: boolean
+  /** the parameter that can hold the HTTP status with which it answers in place of a service */
+  statusParameter: string | null
   /** what its toxic does to the timing of data; a toxic that `delays` has to come before one that `holds` */
   timing: 'holds' | 'delays' | null
   /**
@@ -158,6 +160,7 @@ const defaults: OptionalParts<unknown> = {
   deploys: false,
   addsReplicas: false,
   discardsUnsynced: false,
+  statusParameter: null,
   timing: null,
   touches: () => 'nodes',
   shape: () => 'around',

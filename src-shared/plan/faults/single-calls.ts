@@ -43,6 +43,7 @@ const callFault = faultsWith({
 
 export const singleCallFaults = {
   'http-error': callFault({
+    statusParameter: 'status',
     help: httpError.help,
     everyday: httpError.everyday,
     caution: httpError.caution,
@@ -93,6 +94,7 @@ export const singleCallFaults = {
   }),
 
   'lost-answer': callFault({
+    statusParameter: 'as',
     help: lostAnswer.help,
     everyday: lostAnswer.everyday,
     caution: lostAnswer.caution,
