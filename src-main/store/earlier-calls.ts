@@ -28,11 +28,18 @@ export function completeAttempt(attempt: Attempt): Attempt {
   return attempt
 }
 
-/** Completes these calls in place. One that was still waiting gets the protocol of the others on its link. */
-export function completeSeenCalls(calls: readonly (StoredCall & Pick<SeenCall, 'link' | 'call' | 'ending'>)[]): void {
+/**
+ * Completes these calls in place. A call that the tap listed as waiting gets the protocol of the others on its link. It
+ * is `open`, or `given-up` if a fault has killed its caller.
+ */
+export function completeSeenCalls(
+  calls: readonly (StoredCall & Pick<SeenCall, 'link' | 'call' | 'ending' | 'hitBy'>)[],
+): void {
   const protocols = new Map(calls.flatMap(({ link, protocol }) => (protocol ? [[link, protocol] as const] : [])))
-  for (const call of calls)
-    complete(call, call.call, call.protocol ?? (call.ending === 'open' ? protocols.get(call.link) : undefined))
+  for (const call of calls) {
+    const mayHaveWaited = call.ending === 'open' || (call.ending === 'given-up' && call.hitBy !== undefined)
+    complete(call, call.call, call.protocol ?? (mayHaveWaited ? protocols.get(call.link) : undefined))
+  }
 }
 
 function complete(call: StoredCall, name: string, protocol: ProtocolName = 'http'): void {

@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest'
 import type { SeenCall } from '@shared/run/records/attempt'
 import type { LinkCall } from '@shared/run/records/calls'
-import { commitOf } from '../../../src-main/call-by-call/search/calls'
+import { commitOf, wasCommitted } from '../../../src-main/call-by-call/search/calls'
 import { completeCall, completeSeenCalls } from '../../../src-main/store/earlier-calls'
 
 const CALL = { link: 'web->db', atNs: 0, tookMs: 1, ending: 'answered' } as const
@@ -35,4 +35,13 @@ it('puts a statement into the transaction of the next COMMIT on its link, also o
   ] as SeenCall[]
   completeSeenCalls(calls)
   expect(calls.map((call) => commitOf(call, calls))).toEqual([calls[2], null, null])
+})
+
+it('counts a statement as committed if its caller was killed while it waited for the answer to COMMIT', () => {
+  const calls = [
+    { link: 'web->db', call: 'DELETE FROM a', protocol: 'postgresql', ending: 'answered' },
+    { link: 'web->db', call: 'COMMIT', ending: 'given-up', hitBy: 0 },
+  ] as SeenCall[]
+  completeSeenCalls(calls)
+  expect(wasCommitted(calls[0]!, calls)).toBe(true)
 })
