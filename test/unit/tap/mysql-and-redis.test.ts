@@ -129,10 +129,12 @@ describe('MySQL', () => {
       ['begin', okWith(IN_TRANSACTION | AUTOCOMMIT), 'transaction 1'],
       ['delete from a', '\xff\xbd\x04#40001', 'write 1'],
       ['delete from b', okWith(AUTOCOMMIT), 'write'],
+      ['begin not atomic delete from b; end', okWith(AUTOCOMMIT), 'write'],
       ['set autocommit = 0', okWith(0), 'housekeeping'],
       ['delete from c', okWith(IN_TRANSACTION), 'write 2'],
       ['commit', okWith(0), 'transaction 2'],
       ['delete from d', okWith(IN_TRANSACTION), 'write 3'],
+      ['begin', okWith(IN_TRANSACTION), 'transaction 4'],
     ] as const
     const turns = expected.flatMap(([text, reply]): Turn[] => [
       ['caller', query(text)],

@@ -211,7 +211,10 @@ it('says which transaction a statement is in, by its text and by what the server
     ['DELETE FROM t; COMMIT', 'I', 'write 2'],
     ['DELETE FROM t', 'I', 'write'],
     ['SET jit = off; BEGIN', 'T', 'housekeeping'],
+    ['ROLLBACK WORK TO SAVEPOINT a', 'T', 'housekeeping 3'],
+    ['ROLLBACK TRANSACTION TO a', 'T', 'housekeeping 3'],
     ['ROLLBACK', 'I', 'transaction 3'],
+    ['DISCARD ALL', 'I', 'housekeeping'],
   ] as const
   const turns = expected.flatMap(([text, status]) => [up(query(text)), down(done('DONE'), packet('Z', status))])
   const { records } = play([postgresql], [...LOGIN, ...turns])

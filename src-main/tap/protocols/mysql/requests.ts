@@ -168,6 +168,8 @@ export class RequestReader implements MessageReader, PayloadListener {
     const isWork = request.kind === 'read' || request.kind === 'write'
     steps.push({ reply, isCall: true })
     this.isInCall = true
+    // In MySQL, `BEGIN` commits the transaction that is open.
+    if (request.transactionStep === 'begin') transactions.enter('commit')
     this.listener.requestBegan(request, {
       transaction: transactions.enter(request.transactionStep, isWork && !isAutocommit),
     })

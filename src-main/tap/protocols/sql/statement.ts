@@ -17,6 +17,9 @@ export interface Statement extends Request {
 /** A reader keeps this much of a statement's text. */
 export const STATEMENT_BYTES_MAX = 64 * 1024
 
+/** These begin like a step of a transaction, but clear the session, open a block, or return to a savepoint. */
+const NO_STEP = /^(?:DISCARD|BEGIN NOT|ROLLBACK \S+ TO)\b/i
+
 /** A prepared statement whose text the reader has not seen, or has forgotten. */
 export const UNKNOWN_STATEMENT: Statement = namedStatement(`EXECUTE ${VALUE}`, ['write'])
 
@@ -37,7 +40,7 @@ export function statementOf(text: string, dialect: Dialect, isCut = false): Stat
 
 /** Returns the request for a text of this name. Its first statement says what it does to the transaction. */
 export function namedStatement(name: string, kinds: readonly Kind[]): Statement {
-  const transactionStep = transactionStepOf(name)
+  const transactionStep = NO_STEP.test(name) ? undefined : transactionStepOf(name)
   const kind = transactionStep ? 'transaction' : callKindOf(kinds)
   return { name, kind, transactionStep, kinds, isChanging: kinds.some(isChanging) }
 }
