@@ -118,6 +118,21 @@ it('Chaos Mesh accepts each exported workflow', (context) => {
     status: 0,
     stdout: '',
   })
+
+  // With the replacement for controller-runtime, the validator still checks fields, the workflow and each fault.
+  const valid = workflows.map((file) => readFileSync(file, 'utf8')).find((text) => / podChaos:\s+mode: one/.test(text))!
+  for (const [part, mistake, said] of [
+    [/( podChaos:\s+)mode: one/, '$1mood: one', 'unknown field "mood"'],
+    [/^ {2}entry: .*/m, '  entry: nothing', 'can not find a template'],
+    [/( podChaos:\s+)mode: one/, '$1mode: fixed', 'parse value field error'],
+  ] as const) {
+    const file = join(place, 'wrong.yaml')
+    writeFileSync(file, valid.replace(part, mistake))
+    expect(spawnSync(validator, [file], { encoding: 'utf8' })).toMatchObject({
+      status: 1,
+      stdout: expect.stringContaining(said),
+    })
+  }
 })
 
 it('the Chaos Toolkit accepts each exported experiment', (context) => {
