@@ -62,7 +62,9 @@ describe.each(releases)('release %s', (name) => {
   }
 
   async function ended(line: string): Promise<Ended> {
-    const { stdout, ...rest } = await sandbox.call(...placed(line, named), '--json')
+    const words = [...placed(line, named), '--json']
+    // `clean` looks for other processes, and starts some.
+    const { stdout, ...rest } = await (line === 'clean' ? sandbox.run(...words) : sandbox.call(...words))
     return { ...rest, document: JSON.parse(stdout) }
   }
 

@@ -18,6 +18,9 @@ import { until } from '../../until'
 const CLI = fileURLToPath(new URL('../../../out/main/cli.js', import.meta.url))
 const STREAMS = ['stdout', 'stderr'] as const
 
+/** A command that runs in this process has its environment, its folder and its output to itself. */
+let isCalling = false
+
 export interface Ended {
   code: number | null
   stdout: string
@@ -77,12 +80,14 @@ export class Sandbox {
   /**
    * Runs the built command line in the test's own process, in the folder of the sandbox. That saves its start, which
    * takes most of the time of a short command. Use `run` for a command that starts processes, reads standard input,
-   * gets a signal or sets `--lang`, and for two commands at a time.
+   * gets a signal or sets `--lang`, and for two commands at a time. Use it also to test what a process has only once:
+   * the guard of its output, and its list of inputs, which here keeps the files of earlier calls.
    */
   async call(...words: string[]): Promise<Ended> {
+    if (isCalling) throw new Error('Another call has not ended. Use `run` for two commands at a time.')
+    if (words.some((word) => word.startsWith('--lang'))) throw new Error('A process has one language. Use `run`.')
     // `require` loads the built files as Node does; vitest would transform an import.
     const built = createRequire(import.meta.url)(join(dirname(this.cli), 'command-line.js')) as typeof CommandLine
-    const env = { FAULTLINE_DATA: this.data, XDG_RUNTIME_DIR: this.dir }
     const before = {
       env: { ...process.env },
       cwd: process.cwd(),
@@ -90,14 +95,16 @@ export class Sandbox {
       stderr: process.stderr.write,
     }
     const output = { stdout: '', stderr: '' }
-    for (const stream of STREAMS) process[stream].write = (text: string) => Boolean((output[stream] += text))
-    Object.assign(process.env, env)
     process.chdir(this.dir)
+    for (const stream of STREAMS) process[stream].write = (text: string) => Boolean((output[stream] += text))
+    Object.assign(process.env, { FAULTLINE_DATA: this.data, XDG_RUNTIME_DIR: this.dir })
+    isCalling = true
     try {
       return { code: await built.runCommandLine(words), ...output }
     } finally {
+      isCalling = false
       process.chdir(before.cwd)
-      for (const name of Object.keys(env)) delete process.env[name]
+      for (const name of Object.keys(process.env)) if (!(name in before.env)) delete process.env[name]
       Object.assign(process.env, before.env)
       for (const stream of STREAMS) process[stream].write = before[stream]
     }

@@ -3,7 +3,7 @@
  * `unit/cli/tested-flags.test.ts` names those that are missing.
  */
 import { once } from 'node:events'
-import { existsSync, readFileSync, rmSync } from 'node:fs'
+import { existsSync, readFileSync } from 'node:fs'
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { join } from 'node:path'
@@ -289,7 +289,6 @@ timeline: [{ id: dead, at: 0s, for: 5s, fault: crash, target: web }]
 })
 
 it('drill says which system a sealed file needs, and takes it from --system', async () => {
-  rmSync(join(sandbox.dir, 'ours.yaml')) // the drill would take a description of this name
   const system = sandbox.file(
     'moved.yaml',
     'system: 1\nname: Ours\nservices: { web: { run: ./web } }\nrequests: { home: GET / }\n',

@@ -99,6 +99,7 @@ describe(`under Node ${OLDEST_NODE}, the oldest that it accepts`, () => {
     sandbox.launch(node, [join(home, 'node_modules/.bin/faultline'), ...args], { FAULTLINE_NODE_PATH: '' }, home).ended
 
   it('every verb loads', async () => {
+    expect(await oldest('run', '--help')).toMatchObject({ code: 0, stderr: '' })
     const script = `const [, built, ...verbs] = process.argv
       const { runCommandLine } = await import(built)
       for (const verb of verbs) process.exitCode ||= await runCommandLine([verb, '--help'])`

@@ -81,7 +81,7 @@ it('judge leaves the history in its folder as it is, so that it can be judged ag
     sandbox.file('j.json', '{"faults":[]}'),
   ]
   for (let time = 0; time < 2; time++) {
-    const { stdout } = await sandbox.call('judge', ...inputs, '--history', history, '--out', sandbox.dir, '--json')
+    const { stdout } = await sandbox.run('judge', ...inputs, '--history', history, '--out', sandbox.dir, '--json')
     expect(textOf(sandbox.dir, 'report.json')).toContain((JSON.parse(stdout) as { run: string }).run)
     expect(textOf(history)).toBe(lines.join(''))
   }
