@@ -1,16 +1,17 @@
 /**
  * Records what a release offers, for `released.test.ts`:
  *
- *   node test/integration/compatibility/record.ts NAME CHECKOUT DATA
+ *   node test/integration/compatibility/record.ts NAME CHECKOUT DATA [DESCRIPTION…]
  *
  * @param NAME of the new files here, such as a commit
  * @param CHECKOUT of the release, built
  * @param DATA a small data folder that the release has written. Its newest completed run is used.
+ * @param DESCRIPTION… further descriptions that it has accepted. They can't refer to other files
  */
 import { execFileSync, spawnSync } from 'node:child_process'
 import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { join } from 'node:path'
+import { basename, join } from 'node:path'
 import { brotliCompressSync } from 'node:zlib'
 import Database from 'better-sqlite3'
 import { type Command, fieldsOf, HISTORY, placed, type Release } from './release.ts'
@@ -26,6 +27,10 @@ const COMMANDS = [
   'report COMPARISON --out OUT',
   'report CHECKUP --out OUT',
   'compare RUN RUN --out OUT',
+  'compare CHECKUP CHECKUP',
+  'show GAME_DAY',
+  'postmortem GAME_DAY --format md --out OUT',
+  'team result GAME_DAY --out OUT',
   'plan check PLAN',
   'plan check BAD_PLAN',
   'plan expand PLAN --seed 3',
@@ -44,7 +49,7 @@ const COMMANDS = [
   'nothing',
 ]
 
-const [name, checkout, data] = process.argv.slice(2) as [string, string, string]
+const [name, checkout, data, ...descriptions] = process.argv.slice(2) as [string, string, string, ...string[]]
 const here = import.meta.dirname
 const folder = mkdtempSync(join(tmpdir(), 'faultline-release-'))
 const files = {
@@ -68,6 +73,10 @@ const studyOf = (kind: string): string | undefined =>
     ? database.prepare<[string], string>('SELECT study FROM study WHERE kind = ?').pluck().get(kind)
     : undefined
 const [comparison, checkup] = [studyOf('trials'), studyOf('checkup')]
+const gameDay = database
+  .prepare<[], string>("SELECT run FROM run WHERE model -> '$.drill.isGameDay' IS NOT NULL")
+  .pluck()
+  .get()
 database.prepare('VACUUM INTO ?').run(compact)
 database.close()
 writeFileSync(join(here, `${name}.db.br`), brotliCompressSync(readFileSync(compact)))
@@ -76,10 +85,12 @@ const plans = execFileSync('git', ['ls-files', 'resources/*.yaml'], { cwd: check
   .trim()
   .split('\n')
   .filter((path) => !path.endsWith('scenario.yaml'))
-writeFileSync(
-  join(here, `${name}.plans.yaml`),
-  plans.map((path) => `# ${path}\n${readFileSync(join(checkout, path), 'utf8').trim()}\n`).join('---\n'),
-)
+const section = (title: string, path: string): string => `# ${title}\n${readFileSync(path, 'utf8').trim()}\n`
+const sections = [
+  ...plans.map((path) => section(path, join(checkout, path))),
+  ...descriptions.map((path) => section(`own/${basename(path)}`, path)),
+]
+writeFileSync(join(here, `${name}.plans.yaml`), sections.join('---\n'))
 writeFileSync(files.PLAN, readFileSync(join(checkout, 'resources/plans/quick.yaml')))
 writeFileSync(files.BAD_PLAN, 'faultline: 1\ntitel: Typo\n')
 writeFileSync(files.HISTORY, HISTORY)
@@ -91,7 +102,7 @@ const started = (words: string[]) =>
     encoding: 'utf8',
     env: { ...process.env, FAULTLINE_DATA: join(folder, 'data') },
   })
-const named = { ...files, RUN: run, COMPARISON: comparison ?? '', CHECKUP: checkup ?? '' }
+const named = { ...files, RUN: run, COMPARISON: comparison ?? '', CHECKUP: checkup ?? '', GAME_DAY: gameDay ?? '' }
 const overview = started(['--help']).stdout
 const verbs = [...overview.matchAll(/^ {2}([a-z]+) +[a-zA-Z]/gm)]
   .map(([, verb]) => verb!)
@@ -109,6 +120,7 @@ const release: Release = {
   run,
   comparison: comparison ?? null,
   ...(checkup !== undefined && { checkup }),
+  ...(gameDay !== undefined && { gameDay }),
   flags,
   commands,
   report: JSON.parse(started(['show', run, '--json']).stdout) as Release['report'],

@@ -6,6 +6,7 @@ export interface Release {
   run: string
   comparison: string | null
   checkup?: string
+  gameDay?: string
   /** the options of each verb, and whether they take a value */
   flags: Record<string, Record<string, boolean>>
   commands: Command[]

@@ -44,6 +44,7 @@ describe.each(releases)('release %s', (name) => {
       RUN: release.run,
       COMPARISON: release.comparison ?? '',
       CHECKUP: release.checkup ?? '',
+      GAME_DAY: release.gameDay ?? '',
       PLAN: sandbox.file('plan.yaml', plans.find(([path]) => path === 'resources/plans/quick.yaml')![1]),
       BAD_PLAN: sandbox.file('bad.yaml', 'faultline: 1\ntitel: Typo\n'),
       HISTORY: sandbox.file('history.jsonl', HISTORY),
@@ -114,21 +115,18 @@ describe.each(releases)('release %s', (name) => {
 
   it('a new run has all fields of its reports', () => {
     const store = openStore(join(sandbox.data, 'faultline.db'))
-    const records = store.loadRecords(release.run)
+    const records = store.openRecords(release.run) // unlike `loadRecords`, it has the logs
+    const { report } = judge(records, parsePlan(records.header.planText, noDescriptions).plan!)
     store.close()
-    expect(
-      missingIn(
-        JSON.parse(JSON.stringify(judge(records, parsePlan(records.header.planText, noDescriptions).plan!).report)),
-        release.commands.find(({ line }) => line === 'show RUN')!.fields,
-      ),
-    ).toEqual([])
+    const { fields } = release.commands.find(({ line }) => line === 'show RUN')!
+    expect(missingIn(JSON.parse(JSON.stringify(report)), fields)).toEqual([])
   })
 
   const plans = readFileSync(join(here, `${name}.plans.yaml`), 'utf8')
     .split(/^---\n/m)
     .map((text): [string, string] => [/^# (.*)/.exec(text)![1]!, text])
   it.each(plans)('its plan or description %s is valid', (path, text) => {
-    const parsed = path.startsWith('resources/systems/') ? parseSystem(text) : parsePlan(text, systemsFrom(here))
+    const parsed = /^system: 1/m.test(text) ? parseSystem(text) : parsePlan(text, systemsFrom(here))
     expect('plan' in parsed ? parsed.plan : parsed.description, JSON.stringify(parsed.problems)).not.toBeNull()
   })
 })
