@@ -1,4 +1,3 @@
-# This check-up was stopped before its end, after it had found the weakness. Remove this line when you renew it.
 command: checkup test/services/kiosk/alone.yaml --set weakness=endless-stop --set load[0].rate=20/s --only web-deploy
 planted: After SIGTERM, web closes its port but never exits.
 weaknesses: ["ignores-stop:web"]

@@ -26,16 +26,8 @@ const TESTED_ELSEWHERE: Partial<Record<CauseKind, string>> = {
   'new-dependency': 'weaknesses',
 }
 
-/** The kinds that still need a record. `test/bench/checkup/planted.mjs` plants most of them. Add no kind here. */
-const UNTESTED: CauseKind[] = [
-  'stuck-worker',
-  'stampede',
-  'reconnect-storm',
-  'inner-timeout',
-  'bad-replica-used',
-  'no-failover',
-  'single-point',
-]
+/** The kinds that still need a record. `test/bench/checkup/planted.mjs` plants them. Add no kind here. */
+const UNTESTED: CauseKind[] = ['stampede', 'reconnect-storm']
 
 const records = listRecords('weaknesses').map((name) => ({ name, ids: readRecordFile(name).weaknesses! }))
 
