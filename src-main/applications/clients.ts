@@ -1,7 +1,6 @@
 /** How clients use a described system: what the load generator gets, and the engine's own check that a node serves. */
 import { setTimeout as delay } from 'node:timers/promises'
 import type { Mixes } from '@shared/workload/workload'
-import type { PlanService } from '@shared/plan/plan'
 import { serviceOf } from '@shared/plan/topology/services'
 import { type DescribedClient, requestsOf } from '@shared/descriptions/client/client'
 import { namedRequestsOf } from '@shared/descriptions/description'
@@ -9,6 +8,7 @@ import type { NamedClient, NamedWorkload } from '@shared/descriptions/named/requ
 import { addressText } from '@shared/descriptions/sections/addresses'
 import { fill, type PlaceholderContext } from '@shared/descriptions/texts/placeholders'
 import { usedVariables } from '@shared/descriptions/texts/secrets'
+import type { PlanService } from '@shared/services/service'
 import { type Client, createClient } from '../load/client'
 import { ClientPrograms } from '../load/client-programs'
 import { describedApi } from '../load/described-api'

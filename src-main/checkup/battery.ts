@@ -1,8 +1,9 @@
 /** The experiments of a check-up. They follow from the services of a system, and from what its runs have shown. */
 import { sendable } from '@shared/workload/workload'
-import type { Plan, PlanService } from '@shared/plan/plan'
+import type { Plan } from '@shared/plan/plan'
 import { entryServices, linkNames } from '@shared/plan/topology/services'
 import { endsOf } from '@shared/run/figures/impact'
+import type { PlanService } from '@shared/services/service'
 import { withBadAnswers } from './experiments/bad-answers'
 import { onMembers } from './experiments/clusters'
 import { CONTROL } from './experiments/control'

@@ -12,8 +12,9 @@ import { recoveryOf } from '@shared/result/facts/recovery'
 import { recoveryText } from '@shared/result/outcome'
 import { factText, mostImportant } from '@shared/result/sections/services'
 import { lineOf } from '@shared/result/words/events'
-import type { EventDetails, Phase } from '@shared/run/records/event'
+import type { EventDetails } from '@shared/run/records/event'
 import type { FaultResult, Report } from '@shared/run/report'
+import type { Phase } from '@shared/vocabulary/runs'
 
 const say = texts.story
 

@@ -1,8 +1,9 @@
 /** The engine's view of one node: its process, its newest reports, and the history of its processes. */
 import { message } from '@shared/languages/message'
 import type { RaftSettings } from '@shared/raft'
-import type { NodeSample, Role, RunEvent } from '@shared/run/records/event'
+import type { NodeSample, RunEvent } from '@shared/run/records/event'
 import type { Failpoint, FailpointKind } from '@shared/plan/faults/failpoint'
+import type { Role } from '@shared/vocabulary/runs'
 import type { ForcedMembers } from '../raft/node/protocol'
 import type { Running } from '../lab/processes/processes'
 

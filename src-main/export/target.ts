@@ -5,12 +5,13 @@
  */
 import { message } from '@shared/languages/message'
 import type { Message } from '@shared/languages/text'
-import type { Plan, PlanService } from '@shared/plan/plan'
+import type { Plan } from '@shared/plan/plan'
 import { integer, text } from '@shared/yaml/field'
 import { type Format, missing, type Opened, readFormat } from '@shared/yaml/format'
 import type { PlanMap } from '@shared/yaml/map'
 import { writtenText } from '@shared/yaml/source'
 import { namedServices } from '@shared/services/names'
+import type { PlanService } from '@shared/services/service'
 import { kubernetesName } from './names'
 
 const say = message.exporting.target

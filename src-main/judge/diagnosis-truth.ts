@@ -1,7 +1,7 @@
 /** Diagnoses a run from what an operator could observe, and then compares the diagnosis with the injected faults. */
 import { linksOfCalls } from '@shared/result/facts/fault-links'
 import { findFault } from '@shared/plan/faults'
-import type { Plan, PlanService } from '@shared/plan/plan'
+import type { Plan } from '@shared/plan/plan'
 import { namedServices } from '@shared/services/names'
 import {
   type DiagnosisFinding,
@@ -13,6 +13,7 @@ import {
 import { endsOf } from '@shared/run/figures/impact'
 import type { AlertResult } from '@shared/run/figures/slo'
 import type { FaultRecord, FaultResult } from '@shared/run/report'
+import type { PlanService } from '@shared/services/service'
 import type { Cause } from '@shared/vocabulary/diagnosis'
 import { diagnose } from './diagnosis/diagnose'
 import { operatorView } from './operator-view'

@@ -2,8 +2,8 @@
  * The report's style sheet. It is light by default and in print, and follows the system's dark mode. Colours are those
  * of the window.
  */
-import { faultFamilies } from '@shared/plan/faults/fault'
 import { comparedLooks } from '@shared/result/charts/chart'
+import { faultFamilies } from '@shared/vocabulary/runs'
 
 const LIGHT = `
 --ground:#fff; --panel:#f6f7f9; --line:#dde1e6; --line-strong:#aeb6bf; --text:#1a2027; --soft:#57616c; --accent:#2f55c4;

@@ -1,11 +1,10 @@
 /** Draws the timeline of a run as one SVG: lanes of states above charts, with a common time axis. */
 import { words } from '@shared/languages'
 import { markup, type Markup } from '@shared/markup'
-import { faultFamilies, type FaultFamily } from '@shared/plan/faults/fault'
 import { type Chart, timeLabel, timeTicks, type Series, type ValueAxis } from '@shared/result/charts/chart'
 import { isOfLinks } from '@shared/result/charts/link-charts'
 import type { Lane, LaneOutline, LaneSpan, TimelineChart } from '@shared/result/charts/timeline'
-import type { NodeState } from '@shared/vocabulary/runs'
+import { faultFamilies, type FaultFamily, type NodeState } from '@shared/vocabulary/runs'
 
 const WIDTH = 1040
 const LEFT = 108

@@ -1,6 +1,6 @@
 <!-- The glyph of a fault family. A text beside it names the family, so screen readers skip the glyph. -->
 <script setup lang="ts">
-import type { FaultFamily } from '@shared/plan/faults/fault'
+import type { FaultFamily } from '@shared/vocabulary/runs'
 
 withDefaults(defineProps<{ family: FaultFamily; size?: number }>(), { size: 12 })
 </script>

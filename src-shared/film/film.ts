@@ -4,7 +4,6 @@
  */
 import { filmWords, texts, words } from '../languages'
 import { translated } from '../languages/translated'
-import type { FaultFamily } from '../plan/faults/fault'
 import { outlineOf } from '../plan/parse'
 import { directionsOf, linksOfCalls } from '../result/facts/fault-links'
 import { type FaultFacts, listFaultFacts } from '../result/facts/faults'
@@ -22,7 +21,7 @@ import type { ReportModel } from '../run/report'
 import { hasRun, type Span, type Timeline } from '../run/timeline'
 import { noDescriptions } from '../descriptions/in-plan'
 import type { CallGraph } from '../services/service'
-import type { NodeState } from '../vocabulary/runs'
+import type { FaultFamily, NodeState } from '../vocabulary/runs'
 
 export interface FilmFault {
   id: string

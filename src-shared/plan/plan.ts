@@ -24,7 +24,7 @@ import type {
   sloFields,
 } from './sections/fields'
 
-export type { LiveMetric, Metric, PlanService }
+export type { LiveMetric, Metric }
 
 export type PlanPhase = (typeof planPhases)[number]
 

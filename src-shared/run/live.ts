@@ -5,9 +5,9 @@
 import { z } from 'zod'
 import { textSchema } from '../languages/schema'
 import type { Capability } from '../plan/capabilities'
-import { faultFamilies } from '../plan/faults/fault'
 import { faultSize } from './records/event'
 import { SPEAKS } from '../protocols/protocols'
+import { faultFamilies } from '../vocabulary/runs'
 import { liveDrill } from './drills/live'
 
 /** The time between two frames, and so the width of a bin in the live charts. */

@@ -1,10 +1,9 @@
 /** The timeline of a result: its phases, faults, node states, requests over time, and events. */
 import type { Text } from '../languages/text'
-import type { FaultFamily } from '../plan/faults/fault'
-import type { NodeState } from '../vocabulary/runs'
+import type { FaultFamily, NodeState, Phase } from '../vocabulary/runs'
 import type { LinkSeries } from './figures/impact'
 import type { AlertResult } from './figures/slo'
-import type { EventDetails, Phase } from './records/event'
+import type { EventDetails } from './records/event'
 
 /** An interval with one state, in ms since load start. */
 export interface Span<S extends string = string> {

@@ -1,6 +1,5 @@
 /** Derives from a description of services what the lab has to connect. */
 import { linksBetween } from '@shared/plan/faults/shapes'
-import type { PlanService } from '@shared/plan/plan'
 import { callLinks, memberLinks } from '@shared/plan/topology/services'
 import {
   type Description,
@@ -13,6 +12,7 @@ import {
 import { getsHttpsProxy } from '@shared/descriptions/sections/origins'
 import { portFor } from '@shared/descriptions/texts/callers'
 import { addressName } from '@shared/descriptions/texts/contexts'
+import type { PlanService } from '@shared/services/service'
 import type { WantedAddress, Wiring } from '../../cluster/mesh'
 
 /** Names the address at which the router passes on a connection that a caller has opened to a member's public port. */

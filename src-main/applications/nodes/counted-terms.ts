@@ -1,5 +1,5 @@
 /** Numbers the leaders of a system that reports no terms, so that a new leader can be told from a stale one. */
-import type { Role } from '@shared/run/records/event'
+import type { Role } from '@shared/vocabulary/runs'
 
 export class CountedTerms {
   private newest = 0

@@ -1,7 +1,7 @@
 /** The experiments on a cluster: its members fail role by role, and then all of them. */
 import { message } from '@shared/languages/message'
-import type { PlanService } from '@shared/plan/plan'
 import { UNNAMED } from '@shared/services/names'
+import type { PlanService } from '@shared/services/service'
 import { judgedFault } from '../judged'
 import { FAILOVER, RETURN, ROLLING } from './demands'
 import { without } from './dependencies'

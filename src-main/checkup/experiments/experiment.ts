@@ -1,8 +1,9 @@
 /** What an experiment of a check-up consists of, and what a family of experiments is given. */
 import type { Message } from '@shared/languages/text'
-import type { Plan, PlanNode, PlanService } from '@shared/plan/plan'
+import type { Plan, PlanNode } from '@shared/plan/plan'
 import type { Report } from '@shared/run/report'
 import type { Description } from '@shared/descriptions/description'
+import type { PlanService } from '@shared/services/service'
 import type { Written } from './metrics'
 
 /** What an experiment tries, with how likely it is to find something. The lowest rank runs first. */

@@ -1,8 +1,8 @@
 /** The experiments in which a database, a cache or a broker is back at once, but may have lost what it held. */
 import { message } from '@shared/languages/message'
-import type { PlanService } from '@shared/plan/plan'
 import { traitsOf } from '@shared/protocols/protocols'
 import type { Report } from '@shared/run/report'
+import type { PlanService } from '@shared/services/service'
 import { needsOf, promisesOf } from '../base-plan'
 import { duringFault } from '../judged'
 import { firstRuns, hasMissed } from './earlier'

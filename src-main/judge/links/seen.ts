@@ -1,11 +1,12 @@
 /** What the lab saw on each link between services, and when it could not see everything. */
-import type { Plan, PlanService } from '@shared/plan/plan'
+import type { Plan } from '@shared/plan/plan'
 import { linksOfCalls } from '@shared/result/facts/fault-links'
 import type { LinkPeriod } from '@shared/run/figures/impact'
 import { isErrorAnswer, serviceAnswerOf } from '@shared/run/records/call-outcomes'
 import { SKIPPED, type UnreadReason } from '@shared/run/records/calls'
 import { type ProtocolName, type ProtocolTraits, traitsOf } from '@shared/protocols/protocols'
 import { type FaultRecord, ranElsewhere } from '@shared/run/report'
+import type { PlanService } from '@shared/services/service'
 import { ascending } from '@shared/stats/quantiles'
 import { firstIndex } from '@shared/stats/search'
 import { type FaultFinding, inForce } from '../faults'

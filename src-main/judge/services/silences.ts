@@ -6,10 +6,10 @@
  * of its times.
  */
 import { sendable } from '@shared/workload/workload'
-import type { PlanService } from '@shared/plan/plan'
 import { isIn } from '@shared/run/figures/fault-spans'
 import { endsOf } from '@shared/run/figures/impact'
 import type { ServiceFact } from '@shared/run/figures/service-facts'
+import type { PlanService } from '@shared/services/service'
 import { inForce } from '../faults'
 import { clip, gapsBetween, type Interval, lengthMs } from '../intervals'
 import { countIn, type SeenLink } from '../links/seen'

@@ -1,7 +1,7 @@
 /**
  * The style of a film's page, on top of the report's. On a screen of 1024 × 700 pixels or more, the whole film is visible.
  */
-import { faultFamilies } from '@shared/plan/faults/fault'
+import { faultFamilies } from '@shared/vocabulary/runs'
 import { TIME_AXIS } from '../timeline-svg'
 
 const percent = (share: number): string => `${(share * 100).toFixed(3)}%`

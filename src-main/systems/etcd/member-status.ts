@@ -1,5 +1,6 @@
 /** Reads the status and the metrics of an etcd member, and finds the events that explain a new status. */
-import type { Role, RunEvent } from '@shared/run/records/event'
+import type { RunEvent } from '@shared/run/records/event'
+import type { Role } from '@shared/vocabulary/runs'
 import { ask as askHttp } from '../../lab/processes/http'
 
 export interface MemberStatus {

@@ -1,8 +1,8 @@
 <!-- Faults: all faults that a plan can contain, by family. -->
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { faultFamilies } from '@shared/plan/faults/fault'
 import { searchFaults } from '@shared/plan/faults/search'
+import { faultFamilies } from '@shared/vocabulary/runs'
 import { t } from '../../i18n'
 import BackButton from '../../parts/BackButton.vue'
 import EmptyState from '../../parts/EmptyState.vue'

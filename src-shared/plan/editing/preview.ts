@@ -2,11 +2,11 @@
  * What a plan will do: its faults as bars on the time axis, and the facts that a person should know before starting it.
  */
 import type { Systems } from '../../descriptions/in-plan'
+import type { FaultFamily } from '../../vocabulary/runs'
 import { expand, inOrder } from '../expand'
 import { type RuleSight, sightOf } from '../expectations/alert-rules'
 import { faultOf } from '../faults'
 import { shortText } from '../faults/configured'
-import type { FaultFamily } from '../faults/fault'
 import { addedRoundTrip } from '../faults/round-trip'
 import { parsePlan } from '../parse'
 import type { Plan, PlanPhase } from '../plan'

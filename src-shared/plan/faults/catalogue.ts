@@ -1,10 +1,10 @@
 /** The list of faults as plain data: for the command line, the window and the handbook. */
 import type { Message } from '../../languages/text'
 import { traitsOf } from '../../protocols/protocols'
+import { faultFamilies, type FaultFamily } from '../../vocabulary/runs'
 import type { Capability } from '../capabilities'
 import type { Field } from '../../yaml/field'
 import { defaultsOf, protocolsOf } from './call-hook'
-import { faultFamilies, type FaultFamily } from './fault'
 import { type Fault, faultKinds } from './index'
 
 export interface CatalogueParameter {

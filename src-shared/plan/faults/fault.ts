@@ -3,16 +3,15 @@
  * of service. Plan validation, the dry run, help, forms and the handbook are all derived from it.
  */
 import type { Message } from '../../languages/text'
+import type { PlanService } from '../../services/service'
 import type { Cause, DrillCause } from '../../vocabulary/diagnosis'
 import type { FaultFamily } from '../../vocabulary/runs'
 import type { Capability } from '../capabilities'
-import type { FaultValues, PlanNode, PlanService } from '../plan'
+import type { FaultValues, PlanNode } from '../plan'
 import type { Field } from '../../yaml/field'
 import type { Call, DrawnTarget } from '../schedule'
 import type { CallHook } from './call-hook'
 import type { Shape } from './shapes'
-
-export { faultFamilies, type FaultFamily } from '../../vocabulary/runs'
 
 /** @typeParam V the values of its parameters, by name */
 export interface FaultDefinition<V = FaultValues> extends RequiredParts<V>, OptionalParts<V> {

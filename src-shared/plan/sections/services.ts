@@ -12,10 +12,11 @@ import type { SettingTexts } from '../../descriptions/sections/settings'
 import { planCheck } from '../../workload/plan-check'
 import { intendedSchema } from '../../workload/intended'
 import { findFault } from '../faults'
-import type { Plan, PlanNode, PlanService, PlanSystem } from '../plan'
+import type { Plan, PlanNode, PlanSystem } from '../plan'
 import { type PlanMap, valuesIn } from '../../yaml/map'
 import { writtenText } from '../../yaml/source'
 import { replicaIds, REPLICAS_MAX, UNNAMED } from '../../services/names'
+import type { PlanService } from '../../services/service'
 import { nodeCalled, readNodes, withReplicas } from './nodes'
 
 const say = message.services.plan

@@ -1,8 +1,9 @@
 /** Parses targets that name services or their nodes: `web`, `web1`, `web->db`, `web<->leader`, `1 of web`. */
 import { message } from '../../languages/message'
 import { setWords } from '../../services/names'
+import type { PlanService } from '../../services/service'
 import { linksBetween } from '../faults/shapes'
-import type { PlanNode, PlanService, Target } from '../plan'
+import type { PlanNode, Target } from '../plan'
 import type { FieldReading } from '../../yaml/field'
 import { anyOf, nearestWord } from '../../yaml/nearest'
 import { callLinks, carriesData, linkNames, serviceOf } from '../topology/services'

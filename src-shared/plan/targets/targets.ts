@@ -1,10 +1,11 @@
 /** Parses the `target` of a fault. `draw.ts` selects the actual nodes when the fault begins. */
 import { message } from '../../languages/message'
 import { linksBetween } from '../faults/shapes'
-import type { PlanNode, PlanService, Target } from '../plan'
+import type { PlanNode, Target } from '../plan'
 import type { FieldReading } from '../../yaml/field'
 import { nearestNode } from '../../yaml/nearest'
 import { namedServices, roleTargets, setWords } from '../../services/names'
+import type { PlanService } from '../../services/service'
 import { parseNodeSet } from './node-set'
 import { largestMinority, membersOf, votersOf } from './outage'
 import { isRole, followerNumber } from './roles'

@@ -4,9 +4,9 @@
  */
 import { type Link, linksBetween } from '../faults/shapes'
 import type { Workload } from '../../workload/workload'
-import type { PlanService } from '../plan'
 import { isRole } from '../targets/roles'
 import { UNNAMED } from '../../services/names'
+import type { PlanService } from '../../services/service'
 
 /** The load that new plans begin with: light, since a request can cause many calls, but enough for the fastest alert. */
 export const SERVICES_RATE_PER_S = 60

@@ -4,10 +4,9 @@
  */
 import { drillWords, grammar, texts, words } from '../../languages'
 import { translated } from '../../languages/translated'
-import type { FaultFamily } from '../../plan/faults/fault'
 import type { Debrief } from '../../run/drills/drill'
 import { hasRun, type Span, type Timeline } from '../../run/timeline'
-import type { NodeState } from '../../vocabulary/runs'
+import type { FaultFamily, NodeState } from '../../vocabulary/runs'
 import { alertOf } from '../words/alert-text'
 import { entryText } from '../words/drill-words'
 import { faultName } from '../words/fault-name'

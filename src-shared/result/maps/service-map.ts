@@ -2,10 +2,9 @@
  * What the map of services shows at one moment: the states of replicas, the calls on links, and faults where they act.
  * The window and the film's file draw this.
  */
-import type { FaultFamily } from '../../plan/faults/fault'
 import type { Link } from '../../plan/faults/shapes'
 import type { CallGraph } from '../../services/service'
-import type { NodeState } from '../../vocabulary/runs'
+import type { FaultFamily, NodeState } from '../../vocabulary/runs'
 import type { Box, CallPlace, CallPlaces } from './call-geometry'
 import { USERS } from './call-layers'
 

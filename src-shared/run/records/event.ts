@@ -16,8 +16,6 @@ import type { AlertChange } from '../figures/slo'
 import type { ComparedAnswers } from './answers'
 import type { WarmUp } from './warm-up'
 
-export type { FaultStage, Phase, Role } from '../../vocabulary/runs'
-
 /** The configured and the measured size of a fault. */
 export const faultSize = z.object({
   /** the measured quantity: `round trip`, `fsync`, `throughput` … */

@@ -2,9 +2,10 @@
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect } from 'vitest'
 import type { Call } from '@shared/plan/schedule'
-import type { FaultSize, FaultStage, NodeSample, RunEvent } from '@shared/run/records/event'
+import type { FaultSize, NodeSample, RunEvent } from '@shared/run/records/event'
 import type { OperationRecord } from '@shared/run/records/operation'
 import type { Report } from '@shared/run/report'
+import type { FaultStage } from '@shared/vocabulary/runs'
 import { openStore } from '../../../src-main/store/store'
 import { type Ended, Sandbox } from '../engine/command-line'
 

@@ -1,8 +1,9 @@
 // What the terminal tells about a run, and what it must not tell.
 import { describe, expect, it } from 'vitest'
 import { message } from '@shared/languages/message'
-import type { EventDetails, FaultStage } from '@shared/run/records/event'
+import type { EventDetails } from '@shared/run/records/event'
 import type { FaultResult, Report } from '@shared/run/report'
+import type { FaultStage } from '@shared/vocabulary/runs'
 import { recoveryLines, Story } from '../../../src-main/cli/story'
 
 type Counts = Parameters<Story['requests']>[0]

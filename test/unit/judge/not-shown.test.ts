@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import type { FaultStage, RunEvent } from '@shared/run/records/event'
+import type { RunEvent } from '@shared/run/records/event'
+import type { FaultStage } from '@shared/vocabulary/runs'
 import { judge } from '../../../src-main/judge/judge'
 import { renderHtml } from '../../../src-main/report/html'
 import { atNs, crash, expectation, fault, plan, records } from './run'

@@ -4,8 +4,9 @@
  * origin.
  */
 import type { Expectation, Plan, TimelineEntry } from '@shared/plan/plan'
-import type { FaultStage, QuorumAck, Role, RunEvent } from '@shared/run/records/event'
+import type { QuorumAck, RunEvent } from '@shared/run/records/event'
 import type { OperationRecord } from '@shared/run/records/operation'
+import type { FaultStage, Role } from '@shared/vocabulary/runs'
 import type { RunClosing, RunRecords } from '../../../src-main/store/records'
 import { defaultValues } from '../plan/default-values'
 import { validPlan } from '../plan/valid-plan'

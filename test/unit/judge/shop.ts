@@ -4,13 +4,14 @@
  * and the fault `f` is in force from 17 s to 25 s.
  */
 import { workloadOf } from '@shared/workload/workload'
-import type { Plan, PlanService, TimelineEntry } from '@shared/plan/plan'
+import type { Plan, TimelineEntry } from '@shared/plan/plan'
 import type { LinkCall, LinkTraffic } from '@shared/run/records/calls'
 import type { CheckReading } from '@shared/run/records/check-reading'
 import type { NodeSample, RunEvent } from '@shared/run/records/event'
 import type { LogRecord } from '@shared/run/records/logs'
 import type { OperationRecord } from '@shared/run/records/operation'
 import type { ReportModel } from '@shared/run/report'
+import type { PlanService } from '@shared/services/service'
 import { judge } from '../../../src-main/judge/judge'
 import { completeCall } from '../../../src-main/store/earlier-calls'
 import { atNs, fault, plan, records, TOTAL_MS } from './run'
