@@ -17,10 +17,10 @@ export const LOOKING = [
   },
   {
     file: 'cluster/cluster.ts',
-    find: `this.prober.start(CONTROL, controlProbes(this.nodes, this.system.clients.healthRequest), (reading) =>
+    find: `this.prober.start(CONTROL_PROBES, controlProbes(this.nodes, this.system.clients.healthRequest), (reading) =>
       this.listener.probe?.(controlReading(reading, (id) => this.node(id).pid)),
     )`,
-    off: 'this.prober.release(CONTROL)',
+    off: 'this.prober.release(CONTROL_PROBES)',
   },
   { file: 'run/process-monitor.ts', find: 'this.loopLag.start()', off: 'this.loopLag.stop()' },
   {
