@@ -26,9 +26,6 @@ const TESTED_ELSEWHERE: Partial<Record<CauseKind, string>> = {
   'new-dependency': 'weaknesses',
 }
 
-/** The kinds that still need a record. `test/bench/checkup/planted.mjs` plants them. Add no kind here. */
-const UNTESTED: CauseKind[] = ['stampede', 'reconnect-storm']
-
 const records = listRecords('weaknesses').map((name) => ({ name, ids: readRecordFile(name).weaknesses! }))
 
 it.each(records)('$name names exactly its weaknesses', ({ name, ids }) => {
@@ -41,7 +38,7 @@ it('the control has survived all its experiments', () => {
   expect([answer, rows.map(({ runs }) => runs.length > 0)]).toEqual(['passed', [true, true, true]])
 })
 
-it('every kind of weakness has a record, or a test that names it, except for the known gaps', () => {
+it('every kind of weakness has a record, or a test that names it', () => {
   const isRecorded = (kind: CauseKind): boolean =>
     records.some(({ ids }) => ids.some((id) => id.startsWith(`${kind}:`)))
   const isNamed = (kind: CauseKind): boolean => {
@@ -49,5 +46,5 @@ it('every kind of weakness has a record, or a test that names it, except for the
     const text = test === undefined ? '' : readFileSync(join(import.meta.dirname, `${test}.test.ts`), 'utf8')
     return new RegExp(`['\`]${kind}[':]`).test(text)
   }
-  expect(CAUSES.filter((kind) => !isRecorded(kind) && !isNamed(kind))).toEqual(UNTESTED)
+  expect(CAUSES.filter((kind) => !isRecorded(kind) && !isNamed(kind))).toEqual([])
 })
