@@ -14,7 +14,7 @@ export const TESTS_OF_FEATURES = {
     'integration/faults/service-links.test.ts',
     'integration/faults/single-calls.test.ts',
   ],
-  'faults inside nodes, and from the load': ['integration/faults/inside.test.ts', 'integration/faults/traffic.test.ts'],
+  'faults from the load': ['integration/faults/traffic.test.ts'],
   'checks of the data, check-up, call by call, gate': ['integration/engine/blind-spots.alone.test.ts'],
   comparisons: ['integration/engine/study.test.ts'],
   'export to other engines': ['integration/engine/elsewhere.alone.test.ts'],
@@ -25,16 +25,23 @@ export const TESTS_OF_FEATURES = {
     'integration/engine/etcd.test.ts',
   ],
   'nothing stays behind': ['integration/janitor/janitor.test.ts', 'integration/store/killed.test.ts'],
-  'the window': ['e2e/faults.spec.ts', 'e2e/result.spec.ts', 'e2e/save.spec.ts', 'e2e/security.spec.ts'],
+  'the window, and faults inside nodes': [
+    'e2e/tour.alone.spec.ts',
+    'e2e/result.spec.ts',
+    'e2e/save.spec.ts',
+    'e2e/security.spec.ts',
+  ],
 }
 
-/** Mutants, statistical rates, and tests of limits that push gigabytes or thousands of connections through the code. */
+/** Mutants, statistical rates, and tests that try thousands of plans or connections, or run whole suites. */
 export const LONG_UNIT_TESTS = [
   'unit/raft/sim/mutants.test.ts',
   'unit/report/comparison-rates.test.ts',
   'unit/report/figure-comparison.test.ts',
   'unit/report/gate-rates.test.ts',
   'unit/setup/test-runner.test.ts',
+  'unit/plan/dry-run.test.ts',
   'unit/plan/fuzz.test.ts',
+  'unit/checkup/battery.test.ts',
   'unit/applications/containers/tunnel.test.ts',
 ]

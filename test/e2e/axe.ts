@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { expect, type Page } from '@playwright/test'
 import type axe from 'axe-core'
+import { shoot } from './lab'
 
 declare global {
   interface Window {
@@ -31,3 +32,13 @@ export async function expectAccessible(page: Page): Promise<void> {
     expect(found, `${colorScheme}: ${found.length} found`).toEqual([])
   }
 }
+
+/** Takes a screenshot in both themes, and checks accessibility. */
+export const shots =
+  (page: Page) =>
+  async (name: string): Promise<void> => {
+    await shoot(page, name)
+    await page.emulateMedia({ colorScheme: 'light' })
+    await shoot(page, `${name}-light`)
+    await expectAccessible(page)
+  }
