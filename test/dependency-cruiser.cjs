@@ -36,7 +36,7 @@ const layers = {
     ['run'],
     ['studies', 'export'],
     ['checkup'],
-    ['training'],
+    ['drills'],
     ['engine'],
     ['cli', 'desktop'],
   ],

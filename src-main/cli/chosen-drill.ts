@@ -5,7 +5,7 @@ import { message } from '@shared/languages/message'
 import { translated } from '@shared/languages/translated'
 import { nearestWord } from '@shared/yaml/nearest'
 import type { Archive } from '../run/archive/archive'
-import { findingDrills, loadFindingPlan } from '../training/findings'
+import { findingDrills, loadFindingPlan } from '../drills/findings'
 import {
   bundledDrills,
   findBundledDrill,
@@ -15,8 +15,8 @@ import {
   drillOfText,
   type PlanChange,
   planOfDrillIn,
-} from '../training/library'
-import { referencesIn } from '../training/own-system'
+} from '../drills/library'
+import { referencesIn } from '../drills/own-system'
 import { systemsFrom } from '../applications/loading/read-system'
 import { SystemLibrary } from '../applications/loading/library'
 import { projectIn } from '../applications/compose/preparation/prepare'

@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { openStore } from '../../src-main/store/store'
-import { acts, played, ROLES, RUN, says } from '../unit/training/game-days'
+import { acts, played, ROLES, RUN, says } from '../unit/drills/game-days'
 import { records } from '../unit/judge/run'
 import { expectAccessible } from './axe'
 import { expect, saveInto, testInSharedWindow as test } from './lab'

@@ -1,7 +1,7 @@
 /** A sealed drill on a team's own system, opened by a colleague whose clone is at another path. */
 import { cpSync, mkdirSync, renameSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { sealed } from '../../src-main/training/library'
+import { sealed } from '../../src-main/drills/library'
 import { inRoot } from '../../src-main/setup/places.mjs'
 import { expect, test } from './lab'
 

@@ -1,7 +1,7 @@
 /** Measures the references of a drill in the window, which needs two valid runs. */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { drillOfText } from '../../src-main/training/library'
+import { drillOfText } from '../../src-main/drills/library'
 import { expect, saveInto, shoot, test } from './lab'
 import { writeSlowDisk } from './training'
 

@@ -1,7 +1,7 @@
 /** Training a team in a real window: a drill is written, handed out, played and handed back, and results become a report. */
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { TEAM, writeResults } from '../unit/training/results'
+import { TEAM, writeResults } from '../unit/drills/results'
 import { expectAccessible } from './axe'
 import { expect, newestResult, saveInto, test, testInChinese } from './lab'
 import { expectToFit } from './layout'

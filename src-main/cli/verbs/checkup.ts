@@ -20,7 +20,7 @@ import {
   previewCheckup,
   usableRemedies,
 } from '../../checkup/checkups'
-import { findingDrills } from '../../training/findings'
+import { findingDrills } from '../../drills/findings'
 import { dataFolder } from '../../lab/processes/paths'
 import { projectIn } from '../../applications/compose/preparation/prepare'
 import { requireOutput } from '../../files/write'

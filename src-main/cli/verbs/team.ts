@@ -9,7 +9,7 @@ import { NAME_LENGTH_MAX, RESULT_EXTENSION, traineeName } from '@shared/run/dril
 import { newestDay, RESULTS_MAX, teamOf } from '@shared/run/drills/team'
 import type { ReportModel } from '@shared/run/report'
 import { Archive } from '../../run/archive/archive'
-import { readResults, resultFileOf, resultFilesIn } from '../../training/results'
+import { readResults, resultFileOf, resultFilesIn } from '../../drills/results'
 import { writeNew } from '../../files/write'
 import { renderDocument } from '../../report/formats'
 import { exporter, exportOptions } from '../export'

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { withFault } from '@shared/plan/templates/playground'
 import { readPlan } from '../../../src-main/cli/plan-file'
-import { drillOfText } from '../../../src-main/training/library'
+import { drillOfText } from '../../../src-main/drills/library'
 import { systemPath, systemsFrom } from '../../../src-main/applications/loading/read-system'
 import { newFolder } from '../../folder'
 

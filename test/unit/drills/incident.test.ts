@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest'
 import { parsePlan } from '@shared/plan/parse'
 import { noDescriptions } from '@shared/descriptions/in-plan'
-import { IncidentWatch } from '../../../src-main/training/incident'
+import { IncidentWatch } from '../../../src-main/drills/incident'
 
 const { plan } = parsePlan(
   `faultline: 1

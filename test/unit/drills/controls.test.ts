@@ -9,7 +9,7 @@ import { withFault } from '@shared/plan/templates/playground'
 import { controlsText } from '@shared/result/live/controls'
 import { descriptionFor } from '@shared/descriptions/in-plan'
 import type { DrillAction } from '@shared/vocabulary/drills'
-import { bundledDrills } from '../../../src-main/training/library'
+import { bundledDrills } from '../../../src-main/drills/library'
 import { systemsFrom } from '../../../src-main/applications/loading/read-system'
 
 const systems = systemsFrom('.')

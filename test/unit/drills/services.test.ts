@@ -17,7 +17,7 @@ import { noDescriptions } from '@shared/descriptions/in-plan'
 import { placeShare, placesOf } from '../../../src-main/judge/drill/places'
 import { moveOf } from '../../../src-main/cli/verbs/drill'
 import { freshNode } from '../../../src-main/cluster/node-process'
-import { drillOfText } from '../../../src-main/training/library'
+import { drillOfText } from '../../../src-main/drills/library'
 import { type LiveSource, LiveView } from '../../../src-main/run/live'
 import { LoadWindow } from '../../../src-main/run/live-load'
 

@@ -12,7 +12,7 @@ import { type GameDayResult, gameDayResultOf } from '@shared/run/drills/game-day
 import { type Postmortem, postmortem, unwritten } from '@shared/run/drills/postmortem'
 import { teamOf } from '@shared/run/drills/team'
 import { trueFaultsOf } from '@shared/run/drills/true-faults'
-import { readResults, resultFileOf } from '../../../src-main/training/results'
+import { readResults, resultFileOf } from '../../../src-main/drills/results'
 import { htmlOf } from '../../../src-main/report/html'
 import { markdownOf } from '../../../src-main/report/markdown'
 import { postmortemOf, renderPostmortem } from '../../../src-main/report/postmortem'

@@ -15,7 +15,7 @@ import { catalogue } from '@shared/plan/faults/catalogue'
 import { parsePlan } from '@shared/plan/parse'
 import { drillPlan } from '@shared/plan/templates/drill'
 import { actionsFor } from '@shared/plan/templates/drill-actions'
-import { bundledDrills } from '../../../src-main/training/library'
+import { bundledDrills } from '../../../src-main/drills/library'
 import { systemsFrom } from '../../../src-main/applications/loading/read-system'
 import { bundledPlans } from '../../../src-main/plans/plan-files'
 

@@ -2,8 +2,8 @@
 import { rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
-import { drillIn, DrillLibrary, drillOfText, planOfDrillIn, sealed } from '../../../src-main/training/library'
-import { readSealed } from '../../../src-main/training/sealed'
+import { drillIn, DrillLibrary, drillOfText, planOfDrillIn, sealed } from '../../../src-main/drills/library'
+import { readSealed } from '../../../src-main/drills/sealed'
 import { folderWith } from '../../folder'
 
 const unsealed = (text: string) => readSealed(text)?.plan ?? null

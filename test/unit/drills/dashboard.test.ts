@@ -3,7 +3,7 @@ import { expect, it } from 'vitest'
 import type { LiveFrame } from '@shared/run/live'
 import { nodesText } from '@shared/result/live/node-graphs'
 import type { InnerSample, ProbeReading } from '@shared/run/records/event'
-import { Dashboard } from '../../../src-main/training/dashboard'
+import { Dashboard } from '../../../src-main/drills/dashboard'
 
 const nodesOf = (...ids: string[]) => ids.map((id) => ({ id, lag: null })) as LiveFrame['nodes']
 const cluster = { capabilities: [], nodes: nodesOf('n1', 'n2'), services: [], calls: [] }
