@@ -1,5 +1,9 @@
-/** Gives tests the records, judged anew by today's code in the test's own process. */
-import { mkdirSync } from 'node:fs'
+/**
+ * Gives tests the records, judged anew by today's code in the test's own process. Window tests use this file too, so it
+ * imports nothing of vitest.
+ */
+import { mkdirSync, mkdtempSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { parsePlan } from '@shared/plan/parse'
 import type { Plan } from '@shared/plan/plan'
@@ -16,7 +20,6 @@ import { CheckupDesign } from '../../src-main/checkup/design'
 import { judge } from '../../src-main/judge/judge'
 import { checkedPlan } from '../../src-main/plans/system-plan'
 import { openStore, type Store } from '../../src-main/store/store'
-import { newFolder } from '../folder'
 import { readRecordFile, REPOSITORY, REPOSITORY_IN_RECORDS, unpackRecord } from './records'
 
 export interface JudgedRun {
@@ -41,18 +44,18 @@ export interface JudgedCheckup {
  * @param changePlan returns another text for its plan, such as one with other expectations
  */
 export const judgeRecord = (name: string, changePlan?: (text: string) => string): JudgedRun =>
-  withStore(name, newFolder(), (store) => judgeRun(store, listRuns(store)[0]!, changePlan))
+  withTemporaryStore(name, (store) => judgeRun(store, listRuns(store)[0]!, changePlan))
 
 /** Judges the runs of a recorded check-up, and concludes from them. It reads today's description of the system. */
 export const judgeCheckupRecord = (name: string): JudgedCheckup =>
-  withStore(name, newFolder(), (store) => judgeCheckup(store, name, (run) => judgeRun(store, run).model))
+  withTemporaryStore(name, (store) => judgeCheckup(store, name, (run) => judgeRun(store, run).model))
 
 /**
  * Makes a data folder with a record, for the command line or the window. It has today's results.
  * @param data is created if it doesn't exist, and must have no database
  * @returns the ids of its runs and of its studies, newest first
  */
-export function dataFolderWith(name: string, data = newFolder()): { data: string; runs: string[]; studies: string[] } {
+export function dataFolderWith(name: string, data: string): { data: string; runs: string[]; studies: string[] } {
   mkdirSync(data, { recursive: true })
   return withStore(name, data, (store) => {
     const runs = listRuns(store)
@@ -72,6 +75,15 @@ function withStore<T>(name: string, folder: string, use: (store: Store) => T): T
     return use(store)
   } finally {
     store.close()
+  }
+}
+
+function withTemporaryStore<T>(name: string, use: (store: Store) => T): T {
+  const folder = mkdtempSync(join(tmpdir(), 'faultline-test-'))
+  try {
+    return withStore(name, folder, use)
+  } finally {
+    rmSync(folder, { recursive: true, force: true })
   }
 }
 

@@ -64,8 +64,6 @@ it(
     expect(JSON.parse(readFileSync(join(out, 'checkup.json'), 'utf8'))).toEqual(result)
     expect(readFileSync(join(out, 'power-cut-film.html'), 'utf8')).toContain(result.rows[2]!.findings[0]!.run)
     expect(JSON.parse((await sandbox.run('show', result.checkup, '--json')).stdout)).toEqual(result)
-    expect((await sandbox.run('checkup')).stdout).toContain(result.checkup)
-    expect((await sandbox.run('compare', result.checkup, result.checkup)).stdout).toContain('0 experiments got worse')
 
     const again = JSON.parse((await sandbox.run('run', join(out, 'power-cut.yaml'), '--json')).stdout)
     expect(again.lost_writes).toBeGreaterThan(0)

@@ -3,6 +3,7 @@ import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { openStore } from '../../../src-main/store/store'
+import { newFolder } from '../../folder'
 import { dataFolderWith, judgeRecord } from '../../records/judged'
 import { listRecords, recordPath } from '../../records/records'
 
@@ -17,7 +18,7 @@ it('a record is judged by the plan that a test gives it', () => {
 })
 
 it('a data folder has the run of a record with its result', () => {
-  const { data, runs } = dataFolderWith('raft/stopped')
+  const { data, runs } = dataFolderWith('raft/stopped', newFolder())
   const store = openStore(join(data, 'faultline.db'))
   const { report } = store.loadModel(runs[0]!)!
   store.close()
