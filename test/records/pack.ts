@@ -1,7 +1,7 @@
-/** Turns the database of a data folder into that of a record: small, and without the names of this computer. */
+/** Turns the database of a data folder into that of a record: small, and without the paths of this computer. */
 import { createHash } from 'node:crypto'
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
-import { homedir, hostname, tmpdir } from 'node:os'
+import { homedir, tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { brotliCompressSync, constants, deflateRawSync, inflateRawSync } from 'node:zlib'
 import Database from 'better-sqlite3'
@@ -22,7 +22,7 @@ export function packDatabase(data: string, id?: string): Buffer {
     const database = new Database(path)
     if (id !== undefined) keepOnly(database, id)
     database.exec("UPDATE run SET lab = '', model = NULL; DELETE FROM judged_again; DELETE FROM day_used")
-    replaceTexts(database, (text) => anonymize(text, data))
+    replaceTexts(database, (text) => withoutOwnPaths(text, data))
     database.function('sha256', (text: string) => createHash('sha256').update(text).digest('hex'))
     database.exec('UPDATE run SET plan_sha256 = sha256(plan_text); VACUUM')
     database.close()
@@ -54,12 +54,8 @@ function replaceTexts(database: Database.Database, change: (text: string) => str
   for (const { owner, name } of columns.all()) database.exec(`UPDATE "${owner}" SET "${name}" = changed("${name}")`)
 }
 
-function anonymize(text: string, data: string): string {
-  const host = hostname()
-  const stripped = text
+const withoutOwnPaths = (text: string, data: string): string =>
+  text
     .replaceAll(data, '/data')
     .replaceAll(REPOSITORY, REPOSITORY_IN_RECORDS)
     .replaceAll(`${homedir()}/`, '/home/user/')
-  if (host === 'localhost' || !stripped.includes(host)) return stripped
-  return stripped.replaceAll(new RegExp(String.raw`(?<![\w-])${RegExp.escape(host)}(?![\w-])`, 'g'), 'computer')
-}

@@ -32,8 +32,8 @@ const { values, positionals } = parseArgs({
   allowPositionals: true,
   options: { from: { type: 'string' }, id: { type: 'string' } },
 })
-if (values.from === undefined) for (const name of selectRecords(positionals)) renew(name)
-else if (positionals.length === 1 && /^[\w-]+\/[\w-]+$/.test(positionals[0]!) && values.id !== undefined)
+if (values.from === undefined && values.id === undefined) for (const name of selectRecords(positionals)) renew(name)
+else if (values.from && values.id && positionals.length === 1 && /^[\w-]+\/[\w-]+$/.test(positionals[0]!))
   adopt(positionals[0]!, resolve(process.env['INIT_CWD'] ?? '', values.from), values.id)
 else refuse('Usage: npm run records -- FOLDER/NAME --from DATA --id ID')
 
