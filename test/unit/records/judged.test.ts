@@ -30,7 +30,7 @@ it('a data folder has the run of a record with its result', () => {
 })
 
 it('a new record has the measurements of a run, but not its result or the path of its data folder', () => {
-  const { data, runs } = dataFolderWith('raft/stopped')
+  const { data, runs } = dataFolderWith('raft/stopped', newFolder())
   const source = new Database(join(data, 'faultline.db'))
   source.prepare('UPDATE run SET title = ?').run(`${hostname()} wrote to ${data}/runs`)
   writeFileSync(join(data, 'packed.db'), brotliDecompressSync(packDatabase(data, runs[0])))
