@@ -43,16 +43,21 @@ const withSharedWindows = base.extend<object, { shared: Lab; chinese: Lab }>({
   chinese: [async ({}, use) => withWindow(use, 'zh'), { scope: 'worker', timeout: 600_000 }],
 })
 
-/** Each test has a window of its own. */
-export const test = withSharedWindows.extend<{ lab: Lab }>({
-  // oxlint-disable-next-line no-empty-pattern
-  lab: async ({}, use) => {
-    await withWindow(async (lab) => {
-      await use(lab)
-      expect(lab.complaints).toEqual([])
-    })
-  },
-})
+/** Each test has a window of its own. @param fill writes into its data folder before it opens, such as a record */
+export const testWithData = (fill?: (data: string) => void) =>
+  withSharedWindows.extend<{ lab: Lab }>({
+    // oxlint-disable-next-line no-empty-pattern
+    lab: async ({}, use) => {
+      const useAndCheck = async (lab: Lab): Promise<void> => {
+        await use(lab)
+        expect(lab.complaints).toEqual([])
+      }
+      await withWindow(useAndCheck, 'en', fill)
+    },
+  })
+
+/** The same with an empty data folder. */
+export const test = testWithData()
 
 /**
  * For tests that end neither the window nor its engine, and wait for the end of their runs. They share one window,
@@ -74,8 +79,13 @@ async function emptied(lab: Lab, use: (lab: Lab) => Promise<void>): Promise<void
 }
 
 /** Opens a window and closes it after `use`. Nothing may be left then. */
-async function withWindow(use: (lab: Lab) => Promise<void>, language = 'en'): Promise<void> {
+async function withWindow(
+  use: (lab: Lab) => Promise<void>,
+  language = 'en',
+  fill?: (data: string) => void,
+): Promise<void> {
   const data = await mkdtemp(join(tmpdir(), 'faultline-e2e-'))
+  fill?.(data)
   const app = await _electron.launch({
     args: ['--no-sandbox', `--user-data-dir=${join(data, 'window')}`, ROOT],
     cwd: ROOT,

@@ -2,6 +2,7 @@
 import { readdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Locator, Page } from '@playwright/test'
+import { dataFolderWith } from '../records/judged'
 import { expectAccessible } from './axe'
 import {
   expect,
@@ -13,6 +14,7 @@ import {
   showsCompletedRun,
   testInChinese,
   testInSharedWindow as test,
+  testWithData,
 } from './lab'
 import { cutOff, expectToFit, resize } from './layout'
 import { sendFrames, servicesFrame } from './live-frames'
@@ -136,27 +138,14 @@ test('twelve services with a cluster among them fit on the map', async ({ lab })
   await expectToFit(lab, 'services-many')
 })
 
-test('two runs of the shop are shown side by side', async ({ lab: { page } }) => {
-  const text = `faultline: 1
-title: Quiet shop
-cluster: { system: shop }
-load: { rate: 20/s }
-phases: { warmup: 0s, baseline: 1s, faults: 1s, recovery: 0s }
-`
-  const isStarted = () =>
-    page.evaluate(async (plan) => (await window.faultline.call('run:start', { text: plan })).ok, text)
-  const isIdle = () =>
-    page.evaluate(async () => {
-      const current = await window.faultline.call('run:current', {})
-      return current.ok && current.value.run === null
-    })
-  for (let run = 0; run < 2; run++) {
-    expect(await isStarted()).toBe(true)
-    await expect.poll(isIdle).toBe(true)
-  }
+const testWithShopRuns = testWithData((data) => dataFolderWith('shop/checkup', data))
+
+testWithShopRuns('two runs of the shop are shown side by side', async ({ lab: { page } }) => {
   await page.getByRole('navigation', { name: 'Screens' }).getByRole('button', { name: 'Results' }).click()
-  await expect(page.locator('[data-run]')).toHaveCount(2)
-  await page.getByLabel('Select all runs').check()
+  await page.locator('[data-run]').locator('button.fold').click()
+  const runs = page.locator('[data-run].part')
+  await expect(runs).toHaveCount(2)
+  for (const run of await runs.all()) await run.getByRole('checkbox').check()
   await page.locator('.screen').getByRole('button', { name: 'Compare', exact: true }).click()
   await expect(page.locator('.comparison table').first()).toBeVisible()
   await expectNothingOfClusters(page.locator('.screen'))
