@@ -1,43 +1,25 @@
 /** For each way to a green result: a system that is broken where that way can't see it, and a result that says so first. */
-import { copyFileSync, readFileSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { inRoot } from '../../../src-main/setup/places.mjs'
+import { dataFolderWith, judgeRecord } from '../../records/judged'
 import { emptySandbox } from './command-line'
 
 const sandbox = emptySandbox()
 
 const SAID_FIRST = String.raw`\W+Not everything was judged\. `
 const DROPPED = 'order requests were confirmed while calls from web to queue failed'
-const BACKLOG_IS_EMPTY = 'no-backlog: { finally: { http: GET /backlog, has: { waiting: 0 } } }'
-const ORDERS_ARRIVE = 'arrived: { each: order, then: { http: "GET /orders/${uuid}" }, within: 1s }'
 
-function shop({ isCareful = false, check = '' } = {}): string {
-  copyFileSync(inRoot('test', 'services', 'forgetful.mjs'), join(sandbox.dir, 'forgetful.mjs'))
-  return sandbox.file(
-    'system.yaml',
-    `system: 1
-name: Forgetful
-services:
-  web:
-    run: node forgetful.mjs web
-    env: { QUEUE: "\${queue}", STATS: "\${stats}", CAREFUL: "${isCareful}" }
-  queue: { run: node forgetful.mjs queue, speaks: tcp }
-  stats: { run: node forgetful.mjs stats }
-requests:
-  order: { to: web, http: "POST /orders/\${uuid}" }
-${check && `checks: { ${check} }`}
-`,
-  )
-}
+const shop = (name = 'unchecked'): string => inRoot('test', 'services', 'forgetful', `${name}.yaml`)
 
 /** The objective is wide, so that a request that is sent a little late doesn't make the run invalid. */
-const plan = (expectation = '{ metric: availability, is: ">= 95%" }'): string =>
+const plan = (system = shop(), expectation = '{ metric: availability, is: ">= 95%" }'): string =>
   sandbox.file(
     'plan.yaml',
     `faultline: 1
 title: The queue refuses
-cluster: { system: ./system.yaml }
+cluster: { system: ${JSON.stringify(system)} }
 load: { rate: 20/s }
 phases: { warmup: 500ms, baseline: 1s, faults: 2s, recovery: 1s }
 slos: [{ name: availability, objective: 99%, good: { within: 4s } }]
@@ -55,8 +37,15 @@ async function resultOf(file: string, ...words: string[]) {
   return { code, text, json: JSON.parse(readFileSync(join(out, file), 'utf8')) }
 }
 
+/** Returns what the terminal shows of a recorded run, without its line breaks. */
+async function showRecord(name: string): Promise<string> {
+  const { stdout, stderr } = await sandbox.call('show', dataFolderWith(name, sandbox.data).runs[0]!)
+  const text = stdout.replace(/\s+/g, ' ')
+  expect(text, stderr).not.toMatch(/^$|Nothing needs fixing/)
+  return text
+}
+
 it('a run that holds says first that its confirmed writes may be lost', async () => {
-  shop()
   const { code, text, json } = await resultOf('report.json', 'run', plan())
   expect(text).toMatch(new RegExp(`HELD${SAID_FIRST}${DROPPED}`))
   expect([code, json.verdict]).toEqual([0, 'HELD'])
@@ -64,27 +53,25 @@ it('a run that holds says first that its confirmed writes may be lost', async ()
 })
 
 it('a shop that confirms only what its queue has taken leaves no doubt', async () => {
-  shop({ isCareful: true })
-  const { json } = await resultOf('report.json', 'run', plan())
-  expect([json.verdict, json.blind_spots]).toEqual(['NOT_HELD', undefined])
+  expect(await showRecord('blind-spots/careful')).not.toContain(DROPPED)
+  const { report } = judgeRecord('blind-spots/careful')
+  expect([report.verdict, report.blind_spots]).toEqual(['NOT_HELD', undefined])
 })
 
 it('a check that holds in the end, and knows nothing of single orders, does not remove the doubt', async () => {
-  shop({ check: BACKLOG_IS_EMPTY })
-  const { text } = await resultOf('report.json', 'run', plan('{ metric: check, check: no-backlog, is: ok }'))
+  const text = await showRecord('blind-spots/backlog-checked')
   expect(text).toMatch(new RegExp(`HELD${SAID_FIRST}${DROPPED}`))
 })
 
 it('a check of each order replaces the doubt by the loss', async () => {
-  shop({ check: ORDERS_ARRIVE })
-  const { json } = await resultOf('report.json', 'run', plan('{ metric: check, check: arrived, is: ok }'))
+  const checked = plan(shop('orders-checked'), '{ metric: check, check: arrived, is: ok }')
+  const { json } = await resultOf('report.json', 'run', checked)
   expect([json.verdict, json.blind_spots]).toEqual(['NOT_HELD', undefined])
   expect(json.checks[0].violations).toBeGreaterThan(10)
 })
 
 it('a run that holds says first that a check has failed which its plan does not expect', async () => {
-  shop({ check: ORDERS_ARRIVE })
-  const { text } = await resultOf('report.json', 'run', plan())
+  const text = await showRecord('blind-spots/unexpected-check')
   expect(text).toMatch(new RegExp(`HELD${SAID_FIRST}arrived failed, but the verdict ignores`))
 })
 
@@ -102,7 +89,6 @@ it('call by call says first that it could not break the calls to the queue', asy
 })
 
 it('a gate that passes says it first', async () => {
-  shop()
   const { code, text, json } = await resultOf('gate.json', 'gate', plan(), '--repeat', '1')
   expect(text).toMatch(new RegExp(`PASSED${SAID_FIRST}${DROPPED}`))
   expect([code, json.plans[0].blind_spots.length]).toEqual([0, 1])

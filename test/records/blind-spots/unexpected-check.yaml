@@ -1,0 +1,9 @@
+# Orders are lost, and the plan does not expect the check that notices it.
+faultline: 1
+title: The queue refuses
+cluster: { system: ../../services/forgetful/orders-checked.yaml }
+load: { rate: 20/s }
+phases: { warmup: 500ms, baseline: 1s, faults: 2s, recovery: 1s }
+slos: [{ name: availability, objective: 99%, good: { within: 4s } }]
+timeline: [{ id: away, at: 0s, for: 2s, fault: partition, mode: refuse, target: web->queue }]
+expect: [{ metric: availability, is: '>= 95%' }]
