@@ -14,14 +14,15 @@ const here = (path: string): string => fileURLToPath(new URL(path, import.meta.u
  */
 const LONG = [
   'unit/raft/sim/mutants',
-  'integration/exports',
   'integration/engine/toolkit',
-  'integration/engine/comparison',
-  'integration/faults/etcd',
-  'integration/engine/run',
-  'integration/faults/inside',
+  'integration/engine/help-promises',
   'integration/engine/scenarios',
-  'integration/engine/deaths',
+  'integration/engine/stores',
+  'integration/sim',
+  'integration/engine/comparison',
+  'integration/faults/power-cut',
+  'integration/engine/run',
+  'integration/engine/third-parties',
 ].map((name) => `/test/${name}.test.ts`)
 
 /**
