@@ -62,7 +62,7 @@ it('performs faults on single calls and crashes on a stand-in, which gives no nu
 title: t
 cluster: { system: ./ours.yaml }
 load: { rate: 20/s }
-phases: { warmup: 0s, baseline: 1s, faults: 4s, recovery: 2s }
+phases: { warmup: 0s, baseline: 1s, faults: 4s, recovery: until recovered }
 timeline:
   - { id: busy, at: 0s, for: 2s, fault: http-error, target: web->pay, status: 429 }
   - { id: gone, at: 3s, for: 1s, fault: crash, target: pay }
