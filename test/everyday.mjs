@@ -14,7 +14,7 @@ export const TESTS_OF_FEATURES = {
     'integration/faults/service-links.test.ts',
     'integration/faults/single-calls.test.ts',
   ],
-  'faults from the load': ['integration/faults/traffic.test.ts'],
+  'faults from the load': ['integration/faults/traffic.alone.test.ts'],
   'checks of the data, check-up, call by call, gate': ['integration/engine/blind-spots.alone.test.ts'],
   comparisons: ['integration/engine/study.test.ts'],
   'export to other engines': ['integration/engine/elsewhere.alone.test.ts'],

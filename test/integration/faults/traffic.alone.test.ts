@@ -1,4 +1,7 @@
-/** Traffic faults on real processes, measured from the generator's counters and from the recorded operations. */
+/**
+ * Traffic faults on real processes, measured from the generator's counters and from the recorded operations. They run
+ * alone, because a generator that waits for a core misses the configured rates.
+ */
 import { expect, it } from 'vitest'
 import type { OperationRecord } from '@shared/run/records/operation'
 import { medianOf } from '@shared/stats/quantiles'
