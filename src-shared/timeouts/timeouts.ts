@@ -1,0 +1,195 @@
+/**
+ * The timeouts and retries of a system, as they were measured: `timeouts` in `report.json`. A figure that was not
+ * measured is absent. A wait whose `ms` is null was measured, and no timeout was seen.
+ */
+import type { Text } from '../languages/text'
+import type { ProtocolName } from '../protocols/protocols'
+import type { FailureKind, TimeoutFlagKind, WaitKind } from '../vocabulary/timeouts'
+
+export interface Timeouts {
+  /** those whose wait for an answer was measured. The others are in `not_measured` */
+  links: LinkTimeouts[]
+  /** the gravest first */
+  flags: TimeoutFlag[]
+  requests: RequestCalls[]
+  not_measured: NotMeasured[]
+  /** why the result shows too little to rely on; null = it doesn't */
+  inconclusive: Text | null
+  /** how long callers were left waiting at most: `--longest` */
+  longest_ms: number
+  /** the longest time for which the lab really had to wait */
+  longest_wait_ms: number
+  /** from the moment that the system was up */
+  took_ms: number
+}
+
+export interface LinkTimeouts {
+  /** such as `web->payments` */
+  link: string
+  /** null = the tap can't read it, so its only call has no name, and `attempts` count connections */
+  protocol: ProtocolName | null
+  /** the longest wait for an answer among its calls; null = one of them showed no timeout */
+  timeout_ms: number | null
+  /** the most among its calls; null = they could not be counted, or the protocol has no such failure */
+  attempts: Record<FailureKind, number | null>
+  idle?: IdleConnections
+  /** each route of an application; for a store, a read and a write */
+  calls: CallTimeouts[]
+}
+
+/** A call, named without values. */
+export interface CallOnLink {
+  link: string
+  /** such as `POST /charges`; null = the tap can't read the link */
+  call: string | null
+}
+
+export interface CallTimeouts extends CallOnLink {
+  /** the request that was sent to cause it; null = the system makes it without any */
+  request: string | null
+  /** the call whose failure leads to this one; absent = it is no fallback */
+  fallback_of?: CallOnLink
+  is_write: boolean
+  /** a cache hides it, so its caller was restarted before each fault */
+  is_cached?: true
+  /** the median without a fault, on this computer */
+  usual_ms: number
+  /** `connect` is measured with one call of each link */
+  waits: Partial<Record<WaitKind, Wait>>
+  /** what happens if each attempt fails in this way */
+  after: Partial<Record<FailureKind, Reaction>>
+  /** whether the caller still waits for it after the user has left, and after its own caller has timed out */
+  goes_on: { after_user?: boolean; after_caller?: boolean }
+  /** while it waited, the same request without a fault got no answer either: one worker, or one shared connection */
+  blocks_others?: true
+  /** the variable or setting that has the value of `waits.answer` */
+  setting?: NamedSetting
+}
+
+export interface Wait {
+  /** when the caller gave up; null = it didn't within `watched_ms` */
+  ms: number | null
+  /** for how long it was left waiting */
+  watched_ms: number
+  seen: WaitEvidence
+}
+
+/**
+ * - `closed`: the caller closed the connection.
+ * - `went-on`: it left the connection open, but called again or answered its own caller. The time may include a pause.
+ * - `stopped-connecting`: its socket, which had got no reply, disappeared from the kernel's table.
+ * - `exited`: its process ended.
+ * - `still-waiting`: it was still waiting when the lab stopped watching. `ms` is null.
+ * - `canceled`: it stopped only because its own caller had left, so `ms` is null.
+ */
+export type WaitEvidence = 'closed' | 'went-on' | 'stopped-connecting' | 'exited' | 'still-waiting' | 'canceled'
+
+/** What a system does when each attempt of a call fails. */
+export interface Reaction {
+  /** the attempts of the caller for one call of its own caller; null = they can't be told from calls in the background */
+  attempts: number | null
+  /**
+   * Why there may be more; absent = the caller gave up by itself.
+   * - `still-trying`: it hadn't stopped when the lab did.
+   * - `still-waiting`: its last attempt had not timed out by then.
+   * - `canceled`: its own caller left.
+   */
+  cut_short?: 'still-trying' | 'still-waiting' | 'canceled'
+  /** from the end of each attempt to the start of the next */
+  pauses_ms: number[]
+  /** all attempts for one request, with those that the retries of outer callers cause */
+  total: number | null
+  /** the links further out on which the call was repeated too, the innermost first */
+  repeated_on: string[]
+  /** calls that the request doesn't make without the fault */
+  fallbacks: CallOnLink[]
+  /** absent = no user has sent a request */
+  user?: UserOutcome
+  /** services whose process ended */
+  exited?: string[]
+  /** afterwards, the caller left the call out for a while, as a circuit breaker does */
+  opens_breaker?: true
+}
+
+export interface UserOutcome {
+  /**
+   * - `usual`: a good answer, with the usual status and form.
+   * - `other`: a good answer with another status or form, as from a fallback.
+   * - `error`: an answer that fails the checks of the request, or a broken connection.
+   * - `none`: no answer within `after_ms`.
+   */
+  got: 'usual' | 'other' | 'error' | 'none'
+  /** absent = no answer, or the request is not HTTP */
+  status?: number
+  after_ms: number
+}
+
+/** What became of the connections of a link that were left idle. */
+export interface IdleConnections {
+  /**
+   * - `caller`, `server`: that side closed one after `after_ms` without data.
+   * - `neither`: one stayed open for `after_ms`.
+   * - `not-kept`: each is closed when its call is over.
+   * - `never-idle`: calls in the background keep using them.
+   */
+  closed_by: 'caller' | 'server' | 'neither' | 'not-kept' | 'never-idle'
+  /** null for `not-kept` and `never-idle` */
+  after_ms: number | null
+}
+
+/** A variable of a service, or a setting of its description, whose value may be a timeout. */
+export interface TimeoutSetting {
+  kind: 'variable' | 'setting'
+  service: string
+  name: string
+  /** as the service gets it, such as `1500`, `1.5` or `1500ms` */
+  value: string
+  /** what that value stands for */
+  value_ms: number
+}
+
+export interface NamedSetting extends TimeoutSetting {
+  /** the restart at another value, and the timeout that followed it; absent = the value only matches */
+  proof?: { value: string; measured_ms: number }
+}
+
+/** The calls of a request, for its waterfall. */
+export interface RequestCalls {
+  name: string
+  /** the service that gets it */
+  to: string
+  usual_ms: number
+  /** each directly after the call that causes it, or after that one's earlier calls. Not all of them are in `links` */
+  calls: NestedCall[]
+}
+
+export interface NestedCall extends CallOnLink {
+  /** 0 = made by the service that gets the request, or by a worker; 1 = made for a call of depth 0 */
+  depth: number
+  /** false = the outer call is answered without waiting for it, as with the work of a queue */
+  is_awaited: boolean
+  is_fallback?: true
+  /** without a fault, since the request was sent */
+  at_ms: number
+  usual_ms: number
+}
+
+export interface TimeoutFlag {
+  kind: TimeoutFlagKind
+  link: string
+  /** absent = it is about the whole link, or the link can't be read */
+  call?: string
+  /** the link further out that it conflicts with */
+  outer?: string
+  /** what was seen, with its figures */
+  sentence: Text
+  remedy: Text
+}
+
+/** A request, a link or one of its figures that the result lacks. */
+export interface NotMeasured {
+  /** absent = it is about a request */
+  link?: string
+  /** names it, and says why */
+  sentence: Text
+}
