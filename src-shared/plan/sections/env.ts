@@ -23,10 +23,19 @@ const say = message.planEnv
 
 const VALUE_LENGTH_MAX = 2_000
 const NUMBER = /^-?\d+(?:\.\d+)?$/
+/** as Java writes a duration */
+export const ISO_DURATION = /^PT\d+(?:\.\d+)?[SMH]$/i
+/** The last words of the names of times, each with the units in ms that a bare number can have. */
+const TIME_WORDS: Record<string, number[]> = {
+  'MS|MILLIS|MILLISECONDS': [1],
+  'S|SECS?|SECONDS': [1_000],
+  MINUTES: [60_000],
+  'TIMEOUT|DEADLINE|WAIT|TTL|DELAY|INTERVAL|BACKOFF': [1, 1_000],
+}
 /** A bare number can also be a switch, a port or a database. So it is an amount only if the name ends in one of these. */
 const AMOUNT_WORDS = [
-  'MS|MILLIS|MILLISECONDS|S|SECS?|SECONDS|MINUTES|BYTES|[KMG]B|PERCENT',
-  'TIMEOUT|DEADLINE|TTL|DELAY|INTERVAL|BACKOFF|RETRIES|ATTEMPTS',
+  ...Object.keys(TIME_WORDS),
+  'BYTES|[KMG]B|PERCENT|RETRIES|ATTEMPTS',
   'SIZE|COUNT|LIMIT|THRESHOLD|MAX|MIN|POOL|WORKERS|THREADS|CONNECTIONS|CONNS|CONCURRENCY',
 ]
 const NAME_OF_AMOUNT = new RegExp(`(?:^|_)(?:${AMOUNT_WORDS.join('|')})$`, 'i')
@@ -165,10 +174,14 @@ function isHarmless(description: Description, service: string, name: string, val
 }
 
 /** Whether the values of a variable are amounts of one kind, such as times or sizes. */
-const areAmounts = (name: string, values: readonly string[]): boolean =>
+export const areAmounts = (name: string, values: readonly string[]): boolean =>
   values.some((value) => NUMBER.test(value))
     ? values.every((value) => NUMBER.test(value)) && NAME_OF_AMOUNT.test(name) && !NAME_OF_SWITCH.test(name)
-    : scaleOf(values) !== null
+    : scaleOf(values) !== null || values.every((value) => ISO_DURATION.test(value))
+
+/** Returns the units in ms that a bare number can have under this name; none if the name is not that of a time. */
+export const unitsOfTime = (name: string): number[] =>
+  Object.entries(TIME_WORDS).find(([words]) => new RegExp(`(?:^|_)(?:${words})(?:_MAX)?$`, 'i').test(name))?.[1] ?? []
 
 /** Returns the description's value, with the defaults of the settings that it names. */
 function defaultOf(description: Description, service: string, name: string): string {
