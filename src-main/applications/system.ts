@@ -37,6 +37,7 @@ import { Containers } from './compose/containers'
 import { directTrafficOf } from './compose/sockets'
 import { SystemData } from './data/system-data'
 import { type Bypass, findBypasses, howToLink } from './links/bypasses'
+import { ConnectingSockets } from './links/connecting'
 import type { RoutedNode } from './links/router'
 import { routedAddress, wiringOf } from './links/wiring'
 import { AddressRunner } from './nodes/address-runner'
@@ -102,13 +103,9 @@ export class Described implements System<WatchedNode> {
       hasSeveralProcesses: groups.some((group) => nodes.some(({ id }) => processesOf(group, id).length > 1)),
       status: (node) => this.status(node),
     }
-    this.deployments = new NodeSettings(configured, (node, settings) => {
-      const isPlanned = settings === configured.settings
-      return contextOf(
-        isPlanned ? this.contexts : contextsOf({ ...configured, settings }, services, this.layout()),
-        node,
-      )
-    })
+    this.deployments = new NodeSettings(configured, (node, chosen) =>
+      contextOf(chosen === configured ? this.contexts : contextsOf(chosen, services, this.layout()), node),
+    )
     const lasting = servicesOf(description).filter(({ kind }) => kind !== 'step')
     this.readiness = {
       withinMs: Math.max(...lasting.map((service) => service.description.readyWithinMs)),
@@ -119,6 +116,7 @@ export class Described implements System<WatchedNode> {
     if (description.services.length > 0) {
       const wiring = wiringOf(description, services)
       if (direct && !canRunDirectly(wiring)) throw new FaultlineError('usage', message.services.run.needsProxies)
+      const connecting = new ConnectingSockets(cluster, this)
       this.serviceLinks = {
         wiring,
         portOf: (node, name) => this.placeOf(node).ports[name]!.own,
@@ -130,12 +128,13 @@ export class Described implements System<WatchedNode> {
           this.isMember(node) ||
           (this.containers?.links.names.isAway(serviceOf(cluster.settings, node)!.name) ?? false),
         follow: async (order) => this.containers?.follow(order),
+        connecting: (link) => connecting.on(link),
         checkStandIns: (use) => this.checkStandIns(use),
         check: (use) => this.checkLinks(use),
       }
     }
     this.httpsProxy = new HttpsProxy(cluster)
-    this.containers = description.compose ? new Containers(cluster, configured) : null
+    this.containers = description.compose ? new Containers(cluster, configured, this.deployments) : null
     this.nodeProcesses = new NodeProcesses(
       cluster.lab,
       groups.flatMap(({ children }) => children),

@@ -280,16 +280,17 @@ export class Cluster implements ClusterContext {
       sample: null,
     })
     node.lives.started(this.clock.nowNs())
-    const process = { node: id, pid, ...(child.container && { container: child.container }) }
+    // A container may be replaced before it starts, and then has another id.
+    const process = () => ({ node: id, pid, ...(child.container && { container: child.container }) })
     const started = (atNs: number): void => {
       node.lives.update({ startedNs: atNs })
-      this.listener.event({ atNs, kind: 'node-started', ...process })
+      this.listener.event({ atNs, kind: 'node-started', ...process() })
     }
     if (child.container) child.once('start', started)
     else started(this.clock.nowNs())
     for (const event of startedTimeout(node, this.settings.raft, this.clock.nowNs())) this.listener.event(event)
     this.clientPortChanged(node, true)
-    child.on('exit', (code, signal) => node.child === child && this.exited(node, child, { ...process, code, signal }))
+    child.on('exit', (code, signal) => node.child === child && this.exited(node, child, { ...process(), code, signal }))
   }
 
   private exited(node: NodeProcess, { exit }: Running, end: Omit<NodeExit, 'kind' | 'expected'>): void {

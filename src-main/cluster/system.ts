@@ -125,24 +125,30 @@ export interface Commands {
   status(node: string): { command: string; answer: Promise<Text> }
 }
 
-/** The settings that faults give to nodes. A node gets them at every start, until the fault takes them back. */
+/** The values that faults give to nodes. A node gets them at every start, until the fault takes them back. */
 export interface Deployments {
   /**
-   * Lays a fault's settings over those that a node has so far, or removes them with null.
-   * @throws FaultlineError `usage` for a setting or a value that the description doesn't allow
+   * Lays a fault's values over those that a node has so far, or removes them with null.
+   * @throws FaultlineError `usage` for a setting, a variable or a value that the description doesn't allow
    */
-  set(node: string, fault: string, settings: SettingTexts | null): void
-  /** Returns the last start of a node; null = there was none, or the lab runs no commands for it. */
+  set(node: string, fault: string, values: Partial<NodeValues> | null): void
+  /** Returns the last start of a node; null = there was none, or the lab doesn't start that node. */
   launchOf(node: string): Launch | null
   /** Whether the next start of a node would give it other values than its last one did. */
   isOutdated(node: string): boolean
 }
 
-export interface Launch {
-  pid: number
-  /** the faults whose settings it has got */
-  faults: string[]
+export interface NodeValues {
   settings: SettingTexts
+  /** in place of those that the description and the plan give to the node's service */
+  variables: Record<string, string>
+}
+
+export interface Launch extends NodeValues {
+  /** null for a container */
+  pid: number | null
+  /** the faults whose values it has got */
+  faults: string[]
   /** names of the variables, commands and files that differ from those of the start before */
   changed: string[]
 }
@@ -161,6 +167,13 @@ export interface ServiceLinks {
   mayClosePorts(node: string): boolean
   /** Makes the ports that containers dial follow an order to the taps. */
   follow(order: FollowedOrder): Promise<void>
+  /**
+   * Returns an id for each socket with which a caller is trying to connect to a link, such as `web->db`. An id stays the
+   * same until its socket connects or is closed. It is cheap enough for polling.
+   *
+   * @returns null if that can't be seen: on macOS, in an engine's virtual machine, or behind the HTTPS proxy
+   */
+  connecting(link: string): Promise<string[] | null>
   /** Warns of stand-ins that get no calls, and breaks the run if the load seems to reach the real host. `check` does so too. */
   checkStandIns(use: LinkUse): Promise<void>
   /** Reports links that their services don't use. It is called once, when the load has run for a while. */

@@ -65,7 +65,7 @@ export class CallPerformer {
         return this.stop(call)
       case 'SETTINGS': {
         const { id, settings } = call.body as SettingsBody
-        return this.cluster.system.deployments!.set(call.path, id, settings)
+        return this.cluster.system.deployments!.set(call.path, id, settings && { settings })
       }
       case 'DEPLOY': {
         const { id, graceMs = null } = call.body as DeployBody

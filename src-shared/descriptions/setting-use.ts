@@ -1,5 +1,5 @@
 /** Which settings reach the processes of a service, and so can be changed by a restart. */
-import { type Description, isContainer, type Service } from './description'
+import type { Description, Service } from './description'
 import { namesIn } from './texts/names'
 
 /** Returns the settings of the whole description that a service's commands, variables, files or answers contain. */
@@ -30,7 +30,7 @@ export const serviceScaledBy = ({ services }: Description, setting: string): Ser
 export function servicesUsing(description: Description, setting: string): string[] {
   if (serviceScaledBy(description, setting)) return []
   return description.services
-    .filter((service) => service.at === null && !isContainer(service))
+    .filter((service) => service.at === null)
     .filter((service) => settingsUsedBy(service, description).includes(setting))
     .map(({ name }) => name)
 }

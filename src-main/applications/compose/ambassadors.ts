@@ -56,6 +56,8 @@ export async function startAmbassadors(
 }
 
 export class Ambassador {
+  private known: Promise<string[]> | null = null
+
   constructor(
     private readonly engine: Engine,
     readonly service: string,
@@ -79,6 +81,11 @@ export class Ambassador {
     return addressesOf(this.engine, this.id)
   }
 
+  /** The same, but it asks the engine only once after each `rejoin`. */
+  knownAddresses(): Promise<string[]> {
+    return (this.known ??= this.addresses())
+  }
+
   /** Joins the networks of its service, under the service's names. */
   async join(): Promise<void> {
     for (const { id, aliases } of this.networks) await this.connect(id, { Aliases: aliases })
@@ -92,6 +99,7 @@ export class Ambassador {
       await this.engine.call('POST', `/networks/${id}/disconnect`, { body: { Container: this.id } })
       await this.connect(id, { Aliases: isNamed ? aliases : [], ...(this.engine.name === 'Podman' && { IPAMConfig }) })
     }
+    this.known = null
   }
 
   /** Resolves when it has exited, with the code. */

@@ -22,6 +22,8 @@ const inspection = z.object({
   Image: z.string(),
   State: z.object({
     Status: z.string(),
+    /** on the engine's computer; 0 = it doesn't run */
+    Pid: z.number().default(0),
     Paused: z.boolean(),
     Running: z.boolean(),
     OOMKilled: z.boolean().default(false),
@@ -57,13 +59,14 @@ const statistics = z.object({
 })
 
 export class Container {
-  private readonly path: string
-
+  /** @param id changes when the container is replaced, between two of its starts */
   constructor(
     readonly watch: EngineWatch,
-    readonly id: string,
-  ) {
-    this.path = `/containers/${id}`
+    public id: string,
+  ) {}
+
+  private get path(): string {
+    return `/containers/${this.id}`
   }
 
   inspect(): Promise<Inspection> {

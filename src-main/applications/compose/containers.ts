@@ -2,6 +2,7 @@
 import { errorText } from '@shared/failure'
 import { message } from '@shared/languages/message'
 import type { Text } from '@shared/languages/text'
+import { changedVariablesOf } from '@shared/descriptions/compose/variables'
 import type { Service } from '@shared/descriptions/description'
 import type { PlaceholderContext } from '@shared/descriptions/texts/placeholders'
 import type { Configured } from '@shared/descriptions/texts/contexts'
@@ -10,6 +11,7 @@ import type { NodeProcess } from '../../cluster/node-process'
 import type { ClusterContext } from '../../cluster/system'
 import { isAccepting } from '../../lab/processes/ports'
 import type { FollowedOrder } from '../../tap/messages'
+import type { NodeSettings } from '../nodes/node-settings'
 import { noteOf } from '../third-parties/findings'
 import { Container } from './container'
 import { ContainerRunner } from './container-runner'
@@ -32,6 +34,7 @@ export class Containers {
   constructor(
     private readonly cluster: ClusterContext,
     private readonly configured: Configured,
+    private readonly settings: NodeSettings,
   ) {}
 
   /** It is known when `open` has resolved, as are the links. */
@@ -110,6 +113,15 @@ export class Containers {
     return left
   }
 
+  /** Gives a stopped container the variables of its next start. */
+  private async applyValues(node: string, container: Container): Promise<void> {
+    const { project, settings } = this
+    const start = settings.nextStart(node)
+    const changed = await project.renew(node, changedVariablesOf(start.context.service!, start.context, node))
+    container.id = project.containerOf(node)
+    settings.launched(node, { ...start, pid: null, changed })
+  }
+
   /** @param onDead is called as soon as it is dead, which is before its exit is reported */
   private runnerOf(
     node: string,
@@ -130,6 +142,7 @@ export class Containers {
       spec,
       nowNs: () => cluster.clock.nowNs(),
       isSystemUp: () => cluster.isUp,
+      beforeStart: () => this.applyValues(node, container),
       onStarted: () => links.nodeStarted(node).catch(failed),
       onFailure: (why) => cluster.note('error', why),
       onDead: () => {

@@ -37,6 +37,7 @@ import { provideImages } from './images'
 import { inlineFilesOf, variablesFor, writeInlineFiles } from './inline-files'
 import { refuseNeighbours } from './neighbours'
 import { planOwnAmbassadors } from './own-ambassadors'
+import { replaceContainer, SHARED_NAMESPACES } from './replacement'
 import { type Composing, inspectHostPath, mountsOf, type UserProject, userProjectOf } from './user-project'
 
 const say = message.labProject
@@ -78,8 +79,15 @@ const created = z.object({ Id: z.string() })
 const mount = z.object({ VolumeOptions: z.object({ Subpath: z.string().nullish() }).nullish() })
 const inspected = z.object({
   Id: z.string(),
-  HostConfig: z.object({ Mounts: z.array(mount).nullish() }),
+  Name: z.string(),
+  HostConfig: z.object({
+    Mounts: z.array(mount).nullish(),
+    NetworkMode: z.string().nullish(),
+    IpcMode: z.string().nullish(),
+    PidMode: z.string().nullish(),
+  }),
   Config: z.object({
+    Env: z.array(z.string()).nullish(),
     Labels: z.record(z.string(), z.string()),
     StopSignal: z.union([z.string(), z.number()]).nullish(),
     StopTimeout: z.number().nullish(),
@@ -97,7 +105,11 @@ export class LabProject {
   private readonly mounts: Mounts
   /** by their keys in the user's project */
   private readonly networks = new Map<string, { id: string; name: string }>()
+  /** by node, as Compose has created them */
   private readonly containers = new Map<string, z.infer<typeof inspected>>()
+  /** by node: the container that has replaced that one, and how it differs */
+  private readonly replacements = new Map<string, { id: string; variables: Record<string, string>; owners: string }>()
+  private writeFiles: (node: string) => Promise<void> = async () => undefined
 
   private constructor(
     private readonly lab: Owner,
@@ -148,7 +160,43 @@ export class LabProject {
 
   /** Returns the id of the container of a node or a step. */
   containerOf(node: string): string {
-    return this.containers.get(node)!.Id
+    return this.replacements.get(node)?.id ?? this.containers.get(node)!.Id
+  }
+
+  /** Returns the name of that container, which stays when it is replaced. */
+  nameOf(node: string): string {
+    return this.containers.get(node)!.Name.replace(/^\//, '')
+  }
+
+  /**
+   * Replaces the stopped container of a node if it has other variables than these, or shares a namespace with a container
+   * that has been replaced.
+   *
+   * @param variables those that replace the project's
+   * @returns the names of the variables that have changed
+   */
+  async renew(node: string, variables: Record<string, string>): Promise<string[]> {
+    const { Config, HostConfig } = this.containers.get(node)!
+    const planned = this.nodes.find(({ id }) => id === node)!.variables
+    const before = this.replacements.get(node) ?? { variables: planned, owners: '' }
+    const changed = Object.keys({ ...before.variables, ...variables }).filter(
+      (name) => before.variables[name] !== variables[name],
+    )
+    const moved = SHARED_NAMESPACES.flatMap((mode) =>
+      [...this.replacements]
+        .filter(([owner]) => HostConfig[mode] === `container:${this.containers.get(owner)!.Id}`)
+        .map(([, { id }]) => [mode, `container:${id}`] as const),
+    )
+    const owners = moved.join()
+    if (changed.length === 0 && owners === before.owners) return []
+    const own = Object.entries(variables).filter(([name, value]) => planned[name] !== value)
+    const others = (Config.Env ?? []).filter((pair) => !own.some(([name]) => pair.split('=')[0] === name))
+    const env = [...others, ...own.map((pair) => pair.join('='))]
+    const change = { env, namespaces: Object.fromEntries(moved) }
+    const id = await replaceContainer(this.engine, this.containerOf(node), change)
+    this.replacements.set(node, { id, variables, owners })
+    await this.writeFiles(node)
+    return changed
   }
 
   /**
@@ -261,7 +309,8 @@ export class LabProject {
     if (nodes.length === 0) return
     await this.createContainers({ name: this.name, labels, images, mounts, copies, ...prepared })
     await this.egress.ready()
-    for (const { id, key } of nodes) await writeInlineFiles(engine, this.containerOf(id), inline.get(key)!, variables)
+    this.writeFiles = (id) => writeInlineFiles(engine, this.containerOf(id), inline.get(this.keyOf(id))!, variables)
+    for (const { id } of nodes) await this.writeFiles(id)
   }
 
   /** Returns the users other than root whose containers mount each copy. */

@@ -94,6 +94,11 @@ export class ContainerLinks {
     await this.order({ type: 'port', service, port: await this.portOf(context, number) })
   }
 
+  /** Returns the IP addresses at which containers reach a service. */
+  async addressesOf(service: string): Promise<string[]> {
+    return (await Promise.all(this.ambassadorsOf(service).map((one) => one.knownAddresses()))).flat()
+  }
+
   /** Returns the connections that containers have opened so far. The last ones are missing for a moment. */
   seen(): SeenLink[] {
     return [...this.links.values()]
@@ -140,7 +145,7 @@ export class ContainerLinks {
       containers: this.containers().map(({ node, service }) => ({
         node,
         service: service.name,
-        id: project.containerOf(node),
+        id: project.nameOf(node),
         isStep: service.kind === 'step',
       })),
     }

@@ -40,6 +40,8 @@ export interface ContainerSetting {
   nowNs(): number
   /** Whether the first start of the whole system is over. */
   isSystemUp(): boolean
+  /** It is about to start, and may be replaced until this resolves. */
+  beforeStart(): Promise<void>
   /** It runs now. The next command waits for this. */
   onStarted(): Promise<void>
   /** It could not be started, or a hook has failed. */
@@ -50,7 +52,7 @@ export interface ContainerSetting {
 
 export class RunningContainer extends EventEmitter implements WatchedNode {
   readonly pid = undefined
-  readonly container: string
+  container: string
   readonly output: NewLines
   exitCode: number | null = null
   signalCode: NodeJS.Signals | null = null
@@ -92,7 +94,6 @@ export class RunningContainer extends EventEmitter implements WatchedNode {
     this.container = container.id.slice(0, SHORT_ID_CHARS)
     this.output = new NewLines(logFile)
     this.commands = before?.commands ?? Promise.resolve()
-    container.watch.listen(container.id, (event) => this.notice(event))
     this.enqueue('start', () => this.start())
   }
 
@@ -170,6 +171,9 @@ export class RunningContainer extends EventEmitter implements WatchedNode {
 
   private async start(): Promise<void> {
     const { container, logFile, node, nowNs } = this.setting
+    await this.setting.beforeStart()
+    this.container = container.id.slice(0, SHORT_ID_CHARS)
+    container.watch.listen(container.id, (event) => this.notice(event))
     const { copied, end } = await container.copyOutput(logFile, (await container.inspect()).Config.Tty)
     const sentNs = nowNs()
     try {

@@ -2,7 +2,8 @@
 import { message } from '@shared/languages/message'
 import type { Message } from '@shared/languages/text'
 import { isLoopback } from '../../lab/platform/addresses'
-import { type SocketRow, rowsIn } from '../../lab/platform/socket-tables'
+import type { SocketRow } from '../../lab/platform/platform'
+import { rowsIn } from '../../lab/platform/socket-tables'
 
 const say = message.surveys.direct
 

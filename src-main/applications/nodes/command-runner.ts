@@ -43,7 +43,8 @@ export class CommandRunner implements Runner<RunningNode> {
   launch(): RunningNode {
     const { lab, clock } = this.cluster
     const { id, lives } = this.node
-    const context = this.settings.contextOf(id)
+    const start = this.settings.nextStart(id)
+    const { context } = start
     const before = this.settings.launchOf(id)?.context ?? context
     const isFirst = lives.list.length === 0
     // Programs such as Sentinel keep their state in their config files, so a restart writes only those that have changed.
@@ -66,7 +67,7 @@ export class CommandRunner implements Runner<RunningNode> {
     )
     this.running = running
     const changed = before === context ? [] : [...changedVariables(commandsOf(before, id), commands), ...files]
-    this.settings.launched(id, { context, pid: running.pid!, changed })
+    this.settings.launched(id, { ...start, pid: running.pid!, changed })
     this.tellRouter({ type: 'started', node: id, pids: running.children.map(({ pid }) => pid!) })
     running.once('exit', () => {
       this.tellRouter({ type: 'exited', node: id })

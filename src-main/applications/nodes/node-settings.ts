@@ -1,54 +1,81 @@
-/** The settings of each node: those of the plan, and above them those of its active deployments, in order. */
+/** The settings and variables of each node: those of the plan, and above them those of its active deployments, in order. */
 import { isDeepStrictEqual } from 'node:util'
-import { type SettingTexts, valuesOf } from '@shared/descriptions/sections/settings'
+import { message } from '@shared/languages/message'
+import { valuesOf } from '@shared/descriptions/sections/settings'
 import type { PlaceholderContext } from '@shared/descriptions/texts/placeholders'
 import type { Configured } from '@shared/descriptions/texts/contexts'
-import type { Deployments, Launch } from '../../cluster/system'
-import { settingsOf } from '../loading/setting-texts'
+import { problemWith, withEnv } from '@shared/plan/sections/env'
+import type { Deployments, Launch, NodeValues } from '../../cluster/system'
+import { mistake, settingsOf } from '../loading/setting-texts'
+
+/** What a node gets at a start. */
+export type NodeStart = Pick<Launch, 'faults' | 'settings' | 'variables'> & { context: PlaceholderContext }
 
 export class NodeSettings implements Deployments {
   /** by node, then by fault, oldest first */
-  private readonly layers = new Map<string, Map<string, SettingTexts>>()
-  private readonly launches = new Map<string, Launch & { context: PlaceholderContext }>()
+  private readonly layers = new Map<string, Map<string, NodeValues>>()
+  private readonly launches = new Map<string, Launch & NodeStart>()
 
-  /** @param contextWith returns the context of a node with these settings of the whole description */
+  /** @param contextIn returns the context of a node in the whole description with these choices */
   constructor(
     private readonly configured: Configured,
-    private readonly contextWith: (node: string, settings: SettingTexts) => PlaceholderContext,
+    private readonly contextIn: (node: string, configured: Configured) => PlaceholderContext,
   ) {}
 
-  set(node: string, fault: string, written: SettingTexts | null): void {
-    const layers = this.layers.get(node) ?? new Map<string, SettingTexts>()
+  set(node: string, fault: string, values: Partial<NodeValues> | null): void {
+    const layers = this.layers.get(node) ?? new Map<string, NodeValues>()
     this.layers.set(node, layers)
-    if (written === null) return void layers.delete(fault)
+    if (values === null) return void layers.delete(fault)
+    const { description } = this.configured
+    const { settings: written = {}, variables = {} } = values
     // A stored plan is parsed without its description, so its values are checked here.
-    const texts = settingsOf(this.configured.description, written, (name) => `settings.${name}`)
-    layers.set(fault, Object.fromEntries(Object.keys(written).map((name) => [name, texts[name]!])))
+    const texts = settingsOf(description, written, (name) => `settings.${name}`)
+    for (const [name, value] of Object.entries(variables)) {
+      const wrong = problemWith(description, this.serviceOf(node), name, value)
+      if (wrong) throw mistake(message.grammar.labelled(name, wrong.problem), wrong.suggestion)
+    }
+    const settings = Object.fromEntries(Object.keys(written).map((name) => [name, texts[name]!]))
+    layers.set(fault, { settings, variables })
   }
 
-  launchOf(node: string): (Launch & { context: PlaceholderContext }) | null {
+  launchOf(node: string): (Launch & NodeStart) | null {
     return this.launches.get(node) ?? null
   }
 
   isOutdated(node: string): boolean {
-    const valuesIn = (texts: SettingTexts) => valuesOf(this.configured.description.settings, texts)
+    const { description } = this.configured
+    const meaningOf = ({ settings, variables }: NodeValues) => [valuesOf(description.settings, settings), variables]
     const launch = this.launches.get(node)
-    return launch !== undefined && !isDeepStrictEqual(valuesIn(launch.settings), valuesIn(this.settingsOf(node)))
+    return launch !== undefined && !isDeepStrictEqual(meaningOf(launch), meaningOf(this.valuesFor(node)))
   }
 
-  /** Returns the context of a node's next start. */
-  contextOf(node: string): PlaceholderContext {
-    return this.contextWith(node, this.settingsOf(node))
-  }
-
-  /** Records that a node has just been started in the context of `contextOf`. */
-  launched(node: string, facts: Pick<Launch, 'pid' | 'changed'> & { context: PlaceholderContext }): void {
+  nextStart(node: string): NodeStart {
+    const { configured } = this
     const faults = [...(this.layers.get(node)?.keys() ?? [])]
-    this.launches.set(node, { ...facts, faults, settings: this.settingsOf(node) })
+    const { settings, variables } = this.valuesFor(node)
+    const deployed = (): Configured => {
+      const description = withEnv(configured.description, { [this.serviceOf(node)]: variables })
+      return { ...configured, description, settings }
+    }
+    return { faults, settings, variables, context: this.contextIn(node, faults.length > 0 ? deployed() : configured) }
   }
 
-  private settingsOf(node: string): SettingTexts {
-    const layers = [...(this.layers.get(node)?.values() ?? [])]
-    return layers.reduce((all, layer) => ({ ...all, ...layer }), this.configured.settings)
+  /** Records that a node has just been started with what `nextStart` has returned. */
+  launched(node: string, launch: Launch & NodeStart): void {
+    this.launches.set(node, launch)
+  }
+
+  private valuesFor(node: string): NodeValues {
+    return [...(this.layers.get(node)?.values() ?? [])].reduce(
+      (all, layer) => ({
+        settings: { ...all.settings, ...layer.settings },
+        variables: { ...all.variables, ...layer.variables },
+      }),
+      { settings: this.configured.settings, variables: {} },
+    )
+  }
+
+  private serviceOf(node: string): string {
+    return this.contextIn(node, this.configured).service!.name
   }
 }

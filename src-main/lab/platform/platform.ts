@@ -90,6 +90,18 @@ export interface Sockets {
    * @param candidates groups of pids, the likeliest first. A group is requested only while an owner is missing
    */
   dialersOf(ends: readonly Accepted[], candidates: AsyncIterable<readonly number[]>): Promise<(number | null)[]>
+  /**
+   * Returns the TCP sockets of all users that have sent a SYN, and have got no reply.
+   * @param container absent = those of this computer
+   * @returns null if that can't be found out cheaply, or the container doesn't run on this kernel
+   */
+  connectingSockets(container?: ContainerProcess): Promise<SocketRow[] | null>
+}
+
+/** A container and its first process, as its engine reports them. In a virtual machine, the pid is not one of this computer. */
+export interface ContainerProcess {
+  id: string
+  pid: number
 }
 
 export type SocketProtocol = 'tcp' | 'udp'
@@ -103,6 +115,8 @@ export interface OpenSocket {
   /** 0 = it listens, or is not connected */
   remotePort: number
 }
+
+export type SocketRow = Omit<OpenSocket, 'pid'> & { inode: string }
 
 /** this process's end of a connection, such as a `net.Socket` */
 export interface Accepted {

@@ -1,8 +1,6 @@
 /** Reads the text of Linux's tables of TCP and UDP sockets. Containers have them on every platform. */
 import { SocketAddress } from 'node:net'
-import type { OpenSocket } from './platform'
-
-export type SocketRow = Omit<OpenSocket, 'pid'> & { inode: string }
+import type { SocketRow } from './platform'
 
 /** @param table such as /proc/net/tcp6, with its heading @param states as the kernel writes them: `0A` = listening */
 export function rowsIn(table: string, states: RegExp): SocketRow[] {

@@ -8,7 +8,7 @@ export const deployments = {
   help: 'restarts the target nodes one after another with other settings, and rolls them back when the fault ends',
   everyday: ['bad deployment', 'wrong setting'],
   caution:
-    'Only for processes that Faultline starts, not for containers. A node that never gets ready stops the rollout. A config file that contains the setting is written again',
+    'Only for processes and containers that Faultline starts. A container is created anew, and keeps only its volumes. A node that never gets ready stops the rollout. A config file that contains the setting is written again',
   settings: 'other values for settings of the description, e.g. { timeout: 100ms }',
   map: {
     notMap: (what: string) => `This needs a map of names and values, not ${what}.`,
@@ -17,8 +17,6 @@ export const deployments = {
     twice: (name: string) => `${name} appears twice. Remove one.`,
   },
   refusal: {
-    container: (service: string) =>
-      `${service} is a container, which can’t get other settings during a run. Compare two runs with different cluster.settings instead.`,
     notOurs: (service: string) => `Faultline didn’t start ${service}, so it can’t give it other settings.`,
     unknown: (system: string, name: string, target: string, settings: string[]) =>
       `${system} has no setting "${name}". ${usedBy(target, settings)}`,
@@ -27,9 +25,9 @@ export const deployments = {
     setsReplicas: (name: string, service: string) =>
       `${name} is the number of replicas of ${service}, which a deployment can’t change. Use the fault scale.`,
   },
-  /** @param changed the variables, commands and files that differ from those of the process before */
-  started: (node: string, pid: number, settings: string, changed: string[]) =>
-    `${node} was started with ${settings} (pid ${pid}${changed.length === 0 ? '' : `; changed: ${changed.join(', ')}`})`,
+  /** @param pid null for a container @param changed the variables, commands and files that differ from those of the process before */
+  started: (node: string, pid: number | null, settings: string, changed: string[]) =>
+    `${node} was started with ${settings} (${pid === null ? 'container' : `pid ${pid}`}${changed.length === 0 ? '' : `; changed: ${changed.join(', ')}`})`,
   rolledBack: (nodes: string) => `${nodes} serving without the settings of this deployment`,
   notExported: 'only Faultline can restart a node with other settings of its description',
 }

@@ -8,7 +8,7 @@ export const deployments: typeof en.deployments = {
   help: '用另一组设置逐个重启目标节点，故障结束时回滚',
   everyday: ['错误的发布', '配置错误'],
   caution:
-    '只适用于由 Faultline 启动的进程，不适用于容器。某个节点始终未就绪时，发布就停在那里。含有该设置的配置文件会被重写',
+    '只适用于由 Faultline 启动的进程和容器。容器会被重新创建，只保留它的卷。某个节点始终未就绪时，发布就停在那里。含有该设置的配置文件会被重写',
   settings: '系统描述中设置的新值，例如 { timeout: 100ms }',
   map: {
     notMap: (what) => `这里需要由名称和值组成的映射，而不是${what}。`,
@@ -17,14 +17,13 @@ export const deployments: typeof en.deployments = {
     twice: (name) => `${name} 出现了两次。请删除一个。`,
   },
   refusal: {
-    container: (service) => `${service} 是容器，运行期间无法更改它的设置。请改为比较 cluster.settings 不同的两次运行。`,
     notOurs: (service) => `${service} 不是由 Faultline 启动的，因此无法更改它的设置。`,
     unknown: (system, name, target, settings) => `${system} 没有设置“${name}”。${usedBy(target, settings)}`,
     unused: (target, name, settings) => `${target} 的命令、变量和文件中都没有设置 ${name}。${usedBy(target, settings)}`,
     setsReplicas: (name, service) => `${name} 是 ${service} 的副本数，部署无法更改它。请使用 scale 故障。`,
   },
   started: (node, pid, settings, changed) =>
-    `${node} 已用 ${settings} 启动（pid ${pid}${changed.length === 0 ? '' : `；有变化：${changed.join('、')}`}）`,
+    `${node} 已用 ${settings} 启动（${pid === null ? '容器' : `pid ${pid}`}${changed.length === 0 ? '' : `；有变化：${changed.join('、')}`}）`,
   rolledBack: (nodes) => `${nodes} 正在服务，不再使用这次部署的设置`,
   notExported: '只有 Faultline 能用系统描述中的另一组设置重启节点',
 }

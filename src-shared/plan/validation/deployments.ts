@@ -56,8 +56,7 @@ const settingsIn = ({ values }: Deployment): SettingTexts => values['settings'] 
 
 function refusalOfTarget({ cluster }: Plan, { target }: Deployment): Refusal | null {
   for (const node of candidatesOf(target, cluster.nodes)) {
-    const { name, control, isContainer } = serviceOf(cluster, node)!
-    if (isContainer) return { key: 'target', why: say.container(name), suggestion: null }
+    const { name, control } = serviceOf(cluster, node)!
     if (control !== 'signals') return { key: 'target', why: say.notOurs(name), suggestion: null }
   }
   return null

@@ -16,6 +16,7 @@ export interface BridgeConfig {
 export interface ContainerConfig {
   node: string
   service: string
+  /** its name in the engine, which stays when the container is replaced */
   id: string
   isStep: boolean
 }

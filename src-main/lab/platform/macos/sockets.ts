@@ -11,6 +11,8 @@ export const macosSockets: Sockets = {
 
   hasListener: async () => null,
 
+  connectingSockets: async () => null,
+
   async listenersOn(ports) {
     const sockets = ports.length === 0 ? [] : parseLsofSockets(await searchSoon(socketsQuery('tcp', { ports })))
     return sockets.filter(({ state }) => state === 'LISTEN')

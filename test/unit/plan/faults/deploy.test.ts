@@ -113,8 +113,8 @@ describe('validation', () => {
     if (suggestion !== undefined) expect(errors[0]!.suggestion).toBe(suggestion)
   })
 
-  it('refuses a container', () => {
-    expect(String(errorsIn(planOfContainers(deploy('web', '{ timeout: 2s }')))[0]!.message)).toMatch(/is a container/)
+  it('accepts a container', () => {
+    expect(errorsIn(planOfContainers(deploy('web', '{ timeout: 2s }')))).toEqual([])
   })
 
   it('checks the rules against all deployments that are active, also after one has ended', () => {
@@ -144,7 +144,7 @@ it('a plan without its description keeps the texts, and the engine refuses what 
   const systems = shop()
   const description = descriptionFor(parsePlan(textOf([]), systems).plan!, systems)!
   const settings = new NodeSettings({ description, home: '.', settings: {} }, () => expect.unreachable())
-  expect(() => settings.set('web1', 'd', values['settings'] as Record<string, string>)).toThrow(/settings\.mode/)
+  expect(() => settings.set('web1', 'd', values)).toThrow(/settings\.mode/)
 })
 
 describe('the planner', () => {
