@@ -317,3 +317,15 @@ describe('images', () => {
     await expect(provideImages(configured(), quietly)).rejects.toThrow('its pull_policy is never')
   })
 })
+
+it('a container follows the one whose network it shares, when that one has been replaced', async () => {
+  const compose = `services:
+  owner: { image: BASE, command: sleep 600 }
+  guest: { image: BASE, command: node -p process.env.WAIT, environment: { WAIT: 1s }, network_mode: 'service:owner' }
+`
+  const project = await create(projectWith(compose))
+  expect(await project.renew('owner', { WAIT: '2s' })).toEqual(['WAIT'])
+  await engine.call('POST', `/containers/${project.containerOf('owner')}/start`)
+  expect(await project.renew('guest', {})).toEqual([])
+  expect(await run(project, 'guest')).toEqual(['1s'])
+})

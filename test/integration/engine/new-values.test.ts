@@ -17,5 +17,10 @@ it('a process restarts with other variables and settings, but not with a variabl
 
 // macOS has no table of sockets that is cheap to read.
 it.skipIf(process.platform !== 'linux')('a process is seen connecting to a dropped link until it gives up', () =>
-  withDialers('processes.yaml', expectConnecting),
+  withDialers('processes.yaml', async (trial) => {
+    await expectConnecting(trial)
+    // It is the HTTPS proxy that connects to this link.
+    expect(trial.cluster.mesh.addresses.map(({ link }) => link)).toContain('web->bank')
+    expect(await trial.cluster.system.serviceLinks!.connecting('web->bank')).toBeNull()
+  }),
 )

@@ -128,6 +128,11 @@ function agreesWithTheKernel(platform: Platform): void {
 describe.runIf(isLinux)('Linux', () => agreesWithTheKernel(linux))
 describe('macOS', () => agreesWithTheKernel(macos))
 
+it('a container in a virtual machine shows no sockets, even if a process of this computer has its pid', async () => {
+  const container = { id: 'f'.repeat(64), pid: process.pid }
+  expect([await linux.connectingSockets(container), await macos.connectingSockets(container)]).toEqual([null, null])
+})
+
 it.runIf(fakes)('macOS: a gap is sleep only if the computer woke in it', () => {
   const stall = (): unknown => Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 600)
   const sleptMsOver = (halfway: () => void): number => {

@@ -67,7 +67,7 @@ export async function expectConnecting({ cluster }: RunningTrial): Promise<void>
     expect(await Promise.all([connecting(dropped), connecting(other)])).toEqual([ids, []])
     expect(await ask(cluster, dropped, '/dialed')).toBe(false)
     await ask(cluster, dropped, '/hang-up')
-    await expect.poll(() => connecting(dropped)).toEqual([])
+    expect(await connecting(dropped)).toEqual([])
     await cluster.relay.setEffects(proxyName(dropped, 'store'), NO_EFFECTS)
   }
   expect(await connecting('nobody')).toBeNull()

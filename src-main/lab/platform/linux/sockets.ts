@@ -3,12 +3,12 @@
  * searches the tables, which can have thousands of rows, without blocking this process. Without it, /proc/net is read.
  */
 import { createReadStream, readFileSync } from 'node:fs'
-import { readFile } from 'node:fs/promises'
 import { createInterface } from 'node:readline'
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import type { OpenSocket, SocketProtocol, SocketRow, Sockets } from '../platform'
 import { endIn, rowsIn } from '../socket-tables'
 import { askSoon } from '../tools'
+import { connectingSockets } from './connecting'
 import { allPids, privateFolder, privateLink } from './proc'
 
 export const linuxSockets: Sockets = {
@@ -43,15 +43,7 @@ export const linuxSockets: Sockets = {
     return inodes.map((inode) => owners.get(inode ?? '') ?? null)
   },
 
-  async connectingSockets(container) {
-    const read = (name: string): Promise<string | null> =>
-      readFile(`/proc/${container?.pid ?? 'self'}/${name}`, 'latin1').catch(() => null)
-    // The id of a container is in the name of its control group, and in the source of its /etc/hostname.
-    const marks = container ? ['cgroup', 'mountinfo'] : []
-    const [tcp, tcp6, ...texts] = await Promise.all(['net/tcp', 'net/tcp6', ...marks].map(read))
-    if (!tcp || (container && !texts.some((text) => text?.includes(container.id)))) return null
-    return [tcp, tcp6 ?? ''].flatMap((table) => rowsIn(table, SYN_SENT))
-  },
+  connectingSockets,
 }
 
 /** Stops as soon as all are found. @param unknown inodes; changed in place */
@@ -103,7 +95,6 @@ async function ss(...args: string[]): Promise<SocketRow[] | null> {
 }
 
 const CONNECTED_OR_LISTENING = /01|0A/
-const SYN_SENT = /02/
 
 function readTables(protocol: SocketProtocol, states = CONNECTED_OR_LISTENING): SocketRow[] {
   return [`/proc/net/${protocol}`, `/proc/net/${protocol}6`].flatMap((table) => rowsIn(textOf(table), states))
