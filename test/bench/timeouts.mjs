@@ -9,7 +9,7 @@ import { loadavg, tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { parseArgs, promisify } from 'node:util'
 import { inRoot } from '../../src-main/setup/places.mjs'
-import { compareFigures, compareFlags, descriptionOf, SYSTEMS, tabulate } from '../services/timeouts/truth.ts'
+import { compareFigures, compareFlags, descriptionOf, portsOf, SYSTEMS, tabulate } from '../services/timeouts/truth.ts'
 
 /** 5 % of a pause of 0 ms would allow nothing. */
 const LATE_MS = 20
@@ -54,7 +54,12 @@ async function measure(system) {
   const dir = mkdtempSync(join(tmpdir(), 'faultline-bench-'))
   const out = values.out ? ['--out', join(values.out, system)] : []
   const words = ['timeouts', descriptionOf(system), '--longest', values.longest, '--trust', '--json', ...out]
-  const env = { ...process.env, FAULTLINE_DATA: join(dir, 'data'), XDG_RUNTIME_DIR: dir }
+  const env = {
+    ...process.env,
+    FAULTLINE_DATA: join(dir, 'data'),
+    XDG_RUNTIME_DIR: dir,
+    FAULTLINE_PORTS: portsOf(system),
+  }
   // Flags make the command exit with 98, and the error has its output too.
   return promisify(execFile)(process.execPath, [inRoot('out', 'main', 'cli.js'), ...words], { env, maxBuffer: 2 ** 28 })
     .catch((ended) => ended)

@@ -14,7 +14,7 @@ services:
           upstream pair { include ${dir}/pair.conf; }
           upstream writes { server ${writes} max_fails=0; server ${writes} max_fails=0; }
           upstream closes_first { server ${closes_first}; keepalive 4; }
-          upstream stays_open { server ${stays_open}; keepalive 4; keepalive_timeout 1s; }
+          upstream stays_open { server ${stays_open}; keepalive 4; keepalive_timeout 1500ms; }
           server {
             listen 127.0.0.1:${port};
             location /defaults { proxy_pass http://${defaults}/item; }

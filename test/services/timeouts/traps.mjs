@@ -32,7 +32,7 @@ async function web() {
     async cached() {
       if (await cache.get('item').catch(ignore)) return
       await call('origin', ITEM, { timeoutMs: 1100 })
-      await cache.set('item', 'from the origin').catch(ignore)
+      void cache.set('item', 'from the origin').catch(ignore)
     },
     polled: () => call('polled', ITEM, { timeoutMs: 600 }),
     shared: () => call('shared', ITEM, { timeoutMs: 900 }),

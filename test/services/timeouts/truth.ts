@@ -79,6 +79,14 @@ export const descriptionOf = (system: string): string => join(import.meta.dirnam
 export const trueLinks = (system: string): [string, TrueCall[]][] =>
   Object.entries(TRUTH[system]!).map(([link, calls]) => [link, [calls].flat()])
 
+/** Returns the part of `FAULTLINE_PORTS` that a system has to itself when all run side by side. */
+export function portsOf(system: string): string {
+  const [first, last] = (process.env['FAULTLINE_PORTS'] ?? '25000-29999').split('-').map(Number) as [number, number]
+  const count = Math.floor((last - first + 1) / SYSTEMS.length)
+  const start = first + SYSTEMS.indexOf(system) * count
+  return `${start}-${start + count - 1}`
+}
+
 export function compareFigures(system: string, links: LinkTimeouts[], tolerance: Tolerance): Figure[] {
   return trueLinks(system).flatMap(([name, calls]) => {
     if (calls[0]!.is_optional) return []

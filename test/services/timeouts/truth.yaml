@@ -38,9 +38,10 @@ python:
   # requests: `DEFAULT_RETRIES = 0` and `timeout=None` in adapters.py.
   python->requests_default: { waits: none }
   # urllib3, `get_backoff_time` in util/retry.py: the first retry has no pause. 429 is in RETRY_AFTER_STATUS_CODES.
+  # After a timeout, `urlopen` pauses before it closes the connection. From outside, that attempt seems 400 ms longer.
   python->requests_retry:
     waits: { connect: 900, answer: 500, stall: 500, trickle: none }
-    retries: { reset: [0, 400], error: [0, 400], throttled: [1000, 1000], silence: [0, 400] }
+    retries: { reset: [0, 400], error: [0, 400], throttled: [1000, 1000], silence: [0, [0, 400]] }
   # httpx: DEFAULT_TIMEOUT_CONFIG in _config.py. Only the next call looks at `keepalive_expiry`.
   python->httpx_default: { waits: { connect: 5000, answer: 5000, stall: 5000, trickle: none } }
   python->httpx_set: { waits: { connect: 1200, answer: 700, stall: 700, trickle: none } }
@@ -113,7 +114,7 @@ nginx:
   nginx->stays_open:
     waits: { connect: 1000, answer: 800, stall: 800, trickle: none }
     retries: { reset: [0] }
-    idle: { caller: 1000 }
+    idle: { caller: 1500 } # within 300 ms of the read timeout, nginx would keep that timer (NGX_TIMER_LAZY_DELAY)
 
 traps:
   web->single: { waits: 2000 }
