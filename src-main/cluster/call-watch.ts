@@ -3,14 +3,14 @@
  * use the same hooks as those of a timeline.
  */
 import { faultOf } from '@shared/plan/faults'
-import { defaultsOf } from '@shared/plan/faults/call-hook'
+import { defaultsOf, type HookSetting } from '@shared/plan/faults/call-hook'
 import type { singleCallFaults } from '@shared/plan/faults/single-calls'
 import type { FaultValues } from '@shared/plan/plan'
-import type { LinkCall } from '@shared/run/records/calls'
-import type { ArmedHook, TapReport, WaitingOnLink } from '../tap/messages'
+import type { IdleConnection, LinkCall } from '@shared/run/records/calls'
+import { type ArmedHook, type TapReport, TRICKLE, type WaitingOnLink } from '../tap/messages'
 import { routeCaller, type Relay } from './relay'
 
-export interface ArmedFault {
+export interface ArmedFault extends Pick<HookSetting, 'repeats'> {
   /** is recorded as `fault` of the call that it hits */
   id: string
   /** such as `orders->payments`, with all replicas at both ends */
@@ -21,7 +21,7 @@ export interface ArmedFault {
   words?: readonly string[]
   /** 1 = the first request of this name since arming. Calls that other faults hit count too */
   nth: number
-  fault: keyof typeof singleCallFaults
+  fault: keyof typeof singleCallFaults | typeof TRICKLE
   /** the fault's parameters; absent ones have their defaults */
   values?: FaultValues
   /** For faults on answers: `nth` counts the answers that are not empty, also those of calls that were waiting already. */
@@ -44,6 +44,8 @@ export interface WatchedCalls {
   /** the calls that wait for an answer. One without a name is on a connection that the tap can't read */
   open: WaitingOnLink[]
   hits: ArmedHit[]
+  /** while timeouts are measured: the connections that were closed while idle, and those that are idle now */
+  idle: IdleConnection[]
   /** the time of the last report that showed data or a new connection on a link; null = none has */
   lastTrafficNs: number | null
   /** more calls have ended than `calls` can hold */
@@ -58,6 +60,7 @@ export class CallWatch {
   private readonly hits: ArmedHit[] = []
   /** collects the reports to the question that `read` has asked */
   private open: WaitingOnLink[] = []
+  private idle: IdleConnection[] = []
   private lastTrafficNs: number | null = null
   private isTruncated = false
   private stopListening = (): void => undefined
@@ -81,22 +84,28 @@ export class CallWatch {
     const watch = new CallWatch(relay, onHit)
     await relay.tellAll({ type: 'waiting' }) // hands over the calls that have ended before
     watch.stopListening = relay.listen((report) => watch.take(report))
-    if (faults.length > 0) await relay.tellAll({ type: 'arm', hooks: faults.map(hookOf) })
+    if (faults.length > 0) await watch.arm(faults)
     return watch
+  }
+
+  /** Adds faults to those that are in force. */
+  arm(faults: readonly ArmedFault[]): Promise<void> {
+    return this.relay.tellAll({ type: 'arm', hooks: faults.map(hookOf) })
   }
 
   /** Asks the taps, and resolves with all that has happened until now. Call it again only after it has resolved. */
   async read(): Promise<WatchedCalls> {
     this.open = []
+    this.idle = this.idle.filter(({ closedBy }) => closedBy !== undefined)
     await this.relay.tellAll({ type: 'waiting' })
     const { open, lastTrafficNs, isTruncated } = this
     const calls = this.calls.toSorted((a, b) => a.atNs - b.atNs)
-    return { calls, open, hits: [...this.hits], lastTrafficNs, isTruncated }
+    return { calls, open, hits: [...this.hits], idle: [...this.idle], lastTrafficNs, isTruncated }
   }
 
-  /** Ends the faults, and resets the connections that they have left silent. `read` goes on working. */
-  disarm(): Promise<void> {
-    return this.relay.tellAll({ type: 'disarm' })
+  /** Ends all faults or some, and resets the connections that they have left silent. `read` goes on working. */
+  disarm(ids?: string[]): Promise<void> {
+    return this.relay.tellAll({ type: 'disarm', ...(ids && { ids }) })
   }
 
   /** Stops following the calls. */
@@ -104,10 +113,11 @@ export class CallWatch {
     this.stopListening()
   }
 
-  private take({ atNs, calls, traffic, hits = [], waiting = [] }: TapReport): void {
+  private take({ atNs, calls, traffic, hits = [], waiting = [], idle = [] }: TapReport): void {
     this.isTruncated ||= this.calls.length + calls.length > CALLS_MAX
     for (const call of calls.slice(0, CALLS_MAX - this.calls.length)) this.calls.push(call)
     if (waiting.length > 0) this.open = this.open.concat(waiting)
+    for (const one of idle.slice(0, CALLS_MAX - this.idle.length)) this.idle.push(one)
     if (traffic.length > 0) this.lastTrafficNs = atNs
     for (const { id, proxy } of hits) {
       const { route } = this.relay.routeOf(proxy)!
@@ -118,7 +128,7 @@ export class CallWatch {
   }
 }
 
-function hookOf({ id, link, call, words = [], nth, fault, values, isPoll = false }: ArmedFault): ArmedHook {
-  const all = { ...defaultsOf(faultOf(fault)), ...values, nth }
-  return { id, link, hook: { fault, values: all, seed: 0, call, words, isPoll } }
+function hookOf({ id, link, call, words = [], nth, fault, values, isPoll = false, repeats }: ArmedFault): ArmedHook {
+  const all = { ...(fault !== TRICKLE && defaultsOf(faultOf(fault))), ...values, nth }
+  return { id, link, hook: { fault, values: all, seed: 0, call, words, isPoll, ...(repeats && { repeats }) } }
 }

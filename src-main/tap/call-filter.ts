@@ -34,6 +34,8 @@ export interface CallContext {
   hooks: Pick<ActiveHooks, 'offerRequest' | 'offerAnswer'>
   /** a piece of data was not of the protocol */
   unread(reason: UnreadReason): void
+  /** whether timeouts are being measured, so that data which can't be read counts as calls; absent = never */
+  isTimed?(): boolean
 }
 
 /** A caller that pipelines more requests than this is no longer followed. */
@@ -48,6 +50,10 @@ const HALF_CLOSE_WITHIN_MS = 10
  */
 const DRAIN_WITHIN_MS = 200
 
+/** shorter than any timeout for a single read, so that only a limit on the whole call ends a trickle */
+const TRICKLE_EVERY_MS = 40
+
+const BLANK = Buffer.from(' ')
 const NOTHING = Buffer.alloc(0)
 
 export class CallFilter implements Filter {
@@ -304,6 +310,7 @@ export class CallFilter implements Filter {
   /** @param answer null = the request is offered */
   private candidate({ request }: OpenCall, answer: Answer | null): Candidate {
     const allows = (action: CallAction): boolean => {
+      if (action.kind === 'trickle' && !this.protocol.endlessAnswer) return false
       if (action.kind !== 'error') return !request.isLogin
       const failure = this.conversation.failure(request, action)
       return failure !== null && (answer === null || !failure.substitute)
@@ -374,7 +381,17 @@ export class CallFilter implements Filter {
         if (before === 'body') this.main.isSilenced = true
         stream.isSilenced = true
         return carriedOut()
+      case 'trickle':
+        this.main.isSilenced = stream.isSilenced = true
+        this.trickle(call, this.protocol.endlessAnswer!)
+        return carriedOut()
     }
+  }
+
+  private trickle(call: OpenCall, piece: Buffer): void {
+    if (call.isRecorded) return
+    this.output.toCaller(piece)
+    setTimeout(() => this.trickle(call, BLANK), TRICKLE_EVERY_MS)
   }
 
   /** @param showsGiveUps false where data without an answer is normal: HTTP/2, WebSocket */
@@ -397,6 +414,7 @@ export class CallFilter implements Filter {
     call.isRecorded = true
     const record = call.recordOf(this.protocol.name, ending)
     if (record) this.context.record(record)
+    if (ending === 'given-up') call.hit?.givenUp()
     call.hit?.carriedOut()
   }
 }

@@ -13,10 +13,12 @@
  */
 import type { Socket } from 'node:net'
 import type { ClosingReason } from '@shared/run/figures/interventions'
+import type { Side } from '@shared/run/records/calls'
 import { close, type Ending, pass } from '../lab/processes/sockets'
 import type { ProxyLoops } from './relay/proxy-loops'
 import type { Filter, FilterOutput } from './filter'
 import { HeldData } from './held-data'
+import { IdleWatch } from './idle-watch'
 import {
   type DeadCounts,
   type RouteEffects,
@@ -33,6 +35,8 @@ export interface RouteState {
   readonly effects: RouteEffects
   readonly ports: RoutePorts | null
   readonly loops: ProxyLoops
+  /** a service doesn't learn that a waiting caller has left */
+  readonly hidesGiveUps: boolean
 }
 
 export interface Destination {
@@ -51,6 +55,8 @@ export interface ConnectionListener {
   refused(): void
   /** the service has closed the connection, and not directly after an answer */
   abandoned(): void
+  /** one side has closed the connection while no call was waiting */
+  closedIdle(by: Side, idleMs: number): void
   closed(): void
 }
 
@@ -63,6 +69,9 @@ export class TappedConnection {
   /** is recorded with its calls. No two connections of this process have the same */
   readonly number = ++lastNumber
   readonly filter: Filter
+  readonly idle = new IdleWatch(() => this.filter.isWaiting || this.filter.hasSilence)
+  /** how the caller has given up, while the route hides that */
+  private hiddenEnding: Ending | null = null
   /** null = the service has not got the connection */
   private service: Socket | null = null
   /** the connection was closed before the service got it, so no later process may get it either */
@@ -114,10 +123,12 @@ export class TappedConnection {
     return this.dead !== null
   }
 
-  /** Is called when the effects of its route have changed. */
+  /** Is called when the state of its route has changed. */
   follow(): void {
     const { effects } = this.route
     if (this.dead) return
+    if (this.hiddenEnding && !this.route.hidesGiveUps) this.end('up', this.hiddenEnding)
+    if (!this.route.hidesGiveUps) this.hiddenEnding = null
     if (stateUnder(effects) === 'refusing') {
       if (this.filter.isWaiting) this.listener.counts().up++
       return this.cut('fault')
@@ -180,17 +191,25 @@ export class TappedConnection {
     const ended = (ending: Ending): void => {
       if (this.dead && !hasEnded) this.dead.closed++
       hasEnded = true
+      this.noteClose('caller')
+      if (this.route.hidesGiveUps && filter.isWaiting && !filter.hasSilence) this.hiddenEnding = ending
       filter.callerClosed(ending)
-      this.end('up', ending)
+      if (!this.hiddenEnding) this.end('up', ending)
     }
     caller.on('data', (chunk: Buffer) => {
       this.endSilence()
+      this.idle.data('caller')
       listener.counts().used++
       listener.carried('up', chunk.length)
       filter.fromCaller(chunk)
     })
     caller.on('end', () => ended('end')).on('error', () => ended('reset'))
     caller.on('close', () => this.tidy())
+  }
+
+  private noteClose(from: Side): void {
+    const closed = this.idle.close(from)
+    if (closed && !this.isOver) this.listener.closedIdle(closed.by, closed.idleMs)
   }
 
   private fallSilent(): void {
@@ -218,6 +237,7 @@ export class TappedConnection {
     let hasOpened = false
     const ended = (ending: Ending): void => {
       if (this.service !== service) return
+      if (hasOpened) this.noteClose('server')
       if (!hasOpened) listener.refused()
       else if (this.caller.readable && performance.now() - this.answeredMs > AFTER_ANSWER_MS) listener.abandoned()
       this.end('down', ending)
@@ -225,6 +245,7 @@ export class TappedConnection {
     service.on('connect', () => (hasOpened = true))
     service.on('data', (chunk: Buffer) => {
       this.answeredMs = performance.now()
+      this.idle.data('server')
       listener.counts().served++
       this.send('down', chunk, service)
     })

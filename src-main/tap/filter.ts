@@ -35,7 +35,7 @@ export interface FilterOutput {
 /** A call whose `atNs` is on CLOCK_MONOTONIC. */
 export type FilteredCall = Omit<LinkCall, 'link'>
 
-export type WaitingCall = Pick<FilteredCall, 'atNs' | 'request' | keyof CallFacts>
+export type WaitingCall = Pick<FilteredCall, 'atNs' | 'request' | 'fault' | 'isWithheld' | keyof CallFacts>
 
 export const monotonicNs = (): number => Number(process.hrtime.bigint())
 

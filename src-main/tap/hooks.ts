@@ -15,6 +15,9 @@ import type { ProtocolTraits } from '@shared/protocols/protocols'
 import { seededRandom } from '@shared/stats/random'
 import type { HookCounts } from './messages'
 
+/** What the tap needs of a fault's hook. */
+export type TapHook = Pick<CallHook, 'before' | 'act'>
+
 /** A request or an answer that a fault could hit. */
 export interface Candidate {
   call: OfferedCall
@@ -33,6 +36,8 @@ export interface HookHit {
   action: CallAction
   /** Says that the action is done, or that the call has ended. Only the first time counts. */
   carriedOut(this: void): void
+  /** Says that the caller has given up the call. */
+  givenUp(this: void): void
 }
 
 /** The faults with `first` or `nth` that have chosen a call by its request, and wait for its answer; null = none. */
@@ -42,6 +47,8 @@ export type Turns = object[] | null
 export interface HookTally {
   /** the calls that `first` and `nth` have counted */
   calls: number
+  /** the caller has given up a call that was hit, and has made no such call since */
+  isGivenUp?: boolean
 }
 
 export interface HookOptions {
@@ -52,7 +59,7 @@ export interface HookOptions {
 
 interface ActiveHook extends HookOptions {
   id: string
-  hook: CallHook
+  hook: TapHook
   values: FaultValues
   counts: HookCounts
   isPoll: boolean
@@ -75,11 +82,17 @@ export class ActiveHooks {
   constructor(private readonly proxy: string) {}
 
   /** @returns the counts of this fault, which grow until it is removed */
-  add(id: string, hook: CallHook, setting: HookSetting, options: HookOptions): HookCounts {
-    const { fault: kind, values, seed, isPoll = false } = setting
+  add(id: string, hook: TapHook, setting: HookSetting, options: HookOptions): HookCounts {
+    const { fault: kind, values, seed, isPoll = false, repeats } = setting
     const { share, first, nth } = selectionOf(values)
     const random = seededRandom(seed, `${kind}/${id}/${this.proxy}`)
     const counts = { offered: 0, matched: 0, hit: 0 }
+    const isRepeat = (): boolean => {
+      const { isGivenUp = false } = options.tally
+      options.tally.isGivenUp = false
+      return repeats === 'always' || (repeats === 'after-give-up' && isGivenUp)
+    }
+    const isNth = (count: number): boolean => count === nth || (count > nth! && isRepeat())
     this.remove(id)
     this.active.push({
       ...options,
@@ -89,7 +102,7 @@ export class ActiveHooks {
       counts,
       isPoll: isPoll && hook.before !== 'request',
       fits: matcherOf(setting),
-      isTurn: nth !== null ? (count) => count === nth : first !== null ? (count) => count <= first : null,
+      isTurn: nth !== null ? isNth : first !== null ? (count) => count <= first : null,
       isDrawn: () => random() < share,
     })
     return counts
@@ -181,7 +194,7 @@ function decide(one: ActiveHook, { isLogin }: Candidate, action: CallAction | nu
     onHit = undefined
     tell?.()
   }
-  return { id, before: hook.before, action, carriedOut }
+  return { id, before: hook.before, action, carriedOut, givenUp: () => void (one.tally.isGivenUp = true) }
 }
 
 /** Remembers a call that did not fit, as a hint for a fault that hits nothing. */

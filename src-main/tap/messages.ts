@@ -1,8 +1,9 @@
 /** The messages between the engine and a tap, which runs in the relay process or in a process that holds fixed ports. */
 import type { HookSetting } from '@shared/plan/faults/call-hook'
 import type { ClosingReason } from '@shared/run/figures/interventions'
-import type { CallFacts, LinkCall, LinkTraffic } from '@shared/run/records/calls'
+import type { IdleConnection, LinkCall, LinkTraffic } from '@shared/run/records/calls'
 import type { Speaks } from '@shared/protocols/protocols'
+import type { WaitingCall } from './filter'
 import type { GateState } from './relay/gate'
 
 export interface TapConfig {
@@ -61,6 +62,8 @@ export type Effect = (typeof EFFECTS)[number]
 export interface RouteEffects extends Record<Way, Effect> {
   /** a fault has disabled the proxy */
   isRefusing: boolean
+  /** new connections hang, while those that are open go on working */
+  isUnreachable?: boolean
 }
 
 export const NO_EFFECTS: RouteEffects = { up: 'none', down: 'none', isRefusing: false }
@@ -69,7 +72,7 @@ export const isDropping = ({ up, down }: RouteEffects): boolean => up === 'dropp
 
 /** Returns what these effects do to a new connection. */
 export const stateUnder = (effects: RouteEffects): GateState =>
-  isDropping(effects) ? 'dropping' : effects.isRefusing ? 'refusing' : 'open'
+  isDropping(effects) || effects.isUnreachable ? 'dropping' : effects.isRefusing ? 'refusing' : 'open'
 
 export const stricter = (a: Effect, b: Effect): Effect => (EFFECTS.indexOf(a) > EFFECTS.indexOf(b) ? a : b)
 
@@ -78,6 +81,7 @@ export const together = (a: RouteEffects, b: RouteEffects): RouteEffects => ({
   up: stricter(a.up, b.up),
   down: stricter(a.down, b.down),
   isRefusing: a.isRefusing || b.isRefusing,
+  ...((a.isUnreachable || b.isUnreachable) && { isUnreachable: true }),
 })
 
 export type TapOrder =
@@ -86,8 +90,15 @@ export type TapOrder =
   | { type: 'hook'; proxy: string; id: string; hook: HookSetting | null }
   /** begins faults on the calls of whole links, whose hits are reported at once */
   | { type: 'arm'; hooks: ArmedHook[] }
-  /** ends the armed faults, and resets the connections that are silent */
-  | { type: 'disarm' }
+  /** ends the armed faults, or those with these `ids`, and resets the connections that they have silenced */
+  | { type: 'disarm'; ids?: string[] }
+  /**
+   * Begins to report idle connections, and the exchanges on those that the tap can't read. With `hidesGiveUps`, no
+   * service learns that a waiting caller has left, so none cancels its own calls.
+   */
+  | { type: 'time'; hidesGiveUps: boolean }
+  /** closes the connections of a link on which no call waits */
+  | { type: 'close-idle'; link: string }
   /** the report before its confirmation lists the calls that wait */
   | { type: 'waiting' }
   /** the connections that are open now stay silent for the rest of the run */
@@ -105,6 +116,12 @@ export interface ArmedHook {
   link: string
   hook: HookSetting
 }
+
+/** The name by which a hook chooses the exchanges of connections that the tap can't read. */
+export const EXCHANGE = ''
+
+/** The `fault` of a hook whose answer trickles. No plan has it, because it only serves to measure timeouts. */
+export const TRICKLE = 'trickle'
 
 /** The orders that decide whether an address accepts connections. */
 export type FollowedOrder = Extract<TapOrder, { type: 'effects' | 'node' }>
@@ -178,6 +195,8 @@ export interface TapReport {
   hits?: { id: string; proxy: string }[]
   /** only after the order `waiting` */
   waiting?: WaitingOnLink[]
+  /** only since the order `time`: those that were closed, and after the order `waiting`, those that are open */
+  idle?: IdleConnection[]
   /** only after the order `finish`: a fault has left connections silent, and their callers still have them open */
   hasSilent?: boolean
 }
@@ -190,4 +209,4 @@ export interface PortChange {
   atNs: number
 }
 
-export type WaitingOnLink = Pick<LinkCall, 'link' | 'atNs' | 'request' | keyof CallFacts>
+export type WaitingOnLink = WaitingCall & Pick<LinkCall, 'link'>

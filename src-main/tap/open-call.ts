@@ -43,12 +43,14 @@ export class OpenCall {
     if (stream !== undefined) call.stream = stream
     if (transaction !== undefined) call.transaction = transaction
     if (request.transactionStep) call.transactionStep = request.transactionStep
+    if (this.hit) call.fault = this.hit.id
+    if (this.isWithheld) call.isWithheld = true
     return call
   }
 
   /** Returns its record; null for a login that has not failed. */
   recordOf(protocol: ProtocolName, ending: CallEnding): FilteredCall | null {
-    const { atNs, hit, request, outcome, lostAnswer } = this
+    const { atNs, request, outcome, lostAnswer } = this
     if (request.isLogin && (ending === 'open' || (ending === 'answered' && outcome.error === undefined))) return null
     const call = this.describe(protocol) as FilteredCall
     call.tookMs = msSince(atNs)
@@ -57,8 +59,6 @@ export class OpenCall {
     if (request.isChanging) call.isChanging = true
     if (request.keyHash !== undefined) call.keyHash = request.keyHash
     if (request.isLogin) call.isLogin = true
-    if (hit) call.fault = hit.id
-    if (this.isWithheld) call.isWithheld = true
     if (lostAnswer) addAnswer((call.lostAnswer = {}), lostAnswer)
     return call
   }

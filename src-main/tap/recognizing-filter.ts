@@ -9,6 +9,7 @@
 import type { UnreadReason } from '@shared/run/records/calls'
 import type { Ending } from '../lab/processes/sockets'
 import { type CallContext, CallFilter } from './call-filter'
+import { Exchanges } from './exchanges'
 import { ByteFilter, type Filter, type FilterOutput, type FilteredCall, type WaitingCall } from './filter'
 import { JoinedOutput } from './joined-output'
 import type { Protocol } from './protocols/protocol'
@@ -35,6 +36,7 @@ export class RecognizingFilter implements Filter {
   private readonly output: JoinedOutput
   /** sees all data, but passes none on */
   private readonly bytes: ByteFilter
+  private readonly exchanges: Exchanges
   /** why the connection can't be read, from its start or from some point on */
   private unreadAs: UnreadReason | null = null
   /** who has spoken first, and what, for as long as that decides nothing */
@@ -53,6 +55,7 @@ export class RecognizingFilter implements Filter {
     this.isInFirstLine = expected.hasFirstLine === true
     this.output = new JoinedOutput(output)
     this.bytes = new ByteFilter(NOWHERE, context.record)
+    this.exchanges = new Exchanges(this.output, context)
   }
 
   get isWaiting(): boolean {
@@ -61,14 +64,15 @@ export class RecognizingFilter implements Filter {
   }
 
   get isSilenced(): boolean {
-    return this.calls?.isSilenced === true
+    return this.calls?.isSilenced === true || this.exchanges.isSilenced
   }
 
   get hasSilence(): boolean {
-    return this.calls?.hasSilence === true
+    return this.calls?.hasSilence === true || this.exchanges.isSilenced
   }
 
   waiting(): WaitingCall[] {
+    if (this.exchanges.isSilenced) return this.exchanges.waiting()
     return (this.calls && !this.unreadAs ? this.calls : this.bytes).waiting()
   }
 
@@ -77,18 +81,25 @@ export class RecognizingFilter implements Filter {
     this.bytes.fromCaller(chunk)
     if (!this.calls && !this.unreadAs) this.recognize('caller', chunk)
     if (this.calls && !this.unreadAs) return this.output.during(() => this.calls!.fromCaller(chunk))
-    if (this.unreadAs) this.context.unread(this.unreadAs)
-    this.output.toService(chunk)
+    if (this.unreadAs) {
+      this.context.unread(this.unreadAs)
+      this.exchanges.asked(chunk.length, this.unreadAs)
+    }
+    if (!this.exchanges.isSilenced) this.output.toService(chunk)
   }
 
   toCaller(chunk: Buffer): void {
     if (!this.calls && !this.unreadAs) this.recognize('service', chunk)
     if (this.calls && !this.unreadAs) return this.output.during(() => this.calls!.toCaller(chunk))
+    if (this.exchanges.isSilenced) return
+    this.exchanges.answered()
     this.bytes.toCaller(chunk)
     this.output.toCaller(chunk)
   }
 
   callerClosed(ending: Ending): void {
+    this.exchanges.closed('given-up')
+    if (this.exchanges.isSilenced) return this.bytes.cut()
     if (this.unreadAs) return this.bytes.callerClosed()
     const isInCall = this.calls?.isWaiting === true || this.isSilenced
     this.calls?.callerClosed(ending)
@@ -97,12 +108,14 @@ export class RecognizingFilter implements Filter {
   }
 
   serviceClosed(passOn: () => void): void {
+    if (this.exchanges.isSilenced) return // it has got nothing, so it may take the connection for idle
     this.bytes.cut()
     if (this.calls) this.calls.serviceClosed(passOn)
     else passOn()
   }
 
   cut(): void {
+    this.exchanges.closed('cut')
     this.bytes.cut()
     this.calls?.cut()
   }

@@ -1,7 +1,8 @@
 /** The way from one caller to one replica, with one proxy: its connections, its faults, and the port for its probes. */
 import { createServer, type Server, type Socket } from 'node:net'
-import type { CallHook, HookSetting } from '@shared/plan/faults/call-hook'
-import type { UnreadReason } from '@shared/run/records/calls'
+import type { HookSetting } from '@shared/plan/faults/call-hook'
+import { traitsOf } from '@shared/protocols/protocols'
+import type { Side, UnreadReason } from '@shared/run/records/calls'
 import { listening } from '../lab/processes/ports'
 import { dial } from '../lab/processes/sockets'
 import { Gate, type GateSetting, type GateState } from './relay/gate'
@@ -9,7 +10,7 @@ import { ProxyLoops } from './relay/proxy-loops'
 import type { CallContext } from './call-filter'
 import { type ConnectionListener, type Destination, type RouteState, TappedConnection } from './connection'
 import { ByteFilter, type Filter, type FilterOutput, type FilteredCall, type WaitingCall } from './filter'
-import { ActiveHooks, type HookOptions, type HookTally } from './hooks'
+import { ActiveHooks, type HookOptions, type HookTally, type TapHook } from './hooks'
 import {
   type RouteEffects,
   NO_COUNTS,
@@ -31,6 +32,9 @@ export interface Recording {
   call(call: FilteredCall): void
   carried(way: Way, bytes: number): void
   unread(reason: UnreadReason): void
+  closedIdle(by: Side, idleMs: number): void
+  /** whether timeouts are being measured */
+  isTimed(this: void): boolean
 }
 
 /** The wait for a caller's first data has an end, because a real server sees idle connections too. */
@@ -43,6 +47,7 @@ const ignore = (): void => undefined
 export class Route implements RouteState {
   effects = NO_EFFECTS
   ports: RoutePorts | null = null
+  hidesGiveUps = false
   readonly loops = new ProxyLoops()
   counts = noCounts()
   private readonly connections = new Set<TappedConnection>()
@@ -73,6 +78,7 @@ export class Route implements RouteState {
   /** Ends all faults, and serves another run or none. Open connections stay, except those that a fault has left silent. */
   async configure(ports: RoutePorts | null): Promise<void> {
     this.hooks.clear()
+    this.hidesGiveUps = false
     for (const connection of this.connections) if (isSilent(connection)) connection.cut()
     await this.setEffects(NO_EFFECTS)
     this.upstream?.close()
@@ -97,7 +103,7 @@ export class Route implements RouteState {
     for (const connection of this.connections) connection.follow()
   }
 
-  addHook(id: string, hook: CallHook, setting: HookSetting, options: HookOptions): void {
+  addHook(id: string, hook: TapHook, setting: HookSetting, options: HookOptions): void {
     this.counts.hooks[id] = this.hooks.add(id, hook, setting, options)
   }
 
@@ -106,9 +112,28 @@ export class Route implements RouteState {
     return this.hooks.tallyOf(id)
   }
 
-  /** Resets the connections that a fault on a call has left silent. */
-  endSilences(): void {
-    for (const connection of this.connections) if (connection.filter.hasSilence) connection.cut('silence', 'reset')
+  /** Resets the connections that a fault on a call has left silent. @param ids only those on which these faults hold a call */
+  endSilences(ids?: readonly string[]): void {
+    for (const connection of this.connections) {
+      const { filter } = connection
+      const isHeld = ({ fault }: WaitingCall): boolean => fault !== undefined && ids!.includes(fault)
+      if (filter.hasSilence && (!ids || filter.waiting().some(isHeld))) connection.cut('silence', 'reset')
+    }
+  }
+
+  hideGiveUps(isHidden: boolean): void {
+    this.hidesGiveUps = isHidden
+    for (const connection of this.connections) connection.follow()
+  }
+
+  /** Returns for how long each connection on which no call waits has been idle. */
+  idleTimesMs(): number[] {
+    return [...this.connections].flatMap((one) => (this.probes.has(one) ? [] : (one.idle.idleMs ?? [])))
+  }
+
+  /** Closes these connections, so that the next call needs a new one. */
+  closeIdle(): void {
+    for (const one of this.connections) if (!this.probes.has(one) && one.idle.idleMs !== null) one.cut()
   }
 
   waiting(): WaitingCall[] {
@@ -145,12 +170,14 @@ export class Route implements RouteState {
     this.counts.used++
     const record = (call: FilteredCall): void => {
       call.connection = connection.number
+      if (call.request !== undefined && call.request !== traitsOf(call.protocol).goodbye) connection.idle.used()
       recording.call(call)
     }
     const context: CallContext = {
       record,
       mayHit: (before) => this.hooks.has(before) && this.state === 'open' && !connection.isDead,
       hooks: this.hooks,
+      isTimed: recording.isTimed,
       unread: (reason) => {
         this.counts.unread++
         recording.unread(reason)
@@ -171,6 +198,7 @@ export class Route implements RouteState {
         carried: recording.carried,
         refused: () => target.lost(),
         abandoned: () => target.suspect(),
+        closedIdle: recording.closedIdle,
       },
     )
     return connection
@@ -195,6 +223,7 @@ export class Route implements RouteState {
         carried: ignore,
         refused: ignore,
         abandoned: ignore,
+        closedIdle: ignore,
       },
     )
     this.probes.add(connection)

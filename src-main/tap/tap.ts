@@ -1,12 +1,12 @@
 /** The tap: owns the addresses of links to services, carries their connections, and reports what passes. */
-import type { FaultDefinition } from '@shared/plan/faults/fault'
 import { singleCallFaults } from '@shared/plan/faults/single-calls'
-import type { LinkCall, LinkTraffic } from '@shared/run/records/calls'
+import type { IdleConnection, LinkCall, LinkTraffic } from '@shared/run/records/calls'
 import { proxyName } from './relay/proxy-name'
 import type { GateSetting } from './relay/gate'
 import type { Holder } from './relay/holder'
 import { Address, type Replica } from './address'
 import { monotonicNs } from './filter'
+import type { TapHook } from './hooks'
 import {
   type ArmedHook,
   type RouteEffects,
@@ -18,6 +18,7 @@ import {
   type TapReport,
   type TapRoute,
   together,
+  TRICKLE,
   type WaitingOnLink,
 } from './messages'
 import { Route } from './route'
@@ -25,6 +26,11 @@ import { WatchedPort } from './target'
 
 const REPORT_EVERY_MS = 200
 const PROXIED: RouteEffects = { up: 'toxic', down: 'toxic', isRefusing: false }
+
+const FAULTS: Record<string, { hook?: TapHook | null }> = {
+  ...singleCallFaults,
+  [TRICKLE]: { hook: { before: 'request', act: () => ({ kind: 'trickle' }) } },
+}
 
 export interface TapListener {
   report(report: TapReport): void
@@ -50,6 +56,8 @@ export class Tap {
   private readonly reported = new Map<string, string>()
   /** the ids of the armed faults */
   private armed: string[] = []
+  /** the idle connections for the next report; null = no timeouts are being measured */
+  private idle: IdleConnection[] | null = null
   private timer: NodeJS.Timeout | undefined
   private readonly gates: GateSetting
 
@@ -60,7 +68,7 @@ export class Tap {
   constructor(
     holder: Pick<Holder, 'set'> | null,
     private readonly listener: TapListener,
-    private readonly faults: Record<string, Pick<FaultDefinition, 'hook'>> = singleCallFaults,
+    private readonly faults = FAULTS,
   ) {
     this.gates = { holder, lostPort: listener.lostPort }
   }
@@ -78,6 +86,7 @@ export class Tap {
     this.calls = []
     this.ports = []
     this.armed = []
+    this.idle = null
     this.traffic.clear()
     this.reported.clear()
     const routes = new Map(addresses.flatMap((address) => address.routes.map(({ proxy, ports }) => [proxy, ports])))
@@ -108,6 +117,7 @@ export class Tap {
   /** Resolves when the order is in force, and all that happened before has been reported. */
   async carryOut(order: TapOrder): Promise<void> {
     await this.apply(order)
+    if (order.type === 'waiting') this.idle?.push(...this.idleConnections())
     this.report({
       ...(order.type === 'waiting' && { waiting: this.waiting() }),
       ...(order.type === 'finish' && [...this.routes.values()].some((route) => route.hasSilent) && { hasSilent: true }),
@@ -133,8 +143,12 @@ export class Tap {
       case 'arm':
         return order.hooks.forEach((hook) => this.arm(hook))
       case 'disarm':
-        for (const id of this.armed.splice(0)) for (const route of this.routes.values()) route.removeHook(id)
-        return this.routes.forEach((route) => route.endSilences())
+        return this.disarm(order.ids)
+      case 'time':
+        this.idle ??= []
+        return this.routes.forEach((route) => route.hideGiveUps(order.hidesGiveUps))
+      case 'close-idle':
+        return this.routesOf(order.link).forEach((route) => route.closeIdle())
       case 'waiting':
         return
       case 'dead':
@@ -166,6 +180,13 @@ export class Tap {
     }
   }
 
+  private disarm(chosen?: readonly string[]): void {
+    const ids = chosen ?? this.armed
+    this.armed = this.armed.filter((id) => !ids.includes(id))
+    for (const route of this.routes.values()) for (const id of ids) route.removeHook(id)
+    for (const route of this.routes.values()) route.endSilences(chosen)
+  }
+
   /** Returns the routes between all replicas of a link. @param link null = those of all clients */
   private routesOf(link: string | null): Route[] {
     const addresses = [...this.addresses.values()].filter(({ config }) => config.link === link)
@@ -173,14 +194,19 @@ export class Tap {
   }
 
   private waiting(): WaitingOnLink[] {
-    const links = new Set(Array.from(this.addresses.values(), ({ config }) => config.link))
-    return [...links].flatMap((link) =>
-      link === null
-        ? []
-        : this.routesOf(link)
-            .flatMap((route) => route.waiting())
-            .map((call) => ({ link, ...call, atNs: call.atNs - this.originNs! })),
+    return this.routesOfLinks().flatMap(([link, route]) =>
+      route.waiting().map((call) => ({ link, ...call, atNs: call.atNs - this.originNs! })),
     )
+  }
+
+  private idleConnections(): IdleConnection[] {
+    return this.routesOfLinks().flatMap(([link, route]) => route.idleTimesMs().map((idleMs) => ({ link, idleMs })))
+  }
+
+  /** Returns the routes between services, each with its link. */
+  private routesOfLinks(): (readonly [string, Route])[] {
+    const links = new Set([...this.addresses.values()].flatMap(({ config }) => config.link ?? []))
+    return [...links].flatMap((link) => this.routesOf(link).map((route) => [link, route] as const))
   }
 
   private replicas(): Replica[] {
@@ -222,6 +248,11 @@ export class Tap {
         unread: (reason) => {
           const reading = this.readingOf(address)
           if (reading) reading.unread = reason
+        },
+        isTimed: () => this.idle !== null,
+        closedIdle: (closedBy, idleMs) => {
+          const { link } = address.config
+          if (link !== null && this.originNs !== null) this.idle?.push({ link, idleMs, closedBy })
         },
         call: (call) => {
           const { link } = address.config
@@ -274,6 +305,8 @@ export class Tap {
     const traffic = Array.from(this.traffic.values(), (reading) => ({ ...reading, atNs }))
     this.traffic.clear()
     const ports = this.ports.length > 0 && { ports: this.ports.splice(0) }
-    this.listener.report({ type: 'tapped', atNs, calls: this.calls.splice(0), traffic, counts, ...ports, ...more })
+    const idle = this.idle?.length ? { idle: this.idle.splice(0) } : {}
+    const calls = this.calls.splice(0)
+    this.listener.report({ type: 'tapped', atNs, calls, traffic, counts, ...ports, ...idle, ...more })
   }
 }

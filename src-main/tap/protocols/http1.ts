@@ -32,6 +32,7 @@ export const http1: Protocol<HttpRequest> = {
   name: 'http',
   traits: traitsOf('http'),
   opener: 'caller',
+  endlessAnswer: Buffer.from('HTTP/1.1 200 OK\r\nContent-Type: application/json\r\nContent-Length: 1000000\r\n\r\n'),
 
   recognizes(start) {
     const text = start.toString('latin1', 0, 20)

@@ -20,6 +20,8 @@ export interface Protocol<R extends Request = Request> {
   recognizes(start: Buffer): boolean | null
   /** Begins to follow one connection. */
   open(listener: CallListener<R>): Conversation<R>
+  /** the start of an answer that announces about a megabyte, which may consist of blanks; absent = none can trickle */
+  endlessAnswer?: Buffer
   /** Whether bytes that can't be read begin a protocol in which data without an answer is normal. */
   beginsMultiplexed?(bytes: Buffer): boolean
 }

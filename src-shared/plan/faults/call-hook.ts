@@ -52,6 +52,8 @@ export type CallAction =
   | { kind: 'close' }
   /** nothing arrives on the connection any more, until the caller gives up */
   | { kind: 'silence' }
+  /** a made-up answer arrives byte by byte, and never ends */
+  | { kind: 'trickle' }
 
 export type CallError = HttpError | { database: DatabaseError }
 
@@ -120,6 +122,8 @@ export interface HookSetting {
   words?: readonly string[]
   /** `first` and `nth` count the answers that are not empty, also those of calls that began before the fault */
   isPoll?: boolean
+  /** which calls after the `nth` are hit too: all, or one each time that the caller has given up; absent = none */
+  repeats?: 'always' | 'after-give-up'
 }
 
 /** The body of a `TAP` call. Without `silence` or a `hook`, it ends the fault on single calls that has this id. */

@@ -39,7 +39,8 @@ export interface CallFacts {
 
 /**
  * A call of one service to another, in any protocol. Where the tap can't tell where a request ends, it records only the
- * waits that the caller has given up. These have no `request`, and of the `CallFacts` only their `connection`.
+ * waits that the caller has given up, and while timeouts are measured, each exchange of data. These have no `request`,
+ * and of the `CallFacts` only their `connection`.
  */
 export interface LinkCall extends CallAnswer, Partial<CallFacts> {
   link: string
@@ -92,6 +93,17 @@ export interface LinkTraffic {
   receivedBytes: number
   /** present if the tap could not read some of the caller's data */
   unread?: UnreadReason
+}
+
+export type Side = 'caller' | 'server'
+
+/** A connection of a link on which no call waits. */
+export interface IdleConnection {
+  link: string
+  /** since its last data */
+  idleMs: number
+  /** absent = it is still open */
+  closedBy?: Side
 }
 
 /** `other`: a protocol that the tap doesn't know, such as HTTP/2 or AMQP */

@@ -17,6 +17,7 @@ export const mysql: Protocol<MysqlRequest> = {
   name: 'mysql',
   traits: traitsOf('mysql'),
   opener: 'service',
+  endlessAnswer: Buffer.from([0, 0, 0x10, 1]), // the length and the number of a packet
 
   recognizes(start) {
     if (start.length >= GREETING_START_BYTES) return GREETING.test(start.toString('hex', 0, GREETING_START_BYTES))

@@ -16,6 +16,7 @@ export const postgresql: Protocol<PostgresRequest> = {
   name: 'postgresql',
   traits: traitsOf('postgresql'),
   opener: 'caller',
+  endlessAnswer: Buffer.from('N\0\x10\0\0'), // a notice may come at any time
 
   recognizes(start) {
     if (start.length < 8) return start.subarray(0, 2).some((byte) => byte !== 0) ? false : null

@@ -12,6 +12,7 @@ export const redis: Protocol<RedisRequest> = {
   name: 'redis',
   traits: traitsOf('redis'),
   opener: 'caller',
+  endlessAnswer: Buffer.from('$1000000\r\n'),
 
   recognizes(start) {
     const text = start.toString('latin1', 0, 32)

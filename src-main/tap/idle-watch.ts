@@ -1,0 +1,43 @@
+/** Follows for how long a connection is idle, and which side closes it then. */
+import type { Side } from '@shared/run/records/calls'
+
+/** Data and a close that follow each other within this time are one act, such as a goodbye with its reply. */
+const AT_ONCE_MS = 100
+
+export class IdleWatch {
+  private lastDataMs = performance.now()
+  /** who has ended the last silence with data that is no call, and after what time; null = nobody has */
+  private goodbye: { by: Side; idleMs: number; atMs: number } | null = null
+  private isClosed = false
+
+  /** @param isBusy whether a call waits on the connection, or a fault has silenced it */
+  constructor(private readonly isBusy: () => boolean) {}
+
+  /** null = it is in use, or closed */
+  get idleMs(): number | null {
+    return this.isClosed || this.isBusy() ? null : performance.now() - this.lastDataMs
+  }
+
+  /** Is called before the filter gets the data. */
+  data(from: Side): void {
+    const { idleMs } = this
+    this.lastDataMs = performance.now()
+    if (idleMs !== null && idleMs > AT_ONCE_MS) this.goodbye = { by: from, idleMs, atMs: this.lastDataMs }
+  }
+
+  /** The data since the last silence was a call. */
+  used(): void {
+    this.goodbye = null
+  }
+
+  /**
+   * Returns who has closed the connection after what idle time; null = it was in use, or closed already. A side that
+   * says goodbye has closed it, even if the other one is quicker with its FIN.
+   */
+  close(from: Side): { by: Side; idleMs: number } | null {
+    const { goodbye, idleMs, isClosed } = this
+    this.isClosed = true
+    if (!isClosed && goodbye && performance.now() - goodbye.atMs <= AT_ONCE_MS) return goodbye
+    return idleMs === null ? null : { by: from, idleMs }
+  }
+}
