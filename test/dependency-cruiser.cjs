@@ -45,11 +45,12 @@ const layers = {
   'src-main/raft': [['core'], ['node'], ['sim']],
   'src-main/lab': [['platform'], ['containers', 'disk', 'burner'], ['janitor'], ['processes'], ['probes']],
   'src-main/call-by-call': [['search'], ['attempts']],
+  'src-main/timeouts': [['analysis'], ['rounds']],
   'src-main/studies': [['compare', 'repeat', 'scenarios']],
 }
 
 /** Code that only computes from records, and so can judge a stored run again. */
-const analysis = ['judge/', 'call-by-call/search/', 'studies/compare/analysis/', 'checkup/(?!checkups\\.ts$)'].map(
+const analysis = ['judge/', 'call-by-call/search/', 'timeouts/analysis/', 'studies/compare/analysis/', 'checkup/(?!checkups\\.ts$)'].map(
   (folder) => `^src-main/${folder}`,
 )
 

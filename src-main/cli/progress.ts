@@ -183,7 +183,8 @@ function statusOf(frame: LiveFrame): string {
     const { attempts = 0, faultsHit = 0, findings = [] } = frame.callByCall ?? {}
     return [elapsed, texts.callReport.progress(attempts, faultsHit, findings.length), translated(step)].join('  ')
   }
-  if (phase === 'warmup' && step !== '') return `${elapsed}  ${translated(step)}`
+  if (frame.capabilities.includes('timeouts') || (phase === 'warmup' && step !== ''))
+    return `${elapsed}  ${translated(step)}`
   const seconds = `${(nowMs / 1000).toFixed(0)}/${frame.mayEndEarly ? '≤' : ''}${(totalMs / 1000).toFixed(0)} s`
   return [
     seconds.padStart(8),

@@ -5,6 +5,7 @@ import type { Message } from '@shared/languages/text'
 import { translated } from '@shared/languages/translated'
 import type { Plan } from '@shared/plan/plan'
 import { reportFormatNames } from '@shared/result/formats'
+import type { Report } from '@shared/run/report'
 import { Archive } from '../run/archive/archive'
 import { Run } from '../run/run'
 import { render } from '../report/formats'
@@ -24,12 +25,20 @@ export const reportOptions = exportOptions(reportFormatNames)
 
 type Options = Permissions & OptionValues<typeof reportOptions> & { out: string | undefined; verbose: boolean }
 
+interface SingleRun {
+  text: string
+  plan: Plan
+  seed: number
+  /** Returns what `--json` prints, and the exit code; absent = the report, and the code of its verdict. */
+  conclude?(this: void, report: Report): { document: object; exit: number }
+}
+
 /**
  * Runs a plan whose system is prepared and trusted, and returns the exit code.
  * @param ifBusy what else the user can do if another run has the computer
  */
 export async function runOnce(
-  { text, plan, seed }: { text: string; plan: Plan; seed: number },
+  { text, plan, seed, conclude = (report) => ({ document: report, exit: exitOf(report) }) }: SingleRun,
   options: Options,
   out: Output,
   ifBusy?: Message,
@@ -63,6 +72,7 @@ export async function runOnce(
   out.line(terminalSummary({ ...model, planPaths: typed }))
   for (const written of [htmlPath, ...(await save(model, report.plan.title, report.run, dirname(htmlPath)))])
     out.line(say.report(written))
-  out.document(report)
-  return interrupted && report.end === 'CANCELED' ? EXIT.canceled : exitOf(report)
+  const { document, exit } = conclude(report)
+  out.document(document)
+  return interrupted && report.end === 'CANCELED' ? EXIT.canceled : exit
 }

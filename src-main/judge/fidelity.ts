@@ -5,6 +5,7 @@
  */
 import { message } from '@shared/languages/message'
 import type { Text, Message } from '@shared/languages/text'
+import { has } from '@shared/plan/capabilities'
 import { faultOf } from '@shared/plan/faults'
 import type { Plan } from '@shared/plan/plan'
 import type { Fidelity, FidelityGate } from '@shared/run/figures/fidelity'
@@ -77,9 +78,10 @@ export function disturbancesOf(run: TimedRun, plan: Plan): Text[] {
 }
 
 /** Whether the result depends on links between nodes being slower or cut. */
-function hasFaultsOnLinks({ cluster, timeline, callByCall }: Plan): boolean {
+function hasFaultsOnLinks(plan: Plan): boolean {
+  const { cluster, timeline } = plan
   return (
-    callByCall !== undefined ||
+    !has(plan, 'load') ||
     cluster.network.latencyMs > 0 ||
     timeline.some(({ fault, values }) => faultOf(fault).family === 'network' && values['path'] !== 'client')
   )

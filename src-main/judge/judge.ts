@@ -16,7 +16,6 @@ import type { LongRecords } from '../store/records'
 import { aboutModel, countCleanup, isoOf, originOf } from './about-run'
 import { aftermathOf } from './aftermath'
 import { judgeAlerts, silentObjectives } from './alerts'
-import { judgeAttempts } from './attempts'
 import { unavailability, uptimeWindows, userSegments } from './availability'
 import { badRequestsOf } from './bad-requests'
 import { blindSpotsOf } from './blind-spots'
@@ -48,6 +47,7 @@ import {
 import { judgeLinks, linkSeries } from './links/links'
 import { seenLinks } from './links/seen'
 import { logsOfResult, logsOfWholeRun } from './logs'
+import { judgeOneAtATime } from './one-at-a-time'
 import { poolAdvice, processUse } from './process-use'
 import { onsetsMs } from './recovery'
 import { goodOf, requestsIn } from './requests'
@@ -67,7 +67,7 @@ export interface JudgeOptions {
 const BUDGET_MS = 60_000
 
 export const judge = (records: LongRecords, plan: Plan, options: JudgeOptions = {}): ReportModel =>
-  has(plan, 'load') ? judgeLoad(records, plan, options) : judgeAttempts(records, plan)
+  has(plan, 'load') ? judgeLoad(records, plan, options) : judgeOneAtATime(records, plan)
 
 function judgeLoad(records: LongRecords, written: Plan, options: JudgeOptions): ReportModel {
   const plan = planAsRun(records, written)

@@ -10,6 +10,7 @@ import type { OwnPlan, OwnPlanText } from '@shared/api/plans'
 import { FaultlineError, writingTo } from '@shared/failure'
 import { message } from '@shared/languages/message'
 import { parsePlan } from '@shared/plan/parse'
+import { has } from '@shared/plan/capabilities'
 import { planDurationMs } from '@shared/plan/time/phases'
 import { replaceFile } from '../files/write'
 import { systemsFrom } from '../applications/loading/read-system'
@@ -138,7 +139,7 @@ export class PlanLibrary {
         id,
         name,
         title: plan?.title ?? null,
-        durationMs: plan && !plan.callByCall ? planDurationMs(plan) : null,
+        durationMs: plan && has(plan, 'load') ? planDurationMs(plan) : null,
         errors,
         changedMs: statSync(file).mtimeMs,
         outside,

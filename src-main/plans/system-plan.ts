@@ -5,6 +5,7 @@ import type { Message, Text } from '@shared/languages/text'
 import { parsePlan } from '@shared/plan/parse'
 import { type Plan, SYSTEMS } from '@shared/plan/plan'
 import { callByCallPlan } from '@shared/plan/templates/call-by-call'
+import { timeoutsPlan } from '@shared/plan/templates/timeouts'
 import { setValues } from '@shared/plan/variants/set'
 import type { Description } from '@shared/descriptions/description'
 import { isFileReference } from '@shared/descriptions/in-plan'
@@ -52,6 +53,10 @@ export function systemPlanText(
 /** Returns the plan that goes call by call, before it is checked. @throws as `systemPlanText` */
 export const callByCallPlanText = (chosen: ChosenSystem, folder: string): string =>
   systemPlanText(chosen, folder, (system, description) => callByCallPlan(system, description?.name ?? system))
+
+/** Returns the plan that measures timeouts, before it is checked. @throws as `systemPlanText` */
+export const timeoutsPlanText = (chosen: ChosenSystem, folder: string): string =>
+  systemPlanText(chosen, folder, (system, description) => timeoutsPlan(system, description?.name ?? system))
 
 /** Parses a result of `systemPlanText`, and makes it independent of its folder. @throws FaultlineError for an error */
 export function checkedPlan(written: string, folder: string): { text: string; plan: Plan } {

@@ -34,6 +34,7 @@ export class Recorder {
     traces: [],
     logs: [],
     attempts: [],
+    rounds: [],
   }
   /** calls whose paths may still have secrets, oldest first */
   private readonly held: { calls: LinkCall[]; credentials: Secrets; dueMs: number }[] = []

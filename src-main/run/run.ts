@@ -42,6 +42,7 @@ import type { LiveSource } from './live'
 import { LoadWindow } from './live-load'
 import { type ControlledRun, ManualFaults } from './manual-faults'
 import { Recorder } from './recorder'
+import { roundsStep } from './rounds'
 import { type CleanupItem, faultChecks, faultItems, performSteps, type Step, UNDO_WITHIN_MS, undoSteps } from './steps'
 import { Testbed } from './testbed'
 
@@ -207,7 +208,7 @@ export class Run {
       testbed.opening(() => halt.reason !== null, meanwhile, has(plan, 'leader'))
     const steps = has(plan, 'load')
       ? this.loadSteps(experiment, opening)
-      : [...opening([]), attemptsStep(context, experiment)]
+      : [...opening([]), (has(plan, 'timeouts') ? roundsStep : attemptsStep)(context, experiment)]
     return { experiment, steps }
   }
 

@@ -9,6 +9,7 @@ import type { LabSample, LoadInterval, NodeSample, ProbeReading, QuorumAck, RunE
 import { sortByStart } from '@shared/run/records/history'
 import type { LogRecord } from '@shared/run/records/logs'
 import { groupedByKey, isOfRegister, type OperationsByKey, type RegisterRecord } from '@shared/run/records/operation'
+import type { Round } from '@shared/run/records/round'
 import type { TraceRecord } from '@shared/run/records/trace'
 import type { JudgedAgain, ReportModel } from '@shared/run/report'
 import { jsonOf } from '@shared/text'
@@ -77,11 +78,13 @@ export function recordReader(database: Database.Database) {
   const traces = select<{ body: string }>('SELECT body FROM trace WHERE run_id = ? ORDER BY id')
 
   const attemptRows = select<{ body: Buffer }>('SELECT body FROM attempt WHERE run_id = ? ORDER BY id')
-  const attempts = (id: number): Pick<RunRecords, 'attempts'> => {
+  /** A run has either attempts or rounds. */
+  const attempts = (id: number): Pick<RunRecords, 'attempts' | 'rounds'> => {
     const all = Array.from(attemptRows.iterate(id), ({ body }) =>
-      completeAttempt(fromJson<Attempt>(inflateRawSync(body).toString())),
+      fromJson<Attempt | Round>(inflateRawSync(body).toString()),
     )
-    return all.length > 0 ? { attempts: all } : {}
+    const [rounds, others] = [all.filter((one) => one.kind === 'round'), all.filter((one) => one.kind !== 'round')]
+    return rounds.length > 0 ? { rounds } : others.length > 0 ? { attempts: others.map(completeAttempt) } : {}
   }
 
   const header = (id: number): Pick<RunRecords, 'header' | 'closing'> => {

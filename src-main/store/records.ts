@@ -6,6 +6,7 @@ import type { CheckReading } from '@shared/run/records/check-reading'
 import type { LabSample, LoadInterval, NodeSample, ProbeReading, QuorumAck, RunEvent } from '@shared/run/records/event'
 import type { LogRecord } from '@shared/run/records/logs'
 import type { OperationRecord, OperationsByKey, RegisterRecord } from '@shared/run/records/operation'
+import type { Round } from '@shared/run/records/round'
 import type { TraceRecord } from '@shared/run/records/trace'
 import type { Host, RunEnd } from '@shared/run/report'
 
@@ -59,6 +60,8 @@ export interface RunRecords {
   traffic: LinkTraffic[]
   /** in order; absent unless the run went call by call */
   attempts?: Attempt[]
+  /** in order; absent unless the run measured timeouts */
+  rounds?: Round[]
   /** the readings of the checks that a description declares; times in ns since load start */
   readings?: CheckReading[]
 }
@@ -87,6 +90,7 @@ export interface RunTraces extends Pick<RunRecords, 'header' | 'events'> {
 export interface Appended extends Omit<RunRecords, 'header' | 'closing'>, Pick<RunTraces, 'traces'> {
   logs: LogRecord[]
   attempts: Attempt[]
+  rounds: Round[]
   readings: CheckReading[]
 }
 

@@ -6,6 +6,7 @@ import { deflateRawSync } from 'node:zlib'
 import type { Attempt } from '@shared/run/records/attempt'
 import type { LoadInterval, QuorumAck } from '@shared/run/records/event'
 import type { OperationRecord } from '@shared/run/records/operation'
+import type { Round } from '@shared/run/records/round'
 import type { TraceRecord } from '@shared/run/records/trace'
 import type Database from 'better-sqlite3'
 import { toJson } from './json'
@@ -44,6 +45,10 @@ export function recordWriter(database: Database.Database): {
     return (id: number, records: readonly { atNs: number }[]): void => rows(id, packedBatches(records))
   }
 
+  const addAttempts = batch('INSERT INTO attempt (run_id, body) VALUES (?, ?)', (id, record: Attempt | Round) => [
+    id,
+    deflateRawSync(toJson(record), { level: 1 }),
+  ])
   return {
     events: timed('events'),
     acks: batch(
@@ -71,10 +76,8 @@ export function recordWriter(database: Database.Database): {
     calls: batched('calls'),
     traffic: batched('traffic'),
     logs: batched('logs'),
-    attempts: batch('INSERT INTO attempt (run_id, body) VALUES (?, ?)', (id, attempt: Attempt) => [
-      id,
-      deflateRawSync(toJson(attempt), { level: 1 }),
-    ]),
+    attempts: addAttempts,
+    rounds: addAttempts,
     traces: batch('INSERT INTO trace (run_id, body) VALUES (?, ?)', (id, record: TraceRecord) => [
       id,
       JSON.stringify(record),

@@ -57,6 +57,8 @@ export type Capability =
   | 'load'
   /** One request is sent at a time, and its calls are broken in turn. */
   | 'call-by-call'
+  /** One request is sent at a time, and the timeouts and retries of its calls are measured. */
+  | 'timeouts'
 
 /** The parts of a plan that its capabilities follow from. Without `workload`, only those of the system are known. */
 export interface Capable {
@@ -73,6 +75,7 @@ export interface Capable {
   }
   workload?: Workload
   callByCall?: object
+  timeouts?: object
 }
 
 const OF_RAFT = ['raft', 'node-reports', 'operators'] as const
@@ -92,7 +95,12 @@ const OF_SYSTEMS = {
   described: ['commands'],
 } satisfies Record<string, Capability[]>
 
-export function capabilitiesOf({ cluster: { system, services }, workload, callByCall }: Capable): Capability[] {
+export function capabilitiesOf({
+  cluster: { system, services },
+  workload,
+  callByCall,
+  timeouts,
+}: Capable): Capability[] {
   const all: Capability[] = [...OF_SYSTEMS[system]]
   if (namedServices({ services }).length > 0) all.push('services', 'link-addresses')
   else all.push('quorum')
@@ -102,7 +110,7 @@ export function capabilitiesOf({ cluster: { system, services }, workload, callBy
   if (httpLinks({ services }).length > 0) all.push('http-links')
   if (countedLinks({ services }).length > 0) all.push('counted-links')
   if (calledByContainers({ services }).length > 0) all.push('container-links')
-  if (workload) all.push(workload.kind, callByCall ? 'call-by-call' : 'load')
+  if (workload) all.push(workload.kind, callByCall ? 'call-by-call' : timeouts ? 'timeouts' : 'load')
   return all
 }
 

@@ -14,6 +14,7 @@ import { type Problem, Source, writtenText } from '../yaml/source'
 import { areAliasesValid, causesOf, sortProblems, countLines, problemAt, syntaxProblems } from '../yaml/syntax'
 import { DEPTH_MAX, readYaml } from '../yaml/yaml'
 import { withCallByCall } from './sections/call-by-call'
+import { withTimeouts } from './sections/timeouts'
 import { readBlastRadius, readCluster } from './sections/cluster'
 import { readDrill } from './sections/drill'
 import { readAlerts, readExpectations, readGuards, readSlos } from './sections/judging'
@@ -59,6 +60,7 @@ const keys = {
     'timeline',
     'monkey',
     'callByCall',
+    'timeouts',
     'slos',
     'alerts',
     'expect',
@@ -396,7 +398,7 @@ function readPlan(map: PlanMap, given: Given): Plan {
     traces: readTraces(map),
     drill: readDrill(map, parts, entries, descriptionFor({ cluster }, given.systems)),
   }
-  const plan = withCallByCall(written, map)
+  const plan = withTimeouts(withCallByCall(written, map), map)
   const entryPaths = new Map([
     ...timeline.entries.map(({ path, spec }): [string, string] => [spec.id, path]),
     [MONKEY, MONKEY],

@@ -3,6 +3,7 @@
  * from fields, these say in `sections/fields.ts` what each value means.
  */
 import type { RaftSettings } from '../raft'
+import type { TimeoutsSection } from '../timeouts/settings'
 import type { CallByCall } from '../call-by-call/settings'
 import type { PlanService } from '../services/service'
 import type { LiveMetric, Metric } from './expectations/metrics'
@@ -270,6 +271,8 @@ export interface Plan {
   drill: DrillSection | null
   /** present if the run sends one request at a time and breaks its calls. It then has no load, phases or timeline */
   callByCall?: CallByCall
+  /** present if the run measures timeouts. It then has no load, phases or timeline either */
+  timeouts?: TimeoutsSection
 }
 
 export const TITLE_LENGTH_MAX = 200

@@ -7,6 +7,7 @@ import type { Debrief } from './drills/drill'
 import type { RequestCounts } from './figures/request-counts'
 import type { BadRequests } from './figures/bad-requests'
 import type { ScoredDiagnosis } from './figures/diagnosis'
+import type { Timeouts } from '../timeouts/timeouts'
 import type { Effects } from '../call-by-call/effects'
 import type { FaultFamily, FaultStage } from '../vocabulary/runs'
 import type { CheckResults, Violation } from './figures/data-checks'
@@ -236,6 +237,8 @@ export interface Report extends Interventions, CheckResults, WithBlindSpots, Par
   starts?: FirstStart[]
   /** only for a plan with `callByCall` */
   effects?: Effects
+  /** only for a plan with `timeouts` */
+  timeouts?: Timeouts
   faults: FaultResult[]
   /** only if the service was bad after the warm-up, or in the baseline of a plan with faults; the run then can't hold */
   bad_baseline?: true
@@ -273,6 +276,7 @@ const SHOWN_BY = {
   services: 'links',
   load: 'requests',
   'call-by-call': 'effects',
+  timeouts: 'timeouts',
 } as const satisfies Partial<Record<Capability, keyof Report>>
 export type ShownCapability = keyof typeof SHOWN_BY
 

@@ -3,7 +3,7 @@
  * measured is absent. A wait whose `ms` is null was measured, and no timeout was seen.
  */
 import type { Text } from '../languages/text'
-import type { ProtocolName } from '../protocols/protocols'
+import { type ProtocolName, traitsOf } from '../protocols/protocols'
 import type { FailureKind, TimeoutFlagKind, WaitKind } from '../vocabulary/timeouts'
 
 export interface Timeouts {
@@ -49,7 +49,10 @@ export interface CallTimeouts extends CallOnLink {
   request: string | null
   /** the call whose failure leads to this one; absent = it is no fallback */
   fallback_of?: CallOnLink
-  is_write: boolean
+  /** a `delivery` waits for work, so neither a long usual time nor a missing timeout is wrong; null = it can't be read */
+  kind: 'read' | 'write' | 'transaction' | 'housekeeping' | 'delivery' | null
+  /** no outer call waits for it, as for the work of a queue. Its retries were awaited for only two seconds */
+  is_late?: true
   /** a cache hides it, so its caller was restarted before each fault */
   is_cached?: true
   /** the median without a fault, on this computer */
@@ -101,6 +104,8 @@ export interface Reaction {
   total: number | null
   /** the links further out on which the call was repeated too, the innermost first */
   repeated_on: string[]
+  /** it is a write that was sent again, and nothing was seen that would keep it from acting twice */
+  may_act_twice?: true
   /** calls that the request doesn't make without the fault */
   fallbacks: CallOnLink[]
   /** absent = no user has sent a request */
@@ -192,4 +197,25 @@ export interface NotMeasured {
   link?: string
   /** names it, and says why */
   sentence: Text
+}
+
+/** Returns the figures that hold for a call. Of a store, one statement stands for all. */
+export function figuresOf({ links }: Pick<Timeouts, 'links'>, { link, call }: CallOnLink): CallTimeouts | undefined {
+  const { calls = [], protocol } = links.find((one) => one.link === link) ?? {}
+  const timed = calls.filter(({ waits }) => waits.answer)
+  return timed.find((one) => one.call === call) ?? (traitsOf(protocol).callsApplication ? undefined : timed[0])
+}
+
+/** Returns the calls that wait for the one at this index, the innermost first. */
+export function outerCalls(calls: readonly NestedCall[], index: number): NestedCall[] {
+  const { depth, is_awaited } = calls[index]!
+  const parent = is_awaited ? calls.findLastIndex((one, at) => at < index && one.depth === depth - 1) : -1
+  return parent < 0 ? [] : [calls[parent]!, ...outerCalls(calls, parent)]
+}
+
+/** Returns how long all attempts of a call take if none is answered; null = no timeout was seen. */
+export function wholeWaitMs({ waits, after: { silence } }: CallTimeouts): number | null {
+  const timeoutMs = waits.answer?.ms ?? null
+  const pausesMs = (silence?.pauses_ms ?? []).reduce((sum, ms) => sum + ms, 0)
+  return timeoutMs === null ? null : timeoutMs * (silence?.attempts ?? 1) + pausesMs
 }

@@ -58,6 +58,7 @@ export const BLIND_SPOT_KINDS = [
   'changed-answers',
   'unseen-effects',
   'inconclusive-search',
+  'unmeasured-timeouts',
   'withheld-requests',
 ] as const
 export type BlindSpotKind = (typeof BLIND_SPOT_KINDS)[number]

@@ -14,6 +14,18 @@ export type WaitKind = (typeof WAIT_KINDS)[number]
 export const FAILURE_KINDS = ['reset', 'error', 'throttled', 'silence'] as const
 export type FailureKind = (typeof FAILURE_KINDS)[number]
 
+/**
+ * What the lab finds out with one request.
+ * - A kind of failure: what happens if each attempt fails so. `silence` also shows the wait for an answer.
+ * - `connect`, `stall`, `trickle`: that wait.
+ * - `own-timeout`: the wait for an answer, if the caller doesn't learn that its own caller has left.
+ * - `leave`: whether the call goes on after the user has left.
+ * - `proof`: the wait for an answer, after a restart with other values.
+ */
+export type QuestionKind = FailureKind | Exclude<WaitKind, 'answer'> | 'own-timeout' | 'leave' | 'proof'
+
+export const isFailure = (kind: QuestionKind): kind is FailureKind => FAILURE_KINDS.some((one) => one === kind)
+
 /** What can be wrong with the timeouts and retries of a link, the gravest first. */
 export const TIMEOUT_FLAG_KINDS = [
   'no-timeout',
@@ -21,6 +33,7 @@ export const TIMEOUT_FLAG_KINDS = [
   'inner-timeout',
   'retry-cannot-fit',
   'layered-retries',
+  'partial-timeout',
   'no-cap',
   'no-pause',
   'idle-race',

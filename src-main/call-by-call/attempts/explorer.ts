@@ -4,18 +4,17 @@ import { message } from '@shared/languages/message'
 import type { Text } from '@shared/languages/text'
 import type { CallByCall } from '@shared/call-by-call/settings'
 import type { Plan } from '@shared/plan/plan'
-import { entryNodes } from '@shared/plan/topology/services'
 import type { Attempt, AttemptOrder, IdleAttempt, RequestAttempt, RequestOrder, Try } from '@shared/run/records/attempt'
-import type { NamedWorkload } from '@shared/descriptions/named/request'
 import { isAtRest } from '../search/rest'
 import { nextAttempt } from '../search/search'
 import { faultClause } from '../search/sentences'
 import { type Survey, surveyOf } from '../search/survey'
-import { type HeldRequest, NamedSender } from '../../load/named/sender'
+import type { HeldRequest, NamedSender } from '../../load/named/sender'
 import type { Cluster } from '../../cluster/cluster'
 import { Nodes, type Waiting } from './nodes'
 import { Observer, type TryOrder } from './observer'
 import { usualLinks } from './pace'
+import { createSender, prepareRequest, type Unprepared } from './requests'
 import { rounded } from './seen-calls'
 
 const say = message.attempts.run
@@ -32,7 +31,6 @@ export interface ExplorerListener {
 }
 
 type Unnumbered<One extends Attempt> = Omit<One, 'number' | 'atNs' | 'tookMs'>
-type Unprepared = NonNullable<RequestAttempt['unprepared']>
 type Tries = Pick<RequestAttempt, 'faults' | 'first' | 'again' | 'unprepared'>
 
 export class Explorer {
@@ -56,9 +54,7 @@ export class Explorer {
     this.section = plan.callByCall!
     this.nodes = new Nodes(cluster, halt)
     this.observer = new Observer(cluster, this.nodes, this.section, halt)
-    const entries = entryNodes(plan).map((id) => ({ id, port: cluster.clientPort(plan.loads[0]!.name, id) }))
-    const workload = cluster.system.clients.described as NamedWorkload
-    this.sender = new NamedSender(workload, entries, (what) => cluster.broken(what), cluster.lab.hide)
+    this.sender = createSender(plan, cluster)
   }
 
   /**
@@ -152,17 +148,11 @@ export class Explorer {
     return footprint ? (sent) => isAtRest([...earlier, sent], footprint, learned.background) : undefined
   }
 
-  /** Sends all that a request needs, so that it works on things of its own. Only logins are used again. */
-  private async prepare(name: string): Promise<HeldRequest | Unprepared> {
-    this.sender.forget({ keepsSetup: true })
-    for (;;) {
-      const request = this.sender.hold(name)
-      if (request.name === name) return request
-      const { answer } = (await this.observer.try(request, { until: 'quiet', role: 'aside' })).sent
-      if (answer.outcome === 'ok' && !this.halt.reason) continue
-      this.sender.forget({ keepsSetup: false })
-      return { request: request.name, error: answer.error ?? answer.outcome }
-    }
+  private prepare(name: string): Promise<HeldRequest | Unprepared> {
+    return prepareRequest(this.sender, name, async (needed) => {
+      const { answer } = (await this.observer.try(needed, { until: 'quiet', role: 'aside' })).sent
+      return this.halt.reason ? { outcome: 'unknown' } : answer
+    })
   }
 
   /**

@@ -8,6 +8,7 @@ const groups = {
   start: {
     run: async () => (await import('./run')).run,
     checkup: async () => (await import('./checkup')).checkup,
+    timeouts: async () => (await import('./timeouts')).timeouts,
     open: async () => (await import('./open')).open,
     plans: async () => (await import('./plans')).plans,
     handbook: async () => (await import('./handbook')).handbook,

@@ -1,7 +1,8 @@
-/** Judges the expectations of a run that goes call by call. It has no load, so its metrics count findings. */
+/** Judges the expectations of a run that sends one request at a time. It has no load, so its metrics count findings. */
 import type { Expectation, Metric } from '@shared/plan/plan'
 import type { Effects } from '@shared/call-by-call/effects'
 import type { ExpectationResult } from '@shared/run/report'
+import type { Timeouts } from '@shared/timeouts/timeouts'
 import type { FindingKind } from '@shared/vocabulary/call-by-call'
 import { exactly, meetsExpectation, NO_VALUE, type MetricObservation } from './observation'
 
@@ -13,14 +14,29 @@ const COUNTED = {
   'effects.done_twice': 'done-twice',
   'effects.wrong_answers': 'wrong-answer',
 } as const satisfies Partial<Record<Metric, FindingKind | null>>
-export type FindingMetric = keyof typeof COUNTED
+export type FindingMetric = keyof typeof COUNTED | 'timeouts.flags'
 
-export const isAboutFindings = (metric: Metric): metric is FindingMetric => metric in COUNTED
+const isAboutEffects = (metric: Metric): metric is keyof typeof COUNTED => metric in COUNTED
+
+export const isAboutFindings = (metric: Metric): metric is FindingMetric =>
+  isAboutEffects(metric) || metric === 'timeouts.flags'
 
 export const judgeEffectExpectations = (expectations: readonly Expectation[], effects: Effects): ExpectationResult[] =>
+  judgeEach(expectations, (metric) => (isAboutEffects(metric) ? countOfFindings(effects, COUNTED[metric]) : NO_VALUE))
+
+/** Such a plan can have no other metric than `timeouts.flags`. */
+export const judgeTimeoutExpectations = (
+  expectations: readonly Expectation[],
+  { flags, inconclusive }: Timeouts,
+): ExpectationResult[] => judgeEach(expectations, () => (inconclusive === null ? exactly(flags.length) : NO_VALUE))
+
+const judgeEach = (
+  expectations: readonly Expectation[],
+  observe: (metric: Metric) => MetricObservation,
+): ExpectationResult[] =>
   expectations.map((expectation) => {
     const { metric, is: expected } = expectation
-    const observation = isAboutFindings(metric) ? countOfFindings(effects, COUNTED[metric]) : NO_VALUE
+    const observation = observe(metric)
     const held = meetsExpectation(observation, expectation)
     return { metric, expected, observed: observation.value, held, ...observation.coverage }
   })

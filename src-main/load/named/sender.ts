@@ -38,8 +38,13 @@ export interface HeldRequest {
   name: string
   /** what its placeholders stand for, except credentials */
   values: string[]
-  /** Never rejects. The first sending keeps values for later requests. */
-  send(withinMs: number): Promise<SeenAnswer>
+  /** Never rejects. The first sending keeps values for later requests. @param leaving closes the connection */
+  send(withinMs: number, leaving?: AbortSignal): Promise<SeenAnswer>
+}
+
+interface Sending {
+  node?: string | undefined
+  leaving?: AbortSignal | undefined
 }
 
 export class NamedSender {
@@ -72,7 +77,7 @@ export class NamedSender {
    */
   async send(name: string, withinMs: number, node?: string): Promise<SentRequest> {
     const call = this.load.begin({ op: name, key: 'k0' })
-    const { settled, last } = await this.execute(call, withinMs, node)
+    const { settled, last } = await this.execute(call, withinMs, { node })
     const operation: SettledRequest = {
       op: call.op,
       outcome: settled.outcome,
@@ -106,9 +111,9 @@ export class NamedSender {
       values: [...call.values].flatMap(([placeholder, value]) =>
         this.isCredential(placeholder) ? [] : valueText(value),
       ),
-      send: async (withinMs) => {
+      send: async (withinMs, leaving) => {
         const beganMs = performance.now()
-        const { settled, last } = await this.execute(call, withinMs)
+        const { settled, last } = await this.execute(call, withinMs, { leaving })
         const tookMs = Math.round((performance.now() - beganMs) * 1e3) / 1e3
         if (!isEnded) this.load.end(call, settled, {})
         isEnded = true
@@ -132,7 +137,8 @@ export class NamedSender {
   }
 
   /** Sends a request once, on a new connection. */
-  private async execute(call: FilledRequest, withinMs: number, node?: string) {
+  private async execute(call: FilledRequest, withinMs: number, { node, leaving }: Sending) {
+    const signal = AbortSignal.any([this.closing.signal, ...(leaving ? [leaving] : [])])
     const { load, nodes, requests } = this
     const { program } = this.workload
     if (program && call.prepared.request.http === null)
@@ -141,7 +147,7 @@ export class NamedSender {
     const api: ServiceApi<FilledRequest> = {
       ...load.api,
       exchangeOf: ({ prepared, values }) => ({
-        ...prepared.exchangeOf(values, this.closing.signal),
+        ...prepared.exchangeOf(values, signal),
         keptBytes: Infinity,
       }),
       verdictOf: (op, attempt) => load.api.verdictOf(op, (last = attempt), call),

@@ -95,7 +95,7 @@ export function parseBaselines(text: string, file: string): GateBaseline[] {
 }
 
 /** Sections that decide what is measured. The cluster's settings may differ: a gate finds out what they change. */
-const MEASURED = /^(load|phases|timeline|monkey|slos|callByCall|cluster\.system)\b/
+const MEASURED = /^(load|phases|timeline|monkey|slos|callByCall|timeouts|cluster\.system)\b/
 
 /**
  * Finds the baseline of a plan.

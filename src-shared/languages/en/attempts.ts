@@ -19,9 +19,10 @@ export const attempts = {
     faultAs: 'what the caller notices of the lost call or answer',
   },
   plan: {
-    noLoad: (key: string) =>
-      `a plan with callByCall sends one request at a time, so it can't have ${key}; remove one of the two`,
-    needsServices: 'callByCall needs a description with `services` and `requests`; name one in cluster.system',
+    excludesLoad: (section: string, key: string) =>
+      `a plan with ${section} sends one request at a time, so it can't have ${key}; remove one of the two`,
+    lacksServices: (section: string) =>
+      `${section} needs a description with \`services\` and \`requests\`; name one in cluster.system`,
     unknownRequest: (name: string, names: readonly string[]) =>
       `there is no request ${name}; the description has ${listed(names)}`,
     noRequest: 'name at least one request',
@@ -33,8 +34,9 @@ export const attempts = {
     unknownLink: (link: string, links: readonly string[]) =>
       `there is no link ${link}; ${links.length === 0 ? 'no service calls another one' : `the links are ${listed(links)}`}`,
     notOurs: (service: string) => `Faultline doesn't start ${service}, so it can't kill it`,
-    metricOfLoad: (metric: string) => `${metric} is measured on a load, and a plan with callByCall has none`,
-    metricOfAttempts: (metric: string) => `${metric} needs a plan with callByCall`,
+    metricNeedsLoad: (metric: string, section: string) =>
+      `${metric} is measured on a load, and a plan with ${section} has none`,
+    metricNeedsSection: (metric: string, section: string) => `${metric} needs a plan with ${section}`,
   },
   run: {
     idle: 'watching the idle system',

@@ -50,6 +50,7 @@ export const blindSpots = {
     'unread-links': 'Break these links as a whole, in a check-up or a plan, and declare checks of the data.',
     'inconclusive-search':
       'Run `faultline calls system.yaml` with your own file. It says in detail what it can’t judge. If you can’t change that, list the weakness `inconclusive-search` under `accepted`.',
+    'unmeasured-timeouts': 'Read why they were not measured. A link usually lacks a request that uses it.',
     'withheld-requests':
       'Remove `weight: 0` from each request that is safe to repeat on this system, and delete the others from the description.',
     other: 'Read what was not judged before you rely on this result.',

@@ -3,6 +3,7 @@
  * added to it.
  */
 import { callReport } from './call-report'
+import { timeouts } from './timeouts'
 import { checkups } from './checkups'
 import { recording } from './recording'
 import { listed } from './grammar'
@@ -115,6 +116,7 @@ export const help = {
     },
     checkup: { summary: checkups.verb.summary },
     calls: { summary: callReport.verb.summary },
+    timeouts: { summary: timeouts.verb.summary },
     record: { summary: recording.verb.summary },
     system: {
       summary: 'test the description of your own system, or hold its links',

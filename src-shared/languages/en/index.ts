@@ -95,6 +95,7 @@ import { studies } from './studies'
 import { surveys } from './surveys'
 import { systems } from './systems'
 import { thirdParties } from './third-parties'
+import { timeouts } from './timeouts'
 import { toldFaults } from './told-faults'
 import { training } from './training'
 import { usage } from './usage'
@@ -204,6 +205,7 @@ export const texts = {
   surveys,
   systems,
   thirdParties,
+  timeouts,
   toldFaults,
   training,
   usage,

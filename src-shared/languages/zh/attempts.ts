@@ -20,8 +20,8 @@ export const attempts: typeof en.attempts = {
     faultAs: '调用或响应丢失时调用方看到的现象',
   },
   plan: {
-    noLoad: (key) => `带 callByCall 的计划每次只发一个请求，不能同时有 ${key}；请删除其中之一`,
-    needsServices: 'callByCall 需要带 `services` 和 `requests` 的描述文件；请在 cluster.system 中指定',
+    excludesLoad: (section, key) => `带 ${section} 的计划每次只发一个请求，不能同时有 ${key}；请删除其中之一`,
+    lacksServices: (section) => `${section} 需要带 \`services\` 和 \`requests\` 的描述文件；请在 cluster.system 中指定`,
     unknownRequest: (name, names) => `没有请求 ${name}；描述文件中有 ${listed(names)}`,
     noRequest: '请至少指定一个请求',
     oneRequest: 'faults 只能用于一个请求；请在 `requests` 中指定它',
@@ -32,8 +32,8 @@ export const attempts: typeof en.attempts = {
     unknownLink: (link, links) =>
       `没有链路 ${link}；${links.length === 0 ? '服务之间没有调用' : `现有的链路是 ${listed(links)}`}`,
     notOurs: (service) => `${service} 不是由 Faultline 启动的，因此不能杀死它`,
-    metricOfLoad: (metric) => `${metric} 要在负载上测量，而带 callByCall 的计划没有负载`,
-    metricOfAttempts: (metric) => `${metric} 需要带 callByCall 的计划`,
+    metricNeedsLoad: (metric, section) => `${metric} 要在负载上测量，而带 ${section} 的计划没有负载`,
+    metricNeedsSection: (metric, section) => `${metric} 需要带 ${section} 的计划`,
   },
   run: {
     idle: '正在观察空闲的系统',

@@ -46,6 +46,7 @@ export const blindSpots: typeof en.blindSpots = {
     'unread-links': '请在体检或计划中对这些链路整体注入故障，并声明对数据的检查。',
     'inconclusive-search':
       '请用你自己的文件运行 `faultline calls system.yaml`，它会详细说明哪些无法判定。如果无法改变，请把 `inconclusive-search` 作为弱点列入 `accepted`。',
+    'unmeasured-timeouts': '请查看未测量的原因。通常是缺少用到这条链路的请求。',
     'withheld-requests': '对于可以在这个系统上安全重复的请求，请删掉 `weight: 0`；其余的请从系统描述中删除。',
     other: '依赖这个结果之前，请先阅读未能判定的内容。',
   },

@@ -1,6 +1,7 @@
 /** The help of the command line. */
 import type * as en from '../en/help'
 import { callReport } from './call-report'
+import { timeouts } from './timeouts'
 import { checkups } from './checkups'
 import { recording } from './recording'
 import { listed } from './grammar'
@@ -110,6 +111,7 @@ export const help: typeof en.help = {
     },
     checkup: { summary: checkups.verb.summary },
     calls: { summary: callReport.verb.summary },
+    timeouts: { summary: timeouts.verb.summary },
     record: { summary: recording.verb.summary },
     system: {
       summary: '验证自己编写的系统描述，或保持它的链路',

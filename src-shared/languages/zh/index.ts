@@ -96,6 +96,7 @@ import { studies } from './studies'
 import { surveys } from './surveys'
 import { systems } from './systems'
 import { thirdParties } from './third-parties'
+import { timeouts } from './timeouts'
 import { toldFaults } from './told-faults'
 import { training } from './training'
 import { usage } from './usage'
@@ -205,6 +206,7 @@ export const texts: typeof en.texts = {
   surveys,
   systems,
   thirdParties,
+  timeouts,
   toldFaults,
   training,
   usage,

@@ -111,6 +111,7 @@ export const opening: typeof en.opening = {
       lost_writes: '丢失的写入数',
       linearizable: '数据一致性',
       'effects.findings': '发现的问题数',
+      'timeouts.flags': '标记的问题数',
       'effects.lost': '丢失的效果数',
       'effects.half_done': '只做了一半的请求数',
       'effects.done_twice': '重复执行的效果数',

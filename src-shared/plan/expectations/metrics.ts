@@ -180,6 +180,7 @@ const all = {
   'effects.half_done': ofFindings(message.footprints.metrics.halfDone),
   'effects.done_twice': ofFindings(message.footprints.metrics.doneTwice),
   'effects.wrong_answers': ofFindings(message.footprints.metrics.wrongAnswers),
+  'timeouts.flags': { unit: 'count', help: message.timeouts.help.metric, needs: ['timeouts'], narrowedBy: [] },
   check: {
     unit: 'word',
     help: message.declaredChecks.help.metric,
@@ -196,10 +197,10 @@ export type Metric = keyof typeof all
 export const metrics: Record<Metric, MetricMeaning> = all
 export const metricNames = Object.keys(metrics) as Metric[]
 
-/** Returns the capabilities that a metric needs. Unless it is about attempts, it is measured on a load. */
+/** Returns the capabilities that a metric needs. Unless it is about single requests, it is measured on a load. */
 export function needsOfMetric(metric: Metric): readonly Capability[] {
   const { needs = [] } = metrics[metric]
-  return needs.includes('call-by-call') ? needs : ['load', ...needs]
+  return needs.includes('call-by-call') || needs.includes('timeouts') ? needs : ['load', ...needs]
 }
 
 interface LiveMeaning extends Pick<MetricMeaning, 'help' | 'needs'> {

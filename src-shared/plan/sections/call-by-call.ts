@@ -1,6 +1,5 @@
 /** Reads `callByCall`: which requests have their calls broken, and within which budget. */
 import { message } from '../../languages/message'
-import { isMixed } from '../../descriptions/named/request'
 import {
   CALL_FAULTS,
   type CallByCall,
@@ -9,29 +8,16 @@ import {
   type FaultOnCall,
   LOSSES,
 } from '../../call-by-call/settings'
-import { has } from '../capabilities'
 import type { Plan } from '../plan'
 import { choice, duration, flag, integer, text } from '../../yaml/field'
 import type { PlanMap } from '../../yaml/map'
 import { nearestWord } from '../../yaml/nearest'
 import { linkNames } from '../topology/services'
+import { checkOneAtATime, readRequests, type System, withoutLoad } from './one-at-a-time'
 
 const { help, plan: say } = message.attempts
 
 const SECTION = 'callByCall'
-/** These describe a load or the faults on it. */
-export const OF_LOAD = [
-  'load',
-  'phases',
-  'timeline',
-  'monkey',
-  'slos',
-  'alerts',
-  'guards',
-  'traces',
-  'compare',
-  'drill',
-]
 const FAULTS_MAX = 8
 const HOUR_MS = 3_600_000
 
@@ -47,8 +33,6 @@ const budgetFields = {
   attempts: { ...integer({ help: help.attempts, min: 1, max: 20_000 }), initial: 5_000 },
 }
 
-const requestField = text({ help: help.requests, maxLength: 100 })
-
 const faultFields = {
   link: text({ help: help.link, maxLength: 200 }),
   call: text({ help: help.call, maxLength: 2_000 }),
@@ -57,49 +41,22 @@ const faultFields = {
 }
 const lossField = choice({ help: help.faultAs, options: LOSSES })
 
-type System = Pick<Plan, 'cluster' | 'workload'>
-
-/** Returns the plan with its section, without phases, and with a client that can send each of its requests. */
+/** Returns the plan with its section, and without a load. */
 export function withCallByCall(plan: Plan, root: PlanMap): Plan {
   if (!root.has(SECTION)) return plan
   const callByCall = readSection(root, plan)
-  const [load] = plan.loads
-  const mix = { ...load!.mix, ...Object.fromEntries(callByCall.requests.map((name) => [name, 1])) }
-  const phases = { warmupMs: 0, baselineMs: 0, faultsMs: 0, recoveryMs: 0 }
-  return { ...plan, callByCall, phases, loads: [{ ...load!, mix }] }
+  return { ...withoutLoad(plan, callByCall.requests), callByCall }
 }
 
 function readSection(root: PlanMap, system: System): CallByCall {
   const { source } = root
   const map = root.map(SECTION, { known: ['requests', 'faults', ...Object.keys(fields), 'budget'] })
-  for (const key of OF_LOAD.filter((one) => root.has(one))) source.error(key, say.noLoad(key), null, root.keyNode(key))
-  const isChecked = !source.isBroken('cluster')
-  const fits = has(system, 'services') && has(system, 'named-requests')
-  if (isChecked && !fits) source.error(SECTION, say.needsServices, null, root.keyNode(SECTION))
-  const known = isChecked && fits ? system : null
+  const known = checkOneAtATime(root, SECTION, system)
   const requests = readRequests(map, known)
   const faults = map.has('faults') ? readFaults(map, known) : null
   if (faults && known && requests.length !== 1 && !source.isBroken(map.at('requests')))
     source.error(map.at('faults'), say.oneRequest, `requests: [${requests[0] ?? ''}]`, map.keyNode('faults'))
   return { requests, faults, ...map.values(fields), budget: map.group('budget', budgetFields) }
-}
-
-/** @param system null = names can't be checked */
-function readRequests(map: PlanMap, system: System | null): string[] {
-  const all = system?.workload.requests ?? []
-  const names = all.map(({ name }) => name)
-  const items = map.items('requests')
-  const written = items.flatMap(({ path, node }) => {
-    const reading = requestField.read(node)
-    if (!reading.ok) map.source.error(path, reading.message, reading.suggestion, node)
-    else if (system && !names.includes(reading.value))
-      map.source.error(path, say.unknownRequest(reading.value, names), nearestWord(reading.value, names), node)
-    return reading.ok ? [reading.value] : []
-  })
-  const requests = map.has('requests') ? [...new Set(written)] : all.filter(isMixed).map(({ name }) => name)
-  if (system && requests.length === 0 && !map.source.isBroken(map.at('requests')))
-    map.source.error(map.at('requests'), say.noRequest, `[${names.join(', ')}]`)
-  return requests
 }
 
 function readFaults(section: PlanMap, system: System | null): FaultOnCall[] {

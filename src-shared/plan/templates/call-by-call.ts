@@ -6,13 +6,17 @@ export const NO_FINDING = '{ metric: effects.findings, is: "== 0" }'
 
 /** @param system as a plan names it @param name of the system, for the title */
 export const callByCallPlan = (system: string, name: string): string =>
+  oneAtATimePlan(system, texts.callReport.title(name), 'callByCall', NO_FINDING)
+
+/** Returns a plan that has this section in place of a load. */
+export const oneAtATimePlan = (system: string, title: string, section: string, expectation: string): string =>
   [
     'faultline: 1',
-    `title: ${inLine(texts.callReport.title(name))}`,
+    `title: ${inLine(title)}`,
     `cluster: ${inLine({ system })}`,
-    'callByCall: {}',
+    `${section}: {}`,
     'expect:',
-    `  - ${NO_FINDING}`,
+    `  - ${expectation}`,
     '',
   ].join('\n')
 

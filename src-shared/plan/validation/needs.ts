@@ -41,10 +41,19 @@ export function checkNeeds(plan: Plan, entryPaths: EntryPaths, source: Source, n
     checkRefusals(plan, own, entryPaths, source)
 }
 
+/** The section of a plan that has such a capability, and its main metric. */
+const IN_PLACE_OF_LOAD = {
+  'call-by-call': ['callByCall', 'effects.findings'],
+  timeouts: ['timeouts', 'timeouts.flags'],
+} as const
+
 function checkMetrics({ expect, guards }: Plan, own: readonly Capability[], source: Source, name: string): void {
+  const kind = own.find((one) => one === 'call-by-call' || one === 'timeouts')
+  const [section, ownMetric] = kind ? IN_PLACE_OF_LOAD[kind] : ['load', 'availability']
   const refusal = (metric: string, missing: Capability, instead: string): Refusal => {
-    if (missing === 'load') return [message.attempts.plan.metricOfLoad(metric), 'effects.findings']
-    if (missing === 'call-by-call') return [message.attempts.plan.metricOfAttempts(metric), 'availability']
+    if (missing === 'load') return [message.attempts.plan.metricNeedsLoad(metric, section), ownMetric]
+    if (missing === 'call-by-call' || missing === 'timeouts')
+      return [message.attempts.plan.metricNeedsSection(metric, IN_PLACE_OF_LOAD[missing][0]), ownMetric]
     if (missing === 'register') return [message.needs.noKeys(metric), 'availability']
     if (missing === 'counted-links') return [message.needs.noCountedLink(metric), 'attempts']
     return [missing === 'leader' ? say.noElections(name) : say.noMetric(metric), instead]

@@ -1,15 +1,18 @@
-/** The result of a run that has gone call by call. It has no load, so the figures of a load are absent. */
+/** The result of a run that has gone call by call, or has measured timeouts. It has no load, so the figures of a load are absent. */
+import { message } from '@shared/languages/message'
+import { has } from '@shared/plan/capabilities'
 import type { Plan } from '@shared/plan/plan'
 import { summaryOf } from '@shared/result/outcome'
-import { blindSpotsField } from '@shared/run/blind-spots'
+import { type BlindSpot, blindSpotsField } from '@shared/run/blind-spots'
 import { verdictOfRun } from '@shared/run/evidence'
-import type { Report, ReportModel } from '@shared/run/report'
+import type { ExpectationResult, Report, ReportModel } from '@shared/run/report'
 import type { LongRecords } from '../store/records'
 import { judgeEffects } from '../call-by-call/search/judge'
+import { judgeTimeouts } from '../timeouts/analysis/judge'
 import { aboutModel, countCleanup, isoOf, originOf } from './about-run'
 import { stoppedCalls } from './blind-spots/stopped-calls'
 import { withheldRequests } from './blind-spots/unsent'
-import { judgeEffectExpectations } from './expectations/findings'
+import { judgeEffectExpectations, judgeTimeoutExpectations } from './expectations/findings'
 import { disturbancesOf } from './fidelity'
 import { nodeSpans } from './leadership'
 import { interventionsOf } from './interventions'
@@ -18,14 +21,26 @@ import { goodOf } from './requests'
 import { type TimedRun, timedRun } from './timed-run'
 import { buildTimeline } from './timeline'
 
-/** Times count from the first attempt. */
-export function judgeAttempts(records: LongRecords, plan: Plan): ReportModel {
+/** What such a run has found. */
+interface Found {
+  figures: Pick<Report, 'effects' | 'timeouts'>
+  expectations: ExpectationResult[]
+  blindSpots: BlindSpot[]
+}
+
+/** Times count from the first attempt or round. */
+export function judgeOneAtATime(records: LongRecords, plan: Plan): ReportModel {
   const run = timedRun(records, plan)
   const { header, closing, events } = run
-  const { blindSpots, ...effects } = judgeEffects(plan, records.attempts ?? [], unreadLinks(run))
-  const expectations = judgeEffectExpectations(plan.expect, effects)
+  const { figures, expectations, blindSpots } = has(plan, 'timeouts')
+    ? foundInRounds(records, plan)
+    : foundInAttempts(records, plan, run)
   const end = closing?.end ?? 'ERRORED'
   const invalid = disturbancesOf(run, plan)
+  // The other closings are the faults that the attempts name. A round ignores what follows the end of its silences.
+  const closings = figures.effects
+    ? events.filter((event) => event.kind === 'connections-closed' && event.reason === 'silence')
+    : []
   const report: Report = {
     faultline: 1,
     run: header.run,
@@ -37,11 +52,10 @@ export function judgeAttempts(records: LongRecords, plan: Plan): ReportModel {
     invalid,
     ...originOf(run, plan),
     expectations,
-    effects,
+    ...figures,
     ...blindSpotsField([...stoppedCalls({ run }), ...blindSpots, ...withheldRequests(plan)]),
     faults: [],
-    // The other closings are the faults that the attempts name.
-    ...interventionsOf(events.filter((event) => event.kind === 'connections-closed' && event.reason === 'silence')),
+    ...interventionsOf(closings),
     cpu: [],
     cleanup: countCleanup(events),
   }
@@ -59,6 +73,20 @@ export function judgeAttempts(records: LongRecords, plan: Plan): ReportModel {
   })
   const logs = logsOfResult(records.logs ?? [], records.closing?.loadStartNs ?? null, { report, timeline })
   return { report, faults: [], ...aboutModel(run, plan), timeline, logs }
+}
+
+function foundInAttempts({ attempts = [] }: LongRecords, plan: Plan, run: TimedRun): Found {
+  const { blindSpots, ...effects } = judgeEffects(plan, attempts, unreadLinks(run))
+  return { figures: { effects }, expectations: judgeEffectExpectations(plan.expect, effects), blindSpots }
+}
+
+function foundInRounds({ rounds = [] }: LongRecords, plan: Plan): Found {
+  const timeouts = judgeTimeouts(plan, rounds)
+  const links = [...new Set(timeouts.not_measured.flatMap(({ link }) => link ?? []))]
+  const sentence = message.timeouts.notMeasured.inShort(links)
+  const blindSpots: BlindSpot[] =
+    timeouts.not_measured.length > 0 ? [{ kind: 'unmeasured-timeouts', names: links, sentence }] : []
+  return { figures: { timeouts }, expectations: judgeTimeoutExpectations(plan.expect, timeouts), blindSpots }
 }
 
 /** Returns the links that have carried data during the attempts, and on which the tap has never found a call. */

@@ -1,0 +1,115 @@
+/** Combines the answers to all questions about one call. */
+import type { Round, Target } from '@shared/run/records/round'
+import type { CallTimeouts, NamedSetting, Reaction, Wait } from '@shared/timeouts/timeouts'
+import { FAILURE_KINDS, type QuestionKind } from '@shared/vocabulary/timeouts'
+import { isWhole, readReaction } from './reactions'
+import type { Survey } from './survey'
+import { endOf, keyOf, lastEventMs, type Trace } from './traces'
+import { AT_ONCE_MS, EXIT_WITHIN_MS, isLonger, mayBeCanceled, outerLeftMs, readWait } from './waits'
+
+type Asked = Trace & { round: Round }
+
+/** Whether a process has exited before a question had its answer, so that another question may have caused what it shows. */
+export function isSpoiled(trace: Trace, { exits }: Pick<Round, 'exits'>): boolean {
+  const endMs = trace.hits.some(({ ending }) => ending === 'open') ? trace.untilMs : lastEventMs(trace)
+  return !trace.sending.isAlone && exits.some(({ atMs }) => endMs >= atMs - EXIT_WITHIN_MS)
+}
+
+/** Returns the traces that answer a question about a call, the latest first. */
+export const answersTo = ({ asked }: Survey, target: Target, wanted: QuestionKind): Asked[] =>
+  asked
+    .filter(({ sending: { question } }) => question!.kind === wanted && keyOf(question!.target) === keyOf(target))
+    .filter((trace) => trace.hits.length > 0 && !trace.sending.isWithdrawn && !isSpoiled(trace, trace.round))
+    .toReversed()
+
+export function measureCall(survey: Survey, target: Target): CallTimeouts {
+  const latest = (kind: QuestionKind): Asked | undefined => answersTo(survey, target, kind)[0]
+  const waitIn = (trace: Asked | undefined): Wait | null => (trace ? readWait(trace, exitsOf(trace)) : null)
+  const silence = latest('silence')
+  const answer = ownWait(silence, waitIn(silence), waitIn(latest('own-timeout')))
+  const waits = {
+    connect: waitIn(latest('connect')),
+    answer,
+    stall: waitIn(latest('stall')),
+    trickle: waitIn(latest('trickle')),
+  }
+  const goesOn = present({
+    after_user: answer && goesOnAfterUser(latest('leave'), answer),
+    after_caller: answer && goesOnAfterCaller(silence!, answer),
+  })
+  const isCanceling = Object.values(goesOn).includes(false)
+  const usual = target.request === null ? undefined : survey.requests.get(target.request)
+  const reactionTo = (kind: QuestionKind): Reaction | null => {
+    const whole = answersTo(survey, target, kind).filter(isWhole)
+    const reactions = usual ? whole.map((trace) => readReaction(trace, usual, exitsOf(trace), isCanceling)) : []
+    // A breaker that remembers earlier faults can open before the last attempt.
+    const [last, before] = reactions
+    return before?.opens_breaker && before.attempts! > last!.attempts! ? before : (last ?? null)
+  }
+  const failed = target.behind.at(-1)
+  const isBlocking = survey.asked.some(
+    ({ sending }) => sending.blocksOthers && keyOf(sending.question!.target) === keyOf(target),
+  )
+  const setting = answer && provenSetting(latest('proof'), waitIn(latest('proof')))
+  return {
+    link: target.link,
+    call: target.call,
+    request: target.request,
+    ...(failed && { fallback_of: { link: failed.link, call: failed.call } }),
+    kind: target.kind ?? null,
+    ...(target.isLate && { is_late: true }),
+    ...(target.isCached && { is_cached: true }),
+    usual_ms: Math.round(target.usualMs * 10) / 10,
+    waits: present(waits),
+    after: present(Object.fromEntries(FAILURE_KINDS.map((kind) => [kind, reactionTo(kind)]))),
+    goes_on: goesOn,
+    ...(isBlocking && { blocks_others: true }),
+    ...(setting && { setting }),
+  }
+}
+
+/** Among several requests, an exit belongs to none. */
+const exitsOf = ({ sending, round }: Asked): Round['exits'] => (sending.isAlone ? round.exits : [])
+
+function present<Key extends string, Value>(all: Record<Key, Value | null>): Partial<Record<Key, Value>> {
+  return Object.fromEntries(Object.entries(all).filter(([, value]) => value !== null)) as Partial<Record<Key, Value>>
+}
+
+/** A call that ends with an outer one has shown no timeout of its own. @param shielded the wait without cancellation */
+function ownWait(silence: Trace | undefined, wait: Wait | null, shielded: Wait | null): Wait | null {
+  if (!wait || wait.seen === 'went-on' || !mayBeCanceled(silence!)) return wait
+  return shielded ?? { ...wait, ms: null, seen: 'canceled' }
+}
+
+/** Returns null if no outer caller has left, or both have timed out at the same time. */
+function goesOnAfterCaller({ hits: [held], untilMs }: Trace, own: Wait): boolean | null {
+  const leftMs = outerLeftMs(held!)
+  if (leftMs === null || own.seen === 'canceled') return null
+  const tookMs = endOf(held!) - held!.atMs
+  if (tookMs < Infinity && isLonger(own.watched_ms, tookMs)) return false
+  return Math.min(endOf(held!), untilMs) > leftMs + AT_ONCE_MS || null
+}
+
+/** Returns null if the call has timed out too soon after the user left. */
+function goesOnAfterUser(trace: Trace | undefined, own: Wait): boolean | null {
+  if (trace?.sending.leftMs === undefined) return null
+  const held = trace.hits[0]!
+  if (held.ending === 'open') return true
+  if (held.ending !== 'given-up') return null
+  return own.ms === null || isLonger(own.ms, held.tookMs)
+    ? false
+    : endOf(held) > trace.sending.leftMs + AT_ONCE_MS || null
+}
+
+/** Returns the setting whose other value the timeout has followed. */
+function provenSetting(trace: Trace | undefined, wait: Wait | null): NamedSetting | null {
+  const measuredMs = wait?.ms ?? null
+  if (measuredMs === null) return null
+  const distanceOf = (ms: number): number => Math.abs(ms - measuredMs)
+  const settings = trace!.sending.question!.settings!
+  const [nearest] = settings.toSorted((a, b) => distanceOf(a.trial.value_ms) - distanceOf(b.trial.value_ms))
+  const { usual, trial } = nearest!
+  const hasFollowed = distanceOf(trial.value_ms) < distanceOf(usual.value_ms)
+  const isEqual = !isLonger(measuredMs, trial.value_ms) && !isLonger(trial.value_ms, measuredMs)
+  return hasFollowed && isEqual ? { ...usual, proof: { value: trial.value, measured_ms: measuredMs } } : null
+}

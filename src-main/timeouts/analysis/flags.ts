@@ -1,0 +1,151 @@
+/** Marks what is wrong with measured timeouts and retries. A link gets each kind of flag once. */
+import { calleeOf, callerOf } from '@shared/call-by-call/settings'
+import { message } from '@shared/languages/message'
+import type { Message } from '@shared/languages/text'
+import {
+  type CallTimeouts,
+  figuresOf,
+  type LinkTimeouts,
+  outerCalls,
+  type Reaction,
+  type TimeoutFlag,
+  type Timeouts,
+  wholeWaitMs,
+} from '@shared/timeouts/timeouts'
+import { FAILURE_KINDS, type FailureKind, TIMEOUT_FLAG_KINDS, type TimeoutFlagKind } from '@shared/vocabulary/timeouts'
+import { TOLERANCE } from './waits'
+
+const { flags: say, remedies, callTo } = message.timeouts
+
+/** A caller whose pauses are mostly shorter has none. A single retry at once is common, and harmless. */
+const [PAUSE_MIN_MS, UNPAUSED_FROM] = [20, 3]
+/** A caller with long pauses may be close to its limit when the lab stops watching. */
+const UNCAPPED_FROM = 11
+
+type Measured = Pick<Timeouts, 'links' | 'requests'>
+type Found = { sentence: Message; outer?: string } | null
+
+interface Subject {
+  call: CallTimeouts
+  link: LinkTimeouts
+  caller: string
+  /** such as `GET /price on catalog` */
+  name: Message
+  /** of the calls that wait for it in any request, the one with the shortest timeout */
+  outer: { link: string; caller: string; timeoutMs: number } | null
+}
+
+const RULES: Record<TimeoutFlagKind, (subject: Subject) => Found> = {
+  'no-timeout'({ call, caller, name }) {
+    const { seen, watched_ms } = call.waits.answer ?? {}
+    if (seen !== 'still-waiting' || call.kind === 'delivery') return null
+    return { sentence: say.noTimeout(caller, name, watched_ms!) }
+  },
+
+  'repeated-write'({ call, caller, name }) {
+    const found = reactionWith(call, ['silence', 'reset'], ({ may_act_twice }) => may_act_twice === true)
+    return found && { sentence: say.repeatedWrite(caller, name, found.attempts!, found.kind) }
+  },
+
+  'inner-timeout'({ call, caller, name, outer }) {
+    const timeoutMs = call.waits.answer?.ms ?? null
+    if (!outer || timeoutMs === null || timeoutMs < outer.timeoutMs * (1 - TOLERANCE)) return null
+    const goesOn = call.goes_on.after_caller === true
+    return {
+      sentence: say.innerTimeout(caller, name, timeoutMs, outer.caller, outer.timeoutMs, goesOn),
+      outer: outer.link,
+    }
+  },
+
+  'retry-cannot-fit'({ call, caller, name, outer }) {
+    const [attempts, wholeMs] = [call.after.silence?.attempts ?? 1, wholeWaitMs(call)]
+    if (!outer || attempts < 2 || wholeMs === null || wholeMs <= outer.timeoutMs * (1 + TOLERANCE)) return null
+    return {
+      sentence: say.retryCannotFit(caller, name, attempts, wholeMs, outer.caller, outer.timeoutMs),
+      outer: outer.link,
+    }
+  },
+
+  'layered-retries'({ call, name }) {
+    const layersOf = ({ attempts, repeated_on }: Reaction): string[] => [
+      ...(attempts! > 1 ? [call.link] : []),
+      ...repeated_on,
+    ]
+    const found = reactionWith(call, FAILURE_KINDS, (one) => one.attempts! > 1 && layersOf(one).length > 1)
+    if (!found?.total) return null
+    const sentence = say.layeredRetries(layersOf(found).map(callerOf), name, found.total, found.kind)
+    return { sentence, outer: found.repeated_on[0]! }
+  },
+
+  'partial-timeout'({ call, link, caller, name }) {
+    const timeoutMs = call.waits.answer?.ms ?? null
+    if (timeoutMs === null || call.kind === 'delivery') return null
+    const { connect, stall } = call.waits
+    const isEndless = (wait: typeof stall): boolean => wait?.seen === 'still-waiting' && wait.watched_ms > 2 * timeoutMs
+    // Nothing shows whether a caller reads the body of an answer for which nobody waits.
+    if (isEndless(stall) && !call.is_late)
+      return { sentence: say.noBodyTimeout(caller, name, timeoutMs, stall!.watched_ms) }
+    if (!isEndless(connect)) return null
+    return { sentence: say.noConnectTimeout(caller, calleeOf(link.link), timeoutMs, connect!.watched_ms) }
+  },
+
+  'no-cap'({ call, caller, name }) {
+    const found = reactionWith(
+      call,
+      FAILURE_KINDS,
+      (one) => one.cut_short === 'still-trying' && one.attempts! >= UNCAPPED_FROM,
+    )
+    return found && { sentence: say.noCap(caller, name, found.attempts!, found.kind) }
+  },
+
+  'no-pause'({ call, caller, name }) {
+    const isUnpaused = ({ attempts, pauses_ms: pauses }: Reaction): boolean =>
+      attempts! >= UNPAUSED_FROM && pauses.toSorted((a, b) => a - b)[pauses.length >> 1]! < PAUSE_MIN_MS
+    const found = reactionWith(call, ['error', 'reset', 'throttled'], isUnpaused)
+    return found && { sentence: say.noPause(caller, name, found.kind) }
+  },
+
+  'idle-race'({ link: { link, idle }, caller }) {
+    return idle?.closed_by === 'server' ? { sentence: say.idleRace(caller, calleeOf(link), idle.after_ms!) } : null
+  },
+}
+
+/** Returns the flags, the gravest kind first. */
+export function findFlags(measured: Measured): TimeoutFlag[] {
+  const subjects = measured.links.map((link) => link.calls.map((call) => subjectOf(call, link, measured)))
+  return TIMEOUT_FLAG_KINDS.flatMap((kind) =>
+    subjects.flatMap((own) => {
+      const [first, ...others] = own.flatMap((subject) => {
+        const found = RULES[kind](subject)
+        return found ? { ...found, ...subject.call } : []
+      })
+      if (!first) return []
+      const { link, call, outer } = first
+      const isOfLink = kind === 'idle-race' || call === null
+      const also = isOfLink ? [] : others.flatMap((one) => one.call ?? [])
+      const sentence = also.length > 0 ? message.grammar.sentences([first.sentence, say.also(also)]) : first.sentence
+      return { kind, link, ...(!isOfLink && { call }), ...(outer && { outer }), sentence, remedy: remedies[kind] }
+    }),
+  )
+}
+
+function subjectOf(call: CallTimeouts, link: LinkTimeouts, measured: Measured): Subject {
+  const waiting = measured.requests.flatMap(({ calls }) =>
+    calls.flatMap((row, index) => (figuresOf(measured, row) === call ? outerCalls(calls, index) : [])),
+  )
+  const limits = waiting.flatMap((row) => {
+    const timeoutMs = figuresOf(measured, row)?.waits.answer?.ms ?? null
+    return timeoutMs === null ? [] : { link: row.link, caller: callerOf(row.link), timeoutMs }
+  })
+  const [outer = null] = limits.toSorted((a, b) => a.timeoutMs - b.timeoutMs)
+  return { call, link, caller: callerOf(link.link), name: callTo(call.call, calleeOf(link.link)), outer }
+}
+
+function reactionWith(
+  { after }: CallTimeouts,
+  kinds: readonly FailureKind[],
+  isWrong: (reaction: Reaction) => boolean,
+): (Reaction & { kind: FailureKind }) | null {
+  const kind = kinds.find((one) => after[one] !== undefined && isWrong(after[one]))
+  return kind ? { ...after[kind]!, kind } : null
+}

@@ -1,0 +1,114 @@
+/** Turns the rounds of a run into the timeouts of its system. */
+import { callerOf } from '@shared/call-by-call/settings'
+import { message } from '@shared/languages/message'
+import type { Message } from '@shared/languages/text'
+import type { Plan } from '@shared/plan/plan'
+import { linkNames } from '@shared/plan/topology/services'
+import type { Round, Target } from '@shared/run/records/round'
+import type { CallTimeouts, LinkTimeouts, NotMeasured, Timeouts } from '@shared/timeouts/timeouts'
+import { FAILURE_KINDS } from '@shared/vocabulary/timeouts'
+import { traitsOf } from '@shared/protocols/protocols'
+import { measureCall } from './calls'
+import { findFlags } from './flags'
+import { measureIdle } from './idle'
+import { nestCalls } from './nesting'
+import { type Survey, surveyRounds } from './survey'
+import { keyOf } from './traces'
+
+const say = message.timeouts.notMeasured
+
+/** @param plan has `timeouts` */
+export function judgeTimeouts(plan: Plan, rounds: readonly Round[]): Timeouts {
+  const section = plan.timeouts!
+  const survey = surveyRounds(section, rounds)
+  const wanted = section.links ?? linkNames(plan.cluster)
+  const links = wanted.flatMap((link) => measureLink(link, survey, rounds) ?? [])
+  const measured = { links, requests: nestCalls(survey, section.requests) }
+  const waitsMs = links.flatMap(({ calls, idle }) => [
+    ...calls.flatMap(({ waits }) => Object.values(waits).map(({ watched_ms }) => watched_ms)),
+    idle?.after_ms ?? 0,
+  ])
+  const [first, last] = [rounds[0], rounds.at(-1)]
+  return {
+    links,
+    flags: findFlags(measured),
+    requests: measured.requests,
+    not_measured: [
+      ...failedRequests(section.requests, survey),
+      ...wanted.flatMap((link) => gapsOf(link, links, survey).map((sentence) => ({ link, sentence }))),
+    ],
+    inconclusive: links.length > 0 ? null : wanted.length > 0 ? say.nothing : say.noLinks,
+    longest_ms: section.longestMs,
+    longest_wait_ms: Math.max(0, ...waitsMs),
+    took_ms: first && last ? Math.round((last.atNs - first.atNs) / 1e6 + last.tookMs) : 0,
+  }
+}
+
+function measureLink(link: string, survey: Survey, rounds: readonly Round[]): LinkTimeouts | null {
+  const targets = survey.targets.filter((target) => target.link === link)
+  const calls = targets.map((target) => measureCall(survey, target)).filter(hasFigures)
+  const timeoutsMs = calls.flatMap(({ waits }) => (waits.answer ? [waits.answer.ms] : []))
+  if (timeoutsMs.length === 0) return null
+  const mostAfter = (kind: keyof CallTimeouts['after']): number | null =>
+    Math.max(0, ...calls.map(({ after }) => after[kind]?.attempts ?? 0)) || null
+  const idle = measureIdle(
+    rounds,
+    link,
+    [...survey.background].some((key) => key.startsWith(`${link} `)),
+  )
+  return {
+    link,
+    protocol: targets[0]!.protocol ?? null,
+    timeout_ms: timeoutsMs.includes(null) ? null : Math.max(...(timeoutsMs as number[])),
+    attempts: Object.fromEntries(FAILURE_KINDS.map((kind) => [kind, mostAfter(kind)])) as LinkTimeouts['attempts'],
+    ...(idle && { idle }),
+    calls,
+  }
+}
+
+const hasFigures = ({ waits, after }: CallTimeouts): boolean => Object.keys({ ...waits, ...after }).length > 0
+
+function failedRequests(names: readonly string[], { requests }: Survey): NotMeasured[] {
+  return names.flatMap((name) => {
+    const { traces, error } = requests.get(name)!
+    if (traces.length > 0) return []
+    return { sentence: error === null ? say.unsentRequest(name) : say.failedRequest(name, error) }
+  })
+}
+
+/** Says what a link lacks, and why. */
+function gapsOf(link: string, links: readonly LinkTimeouts[], survey: Survey): Message[] {
+  const targets = survey.targets.filter((target) => target.link === link)
+  if (targets.length === 0) return [say.unusedLink(link)]
+  const { calls = [], protocol } = links.find((one) => one.link === link) ?? {}
+  const isTimed = (target: Target): boolean => calls.some((call) => keyOf(call) === keyOf(target) && call.waits.answer)
+  const isByRoute = traitsOf(protocol).callsApplication
+  const untimed = calls.length === 0 ? targets.slice(0, 1) : isByRoute ? targets.filter((one) => !isTimed(one)) : []
+  const surplus = survey.surplus.flatMap((target) => (target.link === link ? target.call! : []))
+  const hasCrashed = survey.asked.some(
+    ({ sending: { question, isAlone }, round, hits }) =>
+      question!.kind === 'connect' &&
+      question!.target.link === link &&
+      isAlone &&
+      round.exits.length > 0 &&
+      hits.length === 0,
+  )
+  const lacking = FAILURE_KINDS.filter((kind) => kind === 'reset' || kind === 'silence')
+  const uncounted = calls.filter(
+    ({ request, waits, after }) => request !== null && waits.answer && lacking.some((kind) => !after[kind]),
+  )
+  return [
+    ...untimed.map((target) => whyUntimed(target, survey)),
+    ...(uncounted.length > 0 ? [say.uncounted(link)] : []),
+    ...(hasCrashed ? [say.exitsWhenClosed(link, callerOf(link))] : []),
+    ...(surplus.length > 0 ? [say.surplus(link, surplus.length)] : []),
+  ]
+}
+
+function whyUntimed(target: Target, { asked }: Survey): Message {
+  const name = message.timeouts.callOn(target.call, target.link)
+  const own = asked.filter(({ sending }) => keyOf(sending.question!.target) === keyOf(target))
+  if (own.length > 0 && own.every(({ hits }) => hits.length === 0))
+    return target.isCached ? say.cached(name) : say.missed(name)
+  return own.some(({ sending }) => sending.question!.kind === 'silence') ? say.unclear(name) : say.endedBefore(name)
+}

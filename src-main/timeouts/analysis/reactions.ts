@@ -1,0 +1,152 @@
+/** Reads from a trace what a system has done when each attempt of a call failed, and whether it has finished. */
+import { hasIdempotentMethod } from '@shared/protocols/call-name'
+import { traitsOf } from '@shared/protocols/protocols'
+import type { SeenAnswer } from '@shared/run/records/attempt'
+import type { Round } from '@shared/run/records/round'
+import type { Reaction, UserOutcome } from '@shared/timeouts/timeouts'
+import { isFailure } from '@shared/vocabulary/timeouts'
+import { ancestorsOf, endOf, keyOf, LATE_WITHIN_MS, lastEventMs, type Trace, type TracedCall } from './traces'
+import { AT_ONCE_MS, isUnawaited, outerLeftMs, wentOnAfterMs } from './waits'
+
+/** A caller that is still trying after this many attempts is stopped. The AWS SDKs try DynamoDB 10 times. */
+export const ATTEMPTS_MAX = 30
+/** The silence after which a request that has its answer is over. Calls in a row follow each other much faster. */
+export const QUIET_MS = 30
+/** limits the hits of all layers together */
+const HITS_MAX = 250
+/** All attempts together may take this many times as long as a single wait. */
+const WAITS_MAX = 3
+
+/** What a request does without a fault. */
+export interface Usual {
+  answer: SeenAnswer | null
+  /** of its calls, and of those in the background */
+  keys: ReadonlySet<string>
+}
+
+/** Returns the attempts that the caller has made for the first call that it got. Outer retries begin further chains. */
+export function firstChain({ hits, sending }: Trace): TracedCall[] {
+  const { hasLookalikes, call } = sending.question!.target
+  const chains: TracedCall[][] = []
+  for (const hit of hits) {
+    const isAnswered = (parent: TracedCall | null): boolean => parent?.ending === 'answered' && endOf(parent) < hit.atMs
+    const own = chains.find(([first]) => first!.parent === hit.parent)
+    // Without names, a reconnection in the background looks like a retry.
+    if (own && (hasLookalikes || call === null) && isAnswered(hit.parent)) continue
+    const free = chains.filter((chain) => endOf(chain.at(-1)!) <= hit.atMs && !isAnswered(chain[0]!.parent))
+    const [due = hasLookalikes ? undefined : own] = free.toSorted((a, b) => endOf(a.at(-1)!) - endOf(b.at(-1)!))
+    if (own) due?.push(hit)
+    else chains.push([hit])
+  }
+  return chains[0] ?? []
+}
+
+/** Whether nothing more is to be learned from a trace that has a hit. @param patienceMs for a single wait */
+export function isOver(trace: Trace, patienceMs: number): boolean {
+  const { sending, hits, root, calls, untilMs } = trace
+  const { kind, target } = sending.question!
+  const [first, last] = [hits[0]!, hits.at(-1)!]
+  const hasGoneOn = wentOnAfterMs(trace) !== null
+  const silenceMs = untilMs - lastEventMs(trace)
+  const isSkipped = isUnawaited(trace) && (kind === 'stall' || kind === 'trickle' || target.call === null)
+  if (!isFailure(kind) || root === null) {
+    const hasEnded = first.ending !== 'open' || ((hasGoneOn || isSkipped) && silenceMs > AT_ONCE_MS)
+    return hasEnded || untilMs - first.atMs >= patienceMs
+  }
+  if (isCapped(trace) || untilMs - first.atMs >= patienceMs * (kind === 'silence' ? WAITS_MAX : 1)) return true
+  if (last.ending === 'open' && !hasGoneOn && !isSkipped) return untilMs - last.atMs >= patienceMs
+  const isWaiting = (call: TracedCall): boolean =>
+    call.ending === 'open' && call.kind !== 'delivery' && !call.isWithheld && !hits.includes(call)
+  if ([root, ...calls].some(isWaiting)) return silenceMs >= patienceMs
+  return silenceMs >= quietMs(trace)
+}
+
+const isCapped = (trace: Trace): boolean => trace.hits.length >= HITS_MAX || firstChain(trace).length >= ATTEMPTS_MAX
+
+/** Returns the silence after which no retry is expected. That is short if the caller has answered for its failure. */
+function quietMs(trace: Trace): number {
+  const last = trace.hits.at(-1)!
+  const isDetached = trace.sending.question!.target.isLate || ancestorsOf(last).some((one) => one.ending === 'given-up')
+  if (isDetached) return Math.max(LATE_WITHIN_MS, 2.5 * (pausesOf(trace).at(-1) ?? 0))
+  return last.ending === 'open' ? 2 * AT_ONCE_MS : QUIET_MS
+}
+
+/** Whether each attempt was hit, and all of them were this request's own. */
+export function isWhole(trace: Trace): boolean {
+  const { hits, calls, isMixed, sending } = trace
+  const hasEscaped = (call: TracedCall): boolean =>
+    keyOf(call) === keyOf(hits[0]!) && call.atMs > hits[0]!.atMs && !hits.includes(call)
+  return hits.length > 0 && !isMixed && (sending.isAlone === true || !calls.some(hasEscaped))
+}
+
+/** Returns the calls that a failure has led to, and that the request doesn't make otherwise. */
+export function fallbacksIn({ calls, hits: [first] }: Trace, usual: Usual): TracedCall[] {
+  if (!first) return []
+  const known = new Set(calls.filter(({ atMs }) => atMs <= first.atMs).map(keyOf))
+  const isWork = ({ kind }: TracedCall): boolean => kind !== 'housekeeping' && kind !== 'transaction'
+  return calls.filter((call) => isWork(call) && !known.has(keyOf(call)) && !usual.keys.has(keyOf(call)))
+}
+
+/** @param isCanceling the caller is known to stop when its own caller leaves */
+export function readReaction(trace: Trace, usual: Usual, exits: Round['exits'], isCanceling: boolean): Reaction {
+  const { hits, sending } = trace
+  const chain = firstChain(trace)
+  const isCounted = !sending.question!.target.hasLookalikes || chain.length === 1
+  const fallbacks = fallbacksIn(trace, usual)
+  const outermost = fallbacks.filter(({ parent }) => !parent || !fallbacks.includes(parent))
+  const cutShort = isCounted ? whyCutShort(trace, chain, isCanceling) : null
+  return {
+    attempts: isCounted ? chain.length : null,
+    ...(cutShort && { cut_short: cutShort }),
+    pauses_ms: isCounted ? pausesOf(trace) : [],
+    total: sending.question!.target.hasLookalikes ? null : hits.length,
+    repeated_on: repeatedLinks(hits),
+    ...(isCounted && mayActTwice(chain) && { may_act_twice: true }),
+    fallbacks: [...new Map(outermost.map(({ link, call }) => [keyOf({ link, call }), { link, call }])).values()],
+    ...(trace.root && { user: userOutcome(trace, usual.answer) }),
+    ...(exits.length > 0 && { exited: [...new Set(exits.map(({ service }) => service))] }),
+    ...(sending.opensBreaker && { opens_breaker: true }),
+  }
+}
+
+function whyCutShort(trace: Trace, chain: readonly TracedCall[], isCanceling: boolean): Reaction['cut_short'] | null {
+  const last = chain.at(-1)!
+  const { parent } = chain[0]!
+  if (chain.length >= ATTEMPTS_MAX) return 'still-trying'
+  const hasAnswered = parent !== null && (parent.ending === 'answered' || parent.ending === 'cut')
+  if (hasAnswered && !trace.sending.question!.target.isLate) return null
+  if (isCanceling && ancestorsOf(chain[0]!).some(({ ending }) => ending === 'given-up')) return 'canceled'
+  if (last.ending === 'open') return wentOnAfterMs(trace) === null ? 'still-waiting' : null
+  const isRecent = trace.untilMs - endOf(last) < Math.max(LATE_WITHIN_MS, 2.5 * (pausesOf(trace).at(-1) ?? 0))
+  return chain.length > 1 && isRecent && outerLeftMs(last) === null ? 'still-trying' : null
+}
+
+function pausesOf(trace: Trace): number[] {
+  const chain = firstChain(trace)
+  const wentOnMs = wentOnAfterMs(trace)
+  const stopOf = (call: TracedCall): number => Math.min(endOf(call), call.atMs + (wentOnMs ?? Infinity))
+  return chain.slice(1).map((call, at) => Math.max(0, Math.round(call.atMs - stopOf(chain[at]!))))
+}
+
+/** Returns the outer links on which more than one call of a name has led to a hit. */
+function repeatedLinks(hits: readonly TracedCall[]): string[] {
+  const outer = [...new Set(hits.flatMap(ancestorsOf))]
+  const repeated = [...Map.groupBy(outer, keyOf).values()].filter((same) => same.length > 1)
+  return [...new Set(repeated.map(([first]) => first!.link))]
+}
+
+/** A statement in a transaction is undone with its connection. A call is safe by its method, or by its key. */
+function mayActTwice([first, second]: readonly TracedCall[]): boolean {
+  if (!first?.isChanging || !second || first.call === null) return false
+  if (!traitsOf(first.protocol).callsApplication) return first.transaction === undefined
+  return !hasIdempotentMethod(first.call) && (first.keyHash === undefined || first.keyHash !== second.keyHash)
+}
+
+function userOutcome({ root, sending, untilMs }: Trace, usual: SeenAnswer | null): UserOutcome {
+  const { answer, atMs } = sending
+  if (!answer || root!.ending !== 'answered') return { got: 'none', after_ms: Math.round(untilMs - atMs) }
+  const { outcome, status, shape, tookMs } = answer
+  const isUsual = status === usual?.status && shape === usual?.shape
+  const got = outcome !== 'ok' ? 'error' : isUsual ? 'usual' : 'other'
+  return { got, ...(status !== undefined && { status }), after_ms: Math.round(tookMs) }
+}

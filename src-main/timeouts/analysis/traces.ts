@@ -1,0 +1,137 @@
+/**
+ * Finds out which request has caused each call of a round, and through which outer call. With one request under way,
+ * all calls are its own. With several, all but one usually wait for a held call, so they can't have made a new one.
+ */
+import { calleeOf, callerOf } from '@shared/call-by-call/settings'
+import type { Round, RoundCall, Sending } from '@shared/run/records/round'
+import type { CallOnLink } from '@shared/timeouts/timeouts'
+
+/** Work for which nobody waits counts as a request's own for this long after the last thing that it did. */
+export const LATE_WITHIN_MS = 2_000
+
+export interface TracedCall extends RoundCall {
+  /** the call or request that its caller had got; null = none, as for a worker */
+  parent: TracedCall | null
+}
+
+/** What one sending has caused, up to the end of its fault. */
+export interface Trace {
+  sending: Sending
+  /** the user's request, as a call to its service; null = none was sent */
+  root: TracedCall | null
+  calls: TracedCall[]
+  /** the calls that the fault of its question has kept from being answered */
+  hits: TracedCall[]
+  /** the end of the time that it covers. Calls that end later are `open` */
+  untilMs: number
+  /** another request may have made one of its hits, or a retry that it lacks */
+  isMixed: boolean
+}
+
+export const keyOf = ({ link, call }: CallOnLink): string => `${link} ${call ?? ''}`
+
+export const endOf = ({ atMs, tookMs, ending }: RoundCall): number => (ending === 'open' ? Infinity : atMs + tookMs)
+
+/** Returns the calls and the request that have led to a call, the innermost first. */
+export const ancestorsOf = ({ parent }: TracedCall): TracedCall[] => (parent ? [parent, ...ancestorsOf(parent)] : [])
+
+/** Returns when a call of a trace last began or ended, up to a moment. */
+export function lastEventMs({ sending, root, calls }: Trace, atMs = Infinity): number {
+  const times = [...(root ? [root] : []), ...calls].flatMap((call) => [call.atMs, endOf(call)])
+  return times.reduce((last, ms) => (ms <= atMs && ms < Infinity ? Math.max(last, ms) : last), sending.atMs)
+}
+
+/**
+ * @param background the keys of the calls that the system makes by itself
+ * @returns a trace for each sending, and the calls that none has caused
+ */
+export function traceRound(
+  round: Pick<Round, 'sendings' | 'calls' | 'tookMs'>,
+  background: ReadonlySet<string>,
+): { traces: Trace[]; unowned: RoundCall[] } {
+  const traces = round.sendings.map((sending) => emptyTrace(sending, round.tookMs))
+  const unowned: RoundCall[] = []
+  for (const call of round.calls) {
+    const begun = traces.filter(({ sending }) => sending.atMs <= call.atMs && sending.request !== null)
+    const working = begun.filter((trace) => isWorkingAt(trace, call))
+    const candidates = working.length > 0 || background.has(keyOf(call)) ? working : begun
+    const owner = call.hitFor === undefined ? latestOf(candidates, call, working.length > 0) : traces[call.hitFor]
+    if (!owner) unowned.push(call)
+    else add(owner, call)
+    markMixed([...new Set([...working, ...(owner ? [owner] : [])])], call)
+  }
+  return { traces: traces.map(clipped), unowned }
+}
+
+function emptyTrace(sending: Sending, tookMs: number): Trace {
+  const { to, atMs, answer, leftMs, releasedMs } = sending
+  const ending = leftMs !== undefined ? 'given-up' : answer ? 'answered' : 'open'
+  const rootMs = leftMs === undefined ? (answer?.tookMs ?? 0) : leftMs - atMs
+  const root: TracedCall = { link: `->${to}`, call: null, atMs, tookMs: rootMs, ending, parent: null }
+  return {
+    sending,
+    root: to === null ? null : root,
+    calls: [],
+    hits: [],
+    untilMs: releasedMs ?? tookMs,
+    isMixed: false,
+  }
+}
+
+/** Returns the call that the caller of this one had got last, preferably one that still waits. */
+function parentOf({ root, calls }: Trace, { link, atMs }: RoundCall): TracedCall | null {
+  const got = [...(root ? [root] : []), ...calls].filter((one) => calleeOf(one.link) === callerOf(link))
+  return got.findLast((one) => endOf(one) > atMs) ?? got.at(-1) ?? null
+}
+
+/** Whether the caller of a call had an open request of this trace, which was not waiting for a held call. */
+function isWorkingAt(trace: Trace, call: RoundCall): boolean {
+  const parent = parentOf(trace, call)
+  if (!parent || endOf(parent) <= call.atMs) return false
+  const isWaiting = (hit: TracedCall): boolean =>
+    [hit, ...ancestorsOf(hit)].some((one) => one.parent === parent && endOf(one) > call.atMs)
+  return !trace.hits.some(isWaiting)
+}
+
+/** Returns the trace that has been active last. One that isn't working there must have been active lately. */
+function latestOf(traces: readonly Trace[], call: RoundCall, areWorking: boolean): Trace | undefined {
+  const timed = traces.map((trace) => ({ trace, sinceMs: call.atMs - lastEventMs(trace, call.atMs) }))
+  const latest = timed.toSorted((a, b) => a.sinceMs - b.sinceMs)[0]
+  if (latest && (areWorking || latest.sinceMs <= LATE_WITHIN_MS)) return latest.trace
+  // A caller that gives up without closing goes on long after the last thing that the tap has seen.
+  const waiting = traces.filter((trace) => parentOf(trace, call) !== null)
+  return waiting.findLast((trace) => hasGoneOnWith(trace, call))
+}
+
+/** Whether the caller answered just after this call, although its held call was still open. */
+function hasGoneOnWith(trace: Trace, call: RoundCall): boolean {
+  const parent = parentOf(trace, call)!
+  const afterMs = endOf(parent) - call.atMs
+  const isAnswered = parent.ending === 'answered' && afterMs >= 0 && afterMs <= LATE_WITHIN_MS
+  return isAnswered && trace.hits.some((hit) => hit.parent === parent && endOf(hit) > endOf(parent))
+}
+
+function add(trace: Trace, call: RoundCall): void {
+  const traced = { ...call, parent: parentOf(trace, call) }
+  trace.calls.push(traced)
+  // A retry on a connection that is silent already reaches no fault.
+  const isBehindHit = call.isWithheld && trace.hits.some((hit) => keyOf(hit) === keyOf(call))
+  if (call.hitFor === undefined ? isBehindHit : !call.isBefore) trace.hits.push(traced)
+}
+
+/** Marks the traces that could each have made a call, if it looks like a retry of one of them. */
+function markMixed(traces: readonly Trace[], call: RoundCall): void {
+  if (traces.length < 2) return
+  const isRetry = ({ hits: [first], untilMs }: Trace): boolean =>
+    first !== undefined && first.atMs < call.atMs && call.atMs < untilMs && keyOf(first) === keyOf(call)
+  if (!traces.some(isRetry)) return
+  for (const trace of traces) trace.isMixed ||= isRetry(trace) || call.hitFor !== undefined
+}
+
+/** Removes what has happened since the fault was ended. */
+function clipped(trace: Trace): Trace {
+  const { root, untilMs } = trace
+  const isSeen = ({ atMs }: TracedCall): boolean => atMs < untilMs
+  for (const call of [...(root ? [root] : []), ...trace.calls]) if (endOf(call) > untilMs) call.ending = 'open'
+  return { ...trace, calls: trace.calls.filter(isSeen), hits: trace.hits.filter(isSeen) }
+}

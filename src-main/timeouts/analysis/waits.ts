@@ -1,0 +1,84 @@
+/** Reads from a trace how long a caller has waited for a held call, and how that was seen. */
+import { callerOf } from '@shared/call-by-call/settings'
+import type { Round } from '@shared/run/records/round'
+import type { Wait } from '@shared/timeouts/timeouts'
+import { ancestorsOf, endOf, type Trace, type TracedCall } from './traces'
+
+/** A busy computer can put this much time between two things that a program does at once. */
+export const AT_ONCE_MS = 150
+/** The lab learns of an exit some time after the connections of the process have closed. */
+export const EXIT_WITHIN_MS = 500
+/** Two times count as the same within this share. */
+export const TOLERANCE = 0.05
+
+/** Whether a time is longer than another one by more than measuring can explain. */
+export const isLonger = (ms: number, thanMs: number): boolean => ms > thanMs * (1 + TOLERANCE) + AT_ONCE_MS
+
+/** Returns null if no call was held, the lab has closed it, or the caller didn't wait for the part that was held. */
+export function readWait(trace: Trace, exits: Round['exits'] = []): Wait | null {
+  const [held] = trace.hits
+  if (!held || held.ending === 'cut') return null
+  const { kind, target } = trace.sending.question!
+  const closedMs = endOf(held) - held.atMs
+  const wentOnMs = wentOnAfterMs(trace)
+  const isNeeded = kind === 'stall' || kind === 'trickle' || target.call === null
+  if (isNeeded && isUnawaited(trace)) return null
+  const wait = (ms: number | null, seen: Wait['seen']): Wait => ({
+    ms: ms && Math.round(ms),
+    watched_ms: Math.round(ms ?? trace.untilMs - held.atMs),
+    seen,
+  })
+  if (wentOnMs !== null) return wait(wentOnMs, 'went-on')
+  if (closedMs === Infinity) return wait(null, 'still-waiting')
+  const hasExited = exits.some(({ service, atMs }) => service === callerOf(held.link) && isJustBefore(held, atMs))
+  return wait(closedMs, hasExited ? 'exited' : kind === 'connect' ? 'stopped-connecting' : 'closed')
+}
+
+export const isJustBefore = (call: TracedCall, exitMs: number): boolean =>
+  Math.abs(exitMs - endOf(call)) <= EXIT_WITHIN_MS
+
+/** Whether the caller has answered in its usual time, although a call for which it usually waits was held. */
+export function isUnawaited({ hits: [held], sending }: Trace): boolean {
+  const { target } = sending.question!
+  if (!held?.parent || target.isLate || held.parent.ending !== 'answered') return false
+  return endOf(held.parent) - held.atMs <= usualWithinMs(target.outerMs)
+}
+
+/** A caller that does something sooner than this after a call may be doing so without having waited for it. */
+const usualWithinMs = (outerMs: number): number => 2 * outerMs + 60
+
+/**
+ * Returns after what time the caller went on, if it left the connection of the held call open; null = it didn't. The
+ * shortest time of all attempts counts, because that of the last one includes no pause.
+ */
+export function wentOnAfterMs(trace: Trace): number | null {
+  const { kind, target } = trace.sending.question!
+  const [held] = trace.hits
+  if (!held?.parent || target.isLate || isUnawaited(trace)) return null
+  const { parent } = held
+  const answeredMs = parent.ending === 'given-up' ? Infinity : endOf(parent)
+  // A caller that hedges a call, or does something else meanwhile, closes it when it answers.
+  if (endOf(held) < Infinity && endOf(held) <= answeredMs + AT_ONCE_MS) return null
+  const own = trace.calls.filter(
+    (call) => call.parent === parent && !(target.hasLookalikes && trace.hits.includes(call)),
+  )
+  const nextAfter = ({ atMs }: TracedCall): number =>
+    Math.min(answeredMs, own.find((call) => call.atMs > atMs + usualWithinMs(target.outerMs))?.atMs ?? Infinity) - atMs
+  const attempts = kind === 'connect' ? [held] : [held, ...trace.hits.filter((hit) => own.includes(hit))]
+  const ms = Math.min(...attempts.map(nextAfter))
+  return ms < Infinity && (answeredMs < Infinity || parent.ending === 'given-up') ? ms : null
+}
+
+/** Returns when the first of the calls that were waiting for this one was given up; null = none was before it ended. */
+export function outerLeftMs(call: TracedCall): number | null {
+  const left = ancestorsOf(call).filter(({ ending }) => ending === 'given-up')
+  const leftMs = Math.min(...left.map(endOf))
+  return leftMs < Infinity && leftMs <= endOf(call) + AT_ONCE_MS ? leftMs : null
+}
+
+/** Whether the held call has ended so soon after an outer one that it may have been canceled. */
+export function mayBeCanceled({ hits: [held] }: Trace): boolean {
+  if (held?.ending !== 'given-up') return false
+  const left = ancestorsOf(held).filter(({ ending }) => ending === 'given-up')
+  return left.some((outer) => endOf(held) - endOf(outer) >= -AT_ONCE_MS && endOf(held) - endOf(outer) <= 1_000)
+}

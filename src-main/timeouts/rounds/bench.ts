@@ -1,0 +1,213 @@
+/** The system between questions: sends requests without faults, brings the system back to work, and keeps the rounds. */
+import { message } from '@shared/languages/message'
+import type { Text } from '@shared/languages/text'
+import type { Plan } from '@shared/plan/plan'
+import type { Round, Target } from '@shared/run/records/round'
+import type { TimeoutsSection } from '@shared/timeouts/settings'
+import { CallNames } from '../../call-by-call/attempts/call-names'
+import { Nodes, type Waiting } from '../../call-by-call/attempts/nodes'
+import { createSender, prepareRequest } from '../../call-by-call/attempts/requests'
+import type { Cluster } from '../../cluster/cluster'
+import { withoutSecrets } from '../../lab/processes/logs'
+import type { HeldRequest, NamedSender } from '../../load/named/sender'
+import { QUIET_MS } from '../analysis/reactions'
+import { type Survey, surveyRounds } from '../analysis/survey'
+import { keyOf, LATE_WITHIN_MS, type Trace } from '../analysis/traces'
+import { LiveRound, type RoundContext } from './live-round'
+
+const say = message.timeouts.run
+
+/** Health checks and polls often come once a second. */
+const IDLE_MS = 1_200
+/** The first sending of a request may differ from the others, and two more show what varies. */
+const USUAL_SENDINGS = 3
+/** how long a request is watched for late calls in a system without workers */
+const AFTER_ANSWER_MS = 250
+/** A request without a fault that takes longer has failed. */
+const ANSWER_WITHIN_MS = 15_000
+/** A system gets this long to recover by itself. Then the callers are restarted, and it gets the longer time. */
+const [BY_ITSELF_MS, AFTER_RESTART_MS] = [3_000, 15_000]
+const [AGAIN_AFTER_MS, AGAIN_AFTER_MS_MAX] = [50, 500]
+
+export interface BenchListener {
+  /** says what happens next */
+  step(what: Text): void
+  round(round: Round): void
+  note(text: Text): void
+}
+
+export class Bench implements RoundContext {
+  readonly section: TimeoutsSection
+  readonly nodes: Nodes
+  readonly names: CallNames
+  /** the requests that have stopped working, so that nothing more is asked with them */
+  readonly broken = new Set<string>()
+  private readonly sender: NamedSender
+  private readonly rounds: Round[] = []
+  private savedCount = 0
+  private surveyed: Survey | null = null
+  private background: ReadonlySet<string> = new Set()
+  private readonly endMs: number
+
+  /** @param cluster is ready */
+  constructor(
+    readonly plan: Plan,
+    readonly cluster: Cluster,
+    readonly halt: Waiting,
+    readonly listener: BenchListener,
+  ) {
+    this.section = plan.timeouts!
+    this.nodes = new Nodes(cluster, halt)
+    this.names = new CallNames((text) => withoutSecrets(cluster.lab.credentials.scrub(text)))
+    this.sender = createSender(plan, cluster)
+    this.endMs = performance.now() + this.section.budgetMs
+  }
+
+  /** Whether no further round may begin. */
+  get isOver(): boolean {
+    return this.halt.reason !== null || performance.now() > this.endMs
+  }
+
+  get survey(): Survey {
+    this.surveyed ??= surveyRounds(this.section, this.rounds)
+    this.background = this.surveyed.background
+    return this.surveyed
+  }
+
+  async open(purpose: Round['purpose']): Promise<LiveRound> {
+    await this.nodes.bringBack()
+    return LiveRound.open(this, purpose, this.background)
+  }
+
+  /** Keeps the record of a round that has ended. One that a halt has interrupted is dropped. */
+  keep(round: LiveRound): void {
+    if (this.halt.reason) return
+    const record = round.record()
+    this.rounds.push(record)
+    if (record.purpose !== 'aside') this.surveyed = null
+  }
+
+  /** Passes on the rounds that were kept. They must not change afterwards. */
+  save(): void {
+    for (const round of this.rounds.slice(this.savedCount)) this.listener.round(round)
+    this.savedCount = this.rounds.length
+  }
+
+  close(): void {
+    this.sender.close()
+  }
+
+  async watchIdle(): Promise<void> {
+    this.listener.step(message.attempts.run.idle)
+    using round = await this.open('idle')
+    await round.until(() => false, IDLE_MS)
+    this.keep(round)
+    this.background = this.survey.background
+  }
+
+  /** Sends a request a few times without a fault. */
+  async learn(name: string): Promise<void> {
+    this.listener.step(message.attempts.run.plain(name))
+    const lateMs = this.plan.cluster.services.some(({ isWorker }) => isWorker) ? LATE_WITHIN_MS : AFTER_ANSWER_MS
+    const isRead = this.plan.workload.requests.some((one) => one.name === name && one.isRead)
+    let expected: string[] | null = null
+    for (let left = USUAL_SENDINGS; left > 0 && !this.isOver; left--) {
+      const request = await this.prepare(name, 'usual')
+      if (!request) return
+      const trace: Trace = await this.sendPlain(request, 'usual', expected, isRead ? AFTER_ANSWER_MS : lateMs)
+      if (!trace.sending.answer) return
+      expected = trace.calls.map(keyOf)
+    }
+  }
+
+  /** Returns a request that is ready to be sent; null = one that it needs fails. */
+  async prepare(name: string, purpose: 'usual' | 'aside' = 'aside'): Promise<HeldRequest | null> {
+    const send = async (needed: HeldRequest) => {
+      const isLearned = purpose === 'usual' && !this.section.requests.includes(needed.name)
+      const { sending } = await this.sendPlain(needed, isLearned ? 'usual' : 'aside', this.lateKeysOf(needed.name))
+      return sending.answer ?? { outcome: 'unknown' as const }
+    }
+    let request = await prepareRequest(this.sender, name, send)
+    if ('error' in request && !this.halt.reason) request = await prepareRequest(this.sender, name, send) // a login may have expired
+    return 'error' in request ? null : request
+  }
+
+  /**
+   * Sends the requests of these calls without a fault until they work as before, and restarts the callers if they don't.
+   * @returns the keys of the calls that were left out at first
+   */
+  async recover(targets: readonly Target[]): Promise<Set<string>> {
+    const leftOut = new Set<string>()
+    for (const [name, own] of Map.groupBy(targets, ({ request }) => request)) {
+      if (name === null || this.broken.has(name)) continue
+      // A good answer is not enough: behind an open breaker, a fallback may give it.
+      const keys = own.flatMap((target) => (target.isCached ? [] : keyOf(target.behind[0] ?? target)))
+      if (await this.untilWorking(name, keys, BY_ITSELF_MS, leftOut)) continue
+      await this.restart(own, true)
+      if ((await this.untilWorking(name, [], AFTER_RESTART_MS)) || this.halt.reason) continue
+      this.broken.add(name)
+      this.listener.note(say.broken(name))
+    }
+    return leftOut
+  }
+
+  /** Restarts the services that make these calls, or the calls that lead to them. */
+  async restart(targets: readonly Target[], isRemedy = false): Promise<void> {
+    if (this.halt.reason) return
+    const nodes = this.nodes.callersOf(targets.flatMap((target) => [target, ...target.outer].map(({ link }) => link)))
+    if (nodes.length > 0 && isRemedy) this.listener.step(say.restarting(nodes))
+    for (const node of nodes) this.nodes.kill(node)
+    await this.nodes.bringBack()
+  }
+
+  private async untilWorking(name: string, keys: string[], withinMs: number, leftOut?: Set<string>): Promise<boolean> {
+    const endMs = performance.now() + withinMs
+    for (let waitMs = AGAIN_AFTER_MS; !this.halt.reason; waitMs = Math.min(2 * waitMs, AGAIN_AFTER_MS_MAX)) {
+      const request = await this.prepare(name)
+      const expected = this.lateKeysOf(name).filter((key) => keys.includes(key))
+      const { sending, calls } = (request && (await this.sendPlain(request, 'aside', expected))) ?? {}
+      const lacking = keys.filter((key) => !calls?.some((call) => keyOf(call) === key))
+      if (sending?.answer?.outcome === 'ok' && lacking.length === 0) return true
+      if (sending?.answer) for (const key of lacking) leftOut?.add(key)
+      if (sending?.answer?.outcome !== 'ok') this.sender.forget({ keepsSetup: false }) // a restart may have ended the session
+      if (performance.now() + waitMs > endMs) break
+      await this.halt.orAfter(waitMs)
+    }
+    return false
+  }
+
+  /** Returns the keys of the calls that a request causes, and for which nobody waits. */
+  private lateKeysOf(name: string): string[] {
+    const isOwn = (target: Target): boolean => target.request === name && !target.isCached && target.behind.length === 0
+    return (this.surveyed ?? this.survey).targets.flatMap((target) =>
+      isOwn(target) && target.isLate ? keyOf(target) : [],
+    )
+  }
+
+  /**
+   * Sends a request without a fault, and returns its trace when the links are quiet.
+   * @param expected the keys of the calls that may come after the answer; null = any may
+   * @param lateMs for how long they are awaited
+   */
+  private async sendPlain(
+    request: HeldRequest,
+    purpose: Round['purpose'],
+    expected: readonly string[] | null,
+    lateMs = LATE_WITHIN_MS,
+  ): Promise<Trace> {
+    using round = await this.open(purpose)
+    round.send(request)
+    await round.until(() => round.traces[0]!.root!.ending !== 'open', ANSWER_WITHIN_MS)
+    const isComplete = (): boolean => {
+      const { calls } = round.traces[0]!
+      const hasCome = (key: string): boolean => calls.some((call) => keyOf(call) === key)
+      const isWaiting = calls.some(({ ending, kind }) => ending === 'open' && kind !== 'delivery')
+      return expected !== null && expected.every(hasCome) && !isWaiting && round.silenceMs >= QUIET_MS
+    }
+    await round.until(isComplete, lateMs)
+    this.keep(round)
+    return (
+      round.traces[0] ?? { sending: round.sendings[0]!, root: null, calls: [], hits: [], untilMs: 0, isMixed: false }
+    )
+  }
+}

@@ -1,0 +1,65 @@
+/** The faults with which the lab asks its questions. */
+import type { HookSetting } from '@shared/plan/faults/call-hook'
+import { traitsOf } from '@shared/protocols/protocols'
+import type { Question, Target } from '@shared/run/records/round'
+import type { CallOnLink } from '@shared/timeouts/timeouts'
+import type { QuestionKind } from '@shared/vocabulary/timeouts'
+import type { CallNames } from '../../call-by-call/attempts/call-names'
+import type { ArmedFault } from '../../cluster/call-watch'
+import { EXCHANGE, TRICKLE } from '../../tap/messages'
+
+/** the shortest that the header can say. A caller that pauses for this long has probably read it */
+const RETRY_AFTER_MS = 1_000
+
+type Fault = Pick<ArmedFault, 'fault' | 'values'>
+
+/** Returns null if the protocol has no such fault, or if the question needs none on a call. */
+export function faultFor(kind: QuestionKind, protocol: Target['protocol']): Fault | null {
+  const { hasStatuses, transientError, namedBy } = traitsOf(protocol)
+  switch (kind) {
+    case 'reset':
+      return { fault: 'lost-call', values: { as: 'reset' } }
+    case 'error':
+      if (hasStatuses) return { fault: 'http-error', values: { status: 503 } }
+      return transientError && { fault: 'database-error', values: { error: transientError } }
+    case 'throttled':
+      return hasStatuses ? { fault: 'http-error', values: { status: 429, retryAfter: RETRY_AFTER_MS } } : null
+    case 'stall':
+      return namedBy && { fault: 'stalled-answer' }
+    case 'trickle':
+      return namedBy && { fault: TRICKLE }
+    case 'connect':
+      return null
+    case 'silence':
+    case 'own-timeout':
+    case 'leave':
+    case 'proof':
+      return { fault: 'lost-call', values: { as: 'silence' } }
+  }
+}
+
+/**
+ * Returns the faults of a question. Their ids begin with the index of the sending. That of its own fault is only the
+ * index, and the others lead to a fallback.
+ */
+export function armedFaults(
+  { kind, target }: Question,
+  index: number,
+  repeats: HookSetting['repeats'],
+  names: CallNames,
+): ArmedFault[] {
+  const on = ({ link, call, nth }: CallOnLink & { nth: number }) => ({
+    link,
+    call: call === null ? EXCHANGE : names.inTap(call),
+    words: [...names.words],
+    nth,
+  })
+  const before = target.behind.map((call, at): ArmedFault => ({
+    id: `${index}.${at}`,
+    ...on(call),
+    ...faultFor(call.failure, call.protocol)!,
+    repeats: 'always',
+  }))
+  const own = faultFor(kind, target.protocol)
+  return own ? [...before, { id: String(index), ...on(target), ...own, ...(repeats && { repeats }) }] : before
+}

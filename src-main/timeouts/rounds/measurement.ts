@@ -1,0 +1,243 @@
+/** Decides which questions are asked, and in which order. Each stage uses what the ones before it have shown. */
+import { errorText, FaultlineError } from '@shared/failure'
+import { callerOf } from '@shared/call-by-call/settings'
+import { message } from '@shared/languages/message'
+import { traitsOf } from '@shared/protocols/protocols'
+import type { Question, Target } from '@shared/run/records/round'
+import type { CallTimeouts, TimeoutSetting } from '@shared/timeouts/timeouts'
+import type { QuestionKind } from '@shared/vocabulary/timeouts'
+import { giveValues } from '../../cluster/new-values'
+import { platform } from '../../lab/platform'
+import { answersTo, measureCall } from '../analysis/calls'
+import { keyOf } from '../analysis/traces'
+import { AT_ONCE_MS } from '../analysis/waits'
+import { Asking, type Pending } from './asking'
+import type { Bench } from './bench'
+import { faultFor } from './faults'
+
+const say = message.timeouts.run
+
+/** A call that is still open this long after its user has left goes on. */
+const CANCELED_WITHIN_MS = 1_000
+/** A trickle lasts at least this many timeouts, and this long. */
+const [TRICKLE_TIMES, TRICKLE_MS_MIN] = [2, 3_000]
+
+export interface Environment {
+  /** Returns the variables and settings of a service that have this value. */
+  settingsMatching(service: string, timeoutMs: number): TimeoutSetting[]
+  /** Returns these settings of one service with other values, which differ from each other. */
+  trialValues(settings: TimeoutSetting[]): TimeoutSetting[]
+  /** is called after the first request, which may reach a real host in place of its stand-in */
+  checkStandIns(): Promise<void>
+  /** is called when all links that can be used have been */
+  checkLinks(): Promise<void>
+}
+
+type Measured = { target: Target; call: CallTimeouts }
+
+export class Measurement {
+  private readonly asking: Asking
+
+  constructor(
+    private readonly bench: Bench,
+    private readonly environment: Environment,
+  ) {
+    this.asking = new Asking(bench)
+  }
+
+  /** Resolves when all is measured, the budget is used up, or the run is halted. */
+  async perform(): Promise<void> {
+    const { bench } = this
+    await bench.cluster.relay.tellAll({ type: 'time', hidesGiveUps: false })
+    try {
+      await this.learn()
+      await this.askAboutFailures()
+      await this.askAboutSilence()
+      await this.askAboutLeaving()
+      await this.askAboutOtherWaits()
+      await this.proveSettings()
+      if (bench.isOver && !bench.halt.reason) bench.listener.note(say.budgetUsed)
+    } finally {
+      bench.save()
+    }
+  }
+
+  private async learn(): Promise<void> {
+    const { bench, environment } = this
+    await bench.watchIdle()
+    for (const [at, name] of bench.section.requests.entries()) {
+      await bench.learn(name)
+      if (at === 0 && !bench.isOver) await environment.checkStandIns()
+    }
+    bench.save()
+  }
+
+  /** A failure can reveal a fallback, which is then a target too. So all links are broken, also those that aren't wanted. */
+  private async askAboutFailures(): Promise<void> {
+    const { bench, asking } = this
+    const done = new Set<string>()
+    const nextTarget = (): Target | undefined => {
+      const { targets } = bench.survey
+      const isLacking = bench.section.links?.some((link) => !targets.some((one) => one.link === link && !one.isCached))
+      const open = targets.filter(
+        (one) => one.request !== null && !done.has(keyOf(one)) && (isLacking || this.isWanted(one)),
+      )
+      return open.find(({ isCached }) => !isCached) ?? open[0]
+    }
+    for (let target; !bench.isOver && (target = nextTarget());) {
+      done.add(keyOf(target))
+      for (const kind of ['reset', 'error', 'throttled'] as const) {
+        if (!faultFor(kind, target.protocol)) continue
+        bench.listener.step(say.failing(message.timeouts.callOn(target.call, target.link), kind))
+        const pending = { question: { kind, target }, patienceMs: bench.section.longestMs, isAlone: true }
+        await asking.askAll([pending])
+        // A breaker that remembers earlier faults may have opened before the last attempt.
+        const isRetried = Object.values(measureCall(bench.survey, target).after).some(({ attempts }) => attempts! > 1)
+        if (isRetried && answersTo(bench.survey, target, kind)[0]?.sending.opensBreaker) await asking.askAll([pending])
+      }
+    }
+    if (!bench.isOver) await this.environment.checkLinks()
+  }
+
+  private async askAboutSilence(): Promise<void> {
+    const measured = this.measured()
+    const questions = measured.map((one) => ({
+      ...this.pending(one, 'silence'),
+      isOptional: !isByRoute(one.target) && one !== measured.find(({ target }) => target.link === one.target.link),
+    }))
+    this.bench.listener.step(say.holding(questions.length, this.bench.section.longestMs))
+    await this.asking.askAll(inSafeOrder(questions), true)
+  }
+
+  private async askAboutLeaving(): Promise<void> {
+    const isClear = ({ target, call: { waits } }: Measured): boolean =>
+      target.request !== null && !target.isLate && (waits.answer!.ms ?? Infinity) > 2 * AT_ONCE_MS
+    const questions = this.timed()
+      .filter(isClear)
+      .map((one) => ({ ...this.pending(one, 'leave'), patienceMs: CANCELED_WITHIN_MS }))
+    this.bench.listener.step(say.leaving)
+    await this.asking.askAll(inSafeOrder(questions))
+  }
+
+  /** Unreachable links come last, because no other request can pass them. */
+  private async askAboutOtherWaits(): Promise<void> {
+    const { bench } = this
+    const timed = this.timed()
+    const canceled = timed.filter(({ call }) => call.waits.answer!.seen === 'canceled')
+    const hasBody = ({ target }: Measured): boolean =>
+      faultFor('stall', target.protocol) !== null && target.kind !== 'delivery'
+    const trickles = timed.filter(hasBody).flatMap((one) => {
+      const { ms, seen } = one.call.waits.answer!
+      const patienceMs = Math.min(bench.section.longestMs, Math.max(TRICKLE_MS_MIN, TRICKLE_TIMES * (ms ?? Infinity)))
+      // A limit on the whole call would have ended the silence too.
+      return seen === 'still-waiting' ? [] : { ...this.otherWait(one, 'trickle'), patienceMs }
+    })
+    const questions = [
+      ...inSafeOrder([
+        ...canceled.map((one) => this.pending(one, 'own-timeout')),
+        ...timed.filter(hasBody).map((one) => this.otherWait(one, 'stall')),
+        ...trickles,
+      ]),
+      ...inSafeOrder(await this.connectQuestions(timed)),
+    ]
+    bench.listener.step(say.stalling(bench.section.longestMs))
+    await this.asking.askAll(questions.filter(({ isAlone, isOptional }) => !(isAlone && isOptional)))
+  }
+
+  /** Of each link, the call is taken that has the fewest other links before it. */
+  private async connectQuestions(timed: readonly Measured[]): Promise<Pending[]> {
+    const { cluster, survey } = this.bench
+    const questions: Pending[] = []
+    if (!platform.canHangConnections) return questions
+    for (const [link, own] of Map.groupBy(timed, ({ target }) => target.link)) {
+      if ((await cluster.system.serviceLinks!.connecting(link)) === null) continue
+      const first = own.toSorted(
+        (a, b) => a.target.before.length - b.target.before.length || a.target.atMs - b.target.atMs,
+      )[0]!
+      const { calls = [], hits = [] } = answersTo(survey, first.target, 'reset')[0] ?? {}
+      const links = calls.flatMap((call) => (call.atMs > hits[0]!.atMs && call.link !== link ? call.link : []))
+      const timeoutMs = first.call.waits.answer!.ms
+      questions.push({
+        ...this.otherWait(first, 'connect'),
+        ...(timeoutMs !== null && { afterwards: { timeoutMs, links } }),
+      })
+    }
+    return questions
+  }
+
+  /** Restarts the callers once with other values of all settings that match a timeout, and measures these again. */
+  private async proveSettings(): Promise<void> {
+    const { bench, environment } = this
+    const nameOf = ({ service, kind, name }: TimeoutSetting): string => `${service} ${kind} ${name}`
+    const matched = this.timed().flatMap((one) => {
+      const timeoutMs = one.call.waits.answer!.ms
+      const settings = timeoutMs === null ? [] : environment.settingsMatching(callerOf(one.target.link), timeoutMs)
+      return settings.length > 0 ? { ...one, settings } : []
+    })
+    const distinct = new Map(matched.flatMap(({ settings }) => settings.map((one) => [nameOf(one), one] as const)))
+    const byService = Map.groupBy(distinct.values(), ({ service }) => service)
+    const trials = [...byService.values()].flatMap((own) => environment.trialValues(own))
+    if (trials.length === 0 || bench.isOver) return
+    bench.listener.step(say.proving([...new Set(trials.map(({ name }) => name))]))
+    const questions = matched.flatMap((one): Pending[] => {
+      const settings = one.settings.flatMap((usual) =>
+        trials.flatMap((trial) => (nameOf(trial) === nameOf(usual) ? { usual, trial } : [])),
+      )
+      const question: Question = { kind: 'proof', target: one.target, settings }
+      const patienceMs = 1.2 * Math.max(...settings.map(({ trial }) => trial.value_ms)) + 2 * AT_ONCE_MS
+      return settings.length > 0 ? [{ ...this.pending(one, 'proof'), question, patienceMs }] : []
+    })
+    try {
+      for (const node of giveValues(bench.cluster, trials)) bench.nodes.kill(node)
+      await bench.recover(matched.map(({ target }) => target))
+      await this.asking.askAll(inSafeOrder(questions))
+    } catch (error) {
+      if (!(error instanceof FaultlineError)) throw error
+      bench.listener.note(say.notProven(errorText(error)))
+    }
+  }
+
+  private isWanted({ link }: Target): boolean {
+    return this.bench.section.links?.includes(link) ?? true
+  }
+
+  private measured(): Measured[] {
+    const { survey } = this.bench
+    const targets = survey.targets.filter((target) => this.isWanted(target))
+    return targets.map((target) => ({ target, call: measureCall(survey, target) }))
+  }
+
+  /** Returns the calls whose wait for an answer is known; of a store, one. */
+  private timed(): Measured[] {
+    const timed = this.measured().filter(({ call }) => call.waits.answer)
+    return timed.filter(
+      (one) => isByRoute(one.target) || one === timed.find(({ target }) => target.link === one.target.link),
+    )
+  }
+
+  private pending({ target, call }: Measured, kind: QuestionKind): Pending {
+    const reactions = Object.values(call.after)
+    return {
+      question: { kind, target },
+      patienceMs: this.bench.section.longestMs,
+      // If a caller leaves its connections open, only the time of its answer shows its timeout. No other fault may delay that.
+      isAlone: call.blocks_others === true || call.waits.answer?.seen === 'went-on',
+      isRetried: reactions.some(({ attempts, total }) => attempts! > 1 || total! > 1),
+      pauseMs: call.after.reset?.pauses_ms[0] ?? 0,
+    }
+  }
+
+  /** A call without a timeout is flagged already, so its other waits are not worth a round of their own. */
+  private otherWait(measured: Measured, kind: QuestionKind): Pending {
+    return { ...this.pending(measured, kind), isOptional: measured.call.waits.answer!.seen === 'still-waiting' }
+  }
+}
+
+const isByRoute = ({ protocol }: Target): boolean => traitsOf(protocol).callsApplication
+
+/** Later calls come first, so that no request has to pass a held one. Cached calls precede all, before a request fills the cache. */
+const inSafeOrder = (questions: readonly Pending[]): Pending[] =>
+  questions.toSorted(
+    ({ question: { target: a } }, { question: { target: b } }) =>
+      Number(b.isCached) - Number(a.isCached) || b.before.length - a.before.length || b.atMs - a.atMs,
+  )

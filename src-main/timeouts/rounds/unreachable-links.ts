@@ -1,0 +1,80 @@
+/** Lets new connections of links hang, and follows the sockets that try to connect. Open connections go on working. */
+import { callLinks, serviceOf } from '@shared/plan/topology/services'
+import type { RoundCall, Target } from '@shared/run/records/round'
+import type { Cluster } from '../../cluster/cluster'
+import { proxyName } from '../../tap/relay/proxy-name'
+
+/** The sockets are looked up so often that the error of a wait stays below this share of it. */
+const ERROR_SHARE = 0.02
+
+interface HangingLink {
+  target: Target
+  hitFor: number
+  /** by the id of each socket; null = it was connecting before */
+  sockets: Map<string, RoundCall | null>
+  lookedMs: number
+}
+
+export class UnreachableLinks {
+  private readonly links: HangingLink[] = []
+
+  constructor(
+    private readonly cluster: Cluster,
+    private readonly nowMs: () => number,
+  ) {}
+
+  /** each attempt to connect, as a call that was hit */
+  get calls(): RoundCall[] {
+    return this.links.flatMap(({ sockets }) => [...sockets.values()].flatMap((call) => (call ? { ...call } : [])))
+  }
+
+  has(link: string): boolean {
+    return this.links.some(({ target }) => target.link === link)
+  }
+
+  /** Closes the idle connections of the link too, so that its next call needs a new one. */
+  async add(target: Target, hitFor: number): Promise<void> {
+    const before = (await this.connecting(target.link)).map((id) => [id, null] as const)
+    this.links.push({ target, hitFor, sockets: new Map(before), lookedMs: this.nowMs() })
+    await this.set(target.link, true)
+    await this.cluster.relay.tellAll({ type: 'close-idle', link: target.link })
+  }
+
+  async look(): Promise<void> {
+    const isDue = ({ sockets, lookedMs }: HangingLink): boolean => {
+      const first = [...sockets.values()].find((call) => call !== null)
+      return this.nowMs() - lookedMs >= ERROR_SHARE * (lookedMs - (first?.atMs ?? lookedMs))
+    }
+    await Promise.all(this.links.filter(isDue).map((link) => this.follow(link)))
+  }
+
+  async restore(): Promise<void> {
+    for (const { target } of this.links) await this.set(target.link, false)
+  }
+
+  /** A change is dated halfway between the two looks around it. */
+  private async follow(hanging: HangingLink): Promise<void> {
+    const { target, hitFor, sockets } = hanging
+    const ids = await this.connecting(target.link)
+    const atMs = (hanging.lookedMs + (hanging.lookedMs = this.nowMs())) / 2
+    for (const id of ids.filter((one) => !sockets.has(one)))
+      sockets.set(id, { link: target.link, call: target.call, atMs: this.nowMs(), tookMs: 0, ending: 'open', hitFor })
+    for (const [id, call] of sockets)
+      if (call?.ending === 'open' && !ids.includes(id))
+        Object.assign(call, { ending: 'given-up', tookMs: atMs - call.atMs })
+  }
+
+  private async connecting(link: string): Promise<string[]> {
+    return (await this.cluster.system.serviceLinks!.connecting(link)) ?? []
+  }
+
+  private async set(link: string, isUnreachable: boolean): Promise<void> {
+    const { settings, relay, links } = this.cluster
+    const nameOf = (node: string): string => serviceOf(settings, node)!.name
+    for (const { from, to } of callLinks(settings)) {
+      if (`${nameOf(from)}->${nameOf(to)}` !== link) continue
+      const proxy = proxyName(from, to)
+      await relay.setEffects(proxy, { ...links.toxics.effectsOf(proxy), ...(isUnreachable && { isUnreachable }) })
+    }
+  }
+}

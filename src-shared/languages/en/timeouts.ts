@@ -1,0 +1,107 @@
+/** Measuring timeouts: the section of a plan, the verb, what the engine says meanwhile, and what the result marks. */
+import type { FailureKind, TimeoutFlagKind } from '../../vocabulary/timeouts'
+import { listed, plural } from './grammar'
+import { duration } from './numbers'
+
+const after: Record<FailureKind, string> = {
+  reset: 'if the connection is reset',
+  error: 'if it gets an error',
+  throttled: 'if it gets a 429',
+  silence: 'if no answer comes',
+}
+
+export const timeouts = {
+  title: (system: string) => `Timeouts of ${system}`,
+  help: {
+    section: 'sends one request at a time and measures the timeouts and retries of its calls, in place of a load',
+    requests: 'the requests whose calls are measured',
+    links: 'only these links are measured, such as `web->payments`',
+    longest: 'how long a caller is left waiting, and a connection idle',
+    budget: 'no measurement begins after this time; by default 10 minutes, or 8 times `longest`',
+    metric: 'the number of flags on timeouts and retries',
+  },
+  plan: {
+    notBoth: 'a plan has either callByCall or timeouts; remove one of the two',
+  },
+  verb: {
+    summary: 'measure the timeouts, retries and idle connections of each link',
+    notes:
+      'It really sends each request many times. Exit codes: 0 whatever it has flagged; 98 if it could measure nothing. See `faultline handbook timeouts`.',
+    longest: 'how long a caller is left waiting, e.g. 130s (default: 35s)',
+    set: 'change a setting of the system, or a plan value, e.g. web.PAY_TIMEOUT_MS=300 or timeouts.budget=20m',
+    out: 'write report.json and an HTML report to DIR',
+  },
+  run: {
+    failing: (call: string, kind: FailureKind) => `${call}, ${after[kind]}`,
+    holding: (calls: number, longestMs: number) =>
+      `holding ${plural(calls, 'call')} and leaving connections idle, for up to ${duration(longestMs)}`,
+    leaving: 'letting users leave while their calls wait',
+    stalling: (longestMs: number) => `stalling answers and new connections, for up to ${duration(longestMs)}`,
+    proving: (names: readonly string[]) => `restarting with other values of ${listed(names)}`,
+    restarting: (nodes: readonly string[]) => `restarting ${listed(nodes)}, which didn't recover from a fault`,
+    broken: (request: string) =>
+      `${request} keeps failing after a fault, even after a restart, so nothing more was measured with it.`,
+    notProven: (why: string) => `The system didn't work with other values, so no setting was proven: ${why}`,
+    budgetUsed: 'The budget is used up. To measure the rest, raise timeouts.budget.',
+  },
+  callTo: (call: string | null, service: string) => (call === null ? service : `${call} on ${service}`),
+  callOn: (call: string | null, link: string) => (call === null ? link : `${call} on ${link}`),
+  flags: {
+    noTimeout: (caller: string, call: string, watchedMs: number) =>
+      `${caller} was still waiting for ${call} after ${duration(watchedMs)}.`,
+    repeatedWrite: (caller: string, call: string, attempts: number, kind: FailureKind) =>
+      `${caller} sends ${call} ${attempts} times ${after[kind]}. If an attempt has arrived, the write may act twice.`,
+    innerTimeout: (caller: string, call: string, timeoutMs: number, outer: string, outerMs: number, goesOn: boolean) =>
+      `${caller} waits ${duration(timeoutMs)} for ${call}, but ${outer} gives up after ${duration(outerMs)}.${goesOn ? ` ${caller} goes on waiting after that.` : ''}`,
+    retryCannotFit: (caller: string, call: string, attempts: number, wholeMs: number, outer: string, outerMs: number) =>
+      `${caller} needs ${duration(wholeMs)} for ${attempts} attempts at ${call}, but ${outer} gives up after ${duration(outerMs)}.`,
+    layeredRetries: (callers: readonly string[], call: string, total: number, kind: FailureKind) =>
+      `${listed(callers)} each retry, so one request sends ${call} ${total} times ${after[kind]}.`,
+    noBodyTimeout: (caller: string, call: string, timeoutMs: number, watchedMs: number) =>
+      `${caller} waits ${duration(timeoutMs)} for ${call} to begin answering, but was still waiting for the rest of the answer after ${duration(watchedMs)}.`,
+    noConnectTimeout: (caller: string, service: string, timeoutMs: number, watchedMs: number) =>
+      `${caller} waits ${duration(timeoutMs)} for an answer from ${service}, but was still trying to connect after ${duration(watchedMs)}.`,
+    noCap: (caller: string, call: string, attempts: number, kind: FailureKind) =>
+      `${caller} keeps repeating ${call} ${after[kind]}. It had not stopped after ${attempts} attempts.`,
+    noPause: (caller: string, call: string, kind: FailureKind) =>
+      `${caller} repeats ${call} several times without a pause ${after[kind]}.`,
+    idleRace: (caller: string, service: string, afterMs: number) =>
+      `${service} closes an idle connection after ${duration(afterMs)}, while ${caller} still keeps it. A call that is sent on it at that moment is lost.`,
+    also: (calls: readonly string[]) => `This also applies to ${listed(calls)}.`,
+  },
+  remedies: {
+    'no-timeout': 'Set a timeout for this call. If it has a longer one, `--longest` lets the lab wait for it.',
+    'repeated-write':
+      'Send the same idempotency key with each attempt, or repeat only calls that are safe. `faultline calls` shows whether it acts twice.',
+    'inner-timeout':
+      'Make the inner timeout shorter than the outer one, so that its caller can still handle the failure.',
+    'retry-cannot-fit': 'Shorten the timeout or make fewer attempts, so that all of them fit into the outer wait.',
+    'layered-retries': 'Retry in one layer only, usually the one next to the call that fails.',
+    'partial-timeout': 'Add a limit for the whole call, or set the missing timeout.',
+    'no-cap': 'Limit the number of attempts, or their total time.',
+    'no-pause': 'Pause between attempts, longer each time and with jitter.',
+    'idle-race': "Make the server's keep-alive time longer than the time for which its caller keeps idle connections.",
+  } satisfies Record<TimeoutFlagKind, string>,
+  notMeasured: {
+    inShort: (links: readonly string[]) =>
+      links.length > 0
+        ? `Some timeouts of ${listed(links)} were not measured.`
+        : 'The calls of some requests were not measured.',
+    nothing: 'No timeout was measured.',
+    noLinks: 'No service calls another one, so there is no timeout to measure.',
+    unsentRequest: (request: string) =>
+      `${request} was not sent, because a request that it needs failed or the run ended.`,
+    failedRequest: (request: string, error: string) =>
+      `${request} fails without a fault (${error}), so its calls were not measured.`,
+    unusedLink: (link: string) => `No request made a call on ${link}. Add one that does.`,
+    cached: (call: string) => `${call} was made only once, and not again after a restart. A cache may hide it.`,
+    missed: (call: string) => `${call} was not made when the lab tried to break it.`,
+    unclear: (call: string) => `The connection didn't show how long ${call} is awaited.`,
+    endedBefore: (call: string) => `The measurement ended before it got to ${call}.`,
+    uncounted: (link: string) => `Not all attempts on ${link} were counted.`,
+    exitsWhenClosed: (link: string, caller: string) =>
+      `${caller} exits when an idle connection on ${link} is closed, so its wait for a new one was not measured.`,
+    surplus: (link: string, routes: number) =>
+      `${link} has ${plural(routes, 'more route')}. To measure them, choose their requests with \`--only\`.`,
+  },
+}

@@ -1,0 +1,40 @@
+/** Reads `timeouts`: which requests are sent, which links are measured, and how long callers may wait. */
+import { message } from '../../languages/message'
+import type { TimeoutsSection } from '../../timeouts/settings'
+import { duration } from '../../yaml/field'
+import type { PlanMap } from '../../yaml/map'
+import type { Plan } from '../plan'
+import { linkNames } from '../topology/services'
+import { checkOneAtATime, readNames, readRequests, withoutLoad } from './one-at-a-time'
+
+const { help, plan: say } = message.timeouts
+
+const SECTION = 'timeouts'
+const MINUTE_MS = 60_000
+
+/** a little more than 30 s, the most common default */
+export const USUAL_LONGEST_MS = 35_000
+
+const longestField = {
+  ...duration({ help: help.longest, min: 500, max: 15 * MINUTE_MS, usual: 's' }),
+  initial: USUAL_LONGEST_MS,
+}
+const budgetField = duration({ help: help.budget, min: 1_000, max: 240 * MINUTE_MS, usual: 's' })
+
+/** Returns the plan with its section, and without a load. */
+export function withTimeouts(plan: Plan, root: PlanMap): Plan {
+  if (!root.has(SECTION)) return plan
+  if (root.has('callByCall')) root.source.error(SECTION, say.notBoth, null, root.keyNode(SECTION))
+  const map = root.map(SECTION, { known: ['requests', 'links', 'longest', 'budget'] })
+  const system = checkOneAtATime(root, SECTION, plan)
+  const known = system && linkNames(system.cluster)
+  const links = readNames(map, 'links', known, (link) => message.attempts.plan.unknownLink(link, known!))
+  const longestMs = map.readOr('longest', longestField)
+  const timeouts: TimeoutsSection = {
+    requests: readRequests(map, system),
+    links: links.length > 0 ? links : null,
+    longestMs,
+    budgetMs: map.readOptional('budget', budgetField) ?? Math.max(10 * MINUTE_MS, 8 * longestMs),
+  }
+  return { ...withoutLoad(plan, timeouts.requests), timeouts }
+}

@@ -1,0 +1,93 @@
+/**
+ * The records of a run that measures timeouts. A round sends one or more requests, each with at most one question, and
+ * lasts until all are answered. Times are ms since the round began. No record has a value of a request or an answer.
+ */
+import type { CallOnLink, TimeoutSetting } from '../../timeouts/timeouts'
+import type { QuestionKind } from '../../vocabulary/timeouts'
+import type { SeenAnswer } from './attempt'
+import type { IdleConnection, LinkCall } from './calls'
+
+export interface Round {
+  kind: 'round'
+  /**
+   * - `idle`: no request is sent, to learn what the system does by itself.
+   * - `usual`: a request is sent without a fault, to learn its calls.
+   * - `aside`: it prepares a round, or checks that the system works again.
+   */
+  purpose: 'idle' | 'usual' | 'aside' | 'questions'
+  /** since the run's origin */
+  atNs: number
+  tookMs: number
+  sendings: Sending[]
+  /** in the order in which they began */
+  calls: RoundCall[]
+  /** the connections that were closed while idle, and those that were idle at the end */
+  idle: IdleConnection[]
+  /** the services of which a process has ended by itself */
+  exits: { service: string; atMs: number }[]
+}
+
+/** One request. For a call in the background, it is only the time from which that call is hit. */
+export interface Sending {
+  /** null = nothing is sent */
+  request: string | null
+  /** the service that gets it */
+  to: string | null
+  atMs: number
+  /** absent = none has come */
+  answer?: SeenAnswer
+  /** when the user closed the connection */
+  leftMs?: number
+  question?: Question
+  /** no other request was under way, so the fault could hit all calls of its name */
+  isAlone?: true
+  /** when the lab ended its fault. What happens afterwards says nothing about the question */
+  releasedMs?: number
+  /** the lab has ended its fault early, to ask again */
+  isWithdrawn?: true
+  /** while its call was held, the same request without a fault didn't pass */
+  blocksOthers?: true
+  /** afterwards, the same request without a fault left its call out */
+  opensBreaker?: true
+}
+
+export interface Question {
+  kind: QuestionKind
+  target: Target
+  /** only for `proof`: the settings whose value matches the timeout, each with its value since the restart */
+  settings?: { usual: TimeoutSetting; trial: TimeoutSetting }[]
+}
+
+/** A call that is measured, with what is known about it from requests without a fault. */
+export interface Target extends CallOnLink, Pick<LinkCall, 'protocol' | 'kind'> {
+  /** the request that causes it; null = the system makes it by itself */
+  request: string | null
+  /** A request may make it several times. Only the last one is hit, so that all further ones are retries. */
+  nth: number
+  /** the calls that have to fail first, because it is their fallback */
+  behind: (Pick<Target, 'link' | 'call' | 'nth' | 'protocol'> & { failure: 'reset' | 'error' })[]
+  /** the calls that wait for it, the innermost first */
+  outer: CallOnLink[]
+  /** the other links that the request uses before it */
+  before: string[]
+  /** since the request was sent */
+  atMs: number
+  usualMs: number
+  /** the usual time of the call or request that causes it */
+  outerMs: number
+  /** nobody waits for it, as for the work of a queue */
+  isLate: boolean
+  /** only the first request after a start makes it */
+  isCached: boolean
+  /** a poll has the same name, or the request makes it a varying number of times. These would look like retries */
+  hasLookalikes: boolean
+}
+
+export interface RoundCall extends CallOnLink, Omit<LinkCall, 'atNs' | 'request' | 'fault'> {
+  /** negative for one that was already waiting. An attempt to connect counts as a call, if the lab lets it hang */
+  atMs: number
+  /** the index of the sending whose fault has hit it */
+  hitFor?: number
+  /** that fault only leads to a fallback */
+  isBefore?: true
+}
