@@ -109,13 +109,9 @@ async function watchAttempts(job, fault) {
   const [first, hasEnded, answeredAt] = [attempts[0], isDone(), user.answeredAt]
   const isDirect = user.isCaller(result.link) && answeredAt !== undefined
   const endedAt = first?.endedAt ?? (isDirect ? answeredAt : null)
-  const [, outer] = [...job.system.links].find(([name]) => name.endsWith(`->${result.link.split('->')[0]}`)) ?? []
-  const isCanceled = Math.abs(endedAt - outer?.latest.closedAt) < 100
-  const wait = first && {
-    ms: endedAt === null || isCanceled ? null : endedAt - first.at,
-    watched_ms: longestMs,
-    seen: isCanceled ? 'canceled' : 'closed',
-  }
+  // A call that ends because an outer caller has left shows no timeout of its own.
+  const isMeasured = first && !isCanceled(job, endedAt)
+  const wait = isMeasured ? { ms: endedAt && endedAt - first.at, watched_ms: longestMs } : undefined
   const reaction = {
     attempts: attempts.length,
     pauses_ms: attempts.slice(1).map(({ at }, index) => at - (attempts[index].endedAt ?? at)),
@@ -144,7 +140,12 @@ async function watchConnecting(job) {
     if (first && (!table.includes(first.row) || (mayAnswer && user.answeredAt))) wait.ms = at - first.at
   }
   user.leave()
-  return first && truth.waits !== 'canceled' ? wait : undefined
+  return first && !isCanceled(job, now()) ? wait : undefined
+}
+
+function isCanceled({ system, result }, at) {
+  const [, outer] = [...system.links].find(([name]) => name.endsWith(`->${result.link.split('->')[0]}`)) ?? []
+  return Math.abs(at - outer?.latest.closedAt) < 100
 }
 
 /** All links share one reading, which takes some milliseconds. */

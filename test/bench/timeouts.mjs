@@ -35,7 +35,7 @@ async function score(system) {
   if (!result.links) return void process.stdout.write(`## ${system}\nNo result.\n${stdout}${stderr}\n`)
   const figures = [
     ...compareFigures(system, result.links, { longestMs: result.longest_ms, lateMs: LATE_MS }),
-    ...compareFlags(system, result.flags, result.longest_ms),
+    ...compareFlags(system, result),
   ]
   const wrong = figures.filter(({ isRight }) => !isRight)
   const seconds = (ms) => `${(ms / 1_000).toFixed(1)} s`

@@ -57,6 +57,8 @@ export class Link {
     await once(deaf.stdout, 'data')
     const fillers = [0, 1].map(() => connect(this.port, '127.0.0.1').on('error', () => {}))
     await sleep(100)
+    // A pool may have taken a place in the backlog. A filler that is left over would look like the caller's socket.
+    for (const filler of fillers) if (filler.connecting) filler.destroy()
     this.reset()
     try {
       return await watch()

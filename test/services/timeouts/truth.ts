@@ -13,7 +13,7 @@ import {
 
 /** A time, or the range of one that is random. */
 type Ms = number | [least: number, most: number]
-type TrueWait = Ms | 'none' | 'canceled'
+type TrueWait = Ms | 'none'
 /** The pause before each retry, or before every retry of a loop without an end. */
 type Retries = Ms[] | { endless: Ms }
 
@@ -23,14 +23,14 @@ export interface TrueCall {
   /** the request that causes it; absent = the one that is named like the caller or the callee */
   request?: string
   /** a single value stands for all kinds */
-  waits?: number | 'none' | 'canceled' | Partial<Record<WaitKind, TrueWait>>
+  waits?: number | 'none' | Partial<Record<WaitKind, TrueWait>>
   /** a kind that is absent has one attempt */
   retries?: Partial<Record<FailureKind, Retries>>
   /** the attempts for one request after an error, with those that outer retries cause */
   total?: number
   /** who closes an idle connection; absent = nobody. Only the first call of a link has this, and the flags */
   idle?: { caller: number } | { server: number } | 'not-kept' | 'never-idle' | 'unknown'
-  /** all flags except `no-timeout`, which follows from the wait for an answer */
+  /** all flags except `no-timeout` and `partial-timeout`, which follow from the waits */
   flags?: TimeoutFlagKind[]
   /** flags that are neither demanded nor wrong. Retries that all lack a pause allow `no-pause` too */
   may_flag?: TimeoutFlagKind[]
@@ -104,12 +104,15 @@ export function compareFigures(system: string, links: LinkTimeouts[], tolerance:
 }
 
 /** Returns a figure for each link of the truth, and for any other link that has a flag. */
-export function compareFlags(system: string, flags: Timeouts['flags'], longestMs: number): Figure[] {
+export function compareFlags(system: string, { links, flags, longest_ms: longestMs }: Timeouts): Figure[] {
   const truths = new Map(trueLinks(system))
   return [...new Set([...truths.keys(), ...flags.map(({ link }) => link)])].map((link) => {
     const calls = truths.get(link) ?? []
-    const lacksTimeout = calls.some((call) => outlasts(waitOf(call, 'answer'), longestMs))
-    const due = [...(calls[0]?.flags ?? []), ...(lacksTimeout ? ['no-timeout'] : [])].sort()
+    const lacks = (kind: WaitKind) => calls.some((call) => outlasts(waitOf(call, kind), longestMs))
+    // A timeout just beyond `--longest` may have been seen all the same.
+    const isSeen = typeof links.find((measured) => measured.link === link)?.timeout_ms === 'number'
+    const derived = lacks('answer') ? (isSeen ? [] : ['no-timeout']) : lacks('stall') ? ['partial-timeout'] : []
+    const due = [...(calls[0]?.flags ?? []), ...derived].sort()
     const lacksPause = calls.some(({ retries = {} }) =>
       Object.values(retries).some((pauses) => Array.isArray(pauses) && pauses.every((pause) => pause === 0)),
     )
@@ -130,7 +133,9 @@ export function tabulate(figures: Figure[]): string {
 }
 
 function compareWaits(truth: TrueCall, call: CallTimeouts | undefined, tolerance: Tolerance): Record<string, Verdict> {
-  const kinds = WAIT_KINDS.filter((kind) => waitOf(truth, kind) !== undefined)
+  // A caller that outlasts a stall outlasts a trickle too, so the latter need not be tried.
+  const isImplied = !call?.waits.trickle && outlasts(waitOf(truth, 'stall'), tolerance.longestMs)
+  const kinds = WAIT_KINDS.filter((kind) => waitOf(truth, kind) !== undefined && !(kind === 'trickle' && isImplied))
   return Object.fromEntries(
     kinds.map((kind) => [kind, compareWait(waitOf(truth, kind)!, call?.waits[kind], tolerance)]),
   )
@@ -177,6 +182,7 @@ function compareAttempts(
   const { attempts, cut_short: cutShort } = reaction
   const measured = cutShort ? `${attempts}, ${cutShort}` : String(attempts)
   if (!Array.isArray(retries)) return { truth, measured, isRight: attempts > 2 && cutShort !== undefined }
+  if (cutShort === 'canceled') return { truth, measured, isRight: attempts <= Number(truth) }
   const allMs = retries.reduce((sum: number, pause) => sum + mostOf(pause) + attemptMs, attemptMs)
   const isRight = cutShort ? allMs > longestMs && attempts <= Number(truth) : attempts === Number(truth)
   return { truth, measured, isRight }
@@ -229,7 +235,7 @@ function compareTime(truth: Ms, ms: number, { lateMs }: Tolerance): Verdict {
 const waitOf = ({ waits }: TrueCall, kind: WaitKind) => (typeof waits === 'object' ? waits[kind] : waits)
 const mostOf = (wait: TrueWait): number => (typeof wait === 'string' ? Infinity : Math.max(...[wait].flat()))
 const outlasts = (wait: TrueWait | undefined, longestMs: number): boolean =>
-  wait !== undefined && wait !== 'canceled' && mostOf(wait) >= longestMs
+  wait !== undefined && mostOf(wait) >= longestMs
 const show = (wait: TrueWait): string => (typeof wait === 'string' ? wait : [wait].flat().map(Math.round).join(' to '))
 const same = (truth: string, measured: string): Verdict => ({ truth, measured, isRight: truth === measured })
 const missing = (truth: string): Verdict => same(truth, MISSING)

@@ -147,8 +147,8 @@ mistakes:
   web->outlasting: { waits: 600 }
   outlasting->store: { request: outlasting, waits: 1300, goes_on: { after_caller: true }, flags: [inner-timeout] }
   web->canceling: { waits: 600 }
-  # Its own timeout of 1300 ms never ends a call, because its caller leaves first.
-  canceling->store: { request: canceling, waits: canceled, goes_on: { after_caller: false }, may_flag: [inner-timeout] }
+  # It stops when its caller leaves, so its own timeout shows only if it doesn't learn of that.
+  canceling->store: { request: canceling, waits: 1300, goes_on: { after_caller: false }, may_flag: [inner-timeout] }
   web->tight: { waits: 1000 }
   tight->store:
     request: tight
