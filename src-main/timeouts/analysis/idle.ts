@@ -10,10 +10,11 @@ export const KEPT_FROM_MS = 400
  * one race is enough.
  *
  * @param isPolled the link has calls in the background
+ * @param longestMs a later close is seen only by chance, so it doesn't count
  */
-export function measureIdle(rounds: readonly Round[], link: string, isPolled: boolean): IdleConnections | null {
+export function measureIdle(rounds: readonly Round[], link: string, isPolled: boolean, longestMs: number): IdleConnections | null {
   // A process that exits closes its connections at any age.
-  const seen = rounds.flatMap(({ idle, exits }) => (exits.length > 0 ? [] : idle.filter((one) => one.link === link)))
+  const seen = rounds.flatMap(({ idle, exits }) => (exits.length > 0 ? [] : idle.filter((one) => one.link === link))).map((one) => (one.idleMs > longestMs ? { link, idleMs: longestMs } : one))
   const timesOf = (by: 'caller' | 'server' | undefined): number[] =>
     seen.flatMap(({ closedBy, idleMs }) => (closedBy === by && idleMs >= KEPT_FROM_MS ? Math.round(idleMs) : []))
   // A pool that is full closes its surplus early, so the longest time is the limit.

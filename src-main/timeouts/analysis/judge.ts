@@ -22,7 +22,7 @@ export function judgeTimeouts(plan: Plan, rounds: readonly Round[]): Timeouts {
   const section = plan.timeouts!
   const survey = surveyRounds(section, rounds)
   const wanted = section.links ?? linkNames(plan.cluster)
-  const links = wanted.flatMap((link) => measureLink(link, survey, rounds) ?? [])
+  const links = wanted.flatMap((link) => measureLink(link, survey, rounds, section.longestMs) ?? [])
   const measured = { links, requests: nestCalls(survey, section.requests) }
   const waitsMs = links.flatMap(({ calls, idle }) => [
     ...calls.flatMap(({ waits }) => Object.values(waits).map(({ watched_ms }) => watched_ms)),
@@ -44,7 +44,7 @@ export function judgeTimeouts(plan: Plan, rounds: readonly Round[]): Timeouts {
   }
 }
 
-function measureLink(link: string, survey: Survey, rounds: readonly Round[]): LinkTimeouts | null {
+function measureLink(link: string, survey: Survey, rounds: readonly Round[], longestMs: number): LinkTimeouts | null {
   const targets = survey.targets.filter((target) => target.link === link)
   const calls = targets.map((target) => measureCall(survey, target)).filter(hasFigures)
   const timeoutsMs = calls.flatMap(({ waits }) => (waits.answer ? [waits.answer.ms] : []))
@@ -54,7 +54,7 @@ function measureLink(link: string, survey: Survey, rounds: readonly Round[]): Li
   const idle = measureIdle(
     rounds,
     link,
-    [...survey.background].some((key) => key.startsWith(`${link} `)),
+    [...survey.background].some((key) => key.startsWith(`${link} `)), longestMs,
   )
   return {
     link,

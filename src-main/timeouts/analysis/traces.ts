@@ -14,7 +14,7 @@ export interface TracedCall extends RoundCall {
   parent: TracedCall | null
 }
 
-/** What one sending has caused, up to the end of its fault. */
+/** What one sending has caused, for as long as the lab has watched it. */
 export interface Trace {
   sending: Sending
   /** the user's request, as a call to its service; null = none was sent */
@@ -64,7 +64,7 @@ export function traceRound(
 }
 
 function emptyTrace(sending: Sending, tookMs: number): Trace {
-  const { to, atMs, answer, leftMs, releasedMs } = sending
+  const { to, atMs, answer, leftMs, endMs } = sending
   const ending = leftMs !== undefined ? 'given-up' : answer ? 'answered' : 'open'
   const rootMs = leftMs === undefined ? (answer?.tookMs ?? 0) : leftMs - atMs
   const root: TracedCall = { link: `->${to}`, call: null, atMs, tookMs: rootMs, ending, parent: null }
@@ -73,7 +73,7 @@ function emptyTrace(sending: Sending, tookMs: number): Trace {
     root: to === null ? null : root,
     calls: [],
     hits: [],
-    untilMs: releasedMs ?? tookMs,
+    untilMs: endMs ?? tookMs,
     isMixed: false,
   }
 }
@@ -124,11 +124,10 @@ function markMixed(traces: readonly Trace[], call: RoundCall): void {
   if (traces.length < 2) return
   const isRetry = ({ hits: [first], untilMs }: Trace): boolean =>
     first !== undefined && first.atMs < call.atMs && call.atMs < untilMs && keyOf(first) === keyOf(call)
-  if (!traces.some(isRetry)) return
   for (const trace of traces) trace.isMixed ||= isRetry(trace) || call.hitFor !== undefined
 }
 
-/** Removes what has happened since the fault was ended. */
+/** Removes what has happened since the lab stopped watching. */
 function clipped(trace: Trace): Trace {
   const { root, untilMs } = trace
   const isSeen = ({ atMs }: TracedCall): boolean => atMs < untilMs

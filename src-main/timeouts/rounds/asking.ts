@@ -236,15 +236,17 @@ export class Asking {
     })
   }
 
-  /** Ends the faults that have shown all they can, and returns whether all have. A trickle goes on while others wait. */
+  /** Ends the faults that have shown all they can, and returns whether all have. */
   private async releaseFinished(round: LiveRound, asked: readonly Asked[]): Promise<boolean> {
     const open = asked.filter(
-      ({ index }) => round.sendings[index]!.releasedMs === undefined && round.traces[index]!.hits.length > 0,
+      ({ index }) => round.sendings[index]!.endMs === undefined && round.traces[index]!.hits.length > 0,
     )
     const over = open.filter(({ pending, index }) => isOver(round.traces[index]!, pending.patienceMs))
-    // The end of a call that still waits would set off calls, and these might be taken for those of another request.
-    const isFinished = ({ index }: Asked): boolean => isOver(round.traces[index]!, Infinity)
-    for (const { index } of over.filter(isFinished)) await round.release(index)
+    for (const { index } of over) {
+      // The end of a call that still waits would set off calls, which would use idle connections.
+      if (isOver(round.traces[index]!, Infinity)) await round.release(index)
+      else round.stopWatching(index)
+    }
     return over.length === open.length
   }
 

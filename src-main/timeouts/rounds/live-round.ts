@@ -18,8 +18,6 @@ import { UnreachableLinks } from './unreachable-links'
 const [LOOK_EVERY_MS_MIN, LOOK_EVERY_MS_MAX] = [4, 40]
 /** The user never times out. The lab decides when a request has had no answer. */
 const USER_WAITS_MS = 2 ** 30
-/** A pool needs a moment to notice that its connections are closed. */
-const AFTER_CLOSING_MS = 60
 /** limits the size of a record, and the time of tracing it */
 const CALLS_MAX = 3_000
 
@@ -77,7 +75,7 @@ export class LiveRound implements Disposable {
 
   /** Arms the faults of a question, and sends its request. @param repeats which further attempts are hit */
   async ask(question: Question, request: HeldRequest | null, repeats: HookSetting['repeats']): Promise<number> {
-    const { names, halt } = this.context
+    const { names } = this.context
     const index = this.sendings.length
     names.learn(request?.values ?? [])
     const faults = armedFaults(question, index, repeats, names)
@@ -85,10 +83,7 @@ export class LiveRound implements Disposable {
       index,
       faults.map(({ id }) => id),
     )
-    if (question.kind === 'connect') {
-      await this.unreachable.add(question.target, index)
-      await halt.orAfter(AFTER_CLOSING_MS)
-    }
+    if (question.kind === 'connect') await this.unreachable.add(question.target, index)
     const atMs = this.nowMs()
     await this.watch.arm(faults)
     return this.begin(request, { atMs: request ? this.nowMs() : atMs, question })
@@ -108,14 +103,19 @@ export class LiveRound implements Disposable {
     this.users[index]!.abort()
   }
 
+  /** Ends the time that counts for a sending, but leaves its calls held. */
+  stopWatching(index: number): void {
+    this.sendings[index]!.endMs ??= this.traces[index]?.untilMs ?? this.nowMs()
+  }
+
   /** Ends the faults of a sending, and resets the connections that they hold. A link stays unreachable. */
   async release(index: number): Promise<void> {
-    this.sendings[index]!.releasedMs ??= this.nowMs()
+    this.stopWatching(index)
     await this.watch.disarm(this.armed.get(index)!)
   }
 
   async releaseAll(): Promise<void> {
-    for (const sending of this.sendings) if (sending.question) sending.releasedMs ??= this.nowMs()
+    for (const index of this.armed.keys()) this.stopWatching(index)
     await this.unreachable.restore()
     await this.watch.disarm()
     await this.hideGiveUps(false)

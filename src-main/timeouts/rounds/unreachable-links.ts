@@ -1,4 +1,5 @@
 /** Lets new connections of links hang, and follows the sockets that try to connect. Open connections go on working. */
+import { setTimeout as delay } from 'node:timers/promises'
 import { callLinks, serviceOf } from '@shared/plan/topology/services'
 import type { RoundCall, Target } from '@shared/run/records/round'
 import type { Cluster } from '../../cluster/cluster'
@@ -6,6 +7,8 @@ import { proxyName } from '../../tap/relay/proxy-name'
 
 /** The sockets are looked up so often that the error of a wait stays below this share of it. */
 const ERROR_SHARE = 0.02
+/** A pool needs a moment to notice that its connections are closed. */
+const AFTER_CLOSING_MS = 60
 
 interface HangingLink {
   target: Target
@@ -17,6 +20,7 @@ interface HangingLink {
 
 export class UnreachableLinks {
   private readonly links: HangingLink[] = []
+  private isRestored = false
 
   constructor(
     private readonly cluster: Cluster,
@@ -38,9 +42,12 @@ export class UnreachableLinks {
     this.links.push({ target, hitFor, sockets: new Map(before), lookedMs: this.nowMs() })
     await this.set(target.link, true)
     await this.cluster.relay.tellAll({ type: 'close-idle', link: target.link })
+    // Some pools connect again at once.
+    for (const endMs = this.nowMs() + AFTER_CLOSING_MS; this.nowMs() < endMs; await delay(5)) await this.look()
   }
 
   async look(): Promise<void> {
+    if (this.isRestored) return
     const isDue = ({ sockets, lookedMs }: HangingLink): boolean => {
       const first = [...sockets.values()].find((call) => call !== null)
       return this.nowMs() - lookedMs >= ERROR_SHARE * (lookedMs - (first?.atMs ?? lookedMs))
@@ -49,19 +56,22 @@ export class UnreachableLinks {
   }
 
   async restore(): Promise<void> {
+    this.isRestored = true
     for (const { target } of this.links) await this.set(target.link, false)
   }
 
-  /** A change is dated halfway between the two looks around it. */
+  /** A change is dated halfway between the looks around it, and a look halfway through its time. */
   private async follow(hanging: HangingLink): Promise<void> {
     const { target, hitFor, sockets } = hanging
+    const beganMs = this.nowMs()
     const ids = await this.connecting(target.link)
-    const atMs = (hanging.lookedMs + (hanging.lookedMs = this.nowMs())) / 2
+    const lookedMs = (beganMs + this.nowMs()) / 2
+    const atMs = (hanging.lookedMs + lookedMs) / 2
+    hanging.lookedMs = lookedMs
     for (const id of ids.filter((one) => !sockets.has(one)))
-      sockets.set(id, { link: target.link, call: target.call, atMs: this.nowMs(), tookMs: 0, ending: 'open', hitFor })
+      sockets.set(id, { link: target.link, call: target.call, atMs, tookMs: 0, ending: 'open', hitFor })
     for (const [id, call] of sockets)
-      if (call?.ending === 'open' && !ids.includes(id))
-        Object.assign(call, { ending: 'given-up', tookMs: atMs - call.atMs })
+      if (call?.ending === 'open' && !ids.includes(id)) Object.assign(call, { ending: 'given-up', tookMs: atMs - call.atMs })
   }
 
   private async connecting(link: string): Promise<string[]> {

@@ -41,8 +41,8 @@ export interface Sending {
   question?: Question
   /** no other request was under way, so the fault could hit all calls of its name */
   isAlone?: true
-  /** when the lab ended its fault. What happens afterwards says nothing about the question */
-  releasedMs?: number
+  /** when the lab stopped watching it. What happens afterwards says nothing about the question */
+  endMs?: number
   /** the lab has ended its fault early, to ask again */
   isWithdrawn?: true
   /** while its call was held, the same request without a fault didn't pass */
