@@ -200,7 +200,10 @@ export class Tap {
   }
 
   private idleConnections(): IdleConnection[] {
-    return this.routesOfLinks().flatMap(([link, route]) => route.idleTimesMs().map((idleMs) => ({ link, idleMs })))
+    const atNs = monotonicNs() - this.originNs!
+    return this.routesOfLinks().flatMap(([link, route]) =>
+      route.idleTimesMs().map((idleMs) => ({ link, atNs, idleMs })),
+    )
   }
 
   /** Returns the routes between services, each with its link. */
@@ -252,7 +255,8 @@ export class Tap {
         isTimed: () => this.idle !== null,
         closedIdle: (closedBy, idleMs) => {
           const { link } = address.config
-          if (link !== null && this.originNs !== null) this.idle?.push({ link, idleMs, closedBy })
+          if (link !== null && this.originNs !== null)
+            this.idle?.push({ link, atNs: monotonicNs() - this.originNs, idleMs, closedBy })
         },
         call: (call) => {
           const { link } = address.config

@@ -8,7 +8,15 @@ import type { TimeoutSetting } from '../timeouts/timeouts'
 import { parseDuration } from '../yaml/units'
 import { has } from './capabilities'
 import type { Plan } from './plan'
-import { areAmounts, ISO_DURATION, problemWith, unitsOfTime, variablesOf, withEnv } from './sections/env'
+import {
+  areAmounts,
+  ISO_DURATION,
+  NAME_OF_SWITCH,
+  problemWith,
+  unitsOfTime,
+  variablesOf,
+  withEnv,
+} from './sections/env'
 
 /** A description with the plan that runs it. */
 export interface PlannedSystem {
@@ -19,6 +27,9 @@ export interface PlannedSystem {
 const [TOLERANCE, TOLERANCE_MS] = [0.05, 30]
 /** `TIMEOUT=5` doesn't mean 5 ms, and 0 means that there is none. */
 const SHORTEST_MS = 10
+/** A smaller number under a name that says nothing may be a switch or a level. */
+const UNNAMED_MIN = 100
+const NAME_OF_ID = /(?:^|_)(?:P?[UG]?ID|PORT|DB|VERSION|CODE|STATUS|MODE|MASK)(?:$|_)/i
 /** Two timeouts that differ by this share of the longer one can be told apart. */
 const DISTINCT = 0.2
 /** the values to try, shortest first */
@@ -109,10 +120,18 @@ const areDistinct = (aMs: number, bMs: number): boolean => Math.abs(aMs - bMs) >
 /** Returns the times in ms that a value can stand for; none if it is not a time, or not safe to change. */
 function timesOf(name: string, value: string): number[] {
   const [, , amount, unit] = ONE_AMOUNT.exec(value) ?? []
-  if (amount === undefined || !areAmounts(name, [value])) return []
-  if (unit === '') return unitsOfTime(name).map((unitMs) => Number((Number(amount) * unitMs).toPrecision(12)))
+  if (amount === undefined) return []
+  if (unit === '') return unitsOf(name, value).map((unitMs) => Number((Number(amount) * unitMs).toPrecision(12)))
+  if (!areAmounts(name, [value])) return []
   const time = parseDuration(ISO_DURATION.test(value) ? `${amount}${unit!.toLowerCase()}` : value)
   return time.ok ? [time.value] : []
+}
+
+/** Returns the units in ms that a bare number may have. The name is only a hint, because a restart decides. */
+function unitsOf(name: string, value: string): number[] {
+  if (areAmounts(name, [value])) return unitsOfTime(name)
+  if (NAME_OF_SWITCH.test(name) || NAME_OF_ID.test(name)) return []
+  return /timeout|deadline/i.test(name) ? [1, 1_000] : Number(value) >= UNNAMED_MIN ? [1] : []
 }
 
 /** Whether the description and its parts allow these values together. No rule applies to variables. */

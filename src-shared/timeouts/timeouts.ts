@@ -140,6 +140,8 @@ export interface IdleConnections {
   closed_by: 'caller' | 'server' | 'neither' | 'not-kept' | 'never-idle'
   /** null for `not-kept` and `never-idle` */
   after_ms: number | null
+  /** shortly before the server closes a connection, the caller no longer uses it, so there is no race */
+  is_discarded?: true
 }
 
 /** A variable of a service, or a setting of its description, whose value may be a timeout. */

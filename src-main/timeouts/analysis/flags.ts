@@ -106,7 +106,9 @@ const RULES: Record<TimeoutFlagKind, (subject: Subject) => Found> = {
   },
 
   'idle-race'({ link: { link, idle }, caller }) {
-    return idle?.closed_by === 'server' ? { sentence: say.idleRace(caller, calleeOf(link), idle.after_ms!) } : null
+    return idle?.closed_by === 'server' && !idle.is_discarded
+      ? { sentence: say.idleRace(caller, calleeOf(link), idle.after_ms!) }
+      : null
   },
 }
 

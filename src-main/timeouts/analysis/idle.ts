@@ -1,29 +1,65 @@
 /** Finds out who closes the idle connections of a link. */
-import type { Round } from '@shared/run/records/round'
+import type { Round, RoundIdle } from '@shared/run/records/round'
 import type { IdleConnections } from '@shared/timeouts/timeouts'
+import { endOf } from './traces'
+import { AT_ONCE_MS, isLonger } from './waits'
 
 /** A connection that is closed sooner after its last call was not meant to be used again. */
-export const KEPT_FROM_MS = 400
+const KEPT_FROM_MS = 400
 
 /**
  * Returns null if nothing was seen. A server's close counts even if the caller closes other connections first, because
  * one race is enough.
  *
- * @param isPolled the link has calls in the background
  * @param longestMs a later close is seen only by chance, so it doesn't count
  */
-export function measureIdle(rounds: readonly Round[], link: string, isPolled: boolean, longestMs: number): IdleConnections | null {
+export function measureIdle(rounds: readonly Round[], link: string, longestMs: number): IdleConnections | null {
   // A process that exits closes its connections at any age.
-  const seen = rounds.flatMap(({ idle, exits }) => (exits.length > 0 ? [] : idle.filter((one) => one.link === link))).map((one) => (one.idleMs > longestMs ? { link, idleMs: longestMs } : one))
-  const timesOf = (by: 'caller' | 'server' | undefined): number[] =>
-    seen.flatMap(({ closedBy, idleMs }) => (closedBy === by && idleMs >= KEPT_FROM_MS ? Math.round(idleMs) : []))
+  const calm = rounds.filter(({ exits }) => exits.length === 0)
+  const seen = calm.flatMap((round) =>
+    round.idle.filter((one) => one.link === link).map((one) => asIdle(one, round, longestMs)),
+  )
   // A pool that is full closes its surplus early, so the longest time is the limit.
-  for (const side of ['server', 'caller'] as const)
-    if (timesOf(side).length > 0) return { closed_by: side, after_ms: Math.max(...timesOf(side)) }
-  const openMs = Math.max(0, ...timesOf(undefined))
-  const isKept = seen.some(({ closedBy }) => closedBy === undefined)
-  if (openMs === 0 && seen.some(({ closedBy }) => closedBy !== undefined))
-    return { closed_by: 'not-kept', after_ms: null }
-  if (isKept && isPolled) return { closed_by: 'never-idle', after_ms: null }
-  return openMs > 0 ? { closed_by: 'neither', after_ms: openMs } : null
+  const longestOf = (by: RoundIdle['closedBy']): number =>
+    Math.max(0, ...seen.flatMap(({ closedBy, idleMs }) => (closedBy === by && idleMs >= KEPT_FROM_MS ? idleMs : [])))
+  const [serverMs, callerMs, openMs] = [longestOf('server'), longestOf('caller'), longestOf(undefined)]
+  if (serverMs > 0) {
+    const isDiscarded = calm.some((round) => discards(round, link, serverMs))
+    return { closed_by: 'server', after_ms: serverMs, ...(isDiscarded && { is_discarded: true }) }
+  }
+  if (callerMs > 0) return { closed_by: 'caller', after_ms: callerMs }
+  if (isLonger(longestMs, openMs) && rounds.some((round) => isKeptBusy(round, link)))
+    return { closed_by: 'never-idle', after_ms: null }
+  if (openMs > 0) return { closed_by: 'neither', after_ms: openMs }
+  const used = rounds.flatMap(({ purpose, calls }) =>
+    purpose === 'usual' ? calls.filter((call) => call.link === link) : [],
+  )
+  const hasNewConnections = new Set(used.map(({ connection }) => connection)).size > 1
+  return hasNewConnections && seen.every(({ closedBy }) => closedBy) ? { closed_by: 'not-kept', after_ms: null } : null
+}
+
+/** A caller that closes a connection when it makes or ends a call has not done so because of its age alone. */
+function asIdle(seen: RoundIdle, { calls }: Round, longestMs: number): RoundIdle {
+  const { link, atMs, idleMs, closedBy } = seen
+  const isNear = (ms: number): boolean => Math.abs(ms - atMs) <= AT_ONCE_MS
+  const isSetOff =
+    closedBy === 'caller' &&
+    idleMs >= KEPT_FROM_MS &&
+    calls.some((call) => call.link === link && [call.atMs, endOf(call)].some(isNear))
+  return isSetOff || idleMs > longestMs ? { link, atMs, idleMs: Math.min(idleMs, longestMs) } : seen
+}
+
+/** Whether calls that no fault has hit go on long after the last request of a round. */
+export const isKeptBusy = ({ calls, sendings }: Pick<Round, 'calls' | 'sendings'>, link: string): boolean =>
+  calls.filter((call) => call.link === link && call.isBackground && call.atMs > (sendings.at(-1)?.atMs ?? Infinity))
+    .length > 1
+
+/** Whether the caller has opened a new connection, although one that the server had not closed yet was left. */
+function discards({ purpose, calls, idle }: Round, link: string, serverMs: number): boolean {
+  const own = calls.filter((call) => call.link === link)
+  const index = own.findIndex((call, at) => at > 0 && call.atMs - endOf(own[at - 1]!) > serverMs / 2)
+  if (purpose !== 'reuse' || index < 0) return false
+  const { atMs, connection } = own[index]!
+  const wasClosed = idle.some((one) => one.link === link && one.closedBy === 'server' && one.atMs < atMs + AT_ONCE_MS)
+  return !wasClosed && own.slice(0, index).every((earlier) => earlier.connection! < connection!)
 }

@@ -51,11 +51,7 @@ function measureLink(link: string, survey: Survey, rounds: readonly Round[], lon
   if (timeoutsMs.length === 0) return null
   const mostAfter = (kind: keyof CallTimeouts['after']): number | null =>
     Math.max(0, ...calls.map(({ after }) => after[kind]?.attempts ?? 0)) || null
-  const idle = measureIdle(
-    rounds,
-    link,
-    [...survey.background].some((key) => key.startsWith(`${link} `)), longestMs,
-  )
+  const idle = measureIdle(rounds, link, longestMs)
   return {
     link,
     protocol: targets[0]!.protocol ?? null,

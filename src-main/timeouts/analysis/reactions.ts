@@ -22,6 +22,8 @@ export interface Usual {
   answer: SeenAnswer | null
   /** of its calls, and of those in the background */
   keys: ReadonlySet<string>
+  /** of those among them that only its first sending has made */
+  cachedKeys: ReadonlySet<string>
 }
 
 /** Returns the attempts that the caller has made for the first call that it got. Outer retries begin further chains. */
@@ -84,7 +86,10 @@ export function fallbacksIn({ calls, hits: [first] }: Trace, usual: Usual): Trac
   if (!first) return []
   const known = new Set(calls.filter(({ atMs }) => atMs <= first.atMs).map(keyOf))
   const isWork = ({ kind }: TracedCall): boolean => kind !== 'housekeeping' && kind !== 'transaction'
-  return calls.filter((call) => isWork(call) && !known.has(keyOf(call)) && !usual.keys.has(keyOf(call)))
+  // The origin behind a cache is called at first, and again if the cache fails.
+  const isOfCache = (key: string): boolean => traitsOf(first.protocol).dataIn === 'keys' && usual.cachedKeys.has(key)
+  const isNew = (key: string): boolean => !known.has(key) && (!usual.keys.has(key) || isOfCache(key))
+  return calls.filter((call) => isWork(call) && isNew(keyOf(call)))
 }
 
 /** @param isCanceling the caller is known to stop when its own caller leaves */

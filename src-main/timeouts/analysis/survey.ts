@@ -1,5 +1,6 @@
 /** Sums up the rounds so far: what the system does by itself, what each request does, and which calls are measured. */
 import { traitsOf } from '@shared/protocols/protocols'
+import { isNamedAsCheck } from '@shared/run/figures/health-checks'
 import type { Round, RoundCall, Target } from '@shared/run/records/round'
 import { median } from '@shared/stats/quantiles'
 import type { TimeoutsSection } from '@shared/timeouts/settings'
@@ -59,10 +60,11 @@ export function surveyRounds(section: TimeoutsSection, rounds: readonly Round[])
     ...seen.filter((one) => isListed(one) && !one.isCached).toSorted((a, b) => a.before.length - b.before.length),
     ...asked.flatMap((trace) => targetsBehind(trace, requests.get(trace.sending.request!))),
   ]
-  const others = [seen.filter((one) => isListed(one) && one.isCached), seen.filter((one) => !isListed(one))]
+  const polls = backgroundTargets([...idle, ...slow])
+  const isRoute = ({ protocol, call }: Target): boolean => traitsOf(protocol).callsApplication && !isNamedAsCheck(call!)
   const chosen = chooseTargets(
-    [...candidates, ...others[0]!],
-    [...others[1]!, ...backgroundTargets([...idle, ...slow])],
+    [...candidates, ...seen.filter((one) => isListed(one) && one.isCached), ...polls.filter(isRoute)],
+    [...seen.filter((one) => !isListed(one)), ...polls],
   )
   return { background, requests, asked, ...chosen }
 }
@@ -78,7 +80,15 @@ function usualRequest(sent: readonly Trace[], background: ReadonlySet<string>): 
   const works = last?.outcome === 'ok'
   const traces = works ? sent.filter(({ sending }) => sending.answer?.outcome === 'ok') : []
   const keys = new Set([...background, ...traces.flatMap(({ calls }) => calls.map(keyOf))])
-  return { traces, answer: works ? last : null, keys, error: works || !last ? null : (last.error ?? last.outcome) }
+  const later = new Set(traces.slice(1).flatMap(({ calls }) => calls.map(keyOf)))
+  const cachedKeys = new Set([...keys].filter((key) => !later.has(key) && !background.has(key)))
+  return {
+    traces,
+    answer: works ? last : null,
+    keys,
+    cachedKeys,
+    error: works || !last ? null : (last.error ?? last.outcome),
+  }
 }
 
 /** The first sending may fill caches and open connections, so the later ones say what is usual. */

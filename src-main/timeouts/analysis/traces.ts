@@ -60,7 +60,7 @@ export function traceRound(
     else add(owner, call)
     markMixed([...new Set([...working, ...(owner ? [owner] : [])])], call)
   }
-  return { traces: traces.map(clipped), unowned }
+  return { traces: traces.map((trace) => clipped(dated(trace))), unowned }
 }
 
 function emptyTrace(sending: Sending, tookMs: number): Trace {
@@ -125,6 +125,25 @@ function markMixed(traces: readonly Trace[], call: RoundCall): void {
   const isRetry = ({ hits: [first], untilMs }: Trace): boolean =>
     first !== undefined && first.atMs < call.atMs && call.atMs < untilMs && keyOf(first) === keyOf(call)
   for (const trace of traces) trace.isMixed ||= isRetry(trace) || call.hitFor !== undefined
+}
+
+/**
+ * Dates the attempts to connect, which were only looked up now and then. A caller connects when it has got a call or an
+ * answer, and goes on when it gives up. The taps know these times exactly.
+ */
+function dated(trace: Trace): Trace {
+  const { root, calls } = trace
+  const tapped = [...(root ? [root] : []), ...calls].filter(({ polled }) => !polled)
+  const eventsMs = tapped.flatMap((call) => [call.atMs, endOf(call)])
+  for (const call of calls.filter(({ polled }) => polled)) {
+    const { afterMs, lastSeenMs } = call.polled!
+    const between = (fromMs: number, toMs: number): number[] => eventsMs.filter((ms) => ms >= fromMs && ms <= toMs)
+    const [before, after] = [between(afterMs, call.atMs), between(lastSeenMs, endOf(call))]
+    const atMs = before.length > 0 ? Math.max(...before) : (afterMs + call.atMs) / 2
+    const endMs = after.length > 0 ? Math.min(...after) : (lastSeenMs + endOf(call)) / 2
+    Object.assign(call, { atMs, tookMs: call.ending === 'open' ? 0 : Math.max(0, endMs - atMs) })
+  }
+  return trace
 }
 
 /** Removes what has happened since the lab stopped watching. */

@@ -2,13 +2,15 @@
  * Asks questions in rounds. Long waits overlap: as soon as one request's call is held, the next request is sent. A
  * question that has got in the way of another one is asked again, alone if need be.
  */
+import { callerOf } from '@shared/call-by-call/settings'
 import { traitsOf } from '@shared/protocols/protocols'
 import type { Question, Target } from '@shared/run/records/round'
 import { isFailure } from '@shared/vocabulary/timeouts'
 import type { HeldRequest } from '../../load/named/sender'
 import { isSpoiled } from '../analysis/calls'
+import { isKeptBusy } from '../analysis/idle'
 import { isOver, isWhole, QUIET_MS } from '../analysis/reactions'
-import { endOf, keyOf, LATE_WITHIN_MS, type Trace } from '../analysis/traces'
+import { endOf, keyOf, LATE_WITHIN_MS, type Trace, type TracedCall } from '../analysis/traces'
 import { AT_ONCE_MS, isLonger, readWait, wentOnAfterMs } from '../analysis/waits'
 import type { Bench } from './bench'
 import type { LiveRound } from './live-round'
@@ -132,7 +134,8 @@ export class Asking {
         continue
       }
       const request = target.request === null ? null : requests.get(target.request)!.shift()
-      const areOthersHeld = asked.some(({ index }) => round.traces[index]!.hits.at(-1)?.ending === 'open')
+      const held = asked.flatMap(({ index }) => round.traces[index]!.hits.filter(({ ending }) => ending === 'open'))
+      const areOthersHeld = held.length > 0
       const index = request === undefined ? null : await this.launch(round, pending, request)
       const trace = index === null ? null : round.traces[index]
       if (index === null || !trace) {
@@ -141,7 +144,7 @@ export class Asking {
       }
       const isHit = trace.hits.length > 0
       const control = isHit && needsControl(pending) ? requests.get(target.request!)!.shift() : undefined
-      const isInTheWay = control !== undefined && !(await this.passes(round, control, index, areOthersHeld))
+      const isInTheWay = control !== undefined && !(await this.passes(round, control, index, held))
       if (round.exits.length > 0 || (isHit && !isInTheWay)) {
         asked.push({ pending, index })
         await this.releaseFinished(round, asked)
@@ -194,7 +197,7 @@ export class Asking {
     round: LiveRound,
     request: HeldRequest,
     heldIndex: number,
-    areOthersHeld: boolean,
+    others: readonly TracedCall[],
   ): Promise<boolean> {
     const index = round.send(request)
     await round.until(() => round.traces[index]!.root!.ending !== 'open', this.blockedAfterMs(request.name))
@@ -204,7 +207,8 @@ export class Asking {
     const waitedMs = Math.min(endOf(root!), endOf(hits[0]!), untilMs) - sending.atMs
     const hasOutlasted = endOf(root!) >= endOf(hits[0]!) && waitedMs > 2 * AT_ONCE_MS + this.usualMs(request.name)
     const isBehind = calls.some(({ isWithheld, link }) => isWithheld && link === hits[0]!.link)
-    if (isBehind || (hasOutlasted && !areOthersHeld)) round.sendings[heldIndex]!.blocksOthers = true
+    if (isBehind || (hasOutlasted && !others.some(({ link }) => callerOf(link) === callerOf(hits[0]!.link))))
+      round.sendings[heldIndex]!.blocksOthers = true
     return hits.at(-1)!.ending !== 'open' || (sending.answer?.outcome === 'ok' && !isBehind)
   }
 
@@ -219,10 +223,9 @@ export class Asking {
 
   /** A process that exits ends the round, because it has closed all its calls. */
   private async untilOver(round: LiveRound, asked: readonly Asked[], watchesIdle: boolean): Promise<void> {
-    const { section, survey } = this.bench
-    const polled = new Set(Array.from(survey.background, (key) => key.split(' ')[0]))
+    const { section } = this.bench
     const idleUntilMs = round.nowMs() + 2 * section.longestMs
-    const isWatched = (link: string): boolean => !polled.has(link) && (section.links?.includes(link) ?? true)
+    const isWatched = (link: string): boolean => (section.links?.includes(link) ?? true) && !isKeptBusy(round, link)
     const isIdleOver = (): boolean => {
       const open = round.idle.filter(({ link, closedBy }) => closedBy === undefined && isWatched(link))
       const byLink = [...Map.groupBy(open, ({ link }) => link).values()]

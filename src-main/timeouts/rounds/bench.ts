@@ -12,7 +12,7 @@ import { withoutSecrets } from '../../lab/processes/logs'
 import type { HeldRequest, NamedSender } from '../../load/named/sender'
 import { QUIET_MS } from '../analysis/reactions'
 import { type Survey, surveyRounds } from '../analysis/survey'
-import { keyOf, LATE_WITHIN_MS, type Trace } from '../analysis/traces'
+import { keyOf, LATE_WITHIN_MS, lastEventMs, type Trace } from '../analysis/traces'
 import { LiveRound, type RoundContext } from './live-round'
 
 const say = message.timeouts.run
@@ -42,8 +42,8 @@ export class Bench implements RoundContext {
   readonly names: CallNames
   /** the requests that have stopped working, so that nothing more is asked with them */
   readonly broken = new Set<string>()
+  readonly rounds: Round[] = []
   private readonly sender: NamedSender
-  private readonly rounds: Round[] = []
   private savedCount = 0
   private surveyed: Survey | null = null
   private background: ReadonlySet<string> = new Set()
@@ -118,6 +118,21 @@ export class Bench implements RoundContext {
       if (!trace.sending.answer) return
       expected = trace.calls.map(keyOf)
     }
+  }
+
+  /** Sends requests without a fault, and sends them again when their connections have been idle for a time. */
+  async sendTwice(names: readonly string[], idleMs: number): Promise<void> {
+    const requests: (HeldRequest | null)[] = []
+    for (const name of [...names, ...names]) requests.push(await this.prepare(name))
+    using round = await this.open('reuse')
+    for (const [at, request] of requests.entries()) {
+      const first = round.traces[at - names.length]
+      if (first) await this.halt.orAfter(lastEventMs(first) + idleMs - round.nowMs())
+      if (!request) return
+      const index = round.send(request)
+      await round.until(() => round.traces[index]!.root!.ending !== 'open', ANSWER_WITHIN_MS)
+    }
+    this.keep(round)
   }
 
   /** Returns a request that is ready to be sent; null = one that it needs fails. */

@@ -2,8 +2,8 @@
 import type { HookSetting } from '@shared/plan/faults/call-hook'
 import type { Plan } from '@shared/plan/plan'
 import { serviceOf } from '@shared/plan/topology/services'
-import type { IdleConnection, LinkCall } from '@shared/run/records/calls'
-import type { Question, Round, RoundCall, Sending } from '@shared/run/records/round'
+import type { LinkCall } from '@shared/run/records/calls'
+import type { Question, Round, RoundCall, RoundIdle, Sending } from '@shared/run/records/round'
 import type { CallNames } from '../../call-by-call/attempts/call-names'
 import type { Waiting } from '../../call-by-call/attempts/nodes'
 import { rounded } from '../../call-by-call/attempts/seen-calls'
@@ -30,11 +30,11 @@ export interface RoundContext {
 
 export class LiveRound implements Disposable {
   readonly sendings: Sending[] = []
-  /** These three are as of the last look. */
+  /** These four are as of the last look. */
   traces: Trace[] = []
-  idle: IdleConnection[] = []
+  calls: RoundCall[] = []
+  idle: RoundIdle[] = []
   exits: Round['exits'] = []
-  private calls: RoundCall[] = []
   private readonly users: AbortController[] = []
   /** by sending: the ids of its faults */
   private readonly armed = new Map<number, string[]>()
@@ -127,7 +127,7 @@ export class LiveRound implements Disposable {
 
   /** the time since a request last began or ended a call */
   get silenceMs(): number {
-    const endsMs = this.calls.flatMap((call) => (this.background.has(keyOf(call)) ? [] : call.atMs + call.tookMs))
+    const endsMs = this.calls.flatMap((call) => (call.isBackground ? [] : call.atMs + call.tookMs))
     const lastMs = Math.max(0, ...endsMs, ...this.traces.map((trace) => lastEventMs(trace)))
     return this.nowMs() - lastMs
   }
@@ -181,7 +181,11 @@ export class LiveRound implements Disposable {
     const all = [...seen.map((call) => this.roundCall(call)), ...this.unreachable.calls]
     this.calls = this.withoutSurplus(all).sort((a, b) => a.atMs - b.atMs)
     this.traces = traceRound({ sendings, calls: this.calls, tookMs }, this.background).traces
-    this.idle = idle.map((one) => ({ ...one, idleMs: Math.round(one.idleMs) }))
+    this.idle = idle.map(({ atNs, ...one }) => ({
+      ...one,
+      atMs: rounded(atNs - this.openedNs),
+      idleMs: Math.round(one.idleMs),
+    }))
     this.exits = cluster.nodes.flatMap(({ id, lives }) =>
       lives.endsSince(this.openedNs).map(({ exitedNs }) => ({
         service: serviceOf(cluster.settings, id)!.name,
@@ -192,9 +196,11 @@ export class LiveRound implements Disposable {
 
   private roundCall({ atNs, request, fault, ...facts }: LinkCall): RoundCall {
     const [index, before] = fault?.split('.') ?? []
+    const call = request === undefined ? null : this.context.names.of(request)
     return {
       ...facts,
-      call: request === undefined ? null : this.context.names.of(request),
+      call,
+      ...(this.background.has(keyOf({ link: facts.link, call })) && { isBackground: true }),
       atMs: rounded(atNs - this.openedNs),
       ...(index !== undefined && atNs >= this.openedNs && { hitFor: Number(index) }),
       ...(before !== undefined && { isBefore: true }),
@@ -204,6 +210,6 @@ export class LiveRound implements Disposable {
   /** Calls in the background are the first to go. */
   private withoutSurplus(calls: RoundCall[]): RoundCall[] {
     if (calls.length <= CALLS_MAX) return calls
-    return calls.filter((call) => call.hitFor !== undefined || !this.background.has(keyOf(call))).slice(0, CALLS_MAX)
+    return calls.filter((call) => call.hitFor !== undefined || !call.isBackground).slice(0, CALLS_MAX)
   }
 }

@@ -9,8 +9,9 @@ import type { QuestionKind } from '@shared/vocabulary/timeouts'
 import { giveValues } from '../../cluster/new-values'
 import { platform } from '../../lab/platform'
 import { answersTo, measureCall } from '../analysis/calls'
+import { measureIdle } from '../analysis/idle'
 import { keyOf } from '../analysis/traces'
-import { AT_ONCE_MS } from '../analysis/waits'
+import { AT_ONCE_MS, isLonger, TOLERANCE } from '../analysis/waits'
 import { Asking, type Pending } from './asking'
 import type { Bench } from './bench'
 import { faultFor } from './faults'
@@ -53,6 +54,7 @@ export class Measurement {
       await this.learn()
       await this.askAboutFailures()
       await this.askAboutSilence()
+      await this.askAboutReuse()
       await this.askAboutLeaving()
       await this.askAboutOtherWaits()
       await this.proveSettings()
@@ -86,6 +88,8 @@ export class Measurement {
     }
     for (let target; !bench.isOver && (target = nextTarget());) {
       done.add(keyOf(target))
+      // Some callers repeat a call only if it has failed on a connection that they have used before.
+      if (!target.isCached) await bench.recover([target])
       for (const kind of ['reset', 'error', 'throttled'] as const) {
         if (!faultFor(kind, target.protocol)) continue
         bench.listener.step(say.failing(message.timeouts.callOn(target.call, target.link), kind))
@@ -107,6 +111,25 @@ export class Measurement {
     }))
     this.bench.listener.step(say.holding(questions.length, this.bench.section.longestMs))
     await this.asking.askAll(inSafeOrder(questions), true)
+  }
+
+  /** A server that closes first is no danger if its caller discards the connection when it next needs one. */
+  private async askAboutReuse(): Promise<void> {
+    const { bench } = this
+    const direct = this.timed().flatMap(({ target }) =>
+      target.request === null || target.isCached || target.behind[0] ? [] : target,
+    )
+    let raced = [...Map.groupBy(direct, ({ link }) => link)].flatMap(([link, [target]]) => {
+      const idle = measureIdle(bench.rounds, link, bench.section.longestMs)
+      return idle?.closed_by === 'server' ? { request: target!.request!, afterMs: idle.after_ms! } : []
+    })
+    while (raced.length > 0 && !bench.isOver) {
+      const afterMs = Math.min(...raced.map((one) => one.afterMs))
+      const alike = raced.filter((one) => !isLonger(one.afterMs, afterMs))
+      bench.listener.step(say.reusing(afterMs))
+      await bench.sendTwice([...new Set(alike.map(({ request }) => request))], afterMs * (1 - TOLERANCE) - AT_ONCE_MS)
+      raced = raced.filter((one) => !alike.includes(one))
+    }
   }
 
   private async askAboutLeaving(): Promise<void> {
@@ -217,11 +240,13 @@ export class Measurement {
 
   private pending({ target, call }: Measured, kind: QuestionKind): Pending {
     const reactions = Object.values(call.after)
+    // A store blocks others through the connection that they share, which an attempt to connect doesn't have yet.
+    const isBlocking = call.blocks_others === true && (kind !== 'connect' || isByRoute(target))
     return {
       question: { kind, target },
       patienceMs: this.bench.section.longestMs,
       // If a caller leaves its connections open, only the time of its answer shows its timeout. No other fault may delay that.
-      isAlone: call.blocks_others === true || call.waits.answer?.seen === 'went-on',
+      isAlone: isBlocking || call.waits.answer?.seen === 'went-on',
       isRetried: reactions.some(({ attempts, total }) => attempts! > 1 || total! > 1),
       pauseMs: call.after.reset?.pauses_ms[0] ?? 0,
     }

@@ -15,6 +15,7 @@ interface HangingLink {
   hitFor: number
   /** by the id of each socket; null = it was connecting before */
   sockets: Map<string, RoundCall | null>
+  /** when the last look began */
   lookedMs: number
 }
 
@@ -60,18 +61,19 @@ export class UnreachableLinks {
     for (const { target } of this.links) await this.set(target.link, false)
   }
 
-  /** A change is dated halfway between the looks around it, and a look halfway through its time. */
   private async follow(hanging: HangingLink): Promise<void> {
-    const { target, hitFor, sockets } = hanging
-    const beganMs = this.nowMs()
+    const { target, hitFor, sockets, lookedMs: afterMs } = hanging
+    const lastSeenMs = (hanging.lookedMs = this.nowMs())
     const ids = await this.connecting(target.link)
-    const lookedMs = (beganMs + this.nowMs()) / 2
-    const atMs = (hanging.lookedMs + lookedMs) / 2
-    hanging.lookedMs = lookedMs
+    const atMs = this.nowMs()
+    const { link, call } = target
     for (const id of ids.filter((one) => !sockets.has(one)))
-      sockets.set(id, { link: target.link, call: target.call, atMs, tookMs: 0, ending: 'open', hitFor })
-    for (const [id, call] of sockets)
-      if (call?.ending === 'open' && !ids.includes(id)) Object.assign(call, { ending: 'given-up', tookMs: atMs - call.atMs })
+      sockets.set(id, { link, call, atMs, tookMs: 0, ending: 'open', hitFor, polled: { afterMs, lastSeenMs } })
+    for (const [id, socket] of sockets) {
+      if (socket?.ending !== 'open') continue
+      if (ids.includes(id)) socket.polled = { ...socket.polled!, lastSeenMs }
+      else Object.assign(socket, { ending: 'given-up', tookMs: atMs - socket.atMs })
+    }
   }
 
   private async connecting(link: string): Promise<string[]> {

@@ -35,6 +35,8 @@ export const timeouts = {
     failing: (call: string, kind: FailureKind) => `${call}, ${after[kind]}`,
     holding: (calls: number, longestMs: number) =>
       `holding ${plural(calls, 'call')} and leaving connections idle, for up to ${duration(longestMs)}`,
+    reusing: (afterMs: number) =>
+      `calling again just before a server closes an idle connection, after ${duration(afterMs)}`,
     leaving: 'letting users leave while their calls wait',
     stalling: (longestMs: number) => `stalling answers and new connections, for up to ${duration(longestMs)}`,
     proving: (names: readonly string[]) => `restarting with other values of ${listed(names)}`,

@@ -35,6 +35,7 @@ export const timeouts: typeof en.timeouts = {
   run: {
     failing: (call, kind) => `${call}，${after[kind]}`,
     holding: (calls, longestMs) => `挂起 ${calls} 个调用并让连接保持空闲，最长 ${duration(longestMs)}`,
+    reusing: (afterMs) => `在服务端于 ${duration(afterMs)} 后关闭空闲连接之前再次调用`,
     leaving: '在调用等待期间让用户离开',
     stalling: (longestMs) => `让响应和新连接停滞，最长 ${duration(longestMs)}`,
     proving: (names) => `用 ${listed(names)} 的其他值重启`,

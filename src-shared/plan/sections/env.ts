@@ -40,7 +40,7 @@ const AMOUNT_WORDS = [
 ]
 const NAME_OF_AMOUNT = new RegExp(`(?:^|_)(?:${AMOUNT_WORDS.join('|')})$`, 'i')
 /** as in `DISABLE_RATE_LIMIT` */
-const NAME_OF_SWITCH = /(?:^|_)(?:ENABLE|DISABLE|USE|SKIP|IGNORE|ALLOW|NO)_/i
+export const NAME_OF_SWITCH = /(?:^|_)(?:ENABLE|DISABLE|USE|SKIP|IGNORE|ALLOW|NO)_/i
 
 export const entriesOf = (env: PlanEnv = {}): [service: string, name: string, value: string][] =>
   Object.entries(env).flatMap(([service, own]) =>

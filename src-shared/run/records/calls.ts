@@ -100,6 +100,8 @@ export type Side = 'caller' | 'server'
 /** A connection of a link on which no call waits. */
 export interface IdleConnection {
   link: string
+  /** when it was closed, or was seen to be open */
+  atNs: number
   /** since its last data */
   idleMs: number
   /** absent = it is still open */

@@ -13,8 +13,9 @@ export interface Round {
    * - `idle`: no request is sent, to learn what the system does by itself.
    * - `usual`: a request is sent without a fault, to learn its calls.
    * - `aside`: it prepares a round, or checks that the system works again.
+   * - `reuse`: requests are sent twice, the second time just before a server would close their idle connections.
    */
-  purpose: 'idle' | 'usual' | 'aside' | 'questions'
+  purpose: 'idle' | 'usual' | 'aside' | 'reuse' | 'questions'
   /** since the run's origin */
   atNs: number
   tookMs: number
@@ -22,7 +23,7 @@ export interface Round {
   /** in the order in which they began */
   calls: RoundCall[]
   /** the connections that were closed while idle, and those that were idle at the end */
-  idle: IdleConnection[]
+  idle: RoundIdle[]
   /** the services of which a process has ended by itself */
   exits: { service: string; atMs: number }[]
 }
@@ -90,4 +91,12 @@ export interface RoundCall extends CallOnLink, Omit<LinkCall, 'atNs' | 'request'
   hitFor?: number
   /** that fault only leads to a fallback */
   isBefore?: true
+  /** the system also makes it by itself, as far as that was known then */
+  isBackground?: true
+  /** Attempts to connect are looked up now and then. This one began after `afterMs`, and lasted until `lastSeenMs` at least */
+  polled?: { afterMs: number; lastSeenMs: number }
+}
+
+export interface RoundIdle extends Omit<IdleConnection, 'atNs'> {
+  atMs: number
 }
