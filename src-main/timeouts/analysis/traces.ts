@@ -150,6 +150,7 @@ function dated(trace: Trace): Trace {
 function clipped(trace: Trace): Trace {
   const { root, untilMs } = trace
   const isSeen = ({ atMs }: TracedCall): boolean => atMs < untilMs
-  for (const call of [...(root ? [root] : []), ...trace.calls]) if (endOf(call) > untilMs) call.ending = 'open'
+  const hasOutlasted = (call: TracedCall): boolean => (call.polled?.lastSeenMs ?? endOf(call)) > untilMs
+  for (const call of [...(root ? [root] : []), ...trace.calls]) if (hasOutlasted(call)) call.ending = 'open'
   return { ...trace, calls: trace.calls.filter(isSeen), hits: trace.hits.filter(isSeen) }
 }

@@ -7,8 +7,8 @@ import { proxyName } from '../../tap/relay/proxy-name'
 
 /** The sockets are looked up so often that the error of a wait stays below this share of it. */
 const ERROR_SHARE = 0.02
-/** A pool needs a moment to notice that its connections are closed. */
-const AFTER_CLOSING_MS = 60
+/** A pool needs a moment to notice that its connections are closed. ioredis connects again after 50 ms. */
+const AFTER_CLOSING_MS = 120
 
 interface HangingLink {
   target: Target
