@@ -25,12 +25,18 @@ export const reportOptions = exportOptions(reportFormatNames)
 
 type Options = Permissions & OptionValues<typeof reportOptions> & { out: string | undefined; verbose: boolean }
 
+/** What `--json` prints, and the exit code. */
+export interface Conclusion {
+  document: object
+  exit: number
+}
+
 interface SingleRun {
   text: string
   plan: Plan
   seed: number
-  /** Returns what `--json` prints, and the exit code; absent = the report, and the code of its verdict. */
-  conclude?(this: void, report: Report): { document: object; exit: number }
+  /** absent = the report, and the code of its verdict. */
+  conclude?(this: void, report: Report): Conclusion
 }
 
 /**

@@ -1,6 +1,7 @@
 /** Draws the first part of a result for the terminal, and derives the exit code of a run. */
 import { words } from '@shared/languages'
 import { sequenceLines } from '@shared/result/charts/sequence-drawing'
+import { waterfallLines } from '@shared/result/charts/waterfall-drawing'
 import { describeRun } from '@shared/result/describe'
 import { type Block, type Document, markOf, plainWith, cellText, type Section } from '@shared/result/document'
 import type { ShownModel } from '@shared/result/sections/call-by-call'
@@ -35,6 +36,9 @@ const paragraphsOf = ({ title, isTitled, blocks }: Section, width: number): stri
   ...(isTitled ? [['─'.repeat(width), ...wrapped(title, width)]] : []),
   ...blocks.map((block) => linesOf(block, width)),
 ]
+
+/** With these, the summary of ten links fits on about one screen. */
+const WATERFALL_LINES_MAX = 9
 
 export function linesOf(block: Block, width = WIDTH): string[] {
   switch (block.kind) {
@@ -71,9 +75,12 @@ export function linesOf(block: Block, width = WIDTH): string[] {
       return timelineText(block.chart, width)
     case 'sequence':
       return sequenceLines(block.sequence, width)
+    case 'waterfalls':
+      return waterfallLines(block.waterfalls, width, WATERFALL_LINES_MAX)
+    case 'map':
+      return block.asText ? linesOf(block.asText, width) : []
     // The report shows these.
     case 'details':
-    case 'map':
     case 'page':
     case 'operations':
     case 'plot':

@@ -16,7 +16,7 @@ import { prepareEnvironment } from '../setup/environment.mjs'
 import { forecastOf } from '../raft/sim/forecast'
 import { answerRequests, endWith } from './answering'
 import { Archive } from '../run/archive/archive'
-import { callByCallPlanText } from '../plans/system-plan'
+import { callByCallPlanText, timeoutsPlanText } from '../plans/system-plan'
 import { examineSystem, listCheckups, previewCheckup, storedCheckup } from '../checkup/checkups'
 import { Comparisons } from '../studies/compare/comparisons'
 import { examine, MEASURED } from './doctor'
@@ -175,6 +175,7 @@ function boot(): void {
     'comparisons:list': () => comparisons.list(),
     'comparison:result': ({ comparison }) => comparisons.result(comparison),
     'call-by-call:plan': (chosen) => ({ text: callByCallPlanText(chosen, homedir()) }),
+    'timeouts:plan': (chosen) => ({ text: timeoutsPlanText(chosen, homedir()) }),
     'checkup:preview': async (subject) => previewCheckup(await examineSystem(subject, homedir(), archive.data)),
     'checkup:drills': ({ checkup }) =>
       findingDrills(archive.store, checkup).map((one) => ('refusal' in one ? one.refusal : null)),

@@ -60,13 +60,15 @@ function tablesIn(block: Block, name: string): Named[] {
       return block.title === undefined
         ? []
         : [{ name, columns: named(say.factColumns), rows: [[block.title, block.text]] }]
+    case 'map':
+      return block.asText ? tablesIn(block.asText, name) : []
     case 'text':
     case 'list':
-    case 'map':
     case 'page':
     case 'operations':
     case 'plot':
     case 'sequence':
+    case 'waterfalls':
       return []
   }
 }

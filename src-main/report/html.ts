@@ -3,7 +3,7 @@
  * a script.
  */
 import { createHash } from 'node:crypto'
-import { words } from '@shared/languages'
+import { texts, words } from '@shared/languages'
 import { language } from '@shared/languages/language'
 import { translated } from '@shared/languages/translated'
 import { Markup, markup } from '@shared/markup'
@@ -26,6 +26,7 @@ import {
   type RichText,
   cellText,
 } from '@shared/result/document'
+import { waterfallsHtml } from '@shared/result/charts/waterfall-drawing'
 import { markedMapSvg } from '@shared/result/maps/marked-map'
 import { faultDetailsId } from '@shared/result/sections/faults'
 import { quantities } from '@shared/result/words/numbers'
@@ -175,13 +176,16 @@ ${this.blocks(block.blocks)}
 ${new Markup(plotSvg(block.plot))}
 <figcaption><p>${block.plot.caption}</p></figcaption></figure>`
       case 'map':
-        return markup`<figure class="map">${new Markup(markedMapSvg(block.map))}
+        return markup`<figure class="map${block.map.labels ? ' labelled' : null}">${new Markup(markedMapSvg(block.map))}
 <figcaption>${block.map.caption}</figcaption></figure>`
       case 'page':
         return markup`<details class="page"><summary>${block.title}</summary>
 <iframe title="${block.title}" sandbox="allow-scripts" loading="lazy" srcdoc="${block.html}"></iframe></details>`
       case 'sequence':
         return markup`<div class="scroll">${sequenceHtml(block.sequence)}</div>`
+      case 'waterfalls':
+        return markup`<figure>${waterfallsHtml(block.waterfalls)}
+<figcaption>${texts.timeoutReport.waterfall.caption}</figcaption></figure>`
       case 'operations':
         return markup`<figure>${operationsSvg(block.violation)}</figure>`
     }

@@ -25,6 +25,7 @@ import { type RepeatModel, spreadText } from '@shared/result/studies/repeat'
 import { NONE } from '@shared/result/words/numbers'
 import { failuresText, responseFiguresOf } from '@shared/result/words/times'
 import { blindSpotNotices, type WithBlindSpots } from '@shared/run/blind-spots'
+import { isUsable } from '@shared/run/evidence'
 import { type ExpectationResult, hadLoad, type Report, type ReportModel } from '@shared/run/report'
 import { isFailing } from '@shared/checkup/accepted'
 import { type Checkup, type CheckupRow, isJudged, isWeakness } from '@shared/checkup/checkup'
@@ -45,7 +46,7 @@ export function renderJunit({ report, timeline, startedAt }: ReportModel): strin
     {
       title: report.plan.title,
       startedAt,
-      seconds: (report.effects?.took_ms ?? Math.max(0, timeline.toMs - timeline.fromMs)) / 1_000,
+      seconds: ((report.effects ?? report.timeouts)?.took_ms ?? Math.max(0, timeline.toMs - timeline.fromMs)) / 1_000,
       properties: [
         { name: words.summary.title, value: headlineOf(report) },
         ...keyFigures(report).map(({ name, value, quantity }) => ({ name, value: plain(cellText(value, quantity)) })),
@@ -59,7 +60,7 @@ export function renderJunit({ report, timeline, startedAt }: ReportModel): strin
         { name: words.reproduce.run, value: report.run },
         { name: words.reproduce.seed, value: String(report.plan.seed) },
       ],
-      cases: [...blindCases(report, report.run), ...casesOf(report), ...searchCases(report)],
+      cases: [...blindCases(report, report.run), ...casesOf(report), ...searchCases(report), ...timeoutCases(report)],
     },
   ])
 }
@@ -242,6 +243,24 @@ function searchCases(report: Report): Case[] {
     }
   })
   return [...found, ...clean]
+}
+
+/** Returns a case for each flag, and one for each other link. That one passes only if all of it was measured. */
+function timeoutCases(report: Report): Case[] {
+  const { links = [], flags = [], not_measured: gaps = [] } = report.timeouts ?? {}
+  const flagged = flags.map(({ kind, link, sentence, remedy }): Case => ({
+    name: `${link} ${kind}`,
+    outcome: report.verdict === 'NOT_HELD' && report.valid ? 'failure' : 'skipped',
+    sentence: [translated(sentence), translated(remedy), whereOf(report)].join(' '),
+  }))
+  const names = new Set([...links, ...gaps].flatMap(({ link }) => link ?? []))
+  const others = [...names].filter((name) => !flags.some(({ link }) => link === name))
+  const unflagged = others.map((name): Case => {
+    const own = gaps.filter(({ link }) => link === name).map(({ sentence }) => translated(sentence))
+    const outcome = own.length === 0 && isUsable(report) ? 'passed' : 'skipped'
+    return { name, outcome, sentence: [...own, whereOf(report)].join(' ') }
+  })
+  return [...flagged, ...unflagged]
 }
 
 function repeatCases(result: Repeat): Case[] {

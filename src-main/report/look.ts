@@ -53,7 +53,7 @@ h1 { margin: 4px 0 6px; font-size: 30px; line-height: 1.2; letter-spacing: -.01e
 h2 { margin: 44px 0 0; font-size: 20px }
 h3 { display: inline; margin: 0; font-size: 15px }
 h4 { margin: 20px 0 6px; font-size: 13px }
-#verdict > h2, #conclusion > h2, #evidence > h2, #timeline > h2, #answer > h2 { position: absolute; width: 1px; height: 1px; overflow: hidden; clip-path: inset(50%) }
+#verdict > h2, #map > h2, #conclusion > h2, #evidence > h2, #timeline > h2, #answer > h2 { position: absolute; width: 1px; height: 1px; overflow: hidden; clip-path: inset(50%) }
 .titled > h2 { margin-bottom: 8px; font-size: 17px; overflow-wrap: anywhere }
 
 .verdict { display: flex; flex-wrap: wrap; align-items: center; gap: 4px 14px; margin: 24px 0 0; padding: 16px 20px; border-radius: 8px }
@@ -118,6 +118,7 @@ const RUNS = ['p50', 'p99', 'leader', 'unknown', 'resource', 'traffic']
 const CHART = `
 figure { margin: 0 }
 .map { max-width: 820px }
+.map.labelled { max-width: 960px }
 .map svg .on-mark { fill: #fff }
 .titled > figure, .titled > ul { margin-bottom: 12px }
 details.page { margin-bottom: 12px; border: 0; color: var(--accent) }
@@ -178,6 +179,18 @@ svg .misplaced { fill: var(--bad) }
 .sequence .broken { background: var(--bad-ground); color: var(--bad); font-weight: 600 }
 .sequence .heading { background: var(--open-ground); font-weight: 600 }
 .sequence .folded { color: var(--soft) }
+.waterfalls { width: 100%; font-size: 13px; line-height: 22px }
+.waterfalls th, .waterfalls td { padding: 0 12px 0 0; border: 0; vertical-align: top }
+.waterfalls tbody { border-top: 1px solid var(--line); break-inside: avoid }
+.waterfalls tbody th { color: var(--text); font-size: inherit; overflow-wrap: anywhere }
+.waterfalls .call div { display: flex; overflow-wrap: anywhere }
+.waterfalls .call [aria-hidden] { color: var(--soft); white-space: pre }
+.waterfalls code { color: var(--soft) }
+.waterfalls .call ~ td span, .waterfalls small { display: inline-block }
+.waterfalls .bars { position: relative; width: 34%; min-width: 160px }
+.waterfalls .bars > svg { position: absolute; top: 0; width: calc(100% - 24px); min-width: 0; height: 100%; overflow: visible }
+.waterfalls svg text { fill: var(--soft); font-size: 10px }
+.waterfalls .outlasts { color: var(--bad); font-weight: 600 }
 figcaption { margin-top: 10px }
 figcaption p { margin: 8px 0 0 }
 .key { display: inline-block; margin-right: 16px; white-space: nowrap }
@@ -217,7 +230,7 @@ const PRINT = `
   h1 { font-size: 20px }
   h2 { margin: 16px 0 4px; font-size: 15px }
   .titled > h2 { font-size: 13px }
-  .sequence { font-size: 10px }
+  .sequence, .waterfalls { font-size: 10px }
   h3, .sentence { font-size: 12px }
   h4 { margin: 8px 0 2px; font-size: 11px }
   p, ul, ol, pre, dl, .scroll, .figures, .sentence, .quote { margin-top: 0; margin-bottom: 8px }
@@ -239,6 +252,7 @@ const PRINT = `
   figcaption p { max-width: none }
   .timeline { max-height: 110mm }
   .map svg { max-height: 55mm }
+  .map.labelled svg { max-height: 130mm }
   .advice { margin: 8px 0; padding: 6px 10px; font-size: 11px; break-inside: avoid }
   details.page { display: none }
 }`

@@ -6,6 +6,7 @@ import { texts, words } from '@shared/languages'
 import { escapeText } from '@shared/markup'
 import { sequenceLines } from '@shared/result/charts/sequence-drawing'
 import { laneLines } from '@shared/result/charts/violation-lanes'
+import { waterfallLines } from '@shared/result/charts/waterfall-drawing'
 import { describeRun } from '@shared/result/describe'
 import {
   type Block,
@@ -93,7 +94,10 @@ function block(one: Block): string {
       return fenced(timelineText(one.chart).join('\n'))
     case 'plot':
       return `**${escaped(one.plot.title)}**: ${escaped(one.plot.summary)}`
+    case 'waterfalls':
+      return fenced(waterfallLines(one.waterfalls).join('\n'))
     case 'map':
+      return one.asText ? markdownTable(one.asText) : ''
     case 'page':
       return ''
     case 'sequence':

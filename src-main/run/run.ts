@@ -14,6 +14,8 @@ import type { Plan, PlanPhase } from '@shared/plan/plan'
 import type { ManualFault } from '@shared/plan/templates/playground'
 import { phaseTimes } from '@shared/plan/time/phases'
 import { reasonOf } from '@shared/result/outcome'
+import { tallyFlags } from '@shared/result/timeouts/phrases'
+import type { FlagTally } from '@shared/run/run-summary'
 import type { DrillEntry } from '@shared/run/drills/drill'
 import type { Calibration } from '@shared/run/records/event'
 import type { LogRecord } from '@shared/run/records/logs'
@@ -388,7 +390,7 @@ export class Run {
       this.journal.step(say.steps.judge)
       const model = await thread.judge({ database: data.database, run: this.id }, plan)
       store.saveModel(this.id, model)
-      this.announceEnd(model.report, reasonOf(model.report), items)
+      this.announceEnd(model.report, reasonOf(model.report), items, tallyFlags(model.report))
       return model
     } catch (error) {
       // The run has ended, even though it could not be recorded.
@@ -405,6 +407,7 @@ export class Run {
     { end, stopped_by, verdict, valid }: Pick<Report, 'end' | 'stopped_by' | 'verdict' | 'valid'>,
     reason: Text,
     items: CleanupItem[],
+    timeouts: FlagTally | null = null,
   ): void {
     this.ended = {
       end,
@@ -412,6 +415,7 @@ export class Run {
       verdict,
       valid,
       reason,
+      ...(timeouts && { timeouts }),
       cleanup: { done: items.filter((item) => item.ok).length, of: items.length },
     }
     this.journal.frame(this.ended)

@@ -1,6 +1,6 @@
 /** The list of runs with what people wrote about them and their key figures, and the deletion of records. */
 import type { ReportModel, RunEnd } from '@shared/run/report'
-import type { RunFigures, RunLabels, RunSummary } from '@shared/run/run-summary'
+import type { FlagTally, RunFigures, RunLabels, RunSummary } from '@shared/run/run-summary'
 import { figuresOf } from '@shared/result/runs'
 import type Database from 'better-sqlite3'
 import { fromColumn, fromJson, toJson } from './json'
@@ -26,17 +26,25 @@ interface ListRow
   faults: string
   drill: string
   response: string
+  timeouts: string | null
   records_deleted_ms: number | null
   system: string | null
   part_of: string | null
   variant: string | null
 }
 
+/** What `tallyFlags` returns. It has no column, so it is read from the results of the plans that can have it. */
+const FLAG_TALLY = `
+CASE WHEN availability IS NULL AND valid AND end = 'COMPLETED' AND instr(plan_text, 'timeouts') AND json_valid(model)
+  AND json_type(model, '$.report.timeouts.inconclusive') = 'null'
+THEN json_object('flags', json_array_length(model, '$.report.timeouts.flags'),
+  'is_complete', json(iif(json_type(model, '$.report.blind_spots') IS NULL, 'true', 'false'))) END`
+
 const LIST = `
 SELECT run, lab, title, started_wall_ms, end, stopped_by, CAST(round(ended_ns / 1e6) AS INTEGER) AS duration_ms, verdict, valid, plan_sha256 AS sha256, seed,
   ifnull(note, '') AS note, ifnull(tags, '[]') AS tags, ifnull(reasons, '[]') AS reasons,
   availability, p99_ms, recovery, recovery_ms, ifnull(faults, '[]') AS faults, ifnull(drill, 'null') AS drill,
-  ifnull(response, 'null') AS response, records_deleted_ms,
+  ifnull(response, 'null') AS response, ${FLAG_TALLY} AS timeouts, records_deleted_ms,
   host ->> '$.system' AS system, (SELECT study FROM study WHERE id = study_id) AS part_of, variant
 FROM run LEFT JOIN run_entry ON run_entry.run_id = run.id LEFT JOIN study_run ON study_run.run_id = run.id
 ORDER BY started_wall_ms DESC, run.id DESC`
@@ -65,6 +73,7 @@ function summaryOf(
     faults,
     drill,
     response,
+    timeouts,
     records_deleted_ms,
     system,
     part_of,
@@ -92,6 +101,7 @@ function summaryOf(
             recovery_ms,
             faults: JSON.parse(faults) as string[],
             drill: fromJson(drill),
+            ...(timeouts !== null && { timeouts: JSON.parse(timeouts) as FlagTally }),
           },
     ...(records_deleted_ms !== null && { records_deleted: new Date(records_deleted_ms).toISOString() }),
     system: systemNameOf(system),

@@ -10,6 +10,7 @@ import SequenceView from './SequenceView.vue'
 import TableView from './TableView.vue'
 import TextView from './TextView.vue'
 import TimelineView from './TimelineView.vue'
+import WaterfallView from './WaterfallView.vue'
 
 defineProps<{ block: Block }>()
 </script>
@@ -50,12 +51,13 @@ defineProps<{ block: Block }>()
     <div v-html="plotSvg(block.plot)" />
     <p class="soft small">{{ block.plot.caption }}</p>
   </figure>
-  <figure v-else-if="block.kind === 'map'" class="plot">
+  <figure v-else-if="block.kind === 'map'" class="plot" :class="{ labelled: block.map.labels }">
     <!-- The function escapes all texts. -->
     <div v-html="markedMapSvg(block.map)" />
     <figcaption class="soft small legend">{{ block.map.caption }}</figcaption>
   </figure>
   <SequenceView v-else-if="block.kind === 'sequence'" :sequence="block.sequence" />
+  <WaterfallView v-else-if="block.kind === 'waterfalls'" :waterfalls="block.waterfalls" />
   <OperationsView v-else-if="block.kind === 'operations'" :violation="block.violation" :faults="block.faults" />
   <TableView v-else-if="block.kind === 'table'" :table="block" />
   <DisclosureBox v-else-if="block.kind === 'details'" :id="block.id" class="details">
@@ -153,6 +155,10 @@ pre {
 
 .plot {
   max-width: 700px;
+}
+
+.plot.labelled {
+  max-width: 860px;
 }
 
 .plot figcaption:not(.legend) {

@@ -63,6 +63,8 @@ export const planner = createStore('planner', () => {
   const checkedText = ref('')
   /** what can be read of it, also with errors: its values and their fields */
   const outline = computed(() => outlineOf(checkedText.value, descriptions.value))
+  /** false = the plan sends one request at a time */
+  const hasLoad = computed(() => !outline.value?.plan?.callByCall && !outline.value?.plan?.timeouts)
   const isOpen = computed(() => state.value !== null)
   const isChanged = computed(() => isOpen.value && (file.value === null || text.value !== savedText.value))
   const canUndo = computed(() => state.value !== null && undoDepth(state.value) > 0)
@@ -356,6 +358,7 @@ export const planner = createStore('planner', () => {
       text,
       checkedText,
       outline,
+      hasLoad,
       problems,
       errors,
       valid,

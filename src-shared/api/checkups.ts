@@ -34,14 +34,18 @@ const entry = z.object({
   left_out: z.array(z.string()).optional(),
 })
 
+const planOfSystem = {
+  by: 'files',
+  request: subject.pick({ system: true, set: true }),
+  response: z.object({ text: z.string() }),
+} as const
+
 export const checkupChannels = {
   'checkup:preview': { by: 'files', request: subject, response: preview },
   /** the plan that breaks each call of this system in turn, for `run:start` */
-  'call-by-call:plan': {
-    by: 'files',
-    request: subject.pick({ system: true, set: true }),
-    response: z.object({ text: z.string() }),
-  },
+  'call-by-call:plan': planOfSystem,
+  /** the plan that measures its timeouts, for `run:start` */
+  'timeouts:plan': planOfSystem,
   /** The same check-up that was stopped continues. `study:stop` stops it. */
   'checkup:start': { by: 'engine', request: subject, response: z.object({ checkup: id }) },
   'checkup:continue': { by: 'engine', request: z.object({ checkup: id }), response: z.object({ checkup: id }) },

@@ -33,6 +33,8 @@ import { checkDetails, checkVerdicts } from './sections/declared-checks'
 import { serviceFacts } from './sections/services'
 import { statusUpdates } from './sections/status-updates'
 import { conclusion, evidence, expectations, timeline, verdict } from './sections/summary'
+import { timeoutFlags, timeoutGaps, timeoutMap, timeoutWaterfalls } from './timeouts/opening'
+import { allCalls, timedLinks } from './timeouts/tables'
 
 /** Returns a section, or one for each of several things; null if it doesn't apply to this run. */
 type Describe = (model: ShownModel, facts: RunFacts) => Section | Section[] | null
@@ -53,11 +55,15 @@ const parts: readonly (readonly [id: string, question: string | null, sections: 
       deletedRecords,
       judgedAgain,
       needing('load', timeline),
+      timeoutMap,
       conclusion,
       evidence,
       checkVerdicts,
       findings,
       notSeen,
+      timeoutFlags,
+      timeoutGaps,
+      timeoutWaterfalls,
       needing('services', calls),
       damage,
       story,
@@ -68,6 +74,8 @@ const parts: readonly (readonly [id: string, question: string | null, sections: 
     'what',
     words.questions.what,
     [
+      allCalls,
+      timedLinks,
       expectations,
       tried,
       footprints,

@@ -10,6 +10,7 @@ import type { Timeline } from '../run/timeline'
 import type { Plot } from './charts/plot'
 import type { Sequence } from './charts/sequence'
 import type { TimelineChart } from './charts/timeline'
+import type { Waterfall } from './charts/waterfall'
 import type { MarkedMap } from './maps/marked-map'
 import { NONE, type Quantity, quantities, utcTime } from './words/numbers'
 
@@ -101,8 +102,10 @@ export type Block =
   | { kind: 'operations'; violation: Violation; faults: Timeline['faults'] }
   /** the calls of one request */
   | { kind: 'sequence'; sequence: Sequence }
-  /** services and their links, with the weak ones marked */
-  | { kind: 'map'; map: MarkedMap }
+  /** for each request, its inner waits inside the outer ones */
+  | { kind: 'waterfalls'; waterfalls: readonly Waterfall[] }
+  /** services and their links, with the weak ones marked. Outputs without pictures show `asText` */
+  | { kind: 'map'; map: MarkedMap; asText?: Table }
   /** a whole page that a file carries inside, such as a film. `script` is the only one in it */
   | { kind: 'page'; title: string; html: string; script: string }
   | Table

@@ -8,7 +8,7 @@ import type { Message, Text } from '../languages/text'
 import { translated } from '../languages/translated'
 import { type Metric, metrics } from '../plan/expectations/metrics'
 import { PLAYGROUND_TITLE } from '../plan/templates/playground'
-import { tellWithBlindSpots } from '../run/blind-spots'
+import { tellWithBlindSpots, toneWithBlindSpots } from '../run/blind-spots'
 import type { Effects } from '../call-by-call/effects'
 import { GOOD_ANSWER, type SloResult } from '../run/figures/slo'
 import { hasViolation } from '../run/evidence'
@@ -28,6 +28,7 @@ import { isOfEntry } from './facts/faults'
 import { atPrecision, headlineRecovery, isFromEnd, longestRecovery } from './facts/recovery'
 import { faultName } from './words/fault-name'
 import { searchFigures } from './sections/call-by-call'
+import { conclusiveTimeouts, flagsHeadline, measuredSentence, tallyFlags } from './timeouts/phrases'
 import { count, duration, factor, rate } from './words/numbers'
 import { observedTime, responseFigure } from './words/times'
 import { endOfWarmUp, loweredLoad } from './words/warm-up'
@@ -81,9 +82,17 @@ export function headlineOf({ verdict, valid, end, stopped_by, repeat, plan, titl
 export const isPlayground = (title: string | undefined): boolean =>
   title === PLAYGROUND_TITLE || title === translated(PLAYGROUND_TITLE)
 
+/** Returns how a result opens: with its headline, or with the count of its flags if it has measured timeouts. */
+export function shownHeadline(report: Report): { text: Message; tone: Tone; sign: string } {
+  const tally = tallyFlags(report)
+  if (tally) return flagsHeadline(tally)
+  const headline = headlineOf(report)
+  const tone = toneWithBlindSpots(report, headlineTones[headline])
+  return { text: message.results.headlines[headline], tone, sign: headlineSigns[headline] }
+}
+
 /** Returns the `summary` in `report.json`, which is also the first line on the terminal. */
-export const summaryOf = (report: Report): Message =>
-  tell.summary(message.results.headlines[headlineOf(report)], reasonOf(report))
+export const summaryOf = (report: Report): Message => tell.summary(shownHeadline(report).text, reasonOf(report))
 
 /** Returns the reason for the verdict, and the objectives that were missed although no expectation says so. */
 export function reasonOf(report: Report): Message {
@@ -125,6 +134,8 @@ function decisionOf(report: Report): Message {
   const { verdict, expectations, faults, end, stopped_by } = report
   const met = expectations.filter(({ held }) => held === true).length
   const all = expectations.length
+  const timeouts = conclusiveTimeouts(report)
+  if (timeouts) return measuredSentence(timeouts)
   switch (verdict) {
     case 'HELD':
       return report.effects?.findings.length === 0 ? withoutFinding(report.effects) : tell.allMet(all)
@@ -145,6 +156,7 @@ function decisionOf(report: Report): Message {
       const why = [
         ...(open.length > 0 ? [tell.noValue(open)] : []),
         ...(report.effects?.inconclusive ? [report.effects.inconclusive] : []),
+        ...(report.timeouts?.inconclusive ? [report.timeouts.inconclusive] : []),
         ...withoutEffect(faults),
         ...alreadyBad(faults),
         ...(end === 'COMPLETED' ? [] : [ended]),

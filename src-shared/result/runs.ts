@@ -8,8 +8,8 @@ import type { Message } from '../languages/text'
 import { translated } from '../languages/translated'
 import { declaredAfterMs } from '../run/drills/drill'
 import { isAction } from '../plan/templates/drill-actions'
-import { hadLoad, type ReportModel, type Verdict } from '../run/report'
-import type { RunFigures, RunSummary } from '../run/run-summary'
+import { hadLoad, type ReportModel } from '../run/report'
+import type { FlagTally, RunFigures, RunSummary } from '../run/run-summary'
 import type { StudyKind } from '../vocabulary/studies'
 import { type Cell, plain, cellText, type Tone, toneSigns } from './document'
 import { headlineRecovery } from './facts/recovery'
@@ -22,6 +22,7 @@ import {
   type Judged,
   lowerBound,
 } from './outcome'
+import { flagsHeadline, tallyFlags } from './timeouts/phrases'
 import { localTime, type Quantity } from './words/numbers'
 import { failuresText, responseFiguresOf } from './words/times'
 
@@ -56,7 +57,9 @@ export const systemText = (system = 'faultline'): string =>
 export function figuresOf({ report, drill }: Pick<ReportModel, 'report' | 'drill'>): RunFigures {
   const faults = report.faults.filter(({ id }) => !drill || !isAction(id))
   const longest = headlineRecovery({ ...report, faults })
+  const timeouts = tallyFlags(report)
   return {
+    ...(timeouts && { timeouts }),
     availability: report.availability?.requests ?? null,
     p99_ms: report.latency_ms?.p99 ?? null,
     response: responseFiguresOf(report),
@@ -98,15 +101,18 @@ export function outcomeOf({
   figures,
   study,
   ...run
-}: Omit<Judged, 'verdict'> & { verdict: Verdict | null } & Partial<
-    Pick<ListEntry, 'figures' | 'study'>
-  >): ListedOutcome | null {
+}: Omit<Judged, 'verdict'> &
+  Pick<ListEntry, 'verdict' | 'study'> & {
+    figures?: { drill?: RunFigures['drill']; timeouts?: FlagTally | null | undefined } | null
+  }): ListedOutcome | null {
   if (figures?.drill)
     return { kind: 'DRILL', text: say.points(figures.drill.points), sign: '', tone: scoreTone(figures.drill.points) }
   const kind = verdict && headlineOf({ verdict, ...run })
   const answer = study?.answer
   if (answer) return { kind, text: answer.headline, sign: toneSigns[answer.tone], tone: answer.tone }
   if (kind === null) return null
+  const flags = figures?.timeouts && flagsHeadline(figures.timeouts)
+  if (flags) return { kind, ...flags, text: translated(flags.text) }
   return { kind, text: words.headlines[kind], sign: headlineSigns[kind], tone: headlineTones[kind] }
 }
 

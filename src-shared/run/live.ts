@@ -251,6 +251,8 @@ export const liveFrame = z.object({
       valid: z.boolean(),
       /** reason for the verdict, or why the run is not valid */
       reason: textSchema,
+      /** as in the list of runs */
+      timeouts: z.object({ flags: z.number(), is_complete: z.boolean() }).optional(),
       cleanup: z.object({ done: z.number(), of: z.number() }),
     })
     .nullable(),

@@ -69,4 +69,12 @@ export interface RunFigures {
   faults: string[]
   /** null = the run was no drill */
   drill: DrillFigures | null
+  /** only for a run that has measured timeouts, and is conclusive */
+  timeouts?: FlagTally
+}
+
+export interface FlagTally {
+  flags: number
+  /** false = something was not measured */
+  is_complete: boolean
 }

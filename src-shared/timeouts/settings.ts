@@ -1,5 +1,8 @@
 /** The section `timeouts` of a plan: which requests are sent, and how long callers may wait. */
 
+/** What a 429 of the lab asks for: the shortest pause that the header can say. */
+export const RETRY_AFTER_MS = 1_000
+
 export interface TimeoutsSection {
   /** names of the requests, at least one */
   requests: string[]

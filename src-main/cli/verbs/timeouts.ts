@@ -1,16 +1,18 @@
 import { resolve } from 'node:path'
 import { texts } from '@shared/languages'
-import { isUsable } from '@shared/run/evidence'
+import { findChanges } from '@shared/result/timeouts/changes'
+import { conclusiveTimeouts } from '@shared/result/timeouts/phrases'
 import type { Report } from '@shared/run/report'
 import { requireOutput } from '../../files/write'
 import { checkedPlan, timeoutsPlanText } from '../../plans/system-plan'
 import { RUN_FILES } from '../../run/files'
 import { EXIT } from '../../setup/exit-codes.mjs'
+import { changesText, readEarlierTimeouts } from '../earlier-timeouts'
 import { oneWord, optional, repeatable } from '../options'
 import { verboseOption } from '../progress'
 import { referenceOf, systemNamed } from '../projects'
 import { readySystem } from '../ready-system'
-import { reportOptions, runOnce } from '../single-run'
+import { type Conclusion, reportOptions, runOnce } from '../single-run'
 import { trustOption, trustSystemOf } from '../trust'
 import { waitOption } from '../turn'
 import { listOf, path, text as anyText } from '../values'
@@ -27,6 +29,7 @@ export const timeouts = verb({
     only: optional(listOf(anyText('REQUEST')), texts.callReport.verb.only),
     set: repeatable(anyText('NAME=VALUE'), say.set),
     out: optional(path('DIR'), say.out),
+    against: optional(anyText('FILE|RUN'), texts.timeoutReport.changes.option),
     ...reportOptions,
     verbose: verboseOption,
     wait: waitOption,
@@ -34,6 +37,15 @@ export const timeouts = verb({
   },
   async run({ argument: name, options, out }) {
     if (options.out !== undefined) requireOutput(options.out, 'result', RUN_FILES)
+    const { against } = options
+    const earlier = against === undefined ? null : await readEarlierTimeouts(against)
+    const compare = (report: Report): Conclusion => {
+      const measured = conclusiveTimeouts(report)
+      const changes = measured && findChanges(earlier!, measured)
+      out.line(`\n${changesText(changes, against!)}`)
+      const { document, exit } = conclude(report)
+      return { document: { ...document, changes }, exit: changes?.length ? EXIT.notHeld : exit }
+    }
     const set = [
       ...options.set,
       ...(options.only === undefined ? [] : [`timeouts.requests=${JSON.stringify(options.only)}`]),
@@ -43,13 +55,13 @@ export const timeouts = verb({
     const system = await readySystem(referenceOf(systemNamed(name)), planTextOf, options, out)
     const { text, plan } = checkedPlan(planTextOf(system), resolve('.'))
     await trustSystemOf(plan, options.trust)
-    return runOnce({ text, plan, seed: plan.seed, conclude }, options, out)
+    return runOnce({ text, plan, seed: plan.seed, conclude: earlier ? compare : conclude }, options, out)
   },
 })
 
 /** A measurement has succeeded whatever it has flagged. */
-function conclude(report: Report): { document: object; exit: number } {
+function conclude(report: Report): Conclusion {
   const { run, summary, end, valid, timeouts: measured } = report
-  const isConclusive = isUsable(report) && measured!.inconclusive === null
+  const isConclusive = conclusiveTimeouts(report) !== null
   return { document: { run, summary, end, valid, ...measured }, exit: isConclusive ? EXIT.held : EXIT.inconclusive }
 }

@@ -2,14 +2,12 @@
 import type { HookSetting } from '@shared/plan/faults/call-hook'
 import { traitsOf } from '@shared/protocols/protocols'
 import type { Question, Target } from '@shared/run/records/round'
+import { RETRY_AFTER_MS } from '@shared/timeouts/settings'
 import type { CallOnLink } from '@shared/timeouts/timeouts'
 import type { QuestionKind } from '@shared/vocabulary/timeouts'
 import type { CallNames } from '../../call-by-call/attempts/call-names'
 import type { ArmedFault } from '../../cluster/call-watch'
 import { EXCHANGE, TRICKLE } from '../../tap/messages'
-
-/** the shortest that the header can say. A caller that pauses for this long has probably read it */
-const RETRY_AFTER_MS = 1_000
 
 type Fault = Pick<ArmedFault, 'fault' | 'values'>
 

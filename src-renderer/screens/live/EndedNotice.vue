@@ -15,7 +15,7 @@ const cleanup = computed(() => live.cleanup ?? props.frame.ended?.cleanup ?? nul
 
 <template>
   <section v-if="frame.ended" class="ended in-row gap-3 rigid" role="status">
-    <VerdictBadge :run="{ ...frame.ended, title: frame.title }" />
+    <VerdictBadge :run="{ ...frame.ended, title: frame.title, figures: { timeouts: frame.ended.timeouts } }" />
     <span class="cut-off" :title="translated(frame.ended.reason)">{{ translated(frame.ended.reason) }}</span>
     <strong class="end rigid">{{ t.live.ends[frame.ended.end] }}</strong>
     <span v-if="cleanup" class="rigid">{{ t.live.cleanup(cleanup.done, cleanup.of) }}</span>

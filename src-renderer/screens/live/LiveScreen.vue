@@ -27,6 +27,7 @@ import PreflightSteps from './PreflightSteps.vue'
 import RepeatProgress from './RepeatProgress.vue'
 import ServiceMap from './ServiceMap.vue'
 import { mapOf, mapPanelPx, REQUEST_WIDTHS } from './services'
+import TimeoutsProgress from './TimeoutsProgress.vue'
 
 const say = texts.liveServices
 /** null = a cluster runs */
@@ -57,6 +58,10 @@ const isPreparing = computed(() => live.frame === null || live.frame.phase === '
     <template v-else-if="live.frame?.capabilities.includes('call-by-call')">
       <RepeatProgress v-if="live.frame.repeat" :repeat="live.frame.repeat" />
       <CallByCallProgress :frame="live.frame" />
+    </template>
+    <template v-else-if="live.frame?.capabilities.includes('timeouts')">
+      <RepeatProgress v-if="live.frame.repeat" :repeat="live.frame.repeat" />
+      <TimeoutsProgress :frame="live.frame" />
     </template>
     <template v-else>
       <RepeatProgress v-if="live.frame?.repeat" :repeat="live.frame.repeat" />

@@ -30,11 +30,18 @@ const problems = computed(() => [
   ...(planner.isValid ? hintsOf(planner.checkedText, descriptions.value) : []),
 ])
 const preview = computed(() => planner.valid?.preview ?? null)
-/** What a plan that goes call by call will do; null = it is another plan. */
+/** What a plan without a load will do; null = it has a load. */
 const search = computed(() => {
-  const section = planner.valid?.plan.callByCall
+  const { callByCall: section, timeouts } = planner.valid?.plan ?? {}
+  const [say, { screen }] = [texts.callReport.preview, texts.timeoutReport]
+  if (timeouts)
+    return [
+      [say.requests, texts.grammar.and(timeouts.requests)],
+      [screen.links, timeouts.links ? texts.grammar.and(timeouts.links) : screen.everyLink],
+      [screen.longest, duration(timeouts.longestMs)],
+      [say.budget, duration(timeouts.budgetMs)],
+    ] as const
   if (!section) return null
-  const say = texts.callReport.preview
   return [
     [say.requests, texts.grammar.and(section.requests)],
     [say.faults, section.faults ? faultsText(section.faults) : say.everyCall],

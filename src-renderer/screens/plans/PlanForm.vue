@@ -3,6 +3,8 @@
 import { TabsContent, TabsList, TabsRoot, TabsTrigger } from 'reka-ui'
 import { computed, useTemplateRef, watchEffect } from 'vue'
 import { has } from '@shared/plan/capabilities'
+import { NO_FINDING } from '@shared/plan/templates/call-by-call'
+import { NO_FLAG } from '@shared/plan/templates/timeouts'
 import { addItem, removeValue, valueAt } from '@shared/yaml/edit'
 import { fieldName, t } from '../../i18n'
 import { planner } from '../../stores/planner'
@@ -25,6 +27,7 @@ const GROUPS = {
   ],
   phases: ['phases.warmup', 'phases.baseline', 'phases.faults', 'phases.recovery', 'phases.hold', 'seed'],
   calls: ['callByCall.settle', 'callByCall.timeout', 'callByCall.as', 'callByCall.budget.time'],
+  timeouts: ['timeouts.longest', 'timeouts.budget'],
 } as const
 
 /** Values that are given as a list have no single field. */
@@ -40,18 +43,18 @@ const shownIn = (group: keyof typeof GROUPS): string[] =>
 const expectations = computed(() => planner.valid?.plan.expect.map((_, i) => `expect[${i}]`) ?? [])
 const guards = computed(() => planner.valid?.plan.guards.map((_, i) => `guards[${i}]`) ?? [])
 const slos = computed(() => planner.valid?.plan.slos.map((_, i) => `slos[${i}]`) ?? [])
-/** A plan that goes call by call has no timeline, load or phases, and so no guards and objectives. */
-const hasLoad = computed(() => !plan.value?.callByCall)
+/** A plan without a load has no timeline or phases, and so no guards and objectives. */
+const hasLoad = computed(() => planner.hasLoad)
 const tabNames = computed(() =>
   hasLoad.value
     ? (['fault', 'cluster', 'load', 'phases', 'verdict'] as const)
-    : (['calls', 'cluster', 'verdict'] as const),
+    : ([plan.value?.timeouts ? 'timeouts' : 'calls', 'cluster', 'verdict'] as const),
 )
 watchEffect(() => {
   if (!tabNames.value.some((name) => name === tab.value)) tab.value = tabNames.value[0]
 })
 const newExpectation = computed(() =>
-  hasLoad.value ? '{ metric: availability, is: ">= 99%" }' : '{ metric: effects.findings, is: "== 0" }',
+  hasLoad.value ? '{ metric: availability, is: ">= 99%" }' : plan.value?.timeouts ? NO_FLAG : NO_FINDING,
 )
 const tabName = (name: (typeof tabNames.value)[number]): string =>
   t.plans.tabs[name === 'cluster' && plan.value && has(plan.value, 'services') ? 'services' : name]
@@ -76,7 +79,7 @@ defineExpose({
     <TabsContent value="fault" class="content"><FaultForm ref="faults" /></TabsContent>
     <TabsContent value="cluster" class="content fields in-column gap-2"><ClusterForm :fields="fields" /></TabsContent>
     <TabsContent
-      v-for="group in ['load', 'phases', 'calls'] as const"
+      v-for="group in ['load', 'phases', 'calls', 'timeouts'] as const"
       :key="group"
       :value="group"
       class="content fields in-column gap-2"

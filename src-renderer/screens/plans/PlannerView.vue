@@ -121,7 +121,7 @@ const goTo = (problem: Problem): void => text.value?.go(problem)
       </button>
     </FailureNotice>
     <BeforeRun @problem="goTo" />
-    <PanelBox v-if="!planner.outline?.plan?.callByCall" :title="t.plans.timeline" :caption="t.plans.timelineCaption">
+    <PanelBox v-if="planner.hasLoad" :title="t.plans.timeline" :caption="t.plans.timelineCaption">
       <template #aside
         ><button type="button" class="action" @click="pick">{{ t.plans.addFault }}</button></template
       >

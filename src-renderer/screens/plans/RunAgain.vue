@@ -22,10 +22,7 @@ onBeforeMount(() => {
 })
 const fields = computed(() => planner.outline?.source.values)
 /** A plan with several groups of clients, or without load, has no single rate. */
-const paths = computed(() => [
-  ...(fields.value?.has('load.rate') && !planner.valid?.plan.callByCall ? ['load.rate'] : []),
-  'seed',
-])
+const paths = computed(() => [...(fields.value?.has('load.rate') && planner.hasLoad ? ['load.rate'] : []), 'seed'])
 const blocked = computed(() => (planner.isValid ? reason.value : (planner.errors[0]?.message ?? null)))
 
 async function run(): Promise<void> {

@@ -25,3 +25,8 @@ export async function startCallByCall(system: string, set: string[] = []): Promi
   const plan = valueOf(await call('call-by-call:plan', { system, set }))
   if (plan) await start(plan.text)
 }
+
+export async function startTimeouts(system: string, longestMs: number): Promise<void> {
+  const plan = valueOf(await call('timeouts:plan', { system, set: [`timeouts.longest=${longestMs / 1_000}s`] }))
+  if (plan) await start(plan.text)
+}

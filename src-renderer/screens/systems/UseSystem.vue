@@ -5,8 +5,9 @@ import type { Description } from '@shared/descriptions/description'
 import { t } from '../../i18n'
 import { checkup } from '../../stores/checkup'
 import { live } from '../../stores/live'
-import { startCallByCall } from '../plans/start'
+import { startCallByCall, startTimeouts } from '../plans/start'
 import { compare, openPlan, play, type UsedSystem } from './actions'
+import MeasureTimeouts from './MeasureTimeouts.vue'
 
 const { nodes = 1 } = defineProps<{
   description: Description | null
@@ -45,16 +46,21 @@ const say = t.ownSystems.next
     >
       {{ t.app.nav.checkup }}
     </button>
-    <button
-      v-if="description?.client.kind === 'named' || description?.compose"
-      type="button"
-      class="action"
-      :disabled="hasErrors || !live.canStart"
-      :title="texts.callReport.screen.hint"
-      @click="use(({ reference }) => startCallByCall(reference))"
-    >
-      {{ texts.callReport.name }}
-    </button>
+    <template v-if="description?.client.kind === 'named' || description?.compose">
+      <button
+        type="button"
+        class="action"
+        :disabled="hasErrors || !live.canStart"
+        :title="texts.callReport.screen.hint"
+        @click="use(({ reference }) => startCallByCall(reference))"
+      >
+        {{ texts.callReport.name }}
+      </button>
+      <MeasureTimeouts
+        :disabled="hasErrors || !live.canStart"
+        @start="(longestMs) => use(({ reference }) => startTimeouts(reference, longestMs))"
+      />
+    </template>
     <button type="button" class="action" :disabled="hasErrors" :title="t.study.intro" @click="use(compare)">
       {{ t.app.nav.compare }}
     </button>

@@ -26,7 +26,7 @@ export const timeouts = {
   verb: {
     summary: 'measure the timeouts, retries and idle connections of each link',
     notes:
-      'It really sends each request many times. Exit codes: 0 whatever it has flagged; 98 if it could measure nothing. See `faultline handbook timeouts`.',
+      'It really sends each request many times. Exit codes: 0 whatever it has flagged; 98 if it could measure nothing; 99 if --against finds a change. See `faultline handbook timeouts`.',
     longest: 'how long a caller is left waiting, e.g. 130s (default: 35s)',
     set: 'change a setting of the system, or a plan value, e.g. web.PAY_TIMEOUT_MS=300 or timeouts.budget=20m',
     out: 'write report.json and an HTML report to DIR',

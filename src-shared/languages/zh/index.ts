@@ -96,6 +96,7 @@ import { studies } from './studies'
 import { surveys } from './surveys'
 import { systems } from './systems'
 import { thirdParties } from './third-parties'
+import { timeoutReport } from './timeout-report'
 import { timeouts } from './timeouts'
 import { toldFaults } from './told-faults'
 import { training } from './training'
@@ -206,6 +207,7 @@ export const texts: typeof en.texts = {
   surveys,
   systems,
   thirdParties,
+  timeoutReport,
   timeouts,
   toldFaults,
   training,

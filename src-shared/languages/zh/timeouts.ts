@@ -27,7 +27,7 @@ export const timeouts: typeof en.timeouts = {
   verb: {
     summary: '测量每条链路的超时、重试和空闲连接',
     notes:
-      '每个请求都会真实地发送很多次。退出码：无论标记了什么都为 0；什么都没测到为 98。参见 `faultline handbook timeouts`。',
+      '每个请求都会真实地发送很多次。退出码：无论标记了什么都为 0；什么都没测到为 98；--against 发现变化为 99。参见 `faultline handbook timeouts`。',
     longest: '最多让调用方等待多久，例如 130s（默认：35s）',
     set: '修改系统的设置或计划中的值，例如 web.PAY_TIMEOUT_MS=300 或 timeouts.budget=20m',
     out: '把 report.json 和 HTML 报告写入 DIR',

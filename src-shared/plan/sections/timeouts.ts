@@ -14,9 +14,10 @@ const MINUTE_MS = 60_000
 
 /** a little more than 30 s, the most common default */
 export const USUAL_LONGEST_MS = 35_000
+export const LONGEST_MS = { min: 500, max: 15 * MINUTE_MS }
 
 const longestField = {
-  ...duration({ help: help.longest, min: 500, max: 15 * MINUTE_MS, usual: 's' }),
+  ...duration({ help: help.longest, ...LONGEST_MS, usual: 's' }),
   initial: USUAL_LONGEST_MS,
 }
 const budgetField = duration({ help: help.budget, min: 1_000, max: 240 * MINUTE_MS, usual: 's' })

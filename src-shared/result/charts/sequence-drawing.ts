@@ -2,7 +2,7 @@
 import { texts } from '../../languages'
 import { type Markup, markup } from '../../markup'
 import { duration } from '../words/numbers'
-import { terminalCells, padded, widthOf } from '../words/width'
+import { padded, shortened, widthOf } from '../words/width'
 import type { Arrow, Sequence, SequenceRow } from './sequence'
 
 const LANE_COLUMNS_MAX = 16
@@ -24,15 +24,8 @@ const LISTS = [
 /** Shortens the name of a call. A statement keeps its table and its condition as long as possible. */
 function fitted(name: string, columns: number): string {
   const short = LISTS.reduce((text, [list, rest]) => (widthOf(text) > columns ? text.replace(list, rest) : text), name)
-  return cut(short, columns)
+  return shortened(short, columns)
 }
-
-const cut = (text: string, columns: number): string =>
-  widthOf(text) > columns
-    ? `${terminalCells(text)
-        .slice(0, columns - 1)
-        .join('')}…`
-    : text
 
 const timeOf = ({ atMs }: SequenceRow): string => (atMs === null ? '' : duration(Math.round(atMs)))
 
@@ -41,7 +34,7 @@ const timeOf = ({ atMs }: SequenceRow): string => (atMs === null ? '' : duration
  * narrow window, and a long diagram continues on the next page. All texts are escaped.
  */
 export function sequenceHtml({ title, lanes, rows }: Sequence): Markup {
-  const names = lanes.map((name) => cut(name, LANE_COLUMNS_MAX))
+  const names = lanes.map((name) => shortened(name, LANE_COLUMNS_MAX))
   const widths = names.map((name) => Math.max(5, widthOf(name)) * CHARACTER + 14)
   const sumOf = (count: number): number => widths.slice(0, count).reduce((sum, one) => sum + one, 0)
   const places = widths.map((own, i) => sumOf(i) + own / 2)
@@ -81,7 +74,7 @@ function arrowSvg(arrow: Arrow, places: readonly number[]): Markup {
 
 /** Returns the lines of the diagram, for a terminal or a code block. @param width characters in a line */
 export function sequenceLines({ title, lanes, rows }: Sequence, width = 120): string[] {
-  const names = lanes.map((name) => cut(name, LANE_COLUMNS_MAX))
+  const names = lanes.map((name) => shortened(name, LANE_COLUMNS_MAX))
   const starts = [0]
   for (const name of names) starts.push(starts.at(-1)! + Math.max(5, widthOf(name) + 1))
   const timeWidth = Math.max(...rows.map((row) => widthOf(timeOf(row))))

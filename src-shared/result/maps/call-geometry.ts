@@ -56,8 +56,18 @@ export interface CallPlaces extends Size {
   links: CallPlace[]
 }
 
-/** @param hasLabels false = links get no labels or marks, so the columns can be closer */
-export function placeServices(graph: CallGraph, size: Size, hasLabels = true): CallPlaces {
+type LabelWidth = (link: Pick<MapRoute, 'from' | 'to'>) => number
+
+/**
+ * @param hasLabels false = links get no labels or marks, so the columns can be closer
+ * @param labelPx for labels that are wider than the mark of a fault. The columns move apart for them
+ */
+export function placeServices(
+  graph: CallGraph,
+  size: Size,
+  hasLabels = true,
+  labelPx: LabelWidth = () => 0,
+): CallPlaces {
   const { layers, routes } = inLayers(graph)
   const nodesOf = (name: string): readonly string[] => graph.services.find((one) => one.name === name)?.nodes ?? []
   const sizeOf = ({ name }: LayerSlot): Size =>
@@ -67,10 +77,14 @@ export function placeServices(graph: CallGraph, size: Size, hasLabels = true): C
     hasLabels ? COLUMN_GAP_PX : BARE_GAP_PX,
     (size.width - 2 * MARGIN.x - sum(widths)) / (layers.length - 1),
   )
-  const usedPx = sum(widths) + gapPx * (layers.length - 1)
+  const gaps = layers.slice(1).map((_, i) => {
+    const across = routes.filter(({ slots }) => slots[0]!.layer === i)
+    return Math.max(gapPx, ...across.map((route) => labelPx(route) + 3 * ARROW_PX))
+  })
+  const usedPx = sum(widths) + sum(gaps)
   const width = Math.max(size.width, Math.floor(usedPx + 2 * MARGIN.x))
   const columns = widths.map((columnPx, i) => {
-    const left = (width - usedPx) / 2 + sum(widths.slice(0, i)) + i * gapPx
+    const left = (width - usedPx) / 2 + sum(widths.slice(0, i)) + sum(gaps.slice(0, i))
     return { left, right: left + columnPx }
   })
   const { height, middles } = placeRows(layers, (slot) => sizeOf(slot).height, size.height)
@@ -102,7 +116,10 @@ export function placeServices(graph: CallGraph, size: Size, hasLabels = true): C
     height,
     users: users!,
     boxes,
-    links: withLabels(routes.map((route, i) => lineOf(route, corners[i]!))),
+    links: withLabels(
+      routes.map((route, i) => lineOf(route, corners[i]!)),
+      labelPx,
+    ),
   }
 }
 
@@ -205,15 +222,18 @@ function pointOn([a, b]: readonly [Point, Point], t: number): Point {
 }
 
 /** Gives each label the spot of its link that has the fewest other labels and links nearby. Short links choose first. */
-function withLabels(lines: readonly Line[]): CallPlace[] {
+function withLabels(lines: readonly Line[], labelPx: LabelWidth): CallPlace[] {
   const labels = new Map<Line, Point>()
-  const countNear = (spot: Point, points: readonly Point[], share: number): number =>
+  const widthOf = (line: Line): number => Math.max(LABEL_SIZE.width, labelPx(line))
+  const countNear = (spot: Point, points: readonly Point[], widthPx: number, share: number): number =>
     points.filter(
-      ({ x, y }) => Math.abs(x - spot.x) < share * LABEL_SIZE.width && Math.abs(y - spot.y) < share * LABEL_SIZE.height,
+      ({ x, y }) => Math.abs(x - spot.x) < share * widthPx && Math.abs(y - spot.y) < share * LABEL_SIZE.height,
     ).length
   for (const line of lines.toSorted((a, b) => a.spots.length - b.spots.length)) {
     const others = lines.flatMap((other) => (other === line ? [] : other.points))
-    const costs = line.spots.map((spot) => 10 * countNear(spot, [...labels.values()], 1) + countNear(spot, others, 0.5))
+    const covered = (spot: Point): number =>
+      sum([...labels].map(([other, at]) => countNear(spot, [at], (widthOf(line) + widthOf(other)) / 2, 1)))
+    const costs = line.spots.map((spot) => 10 * covered(spot) + countNear(spot, others, widthOf(line), 0.5))
     labels.set(line, line.spots[costs.indexOf(Math.min(...costs))]!)
   }
   return lines.map((line) => {

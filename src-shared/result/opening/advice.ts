@@ -8,6 +8,7 @@ import { isAboutTwice } from '../../run/figures/declared-checks'
 import { endsOf, LATE, type LinkPeriod } from '../../run/figures/impact'
 import type { Exit } from '../../run/figures/service-facts'
 import { type ExpectationResult, type FaultResult, had, type Report } from '../../run/report'
+import type { Timeouts } from '../../timeouts/timeouts'
 import type { WeaknessKind } from '../../vocabulary/checkup'
 import { linkTitle } from '../charts/link-charts'
 import { blameLinks, blameSilence } from '../facts/blame'
@@ -28,8 +29,15 @@ export function adviceFor(model: FactSource, facts = deriveFacts(model)): Messag
     return report.verdict === 'HELD'
       ? (blindSpotAdvice(report) ?? message.callReport.next.none)
       : message.callReport.next.open
+  if (report.timeouts && report.end === 'COMPLETED') return afterMeasuring(report.timeouts, report)
   const steps = afterViolation(report, facts) ?? afterMiss(report, facts)
   return steps ? message.grammar.sentences(steps) : withoutMiss(report, facts)
+}
+
+function afterMeasuring({ flags, inconclusive }: Timeouts, report: Report): Message {
+  const { next } = message.timeoutReport
+  if (inconclusive !== null) return next.open
+  return flags.length > 0 ? next.flagged : (blindSpotAdvice(report) ?? next.none)
 }
 
 /** Whether a piece of advice is only that nothing has to be done. */

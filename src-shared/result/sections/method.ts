@@ -138,6 +138,7 @@ export function reproduce({ report, startedAt }: ReportModel): Section | null {
 }
 
 function reproduceNote(report: Report): string {
+  if (had(report, 'timeouts')) return texts.timeoutReport.reproduceNote
   if (!hadLoad(report)) return texts.callReport.reproduceNote
   return had(report, 'services') && !had(report, 'leader') ? texts.impact.reproduceNote : words.reproduce.note
 }

@@ -1,9 +1,8 @@
 /** The first part of a result: what happened, its timeline, what to do, and the evidence. */
 import { grammar, texts, words } from '../../languages'
 import { translated } from '../../languages/translated'
-import { toneWithBlindSpots } from '../../run/blind-spots'
 import { isAboutTwice } from '../../run/figures/declared-checks'
-import { type ExpectationResult, type Report, type ReportModel } from '../../run/report'
+import { type ExpectationResult, had, type Report, type ReportModel } from '../../run/report'
 import { guardOf } from '../../run/studies/repeat'
 import { timelineChart, type TimelineChart } from '../charts/timeline'
 import {
@@ -28,15 +27,7 @@ import type { RunFacts } from '../facts/facts'
 import { accountOf } from '../opening/account'
 import { adviceFor } from '../opening/advice'
 import { plainItem } from '../opening/expectations'
-import {
-  headlineOf,
-  headlineSigns,
-  headlineTones,
-  keyFigures,
-  expectationLabel,
-  missedObjectives,
-  observedText,
-} from '../outcome'
+import { keyFigures, expectationLabel, missedObjectives, observedText, shownHeadline } from '../outcome'
 import { findingList } from './call-by-call'
 import { loggedTrouble } from './course'
 import { impactGrid, impactRemarks } from './impact'
@@ -49,15 +40,17 @@ const say = words.summary
 export function verdict(model: ReportModel, runFacts: RunFacts): Section | null {
   const { report, drill } = model
   if (drill) return null
-  const headline = headlineOf(report)
+  const { text, tone, sign } = shownHeadline(report)
+  // A measurement of timeouts counts its flags. Its expectations are in their own section.
+  const tally = had(report, 'timeouts') ? '' : tallyOf(report)
   return section('verdict', say.title, [
     {
       kind: 'verdict',
-      headline: words.headlines[headline],
-      tone: toneWithBlindSpots(report, headlineTones[headline]),
-      sign: headlineSigns[headline],
+      headline: translated(text),
+      tone,
+      sign,
       sentence: translated(accountOf(model, runFacts)),
-      end: report.end === 'COMPLETED' ? tallyOf(report) : say.run(report.end, stoppedBy(report)),
+      end: report.end === 'COMPLETED' ? tally : say.run(report.end, stoppedBy(report)),
     },
     !report.valid && warning(say.invalid),
     report.end !== 'COMPLETED' && warning(report.end === 'CANCELED' ? say.canceled : say.errored),
@@ -69,18 +62,19 @@ export function verdict(model: ReportModel, runFacts: RunFacts): Section | null 
 export function conclusion(model: ReportModel, runFacts: RunFacts): Section | null {
   const { report, drill } = model
   if (drill) return null
+  const figures = keyFigures(report)
   return section('conclusion', say.title, [
     advice(translated(adviceFor(model, runFacts))),
     ...interventionBlocks(report),
     ...impactGrid(report),
-    { kind: 'figures', figures: keyFigures(report) },
+    figures.length > 0 && { kind: 'figures', figures },
   ])
 }
 
 /** What the verdict rests on. In the window, it follows the timeline. */
 export function evidence(model: ReportModel, runFacts: RunFacts): Section | null {
   const { report, drill } = model
-  if (drill) return null
+  if (drill || had(report, 'timeouts')) return null
   const objectives = report.valid ? missedObjectives(report).map((one) => translated(one)) : []
   const blocks = [
     ...unmet(report),

@@ -109,7 +109,7 @@ export function describeRepeat({ result, planText, tracks }: RepeatModel): Docum
             [expectations.length > 0 && expectationTable(result), ...certainty(result).map(note)],
             { isBelow: true },
           ),
-          section('runs', sections.runs, [runTable(runs, valueAt(planText, 'callByCall') === null)], { isBelow: true }),
+          section('runs', sections.runs, [runTable(runs, plansLoad(planText))], { isBelow: true }),
         ],
       ],
       ['sure', questions.sure, [section('method', sections.method, [list(say.method)])]],
@@ -225,6 +225,9 @@ function rangeText(one: RepeatedExpectation): string | null {
   const [from, to] = [valueText(one, low)!, isOpen ? null : valueText(one, high)!]
   return to === null ? say.from(from) : from === to ? from : configurationWords.between(from, to)
 }
+
+const plansLoad = (planText: string): boolean =>
+  ['callByCall', 'timeouts'].every((key) => valueAt(planText, key) === null)
 
 function runTable(runs: readonly RepeatedRun[], hasLoad: boolean): Table {
   const { verdict: outcome, run: runName, seed: seedName, reason: why } = say.runColumns

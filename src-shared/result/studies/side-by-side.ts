@@ -18,6 +18,9 @@ import { headlineOf } from '../outcome'
 import { figuresOf, recoveryValue } from '../runs'
 import { checkValue, SHOWN_CHECKS } from '../sections/data'
 import { timelineSection } from '../sections/summary'
+import type { TimeoutChange } from '../timeouts/changes'
+import { conclusiveTimeouts } from '../timeouts/phrases'
+import { changesOfRuns, changesPage } from '../timeouts/side-by-side'
 import { count, NONE } from '../words/numbers'
 import { brokenInAll, comparedFact, differencesTable, labelsOf, whatDiffers } from './compared-plans'
 import { type StudyHeadline, firstPage } from './first-page'
@@ -39,6 +42,8 @@ export interface RunComparison {
   warnings: Message[]
   /** ratios are 0…1, times in ms; null = there is no value */
   metrics: Compared<MetricName | keyof typeof LATENCIES>[]
+  /** only if all runs have measured timeouts: what has changed from the first run to each further one */
+  timeout_changes?: TimeoutChange[][]
 }
 
 interface Compared<Name> {
@@ -80,6 +85,7 @@ const mayHaveLeader = (report: Report): boolean =>
   hadLoad(report) && (had(report, 'leader') || !had(report, 'named-requests'))
 
 const wentCallByCall = (report: Report): boolean => had(report, 'call-by-call')
+const measuredTimeouts = (report: Report): boolean => had(report, 'timeouts')
 
 const checkMetrics = byCheck((name): Metric => ({
   applies: (report) => wasChecked(report, name),
@@ -101,6 +107,18 @@ const figures: Record<Exclude<FixedName, 'verdict' | CheckName>, Metric> = {
     value: ({ effects }) => effects?.faults_hit ?? null,
     text: count,
     isNotable: () => false,
+  },
+  flags: {
+    applies: measuredTimeouts,
+    value: ({ timeouts }) => timeouts?.flags.length ?? null,
+    text: count,
+    isNotable: (a, b) => a !== b,
+  },
+  timed_links: {
+    applies: measuredTimeouts,
+    value: ({ timeouts }) => timeouts?.links.length ?? null,
+    text: count,
+    isNotable: (a, b) => a !== b,
   },
   elections: {
     applies: mayHaveLeader,
@@ -139,7 +157,12 @@ const figures: Record<Exclude<FixedName, 'verdict' | CheckName>, Metric> = {
 }
 
 const metrics: Record<FixedName, Metric> = {
-  verdict: { applies: () => true, value: headlineOf, text: String, isNotable: () => true },
+  verdict: {
+    applies: (report) => conclusiveTimeouts(report) === null,
+    value: headlineOf,
+    text: String,
+    isNotable: () => true,
+  },
   ...checkMetrics,
   ...figures,
 }
@@ -185,6 +208,8 @@ export function compareRuns(runs: readonly ReportModel[], systems: Systems): Run
     metric,
     ...named(reports.map(({ latency_ms }) => latency_ms?.[LATENCIES[metric]] ?? null)),
   }))
+  const changes = changesOfRuns(reports)
+  const changed = changes ? message.timeoutReport.changes.headline(changes.flat().length) : whatChanged(metricsOfAll)
   return {
     runs: reports.map(({ run }) => run),
     summary: grammar.labelled(
@@ -193,11 +218,12 @@ export function compareRuns(runs: readonly ReportModel[], systems: Systems): Run
         runs.map(({ planText }) => planText),
         new Set(reports.map(({ plan }) => plan.seed)).size > 1,
       ),
-      reports.every(({ valid }) => valid) ? whatChanged(metricsOfAll) : tell.notComparable,
+      reports.every(({ valid }) => valid) ? changed : tell.notComparable,
     ),
     differences: differences.map(({ path, values, initial }) => ({ path, ...named(values), default: initial })),
     warnings: warningsOf(runs, differences),
     metrics: [...metricsOfAll, ...latencies],
+    ...(changes && { timeout_changes: changes }),
   }
 }
 
@@ -265,8 +291,9 @@ function warningsOf(runs: readonly ReportModel[], differences: readonly PlanDiff
 }
 
 export function describeSideBySide(runs: readonly ReportModel[], systems: Systems): Document {
-  const { summary, differences, warnings } = compareRuns(runs, systems)
-  const compared = shownMetrics(runs.map(({ report }) => report))
+  const { summary, differences, warnings, timeout_changes: changes } = compareRuns(runs, systems)
+  const reports = runs.map(({ report }) => report)
+  const compared = shownMetrics(reports)
   const letters = runs.map((_, i) => letterOf(i))
   const rows = compared.map(({ metric, values }): Cell[] => [
     titleOf(metric),
@@ -286,7 +313,9 @@ export function describeSideBySide(runs: readonly ReportModel[], systems: System
   const facts = runs.map(({ report, startedAt }, i) =>
     comparedFact(letterOf(i), translated(report.plan.title), startedAt, report.run),
   )
-  const first = firstPage(answerOf(runs, systems), { warnings: warnings.map(translated), picture: null })
+  const first = changes
+    ? changesPage(reports, changes, warnings.map(translated))
+    : firstPage(answerOf(runs, systems), { warnings: warnings.map(translated), picture: null })
   const timeline = haveLoad ? timelineSection(sharedTimeline(runs.map((one) => one.timeline))) : null
   return {
     title: translated(summary),

@@ -10,6 +10,14 @@ export const widthOf = (text: string): number => terminalCells(text).length
 
 export const padded = (text: string, width: number): string => text + ' '.repeat(Math.max(0, width - widthOf(text)))
 
+/** Ends a text with an ellipsis where it is wider than `columns`. */
+export const shortened = (text: string, columns: number): string =>
+  widthOf(text) > columns
+    ? `${terminalCells(text)
+        .slice(0, columns - 1)
+        .join('')}…`
+    : text
+
 /** Breaks a text at spaces, and between Chinese characters, but not after an opening or before a closing mark. */
 export function wrapped(text: string, width: number): string[] {
   const lines = ['']

@@ -68,6 +68,7 @@ export const plans = {
     load: 'Load',
     phases: 'Phases',
     calls: 'Call by call',
+    timeouts: 'Timeouts',
     verdict: 'Expectations',
   },
   conflict: 'The file has changed',
@@ -176,6 +177,8 @@ export const plans = {
     callByCall_timeout: 'User’s timeout',
     callByCall_as: 'Loss shows as',
     callByCall_budget_time: 'Time budget',
+    timeouts_longest: 'Longest wait',
+    timeouts_budget: 'Time budget',
   },
   preview: {
     title: 'Before the run',

@@ -69,6 +69,7 @@ export const plans: typeof en.plans = {
     load: '负载',
     phases: '阶段',
     calls: '逐个调用',
+    timeouts: '超时',
     verdict: '期望',
   },
   conflict: '文件已被修改',
@@ -174,6 +175,8 @@ export const plans: typeof en.plans = {
     callByCall_timeout: '用户的超时',
     callByCall_as: '丢失的表现',
     callByCall_budget_time: '时间预算',
+    timeouts_longest: '最长等待',
+    timeouts_budget: '时间预算',
   },
   preview: {
     title: '运行前预览',

@@ -1,0 +1,137 @@
+/** The result of a run that has measured timeouts. */
+import { describe, expect, it } from 'vitest'
+import { waterfallsOf } from '@shared/result/charts/waterfall'
+import { waterfallLines } from '@shared/result/charts/waterfall-drawing'
+import { describeRun } from '@shared/result/describe'
+import { blocksOf } from '@shared/result/document'
+import { figuresOf, outcomeOf } from '@shared/result/runs'
+import type { Timeouts } from '@shared/timeouts/timeouts'
+import { terminalSummary } from '../../../src-main/cli/summary'
+import { renderCsv } from '../../../src-main/report/csv'
+import { htmlOf } from '../../../src-main/report/html'
+import { renderJunit } from '../../../src-main/report/junit'
+import { renderMarkdown } from '../../../src-main/report/markdown'
+import { after, flag, link, measured, nested, noneWithin, runWith, tries } from './timeouts'
+
+const layered = measured(
+  [
+    link('web->api', after(1_000), {
+      after: { silence: tries(1, 0, { fallbacks: [{ link: 'web->spare', call: 'GET /item' }] }) },
+    }),
+    link('api->store', after(700), { after: { silence: tries(3) } }),
+    link('web->spare', noneWithin(35_012), { fallback_of: { link: 'web->api', call: 'GET /item' } }),
+  ],
+  { flags: [flag('no-timeout', 'web->spare'), flag('retry-cannot-fit', 'api->store')] },
+  [nested('web->api', 0), nested('api->store', 1), nested('web->spare', 0, { is_fallback: true })],
+)
+const clean = measured([link('web->api', after(400))])
+const withGap = { ...clean, not_measured: [{ link: 'web->db', sentence: 'No request made a call on web->db.' }] }
+
+const verdictOf = (...run: Parameters<typeof runWith>) => blocksOf(describeRun(runWith(...run)))[0]
+const markdownOf = (timeouts: Timeouts): string => renderMarkdown(runWith(timeouts)).replaceAll('\\', '')
+
+describe('the headline', () => {
+  it('counts the flags, and does not read as a failed run', () => {
+    expect(verdictOf(layered)).toMatchObject({
+      ...{ headline: '2 flags', tone: 'weak', end: '' },
+      sentence: 'Measured 3 links in 48 s (longest wait: 35 s); 2 are flagged.',
+    })
+    const { report } = runWith(layered)
+    expect(String(report.summary)).toMatch(/^2 flags: /)
+    expect(outcomeOf({ ...report, figures: figuresOf({ report }) })).toMatchObject({ text: '2 flags', tone: 'weak' })
+  })
+
+  it('is an all-clear only if everything was measured', () => {
+    expect(verdictOf(clean)).toMatchObject({ headline: 'No flags', tone: 'good' })
+    expect(verdictOf(withGap)).toMatchObject({ headline: 'No flags, but gaps', tone: 'weak' })
+    expect(terminalSummary(runWith(withGap), 100)).toMatch(
+      /Some were not measured.*Measured 1 link[^]*web->db +not measured/,
+    )
+  })
+
+  it('is that of any run if the run is invalid, was stopped, or measured nothing', () => {
+    expect(verdictOf(clean, { valid: false, invalid: ['busy'] })).toMatchObject({ headline: 'INVALID' })
+    expect(verdictOf(clean, { end: 'CANCELED', stopped_by: 'person' })).toMatchObject({ headline: 'CANCELED' })
+    expect(
+      verdictOf(measured([], { inconclusive: 'No timeout was measured.' }), { verdict: 'INCONCLUSIVE' }),
+    ).toMatchObject({
+      headline: 'INCONCLUSIVE',
+      sentence: expect.stringContaining('No timeout was measured.'),
+    })
+  })
+})
+
+describe('a waterfall', () => {
+  it('shows attempts, pauses, what outlasts an outer wait, and a fallback without a timeout after its call', () => {
+    expect(waterfallLines(waterfallsOf(layered), 90)).toMatchInlineSnapshot(`
+      [
+        "show, sent to web         0                             2.90 s",
+        "  web->api GET /item      █████████████                         1 s",
+        "  └ api->store GET /item  █████████··██░░░░░░░···░░░░░░░░       700 ms × 3, outlasts web",
+        "  web->spare GET /item                 ██████████████████████>  none within 35 s, fallback",
+        "█ attempt   · pause   ░ after an outer caller has given up   > had not ended",
+      ]
+    `)
+  })
+
+  it('keeps a short wait readable beside one without a timeout', () => {
+    const [waterfall] = waterfallsOf(measured([link('web->a', after(400)), link('web->b', noneWithin(35_000))]))
+    expect(waterfall!.toMs).toBeLessThan(500)
+    expect(waterfall!.rows.map(({ isOpen }) => isOpen)).toEqual([false, true])
+  })
+
+  it('marks no call that nobody waits for, or that was watched for less than the outer wait', () => {
+    const links = [link('web->api', after(5_000)), link('api->queue', after(9_000)), link('api->db', noneWithin(3_000))]
+    const calls = [nested('web->api', 0), nested('api->queue', 1, { is_awaited: false }), nested('api->db', 1)]
+    expect(waterfallsOf(measured(links, {}, calls))[0]!.rows.map(({ outlastsAtMs }) => outlastsAtMs)).toEqual([
+      null,
+      null,
+      null,
+    ])
+  })
+})
+
+describe('the table of a link', () => {
+  it('says how each figure was seen, and when a count is a lower bound', () => {
+    const reset = tries(32, 2, { cut_short: 'still-trying', user: { got: 'none', after_ms: 90 } })
+    const text = markdownOf(measured([link('web->api', { ...after(800), seen: 'went-on' }, { after: { reset } })]))
+    expect(text).toContain('| 800 ms | The call got no answer. The caller went on, but left the connection open.')
+    expect(text).toContain(
+      '| At least 32 attempts, pausing 2 ms. The user gets no answer within 90 ms. | The lab reset',
+    )
+  })
+
+  it.each([
+    [1_003, 'honored'],
+    [200, 'ignored'],
+  ])('says that with a pause of %i ms, Retry-After was %s', (pauseMs, word) => {
+    const links = [link('web->api', after(800), { after: { throttled: tries(2, pauseMs) } })]
+    expect(markdownOf(measured(links))).toContain(`Retry-After of 1 s was ${word}.`)
+  })
+
+  it('says what a link that can’t be read lacks', () => {
+    const text = markdownOf(measured([link('web->tls', after(800), { call: null, kind: null }, { protocol: null })]))
+    expect(text).toContain('| After a 429 | not measured | The lab can’t read this link. |')
+  })
+})
+
+it('fits the summary of ten links with three flags on a screen', () => {
+  const links = Array.from({ length: 10 }, (_, i) => link(`web->service${i}`, after(500)))
+  const requests = links.map((one, i) => ({ name: `get${i}`, to: 'web', usual_ms: 5, calls: [nested(one.link, 0)] }))
+  const flags = links.slice(0, 3).map((one) => flag('no-pause', one.link))
+  const text = terminalSummary(runWith(measured(links, { requests, flags })), 100)
+  expect(text.split('\n').length).toBeLessThanOrEqual(45)
+  expect(text).toContain('The report has 6 more requests.')
+})
+
+it('has the figures in every format, and keeps the names of calls as text', () => {
+  const html = htmlOf(describeRun(runWith(layered)))
+  expect(html).toMatch(/<title>web-&gt;spare<\/title>.*>none within 35 s<\/text>/)
+  expect(html).toContain('>700 ms × 3</text>')
+  expect(renderCsv(runWith(layered))).toContain('api->store,GET /item,2,,700,,\r\n')
+  expect(renderJunit(runWith(layered))).toMatch(/name="web-&gt;spare no-timeout"[^>]*><failure/)
+  expect(renderJunit(runWith(withGap))).toMatch(/name="web-&gt;db"[^>]*><skipped/)
+  const call = 'GET /<b>'
+  const odd = measured([link('web->api', after(400), { call })], {}, [nested('web->api', 0, { call })])
+  expect(htmlOf(describeRun(runWith(odd)))).not.toContain(call)
+})
