@@ -54,6 +54,10 @@ defineProps<{ waterfalls: readonly Waterfall[] }>()
   overflow-wrap: anywhere;
 }
 
+:deep(.call) {
+  width: 31%;
+}
+
 :deep(.call div) {
   display: flex;
 }
@@ -64,13 +68,14 @@ defineProps<{ waterfalls: readonly Waterfall[] }>()
 }
 
 :deep(.call ~ td span),
+:deep(code),
 :deep(small) {
   display: inline-block;
 }
 
 :deep(.bars) {
   position: relative;
-  width: 30%;
+  width: 27%;
   min-width: 160px;
 }
 

@@ -9,7 +9,7 @@ import { inBrief, timelineChart, type TimelineChart } from '@shared/result/chart
 import { describeRun } from '@shared/result/describe'
 import { blocksOf, type Document } from '@shared/result/document'
 import { withoutActions } from '@shared/run/drills/without-actions'
-import type { ReportModel } from '@shared/run/report'
+import { hadLoad, type ReportModel } from '@shared/run/report'
 import { htmlOf, type Opening } from '../html'
 import { legend, timelineSvg } from '../timeline-svg'
 import { filmLook, framedLook } from './look'
@@ -19,7 +19,7 @@ const CHART_HEIGHTS = { requests: 50, latency: 64 }
 /** Without load there is nothing to play, so the file has only the report. */
 export function renderFilm(model: ReportModel): string {
   const document = describeRun(model)
-  const chart = timelineChart(withoutActions(model).timeline, model.drill)
+  const chart = hadLoad(model.report) ? timelineChart(withoutActions(model).timeline, model.drill) : null
   return htmlOf(document, false, chart && openingOf(model, document, chart, true))
 }
 

@@ -22,8 +22,8 @@ export const timeoutReport = {
   atLeast: (attempts: number) => `≥ ${attempts}`,
   times: (timeout: string, attempts: string) => `${timeout} × ${attempts}`,
   user: {
-    usual: (status: string, ms: number) => `the usual answer${status && ` (${status})`} after ${duration(ms)}`,
-    other: (status: string, ms: number) => `another good answer${status && ` (${status})`} after ${duration(ms)}`,
+    usual: (status: string, ms: number) => `the usual ${status || 'answer'} after ${duration(ms)}`,
+    other: (status: string, ms: number) => `a different ${status || 'answer'} after ${duration(ms)}`,
     error: (status: string, ms: number) => `${status || 'an error'} after ${duration(ms)}`,
     none: (ms: number) => `no answer within ${duration(ms)}`,
   },

@@ -73,8 +73,11 @@ function waterfallOf({ name, to, calls }: RequestCalls, timeouts: Timeouts): Wat
     return rowOf(one, outer, name)
   })
   const endsMs = rows.flatMap(({ bars }) => bars.map(({ toMs }) => toMs)).filter(Number.isFinite)
+  // A wait without an end gets at least half of the axis.
+  const openFromMs = rows.flatMap(({ bars }) => bars.flatMap(({ fromMs, toMs }) => (toMs === Infinity ? fromMs : [])))
   const watchedMs = placed.map(({ figures }) => figures?.waits.answer?.watched_ms ?? 0)
-  const toMs = endsMs.length > 0 ? ROOM * Math.max(...endsMs) : Math.max(...watchedMs)
+  const toMs =
+    endsMs.length > 0 ? Math.max(ROOM * Math.max(...endsMs), ...openFromMs.map((ms) => 2 * ms)) : Math.max(...watchedMs)
   return { title: say.request(name, to), toMs: Math.max(1, toMs), rows }
 }
 

@@ -8,6 +8,7 @@ import { inLayers, type MapRoute, type LayerSlot, USERS } from './call-layers'
 import type { Point, Size } from './ring-geometry'
 
 export const REPLICA_PX = 8
+export const ARROW_PX = 7
 
 const NAME_LETTERS_MAX = 16
 const LETTER_PX = 7
@@ -24,7 +25,6 @@ const COLUMN_GAP_PX = { min: 56, max: 140 }
 const BARE_GAP_PX = { min: 24, max: 80 }
 const ROW_GAP_PX = { min: 16, max: 48 }
 const PORT_STEP_PX = 9
-const ARROW_PX = 7
 const LABEL_SIZE = { width: 48, height: 24 }
 const ALIGNMENTS = 12
 
@@ -56,35 +56,33 @@ export interface CallPlaces extends Size {
   links: CallPlace[]
 }
 
-type LabelWidth = (link: Pick<MapRoute, 'from' | 'to'>) => number
-
 /**
  * @param hasLabels false = links get no labels or marks, so the columns can be closer
- * @param labelPx for labels that are wider than the mark of a fault. The columns move apart for them
+ * @param sizes of the boxes whose size doesn't follow from their name
  */
 export function placeServices(
   graph: CallGraph,
   size: Size,
   hasLabels = true,
-  labelPx: LabelWidth = () => 0,
+  sizes?: ReadonlyMap<string, Size>,
 ): CallPlaces {
   const { layers, routes } = inLayers(graph)
   const nodesOf = (name: string): readonly string[] => graph.services.find((one) => one.name === name)?.nodes ?? []
   const sizeOf = ({ name }: LayerSlot): Size =>
-    name === null ? { width: 0, height: LANE_PX } : name === USERS ? USERS_SIZE : boxSize(name, nodesOf(name).length)
+    name === null
+      ? { width: 0, height: LANE_PX }
+      : name === USERS
+        ? USERS_SIZE
+        : (sizes?.get(name) ?? boxSize(name, nodesOf(name).length))
   const widths = layers.map((layer) => Math.max(...layer.map((slot) => sizeOf(slot).width)))
   const gapPx = within(
     hasLabels ? COLUMN_GAP_PX : BARE_GAP_PX,
     (size.width - 2 * MARGIN.x - sum(widths)) / (layers.length - 1),
   )
-  const gaps = layers.slice(1).map((_, i) => {
-    const across = routes.filter(({ slots }) => slots[0]!.layer === i)
-    return Math.max(gapPx, ...across.map((route) => labelPx(route) + 3 * ARROW_PX))
-  })
-  const usedPx = sum(widths) + sum(gaps)
+  const usedPx = sum(widths) + gapPx * (layers.length - 1)
   const width = Math.max(size.width, Math.floor(usedPx + 2 * MARGIN.x))
   const columns = widths.map((columnPx, i) => {
-    const left = (width - usedPx) / 2 + sum(widths.slice(0, i)) + sum(gaps.slice(0, i))
+    const left = (width - usedPx) / 2 + sum(widths.slice(0, i)) + i * gapPx
     return { left, right: left + columnPx }
   })
   const { height, middles } = placeRows(layers, (slot) => sizeOf(slot).height, size.height)
@@ -116,10 +114,7 @@ export function placeServices(
     height,
     users: users!,
     boxes,
-    links: withLabels(
-      routes.map((route, i) => lineOf(route, corners[i]!)),
-      labelPx,
-    ),
+    links: withLabels(routes.map((route, i) => lineOf(route, corners[i]!))),
   }
 }
 
@@ -222,18 +217,15 @@ function pointOn([a, b]: readonly [Point, Point], t: number): Point {
 }
 
 /** Gives each label the spot of its link that has the fewest other labels and links nearby. Short links choose first. */
-function withLabels(lines: readonly Line[], labelPx: LabelWidth): CallPlace[] {
+function withLabels(lines: readonly Line[]): CallPlace[] {
   const labels = new Map<Line, Point>()
-  const widthOf = (line: Line): number => Math.max(LABEL_SIZE.width, labelPx(line))
-  const countNear = (spot: Point, points: readonly Point[], widthPx: number, share: number): number =>
+  const countNear = (spot: Point, points: readonly Point[], share: number): number =>
     points.filter(
-      ({ x, y }) => Math.abs(x - spot.x) < share * widthPx && Math.abs(y - spot.y) < share * LABEL_SIZE.height,
+      ({ x, y }) => Math.abs(x - spot.x) < share * LABEL_SIZE.width && Math.abs(y - spot.y) < share * LABEL_SIZE.height,
     ).length
   for (const line of lines.toSorted((a, b) => a.spots.length - b.spots.length)) {
     const others = lines.flatMap((other) => (other === line ? [] : other.points))
-    const covered = (spot: Point): number =>
-      sum([...labels].map(([other, at]) => countNear(spot, [at], (widthOf(line) + widthOf(other)) / 2, 1)))
-    const costs = line.spots.map((spot) => 10 * covered(spot) + countNear(spot, others, widthOf(line), 0.5))
+    const costs = line.spots.map((spot) => 10 * countNear(spot, [...labels.values()], 1) + countNear(spot, others, 0.5))
     labels.set(line, line.spots[costs.indexOf(Math.min(...costs))]!)
   }
   return lines.map((line) => {

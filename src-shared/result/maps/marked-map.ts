@@ -5,7 +5,7 @@
 import { markup, type Markup } from '../../markup'
 import type { CallGraph } from '../../services/service'
 import { widthOf } from '../words/width'
-import { type Box, type CallPlace, placeServices } from './call-geometry'
+import { ARROW_PX, type Box, type CallPlace, placeServices } from './call-geometry'
 import type { Point } from './ring-geometry'
 import { USERS_ICON } from './service-map'
 
@@ -21,7 +21,7 @@ export interface MarkedMap {
   caption: string
 }
 
-type Ends = Pick<CallPlace, 'from' | 'to'>
+type Marks = MarkedMap['marks']
 type Label = NonNullable<MarkedMap['labels']>[number]
 
 const SIZE = { width: 720, height: 130 }
@@ -31,51 +31,75 @@ const DIGIT_PX = 6
 
 /** Returns a complete `svg` element. All texts are escaped. */
 export function markedMapSvg({ graph, marks, labels = [], users, caption }: MarkedMap): string {
-  const bare = { ...graph, services: graph.services.map((one) => ({ ...one, nodes: [] })) }
-  const on = (place: string): MarkedMap['marks'] => marks.filter((mark) => mark.place === place)
-  const onLink = ({ from, to }: Ends): MarkedMap['marks'] => on(`${from}->${to}`)
-  const labelOf = ({ from, to }: Ends): Label | undefined => labels.find(({ link }) => link === `${from}->${to}`)
-  const labelPx = (link: Ends): number => (labelOf(link) ? textPx(labelOf(link)!.text) + numbersPx(onLink(link)) : 0)
-  const { width, height, boxes, links, users: entry } = placeServices(bare, SIZE, true, labelPx)
+  const on = (place: string): Marks => marks.filter((mark) => mark.place === place)
+  const labelOf = (name: string): Label | undefined => labels.find(({ link }) => link === name)
+  const sizes = new Map(
+    labels.map(({ link, text }) => [link, { width: textPx(text) + numbersPx(on(link)), height: 16 }]),
+  )
+  const {
+    width,
+    height,
+    boxes,
+    links,
+    users: entry,
+  } = placeServices(withLabels(graph, sizes), SIZE, sizes.size === 0, sizes)
+  const linkOf = ({ from, to }: CallPlace): string => [from, to].find(labelOf) ?? `${from}->${to}`
+  const lineOf = (link: string, path: string, arrow: string | null): Markup =>
+    drawLine(path, arrow, colourOf(on(link)), labelOf(link)?.isFaint)
+  const plates = boxes.filter(({ name }) => labelOf(name))
+  const services = boxes.filter((box) => !plates.includes(box))
   return markup`<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${width} ${height}" role="img" aria-label="${caption}" font-size="12" text-anchor="middle" fill="currentColor">
-${links.map((link) => drawLink(link, colourOf(onLink(link)), labelOf(link)?.isFaint))}
+${links.map((link) => lineOf(linkOf(link), link.path, labelOf(link.to) ? null : link.arrow))}
+${plates.map((box) => lineOf(box.name, `M${box.x - ARROW_PX} ${box.y + box.height / 2}h${box.width + ARROW_PX}`, null))}
 <g transform="translate(${entry.labelAt.x} ${entry.labelAt.y})"><path d="${USERS_ICON}" opacity="0.6"/><text y="24">${users}</text></g>
-${boxes.map((box) => drawBox(box, colourOf(on(box.name))))}
-${links.flatMap((link) => drawLabel(labelOf(link), onLink(link), link.label))}
-${boxes.flatMap(({ name, x, y, width: boxPx }) => drawNumbers(on(name), { x: x + boxPx / 2, y: y - 2 }))}
+${services.map((box) => drawBox(box, colourOf(on(box.name))))}
+${links.flatMap((link) => drawNumbers(on(`${link.from}->${link.to}`), link.label))}
+${plates.flatMap((box) => drawLabel(labelOf(box.name)!, on(box.name), box))}
+${services.flatMap(({ name, x, y, width: boxPx }) => drawNumbers(on(name), { x: x + boxPx / 2, y: y - 2 }))}
 </svg>`.text
 }
 
-const colourOf = (marks: MarkedMap['marks']): string | null =>
+/** Puts each label into the graph as a box that its link runs through, so that no label covers another link. */
+function withLabels({ services, entries }: CallGraph, labelled: ReadonlyMap<string, unknown>): CallGraph {
+  const all = services.flatMap(({ name, calls }) => {
+    const steps = calls.map((to) => ({ name: `${name}->${to}`, nodes: [], calls: [to] }))
+    const next = steps.map((step) => (labelled.has(step.name) ? step.name : step.calls[0]!))
+    return [{ name, nodes: [], calls: next }, ...steps.filter((step) => labelled.has(step.name))]
+  })
+  return { services: all, entries }
+}
+
+const colourOf = (marks: Marks): string | null =>
   marks.length === 0 ? null : marks.some(({ isSevere }) => isSevere) ? SEVERE : OTHER
 
-const drawLink = ({ path, arrow }: CallPlace, colour: string | null, isDashed = false): Markup =>
-  markup`<g color="${colour ?? 'inherit'}" opacity="${colour ? 1 : 0.45}"><path d="${path}" fill="none" stroke="currentColor" stroke-width="${colour ? 2.5 : 1.2}"${isDashed ? markup` stroke-dasharray="4 3"` : null}/><polygon points="${arrow}" fill="currentColor"/></g>`
+const drawLine = (path: string, arrow: string | null, colour: string | null, isDashed = false): Markup =>
+  markup`<g color="${colour ?? 'inherit'}" opacity="${colour ? 1 : 0.45}"><path d="${path}" fill="none" stroke="currentColor" stroke-width="${colour ? 2.5 : 1.2}"${isDashed ? markup` stroke-dasharray="4 3"` : null}/>${arrow === null ? null : markup`<polygon points="${arrow}" fill="currentColor"/>`}</g>`
 
 const drawBox = ({ name, label, labelAt, x, y, width, height }: Box, colour: string | null): Markup =>
   markup`<g><title>${name}</title><rect x="${x}" y="${y}" width="${width}" height="${height}" rx="6" fill-opacity="0.05" stroke="${colour ?? 'currentColor'}" stroke-opacity="${colour ? 1 : 0.45}" stroke-width="${colour ? 2 : 1}"/><text x="${labelAt.x}" y="${labelAt.y + 4}">${label}</text></g>`
 
-const textPx = (text: string): number => 10 + DIGIT_PX * widthOf(text)
+/** It has room for the widest of the usual fonts. */
+const textPx = (text: string): number => 12 + 6.3 * widthOf(text)
 
-function numbersText(marks: MarkedMap['marks']): string {
+function numbersText(marks: Marks): string {
   const numbers = marks.slice(0, NUMBERS_MAX).map(({ number }) => number)
   return `${numbers.join(', ')}${marks.length > NUMBERS_MAX ? ' …' : ''}`
 }
 
-const numbersPx = (marks: MarkedMap['marks']): number => (marks.length === 0 ? 0 : textPx(numbersText(marks)))
+const numbersPx = (marks: Marks): number => (marks.length === 0 ? 0 : 10 + DIGIT_PX * numbersText(marks).length)
 
 /** Draws the numbers of a link, and its text on a plate beside them. */
-function drawLabel(label: Label | undefined, marks: MarkedMap['marks'], { x, y }: Point): Markup[] {
-  if (!label) return drawNumbers(marks, { x, y })
-  const [ownPx, marksPx, colour] = [textPx(label.text), numbersPx(marks), colourOf(marks)]
+function drawLabel({ link, text, isFaint }: Label, marks: Marks, box: Box): Markup[] {
+  const [x, y] = [box.x + box.width / 2, box.y + box.height / 2]
+  const [ownPx, marksPx, colour] = [textPx(text), numbersPx(marks), colourOf(marks)]
   const widthPx = ownPx + marksPx
   return [
-    markup`<g transform="translate(${x} ${y})"><title>${label.link}</title><rect x="${-widthPx / 2}" y="-8" width="${widthPx}" height="16" rx="8" fill="var(--ground)" stroke="${colour ?? 'currentColor'}" stroke-opacity="${colour ? 1 : 0.3}"/><text x="${marksPx / 2}" y="4" font-size="11" opacity="${label.isFaint ? 0.7 : 1}">${label.text}</text></g>`,
+    markup`<g transform="translate(${x} ${y})"><title>${link}</title><rect x="${-widthPx / 2}" y="-8" width="${widthPx}" height="16" rx="8" fill="var(--ground)" stroke="${colour ?? 'currentColor'}" stroke-opacity="${colour ? 1 : 0.3}"/><text x="${marksPx / 2}" y="4" font-size="11" opacity="${isFaint ? 0.7 : 1}">${text}</text></g>`,
     ...drawNumbers(marks, { x: x - ownPx / 2, y }),
   ]
 }
 
-function drawNumbers(marks: MarkedMap['marks'], { x, y }: Point): Markup[] {
+function drawNumbers(marks: Marks, { x, y }: Point): Markup[] {
   if (marks.length === 0) return []
   const [text, widthPx] = [numbersText(marks), numbersPx(marks)]
   return [

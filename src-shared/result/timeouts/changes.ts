@@ -194,7 +194,7 @@ function isSeenByOne(link: string, both: Pair<ComparableTimeouts>): boolean {
     const other = old.find((one) => one.call === call.call) ?? old[0]
     if (!other) return false
     const waits = [other.waits['answer']!, call.waits['answer']!] as const
-    const [wasCut, isCut] = [other, call].map(({ after }) => after['silence']?.cut_short !== undefined)
+    const [wasCut, isCut] = [other, call].map(({ after }) => after['silence']?.cut_short?.startsWith('still') ?? false)
     const isUneven = (waits[0].ms === null) !== (waits[1].ms === null) || wasCut !== isCut
     return isUneven && !haveDifferentEnds(waits, slackMs('answer', [other, call]))
   })

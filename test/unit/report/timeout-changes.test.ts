@@ -46,6 +46,14 @@ describe('a timeout', () => {
     expect([...changes(short, long), ...changes(long, short)]).toEqual([])
   })
 
+  it('further out that has grown ends a flag, although it had canceled the inner call', () => {
+    const inner = (silence: Reaction) => link('api->db', after(1_300), { after: { silence } })
+    const flags = [flag('inner-timeout', 'api->db', { outer: 'web->api' })]
+    const before = measured([link('web->api', after(600)), inner(tries(1, 0, { cut_short: 'canceled' }))], { flags })
+    const now = measured([link('web->api', after(2_000)), inner(tries(1))])
+    expect(changes(before, now)).toContain('api->db Inner wait too long: flagged → not flagged')
+  })
+
   it('that is gone is a change, with its flag', () => {
     expect(changes(waiting(after(15_000)), waiting(noneWithin(35_000), flag('no-timeout', 'web->api')))).toEqual([
       'web->api Timeout (answer): 15 s → none within 35 s',

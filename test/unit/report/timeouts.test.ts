@@ -8,6 +8,7 @@ import { figuresOf, outcomeOf } from '@shared/result/runs'
 import type { Timeouts } from '@shared/timeouts/timeouts'
 import { terminalSummary } from '../../../src-main/cli/summary'
 import { renderCsv } from '../../../src-main/report/csv'
+import { renderFilm } from '../../../src-main/report/film/film'
 import { htmlOf } from '../../../src-main/report/html'
 import { renderJunit } from '../../../src-main/report/junit'
 import { renderMarkdown } from '../../../src-main/report/markdown'
@@ -131,6 +132,7 @@ it('has the figures in every format, and keeps the names of calls as text', () =
   expect(renderCsv(runWith(layered))).toContain('api->store,GET /item,2,,700,,\r\n')
   expect(renderJunit(runWith(layered))).toMatch(/name="web-&gt;spare no-timeout"[^>]*><failure/)
   expect(renderJunit(runWith(withGap))).toMatch(/name="web-&gt;db"[^>]*><skipped/)
+  expect(renderFilm(runWith(layered))).toBe(html)
   const call = 'GET /<b>'
   const odd = measured([link('web->api', after(400), { call })], {}, [nested('web->api', 0, { call })])
   expect(htmlOf(describeRun(runWith(odd)))).not.toContain(call)
