@@ -29,7 +29,7 @@ test('the timeouts of the shop are measured from its page, and shown on its map 
   await expect(page.getByRole('img', { name: /^Each link has its timeout/ })).toContainText(
     /gateway->ordersnone within/,
   )
-  await expect(page.locator('.waterfalls').getByRole('row', { name: /orders->payments/ })).toContainText(/\d m?s/)
+  await expect(page.locator('.waterfalls').getByRole('row', { name: /^payments POST/ })).toContainText(/\d m?s/)
   await expect(page.getByText('Availability')).toHaveCount(0)
   await expectAccessible(page)
   await expectToFit(lab, 'timeouts-result')

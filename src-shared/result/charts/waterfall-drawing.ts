@@ -34,7 +34,7 @@ function requestHtml({ title, toMs, rows }: Waterfall): Markup {
   )
   const drawn = rows.map((row) => {
     const remarks = markup`<small class="${row.outlastsAtMs === null ? 'remark' : 'outlasts'}">${grammar.clauses(row.remarks)}</small>`
-    return markup`<tr><td class="call"><div><span aria-hidden="true">${indentOf(row)}</span><span>${row.link} <code title="${row.call}">${shortened(row.call, CALL_COLUMNS_MAX)}</code></span></div></td><td class="bars"><svg aria-hidden="true">${grid}${barsSvg(row, toMs)}</svg></td><td><span>${row.timeout}</span> ${remarks}</td><td>${row.user}</td></tr>`
+    return markup`<tr><td class="call"><div><span aria-hidden="true">${indentOf(row)}</span><span>${row.to} <code title="${row.call}">${shortened(row.call, CALL_COLUMNS_MAX)}</code></span></div></td><td class="bars"><svg aria-hidden="true">${grid}${barsSvg(row, toMs)}</svg></td><td><span>${row.timeout}</span> ${remarks}</td><td>${row.user}</td></tr>`
   })
   return markup`<tbody><tr><th scope="rowgroup">${title}</th><td class="bars"><svg aria-hidden="true">${labels}</svg></td><td></td><td></td></tr>
 ${drawn}</tbody>`
@@ -69,8 +69,8 @@ function barsSvg({ bars, isOpen, outlastsAtMs }: WaterfallRow, axisMs: number): 
   return drawn
 }
 
-const BAR_COLUMNS = { min: 12, max: 40 }
-const NAME_COLUMNS_MAX = 38
+const BAR_COLUMNS = { min: 22, max: 40 }
+const NAME_COLUMNS = { min: 20, max: 44 }
 
 /**
  * Returns the lines of the waterfalls, for a terminal or a code block.
@@ -81,12 +81,13 @@ export function waterfallLines(waterfalls: readonly Waterfall[], width = 120, li
   let lines = 0
   const shown = waterfalls.filter(({ rows }, i) => (lines += rows.length + 1) <= linesMax || i === 0)
   const all = shown.flatMap(({ rows }) => rows)
-  const nameOf = (row: WaterfallRow): string => `  ${indentOf(row)}${row.link} ${row.call}`.trimEnd()
+  const nameOf = (row: WaterfallRow): string => `  ${indentOf(row)}${row.to} ${row.call}`.trimEnd()
   const noteOf = ({ timeout, remarks }: WaterfallRow): string => grammar.clauses([timeout, ...remarks])
   const widest = (names: readonly string[]): number => Math.max(...names.map(widthOf))
-  const nameColumns = Math.min(NAME_COLUMNS_MAX, widest([...all.map(nameOf), ...shown.map(({ title }) => title)]))
-  const room = width - nameColumns - widest(all.map(noteOf)) - 4
-  const columns = Math.max(BAR_COLUMNS.min, Math.min(BAR_COLUMNS.max, room))
+  const room = width - widest(all.map(noteOf)) - 4
+  const names = [...all.map(nameOf), ...shown.map(({ title }) => title)]
+  const nameColumns = Math.min(widest(names), within(NAME_COLUMNS, room - BAR_COLUMNS.min))
+  const columns = within(BAR_COLUMNS, room - nameColumns)
   const line = (name: string, bars: string, note = ''): string =>
     `${padded(shortened(name, nameColumns), nameColumns)}  ${bars}  ${note}`.trimEnd()
   const axis = (toMs: number): string => {
@@ -102,6 +103,8 @@ export function waterfallLines(waterfalls: readonly Waterfall[], width = 120, li
     ...(shown.length < waterfalls.length ? [say.more(waterfalls.length - shown.length)] : []),
   ]
 }
+
+const within = ({ min, max }: typeof BAR_COLUMNS, value: number): number => Math.min(max, Math.max(min, value))
 
 function barsText({ bars, isOpen, outlastsAtMs }: WaterfallRow, axisMs: number, columns: number): string {
   const at = (ms: number): number => Math.min(columns, Math.round((columns * ms) / axisMs))

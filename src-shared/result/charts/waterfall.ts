@@ -2,10 +2,11 @@
  * The waits of a request as data, the inner ones inside the outer ones. Each row shows what happens if that call gets no
  * answer, while the calls before it are answered as usual. Times count from the request.
  */
-import { callerOf } from '../../call-by-call/settings'
+import { calleeOf, callerOf } from '../../call-by-call/settings'
 import { texts } from '../../languages'
 import { translated } from '../../languages/translated'
 import {
+  type CallOnLink,
   type CallTimeouts,
   figuresOf,
   type NestedCall,
@@ -26,7 +27,8 @@ export interface Waterfall {
 
 export interface WaterfallRow {
   depth: number
-  link: string
+  /** the link, or only its callee if the row above it names the caller */
+  to: string
   /** '' = the link can't be read */
   call: string
   /** one for each attempt; none = the wait was not measured. `toMs` is Infinity if no timeout was seen */
@@ -48,8 +50,10 @@ interface Placed extends Pick<WaterfallRow, 'bars'> {
   figures: CallTimeouts | undefined
   parent: Placed | undefined
   fromMs: number
-  /** how it relates to the call that it replaces; absent = it replaces none */
-  fallback?: 'fallback' | 'fallbackOnError'
+  /** the call whose fallback it is */
+  replaced?: Placed
+  /** it was not seen after a timeout of that call, so it is drawn from that call's start */
+  isOnlyAfterError?: boolean
 }
 
 /** The axis is this much longer than the last timeout, so that an open end stands out. */
@@ -83,17 +87,32 @@ function waterfallOf({ name, to, calls }: RequestCalls, timeouts: Timeouts): Wat
 
 function place(call: NestedCall, figures: CallTimeouts | undefined, earlier: readonly Placed[]): Placed {
   const parent = earlier.findLast((one) => one.call.depth === call.depth - 1)
-  const siblings = call.is_fallback ? earlier.filter((one) => one.parent === parent) : []
   const replaced =
-    siblings.findLast((one) => one.call.link === figures?.fallback_of?.link) ??
-    (parent?.call.is_fallback ? undefined : siblings.findLast((one) => !one.call.is_fallback))
+    call.is_fallback &&
+    findReplaced(
+      call,
+      earlier.filter((one) => one.parent === parent),
+    )
   const at = (fromMs: number): Placed => ({ call, figures, parent, fromMs, bars: barsOf(figures, fromMs) })
   if (!replaced) return at((parent?.fromMs ?? 0) + Math.max(0, call.at_ms - (parent?.call.at_ms ?? 0)))
-  const silence = replaced.figures?.after.silence
   const endMs = replaced.bars.at(-1)?.toMs ?? Infinity
-  return endMs < Infinity && silence?.fallbacks.some(({ link }) => link === call.link)
-    ? { ...at(endMs), fallback: 'fallback' }
-    : { ...at(replaced.fromMs), fallback: 'fallbackOnError' }
+  const followsSilence = endMs < Infinity && replaced.figures!.after.silence?.fallbacks.some(isSame(call))
+  return { ...at(followsSilence ? endMs : replaced.fromMs), replaced, isOnlyAfterError: !followsSilence }
+}
+
+const isSame =
+  ({ link, call }: CallOnLink) =>
+  (other: CallOnLink): boolean =>
+    other.link === link && other.call === call
+
+/** Returns the nearest call whose failure has led to this one. A call can be listed as the fallback of several. */
+function findReplaced(call: NestedCall, siblings: readonly Placed[]): Placed | undefined {
+  const usual = siblings.findLast((one) => !one.call.is_fallback)
+  const taken = siblings.filter((one) => isSame(call)(one.call)).map(({ replaced }) => replaced)
+  const leadsHere = (one: Placed): boolean =>
+    !taken.includes(one) &&
+    Object.values(one.figures?.after ?? {}).some(({ fallbacks }) => fallbacks.some(isSame(call)))
+  return siblings.slice(usual ? siblings.indexOf(usual) : 0).findLast(leadsHere) ?? usual
 }
 
 function barsOf(figures: CallTimeouts | undefined, startMs: number): WaterfallRow['bars'] {
@@ -110,7 +129,11 @@ function barsOf(figures: CallTimeouts | undefined, startMs: number): WaterfallRo
 }
 
 /** @param outer the calls that wait for this one */
-function rowOf({ call, figures, bars, fallback }: Placed, outer: readonly Placed[], request: string): WaterfallRow {
+function rowOf(
+  { call, figures, bars, replaced, isOnlyAfterError }: Placed,
+  outer: readonly Placed[],
+  request: string,
+): WaterfallRow {
   const { waits: { answer } = {}, after: { silence } = {} } = figures ?? {}
   const isCanceled = answer?.seen === 'canceled'
   const wasStillTrying = silence?.cut_short !== undefined && silence.cut_short !== 'canceled'
@@ -121,14 +144,14 @@ function rowOf({ call, figures, bars, fallback }: Placed, outer: readonly Placed
     )
     .toSorted((a, b) => a.bars[0]!.toMs - b.bars[0]!.toMs)
   const remarks = [
-    fallback && say[fallback],
+    replaced && say[isOnlyAfterError ? 'fallbackOnError' : 'fallback'](calleeOf(replaced.call.link)),
     outlasted && say.outlasts(callerOf(outlasted.call.link)),
     isCanceled && say.canceled,
     figures?.kind === 'delivery' ? say.waitsForWork : !call.is_awaited && say.notAwaited,
   ].filter((remark) => typeof remark === 'string')
   return {
     depth: call.depth,
-    link: call.link,
+    to: call.depth === 0 ? call.link : calleeOf(call.link),
     call: call.call ?? '',
     bars,
     isOpen: answer?.seen === 'still-waiting' || (bars.length > 0 && wasStillTrying),

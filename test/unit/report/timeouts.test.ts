@@ -75,6 +75,20 @@ describe('a waterfall', () => {
     `)
   })
 
+  it('draws the fallback of a fallback after both, and one that follows only an error from the start', () => {
+    const leadingTo = (name: string) => tries(1, 0, { fallbacks: [{ link: name, call: 'GET /item' }] })
+    const links = [
+      link('web->a', after(100), { after: { silence: leadingTo('web->b') } }),
+      link('web->b', after(200), { after: { silence: leadingTo('web->c') } }),
+      link('web->c', after(400), { after: { error: leadingTo('web->d'), silence: tries(1) } }),
+      link('web->d', after(400)),
+    ]
+    const calls = links.map((one, i) => nested(one.link, 0, i > 0 ? { is_fallback: true } : {}))
+    expect(
+      waterfallsOf(measured(links, {}, calls))[0]!.rows.map(({ bars, remarks }) => [bars[0]!.fromMs, ...remarks]),
+    ).toEqual([[0], [100, 'fallback for a'], [300, 'fallback for b'], [300, 'after an error of c']])
+  })
+
   it('keeps a short wait readable beside one without a timeout', () => {
     const [waterfall] = waterfallsOf(measured([link('web->a', after(400)), link('web->b', noneWithin(35_000))]))
     expect(waterfall!.toMs).toBeLessThan(500)
