@@ -66,10 +66,10 @@ describe('a waterfall', () => {
   it('shows attempts, pauses, what outlasts an outer wait, and a fallback without a timeout after its call', () => {
     expect(waterfallLines(waterfallsOf(layered), 90)).toMatchInlineSnapshot(`
       [
-        "show, sent to web         0                             2.90 s",
-        "  web->api GET /item      █████████████                         1 s",
-        "  └ api->store GET /item  █████████··██░░░░░░░···░░░░░░░░       700 ms × 3, outlasts web",
-        "  web->spare GET /item                 ██████████████████████>  none within 35 s, fallback",
+        "show, sent to web       0                       2.90 s",
+        "  web->api GET /item    ██████████                      1 s",
+        "  └ store GET /item     ███████··█░░░░░░░··░░░░░░░      700 ms × 3, outlasts web",
+        "  web->spare GET /item            ███████████████████>  none within 35 s, fallback for api",
         "█ attempt   · pause   ░ after an outer caller has given up   > had not ended",
       ]
     `)
