@@ -22,7 +22,7 @@ import {
   type Judged,
   lowerBound,
 } from './outcome'
-import { flagsHeadline, tallyFlags } from './timeouts/phrases'
+import { flagsHeadline, tallyFlags } from './timeouts/headline'
 import { localTime, type Quantity } from './words/numbers'
 import { failuresText, responseFiguresOf } from './words/times'
 

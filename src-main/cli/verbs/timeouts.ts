@@ -1,7 +1,7 @@
 import { resolve } from 'node:path'
 import { texts } from '@shared/languages'
 import { findChanges } from '@shared/result/timeouts/changes'
-import { conclusiveTimeouts } from '@shared/result/timeouts/phrases'
+import { conclusiveTimeouts } from '@shared/result/timeouts/headline'
 import type { Report } from '@shared/run/report'
 import { requireOutput } from '../../files/write'
 import { checkedPlan, timeoutsPlanText } from '../../plans/system-plan'

@@ -7,7 +7,7 @@ import { type Cell, note, type Section, table, type Table } from '../document'
 import { firstPage } from '../studies/first-page'
 import { duration } from '../words/numbers'
 import { findChanges, type TimeoutChange } from './changes'
-import { conclusiveTimeouts } from './phrases'
+import { conclusiveTimeouts } from './headline'
 
 const say = texts.timeoutReport.changes
 

@@ -1,0 +1,29 @@
+/** A run that measured timeouts in a few words, for its result, the list of runs and the live screen. */
+import { message } from '../../languages/message'
+import type { Message } from '../../languages/text'
+import { isUsable } from '../../run/evidence'
+import type { Report } from '../../run/report'
+import type { FlagTally } from '../../run/run-summary'
+import type { Timeouts } from '../../timeouts/timeouts'
+import { type Tone, toneSigns } from '../document'
+
+const say = message.timeoutReport
+
+/** Returns the timeouts of a run; null = it measured none, or can't be relied on. */
+export const conclusiveTimeouts = (report: Report): Timeouts | null =>
+  report.timeouts?.inconclusive === null && isUsable(report) ? report.timeouts : null
+
+/** Returns null for a run without conclusive timeouts. */
+export function tallyFlags(report: Report): FlagTally | null {
+  const timeouts = conclusiveTimeouts(report)
+  return timeouts && { flags: timeouts.flags.length, is_complete: report.blind_spots === undefined }
+}
+
+/** A measurement has succeeded whatever it has flagged, so the count of its flags takes the place of the verdict. */
+export function flagsHeadline({ flags, is_complete }: FlagTally): { text: Message; tone: Tone; sign: string } {
+  const tone = flags === 0 && is_complete ? 'good' : 'weak'
+  return { text: say.headline(flags, is_complete), tone, sign: toneSigns[tone] }
+}
+
+export const measuredSentence = ({ links, flags, took_ms, longest_wait_ms }: Timeouts): Message =>
+  say.measured(links.length, new Set(flags.map(({ link }) => link)).size, took_ms, longest_wait_ms)
