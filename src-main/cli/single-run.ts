@@ -23,7 +23,8 @@ const say = texts.commands
 
 export const reportOptions = exportOptions(reportFormatNames)
 
-type Options = Permissions & OptionValues<typeof reportOptions> & { out: string | undefined; verbose: boolean }
+export type RunOptions = Permissions &
+  OptionValues<typeof reportOptions> & { out: string | undefined; verbose: boolean }
 
 /** What `--json` prints, and the exit code. */
 export interface Conclusion {
@@ -45,7 +46,7 @@ interface SingleRun {
  */
 export async function runOnce(
   { text, plan, seed, conclude = (report) => ({ document: report, exit: exitOf(report) }) }: SingleRun,
-  options: Options,
+  options: RunOptions,
   out: Output,
   ifBusy?: Message,
 ): Promise<number> {

@@ -7,7 +7,7 @@ import { defaultsOf, type HookSetting } from '@shared/plan/faults/call-hook'
 import type { singleCallFaults } from '@shared/plan/faults/single-calls'
 import type { FaultValues } from '@shared/plan/plan'
 import type { IdleConnection, LinkCall } from '@shared/run/records/calls'
-import { type ArmedHook, type TapReport, TRICKLE, type WaitingOnLink } from '../tap/messages'
+import { type ArmedHook, SLOW_ANSWER, type TapReport, TRICKLE, type WaitingOnLink } from '../tap/messages'
 import { routeCaller, type Relay } from './relay'
 
 export interface ArmedFault extends Pick<HookSetting, 'repeats'> {
@@ -21,7 +21,7 @@ export interface ArmedFault extends Pick<HookSetting, 'repeats'> {
   words?: readonly string[]
   /** 1 = the first request of this name since arming. Calls that other faults hit count too */
   nth: number
-  fault: keyof typeof singleCallFaults | typeof TRICKLE
+  fault: keyof typeof singleCallFaults | typeof TRICKLE | typeof SLOW_ANSWER
   /** the fault's parameters; absent ones have their defaults */
   values?: FaultValues
   /** For faults on answers: `nth` counts the answers that are not empty, also those of calls that were waiting already. */
@@ -129,6 +129,6 @@ export class CallWatch {
 }
 
 function hookOf({ id, link, call, words = [], nth, fault, values, isPoll = false, repeats }: ArmedFault): ArmedHook {
-  const all = { ...(fault !== TRICKLE && defaultsOf(faultOf(fault))), ...values, nth }
+  const all = { ...(fault !== TRICKLE && fault !== SLOW_ANSWER && defaultsOf(faultOf(fault))), ...values, nth }
   return { id, link, hook: { fault, values: all, seed: 0, call, words, isPoll, ...(repeats && { repeats }) } }
 }

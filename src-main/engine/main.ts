@@ -218,6 +218,11 @@ async function boot(): Promise<void> {
       projects.requireComparedIn(text)
       return { comparison: await comparisons.start(text) }
     },
+    'comparison:values': async ({ run, ...wanted }) => {
+      const text = archive.planText(run)
+      projects.requireComparedIn(text)
+      return { comparison: await comparisons.startValues(await archive.model(run), text, wanted) }
+    },
     'comparison:continue': async ({ comparison }) => {
       projects.requireComparedIn(archive.store.studies.load(comparison)?.planText ?? '')
       return { comparison: await comparisons.continue(comparison) }

@@ -9,6 +9,7 @@ import { timeoutsPlan } from '@shared/plan/templates/timeouts'
 import { setValues } from '@shared/plan/variants/set'
 import type { Description } from '@shared/descriptions/description'
 import { isFileReference } from '@shared/descriptions/in-plan'
+import { ownWaitMs } from '@shared/descriptions/sections/promises'
 import { readSystem, systemPath, systemsFrom } from '../applications/loading/read-system'
 import { portable } from './plan-files'
 import { requireComposeFor } from '../applications/loading/compose-files'
@@ -56,7 +57,9 @@ export const callByCallPlanText = (chosen: ChosenSystem, folder: string): string
 
 /** Returns the plan that measures timeouts, before it is checked. @throws as `systemPlanText` */
 export const timeoutsPlanText = (chosen: ChosenSystem, folder: string): string =>
-  systemPlanText(chosen, folder, (system, description) => timeoutsPlan(system, description?.name ?? system))
+  systemPlanText(chosen, folder, (system, description) =>
+    timeoutsPlan(system, description?.name ?? system, ownWaitMs(description)),
+  )
 
 /** Parses a result of `systemPlanText`, and makes it independent of its folder. @throws FaultlineError for an error */
 export function checkedPlan(written: string, folder: string): { text: string; plan: Plan } {

@@ -20,7 +20,7 @@ export function saveComparison(outcome: ComparisonOutcome, dir: string): string[
   const compared = trials.filter((trial) => !control.includes(trial))
   const files = {
     'comparison.json': `${JSON.stringify(result, null, 2)}\n`,
-    ...('by' in result || 'find' in result
+    ...('by' in result || 'find' in result || 'link' in result
       ? { 'trials.csv': runsCsv(result.configurations) }
       : {
           'trials.csv': trialsCsv(compared, names),
@@ -31,7 +31,7 @@ export function saveComparison(outcome: ComparisonOutcome, dir: string): string[
   return writeFiles(dir, 'result', files, { removesOthers: true })
 }
 
-/** A row for each run that counts. `value` is the figure of `by`, or availability; it is empty unless the run is usable. */
+/** A row for each run that counts. `value` is the figure of `by`, availability, or the share of lost answers; it is empty unless the run is usable. */
 function runsCsv(configurations: readonly MeasuredVariant[]): string {
   const rows = configurations.flatMap(({ name, runs }) =>
     runs

@@ -1,5 +1,6 @@
 /** The step of a run that measures timeouts. It takes the place of the load, and records each round. */
 import { settingsMatching, trialValues } from '@shared/plan/timeout-settings'
+import { withPlace } from '../applications/loading/user-files'
 import { Bench } from '../timeouts/rounds/bench'
 import { Measurement } from '../timeouts/rounds/measurement'
 import type { Experiment, ExperimentContext } from './experiment'
@@ -21,7 +22,10 @@ export function roundsStep(context: ExperimentContext, { cluster, linkUse }: Exp
     })
     void halt.halted.then(() => bench?.close())
     await new Measurement(bench, {
-      settingsMatching: (service, timeoutMs) => settingsMatching(description, plan, service, timeoutMs),
+      settingsMatching: (service, timeoutMs) =>
+        settingsMatching(description, plan, service, timeoutMs).map((one) =>
+          withPlace(one, plan.cluster.described!.reference, description),
+        ),
       trialValues: (settings) => trialValues(settings, { description, plan }),
       checkStandIns: () => links.checkStandIns(linkUse),
       checkLinks: () => links.check(linkUse),

@@ -53,6 +53,9 @@ const DRAIN_WITHIN_MS = 200
 /** shorter than any timeout for a single read, so that only a limit on the whole call ends a trickle */
 const TRICKLE_EVERY_MS = 40
 
+/** A delay ends early if the service sends more pieces than this meanwhile. */
+const DELAYED_MAX = 1_000
+
 const BLANK = Buffer.from(' ')
 const NOTHING = Buffer.alloc(0)
 
@@ -75,6 +78,8 @@ export class CallFilter implements Filter {
   private isEnded = false
   /** a fault may stop this answer after its head, so the tap has to find where the head ends */
   private isSeekingBody = false
+  /** passes on what the service has done since a fault began to delay its answers; null = none does */
+  private delayed: (() => void)[] | null = null
 
   constructor(
     private readonly protocol: Protocol,
@@ -142,6 +147,8 @@ export class CallFilter implements Filter {
   }
 
   toCaller(chunk: Buffer): void {
+    if (this.delayed?.length === DELAYED_MAX) this.endDelay(this.delayed)
+    if (this.delayed) return void this.delayed.push(() => this.toCaller(chunk))
     const { reader } = this.answers
     let at = 0
     while (at < chunk.length && !this.other && this.isAnswering) {
@@ -177,6 +184,7 @@ export class CallFilter implements Filter {
   }
 
   serviceClosed(passOn: () => void): void {
+    if (this.delayed) return void this.delayed.push(() => this.serviceClosed(passOn))
     if (this.other) return this.other.serviceClosed(passOn)
     if (this.isAnswering) this.answers.reader.close()
     this.answers.release()
@@ -237,8 +245,9 @@ export class CallFilter implements Filter {
     // A caller that never gives up goes on sending into a silence. The connection has to stay silent all the same.
     if (this.streams.size > OPEN_CALLS_MAX && this.hasSilence) main.isWithholding = true
     const isHeld = this.requests.isHolding && !stream.isWithholding
-    const { hit, turns } = this.context.hooks.offerRequest(this.candidate(call, null), isHeld)
-    call.turns = turns
+    const offer = this.context.hooks.offerRequest(this.candidate(call, null), isHeld)
+    const hit = this.unlessDelay(call, offer.hit)
+    call.turns = offer.turns
     call.isWithheld = hit !== null || stream.isWithholding || main.isWithholding
     if (call.isWithheld) this.requests.discard()
     if (!hit) return request.rewrite && this.requests.rewriteWith(request.rewrite)
@@ -250,6 +259,22 @@ export class CallFilter implements Filter {
     stream.isWithholding = !call.failure || call.failure.isLast === true || request.isLast === true
     const { flush } = this.conversation
     if (flush && stream.isWithholding && (substitute || stream.calls.length > 1)) this.output.toService(flush)
+  }
+
+  /** Begins the delay of a hit that has one, and returns any other hit. A delay changes nothing else about its call. */
+  private unlessDelay(call: OpenCall, hit: HookHit | null): HookHit | null {
+    if (hit?.action.kind !== 'delay') return hit
+    call.delayedBy = hit.id
+    hit.carriedOut()
+    const delayed = (this.delayed ??= [])
+    setTimeout(() => this.endDelay(delayed), hit.action.ms - msSince(call.atNs))
+    return null
+  }
+
+  private endDelay(delayed: readonly (() => void)[]): void {
+    if (this.delayed !== delayed) return
+    this.delayed = null
+    for (const passOn of delayed) passOn()
   }
 
   private requestContinued(stream: number): void {

@@ -122,6 +122,8 @@ export const EXCHANGE = ''
 
 /** The `fault` of a hook whose answer trickles. No plan has it, because it only serves to measure timeouts. */
 export const TRICKLE = 'trickle'
+/** The same for a hook whose answer takes `values.ms`. */
+export const SLOW_ANSWER = 'slow-answer'
 
 /** The orders that decide whether an address accepts connections. */
 export type FollowedOrder = Extract<TapOrder, { type: 'effects' | 'node' }>

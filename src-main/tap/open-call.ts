@@ -15,6 +15,8 @@ export class OpenCall {
   isRecorded = false
   turns: Turns = null
   hit: HookHit | null = null
+  /** the id of a fault that only delays its answer */
+  delayedBy: string | null = null
   /** the error of the hit, in the form of the protocol */
   failure: ErrorReply | null = null
   /** the service's answer, which the fault has taken, and the pieces of it that the fault needs */
@@ -43,7 +45,8 @@ export class OpenCall {
     if (stream !== undefined) call.stream = stream
     if (transaction !== undefined) call.transaction = transaction
     if (request.transactionStep) call.transactionStep = request.transactionStep
-    if (this.hit) call.fault = this.hit.id
+    const fault = this.hit?.id ?? this.delayedBy
+    if (fault !== null) call.fault = fault
     if (this.isWithheld) call.isWithheld = true
     return call
   }

@@ -18,6 +18,7 @@ import {
   type TapReport,
   type TapRoute,
   together,
+  SLOW_ANSWER,
   TRICKLE,
   type WaitingOnLink,
 } from './messages'
@@ -30,6 +31,7 @@ const PROXIED: RouteEffects = { up: 'toxic', down: 'toxic', isRefusing: false }
 const FAULTS: Record<string, { hook?: TapHook | null }> = {
   ...singleCallFaults,
   [TRICKLE]: { hook: { before: 'request', act: () => ({ kind: 'trickle' }) } },
+  [SLOW_ANSWER]: { hook: { before: 'request', act: ({ ms }) => ({ kind: 'delay', ms: ms as number }) } },
 }
 
 export interface TapListener {

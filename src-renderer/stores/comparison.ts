@@ -3,7 +3,8 @@
  * measuring.
  */
 import { computed, ref, shallowRef } from 'vue'
-import type { ComparisonForecast, ComparisonSummary, Failure } from '@shared/api/contract'
+import type { ComparisonForecast, ComparisonSummary, Failure, RequestOf } from '@shared/api/contract'
+import { texts } from '@shared/languages'
 import { unpacked } from '@shared/languages/text'
 import type { DocumentFormat } from '@shared/result/formats'
 import type { ComparisonOutcome, ComparisonProgress } from '@shared/run/studies/comparison'
@@ -54,6 +55,13 @@ export const comparison = createStore('comparison', () => {
     await queue.start({ key: text, title, stop: 'study:stop' }, () => call('comparison:start', { text }))
   }
 
+  /** Compares values for the timeout of a link. Returns whether that has begun. */
+  async function startValues(wanted: RequestOf<'comparison:values'>): Promise<boolean> {
+    shown.value = null
+    const what = { key: `${wanted.run} ${wanted.link}`, title: texts.timeoutValues.title(wanted.link) }
+    return Boolean(await queue.start({ ...what, stop: 'study:stop' }, () => call('comparison:values', wanted)))
+  }
+
   async function resume(comparison: string): Promise<void> {
     forecast.value = null // it may be of other configurations
     const title = stored.value.find((one) => one.comparison === comparison)?.title ?? comparison
@@ -92,6 +100,7 @@ export const comparison = createStore('comparison', () => {
     isMeasuring,
     foresee,
     start,
+    startValues,
     resume,
     open,
     list,

@@ -318,6 +318,19 @@ export const contract = {
     request: z.object({ text: planText }),
     response: z.object({ comparison: runId }),
   },
+  /** the same for values of a link's timeout, which this run has measured; without values, the lab proposes three */
+  'comparison:values': {
+    by: 'engine',
+    request: z
+      .object({
+        run: runId,
+        link: z.string().max(200),
+        latenciesMs: z.record(z.string().max(200), z.number().positive()),
+        valuesMs: z.array(z.number().nonnegative()).max(100),
+      })
+      .refine(({ link, latenciesMs }) => Object.hasOwn(latenciesMs, link)),
+    response: z.object({ comparison: runId }),
+  },
   /** measures what an interrupted comparison lacks */
   'comparison:continue': {
     by: 'engine',

@@ -398,7 +398,7 @@ function readPlan(map: PlanMap, given: Given): Plan {
     traces: readTraces(map),
     drill: readDrill(map, parts, entries, descriptionFor({ cluster }, given.systems)),
   }
-  const plan = withTimeouts(withCallByCall(written, map), map)
+  const plan = withTimeouts(withCallByCall(written, map), map, descriptionFor({ cluster }, given.systems))
   const entryPaths = new Map([
     ...timeline.entries.map(({ path, spec }): [string, string] => [spec.id, path]),
     [MONKEY, MONKEY],

@@ -33,6 +33,7 @@ import { checkDetails, checkVerdicts } from './sections/declared-checks'
 import { serviceFacts } from './sections/services'
 import { statusUpdates } from './sections/status-updates'
 import { conclusion, evidence, expectations, timeline, verdict } from './sections/summary'
+import { timeoutAdvice } from './timeouts/advice'
 import { timeoutFlags, timeoutGaps, timeoutMap, timeoutWaterfalls } from './timeouts/opening'
 import { allCalls, timedLinks } from './timeouts/tables'
 
@@ -63,6 +64,7 @@ const parts: readonly (readonly [id: string, question: string | null, sections: 
       notSeen,
       timeoutFlags,
       timeoutGaps,
+      timeoutAdvice,
       timeoutWaterfalls,
       needing('services', calls),
       damage,

@@ -12,4 +12,10 @@ export interface TimeoutsSection {
   longestMs: number
   /** nothing begins after this time */
   budgetMs: number
+  /** how long a user may wait for an error; null = the description promises nothing but the default */
+  promisedMs: number | null
+  /** by link: its P99 or P99.9 in production */
+  latenciesMs: Record<string, number>
+  /** the only call that is measured: while its dependency hangs, and while it has that latency; null = all, as usual */
+  slow: string | null
 }

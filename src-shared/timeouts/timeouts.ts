@@ -5,6 +5,7 @@
 import type { Text } from '../languages/text'
 import { type ProtocolName, traitsOf } from '../protocols/protocols'
 import type { FailureKind, TimeoutFlagKind, WaitKind } from '../vocabulary/timeouts'
+import type { SlowOutcome, TimeoutAdvice, ValuePlace } from './advice'
 
 export interface Timeouts {
   /** those whose wait for an answer was measured. The others are in `not_measured` */
@@ -13,6 +14,8 @@ export interface Timeouts {
   flags: TimeoutFlag[]
   requests: RequestCalls[]
   not_measured: NotMeasured[]
+  /** the range of each timeout, and a value in it */
+  advice?: TimeoutAdvice
   /** why the result shows too little to rely on; null = it doesn't */
   inconclusive: Text | null
   /** how long callers were left waiting at most: `--longest` */
@@ -67,6 +70,8 @@ export interface CallTimeouts extends CallOnLink {
   blocks_others?: true
   /** the variable or setting that has the value of `waits.answer` */
   setting?: NamedSetting
+  /** only in a comparison of values */
+  slow?: SlowOutcome
 }
 
 export interface Wait {
@@ -153,6 +158,8 @@ export interface TimeoutSetting {
   value: string
   /** what that value stands for */
   value_ms: number
+  /** absent = no single line of the user's files has the value */
+  place?: ValuePlace
 }
 
 export interface NamedSetting extends TimeoutSetting {

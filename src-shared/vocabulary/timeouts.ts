@@ -21,8 +21,9 @@ export type FailureKind = (typeof FAILURE_KINDS)[number]
  * - `own-timeout`: the wait for an answer, if the caller doesn't learn that its own caller has left.
  * - `leave`: whether the call goes on after the user has left.
  * - `proof`: the wait for an answer, after a restart with other values.
+ * - `slow`: whether the caller takes a good answer that comes after a certain time.
  */
-export type QuestionKind = FailureKind | Exclude<WaitKind, 'answer'> | 'own-timeout' | 'leave' | 'proof'
+export type QuestionKind = FailureKind | Exclude<WaitKind, 'answer'> | 'own-timeout' | 'leave' | 'proof' | 'slow'
 
 export const isFailure = (kind: QuestionKind): kind is FailureKind => FAILURE_KINDS.some((one) => one === kind)
 

@@ -1,5 +1,6 @@
 import { resolve } from 'node:path'
 import { texts } from '@shared/languages'
+import { message } from '@shared/languages/message'
 import { findChanges } from '@shared/result/timeouts/changes'
 import { conclusiveTimeouts } from '@shared/result/timeouts/headline'
 import type { Report } from '@shared/run/report'
@@ -13,9 +14,10 @@ import { verboseOption } from '../progress'
 import { referenceOf, systemNamed } from '../projects'
 import { readySystem } from '../ready-system'
 import { type Conclusion, reportOptions, runOnce } from '../single-run'
+import { compareValues, latencySettings, statedLatencies, valueOptions } from '../timeout-values'
 import { trustOption, trustSystemOf } from '../trust'
 import { waitOption } from '../turn'
-import { listOf, path, text as anyText } from '../values'
+import { listOf, path, text as anyText, usageError } from '../values'
 import { verb } from '../verb'
 
 const say = texts.timeouts.verb
@@ -27,6 +29,7 @@ export const timeouts = verb({
   options: {
     longest: optional(anyText('TIME'), say.longest),
     only: optional(listOf(anyText('REQUEST')), texts.callReport.verb.only),
+    ...valueOptions,
     set: repeatable(anyText('NAME=VALUE'), say.set),
     out: optional(path('DIR'), say.out),
     against: optional(anyText('FILE|RUN'), texts.timeoutReport.changes.option),
@@ -36,7 +39,10 @@ export const timeouts = verb({
     trust: trustOption,
   },
   async run({ argument: name, options, out }) {
-    if (options.out !== undefined) requireOutput(options.out, 'result', RUN_FILES)
+    const latencies = latencySettings(statedLatencies(options))
+    if (options.out !== undefined && options.link === undefined) requireOutput(options.out, 'result', RUN_FILES)
+    if (options.link !== undefined && options.against !== undefined)
+      throw usageError(message.timeoutValues.errors.notAgainst)
     const { against } = options
     const earlier = against === undefined ? null : await readEarlierTimeouts(against)
     const compare = (report: Report): Conclusion => {
@@ -51,9 +57,11 @@ export const timeouts = verb({
       ...(options.only === undefined ? [] : [`timeouts.requests=${JSON.stringify(options.only)}`]),
       ...(options.longest === undefined ? [] : [`timeouts.longest=${JSON.stringify(options.longest)}`]),
     ]
-    const planTextOf = (system: string): string => timeoutsPlanText({ system, set }, resolve('.'))
+    const planTextOf = (system: string, more: string[] = []): string =>
+      timeoutsPlanText({ system, set: [...set, ...more] }, resolve('.'))
     const system = await readySystem(referenceOf(systemNamed(name)), planTextOf, options, out)
-    const { text, plan } = checkedPlan(planTextOf(system), resolve('.'))
+    if (options.link !== undefined) return compareValues((more) => planTextOf(system, more), options, out)
+    const { text, plan } = checkedPlan(planTextOf(system, latencies), resolve('.'))
     await trustSystemOf(plan, options.trust)
     return runOnce({ text, plan, seed: plan.seed, conclude: earlier ? compare : conclude }, options, out)
   },

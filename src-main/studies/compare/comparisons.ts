@@ -10,6 +10,7 @@ import type { Plan } from '@shared/plan/plan'
 import { limitsOf } from '@shared/plan/variants/comparison'
 import { expectedMs } from '@shared/plan/variants/run-comparison'
 import type { ComparisonOutcome, ComparisonProgress, ComparisonResult } from '@shared/run/studies/comparison'
+import type { ReportModel } from '@shared/run/report'
 import type { StudyRecord } from '@shared/run/studies/study'
 import type { StudyKind } from '@shared/vocabulary/studies'
 import { SPARE_ROUNDS, searchDesign } from './analysis/breaking-point'
@@ -18,6 +19,7 @@ import { forecastTimes } from '../../raft/sim/forecast'
 import type { Store } from '../../store/store'
 import { systemsFrom } from '../../applications/loading/read-system'
 import { portable } from '../../plans/plan-files'
+import { checkedPlan } from '../../plans/system-plan'
 import type { DataFolder } from '../../lab/processes/paths'
 import { seedsFor } from '../conditions'
 import { CurrentStudy } from '../current'
@@ -25,6 +27,7 @@ import { RunStudy, type RunStudyRequest } from '../run-study'
 import type { Study } from '../study'
 import { withTrustOfEnds } from '../../applications/loading/located'
 import { estimatedMs } from './estimate'
+import { changedSince, type PreparedValues, prepareValues, valuesStudy, type ValuesWanted } from './timeout-values'
 import { TrialStudy } from './trial-study'
 
 const { errors } = message.configurations
@@ -114,9 +117,20 @@ export class Comparisons {
     return this.begin({ ...read(planText), planText })
   }
 
+  /** Compares values for a timeout that a stored run has measured, as `start` does. */
+  startValues({ report, startedAt }: ReportModel, planText: string, wanted: ValuesWanted): Promise<string> {
+    const { errors: say } = message.timeoutValues
+    if (!report.timeouts) throw new FaultlineError('usage', say.notMeasured(wanted.link))
+    const file = changedSince(checkedPlan(planText, homedir()).plan, startedAt)
+    if (file !== null) throw new FaultlineError('usage', say.changed(file), say.measureAgain)
+    return this.beginValues(prepareValues(report, planText, wanted))
+  }
+
   continue(id: string): Promise<string> {
     const record = this.store.studies.load(id)
     if (!record) throw new FaultlineError('not-found', errors.notFound(id))
+    const result = record.result as ComparisonResult | null
+    if (result && 'link' in result) return this.beginValues({ question: result, planText: record.planText }, id)
     const { plan, comparison } = read(record.planText)
     return this.begin({
       plan,
@@ -140,6 +154,17 @@ export class Comparisons {
     const outcome = storedComparison(this.store, id)
     if (!outcome) throw new FaultlineError('not-found', errors.notFound(id))
     return outcome
+  }
+
+  private beginValues(prepared: PreparedValues, continued?: string): Promise<string> {
+    const { store, data } = this
+    const study = valuesStudy(prepared, {
+      store,
+      data,
+      ...(continued !== undefined && { continued }),
+      onProgress: (progress, result) => this.onProgress({ ...progress, kind: 'figures', result, trials: [] }),
+    })
+    return this.current.begin(study.kind, () => study)
   }
 
   private begin(request: Omit<ComparisonRequest, 'store' | 'data'>): Promise<string> {

@@ -3,6 +3,7 @@ import type { Round, Target } from '@shared/run/records/round'
 import type { CallTimeouts, NamedSetting, Reaction, Wait } from '@shared/timeouts/timeouts'
 import { FAILURE_KINDS, type QuestionKind } from '@shared/vocabulary/timeouts'
 import { isWhole, readReaction } from './reactions'
+import { measureSlow } from './slow'
 import type { Survey } from './survey'
 import { endOf, keyOf, lastEventMs, type Trace } from './traces'
 import { AT_ONCE_MS, EXIT_WITHIN_MS, isLonger, mayBeCanceled, outerLeftMs, readWait } from './waits'
@@ -51,6 +52,7 @@ export function measureCall(survey: Survey, target: Target): CallTimeouts {
     ({ sending }) => sending.blocksOthers && keyOf(sending.question!.target) === keyOf(target),
   )
   const setting = answer && provenSetting(latest('proof'), waitIn(latest('proof')))
+  const slow = measureSlow(survey, target)
   return {
     link: target.link,
     call: target.call,
@@ -65,6 +67,7 @@ export function measureCall(survey: Survey, target: Target): CallTimeouts {
     goes_on: goesOn,
     ...(isBlocking && { blocks_others: true }),
     ...(setting && { setting }),
+    ...(slow && { slow }),
   }
 }
 

@@ -8,6 +8,7 @@ import type { Round, Target } from '@shared/run/records/round'
 import type { CallTimeouts, LinkTimeouts, NotMeasured, Timeouts } from '@shared/timeouts/timeouts'
 import { FAILURE_KINDS } from '@shared/vocabulary/timeouts'
 import { traitsOf } from '@shared/protocols/protocols'
+import { adviseOn } from './advice'
 import { measureCall } from './calls'
 import { findFlags } from './flags'
 import { measureIdle } from './idle'
@@ -37,6 +38,7 @@ export function judgeTimeouts(plan: Plan, rounds: readonly Round[]): Timeouts {
       ...failedRequests(section.requests, survey),
       ...wanted.flatMap((link) => gapsOf(link, links, survey).map((sentence) => ({ link, sentence }))),
     ],
+    ...(section.slow === null && { advice: adviseOn(measured, plan) }),
     inconclusive: links.length > 0 ? null : wanted.length > 0 ? say.nothing : say.noLinks,
     longest_ms: section.longestMs,
     longest_wait_ms: Math.max(0, ...waitsMs),

@@ -7,7 +7,7 @@ import type { CallOnLink } from '@shared/timeouts/timeouts'
 import type { QuestionKind } from '@shared/vocabulary/timeouts'
 import type { CallNames } from '../../call-by-call/attempts/call-names'
 import type { ArmedFault } from '../../cluster/call-watch'
-import { EXCHANGE, TRICKLE } from '../../tap/messages'
+import { EXCHANGE, SLOW_ANSWER, TRICKLE } from '../../tap/messages'
 
 type Fault = Pick<ArmedFault, 'fault' | 'values'>
 
@@ -26,6 +26,8 @@ export function faultFor(kind: QuestionKind, protocol: Target['protocol']): Faul
       return namedBy && { fault: 'stalled-answer' }
     case 'trickle':
       return namedBy && { fault: TRICKLE }
+    case 'slow':
+      return namedBy && { fault: SLOW_ANSWER }
     case 'connect':
       return null
     case 'silence':
@@ -41,7 +43,7 @@ export function faultFor(kind: QuestionKind, protocol: Target['protocol']): Faul
  * index, and the others lead to a fallback.
  */
 export function armedFaults(
-  { kind, target }: Question,
+  { kind, target, slow }: Question,
   index: number,
   repeats: HookSetting['repeats'],
   names: CallNames,
@@ -59,5 +61,16 @@ export function armedFaults(
     repeats: 'always',
   }))
   const own = faultFor(kind, target.protocol)
-  return own ? [...before, { id: String(index), ...on(target), ...own, ...(repeats && { repeats }) }] : before
+  return own
+    ? [
+        ...before,
+        {
+          id: String(index),
+          ...on(target),
+          ...own,
+          ...(slow && { values: { ms: slow.delayMs } }),
+          ...(repeats && { repeats }),
+        },
+      ]
+    : before
 }

@@ -15,6 +15,7 @@ import { AT_ONCE_MS, isLonger, TOLERANCE } from '../analysis/waits'
 import { Asking, type Pending } from './asking'
 import type { Bench } from './bench'
 import { faultFor } from './faults'
+import { slowDown } from './slow-dependency'
 
 const say = message.timeouts.run
 
@@ -53,6 +54,7 @@ export class Measurement {
     try {
       await this.learn()
       await this.askAboutFailures()
+      if (bench.section.slow !== null) return await this.askAboutBothCosts()
       await this.askAboutSilence()
       await this.askAboutReuse()
       await this.askAboutLeaving()
@@ -130,6 +132,21 @@ export class Measurement {
       await bench.sendTwice([...new Set(alike.map(({ request }) => request))], afterMs * (1 - TOLERANCE) - AT_ONCE_MS)
       raced = raced.filter((one) => !alike.includes(one))
     }
+  }
+
+  /** Measures both costs of one timeout: the wait for a dependency that hangs, and the losses with one that is slow. */
+  private async askAboutBothCosts(): Promise<void> {
+    const { bench } = this
+    const one = this.measured().find(({ target }) => target.request !== null && faultFor('slow', target.protocol))
+    if (!one) return
+    const { target } = one
+    const name = message.timeouts.callOn(target.call, target.link)
+    bench.listener.step(say.failing(name, 'silence'))
+    await this.asking.askAll([{ ...this.pending(one, 'silence'), isAlone: true }])
+    const latencyMs = bench.section.latenciesMs[target.link]!
+    const pausesMs = measureCall(bench.survey, target).after.silence?.pauses_ms ?? []
+    bench.listener.step(message.timeoutValues.slowing(name, latencyMs))
+    await slowDown(bench, target, latencyMs, Math.max(0, ...pausesMs))
   }
 
   private async askAboutLeaving(): Promise<void> {
@@ -220,8 +237,9 @@ export class Measurement {
     }
   }
 
-  private isWanted({ link }: Target): boolean {
-    return this.bench.section.links?.includes(link) ?? true
+  private isWanted({ link, call }: Target): boolean {
+    const { links, slow } = this.bench.section
+    return (links?.includes(link) ?? true) && (slow === null || slow === call)
   }
 
   private measured(): Measured[] {

@@ -5,6 +5,7 @@ import { filmWords, words } from '@shared/languages'
 import { describeRun } from '@shared/result/describe'
 import { reportFormatNames } from '@shared/result/formats'
 import { runsOfStudy } from '@shared/result/runs'
+import { ADVICE_SECTION } from '@shared/result/timeouts/advice'
 import { isDrill } from '@shared/run/drills/outages'
 import { had } from '@shared/run/report'
 import DocumentView from '../../document/DocumentView.vue'
@@ -25,6 +26,7 @@ import DebriefButtons from '../drills/DebriefButtons.vue'
 import { timeView } from '../../stores/timeView'
 import FilmPlayer from './FilmPlayer.vue'
 import PlanMenu from './PlanMenu.vue'
+import ValueComparison from './ValueComparison.vue'
 
 const run = computed(() => runs.find(result.model?.report.run))
 /** the study that the run is a part of */
@@ -102,6 +104,14 @@ async function showStory(): Promise<void> {
         </button>
         <DebriefButtons :model="result.model" />
       </div>
+      <template #section="{ id }">
+        <ValueComparison
+          v-if="id === ADVICE_SECTION"
+          :key="result.model!.report.run"
+          :run="result.model!.report.run"
+          :timeouts="result.model!.report.timeouts!"
+        />
+      </template>
     </DocumentView>
     <FilmPlayer v-if="timeView.hasPlayer && result.model" :model="result.model">
       <button

@@ -52,6 +52,10 @@ export const USUAL_PROMISES: Promises = {
   needs: {},
 }
 
+/** Returns how long users may wait for an error; null = as long as by default. */
+export const ownWaitMs = (description: { promises: Promises } | null): number | null =>
+  description && description.promises.waitsMs !== USUAL_PROMISES.waitsMs ? description.promises.waitsMs : null
+
 export function readPromises(root: PlanMap, requests: readonly string[], services: readonly string[]): Promises {
   const map = root.map('promises', { known: [...Object.keys(fields), ...(services.length > 0 ? ['needs'] : [])] })
   const values = map.values(fields)

@@ -96,6 +96,7 @@ import { surveys } from './surveys'
 import { systems } from './systems'
 import { thirdParties } from './third-parties'
 import { timeoutReport } from './timeout-report'
+import { timeoutValues } from './timeout-values'
 import { timeouts } from './timeouts'
 import { toldFaults } from './told-faults'
 import { training } from './training'
@@ -207,6 +208,7 @@ export const texts = {
   systems,
   thirdParties,
   timeoutReport,
+  timeoutValues,
   timeouts,
   toldFaults,
   training,

@@ -97,6 +97,7 @@ import { surveys } from './surveys'
 import { systems } from './systems'
 import { thirdParties } from './third-parties'
 import { timeoutReport } from './timeout-report'
+import { timeoutValues } from './timeout-values'
 import { timeouts } from './timeouts'
 import { toldFaults } from './told-faults'
 import { training } from './training'
@@ -208,6 +209,7 @@ export const texts: typeof en.texts = {
   systems,
   thirdParties,
   timeoutReport,
+  timeoutValues,
   timeouts,
   toldFaults,
   training,

@@ -54,6 +54,8 @@ export type CallAction =
   | { kind: 'silence' }
   /** a made-up answer arrives byte by byte, and never ends */
   | { kind: 'trickle' }
+  /** the service gets the call, and the caller gets its answer no sooner than this long after the request */
+  | { kind: 'delay'; ms: number }
 
 export type CallError = HttpError | { database: DatabaseError }
 

@@ -9,12 +9,18 @@ export const callByCallPlan = (system: string, name: string): string =>
   oneAtATimePlan(system, texts.callReport.title(name), 'callByCall', NO_FINDING)
 
 /** Returns a plan that has this section in place of a load. */
-export const oneAtATimePlan = (system: string, title: string, section: string, expectation: string): string =>
+export const oneAtATimePlan = (
+  system: string,
+  title: string,
+  section: string,
+  expectation: string,
+  values = {},
+): string =>
   [
     'faultline: 1',
     `title: ${inLine(title)}`,
     `cluster: ${inLine({ system })}`,
-    `${section}: {}`,
+    `${section}: ${inLine(values)}`,
     'expect:',
     `  - ${expectation}`,
     '',

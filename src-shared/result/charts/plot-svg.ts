@@ -76,7 +76,7 @@ function drawn(
     }
     case 'label': {
       const [x, y] = at(mark.at)
-      const isRight = x > WIDTH / 2
+      const isRight = mark.side ? mark.side === 'left' : x > WIDTH / 2
       return text(x + (isRight ? -8 : 8), y - 6, isRight ? 'end' : 'start', mark.text)
     }
   }

@@ -18,7 +18,8 @@ export type Mark =
   | { kind: 'box'; series: number; from: PlotPoint; to: PlotPoint }
   /** a cell of a heatmap; `strength` 0…1 determines its colour */
   | { kind: 'cell'; from: PlotPoint; to: PlotPoint; strength: number; text: string; note: string }
-  | { kind: 'label'; at: PlotPoint; text: string }
+  /** without `side`, it points to the middle of the plot */
+  | { kind: 'label'; at: PlotPoint; text: string; side?: 'left' | 'right' }
 
 export interface PlotAxis {
   name: string

@@ -3,6 +3,7 @@ import { configurationWords, texts, words } from '../../languages'
 import type { Text } from '../../languages/text'
 import { translated } from '../../languages/translated'
 import { shortPath } from '../../plan/variants/comparison'
+import { timeoutsOf } from '../../plan/variants/timeout-costs'
 import { blindSpotNotices } from '../../run/blind-spots'
 import type { ComparisonOutcome } from '../../run/studies/comparison'
 import type {
@@ -35,6 +36,7 @@ import { glanceBlocks, pairBlocks, resultTable, runTable } from './comparison-ta
 import { describeConfigurations, settingsTable } from './configurations'
 import { decidingFigure, figureAnswer } from './figure-answer'
 import { type StudyHeadline, drawn, firstPage } from './first-page'
+import { describeValues } from './timeout-values'
 
 const say = texts.studies.document
 const answers = texts.comparisonAnswers
@@ -42,6 +44,7 @@ const { headlines, questions, sections } = configurationWords
 
 export function describeComparison({ result, trials }: ComparisonOutcome): Document {
   if ('find' in result) return describeSearch(result)
+  if ('link' in result) return describeValues(result)
   return 'by' in result ? describeFigures(result) : describeConfigurations(result, trials)
 }
 
@@ -78,7 +81,10 @@ function describeFigures(result: FigureResult): Document {
   })
 }
 
-/** Returns the pictures, first the one that shows the figure which decides. */
+/**
+ * Returns the pictures, first the one that shows the figure which decides. If a timeout varies, the first shows its
+ * price too: by availability alone the longest one looks best, and by response time the shortest.
+ */
 function plotsOf(result: FigureResult): Plot[] {
   const { configurations, faults, by } = result
   const [availability, waits] = [seriesPlot(result, 'availability'), seriesPlot(result, 'slowest_ms')]
@@ -99,7 +105,9 @@ function plotsOf(result: FigureResult): Plot[] {
         metric,
         configurations.map((one) => ({ name: one.name, values: valuesOf(one) })),
       ))
-  return [...new Set(present([first, figureGrid(result), tradeOffPlot(result), availability, waits]))]
+  const tradeOff = tradeOffPlot(result)
+  const bothSides = timeoutsOf(configurations) && tradeOff
+  return [...new Set(present([bothSides, first, figureGrid(result), tradeOff, availability, waits]))]
 }
 
 function describeSearch(result: BreakingPoint): Document {

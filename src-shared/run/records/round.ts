@@ -2,6 +2,7 @@
  * The records of a run that measures timeouts. A round sends one or more requests, each with at most one question, and
  * lasts until all are answered. Times are ms since the round began. No record has a value of a request or an answer.
  */
+import type { SlowAnswer } from '../../timeouts/slow-answers'
 import type { CallOnLink, TimeoutSetting } from '../../timeouts/timeouts'
 import type { QuestionKind } from '../../vocabulary/timeouts'
 import type { SeenAnswer } from './attempt'
@@ -57,6 +58,8 @@ export interface Question {
   target: Target
   /** only for `proof`: the settings whose value matches the timeout, each with its value since the restart */
   settings?: { usual: TimeoutSetting; trial: TimeoutSetting }[]
+  /** only for `slow`: the time of each answer, and the P99 of the distribution that it is taken from */
+  slow?: SlowAnswer & { latencyMs: number }
 }
 
 /** A call that is measured, with what is known about it from requests without a fault. */

@@ -3,6 +3,7 @@ import type { Text } from '../../languages/text'
 import type { StudyKind } from '../../vocabulary/studies'
 import type { BreakingPoint, FigureResult } from './run-comparison'
 import type { StudyAnswer, StudyHeader, StudyProgress } from './study'
+import type { ValuesResult } from './value-comparison'
 
 /**
  * One crash of the leader of an idle, healthy cluster. Times are in ms since the crash; null = not within the limit.
@@ -118,8 +119,8 @@ export interface Comparison extends StudyHeader {
   }
 }
 
-/** Those of `by` and `find` have a field of that name. */
-export type ComparisonResult = Comparison | FigureResult | BreakingPoint
+/** Those of `by`, `find` and a `link` have a field of that name. */
+export type ComparisonResult = Comparison | FigureResult | BreakingPoint | ValuesResult
 
 /** All that the document of a comparison needs. */
 export interface ComparisonOutcome {

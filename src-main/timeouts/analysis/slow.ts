@@ -1,0 +1,34 @@
+/** Reads how many good answers a caller has lost while its dependency was slow but healthy. */
+import type { Target } from '@shared/run/records/round'
+import type { SlowOutcome } from '@shared/timeouts/advice'
+import { slowAnswers } from '@shared/timeouts/slow-answers'
+import { fallbacksIn, type Usual } from './reactions'
+import type { Survey } from './survey'
+import { ancestorsOf, endOf, keyOf, type Trace } from './traces'
+
+/** The times of a call and of the request around it come from different processes. */
+const SKEW_MS = 10
+
+/** Returns null unless each answer time was tried. */
+export function measureSlow({ asked, requests }: Survey, target: Target): SlowOutcome | null {
+  const traces = asked.filter(
+    ({ sending: { question } }) => question!.slow && keyOf(question!.target) === keyOf(target),
+  )
+  const latencyMs = traces[0]?.sending.question!.slow!.latencyMs
+  if (latencyMs === undefined || traces.length < slowAnswers(latencyMs).length) return null
+  const lost = traces.filter((trace) => !hasGotAnswer(trace, requests.get(target.request!)!))
+  // After a loss, a breaker may leave the call out. Before one, a request without the call shows nothing.
+  if (lost[0]?.hits.length === 0) return null
+  const shareOf = (some: readonly Trace[]): number =>
+    Number(some.reduce((sum, { sending }) => sum + sending.question!.slow!.share, 0).toFixed(4))
+  const hidden = target.isLate ? [] : lost.filter(({ sending }) => sending.answer?.outcome === 'ok')
+  return { latency_ms: latencyMs, lost: shareOf(lost), hidden: shareOf(hidden), requests: traces.length }
+}
+
+/** Whether the last attempt was answered while all that had led to it were still waiting. A fallback doesn't count. */
+function hasGotAnswer(trace: Trace, usual: Usual): boolean {
+  const last = trace.hits.at(-1)
+  if (last?.ending !== 'answered' || fallbacksIn(trace, usual).length > 0) return false
+  const waiting = trace.sending.question!.target.isLate ? [] : ancestorsOf(last)
+  return waiting.every((outer) => outer.ending !== 'given-up' && endOf(last) <= endOf(outer) + SKEW_MS)
+}

@@ -1,0 +1,124 @@
+/** "What to change" in the result of measuring timeouts: each timeout's range, its reasons, and the line to edit. */
+import { callerOf } from '../../call-by-call/settings'
+import { grammar, texts } from '../../languages'
+import type { ReportModel } from '../../run/report'
+import type { TimeoutChange, TimeoutRange } from '../../timeouts/advice'
+import { typedLink } from '../../timeouts/link-names'
+import { roomFor, sideOf } from '../../timeouts/range'
+import { figuresOf, type TimeoutSetting, type Timeouts } from '../../timeouts/timeouts'
+import { type Block, type Cell, list, note, section, type Section, signed, strong, table } from '../document'
+import { shellWord } from '../words/shell'
+
+const say = texts.timeoutValues.changes
+
+export const ADVICE_SECTION = 'timeout-advice'
+
+export function timeoutAdvice({ report: { timeouts } }: Pick<ReportModel, 'report'>): Section | null {
+  const { changes = [], system = '' } = timeouts?.advice ?? {}
+  if (!timeouts || changes.length === 0) return null
+  const settingOf = (change: TimeoutChange) => figuresOf(timeouts, change)?.setting
+  const isWrong = ({ timeout_ms, range }: TimeoutChange): boolean => sideOf(timeout_ms, range) !== null
+  const wrong = changes.filter(isWrong)
+  const example = [...wrong, ...changes].find(settingOf)
+  const unstated = changes.find(({ range }) => range.lower === null)
+  const command = (options: string): Block => ({
+    kind: 'code',
+    text: `faultline timeouts ${shellWord(system)} ${options}`,
+  })
+  const stated = example?.range.lower?.latency_ms
+  return section(
+    ADVICE_SECTION,
+    say.title,
+    [
+      {
+        ...table(
+          'timeout-ranges',
+          Object.values(say.columns),
+          changes.map((one) => rowOf(one, timeouts)),
+        ),
+        isWide: true,
+      },
+      wrong.length > 0 &&
+        list(
+          wrong.map((one) => [
+            strong(nameOf(one, changes)),
+            grammar.labelled('', grammar.sentences(adviceOn(one, settingOf(one)))),
+          ]),
+        ),
+      unstated && note(say.unknownLower),
+      unstated && command(`--latency ${typedLink(unstated.link)}=200ms`),
+      example && note(say.compare),
+      example && command(`--link ${typedLink(example.link)} --latency ${stated ?? 200}ms`),
+    ],
+    { isTitled: true },
+  )
+}
+
+export const rangeText = ({ lower, upper, is_empty }: TimeoutRange): string =>
+  is_empty ? say.empty : say.range(lower?.ms ?? null, upper[0]?.ms ?? null)
+
+/** Says where both ends of a range come from, and what would help if it is empty. */
+export function reasonsFor(range: TimeoutRange): string[] {
+  const { lower, upper, is_empty, unmeasured_outer } = range
+  const [end] = upper
+  const room = end && lower && is_empty ? roomFor(lower.ms, end) : null
+  return [
+    end
+      ? say.upper(
+          end.ms,
+          say.limit(end.by, end.outer ?? '', end.limit_ms),
+          end.attempts,
+          end.pauses_ms,
+          end.fallback_ms,
+        )
+      : say.noUpper,
+    ...(lower ? [say.lower(lower.ms, lower.latency_ms)] : []),
+    ...(is_empty ? [say.whatHelps(end!.outer ?? null, room?.limitMs ?? null, room?.attempts ?? 0)] : []),
+    ...(unmeasured_outer.length > 0 ? [say.unmeasuredOuter(unmeasured_outer)] : []),
+  ]
+}
+
+/** Says what to edit in the user's own files. @param value in the setting's own form */
+export function editText({ kind, service, name, value: old, place }: TimeoutSetting, value: string): string {
+  if (!place) return say.editUnplaced(kind, name, service, old, value)
+  const { file, line, before, after } = place
+  return say.edit(`${file}:${line}`, `${before}${old}${after}`, `${before}${value}${after}`)
+}
+
+/** Returns the same as a difference; null if the place is unknown. */
+export const editBlock = ({ value: old, place }: TimeoutSetting, value: string): Block | null =>
+  place
+    ? {
+        kind: 'code',
+        text: [
+          `${place.file}:${place.line}`,
+          `- ${place.before}${old}${place.after}`,
+          `+ ${place.before}${value}${place.after}`,
+        ].join('\n'),
+      }
+    : null
+
+const nameOf = ({ link, call }: TimeoutChange, all: readonly TimeoutChange[]): string =>
+  all.filter((one) => one.link === link).length > 1 ? texts.timeouts.callOn(call, link) : link
+
+function rowOf(change: TimeoutChange, timeouts: Timeouts): Cell[] {
+  const { timeout_ms: ms, range } = change
+  const { setting, waits } = figuresOf(timeouts, change)!
+  const side = sideOf(ms, range)
+  const today = ms === null ? say.none(waits.answer!.watched_ms) : say.today(ms, side)
+  const place = setting?.place && `${setting.place.file.split(/[\\/]/).at(-1)!}:${setting.place.line}`
+  return [
+    nameOf(change, timeouts.advice!.changes),
+    side === null ? today : signed('bad', today),
+    rangeText(range),
+    setting ? (place ? grammar.noted(setting.name, place) : setting.name) : ms === null ? null : say.inCode,
+  ]
+}
+
+function adviceOn({ link, timeout_ms, range, proposed }: TimeoutChange, setting: TimeoutSetting | undefined): string[] {
+  const reasons = reasonsFor(range)
+  if (range.is_empty) return reasons
+  if (!setting)
+    return [(timeout_ms === null ? say.setOne : say.editCode)(callerOf(link), proposed?.ms ?? null), ...reasons]
+  return [proposed ? editText(setting, proposed.value!) : say.tooCoarse(setting.name), ...reasons]
+}
