@@ -47,6 +47,7 @@ const OTHER_KEYS: Record<string, Text> = {
   timeouts: message.timeouts.help.section,
   'timeouts.requests': message.timeouts.help.requests,
   'timeouts.links': message.timeouts.help.links,
+  'timeouts.latency': message.timeoutValues.help.latency,
   slos: sections.slos,
   'slos.good': help.good,
   'slos.alerts': help.sloAlerts,

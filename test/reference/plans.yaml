@@ -82,3 +82,10 @@ callByCall:
   requests: [a]
   faults: [{ link: a->b, call: COMMIT, fault: lost-answer }]
   budget: {}
+---
+faultline: 1
+title: Timeouts
+timeouts:
+  requests: [a]
+  links: [a->b]
+  latency: { NAME: 200ms }

@@ -1,5 +1,5 @@
 /** Reads the files in which a user writes the values of a system: its description, compose files and env files. */
-import { existsSync } from 'node:fs'
+import { statSync } from 'node:fs'
 import { dirname, resolve } from 'node:path'
 import type { Description } from '@shared/descriptions/description'
 import { placeOfValue, type UserFile, type UserFiles } from '@shared/descriptions/value-place'
@@ -14,7 +14,7 @@ export function userFilesOf(reference: string, { compose }: Description): UserFi
   const folder = dirname(file)
   const read = (paths: readonly string[]): UserFile[] =>
     [...new Set(paths.map((path) => resolve(folder, path)))]
-      .filter((path) => existsSync(path))
+      .filter((path) => statSync(path, { throwIfNoEntry: false })?.isFile())
       .map((path) => ({ file: path, text: readTextFile(path) }))
   if (!compose) return { yaml: read([file]), env: [] }
   const composeFiles = compose.files.map((path) => resolve(folder, path)).toReversed()

@@ -24,9 +24,12 @@ import { checkedPlan } from '../../plans/system-plan'
 import type { Store } from '../../store/store'
 import { filesOf } from '../programs'
 import { RunStudy, type RunStudyRequest } from '../run-study'
-import { valuesDesign } from './analysis/timeout-values'
+import { expectedMs, valuesDesign } from './analysis/timeout-values'
 
 const say = message.timeoutValues.errors
+
+/** A run gets this long, and several times its estimate for retries. */
+const [BUDGET_MS, BUDGET_MS_MAX] = [10 * 60_000, 240 * 60_000]
 
 /** What the user says. */
 export interface ValuesWanted {
@@ -113,6 +116,9 @@ export function prepareValues({ run, timeouts }: Report, measuredText: string, w
     'timeouts.latency': { [link]: formatDuration(latencyMs) },
     'timeouts.slow': call.call,
     'timeouts.longest': formatDuration(longestMs),
+    'timeouts.budget': formatDuration(
+      Math.min(BUDGET_MS_MAX, BUDGET_MS + 8 * expectedMs({ latency_ms: latencyMs }, longestMs)),
+    ),
   })
   const question: ValuesQuestion = {
     link,

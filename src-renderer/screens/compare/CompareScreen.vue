@@ -1,6 +1,7 @@
 <!-- Compare: configurations of any plan, the breaking point of one value, or the recovery from a leader's crash. -->
 <script setup lang="ts">
-import { computed, onMounted } from 'vue'
+import { computed, onBeforeUnmount, onMounted } from 'vue'
+import { texts } from '@shared/languages'
 import { translated } from '@shared/languages/translated'
 import { documentFormatNames } from '@shared/result/formats'
 import { describeComparison } from '@shared/result/studies/comparison'
@@ -19,6 +20,14 @@ import TrialForm from './TrialForm.vue'
 
 onMounted(comparison.list)
 
+/** Values for a link are chosen in a result of timeouts, so none of the forms belongs to them. */
+const isOfLink = computed(() => comparison.shown !== null && 'link' in comparison.shown.result)
+onBeforeUnmount(closeLink)
+
+function closeLink(): void {
+  if (isOfLink.value && !comparison.isMeasuring) comparison.shown = null
+}
+
 /** A comparison in progress may be of another kind than the form. */
 const showsTrials = computed(() =>
   comparison.isMeasuring ? comparison.progress?.kind === 'trials' : question.plan === null,
@@ -28,8 +37,8 @@ const earlier = computed(() =>
   comparison.stored.filter((one) => !comparison.isMeasuring || one.comparison !== comparison.progress?.study),
 )
 const document = computed(() =>
-  comparison.shown?.result.configurations.some(({ trials }) => trials > 0)
-    ? describeComparison(comparison.shown)
+  isOfLink.value || comparison.shown?.result.configurations.some(({ trials }) => trials > 0)
+    ? describeComparison(comparison.shown!)
     : null,
 )
 </script>
@@ -39,18 +48,21 @@ const document = computed(() =>
     <header>
       <BackButton />
       <h1 class="one-line">{{ t.app.nav.compare }}</h1>
-      <p class="soft">{{ showsTrials ? t.compare.intro : t.study.intro }}</p>
+      <p v-if="!isOfLink" class="soft">{{ showsTrials ? t.compare.intro : t.study.intro }}</p>
     </header>
-    <PlanChoice v-if="!comparison.isMeasuring" />
-    <TrialForm v-if="showsTrials"><MeasuringPanel :progress="comparison.progress" /></TrialForm>
+    <PlanChoice v-if="!comparison.isMeasuring && !isOfLink" />
+    <TrialForm v-if="showsTrials && !isOfLink"><MeasuringPanel :progress="comparison.progress" /></TrialForm>
     <MeasuringPanel v-else-if="comparison.isMeasuring" :progress="comparison.progress" />
-    <QuestionForm v-else />
+    <QuestionForm v-else-if="!isOfLink" />
     <!-- The first part of a document is as high as its container. Here it is only as high as its content, because this element has no fixed height. -->
     <div v-if="document">
       <DocumentView :document="document">
-        <template v-if="!comparison.isMeasuring" #actions
-          ><SaveMenu :formats="documentFormatNames" @save="comparison.save"
-        /></template>
+        <template v-if="!comparison.isMeasuring" #actions>
+          <button v-if="isOfLink" type="button" class="action" @click="closeLink">
+            {{ texts.timeoutValues.form.other }}
+          </button>
+          <SaveMenu :formats="documentFormatNames" @save="comparison.save" />
+        </template>
       </DocumentView>
     </div>
     <PanelBox v-if="comparison.stored.length > 0" :title="t.compare.stored">

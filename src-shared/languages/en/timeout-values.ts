@@ -12,7 +12,7 @@ export const timeoutValues = {
   slowing: (call: string, latencyMs: number) => `slowing ${call} to a P99 of ${duration(latencyMs)}`,
   help: {
     waits: 'how long a user may wait for an error; by default `promises.waits` of the description',
-    latency: 'the P99 or P99.9 of this link in production',
+    latency: 'the P99 or P99.9 of a link in production, such as `{ web->payments: 200ms }`',
     slow: 'measures only this call: while its dependency hangs, and while it has the stated latency',
   },
   verb: {
@@ -178,5 +178,6 @@ export const timeoutValues = {
     latencyHint: "The link's P99 or P99.9 from your monitoring. This computer's latency is no guide.",
     values: 'Values',
     start: 'Compare values',
+    other: 'New comparison',
   },
 }

@@ -13,7 +13,7 @@ export const timeoutValues: typeof en.timeoutValues = {
   slowing: (call, latencyMs) => `正在将 ${call} 放慢到 P99 为 ${duration(latencyMs)}`,
   help: {
     waits: '用户等待错误的最长时间；默认为系统描述中的 `promises.waits`',
-    latency: '此链路在生产环境中的 P99 或 P99.9',
+    latency: '链路在生产环境中的 P99 或 P99.9，如 `{ web->payments: 200ms }`',
     slow: '只测量这一个调用：依赖挂起时，以及依赖具有所给延迟时',
   },
   verb: {
@@ -154,5 +154,6 @@ export const timeoutValues: typeof en.timeoutValues = {
     latencyHint: '监控中该链路的 P99 或 P99.9。本机的延迟没有参考价值。',
     values: '取值',
     start: '比较取值',
+    other: '新的对比',
   },
 }

@@ -16,11 +16,15 @@ import {
   type ValuesResult,
 } from '@shared/run/studies/value-comparison'
 import { sideOf } from '@shared/timeouts/range'
+import { slowAnswers } from '@shared/timeouts/slow-answers'
 import { figuresOf, wholeWaitMs } from '@shared/timeouts/timeouts'
 import { isLonger } from '../../../timeouts/analysis/waits'
 import { countedIn, measuredOf } from './measured'
 
 const say = message.timeoutValues.answers
+
+/** for starting a small system, and for learning the request */
+const START_MS = 8_000
 
 type Measured = ComparedValue & { costs: ValueCosts }
 type Answer = Pick<ValuesResult['recommendation'], 'answer' | 'name'> & { sentences: Message[] }
@@ -33,14 +37,22 @@ export function valuesDesign(question: ValuesQuestion, configurations: RunConfig
     variant: (name) => configurations.find((one) => one.name === name)!,
     agenda(soFar) {
       const lacking = configurations.flatMap(({ name }) => lackingSlots(name, roundsOf(name, soFar)))
-      return { next: lacking[0] ?? null, done: configurations.length - lacking.length, left: lacking.length }
+      const valuesMs = lacking.map(
+        ({ variant }) => question.values[configurations.findIndex(({ name }) => name === variant)]!.value_ms,
+      )
+      const leftMs = valuesMs.reduce((sum, ms) => sum + expectedMs(question, ms), 0)
+      return { next: lacking[0] ?? null, done: configurations.length - lacking.length, left: lacking.length, leftMs }
     },
     combine: (soFar, header) => resultOf(question, configurations, soFar, header),
   }
 }
 
+/** Estimates the time of a run, for a caller without retries. */
+export const expectedMs = ({ latency_ms }: Pick<ValuesQuestion, 'latency_ms'>, valueMs: number): number =>
+  slowAnswers(latency_ms).reduce((sum, { delayMs }) => sum + Math.min(delayMs, valueMs), START_MS + valueMs)
+
 /** Returns null if the run has not measured both sides. */
-export function costsIn(report: Report, question: ValuesQuestion, valueMs: number): ValueCosts | null {
+function costsIn(report: Report, question: ValuesQuestion, valueMs: number): ValueCosts | null {
   const call = report.timeouts && isUsable(report) ? figuresOf(report.timeouts, question) : undefined
   const [wait, silence] = [call?.waits.answer, call?.after.silence]
   if (!call?.slow || !wait || !silence) return null
