@@ -1,38 +1,30 @@
 /** Combines the answers to all questions about one call. */
-import type { Round, Target } from '@shared/run/records/round'
+import type { Target } from '@shared/run/records/round'
 import type { CallTimeouts, NamedSetting, Reaction, Wait } from '@shared/timeouts/timeouts'
 import { FAILURE_KINDS, type QuestionKind } from '@shared/vocabulary/timeouts'
 import { isWhole, readReaction } from './reactions'
 import { measureSlow } from './slow'
-import type { Survey } from './survey'
-import { endOf, keyOf, lastEventMs, type Trace } from './traces'
-import { AT_ONCE_MS, EXIT_WITHIN_MS, isLonger, mayBeCanceled, outerLeftMs, readWait } from './waits'
-
-type Asked = Trace & { round: Round }
-
-/** Whether a process has exited before a question had its answer, so that another question may have caused what it shows. */
-export function isSpoiled(trace: Trace, { exits }: Pick<Round, 'exits'>): boolean {
-  const endMs = trace.hits.some(({ ending }) => ending === 'open') ? trace.untilMs : lastEventMs(trace)
-  return !trace.sending.isAlone && exits.some(({ atMs }) => endMs >= atMs - EXIT_WITHIN_MS)
-}
+import type { Answered, Survey } from './survey'
+import { endOf, keyOf, type Trace } from './traces'
+import { AT_ONCE_MS, isLonger, mayBeCanceled, outerLeftMs, readWait } from './waits'
 
 /** Returns the traces that answer a question about a call, the latest first. */
-export const answersTo = ({ asked }: Survey, target: Target, wanted: QuestionKind): Asked[] =>
+export const answersTo = ({ asked }: Survey, target: Target, wanted: QuestionKind): Answered[] =>
   asked
     .filter(({ sending: { question } }) => question!.kind === wanted && keyOf(question!.target) === keyOf(target))
-    .filter((trace) => trace.hits.length > 0 && !trace.sending.isWithdrawn && !isSpoiled(trace, trace.round))
+    .filter((trace) => trace.hits.length > 0 && !trace.isVoid)
     .toReversed()
 
 export function measureCall(survey: Survey, target: Target): CallTimeouts {
-  const latest = (kind: QuestionKind): Asked | undefined => answersTo(survey, target, kind)[0]
-  const waitIn = (trace: Asked | undefined): Wait | null => (trace ? readWait(trace, exitsOf(trace)) : null)
+  const latest = (kind: QuestionKind): Answered | undefined => answersTo(survey, target, kind)[0]
+  const waitIn = (trace: Answered | undefined): Wait | null => (trace ? readWait(trace, trace.exits) : null)
   const silence = latest('silence')
   const answer = ownWait(silence, waitIn(silence), waitIn(latest('own-timeout')))
   const waits = {
     connect: waitIn(latest('connect')),
     answer,
-    stall: waitIn(latest('stall')),
-    trickle: waitIn(latest('trickle')),
+    stall: bodyWait(waitIn(latest('stall')), answer),
+    trickle: bodyWait(waitIn(latest('trickle')), answer),
   }
   const goesOn = present({
     after_user: answer && goesOnAfterUser(latest('leave'), answer),
@@ -42,7 +34,7 @@ export function measureCall(survey: Survey, target: Target): CallTimeouts {
   const usual = target.request === null ? undefined : survey.requests.get(target.request)
   const reactionTo = (kind: QuestionKind): Reaction | null => {
     const whole = answersTo(survey, target, kind).filter(isWhole)
-    const reactions = usual ? whole.map((trace) => readReaction(trace, usual, exitsOf(trace), isCanceling)) : []
+    const reactions = usual ? whole.map((trace) => readReaction(trace, usual.answer, isCanceling)) : []
     // A breaker that remembers earlier faults can open before the last attempt.
     const [last, before] = reactions
     return before?.opens_breaker && before.attempts! > last!.attempts! ? before : (last ?? null)
@@ -71,9 +63,6 @@ export function measureCall(survey: Survey, target: Target): CallTimeouts {
   }
 }
 
-/** Among several requests, an exit belongs to none. */
-const exitsOf = ({ sending, round }: Asked): Round['exits'] => (sending.isAlone ? round.exits : [])
-
 function present<Key extends string, Value>(all: Record<Key, Value | null>): Partial<Record<Key, Value>> {
   return Object.fromEntries(Object.entries(all).filter(([, value]) => value !== null)) as Partial<Record<Key, Value>>
 }
@@ -83,6 +72,10 @@ function ownWait(silence: Trace | undefined, wait: Wait | null, shielded: Wait |
   if (!wait || wait.seen === 'went-on' || !mayBeCanceled(silence!)) return wait
   return shielded ?? { ...wait, ms: null, seen: 'canceled' }
 }
+
+/** A caller that doesn't want the body closes the connection at once. That is no timeout. */
+const bodyWait = (wait: Wait | null, answer: Wait | null): Wait | null =>
+  wait && wait.watched_ms < Math.min(2 * AT_ONCE_MS, (answer?.watched_ms ?? Infinity) / 2) ? null : wait
 
 /** Returns null if no outer caller has left, or both have timed out at the same time. */
 function goesOnAfterCaller({ hits: [held], untilMs }: Trace, own: Wait): boolean | null {

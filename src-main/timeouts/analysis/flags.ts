@@ -2,6 +2,7 @@
 import { calleeOf, callerOf } from '@shared/call-by-call/settings'
 import { message } from '@shared/languages/message'
 import type { Message } from '@shared/languages/text'
+import { traitsOf } from '@shared/protocols/protocols'
 import {
   type CallTimeouts,
   figuresOf,
@@ -13,6 +14,7 @@ import {
   wholeWaitMs,
 } from '@shared/timeouts/timeouts'
 import { FAILURE_KINDS, type FailureKind, TIMEOUT_FLAG_KINDS, type TimeoutFlagKind } from '@shared/vocabulary/timeouts'
+import { briefName } from '../../call-by-call/search/calls'
 import { TOLERANCE } from './waits'
 
 const { flags: say, remedies, callTo } = message.timeouts
@@ -29,7 +31,7 @@ interface Subject {
   call: CallTimeouts
   link: LinkTimeouts
   caller: string
-  /** such as `GET /price on catalog` */
+  /** such as `GET /price on catalog`. A store has only its name, because its statements are all treated alike */
   name: Message
   /** of the calls that wait for it in any request, the one with the shortest timeout */
   outer: { link: string; caller: string; timeoutMs: number } | null
@@ -42,7 +44,8 @@ const RULES: Record<TimeoutFlagKind, (subject: Subject) => Found> = {
     return { sentence: say.noTimeout(caller, name, watched_ms!) }
   },
 
-  'repeated-write'({ call, caller, name }) {
+  'repeated-write'({ call, caller }) {
+    const name = callTo(call.call && briefName(call.call), calleeOf(call.link))
     const found = reactionWith(call, ['silence', 'reset'], ({ may_act_twice }) => may_act_twice === true)
     return found && { sentence: say.repeatedWrite(caller, name, found.attempts!, found.kind) }
   },
@@ -124,7 +127,8 @@ export function findFlags(measured: Measured): TimeoutFlag[] {
       if (!first) return []
       const { link, call, outer } = first
       const isOfLink = kind === 'idle-race' || call === null
-      const also = isOfLink ? [] : others.flatMap((one) => one.call ?? [])
+      const also =
+        isOfLink || !traitsOf(own[0]!.link.protocol).callsApplication ? [] : others.flatMap((one) => one.call ?? [])
       const sentence = also.length > 0 ? message.grammar.sentences([first.sentence, say.also(also)]) : first.sentence
       return { kind, link, ...(!isOfLink && { call }), ...(outer && { outer }), sentence, remedy: remedies[kind] }
     }),
@@ -139,8 +143,15 @@ function subjectOf(call: CallTimeouts, link: LinkTimeouts, measured: Measured): 
     const timeoutMs = figuresOf(measured, row)?.waits.answer?.ms ?? null
     return timeoutMs === null ? [] : { link: row.link, caller: callerOf(row.link), timeoutMs }
   })
+  const isByRoute = traitsOf(link.protocol).callsApplication
   const [outer = null] = limits.toSorted((a, b) => a.timeoutMs - b.timeoutMs)
-  return { call, link, caller: callerOf(link.link), name: callTo(call.call, calleeOf(link.link)), outer }
+  return {
+    call,
+    link,
+    caller: callerOf(link.link),
+    name: callTo(isByRoute ? call.call : null, calleeOf(link.link)),
+    outer,
+  }
 }
 
 function reactionWith(

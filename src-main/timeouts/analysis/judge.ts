@@ -8,6 +8,7 @@ import type { Round, Target } from '@shared/run/records/round'
 import type { CallTimeouts, LinkTimeouts, NotMeasured, Timeouts } from '@shared/timeouts/timeouts'
 import { FAILURE_KINDS } from '@shared/vocabulary/timeouts'
 import { traitsOf } from '@shared/protocols/protocols'
+import { briefName } from '../../call-by-call/search/calls'
 import { adviseOn } from './advice'
 import { measureCall } from './calls'
 import { findFlags } from './flags'
@@ -84,12 +85,8 @@ function gapsOf(link: string, links: readonly LinkTimeouts[], survey: Survey): M
   const untimed = calls.length === 0 ? targets.slice(0, 1) : isByRoute ? targets.filter((one) => !isTimed(one)) : []
   const surplus = survey.surplus.flatMap((target) => (target.link === link ? target.call! : []))
   const hasCrashed = survey.asked.some(
-    ({ sending: { question, isAlone }, round, hits }) =>
-      question!.kind === 'connect' &&
-      question!.target.link === link &&
-      isAlone &&
-      round.exits.length > 0 &&
-      hits.length === 0,
+    ({ sending: { question }, exits, hits }) =>
+      question!.kind === 'connect' && question!.target.link === link && exits.length > 0 && hits.length === 0,
   )
   const lacking = FAILURE_KINDS.filter((kind) => kind === 'reset' || kind === 'silence')
   const uncounted = calls.filter(
@@ -104,7 +101,7 @@ function gapsOf(link: string, links: readonly LinkTimeouts[], survey: Survey): M
 }
 
 function whyUntimed(target: Target, { asked }: Survey): Message {
-  const name = message.timeouts.callOn(target.call, target.link)
+  const name = message.timeouts.callOn(target.call && briefName(target.call), target.link)
   const own = asked.filter(({ sending }) => keyOf(sending.question!.target) === keyOf(target))
   if (own.length > 0 && own.every(({ hits }) => hits.length === 0))
     return target.isCached ? say.cached(name) : say.missed(name)

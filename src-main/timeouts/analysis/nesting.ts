@@ -3,8 +3,7 @@ import { traitsOf } from '@shared/protocols/protocols'
 import { median } from '@shared/stats/quantiles'
 import type { NestedCall, RequestCalls } from '@shared/timeouts/timeouts'
 import { answersTo } from './calls'
-import { fallbacksIn } from './reactions'
-import type { Survey, UsualRequest } from './survey'
+import type { Survey } from './survey'
 import { endOf, keyOf, type Trace, type TracedCall } from './traces'
 
 const tenths = (ms: number): number => Math.round(ms * 10) / 10
@@ -20,14 +19,13 @@ export function nestCalls(survey: Survey, names: readonly string[]): RequestCall
     const usualMs = median(later.map(({ sending }) => sending.answer!.tookMs))!
     const own = trace.calls.filter((call) => !survey.background.has(keyOf(call)) || isTarget(survey, call, name))
     const top = own.filter(({ parent }) => !parent || !own.includes(parent))
-    const calls = rowsOf(top, { survey, usual, trace, own, depth: 0, failed: [] })
+    const calls = rowsOf(top, { survey, trace, own, depth: 0, failed: [] })
     return { name, to: trace.sending.to!, usual_ms: tenths(usualMs), calls }
   })
 }
 
 interface Place {
   survey: Survey
-  usual: UsualRequest
   trace: Trace
   /** the calls of the trace that are listed */
   own: readonly TracedCall[]
@@ -61,13 +59,13 @@ function rowsOf(siblings: readonly TracedCall[], place: Place): NestedCall[] {
 
 /** Returns the calls that the same caller makes instead. Those of outer callers follow the outer call. */
 function fallbackRows(call: TracedCall, place: Place): NestedCall[] {
-  const { survey, usual, failed } = place
+  const { survey, failed } = place
   const target = survey.targets.find((one) => keyOf(one) === keyOf(call))
   if (!target || target.request !== place.trace.sending.request || failed.includes(keyOf(call))) return []
   const traces = [...answersTo(survey, target, 'reset'), ...answersTo(survey, target, 'error')]
-  const trace = traces.find((one) => fallbacksIn(one, usual).length > 0)
+  const trace = traces.find((one) => one.fallbacks.length > 0)
   if (!trace) return []
-  const own = fallbacksIn(trace, usual)
+  const own = trace.fallbacks
   const instead = own.filter(({ parent }) => parent === trace.hits[0]!.parent)
   return rowsOf(instead, { ...place, trace, own, failed: [...failed, keyOf(call)] })
 }

@@ -2,9 +2,9 @@
 import { hasIdempotentMethod } from '@shared/protocols/call-name'
 import { traitsOf } from '@shared/protocols/protocols'
 import type { SeenAnswer } from '@shared/run/records/attempt'
-import type { Round } from '@shared/run/records/round'
 import type { Reaction, UserOutcome } from '@shared/timeouts/timeouts'
 import { isFailure } from '@shared/vocabulary/timeouts'
+import type { Answered } from './survey'
 import { ancestorsOf, endOf, keyOf, LATE_WITHIN_MS, lastEventMs, type Trace, type TracedCall } from './traces'
 import { AT_ONCE_MS, isUnawaited, outerLeftMs, wentOnAfterMs } from './waits'
 
@@ -16,15 +16,6 @@ export const QUIET_MS = 30
 const HITS_MAX = 250
 /** All attempts together may take this many times as long as a single wait. */
 const WAITS_MAX = 3
-
-/** What a request does without a fault. */
-export interface Usual {
-  answer: SeenAnswer | null
-  /** of its calls, and of those in the background */
-  keys: ReadonlySet<string>
-  /** of those among them that only its first sending has made */
-  cachedKeys: ReadonlySet<string>
-}
 
 /** Returns the attempts that the caller has made for the first call that it got. Outer retries begin further chains. */
 export function firstChain({ hits, sending }: Trace): TracedCall[] {
@@ -81,23 +72,11 @@ export function isWhole(trace: Trace): boolean {
   return hits.length > 0 && !isMixed && (sending.isAlone === true || !calls.some(hasEscaped))
 }
 
-/** Returns the calls that a failure has led to, and that the request doesn't make otherwise. */
-export function fallbacksIn({ calls, hits: [first] }: Trace, usual: Usual): TracedCall[] {
-  if (!first) return []
-  const known = new Set(calls.filter(({ atMs }) => atMs <= first.atMs).map(keyOf))
-  const isWork = ({ kind }: TracedCall): boolean => kind !== 'housekeeping' && kind !== 'transaction'
-  // The origin behind a cache is called at first, and again if the cache fails.
-  const isOfCache = (key: string): boolean => traitsOf(first.protocol).dataIn === 'keys' && usual.cachedKeys.has(key)
-  const isNew = (key: string): boolean => !known.has(key) && (!usual.keys.has(key) || isOfCache(key))
-  return calls.filter((call) => isWork(call) && isNew(keyOf(call)))
-}
-
 /** @param isCanceling the caller is known to stop when its own caller leaves */
-export function readReaction(trace: Trace, usual: Usual, exits: Round['exits'], isCanceling: boolean): Reaction {
-  const { hits, sending } = trace
+export function readReaction(trace: Answered, usual: SeenAnswer | null, isCanceling: boolean): Reaction {
+  const { hits, sending, fallbacks, exits } = trace
   const chain = firstChain(trace)
   const isCounted = !sending.question!.target.hasLookalikes || chain.length === 1
-  const fallbacks = fallbacksIn(trace, usual)
   const outermost = fallbacks.filter(({ parent }) => !parent || !fallbacks.includes(parent))
   const cutShort = isCounted ? whyCutShort(trace, chain, isCanceling) : null
   return {
@@ -108,7 +87,7 @@ export function readReaction(trace: Trace, usual: Usual, exits: Round['exits'], 
     repeated_on: repeatedLinks(hits),
     ...(isCounted && mayActTwice(chain) && { may_act_twice: true }),
     fallbacks: [...new Map(outermost.map(({ link, call }) => [keyOf({ link, call }), { link, call }])).values()],
-    ...(trace.root && { user: userOutcome(trace, usual.answer) }),
+    ...(trace.root && { user: userOutcome(trace, usual) }),
     ...(exits.length > 0 && { exited: [...new Set(exits.map(({ service }) => service))] }),
     ...(sending.opensBreaker && { opens_breaker: true }),
   }

@@ -2,7 +2,7 @@
 import type { Target } from '@shared/run/records/round'
 import type { SlowOutcome } from '@shared/timeouts/advice'
 import { slowAnswers } from '@shared/timeouts/slow-answers'
-import { fallbacksIn, type Usual } from './reactions'
+import { unusualCalls, type UsualKeys } from './fallbacks'
 import type { Survey } from './survey'
 import { ancestorsOf, endOf, keyOf, type Trace } from './traces'
 
@@ -26,9 +26,9 @@ export function measureSlow({ asked, requests }: Survey, target: Target): SlowOu
 }
 
 /** Whether the last attempt was answered while all that had led to it were still waiting. A fallback doesn't count. */
-function hasGotAnswer(trace: Trace, usual: Usual): boolean {
+function hasGotAnswer(trace: Trace, usual: UsualKeys): boolean {
   const last = trace.hits.at(-1)
-  if (last?.ending !== 'answered' || fallbacksIn(trace, usual).length > 0) return false
+  if (last?.ending !== 'answered' || unusualCalls(trace, usual).length > 0) return false
   const waiting = trace.sending.question!.target.isLate ? [] : ancestorsOf(last)
   return waiting.every((outer) => outer.ending !== 'given-up' && endOf(last) <= endOf(outer) + SKEW_MS)
 }

@@ -1,11 +1,14 @@
 /** Sums up the rounds so far: what the system does by itself, what each request does, and which calls are measured. */
 import { traitsOf } from '@shared/protocols/protocols'
 import { isNamedAsCheck } from '@shared/run/figures/health-checks'
+import type { SeenAnswer } from '@shared/run/records/attempt'
 import type { Round, RoundCall, Target } from '@shared/run/records/round'
 import { median } from '@shared/stats/quantiles'
 import type { TimeoutsSection } from '@shared/timeouts/settings'
-import { fallbacksIn, type Usual } from './reactions'
+import { isFailure } from '@shared/vocabulary/timeouts'
+import { type Fallbacks, findFallbacks, type UsualKeys } from './fallbacks'
 import { ancestorsOf, endOf, keyOf, LATE_WITHIN_MS, type Trace, type TracedCall, traceRound } from './traces'
+import { isSpoiled } from './waits'
 
 /** A link with more routes is measured on the first ones. */
 export const ROUTES_MAX = 12
@@ -17,14 +20,22 @@ export interface Survey {
   background: ReadonlySet<string>
   /** by name, in the order of the plan; then those that only prepare others */
   requests: ReadonlyMap<string, UsualRequest>
-  /** the traces of the questions, each with its round, oldest first */
-  asked: (Trace & { round: Round })[]
+  /** the traces of the questions, oldest first */
+  asked: Answered[]
   targets: Target[]
   /** the routes that are left out of links with too many */
   surplus: Target[]
 }
 
-export interface UsualRequest extends Usual {
+export interface Answered extends Trace, Fallbacks {
+  /** those of its round. Among several requests, an exit belongs to none, so this is empty */
+  exits: Round['exits']
+  /** it was withdrawn, or a process has exited before it had its answer */
+  isVoid: boolean
+}
+
+export interface UsualRequest extends UsualKeys {
+  answer: SeenAnswer | null
   /** of its sendings without a fault that have succeeded; empty = it doesn't work */
   traces: Trace[]
   /** why the last one has failed */
@@ -53,12 +64,15 @@ export function surveyRounds(section: TimeoutsSection, rounds: readonly Round[])
   const sent = Map.groupBy(tracesOf('usual'), ({ sending }) => sending.request!)
   const names = [...new Set([...section.requests, ...sent.keys()])]
   const requests = new Map(names.map((name) => [name, usualRequest(sent.get(name) ?? [], background)]))
-  const asked = tracesOf('questions').filter(({ sending }) => sending.question)
+  const asked = answersIn(
+    tracesOf('questions').filter(({ sending }) => sending.question),
+    requests,
+  )
   const seen = [...requests].flatMap(([name, { traces }]) => targetsOfRequest(name, traces, background))
   const isListed = ({ request }: Target): boolean => section.requests.includes(request!)
   const candidates = [
     ...seen.filter((one) => isListed(one) && !one.isCached).toSorted((a, b) => a.before.length - b.before.length),
-    ...asked.flatMap((trace) => targetsBehind(trace, requests.get(trace.sending.request!))),
+    ...asked.flatMap(targetsBehind),
   ]
   const polls = backgroundTargets([...idle, ...slow])
   const isRoute = ({ protocol, call }: Target): boolean => traitsOf(protocol).callsApplication && !isNamedAsCheck(call!)
@@ -73,6 +87,22 @@ export function surveyRounds(section: TimeoutsSection, rounds: readonly Round[])
 function repeatedIn(round: Round, background: ReadonlySet<string>): RoundCall[] {
   const unowned = traceRound(round, background).unowned.filter(({ atMs }) => atMs >= 0)
   return [...Map.groupBy(unowned, keyOf).values()].flatMap((same) => (same.length > 1 ? same : []))
+}
+
+function answersIn(traces: readonly (Trace & { round: Round })[], requests: Survey['requests']): Answered[] {
+  const failures = traces.filter(({ sending }) => isFailure(sending.question!.kind) && !sending.isWithdrawn)
+  const byTarget = Map.groupBy(failures, ({ sending }) => keyOf(sending.question!.target))
+  return traces.map((trace) => {
+    const { sending, round } = trace
+    const usual = failures.includes(trace) ? requests.get(sending.request!) : undefined
+    const alike = byTarget.get(keyOf(sending.question!.target))!
+    return {
+      ...trace,
+      ...(usual ? findFallbacks(trace, alike, usual) : { fallbacks: [], hasUnconfirmed: false }),
+      exits: sending.isAlone ? round.exits : [],
+      isVoid: sending.isWithdrawn === true || isSpoiled(trace, round.exits),
+    }
+  })
 }
 
 function usualRequest(sent: readonly Trace[], background: ReadonlySet<string>): UsualRequest {
@@ -108,12 +138,12 @@ function targetsOfRequest(request: string, traces: readonly Trace[], background:
   })
 }
 
-function targetsBehind(trace: Trace, usual: UsualRequest | undefined): Target[] {
+function targetsBehind(trace: Answered): Target[] {
   const { kind, target } = trace.sending.question!
-  if (!usual || (kind !== 'reset' && kind !== 'error') || target.behind.length >= BEHIND_MAX) return []
+  if ((kind !== 'reset' && kind !== 'error') || target.behind.length >= BEHIND_MAX) return []
   const { link, call, nth, protocol } = target
   const behind = [...target.behind, { link, call, nth, ...(protocol && { protocol }), failure: kind }]
-  const answered = fallbacksIn(trace, usual).filter(({ ending, isLogin }) => ending === 'answered' && !isLogin)
+  const answered = trace.fallbacks.filter(({ ending }) => ending === 'answered')
   return Array.from(Map.groupBy(answered, keyOf).values(), (same) => ({
     ...targetOf(trace, [same]),
     isCached: target.isCached,

@@ -79,8 +79,10 @@ function emptyTrace(sending: Sending, tookMs: number): Trace {
 }
 
 /** Returns the call that the caller of this one had got last, preferably one that still waits. */
-function parentOf({ root, calls }: Trace, { link, atMs }: RoundCall): TracedCall | null {
-  const got = [...(root ? [root] : []), ...calls].filter((one) => calleeOf(one.link) === callerOf(link))
+function parentOf({ root, calls, hits }: Trace, { link, atMs }: RoundCall): TracedCall | null {
+  const got = [...(root ? [root] : []), ...calls].filter(
+    (one) => calleeOf(one.link) === callerOf(link) && !one.isWithheld && !hits.includes(one),
+  )
   return got.findLast((one) => endOf(one) > atMs) ?? got.at(-1) ?? null
 }
 

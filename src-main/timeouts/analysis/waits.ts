@@ -2,12 +2,12 @@
 import { callerOf } from '@shared/call-by-call/settings'
 import type { Round } from '@shared/run/records/round'
 import type { Wait } from '@shared/timeouts/timeouts'
-import { ancestorsOf, endOf, type Trace, type TracedCall } from './traces'
+import { ancestorsOf, endOf, lastEventMs, type Trace, type TracedCall } from './traces'
 
 /** A busy computer can put this much time between two things that a program does at once. */
 export const AT_ONCE_MS = 150
 /** The lab learns of an exit some time after the connections of the process have closed. */
-export const EXIT_WITHIN_MS = 500
+const EXIT_WITHIN_MS = 500
 /** Two times count as the same within this share. */
 export const TOLERANCE = 0.05
 
@@ -34,8 +34,13 @@ export function readWait(trace: Trace, exits: Round['exits'] = []): Wait | null 
   return wait(closedMs, hasExited ? 'exited' : kind === 'connect' ? 'stopped-connecting' : 'closed')
 }
 
-export const isJustBefore = (call: TracedCall, exitMs: number): boolean =>
-  Math.abs(exitMs - endOf(call)) <= EXIT_WITHIN_MS
+const isJustBefore = (call: TracedCall, exitMs: number): boolean => Math.abs(exitMs - endOf(call)) <= EXIT_WITHIN_MS
+
+/** Whether a process has exited before a question among several had its answer, so that another one may have caused it. */
+export function isSpoiled(trace: Trace, exits: Round['exits']): boolean {
+  const endMs = trace.hits.some(({ ending }) => ending === 'open') ? trace.untilMs : lastEventMs(trace)
+  return !trace.sending.isAlone && exits.some(({ atMs }) => endMs >= atMs - EXIT_WITHIN_MS)
+}
 
 /** Whether the caller has answered in its usual time, although a call for which it usually waits was held. */
 export function isUnawaited({ hits: [held], sending }: Trace): boolean {
@@ -59,12 +64,12 @@ export function wentOnAfterMs(trace: Trace): number | null {
   const answeredMs = parent.ending === 'given-up' ? Infinity : endOf(parent)
   // A caller that hedges a call, or does something else meanwhile, closes it when it answers.
   if (endOf(held) < Infinity && endOf(held) <= answeredMs + AT_ONCE_MS) return null
-  const own = trace.calls.filter(
-    (call) => call.parent === parent && !(target.hasLookalikes && trace.hits.includes(call)),
-  )
+  // Other work of the caller may make calls of the same name, or connect to the same service.
+  const areHitsOwn = kind === 'connect' ? trace.sending.question!.isRetried === true : !target.hasLookalikes
+  const own = trace.calls.filter((call) => call.parent === parent && (areHitsOwn || !trace.hits.includes(call)))
   const nextAfter = ({ atMs }: TracedCall): number =>
     Math.min(answeredMs, own.find((call) => call.atMs > atMs + usualWithinMs(target.outerMs))?.atMs ?? Infinity) - atMs
-  const attempts = kind === 'connect' ? [held] : [held, ...trace.hits.filter((hit) => own.includes(hit))]
+  const attempts = [held, ...trace.hits.filter((hit) => own.includes(hit))]
   const ms = Math.min(...attempts.map(nextAfter))
   return ms < Infinity && (answeredMs < Infinity || parent.ending === 'given-up') ? ms : null
 }

@@ -7,11 +7,10 @@ import { traitsOf } from '@shared/protocols/protocols'
 import type { Question, Target } from '@shared/run/records/round'
 import { isFailure } from '@shared/vocabulary/timeouts'
 import type { HeldRequest } from '../../load/named/sender'
-import { isSpoiled } from '../analysis/calls'
 import { isKeptBusy } from '../analysis/idle'
 import { isOver, isWhole, QUIET_MS } from '../analysis/reactions'
 import { endOf, keyOf, LATE_WITHIN_MS, type Trace, type TracedCall } from '../analysis/traces'
-import { AT_ONCE_MS, isLonger, readWait, wentOnAfterMs } from '../analysis/waits'
+import { AT_ONCE_MS, isLonger, isSpoiled, readWait, wentOnAfterMs } from '../analysis/waits'
 import type { Bench } from './bench'
 import type { LiveRound } from './live-round'
 
@@ -36,8 +35,6 @@ export interface Pending {
   isAlone: boolean
   /** it is dropped if it would need a round of its own */
   isOptional?: boolean
-  /** the call is known to be repeated after some failure */
-  isRetried?: boolean
   /** the first pause of its caller, for which a retry is awaited after the fault has ended */
   pauseMs?: number
   /** only for `connect`: the wait for an answer, and the links that the request goes on to after a failure */
@@ -83,9 +80,15 @@ export class Asking {
   private async ask(chosen: readonly Pending[], watchesIdle: boolean): Promise<Pending[]> {
     const { bench } = this
     const targets = chosen.map(({ question }) => question.target)
-    await bench.restart(targets.filter(({ isCached }) => isCached))
+    // The requests that others need may fill a cache, and a restart may end their sessions. So both orders are tried.
+    const cached = chosen.filter(({ question }) => question.target.isCached)
+    const emptyCaches = (): Promise<void> => bench.restart(cached.map(({ question }) => question.target))
+    const restartsFirst = cached.some(({ misses }) => misses)
+    if (restartsFirst) await emptyCaches()
     const requests = await this.prepare(chosen, watchesIdle)
+    if (!restartsFirst) await emptyCaches()
     using round = await bench.open('questions')
+    bench.takeCrashed()
     const isShielded = chosen.some(({ question: { kind } }) => !isFailure(kind) && kind !== 'leave')
     if (isShielded) await round.hideGiveUps(true)
     const { asked, again } = await this.launchAll(round, chosen, requests)
@@ -97,8 +100,12 @@ export class Asking {
     const isCalm = await this.untilCalm(round, chosen)
     bench.keep(round)
     if (!isCalm) await bench.restart(targets, true)
-    if (round.exits.length === 0 && isCalm) markBreakers(round, asked, await bench.recover(targets))
-    else await bench.recover(targets)
+    const leftOut = await bench.recover(targets)
+    // A process may exit a moment after its answer.
+    const crashed = bench.takeCrashed()
+    if (round.exits.length === 0 && !round.wasCutOff && chosen[0]?.isAlone)
+      round.exits.push(...crashed.map((service) => ({ service, atMs: round.nowMs() })))
+    if (crashed.length === 0 && isCalm) markBreakers(round, asked, leftOut)
     bench.save()
     return [...again, ...(bench.halt.reason ? [] : unanswered(round, asked))]
   }
@@ -163,12 +170,8 @@ export class Asking {
   }
 
   /** Sends the request of a question, and resolves with its index when its call is held, or won't come. */
-  private async launch(
-    round: LiveRound,
-    { question, isAlone, isRetried }: Pending,
-    request: HeldRequest | null,
-  ): Promise<number> {
-    const { kind, target } = question
+  private async launch(round: LiveRound, { question, isAlone }: Pending, request: HeldRequest | null): Promise<number> {
+    const { kind, target, isRetried } = question
     const isStory = isFailure(kind) && request !== null
     const index = await round.ask(
       question,
@@ -255,11 +258,8 @@ export class Asking {
 
   /** Returns false if a request is still under way, so that it could disturb the next round. */
   private async untilCalm(round: LiveRound, chosen: readonly Pending[]): Promise<boolean> {
-    const wasCutOff = round.traces.some(
-      (trace) => trace.hits.at(-1)?.ending === 'open' || trace.root?.ending === 'open',
-    )
-    const pauseMs = wasCutOff ? Math.max(0, ...chosen.map((one) => one.pauseMs ?? 0)) : 0
-    const quietMs = wasCutOff ? QUIET_MS + 1.5 * pauseMs : 0
+    const pauseMs = Math.max(0, ...chosen.map((one) => one.pauseMs ?? 0))
+    const quietMs = round.wasCutOff ? QUIET_MS + 1.5 * pauseMs : 0
     const releasedMs = round.nowMs()
     const isAnswered = (): boolean =>
       round.sendings.every(({ request, answer, leftMs }) => request === null || answer || leftMs !== undefined)
@@ -301,7 +301,7 @@ function markBreakers(round: LiveRound, asked: readonly Asked[], leftOut: Readon
 function unanswered(round: LiveRound, asked: readonly Asked[]): Pending[] {
   const traceOf = ({ index }: Asked): Trace => round.traces[index]!
   const overlapped = asked.filter(({ pending }) => !pending.isAlone)
-  const spoiled = overlapped.filter((one) => traceOf(one).hits.length === 0 || isSpoiled(traceOf(one), round))
+  const spoiled = overlapped.filter((one) => traceOf(one).hits.length === 0 || isSpoiled(traceOf(one), round.exits))
   // Before an exit, the call that caused it has ended first, or the last question has only just been asked.
   const endMs = (one: Asked): number => (traceOf(one).hits[0] ? endOf(traceOf(one).hits.at(-1)!) : -Infinity)
   const [suspect] = spoiled.toReversed().toSorted((a, b) => endMs(a) - endMs(b) || 0)

@@ -2,6 +2,7 @@
 import { message } from '@shared/languages/message'
 import type { Text } from '@shared/languages/text'
 import type { Plan } from '@shared/plan/plan'
+import { serviceOf } from '@shared/plan/topology/services'
 import type { Round, Target } from '@shared/run/records/round'
 import type { TimeoutsSection } from '@shared/timeouts/settings'
 import { CallNames } from '../../call-by-call/attempts/call-names'
@@ -91,6 +92,11 @@ export class Bench implements RoundContext {
   save(): void {
     for (const round of this.rounds.slice(this.savedCount)) this.listener.round(round)
     this.savedCount = this.rounds.length
+  }
+
+  /** Returns the services that have exited by themselves, and were started again, since the last call. */
+  takeCrashed(): string[] {
+    return this.nodes.takeCrashed().map((node) => serviceOf(this.cluster.settings, node)!.name)
   }
 
   close(): void {

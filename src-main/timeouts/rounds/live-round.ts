@@ -35,6 +35,9 @@ export class LiveRound implements Disposable {
   calls: RoundCall[] = []
   idle: RoundIdle[] = []
   exits: Round['exits'] = []
+  /** whether a call or a request was still waiting when all faults ended */
+  wasCutOff = false
+  private isReleased = false
   private readonly users: AbortController[] = []
   /** by sending: the ids of its faults */
   private readonly armed = new Map<number, string[]>()
@@ -114,7 +117,10 @@ export class LiveRound implements Disposable {
     await this.watch.disarm(this.armed.get(index)!)
   }
 
+  /** Ends all faults. A reset of a held call may use idle connections, or make a process exit, so these no longer count. */
   async releaseAll(): Promise<void> {
+    this.wasCutOff = this.traces.some(({ hits, root }) => hits.some(isOpen) || (root !== null && isOpen(root)))
+    this.isReleased = true
     for (const index of this.armed.keys()) this.stopWatching(index)
     await this.unreachable.restore()
     await this.watch.disarm()
@@ -180,7 +186,10 @@ export class LiveRound implements Disposable {
     const seen = [...calls, ...waiting.filter(({ request, fault }) => (request ?? fault) !== undefined)]
     const all = [...seen.map((call) => this.roundCall(call)), ...this.unreachable.calls]
     this.calls = this.withoutSurplus(all).sort((a, b) => a.atMs - b.atMs)
-    this.traces = traceRound({ sendings, calls: this.calls, tookMs }, this.background).traces
+    const { traces, unowned } = traceRound({ sendings, calls: this.calls, tookMs }, this.background)
+    this.traces = traces
+    for (const call of unowned) if (call.atMs >= 0) call.isBackground = true
+    if (this.isReleased && this.wasCutOff) return
     this.idle = idle.map(({ atNs, ...one }) => ({
       ...one,
       atMs: rounded(atNs - this.openedNs),
@@ -213,3 +222,5 @@ export class LiveRound implements Disposable {
     return calls.filter((call) => call.hitFor !== undefined || !call.isBackground).slice(0, CALLS_MAX)
   }
 }
+
+const isOpen = ({ ending }: RoundCall): boolean => ending === 'open'

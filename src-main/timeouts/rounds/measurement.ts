@@ -6,6 +6,7 @@ import { traitsOf } from '@shared/protocols/protocols'
 import type { Question, Target } from '@shared/run/records/round'
 import type { CallTimeouts, TimeoutSetting } from '@shared/timeouts/timeouts'
 import type { QuestionKind } from '@shared/vocabulary/timeouts'
+import { briefName } from '../../call-by-call/search/calls'
 import { giveValues } from '../../cluster/new-values'
 import { platform } from '../../lab/platform'
 import { answersTo, measureCall } from '../analysis/calls'
@@ -78,7 +79,7 @@ export class Measurement {
 
   /** A failure can reveal a fallback, which is then a target too. So all links are broken, also those that aren't wanted. */
   private async askAboutFailures(): Promise<void> {
-    const { bench, asking } = this
+    const { bench } = this
     const done = new Set<string>()
     const nextTarget = (): Target | undefined => {
       const { targets } = bench.survey
@@ -92,17 +93,27 @@ export class Measurement {
       done.add(keyOf(target))
       // Some callers repeat a call only if it has failed on a connection that they have used before.
       if (!target.isCached) await bench.recover([target])
-      for (const kind of ['reset', 'error', 'throttled'] as const) {
-        if (!faultFor(kind, target.protocol)) continue
-        bench.listener.step(say.failing(message.timeouts.callOn(target.call, target.link), kind))
-        const pending = { question: { kind, target }, patienceMs: bench.section.longestMs, isAlone: true }
-        await asking.askAll([pending])
-        // A breaker that remembers earlier faults may have opened before the last attempt.
-        const isRetried = Object.values(measureCall(bench.survey, target).after).some(({ attempts }) => attempts! > 1)
-        if (isRetried && answersTo(bench.survey, target, kind)[0]?.sending.opensBreaker) await asking.askAll([pending])
-      }
+      await this.failInEachWay(target)
     }
     if (!bench.isOver) await this.environment.checkLinks()
+  }
+
+  private async failInEachWay(target: Target): Promise<void> {
+    const { bench, asking } = this
+    const kinds = (['reset', 'error', 'throttled'] as const).filter((kind) => faultFor(kind, target.protocol))
+    const ask = (kind: (typeof kinds)[number]): Promise<void> => {
+      bench.listener.step(
+        say.failing(message.timeouts.callOn(target.call && briefName(target.call), target.link), kind),
+      )
+      return asking.askAll([{ question: { kind, target }, patienceMs: bench.section.longestMs, isAlone: true }])
+    }
+    for (const kind of kinds) await ask(kind)
+    const isRetried = Object.values(measureCall(bench.survey, target).after).some(({ attempts }) => attempts! > 1)
+    for (const kind of kinds) {
+      const [answer] = answersTo(bench.survey, target, kind)
+      // A breaker that remembers earlier faults may have opened before the last attempt.
+      if (answer?.hasUnconfirmed || (isRetried && answer?.sending.opensBreaker)) await ask(kind)
+    }
   }
 
   private async askAboutSilence(): Promise<void> {
@@ -257,15 +268,15 @@ export class Measurement {
   }
 
   private pending({ target, call }: Measured, kind: QuestionKind): Pending {
-    const reactions = Object.values(call.after)
+    const reactions = kind === 'silence' ? Object.values(call.after) : call.after.silence ? [call.after.silence] : []
+    const isRetried = reactions.some(({ attempts, total }) => attempts! > 1 || total! > 1)
     // A store blocks others through the connection that they share, which an attempt to connect doesn't have yet.
     const isBlocking = call.blocks_others === true && (kind !== 'connect' || isByRoute(target))
     return {
-      question: { kind, target },
+      question: { kind, target, isRetried },
       patienceMs: this.bench.section.longestMs,
       // If a caller leaves its connections open, only the time of its answer shows its timeout. No other fault may delay that.
       isAlone: isBlocking || call.waits.answer?.seen === 'went-on',
-      isRetried: reactions.some(({ attempts, total }) => attempts! > 1 || total! > 1),
       pauseMs: call.after.reset?.pauses_ms[0] ?? 0,
     }
   }

@@ -56,6 +56,8 @@ export interface Sending {
 export interface Question {
   kind: QuestionKind
   target: Target
+  /** the call is known to be repeated after some failure */
+  isRetried?: boolean
   /** only for `proof`: the settings whose value matches the timeout, each with its value since the restart */
   settings?: { usual: TimeoutSetting; trial: TimeoutSetting }[]
   /** only for `slow`: the time of each answer, and the P99 of the distribution that it is taken from */
@@ -94,7 +96,7 @@ export interface RoundCall extends CallOnLink, Omit<LinkCall, 'atNs' | 'request'
   hitFor?: number
   /** that fault only leads to a fallback */
   isBefore?: true
-  /** the system also makes it by itself, as far as that was known then */
+  /** no request has caused it, or the system was known to make such calls by itself */
   isBackground?: true
   /** Attempts to connect are looked up now and then. This one began after `afterMs`, and lasted until `lastSeenMs` at least */
   polled?: { afterMs: number; lastSeenMs: number }
