@@ -184,11 +184,12 @@ svg .misplaced { fill: var(--bad) }
 .waterfalls tbody { border-top: 1px solid var(--line); break-inside: avoid }
 .waterfalls tbody th { color: var(--text); font-size: inherit; overflow-wrap: anywhere }
 .waterfalls .call { width: 31% }
+.waterfalls td:last-child { width: 21%; padding-right: 0 }
 .waterfalls .call div { display: flex; overflow-wrap: anywhere }
 .waterfalls .call [aria-hidden] { color: var(--soft); white-space: pre }
 .waterfalls code { color: var(--soft) }
 .waterfalls .call ~ td span, .waterfalls code, .waterfalls small { display: inline-block }
-.waterfalls .bars { position: relative; width: 28%; min-width: 160px }
+.waterfalls .bars { position: relative; width: 26%; min-width: 160px }
 .waterfalls .bars > svg { position: absolute; top: 0; width: calc(100% - 24px); min-width: 0; height: 100%; overflow: visible }
 .waterfalls svg text { fill: var(--soft); font-size: 10px }
 .waterfalls .outlasts { color: var(--bad); font-weight: 600 }

@@ -55,7 +55,12 @@ defineProps<{ waterfalls: readonly Waterfall[] }>()
 }
 
 :deep(.call) {
-  width: 31%;
+  width: 29%;
+}
+
+:deep(td:last-child) {
+  width: 22%;
+  padding-right: 0;
 }
 
 :deep(.call div) {
@@ -75,7 +80,7 @@ defineProps<{ waterfalls: readonly Waterfall[] }>()
 
 :deep(.bars) {
   position: relative;
-  width: 27%;
+  width: 25%;
   min-width: 160px;
 }
 

@@ -21,11 +21,9 @@ test('the timeouts of the shop are measured from its page, and shown on its map 
     timeout: RUN_MS,
   })
   await expectToFit(lab, 'timeouts-progress')
-  await expect(page.getByRole('status').filter({ hasText: /\d flags?/ })).toBeVisible({ timeout: RUN_MS })
   await expectAccessible(page)
-  await page.getByRole('button', { name: 'Open the result' }).click()
 
-  await expect(page.locator('.headline')).toHaveText(/^\d+ flags?$/)
+  await expect(page.locator('.headline')).toHaveText(/^\d+ flags?$/, { timeout: RUN_MS })
   await expect(page.getByRole('img', { name: /^Each link has its timeout/ })).toContainText(
     /gateway->ordersnone within/,
   )

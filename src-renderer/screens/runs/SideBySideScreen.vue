@@ -23,8 +23,11 @@ const places = computed(() => ({
   timeline: blocks.value.filter(({ kind }) => kind === 'timeline'),
   tables: blocks.value.filter(({ kind }) => kind === 'table'),
 }))
-/** Main tables have sentences, which need the whole width. */
-const hasHalves = computed(() => blocks.value.filter((block) => block.kind === 'table' && !block.isMain).length > 1)
+/** Main tables have sentences, which need the whole width, as wide tables do. */
+const hasHalves = computed(() => {
+  const tables = blocks.value.filter((block) => block.kind === 'table')
+  return tables.filter(({ isMain }) => !isMain).length > 1 && !tables.some(({ isWide }) => isWide)
+})
 </script>
 
 <template>

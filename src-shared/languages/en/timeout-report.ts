@@ -30,7 +30,7 @@ export const timeoutReport = {
 
   map: {
     caption:
-      'Each link has its timeout for an answer × its attempts, the highest of its calls. Numbers refer to the flags.',
+      'Each link has its timeout for an answer × its attempts, the highest of any call and any failure. Numbers refer to the flags.',
     columns: { link: 'Link', timeout: 'Timeout', attempts: 'Attempts', flags: 'Flags' },
   },
 
@@ -115,10 +115,11 @@ export const timeoutReport = {
     },
     failed: {
       reset: 'The lab reset each attempt.',
-      error: 'Each attempt got a 503, or a store’s transient error.',
+      error: 'Each attempt got a 503.',
       throttled: 'Each attempt got a 429 with Retry-After.',
       silence: 'No attempt got an answer.',
     } satisfies Record<FailureKind, string>,
+    transientError: 'Each attempt got an error that the protocol calls transient.',
     cutShort: {
       'still-trying': 'The caller was still trying when the lab stopped.',
       'still-waiting': 'The last attempt was still waiting when the lab stopped.',
@@ -151,7 +152,7 @@ export const timeoutReport = {
         'While the call was held, the same request without a fault got no answer.',
       ],
     },
-    fallbackOf: ['Fallback for', 'It is only made after that call has failed.'],
+    fallbackOf: ['Fallback for', 'It is only made after that call has failed. The lab failed that one at once.'],
     setting: {
       name: 'Setting',
       matches: 'Its value matches the timeout. That is no proof.',
@@ -180,7 +181,8 @@ export const timeoutReport = {
 
   changes: {
     headline: (changes: number) => (changes === 0 ? 'No changes' : plural(changes, 'change')),
-    found: (links: readonly string[]) => `Something has changed on ${listed(links)}.`,
+    found: (links: readonly string[]) =>
+      `Something has changed on ${links.length > 3 ? plural(links.length, 'link') : listed(links)}.`,
     none: 'The timeouts, attempts and flags that both results show are the same.',
     tolerance:
       'Timeouts count as equal within 5 % plus 150 ms, and another 500 ms where a coarse timer can explain that.',

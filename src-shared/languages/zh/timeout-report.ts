@@ -21,14 +21,14 @@ export const timeoutReport: typeof en.timeoutReport = {
   atLeast: (attempts) => `≥ ${attempts}`,
   times: (timeout, attempts) => `${timeout} × ${attempts}`,
   user: {
-    usual: (status, ms) => `${duration(ms)} 后得到正常响应${status && `（${status}）`}`,
-    other: (status, ms) => `${duration(ms)} 后得到另一种合格响应${status && `（${status}）`}`,
+    usual: (status, ms) => `${duration(ms)} 后得到正常的${status ? ` ${status}` : '响应'}`,
+    other: (status, ms) => `${duration(ms)} 后得到不同的${status ? ` ${status}` : '响应'}`,
     error: (status, ms) => `${duration(ms)} 后得到${status ? ` ${status}` : '错误'}`,
     none: (ms) => `${duration(ms)} 内没有得到响应`,
   },
 
   map: {
-    caption: '每条链路上标出等待响应的超时 × 尝试次数，取其各个调用中的最大值。数字是标记的编号。',
+    caption: '每条链路上标出等待响应的超时 × 尝试次数，取各个调用、各种失败中的最大值。数字是标记的编号。',
     columns: { link: '链路', timeout: '超时', attempts: '尝试次数', flags: '标记' },
   },
 
@@ -101,10 +101,11 @@ export const timeoutReport: typeof en.timeoutReport = {
     },
     failed: {
       reset: '实验室重置了每次尝试的连接。',
-      error: '每次尝试都收到 503，或存储的暂时性错误。',
+      error: '每次尝试都收到 503。',
       throttled: '每次尝试都收到带 Retry-After 的 429。',
       silence: '每次尝试都得不到响应。',
     },
+    transientError: '每次尝试都收到该协议中的暂时性错误。',
     cutShort: {
       'still-trying': '实验室停止观察时，调用方仍在重试。',
       'still-waiting': '实验室停止观察时，最后一次尝试仍在等待。',
@@ -136,7 +137,7 @@ export const timeoutReport: typeof en.timeoutReport = {
         '调用被挂起期间，不带故障的同一请求也得不到响应。',
       ],
     },
-    fallbackOf: ['替代的调用', '只有那个调用失败后才会发出它。'],
+    fallbackOf: ['替代的调用', '只有那个调用失败后才会发出它。实验室让那个调用立即失败。'],
     setting: {
       name: '设置',
       matches: '它的值与超时相符，但未经验证。',
@@ -165,7 +166,7 @@ export const timeoutReport: typeof en.timeoutReport = {
 
   changes: {
     headline: (changes) => (changes === 0 ? '没有变化' : `${changes} 处变化`),
-    found: (links) => `${listed(links)} 上有变化。`,
+    found: (links) => `${links.length > 3 ? `${links.length} 条链路` : `${listed(links)} `}上有变化。`,
     none: '两个结果都测到的超时、尝试次数和标记是相同的。',
     tolerance: '超时相差不超过 5% 加 150 ms 即视为相同；可能由粗粒度定时器造成时，再放宽 500 ms。',
     otherLongest: (waits) => `最长等待不同（${listed(waits)}）。只有一个结果能看到的超时不算变化。`,

@@ -31,7 +31,7 @@ export interface WaterfallRow {
   to: string
   /** '' = the link can't be read */
   call: string
-  /** one for each attempt; none = the wait was not measured. `toMs` is Infinity if no timeout was seen */
+  /** one for each attempt; none = the wait was not measured. One without a timeout lasts as long as it was watched, which may exceed the axis */
   bars: { fromMs: number; toMs: number }[]
   /** the caller was still waiting or trying when the lab stopped */
   isOpen: boolean
@@ -40,12 +40,14 @@ export interface WaterfallRow {
   /** such as `1.50 s × 3` */
   timeout: string
   remarks: string[]
-  /** '' = it was not measured with this request */
+  /** '' = it was not measured with this request, or after the timeout that a fallback follows */
   user: string
 }
 
 /** A call at its place on the axis. */
-interface Placed extends Pick<WaterfallRow, 'bars'> {
+interface Placed {
+  /** `toMs` is Infinity if no timeout was seen */
+  bars: WaterfallRow['bars']
   call: NestedCall
   figures: CallTimeouts | undefined
   parent: Placed | undefined
@@ -82,7 +84,11 @@ function waterfallOf({ name, to, calls }: RequestCalls, timeouts: Timeouts): Wat
   const watchedMs = placed.map(({ figures }) => figures?.waits.answer?.watched_ms ?? 0)
   const toMs =
     endsMs.length > 0 ? Math.max(ROOM * Math.max(...endsMs), ...openFromMs.map((ms) => 2 * ms)) : Math.max(...watchedMs)
-  return { title: say.request(name, to), toMs: Math.max(1, toMs), rows }
+  const watched = rows.map((row, i) => ({
+    ...row,
+    bars: row.bars.map((bar) => (bar.toMs < Infinity ? bar : { ...bar, toMs: bar.fromMs + watchedMs[i]! })),
+  }))
+  return { title: say.request(name, to), toMs: Math.max(1, toMs), rows: watched }
 }
 
 function place(call: NestedCall, figures: CallTimeouts | undefined, earlier: readonly Placed[]): Placed {
@@ -158,6 +164,6 @@ function rowOf(
     outlastsAtMs: outlasted?.bars[0]!.toMs ?? null,
     timeout: answer ? translated(timesText(waitText(answer), silence)) : texts.timeoutReport.notMeasured,
     remarks,
-    user: silence?.user && figures!.request === request ? translated(userText(silence.user)) : '',
+    user: silence?.user && figures!.request === request && !call.is_fallback ? translated(userText(silence.user)) : '',
   }
 }

@@ -26,6 +26,8 @@ type Label = NonNullable<MarkedMap['labels']>[number]
 
 const SIZE = { width: 720, height: 130 }
 const [SEVERE, OTHER] = ['#d92d20', '#b86e00']
+/** as high as a box, so that a label lies level with the service that it leads to */
+const LABEL_ROW_PX = 30
 const NUMBERS_MAX = 3
 const DIGIT_PX = 6
 
@@ -34,7 +36,7 @@ export function markedMapSvg({ graph, marks, labels = [], users, caption }: Mark
   const on = (place: string): Marks => marks.filter((mark) => mark.place === place)
   const labelOf = (name: string): Label | undefined => labels.find(({ link }) => link === name)
   const sizes = new Map(
-    labels.map(({ link, text }) => [link, { width: textPx(text) + numbersPx(on(link)), height: 16 }]),
+    labels.map(({ link, text }) => [link, { width: textPx(text) + numbersPx(on(link)), height: LABEL_ROW_PX }]),
   )
   const {
     width,

@@ -9,7 +9,7 @@ const say = message.timeoutReport
 /** Returns "1.50 s", or "none within 35 s". The time of the latter is rounded down, so that it stays true. */
 export function waitText({ ms, watched_ms: watchedMs }: Pick<Wait, 'ms' | 'watched_ms'>): Message {
   if (ms !== null) return message.numbers.duration(ms)
-  return say.noneWithin(watchedMs < 2_000 ? watchedMs : watchedMs - (watchedMs % 1_000))
+  return say.noneWithin(watchedMs - (watchedMs % (watchedMs < 2_000 ? 100 : 1_000)) || watchedMs)
 }
 
 /** Returns the longest wait for an answer on a link. Of several without a timeout, it is the one watched least. */

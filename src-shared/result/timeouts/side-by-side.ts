@@ -24,7 +24,7 @@ export function changesTable(changes: readonly TimeoutChange[], sides: readonly 
     call ?? '',
     ...[what, before, after].map(translated),
   ])
-  return table(`changes-${sides[1]}`, [...Object.values(say.columns), ...sides], rows)
+  return { isWide: true, ...table(`changes-${sides[1]}`, [...Object.values(say.columns), ...sides], rows) }
 }
 
 /** @param changes as `changesOfRuns` returns them */

@@ -140,7 +140,8 @@ function reactionRow(kind: FailureKind, reaction: Reaction | undefined, { protoc
     user && words.userGets(translated(userText(user))),
     reaction.opens_breaker && words.breaker,
   ].filter((sentence) => typeof sentence === 'string')
-  const seen = [words.failed[kind], ...(cut_short ? [words.cutShort[cut_short]] : [])]
+  const isStore = kind === 'error' && !traitsOf(protocol).hasStatuses
+  const seen = [isStore ? words.transientError : words.failed[kind], ...(cut_short ? [words.cutShort[cut_short]] : [])]
   return [say.failures[kind], grammar.sentences(sentences), grammar.sentences(seen)]
 }
 
