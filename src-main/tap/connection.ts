@@ -256,6 +256,7 @@ export class TappedConnection {
   /** Sends the filter's own answer. A service that has got nothing on this connection would go on waiting, so it is released. */
   private answer(chunk: Buffer, isLast: boolean): void {
     if (this.dead) return
+    this.idle.answeredByLab()
     const { service } = this
     if (service && !service.bytesWritten && service.bytesRead + this.inFlight.up === 0) {
       this.service = null

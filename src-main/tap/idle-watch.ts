@@ -9,20 +9,31 @@ export class IdleWatch {
   /** who has ended the last silence with data that is no call, and after what time; null = nobody has */
   private goodbye: { by: Side; idleMs: number; atMs: number } | null = null
   private isClosed = false
+  /** the lab has made up the last answer, so neither side knows what the other one would do with the connection */
+  private isMadeUp = false
 
   /** @param isBusy whether a call waits on the connection, or a fault has silenced it */
   constructor(private readonly isBusy: () => boolean) {}
 
-  /** null = it is in use, or closed */
+  get isFree(): boolean {
+    return !this.isClosed && !this.isBusy()
+  }
+
+  /** null = it is not free, or its idle time says nothing */
   get idleMs(): number | null {
-    return this.isClosed || this.isBusy() ? null : performance.now() - this.lastDataMs
+    return !this.isFree || this.isMadeUp ? null : performance.now() - this.lastDataMs
   }
 
   /** Is called before the filter gets the data. */
   data(from: Side): void {
     const { idleMs } = this
     this.lastDataMs = performance.now()
+    if (from === 'server') this.isMadeUp = false
     if (idleMs !== null && idleMs > AT_ONCE_MS) this.goodbye = { by: from, idleMs, atMs: this.lastDataMs }
+  }
+
+  answeredByLab(): void {
+    this.isMadeUp = true
   }
 
   /** The data since the last silence was a call. */

@@ -133,7 +133,7 @@ export class Route implements RouteState {
 
   /** Closes these connections, so that the next call needs a new one. */
   closeIdle(): void {
-    for (const one of this.connections) if (!this.probes.has(one) && one.idle.idleMs !== null) one.cut()
+    for (const one of this.connections) if (!this.probes.has(one) && one.idle.isFree) one.cut()
   }
 
   waiting(): WaitingCall[] {

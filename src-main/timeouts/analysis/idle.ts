@@ -31,11 +31,12 @@ export function measureIdle(rounds: readonly Round[], link: string, longestMs: n
   if (isLonger(longestMs, openMs) && rounds.some((round) => isKeptBusy(round, link)))
     return { closed_by: 'never-idle', after_ms: null }
   if (openMs > 0) return { closed_by: 'neither', after_ms: openMs }
-  const used = rounds.flatMap(({ purpose, calls }) =>
-    purpose === 'usual' ? calls.filter((call) => call.link === link) : [],
-  )
-  const hasNewConnections = new Set(used.map(({ connection }) => connection)).size > 1
-  return hasNewConnections && seen.every(({ closedBy }) => closedBy) ? { closed_by: 'not-kept', after_ms: null } : null
+  const answered = rounds.flatMap(({ calls }) => calls.filter((call) => call.link === link && call.ending === 'answered'))
+  const connections = new Set(answered.map(({ connection }) => connection))
+  // One call that can't be read may consist of several exchanges.
+  const isNeverReused = connections.size === answered.length || answered[0]!.call === null
+  const isClosed = seen.some(({ closedBy }) => closedBy) || answered.some(({ call }) => call !== null)
+  return connections.size > 1 && isNeverReused && isClosed ? { closed_by: 'not-kept', after_ms: null } : null
 }
 
 /** A caller that closes a connection when it makes or ends a call has not done so because of its age alone. */

@@ -23,7 +23,7 @@ const say = message.timeouts.run
 /** A call that is still open this long after its user has left goes on. */
 const CANCELED_WITHIN_MS = 1_000
 /** A trickle lasts at least this many timeouts, and this long. */
-const [TRICKLE_TIMES, TRICKLE_MS_MIN] = [2, 3_000]
+const [TRICKLE_TIMES, TRICKLE_MS_MIN] = [1.5, 3_000]
 
 export interface Environment {
   /** Returns the variables and settings of a service that have this value. */

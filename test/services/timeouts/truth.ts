@@ -200,6 +200,8 @@ function compareIdle(
   const { closed_by: closedBy, after_ms: afterMs } = link.idle
   const measured = afterMs === null ? closedBy : `${closedBy} ${show(afterMs)}`
   if (ms && closedBy === side) return { idle: { ...compareTime(ms, afterMs!, tolerance), truth, measured } }
+  // A poll keeps one connection busy, and a second one may stay idle beside it.
+  if (idle === 'never-idle' && closedBy === 'neither') return { idle: { truth, measured, isRight: true } }
   const isTooLong = ms !== undefined && ms >= tolerance.longestMs * (1 - SHARE)
   return { idle: { truth, measured, isRight: closedBy === (isTooLong ? 'neither' : side) } }
 }
