@@ -19,11 +19,13 @@ export type FailureKind = (typeof FAILURE_KINDS)[number]
  * - A kind of failure: what happens if each attempt fails so. `silence` also shows the wait for an answer.
  * - `connect`, `stall`, `trickle`: that wait.
  * - `own-timeout`: the wait for an answer, if the caller doesn't learn that its own caller has left.
+ * - `awaited`: whether anybody waits for the call.
  * - `leave`: whether the call goes on after the user has left.
  * - `proof`: the wait for an answer, after a restart with other values.
  * - `slow`: whether the caller takes a good answer that comes after a certain time.
  */
-export type QuestionKind = FailureKind | Exclude<WaitKind, 'answer'> | 'own-timeout' | 'leave' | 'proof' | 'slow'
+export type QuestionKind =
+  FailureKind | Exclude<WaitKind, 'answer'> | 'own-timeout' | 'awaited' | 'leave' | 'proof' | 'slow'
 
 export const isFailure = (kind: QuestionKind): kind is FailureKind => FAILURE_KINDS.some((one) => one === kind)
 

@@ -33,6 +33,8 @@ interface Subject {
   caller: string
   /** such as `GET /price on catalog`. A store has only its name, because its statements are all treated alike */
   name: Message
+  /** the same with the statement, for what is sent again */
+  sent: Message
   /** of the calls that wait for it in any request, the one with the shortest timeout */
   outer: { link: string; caller: string; timeoutMs: number } | null
 }
@@ -44,10 +46,9 @@ const RULES: Record<TimeoutFlagKind, (subject: Subject) => Found> = {
     return { sentence: say.noTimeout(caller, name, watched_ms!) }
   },
 
-  'repeated-write'({ call, caller }) {
-    const name = callTo(call.call && briefName(call.call), calleeOf(call.link))
+  'repeated-write'({ call, caller, sent }) {
     const found = reactionWith(call, ['silence', 'reset'], ({ may_act_twice }) => may_act_twice === true)
-    return found && { sentence: say.repeatedWrite(caller, name, found.attempts!, found.kind) }
+    return found && { sentence: say.repeatedWrite(caller, sent, found.attempts!, found.kind) }
   },
 
   'inner-timeout'({ call, caller, name, outer }) {
@@ -60,23 +61,23 @@ const RULES: Record<TimeoutFlagKind, (subject: Subject) => Found> = {
     }
   },
 
-  'retry-cannot-fit'({ call, caller, name, outer }) {
+  'retry-cannot-fit'({ call, caller, sent, outer }) {
     const [attempts, wholeMs] = [call.after.silence?.attempts ?? 1, wholeWaitMs(call)]
     if (!outer || attempts < 2 || wholeMs === null || wholeMs <= outer.timeoutMs * (1 + TOLERANCE)) return null
     return {
-      sentence: say.retryCannotFit(caller, name, attempts, wholeMs, outer.caller, outer.timeoutMs),
+      sentence: say.retryCannotFit(caller, sent, attempts, wholeMs, outer.caller, outer.timeoutMs),
       outer: outer.link,
     }
   },
 
-  'layered-retries'({ call, name }) {
+  'layered-retries'({ call, sent }) {
     const layersOf = ({ attempts, repeated_on }: Reaction): string[] => [
       ...(attempts! > 1 ? [call.link] : []),
       ...repeated_on,
     ]
     const found = reactionWith(call, FAILURE_KINDS, (one) => one.attempts! > 1 && layersOf(one).length > 1)
     if (!found?.total) return null
-    const sentence = say.layeredRetries(layersOf(found).map(callerOf), name, found.total, found.kind)
+    const sentence = say.layeredRetries(layersOf(found).map(callerOf), sent, found.total, found.kind)
     return { sentence, outer: found.repeated_on[0]! }
   },
 
@@ -92,20 +93,20 @@ const RULES: Record<TimeoutFlagKind, (subject: Subject) => Found> = {
     return { sentence: say.noConnectTimeout(caller, calleeOf(link.link), timeoutMs, connect!.watched_ms) }
   },
 
-  'no-cap'({ call, caller, name }) {
+  'no-cap'({ call, caller, sent }) {
     const found = reactionWith(
       call,
       FAILURE_KINDS,
       (one) => one.cut_short === 'still-trying' && one.attempts! >= UNCAPPED_FROM,
     )
-    return found && { sentence: say.noCap(caller, name, found.attempts!, found.kind) }
+    return found && { sentence: say.noCap(caller, sent, found.attempts!, found.kind) }
   },
 
-  'no-pause'({ call, caller, name }) {
+  'no-pause'({ call, caller, sent }) {
     const isUnpaused = ({ attempts, pauses_ms: pauses }: Reaction): boolean =>
       attempts! >= UNPAUSED_FROM && pauses.toSorted((a, b) => a - b)[pauses.length >> 1]! < PAUSE_MIN_MS
     const found = reactionWith(call, ['error', 'reset', 'throttled'], isUnpaused)
-    return found && { sentence: say.noPause(caller, name, found.kind) }
+    return found && { sentence: say.noPause(caller, sent, found.kind) }
   },
 
   'idle-race'({ link: { link, idle }, caller }) {
@@ -149,6 +150,10 @@ function subjectOf(call: CallTimeouts, link: LinkTimeouts, measured: Measured): 
     call,
     link,
     caller: callerOf(link.link),
+    sent:
+      call.call === null
+        ? message.timeouts.unreadCallTo(calleeOf(link.link))
+        : callTo(briefName(call.call), calleeOf(link.link)),
     name: callTo(isByRoute ? call.call : null, calleeOf(link.link)),
     outer,
   }

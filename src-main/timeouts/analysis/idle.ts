@@ -31,7 +31,9 @@ export function measureIdle(rounds: readonly Round[], link: string, longestMs: n
   if (isLonger(longestMs, openMs) && rounds.some((round) => isKeptBusy(round, link)))
     return { closed_by: 'never-idle', after_ms: null }
   if (openMs > 0) return { closed_by: 'neither', after_ms: openMs }
-  const answered = rounds.flatMap(({ calls }) => calls.filter((call) => call.link === link && call.ending === 'answered'))
+  const answered = rounds.flatMap(({ calls }) =>
+    calls.filter((call) => call.link === link && call.ending === 'answered'),
+  )
   const connections = new Set(answered.map(({ connection }) => connection))
   // One call that can't be read may consist of several exchanges.
   const isNeverReused = connections.size === answered.length || answered[0]!.call === null
@@ -39,14 +41,14 @@ export function measureIdle(rounds: readonly Round[], link: string, longestMs: n
   return connections.size > 1 && isNeverReused && isClosed ? { closed_by: 'not-kept', after_ms: null } : null
 }
 
-/** A caller that closes a connection when it makes or ends a call has not done so because of its age alone. */
-function asIdle(seen: RoundIdle, { calls }: Round, longestMs: number): RoundIdle {
+/** A caller that closes a connection while it is busy with calls or faults has not done so because of its age alone. */
+function asIdle(seen: RoundIdle, { calls, idleFromMs = Infinity }: Round, longestMs: number): RoundIdle {
   const { link, atMs, idleMs, closedBy } = seen
   const isNear = (ms: number): boolean => Math.abs(ms - atMs) <= AT_ONCE_MS
   const isSetOff =
     closedBy === 'caller' &&
     idleMs >= KEPT_FROM_MS &&
-    calls.some((call) => call.link === link && [call.atMs, endOf(call)].some(isNear))
+    (atMs < idleFromMs || calls.some((call) => call.link === link && [call.atMs, endOf(call)].some(isNear)))
   return isSetOff || idleMs > longestMs ? { link, atMs, idleMs: Math.min(idleMs, longestMs) } : seen
 }
 

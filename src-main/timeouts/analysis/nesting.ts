@@ -43,11 +43,12 @@ function rowsOf(siblings: readonly TracedCall[], place: Place): NestedCall[] {
   const groups = Map.groupBy(siblings, (call) => (traitsOf(call.protocol).callsApplication ? keyOf(call) : call.link))
   return [...groups.values()].flatMap((same) => {
     const first = same.find(({ kind }) => kind === 'read' || kind === 'write') ?? same[0]!
+    const isLate = place.survey.targets.some((target) => keyOf(target) === keyOf(first) && target.isLate)
     const row: NestedCall = {
       link: first.link,
       call: first.call,
       depth,
-      is_awaited: first.parent !== null && endOf(first) <= endOf(first.parent),
+      is_awaited: first.parent !== null && endOf(first) <= endOf(first.parent) && !isLate,
       ...(failed.length > 0 && { is_fallback: true }),
       at_ms: tenths(first.atMs - trace.sending.atMs),
       usual_ms: tenths(first.tookMs),

@@ -8,7 +8,7 @@ import type { TimeoutsSection } from '@shared/timeouts/settings'
 import { isFailure } from '@shared/vocabulary/timeouts'
 import { type Fallbacks, findFallbacks, type UsualKeys } from './fallbacks'
 import { ancestorsOf, endOf, keyOf, LATE_WITHIN_MS, type Trace, type TracedCall, traceRound } from './traces'
-import { isSpoiled } from './waits'
+import { isSpoiled, isUnawaited } from './waits'
 
 /** A link with more routes is measured on the first ones. */
 export const ROUTES_MAX = 12
@@ -80,7 +80,14 @@ export function surveyRounds(section: TimeoutsSection, rounds: readonly Round[])
     [...candidates, ...seen.filter((one) => isListed(one) && one.isCached), ...polls.filter(isRoute)],
     [...seen.filter((one) => !isListed(one)), ...polls],
   )
-  return { background, requests, asked, ...chosen }
+  const held = asked.filter(
+    ({ sending }) => sending.question!.kind === 'awaited' || sending.question!.kind === 'silence',
+  )
+  const unawaited = new Set(held.filter(isUnawaited).map(({ sending }) => keyOf(sending.question!.target)))
+  const targets = chosen.targets.map((one) =>
+    unawaited.has(keyOf(one)) && one.call !== null ? { ...one, isLate: true } : one,
+  )
+  return { background, requests, asked, targets, surplus: chosen.surplus }
 }
 
 /** Returns the calls that no request has caused, if there are several of a name. One may be a request's late work. */

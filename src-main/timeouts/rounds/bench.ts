@@ -106,7 +106,7 @@ export class Bench implements RoundContext {
   async watchIdle(): Promise<void> {
     this.listener.step(message.attempts.run.idle)
     using round = await this.open('idle')
-    await round.until(() => false, IDLE_MS)
+    await round.watch(IDLE_MS)
     this.keep(round)
     this.background = this.survey.background
   }
@@ -136,7 +136,7 @@ export class Bench implements RoundContext {
       if (first) await this.halt.orAfter(lastEventMs(first) + idleMs - round.nowMs())
       if (!request) return
       const index = round.send(request)
-      await round.until(() => round.traces[index]!.root!.ending !== 'open', ANSWER_WITHIN_MS)
+      await round.until(() => round.isAnswered(index), ANSWER_WITHIN_MS)
     }
     this.keep(round)
   }
@@ -218,7 +218,7 @@ export class Bench implements RoundContext {
   ): Promise<Trace> {
     using round = await this.open(purpose)
     round.send(request)
-    await round.until(() => round.traces[0]!.root!.ending !== 'open', ANSWER_WITHIN_MS)
+    await round.until(() => round.isAnswered(0), ANSWER_WITHIN_MS)
     const isComplete = (): boolean => {
       const { calls } = round.traces[0]!
       const hasCome = (key: string): boolean => calls.some((call) => keyOf(call) === key)

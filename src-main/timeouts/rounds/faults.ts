@@ -32,6 +32,7 @@ export function faultFor(kind: QuestionKind, protocol: Target['protocol']): Faul
       return null
     case 'silence':
     case 'own-timeout':
+    case 'awaited':
     case 'leave':
     case 'proof':
       return { fault: 'lost-call', values: { as: 'silence' } }

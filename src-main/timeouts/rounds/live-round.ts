@@ -37,6 +37,7 @@ export class LiveRound implements Disposable {
   exits: Round['exits'] = []
   /** whether a call or a request was still waiting when all faults ended */
   wasCutOff = false
+  idleFromMs: number | null = null
   private isReleased = false
   private readonly users: AbortController[] = []
   /** by sending: the ids of its faults */
@@ -48,7 +49,7 @@ export class LiveRound implements Disposable {
     private readonly context: RoundContext,
     private readonly purpose: Round['purpose'],
     private readonly background: ReadonlySet<string>,
-    private readonly watch: CallWatch,
+    private readonly taps: CallWatch,
   ) {
     this.openedNs = context.cluster.clock.nowNs()
     this.unreachable = new UnreachableLinks(context.cluster, () => this.nowMs())
@@ -71,6 +72,11 @@ export class LiveRound implements Disposable {
     return this.unreachable.has(link)
   }
 
+  /** Whether the last look has seen the answer to a sending. */
+  isAnswered(index: number): boolean {
+    return this.traces[index]?.root?.ending === 'answered'
+  }
+
   /** Sends a request without a fault, and returns the index of the sending. */
   send(request: HeldRequest): number {
     return this.begin(request, { atMs: this.nowMs() })
@@ -88,14 +94,14 @@ export class LiveRound implements Disposable {
     )
     if (question.kind === 'connect') await this.unreachable.add(question.target, index)
     const atMs = this.nowMs()
-    await this.watch.arm(faults)
+    await this.taps.arm(faults)
     return this.begin(request, { atMs: request ? this.nowMs() : atMs, question })
   }
 
   /** Ends the faults that have led to a fallback, which would hit other requests too. */
   async disarmBefore(index: number): Promise<void> {
     const ids = this.armed.get(index)!.filter((id) => id !== String(index))
-    if (ids.length > 0) await this.watch.disarm(ids)
+    if (ids.length > 0) await this.taps.disarm(ids)
   }
 
   /** Lets the user close the connection. */
@@ -114,7 +120,7 @@ export class LiveRound implements Disposable {
   /** Ends the faults of a sending, and resets the connections that they hold. A link stays unreachable. */
   async release(index: number): Promise<void> {
     this.stopWatching(index)
-    await this.watch.disarm(this.armed.get(index)!)
+    await this.taps.disarm(this.armed.get(index)!)
   }
 
   /** Ends all faults. A reset of a held call may use idle connections, or make a process exit, so these no longer count. */
@@ -123,7 +129,7 @@ export class LiveRound implements Disposable {
     this.isReleased = true
     for (const index of this.armed.keys()) this.stopWatching(index)
     await this.unreachable.restore()
-    await this.watch.disarm()
+    await this.taps.disarm()
     await this.hideGiveUps(false)
   }
 
@@ -152,15 +158,29 @@ export class LiveRound implements Disposable {
     return false
   }
 
+  async watch(forMs: number): Promise<void> {
+    await this.until(() => false, forMs)
+  }
+
   /** Returns the record as of the last look. Its sendings can still be marked. */
   record(): Round {
-    const { purpose, openedNs: atNs, sendings, idle, exits } = this
-    return { kind: 'round', purpose, atNs, tookMs: this.nowMs(), sendings, calls: this.calls, idle, exits }
+    const { purpose, openedNs: atNs, sendings, calls, idle, idleFromMs, exits } = this
+    return {
+      kind: 'round',
+      purpose,
+      atNs,
+      tookMs: this.nowMs(),
+      sendings,
+      calls,
+      idle,
+      ...(idleFromMs !== null && { idleFromMs }),
+      exits,
+    }
   }
 
   /** An error that leaves faults armed ends the run, and the taps with it. */
   [Symbol.dispose](): void {
-    this.watch.end()
+    this.taps.end()
     for (const user of this.users) user.abort()
   }
 
@@ -180,7 +200,7 @@ export class LiveRound implements Disposable {
     // An answer that comes during the look would seem to be earlier than the end of its last call.
     const sendings = this.sendings.map((sending) => ({ ...sending }))
     const tookMs = this.nowMs()
-    const [{ calls, open, idle }] = await Promise.all([this.watch.read(), this.unreachable.look()])
+    const [{ calls, open, idle }] = await Promise.all([this.taps.read(), this.unreachable.look()])
     const waiting = open.map((call): LinkCall => ({ ...call, tookMs: 0, ending: 'open' }))
     // Data on a link that can't be read may need no answer.
     const seen = [...calls, ...waiting.filter(({ request, fault }) => (request ?? fault) !== undefined)]

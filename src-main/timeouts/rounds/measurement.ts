@@ -13,9 +13,10 @@ import { answersTo, measureCall } from '../analysis/calls'
 import { measureIdle } from '../analysis/idle'
 import { keyOf } from '../analysis/traces'
 import { AT_ONCE_MS, isLonger, TOLERANCE } from '../analysis/waits'
-import { Asking, type Pending } from './asking'
+import { Asking } from './asking'
 import type { Bench } from './bench'
 import { faultFor } from './faults'
+import type { Pending } from './launcher'
 import { slowDown } from './slow-dependency'
 
 const say = message.timeouts.run
@@ -24,6 +25,9 @@ const say = message.timeouts.run
 const CANCELED_WITHIN_MS = 1_000
 /** A trickle lasts at least this many timeouts, and this long. */
 const [TRICKLE_TIMES, TRICKLE_MS_MIN] = [1.5, 3_000]
+
+/** A wait that needs a round of its own lasts this many timeouts, or this part of the longest wait. */
+const ALONE_TIMES = 3
 
 export interface Environment {
   /** Returns the variables and settings of a service that have this value. */
@@ -98,8 +102,9 @@ export class Measurement {
     if (!bench.isOver) await this.environment.checkLinks()
   }
 
-  private async failInEachWay(target: Target): Promise<void> {
+  private async failInEachWay(first: Target): Promise<void> {
     const { bench, asking } = this
+    let target = first
     const kinds = (['reset', 'error', 'throttled'] as const).filter((kind) => faultFor(kind, target.protocol))
     const ask = (kind: (typeof kinds)[number]): Promise<void> => {
       bench.listener.step(
@@ -107,13 +112,27 @@ export class Measurement {
       )
       return asking.askAll([{ question: { kind, target }, patienceMs: bench.section.longestMs, isAlone: true }])
     }
-    for (const kind of kinds) await ask(kind)
+    await ask('reset')
+    if (await this.turnsOutLate(target)) {
+      target = { ...target, isLate: true }
+      await ask('reset')
+    }
+    for (const kind of kinds.slice(1)) await ask(kind)
     const isRetried = Object.values(measureCall(bench.survey, target).after).some(({ attempts }) => attempts! > 1)
     for (const kind of kinds) {
       const [answer] = answersTo(bench.survey, target, kind)
       // A breaker that remembers earlier faults may have opened before the last attempt.
       if (answer?.hasUnconfirmed || (isRetried && answer?.sending.opensBreaker)) await ask(kind)
     }
+  }
+
+  /** A failure that changes nothing may be that of a call for which nobody waits. Its retries may then come much later. */
+  private async turnsOutLate(target: Target): Promise<boolean> {
+    const [reset] = answersTo(this.bench.survey, target, 'reset')
+    if (target.isLate || reset?.sending.answer?.outcome !== 'ok' || reset.hasUnconfirmed) return false
+    const patienceMs = 2 * target.outerMs + AT_ONCE_MS
+    await this.asking.askAll([{ question: { kind: 'awaited', target }, patienceMs, isAlone: true }])
+    return this.bench.survey.targets.some((one) => keyOf(one) === keyOf(target) && one.isLate)
   }
 
   private async askAboutSilence(): Promise<void> {
@@ -281,9 +300,13 @@ export class Measurement {
     }
   }
 
-  /** A call without a timeout is flagged already, so its other waits are not worth a round of their own. */
+  /** A call without a timeout is flagged already, so its other waits get no round of their own. Others get a short one. */
   private otherWait(measured: Measured, kind: QuestionKind): Pending {
-    return { ...this.pending(measured, kind), isOptional: measured.call.waits.answer!.seen === 'still-waiting' }
+    const { ms, seen } = measured.call.waits.answer!
+    const pending = this.pending(measured, kind)
+    const shortMs = Math.max(ALONE_TIMES * (ms ?? Infinity), pending.patienceMs / ALONE_TIMES, TRICKLE_MS_MIN)
+    const patienceMs = pending.isAlone ? Math.min(pending.patienceMs, shortMs) : pending.patienceMs
+    return { ...pending, patienceMs, isOptional: seen === 'still-waiting' }
   }
 }
 

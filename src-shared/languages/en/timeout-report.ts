@@ -163,6 +163,7 @@ export const timeoutReport = {
       seen: 'The lab sent no request, and watched the open connections.',
       caller: (ms: number) => `closed by the caller after ${duration(ms)}`,
       server: (ms: number) => `closed by the server after ${duration(ms)}`,
+      discarded: (ms: number) => `closed by the server after ${duration(ms)}; the caller stops using them before that`,
       neither: (ms: number) => `not closed within ${duration(ms)}`,
       'not-kept': 'closed after each call',
       'never-idle': 'kept busy by calls in the background',

@@ -47,6 +47,7 @@ export const timeouts = {
     budgetUsed: 'The budget is used up. To measure the rest, raise timeouts.budget.',
   },
   callTo: (call: string | null, service: string) => (call === null ? service : `${call} on ${service}`),
+  unreadCallTo: (service: string) => `its call to ${service}`,
   callOn: (call: string | null, link: string) => (call === null ? link : `${call} on ${link}`),
   flags: {
     noTimeout: (caller: string, call: string, watchedMs: number) =>

@@ -148,6 +148,7 @@ export const timeoutReport: typeof en.timeoutReport = {
       seen: '实验室不发请求，只观察已打开的连接。',
       caller: (ms) => `${duration(ms)} 后由调用方关闭`,
       server: (ms) => `${duration(ms)} 后由服务端关闭`,
+      discarded: (ms) => `${duration(ms)} 后由服务端关闭；调用方在此之前就不再使用它们`,
       neither: (ms) => `${duration(ms)} 内没有关闭`,
       'not-kept': '每次调用后即关闭',
       'never-idle': '一直被后台调用使用',

@@ -45,6 +45,7 @@ export const timeouts: typeof en.timeouts = {
     budgetUsed: '预算已用完。要测量其余部分，请增大 timeouts.budget。',
   },
   callTo: (call, service) => (call === null ? service : `${service} 的 ${call}`),
+  unreadCallTo: (service) => `对 ${service} 的调用`,
   callOn: (call, link) => (call === null ? link : `${link} 上的 ${call}`),
   flags: {
     noTimeout: (caller, call, watchedMs) => `过了 ${duration(watchedMs)}，${caller} 仍在等待 ${call}。`,

@@ -39,8 +39,8 @@ export const timesText = (wait: Message, reaction: Counted | undefined): Message
 export const userText = ({ got, status, after_ms: ms }: UserOutcome): Message =>
   got === 'none' ? say.user.none(ms) : say.user[got](String(status ?? ''), ms)
 
-export const idleText = ({ closed_by: by, after_ms: ms }: IdleConnections): Message =>
-  by === 'not-kept' || by === 'never-idle' ? say.link.idle[by] : say.link.idle[by](ms!)
+export const idleText = ({ closed_by: by, after_ms: ms, is_discarded }: IdleConnections): Message =>
+  by === 'not-kept' || by === 'never-idle' ? say.link.idle[by] : say.link.idle[is_discarded ? 'discarded' : by](ms!)
 
 /** Returns the numbers of the flags on a link, as the list of flags has them. */
 export const flagNumbers = ({ flags }: Timeouts, link: string): number[] =>

@@ -25,6 +25,8 @@ export interface Round {
   calls: RoundCall[]
   /** the connections that were closed while idle, and those that were idle at the end */
   idle: RoundIdle[]
+  /** from when on no request was sent, so that connections were left idle; absent = they weren't */
+  idleFromMs?: number
   /** the services of which a process has ended by itself */
   exits: { service: string; atMs: number }[]
 }
