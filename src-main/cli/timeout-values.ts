@@ -133,7 +133,7 @@ export async function compareValues(
     ...(await exportTo(document, document.title, id, dir)),
   ])
     out.line(file)
-  if (result.end === 'CANCELED') note(texts.commands.compare.continue)
+  if (result.end === 'CANCELED') note(say.continue)
   out.document(result)
   return result.end === 'CANCELED' ? EXIT.canceled : result.valid ? EXIT.held : EXIT.inconclusive
 }

@@ -23,6 +23,7 @@ export const timeoutValues = {
     measuring: (links: readonly string[]) => `Measuring ${listed(links)} first, to find the setting and its range.`,
     comparing: (name: string, valuesMs: readonly number[]) =>
       `Comparing ${listed(valuesMs.map(duration))} for ${name}.`,
+    continue: 'The same command continues the comparison.',
     ended: (number: number, of: number, value: string) => `Run ${number} of ${of}, ${value}: done`,
   },
   errors: {
@@ -136,7 +137,7 @@ export const timeoutValues = {
       `With each value, ${call} hung once, and was then slow but healthy, with a P99 of ${duration(latencyMs)}.`,
     next: (answer: 'change' | 'keep' | 'none-fits' | 'no-difference' | 'open', range: string | null): string => {
       if (answer === 'keep') return 'Change nothing.'
-      if (answer === 'open') return 'Run the comparison again.'
+      if (answer === 'open') return 'Let the comparison finish, or start it again.'
       if (answer === 'no-difference') return 'Find what limits this wait: the code of the caller, or an outer timeout.'
       return range === null
         ? 'The range is empty; the note below says what would help.'

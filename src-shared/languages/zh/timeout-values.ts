@@ -23,6 +23,7 @@ export const timeoutValues: typeof en.timeoutValues = {
     reused: (run) => `系统自 ${run} 以来没有变化，因此沿用其中的超时。`,
     measuring: (links) => `先测量 ${listed(links)}，以找出对应的设置及其范围。`,
     comparing: (name, valuesMs) => `正在比较 ${name} 的取值 ${listed(valuesMs.map(duration))}。`,
+    continue: '再次运行同一命令即可继续比较。',
     ended: (number, of, value) => `第 ${number}/${of} 次运行，${value}：已完成`,
   },
   errors: {
@@ -124,7 +125,7 @@ export const timeoutValues: typeof en.timeoutValues = {
     story: (call, latencyMs) => `对每个取值，${call} 先挂起一次，然后变慢但保持正常，P99 为 ${duration(latencyMs)}。`,
     next: (answer, range) => {
       if (answer === 'keep') return '无需修改。'
-      if (answer === 'open') return '请重新运行比较。'
+      if (answer === 'open') return '请等待比较完成，或重新开始。'
       if (answer === 'no-difference') return '请查明是什么限制了这段等待：调用方的代码，还是外层的超时。'
       return range === null ? '范围为空；解决办法见下方说明。' : `请比较范围内的取值：${range}。`
     },
