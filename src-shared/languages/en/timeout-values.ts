@@ -85,7 +85,7 @@ export const timeoutValues = {
       )}.`,
     unmeasuredOuter: (links: readonly string[]) =>
       `The upper end may be lower, because ${listed(links)} was not measured.`,
-    edit: (place: string, old: string, wanted: string) => `In ${place}, change \`${old}\` to \`${wanted}\`.`,
+    edit: (place: string, old: string, wanted: string) => `In ${place}, change “${old}” to “${wanted}”.`,
     editUnplaced: (kind: 'variable' | 'setting', name: string, service: string, old: string, value: string) =>
       `Change the ${kind} ${name} of ${service} from ${old} to ${value}. No single line of your files has this value.`,
     tooCoarse: (name: string) => `${name} can't express a value in the range, so it needs a finer unit.`,

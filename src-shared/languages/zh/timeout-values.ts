@@ -77,7 +77,7 @@ export const timeoutValues: typeof en.timeoutValues = {
         limitMs === null ? '减少重试' : '让依赖更快',
       ].join('，或')}。`,
     unmeasuredOuter: (links) => `${listed(links)} 未测量，因此上限可能更低。`,
-    edit: (place, old, wanted) => `在 ${place} 中，将 \`${old}\` 改为 \`${wanted}\`。`,
+    edit: (place, old, wanted) => `在 ${place} 中，将“${old}”改为“${wanted}”。`,
     editUnplaced: (kind, name, service, old, value) =>
       `将 ${service} 的${kind === 'setting' ? '设置' : '变量'} ${name} 从 ${old} 改为 ${value}。在你的文件中无法确定该值所在的行。`,
     tooCoarse: (name) => `${name} 无法表示范围内的值，需要更小的单位。`,

@@ -2,6 +2,7 @@
  * Draws a plot as SVG, for the window and for HTML files. Text and axes take the colour of their surroundings; the
  * other colours are visible on light and dark grounds.
  */
+import { widthOf } from '../words/width'
 import type { Mark, PlotPoint, Plot } from './plot'
 
 const WIDTH = 720
@@ -20,7 +21,7 @@ export function plotSvg(plot: Plot): string {
   const { x, y, marks, series, summary, title } = plot
   const rows = marks.some(({ kind }) => kind === 'cell') || plot.series.length === 0 ? y.ticks.length : 0
   const inner = Math.max(180, Math.min(640, rows * 34))
-  const left = Math.max(...y.ticks.map(({ label }) => label.length), 4) * CHARACTER + 28
+  const left = Math.max(...y.ticks.map(({ label }) => widthOf(label)), 4) * CHARACTER + 28
   const legend = legendRows(series, WIDTH - left)
   const top = TOP + legend.length * LINE + (y.name === '' ? 0 : LINE)
   const height = top + inner + BOTTOM
@@ -87,7 +88,7 @@ function legendRows(names: readonly string[], width: number): { name: string; in
   const rows: { name: string; index: number; offset: number }[][] = []
   let offset = Infinity
   for (const [index, name] of names.entries()) {
-    const needed = 15 + name.length * CHARACTER + 16
+    const needed = 15 + widthOf(name) * CHARACTER + 16
     if (offset + needed > width) {
       rows.push([])
       offset = 0
