@@ -2,7 +2,7 @@
 import type { Side } from '@shared/run/records/calls'
 
 /** Data and a close that follow each other within this time are one act, such as a goodbye with its reply. */
-const AT_ONCE_MS = 100
+const ONE_ACT_WITHIN_MS = 100
 
 export class IdleWatch {
   private lastDataMs = performance.now()
@@ -26,10 +26,11 @@ export class IdleWatch {
 
   /** Is called before the filter gets the data. */
   data(from: Side): void {
-    const { idleMs } = this
-    this.lastDataMs = performance.now()
+    const atMs = performance.now()
+    const idleMs = atMs - this.lastDataMs > ONE_ACT_WITHIN_MS ? this.idleMs : null
+    if (idleMs !== null) this.goodbye = { by: from, idleMs, atMs }
+    this.lastDataMs = atMs
     if (from === 'server') this.isMadeUp = false
-    if (idleMs !== null && idleMs > AT_ONCE_MS) this.goodbye = { by: from, idleMs, atMs: this.lastDataMs }
   }
 
   answeredByLab(): void {
@@ -48,7 +49,7 @@ export class IdleWatch {
   close(from: Side): { by: Side; idleMs: number } | null {
     const { goodbye, idleMs, isClosed } = this
     this.isClosed = true
-    if (!isClosed && goodbye && performance.now() - goodbye.atMs <= AT_ONCE_MS) return goodbye
+    if (!isClosed && goodbye && performance.now() - goodbye.atMs <= ONE_ACT_WITHIN_MS) return goodbye
     return idleMs === null ? null : { by: from, idleMs }
   }
 }

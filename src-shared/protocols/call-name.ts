@@ -44,9 +44,6 @@ export function splitOperations(name: string): { route: string; operations: stri
   return { route: `${method} ${path}`, operations: operations.slice(1).split('+') }
 }
 
-/** Whether a second HTTP call of this name leaves the same state as the first (RFC 9110, 9.2.2). */
-export const hasIdempotentMethod = (name: string): boolean => /^(?:PUT|DELETE) \//.test(name)
-
 /** Replaces these words in the pattern of a Redis key, as `keyPattern` does with other values. */
 export const withoutWords = (pattern: string, words: ReadonlySet<string>): string =>
   pattern

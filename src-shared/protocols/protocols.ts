@@ -45,6 +45,8 @@ export interface ProtocolTraits {
    * password or the refusal of `HELLO` by an old Redis, are its answer.
    */
   failures: RegExp | null
+  /** the names of the writes that leave the same state if they are applied twice */
+  idempotent: RegExp | null
   /** the call with which a caller closes its connection; null = it does that without a call */
   goodbye: string | null
 }
@@ -61,6 +63,7 @@ const UNREAD: ProtocolTraits = {
   errors: [],
   transientError: null,
   failures: null,
+  idempotent: null,
   goodbye: null,
 }
 
@@ -71,12 +74,21 @@ const SQL: ProtocolTraits = {
   dataIn: 'tables',
   errors: DATABASE_ERRORS,
   transientError: 'deadlock',
+  idempotent: /^DELETE /i,
 }
 
 const anyOf = (codes: readonly number[]): RegExp => new RegExp(`^(?:${codes.join('|')})$`)
 
 const TRAITS: Record<Speaks, ProtocolTraits> = {
-  http: { ...UNREAD, title: 'HTTP', callsApplication: true, namedBy: 'route', hasStatuses: true, sendsOnlyCalls: true },
+  http: {
+    ...UNREAD,
+    title: 'HTTP',
+    callsApplication: true,
+    namedBy: 'route',
+    hasStatuses: true,
+    sendsOnlyCalls: true,
+    idempotent: /^(?:PUT|DELETE) /, // RFC 9110, 9.2.2
+  },
   postgresql: {
     ...SQL,
     title: 'PostgreSQL',
@@ -105,6 +117,7 @@ const TRAITS: Record<Speaks, ProtocolTraits> = {
     errors: ['read-only', 'disk-full', 'shutdown', 'too-many-connections'],
     transientError: 'shutdown',
     failures: /^(?:READONLY|OOM|MISCONF|LOADING|BUSY|MASTERDOWN|CLUSTERDOWN|TRYAGAIN|NOREPLICAS|MAXCLIENTS)$/,
+    idempotent: /^(?:[MH]?SET|HMSET|P?SETEX|[SZ]ADD|H?DEL|UNLINK|[SZ]REM|P?EXPIRE(?:AT)?)\b/,
     goodbye: 'QUIT',
   },
   tcp: UNREAD,

@@ -22,7 +22,12 @@ export interface Viewpoint {
 /** The id of an armed fault is its index in the attempt. Calls that still wait have the ending `open`. */
 export function seenCalls({ calls, open }: WatchedCalls, view: Viewpoint): SeenCall[] {
   const { sentNs, nowNs, names, background } = view
-  const waiting = open.map((call): LinkCall => ({ ...call, tookMs: rounded(nowNs - call.atNs), ending: 'open' }))
+  // A fault counts as having hit a call only when that call has ended.
+  const waiting = open.map(({ fault: _fault, isWithheld: _isWithheld, ...call }): LinkCall => ({
+    ...call,
+    tookMs: rounded(nowNs - call.atNs),
+    ending: 'open',
+  }))
   const counts = new Map<string, number>()
   return [...calls, ...waiting]
     .sort((a, b) => a.atNs - b.atNs)

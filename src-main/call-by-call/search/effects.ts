@@ -1,7 +1,7 @@
 /** Counts what a request has left behind, in the data and at the services that it has called. */
 import { calleeOf } from '@shared/call-by-call/settings'
 import type { Effect } from '@shared/call-by-call/effects'
-import { hasIdempotentMethod } from '@shared/protocols/call-name'
+import { traitsOf } from '@shared/protocols/protocols'
 import type { Observation, SeenCall } from '@shared/run/records/attempt'
 import { serviceAnswerOf } from '@shared/run/records/call-outcomes'
 import { callsApplication, isIncrement, nameKey, wasAccepted, wasCommitted, writesTo } from './calls'
@@ -69,7 +69,7 @@ export function netCount(effect: Effect, seen: readonly Effect[], footprint: rea
 
 /** Whether more of an effect means that something was done twice. More updated rows are other rows. */
 export const canDouble = ({ kind, name }: Effect): boolean =>
-  kind !== 'updated' && !(kind === 'calls' && hasIdempotentMethod(name))
+  kind !== 'updated' && !(kind === 'calls' && traitsOf('http').idempotent!.test(name))
 
 /** Whether less of an effect means that something is missing. For an increment, the updated row shows that. */
 export const canLack = ({ kind }: Effect): boolean => kind !== 'increments'

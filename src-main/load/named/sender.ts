@@ -42,7 +42,7 @@ export interface HeldRequest {
   send(withinMs: number, leaving?: AbortSignal): Promise<SeenAnswer>
 }
 
-interface Sending {
+interface SendOptions {
   node?: string | undefined
   leaving?: AbortSignal | undefined
 }
@@ -137,7 +137,7 @@ export class NamedSender {
   }
 
   /** Sends a request once, on a new connection. */
-  private async execute(call: FilledRequest, withinMs: number, { node, leaving }: Sending) {
+  private async execute(call: FilledRequest, withinMs: number, { node, leaving }: SendOptions) {
     const signal = AbortSignal.any([this.closing.signal, ...(leaving ? [leaving] : [])])
     const { load, nodes, requests } = this
     const { program } = this.workload

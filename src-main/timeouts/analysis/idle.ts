@@ -58,10 +58,10 @@ export const isKeptBusy = ({ calls, sendings }: Pick<Round, 'calls' | 'sendings'
     .length > 1
 
 /** Whether the caller has opened a new connection, although one that the server had not closed yet was left. */
-function discards({ purpose, calls, idle }: Round, link: string, serverMs: number): boolean {
+function discards({ calls, idle, reused = [] }: Round, link: string, serverMs: number): boolean {
   const own = calls.filter((call) => call.link === link)
   const index = own.findIndex((call, at) => at > 0 && call.atMs - endOf(own[at - 1]!) > serverMs / 2)
-  if (purpose !== 'reuse' || index < 0) return false
+  if (!reused.includes(link) || index < 0) return false
   const { atMs, connection } = own[index]!
   const wasClosed = idle.some((one) => one.link === link && one.closedBy === 'server' && one.atMs < atMs + AT_ONCE_MS)
   return !wasClosed && own.slice(0, index).every((earlier) => earlier.connection! < connection!)

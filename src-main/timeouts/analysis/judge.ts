@@ -30,17 +30,20 @@ export function judgeTimeouts(plan: Plan, rounds: readonly Round[]): Timeouts {
     ...calls.flatMap(({ waits }) => Object.values(waits).map(({ watched_ms }) => watched_ms)),
     idle?.after_ms ?? 0,
   ])
+  const isComplete = rounds.at(-1)?.purpose === 'end'
   const [first, last] = [rounds[0], rounds.at(-1)]
   return {
     links,
     flags: findFlags(measured),
     requests: measured.requests,
     not_measured: [
+      ...(isComplete ? [] : [{ sentence: say.endedEarly }]),
       ...failedRequests(section.requests, survey),
-      ...wanted.flatMap((link) => gapsOf(link, links, survey).map((sentence) => ({ link, sentence }))),
+      ...wanted.flatMap((link) => gapsOf(link, links, survey, isComplete).map((sentence) => ({ link, sentence }))),
     ],
     ...(section.slow === null && { advice: adviseOn(measured, plan) }),
-    inconclusive: links.length > 0 ? null : wanted.length > 0 ? say.nothing : say.noLinks,
+    inconclusive:
+      wanted.length === 0 ? say.noLinks : links.length === 0 ? say.nothing : isComplete ? null : say.endedEarly,
     longest_ms: section.longestMs,
     longest_wait_ms: Math.max(0, ...waitsMs),
     took_ms: first && last ? Math.round((last.atNs - first.atNs) / 1e6 + last.tookMs) : 0,
@@ -76,9 +79,9 @@ function failedRequests(names: readonly string[], { requests }: Survey): NotMeas
 }
 
 /** Says what a link lacks, and why. */
-function gapsOf(link: string, links: readonly LinkTimeouts[], survey: Survey): Message[] {
+function gapsOf(link: string, links: readonly LinkTimeouts[], survey: Survey, isComplete: boolean): Message[] {
   const targets = survey.targets.filter((target) => target.link === link)
-  if (targets.length === 0) return [say.unusedLink(link)]
+  if (targets.length === 0) return [isComplete ? say.unusedLink(link) : say.endedBefore(link)]
   const { calls = [], protocol } = links.find((one) => one.link === link) ?? {}
   const isTimed = (target: Target): boolean => calls.some((call) => keyOf(call) === keyOf(target) && call.waits.answer)
   const isByRoute = traitsOf(protocol).callsApplication
@@ -88,22 +91,21 @@ function gapsOf(link: string, links: readonly LinkTimeouts[], survey: Survey): M
     ({ sending: { question }, exits, hits }) =>
       question!.kind === 'connect' && question!.target.link === link && exits.length > 0 && hits.length === 0,
   )
-  const lacking = FAILURE_KINDS.filter((kind) => kind === 'reset' || kind === 'silence')
-  const uncounted = calls.filter(
-    ({ request, waits, after }) => request !== null && waits.answer && lacking.some((kind) => !after[kind]),
-  )
+  const isUncounted = ({ request, waits, after }: CallTimeouts): boolean =>
+    request !== null && waits.answer !== undefined && !(after.reset?.attempts && after.silence?.attempts)
   return [
-    ...untimed.map((target) => whyUntimed(target, survey)),
-    ...(uncounted.length > 0 ? [say.uncounted(link)] : []),
+    ...untimed.map((target) => whyUntimed(target, survey, isComplete)),
+    ...(calls.some(isUncounted) ? [say.uncounted(link)] : []),
     ...(hasCrashed ? [say.exitsWhenClosed(link, callerOf(link))] : []),
     ...(surplus.length > 0 ? [say.surplus(link, surplus.length)] : []),
   ]
 }
 
-function whyUntimed(target: Target, { asked }: Survey): Message {
+function whyUntimed(target: Target, { asked }: Survey, isComplete: boolean): Message {
   const name = message.timeouts.callOn(target.call && briefName(target.call), target.link)
   const own = asked.filter(({ sending }) => keyOf(sending.question!.target) === keyOf(target))
   if (own.length > 0 && own.every(({ hits }) => hits.length === 0))
     return target.isCached ? say.cached(name) : say.missed(name)
-  return own.some(({ sending }) => sending.question!.kind === 'silence') ? say.unclear(name) : say.endedBefore(name)
+  if (own.some(({ sending }) => sending.question!.kind === 'silence')) return say.unclear(name)
+  return isComplete ? say.missed(name) : say.endedBefore(name)
 }

@@ -1,5 +1,4 @@
 /** Reads from a trace what a system has done when each attempt of a call failed, and whether it has finished. */
-import { hasIdempotentMethod } from '@shared/protocols/call-name'
 import { traitsOf } from '@shared/protocols/protocols'
 import type { SeenAnswer } from '@shared/run/records/attempt'
 import type { Reaction, UserOutcome } from '@shared/timeouts/timeouts'
@@ -119,11 +118,11 @@ function repeatedLinks(hits: readonly TracedCall[]): string[] {
   return [...new Set(repeated.map(([first]) => first!.link))]
 }
 
-/** A statement in a transaction is undone with its connection. A call is safe by its method, or by its key. */
+/** A statement in a transaction is undone with its connection. Other writes are safe by their kind, or by their key. */
 function mayActTwice([first, second]: readonly TracedCall[]): boolean {
-  if (!first?.isChanging || !second || first.call === null) return false
-  if (!traitsOf(first.protocol).callsApplication) return first.transaction === undefined
-  return !hasIdempotentMethod(first.call) && (first.keyHash === undefined || first.keyHash !== second.keyHash)
+  if (!first?.isChanging || !second || first.call === null || first.transaction !== undefined) return false
+  const hasSameKey = first.keyHash !== undefined && first.keyHash === second.keyHash
+  return !hasSameKey && !traitsOf(first.protocol).idempotent?.test(first.call)
 }
 
 function userOutcome({ root, sending, untilMs }: Trace, usual: SeenAnswer | null): UserOutcome {

@@ -3,17 +3,12 @@ import { traitsOf } from '@shared/protocols/protocols'
 import { isNamedAsCheck } from '@shared/run/figures/health-checks'
 import type { SeenAnswer } from '@shared/run/records/attempt'
 import type { Round, RoundCall, Target } from '@shared/run/records/round'
-import { median } from '@shared/stats/quantiles'
 import type { TimeoutsSection } from '@shared/timeouts/settings'
 import { isFailure } from '@shared/vocabulary/timeouts'
 import { type Fallbacks, findFallbacks, type UsualKeys } from './fallbacks'
-import { ancestorsOf, endOf, keyOf, LATE_WITHIN_MS, type Trace, type TracedCall, traceRound } from './traces'
+import { backgroundTargets, chooseTargets, targetsBehind, targetsOfRequest } from './targets'
+import { keyOf, LATE_WITHIN_MS, type Trace, traceRound } from './traces'
 import { isSpoiled, isUnawaited } from './waits'
-
-/** A link with more routes is measured on the first ones. */
-export const ROUTES_MAX = 12
-/** a fallback of a fallback of a fallback */
-const BEHIND_MAX = 3
 
 export interface Survey {
   /** the keys of the calls that the system makes by itself */
@@ -64,10 +59,15 @@ export function surveyRounds(section: TimeoutsSection, rounds: readonly Round[])
   const sent = Map.groupBy(tracesOf('usual'), ({ sending }) => sending.request!)
   const names = [...new Set([...section.requests, ...sent.keys()])]
   const requests = new Map(names.map((name) => [name, usualRequest(sent.get(name) ?? [], background)]))
-  const asked = answersIn(
-    tracesOf('questions').filter(({ sending }) => sending.question),
-    requests,
-  )
+  const plain = [...tracesOf('usual'), ...tracesOf('aside')]
+  const corrected = withLookalikes(plain, background)
+  const questions = tracesOf('questions').flatMap((trace) => {
+    const { question } = trace.sending
+    return question
+      ? { ...trace, sending: { ...trace.sending, question: { ...question, target: corrected(question.target) } } }
+      : []
+  })
+  const asked = answersIn(questions, requests)
   const seen = [...requests].flatMap(([name, { traces }]) => targetsOfRequest(name, traces, background))
   const isListed = ({ request }: Target): boolean => section.requests.includes(request!)
   const candidates = [
@@ -84,10 +84,26 @@ export function surveyRounds(section: TimeoutsSection, rounds: readonly Round[])
     ({ sending }) => sending.question!.kind === 'awaited' || sending.question!.kind === 'silence',
   )
   const unawaited = new Set(held.filter(isUnawaited).map(({ sending }) => keyOf(sending.question!.target)))
-  const targets = chosen.targets.map((one) =>
-    unawaited.has(keyOf(one)) && one.call !== null ? { ...one, isLate: true } : one,
-  )
+  const targets = chosen.targets
+    .map(corrected)
+    .map((one) => (unawaited.has(keyOf(one)) && one.call !== null ? { ...one, isLate: true } : one))
   return { background, requests, asked, targets, surplus: chosen.surplus }
+}
+
+/** Returns a function that marks the targets whose name has turned out to be a poll's, or whose number has changed, as in a list that grows. */
+function withLookalikes(plain: readonly Trace[], background: ReadonlySet<string>): (target: Target) => Target {
+  const most = new Map<string, number>()
+  const byRequest = Map.groupBy(plain, ({ sending }) => sending.request)
+  for (const [request, traces] of byRequest)
+    for (const { calls } of traces.slice(1))
+      for (const [key, same] of Map.groupBy(calls, keyOf))
+        most.set(
+          `${request} ${key}`,
+          Math.max(same.filter(({ ending }) => ending === 'answered').length, most.get(`${request} ${key}`) ?? 0),
+        )
+  const hasGrown = (target: Target): boolean =>
+    target.call !== null && (most.get(`${target.request} ${keyOf(target)}`) ?? 0) > target.nth
+  return (target) => (background.has(keyOf(target)) || hasGrown(target) ? { ...target, hasLookalikes: true } : target)
 }
 
 /** Returns the calls that no request has caused, if there are several of a name. One may be a request's late work. */
@@ -124,104 +140,6 @@ function usualRequest(sent: readonly Trace[], background: ReadonlySet<string>): 
     answer: works ? last : null,
     keys,
     cachedKeys,
-    error: works || !last ? null : (last.error ?? last.outcome),
-  }
-}
-
-/** The first sending may fill caches and open connections, so the later ones say what is usual. */
-function targetsOfRequest(request: string, traces: readonly Trace[], background: ReadonlySet<string>): Target[] {
-  const later = traces.length > 1 ? traces.slice(1) : traces
-  const keys = new Set([...later, ...traces].flatMap(({ calls }) => calls.map(keyOf)))
-  const callsIn = ({ calls }: Trace, key: string): TracedCall[] =>
-    calls.filter((one) => keyOf(one) === key && !one.isLogin)
-  return [...keys].flatMap((key) => {
-    const isSteady = later.every((trace) => callsIn(trace, key).length > 0)
-    const isCached = !isSteady && !background.has(key) && callsIn(traces[0]!, key).length > 0
-    if (!isSteady && !isCached) return []
-    const sources = isSteady ? later : traces.slice(0, 1)
-    const sightings = sources.map((trace) => callsIn(trace, key))
-    const target = targetOf(sources.at(-1)!, sightings)
-    return { ...target, request, isCached, hasLookalikes: target.hasLookalikes || background.has(key) }
-  })
-}
-
-function targetsBehind(trace: Answered): Target[] {
-  const { kind, target } = trace.sending.question!
-  if ((kind !== 'reset' && kind !== 'error') || target.behind.length >= BEHIND_MAX) return []
-  const { link, call, nth, protocol } = target
-  const behind = [...target.behind, { link, call, nth, ...(protocol && { protocol }), failure: kind }]
-  const answered = trace.fallbacks.filter(({ ending }) => ending === 'answered')
-  return Array.from(Map.groupBy(answered, keyOf).values(), (same) => ({
-    ...targetOf(trace, [same]),
-    isCached: target.isCached,
-    behind,
-  }))
-}
-
-/** @param sightings the calls of one name in each of several traces, of which `trace` is the last */
-function targetOf(trace: Trace, sightings: readonly TracedCall[][]): Target {
-  const counts = sightings.map(({ length }) => length)
-  const lasts = sightings.map((calls) => calls.at(-1)!)
-  const { link, call, protocol, kind, atMs } = lasts.at(-1)!
-  const isLate = (one: TracedCall): boolean => !one.parent || endOf(one) > endOf(one.parent)
-  const isOnOneConnection =
-    sightings.length > 1 && new Set(sightings.flat().map(({ connection }) => connection)).size === 1
-  const chain = [lasts.at(-1)!, ...ancestorsOf(lasts.at(-1)!)]
-  const awaited = chain.slice(1, chain.findIndex(isLate) + 1).filter((one) => one !== trace.root)
-  const timed = call === null ? sightings.map((calls) => calls.reduce((sum, { tookMs }) => sum + tookMs, 0)) : null
-  return {
-    link,
-    call,
-    ...(protocol && { protocol }),
-    ...(kind && { kind }),
-    request: trace.sending.request,
-    // On a new connection that can't be read, a handshake comes first. On an old one, the call itself does.
-    nth: call === null && isOnOneConnection ? 1 : Math.min(...counts),
-    behind: [],
-    outer: awaited.map((one) => ({ link: one.link, call: one.call })),
-    before: [...new Set(trace.calls.flatMap((one) => (one.atMs < atMs && one.link !== link ? one.link : [])))],
-    atMs: atMs - trace.sending.atMs,
-    usualMs: median(timed ?? lasts.map(({ tookMs }) => tookMs))!,
-    outerMs: median(lasts.map(({ parent }) => parent?.tookMs ?? 0))!,
-    isLate: lasts.some(isLate),
-    isCached: false,
-    hasLookalikes: call !== null && new Set(counts).size > 1,
-  }
-}
-
-/** Only a call that comes again can be held. */
-function backgroundTargets(calls: readonly RoundCall[]): Target[] {
-  const begun = calls.filter(({ atMs, isLogin }) => atMs >= 0 && !isLogin)
-  return Array.from(Map.groupBy(begun, keyOf).values(), (same) => {
-    const { link, call, protocol, kind } = same[0]!
-    const usualMs = median(same.map(({ tookMs }) => tookMs))!
-    const facts = { link, call, ...(protocol && { protocol }), ...(kind && { kind }), atMs: 0, usualMs, outerMs: 0 }
-    const none = { behind: [], outer: [], before: [] }
-    return { ...facts, ...none, request: null, nth: 1, isLate: true, isCached: false, hasLookalikes: true }
-  })
-}
-
-/**
- * Chooses each route of an application, and a read and a write of a store.
- * @param reserves count only on links that have no other candidate
- */
-function chooseTargets(
-  candidates: readonly Target[],
-  reserves: readonly Target[],
-): Pick<Survey, 'targets' | 'surplus'> {
-  const used = new Set(candidates.map(({ link }) => link))
-  const all = [...candidates, ...reserves.filter(({ link }) => !used.has(link))]
-  const byLink = Array.from(Map.groupBy(all, ({ link }) => link).values(), (own) => {
-    const named = own.filter(({ call }) => call !== null)
-    const distinct = [...Map.groupBy(named.length > 0 ? named : own, keyOf).values()].map(([first]) => first!)
-    if (traitsOf(distinct[0]!.protocol).callsApplication) return distinct
-    const usable = distinct.some(({ isCached }) => !isCached) ? distinct.filter(({ isCached }) => !isCached) : distinct
-    const firstOf = (wanted: Target['kind']): Target[] => usable.filter(({ kind }) => kind === wanted).slice(0, 1)
-    const work = [...firstOf('read'), ...firstOf('write')]
-    return work.length > 0 ? work : [firstOf('delivery')[0] ?? usable[0]!]
-  })
-  return {
-    targets: byLink.flatMap((own) => own.slice(0, ROUTES_MAX)),
-    surplus: byLink.flatMap((own) => own.slice(ROUTES_MAX)),
+    error: works || sent.length === 0 ? null : (last?.error ?? last?.outcome ?? 'timeout'),
   }
 }

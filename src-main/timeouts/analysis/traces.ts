@@ -28,6 +28,12 @@ export interface Trace {
   isMixed: boolean
 }
 
+/** A trace while it is being built. */
+interface OpenTrace extends Trace {
+  /** by service: the latest call or request that has reached it, and earlier ones that still wait */
+  received: Map<string, TracedCall[]>
+}
+
 export const keyOf = ({ link, call }: CallOnLink): string => `${link} ${call ?? ''}`
 
 export const endOf = ({ atMs, tookMs, ending }: RoundCall): number => (ending === 'open' ? Infinity : atMs + tookMs)
@@ -60,10 +66,10 @@ export function traceRound(
     else add(owner, call)
     markMixed([...new Set([...working, ...(owner ? [owner] : [])])], call)
   }
-  return { traces: traces.map((trace) => clipped(dated(trace))), unowned }
+  return { traces: traces.map(({ received: _received, ...trace }) => clipped(dated(trace))), unowned }
 }
 
-function emptyTrace(sending: Sending, tookMs: number): Trace {
+function emptyTrace(sending: Sending, tookMs: number): OpenTrace {
   const { to, atMs, answer, leftMs, endMs } = sending
   const ending = leftMs !== undefined ? 'given-up' : answer ? 'answered' : 'open'
   const rootMs = leftMs === undefined ? (answer?.tookMs ?? 0) : leftMs - atMs
@@ -71,6 +77,7 @@ function emptyTrace(sending: Sending, tookMs: number): Trace {
   return {
     sending,
     root: to === null ? null : root,
+    received: new Map(to === null ? [] : [[to, [root]]]),
     calls: [],
     hits: [],
     untilMs: endMs ?? tookMs,
@@ -79,15 +86,13 @@ function emptyTrace(sending: Sending, tookMs: number): Trace {
 }
 
 /** Returns the call that the caller of this one had got last, preferably one that still waits. */
-function parentOf({ root, calls, hits }: Trace, { link, atMs }: RoundCall): TracedCall | null {
-  const got = [...(root ? [root] : []), ...calls].filter(
-    (one) => calleeOf(one.link) === callerOf(link) && !one.isWithheld && !hits.includes(one),
-  )
+function parentOf({ received }: OpenTrace, { link, atMs }: RoundCall): TracedCall | null {
+  const got = received.get(callerOf(link)) ?? []
   return got.findLast((one) => endOf(one) > atMs) ?? got.at(-1) ?? null
 }
 
 /** Whether the caller of a call had an open request of this trace, which was not waiting for a held call. */
-function isWorkingAt(trace: Trace, call: RoundCall): boolean {
+function isWorkingAt(trace: OpenTrace, call: RoundCall): boolean {
   const parent = parentOf(trace, call)
   if (!parent || endOf(parent) <= call.atMs) return false
   const isWaiting = (hit: TracedCall): boolean =>
@@ -96,7 +101,8 @@ function isWorkingAt(trace: Trace, call: RoundCall): boolean {
 }
 
 /** Returns the trace that has been active last. One that isn't working there must have been active lately. */
-function latestOf(traces: readonly Trace[], call: RoundCall, areWorking: boolean): Trace | undefined {
+function latestOf(traces: readonly OpenTrace[], call: RoundCall, areWorking: boolean): OpenTrace | undefined {
+  if (areWorking && traces.length === 1) return traces[0]
   const timed = traces.map((trace) => ({ trace, sinceMs: call.atMs - lastEventMs(trace, call.atMs) }))
   const latest = timed.toSorted((a, b) => a.sinceMs - b.sinceMs)[0]
   if (latest && (areWorking || latest.sinceMs <= LATE_WITHIN_MS)) return latest.trace
@@ -106,19 +112,24 @@ function latestOf(traces: readonly Trace[], call: RoundCall, areWorking: boolean
 }
 
 /** Whether the caller answered just after this call, although its held call was still open. */
-function hasGoneOnWith(trace: Trace, call: RoundCall): boolean {
+function hasGoneOnWith(trace: OpenTrace, call: RoundCall): boolean {
   const parent = parentOf(trace, call)!
   const afterMs = endOf(parent) - call.atMs
   const isAnswered = parent.ending === 'answered' && afterMs >= 0 && afterMs <= LATE_WITHIN_MS
   return isAnswered && trace.hits.some((hit) => hit.parent === parent && endOf(hit) > endOf(parent))
 }
 
-function add(trace: Trace, call: RoundCall): void {
+function add(trace: OpenTrace, call: RoundCall): void {
   const traced = { ...call, parent: parentOf(trace, call) }
   trace.calls.push(traced)
   // A retry on a connection that is silent already reaches no fault.
   const isBehindHit = call.isWithheld && trace.hits.some((hit) => keyOf(hit) === keyOf(call))
   if (call.hitFor === undefined ? isBehindHit : !call.isBefore) trace.hits.push(traced)
+  else if (!call.isWithheld)
+    trace.received.set(calleeOf(call.link), [
+      ...(trace.received.get(calleeOf(call.link)) ?? []).filter((one) => endOf(one) > call.atMs),
+      traced,
+    ])
 }
 
 /** Marks the traces that could each have made a call, if it looks like a retry of one of them. */

@@ -19,13 +19,14 @@ export function readWait(trace: Trace, exits: Round['exits'] = []): Wait | null 
   const [held] = trace.hits
   if (!held || held.ending === 'cut') return null
   const { kind, target } = trace.sending.question!
+  const { patienceMs = Infinity } = trace.sending
   const closedMs = endOf(held) - held.atMs
   const wentOnMs = wentOnAfterMs(trace)
   const isNeeded = kind === 'stall' || kind === 'trickle' || target.call === null
   if (isNeeded && isUnawaited(trace)) return null
   const wait = (ms: number | null, seen: Wait['seen']): Wait => ({
     ms: ms && Math.round(ms),
-    watched_ms: Math.round(ms ?? trace.untilMs - held.atMs),
+    watched_ms: Math.round(ms ?? Math.min(trace.untilMs - held.atMs, patienceMs)),
     seen,
   })
   if (wentOnMs !== null) return wait(wentOnMs, 'went-on')
@@ -42,36 +43,49 @@ export function isSpoiled(trace: Trace, exits: Round['exits']): boolean {
   return !trace.sending.isAlone && exits.some(({ atMs }) => endMs >= atMs - EXIT_WITHIN_MS)
 }
 
-/** Whether the caller has answered in its usual time, although a call for which it usually waits was held. */
-export function isUnawaited({ hits: [held], sending }: Trace): boolean {
-  const { target } = sending.question!
-  if (!held?.parent || target.isLate || held.parent.ending !== 'answered') return false
-  return endOf(held.parent) - held.atMs <= usualWithinMs(target.outerMs)
+/** Whether the caller has answered in its usual time, and has left a call waiting for which it usually seems to wait. */
+export function isUnawaited(trace: Trace): boolean {
+  const { target } = trace.sending.question!
+  const [held] = trace.hits
+  if (!held?.parent || target.isLate || held.parent.ending !== 'answered' || wasStopped(trace)) return false
+  const answeredMs = endOf(held.parent)
+  return answeredMs - held.atMs <= withMargin(2 * target.outerMs) && endOf(held) > answeredMs + AT_ONCE_MS / 10
 }
 
-/** A caller that does something sooner than this after a call may be doing so without having waited for it. */
-const usualWithinMs = (outerMs: number): number => 2 * outerMs + 60
+/** Returns the time until which a caller may only be a little slower than usual. */
+const withMargin = (usualMs: number): number => usualMs + 60
+
+/** Whether the caller has done nothing at the time at which it usually does the next thing. */
+function wasStopped({ hits: [held], calls, sending }: Trace): boolean {
+  const { usualMs, nextMs } = sending.question!.target
+  const siblings = calls.filter((call) => call.parent === held!.parent && call.atMs > held!.atMs + usualMs / 2)
+  return Math.min(endOf(held!.parent!), siblings[0]?.atMs ?? Infinity) > held!.atMs + withMargin(1.3 * nextMs)
+}
 
 /**
  * Returns after what time the caller went on, if it left the connection of the held call open; null = it didn't. The
  * shortest time of all attempts counts, because that of the last one includes no pause.
  */
 export function wentOnAfterMs(trace: Trace): number | null {
-  const { kind, target } = trace.sending.question!
+  const { kind, target, isRetried } = trace.sending.question!
   const [held] = trace.hits
-  if (!held?.parent || target.isLate || isUnawaited(trace)) return null
+  if (!held?.parent || held.parent.ending === 'open' || target.isLate || isUnawaited(trace)) return null
   const { parent } = held
   const answeredMs = parent.ending === 'given-up' ? Infinity : endOf(parent)
   // A caller that hedges a call, or does something else meanwhile, closes it when it answers.
   if (endOf(held) < Infinity && endOf(held) <= answeredMs + AT_ONCE_MS) return null
   // Other work of the caller may make calls of the same name, or connect to the same service.
-  const areHitsOwn = kind === 'connect' ? trace.sending.question!.isRetried === true : !target.hasLookalikes
+  const areHitsOwn = kind === 'connect' ? isRetried === true : !target.hasLookalikes
   const own = trace.calls.filter((call) => call.parent === parent && (areHitsOwn || !trace.hits.includes(call)))
+  // Calls that a caller makes side by side go on, but only for their usual time.
+  const [isStopped, isOk] = [wasStopped(trace), trace.sending.answer?.outcome === 'ok']
+  const blindMs = withMargin(isStopped ? 0 : 2 * target.outerMs)
   const nextAfter = ({ atMs }: TracedCall): number =>
-    Math.min(answeredMs, own.find((call) => call.atMs > atMs + usualWithinMs(target.outerMs))?.atMs ?? Infinity) - atMs
-  const attempts = [held, ...trace.hits.filter((hit) => own.includes(hit))]
-  const ms = Math.min(...attempts.map(nextAfter))
-  return ms < Infinity && (answeredMs < Infinity || parent.ending === 'given-up') ? ms : null
+    Math.min(answeredMs, own.find((call) => call.atMs > atMs + blindMs)?.atMs ?? Infinity) - atMs
+  const ms = Math.min(...[held, ...trace.hits.filter((hit) => own.includes(hit))].map(nextAfter))
+  // A caller that carries on as usual does its own work before the next thing that shows.
+  const workMs = isStopped && isOk ? Math.max(0, target.nextMs - target.usualMs) : 0
+  return ms < Infinity ? Math.max(ms - workMs, 1) : null
 }
 
 /** Returns when the first of the calls that were waiting for this one was given up; null = none was before it ended. */

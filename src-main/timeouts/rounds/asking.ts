@@ -87,7 +87,7 @@ export class Asking {
     return requests
   }
 
-  /** A process that exits ends the round, because it has closed all its calls. */
+  /** A process that exits ends a round of several questions, because it may have closed the calls of all. */
   private async untilOver(round: LiveRound, launcher: Launcher, watchesIdle: boolean): Promise<void> {
     const { links, longestMs } = this.bench.section
     const idleUntilMs = round.nowMs() + 2 * longestMs
@@ -100,7 +100,8 @@ export class Asking {
     await round.until(async () => {
       const areAllOver = await launcher.endFinished()
       const [exit] = round.exits
-      if (exit) return round.silenceMs > AT_ONCE_MS || round.nowMs() > exit.atMs + LATE_WITHIN_MS
+      if (exit && !launcher.launched[0]?.pending.isAlone)
+        return round.silenceMs > AT_ONCE_MS || round.nowMs() > exit.atMs + LATE_WITHIN_MS
       return areAllOver && (!watchesIdle || isIdleOver())
     })
   }

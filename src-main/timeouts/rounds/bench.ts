@@ -1,4 +1,5 @@
-/** The system between questions: sends requests without faults, brings the system back to work, and keeps the rounds. */
+/** Sends the requests that have no fault, brings the system back to work after a round, and keeps the records. */
+import type { NamedWorkload } from '@shared/descriptions/named/request'
 import { message } from '@shared/languages/message'
 import type { Text } from '@shared/languages/text'
 import type { Plan } from '@shared/plan/plan'
@@ -23,7 +24,7 @@ const IDLE_MS = 1_200
 /** The first sending of a request may differ from the others, and two more show what varies. */
 const USUAL_SENDINGS = 3
 /** how long a request is watched for late calls in a system without workers */
-const AFTER_ANSWER_MS = 250
+const LATE_CALLS_MS = 250
 /** A request without a fault that takes longer has failed. */
 const ANSWER_WITHIN_MS = 15_000
 /** A system gets this long to recover by itself. Then the callers are restarted, and it gets the longer time. */
@@ -81,9 +82,9 @@ export class Bench implements RoundContext {
   }
 
   /** Keeps the record of a round that has ended. One that a halt has interrupted is dropped. */
-  keep(round: LiveRound): void {
+  keep(round: LiveRound, more: Pick<Round, 'reused'> = {}): void {
     if (this.halt.reason) return
-    const record = round.record()
+    const record = { ...round.record(), ...more }
     this.rounds.push(record)
     if (record.purpose !== 'aside') this.surveyed = null
   }
@@ -103,6 +104,17 @@ export class Bench implements RoundContext {
     this.sender.close()
   }
 
+  /** Whether a request is sent by a client program. That takes one request at a time, and can't be made to leave. */
+  usesProgram(request: string | null): boolean {
+    const { requests } = this.cluster.system.clients.described as NamedWorkload
+    return requests.some(({ name, http }) => name === request && http === null)
+  }
+
+  async markEnd(): Promise<void> {
+    using round = await LiveRound.open(this, 'end', this.background)
+    this.keep(round)
+  }
+
   async watchIdle(): Promise<void> {
     this.listener.step(message.attempts.run.idle)
     using round = await this.open('idle')
@@ -114,20 +126,21 @@ export class Bench implements RoundContext {
   /** Sends a request a few times without a fault. */
   async learn(name: string): Promise<void> {
     this.listener.step(message.attempts.run.plain(name))
-    const lateMs = this.plan.cluster.services.some(({ isWorker }) => isWorker) ? LATE_WITHIN_MS : AFTER_ANSWER_MS
+    const lateMs = this.plan.cluster.services.some(({ isWorker }) => isWorker) ? LATE_WITHIN_MS : LATE_CALLS_MS
     const isRead = this.plan.workload.requests.some((one) => one.name === name && one.isRead)
     let expected: string[] | null = null
     for (let left = USUAL_SENDINGS; left > 0 && !this.isOver; left--) {
       const request = await this.prepare(name, 'usual')
       if (!request) return
-      const trace: Trace = await this.sendPlain(request, 'usual', expected, isRead ? AFTER_ANSWER_MS : lateMs)
+      const trace: Trace = await this.sendPlain(request, 'usual', expected, isRead ? LATE_CALLS_MS : lateMs)
       if (!trace.sending.answer) return
       expected = trace.calls.map(keyOf)
     }
   }
 
   /** Sends requests without a fault, and sends them again when their connections have been idle for a time. */
-  async sendTwice(names: readonly string[], idleMs: number): Promise<void> {
+  async sendTwice(uses: readonly { link: string; request: string }[], idleMs: number): Promise<void> {
+    const names = [...new Set(uses.map(({ request }) => request))]
     const requests: (HeldRequest | null)[] = []
     for (const name of [...names, ...names]) requests.push(await this.prepare(name))
     using round = await this.open('reuse')
@@ -138,7 +151,7 @@ export class Bench implements RoundContext {
       const index = round.send(request)
       await round.until(() => round.isAnswered(index), ANSWER_WITHIN_MS)
     }
-    this.keep(round)
+    this.keep(round, { reused: uses.map(({ link }) => link) })
   }
 
   /** Returns a request that is ready to be sent; null = one that it needs fails. */

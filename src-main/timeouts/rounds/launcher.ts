@@ -124,12 +124,12 @@ export class Launcher {
   }
 
   /** Sends the request of a question, and resolves with its index when its call is held, or won't come. */
-  private async send({ question, isAlone }: Pending, request: HeldRequest | null): Promise<number> {
+  private async send({ question, isAlone, patienceMs }: Pending, request: HeldRequest | null): Promise<number> {
     const { bench, round } = this
     const { kind, target, isRetried } = question
     const hitsRetries = isFailure(kind) && request !== null && (isAlone || isRetried)
     const index = await round.ask(question, request, hitsRetries ? (isAlone ? 'always' : 'after-give-up') : undefined)
-    if (isAlone) round.sendings[index]!.isAlone = true
+    Object.assign(round.sendings[index]!, { patienceMs }, isAlone && { isAlone })
     const lateMs = target.isLate ? LATE_WITHIN_MS : AT_ONCE_MS
     const isDecided = (): boolean => {
       const { hits, root, untilMs } = round.traces[index]!

@@ -1,6 +1,6 @@
 /** Decides which questions are asked, and in which order. Each stage uses what the ones before it have shown. */
 import { errorText, FaultlineError } from '@shared/failure'
-import { callerOf } from '@shared/call-by-call/settings'
+import { calleeOf, callerOf } from '@shared/call-by-call/settings'
 import { message } from '@shared/languages/message'
 import { traitsOf } from '@shared/protocols/protocols'
 import type { Question, Target } from '@shared/run/records/round'
@@ -59,16 +59,20 @@ export class Measurement {
     try {
       await this.learn()
       await this.askAboutFailures()
-      if (bench.section.slow !== null) return await this.askAboutBothCosts()
-      await this.askAboutSilence()
-      await this.askAboutReuse()
-      await this.askAboutLeaving()
-      await this.askAboutOtherWaits()
-      await this.proveSettings()
-      if (bench.isOver && !bench.halt.reason) bench.listener.note(say.budgetUsed)
+      await (bench.section.slow === null ? this.askAboutWaits() : this.askAboutBothCosts())
+      if (!bench.isOver) await bench.markEnd()
+      else if (!bench.halt.reason) bench.listener.note(say.budgetUsed)
     } finally {
       bench.save()
     }
+  }
+
+  private async askAboutWaits(): Promise<void> {
+    await this.askAboutSilence()
+    await this.askAboutReuse()
+    await this.askAboutLeaving()
+    await this.askAboutOtherWaits()
+    await this.proveSettings()
   }
 
   private async learn(): Promise<void> {
@@ -153,13 +157,19 @@ export class Measurement {
     )
     let raced = [...Map.groupBy(direct, ({ link }) => link)].flatMap(([link, [target]]) => {
       const idle = measureIdle(bench.rounds, link, bench.section.longestMs)
-      return idle?.closed_by === 'server' ? { request: target!.request!, afterMs: idle.after_ms! } : []
+      // A call to or from another replica needs a new connection in any case.
+      const isSingle = bench.plan.cluster.services.every(
+        ({ name, nodes }) => nodes.length === 1 || ![callerOf(link), calleeOf(link)].includes(name),
+      )
+      return idle?.closed_by === 'server' && isSingle
+        ? { link, request: target!.request!, afterMs: idle.after_ms! }
+        : []
     })
     while (raced.length > 0 && !bench.isOver) {
       const afterMs = Math.min(...raced.map((one) => one.afterMs))
       const alike = raced.filter((one) => !isLonger(one.afterMs, afterMs))
       bench.listener.step(say.reusing(afterMs))
-      await bench.sendTwice([...new Set(alike.map(({ request }) => request))], afterMs * (1 - TOLERANCE) - AT_ONCE_MS)
+      await bench.sendTwice(alike, afterMs * (1 - TOLERANCE) - AT_ONCE_MS)
       raced = raced.filter((one) => !alike.includes(one))
     }
   }
@@ -181,7 +191,10 @@ export class Measurement {
 
   private async askAboutLeaving(): Promise<void> {
     const isClear = ({ target, call: { waits } }: Measured): boolean =>
-      target.request !== null && !target.isLate && (waits.answer!.ms ?? Infinity) > 2 * AT_ONCE_MS
+      target.request !== null &&
+      !this.bench.usesProgram(target.request) &&
+      !target.isLate &&
+      (waits.answer!.ms ?? Infinity) > 2 * AT_ONCE_MS
     const questions = this.timed()
       .filter(isClear)
       .map((one) => ({ ...this.pending(one, 'leave'), patienceMs: CANCELED_WITHIN_MS }))
@@ -193,6 +206,10 @@ export class Measurement {
   private async askAboutOtherWaits(): Promise<void> {
     const { bench } = this
     const timed = this.timed()
+    const isAsked = (target: Target): boolean =>
+      bench.survey.asked.some(({ sending }) => keyOf(sending.question!.target) === keyOf(target))
+    // The long waits may have shown polls that are too slow for the start.
+    const slowPolls = this.measured().filter(({ target }) => target.request === null && !isAsked(target))
     const canceled = timed.filter(({ call }) => call.waits.answer!.seen === 'canceled')
     const hasBody = ({ target }: Measured): boolean =>
       faultFor('stall', target.protocol) !== null && target.kind !== 'delivery'
@@ -204,6 +221,7 @@ export class Measurement {
     })
     const questions = [
       ...inSafeOrder([
+        ...slowPolls.map((one) => this.pending(one, 'silence')),
         ...canceled.map((one) => this.pending(one, 'own-timeout')),
         ...timed.filter(hasBody).map((one) => this.otherWait(one, 'stall')),
         ...trickles,
@@ -295,7 +313,7 @@ export class Measurement {
       question: { kind, target, isRetried },
       patienceMs: this.bench.section.longestMs,
       // If a caller leaves its connections open, only the time of its answer shows its timeout. No other fault may delay that.
-      isAlone: isBlocking || call.waits.answer?.seen === 'went-on',
+      isAlone: isBlocking || this.bench.usesProgram(target.request) || call.waits.answer?.seen === 'went-on',
       pauseMs: call.after.reset?.pauses_ms[0] ?? 0,
     }
   }

@@ -26,7 +26,7 @@ export const timeouts = {
   verb: {
     summary: 'measure the timeouts, retries and idle connections of each link',
     notes:
-      'It really sends each request many times. Exit codes: 0 whatever it has flagged; 98 if it could measure nothing; 99 if --against finds a change. See `faultline handbook timeouts`.',
+      'It really sends each request many times. Exit codes: 0 whatever it has flagged; 98 if it measured nothing or ended early; 99 if --against finds a change. See `faultline handbook timeouts`.',
     longest: 'how long a caller is left waiting, e.g. 130s (default: 35s)',
     set: 'change a setting of the system, or a plan value, e.g. web.PAY_TIMEOUT_MS=300 or timeouts.budget=20m',
     out: 'write report.json and an HTML report to DIR',
@@ -43,7 +43,7 @@ export const timeouts = {
     restarting: (nodes: readonly string[]) => `restarting ${listed(nodes)}, which didn't recover from a fault`,
     broken: (request: string) =>
       `${request} keeps failing after a fault, even after a restart, so nothing more was measured with it.`,
-    notProven: (why: string) => `The system didn't work with other values, so no setting was proven: ${why}`,
+    notProven: (why: string) => `The system didn't work with other values, so no setting was confirmed: ${why}`,
     budgetUsed: 'The budget is used up. To measure the rest, raise timeouts.budget.',
   },
   callTo: (call: string | null, service: string) => (call === null ? service : `${call} on ${service}`),
@@ -53,7 +53,7 @@ export const timeouts = {
     noTimeout: (caller: string, call: string, watchedMs: number) =>
       `${caller} was still waiting for ${call} after ${duration(watchedMs)}.`,
     repeatedWrite: (caller: string, call: string, attempts: number, kind: FailureKind) =>
-      `${caller} sends ${call} ${attempts} times ${after[kind]}. If an attempt has arrived, the write may act twice.`,
+      `${caller} sends ${call} ${attempts} times ${after[kind]}. If an attempt has arrived, the write may be applied twice.`,
     innerTimeout: (caller: string, call: string, timeoutMs: number, outer: string, outerMs: number, goesOn: boolean) =>
       `${caller} waits ${duration(timeoutMs)} for ${call}, but ${outer} gives up after ${duration(outerMs)}.${goesOn ? ` ${caller} goes on waiting after that.` : ''}`,
     retryCannotFit: (caller: string, call: string, attempts: number, wholeMs: number, outer: string, outerMs: number) =>
@@ -75,7 +75,7 @@ export const timeouts = {
   remedies: {
     'no-timeout': 'Set a timeout for this call. If it has a longer one, `--longest` lets the lab wait for it.',
     'repeated-write':
-      'Send the same idempotency key with each attempt, or repeat only calls that are safe. `faultline calls` shows whether it acts twice.',
+      'Send the same idempotency key with each attempt, or repeat only calls that are safe. `faultline calls` shows whether that happens.',
     'inner-timeout':
       'Make the inner timeout shorter than the outer one, so that its caller can still handle the failure.',
     'retry-cannot-fit': 'Shorten the timeout or make fewer attempts, so that all of them fit into the outer wait.',
@@ -90,6 +90,7 @@ export const timeouts = {
       links.length > 0
         ? `Some timeouts of ${listed(links)} were not measured.`
         : 'The calls of some requests were not measured.',
+    endedEarly: 'The measurement ended early, so some waits and settings are missing.',
     nothing: 'No timeout was measured.',
     noLinks: 'No service calls another one, so there is no timeout to measure.',
     unsentRequest: (request: string) =>
@@ -99,9 +100,9 @@ export const timeouts = {
     unusedLink: (link: string) => `No request made a call on ${link}. Add one that does.`,
     cached: (call: string) => `${call} was made only once, and not again after a restart. A cache may hide it.`,
     missed: (call: string) => `${call} was not made when the lab tried to break it.`,
-    unclear: (call: string) => `The connection didn't show how long ${call} is awaited.`,
+    unclear: (call: string) => `The connection didn't show the timeout of ${call}.`,
     endedBefore: (call: string) => `The measurement ended before it got to ${call}.`,
-    uncounted: (link: string) => `Not all attempts on ${link} were counted.`,
+    uncounted: (link: string) => `Some attempts on ${link} could not be counted. Other calls may have the same name.`,
     exitsWhenClosed: (link: string, caller: string) =>
       `${caller} exits when an idle connection on ${link} is closed, so its wait for a new one was not measured.`,
     surplus: (link: string, routes: number) =>

@@ -27,7 +27,7 @@ export const timeouts: typeof en.timeouts = {
   verb: {
     summary: '测量每条链路的超时、重试和空闲连接',
     notes:
-      '每个请求都会真实地发送很多次。退出码：无论标记了什么都为 0；什么都没测到为 98；--against 发现变化为 99。参见 `faultline handbook timeouts`。',
+      '每个请求都会真实地发送很多次。退出码：无论标记了什么都为 0；什么都没测到或提前结束为 98；--against 发现变化为 99。参见 `faultline handbook timeouts`。',
     longest: '最多让调用方等待多久，例如 130s（默认：35s）',
     set: '修改系统的设置或计划中的值，例如 web.PAY_TIMEOUT_MS=300 或 timeouts.budget=20m',
     out: '把 report.json 和 HTML 报告写入 DIR',
@@ -81,6 +81,7 @@ export const timeouts: typeof en.timeouts = {
   },
   notMeasured: {
     inShort: (links) => (links.length > 0 ? `${listed(links)} 的部分超时没有测量。` : '部分请求的调用没有测量。'),
+    endedEarly: '测量提前结束，所以缺少部分等待时间和设置。',
     nothing: '没有测到任何超时。',
     noLinks: '没有服务调用其他服务，所以没有可测量的超时。',
     unsentRequest: (request) => `${request} 没有发送，因为它依赖的请求失败了，或运行已经结束。`,
@@ -90,7 +91,7 @@ export const timeouts: typeof en.timeouts = {
     missed: (call) => `实验室要破坏 ${call} 时，这个调用没有出现。`,
     unclear: (call) => `从连接上看不出 ${call} 会被等待多久。`,
     endedBefore: (call) => `测量在轮到 ${call} 之前就结束了。`,
-    uncounted: (link) => `${link} 上的尝试次数没有全部统计。`,
+    uncounted: (link) => `${link} 上有些尝试无法统计。可能有其他调用与它同名。`,
     exitsWhenClosed: (link, caller) =>
       `${link} 上的空闲连接被关闭时 ${caller} 会退出，所以没有测量它等待新连接的时间。`,
     surplus: (link, routes) => `${link} 还有 ${routes} 条路由。要测量它们，请用 \`--only\` 选择相应的请求。`,

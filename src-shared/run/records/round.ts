@@ -15,8 +15,9 @@ export interface Round {
    * - `usual`: a request is sent without a fault, to learn its calls.
    * - `aside`: it prepares a round, or checks that the system works again.
    * - `reuse`: requests are sent twice, the second time just before a server would close their idle connections.
+   * - `end`: nothing is sent. It shows that all questions were asked.
    */
-  purpose: 'idle' | 'usual' | 'aside' | 'reuse' | 'questions'
+  purpose: 'idle' | 'usual' | 'aside' | 'reuse' | 'questions' | 'end'
   /** since the run's origin */
   atNs: number
   tookMs: number
@@ -25,6 +26,8 @@ export interface Round {
   calls: RoundCall[]
   /** the connections that were closed while idle, and those that were idle at the end */
   idle: RoundIdle[]
+  /** only for `reuse`: the links that it is about */
+  reused?: string[]
   /** from when on no request was sent, so that connections were left idle; absent = they weren't */
   idleFromMs?: number
   /** the services of which a process has ended by itself */
@@ -45,6 +48,8 @@ export interface Sending {
   question?: Question
   /** no other request was under way, so the fault could hit all calls of its name */
   isAlone?: true
+  /** for how long its call was to be held */
+  patienceMs?: number
   /** when the lab stopped watching it. What happens afterwards says nothing about the question */
   endMs?: number
   /** the lab has ended its fault early, to ask again */
@@ -81,6 +86,8 @@ export interface Target extends CallOnLink, Pick<LinkCall, 'protocol' | 'kind'> 
   /** since the request was sent */
   atMs: number
   usualMs: number
+  /** from its start to the next thing that its caller does after its end: a call, or its own answer */
+  nextMs: number
   /** the usual time of the call or request that causes it */
   outerMs: number
   /** nobody waits for it, as for the work of a queue */
