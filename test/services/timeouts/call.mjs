@@ -3,7 +3,7 @@ import { Agent, request } from 'node:http'
 import { text } from 'node:stream/consumers'
 import { setTimeout as sleep } from 'node:timers/promises'
 
-const agent = new Agent({ keepAlive: true })
+const sharedAgent = new Agent({ keepAlive: true })
 
 /**
  * Calls a route such as `GET /item` of the service whose URL is in the variable `to`. It repeats every failure but a
@@ -18,7 +18,7 @@ export async function call(to, route, { attempts = 1, pauseMs = 0, ...options } 
   }
 }
 
-function statusOf(to, route, { timeoutMs, signal, headers }) {
+function statusOf(to, route, { timeoutMs, signal, headers, agent = sharedAgent }) {
   const [method, path] = route.split(' ')
   return new Promise((resolve, reject) => {
     const sent = request(process.env[to] + path, { method, headers, agent, signal }, (response) =>

@@ -176,3 +176,15 @@ clean:
   web->unkeyed: { waits: 500 }
   web->keyed: *keyed
   web->looping: { waits: 500, retries: *twice }
+
+lookalikes:
+  web->brief: { waits: 400 }
+  web->detached:
+    waits: 500
+    retries: { reset: &later [300, 300], error: *later, silence: *later }
+  web->left: { request: parallel, waits: 600 }
+  web->right: { request: parallel, waits: 1100 }
+  web->discarding: { waits: 500, idle: { server: 2500 } }
+  web->replicated: { waits: 500, idle: { server: 2500 }, flags: [idle-race] }
+  fragile->middle: { request: fragile, waits: 600, idle: unknown }
+  middle->store: { request: fragile, waits: 1500, idle: unknown, flags: [inner-timeout] }
