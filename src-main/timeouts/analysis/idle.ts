@@ -63,6 +63,8 @@ function discards({ calls, idle, reused = [] }: Round, link: string, serverMs: n
   const index = own.findIndex((call, at) => at > 0 && call.atMs - endOf(own[at - 1]!) > serverMs / 2)
   if (!reused.includes(link) || index < 0) return false
   const { atMs, connection } = own[index]!
-  const wasClosed = idle.some((one) => one.link === link && one.closedBy === 'server' && one.atMs < atMs + AT_ONCE_MS)
+  const wasClosed = idle.some(
+    (one) => one.link === link && one.closedBy === 'server' && one.atMs >= one.idleMs && one.atMs < atMs + AT_ONCE_MS,
+  )
   return !wasClosed && own.slice(0, index).every((earlier) => earlier.connection! < connection!)
 }

@@ -18,10 +18,11 @@ const WAITS_MAX = 3
 
 /** Returns the attempts that the caller has made for the first call that it got. Outer retries begin further chains. */
 export function firstChain({ hits, sending }: Trace): TracedCall[] {
-  const { hasLookalikes, call } = sending.question!.target
+  const { hasLookalikes, isLate, call } = sending.question!.target
   const chains: TracedCall[][] = []
   for (const hit of hits) {
-    const isAnswered = (parent: TracedCall | null): boolean => parent?.ending === 'answered' && endOf(parent) < hit.atMs
+    const isAnswered = (parent: TracedCall | null): boolean =>
+      !isLate && parent?.ending === 'answered' && endOf(parent) < hit.atMs
     const own = chains.find(([first]) => first!.parent === hit.parent)
     // Without names, a reconnection in the background looks like a retry.
     if (own && (hasLookalikes || call === null) && isAnswered(hit.parent)) continue

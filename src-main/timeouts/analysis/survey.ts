@@ -90,19 +90,15 @@ export function surveyRounds(section: TimeoutsSection, rounds: readonly Round[])
   return { background, requests, asked, targets, surplus: chosen.surplus }
 }
 
-/** Returns a function that marks the targets whose name has turned out to be a poll's, or whose number has changed, as in a list that grows. */
+/** Returns a function that marks a target if its name has turned out to be a poll's, or its request now makes it more often. */
 function withLookalikes(plain: readonly Trace[], background: ReadonlySet<string>): (target: Target) => Target {
-  const most = new Map<string, number>()
   const byRequest = Map.groupBy(plain, ({ sending }) => sending.request)
-  for (const [request, traces] of byRequest)
-    for (const { calls } of traces.slice(1))
-      for (const [key, same] of Map.groupBy(calls, keyOf))
-        most.set(
-          `${request} ${key}`,
-          Math.max(same.filter(({ ending }) => ending === 'answered').length, most.get(`${request} ${key}`) ?? 0),
-        )
-  const hasGrown = (target: Target): boolean =>
-    target.call !== null && (most.get(`${target.request} ${keyOf(target)}`) ?? 0) > target.nth
+  const hasGrown = (target: Target): boolean => {
+    const countIn = ({ calls }: Trace): number => calls.filter((call) => keyOf(call) === keyOf(target)).length
+    // A single sending may have met the late retries of an earlier one.
+    const latest = byRequest.get(target.request)?.slice(-2) ?? []
+    return target.call !== null && latest.length > 1 && latest.every((trace) => countIn(trace) > target.nth)
+  }
   return (target) => (background.has(keyOf(target)) || hasGrown(target) ? { ...target, hasLookalikes: true } : target)
 }
 

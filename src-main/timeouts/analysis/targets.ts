@@ -65,7 +65,7 @@ function targetOf(traces: readonly Trace[], groups: readonly TracedCall[][]): Ta
     before: [...new Set(trace.calls.flatMap((one) => (one.atMs < atMs && one.link !== link ? one.link : [])))],
     atMs: atMs - trace.sending.atMs,
     usualMs: median(timed ?? lasts.map(({ tookMs }) => tookMs))!,
-    nextMs: median(lasts.map((last, at) => untilNextMs(last, traces[at]!)))!,
+    nextMs: Math.min(...lasts.map((last, at) => untilNextMs(last, traces[at]!))),
     outerMs: median(lasts.map(({ parent }) => parent?.tookMs ?? 0))!,
     isLate: lasts.some(isLate),
     isCached: false,

@@ -9,9 +9,14 @@ import type { CallOnLink } from '@shared/timeouts/timeouts'
 /** Work for which nobody waits counts as a request's own for this long after the last thing that it did. */
 export const LATE_WITHIN_MS = 2_000
 
+/** A caller connects within this time of the call or the answer that makes it do so. */
+const CAUSE_WITHIN_MS = 100
+
 export interface TracedCall extends RoundCall {
   /** the call or request that its caller had got; null = none, as for a worker */
   parent: TracedCall | null
+  /** only for an attempt to connect: by how much its time may be off */
+  blurMs?: number
 }
 
 /** What one sending has caused, for as long as the lab has watched it. */
@@ -88,7 +93,9 @@ function emptyTrace(sending: Sending, tookMs: number): OpenTrace {
 /** Returns the call that the caller of this one had got last, preferably one that still waits. */
 function parentOf({ received }: OpenTrace, { link, atMs }: RoundCall): TracedCall | null {
   const got = received.get(callerOf(link)) ?? []
-  return got.findLast((one) => endOf(one) > atMs) ?? got.at(-1) ?? null
+  const open = got.filter((one) => endOf(one) > atMs)
+  // A health check may arrive at the same moment.
+  return open.findLast(({ isBackground }) => !isBackground) ?? open.at(-1) ?? got.at(-1) ?? null
 }
 
 /** Whether the caller of a call had an open request of this trace, which was not waiting for a held call. */
@@ -151,10 +158,17 @@ function dated(trace: Trace): Trace {
   for (const call of calls.filter(({ polled }) => polled)) {
     const { afterMs, lastSeenMs } = call.polled!
     const between = (fromMs: number, toMs: number): number[] => eventsMs.filter((ms) => ms >= fromMs && ms <= toMs)
-    const [before, after] = [between(afterMs, call.atMs), between(lastSeenMs, endOf(call))]
-    const atMs = before.length > 0 ? Math.max(...before) : (afterMs + call.atMs) / 2
-    const endMs = after.length > 0 ? Math.min(...after) : (lastSeenMs + endOf(call)) / 2
-    Object.assign(call, { atMs, tookMs: call.ending === 'open' ? 0 : Math.max(0, endMs - atMs) })
+    const causeMs = Math.max(...between(afterMs - CAUSE_WITHIN_MS, call.atMs))
+    const effectMs = Math.min(...between(lastSeenMs, endOf(call)))
+    const startBlurMs = causeMs > -Infinity ? 0 : (call.atMs - afterMs) / 2
+    const endBlurMs = effectMs < Infinity || call.ending === 'open' ? 0 : (endOf(call) - lastSeenMs) / 2
+    const atMs = Math.max(causeMs, afterMs + startBlurMs)
+    const endMs = Math.min(effectMs, endOf(call) - endBlurMs)
+    Object.assign(call, {
+      atMs,
+      tookMs: call.ending === 'open' ? 0 : Math.max(0, endMs - atMs),
+      blurMs: startBlurMs + endBlurMs,
+    })
   }
   return trace
 }

@@ -55,10 +55,15 @@ export function isUnawaited(trace: Trace): boolean {
 /** Returns the time until which a caller may only be a little slower than usual. */
 const withMargin = (usualMs: number): number => usualMs + 60
 
+/** Returns the calls that the caller of the held one has made for the same request. */
+const siblingsOfHeld = ({ calls, hits: [held], sending }: Trace): TracedCall[] =>
+  calls.filter(({ parent, link }) => parent === held!.parent && (sending.question!.links?.includes(link) ?? true))
+
 /** Whether the caller has done nothing at the time at which it usually does the next thing. */
-function wasStopped({ hits: [held], calls, sending }: Trace): boolean {
-  const { usualMs, nextMs } = sending.question!.target
-  const siblings = calls.filter((call) => call.parent === held!.parent && call.atMs > held!.atMs + usualMs / 2)
+function wasStopped(trace: Trace): boolean {
+  const [held] = trace.hits
+  const { usualMs, nextMs } = trace.sending.question!.target
+  const siblings = siblingsOfHeld(trace).filter((call) => call.atMs > held!.atMs + usualMs / 2)
   return Math.min(endOf(held!.parent!), siblings[0]?.atMs ?? Infinity) > held!.atMs + withMargin(1.3 * nextMs)
 }
 
@@ -76,7 +81,7 @@ export function wentOnAfterMs(trace: Trace): number | null {
   if (endOf(held) < Infinity && endOf(held) <= answeredMs + AT_ONCE_MS) return null
   // Other work of the caller may make calls of the same name, or connect to the same service.
   const areHitsOwn = kind === 'connect' ? isRetried === true : !target.hasLookalikes
-  const own = trace.calls.filter((call) => call.parent === parent && (areHitsOwn || !trace.hits.includes(call)))
+  const own = siblingsOfHeld(trace).filter((call) => areHitsOwn || !trace.hits.includes(call))
   // Calls that a caller makes side by side go on, but only for their usual time.
   const [isStopped, isOk] = [wasStopped(trace), trace.sending.answer?.outcome === 'ok']
   const blindMs = withMargin(isStopped ? 0 : 2 * target.outerMs)

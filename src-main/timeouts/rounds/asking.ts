@@ -6,13 +6,15 @@ import type { HeldRequest } from '../../load/named/sender'
 import { isKeptBusy } from '../analysis/idle'
 import { isWhole, QUIET_MS } from '../analysis/reactions'
 import { endOf, keyOf, LATE_WITHIN_MS, type Trace } from '../analysis/traces'
-import { AT_ONCE_MS, isLonger, isSpoiled, readWait, wentOnAfterMs } from '../analysis/waits'
+import { AT_ONCE_MS, isLonger, isSpoiled, readWait, TOLERANCE, wentOnAfterMs } from '../analysis/waits'
 import type { Bench } from './bench'
 import { BLOCKED_AFTER_MS, type Launched, Launcher, needsControl, type Pending } from './launcher'
 import type { LiveRound } from './live-round'
 
 /** A question that has hit nothing is asked this often in all. */
 const MISSES_MAX = 2
+/** A short wait for a connection may be off by this much. */
+const BLUR_MS_MAX = 50
 
 export class Asking {
   /** whether connections have been left idle for long enough */
@@ -169,6 +171,9 @@ function unanswered(round: LiveRound, launched: readonly Launched[]): Pending[] 
 
 function isUnclear(trace: Trace, { question: { kind, target }, afterwards }: Pending, round: LiveRound): boolean {
   if (kind === 'silence') return target.request !== null && (!isWhole(trace) || wentOnAfterMs(trace) !== null)
+  const { blurMs = 0, tookMs } = trace.hits[0]!
+  // A busy computer looks up its sockets too slowly, the more so the more of them connect.
+  if (blurMs > Math.max(TOLERANCE * tookMs, BLUR_MS_MAX) && trace.hits[0]!.ending !== 'open') return true
   if (!afterwards?.links.some((link) => round.isUnreachable(link))) return false
   // The caller may have given up without a sign, and then have hung on another link.
   return isLonger(readWait(trace)?.ms ?? Infinity, afterwards.timeoutMs)

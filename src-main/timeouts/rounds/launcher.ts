@@ -96,12 +96,12 @@ export class Launcher {
   /** Sends each request once, so that each link has a connection that is idle from now on. */
   async useAllLinks(): Promise<void> {
     const { round } = this
+    round.idleFromMs = round.nowMs()
     for (const name of this.requests.keys()) {
       const request = this.take(name)
       const index = request && round.send(request)
       if (index !== undefined) await round.until(() => round.isAnswered(index), this.blockedAfterMs(name))
     }
-    round.idleFromMs = round.nowMs()
   }
 
   /** Stops watching the questions that have shown all they can, and returns whether all have. */

@@ -11,7 +11,7 @@ import { giveValues } from '../../cluster/new-values'
 import { platform } from '../../lab/platform'
 import { answersTo, measureCall } from '../analysis/calls'
 import { measureIdle } from '../analysis/idle'
-import { keyOf } from '../analysis/traces'
+import { keyOf, LATE_WITHIN_MS } from '../analysis/traces'
 import { AT_ONCE_MS, isLonger, TOLERANCE } from '../analysis/waits'
 import { Asking } from './asking'
 import type { Bench } from './bench'
@@ -119,6 +119,7 @@ export class Measurement {
     await ask('reset')
     if (await this.turnsOutLate(target)) {
       target = { ...target, isLate: true }
+      await bench.halt.orAfter(LATE_WITHIN_MS) // for the retries of the questions so far
       await ask('reset')
     }
     for (const kind of kinds.slice(1)) await ask(kind)
@@ -307,15 +308,24 @@ export class Measurement {
   private pending({ target, call }: Measured, kind: QuestionKind): Pending {
     const reactions = kind === 'silence' ? Object.values(call.after) : call.after.silence ? [call.after.silence] : []
     const isRetried = reactions.some(({ attempts, total }) => attempts! > 1 || total! > 1)
+    const mayExit = Object.values(call.after).some(({ exited }) => exited)
     // A store blocks others through the connection that they share, which an attempt to connect doesn't have yet.
     const isBlocking = call.blocks_others === true && (kind !== 'connect' || isByRoute(target))
     return {
-      question: { kind, target, isRetried },
+      question: { kind, target, isRetried, links: this.linksOf(target) },
       patienceMs: this.bench.section.longestMs,
       // If a caller leaves its connections open, only the time of its answer shows its timeout. No other fault may delay that.
-      isAlone: isBlocking || this.bench.usesProgram(target.request) || call.waits.answer?.seen === 'went-on',
+      isAlone: isBlocking || mayExit || this.bench.usesProgram(target.request) || call.waits.answer?.seen === 'went-on',
       pauseMs: call.after.reset?.pauses_ms[0] ?? 0,
     }
+  }
+
+  /** Returns the links that the request of a call uses, also if the call fails. */
+  private linksOf(target: Target): string[] {
+    const { survey } = this.bench
+    const usual = survey.requests.get(target.request!)?.traces.flatMap(({ calls }) => calls) ?? []
+    const instead = answersTo(survey, target, 'reset').flatMap(({ fallbacks }) => fallbacks)
+    return [...new Set([target, ...usual, ...instead].map(({ link }) => link))]
   }
 
   /** A call without a timeout is flagged already, so its other waits get no round of their own. Others get a short one. */

@@ -28,7 +28,7 @@ export interface Round {
   idle: RoundIdle[]
   /** only for `reuse`: the links that it is about */
   reused?: string[]
-  /** from when on no request was sent, so that connections were left idle; absent = they weren't */
+  /** from when on each request was sent once more, and the connections were then left idle; absent = they weren't */
   idleFromMs?: number
   /** the services of which a process has ended by itself */
   exits: { service: string; atMs: number }[]
@@ -65,6 +65,8 @@ export interface Question {
   target: Target
   /** the call is known to be repeated after some failure */
   isRetried?: boolean
+  /** the links that its request is known to use. Calls on others may be left over from earlier rounds; absent = all */
+  links?: string[]
   /** only for `proof`: the settings whose value matches the timeout, each with its value since the restart */
   settings?: { usual: TimeoutSetting; trial: TimeoutSetting }[]
   /** only for `slow`: the time of each answer, and the P99 of the distribution that it is taken from */

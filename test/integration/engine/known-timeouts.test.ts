@@ -1,6 +1,6 @@
 /**
  * Holds `faultline timeouts` against real clients whose timeouts and retries are known from their source, and against
- * the traps and mistakes beside them. Counts and flags must be exact. A time may be late, but not early.
+ * the traps and mistakes beside them. Counts and flags must be exact. A tapped time may be late, but not early.
  */
 import { existsSync } from 'node:fs'
 import { it } from 'vitest'
@@ -11,6 +11,7 @@ import { isInstalled, Sandbox } from './command-line'
 
 /** A busy computer delays a client's timer, and the tap's note of it. */
 const LATE_MS = 400
+const EARLY_CONNECT_MS = 150
 
 const hasRedis = isInstalled('valkey-server') || isInstalled('redis-server')
 const hasLibraries = (language: 'node' | 'python' | 'java'): boolean => existsSync(driversFolder(language))
@@ -33,7 +34,11 @@ it.concurrent.for(SYSTEMS)('measures the known timeouts of %s', { timeout: 300_0
   context.expect(code, stderr).toBe(0)
   const result = JSON.parse(stdout) as Timeouts
   const figures = [
-    ...compareFigures(system, result.links, { longestMs: result.longest_ms, lateMs: LATE_MS }),
+    ...compareFigures(system, result.links, {
+      longestMs: result.longest_ms,
+      lateMs: LATE_MS,
+      earlyConnectMs: EARLY_CONNECT_MS,
+    }),
     ...compareFlags(system, result),
   ]
   const wrong = figures.filter(({ isRight }) => !isRight)

@@ -15,10 +15,10 @@ services:
       unkeyed: http://${unkeyed}
       keyed: http://${keyed}
       looping: http://${looping}
-  layered: { run: node mistakes.mjs layered clean, env: { store: "http://${store}" } }
-  outlasting: { run: node mistakes.mjs outlasting clean, env: { store: "http://${store}" } }
-  canceling: { run: node mistakes.mjs canceling clean, env: { store: "http://${store}" } }
-  tight: { run: node mistakes.mjs tight clean, env: { store: "http://${store}" } }
+  layered: { run: node mistakes.mjs layered clean, env: { store: 'http://${store}' } }
+  outlasting: { run: node mistakes.mjs outlasting clean, env: { store: 'http://${store}' } }
+  canceling: { run: node mistakes.mjs canceling clean, env: { store: 'http://${store}' } }
+  tight: { run: node mistakes.mjs tight clean, env: { store: 'http://${store}' } }
   primary: *callee
   backup: *callee
   unkeyed: *callee

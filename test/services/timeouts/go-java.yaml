@@ -9,7 +9,7 @@ services:
   go:
     run: go run clients.go
     env:
-      CGO_ENABLED: "0"
+      CGO_ENABLED: '0'
       go_default: http://${go_default}
       go_timeout: http://${go_timeout}
       go_header: http://${go_header}

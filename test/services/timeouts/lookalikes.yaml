@@ -12,8 +12,8 @@ services:
       right: http://${right}
       discarding: http://${discarding}
       replicated: http://${replicated}
-  fragile: { run: node lookalikes.mjs fragile, env: { middle: "http://${middle}" } }
-  middle: { run: node lookalikes.mjs middle, env: { store: "http://${store}" } }
+  fragile: { run: node lookalikes.mjs fragile, env: { middle: 'http://${middle}' } }
+  middle: { run: node lookalikes.mjs middle, env: { store: 'http://${store}' } }
   discarding: { run: node closing.mjs 2500, speaks: http }
   replicated: { run: node closing.mjs 2500, speaks: http, replicas: 2 }
   brief: *callee

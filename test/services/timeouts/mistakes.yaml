@@ -15,10 +15,10 @@ services:
       unkeyed: http://${unkeyed}
       keyed: http://${keyed}
       looping: http://${looping}
-  layered: { run: node mistakes.mjs layered, env: { store: "http://${store}" } }
-  outlasting: { run: node mistakes.mjs outlasting, env: { store: "http://${store}" } }
-  canceling: { run: node mistakes.mjs canceling, env: { store: "http://${store}" } }
-  tight: { run: node mistakes.mjs tight, env: { store: "http://${store}" } }
+  layered: { run: node mistakes.mjs layered, env: { store: 'http://${store}' } }
+  outlasting: { run: node mistakes.mjs outlasting, env: { store: 'http://${store}' } }
+  canceling: { run: node mistakes.mjs canceling, env: { store: 'http://${store}' } }
+  tight: { run: node mistakes.mjs tight, env: { store: 'http://${store}' } }
   primary: *callee
   backup: *callee
   unkeyed: *callee

@@ -12,10 +12,10 @@ services:
       got_set: http://${got_set}
       undici_default: http://${undici_default}
       undici_set: http://${undici_set}
-  pg_default: { run: node clients.mjs, env: { pg_default: "${db.url}" } }
-  pg_set: { run: node clients.mjs, env: { pg_set: "${db.url}" } }
-  ioredis_default: { run: node clients.mjs, env: { ioredis_default: "${cache.url}" } }
-  ioredis_set: { run: node clients.mjs, env: { ioredis_set: "${cache.url}" } }
+  pg_default: { run: node clients.mjs, env: { pg_default: '${db.url}' } }
+  pg_set: { run: node clients.mjs, env: { pg_set: '${db.url}' } }
+  ioredis_default: { run: node clients.mjs, env: { ioredis_default: '${cache.url}' } }
+  ioredis_set: { run: node clients.mjs, env: { ioredis_set: '${cache.url}' } }
   axios_default: *callee
   axios_set: *callee
   got_default: *callee

@@ -13,8 +13,8 @@ services:
       httpx_set: http://${httpx_set}
       boto_default: http://${boto_default}
       boto_set: http://${boto_set}
-  redis_default: { run: *python, env: { redis_default: "${cache.url}" } }
-  redis_set: { run: *python, env: { redis_set: "${cache.url}" } }
+  redis_default: { run: *python, env: { redis_default: '${cache.url}' } }
+  redis_set: { run: *python, env: { redis_set: '${cache.url}' } }
   requests_default: *callee
   requests_retry: *callee
   httpx_default: *callee

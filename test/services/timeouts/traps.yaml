@@ -6,8 +6,8 @@ services:
   web:
     run: node traps.mjs web
     env:
-      BATCH_TIMEOUT_MS: "1250"   # a decoy, which nothing reads
-      PATIENCE: "1250"           # the timeout of web->variable
+      BATCH_TIMEOUT_MS: '1250' # a decoy, which nothing reads
+      PATIENCE: '1250' # the timeout of web->variable
       cache: ${cache.url}
       queue: ${queue.url}
       lines: ${lines}
@@ -21,11 +21,11 @@ services:
       thrice: http://${thrice}
       routes: http://${routes}
       variable: http://${variable}
-  single: { run: node traps.mjs single, env: { store: "http://${store}" } }
+  single: { run: node traps.mjs single, env: { store: 'http://${store}' } }
   worker:
     run: node traps.mjs worker
     port: none
-    env: { queue: "${queue.url}", store: "http://${store}" }
+    env: { queue: '${queue.url}', store: 'http://${store}' }
     ready: { logs: started }
   cache: { use: valkey }
   queue: { use: valkey }

@@ -62,6 +62,8 @@ export interface Tolerance {
   longestMs: number
   /** how much later than the truth a time may be; 5 % are always allowed, in both directions */
   lateMs: number
+  /** how much earlier a wait for a connection may be. It is not tapped, but looked up from time to time */
+  earlyConnectMs?: number
 }
 
 type Verdict = Omit<Figure, 'of' | 'name'>
@@ -137,13 +139,21 @@ function compareWaits(truth: TrueCall, call: CallTimeouts | undefined, tolerance
   const isImplied = !call?.waits.trickle && outlasts(waitOf(truth, 'stall'), tolerance.longestMs)
   const kinds = WAIT_KINDS.filter((kind) => waitOf(truth, kind) !== undefined && !(kind === 'trickle' && isImplied))
   return Object.fromEntries(
-    kinds.map((kind) => [kind, compareWait(waitOf(truth, kind)!, call?.waits[kind], tolerance)]),
+    kinds.map((kind) => [
+      kind,
+      compareWait(
+        waitOf(truth, kind)!,
+        call?.waits[kind],
+        tolerance,
+        kind === 'connect' ? tolerance.earlyConnectMs : 0,
+      ),
+    ]),
   )
 }
 
-function compareWait(truth: TrueWait, wait: Wait | undefined, tolerance: Tolerance): Verdict {
+function compareWait(truth: TrueWait, wait: Wait | undefined, tolerance: Tolerance, earlyMs = 0): Verdict {
   if (!wait) return missing(show(truth))
-  if (wait.ms !== null && typeof truth !== 'string') return compareTime(truth, wait.ms, tolerance)
+  if (wait.ms !== null && typeof truth !== 'string') return compareTime(truth, wait.ms, tolerance, earlyMs)
   if (wait.ms !== null) return { truth, measured: show(wait.ms), isRight: false } as Verdict
   if (wait.seen === 'canceled') return same(show(truth), 'canceled')
   const measured = `none within ${show(wait.watched_ms)}`
@@ -227,10 +237,11 @@ function compareFacts(truth: TrueCall, call: CallTimeouts | undefined): Record<s
   )
 }
 
-function compareTime(truth: Ms, ms: number, { lateMs }: Tolerance): Verdict {
+function compareTime(truth: Ms, ms: number, { lateMs }: Tolerance, earlyMs = 0): Verdict {
   const [least, most] = typeof truth === 'number' ? [truth, truth] : truth
   const nearest = Math.min(Math.max(ms, least), most)
-  const isRight = ms >= least - Math.max(least * SHARE, EARLY_MS) && ms <= most + Math.max(most * SHARE, lateMs)
+  const isRight =
+    ms >= least - Math.max(least * SHARE, EARLY_MS, earlyMs) && ms <= most + Math.max(most * SHARE, lateMs)
   return { truth: show(truth), measured: show(ms), ...(nearest > 0 && { error: ms / nearest - 1 }), isRight }
 }
 

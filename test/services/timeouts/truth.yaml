@@ -29,7 +29,8 @@ node:
   # ioredis: `connectTimeout` and `retryStrategy` in redis/RedisOptions.js. It resends the command on each new connection.
   # `maxRetriesPerRequest` doesn't end that, because a connection that gets ready resets the count (event_handler.js).
   ioredis_default->cache:
-    waits: { connect: 10000, answer: none, stall: none, trickle: none }
+    # It has no timeout and one connection for all requests, so a stall is not worth a round of its own.
+    waits: { connect: 10000, answer: none }
     retries: { reset: { endless: [50, 250] } }
     flags: [no-cap]
   ioredis_set->cache: { waits: { connect: 500, answer: 700, stall: 700, trickle: 700 } }
@@ -60,7 +61,8 @@ python:
   redis_default->cache:
     waits: { connect: 5000, answer: 5000, stall: 5000, trickle: none }
     retries:
-      reset: &redis [[0, 20], [0, 40], [0, 80], [0, 160], [0, 320], [0, 640], [0, 1000], [0, 1000], [0, 1000], [0, 1000]]
+      reset:
+        &redis [[0, 20], [0, 40], [0, 80], [0, 160], [0, 320], [0, 640], [0, 1000], [0, 1000], [0, 1000], [0, 1000]]
       error: *redis
       silence: *redis
     may_flag: [no-cap] # its eleven attempts can take 5.3 s

@@ -10,7 +10,7 @@ import { filesIn } from '../../shown-commands'
 /** What no test can afford, with the reason. */
 const UNTESTED: [RegExp, string][] = [
   [
-    /^(?:calls|checkup|compare|postmortem|team|judge) --paper$/,
+    /^(?:calls|timeouts|checkup|compare|postmortem|team|judge) --paper$/,
     'each PDF starts Electron; `report --paper` tries the code that all share',
   ],
   [/^gate --(?:worse-by|least-difference)$/, 'they need a baseline and many valid runs; unit tests cover the rules'],

@@ -1,0 +1,46 @@
+/** `faultline timeouts` on the example shop: its output, its files, and what it says when it can't finish. */
+import { readdirSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { afterAll, expect, it } from 'vitest'
+import type { Timeouts } from '@shared/timeouts/timeouts'
+import { Sandbox } from './command-line'
+
+const sandbox = new Sandbox()
+afterAll(() => sandbox.close())
+
+it('measures a timeout, proves its setting, and writes the result in each format', { timeout: 180_000 }, async () => {
+  const dir = join(sandbox.data, 'timeouts')
+  const { code, stdout, stderr } = await sandbox.run(
+    ...['timeouts', 'shop', '--only', 'order', '--longest', '2s', '--out', dir, '--format', 'md,csv,junit'],
+    ...['--set', 'timeouts.links=[orders->payments]', '--set', 'payTimeout=900ms', '--json', '--verbose', '--wait'],
+  )
+  expect(code, stderr).toBe(0)
+  const { links, not_measured } = JSON.parse(stdout) as Timeouts
+  expect(links).toMatchObject([{ link: 'orders->payments', attempts: { reset: 1, error: 1, silence: 1 } }])
+  expect(links[0]!.timeout_ms).toBeGreaterThanOrEqual(855)
+  expect(links[0]!.calls[0]!.setting).toMatchObject({ name: 'payTimeout', value: '900ms', proof: {} })
+  expect(not_measured).toEqual([])
+  const files = readdirSync(dir).filter((name) => /\.(?:html|md|csv|xml)$/.test(name))
+  expect(files).toHaveLength(4)
+  for (const name of files) expect(readFileSync(join(dir, name), 'utf8'), name).toContain('payments')
+  expect(sandbox.labFolders()).toEqual([])
+})
+
+it('exits with 98 and says so if its budget ends first', { timeout: 120_000 }, async () => {
+  const { code, stdout } = await sandbox.run('timeouts', 'shop', '--set', 'timeouts.budget=1s', '--json')
+  const { not_measured, flags } = JSON.parse(stdout) as Timeouts
+  expect(not_measured.map(({ sentence }) => sentence)).toContain(
+    'The measurement ended early, so some waits and settings are missing.',
+  )
+  expect([code, flags]).toEqual([98, []])
+})
+
+it.each([
+  [['shop', '--longest', 'soon'], /longest/],
+  [['shop', '--only', 'ordr'], /there is no request ordr/],
+  [['shop', '--set', 'timeouts.links=[orders->paymnts]'], /there is no link orders->paymnts/],
+  [['etcd'], /timeouts needs a description with `services` and `requests`/],
+])('refuses %j before it starts anything', async (words, problem) => {
+  const { code, stderr } = await sandbox.call('timeouts', ...words)
+  expect([code, stderr]).toEqual([2, expect.stringMatching(problem)])
+})

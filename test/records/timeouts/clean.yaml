@@ -1,0 +1,1 @@
+command: timeouts test/services/timeouts/clean.yaml --longest 4s

@@ -1,0 +1,1 @@
+command: timeouts test/services/timeouts/lookalikes.yaml --longest 4s

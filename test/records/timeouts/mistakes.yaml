@@ -1,0 +1,1 @@
+command: timeouts test/services/timeouts/mistakes.yaml --longest 4s
