@@ -36,7 +36,7 @@ it('exits with 98 and says so if its budget ends first', { timeout: 120_000 }, a
 })
 
 it.each([
-  [['shop', '--longest', 'soon'], /longest/],
+  [['shop', '--longest', 'soon'], /"soon" is not a duration/],
   [['shop', '--only', 'ordr'], /there is no request ordr/],
   [['shop', '--set', 'timeouts.links=[orders->paymnts]'], /there is no link orders->paymnts/],
   [['etcd'], /timeouts needs a description with `services` and `requests`/],
