@@ -21,6 +21,7 @@ export const timeoutReport = {
   noneWithin: (ms: number) => `none within ${duration(ms)}`,
   atLeast: (attempts: number) => `≥ ${attempts}`,
   times: (timeout: string, attempts: string) => `${timeout} × ${attempts}`,
+  triesOnErrors: (timeout: string, attempts: string) => `${timeout}, ${attempts} tries on errors`,
   user: {
     usual: (status: string, ms: number) => `the usual ${status || 'answer'} after ${duration(ms)}`,
     other: (status: string, ms: number) => `a different ${status || 'answer'} after ${duration(ms)}`,
@@ -30,7 +31,7 @@ export const timeoutReport = {
 
   map: {
     caption:
-      'Each link has its timeout for an answer × its attempts, the highest of any call and any failure. Numbers refer to the flags.',
+      'Each link shows the longest time that its caller waits for an answer. “× 3” means three attempts if no answer comes. The numbered marks are the flags.',
     columns: { link: 'Link', timeout: 'Timeout', attempts: 'Attempts', flags: 'Flags' },
   },
 
@@ -61,6 +62,7 @@ export const timeoutReport = {
     fallback: (service: string) => `fallback for ${service}`,
     fallbackOnError: (service: string) => `after an error of ${service}`,
     notAwaited: 'not awaited',
+    uncounted: 'attempts not counted',
     waitsForWork: 'waits for work',
     canceled: 'canceled by its caller',
     flags: (numbers: readonly number[]) => `${numbers.length === 1 ? 'flag' : 'flags'} ${numbers.join(', ')}`,

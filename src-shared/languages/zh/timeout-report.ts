@@ -20,6 +20,7 @@ export const timeoutReport: typeof en.timeoutReport = {
   noneWithin: (ms) => `${duration(ms)} 内未超时`,
   atLeast: (attempts) => `≥ ${attempts}`,
   times: (timeout, attempts) => `${timeout} × ${attempts}`,
+  triesOnErrors: (timeout, attempts) => `${timeout}，出错时尝试 ${attempts} 次`,
   user: {
     usual: (status, ms) => `${duration(ms)} 后得到正常的${status ? ` ${status}` : '响应'}`,
     other: (status, ms) => `${duration(ms)} 后得到不同的${status ? ` ${status}` : '响应'}`,
@@ -28,7 +29,7 @@ export const timeoutReport: typeof en.timeoutReport = {
   },
 
   map: {
-    caption: '每条链路上标出等待响应的超时 × 尝试次数，取各个调用、各种失败中的最大值。数字是标记的编号。',
+    caption: '每条链路上标出调用方等待响应的最长时间。“× 3”表示无响应时共尝试 3 次。带编号的是标记。',
     columns: { link: '链路', timeout: '超时', attempts: '尝试次数', flags: '标记' },
   },
 
@@ -58,6 +59,7 @@ export const timeoutReport: typeof en.timeoutReport = {
     fallback: (service) => `替代 ${service}`,
     fallbackOnError: (service) => `在 ${service} 出错后`,
     notAwaited: '外层不等待',
+    uncounted: '尝试次数未统计',
     waitsForWork: '等待任务',
     canceled: '被外层取消',
     flags: (numbers) => `标记 ${numbers.join('、')}`,

@@ -153,6 +153,7 @@ function rowOf(
     replaced && say[isOnlyAfterError ? 'fallbackOnError' : 'fallback'](calleeOf(replaced.call.link)),
     outlasted && say.outlasts(callerOf(outlasted.call.link)),
     isCanceled && say.canceled,
+    typeof answer?.ms === 'number' && silence?.attempts === null && say.uncounted,
     figures?.kind === 'delivery' ? say.waitsForWork : !call.is_awaited && say.notAwaited,
   ].filter((remark) => typeof remark === 'string')
   return {

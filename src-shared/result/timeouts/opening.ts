@@ -9,7 +9,7 @@ import type { TimeoutFlagKind } from '../../vocabulary/timeouts'
 import { waterfallsOf } from '../charts/waterfall'
 import { type Cell, type Inline, list, type Section, section, strong, table, type Table } from '../document'
 import type { MarkedMap } from '../maps/marked-map'
-import { attemptsText, flagNumbers, linkWaitText, mostAttempts, timesText } from './phrases'
+import { attemptsText, flagNumbers, linkText, linkWaitText, mostAttempts } from './phrases'
 
 const say = texts.timeoutReport
 const TITLED = { isBelow: true, isTitled: true } as const
@@ -22,7 +22,7 @@ export function timeoutMap({ report: { timeouts } }: ReportModel): Section | nul
   const labels = [
     ...timeouts.links.map((one) => ({
       link: one.link,
-      text: translated(timesText(linkWaitText(one), mostAttempts(one))),
+      text: translated(linkText(one)),
     })),
     ...unmeasuredLinks(timeouts).map((link) => ({ link, text: say.notMeasured, isFaint: true })),
   ]

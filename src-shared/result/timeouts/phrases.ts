@@ -18,23 +18,49 @@ export function linkWaitText({ timeout_ms: ms, calls }: LinkTimeouts): Message {
   return waitText({ ms, watched_ms: ms ?? Math.min(...watchedMs) })
 }
 
-type Counted = Pick<ComparableReaction, 'attempts' | 'cut_short'>
+type Counted = Pick<ComparableReaction, 'attempts' | 'cut_short' | 'opens_breaker'>
+
+/** Whether the caller might have made more attempts. A circuit breaker that opens can end them early. */
+export const isLowerBound = ({ cut_short, opens_breaker }: Counted): boolean =>
+  cut_short !== undefined || opens_breaker === true
 
 /** Returns "3", or "≥ 3" if there may be more; null = they were not counted. */
 export function attemptsText(reaction: Counted | undefined): Text | null {
   if (!reaction || reaction.attempts === null) return null
-  return reaction.cut_short ? say.atLeast(reaction.attempts) : String(reaction.attempts)
+  return isLowerBound(reaction) ? say.atLeast(reaction.attempts) : String(reaction.attempts)
 }
 
-/** Returns the reaction with the most attempts on a link. Of equal ones, it prefers one that the caller ended. */
+/** Returns the highest count. It is a lower bound if any retries were cut short, or if no count is exact. */
+function mostOf(reactions: readonly (Counted | undefined)[]): Counted | undefined {
+  const counted = reactions.filter((one): one is Counted => typeof one?.attempts === 'number')
+  if (counted.length === 0) return undefined
+  const open = counted.find((one) => isLowerBound(one) && (one.attempts! > 1 || counted.every(isLowerBound)))
+  return { ...open, attempts: Math.max(...counted.map(({ attempts }) => attempts!)) }
+}
+
 export const mostAttempts = ({ calls }: LinkTimeouts): Counted | undefined =>
-  calls
-    .flatMap(({ after }) => Object.values(after))
-    .toSorted((a, b) => (b.attempts ?? 0) - (a.attempts ?? 0) || Number('cut_short' in a) - Number('cut_short' in b))[0]
+  mostOf(calls.flatMap(({ after }) => Object.values(after)))
 
 /** Returns "1.50 s × 3". A single attempt is not mentioned. */
 export const timesText = (wait: Message, reaction: Counted | undefined): Message =>
   (reaction?.attempts ?? 1) > 1 ? say.times(wait, attemptsText(reaction)!) : wait
+
+/** A wait that reaches this share of the longest one is the same timeout. */
+const SAME_FROM = 0.9
+
+/**
+ * Returns "1.50 s × 3", or "15 s, 3 tries on errors". Only attempts that each wait for that timeout multiply it, so
+ * those after other failures are named apart.
+ */
+export function linkText(link: LinkTimeouts): Message {
+  const slowest = link.calls.filter(
+    ({ waits: { answer } }) => answer && (answer.ms ?? Infinity) >= SAME_FROM * (link.timeout_ms ?? Infinity),
+  )
+  const silence = mostOf(slowest.map(({ after }) => after.silence))
+  const errors = mostOf(link.calls.flatMap(({ after }) => [after.reset, after.error, after.throttled]))
+  const waits = timesText(linkWaitText(link), silence)
+  return (errors?.attempts ?? 1) > (silence?.attempts ?? 1) ? say.triesOnErrors(waits, attemptsText(errors)!) : waits
+}
 
 export const userText = ({ got, status, after_ms: ms }: UserOutcome): Message =>
   got === 'none' ? say.user.none(ms) : say.user[got](String(status ?? ''), ms)

@@ -8,16 +8,7 @@ import type { CallOnLink, CallTimeouts, LinkTimeouts, Reaction, Timeouts, Wait }
 import { FAILURE_KINDS, type FailureKind, WAIT_KINDS, type WaitKind } from '../../vocabulary/timeouts'
 import { type Cell, type Column, note, present, type Section, section, table } from '../document'
 import { duration } from '../words/numbers'
-import {
-  attemptsText,
-  flagNumbers,
-  idleText,
-  linkWaitText,
-  mostAttempts,
-  timesText,
-  userText,
-  waitText,
-} from './phrases'
+import { attemptsText, flagNumbers, idleText, isLowerBound, linkText, userText, waitText } from './phrases'
 
 const say = texts.timeoutReport
 const words = say.link
@@ -55,7 +46,7 @@ const waitCell = (wait: Wait | undefined): Cell => (wait ? (wait.ms ?? translate
 
 function attemptsCell(reaction: Reaction | undefined): Cell {
   if (!reaction || reaction.attempts === null) return null
-  return reaction.cut_short ? translated(attemptsText(reaction)!) : reaction.attempts
+  return isLowerBound(reaction) ? translated(attemptsText(reaction)!) : reaction.attempts
 }
 
 export const timedLinks = ({ report: { timeouts } }: ReportModel): Section[] =>
@@ -71,7 +62,7 @@ function linkSection(link: LinkTimeouts, timeouts: Timeouts): Section {
   ]
   const flags = flagNumbers(timeouts, link.link)
   const summary = grammar.separate([
-    translated(timesText(linkWaitText(link), mostAttempts(link))),
+    translated(linkText(link)),
     ...(flags.length > 0 ? [say.waterfall.flags(flags)] : []),
   ])
   const blocks = [
@@ -131,7 +122,7 @@ function reactionRow(kind: FailureKind, reaction: Reaction | undefined, { protoc
   const { attempts, cut_short, pauses_ms: pausesMs, total, repeated_on, fallbacks, exited, user } = reaction
   const isHonored = pausesMs.every((ms) => ms >= 0.95 * RETRY_AFTER_MS)
   const sentences = [
-    attempts === null ? words.uncounted : words.attempts(attempts, cut_short !== undefined, pausesText(pausesMs)),
+    attempts === null ? words.uncounted : words.attempts(attempts, isLowerBound(reaction), pausesText(pausesMs)),
     kind === 'throttled' && pausesMs.length > 0 && words.retryAfter(isHonored, RETRY_AFTER_MS),
     total !== null && repeated_on.length > 0 && words.total(total, repeated_on),
     reaction.may_act_twice && words.mayActTwice,

@@ -5,6 +5,7 @@ import { waterfallLines } from '@shared/result/charts/waterfall-drawing'
 import { describeRun } from '@shared/result/describe'
 import { blocksOf } from '@shared/result/document'
 import { figuresOf, outcomeOf } from '@shared/result/runs'
+import { linkText } from '@shared/result/timeouts/phrases'
 import type { Timeouts } from '@shared/timeouts/timeouts'
 import { terminalSummary } from '../../../src-main/cli/summary'
 import { renderCsv } from '../../../src-main/report/csv'
@@ -62,7 +63,36 @@ describe('the headline', () => {
   })
 })
 
+describe('the label of a link', () => {
+  const cut = { cut_short: 'still-trying' } as const
+
+  it.each([
+    ['15 s × 3', { silence: tries(3), reset: tries(3) }],
+    ['15 s × ≥ 2', { silence: tries(2, 0, cut), reset: tries(2) }],
+    ['15 s × ≥ 2', { silence: tries(2, 0, { opens_breaker: true }) }],
+    ['15 s, 3 tries on errors', { silence: tries(1), error: tries(3) }],
+    ['15 s, ≥ 3 tries on errors', { silence: tries(1), error: tries(3), reset: tries(2, 0, cut) }],
+  ])('is %s (%#)', (text, reactions) => {
+    expect(String(linkText(link('web->api', after(15_000), { after: reactions })))).toBe(text)
+  })
+
+  it('does not multiply the timeout of one route by the attempts of another', () => {
+    const [slow, quick] = [link('a->b', after(15_000)), link('a->b', after(500), { after: { silence: tries(3) } })]
+    expect(String(linkText({ ...slow, calls: [...slow.calls, ...quick.calls] }))).toBe('15 s')
+  })
+
+  it('has a lower bound in the table if any retries were cut short', () => {
+    const links = [link('web->api', after(800), { after: { reset: tries(2), silence: tries(2, 0, cut) } })]
+    expect(markdownOf(measured(links))).toContain('| web->api | 800 ms | ≥ 2 |')
+  })
+})
+
 describe('a waterfall', () => {
+  it('says if the attempts were not counted', () => {
+    const links = [link('web->api', after(400), { after: { silence: tries(1, 0, { attempts: null }) } })]
+    expect(waterfallsOf(measured(links))[0]!.rows[0]!.remarks).toEqual(['attempts not counted'])
+  })
+
   it('shows attempts, pauses, what outlasts an outer wait, and a fallback without a timeout after its call', () => {
     expect(waterfallLines(waterfallsOf(layered), 90)).toMatchInlineSnapshot(`
       [
