@@ -22,14 +22,26 @@ const call = z.object({
 const link = z.object({
   link: z.string(),
   idle: z
-    .object({ closed_by: z.enum(['caller', 'server', 'neither', 'not-kept', 'never-idle']), after_ms: ms.nullable() })
+    .object({
+      closed_by: z.enum(['caller', 'server', 'neither', 'not-kept', 'never-idle']),
+      after_ms: ms.nullable(),
+      is_discarded: z.literal(true).optional(),
+    })
     .optional(),
   calls: z.array(call),
 })
 
 export const comparableTimeouts = z.object({
   links: z.array(link),
-  flags: z.array(z.object({ kind: z.string(), link: z.string(), outer: z.string().optional(), sentence: textSchema })),
+  flags: z.array(
+    z.object({
+      kind: z.string(),
+      link: z.string(),
+      call: z.string().optional(),
+      outer: z.string().optional(),
+      sentence: textSchema,
+    }),
+  ),
   not_measured: z.array(z.object({ link: z.string().optional() })),
 })
 

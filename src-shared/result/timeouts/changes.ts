@@ -13,8 +13,14 @@ import type {
   ComparableWait,
 } from '../../timeouts/comparable'
 import type { LinkTimeouts, Timeouts } from '../../timeouts/timeouts'
-import { FAILURE_KINDS, TIMEOUT_FLAG_KINDS, type WaitKind } from '../../vocabulary/timeouts'
-import { attemptsText, idleText, waitText } from './phrases'
+import {
+  FAILURE_KINDS,
+  type FailureKind,
+  TIMEOUT_FLAG_KINDS,
+  type TimeoutFlagKind,
+  type WaitKind,
+} from '../../vocabulary/timeouts'
+import { attemptsText, idleText, isLowerBound, waitText } from './phrases'
 
 const say = message.timeoutReport
 const { states } = say.changes
@@ -50,7 +56,7 @@ export function findChanges(before: ComparableTimeouts, after: Timeouts): Timeou
       old && now
         ? figureChanges(old, now, isUnmeasured(before, link), isUnmeasured(after, link))
         : [{ kind: 'link', what: say.changes.link, before: stateOf(before, link), after: stateOf(after, link) }]
-    const flags = now ? flagChanges(link, [before, after], figures) : []
+    const flags = now ? flagChanges(now, [before, after], figures) : []
     return [...figures, ...flags].map((one) => ({ link, ...one }))
   })
 }
@@ -71,11 +77,17 @@ function figureChanges(old: ComparableLink, now: LinkTimeouts, ...hasGaps: Pair<
   ]
   const ofLink = (kind: WaitKind): Found[] => waitChange(kind, withWait(kind))
   if (!traitsOf(now.protocol).callsApplication) {
-    // One statement stands for all, and it may be another one each time.
-    const pairs = now.calls.map((call) => [old.calls.find(({ kind }) => kind === call.kind), call] as const)
+    const pairs = now.calls.map((call) => [counterpartOf(call, old, false), call] as const)
+    const lost = hasGaps[1] ? old.calls.filter((call) => !counterpartOf(call, now, false)) : []
+    const ofCalls = (kind: WaitKind): Found[] => {
+      const timed = pairs.filter((pair) => pair.every((call) => call?.waits[kind]))
+      return timed.length > 0 ? timed.flatMap((pair) => naming(pair[1].call, waitChange(kind, pair))) : ofLink(kind)
+    }
     return [
-      ...(['answer', 'stall', 'trickle', 'connect'] as const).flatMap(ofLink),
+      ...(['answer', 'stall', 'trickle'] as const).flatMap(ofCalls),
+      ...ofLink('connect'),
       ...pairs.flatMap((pair) => naming(pair[1].call, attemptChanges(pair))),
+      ...lost.flatMap((call) => naming(call.call, attemptChanges([call, undefined]))),
       ...idleChange(old, now),
     ]
   }
@@ -94,6 +106,10 @@ function figureChanges(old: ComparableLink, now: LinkTimeouts, ...hasGaps: Pair<
   const followsAnswer = withWait('connect').every((call) => call && endsWithAnswer('connect', call))
   return [...ofRoutes, ...(followsAnswer ? [] : ofLink('connect')), ...idleChange(old, now)]
 }
+
+/** Returns the same call in another measurement. Of a store, one statement stands for its kind, and may be another each time. */
+const counterpartOf = (call: ComparableCall, { calls }: ComparableLink, isByRoute: boolean) =>
+  calls.find((one) => one.call === call.call) ?? (isByRoute ? undefined : calls.find(({ kind }) => kind === call.kind))
 
 const naming = (call: string | null, found: Found[]): Found[] =>
   found.map((one) => ({ ...(call !== null && { call }), ...one }))
@@ -138,22 +154,35 @@ function slackMs(kind: WaitKind, calls: Pair<ComparableCall>): number {
 }
 
 function attemptChanges(calls: Pair<ComparableCall | undefined>): Found[] {
-  const isExact = (one: ComparableReaction): boolean => one.cut_short === undefined && !one.opens_breaker
   const hasFewer = (one: ComparableReaction, other: ComparableReaction): boolean =>
-    one.attempts !== null && other.attempts !== null && isExact(one) && one.attempts < other.attempts
+    one.attempts !== null && other.attempts !== null && !isLowerBound(one) && one.attempts < other.attempts
   return FAILURE_KINDS.flatMap((kind): Found[] => {
     const [old, now] = calls.map((call) => call?.after[kind])
-    if (!old || !now || !(hasFewer(old, now) || hasFewer(now, old))) return []
+    const [before, after] = [attemptsText(old), attemptsText(now)]
+    if (before === null || (after !== null && !hasFewer(old!, now!) && !hasFewer(now!, old!))) return []
     const what = say.changes.attempts(say.failures[kind])
-    return [{ kind: 'attempts', of: kind, what, before: attemptsText(old)!, after: attemptsText(now)! }]
+    return [{ kind: 'attempts', of: kind, what, before, after: after ?? say.notMeasured }]
   })
 }
 
-/** Only who closes counts. Pools check their idle connections too rarely for the time to be compared. */
+type Idle = NonNullable<ComparableLink['idle']>
+
+/** Servers check their idle connections about this often. */
+const SWEEP_MS = 1_000
+
+/** A pool may check its connections only once in each idle timeout, so the caller's time can double by chance. */
+function closesAlike(old: Idle, now: Idle): boolean {
+  if (old.closed_by !== 'server' && old.closed_by !== 'caller') return true
+  const timesMs = [old.after_ms ?? 0, now.after_ms ?? 0]
+  const factor = old.closed_by === 'caller' ? 2 : 1 + TOLERANCE
+  const isAsLong = Math.max(...timesMs) <= factor * Math.min(...timesMs) + SWEEP_MS + BUSY_MS
+  return isAsLong && old.is_discarded === now.is_discarded
+}
+
 function idleChange({ idle: old }: ComparableLink, { idle: now }: ComparableLink): Found[] {
-  if (!old || !now || old.closed_by === now.closed_by) return []
+  if (!old || !now || (old.closed_by === now.closed_by && closesAlike(old, now))) return []
   const sides = [old.closed_by, now.closed_by]
-  const endOf = ({ closed_by, after_ms }: typeof old): End => ({
+  const endOf = ({ closed_by, after_ms }: Idle): End => ({
     ms: closed_by === 'neither' ? null : (after_ms ?? 0),
     watched_ms: after_ms ?? 0,
   })
@@ -170,17 +199,65 @@ const SHOWN_BY: Readonly<Record<string, TimeoutChange['kind']>> = {
   'idle-race': 'idle',
 }
 
-function flagChanges(link: string, both: Pair<ComparableTimeouts>, figures: readonly Found[]): Found[] {
+/** The waits and failures whose figures a flag rests on. */
+const RESTS_ON: Readonly<Record<TimeoutFlagKind, readonly (WaitKind | FailureKind)[]>> = {
+  'no-timeout': ['answer'],
+  'repeated-write': ['silence', 'reset'],
+  'inner-timeout': ['answer'],
+  'retry-cannot-fit': ['answer', 'silence'],
+  'layered-retries': FAILURE_KINDS,
+  'partial-timeout': ['answer', 'stall', 'connect'],
+  'no-cap': FAILURE_KINDS,
+  'no-pause': ['error', 'reset', 'throttled'],
+  'idle-race': [],
+}
+
+/** Whether the other measurement lacks a figure that a flag rests on. A link or call that is gone lacks none. */
+function lacksFigures(
+  flag: ComparableTimeouts['flags'][number],
+  [flagged, other]: Pair<ComparableTimeouts>,
+  isByRoute: boolean,
+): boolean {
+  const has = ({ waits, after }: ComparableCall, figure: string): boolean =>
+    waits[figure] !== undefined || typeof after[figure]?.attempts === 'number'
+  const lacksOn = (name: string, route?: string): boolean => {
+    const [seen, link] = [linkIn(flagged, name), linkIn(other, name)]
+    if (!seen || !link) return !link && isUnmeasured(other, name)
+    if (flag.kind === 'idle-race') return !link.idle
+    return seen.calls.some((call) => {
+      if (route !== undefined && call.call !== route) return false
+      const same = counterpartOf(call, link, isByRoute || name !== flag.link)
+      if (!same) return isUnmeasured(other, name)
+      // The wait for a connection is measured with any one call of the link.
+      return RESTS_ON[flag.kind as TimeoutFlagKind].some(
+        (figure) => has(call, figure) && !(figure === 'connect' ? link.calls : [same]).some((one) => has(one, figure)),
+      )
+    })
+  }
+  return lacksOn(flag.link, flag.call) || (flag.outer !== undefined && lacksOn(flag.outer))
+}
+
+function flagChanges(
+  { link, protocol }: LinkTimeouts,
+  both: Pair<ComparableTimeouts>,
+  figures: readonly Found[],
+): Found[] {
   const hasChanged = (wanted: TimeoutChange['kind']): boolean =>
     figures.some(({ kind }) => kind === wanted || kind === 'link' || kind === 'route')
   return TIMEOUT_FLAG_KINDS.flatMap((kind): Found[] => {
     const [old, now] = both.map(({ flags }) => flags.find((flag) => flag.link === link && flag.kind === kind))
     if (!old === !now) return []
     const involved = [link, ...[(old ?? now)!.outer].filter((outer) => outer !== undefined)]
-    const isShown = SHOWN_BY[kind]
-      ? hasChanged(SHOWN_BY[kind])
-      : hasChanged('attempts') || !involved.some((name) => isSeenByOne(name, both))
-    const [before, after] = [old, now].map((flag) => (flag ? states.flagged : states.unflagged))
+    const isMissing = lacksFigures(
+      (old ?? now)!,
+      old ? both : [both[1], both[0]],
+      traitsOf(protocol).callsApplication === true,
+    )
+    const isWatchedAlike = !involved.some((name) => isSeenByOne(name, both))
+    const isShown = hasChanged(SHOWN_BY[kind] ?? 'attempts') || (isWatchedAlike && (isMissing || !SHOWN_BY[kind]))
+    const [before, after] = [old, now].map((flag) =>
+      flag ? states.flagged : isMissing ? say.notMeasured : states.unflagged,
+    )
     return isShown ? [{ kind: 'flag', of: kind, what: say.flags.kinds[kind], before: before!, after: after! }] : []
   })
 }

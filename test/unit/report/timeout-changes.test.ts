@@ -7,7 +7,8 @@ import { noDescriptions } from '@shared/descriptions/in-plan'
 import { blocksOf } from '@shared/result/document'
 import { compareRuns, describeSideBySide } from '@shared/result/studies/side-by-side'
 import { findChanges } from '@shared/result/timeouts/changes'
-import type { IdleConnections, Reaction, TimeoutFlag, Timeouts, Wait } from '@shared/timeouts/timeouts'
+import { comparableTimeouts } from '@shared/timeouts/comparable'
+import type { CallTimeouts, IdleConnections, Reaction, TimeoutFlag, Timeouts, Wait } from '@shared/timeouts/timeouts'
 import { readEarlierTimeouts } from '../../../src-main/cli/earlier-timeouts'
 import { after, flag, link, measured, noneWithin, runWith, tries } from './timeouts'
 
@@ -83,6 +84,48 @@ it('compares who closes idle connections, as far as both have watched', () => {
   expect(changes(idle('caller', 4_000), idle('server', 5_000))).toHaveLength(1)
   expect(changes(idle('neither', 35_000), idle('server', 5_000))).toHaveLength(1)
   expect(changes(idle('neither', 3_000), idle('server', 5_000))).toEqual([])
+})
+
+it('finds a new idle race, and another idle time of the same side', () => {
+  const idle = (closed_by: IdleConnections['closed_by'], after_ms: number, more = {}, ...flags: TimeoutFlag[]) =>
+    measured([link('web->api', after(500), {}, { idle: { closed_by, after_ms, ...more } })], { flags })
+  const safe = comparableTimeouts.parse(idle('server', 5_000, { is_discarded: true })) as Timeouts
+  expect(changes(safe, idle('server', 5_000, {}, flag('idle-race', 'web->api')))).toEqual([
+    expect.stringContaining('Idle connections'),
+    'web->api Idle race: not flagged → flagged',
+  ])
+  expect(changes(idle('server', 5_000), idle('server', 6_000))).toEqual([])
+  expect(changes(idle('server', 5_000), idle('server', 2_000))).toHaveLength(1)
+  expect(changes(idle('caller', 5_000), idle('caller', 9_000))).toEqual([])
+  expect(changes(idle('caller', 4_000), idle('caller', 30_000))).toHaveLength(1)
+})
+
+it('compares the reads and the writes of a store each with their own kind', () => {
+  const [read] = link('web->db', after(500), { call: 'SELECT a' }).calls
+  const write = (wait: Wait) => link('web->db', wait, { call: 'INSERT a', kind: 'write' }).calls[0]!
+  const store = (calls: CallTimeouts[], ...flags: TimeoutFlag[]) =>
+    measured([link('web->db', after(500), {}, { protocol: 'postgresql', calls })], { flags })
+  const before = store([read!, write(after(2_000))])
+  expect(changes(before, store([write(after(2_000)), read!]))).toEqual([])
+  expect(changes(before, store([read!, write(noneWithin(35_000))], flag('no-timeout', 'web->db')))).toEqual([
+    'web->db Timeout (answer): 2 s → none within 35 s',
+    'web->db No timeout seen: not flagged → flagged',
+  ])
+})
+
+it('does not take what is no longer measured for fixed', () => {
+  const retrying = (reset: Reaction, ...flags: TimeoutFlag[]) =>
+    measured([link('web->api', after(500), { after: { reset } })], { flags })
+  expect(
+    changes(retrying(tries(3), flag('repeated-write', 'web->api')), retrying(tries(1, 0, { attempts: null }))),
+  ).toEqual(['web->api Attempts after a reset: 3 → not measured', 'web->api Repeated write: flagged → not measured'])
+
+  const inner = link('api->db', after(1_300))
+  const flags = [flag('inner-timeout', 'api->db', { outer: 'web->api' })]
+  const withoutOuter = measured([inner], { not_measured: [{ link: 'web->api', sentence: '' }] })
+  expect(changes(measured([link('web->api', after(600)), inner], { flags }), withoutOuter)).toContain(
+    'api->db Inner wait too long: flagged → not measured',
+  )
 })
 
 it('names flags, links and routes that are new, gone or no longer measured', () => {
