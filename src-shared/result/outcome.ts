@@ -28,7 +28,7 @@ import { isOfEntry } from './facts/faults'
 import { atPrecision, headlineRecovery, isFromEnd, longestRecovery } from './facts/recovery'
 import { faultName } from './words/fault-name'
 import { searchFigures } from './sections/call-by-call'
-import { conclusiveTimeouts, flagsHeadline, measuredSentence, tallyFlags } from './timeouts/headline'
+import { conclusiveTimeouts, flagsHeadline, hasOtherUnmet, measuredSentence, tallyFlags } from './timeouts/headline'
 import { count, duration, factor, rate } from './words/numbers'
 import { observedTime, responseFigure } from './words/times'
 import { endOfWarmUp, loweredLoad } from './words/warm-up'
@@ -135,7 +135,7 @@ function decisionOf(report: Report): Message {
   const met = expectations.filter(({ held }) => held === true).length
   const all = expectations.length
   const timeouts = conclusiveTimeouts(report)
-  if (timeouts) return measuredSentence(timeouts)
+  if (timeouts && !hasOtherUnmet(report)) return measuredSentence(timeouts)
   switch (verdict) {
     case 'HELD':
       return report.effects?.findings.length === 0 ? withoutFinding(report.effects) : tell.allMet(all)

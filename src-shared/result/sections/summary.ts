@@ -28,6 +28,7 @@ import { accountOf } from '../opening/account'
 import { adviceFor } from '../opening/advice'
 import { plainItem } from '../opening/expectations'
 import { keyFigures, expectationLabel, missedObjectives, observedText, shownHeadline } from '../outcome'
+import { hasOtherUnmet } from '../timeouts/headline'
 import { findingList } from './call-by-call'
 import { loggedTrouble } from './course'
 import { impactGrid, impactRemarks } from './impact'
@@ -36,13 +37,15 @@ import { timeouts } from './links'
 
 const say = words.summary
 
+/** A measurement of timeouts counts its flags. Its expectations are in their own section, unless they say more. */
+const countsFlags = (report: Report): boolean => had(report, 'timeouts') && !hasOtherUnmet(report)
+
 /** A drill has no expectations: its debrief takes the place of the verdict. */
 export function verdict(model: ReportModel, runFacts: RunFacts): Section | null {
   const { report, drill } = model
   if (drill) return null
   const { text, tone, sign } = shownHeadline(report)
-  // A measurement of timeouts counts its flags. Its expectations are in their own section.
-  const tally = had(report, 'timeouts') ? '' : tallyOf(report)
+  const tally = countsFlags(report) ? '' : tallyOf(report)
   return section('verdict', say.title, [
     {
       kind: 'verdict',
@@ -74,7 +77,7 @@ export function conclusion(model: ReportModel, runFacts: RunFacts): Section | nu
 /** What the verdict rests on. In the window, it follows the timeline. */
 export function evidence(model: ReportModel, runFacts: RunFacts): Section | null {
   const { report, drill } = model
-  if (drill || had(report, 'timeouts')) return null
+  if (drill || countsFlags(report)) return null
   const objectives = report.valid ? missedObjectives(report).map((one) => translated(one)) : []
   const blocks = [
     ...unmet(report),

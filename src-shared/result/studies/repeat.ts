@@ -302,7 +302,7 @@ const LOOK = { held: 2, other: 1, fault: 7 }
 export function runsPlot({ runs }: Repeat, tracks: readonly RepeatTrack[]): Plot | null {
   const counted = runs.flatMap((run) => {
     const track = tracks.find((one) => one.run === run.run)
-    return run.counts && track && track.availability.length > 0
+    return run.counts && track?.availability.some(([, value]) => value !== null)
       ? [{ ...run, track, name: say.chart.row(headlineSigns[headlineOf(run)], run.seed) }]
       : []
   })

@@ -13,10 +13,17 @@ const say = message.timeoutReport
 export const conclusiveTimeouts = (report: Report): Timeouts | null =>
   report.timeouts?.inconclusive === null && isUsable(report) ? report.timeouts : null
 
-/** Returns null for a run without conclusive timeouts. */
+/** Whether an expectation was not met that the count of flags doesn't explain, as it does the template's. */
+export const hasOtherUnmet = ({ expectations }: Report): boolean =>
+  expectations.some(
+    ({ metric, expected, held }) => held !== true && (metric !== 'timeouts.flags' || expected !== '== 0'),
+  )
+
+/** Returns null for a run without conclusive timeouts, and for one whose verdict has to be told. */
 export function tallyFlags(report: Report): FlagTally | null {
   const timeouts = conclusiveTimeouts(report)
-  return timeouts && { flags: timeouts.flags.length, is_complete: report.blind_spots === undefined }
+  if (!timeouts || hasOtherUnmet(report)) return null
+  return { flags: timeouts.flags.length, is_complete: report.blind_spots === undefined }
 }
 
 /** A measurement has succeeded whatever it has flagged, so the count of its flags takes the place of the verdict. */

@@ -5,6 +5,7 @@ import { waterfallLines } from '@shared/result/charts/waterfall-drawing'
 import { describeRun } from '@shared/result/describe'
 import { blocksOf } from '@shared/result/document'
 import { figuresOf, outcomeOf } from '@shared/result/runs'
+import { runsPlot } from '@shared/result/studies/repeat'
 import { linkText } from '@shared/result/timeouts/phrases'
 import type { Timeouts } from '@shared/timeouts/timeouts'
 import { terminalSummary } from '../../../src-main/cli/summary'
@@ -41,6 +42,14 @@ describe('the headline', () => {
     const { report } = runWith(layered)
     expect(String(report.summary)).toMatch(/^2 flags: /)
     expect(outcomeOf({ ...report, figures: figuresOf({ report }) })).toMatchObject({ text: '2 flags', tone: 'weak' })
+  })
+
+  it('is the verdict if an expectation of the plan’s own was missed', () => {
+    const expectations = [{ metric: 'timeouts.flags', expected: '<= 1', observed: 2, held: false }]
+    expect(verdictOf(layered, { expectations })).toMatchObject({
+      headline: 'NOT HELD',
+      sentence: expect.stringContaining('timeouts.flags'),
+    })
   })
 
   it('is an all-clear only if everything was measured', () => {
@@ -180,4 +189,10 @@ it('has the figures in every format, and keeps the names of calls as text', () =
   const call = 'GET /<b>'
   const odd = measured([link('web->api', after(400), { call })], {}, [nested('web->api', 0, { call })])
   expect(htmlOf(describeRun(runWith(odd)))).not.toContain(call)
+})
+
+it('draws no availability for a repeat without a load', () => {
+  const repeat = { runs: [{ run: 'a', seed: 1, counts: true, verdict: 'HELD', valid: true }] }
+  const track = { run: 'a', availability: [[0, null]], faults: [], toMs: 1_000, windowMs: 1_000 }
+  expect(runsPlot(repeat as never, [track] as never)).toBeNull()
 })
