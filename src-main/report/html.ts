@@ -127,7 +127,7 @@ ${this.blocks(blocks)}
 
   private section({ id, title, summary, blocks }: Section): Markup {
     return markup`<details class="section" id="${id}"${this.open}>
-<summary><h3>${title}</h3> <span>${this.text(summary ?? '')}</span></summary>
+<summary><h3>${withWholeArrows(title)}</h3> <span>${this.text(summary ?? '')}</span></summary>
 ${this.blocks(blocks)}
 </details>`
   }
@@ -238,6 +238,10 @@ ${new Markup(plotSvg(block.plot))}
     }
   }
 }
+
+/** A browser would break the name of a link between `-` and `>`. */
+const withWholeArrows = (title: string): Markup[] =>
+  title.split(/(->)/).map((part) => (part === '->' ? markup`<span class="whole">${part}</span><wbr>` : markup`${part}`))
 
 const WIDTH = 1040
 const LEFT = 60

@@ -33,7 +33,7 @@ body {
 }
 a { color: var(--accent); text-decoration: none }
 a:hover { text-decoration: underline }
-a, td.number { white-space: nowrap }
+a, td.number, .whole { white-space: nowrap }
 p { margin: 0 0 12px; max-width: 90ch }
 small, .note, figcaption { color: var(--soft) }
 .note, figcaption { font-size: 13px }

@@ -12,7 +12,8 @@ export const timeoutReport = {
     `Measured ${plural(links, 'link')} in ${duration(tookMs)} (longest wait: ${duration(longestWaitMs)}); ${flagged === 0 ? 'none' : flagged} ${flagged > 1 ? 'are' : 'is'} flagged.`,
   next: {
     flagged: 'Fix the flags from the top, and measure again.',
-    open: 'Read what was not measured, correct that, and measure again.',
+    open: 'Fix the causes under Not measured, and measure again.',
+    unexplained: 'Fix the cause, and measure again.',
     none: 'Commit report.json, and let CI compare with it: `faultline timeouts SYSTEM --against report.json`.',
   },
   reproduceNote: 'Save the run’s plan as plan.yaml. Unlike `faultline timeouts`, this command judges its expectations.',
@@ -44,7 +45,7 @@ export const timeoutReport = {
       'retry-cannot-fit': 'Retries don’t fit',
       'layered-retries': 'Retries in several layers',
       'partial-timeout': 'Partial timeout',
-      'no-cap': 'Unlimited retries',
+      'no-cap': 'No retry limit seen',
       'no-pause': 'Retries without a pause',
       'idle-race': 'Idle race',
     } satisfies Record<TimeoutFlagKind, string>,
@@ -131,13 +132,13 @@ export const timeoutReport = {
       `${isLowerBound ? 'At least ' : ''}${plural(attempts, 'attempt')}${pauses === null ? '' : `, pausing ${pauses}`}.`,
     uncounted: 'The attempts can’t be told from calls in the background.',
     pauseRange: (leastMs: number, mostMs: number) => `${duration(leastMs)} to ${duration(mostMs)}`,
-    retryAfter: (isHonored: boolean, ms: number) =>
-      `Retry-After of ${duration(ms)} was ${isHonored ? 'honored' : 'ignored'}.`,
+    retryAfter: (isLongEnough: boolean, ms: number) =>
+      `${isLongEnough ? 'No' : 'A'} pause was shorter than the Retry-After of ${duration(ms)}.`,
     total: (total: number, links: readonly string[]) => `${total} in all, with the retries on ${listed(links)}.`,
     mayActTwice: 'The write is repeated, and may act twice.',
     fallbacks: (calls: readonly string[]) => `Falls back to ${listed(calls)}.`,
     exited: (services: readonly string[]) => `${listed(services)} exited.`,
-    breaker: 'Afterwards the call was left out for a while, as by a circuit breaker.',
+    breaker: 'Afterwards the call was skipped for a while, as by a circuit breaker.',
     userGets: (outcome: string) => `The user gets ${outcome}.`,
     goesOn: {
       after_user: ['After the user has left', 'The user closed the connection while the call was held.'],
@@ -157,7 +158,7 @@ export const timeoutReport = {
     fallbackOf: ['Fallback for', 'It is only made after that call has failed. The lab failed that one at once.'],
     setting: {
       name: 'Setting',
-      matches: 'Its value matches the timeout. That is no proof.',
+      matches: 'Its value matches the timeout. This was not verified.',
       proven: (value: string, ms: number) => `After a restart with ${value}, the timeout was ${duration(ms)}.`,
     },
     idle: {
@@ -190,7 +191,7 @@ export const timeoutReport = {
     tolerance:
       'Timeouts count as equal within 5 % plus 150 ms, and another 500 ms where a coarse timer can explain that.',
     otherLongest: (waits: readonly string[]) =>
-      `The longest waits differ (${listed(waits)}). A timeout that only one result could see is no change.`,
+      `The longest waits differ (${listed(waits)}). A timeout that only one result could see doesn’t count as a change.`,
     next: {
       found: 'Check whether each change is intended. If so, keep the newer result for the next comparison.',
       none: 'To check this in CI, use `faultline timeouts SYSTEM --against report.json`.',

@@ -11,7 +11,8 @@ export const timeoutReport: typeof en.timeoutReport = {
     `用 ${duration(tookMs)} 测量了 ${links} 条链路（最长等待 ${duration(longestWaitMs)}），${flagged === 0 ? '都没有被标记' : `其中 ${flagged} 条被标记`}。`,
   next: {
     flagged: '从第一个标记开始逐个修复，然后重新测量。',
-    open: '查看哪些没有测量，纠正后重新测量。',
+    open: '查看未测量的部分，排除原因后重新测量。',
+    unexplained: '排除原因后重新测量。',
     none: '提交 report.json，让 CI 与它对比：`faultline timeouts SYSTEM --against report.json`。',
   },
   reproduceNote: '把这次运行的计划保存为 plan.yaml。与 `faultline timeouts` 不同，这条命令会判定计划中的期望。',
@@ -41,8 +42,8 @@ export const timeoutReport: typeof en.timeoutReport = {
       'inner-timeout': '内层等待过长',
       'retry-cannot-fit': '来不及重试',
       'layered-retries': '多层重试',
-      'partial-timeout': '超时不完整',
-      'no-cap': '重试没有上限',
+      'partial-timeout': '超时设置不全',
+      'no-cap': '未见重试上限',
       'no-pause': '重试没有停顿',
       'idle-race': '空闲连接竞态',
     },
@@ -78,10 +79,10 @@ export const timeoutReport: typeof en.timeoutReport = {
     note: '短横线表示这个数值没有测量，或者该协议没有这种失败。',
   },
   waits: { connect: '建立连接', answer: '等待响应', stall: '响应体停滞', trickle: '响应体缓慢到达' },
-  failures: { reset: '连接重置后', error: '收到错误后', throttled: '收到 429 后', silence: '没有响应后' },
+  failures: { reset: '连接重置后', error: '收到错误后', throttled: '收到 429 后', silence: '无响应时' },
 
   link: {
-    columns: { figure: '项目', value: '结果', seen: '如何观察到' },
+    columns: { figure: '项目', value: '结果', seen: '观测方式' },
     unreadable: '实验室无法解析这条链路，只能给出连接的表现，并把连接数当作尝试次数。',
     cannotRead: '实验室无法解析这条链路。',
     unnamedCall: '任意调用',
@@ -117,7 +118,8 @@ export const timeoutReport: typeof en.timeoutReport = {
       `${isLowerBound ? '至少' : ''}尝试 ${attempts} 次${pauses === null ? '' : `，停顿 ${pauses}`}。`,
     uncounted: '无法把这些尝试与后台调用区分开。',
     pauseRange: (leastMs, mostMs) => `${duration(leastMs)} 至 ${duration(mostMs)}`,
-    retryAfter: (isHonored, ms) => `${isHonored ? '遵守' : '忽略'}了 ${duration(ms)} 的 Retry-After。`,
+    retryAfter: (isLongEnough, ms) =>
+      `${isLongEnough ? '每次停顿都不' : '有的停顿'}短于 Retry-After 的 ${duration(ms)}。`,
     total: (total, links) => `加上 ${listed(links)} 上的重试，共 ${total} 次。`,
     mayActTwice: '写操作被重复发送，可能生效两次。',
     fallbacks: (calls) => `降级为 ${listed(calls)}。`,

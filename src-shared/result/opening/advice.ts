@@ -34,9 +34,9 @@ export function adviceFor(model: FactSource, facts = deriveFacts(model)): Messag
   return steps ? message.grammar.sentences(steps) : withoutMiss(report, facts)
 }
 
-function afterMeasuring({ flags, inconclusive }: Timeouts, report: Report): Message {
+function afterMeasuring({ flags, inconclusive, not_measured }: Timeouts, report: Report): Message {
   const { next } = message.timeoutReport
-  if (inconclusive !== null) return next.open
+  if (inconclusive !== null) return not_measured.length > 0 ? next.open : next.unexplained
   return flags.length > 0 ? next.flagged : (blindSpotAdvice(report) ?? next.none)
 }
 

@@ -66,13 +66,17 @@ const flagSentence = ({ kind, sentence }: TimeoutFlag): Inline[] => [
   ` ${translated(sentence)}`,
 ]
 
+/** What stands between backticks becomes code. */
+const noteWithCode = (note: string): Inline[] =>
+  note.split('`').map((text, i) => ({ kind: i % 2 === 0 ? 'note' : 'code', text }))
+
 /** Flags of one kind follow each other and share their remedy, so only the last of them has it. */
 export function timeoutFlags({ report: { timeouts } }: ReportModel): Section | null {
   if (!timeouts?.flags.length) return null
   const items = timeouts.flags.map((flag, i, all): Inline[] => {
     if (all[i + 1]?.kind === flag.kind) return flagSentence(flag)
     const numbers = all.flatMap(({ kind }, at) => (kind === flag.kind ? String(at + 1) : []))
-    return [...flagSentence(flag), ' ', { kind: 'note', text: say.flags.remedy(numbers, translated(flag.remedy)) }]
+    return [...flagSentence(flag), ' ', ...noteWithCode(say.flags.remedy(numbers, translated(flag.remedy)))]
   })
   return section('flags', say.flags.title, [{ kind: 'list', items, isNumbered: true }], TITLED)
 }

@@ -120,10 +120,10 @@ function waitRow(kind: WaitKind, wait: Wait | undefined, { protocol }: LinkTimeo
 function reactionRow(kind: FailureKind, reaction: Reaction | undefined, { protocol }: LinkTimeouts): Row {
   if (!reaction) return missingRow(say.failures[kind], protocol === null && (kind === 'error' || kind === 'throttled'))
   const { attempts, cut_short, pauses_ms: pausesMs, total, repeated_on, fallbacks, exited, user } = reaction
-  const isHonored = pausesMs.every((ms) => ms >= 0.95 * RETRY_AFTER_MS)
+  const isLongEnough = pausesMs.every((ms) => ms >= 0.95 * RETRY_AFTER_MS)
   const sentences = [
     attempts === null ? words.uncounted : words.attempts(attempts, isLowerBound(reaction), pausesText(pausesMs)),
-    kind === 'throttled' && pausesMs.length > 0 && words.retryAfter(isHonored, RETRY_AFTER_MS),
+    kind === 'throttled' && pausesMs.length > 0 && words.retryAfter(isLongEnough, RETRY_AFTER_MS),
     total !== null && repeated_on.length > 0 && words.total(total, repeated_on),
     reaction.may_act_twice && words.mayActTwice,
     fallbacks.length > 0 && words.fallbacks(fallbacks.map(callName)),

@@ -156,11 +156,11 @@ describe('the table of a link', () => {
   })
 
   it.each([
-    [1_003, 'honored'],
-    [200, 'ignored'],
-  ])('says that with a pause of %i ms, Retry-After was %s', (pauseMs, word) => {
+    [1_003, 'No'],
+    [200, 'A'],
+  ])('compares a pause of %i ms with Retry-After', (pauseMs, word) => {
     const links = [link('web->api', after(800), { after: { throttled: tries(2, pauseMs) } })]
-    expect(markdownOf(measured(links))).toContain(`Retry-After of 1 s was ${word}.`)
+    expect(markdownOf(measured(links))).toContain(`${word} pause was shorter than the Retry-After of 1 s.`)
   })
 
   it('says what a link that can’t be read lacks', () => {
@@ -195,4 +195,18 @@ it('draws no availability for a repeat without a load', () => {
   const repeat = { runs: [{ run: 'a', seed: 1, counts: true, verdict: 'HELD', valid: true }] }
   const track = { run: 'a', availability: [[0, null]], faults: [], toMs: 1_000, windowMs: 1_000 }
   expect(runsPlot(repeat as never, [track] as never)).toBeNull()
+})
+
+it('points to the section “Not measured” only if there is one', () => {
+  const adviceOf = (not_measured: Timeouts['not_measured']): string =>
+    renderMarkdown(runWith(measured([], { inconclusive: 'Nothing.', not_measured }), { verdict: 'INCONCLUSIVE' }))
+  expect(adviceOf(withGap.not_measured)).toContain('under Not measured')
+  expect(adviceOf([])).not.toContain('Not measured')
+})
+
+it('shows the commands of a remedy as code, and keeps the arrow of a heading whole', () => {
+  const flags = [flag('no-timeout', 'web->api', { remedy: 'Use `--longest` here.' })]
+  const html = htmlOf(describeRun(runWith({ ...clean, flags })))
+  expect(html).toContain('<code>--longest</code>')
+  expect(html).toContain('<h3>web<span class="whole">-&gt;</span><wbr>api</h3>')
 })
