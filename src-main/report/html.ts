@@ -240,8 +240,8 @@ ${new Markup(plotSvg(block.plot))}
 }
 
 /** A browser would break the name of a link between `-` and `>`. */
-const withWholeArrows = (title: string): Markup[] =>
-  title.split(/(->)/).map((part) => (part === '->' ? markup`<span class="whole">${part}</span><wbr>` : markup`${part}`))
+const withWholeArrows = (title: string): Markup =>
+  new Markup(markup`${title}`.text.replaceAll('-&gt;', '<span class="whole">-&gt;</span><wbr>'))
 
 const WIDTH = 1040
 const LEFT = 60

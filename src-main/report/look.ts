@@ -80,7 +80,7 @@ summary::before { content: '›'; width: 8px; color: var(--soft); font-size: 18p
 details[open] > summary::before { transform: rotate(90deg) }
 summary:hover { background: var(--panel) }
 .section > summary { padding: 12px 0 }
-.section > summary span { color: var(--soft) }
+.section > summary > span { color: var(--soft) }
 .section > summary h3 { flex: 0 0 300px }
 details details { margin-left: 22px }
 details details summary span, .titled summary span { flex: 1 1 0; color: var(--soft) }

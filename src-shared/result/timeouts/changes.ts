@@ -107,7 +107,7 @@ function figureChanges(old: ComparableLink, now: LinkTimeouts, ...hasGaps: Pair<
   return [...ofRoutes, ...(followsAnswer ? [] : ofLink('connect')), ...idleChange(old, now)]
 }
 
-/** Returns the same call in another measurement. Of a store, one statement stands for its kind, and may be another each time. */
+/** Returns the same call in another measurement. Of a store, any statement of the same kind stands for it. */
 const counterpartOf = (call: ComparableCall, { calls }: ComparableLink, isByRoute: boolean) =>
   calls.find((one) => one.call === call.call) ?? (isByRoute ? undefined : calls.find(({ kind }) => kind === call.kind))
 

@@ -14,6 +14,7 @@ import { renderFilm } from '../../../src-main/report/film/film'
 import { htmlOf } from '../../../src-main/report/html'
 import { renderJunit } from '../../../src-main/report/junit'
 import { renderMarkdown } from '../../../src-main/report/markdown'
+import { judgeRecord } from '../../records/judged'
 import { after, flag, link, measured, nested, noneWithin, runWith, tries } from './timeouts'
 
 const layered = measured(
@@ -50,6 +51,10 @@ describe('the headline', () => {
       headline: 'NOT HELD',
       sentence: expect.stringContaining('timeouts.flags'),
     })
+  })
+
+  it('counts the flags of a recorded run, which has only the template’s expectation', () => {
+    expect(String(judgeRecord('timeouts/mistakes').report.summary)).toMatch(/^\d+ flags: /)
   })
 
   it('is an all-clear only if everything was measured', () => {
