@@ -59,7 +59,9 @@ export function linkText(link: LinkTimeouts): Message {
   const silence = mostOf(slowest.map(({ after }) => after.silence))
   const errors = mostOf(link.calls.flatMap(({ after }) => [after.reset, after.error, after.throttled]))
   const waits = timesText(linkWaitText(link), silence)
-  return (errors?.attempts ?? 1) > (silence?.attempts ?? 1) ? say.triesOnErrors(waits, attemptsText(errors)!) : waits
+  const times = silence?.attempts ?? 1
+  const isCovered = (errors?.attempts ?? 1) <= times || (times > 1 && isLowerBound(silence!))
+  return isCovered ? waits : say.triesOnErrors(waits, attemptsText(errors)!)
 }
 
 export const userText = ({ got, status, after_ms: ms }: UserOutcome): Message =>

@@ -84,6 +84,7 @@ describe('the label of a link', () => {
     ['15 s × 3', { silence: tries(3), reset: tries(3) }],
     ['15 s × ≥ 2', { silence: tries(2, 0, cut), reset: tries(2) }],
     ['15 s × ≥ 2', { silence: tries(2, 0, { opens_breaker: true }) }],
+    ['15 s × ≥ 24', { silence: tries(24, 0, cut), reset: tries(31, 0, cut) }],
     ['15 s, 3 tries on errors', { silence: tries(1), error: tries(3) }],
     ['15 s, ≥ 3 tries on errors', { silence: tries(1), error: tries(3), reset: tries(2, 0, cut) }],
   ])('is %s (%#)', (text, reactions) => {
