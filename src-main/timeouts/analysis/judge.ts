@@ -68,6 +68,9 @@ function measureLink(link: string, survey: Survey, rounds: readonly Round[], lon
   }
 }
 
+const showsOwnWait = ({ waits }: CallTimeouts): boolean =>
+  waits.answer !== undefined && waits.answer.seen !== 'canceled'
+
 const hasFigures = ({ waits, after }: CallTimeouts): boolean => Object.keys({ ...waits, ...after }).length > 0
 
 function failedRequests(names: readonly string[], { requests }: Survey): NotMeasured[] {
@@ -82,10 +85,14 @@ function failedRequests(names: readonly string[], { requests }: Survey): NotMeas
 function gapsOf(link: string, links: readonly LinkTimeouts[], survey: Survey, isComplete: boolean): Message[] {
   const targets = survey.targets.filter((target) => target.link === link)
   if (targets.length === 0) return [isComplete ? say.unusedLink(link) : say.endedBefore(link)]
-  const { calls = [], protocol } = links.find((one) => one.link === link) ?? {}
-  const isTimed = (target: Target): boolean => calls.some((call) => keyOf(call) === keyOf(target) && call.waits.answer)
+  const { calls = [], protocol, idle } = links.find((one) => one.link === link) ?? {}
+  const isTimed = (target: Target): boolean => calls.some((call) => keyOf(call) === keyOf(target) && showsOwnWait(call))
   const isByRoute = traitsOf(protocol).callsApplication
-  const untimed = calls.length === 0 ? targets.slice(0, 1) : isByRoute ? targets.filter((one) => !isTimed(one)) : []
+  const untimed = !calls.some(showsOwnWait)
+    ? targets.slice(0, 1)
+    : isByRoute
+      ? targets.filter((one) => !isTimed(one))
+      : []
   const surplus = survey.surplus.flatMap((target) => (target.link === link ? target.call! : []))
   const hasCrashed = survey.asked.some(
     ({ sending: { question }, exits, hits }) =>
@@ -96,6 +103,7 @@ function gapsOf(link: string, links: readonly LinkTimeouts[], survey: Survey, is
   return [
     ...untimed.map((target) => whyUntimed(target, survey, isComplete)),
     ...(calls.some(isUncounted) ? [say.uncounted(link)] : []),
+    ...(calls.length > 0 && !idle ? [say.noIdle(link)] : []),
     ...(hasCrashed ? [say.exitsWhenClosed(link, callerOf(link))] : []),
     ...(surplus.length > 0 ? [say.surplus(link, surplus.length)] : []),
   ]

@@ -102,6 +102,7 @@ export const timeouts = {
     missed: (call: string) => `${call} was not made when the lab tried to break it.`,
     unclear: (call: string) => `The connection didn't show the timeout of ${call}.`,
     endedBefore: (call: string) => `The measurement ended before it got to ${call}.`,
+    noIdle: (link: string) => `No connection on ${link} was seen idle, so the result doesn't say who closes them.`,
     uncounted: (link: string) => `Some attempts on ${link} could not be counted. Other calls may have the same name.`,
     exitsWhenClosed: (link: string, caller: string) =>
       `${caller} exits when an idle connection on ${link} is closed, so its wait for a new one was not measured.`,
