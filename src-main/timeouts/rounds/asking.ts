@@ -32,17 +32,18 @@ export class Asking {
     const { bench } = this
     let open = [...questions]
     while (!bench.isOver) {
-      open = open.filter(
-        ({ question: { target } }) => !bench.broken.has(target.request!) && !this.missed.has(keyOf(target)),
-      )
+      open = open.filter((one) => this.isWorthAsking(one))
       const together = open.filter(({ isAlone }) => !isAlone)
       const isIdleDue = watchesIdle && !this.hasWatchedIdle && (together.length > 0 || open.length === 0)
       const chosen = together.length > 0 || isIdleDue ? together : open.slice(0, 1)
       if (chosen.length === 0 && !isIdleDue) return
       const again = await this.ask(chosen, isIdleDue)
-      const isKept = ({ isAlone, isOptional }: Pending): boolean => !(isAlone && isOptional)
-      open = [...again.filter(isKept), ...open.filter((one) => !chosen.includes(one))]
+      open = [...again, ...open.filter((one) => !chosen.includes(one))]
     }
+  }
+
+  private isWorthAsking({ question: { target }, isAlone, isOptional }: Pending): boolean {
+    return !(isAlone && isOptional) && !this.bench.broken.has(target.request!) && !this.missed.has(keyOf(target))
   }
 
   /** Makes one round, and returns the questions that have to be asked again. */

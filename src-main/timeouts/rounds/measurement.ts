@@ -230,7 +230,7 @@ export class Measurement {
       ...inSafeOrder(await this.connectQuestions(timed)),
     ]
     bench.listener.step(say.stalling(bench.section.longestMs))
-    await this.asking.askAll(questions.filter(({ isAlone, isOptional }) => !(isAlone && isOptional)))
+    await this.asking.askAll(questions)
   }
 
   /** Of each link, the call is taken that has the fewest other links before it. */
