@@ -4,7 +4,7 @@ import type { SlowOutcome } from '@shared/timeouts/advice'
 import { slowAnswers } from '@shared/timeouts/slow-answers'
 import { unusualCalls, type UsualKeys } from './fallbacks'
 import type { Survey } from './survey'
-import { endOf, keyOf, type Trace } from './traces'
+import { ancestorsOf, endOf, keyOf, type Trace } from './traces'
 
 /** The times of a call and of the request around it come from different processes. */
 const SKEW_MS = 10
@@ -29,11 +29,6 @@ export function measureSlow({ asked, requests }: Survey, target: Target): SlowOu
 function hasGotAnswer(trace: Trace, usual: UsualKeys): boolean {
   const last = trace.hits.at(-1)
   if (last?.ending !== 'answered' || unusualCalls(trace, usual).some(({ atMs }) => atMs < endOf(last))) return false
-  const { isLate, outer } = trace.sending.question!.target
-  if (isLate) return true
-  // They are found by name, because a health check that arrives at the same moment can pass for the parent of a call.
-  const waiting = outer.flatMap(
-    (one) => trace.calls.findLast((call) => keyOf(call) === keyOf(one) && call.atMs <= last.atMs) ?? [],
-  )
-  return [trace.root!, ...waiting].every((one) => one.ending !== 'given-up' && endOf(last) <= endOf(one) + SKEW_MS)
+  if (trace.sending.question!.target.isLate) return true
+  return ancestorsOf(last).every((one) => one.ending !== 'given-up' && endOf(last) <= endOf(one) + SKEW_MS)
 }

@@ -36,5 +36,5 @@ it('an answer that arrives after the caller has gone on is lost', () => {
 })
 
 it('a health check that arrives with a call does not make its answer a lost one', () => {
-  expect(lostWith((ms) => ms, [{ ...HEALTH, atMs: 1.5, tookMs: 2 }])).toBe(0)
+  expect(lostWith((ms) => ms, [{ ...HEALTH, atMs: 1.5, tookMs: 2, isBackground: true }])).toBe(0)
 })
