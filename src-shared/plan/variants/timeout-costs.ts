@@ -6,6 +6,7 @@ import type { Situation } from '../../vocabulary/studies'
 import { metrics } from '../expectations/metrics'
 import { faultOf } from '../faults'
 import type { FaultSpec, Plan } from '../plan'
+import { unitsOfTime } from '../sections/env'
 import { parseDuration } from '../../yaml/units'
 import { faultDurationMs } from '../time/phases'
 import { MONKEY } from '../time/unfold'
@@ -115,8 +116,12 @@ function leavesOf(path: string, value: unknown): [string, unknown][] {
 }
 
 /** A variable often has its unit in its name, as in `PAY_TIMEOUT_MS`. */
-const unitOf = (path: string): string =>
-  /_(MS|MILLIS|MILLISECONDS)$/.test(path) ? 'ms' : /_(S|SECS?|SECONDS)$/.test(path) ? 's' : ''
+function unitOf(path: string): string {
+  const [unitMs, ...others] = unitsOfTime(path)
+  return unitMs === undefined || others.length > 0 ? '' : UNITS[unitMs]!
+}
+
+const UNITS: Record<number, string> = { 1: 'ms', 1_000: 's', 60_000: 'm' }
 
 /** @param unit of a number without one */
 const durationsIn = (value: unknown, unit: string): number[] =>
