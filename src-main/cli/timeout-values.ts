@@ -3,6 +3,7 @@ import { join, resolve } from 'node:path'
 import { texts } from '@shared/languages'
 import { message } from '@shared/languages/message'
 import type { Plan } from '@shared/plan/plan'
+import { COMPARED_MS, COMPARED_VALUES_MAX } from '@shared/plan/timeout-values'
 import { linkNames } from '@shared/plan/topology/services'
 import { documentFormatNames } from '@shared/result/formats'
 import { summaryOf } from '@shared/result/outcome'
@@ -63,6 +64,10 @@ type Options = RunOptions & OptionValues<typeof valueOptions>
 /** Returns the stated latencies in ms, by link. @throws FaultlineError if the options don't go together */
 export function statedLatencies({ latency, link, values }: OptionValues<typeof valueOptions>): Record<string, number> {
   if (values !== undefined && link === undefined) throw usageError(errors.needsLink)
+  if (new Set(values).size > COMPARED_VALUES_MAX) throw usageError(errors.valuesCount(COMPARED_VALUES_MAX))
+  const { min, max } = COMPARED_MS
+  const outside = values?.find((ms) => ms < min || ms > max)
+  if (outside !== undefined) throw usageError(errors.valuesRange(outside, min, max))
   const stated = latency.map((typed): [string, number] => {
     const [, named = link, amount] = /^(?:(.*)=)?(.*)$/s.exec(typed)!
     if (named === undefined) throw usageError(errors.notLatency(typed))

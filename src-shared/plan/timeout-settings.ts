@@ -105,8 +105,7 @@ export function trialValues(settings: readonly TimeoutSetting[], system?: Planne
   const chosen = new Map<TimeoutSetting, TimeoutSetting>()
   for (const candidate of candidates) {
     const takenMs = [...settings, ...chosen.values()].map(({ value_ms }) => value_ms)
-    // A service may get a setting as `${timeout.s}`, and read that as an integer.
-    const stepMs = candidate.kind === 'setting' && candidate.value_ms % 1000 === 0 ? 1000 : 1
+    const stepMs = safeStepMs(candidate)
     const trial = TRIALS_MS.filter((ms) => ms % stepMs === 0 && takenMs.every((taken) => areDistinct(ms, taken)))
       .flatMap((ms) => withValue(candidate, ms) ?? [])
       .find((one) => !system || areAllowed([...chosen.values(), one], system))
@@ -114,6 +113,10 @@ export function trialValues(settings: readonly TimeoutSetting[], system?: Planne
   }
   return [...chosen.values()]
 }
+
+/** Returns the step for a value that the lab chooses. A service may get a setting as `${timeout.s}`, and read an integer. */
+export const safeStepMs = ({ kind, value_ms }: TimeoutSetting): number =>
+  kind === 'setting' && value_ms % 1000 === 0 ? 1000 : 1
 
 const areDistinct = (aMs: number, bMs: number): boolean => Math.abs(aMs - bMs) >= DISTINCT * Math.max(aMs, bMs)
 
@@ -135,7 +138,7 @@ function unitsOf(name: string, value: string): number[] {
 }
 
 /** Whether the description and its parts allow these values together. No rule applies to variables. */
-function areAllowed(changed: readonly TimeoutSetting[], { description, plan }: PlannedSystem): boolean {
+export function areAllowed(changed: readonly TimeoutSetting[], { description, plan }: PlannedSystem): boolean {
   const given = changed.filter(({ kind }) => kind === 'setting')
   if (given.some(({ name, value }) => !readSetting(name, description.settings[name]!, value).ok)) return false
   const { described, nodes } = plan.cluster

@@ -11,9 +11,11 @@ import {
   type Timeouts,
   type TimeoutSetting,
 } from '../timeouts/timeouts'
-import { withValue } from './timeout-settings'
+import { areAllowed, type PlannedSystem, safeStepMs, withValue } from './timeout-settings'
 
 export const COMPARED_VALUES_MAX = 5
+/** The lab watches a fifth longer than the value, and for 15 minutes at most. */
+export const COMPARED_MS = { min: 1, max: 12 * 60_000 }
 const PROPOSED = 3
 /** A bare number may count ms, seconds or minutes. */
 const STEPS_MS = [1, 1_000, 60_000]
@@ -45,28 +47,49 @@ export function inOwnForm(setting: TimeoutSetting, ms: number): TimeoutSetting |
 }
 
 /**
- * Returns the time to change a timeout to: the lower end of its range, or the upper end if only that is known. Null if
- * it is in the range already, or if its setting can express no time in it.
+ * Returns the time to change a timeout to: one end of its range, or the other if only that is known. Null if it is in
+ * the range already, or if its setting can express no time in it.
  */
-export function proposedMs(nowMs: number | null, range: TimeoutRange, setting?: TimeoutSetting): number | null {
-  const { lower, upper } = range
+export function proposedMs(
+  nowMs: number | null,
+  range: TimeoutRange,
+  setting?: TimeoutSetting,
+  end: 'lower' | 'upper' = 'lower',
+): number | null {
+  const {
+    lower,
+    upper: [upper],
+  } = range
   if (range.is_empty || sideOf(nowMs, range) === null) return null
-  const ms = lower ? nearestMs(lower.ms, Math.ceil, setting) : upper[0] && nearestMs(upper[0].ms, Math.floor, setting)
+  const ms =
+    upper && (end === 'upper' || !lower)
+      ? nearestMs(upper.ms, Math.floor, setting)
+      : lower && nearestMs(lower.ms, Math.ceil, setting)
   return ms && sideOf(ms, range) === null ? ms : null
 }
 
 /** Returns three times to compare, in ascending order: today's, the lower end, and one that shows the other side. */
-export function valuesToCompare(setting: TimeoutSetting, { lower, upper }: TimeoutRange): number[] {
+export function valuesToCompare(
+  setting: TimeoutSetting,
+  { lower, upper }: TimeoutRange,
+  system?: PlannedSystem,
+): number[] {
   const todayMs = setting.value_ms
   const lowerMs = nearestMs(lower?.ms ?? todayMs / 2, Math.ceil, setting)
   const tooShortMs = lower && todayMs >= lower.ms ? nearestMs(lower.latency_ms, Math.floor, setting) : null
   const upperMs = upper[0] ? nearestMs(upper[0].ms, Math.floor, setting) : null
   const wanted = [todayMs, lowerMs, tooShortMs, upperMs, 2 * (lowerMs ?? todayMs), 3 * todayMs]
-  return [...new Set(wanted.filter((ms) => ms !== null))].slice(0, PROPOSED).toSorted((a, b) => a - b)
+  const isAllowed = (ms: number): boolean => {
+    const written = inOwnForm(setting, ms)
+    return written !== null && (!system || areAllowed([written], system))
+  }
+  return [...new Set(wanted.filter((ms) => ms !== null).filter(isAllowed))].slice(0, PROPOSED).toSorted((a, b) => a - b)
 }
 
 /** Rounds a time until the setting can express it. */
 function nearestMs(ms: number, round: (value: number) => number, setting?: TimeoutSetting): number | null {
   const times = STEPS_MS.map((stepMs) => round(ms / stepMs) * stepMs)
-  return times.find((one) => one > 0 && (!setting || inOwnForm(setting, one))) ?? null
+  return (
+    times.find((one) => one > 0 && (!setting || (one % safeStepMs(setting) === 0 && inOwnForm(setting, one)))) ?? null
+  )
 }

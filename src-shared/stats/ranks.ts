@@ -203,7 +203,7 @@ function lowerTails(m: number, n: number): Float64Array {
 }
 
 /** The inverse of `normalBelow`. */
-const normalQuantile = (p: number): number => firstNumber(-10, 10, (z) => normalBelow(z) >= p)
+export const normalQuantile = (p: number): number => firstNumber(-10, 10, (z) => normalBelow(z) >= p)
 
 /** Returns the standard normal distribution function (Marsaglia 2004; beyond 4, the continued fraction of Laplace). */
 export function normalBelow(z: number): number {

@@ -22,7 +22,16 @@ export interface TimeoutChange {
   call: string | null
   /** the value of its setting, or else as measured; null = no timeout was seen */
   timeout_ms: number | null
+  /** it holds for all calls that share the timeout, once the other changes are made */
   range: TimeoutRange
+  /** absent = its setting sets the timeout of no other link */
+  shared?: {
+    links: string[]
+    /** the links of the setting without a stated latency */
+    unstated: string[]
+    /** one of its calls waits for another, so no value fits both */
+    is_nested: boolean
+  }
   /** a value in the range; absent = the timeout is in it already, or there is none. `value` is in the setting's own form */
   proposed?: { ms: number; value?: string }
 }
@@ -48,6 +57,8 @@ export interface UpperEnd {
   pauses_ms: number
   fallback_ms: number
   other_ms: number
+  /** only for a fallback: the wait for the calls that have failed before it */
+  before_ms?: number
 }
 
 /** Where the user has written a value. */

@@ -2,7 +2,7 @@
  * The answer times of a dependency that is slow but healthy: a log-normal distribution, whose P99 is the latency that
  * the user has stated and whose median is a quarter of it. Its P99.9 is then 1.58 times that latency.
  */
-import { normalBelow } from '../stats/ranks'
+import { normalQuantile } from '../stats/ranks'
 
 /** One answer time, which stands for a share of all answers. */
 export interface SlowAnswer {
@@ -34,9 +34,9 @@ export function slowAnswers(p99Ms: number): SlowAnswer[] {
   })
 }
 
-/** Inverts the standard normal distribution by bisection. */
-function normalQuantile(share: number): number {
-  let z = 0
-  for (let step = 4; step > 1e-6; step /= 2) z += normalBelow(z) < share ? step : -step
-  return z
+/** Returns how exact a lost share is: half of the slice that it ends in. */
+export function lossPrecision(lost: number): number {
+  let slower = 0
+  const slice = SLICES.toReversed().find(([count, share]) => lost <= (slower += count * share)) ?? SLICES[0]
+  return slice[1] / 2
 }

@@ -163,8 +163,8 @@ export interface TimeoutSetting {
 }
 
 export interface NamedSetting extends TimeoutSetting {
-  /** the restart at another value, and the timeout that followed it; absent = the value only matches */
-  proof?: { value: string; measured_ms: number }
+  /** the restart at another value, and the timeout that followed it */
+  proof: { value: string; measured_ms: number }
 }
 
 /** The calls of a request, for its waterfall. */
@@ -213,6 +213,13 @@ export function figuresOf({ links }: Pick<Timeouts, 'links'>, { link, call }: Ca
   const { calls = [], protocol } = links.find((one) => one.link === link) ?? {}
   const timed = calls.filter(({ waits }) => waits.answer)
   return timed.find((one) => one.call === call) ?? (traitsOf(protocol).callsApplication ? undefined : timed[0])
+}
+
+/** Whether one edit changes both. Services may share a line, as in an env file or an anchor. */
+export function isSameSetting(a: TimeoutSetting | undefined, b: TimeoutSetting | undefined): boolean {
+  if (!a || !b) return false
+  if (a.kind === b.kind && a.name === b.name && (a.kind === 'setting' || a.service === b.service)) return true
+  return !!a.place && (['file', 'line', 'before'] as const).every((key) => a.place![key] === b.place?.[key])
 }
 
 /** Returns the calls that wait for the one at this index, the innermost first. */

@@ -25,7 +25,7 @@ test('a stated latency gives a link its range, and one click compares values for
   const start = form.getByRole('button', { name: 'Compare values' })
   await expect(start).toBeDisabled()
   await form.getByLabel('Link').selectOption('web->spare')
-  await expect(form).toContainText("It is in the code, or a library's default.")
+  await expect(form).toContainText("It is probably in the code, or a library's default.")
   await form.getByLabel('Link').selectOption('web->backed')
   await form.getByLabel('Latency in production').fill('200ms')
   await expect(form).toContainText('The lower end is 400 ms')

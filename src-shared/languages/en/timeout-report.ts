@@ -158,7 +158,6 @@ export const timeoutReport = {
     fallbackOf: ['Fallback for', 'It is only made after that call has failed. The lab failed that one at once.'],
     setting: {
       name: 'Setting',
-      matches: 'Its value matches the timeout. This was not verified.',
       proven: (value: string, ms: number) => `After a restart with ${value}, the timeout was ${duration(ms)}.`,
     },
     idle: {

@@ -39,11 +39,16 @@ export const timeoutValues = {
     setTimeout: (service: string) =>
       `If it has a longer one, raise --longest. If not, add one. ${makeComparable(service)}`,
     inCode: (service: string, link: string, ms: number) =>
-      `No variable or setting of ${service} changes the timeout of ${link}, which is ${duration(ms)}. It is in the code, or a library's default.`,
+      `No variable of ${service} was found that sets the timeout of ${link}, which is ${duration(ms)}. It is probably in the code, or a library's default.`,
     makeComparable,
     notSlowable: (link: string) =>
       `Values for ${link} can't be compared: no request makes a call on it that the lab can read.`,
     count: (most: number) => `Name 2 to ${most} different values.`,
+    valuesCount: (most: number) => `--values takes at most ${most} different values.`,
+    valuesRange: (ms: number, minMs: number, maxMs: number) =>
+      `--values takes times from ${duration(minMs)} to ${duration(maxMs)}, not ${duration(ms)}.`,
+    notContinued: 'This comparison of values was interrupted before it had a result.',
+    startAgain: 'Start it again from the result of the timeouts.',
     notWhole: (name: string, ms: number, value: string, valueMs: number) =>
       `${name} can't express ${duration(ms)}. It is a whole number, and ${value} means ${duration(valueMs)}.`,
     changed: (file: string) => `${file} has changed since these timeouts were measured.`,
@@ -59,7 +64,7 @@ export const timeoutValues = {
       if (lowerMs === null) return upperMs === null ? 'unknown' : `at most ${duration(upperMs)}`
       return upperMs === null ? `at least ${duration(lowerMs)}` : `${duration(lowerMs)} to ${duration(upperMs)}`
     },
-    inCode: 'code or library',
+    inCode: 'no variable found',
     limit: (by: 'outer' | 'promise' | 'default-promise', outer: string, ms: number): string =>
       by === 'outer'
         ? `${outer} gives up after ${duration(ms)}`
@@ -83,14 +88,22 @@ export const timeoutValues = {
         ],
         'or',
       )}.`,
+    failedBefore: (ms: number) => `It is a fallback, so ${duration(ms)} of that have passed before it starts.`,
+    shared: (name: string, links: readonly string[]) =>
+      `${name} also sets the timeout of ${listed(links)}, so the range is what they have in common.`,
+    sharedUnstated: (links: readonly string[]) =>
+      `The lower end may be higher, because no latency is stated for ${listed(links)}.`,
+    sharedNested: (name: string, links: readonly string[]) =>
+      `${name} also sets the timeout of ${listed(links)}, and one of these calls waits for another. Give the inner one a shorter timeout of its own.`,
     unmeasuredOuter: (links: readonly string[]) =>
       `The upper end may be lower, because ${listed(links)} was not measured.`,
     edit: (place: string, old: string, wanted: string) => `In ${place}, change “${old}” to “${wanted}”.`,
     editUnplaced: (kind: 'variable' | 'setting', name: string, service: string, old: string, value: string) =>
       `Change the ${kind} ${name} of ${service} from ${old} to ${value}. No single line of your files has this value.`,
-    tooCoarse: (name: string) => `${name} can't express a value in the range, so it needs a finer unit.`,
+    tooCoarse: (name: string) =>
+      `${name} can't express a value in the range, or may be read as whole seconds. It needs a finer unit.`,
     editCode: (service: string, ms: number | null) =>
-      `The value is in the code of ${service}, or a library's default${ms === null ? '' : `: change it to ${duration(ms)}`}. ${makeComparable(service)}`,
+      `No variable was found that sets it. It is probably in the code of ${service}, or a library's default${ms === null ? '' : `: change it to ${duration(ms)}`}. ${makeComparable(service)}`,
     setOne: (service: string, ms: number | null) =>
       `Set a timeout${ms === null ? '' : ` of ${duration(ms)}`} in ${service}.`,
     unknownLower:
@@ -105,6 +118,8 @@ export const timeoutValues = {
       `With ${duration(ms)}, ${percent(lost)} of the good answers were lost, and the wait for a hanging dependency was ${duration(waitedMs)}.`,
     loses: (ms: number, lost: number) => `${duration(ms)} is too short: it lost ${percent(lost)} of the good answers.`,
     waits: (ms: number, waitedMs: number) => `${duration(ms)} is too long: the wait was ${duration(waitedMs)}.`,
+    uneven: (shortMs: number, shortLost: number, longMs: number, longLost: number) =>
+      `The result is inconclusive: ${duration(longMs)} lost ${percent(longLost)} of the good answers, but the shorter ${duration(shortMs)} only ${percent(shortLost)}. The computer may have been busy.`,
     littlePadding: (lowerMs: number) => `It has less padding than the lower end of ${duration(lowerMs)}.`,
     todayFits: (ms: number) => `Today's ${duration(ms)} fits too.`,
     same: (lost: number, waitedMs: number) =>
@@ -169,7 +184,7 @@ export const timeoutValues = {
       'First, no attempt of the call gets an answer. The time waited lasts until the user has an answer or an error.',
       `Then the answers are delayed. Their times are log-normal, with a median of ${duration(medianMs)} and a P99 of ${duration(latencyMs)}. Production may have a longer tail.`,
       'Each request stands for a slice of these times: 5 % up to the P90, 1 % up to the P99, 0.1 % up to the P99.9, and 0.02 % beyond. A loss is exact to half a slice.',
-      `The answer is the shortest value in the range that loses at most ${percent(lostMax)} of the good answers.`,
+      `The answer is the shortest value in the range that loses at most ${percent(lostMax)} of the good answers. Without one, it is the longest such value below the range.`,
     ],
   },
   form: {

@@ -144,7 +144,6 @@ export const timeoutReport: typeof en.timeoutReport = {
     fallbackOf: ['替代的调用', '只有那个调用失败后才会发出它。实验室让那个调用立即失败。'],
     setting: {
       name: '设置',
-      matches: '它的值与超时相符，但未经验证。',
       proven: (value, ms) => `改为 ${value} 并重启后，超时为 ${duration(ms)}。`,
     },
     idle: {

@@ -38,10 +38,15 @@ export const timeoutValues: typeof en.timeoutValues = {
     noTimeout: (link, watchedMs) => `${link} 在 ${duration(watchedMs)} 内没有超时。`,
     setTimeout: (service) => `如果它的超时更长，请调大 --longest；如果没有超时，请加上。${makeComparable(service)}`,
     inCode: (service, link, ms) =>
-      `${service} 没有能改变 ${link} 超时（${duration(ms)}）的变量或设置。该值写在代码中，或是库的默认值。`,
+      `没有在 ${service} 中找到决定 ${link} 超时（${duration(ms)}）的变量。该值可能写在代码中，或是库的默认值。`,
     makeComparable,
     notSlowable: (link) => `无法比较 ${link} 的取值：没有请求会在其上发出可解析的调用。`,
     count: (most) => `请给出 2 到 ${most} 个不同的取值。`,
+    valuesCount: (most) => `--values 最多接受 ${most} 个不同的取值。`,
+    valuesRange: (ms, minMs, maxMs) =>
+      `--values 的取值应在 ${duration(minMs)} 至 ${duration(maxMs)} 之间，不能是 ${duration(ms)}。`,
+    notContinued: '这次取值比较在得出结果之前被中断了。',
+    startAgain: '请从超时的测量结果重新开始。',
     notWhole: (name, ms, value, valueMs) =>
       `${name} 无法表示 ${duration(ms)}。它是整数，${value} 表示 ${duration(valueMs)}。`,
     changed: (file) => `测量这些超时之后，${file} 已被修改。`,
@@ -57,7 +62,7 @@ export const timeoutValues: typeof en.timeoutValues = {
       if (lowerMs === null) return upperMs === null ? '未知' : `至多 ${duration(upperMs)}`
       return upperMs === null ? `至少 ${duration(lowerMs)}` : `${duration(lowerMs)} 至 ${duration(upperMs)}`
     },
-    inCode: '代码或库',
+    inCode: '未找到变量',
     limit: (by, outer, ms) =>
       by === 'outer'
         ? `${outer} 在 ${duration(ms)} 后放弃`
@@ -76,13 +81,18 @@ export const timeoutValues: typeof en.timeoutValues = {
         ...(attempts > 0 ? [`只尝试 ${attempts} 次`] : []),
         limitMs === null ? '减少重试' : '让依赖更快',
       ].join('，或')}。`,
+    failedBefore: (ms) => `它是降级调用，开始之前已经用掉了其中的 ${duration(ms)}。`,
+    shared: (name, links) => `${name} 也决定 ${listed(links)} 的超时，因此范围取它们的交集。`,
+    sharedUnstated: (links) => `没有给出 ${listed(links)} 的延迟，因此下限可能更高。`,
+    sharedNested: (name, links) =>
+      `${name} 也决定 ${listed(links)} 的超时，而其中一个调用要等待另一个。请为内层调用单独设置更短的超时。`,
     unmeasuredOuter: (links) => `${listed(links)} 未测量，因此上限可能更低。`,
     edit: (place, old, wanted) => `在 ${place} 中，将“${old}”改为“${wanted}”。`,
     editUnplaced: (kind, name, service, old, value) =>
       `将 ${service} 的${kind === 'setting' ? '设置' : '变量'} ${name} 从 ${old} 改为 ${value}。在你的文件中无法确定该值所在的行。`,
-    tooCoarse: (name) => `${name} 无法表示范围内的值，需要更小的单位。`,
+    tooCoarse: (name) => `${name} 无法表示范围内的值，或可能按整秒读取，需要更小的单位。`,
     editCode: (service, ms) =>
-      `该值写在 ${service} 的代码中，或是库的默认值${ms === null ? '' : `：请改为 ${duration(ms)}`}。${makeComparable(service)}`,
+      `没有找到决定该值的变量。它可能写在 ${service} 的代码中，或是库的默认值${ms === null ? '' : `：请改为 ${duration(ms)}`}。${makeComparable(service)}`,
     setOne: (service, ms) => `请在 ${service} 中设置${ms === null ? '' : ` ${duration(ms)} 的`}超时。`,
     unknownLower: '给出链路在生产环境中的 P99 或 P99.9 之前，下限未知。本机的延迟没有参考价值。例如：',
     compare: '要比较某条链路的取值，请给出它在生产环境中的延迟：',
@@ -95,6 +105,8 @@ export const timeoutValues: typeof en.timeoutValues = {
       `取 ${duration(ms)} 时，丢失了 ${percent(lost)} 的正常响应，依赖挂起时等待了 ${duration(waitedMs)}。`,
     loses: (ms, lost) => `${duration(ms)} 过短：丢失了 ${percent(lost)} 的正常响应。`,
     waits: (ms, waitedMs) => `${duration(ms)} 过长：等待了 ${duration(waitedMs)}。`,
+    uneven: (shortMs, shortLost, longMs, longLost) =>
+      `无法得出结论：${duration(longMs)} 丢失了 ${percent(longLost)} 的正常响应，而更短的 ${duration(shortMs)} 只丢失了 ${percent(shortLost)}。本机当时可能较忙。`,
     littlePadding: (lowerMs) => `它的余量小于下限 ${duration(lowerMs)}。`,
     todayFits: (ms) => `当前的 ${duration(ms)} 也合适。`,
     same: (lost, waitedMs) =>
@@ -145,7 +157,7 @@ export const timeoutValues: typeof en.timeoutValues = {
       '首先，该调用的每次尝试都得不到响应。等待时间算到用户得到响应或错误为止。',
       `然后延迟响应。响应时间服从对数正态分布，中位数为 ${duration(medianMs)}，P99 为 ${duration(latencyMs)}。生产环境的长尾可能更长。`,
       '每个请求代表分布中的一段：P90 以下每段 5%，P99 以下每段 1%，P99.9 以下每段 0.1%，此后每段 0.02%。丢失比例的误差不超过半段。',
-      `结论是范围内丢失不超过 ${percent(lostMax)} 正常响应的最短取值。`,
+      `结论是范围内丢失不超过 ${percent(lostMax)} 正常响应的最短取值；如果没有，则取低于范围且满足该条件的最长取值。`,
     ],
   },
   form: {

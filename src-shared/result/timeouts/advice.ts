@@ -4,7 +4,7 @@ import { grammar, texts } from '../../languages'
 import type { ReportModel } from '../../run/report'
 import type { TimeoutChange, TimeoutRange } from '../../timeouts/advice'
 import { typedLink } from '../../timeouts/link-names'
-import { roomFor, sideOf } from '../../timeouts/range'
+import { sideOf, waysToFit } from '../../timeouts/range'
 import { figuresOf, type TimeoutSetting, type Timeouts } from '../../timeouts/timeouts'
 import { type Block, type Cell, list, note, section, type Section, signed, strong, table } from '../document'
 import { shellWord } from '../words/shell'
@@ -20,7 +20,7 @@ export function timeoutAdvice({ report: { timeouts } }: Pick<ReportModel, 'repor
   const isWrong = ({ timeout_ms, range }: TimeoutChange): boolean => sideOf(timeout_ms, range) !== null
   const wrong = changes.filter(isWrong)
   const example = [...wrong, ...changes].find(settingOf)
-  const unstated = changes.find(({ range }) => range.lower === null)
+  const unstated = changes.find(({ link }) => !Object.hasOwn(timeouts.advice!.latencies_ms, link))
   const command = (options: string): Block => ({
     kind: 'code',
     text: `faultline timeouts ${shellWord(system)} ${options}`,
@@ -61,7 +61,7 @@ export const rangeText = ({ lower, upper, is_empty }: TimeoutRange): string =>
 export function reasonsFor(range: TimeoutRange): string[] {
   const { lower, upper, is_empty, unmeasured_outer } = range
   const [end] = upper
-  const room = end && lower && is_empty ? roomFor(lower.ms, end) : null
+  const room = end && lower && is_empty ? waysToFit(lower.ms, end) : null
   return [
     end
       ? say.upper(
@@ -72,6 +72,7 @@ export function reasonsFor(range: TimeoutRange): string[] {
           end.fallback_ms,
         )
       : say.noUpper,
+    ...(end?.before_ms ? [say.failedBefore(end.before_ms)] : []),
     ...(lower ? [say.lower(lower.ms, lower.latency_ms)] : []),
     ...(is_empty ? [say.whatHelps(end!.outer ?? null, room?.limitMs ?? null, room?.attempts ?? 0)] : []),
     ...(unmeasured_outer.length > 0 ? [say.unmeasuredOuter(unmeasured_outer)] : []),
@@ -115,8 +116,16 @@ function rowOf(change: TimeoutChange, timeouts: Timeouts): Cell[] {
   ]
 }
 
-function adviceOn({ link, timeout_ms, range, proposed }: TimeoutChange, setting: TimeoutSetting | undefined): string[] {
-  const reasons = reasonsFor(range)
+function adviceOn(
+  { link, timeout_ms, range, proposed, shared }: TimeoutChange,
+  setting: TimeoutSetting | undefined,
+): string[] {
+  if (shared?.is_nested) return [say.sharedNested(setting!.name, shared.links)]
+  const reasons = [
+    ...reasonsFor(range),
+    ...(shared ? [say.shared(setting!.name, shared.links)] : []),
+    ...(shared?.unstated.length ? [say.sharedUnstated(shared.unstated)] : []),
+  ]
   if (range.is_empty) return reasons
   if (!setting)
     return [(timeout_ms === null ? say.setOne : say.editCode)(callerOf(link), proposed?.ms ?? null), ...reasons]

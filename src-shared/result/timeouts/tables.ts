@@ -86,7 +86,7 @@ function rowsOf(call: CallTimeouts, link: LinkTimeouts): Row[] {
     setting && [
       words.setting.name,
       `${setting.name}=${setting.value}`,
-      setting.proof ? words.setting.proven(setting.proof.value, setting.proof.measured_ms) : words.setting.matches,
+      words.setting.proven(setting.proof.value, setting.proof.measured_ms),
     ],
     ...failures.map((kind) => reactionRow(kind, after[kind], link)),
     call.request !== null && goesOnRow('after_user'),

@@ -49,13 +49,14 @@ it(
 it('a variable that only happens to have the value of the timeout is not compared', { timeout: LIMIT_MS }, async () => {
   const { code, text } = await compare('ignored', '300ms,1s')
   expect(code).not.toBe(0)
-  expect(text).toContain('No variable or setting of web changes the timeout of web->ignored')
+  expect(text).toContain('No variable of web was found that sets the timeout of web->ignored')
 })
 
 it.each([
   [['--link', 'web:plain'], 'needs the latency of web->plain'],
   [['--link', 'web:plane', '--latency', '1s'], 'web:plain'],
   [['--values', '1s,2s'], '--values needs --link'],
+  [['--link', 'web:plain', '--latency', '1s', '--values', '0ms,1s'], '--values takes times from'],
   [['--latency', '200ms'], 'names no link'],
 ])('refuses %j before it starts anything', async (flags, said) => {
   const { code, stderr } = await sandbox.call('timeouts', SYSTEM, ...flags)
