@@ -101,7 +101,7 @@ export class Programs {
 }
 
 /** Whether a file is a program, a script or a configuration. Commands also name logs and data, which runs write. */
-const isCode = (path: string): boolean =>
+export const isCode = (path: string): boolean =>
   SOURCE.test(path) || CONFIG.test(path) || extname(path) === '' || (Number(statOf(path)?.mode) & 0o100) !== 0
 
 /** Changes whenever a file is written, replaced or removed. */

@@ -13,6 +13,7 @@ import type { ComparisonOutcome, ComparisonProgress, ComparisonResult } from '@s
 import type { ReportModel } from '@shared/run/report'
 import type { StudyRecord } from '@shared/run/studies/study'
 import type { StudyKind } from '@shared/vocabulary/studies'
+import { valueAt } from '@shared/yaml/edit'
 import { SPARE_ROUNDS, searchDesign } from './analysis/breaking-point'
 import { figureDesign } from './analysis/figures'
 import { forecastTimes } from '../../raft/sim/forecast'
@@ -131,6 +132,13 @@ export class Comparisons {
     if (!record) throw new FaultlineError('not-found', errors.notFound(id))
     const result = record.result as ComparisonResult | null
     if (result && 'link' in result) return this.beginValues({ question: result, planText: record.planText }, id)
+    // Only its result has the question of a comparison of values.
+    if (valueAt(record.planText, 'timeouts.slow') !== null)
+      throw new FaultlineError(
+        'usage',
+        message.timeoutValues.errors.notContinued,
+        message.timeoutValues.errors.startAgain,
+      )
     const { plan, comparison } = read(record.planText)
     return this.begin({
       plan,

@@ -16,13 +16,14 @@ import { isUsable } from '@shared/run/evidence'
 import type { Report } from '@shared/run/report'
 import type { ValuesQuestion, ValuesResult } from '@shared/run/studies/value-comparison'
 import { rangeOf } from '@shared/timeouts/range'
+import { isSameSetting } from '@shared/timeouts/timeouts'
 import { formatDuration } from '@shared/yaml/units'
 import { loadPlanDescription } from '../../applications/loading/located'
 import { systemsFrom } from '../../applications/loading/read-system'
 import { userFilesOf } from '../../applications/loading/user-files'
 import { checkedPlan } from '../../plans/system-plan'
 import type { Store } from '../../store/store'
-import { filesOf } from '../programs'
+import { filesOf, isCode } from '../programs'
 import { RunStudy, type RunStudyRequest } from '../run-study'
 import { expectedMs, valuesDesign } from './analysis/timeout-values'
 
@@ -75,7 +76,7 @@ export function currentMeasurement(store: Store, runs: readonly string[], plan: 
 export function changedSince({ cluster }: Plan, iso: string): string | null {
   const configured = loadPlanDescription(cluster.described!)
   const { yaml, env } = userFilesOf(cluster.described!.reference, configured.description)
-  const files = [...[...yaml, ...env].map(({ file }) => file), ...filesOf(configured, cluster.services)]
+  const files = [...[...yaml, ...env].map(({ file }) => file), ...filesOf(configured, cluster.services).filter(isCode)]
   return files.find((file) => (statSync(file, { throwIfNoEntry: false })?.mtimeMs ?? 0) > Date.parse(iso)) ?? null
 }
 
@@ -89,7 +90,9 @@ export function prepareValues({ run, timeouts }: Report, measuredText: string, w
   if ('refused' in call) throw refusal(call.refused, call.remedy)
   const { setting } = call
   const range = rangeOf(timeouts!, call, { ...timeouts!.advice!, latencies_ms: latenciesMs })
-  const timesMs = [...new Set(wanted.valuesMs.length > 0 ? wanted.valuesMs : valuesToCompare(setting, range))]
+  const { plan } = checkedPlan(measuredText, homedir())
+  const system = { plan, description: loadPlanDescription(plan.cluster.described!).description }
+  const timesMs = [...new Set(wanted.valuesMs.length > 0 ? wanted.valuesMs : valuesToCompare(setting, range, system))]
   if (timesMs.length === 1 && timesMs[0] !== setting.value_ms) timesMs.push(setting.value_ms)
   if (timesMs.length < 2 || timesMs.length > COMPARED_VALUES_MAX) throw refusal(say.count(COMPARED_VALUES_MAX))
   const values = timesMs
@@ -99,13 +102,7 @@ export function prepareValues({ run, timeouts }: Report, measuredText: string, w
       if (!written) throw refusal(say.notWhole(setting.name, ms, setting.value, setting.value_ms))
       return { value: written.value, value_ms: ms }
     })
-  const isSame = (other = setting): boolean => other.name === setting.name && other.kind === setting.kind
-  const sharing = timeouts!.links.filter(({ calls }) =>
-    calls.some(
-      (one) =>
-        one.setting && isSame(one.setting) && (setting.kind === 'setting' || one.setting.service === setting.service),
-    ),
-  )
+  const sharing = timeouts!.links.filter(({ calls }) => calls.some((one) => isSameSetting(one.setting, setting)))
   const latencyMs = latenciesMs[link]!
   // If the service ignores a value, the lab still sees today's timeout.
   const longestMs = Math.ceil(1.2 * Math.max(setting.value_ms, ...timesMs)) + 1_000

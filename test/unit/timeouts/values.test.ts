@@ -130,8 +130,30 @@ describe('the place of a value', () => {
       'web.env:2 T=15',
     ],
     ['an anchor', 'x-env: &env\n  T: 15\nservices:\n  web: { environment: *env }\n', {}, 'a.yaml:2 T: 15'],
+    [
+      'its env file, not the anchor of another service',
+      `x-env: &env\n  T: 15\n${web('env_file: web.env')}  worker: { environment: *env }\n`,
+      { 'web.env': 'T=15', '.env': 'T=15' },
+      'web.env:1 T=15',
+    ],
+    [
+      'a merged anchor',
+      'x-a: &a\n  T: 15\nx-b: &b\n  T: 15\nservices:\n  web:\n    environment: { <<: *b }\n',
+      {},
+      'a.yaml:4 T: 15',
+    ],
+    ['no argument of the build', web('build: { args: { T: 15 } }\n    environment: { T: 15 }'), {}, 'a.yaml:5 T: 15'],
     ['no line of another service, if a plan has changed the value', web('env: { T: 150 }'), {}, null],
   ])('is %s', (_, yaml, env, place) => expect(placeIn(yaml, env)).toBe(place))
+
+  it('is not a line that another file overrides', () => {
+    const yaml = ['${WAIT}', '15'].map((value, at) => ({
+      file: `${at}.yaml`,
+      text: web(`environment:\n      T: ${value}`),
+    }))
+    const files = { yaml, env: [{ file: '.env', text: 'WAIT=15' }] }
+    expect(placeOfValue(variable('15', 15_000), ['web'], files)?.file).toBe('.env')
+  })
 
   it('of a setting is under settings', () => {
     expect(placeIn('name: x\nsettings:\n  T: 15 # seconds\n', {}, 'setting')).toBe('a.yaml:3 T: 15')
@@ -161,6 +183,12 @@ describe('the choice among values', () => {
   it("keeps today's value, or says that none fits", () => {
     expect(choose({ 200: { lost: 0.01 }, 1_000: {} })[0]).toBe('keep')
     expect(choose({ 200: { lost: 0.01 }, 3_000: {} }).slice(0, 2)).toEqual(['none-fits', null])
+  })
+
+  it('names none if a longer value has lost more than a shorter one', () => {
+    const said = expect.stringContaining('inconclusive: 400 ms lost 5 %')
+    expect(choose({ 200: { lost: 0.01 }, 400: { lost: 0.05 }, 1_000: {} })).toEqual(['open', null, said])
+    expect(choose({ 400: {}, 1_000: { lost: 0.0001 } })[0]).toBe('change')
   })
 
   it('names none if the service ignores them', () => {

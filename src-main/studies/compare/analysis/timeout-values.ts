@@ -16,7 +16,7 @@ import {
   type ValuesResult,
 } from '@shared/run/studies/value-comparison'
 import { sideOf } from '@shared/timeouts/range'
-import { slowAnswers } from '@shared/timeouts/slow-answers'
+import { lossPrecision, slowAnswers } from '@shared/timeouts/slow-answers'
 import { figuresOf, wholeWaitMs } from '@shared/timeouts/timeouts'
 import { isLonger } from '../../../timeouts/analysis/waits'
 import { countedIn, measuredOf } from './measured'
@@ -92,6 +92,7 @@ function resultOf(
     isComplete && invalid.length === 0
       ? chooseValue(configurations as Measured[], question)
       : { answer: 'open' as const, name: null, sentences: [say.open] }
+  if (isComplete && invalid.length === 0 && answer.answer === 'open') invalid.push(...sentences)
   return {
     ...question,
     ...header,
@@ -102,8 +103,18 @@ function resultOf(
   }
 }
 
-/** Takes the shortest value that keeps the good answers and ends in time. One with the whole padding comes first. */
+/** Says where a longer value has lost more than a shorter one, which its timeout can't explain. */
+function unevenLosses(all: readonly Measured[]): Message[] {
+  return all.flatMap(({ value_ms, costs: { lost } }, index) => {
+    const shorter = all.slice(0, index).find(({ costs }) => lost - costs.lost > lossPrecision(lost))
+    return shorter ? [say.uneven(shorter.value_ms, shorter.costs.lost, value_ms, lost)] : []
+  })
+}
+
+/** Of the values that keep the good answers and end in time, takes the shortest in the range, or else the longest below. */
 export function chooseValue(all: readonly Measured[], { setting, range, link }: ValuesQuestion): Answer {
+  const [uneven] = unevenLosses(all)
+  if (uneven) return { answer: 'open', name: null, sentences: [uneven] }
   const waitsMs = all.map(({ costs }) => costs.waited_ms)
   const ignored = all
     .filter(({ costs }) => !costs.is_applied)
