@@ -9,6 +9,7 @@ import { documentFormatNames } from '@shared/result/formats'
 import { summaryOf } from '@shared/result/outcome'
 import { describeValues } from '@shared/result/studies/timeout-values'
 import { isUsable } from '@shared/run/evidence'
+import { conclusiveTimeouts } from '@shared/result/timeouts/headline'
 import type { Report } from '@shared/run/report'
 import type { ValuesResult } from '@shared/run/studies/value-comparison'
 import { translated } from '@shared/languages/translated'
@@ -156,6 +157,6 @@ async function measure({ store, data }: Archive, planText: string, plan: Plan, i
   const { report } = model
   progress.end(report)
   note(texts.commands.report(htmlPath))
-  if (isUsable(report)) return report
+  if (conclusiveTimeouts(report)) return report
   throw new FaultlineError(report.end === 'CANCELED' ? 'canceled' : 'inconclusive', summaryOf(report))
 }

@@ -4,6 +4,7 @@ import {
   type CallTimeouts,
   figuresOf,
   isSameSetting,
+  type NamedSetting,
   type NestedCall,
   outerCalls,
   type Timeouts,
@@ -81,6 +82,12 @@ export function commonRange(ranges: readonly TimeoutRange[]): TimeoutRange {
     is_empty: isEmpty(lower, upper),
     unmeasured_outer: [...new Set(ranges.flatMap((one) => one.unmeasured_outer))],
   }
+}
+
+/** Returns the range that all calls have in common whose timeout a setting sets. */
+export function rangeOfSetting(measured: Measured, setting: NamedSetting, basis: RangeBasis): TimeoutRange {
+  const calls = measured.links.flatMap((link) => link.calls).filter((call) => isSameSetting(call.setting, setting))
+  return commonRange(calls.map((call) => rangeOf(measured, call, basis)))
 }
 
 const isEmpty = (lower: TimeoutRange['lower'], [end]: readonly UpperEnd[]): boolean =>

@@ -24,7 +24,7 @@ test('the timeouts of the shop are measured from its page, and shown on its map 
   await expectAccessible(page)
 
   await expect(page.locator('.headline')).toHaveText(/^\d+ flags?$/, { timeout: RUN_MS })
-  await expect(page.getByRole('img', { name: /^Each link has its timeout/ })).toContainText(
+  await expect(page.getByRole('img', { name: /^Each link shows the longest time/ })).toContainText(
     /gateway->ordersnone within/,
   )
   await expect(page.locator('.waterfalls').getByRole('row', { name: /^payments POST/ })).toContainText(/\d m?s/)

@@ -8,14 +8,20 @@ import { message } from '@shared/languages/message'
 import type { Message } from '@shared/languages/text'
 import { parsePlan } from '@shared/plan/parse'
 import type { Plan } from '@shared/plan/plan'
-import { comparableCall, COMPARED_VALUES_MAX, inOwnForm, valuesToCompare } from '@shared/plan/timeout-values'
+import {
+  comparableCall,
+  COMPARED_MS,
+  COMPARED_VALUES_MAX,
+  inOwnForm,
+  valuesToCompare,
+} from '@shared/plan/timeout-values'
 import { linkNames } from '@shared/plan/topology/services'
 import type { RunConfiguration } from '@shared/plan/variants/run-comparison'
 import { setValues } from '@shared/plan/variants/set'
 import { isUsable } from '@shared/run/evidence'
 import type { Report } from '@shared/run/report'
 import type { ValuesQuestion, ValuesResult } from '@shared/run/studies/value-comparison'
-import { rangeOf } from '@shared/timeouts/range'
+import { rangeOfSetting } from '@shared/timeouts/range'
 import { isSameSetting } from '@shared/timeouts/timeouts'
 import { formatDuration } from '@shared/yaml/units'
 import { loadPlanDescription } from '../../applications/loading/located'
@@ -89,12 +95,14 @@ export function prepareValues({ run, timeouts }: Report, measuredText: string, w
   const call = comparableCall(timeouts!, link)
   if ('refused' in call) throw refusal(call.refused, call.remedy)
   const { setting } = call
-  const range = rangeOf(timeouts!, call, { ...timeouts!.advice!, latencies_ms: latenciesMs })
+  const range = rangeOfSetting(timeouts!, setting, { ...timeouts!.advice!, latencies_ms: latenciesMs })
   const { plan } = checkedPlan(measuredText, homedir())
   const system = { plan, description: loadPlanDescription(plan.cluster.described!).description }
   const timesMs = [...new Set(wanted.valuesMs.length > 0 ? wanted.valuesMs : valuesToCompare(setting, range, system))]
   if (timesMs.length === 1 && timesMs[0] !== setting.value_ms) timesMs.push(setting.value_ms)
   if (timesMs.length < 2 || timesMs.length > COMPARED_VALUES_MAX) throw refusal(say.count(COMPARED_VALUES_MAX))
+  const outside = wanted.valuesMs.find((ms) => ms < COMPARED_MS.min || ms > COMPARED_MS.max)
+  if (outside !== undefined) throw refusal(say.valuesRange(outside, COMPARED_MS.min, COMPARED_MS.max))
   const values = timesMs
     .toSorted((a, b) => a - b)
     .map((ms) => {

@@ -41,7 +41,7 @@ export function judgeTimeouts(plan: Plan, rounds: readonly Round[]): Timeouts {
       ...failedRequests(section.requests, survey),
       ...wanted.flatMap((link) => gapsOf(link, links, survey, isComplete).map((sentence) => ({ link, sentence }))),
     ],
-    ...(section.slow === null && { advice: adviseOn(measured, plan) }),
+    ...(section.slow === null && isComplete && { advice: adviseOn(measured, plan) }),
     inconclusive:
       wanted.length === 0 ? say.noLinks : links.length === 0 ? say.nothing : isComplete ? null : say.endedEarly,
     longest_ms: section.longestMs,
@@ -115,5 +115,5 @@ function whyUntimed(target: Target, { asked }: Survey, isComplete: boolean): Mes
   if (own.length > 0 && own.every(({ hits }) => hits.length === 0))
     return target.isCached ? say.cached(name) : say.missed(name)
   if (own.some(({ sending }) => sending.question!.kind === 'silence')) return say.unclear(name)
-  return isComplete ? say.missed(name) : say.endedBefore(name)
+  return isComplete ? say.skipped(name) : say.endedBefore(name)
 }

@@ -147,10 +147,10 @@ export class Asking {
   }
 }
 
-/** A store that is left out is more likely being connected to again. */
+/** A store that is left out is more likely being connected to again. A call that looks like a poll may be overlooked. */
 function markBreakers(round: LiveRound, launched: readonly Launched[], leftOut: ReadonlySet<string>): void {
   const isLeftOut = (target: Target): boolean =>
-    traitsOf(target.protocol).callsApplication && leftOut.has(keyOf(target))
+    traitsOf(target.protocol).callsApplication && !target.hasLookalikes && leftOut.has(keyOf(target))
   for (const { pending, index } of launched)
     if (pending.isAlone && isLeftOut(pending.question.target)) round.sendings[index]!.opensBreaker = true
 }

@@ -5,7 +5,7 @@ import { grammar, texts } from '@shared/languages'
 import { translated } from '@shared/languages/translated'
 import { comparableCall, valuesToCompare } from '@shared/plan/timeout-values'
 import { rangeText, reasonsFor } from '@shared/result/timeouts/advice'
-import { rangeOf } from '@shared/timeouts/range'
+import { rangeOfSetting } from '@shared/timeouts/range'
 import type { Timeouts } from '@shared/timeouts/timeouts'
 import { formatDuration, parseDuration } from '@shared/yaml/units'
 import PanelBox from '../../parts/PanelBox.vue'
@@ -44,7 +44,10 @@ const latenciesMs = computed(() => ({ ...stated, ...(latencyMs.value && { [link.
 const range = computed(() =>
   'refused' in call.value
     ? null
-    : rangeOf(props.timeouts, call.value, { ...props.timeouts.advice!, latencies_ms: latenciesMs.value }),
+    : rangeOfSetting(props.timeouts, call.value.setting, {
+        ...props.timeouts.advice!,
+        latencies_ms: latenciesMs.value,
+      }),
 )
 const proposed = computed(() =>
   'setting' in call.value && latencyMs.value ? valuesToCompare(call.value.setting, range.value!) : [],

@@ -101,6 +101,7 @@ export const timeouts = {
     cached: (call: string) => `${call} was made only once, and not again after a restart. A cache may hide it.`,
     missed: (call: string) => `${call} was not made when the lab tried to break it.`,
     unclear: (call: string) => `The connection didn't show the timeout of ${call}.`,
+    skipped: (call: string) => `The timeout of ${call} was not measured.`,
     endedBefore: (call: string) => `The measurement ended before it got to ${call}.`,
     noIdle: (link: string) => `No connection on ${link} was seen idle, so the result doesn't say who closes them.`,
     uncounted: (link: string) => `Some attempts on ${link} could not be counted. Other calls may have the same name.`,
