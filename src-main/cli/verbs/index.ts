@@ -8,7 +8,6 @@ const groups = {
   start: {
     run: async () => (await import('./run')).run,
     checkup: async () => (await import('./checkup')).checkup,
-    timeouts: async () => (await import('./timeouts')).timeouts,
     open: async () => (await import('./open')).open,
     plans: async () => (await import('./plans')).plans,
     handbook: async () => (await import('./handbook')).handbook,
@@ -28,6 +27,7 @@ const groups = {
   },
   ci: {
     calls: async () => (await import('./calls')).calls,
+    timeouts: async () => (await import('./timeouts')).timeouts,
     gate: async () => (await import('./gate')).gate,
     baseline: async () => (await import('./baseline')).baseline,
   },

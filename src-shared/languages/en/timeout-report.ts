@@ -16,7 +16,8 @@ export const timeoutReport = {
     unexplained: 'Fix the cause, and measure again.',
     none: 'Commit report.json, and let CI compare with it: `faultline timeouts SYSTEM --against report.json`.',
   },
-  reproduceNote: 'Save the run’s plan as plan.yaml. Unlike `faultline timeouts`, this command judges its expectations.',
+  reproduceNote:
+    'Save the run’s plan as plan.yaml. Unlike `faultline timeouts SYSTEM`, this command judges its expectations.',
 
   notMeasured: 'not measured',
   noneWithin: (ms: number) => `none within ${duration(ms)}`,
@@ -208,9 +209,9 @@ export const timeoutReport = {
     notCompared: (earlier: string) => `This run shows too little to compare it with ${earlier}.`,
     notFound: (name: string) => `--against: ${name} is neither a file nor a stored run.`,
     unreadable: (name: string, reason: string) => `--against: could not read ${name}: ${reason}`,
-    notTimeouts: (name: string) => `--against: ${name} is not a result of \`faultline timeouts\`.`,
+    notTimeouts: (name: string) => `--against: ${name} is not a result of \`faultline timeouts SYSTEM\`.`,
     damaged: (name: string, path: string) => `--against: ${name} has no valid value at ${path}.`,
     unusable: (name: string) => `--against: ${name} is invalid, ended early or measured no timeout.`,
-    howTo: 'Give it the id, the report.json or the --json output of a complete run of `faultline timeouts`.',
+    howTo: 'Give it the id, the report.json or the --json output of a complete run of `faultline timeouts SYSTEM`.',
   },
 }

@@ -75,7 +75,7 @@ export const timeouts = {
   remedies: {
     'no-timeout': 'Set a timeout for this call. If it has a longer one, `--longest` lets the lab wait for it.',
     'repeated-write':
-      'Send the same idempotency key with each attempt, or repeat only calls that are safe. `faultline calls` shows whether that happens.',
+      'Send the same idempotency key with each attempt, or repeat only calls that are safe. `faultline calls system.yaml` shows whether that happens.',
     'inner-timeout':
       'Make the inner timeout shorter than the outer one, so that its caller can still handle the failure.',
     'retry-cannot-fit': 'Shorten the timeout or make fewer attempts, so that all of them fit into the outer wait.',

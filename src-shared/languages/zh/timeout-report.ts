@@ -15,7 +15,7 @@ export const timeoutReport: typeof en.timeoutReport = {
     unexplained: '排除原因后重新测量。',
     none: '提交 report.json，让 CI 与它对比：`faultline timeouts SYSTEM --against report.json`。',
   },
-  reproduceNote: '把这次运行的计划保存为 plan.yaml。与 `faultline timeouts` 不同，这条命令会判定计划中的期望。',
+  reproduceNote: '把这次运行的计划保存为 plan.yaml。与 `faultline timeouts SYSTEM` 不同，这条命令会判定计划中的期望。',
 
   notMeasured: '未测量',
   noneWithin: (ms) => `${duration(ms)} 内未超时`,
@@ -191,9 +191,9 @@ export const timeoutReport: typeof en.timeoutReport = {
     notCompared: (earlier) => `这次运行测到的太少，无法与 ${earlier} 对比。`,
     notFound: (name) => `--against：${name} 既不是文件，也不是已保存的运行。`,
     unreadable: (name, reason) => `--against：无法读取 ${name}：${reason}`,
-    notTimeouts: (name) => `--against：${name} 不是 \`faultline timeouts\` 的结果。`,
+    notTimeouts: (name) => `--against：${name} 不是 \`faultline timeouts SYSTEM\` 的结果。`,
     damaged: (name, path) => `--against：${name} 中 ${path} 的值无效。`,
     unusable: (name) => `--against：${name} 结果无效、提前结束，或没有测到任何超时。`,
-    howTo: '请给出一次完整的 `faultline timeouts` 运行的 ID、report.json 或 --json 输出。',
+    howTo: '请给出一次完整的 `faultline timeouts SYSTEM` 运行的 ID、report.json 或 --json 输出。',
   },
 }

@@ -70,7 +70,8 @@ export const timeouts: typeof en.timeouts = {
   },
   remedies: {
     'no-timeout': '为这个调用设置超时。如果它有更长的超时，可以用 `--longest` 让实验室等得更久。',
-    'repeated-write': '每次尝试都带上同一个幂等键，或只重试安全的调用。`faultline calls` 能显示它是否真的生效两次。',
+    'repeated-write':
+      '每次尝试都带上同一个幂等键，或只重试安全的调用。`faultline calls system.yaml` 能显示它是否真的生效两次。',
     'inner-timeout': '让内层超时短于外层超时，这样调用方还来得及处理失败。',
     'retry-cannot-fit': '缩短超时或减少尝试次数，让所有尝试都能在外层等待之内完成。',
     'layered-retries': '只在一层重试，通常是紧挨着失败调用的那一层。',

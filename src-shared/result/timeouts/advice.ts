@@ -21,10 +21,7 @@ export function timeoutAdvice({ report: { timeouts } }: Pick<ReportModel, 'repor
   const wrong = changes.filter(isWrong)
   const example = [...wrong, ...changes].find(settingOf)
   const unstated = changes.find(({ link }) => !Object.hasOwn(timeouts.advice!.latencies_ms, link))
-  const command = (options: string): Block => ({
-    kind: 'code',
-    text: `faultline timeouts ${shellWord(system)} ${options}`,
-  })
+  const command = (text: string): Block => ({ kind: 'code', text })
   const stated = example?.range.lower?.latency_ms
   return section(
     ADVICE_SECTION,
@@ -46,9 +43,12 @@ export function timeoutAdvice({ report: { timeouts } }: Pick<ReportModel, 'repor
           ]),
         ),
       unstated && note(say.unknownLower),
-      unstated && command(`--latency ${typedLink(unstated.link)}=200ms`),
+      unstated && command(`faultline timeouts ${shellWord(system)} --latency ${typedLink(unstated.link)}=200ms`),
       example && note(say.compare),
-      example && command(`--link ${typedLink(example.link)} --latency ${stated ?? 200}ms`),
+      example &&
+        command(
+          `faultline timeouts ${shellWord(system)} --link ${typedLink(example.link)} --latency ${stated ?? 200}ms`,
+        ),
     ],
     { isTitled: true },
   )

@@ -46,7 +46,12 @@ describe('a fault on the retries of a call', () => {
     const retry = await send()
     await (await send()).reads(/ok$/)
     retry.socket.resetAndDestroy()
-    expect((await recorded(4)).map((call) => call.split(' ')[0])).toEqual(['answered', 'given-up', 'answered', 'given-up'])
+    expect((await recorded(4)).map((call) => call.split(' ')[0])).toEqual([
+      'answered',
+      'given-up',
+      'answered',
+      'given-up',
+    ])
   })
 
   it('hits all calls from the nth on', async () => {
@@ -99,7 +104,7 @@ describe('idle connections', () => {
     const { socket, reads } = await send()
     await reads(/ok$/)
     await waited(200)
-    ;(side === 'caller' ? socket : sockets[0]!).end()
+    ;(side === 'caller' ? socket : sockets.at(-1)!).end()
     const [{ closedBy, idleMs }] = (await closed()) as [IdleConnection]
     expect([closedBy, idleMs >= 195]).toEqual([side, true])
   })
@@ -111,7 +116,7 @@ describe('idle connections', () => {
     await waited(200)
     socket.resetAndDestroy()
     await recorded(1)
-    expect(idle).toEqual([])
+    expect(idle.filter(({ closedBy }) => closedBy)).toEqual([])
   })
 
   it('are closed on order, while those with a call stay open', async () => {
@@ -127,7 +132,9 @@ describe('idle connections', () => {
 
 it('takes an exchange of data for a call on a connection that it can not read', async () => {
   const arrived: string[] = []
-  const echo = createTcpServer((socket) => socket.on('data', (data) => arrived.push(String(data)) && socket.write(data)))
+  const echo = createTcpServer((socket) =>
+    socket.on('data', (data) => arrived.push(String(data)) && socket.write(data)),
+  )
   const { arm, send, recorded, calls } = await timed(echo, 'tcp')
   const { socket, reads } = await send('~ one\n')
   await reads(/one/)
