@@ -49,9 +49,13 @@ const layers = {
 }
 
 /** Code that only computes from records, and so can judge a stored run again. */
-const analysis = ['judge/', 'call-by-call/search/', 'timeouts/analysis/', 'studies/compare/analysis/', 'checkup/(?!checkups\\.ts$)'].map(
-  (folder) => `^src-main/${folder}`,
-)
+const analysis = [
+  'judge/',
+  'call-by-call/search/',
+  'timeouts/analysis/',
+  'studies/compare/analysis/',
+  'checkup/(?!checkups\\.ts$)',
+].map((folder) => `^src-main/${folder}`)
 
 const libraries = ['npm', 'npm-dev', 'npm-optional', 'npm-peer', 'npm-no-pkg', 'npm-unknown']
 

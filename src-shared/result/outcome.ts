@@ -150,13 +150,16 @@ function decisionOf(report: Report): Message {
     case 'INCONCLUSIVE': {
       if (hasEndedInWarmUp(report)) return endOfWarmUp(report.warm_up!)
       if (all === 0) return headlineOf(report) === 'PLAYGROUND' ? tell.playground : tell.noExpectations
+      if (report.timeouts?.inconclusive) {
+        const cause = end === 'ERRORED' && stopped_by ? [stopped_by] : []
+        return message.grammar.sentences([report.timeouts.inconclusive, ...cause])
+      }
       const open = expectations.filter(({ held, unexercised }) => held === null && !unexercised).map(expectationName)
       const ended =
         end === 'ERRORED' && stopped_by ? message.grammar.noted(tell.endedEarly, stopped_by) : tell.endedEarly
       const why = [
         ...(open.length > 0 ? [tell.noValue(open)] : []),
         ...(report.effects?.inconclusive ? [report.effects.inconclusive] : []),
-        ...(report.timeouts?.inconclusive ? [report.timeouts.inconclusive] : []),
         ...withoutEffect(faults),
         ...alreadyBad(faults),
         ...(end === 'COMPLETED' ? [] : [ended]),

@@ -13,6 +13,7 @@ export const timeoutReport = {
   next: {
     flagged: 'Fix the flags from the top, and measure again.',
     open: 'Fix the causes under Not measured, and measure again.',
+    stopped: 'Measure again, and let it finish.',
     unexplained: 'Fix the cause, and measure again.',
     none: 'Commit report.json, and let CI compare with it: `faultline timeouts SYSTEM --against report.json`.',
   },

@@ -70,7 +70,7 @@ export const timeoutValues = {
         ? `${outer} gives up after ${duration(ms)}`
         : `users may wait ${duration(ms)} for an error (${by === 'promise' ? 'promises.waits' : 'only the default of promises.waits'})`,
     upper: (ms: number, limit: string, attempts: number, pausesMs: number, fallbackMs: number) =>
-      `The upper end is ${duration(ms)}: ${limit}, and ${listed([
+      `The upper end is ${duration(ms)}, rounded down: ${limit}, and ${listed([
         plural(attempts, 'attempt'),
         ...(pausesMs > 0 ? [`${duration(pausesMs)} of pauses`] : []),
         ...(fallbackMs > 0 ? [`${duration(fallbackMs)} for the fallback`] : []),

@@ -12,6 +12,7 @@ export const timeoutReport: typeof en.timeoutReport = {
   next: {
     flagged: '从第一个标记开始逐个修复，然后重新测量。',
     open: '查看未测量的部分，排除原因后重新测量。',
+    stopped: '重新测量，并让它运行到结束。',
     unexplained: '排除原因后重新测量。',
     none: '提交 report.json，让 CI 与它对比：`faultline timeouts SYSTEM --against report.json`。',
   },

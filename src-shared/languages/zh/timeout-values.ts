@@ -68,7 +68,7 @@ export const timeoutValues: typeof en.timeoutValues = {
         ? `${outer} 在 ${duration(ms)} 后放弃`
         : `用户等待错误的时间不得超过 ${duration(ms)}（${by === 'promise' ? 'promises.waits' : '这只是 promises.waits 的默认值'}）`,
     upper: (ms, limit, attempts, pausesMs, fallbackMs) =>
-      `上限为 ${duration(ms)}：${limit}，而 ${[
+      `上限为 ${duration(ms)}（向下取整）：${limit}，而 ${[
         `${attempts} 次尝试`,
         ...(pausesMs > 0 ? [`${duration(pausesMs)} 的间隔`] : []),
         ...(fallbackMs > 0 ? [`${duration(fallbackMs)} 的降级调用`] : []),

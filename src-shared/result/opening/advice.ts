@@ -30,6 +30,7 @@ export function adviceFor(model: FactSource, facts = deriveFacts(model)): Messag
       ? (blindSpotAdvice(report) ?? message.callReport.next.none)
       : message.callReport.next.open
   if (report.timeouts && report.end === 'COMPLETED') return afterMeasuring(report.timeouts, report)
+  if (report.timeouts && report.end === 'CANCELED') return message.timeoutReport.next.stopped
   const steps = afterViolation(report, facts) ?? afterMiss(report, facts)
   return steps ? message.grammar.sentences(steps) : withoutMiss(report, facts)
 }
