@@ -4,7 +4,7 @@ import { median } from '@shared/stats/quantiles'
 import type { NestedCall, RequestCalls } from '@shared/timeouts/timeouts'
 import { answersTo } from './calls'
 import type { Survey } from './survey'
-import { endOf, keyOf, type Trace, type TracedCall } from './traces'
+import { endsWithin, keyOf, type Trace, type TracedCall } from './traces'
 
 const tenths = (ms: number): number => Math.round(ms * 10) / 10
 
@@ -43,12 +43,14 @@ function rowsOf(siblings: readonly TracedCall[], place: Place): NestedCall[] {
   const groups = Map.groupBy(siblings, (call) => (traitsOf(call.protocol).callsApplication ? keyOf(call) : call.link))
   return [...groups.values()].flatMap((same) => {
     const first = same.find(({ kind }) => kind === 'read' || kind === 'write') ?? same[0]!
-    const isLate = place.survey.targets.some((target) => keyOf(target) === keyOf(first) && target.isLate)
+    const target = place.survey.targets.find(
+      (one) => keyOf(one) === keyOf(first) && one.request === trace.sending.request,
+    )
     const row: NestedCall = {
       link: first.link,
       call: first.call,
       depth,
-      is_awaited: first.parent !== null && endOf(first) <= endOf(first.parent) && !isLate,
+      is_awaited: target ? !target.isLate : endsWithin(first, first.parent),
       ...(failed.length > 0 && { is_fallback: true }),
       at_ms: tenths(first.atMs - trace.sending.atMs),
       usual_ms: tenths(first.tookMs),

@@ -4,10 +4,7 @@ import type { SlowOutcome } from '@shared/timeouts/advice'
 import { slowAnswers } from '@shared/timeouts/slow-answers'
 import { unusualCalls, type UsualKeys } from './fallbacks'
 import type { Survey } from './survey'
-import { ancestorsOf, endOf, keyOf, type Trace } from './traces'
-
-/** The times of a call and of the request around it come from different processes. */
-const SKEW_MS = 10
+import { ancestorsOf, endOf, endsWithin, keyOf, type Trace } from './traces'
 
 /** Returns null unless each answer time was tried. */
 export function measureSlow({ asked, requests }: Survey, target: Target): SlowOutcome | null {
@@ -30,5 +27,5 @@ function hasGotAnswer(trace: Trace, usual: UsualKeys): boolean {
   const last = trace.hits.at(-1)
   if (last?.ending !== 'answered' || unusualCalls(trace, usual).some(({ atMs }) => atMs < endOf(last))) return false
   if (trace.sending.question!.target.isLate) return true
-  return ancestorsOf(last).every((one) => one.ending !== 'given-up' && endOf(last) <= endOf(one) + SKEW_MS)
+  return ancestorsOf(last).every((one) => one.ending !== 'given-up' && endsWithin(last, one))
 }

@@ -3,7 +3,7 @@ import { traitsOf } from '@shared/protocols/protocols'
 import type { RoundCall, Target } from '@shared/run/records/round'
 import { median } from '@shared/stats/quantiles'
 import type { Fallbacks } from './fallbacks'
-import { ancestorsOf, endOf, keyOf, type Trace, type TracedCall } from './traces'
+import { ancestorsOf, endOf, endsWithin, keyOf, type Trace, type TracedCall } from './traces'
 
 /** A link with more routes is measured on the first ones. */
 const ROUTES_MAX = 12
@@ -47,7 +47,7 @@ function targetOf(traces: readonly Trace[], groups: readonly TracedCall[][]): Ta
   const counts = groups.map(({ length }) => length)
   const lasts = groups.map((calls) => calls.at(-1)!)
   const { link, call, protocol, kind, atMs } = lasts.at(-1)!
-  const isLate = (one: TracedCall): boolean => !one.parent || endOf(one) > endOf(one.parent)
+  const isLate = (one: TracedCall): boolean => !endsWithin(one, one.parent)
   const isOnOneConnection = groups.length > 1 && new Set(groups.flat().map(({ connection }) => connection)).size === 1
   const chain = [lasts.at(-1)!, ...ancestorsOf(lasts.at(-1)!)]
   const awaited = chain.slice(1, chain.findIndex(isLate) + 1).filter((one) => one !== trace.root)
@@ -67,7 +67,7 @@ function targetOf(traces: readonly Trace[], groups: readonly TracedCall[][]): Ta
     usualMs: median(timed ?? lasts.map(({ tookMs }) => tookMs))!,
     nextMs: Math.min(...lasts.map((last, at) => untilNextMs(last, traces[at]!))),
     outerMs: median(lasts.map(({ parent }) => parent?.tookMs ?? 0))!,
-    isLate: lasts.some(isLate),
+    isLate: lasts.every(isLate),
     isCached: false,
     hasLookalikes: call === null ? isOnOneConnection && Math.max(...counts) > 1 : new Set(counts).size > 1,
   }

@@ -43,6 +43,13 @@ export const keyOf = ({ link, call }: CallOnLink): string => `${link} ${call ?? 
 
 export const endOf = ({ atMs, tookMs, ending }: RoundCall): number => (ending === 'open' ? Infinity : atMs + tookMs)
 
+/** The times of a call and of the one around it may come from different processes. */
+const SKEW_MS = 10
+
+/** Whether a call has ended before the call or request that caused it. */
+export const endsWithin = (call: TracedCall, outer: TracedCall | null): boolean =>
+  outer !== null && endOf(call) <= endOf(outer) + SKEW_MS
+
 /** Returns the calls and the request that have led to a call, the innermost first. */
 export const ancestorsOf = ({ parent }: TracedCall): TracedCall[] => (parent ? [parent, ...ancestorsOf(parent)] : [])
 
@@ -152,26 +159,26 @@ function markMixed(traces: readonly Trace[], call: RoundCall): void {
  * answer, and goes on when it gives up. The taps know these times exactly.
  */
 function dated(trace: Trace): Trace {
-  const { root, calls } = trace
-  const tapped = [...(root ? [root] : []), ...calls].filter(({ polled }) => !polled)
-  const eventsMs = tapped.flatMap((call) => [call.atMs, endOf(call)])
-  for (const call of calls.filter(({ polled }) => polled)) {
-    const { afterMs, lastSeenMs } = call.polled!
-    const between = (fromMs: number, toMs: number): number[] => eventsMs.filter((ms) => ms >= fromMs && ms <= toMs)
-    const causeMs = Math.max(...between(afterMs - CAUSE_WITHIN_MS, call.atMs))
-    const effectMs = Math.min(...between(lastSeenMs, endOf(call)))
-    const startBlurMs = causeMs > -Infinity ? 0 : (call.atMs - afterMs) / 2
-    const endBlurMs = effectMs < Infinity || call.ending === 'open' ? 0 : (endOf(call) - lastSeenMs) / 2
-    const atMs = Math.max(causeMs, afterMs + startBlurMs)
-    const endMs = Math.min(effectMs, endOf(call) - endBlurMs)
-    Object.assign(call, {
-      atMs,
-      tookMs: call.ending === 'open' ? 0 : Math.max(0, endMs - atMs),
-      blurMs: startBlurMs + endBlurMs,
-    })
+  for (const call of trace.calls.filter(({ polled }) => polled)) {
+    const { parent, polled } = call
+    const { afterMs, lastSeenMs } = polled!
+    const siblings = trace.calls.filter((one) => one.parent === parent && !one.polled)
+    const causesMs = [parent?.atMs ?? -Infinity, ...siblings.map(endOf)]
+    const effectsMs = [parent?.ending === 'answered' ? endOf(parent) : Infinity, ...siblings.map(({ atMs }) => atMs)]
+    const causeMs = Math.max(...causesMs.filter((ms) => ms >= afterMs - CAUSE_WITHIN_MS && ms <= call.atMs))
+    const effectMs = Math.min(...effectsMs.filter((ms) => ms >= lastSeenMs && ms <= endOf(call)))
+    const [startSpanMs, endSpanMs] = [call.atMs - afterMs, call.ending === 'open' ? 0 : endOf(call) - lastSeenMs]
+    const atMs = causeMs > -Infinity ? Math.max(causeMs, afterMs) : afterMs + startSpanMs / 2
+    const endMs = effectMs < Infinity ? effectMs : lastSeenMs + endSpanMs / 2
+    const blurMs = blurOf(startSpanMs, causeMs) + blurOf(endSpanMs, effectMs)
+    Object.assign(call, { atMs, tookMs: call.ending === 'open' ? 0 : Math.max(0, endMs - atMs), blurMs })
   }
   return trace
 }
+
+/** Returns by how much a moment between two looks may be off. In a long span, an event may be there by chance. */
+const blurOf = (spanMs: number, eventMs: number): number =>
+  Math.max(0, spanMs - (Number.isFinite(eventMs) ? 2 * CAUSE_WITHIN_MS : 0)) / 2
 
 /** Removes what has happened since the lab stopped watching. */
 function clipped(trace: Trace): Trace {

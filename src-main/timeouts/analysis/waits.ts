@@ -14,7 +14,7 @@ export const TOLERANCE = 0.05
 /** Whether a time is longer than another one by more than measuring can explain. */
 export const isLonger = (ms: number, thanMs: number): boolean => ms > thanMs * (1 + TOLERANCE) + AT_ONCE_MS
 
-/** Returns null if no call was held, the lab has closed it, or the caller didn't wait for the part that was held. */
+/** Returns null if no call was held, the lab has closed it or can't date it, or the caller didn't wait for what was held. */
 export function readWait(trace: Trace, exits: Round['exits'] = []): Wait | null {
   const [held] = trace.hits
   if (!held || held.ending === 'cut') return null
@@ -31,6 +31,7 @@ export function readWait(trace: Trace, exits: Round['exits'] = []): Wait | null 
   })
   if (wentOnMs !== null) return wait(wentOnMs, 'went-on')
   if (closedMs === Infinity) return wait(null, 'still-waiting')
+  if ((held.blurMs ?? 0) > Math.max(AT_ONCE_MS, TOLERANCE * closedMs)) return null
   const hasExited = exits.some(({ service, atMs }) => service === callerOf(held.link) && isJustBefore(held, atMs))
   return wait(closedMs, hasExited ? 'exited' : kind === 'connect' ? 'stopped-connecting' : 'closed')
 }

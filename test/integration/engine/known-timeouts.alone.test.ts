@@ -3,11 +3,12 @@
  * the traps and mistakes beside them. Counts and flags must be exact. A tapped time may be late, but not early.
  */
 import { existsSync } from 'node:fs'
-import { it } from 'vitest'
+import { describe, it, type TestContext } from 'vitest'
 import type { Timeouts } from '@shared/timeouts/timeouts'
 import { driversFolder } from '../../runner/drivers.mjs'
 import { compareFigures, compareFlags, descriptionOf, portsOf, SYSTEMS, tabulate } from '../../services/timeouts/truth'
-import { isInstalled, Sandbox } from './command-line'
+import { until } from '../../until'
+import { isInstalled, type RunningCommand, Sandbox } from './command-line'
 
 /** A busy computer delays a client's timer, and the tap's note of it. */
 const LATE_MS = 400
@@ -23,13 +24,38 @@ const NEEDS: Record<string, boolean[]> = {
   traps: [hasLibraries('node'), hasRedis],
 }
 
-it.concurrent.for(SYSTEMS)('measures the known timeouts of %s', { timeout: 300_000 }, async (system, context) => {
+/** Most of the time they wait, so four run side by side. */
+const SLOW = ['node', 'traps', 'mistakes', 'lookalikes']
+const GROUPS = { slow: SLOW, quick: SYSTEMS.filter((system) => !SLOW.includes(system)) }
+
+describe.each(Object.entries(GROUPS))('the %s systems', (_group, systems) => {
+  it.concurrent.for(systems)('measures the known timeouts of %s', { timeout: 300_000 }, measure)
+})
+
+/** Each starts when the one before it is up. Several starts at once stall the lab on two cores, which makes a run invalid. */
+let lastStart: Promise<unknown> = Promise.resolve()
+
+function startInTurn(sandbox: Sandbox, words: string[], env: Record<string, string>): Promise<RunningCommand> {
+  const started = lastStart.then(async () => {
+    const going = sandbox.start(words, env)
+    await until(
+      'the system is up',
+      () => going.stderr().includes('idle system') || going.child.exitCode !== null,
+      120_000,
+    )
+    return going
+  })
+  lastStart = started.catch(() => undefined)
+  return started
+}
+
+async function measure(system: string, context: TestContext): Promise<void> {
   context.skip(NEEDS[system]?.includes(false) ?? false, 'a server or a library of this system is not installed')
   const sandbox = new Sandbox()
   context.onTestFinished(() => sandbox.close())
 
-  const words = ['timeouts', descriptionOf(system), '--longest', '4s', '--trust', '--json']
-  const { code, stdout, stderr } = await sandbox.start(words, { FAULTLINE_PORTS: portsOf(system) }).ended
+  const words = ['timeouts', descriptionOf(system), '--longest', '4s', '--trust', '--json', '--verbose']
+  const { code, stdout, stderr } = await (await startInTurn(sandbox, words, { FAULTLINE_PORTS: portsOf(system) })).ended
 
   context.expect(code, stderr).toBe(0)
   const result = JSON.parse(stdout) as Timeouts
@@ -43,4 +69,4 @@ it.concurrent.for(SYSTEMS)('measures the known timeouts of %s', { timeout: 300_0
   ]
   const wrong = figures.filter(({ isRight }) => !isRight)
   context.expect(wrong.length, tabulate(wrong)).toBe(0)
-})
+}
