@@ -40,7 +40,7 @@ function startInTurn(sandbox: Sandbox, words: string[], env: Record<string, stri
     const going = sandbox.start(words, env)
     await until(
       'the system is up',
-      () => going.stderr().includes('idle system') || going.child.exitCode !== null,
+      () => going.stderr().includes('Phase faults begins') || going.child.exitCode !== null,
       120_000,
     )
     return going
