@@ -4,6 +4,7 @@
  */
 import type { Text } from '../languages/text'
 import type { FindingKind } from '../vocabulary/call-by-call'
+import type { Intended } from '../workload/intended'
 import type { FaultOnCall } from './settings'
 
 /** A call, named by its content: the `nth` one with this name on this link since the request was sent, from 1. */
@@ -45,6 +46,8 @@ export interface ShownCall extends NamedCall {
   answered: boolean
   /** it asks for a change, as `POST`, `UPDATE` and `COMMIT` do */
   changing?: true
+  /** it works only on the connection or the server, as `PING` and `CLIENT SETINFO` do */
+  housekeeping?: true
   /** the HTTP status or the error code of a statement */
   status?: number | string
   fault?: BrokenCall['fault']
@@ -113,6 +116,14 @@ export interface FaultTally {
   unknown: number
 }
 
+/** A confirmed difference of which no rule can tell whether it is a bug, such as a counter that is raised twice. */
+export interface EffectQuestion extends EffectFinding {
+  /** one sentence: "Does it matter if documents.revision is raised twice?" */
+  question: Text
+  /** the entry under the request's `intended` that answers it, once it has a reason */
+  entry: Omit<Intended, 'because' | 'bug'>
+}
+
 export interface RequestEffects {
   name: string
   /** the service that gets it */
@@ -128,6 +139,8 @@ export interface Effects {
   /** confirmed, and not intended; the gravest kind first */
   findings: EffectFinding[]
   intended: EffectFinding[]
+  /** They decide nothing until they are answered. Absent in the results of earlier versions */
+  questions?: EffectQuestion[]
   /** why the run can't show that there are no further findings; null = it can */
   inconclusive: Text | null
   requests: RequestEffects[]

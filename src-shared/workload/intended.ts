@@ -15,6 +15,8 @@ export const intendedSchema = z.object({
   undoneBy: z.string().optional(),
   /** whether it shows only when the user sends the request again */
   byRepeat: z.boolean().optional(),
+  /** true = it is a bug, so it is a finding and no longer a question */
+  bug: z.boolean().optional(),
   because: z.string(),
 })
 

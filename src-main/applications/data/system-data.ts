@@ -1,7 +1,9 @@
 /** The protocol `data` of a description with services. It costs nothing until it is used. */
 import { errorText } from '@shared/failure'
 import { message } from '@shared/languages/message'
+import { changesBetween } from '@shared/call-by-call/data/changes'
 import type { Snapshot } from '@shared/call-by-call/data/snapshot'
+import type { Committed } from '@shared/call-by-call/data/writes'
 import { fill, type PlaceholderContext } from '@shared/descriptions/texts/placeholders'
 import { type Configured, directContext } from '@shared/descriptions/texts/contexts'
 import type { CommandAnswer, Data, QueryAnswer, QueryValues, Values } from '../../cluster/data'
@@ -19,6 +21,7 @@ export class SystemData implements Data {
   private readonly stores = new Map<string, Promise<DataStore | null>>()
   private readonly closed = new AbortController()
   private readonly sinceMs = Date.now()
+  private last: Snapshot | undefined
 
   constructor(
     private readonly cluster: Pick<ClusterContext, 'lab' | 'nodes'>,
@@ -33,6 +36,13 @@ export class SystemData implements Data {
       return snapshot ? [[context.service!.name, snapshot] as const] : []
     })
     return Object.fromEntries((await Promise.all(entries)).flat())
+  }
+
+  async committed(): Promise<Committed> {
+    const now = await this.snapshot()
+    const changes = changesBetween(this.last ?? now, now)
+    this.last = now
+    return { ...changes, writes: {}, stores: Object.keys(now) }
   }
 
   async query(name: string, statement: string, values: QueryValues = {}): Promise<QueryAnswer> {

@@ -84,7 +84,7 @@ export function shownSending(
   return {
     calls: sent.calls
       .filter((call) => own.has(call) || call.hitBy !== undefined)
-      .map(({ link, call, nth = 1, atMs, tookMs, isWithheld, ending, status, error = status, hitBy, isChanging }) => ({
+      .map(({ link, call, nth = 1, atMs, tookMs, isWithheld, ending, status, error = status, hitBy, ...facts }) => ({
         link,
         call,
         nth,
@@ -92,7 +92,8 @@ export function shownSending(
         took_ms: rounded(tookMs),
         arrived: !isWithheld,
         answered: ending === 'answered',
-        ...(isChanging && { changing: true }),
+        ...(facts.isChanging && { changing: true }),
+        ...(facts.kind === 'housekeeping' && { housekeeping: true }),
         ...(error !== undefined && { status: error }),
         ...(hitBy !== undefined && faults[hitBy] && { fault: faults[hitBy].fault }),
       })),
