@@ -11,24 +11,15 @@ import type { ClusterContext } from '../../cluster/system'
 import { shippedParts } from '../loading/read-system'
 import type { Containers } from '../compose/containers'
 import { commandsOf, programsFolder } from '../nodes/commands'
-import { mysqlLogins, postgresqlLogins, redisLogins, type ServerStart } from './logins'
-import { MysqlReader } from './mysql'
-import { PostgresqlReader } from './postgresql'
-import { type StoreLogin, type Reader, Unreadable } from './reader'
-import { RedisReader } from './redis'
+import { KINDS } from './kinds'
+import type { ServerStart } from './logins'
+import { type StoreLogin, Unreadable } from './reader'
 import { SqliteStore } from './sqlite'
 import { ServerStore, type DataStore, unreadStore } from './store'
 
 const say = message.stores.store
 
 const FILE_WITHIN_MS = 3_000
-
-/** By the name of the part that runs such a server. Its `knownAs` says how to recognize one. */
-const KINDS: Record<string, { reader(): Reader; logins(start: ServerStart): Promise<StoreLogin[]> }> = {
-  postgresql: { reader: () => new PostgresqlReader(), logins: postgresqlLogins },
-  mysql: { reader: () => new MysqlReader(), logins: mysqlLogins },
-  valkey: { reader: () => new RedisReader(), logins: redisLogins },
-}
 
 interface Launch extends ServerStart {
   /** null = it is no container, or its image is built */

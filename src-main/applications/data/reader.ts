@@ -1,7 +1,9 @@
 /** What each kind of store implements. `store.ts` adds the time limit, and connects again after a failure. */
 import { message } from '@shared/languages/message'
 import type { Message } from '@shared/languages/text'
+import type { TableChange, UnseenData } from '@shared/call-by-call/data/changes'
 import type { Tables } from '@shared/call-by-call/data/snapshot'
+import type { Write } from '@shared/call-by-call/data/writes'
 import type { Table } from '../../cluster/data'
 
 /** The server ends a statement after this time. */
@@ -16,8 +18,27 @@ const OF_FUNCTION = /^(?:P0|45)/
 export interface Reader {
   /** @param signal ends all connections of the session, also those that are still being opened */
   connect(port: number, login: StoreLogin, signal: AbortSignal): Promise<StoreSession>
-  /** Whether an error of `connect` means that another account may work. */
+  /**
+   * Begins to follow what the server commits from now on, with connections of its own. After a failure it is called
+   * again. Resolves with null if this server can't be followed, and snapshots are then compared for the rest of the run.
+   */
+  follow?(port: number, login: StoreLogin, signal: AbortSignal): Promise<Feed | null>
+  /** Whether an error of `connect` or `follow` means that another account may work. */
   isRefusal(error: unknown): boolean
+}
+
+/** It gets one call at a time, and none after it has thrown. `store.ts` then reports the gap. */
+export interface Feed {
+  /** Returns all that was committed before this call, and that no earlier call has returned. */
+  next(): Promise<Commits>
+}
+
+/** One store's share of `Committed`. No change is both in `writes` and in `tables`. */
+export interface Commits {
+  writes: Write[]
+  /** changes of which only the numbers are known */
+  tables: Omit<TableChange, 'store'>[]
+  unseen: Omit<UnseenData, 'store'>[]
 }
 
 /** It gets one call at a time, and none after it has thrown. */

@@ -2,8 +2,8 @@
 import { errorText } from '@shared/failure'
 import { message } from '@shared/languages/message'
 import { changesBetween } from '@shared/call-by-call/data/changes'
-import type { Snapshot } from '@shared/call-by-call/data/snapshot'
-import type { Committed } from '@shared/call-by-call/data/writes'
+import type { Snapshot, StoreSnapshot } from '@shared/call-by-call/data/snapshot'
+import type { Committed, Write } from '@shared/call-by-call/data/writes'
 import { fill, type PlaceholderContext } from '@shared/descriptions/texts/placeholders'
 import { type Configured, directContext } from '@shared/descriptions/texts/contexts'
 import type { CommandAnswer, Data, QueryAnswer, QueryValues, Values } from '../../cluster/data'
@@ -12,9 +12,13 @@ import type { ClusterContext } from '../../cluster/system'
 import type { Containers } from '../compose/containers'
 import { runCheckCommand } from './check-command'
 import { storeOf } from './find-stores'
+import type { Commits } from './reader'
 import { type DataStore, unreadStore } from './store'
 
 const say = message.stores
+
+/** Stands for the snapshot of a store that is followed, in case it has to fall back to snapshots. */
+const NOT_COMPARED: StoreSnapshot = { kind: 'unread', why: say.store.gap }
 
 export class SystemData implements Data {
   /** by service */
@@ -39,10 +43,32 @@ export class SystemData implements Data {
   }
 
   async committed(): Promise<Committed> {
-    const now = await this.snapshot()
-    const changes = changesBetween(this.last ?? now, now)
+    const followed = new Map<string, Commits>()
+    const now: Record<string, StoreSnapshot> = {}
+    const names = await Promise.all(
+      this.contexts.map(async (context) => {
+        const { name } = context.service!
+        const store = await this.storeOf(context)
+        const commits = await store?.commits?.()
+        const snapshot = commits ? null : await store?.snapshot()
+        if (commits) followed.set(name, commits)
+        if (snapshot) now[name] = snapshot
+        return commits || snapshot ? [name] : []
+      }),
+    )
+    const stores = names.flat()
+    const earlier = Object.entries(this.last ?? now).filter(([store]) => !followed.has(store))
+    const { tables, unseen } = changesBetween(Object.fromEntries(earlier), now)
     this.last = now
-    return { ...changes, writes: {}, stores: Object.keys(now) }
+    const writes: Record<string, Write[]> = {}
+    for (const store of stores.filter((name) => followed.has(name))) {
+      const commits = followed.get(store)!
+      now[store] = NOT_COMPARED
+      writes[store] = commits.writes
+      tables.push(...commits.tables.map((table) => ({ store, ...table })))
+      unseen.push(...commits.unseen.map((data) => ({ store, ...data })))
+    }
+    return { tables, unseen, writes, stores }
   }
 
   async query(name: string, statement: string, values: QueryValues = {}): Promise<QueryAnswer> {
