@@ -1,4 +1,4 @@
-/** The key `intended` of a request: findings of call by call that are no bugs, such as a call that may be dropped. */
+/** The key `intended` of a request: findings of call by call that are no bugs, and the answers to its questions. */
 import { z } from 'zod'
 import { message } from '../languages/message'
 import { FINDING_KINDS } from '../vocabulary/call-by-call'
@@ -26,7 +26,7 @@ export type Intended = z.infer<typeof intendedSchema>
 const PATTERNS = ['effect', 'call', 'undoneBy'] as const
 
 export function readIntended(request: PlanMap): Intended[] {
-  return request.maps('intended', ['finding', ...PATTERNS, 'byRepeat', 'because']).map((map) => {
+  return request.maps('intended', ['finding', ...PATTERNS, 'byRepeat', 'bug', 'because']).map((map) => {
     const byRepeat = map.readOptional('byRepeat', flag({ help: help.byRepeat }))
     const isNarrow = byRepeat === true || ['finding', ...PATTERNS].some((key) => map.has(key))
     if (!isNarrow && !map.source.isBroken(map.path)) map.source.error(map.path, tooWide, 'effect: POST /events')
@@ -37,6 +37,8 @@ export function readIntended(request: PlanMap): Intended[] {
       if (pattern !== null) entry[key] = pattern
     }
     if (byRepeat !== null) entry.byRepeat = byRepeat
+    const bug = map.readOptional('bug', flag({ help: help.bug }))
+    if (bug !== null) entry.bug = bug
     return finding === null ? entry : { finding, ...entry }
   })
 }

@@ -197,7 +197,8 @@ export const footprints = {
       call: 'only if a fault has hit this call; * stands for any text',
       undoneBy: 'only if the request has also made this call or written to this table, such as a refund',
       byRepeat: 'true: only if the finding needs the user’s repeat, as for a POST that creates something each time',
-      because: 'why this is no bug; the result shows it',
+      bug: 'true: it is a bug, so the result has a finding instead of a question',
+      because: 'the reason; the result shows it',
     },
     tooWide:
       'This entry would hide findings of any kind and cause. Add finding, effect, call, undoneBy or byRepeat: true.',
