@@ -57,6 +57,8 @@ export interface LinkCall extends CallAnswer, Partial<CallFacts> {
   isChanging?: true
   /** a hash of its idempotency key, so that equal keys can be told from different ones */
   keyHash?: string
+  /** only of a changing HTTP call, in the attempts of a run that goes call by call */
+  fingerprints?: Fingerprints
   /** a login that has failed. Other logins are not recorded, and none counts as a call of a request */
   isLogin?: true
   /** a statement that was given up behind an earlier one of its connection. Only that one shows the caller's timeout */
@@ -77,6 +79,18 @@ export interface CallAnswer {
   error?: string
   /** the statement has found or changed nothing: no rows, or a nil */
   isEmpty?: true
+}
+
+/**
+ * A salted hash of each value of a message, by field: `path:{id}`, `query:key`, `header:location`, `body:items[0].sku`,
+ * or `body` for a body without fields. Within a run, equal values have equal hashes.
+ */
+export type Fingerprint = Record<string, string>
+
+export interface Fingerprints {
+  request: Fingerprint
+  /** of the called service's own answer, also if that was lost; absent = it was not seen to its end */
+  answer?: Fingerprint
 }
 
 /** The `error` of a statement that the server has passed over, because an earlier one of its pipeline failed. */
