@@ -97,7 +97,9 @@ const learnedOf = (call: CallName, fields: CallFields): LearnedFields => fields.
 function learnFrom(all: readonly (readonly SeenCall[])[]): LearnedFields {
   const sendings = all.filter((calls) => calls.length > 0)
   const identifying = (side: 'request' | 'answer'): string[] => {
-    const prints = sendings.map((calls) => calls.flatMap(({ fingerprints }) => fingerprints![side] ?? []))
+    const prints = sendings.map((calls) =>
+      calls.map(({ fingerprints }) => fingerprints![side]).filter((one) => one !== undefined),
+    )
     const seen = prints.filter((some) => some.length > 0)
     const valuesIn = (some: readonly Fingerprint[], field: string): string =>
       String(some.map((one) => one[field] ?? '').sort())
