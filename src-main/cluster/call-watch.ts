@@ -75,14 +75,17 @@ export class CallWatch {
    *
    * @param onHit is called at once. `lost-answer` with `as: silence` holds the answer for good, so the caller can then be
    *   killed between a call and its answer
+   * @param salt makes the taps take fingerprints, from now until the run finishes
    */
   static async begin(
     relay: CallWatch['relay'],
     faults: readonly ArmedFault[],
     onHit: (hit: ArmedHit) => void = () => undefined,
+    salt?: string,
   ): Promise<CallWatch> {
     const watch = new CallWatch(relay, onHit)
-    await relay.tellAll({ type: 'waiting' }) // hands over the calls that have ended before
+    // Either order hands over the calls that have ended before.
+    await relay.tellAll(salt === undefined ? { type: 'waiting' } : { type: 'fingerprint', salt })
     watch.stopListening = relay.listen((report) => watch.take(report))
     if (faults.length > 0) await watch.arm(faults)
     return watch

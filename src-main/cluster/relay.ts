@@ -2,6 +2,7 @@
  * The engine's side of the addresses in front of the proxies. Most are in the cluster's own relay process. Fixed ports
  * may be in a process that holds them between runs. This passes orders to the right one, and keeps what the taps count.
  */
+import { randomUUID } from 'node:crypto'
 import { message } from '@shared/languages/message'
 import type { HookSetting } from '@shared/plan/faults/call-hook'
 import { closingReasons } from '@shared/run/figures/interventions'
@@ -40,6 +41,8 @@ export class Relay {
   /** whether a fault has left open connections silent; it is known after `finish` */
   hasSilentConnections = false
   readonly closedPorts: ClosedPorts
+  /** for fingerprints. It is never stored, so nobody can try values against a record */
+  readonly salt = randomUUID()
   private readonly own: Forwarder<RelayReport>
   private readonly borrowed: BorrowedPorts[] = []
   private readonly addresses = new Map<TapAddress, Tap>()
@@ -227,9 +230,16 @@ export class Relay {
     }
     if (report.hasSilent) this.hasSilentConnections = true
     this.closedPorts.read(report.ports ?? [], atNs)
-    this.onRecords(calls, traffic)
+    this.onRecords(calls.map(withoutFingerprints), traffic)
     for (const listener of this.listeners) listener(report)
   }
+}
+
+/** Only the attempts of a run keep fingerprints. */
+function withoutFingerprints(call: LinkCall): LinkCall {
+  if (!call.fingerprints) return call
+  const { fingerprints: _fingerprints, ...rest } = call
+  return rest
 }
 
 /** Returns the node or the client group at which a route begins. */

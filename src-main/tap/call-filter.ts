@@ -36,6 +36,8 @@ export interface CallContext {
   unread(reason: UnreadReason): void
   /** whether timeouts are being measured, so that data which can't be read counts as calls; absent = never */
   isTimed?(): boolean
+  /** the salt for fingerprints; null or absent = none are taken */
+  salt?(): string | null
 }
 
 /** A caller that pipelines more requests than this is no longer followed. */
@@ -96,6 +98,7 @@ export class CallFilter implements Filter {
       skipped: (stream) => this.skipped(stream),
       canceled: (stream) => this.canceled(stream),
       awaited: (stream) => this.awaited(stream)?.request,
+      salt: () => context.salt?.() ?? null,
     })
     this.requests = new MessageValve(
       this.conversation.requests,

@@ -97,6 +97,8 @@ export type TapOrder =
    * service learns that a waiting caller has left, so none cancels its own calls.
    */
   | { type: 'time'; hidesGiveUps: boolean }
+  /** begins to take the fingerprints of changing HTTP calls, until the run finishes */
+  | { type: 'fingerprint'; salt: string }
   /** closes the connections of a link on which no call waits */
   | { type: 'close-idle'; link: string }
   /** the report before its confirmation lists the calls that wait */

@@ -61,6 +61,10 @@ export class OpenCall {
     addAnswer(call, outcome)
     if (request.isChanging) call.isChanging = true
     if (request.keyHash !== undefined) call.keyHash = request.keyHash
+    if (request.fingerprint) {
+      const answer = (lostAnswer ?? outcome).fingerprint
+      call.fingerprints = { request: request.fingerprint, ...(answer && { answer }) }
+    }
     if (request.isLogin) call.isLogin = true
     if (lostAnswer) addAnswer((call.lostAnswer = {}), lostAnswer)
     return call

@@ -35,6 +35,8 @@ export interface Recording {
   closedIdle(by: Side, idleMs: number): void
   /** whether timeouts are being measured */
   isTimed(this: void): boolean
+  /** the salt for fingerprints; null = none are taken */
+  salt(this: void): string | null
 }
 
 /** The wait for a caller's first data has an end, because a real server sees idle connections too. */
@@ -178,6 +180,7 @@ export class Route implements RouteState {
       mayHit: (before) => this.hooks.has(before) && this.state === 'open' && !connection.isDead,
       hooks: this.hooks,
       isTimed: recording.isTimed,
+      salt: recording.salt,
       unread: (reason) => {
         this.counts.unread++
         recording.unread(reason)

@@ -60,6 +60,8 @@ export class Tap {
   private armed: string[] = []
   /** the idle connections for the next report; null = no timeouts are being measured */
   private idle: IdleConnection[] | null = null
+  /** null = no fingerprints are taken */
+  private salt: string | null = null
   private timer: NodeJS.Timeout | undefined
   private readonly gates: GateSetting
 
@@ -89,6 +91,7 @@ export class Tap {
     this.ports = []
     this.armed = []
     this.idle = null
+    this.salt = null
     this.traffic.clear()
     this.reported.clear()
     const routes = new Map(addresses.flatMap((address) => address.routes.map(({ proxy, ports }) => [proxy, ports])))
@@ -149,6 +152,9 @@ export class Tap {
       case 'time':
         this.idle ??= []
         return this.routes.forEach((route) => route.hideGiveUps(order.hidesGiveUps))
+      case 'fingerprint':
+        this.salt = order.salt
+        return
       case 'close-idle':
         return this.routesOf(order.link).forEach((route) => route.closeIdle())
       case 'waiting':
@@ -167,6 +173,7 @@ export class Tap {
       case 'leader':
         return Promise.all(addresses.map((address) => address.lead(order.node)))
       case 'finish':
+        this.salt = null
         return this.routes.forEach((route) => route.finish())
       case 'resume':
         this.originNs = Number(order.originNs)
@@ -255,6 +262,7 @@ export class Tap {
           if (reading) reading.unread = reason
         },
         isTimed: () => this.idle !== null,
+        salt: () => this.salt,
         closedIdle: (closedBy, idleMs) => {
           const { link } = address.config
           if (link !== null && this.originNs !== null)

@@ -52,7 +52,7 @@ export class TimeWindow implements Disposable {
       fault.killed = [caller]
       nodes.kill(caller)
     }
-    const watch = await CallWatch.begin(cluster.relay, armed, onHit)
+    const watch = await CallWatch.begin(cluster.relay, armed, onHit, cluster.relay.salt)
     return new TimeWindow(setting, tried, watch, cluster.clock.nowNs())
   }
 

@@ -25,7 +25,7 @@ interface LearnedFields {
 export interface ComparedTries {
   /** `none` = nothing in the request identifies it */
   key: 'none' | 'same' | 'other'
-  /** the field that shows it, such as `key` or `order.id`; absent for a header such as `Idempotency-Key` */
+  /** the field that shows it, such as `key`, `order.id`, or `{id}` in the path; absent for a header such as `Idempotency-Key` */
   field?: string
   answers: 'same' | 'other' | 'unknown'
 }
@@ -45,8 +45,11 @@ const DECLARED_KEY = /idempoten|dedup/i
 /** A field with such a name is likely to be one. That never clears a call. */
 const LIKELY_KEY = /idempoten|dedup|(?:[:._-]key|(?:client|request|unique|operation)[_-]?(?:key|token))$/i
 /** A field with such a name may be new in each answer although the service has done nothing. */
-const OF_ONE_TRY =
-  /(?:(?:req(?:uest)?|trace|span|correlation)[_-]?id|(?:took|elapsed|duration|latency|time)(?:_?[mnu]?s)?)$/i
+const OF_ONE_TRY = /^rest$|(?:req(?:uest)?|trace|span|correlation)[_-]?id$/i
+/** Two tries may take equally long by chance, so a duration shows nothing. */
+const DURATION = /(?:took|elapsed|duration|latency|time)(?:_?(?:[mnu]?s|millis|seconds))?$/i
+/** The hash of many values together, of which any may be the id of the try. */
+const UNREAD = /^(?:body|rest)$/
 
 /** @param sendings the calls of each sending of one request without a fault. Fewer than two show nothing */
 export function learnFields(sendings: readonly (readonly SeenCall[])[]): CallFields {
@@ -106,7 +109,7 @@ function learnFrom(all: readonly (readonly SeenCall[])[]): LearnedFields {
     const isNewEachTime = (field: string): boolean => areDistinct(seen.map((some) => valuesIn(some, field)))
     return seen.length < 2 ? [] : Object.keys(seen[0]![0]!).filter(isNewEachTime)
   }
-  const answer = identifying('answer')
+  const answer = identifying('answer').filter((field) => !DURATION.test(field))
   const several = sendings.filter((calls) => calls.length > 1)
   const isPerItem = (field: string): boolean =>
     several.every((calls) => areDistinct(calls.map(({ fingerprints }) => fingerprints!.request[field])))
@@ -126,7 +129,7 @@ function isOwnValue({ fingerprints }: SeenCall, field: string): boolean {
   return value !== undefined && !Object.values(fingerprints!.request).includes(value)
 }
 
-const showsAction = (field: string): boolean => !OF_ONE_TRY.test(field)
+const showsAction = (field: string): boolean => !OF_ONE_TRY.test(field) && !DURATION.test(field)
 
 function acted(call: SeenCall, retry: SeenCall, learned: LearnedFields): Acted {
   const { perItem, identifying } = learned
@@ -142,9 +145,9 @@ function acted(call: SeenCall, retry: SeenCall, learned: LearnedFields): Acted {
   if (key === 'same' && (field === undefined || DECLARED_KEY.test(field))) return 'once'
   if (serviceAnswerOf(call)?.status === 201 && serviceAnswerOf(retry)?.status === 200 && !hasMadeMore) return 'once'
   if (key !== 'other' || (made.same.length > 0 && !hasMadeMore)) return 'unknown'
-  // A new value beside one that stays may be the id of the try, beside the key. So may any part of an unread body.
+  // A new value beside one that stays may be the id of the try, beside the key.
   const isKeyNew = field === undefined || sent.other.some((one) => LIKELY_KEY.test(one))
-  return isKeyNew || (sent.same.length === 0 && field !== 'body') ? 'twice' : 'unknown'
+  return isKeyNew || (sent.same.length === 0 && !UNREAD.test(field)) ? 'twice' : 'unknown'
 }
 
 function compareKeys(call: SeenCall, retry: SeenCall, learned: LearnedFields): Omit<ComparedTries, 'answers'> {
@@ -153,7 +156,7 @@ function compareKeys(call: SeenCall, retry: SeenCall, learned: LearnedFields): O
   for (const pattern of [DECLARED_KEY, LIKELY_KEY, /./])
     for (const key of ['other', 'same'] as const) {
       const field = sent[key].find((one) => pattern.test(one))
-      if (field !== undefined) return { key, field: field.replace(/^\w+:/, '') }
+      if (field !== undefined) return { key, field: field.startsWith('path:') ? '{id}' : field.replace(/^\w+:/, '') }
     }
   return { key: 'none' }
 }

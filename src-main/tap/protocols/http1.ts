@@ -7,13 +7,15 @@ import type { RpcKind } from '@shared/protocols/rpc/request'
 import { withOperations } from '@shared/protocols/call-name'
 import { traitsOf } from '@shared/protocols/protocols'
 import { type HttpHead, HttpParser } from '../../load/http-parser'
+import { CallFingerprints } from '../fingerprints'
 import { AnswerBody, RequestBody } from '../http-bodies'
-import type { CallListener, MessageReader, Protocol, Request } from './protocol'
+import type { CallListener, MessageReader, Outcome, Protocol, Request } from './protocol'
 
 interface HttpRequest extends Request {
   method: string
   /** null = it is neither GraphQL nor JSON-RPC, as far as it has been read */
   rpc: RpcKind | null
+  fingerprints?: CallFingerprints
 }
 
 const CONTINUE = Buffer.from('HTTP/1.1 100 Continue\r\n\r\n')
@@ -49,15 +51,16 @@ export const http1: Protocol<HttpRequest> = {
       },
       head(head) {
         if (head.isInterim) return
-        body = AnswerBody.after(head, listener.awaited()?.rpc ?? null)
+        const request = listener.awaited()
+        body = AnswerBody.after(head, request?.rpc ?? null, request?.fingerprints !== undefined)
         listener.answerBegan({ status: head.status, isLast: !head.isPersistent })
       },
       body: (bytes, from, to) => body?.add(bytes.subarray(from, to)),
       end({ isInterim }) {
         if (isInterim) return
-        const error = body?.error()
+        const outcome = body ? outcomeOf(body, listener.awaited()) : undefined
         body = null
-        listener.answerEnded(error ? { error } : undefined)
+        listener.answerEnded(outcome)
       },
     })
     return {
@@ -75,13 +78,16 @@ export const http1: Protocol<HttpRequest> = {
 /** Reports a request once its name is known. If its body may name an operation, that body counts as a part of its head. */
 class RequestReader implements MessageReader {
   private readonly parser: HttpParser
-  private current: { request: HttpRequest; body: RequestBody } | null = null
+  private current: { request: HttpRequest; body: RequestBody; salt: string | null } | null = null
   private isAnnounced = true
 
   constructor(private readonly listener: CallListener<HttpRequest>) {
     this.parser = new HttpParser('requests', {
       head: (head) => {
-        const { request, body } = (this.current = { request: requestOf(head), body: new RequestBody(head) })
+        const request = requestOf(head)
+        const salt = request.isChanging ? listener.salt() : null
+        const body = new RequestBody(head, salt !== null)
+        this.current = { request, body, salt }
         this.isAnnounced = false
         if (!body.mayName || request.goAhead) this.announce()
       },
@@ -92,6 +98,11 @@ class RequestReader implements MessageReader {
       },
       end: () => {
         this.announce(true)
+        const { request, body, salt } = this.current!
+        if (salt !== null && request.isChanging) {
+          request.fingerprints = new CallFingerprints(salt, body.head, body.content ?? '')
+          request.fingerprint = request.fingerprints.request
+        }
         this.current = null
         listener.requestEnded()
       },
@@ -116,7 +127,8 @@ class RequestReader implements MessageReader {
     const { request, body } = this.current
     const rpc = isWhole || !this.isAnnounced ? body.recognize() : null
     if (rpc) request.rpc = rpc.kind
-    if (rpc?.isRead) Object.assign(request, { kind: 'read', isChanging: false })
+    // The address may show a query, while the rest of the body has a mutation.
+    if (rpc?.isRead && (isWhole || !body.mayName)) Object.assign(request, { kind: 'read', isChanging: false })
     if (this.isAnnounced) return
     this.isAnnounced = true
     if (rpc) request.name = withOperations(request.name, rpc.operations)
@@ -138,6 +150,13 @@ function requestOf(head: HttpHead): HttpRequest {
     isLast: !head.isPersistent,
     ...(head.header('expect')?.toLowerCase() === '100-continue' && { goAhead: CONTINUE }),
   }
+}
+
+function outcomeOf(body: AnswerBody, request: HttpRequest | undefined): Outcome {
+  const error = body.error()
+  const content = request?.fingerprints ? body.content : null
+  const fingerprint = content === null ? undefined : request!.fingerprints!.ofAnswer(body.head, content)
+  return { ...(error && { error }), ...(fingerprint && { fingerprint }) }
 }
 
 function errorAnswer(method: string, { status, retryAfterMs = null }: HttpError, isLast: boolean): Buffer {

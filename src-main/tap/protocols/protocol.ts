@@ -3,7 +3,7 @@
  * what an error looks like. A protocol only reads. `../call-filter.ts` records the calls, and applies faults.
  */
 import type { CallError } from '@shared/plan/faults/call-hook'
-import type { CallKind } from '@shared/run/records/calls'
+import type { CallKind, Fingerprint } from '@shared/run/records/calls'
 import type { ProtocolName, ProtocolTraits } from '@shared/protocols/protocols'
 import type { TransactionStep } from '@shared/run/records/transactions'
 
@@ -109,6 +109,8 @@ export interface CallListener<R extends Request = Request> {
   canceled(stream: number): void
   /** Returns the request that the next answer belongs to. */
   awaited(stream?: number): R | undefined
+  /** Returns the salt for fingerprints; null = none are taken now. */
+  salt(): string | null
 }
 
 /** Where a request stands among the others. */
@@ -127,6 +129,8 @@ export interface Request {
   isChanging: boolean
   /** a hash of its idempotency key */
   keyHash?: string
+  /** is set when the request is complete */
+  fingerprint?: Fingerprint
   /** It opens a session, and is named `LOGIN`. It is recorded only if it fails, and is hit only by faults on logins. */
   isLogin?: boolean
   /** the caller wants the connection closed after the answer */
@@ -147,6 +151,8 @@ export interface Outcome {
   error?: string
   /** it has found or changed nothing: no rows, or a nil */
   isEmpty?: boolean
+  /** only if the request has one */
+  fingerprint?: Fingerprint
 }
 
 /** What the head of an answer shows. */

@@ -11,7 +11,7 @@ export interface RpcRequest {
   kind: RpcKind
   /** the names of its operations, without values. A batch has several, and a stored query may have none */
   operations: string[]
-  /** it has only queries of GraphQL, which change nothing */
+  /** it is GraphQL without a mutation, so it changes nothing */
   isRead: boolean
 }
 
@@ -34,12 +34,37 @@ const VALUE =
   /[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}|(?=[a-f]*\d)[\da-f]{12,}|\d{4,}|(?<=^|[.:/-]|[^_]_)\d+(?![a-z\d])/gi
 const HASH = /^(?:sha256:)?([\da-f]{8})[\da-f]{24,}$/i
 
-/** @returns null for any other request */
-export function recognizeRpc({ target, contentType, body }: HttpRequestText): RpcRequest | null {
-  if (/^application\/graphql\s*(?:;|$)/i.test(contentType)) return graphqlIn({ query: body })
-  const isJson = /^\s*[[{]/.test(body)
-  const sent = isJson ? jsonOf(body) : parametersIn(body || (/\?(.*)/s.exec(target)?.[1] ?? ''))
-  const calls = [sent].flat().map((one) => (isFields(one) ? (jsonRpcIn(one) ?? graphqlIn(one)) : null))
+const STORED_READS_MAX = 10_000
+
+/** Remembers the persisted queries that only read. A client sends the document once, and from then on only its hash. */
+export class StoredReads {
+  private readonly keys = new Set<string>()
+
+  add(sent: Fields): void {
+    const key = storedKey(sent)
+    if (key !== null && this.keys.size < STORED_READS_MAX) this.keys.add(key)
+  }
+
+  has(sent: Fields): boolean {
+    return this.keys.has(storedKey(sent) ?? '')
+  }
+}
+
+/**
+ * @param storedReads absent = a persisted query without its document may be a mutation
+ * @returns null for any other request
+ */
+export function recognizeRpc(
+  { target, contentType, body }: HttpRequestText,
+  storedReads?: StoredReads,
+): RpcRequest | null {
+  const inAddress = parametersIn(/\?(.*)/s.exec(target)?.[1] ?? '')
+  if (/^application\/graphql\s*(?:;|$)/i.test(contentType) && !/^\s*\{\s*"/.test(body))
+    return graphqlIn({ ...inAddress, query: body })
+  const sent = /^\s*[[{]/.test(body) ? jsonOf(body) : body ? parametersIn(body) : inAddress
+  const recognize = (one: Fields): RpcRequest | null =>
+    jsonRpcIn(one) ?? graphqlIn({ ...inAddress, ...one }, storedReads)
+  const calls = [sent].flat().map((one) => (isFields(one) ? recognize(one) : null))
   const known = calls.filter((one) => one !== null)
   if (known.length === 0) return null
   const operations = [...new Set(known.flatMap((one) => one.operations))]
@@ -59,7 +84,7 @@ function jsonRpcIn(sent: Fields): RpcRequest | null {
   return { kind: 'JSON-RPC', operations: withoutValues(sent.method), isRead: false }
 }
 
-function graphqlIn(sent: Fields): RpcRequest | null {
+function graphqlIn(sent: Fields, storedReads?: StoredReads): RpcRequest | null {
   const { query, operationName } = sent
   const all = typeof query === 'string' ? graphqlOperations(query) : []
   if (all.length === 0) {
@@ -67,11 +92,12 @@ function graphqlIn(sent: Fields): RpcRequest | null {
     if (id === null) return null
     const hash = HASH.exec(id)?.[1]
     const name = operationName ? withoutValues(operationName) : hash ? [`persisted-${hash}`] : []
-    return { kind: 'GraphQL', operations: name, isRead: false }
+    return { kind: 'GraphQL', operations: name, isRead: storedReads?.has(sent) ?? false }
   }
   const chosen = all.find(({ name }) => name === operationName)
   const { name, fields } = chosen ?? all[0]!
-  const isRead = (chosen ? [chosen] : all).every(({ kind }) => kind === 'query')
+  const isRead = (chosen ? [chosen] : all).every(({ kind }) => kind !== 'mutation')
+  if (isRead) storedReads?.add(sent)
   return { kind: 'GraphQL', operations: withoutValues(name ?? fields[0]), isRead }
 }
 
@@ -84,6 +110,14 @@ function storedId(sent: Fields): string | null {
   const id = String(sent[key])
   const isSure = 'operationName' in sent || id.startsWith('sha256:')
   return isSure || ('variables' in sent && (key !== 'id' || HASH.test(id))) ? id : null
+}
+
+/** Only a hash stands for the same document at every service. A document may have several operations. */
+function storedKey(sent: Fields): string | null {
+  const hash = HASH.exec(storedId(sent) ?? '')?.[0]
+  return hash === undefined
+    ? null
+    : `${hash} ${typeof sent.operationName === 'string' ? sent.operationName : ''}`.slice(0, 200)
 }
 
 const hasOnly = (sent: Fields, keys: readonly string[]): boolean => Object.keys(sent).every((key) => keys.includes(key))

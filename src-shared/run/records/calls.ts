@@ -82,8 +82,9 @@ export interface CallAnswer {
 }
 
 /**
- * A salted hash of each value of a message, by field: `path:{id}`, `query:key`, `header:location`, `body:items[0].sku`,
- * or `body` for a body without fields. Within a run, equal values have equal hashes.
+ * A salted hash of each value of a message, by field: `path:2`, `query:key`, `header:location` or
+ * `body:items[0].sku`. `body` is a body without fields, and `rest` is all that is too much to list. Within a run, equal
+ * values have equal hashes.
  */
 export type Fingerprint = Record<string, string>
 

@@ -2,7 +2,7 @@
 import { createServer, type RequestListener } from 'node:http'
 import { text } from 'node:stream/consumers'
 import { gzipSync } from 'node:zlib'
-import { expect, it } from 'vitest'
+import { describe, expect, it } from 'vitest'
 import { routeMatcher } from '@shared/protocols/route'
 import { callName, withOperations } from '@shared/protocols/call-name'
 import { isErrorAnswer } from '@shared/run/records/call-outcomes'
@@ -100,6 +100,61 @@ it('records a call whose body never ends', async () => {
   await until('the second head', () => heads === 2)
   leaving.socket.resetAndDestroy()
   expect(await recorded(2)).toEqual(['answered POST /api 413', 'given-up POST /api'])
+})
+
+describe('a query of GraphQL is no changing call', () => {
+  const raw = (body: string, more = '', target = '/api', type = 'application/json'): string =>
+    head(body.length).replace('/api', target).replace('application/json', type).replace(/\r\n$/, `${more}\r\n${body}`)
+  const stored = (hash: string, document?: string): string =>
+    raw(JSON.stringify({ query: document, extensions: { persistedQuery: { sha256Hash: hash.repeat(64) } } }))
+  const both = 'query A { a } mutation B { b }'
+
+  /** Sends each request on a connection of its own, with fingerprints on. */
+  async function areChanging(requests: string[], lose = false): Promise<boolean[]> {
+    const { port, order, recorded, calls } = await service()
+    await order({ type: 'fingerprint', salt: 'salt' })
+    const hook = { fault: 'lost-call', values: { as: 'reset' }, seed: 1, call: 'POST /api' }
+    if (lose) await order({ type: 'hook', proxy: 'web-pay1', id: 'lost', hook })
+    for (const [index, request] of requests.entries()) {
+      const { socket } = await caller(port)
+      socket.write(request)
+      await recorded(index + 1)
+    }
+    return calls.map(({ isChanging = false }) => isChanging)
+  }
+
+  it.each([
+    ['after a fragment', raw(query('fragment F on A { id } query { a { ...F } }'))],
+    ['in a batch', raw(`[${query('{ a }')},${query('query B { b }')}]`)],
+    [
+      'in chunks',
+      head(0).replace('Content-Length: 0', 'Transfer-Encoding: chunked') + `9\r\n{"query":\r\n6\r\n"{a}"}\r\n0\r\n\r\n`,
+    ],
+    ['with a description', raw(query('"Finds a." query A { a }'))],
+    ['with quotes in a block string', raw(query('{ a(text: """ \\""" ) """) }'))],
+    ['as a subscription', raw(query('subscription { a }'))],
+    ['chosen in the address', raw(query(both), '', '/api?operationName=A')],
+    ['as a bare document that the address chooses from', raw(both, '', '/api?operationName=A', 'application/graphql')],
+    ['in the address, with its variables in the body', raw('{"variables":{}}', '', '/api?query=%7Ba%7D')],
+    ['as JSON that is declared as a document', raw(query('{ a }'), '', '/api', 'application/graphql')],
+    ['in a media type of its own', raw(query('{ a }'), '', '/api', 'application/vnd.shop+json')],
+    ['with long variables', raw(JSON.stringify({ query: '{ a }', variables: { ids: 'x'.repeat(300_000) } }))],
+  ])('%s', async (_how, request) => expect(await areChanging([request])).toEqual([false]))
+
+  it.each([false, true])('if its body follows 100 Continue (lost: %s)', async (lose) => {
+    const requests = ['{ a }', 'mutation { b }'].map((one) => raw(query(one), 'Expect: 100-continue\r\n'))
+    expect(await areChanging(requests, lose)).toEqual([false, true])
+  })
+
+  it('as a hash, once its document has passed', async () => {
+    const requests = [stored('a'), stored('a', '{ a }'), stored('a'), stored('b', 'mutation { b }'), stored('b')]
+    expect(await areChanging(requests)).toEqual([true, false, false, true, true])
+  })
+
+  it('but a mutation in the body is one, whatever the address says', async () => {
+    const request = raw(query('mutation { b }'), 'Expect: 100-continue\r\n', '/api?query=%7Ba%7D')
+    expect(await areChanging([request])).toEqual([true])
+  })
 })
 
 it('a link records only so many different operations, and further calls by their path', () => {
