@@ -7,7 +7,9 @@ import { keyPattern } from '@shared/call-by-call/data/key-pattern'
 import type { RowHash, Tables, TableSnapshot } from '@shared/call-by-call/data/snapshot'
 import { PLACEHOLDER } from '@shared/descriptions/texts/names'
 import { ANSWER_ROWS_MAX, type Table } from '../../cluster/data'
-import { type StoreLogin, type Reader, type StoreSession, Unreadable, type ValueOf } from './reader'
+import { type Feed, type StoreLogin, type Reader, type StoreSession, Unreadable, type ValueOf } from './reader'
+import { followRedis, keysByDatabase } from './redis-feed'
+import { ROUNDING_MS } from './redis-keys'
 
 const say = message.stores
 
@@ -16,8 +18,6 @@ const PATTERNS_MAX = 200
 /** Larger keys are counted. The server does nothing else while it hashes, so all keys together have a bound too. */
 const HASHED = { members: 10_000, bytes: 1e6, membersOfAll: 50_000 }
 const HASH_CHARS = 16
-/** The server counts whole milliseconds. */
-const ROUNDING_MS = 2
 
 /**
  * Returns four values for each key of a database: its name, its time to live in ms or -1, the number of its members, and their
@@ -59,28 +59,8 @@ export class RedisReader implements Reader {
   /** Those that have been seen keep their names, so that snapshots can be compared. Further ones are `*`. */
   private readonly patterns = new Set<string>()
 
-  async connect(port: number, { user, password, database }: StoreLogin, signal: AbortSignal): Promise<StoreSession> {
-    const { Redis } = await import('ioredis')
-    signal.throwIfAborted()
-    const client = new Redis({
-      host: '127.0.0.1',
-      port,
-      protocol: 2,
-      lazyConnect: true,
-      enableReadyCheck: false,
-      enableOfflineQueue: false,
-      disableClientInfo: true,
-      retryStrategy: () => null,
-    })
-    let failure: unknown
-    client.on('error', (error) => (failure = error))
-    signal.addEventListener('abort', () => client.disconnect())
-    await client.connect().catch((error) => Promise.reject(failure ?? error))
-    if (password !== '') await client.call('AUTH', ...(user === '' ? [] : [user]), password)
-    await client.call('SELECT', database || '0')
-    // Reading must not change which keys are evicted. Servers before 7.2 lack the command.
-    await client.call('CLIENT', 'NO-TOUCH', 'ON').catch(() => undefined)
-
+  async connect(port: number, login: StoreLogin, signal: AbortSignal): Promise<StoreSession> {
+    const client = await logIn(port, login, signal)
     let last: { version: string; tables: Tables } | null = null
     return {
       tables: async () => {
@@ -95,29 +75,59 @@ export class RedisReader implements Reader {
     }
   }
 
+  async follow(port: number, login: StoreLogin, signal: AbortSignal): Promise<Feed | null> {
+    const [client, listener] = [await logIn(port, login, signal), await logIn(port, login, signal)]
+    return followRedis(client, listener, (key, database) => this.tableNameOf(key, database))
+  }
+
   isRefusal(error: unknown): boolean {
     return /^(?:NOAUTH|WRONGPASS|ERR (?:invalid password|.*AUTH))/.test(messageOf(error))
   }
 
   private async read(client: Redis, info: string): Promise<Tables> {
-    const databases = [...info.matchAll(/^db(\d+):keys=(\d+)/gm)]
-    if (databases.reduce((sum, [, , keys]) => sum + Number(keys), 0) > KEYS_MAX)
+    const databases = keysByDatabase(info)
+    if ([...databases.values()].reduce((sum, keys) => sum + keys, 0) > KEYS_MAX)
       throw new Unreadable(say.store.manyKeys(KEYS_MAX))
     const tables = new Map<string, TableSnapshot>()
-    for (const [, number] of databases) {
+    for (const database of databases.keys()) {
       const askedMs = performance.now()
-      const keys = (await client.eval(READ, 0, number!)) as Key[]
-      for (const [name, some] of Map.groupBy(keys, ([key]) => this.patternOf(key)))
-        tables.set(number === '0' ? name : `${name} (db ${number})`, tableOf(some, askedMs))
+      const keys = (await client.eval(READ, 0, database)) as Key[]
+      for (const [name, some] of Map.groupBy(keys, ([key]) => this.tableNameOf(key, database)))
+        tables.set(name, tableOf(some, askedMs))
     }
     return Object.fromEntries(tables)
   }
 
-  private patternOf(key: string): string {
+  private tableNameOf(key: string, database: number): string {
     const pattern = keyPattern(key)
     if (this.patterns.size < PATTERNS_MAX) this.patterns.add(pattern)
-    return this.patterns.has(pattern) ? pattern : '*'
+    const name = this.patterns.has(pattern) ? pattern : '*'
+    return database === 0 ? name : `${name} (db ${database})`
   }
+}
+
+async function logIn(port: number, { user, password, database }: StoreLogin, signal: AbortSignal): Promise<Redis> {
+  const { Redis } = await import('ioredis')
+  signal.throwIfAborted()
+  const client = new Redis({
+    host: '127.0.0.1',
+    port,
+    protocol: 2,
+    lazyConnect: true,
+    enableReadyCheck: false,
+    enableOfflineQueue: false,
+    disableClientInfo: true,
+    retryStrategy: () => null,
+  })
+  let failure: unknown
+  client.on('error', (error) => (failure = error))
+  signal.addEventListener('abort', () => client.disconnect())
+  await client.connect().catch((error) => Promise.reject(failure ?? error))
+  if (password !== '') await client.call('AUTH', ...(user === '' ? [] : [user]), password)
+  await client.call('SELECT', database || '0')
+  // Reading must not change which keys are evicted. Servers before 7.2 lack the command.
+  await client.call('CLIENT', 'NO-TOUCH', 'ON').catch(() => undefined)
+  return client
 }
 
 function tableOf(keys: readonly Key[], askedMs: number): TableSnapshot {

@@ -17,6 +17,7 @@ export const stores = {
     manyDatabases: (most: number) => `it has more than ${plural(most, 'database')}`,
     manyTables: (most: number) => `it has more than ${plural(most, 'table')}`,
     manyKeys: (most: number) => `it has more than ${plural(most, 'key')}`,
+    manyWrites: (most: number) => `it has committed more than ${plural(most, 'write')} between two readings`,
     gap: 'Faultline had no connection to it for a while, and has missed what it committed in that time',
     closed: 'the run has ended',
   },

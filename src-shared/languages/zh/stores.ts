@@ -17,6 +17,7 @@ export const stores: typeof en.stores = {
     manyDatabases: (most) => `它的数据库超过 ${most.toLocaleString('zh')} 个`,
     manyTables: (most) => `它的表超过 ${most.toLocaleString('zh')} 张`,
     manyKeys: (most) => `它的键超过 ${most.toLocaleString('zh')} 个`,
+    manyWrites: (most) => `它在两次读取之间提交的写入超过 ${most.toLocaleString('zh')} 条`,
     gap: 'Faultline 与它的连接中断过，没有看到它在这段时间提交的内容',
     closed: '运行已结束',
   },

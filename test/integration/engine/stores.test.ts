@@ -5,18 +5,17 @@ import Database from 'better-sqlite3'
 import { Redis } from 'ioredis'
 import mysql from 'mysql2/promise'
 import pg from 'pg'
-import { afterEach, expect, it, type TestContext, vi } from 'vitest'
+import { afterEach, expect, it, vi } from 'vitest'
 import { unseenIn } from '@shared/call-by-call/data/changes'
 import type { Cluster } from '../../../src-main/cluster/cluster'
 import type { Data } from '../../../src-main/cluster/data'
-import { programsOf } from '../../../src-main/applications/loading/located'
 import { condaFolderOf } from '../../runner/conda.mjs'
 import { inRoot } from '../../../src-main/setup/places.mjs'
 import { findOnPath } from '../../../src-main/setup/run.mjs'
 import { until } from '../../until'
 import { CHARGES, expectAnswers, REDIS_CHECKS, REDIS_KEYS, SQL_CHECKS } from './check-answers'
 import { emptySandbox } from './command-line'
-import { withStores } from './stores'
+import { describing, needs, withStores } from './stores'
 
 vi.mock('../../../src-main/lab/processes/paths', async (original) => ({
   ...(await original<object>()),
@@ -28,22 +27,6 @@ const TIME = { timeout: 180_000 }
 const HOSTILE = `x' or '1'='1'; --\\`
 
 afterEach(() => void vi.unstubAllEnvs())
-
-const describing = (...services: string[]): string => `system: 1
-name: Stores
-requests: { view: { to: web, http: GET / } }
-services:
-  web: { answers: { GET /: 200 } }
-  ${services.join('\n  ')}
-`
-
-function needs({ skip }: TestContext, part: string): void {
-  try {
-    programsOf(part)
-  } catch {
-    skip(`${part} is not installed`)
-  }
-}
 
 const unseen = async (data: Data): Promise<string[]> =>
   unseenIn(await data.snapshot()).map(({ store, table, extent, why }) => `${store} ${table} ${extent}: ${why}`)

@@ -3,11 +3,14 @@
  * `entryPath`, which leads to the built programs.
  */
 import { join } from 'node:path'
-import { changesBetween } from '@shared/call-by-call/data/changes'
+import type { TestContext } from 'vitest'
+import { changesBetween, type TableChange } from '@shared/call-by-call/data/changes'
+import type { Row } from '@shared/call-by-call/data/writes'
 import { Secrets } from '@shared/descriptions/texts/secrets'
 import type { Cluster } from '../../../src-main/cluster/cluster'
 import type { Data } from '../../../src-main/cluster/data'
 import { dataFolder } from '../../../src-main/lab/processes/paths'
+import { programsOf } from '../../../src-main/applications/loading/located'
 import { parseSystem } from '../../../src-main/applications/loading/read-system'
 import { withServices } from '../../../src-main/applications/trial/running'
 
@@ -39,11 +42,48 @@ export async function withStores(home: string, text: string, use: (stores: Store
     const changesOf = async (write: () => Promise<unknown>): Promise<string[]> => {
       const before = await data.snapshot()
       await write()
-      return changesBetween(before, await data.snapshot()).tables.map(
-        ({ store, table, gained, lost, changed, expires }) =>
-          `${store} ${table} +${gained} -${lost} ~${changed}${expires ? ' expires' : ''}`,
-      )
+      return changesBetween(before, await data.snapshot()).tables.map((one) => `${one.store} ${countsOf(one)}`)
     }
     await use({ cluster, data, changesOf })
   })
 }
+
+export const describing = (...services: string[]): string => `system: 1
+name: Stores
+requests: { view: { to: web, http: GET / } }
+services:
+  web: { answers: { GET /: 200 } }
+  ${services.join('\n  ')}
+`
+
+export function needs({ skip }: TestContext, part: string): void {
+  try {
+    programsOf(part)
+  } catch {
+    skip(`${part} is not installed`)
+  }
+}
+
+/** Returns what the stores have committed, as `accounts [7] balance=100 -> balance=70`, then the counts, then what is unseen. */
+export async function committedBy(data: Data): Promise<string[]> {
+  const { writes, tables, unseen } = await data.committed()
+  const textOf = (row: Row | null): string =>
+    row === null
+      ? 'none'
+      : Object.entries(row)
+          .map(([column, value]) => `${column}=${value}`)
+          .join(' ')
+  return [
+    ...Object.values(writes)
+      .flat()
+      .map(
+        ({ table, key, before, after, expires }) =>
+          `${table} [${key}] ${textOf(before)} -> ${textOf(after)}${expires ? ' expires' : ''}`,
+      ),
+    ...tables.map(countsOf),
+    ...unseen.map(({ table, extent, why }) => `${table} ${extent}: ${why}`),
+  ]
+}
+
+const countsOf = ({ table, gained, lost, changed, expires }: TableChange): string =>
+  `${table} +${gained} -${lost} ~${changed}${expires ? ' expires' : ''}`
