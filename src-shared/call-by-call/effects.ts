@@ -20,20 +20,24 @@ export type BrokenCall = FaultOnCall
 /** One thing that a request leaves behind. */
 export interface Effect {
   /**
-   * Rows of a table or key pattern that were `added`, `removed` or `updated`; changing HTTP `calls` that a service has
-   * accepted; or committed statements that add to a column, the `increments`.
+   * Rows of a table or key pattern that were `added`, `removed` or `updated`; the `increments` of a number in a row, up or
+   * down; changing HTTP `calls` that a service has accepted; or a change that is `shown` by a reading request.
    */
-  kind: 'added' | 'removed' | 'updated' | 'calls' | 'increments'
-  /** the service that has the table, or the link of the calls */
+  kind: 'added' | 'removed' | 'updated' | 'calls' | 'increments' | 'shown'
+  /** the service that has the table, the link of the calls, or the reading request */
   at: string
-  /** the table or key pattern, or the name of the calls */
+  /** the table or key pattern, the name of the calls, or the place in the answer */
   name: string
+  /** present if the store reports the values of its rows */
+  column?: string
   count: number
 }
 
 /** An effect whose count under a fault is not that of the footprint. */
 export interface EffectDifference extends Effect {
   expected: number
+  /** of a number: before and after the attempt, and where it goes without the fault, if that is known */
+  values?: { from: number; to: number; usual?: number }
 }
 
 /** A call in a diagram. Times are ms since the request was sent. */

@@ -4,8 +4,10 @@
  * - `lost-call`: the call never arrives.
  * - `lost-answer`: the call arrives and acts, but its answer never reaches the caller.
  * - `kill-caller`: the call arrives and acts, and the caller is killed before it can use the answer.
+ * - `restart-callee`: the service that got the call is killed and started again, as soon as the user has a good answer.
+ *   The call can be the request itself, on the `userLink`.
  */
-export const CALL_FAULTS = ['lost-call', 'lost-answer', 'kill-caller'] as const
+export const CALL_FAULTS = ['lost-call', 'lost-answer', 'kill-caller', 'restart-callee'] as const
 export type CallFaultKind = (typeof CALL_FAULTS)[number]
 
 /** What the caller notices of a lost call or answer. With `silence`, it waits for its own timeout. */
@@ -51,8 +53,15 @@ export const callerOf = (link: string): string => link.split('->')[0]!
 /** Returns the service at which a link ends. */
 export const calleeOf = (link: string): string => link.split('->')[1]!
 
-/** Whether the lab has started the caller of a link itself, and so may kill it. */
-export const canKillCaller = (
+/** Returns the link on which a service gets the user's request. */
+export const userLink = (service: string): string => `user->${service}`
+
+/** Returns the service that a fault kills; null = it kills none. */
+export const victimOf = ({ fault, link }: Pick<FaultOnCall, 'fault' | 'link'>): string | null =>
+  fault === 'kill-caller' ? callerOf(link) : fault === 'restart-callee' ? calleeOf(link) : null
+
+/** Whether the lab has started a service itself, and so may kill it. */
+export const canKill = (
   { services }: { services: readonly { name: string; control: string }[] },
-  link: string,
-): boolean => services.some(({ name, control }) => name === callerOf(link) && control === 'signals')
+  service: string,
+): boolean => services.some(({ name, control }) => name === service && control === 'signals')

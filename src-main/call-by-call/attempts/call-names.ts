@@ -51,7 +51,9 @@ export class CallNames {
     return Array.from(Map.groupBy(named, ({ store, table }) => `${store} ${table}`).values(), (same) => {
       const sum = (count: 'gained' | 'lost' | 'changed'): number => same.reduce((total, one) => total + one[count], 0)
       const lasting = same.find(({ expires }) => !expires) ?? same[0]!
-      return { ...lasting, gained: sum('gained'), lost: sum('lost'), changed: sum('changed') }
+      const cells = same.flatMap((one) => one.cells ?? [])
+      const counts = { gained: sum('gained'), lost: sum('lost'), changed: sum('changed') }
+      return { ...lasting, ...counts, ...(cells.length > 0 && { cells }) }
     })
   }
 }

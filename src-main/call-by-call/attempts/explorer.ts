@@ -2,13 +2,15 @@
 import { FaultlineError } from '@shared/failure'
 import { message } from '@shared/languages/message'
 import type { Text } from '@shared/languages/text'
-import type { CallByCall } from '@shared/call-by-call/settings'
+import { type CallByCall, victimOf } from '@shared/call-by-call/settings'
+import type { NamedWorkload } from '@shared/descriptions/named/request'
 import type { Plan } from '@shared/plan/plan'
 import type { Attempt, AttemptOrder, IdleAttempt, RequestAttempt, RequestOrder, Try } from '@shared/run/records/attempt'
-import { isAtRest } from '../search/rest'
+import type { Footprint } from '../search/footprint'
+import { describeUnrest } from '../search/rest'
 import { nextAttempt } from '../search/search'
 import { faultClause } from '../search/sentences'
-import { type Survey, surveyOf } from '../search/survey'
+import { surveyOf } from '../search/survey'
 import type { HeldRequest, NamedSender } from '../../load/named/sender'
 import type { Cluster } from '../../cluster/cluster'
 import { Nodes, type Waiting } from './nodes'
@@ -16,12 +18,15 @@ import { Observer, type TryOrder } from './observer'
 import { usualLinks } from './pace'
 import { createSender, prepareRequest, type Unprepared } from './requests'
 import { rounded } from './seen-calls'
+import { Views } from './views'
 
 const say = message.attempts.run
 
 /** A system gets this long to recover by itself. Then the callers are restarted, and it gets the longer time. */
 const [BY_ITSELF_MS, AFTER_RESTART_MS] = [3_000, 30_000]
 const [PROBE_AFTER_MS, PROBE_AFTER_MS_MAX] = [50, 1_000]
+/** While a write is learned, at most so many reading requests are sent beside it. */
+const VIEWS_MAX = 24
 
 export interface ExplorerListener {
   /** says what the next attempt does */
@@ -31,7 +36,7 @@ export interface ExplorerListener {
 }
 
 type Unnumbered<One extends Attempt> = Omit<One, 'number' | 'atNs' | 'tookMs'>
-type Tries = Pick<RequestAttempt, 'faults' | 'first' | 'again' | 'unprepared'>
+type Tries = Pick<RequestAttempt, 'faults' | 'first' | 'again' | 'unprepared' | 'variable'>
 
 export class Explorer {
   private readonly attempts: Attempt[] = []
@@ -39,8 +44,10 @@ export class Explorer {
   private readonly nodes: Nodes
   private readonly observer: Observer
   private readonly sender: NamedSender
-  /** has the footprints, which don't change after the first fault */
-  private learned: Survey | undefined
+  /** the results of `describeUnrest` that have lasted for the whole time to settle */
+  private readonly lasting = new Set<string>()
+  /** see `Views` */
+  private readonly restless = new Map<string, Set<string>>()
   /** by request: the `startCount` of the nodes when it was last known to work */
   private readonly workedAt = new Map<string, number>()
 
@@ -118,41 +125,54 @@ export class Explorer {
     return { ...order, ...tries, ...checked, crashed: [...new Set([...crashed, ...nodes.takeCrashed()])] }
   }
 
-  private async send({ request: name, faults, repeat, until }: RequestOrder): Promise<Tries> {
+  private async send({ request: name, faults, repeat, until, varied }: RequestOrder): Promise<Tries> {
     const { observer, halt } = this
-    let request = await this.prepare(name)
-    if ('error' in request) request = await this.prepare(name) // its login may have expired
+    let request = await this.prepare(name, varied)
+    if ('error' in request) request = await this.prepare(name, varied) // its login may have expired
     if ('error' in request) {
       const missed = faults.map((fault) => ({ ...fault, isHit: false }))
       return { faults: missed, first: null, again: null, unprepared: request }
     }
-    if (faults.length > 0) this.learned ??= surveyOf(this.plan, this.attempts)
-    const { sent: first, faults: tried } = await observer.try(request, {
-      faults,
-      until,
-      role: 'first',
-      isAtRest: this.restTest(name, []),
-    })
+    const footprint = surveyOf(this.plan, this.attempts).requests.find((one) => one.name === name)!.footprint
+    const views = varied === undefined ? await this.beginViews(request, footprint) : undefined
+    const watch = async (order: Pick<TryOrder, 'faults' | 'role'>, earlier: readonly Try[]) => {
+      const unrestOf = (sent: Try): string | null => footprint && describeUnrest([...earlier, sent], footprint)
+      const keyOf = (unrest: string | null): string => JSON.stringify([name, faults.map(victimOf), unrest])
+      const isAtRest = (sent: Try): boolean => {
+        const unrest = unrestOf(sent)
+        return unrest === null || (until === 'quiet' && this.lasting.has(keyOf(unrest)))
+      }
+      const tried = await observer.try(request, { ...order, until, views, ...(footprint && { isAtRest }) })
+      const hasSettled = tried.sent.watchedMs >= this.section.settleMs && tried.sent.isQuiet
+      if (hasSettled && faults.length > 0) this.lasting.add(keyOf(unrestOf(tried.sent)))
+      return tried
+    }
+    const { sent: first, faults: tried } = await watch({ faults, role: varied === undefined ? 'first' : 'varied' }, [])
     const isRepeated = repeat === 'always' || (repeat === 'after-error' && first.answer.outcome !== 'ok')
-    const again =
-      isRepeated && !halt.reason
-        ? await observer.try(request, { until, role: 'repeat', isAtRest: this.restTest(name, [first]) })
-        : null
-    return { faults: tried, first, again: again?.sent ?? null }
+    const again = isRepeated && !halt.reason ? (await watch({ role: 'repeat' }, [first])).sent : null
+    // A service that already runs has the user's data, so it gets only the requests as they are written.
+    const isOurs = this.plan.cluster.services.every(({ control }) => control === 'signals')
+    return { faults: tried, first, again, ...(isOurs && !footprint && { variable: request.variable }) }
   }
 
-  /** Returns nothing while the footprints are being learned. @param earlier the tries of the attempt so far */
-  private restTest(request: string, earlier: readonly Try[]): TryOrder['isAtRest'] {
-    const { learned } = this
-    const footprint = learned?.requests.find(({ name }) => name === request)?.footprint
-    return footprint ? (sent) => isAtRest([...earlier, sent], footprint, learned.background) : undefined
+  /** Asks the reading requests that show a write, or all of them while it is being learned. */
+  private async beginViews(request: HeldRequest, footprint: Footprint | null): Promise<Views | undefined> {
+    const { requests } = this.cluster.system.clients.described as NamedWorkload
+    const reads = requests.filter((one) => one.isRead && !one.isSetup && one.forget.length === 0)
+    const { isRead } = requests.find(({ name }) => name === request.name)!
+    const names = footprint?.views ?? (isRead ? [] : reads.slice(0, VIEWS_MAX).map(({ name }) => name))
+    if (names.length === 0) return undefined
+    const views = new Views(request, names, (view) => this.observer.view(view), this.restless)
+    await views.begin(footprint === null)
+    return views
   }
 
-  private prepare(name: string): Promise<HeldRequest | Unprepared> {
-    return prepareRequest(this.sender, name, async (needed) => {
+  private prepare(name: string, varied?: number): Promise<HeldRequest | Unprepared> {
+    const send = async (needed: HeldRequest) => {
       const { answer } = (await this.observer.try(needed, { until: 'quiet', role: 'aside' })).sent
-      return this.halt.reason ? { outcome: 'unknown' } : answer
-    })
+      return this.halt.reason ? ({ outcome: 'unknown' } as const) : answer
+    }
+    return prepareRequest(this.sender, name, send, varied)
   }
 
   /**

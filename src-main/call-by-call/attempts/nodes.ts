@@ -45,8 +45,12 @@ export class Nodes {
 
   /** Returns the nodes at which these links begin, if the lab may kill them. */
   callersOf(links: readonly string[]): string[] {
-    const callers = links.map(callerOf)
-    return this.own.flatMap(({ id }) => (callers.includes(serviceOf(this.cluster.settings, id)!.name) ? id : []))
+    return this.ofServices(links.map(callerOf))
+  }
+
+  /** Returns the replicas of these services, if the lab may kill them. */
+  ofServices(names: readonly string[]): string[] {
+    return this.own.flatMap(({ id }) => (names.includes(serviceOf(this.cluster.settings, id)!.name) ? id : []))
   }
 
   /** Sends SIGKILL. `bringBack` has to follow. */

@@ -1,13 +1,14 @@
 /** Watches the links and the data: while the system is idle, or during one try of a request with its faults. */
 import type { CallByCall, FaultOnCall } from '@shared/call-by-call/settings'
 import { linkNames } from '@shared/plan/topology/services'
-import type { Snapshot } from '@shared/call-by-call/data/snapshot'
+import type { Committed } from '@shared/call-by-call/data/writes'
 import type { IdleAttempt, Observation, RequestOrder, TriedFault, Try } from '@shared/run/records/attempt'
 import { backgroundOf } from '../search/background'
-import type { HeldRequest } from '../../load/named/sender'
+import type { HeldRequest, HeldView, ViewAnswer } from '../../load/named/sender'
 import type { Cluster } from '../../cluster/cluster'
 import { withoutSecrets } from '../../lab/processes/logs'
 import { CallNames } from './call-names'
+import { normalize, type Reference } from './cells'
 import type { Nodes, Waiting } from './nodes'
 import {
   type Knowledge,
@@ -19,16 +20,27 @@ import {
   withAbandoned,
 } from './pace'
 import { readWhenQuiet, type Watching } from './quiet-reading'
+import { type DataSeen, sumUp } from './row-changes'
 import { TimeWindow } from './time-window'
+import type { Views } from './views'
+
+const NO_DATA: Committed = { tables: [], unseen: [], writes: {}, stores: [] }
+/** A reading request that doesn't show a write yet is sent this often. */
+const VIEW_EVERY_MS = 100
+
+/** What a try needs of a request. */
+type Sendable = Pick<HeldRequest, 'name' | 'values' | 'fields' | 'send'>
 
 export interface TryOrder {
   /** absent = none */
   faults?: readonly FaultOnCall[]
   until: RequestOrder['until']
-  /** `repeat`: the same bytes were sent before. `aside`: it prepares or checks an attempt, so the data isn't read */
-  role: 'first' | 'repeat' | 'aside'
+  /** `repeat`: the same bytes were sent before. `varied`: it has another value. `aside`: it prepares or checks an attempt, so the data isn't read */
+  role: 'first' | 'repeat' | 'varied' | 'aside'
   /** Whether the data shows that the work is over. Until then the try is watched on, for at most `settleMs` */
   isAtRest?: ((sent: Try) => boolean) | undefined
+  /** the reading requests to ask afterwards */
+  views?: Views | undefined
 }
 
 export class Observer {
@@ -38,8 +50,8 @@ export class Observer {
   private readonly ofWorkers: Set<string>
   /** links on which the taps have found calls, or on which the idle system sends data. Their bytes say nothing new */
   private readonly explained = new Set<string>()
-  /** the data as it is now; null = it may have changed since */
-  private snapshot: Snapshot | null = null
+  /** Requests share the code that makes their calls, so a caller has to be seen to give up only once. */
+  private abandoned = UNKNOWN_PACE.abandoned
 
   constructor(
     private readonly cluster: Cluster,
@@ -61,37 +73,66 @@ export class Observer {
   }
 
   async idle(forMs: number): Promise<Observation> {
-    const before = await this.read()
+    await this.read()
     using window = await this.open([])
     await this.halt.orAfter(forMs)
     const calls = await window.look()
     for (const link of window.trafficMs.keys()) this.explained.add(link)
-    return window.observation(calls, before, (this.snapshot = await this.read()))
+    return window.observation(calls, sumUp([await this.read()], referenceOf({ values: [], fields: [] })))
+  }
+
+  /** Sends a reading request. If it may work on after its answer, this waits for that too. */
+  async view(view: HeldView): Promise<ViewAnswer> {
+    const { usual, late } = this.paceOf(view.name)
+    if (usual !== null && late.size === 0) return view.send(this.section.timeoutMs)
+    let seen: ViewAnswer
+    const send = async (withinMs: number) => (seen = await view.send(withinMs)).answer
+    await this.try({ name: view.name, values: [], fields: [], send }, { until: 'quiet', role: 'aside' })
+    return seen!
   }
 
   /** Sends a request once, and resolves when its work is over, all faults are disarmed and all nodes run. */
-  async try(request: HeldRequest, order: TryOrder): Promise<{ sent: Try; faults: TriedFault[] }> {
+  async try(request: Sendable, order: TryOrder): Promise<{ sent: Try; faults: TriedFault[] }> {
+    const { sent, faults, settledMs } = await this.watch(request, order)
+    const { views, isAtRest } = order
+    if (views === undefined) return { sent, faults }
+    // Their calls and their own writes are no part of the try.
+    const [beganMs, reference] = [performance.now(), referenceOf(request)]
+    for (;;) {
+      const watchedMs = Math.round(sent.watchedMs + performance.now() - beganMs)
+      const viewed = { ...sent, views: await views.changes(reference) }
+      if (watchedMs >= settledMs) return { sent: { ...viewed, watchedMs }, faults }
+      if (!isAtRest || isAtRest(viewed) || this.halt.reason) return { sent: viewed, faults }
+      await this.halt.orAfter(VIEW_EVERY_MS)
+    }
+  }
+
+  private async watch(request: Sendable, order: TryOrder) {
     const { halt, nodes, section } = this
     const { faults = [], until, role, isAtRest } = order
-    if (await nodes.bringBack()) this.snapshot = null
-    const read = async (): Promise<Snapshot> => (role === 'aside' ? {} : this.read())
-    const before = (role !== 'aside' && this.snapshot) || (await read())
-    this.snapshot = null
+    await nodes.bringBack()
+    const readings: Committed[] = []
+    const read = async (): Promise<DataSeen> => {
+      readings.push(role === 'aside' ? NO_DATA : await this.read())
+      return sumUp(readings, referenceOf(request))
+    }
+    if (role !== 'aside') await this.read()
     this.names.learn(request.values)
     using window = await this.open(faults)
     const answer = await request.send(section.timeoutMs)
     const isOk = answer.outcome === 'ok'
-    const isPlain = isOk && faults.length === 0 && role !== 'repeat'
+    if (isOk) window.restartCallees()
+    const isPlain = isOk && faults.length === 0 && (role === 'first' || role === 'aside')
     const knowledge = this.knowledgeOf(request.name)
     const answeredMs = window.nowMs()
     let moment: Moment = { nowMs: answeredMs, answeredMs, isOk, isPlain, calls: [], unreadMs: 0, restartedMs: null }
-    const sentWith = (after: Snapshot, isQuiet: boolean): Try => ({
-      ...window.observation([...moment.calls], before, after),
+    const sentWith = (after: DataSeen, isQuiet: boolean): Try => ({
+      ...window.observation([...moment.calls], after),
       answer,
       isQuiet,
     })
     const settledMs = (): number => Math.max(answeredMs, moment.restartedMs ?? 0) + section.settleMs
-    const watching: Watching<Snapshot> = {
+    const watching: Watching<DataSeen> = {
       nowMs: () => window.nowMs(),
       wait: (ms) => halt.orAfter(ms),
       look: async () => {
@@ -104,7 +145,7 @@ export class Observer {
     }
     // A silent call has to outlast its caller's timeout.
     const limitMs = section.timeoutMs + section.settleMs
-    const watchFrom = (sinceMs: number): Promise<Snapshot | null> =>
+    const watchFrom = (sinceMs: number): Promise<DataSeen | null> =>
       readWhenQuiet(
         watching,
         () => halt.reason !== null || window.nowMs() > Math.max(sinceMs, moment.restartedMs ?? 0) + limitMs,
@@ -115,9 +156,9 @@ export class Observer {
     if (hits.some(({ isHit, as }) => isHit && as === 'silence')) after = await watchFrom(window.nowMs())
     else if (hits.some(({ killed }) => killed)) await watching.look() // only now has the tap recorded the held call
     const sent = sentWith(after ?? (await read()), after !== null)
-    if (after) this.paces.set(request.name, isPlain ? learnedPace(sent, knowledge) : withAbandoned(moment, knowledge))
-    if (role !== 'aside') this.snapshot = after
-    return { sent, faults: hits }
+    if (after && isPlain) this.paces.set(request.name, learnedPace(sent, knowledge))
+    else if (after) this.abandoned = withAbandoned(moment, knowledge).abandoned
+    return { sent, faults: hits, settledMs: settledMs() }
   }
 
   /** Brings back the nodes that are down, and asks the taps. */
@@ -131,12 +172,13 @@ export class Observer {
   }
 
   private knowledgeOf(request: string): Knowledge {
-    const { background, ofWorkers, section } = this
-    return { pace: this.paceOf(request), background, ofWorkers, settleMs: section.settleMs }
+    const { background, ofWorkers, section, abandoned } = this
+    return { pace: { ...this.paceOf(request), abandoned }, background, ofWorkers, settleMs: section.settleMs }
   }
 
-  private async read(): Promise<Snapshot> {
-    return (await this.cluster.system.data?.snapshot()) ?? {}
+  /** Returns what the stores have committed since the last reading. */
+  private async read(): Promise<Committed> {
+    return (await this.cluster.system.data?.committed()) ?? NO_DATA
   }
 
   private open(faults: readonly FaultOnCall[]): Promise<TimeWindow> {
@@ -144,3 +186,8 @@ export class Observer {
     return TimeWindow.open({ cluster, nodes, names, background }, faults)
   }
 }
+
+const referenceOf = ({ values, fields }: Pick<Sendable, 'values' | 'fields'>): Reference => ({
+  sent: new Set([...values, ...fields.map(({ value }) => value)].map(normalize)),
+  nowMs: Date.now(),
+})

@@ -21,10 +21,11 @@ export async function prepareRequest(
   sender: NamedSender,
   name: string,
   send: (needed: HeldRequest) => Promise<Pick<SeenAnswer, 'outcome' | 'error'>>,
+  varied?: number,
 ): Promise<HeldRequest | Unprepared> {
   sender.forget({ keepsSetup: true })
   for (;;) {
-    const request = sender.hold(name)
+    const request = sender.hold(name, varied)
     if (request.name === name) return request
     const { outcome, error } = await send(request)
     if (outcome === 'ok') continue

@@ -1,7 +1,5 @@
 /** The time in which an attempt watches the links, from arming its faults to the last look. */
-import type { FaultOnCall } from '@shared/call-by-call/settings'
-import { changesBetween } from '@shared/call-by-call/data/changes'
-import type { Snapshot } from '@shared/call-by-call/data/snapshot'
+import { calleeOf, type FaultOnCall } from '@shared/call-by-call/settings'
 import type { Observation, SeenCall, TriedFault } from '@shared/run/records/attempt'
 import type { Background } from '../search/background'
 import { nameKey } from '../search/calls'
@@ -9,6 +7,7 @@ import { type ArmedFault, type ArmedHit, CallWatch } from '../../cluster/call-wa
 import type { Cluster } from '../../cluster/cluster'
 import type { CallNames } from './call-names'
 import type { Nodes } from './nodes'
+import type { DataSeen } from './row-changes'
 import { keptCalls, rounded, seenCalls, withKilledCallers } from './seen-calls'
 
 interface Setting {
@@ -42,9 +41,9 @@ export class TimeWindow implements Disposable {
   static async open(setting: Setting, faults: readonly FaultOnCall[]): Promise<TimeWindow> {
     const { cluster, nodes } = setting
     const tried = faults.map((fault): TriedFault => ({ ...fault, isHit: false }))
-    const isPossible = ({ fault, link }: FaultOnCall): boolean =>
-      fault !== 'kill-caller' || nodes.callersOf([link]).length > 0
-    const armed = faults.flatMap((fault, index) => (isPossible(fault) ? armedFault(fault, index, setting) : []))
+    const needsTap = ({ fault, link }: FaultOnCall): boolean =>
+      fault === 'kill-caller' ? nodes.callersOf([link]).length > 0 : fault !== 'restart-callee'
+    const armed = faults.flatMap((fault, index) => (needsTap(fault) ? armedFault(fault, index, setting) : []))
     const onHit = ({ id, caller }: ArmedHit): void => {
       const fault = tried[Number(id)]!
       fault.isHit = true
@@ -58,6 +57,16 @@ export class TimeWindow implements Disposable {
 
   nowMs(): number {
     return rounded(this.setting.cluster.clock.nowNs() - this.openedNs)
+  }
+
+  /** Kills the services that are to be restarted once the user has a good answer. */
+  restartCallees(): void {
+    const { nodes } = this.setting
+    for (const fault of this.faults.filter((one) => one.fault === 'restart-callee')) {
+      fault.killed = nodes.ofServices([calleeOf(fault.link)])
+      fault.isHit = fault.killed.length > 0
+      for (const node of fault.killed) nodes.kill(node)
+    }
   }
 
   /** Returns all calls so far, also those that still wait. */
@@ -80,12 +89,11 @@ export class TimeWindow implements Disposable {
     return [...this.faults]
   }
 
-  observation(calls: SeenCall[], before: Snapshot, after: Snapshot): Observation {
-    const { tables, unseen } = changesBetween(before, after)
-    const changes = this.setting.names.ofChanges(tables)
+  observation(calls: SeenCall[], data: DataSeen): Observation {
+    const changes = this.setting.names.ofChanges(data.changes)
     const kept = keptCalls(calls)
     const leftOut = this.isTruncated && { leftOut: kept.leftOut ?? 1 }
-    return { ...kept, ...leftOut, changes, unseen, stores: Object.keys(after), watchedMs: this.nowMs() }
+    return { ...kept, ...leftOut, ...data, changes, watchedMs: this.nowMs() }
   }
 
   /** An error that leaves faults armed ends the run, and the taps with it. */

@@ -3,7 +3,8 @@ import type { CallName } from '@shared/call-by-call/settings'
 import { isNamedAsCheck } from '@shared/run/figures/health-checks'
 import type { IdleAttempt, SeenCall, Try } from '@shared/run/records/attempt'
 import { nameKey } from './calls'
-import { dataEffects, effectKey } from './effects'
+import { effectKey } from './columns'
+import { dataEffects } from './effects'
 
 export interface Background {
   /** by `nameKey`. A poll has only ever found nothing */

@@ -1,11 +1,10 @@
-/** Says what a recorded call is: whether it arrived, whether a transaction surrounds it, and which table it writes. */
+/** Says what a recorded call is: whether it arrived, and whether a transaction surrounds it. */
 import { calleeOf, type CallName } from '@shared/call-by-call/settings'
 import type { SeenCall } from '@shared/run/records/attempt'
 import { serviceAnswerOf } from '@shared/run/records/call-outcomes'
 import { traitsOf } from '@shared/protocols/protocols'
 
-const WRITTEN_TABLE = /^(?:UPDATE(?: ONLY)?|(?:INSERT|REPLACE)(?: IGNORE)? INTO|DELETE FROM) ([^\s(]+)/i
-const ASSIGNMENTS = /^UPDATE .*?\bSET (.*?)(?: WHERE .*| RETURNING .*)?$/is
+const START_OF_WRITE = /^(?:UPDATE(?: ONLY)?|(?:INSERT|REPLACE)(?: IGNORE)? INTO|DELETE FROM) [^\s(]+/i
 const BRIEF_MAX = 60
 
 export const nameKey = ({ link, call }: CallName): string => `${link} ${call}`
@@ -55,37 +54,15 @@ function laterInTransaction(call: SeenCall, calls: readonly SeenCall[]): SeenCal
   return later.filter(({ link, transaction }) => link === call.link && transaction === call.transaction)
 }
 
-/** Returns the table that a statement writes to, without its schema; '' = none. */
-export const writtenTable = (statement: string): string => bare(WRITTEN_TABLE.exec(statement)?.[1] ?? '')
-
-/** Whether a statement writes to a table, whose name may have a schema. */
-export const writesTo = (statement: string, table: string): boolean => writtenTable(statement) === bare(table)
-
-/** Whether a statement can change a row that exists. A plain `INSERT` or a `DELETE` can't. */
-export const mayUpdate = (statement: string): boolean => /^REPLACE\b|\bUPDATE\b/i.test(statement)
-
-/** Returns the columns that an `UPDATE` sets, each with its expression. Empty for other statements. */
-export function assignmentsOf(statement: string): { column: string; value: string }[] {
-  const list = ASSIGNMENTS.exec(statement)?.[1] ?? ''
-  return list.split(',').flatMap((one) => {
-    const at = one.indexOf('=')
-    return at < 0 ? [] : [{ column: bare(one.slice(0, at)), value: one.slice(at + 1) }]
-  })
+/** Orders calls by how likely a programmer is to look for them: work, its commit, reads, and last a ping or a setting. */
+export function obscurityOf({ kind, transactionStep, isChanging }: SeenCall): number {
+  if (kind === 'transaction') return transactionStep === 'commit' && isChanging ? 1 : 3
+  return { write: 0, delivery: 0, read: 2, housekeeping: 4 }[kind]
 }
-
-/** Whether a statement adds to a column or subtracts from it, so that it has another result when it runs twice. */
-export const isIncrement = (statement: string): boolean =>
-  assignmentsOf(statement).some(({ column, value }) => {
-    const [first, ...others] = value.replace(/[()]/g, '').split(/[+-]/)
-    return others.length > 0 && bare(first!) === column
-  })
-
-/** Returns an identifier without its quotes and qualifiers. */
-const bare = (name: string): string => name.replace(/["`]/g, '').trim().split('.').at(-1)!.toLowerCase()
 
 /** Shortens the name of a call for a sentence: `INSERT INTO orders`, `SELECT … FROM users`. */
 export function briefName(call: string): string {
   const read = /^SELECT .*?\bFROM ([^\s(),]+)/is.exec(call)?.[1]
-  const brief = read === undefined ? WRITTEN_TABLE.exec(call)?.[0] : `SELECT … FROM ${read}`
+  const brief = read === undefined ? START_OF_WRITE.exec(call)?.[0] : `SELECT … FROM ${read}`
   return brief?.replace(/["`]/g, '') ?? (call.length > BRIEF_MAX ? `${call.slice(0, BRIEF_MAX)}…` : call)
 }

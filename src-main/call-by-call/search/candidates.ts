@@ -1,22 +1,26 @@
 /** Chooses the faults to try on a request: on each of its calls, and then on those that only a fault brings about. */
 import {
+  calleeOf,
   callerOf,
-  canKillCaller,
+  canKill,
   type CallByCall,
   type CallFaultKind,
   type FaultOnCall,
+  userLink,
+  victimOf,
 } from '@shared/call-by-call/settings'
 import type { Plan } from '@shared/plan/plan'
 import type { SeenCall } from '@shared/run/records/attempt'
-import { type Background, hasFoundWork, ownCalls } from './background'
-import { callKey, commitOf, isInTransaction, nameKey, wasAccepted } from './calls'
+import { hasFoundWork, ownCalls } from './background'
+import { callKey, callsApplication, commitOf, isInTransaction, nameKey, wasAccepted } from './calls'
 import type { Footprint } from './footprint'
 import { faultsKey, type Trial } from './trial'
 
 export interface Choosing {
   section: CallByCall
   footprint: Footprint
-  background: Background
+  /** its name, and the service that gets it */
+  request: { name: string; to: string | null }
   cluster: Plan['cluster']
 }
 
@@ -26,7 +30,7 @@ const HARMLESS = ['fine', 'failed_cleanly', 'failed_but_done', 'completed_by_rep
 export function candidatesOf(trials: readonly Trial[], choosing: Choosing): FaultOnCall[][] {
   const { faults: given, orSimilar } = choosing.section
   const singles = faultsOn(choosing.footprint.calls, choosing.footprint.calls, choosing).map((fault) => [fault])
-  if (given === null) return [...singles, ...pairsOf(trials, choosing)]
+  if (given === null) return [...singles, ...restartsOf(choosing).map((fault) => [fault]), ...pairsOf(trials, choosing)]
   if (!orSimilar || trials[0]?.state !== 'not_hit') return [given]
   const isSimilar = ({ link, fault }: FaultOnCall): boolean =>
     fault === given[0]!.fault && callerOf(link) === callerOf(given[0]!.link)
@@ -39,7 +43,7 @@ export function candidatesOf(trials: readonly Trial[], choosing: Choosing): Faul
  * good, or that hands a job to a worker. Inside a transaction, a kill does what a lost connection does.
  */
 function faultsOn(made: readonly SeenCall[], among: readonly SeenCall[], choosing: Choosing): FaultOnCall[] {
-  const { section, footprint, background, cluster } = choosing
+  const { section, footprint, cluster } = choosing
   const on = (fault: CallFaultKind, chosen: readonly SeenCall[]): FaultOnCall[] =>
     chosen.map(({ link, call, nth }) => ({
       link,
@@ -50,11 +54,12 @@ function faultsOn(made: readonly SeenCall[], among: readonly SeenCall[], choosin
     }))
   // A caller that is starting makes these for itself, and not for the request.
   const calls = made.filter(({ isOfStart }) => !isOfStart)
-  const isPoll = (call: SeenCall): boolean => hasFoundWork(call, background)
+  const isPoll = (call: SeenCall): boolean => hasFoundWork(call, footprint.background)
   const killMatters = (call: SeenCall): boolean =>
     footprint.effects.length > 0 &&
-    canKillCaller(cluster, call.link) &&
-    (isPoll(call) || (call.isChanging === true && wasAccepted(call) && !isInTransaction(call, among)))
+    canKill(cluster, callerOf(call.link)) &&
+    (isPoll(call) ||
+      ((call.isChanging || footprint.writes.includes(call)) && wasAccepted(call) && !isInTransaction(call, among)))
   return [
     // Before its answer, a poll that will find something can't be told from the others.
     ...on(
@@ -64,6 +69,15 @@ function faultsOn(made: readonly SeenCall[], among: readonly SeenCall[], choosin
     ...on('lost-answer', calls),
     ...on('kill-caller', calls.filter(killMatters)),
   ]
+}
+
+/** Restarts each application that has confirmed a change, if a reading request can show that it has forgotten it. */
+function restartsOf({ request, footprint, cluster }: Choosing): FaultOnCall[] {
+  if (footprint.views.length === 0) return []
+  const calls = [{ link: userLink(request.to!), call: request.name }, ...footprint.writes.filter(callsApplication)]
+  return [...Map.groupBy(calls, ({ link }) => calleeOf(link))].flatMap(([service, [first]]) =>
+    canKill(cluster, service) ? { link: first!.link, call: first!.call, nth: 1, fault: 'restart-callee' } : [],
+  )
 }
 
 /**
@@ -76,8 +90,8 @@ function pairsOf(trials: readonly Trial[], choosing: Choosing): FaultOnCall[][] 
   for (const { faults, attempts, state } of trials) {
     const [first] = faults
     // After a kill, the new calls are those of the start.
-    if (faults.length > 1 || first!.fault === 'kill-caller' || !HARMLESS.includes(state)) continue
-    const calls = ownCalls(attempts.at(-1)!.first!, choosing.background)
+    if (faults.length > 1 || victimOf(first!) !== null || !HARMLESS.includes(state)) continue
+    const calls = ownCalls(attempts.at(-1)!.first!, choosing.footprint.background)
     const hit = calls.find(({ hitBy }) => hitBy !== undefined)
     const later = hit ? calls.slice(calls.indexOf(hit) + 1) : []
     const isRetry = (call: SeenCall): boolean => nameKey(call) === nameKey(first!)

@@ -2,15 +2,13 @@
  * Says which suspicions come from one bug. Many faults lead to the same result, and one bug can have several results.
  * Each result is confirmed by itself; only then are results joined into a finding.
  */
-import { calleeOf, callerOf } from '@shared/call-by-call/settings'
-import type { Effect } from '@shared/call-by-call/effects'
+import { calleeOf, callerOf, victimOf } from '@shared/call-by-call/settings'
 import type { SeenCall, Try } from '@shared/run/records/attempt'
-import { traitsOf } from '@shared/protocols/protocols'
 import { meantStatus } from '@shared/protocols/rpc/errors'
 import { FINDING_KINDS } from '@shared/vocabulary/call-by-call'
-import { callsApplication, isCommit, nameKey, writesTo } from './calls'
+import { callsApplication, isInTransaction, nameKey, obscurityOf, wasAccepted, wasCommitted } from './calls'
+import { effectKey } from './columns'
 import type { Footprint } from './footprint'
-import { effectKey } from './effects'
 import type { Suspicion } from './outcome'
 
 /** What the records say about the origin of a suspicion. */
@@ -24,6 +22,8 @@ export interface SuspicionOrigin {
   tornIn: string | null
   /** the `effectKey` of what is missing */
   missing: string[]
+  /** of the broken call; see `obscurityOf` */
+  obscurity: number
 }
 
 interface Caused {
@@ -35,32 +35,34 @@ export function causeOf(suspicion: Suspicion, sent: Try, footprint: Footprint): 
   const { kind, faults, isByRepeat, differences } = suspicion
   const last = faults.at(-1)!
   const hit = sent.calls.findLast(({ hitBy }) => hitBy !== undefined)
-  const service = callerOf((hit ? outermostFailure(hit, sent.calls) : last).link)
+  const service = hit ? callerOf(outermostFailure(hit, sent.calls).link) : (victimOf(last) ?? callerOf(last.link))
   return {
     service,
-    isKilled: last.fault === 'kill-caller' && callerOf(last.link) === service,
+    isKilled: victimOf(last) === service,
     resent: kind === 'done-twice' && !isByRepeat ? (resentCalls(sent, footprint)[0]?.call ?? null) : null,
-    tornIn: kind === 'half-done' ? tornStore(suspicion, footprint) : null,
+    tornIn: kind === 'half-done' ? tornStore(suspicion, sent, footprint) : null,
     missing: differences.filter(({ count, expected }) => count < expected).map(effectKey),
+    obscurity: hit ? obscurityOf(hit) : 0,
   }
 }
 
 /** Suspicions with the same key have the same result for the same reason, so only the first one is confirmed. */
 export function resultKey({ suspicion, cause }: Caused, sent: Try): string {
-  const { kind, isByRepeat, subjects, lacking, intended } = suspicion
+  const { kind, isByRepeat, subjects, lacking, question, intended } = suspicion
+  if (question) return JSON.stringify(question.entry)
   const { service, isKilled, resent, tornIn, missing } = cause
   const what = {
-    'done-twice': isByRepeat ? [] : resent ? [nameKey(resent)] : [service, subjects.map(effectKey)],
+    'done-twice': isByRepeat ? [] : [resent ? nameKey(resent) : service, subjects.map(effectKey)],
     // A retry in memory fixes a loss after an error, but not one after a kill.
     lost: [service, missing, isKilled],
-    'half-done': [service, tornIn ?? missing],
+    'half-done': [service, tornIn, missing],
     'wrong-answer': [service, sent.answer.status, lacking],
   }[kind]
   return JSON.stringify([kind, isByRepeat, what, intended])
 }
 
 /**
- * Joins the results in which one service leaves the same sequence of steps unfinished. Each group begins with the
+ * Joins the results that one remedy fixes. Each group begins with the
  * result that shows its bug best, and the groups keep the order in which they were found.
  */
 export function byBug<T extends Caused>(results: readonly T[]): T[][] {
@@ -76,15 +78,18 @@ export function byBug<T extends Caused>(results: readonly T[]): T[][] {
 }
 
 /**
- * Steps belong to one sequence if the failure of one also skips the later ones, so that one set of missing effects
- * contains the other. Effects that go missing independently have bugs of their own.
+ * One retry is one bug, and so are the writes in a row to one store. Steps belong to one sequence if the failure of one
+ * also skips the later ones, so that one set of missing effects contains the other. Effects that go missing independently
+ * have bugs of their own.
  */
-function belongsTo(group: readonly Caused[], { suspicion, cause }: Caused): boolean {
-  const first = group[0]!
-  const isUnfinished = (one: Caused): boolean =>
-    (one.suspicion.kind === 'lost' || one.suspicion.kind === 'half-done') && one.cause.tornIn === null
-  if (!isUnfinished(first) || !isUnfinished({ suspicion, cause })) return false
-  if (first.cause.service !== cause.service || first.suspicion.intended !== suspicion.intended) return false
+function belongsTo(group: readonly Caused[], result: Caused): boolean {
+  const [first, { suspicion, cause }] = [group[0]!, result]
+  if (first.suspicion.question || suspicion.question || first.suspicion.intended !== suspicion.intended) return false
+  if (first.cause.resent && cause.resent) return nameKey(first.cause.resent) === nameKey(cause.resent)
+  if (first.cause.service !== cause.service || first.cause.tornIn !== cause.tornIn) return false
+  if (cause.tornIn !== null) return true
+  const isUnfinished = (one: Caused): boolean => one.suspicion.kind === 'lost' || one.suspicion.kind === 'half-done'
+  if (!isUnfinished(first) || !isUnfinished(result)) return false
   const hasLess = (other: Caused): boolean => other.cause.missing.every((key) => cause.missing.includes(key))
   const hasMore = (other: Caused): boolean => cause.missing.every((key) => other.cause.missing.includes(key))
   return first.suspicion.kind === suspicion.kind
@@ -97,6 +102,7 @@ const byClarity = (a: Caused, b: Caused): number =>
   a.suspicion.faults.length - b.suspicion.faults.length ||
   FINDING_KINDS.indexOf(a.suspicion.kind) - FINDING_KINDS.indexOf(b.suspicion.kind) ||
   Number(a.suspicion.isByRepeat) - Number(b.suspicion.isByRepeat) ||
+  Number(a.cause.obscurity > 1) - Number(b.cause.obscurity > 1) ||
   Number(b.cause.isKilled) - Number(a.cause.isKilled)
 
 /**
@@ -111,7 +117,8 @@ export function resentCalls({ calls }: Try, footprint: Footprint): { call: SeenC
     const named = (some: readonly SeenCall[]): SeenCall[] => some.filter((one) => nameKey(one) === key)
     const usual = named(footprint.calls).length
     const [retry] = named(work.slice(hitAt + 1))
-    return retry && call.isChanging && call.atMs >= 0 && usual > 0 && named(work).length > usual ? { call, retry } : []
+    const isWrite = named(footprint.writes).length > 0
+    return retry && isWrite && call.atMs >= 0 && usual > 0 && named(work).length > usual ? { call, retry } : []
   })
 }
 
@@ -127,22 +134,19 @@ function outermostFailure(failed: SeenCall, calls: readonly SeenCall[]): SeenCal
   return hasFailed ? outermostFailure(outer, calls) : failed
 }
 
-function tornStore({ subjects: present, differences }: Suspicion, { calls }: Footprint): string | null {
-  const writes = calls.filter((call) => call.isChanging && !isCommit(call))
-  const makes = ({ link, call, protocol }: SeenCall, effects: readonly Effect[]): boolean =>
-    effects.some(({ kind, at, name }) => {
-      if (kind === 'calls') return at === link && name === call
-      return (
-        at === calleeOf(link) && (traitsOf(protocol).dataIn === 'keys' ? call.includes(name) : writesTo(call, name))
-      )
-    })
-  const next = writes.find((call) => makes(call, differences))
+/** Returns the store that a service writes to several times in a row, if it has made only the first of these writes. */
+function tornStore({ subjects: present, differences }: Suspicion, { calls }: Try, footprint: Footprint): string | null {
+  const writes = footprint.writes.filter(({ kind }) => kind !== 'transaction')
+  const wasMade = (usual: SeenCall): boolean => {
+    const isLasting = (call: SeenCall): boolean => !isInTransaction(usual, footprint.calls) || wasCommitted(call, calls)
+    const same = calls.filter((call) => nameKey(call) === nameKey(usual) && wasAccepted(call) && isLasting(call))
+    return same.length >= usual.nth!
+  }
+  const next = writes.find((call) => !wasMade(call))
   if (next === undefined) {
-    // Functions and triggers write to tables that no statement names.
     const all = [...present, ...differences]
-    return all.every(({ kind, at }) => kind !== 'calls' && at === all[0]!.at) ? all[0]!.at : null
+    return all.every(({ kind, at }) => kind !== 'calls' && kind !== 'shown' && at === all[0]!.at) ? all[0]!.at : null
   }
   const previous = writes.slice(0, writes.indexOf(next)).findLast(({ link }) => callerOf(link) === callerOf(next.link))
-  const isTorn = !callsApplication(next) && (makes(next, present) || previous?.link === next.link)
-  return isTorn ? calleeOf(next.link) : null
+  return !callsApplication(next) && previous?.link === next.link ? calleeOf(next.link) : null
 }

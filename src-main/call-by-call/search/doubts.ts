@@ -3,10 +3,10 @@ import { message } from '@shared/languages/message'
 import type { Text } from '@shared/languages/text'
 import { calleeOf, callerOf } from '@shared/call-by-call/settings'
 import type { SeenCall, Try } from '@shared/run/records/attempt'
-import { type Background, ownCalls } from './background'
-import { briefName, callsApplication, nameKey, wasAccepted, writtenTable } from './calls'
-import { type Footprint, otherEffects } from './footprint'
-import { isNamedInPassing } from './incidental'
+import { traitsOf } from '@shared/protocols/protocols'
+import { ownCalls } from './background'
+import { briefName, nameKey, wasAccepted } from './calls'
+import { type Footprint, leftOver } from './footprint'
 import type { Suspicion } from './outcome'
 
 const say = message.footprints.doubts
@@ -14,33 +14,34 @@ const say = message.footprints.doubts
 const NAMED_MAX = 3
 
 /** Returns a sentence for each reason. */
-export function doubtsAbout(suspicion: Suspicion, sent: Try, footprint: Footprint, background: Background): Text[] {
-  const { kind, subjects } = suspicion
+export function doubtsAbout({ kind, subjects }: Suspicion, sent: Try, footprint: Footprint): Text[] {
   if (kind === 'wrong-answer') return []
-  const usual = new Set(footprint.example.calls.map(nameKey))
-  const changes = ownCalls(sent, background).filter((call) => call.isChanging && !call.isEmpty && wasAccepted(call))
-  const unusual = changes.filter((call) => !usual.has(nameKey(call)) && !call.isOfStart && isWork(call))
-  const starting = changes.filter((call) => usual.has(nameKey(call)) && call.isOfStart)
-  const waiting = otherEffects(sent, footprint, background).filter(
-    (one) => one.kind === 'added' && !isNamedInPassing(one, sent),
-  )
-  const isUnread = kind !== 'lost' && subjects.every((one) => one.kind === 'calls' || one.kind === 'increments')
+  const unusual = unusualChanges(sent, footprint)
+  const starting = changesIn(sent, footprint).find((call) => call.isOfStart && isUsual(call, footprint))
+  const waiting = leftOver(sent, footprint)
+  const isUnread = kind !== 'lost' && subjects.every((one) => one.kind === 'calls')
   const doubts: Text[] = []
   if (isUnread) doubts.push(say.onlyCalls(few(subjects.map(({ at }) => calleeOf(at)))))
-  if (kind === 'done-twice' && starting[0])
-    doubts.push(say.atStart(callerOf(starting[0].link), briefName(starting[0].call)))
+  if (kind === 'done-twice' && starting) doubts.push(say.atStart(callerOf(starting.link), briefName(starting.call)))
   if (unusual.length > 0) doubts.push(say.otherCalls(few(unusual.map(({ call }) => briefName(call)))))
   if (kind !== 'done-twice' && waiting.length > 0) doubts.push(say.waiting(few(waiting.map(({ name }) => name))))
   return doubts
 }
 
-/** Whether a changing call may undo or replace a step, unlike a `COMMIT` or a line in a log. */
-function isWork(call: SeenCall): boolean {
-  const table = writtenTable(call.call)
-  return (
-    callsApplication(call) ||
-    (table !== '' && !isNamedInPassing({ at: calleeOf(call.link), name: table }, { calls: [] }))
+/** Returns the calls that only the fault has led to, and that may undo or replace a step. A lock or a cache doesn't. */
+export const unusualChanges = (sent: Try, footprint: Footprint): SeenCall[] =>
+  changesIn(sent, footprint).filter(
+    (call) =>
+      call.kind === 'write' &&
+      !call.isOfStart &&
+      !isUsual(call, footprint) &&
+      traitsOf(call.protocol).dataIn !== 'keys',
   )
-}
+
+const changesIn = (sent: Try, { background }: Footprint): SeenCall[] =>
+  ownCalls(sent, background).filter((call) => call.isChanging && !call.isEmpty && wasAccepted(call))
+
+const isUsual = (call: SeenCall, { example }: Footprint): boolean =>
+  example.calls.some((one) => nameKey(one) === nameKey(call))
 
 const few = (names: readonly string[]): string[] => [...new Set(names)].slice(0, NAMED_MAX)

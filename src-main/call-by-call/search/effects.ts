@@ -1,56 +1,67 @@
-/** Counts what a request has left behind, in the data and at the services that it has called. */
-import { calleeOf } from '@shared/call-by-call/settings'
+/** Counts what a request has left behind: in the stores, at the services that it has called, and in what users read. */
 import type { Effect } from '@shared/call-by-call/effects'
 import { traitsOf } from '@shared/protocols/protocols'
-import type { Observation, SeenCall } from '@shared/run/records/attempt'
-import { serviceAnswerOf } from '@shared/run/records/call-outcomes'
-import { callsApplication, isIncrement, nameKey, wasAccepted, wasCommitted, writesTo } from './calls'
+import type { Observation, SeenCall, Try } from '@shared/run/records/attempt'
+import { callsApplication, nameKey, wasAccepted } from './calls'
+import { type Cell, cellsByPlace, type Column, effectKey, type Place, timesChanged } from './columns'
+import { type CallFields, timesActed } from './repeats'
 
-export const effectKey = ({ kind, at, name }: Omit<Effect, 'count'>): string => `${kind} ${at} ${name}`
+/** What the sendings without a fault have shown about how effects are counted. */
+export interface Scale {
+  /** by `effectKey` */
+  columns: ReadonlyMap<string, Column>
+  fields: CallFields
+}
 
-export const countIn = (effects: readonly Effect[], wanted: Omit<Effect, 'count'>): number =>
-  effects.find(({ kind, at, name }) => kind === wanted.kind && at === wanted.at && name === wanted.name)?.count ?? 0
+export const UNLEARNED: Scale = { columns: new Map(), fields: new Map() }
 
-/** Returns the effects of one sending, or of a sending and its repeat together. */
-export const effectsOf = (tries: readonly Observation[], inTransactions: ReadonlySet<string>): Effect[] => [
-  ...summed(tries.flatMap(dataEffects)),
-  ...callEffects(tries.flatMap(({ calls }) => calls)),
-  ...summed(tries.flatMap((one) => increments(one, inTransactions))),
+type Sent = Observation & Pick<Try, 'views'>
+
+export function countIn(effects: readonly Effect[], wanted: Place): number {
+  const key = effectKey(wanted)
+  return effects.find((one) => one.name === wanted.name && effectKey(one) === key)?.count ?? 0
+}
+
+/** Returns the effects of one sending, or of a sending and its repeat together. Calls count as often as they may have acted. */
+export const effectsOf = (tries: readonly Sent[], { columns, fields }: Scale = UNLEARNED): Effect[] => [
+  ...summed(tries.flatMap(rowEffects)),
+  ...[...cellsByPlace(tries)].flatMap(([key, cells]) => columnEffect(cells, columns.get(key))),
+  ...callEffects(tries, fields, 'atMost'),
 ]
 
-export const dataEffects = ({ changes }: Observation): Effect[] =>
-  changes.flatMap(({ store: at, table: name, gained, lost, changed }) => {
+/** Returns what has changed in the stores. */
+export const dataEffects = (sent: Observation): Effect[] =>
+  effectsOf([sent]).filter(({ kind }) => kind !== 'calls' && kind !== 'shown')
+
+/** Updated rows count only where their columns are not known. */
+const rowEffects = ({ changes }: Observation): Effect[] =>
+  changes.flatMap(({ store: at, table: name, gained, lost, changed, cells }) => {
     const counts = [
       ['added', gained],
       ['removed', lost],
-      ['updated', changed],
+      ['updated', cells ? 0 : changed],
     ] as const
     return counts.filter(([, count]) => count > 0).map(([kind, count]) => ({ kind, at, name, count }))
   })
 
-/** Calls with the same idempotency key count once. */
-function callEffects(calls: readonly SeenCall[]): Effect[] {
-  const accepted = calls.filter((call) => callsApplication(call) && call.isChanging && wasAccepted(call))
+/** More rows than usual are other rows, so only the ones that have changed most often count. */
+function columnEffect(cells: readonly Cell[], column: Column | undefined): Effect[] {
+  const times = cells.map((cell) => timesChanged(cell, column)).sort((a, b) => b - a)
+  const count = times.slice(0, column?.rows).reduce((sum, one) => sum + one, 0)
+  const { place } = cells[0]!
+  const isIncrement = place.kind === 'updated' && column !== undefined && column.meaning !== 'set'
+  return count > 0 ? [{ ...place, ...(isIncrement && { kind: 'increments' }), count }] : []
+}
+
+export function callEffects(tries: readonly Observation[], fields: CallFields, bound: 'atLeast' | 'atMost'): Effect[] {
+  const isEffect = (call: SeenCall): boolean => callsApplication(call) && call.isChanging === true && wasAccepted(call)
+  const accepted = tries.flatMap(({ calls }) => calls.filter(isEffect))
   return [...Map.groupBy(accepted, nameKey).values()].map((same) => ({
     kind: 'calls',
     at: same[0]!.link,
     name: same[0]!.call,
-    count: new Set(same.map(({ keyHash }, index) => keyHash ?? index)).size,
+    count: timesActed(same, fields)[bound],
   }))
-}
-
-/**
- * A row that is updated twice is still one updated row, so the statements that add to a column are counted.
- *
- * @param inTransactions the `nameKey` of the statements that act only with a later `COMMIT`
- */
-function increments({ calls, changes }: Observation, inTransactions: ReadonlySet<string>): Effect[] {
-  const hasChanged = ({ link, call }: SeenCall): boolean =>
-    changes.some(({ store, table, changed }) => changed > 0 && store === calleeOf(link) && writesTo(call, table))
-  return calls
-    .filter((call) => call.isChanging && !serviceAnswerOf(call)?.isEmpty && wasAccepted(call) && isIncrement(call.call))
-    .filter((call) => hasChanged(call) && (!inTransactions.has(nameKey(call)) || wasCommitted(call, calls)))
-    .map(({ link, call }) => ({ kind: 'increments', at: link, name: call, count: 1 }))
 }
 
 const summed = (effects: readonly Effect[]): Effect[] =>
@@ -67,9 +78,13 @@ export function netCount(effect: Effect, seen: readonly Effect[], footprint: rea
   return Math.max(0, count - Math.max(0, countIn(seen, opposite) - countIn(footprint, opposite)))
 }
 
-/** Whether more of an effect means that something was done twice. More updated rows are other rows. */
-export const canDouble = ({ kind, name }: Effect): boolean =>
-  kind !== 'updated' && !(kind === 'calls' && traitsOf('http').idempotent!.test(name))
+/** Whether an update is known only from snapshots, which show neither its columns nor how often it was made. */
+export const isRowUpdate = ({ kind, column }: Place): boolean => kind === 'updated' && column === undefined
 
-/** Whether less of an effect means that something is missing. For an increment, the updated row shows that. */
-export const canLack = ({ kind }: Effect): boolean => kind !== 'increments'
+/** Whether more of an effect means that something was done twice. */
+export const canDouble = (effect: Effect): boolean =>
+  !isRowUpdate(effect) && !(effect.kind === 'calls' && traitsOf('http').idempotent!.test(effect.name))
+
+/** Returns the name by which sentences and `intended` refer to an effect: `orders`, or `accounts.balance`. */
+export const nameOf = ({ kind, at, name, column }: Place): string =>
+  kind === 'shown' ? [at, name].filter(Boolean).join('.') : column === undefined ? name : `${name}.${column}`

@@ -1,17 +1,23 @@
 /** Makes the findings of a run from its confirmed trials: one for each bug. */
 import type { FaultOnCall } from '@shared/call-by-call/settings'
-import type { EffectFinding, ShownSending } from '@shared/call-by-call/effects'
+import type { Effect, EffectFinding, EffectQuestion, ShownSending } from '@shared/call-by-call/effects'
 import type { Try } from '@shared/run/records/attempt'
+import { slugOf } from '@shared/descriptions/texts/words'
 import { FINDING_KINDS } from '@shared/vocabulary/call-by-call'
-import { type Background, ownCalls } from './background'
+import { ownCalls } from './background'
 import { nameKey } from './calls'
 import { byBug } from './causes'
 import { doubtsAbout } from './doubts'
 import { type Footprint, otherEffects } from './footprint'
-import { effectKey, effectsOf } from './effects'
-import { sentencesOf } from './sentences'
+import { effectKey } from './columns'
+import { effectsOf } from './effects'
+import { askingOf, sentencesOf } from './sentences'
 import type { RequestSurvey, Survey } from './survey'
 import type { Confirmed } from './trial'
+
+/** A reading request may show dozens of values of a new thing. */
+const PLACES_LISTED = 3
+const SLUG_CHARS_MAX = 40
 
 interface Bug {
   request: RequestSurvey
@@ -19,18 +25,23 @@ interface Bug {
   results: Confirmed[]
 }
 
-/** Returns the findings, also intended ones, with the gravest kind first. */
-export function findingsOf({ requests, background }: Survey): EffectFinding[] {
+/** Returns the findings, also intended ones and questions, with the gravest kind first. */
+export function findingsOf({ requests }: Survey): (EffectFinding | EffectQuestion)[] {
   const bugs = requests.flatMap((request) =>
     byBug(request.trials.filter((trial) => trial.state === 'confirmed')).map((results) => ({ request, results })),
   )
   const counts = new Map<string, number>()
   const findings = [...Map.groupBy(bugs, (bug, index) => sharedKey(bug) ?? index).values()].map(([bug, ...others]) => {
-    const name = `${bug!.request.name}-${bug!.results[0]!.suspicion.kind}`
+    const { suspicion } = bug!.results[0]!
+    const { kind, question } = suspicion
+    const name = [bug!.request.name, ...(question ? [slugOf(question.about).slice(0, SLUG_CHARS_MAX)] : []), kind].join(
+      '-',
+    )
     const count = (counts.get(name) ?? 0) + 1
     counts.set(name, count)
     const alsoIn = others.map(({ request }) => request.name)
-    return findingOf(count > 1 ? `${name}-${count}` : name, bug!, alsoIn, background)
+    const finding = findingOf(count > 1 ? `${name}-${count}` : name, bug!, alsoIn)
+    return question ? { ...finding, question: askingOf(suspicion, question), entry: question.entry } : finding
   })
   return findings.sort((a, b) => FINDING_KINDS.indexOf(a.kind) - FINDING_KINDS.indexOf(b.kind))
 }
@@ -38,23 +49,24 @@ export function findingsOf({ requests, background }: Survey): EffectFinding[] {
 /** Requests that get the same wrong answer for the same fault share its code, such as the check of a login. */
 function sharedKey({ results }: Bug): string | null {
   const { suspicion, key } = results[0]!
-  return suspicion.kind === 'wrong-answer' ? JSON.stringify([key, suspicion.faults]) : null
+  return suspicion.kind === 'wrong-answer' && !suspicion.question ? JSON.stringify([key, suspicion.faults]) : null
 }
 
-function findingOf(id: string, { request, results }: Bug, alsoIn: string[], background: Background): EffectFinding {
+function findingOf(id: string, { request, results }: Bug, alsoIn: string[]): EffectFinding {
   const footprint = request.footprint!
   const shown = results[0]!
   const { suspicion, shownBy, control } = shown
   const { kind, faults, differences, intended } = suspicion
   const attempt = shownBy.at(-1)!
-  const doubts = doubtsAbout(suspicion, attempt.first!, footprint, background)
+  const doubts = doubtsAbout(suspicion, attempt.first!, footprint)
+  const isRisk = doubts.length > 0 || suspicion.question !== undefined
   const keys = new Set(results.map(({ key }) => key))
   const alsoKinds = [...new Set(results.map((one) => one.suspicion.kind))].filter((other) => other !== kind)
   return {
     id,
     kind,
     request: request.name,
-    certainty: doubts.length > 0 ? 'risk' : 'fact',
+    certainty: isRisk ? 'risk' : 'fact',
     ...sentencesOf({ results, doubts, alsoIn }, footprint),
     faults,
     also: request.trials.flatMap((one) =>
@@ -65,21 +77,18 @@ function findingOf(id: string, { request, results }: Bug, alsoIn: string[], back
     differences,
     attempts: shownBy.map(({ number }) => number),
     control: control.number,
-    sending: shownSending(attempt.first!, attempt.faults, footprint, background),
-    ...(attempt.again && { repeat: shownSending(attempt.again, [], footprint, background) }),
+    sending: shownSending(attempt.first!, attempt.faults, footprint),
+    ...(attempt.again && { repeat: shownSending(attempt.again, [], footprint) }),
     ...(intended !== undefined && { intended }),
   }
 }
 
 /** Of the calls that a service makes while it starts, only those are shown that resume the request. */
-export function shownSending(
-  sent: Try,
-  faults: readonly FaultOnCall[],
-  footprint: Footprint,
-  background: Background,
-): ShownSending {
+export function shownSending(sent: Try, faults: readonly FaultOnCall[], footprint: Footprint): ShownSending {
   const usual = new Set(footprint.calls.map(nameKey))
-  const own = new Set(ownCalls(sent, background).filter((call) => !call.isOfStart || usual.has(nameKey(call))))
+  const own = new Set(
+    ownCalls(sent, footprint.background).filter((call) => !call.isOfStart || usual.has(nameKey(call))),
+  )
   const judged = new Set(footprint.effects.map(effectKey))
   return {
     calls: sent.calls
@@ -101,10 +110,16 @@ export function shownSending(
     status: sent.answer.status ?? null,
     took_ms: rounded(sent.answer.tookMs),
     effects: [
-      ...effectsOf([sent], footprint.inTransactions).filter((effect) => judged.has(effectKey(effect))),
-      ...otherEffects(sent, footprint, background),
+      ...listedEffects(effectsOf([sent], footprint).filter((effect) => judged.has(effectKey(effect)))),
+      ...otherEffects(sent, footprint),
     ],
   }
+}
+
+/** Returns the effects with only the first places of each reading request. */
+export function listedEffects(effects: readonly Effect[]): Effect[] {
+  const byPlace = Map.groupBy(effects, (effect) => (effect.kind === 'shown' ? effect.at : effect))
+  return [...byPlace.values()].flatMap((same) => same.slice(0, PLACES_LISTED))
 }
 
 const rounded = (ms: number): number => Math.round(ms * 100) / 100

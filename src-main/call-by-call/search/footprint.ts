@@ -5,96 +5,177 @@
 import { calleeOf, callerOf } from '@shared/call-by-call/settings'
 import type { Effect } from '@shared/call-by-call/effects'
 import type { RequestAttempt, RequestOrder, SeenCall, Try } from '@shared/run/records/attempt'
+import type { Doubt } from '@shared/vocabulary/call-by-call'
 import { type Background, ownCalls } from './background'
-import { callKey, callsApplication, isInTransaction, nameKey, writesTo } from './calls'
-import { type Incidental, type Surroundings, whyIncidental } from './incidental'
-import { countIn, dataEffects, effectKey, effectsOf } from './effects'
+import { callKey, callsApplication, isCommit, isInTransaction } from './calls'
+import { cellsOf, effectKey, learnColumns } from './columns'
+import { countIn, dataEffects, effectsOf, type Scale, UNLEARNED } from './effects'
+import {
+  doubtAbout,
+  expires,
+  type Incidental,
+  isTelling,
+  type Sample,
+  type Surroundings,
+  whyIncidental,
+} from './incidental'
+import { learnFields } from './repeats'
 import { pathsOf } from './shapes'
 
 export type Watch = RequestOrder['until']
 
-export interface Footprint {
+export interface Footprint extends Scale {
   /** the last of the sendings that it was learned from */
   example: Try
+  background: Background
   /** the calls that each try without a fault has made, in the order of the example */
   calls: SeenCall[]
+  /** those of them that may write. A `SELECT` can, through a function */
+  writes: SeenCall[]
   effects: Effect[]
+  /** by `effectKey`: why a difference in it is only a question */
+  doubts: ReadonlyMap<string, Doubt>
   ignored: { effect: Effect; why: Incidental }[]
+  /** the reading requests that show its effects */
+  views: string[]
   /** the paths that had a value in each answer */
   content: string[]
-  /** the `nameKey` of the statements that a transaction surrounds */
-  inTransactions: ReadonlySet<string>
   /** `settled` if some of the work is done after the links have become quiet */
   until: Watch
 }
 
 export type Learning =
-  | { state: 'learning'; until: Watch }
+  | ({ state: 'learning' } & Pick<RequestOrder, 'until' | 'varied'>)
   | { state: 'failing'; attempt: RequestAttempt }
-  | { state: 'learned'; tries: Try[]; until: Watch }
+  | { state: 'learned'; footprint: Footprint }
 
 /** A footprint is learned from this many sendings. */
 const STEADY = 3
 const SETTLED_MAX = 5
+const VARIED_MAX = 4
+/** Each of them is sent before and after each attempt. */
+const VIEWS_MAX = 3
 
 /**
  * Says whether a request has to be sent again. The first sending is watched for the whole time to settle, and the next
  * ones until the links are quiet. If they leave different things, a worker may be late, so all further ones settle too.
+ * Last, its values are varied one by one, if that may show what a change means.
  *
  * @param healthy the attempts of the request so far
+ * @param early what was known when it was first sent. Later attempts must not reopen the learning
  */
-export function learningOf(healthy: readonly RequestAttempt[], surroundings: Surroundings): Learning {
-  const failed = healthy.slice(1).find(({ first }) => first?.answer.outcome !== 'ok')
+export function learningOf(healthy: readonly RequestAttempt[], early: Surroundings, all: Surroundings): Learning {
+  const plain = healthy.filter(({ varied }) => varied === undefined)
+  const failed = plain.slice(1).find(({ first }) => first?.answer.outcome !== 'ok')
   if (failed) return { state: 'failing', attempt: failed }
-  if (healthy.length <= STEADY) return { state: 'learning', until: healthy.length === 0 ? 'settled' : 'quiet' }
-  const triesUntil = (watch: Watch): Try[] => healthy.flatMap(({ until, first }) => (until === watch && first) || [])
-  const [quiet, settled] = [triesUntil('quiet'), triesUntil('settled')]
-  const agree = (tries: readonly Try[]): boolean => new Set(tries.map((one) => summaryOf(one, surroundings))).size === 1
-  if (settled.length > 0 && agree([...quiet, settled.at(-1)!]))
-    return { state: 'learned', tries: quiet, until: 'quiet' }
-  if (settled.length >= STEADY && agree(settled.slice(-2)))
-    return { state: 'learned', tries: settled.slice(-2), until: 'settled' }
-  if (settled.length < SETTLED_MAX) return { state: 'learning', until: 'settled' }
-  return { state: 'learned', tries: settled.slice(-STEADY), until: 'settled' }
+  if (plain.length <= STEADY) return { state: 'learning', until: plain.length === 0 ? 'settled' : 'quiet' }
+  const steady = steadyTries(plain, early)
+  if (steady === null) return { state: 'learning', until: 'settled' }
+  const variations = healthy.filter(({ varied }) => varied !== undefined)
+  // A check of the answer may expect the usual value.
+  const varied = variations.flatMap(({ first }) => (first && (first.answer.status ?? Infinity) < 400 ? first : []))
+  const footprint = footprintOf(steady.tries, varied, steady.until, all)
+  const hasRows = all.isIdempotent && footprint.effects.some(({ kind }) => kind === 'added')
+  const hasUnits = [...footprint.columns.values()].some(({ meaning }) => meaning === 'count' || meaning === 'countdown')
+  const isOpen = (hasRows || hasUnits) && variations.length < Math.min(plain.at(-1)!.variable ?? 0, VARIED_MAX)
+  return isOpen
+    ? { state: 'learning', until: steady.until, varied: variations.length }
+    : { state: 'learned', footprint }
 }
 
-function summaryOf(sent: Try, surroundings: Surroundings): string {
-  const own = effectsOf([sent], new Set()).filter((effect) => whyIncidental(effect, sent, surroundings) === null)
-  return own
+/** Returns the tries to learn from; null = more are needed. */
+function steadyTries(plain: readonly RequestAttempt[], early: Surroundings): { tries: Try[]; until: Watch } | null {
+  const triesUntil = (watch: Watch): Try[] => plain.flatMap(({ until, first }) => (until === watch && first) || [])
+  const [quiet, settled] = [triesUntil('quiet'), triesUntil('settled')]
+  const agree = (tries: readonly Try[]): boolean => new Set(tries.map((one) => summaryOf(one, early))).size === 1
+  if (settled.length > 0 && agree([...quiet, settled.at(-1)!])) return { tries: quiet, until: 'quiet' }
+  if (settled.length >= STEADY && agree(settled.slice(-2))) return { tries: settled.slice(-2), until: 'settled' }
+  return settled.length < SETTLED_MAX ? null : { tries: settled.slice(-STEADY), until: 'settled' }
+}
+
+/** Has only what would show a late worker. What a read leaves differs with the state of the caches. */
+function summaryOf(example: Try, surroundings: Surroundings): string {
+  const sample = { ...surroundings, ...UNLEARNED, example, overwrites: false }
+  const isWork = (effect: Effect): boolean =>
+    effect.kind !== 'shown' && !expires(effect, example) && whyIncidental(effect, sample) === null
+  return (surroundings.isRead ? [] : effectsOf([example]).filter(isWork))
     .map((effect) => `${effect.count} ${effectKey(effect)}`)
     .sort()
     .join('\n')
 }
 
-export function footprintOf(tries: readonly Try[], until: Watch, surroundings: Surroundings): Footprint {
+function footprintOf(tries: readonly Try[], varied: readonly Try[], until: Watch, around: Surroundings): Footprint {
+  const { background } = around
   const example = tries.at(-1)!
-  const made = tries.map((one) => new Set(ownCalls(one, surroundings.background).map(callKey)))
-  const calls = ownCalls(example, surroundings.background).filter((call) => made.every((all) => all.has(callKey(call))))
-  const inTransactions = new Set(calls.filter((call) => isInTransaction(call, calls)).map(nameKey))
-  const left = tries.map((one) => effectsOf([one], inTransactions))
-  const all = [...new Map(left.flat().map((effect) => [effectKey(effect), effect])).values()]
-  const judged = all.map((effect) => {
+  const made = tries.map((one) => new Set(ownCalls(one, background).map(callKey)))
+  const calls = ownCalls(example, background).filter((call) => made.every((all) => all.has(callKey(call))))
+  const scale = { columns: learnColumns(tries, varied), fields: learnFields(tries.map((one) => one.calls)) }
+  const overwrites = [example, ...varied].some(({ changes }) =>
+    changes.some(({ changed, cells }) => changed > 0 && cells?.some(({ isCopy }) => isCopy)),
+  )
+  const sample: Sample = { ...around, ...scale, example, overwrites }
+  const left = tries.map((one) => effectsOf([one], scale))
+  const judged = distinct(left.flat()).map((effect) => {
     const isSteady = left.every((effects) => countIn(effects, effect) === effect.count)
-    return { effect, why: whyIncidental(effect, example, surroundings) ?? (isSteady ? null : ('unsteady' as const)) }
+    return { effect, why: whyIncidental(effect, sample) ?? (isSteady ? null : ('unsteady' as const)) }
   })
   const steady = judged.filter(({ why }) => why === null).map(({ effect }) => effect)
+  const writes = writingCalls(calls, tries)
+  const shown = steady.filter((effect) => effect.kind === 'shown' && isTelling(effect, sample))
+  const views = [...new Set(shown.map(({ at }) => at))].slice(0, VIEWS_MAX)
+  const effects = [
+    ...steady.filter((effect) => effect.kind !== 'shown' && isEvidence(effect, steady, writes)),
+    ...shown.filter(({ at }) => views.includes(at)),
+  ]
+  const touched = cellsOf([example]).flatMap(({ sort, place }) => (sort === 'time' ? { ...place, count: 1 } : []))
   const paths = tries.map(({ answer }) => pathsOf(answer.shape ?? ''))
   return {
-    example,
-    calls,
-    effects: steady.filter((effect) => isEvidence(effect, steady, calls)),
-    ignored: judged.flatMap(({ effect, why }) => (why === null || effect.kind === 'increments' ? [] : { effect, why })),
+    ...{ ...scale, example, background, calls, writes, effects, views, until },
+    doubts: new Map(
+      effects.flatMap((effect) => {
+        const doubt = doubtAbout(effect, effects, sample)
+        return doubt ? [[effectKey(effect), doubt] as const] : []
+      }),
+    ),
+    ignored: [
+      ...judged.flatMap(({ effect, why }) => (why === null || effect.kind === 'shown' ? [] : { effect, why })),
+      ...distinct(touched).map((effect) => ({ effect, why: 'touched' as const })),
+    ],
     content: paths[0]!.filter((path) => paths.every((others) => others.includes(path))),
-    inTransactions,
-    until,
   }
 }
 
-/** Returns the changes of the data that neither the request without a fault nor the idle system makes. */
-export function otherEffects(sent: Try, { effects, ignored }: Footprint, { moving }: Background): Effect[] {
-  const usual = new Set([...effects, ...ignored.map(({ effect }) => effect)].map(effectKey))
-  return dataEffects(sent).filter((effect) => !usual.has(effectKey(effect)) && !moving.has(effectKey(effect)))
+const distinct = (effects: readonly Effect[]): Effect[] => [
+  ...new Map(effects.map((effect) => [effectKey(effect), effect])).values(),
+]
+
+/** If a store commits more often than the calls ask it to, any read outside a transaction may be the one that writes. */
+function writingCalls(calls: readonly SeenCall[], tries: readonly Try[]): SeenCall[] {
+  const isAlone = (call: SeenCall): boolean => !isInTransaction(call, calls)
+  const hasHiddenWrites = (store: string): boolean => {
+    const asked = calls.filter((call) => calleeOf(call.link) === store && call.isChanging && isAlone(call))
+    return tries.every(({ commits }) => (commits?.[store] ?? 0) > asked.length)
+  }
+  const isSilentTransaction = (call: SeenCall): boolean =>
+    calls.every((one) => one.link !== call.link || !one.isChanging || isCommit(one))
+  return calls.filter((call) => {
+    if (call.isChanging || call.kind !== 'read') return call.isChanging
+    const store = calleeOf(call.link)
+    return isAlone(call)
+      ? hasHiddenWrites(store)
+      : isSilentTransaction(call) && tries[0]!.commits?.[store] !== undefined
+  })
 }
+
+/** Returns the changes of the data that neither the request without a fault nor the idle system makes. */
+export function otherEffects(sent: Try, { effects, ignored, background }: Footprint): Effect[] {
+  const usual = new Set([...effects, ...ignored.map(({ effect }) => effect)].map(effectKey))
+  return dataEffects(sent).filter((one) => !usual.has(effectKey(one)) && !background.moving.has(effectKey(one)))
+}
+
+/** Returns the new rows that the request doesn't leave otherwise, such as a waiting job or a row of an outbox. */
+export const leftOver = (sent: Try, footprint: Footprint): Effect[] =>
+  otherEffects(sent, footprint).filter((effect) => effect.kind === 'added' && !expires(effect, sent))
 
 /**
  * Returns the `effectKey` of the effects that have turned out to be work in progress, such as a job in its queue: a
@@ -113,16 +194,12 @@ export function inProgress(controls: readonly Try[], footprint: Footprint): Set<
 
 /**
  * A call counts only where nothing better is known. If the called service goes on to change a store or another service,
- * that shows what the call has done. An increment counts only in a table whose updates do.
+ * that shows what the call has done.
  */
-function isEvidence({ kind, at, name }: Effect, steady: readonly Effect[], calls: readonly SeenCall[]): boolean {
-  const callee = calleeOf(at)
-  if (kind === 'increments')
-    return steady.some((one) => one.kind === 'updated' && one.at === callee && writesTo(name, one.name))
+function isEvidence({ kind, at, name }: Effect, steady: readonly Effect[], writes: readonly SeenCall[]): boolean {
   if (kind !== 'calls') return true
-  const later = calls.slice(calls.findIndex(({ link, call }) => link === at && call === name) + 1)
+  const later = writes.slice(writes.findIndex(({ link, call }) => link === at && call === name) + 1)
   const leadsToEffect = (call: SeenCall): boolean =>
-    callsApplication(call) ||
-    steady.some((one) => one.at === calleeOf(call.link) && call.call.includes(one.name.split(/[*.]/)[0]!))
-  return !later.some((call) => callerOf(call.link) === callee && call.isChanging && leadsToEffect(call))
+    callsApplication(call) || steady.some((one) => one.kind !== 'shown' && one.at === calleeOf(call.link))
+  return !later.some((call) => callerOf(call.link) === calleeOf(at) && leadsToEffect(call))
 }

@@ -1,58 +1,87 @@
-/** Recognizes data that a request changes in passing, such as caches, sessions and logs. It is no part of a footprint. */
-import { calleeOf } from '@shared/call-by-call/settings'
+/**
+ * Weighs the effects of a request by their behavior, never by their names. Some happen in passing, and are no part of
+ * its footprint. Of others, only the user can say whether they matter.
+ */
 import type { Effect } from '@shared/call-by-call/effects'
-import type { Observation, Try } from '@shared/run/records/attempt'
+import type { Try } from '@shared/run/records/attempt'
+import type { Doubt } from '@shared/vocabulary/call-by-call'
 import type { Background } from './background'
-import { assignmentsOf, hasKeys, mayUpdate, nameKey, writesTo } from './calls'
-import { effectKey } from './effects'
+import { nameKey } from './calls'
+import { type Column, effectKey, FOUND } from './columns'
+import type { Scale } from './effects'
+import { createsSomething } from './repeats'
 
 /**
  * - `moving`: it also changes without a request.
- * - `read`: a request that only reads changes it too.
- * - `expiring`: its keys have a time to live.
- * - `named`: its name is that of a cache, a log, a sequence, a search or the like.
- * - `touched`: the request only notes the time in it.
+ * - `read`: a request that only reads causes it too.
+ * - `expiring`: a read has left keys with a time to live, as in a cache.
+ * - `touched`: it is a time, which gets a later one.
  * - `unsteady`: it differs from one request to the next.
  */
-export type Incidental = 'moving' | 'read' | 'expiring' | 'named' | 'touched' | 'unsteady'
-
-/** The last word of a table decides, so that `session_bookings` is judged. Of a key pattern, any word does. */
-const PASSING = [
-  'caches?|cached|sess|sessions?|logs?|audits?|metrics|locks?|rate_?limits?|throttles?',
-  'seq|sequences?|idempotency(_?(keys?|records?))?',
-].join('|')
-const PASSING_TABLE = new RegExp(`(^|[^a-z])(${PASSING})(_?(entry|entries|items?|trail|store))?$`, 'i')
-const PASSING_KEYS = new RegExp(`(^|[^a-z])(${PASSING})([^a-z]|$)`, 'i')
-/** These paths are posted to because their question needs a body. */
-const QUESTION = /\/_?(m?search|query|lookup|verify|validate|check|introspect|quotes?|token|logs?|metrics|traces)\/?$/i
-const TIME_OF_USE =
-  /^(last_?(seen|used?|login|access|activ|request|visit|sign)|(updated|modified|accessed)(_?[a-z]+)?$)/
+export type Incidental = 'moving' | 'read' | 'expiring' | 'touched' | 'unsteady'
 
 export interface Surroundings {
   background: Background
-  /** the `effectKey` of all that reading requests have changed */
+  /** the `effectKey` of all that other requests, which only read, have changed */
   ofReads: ReadonlySet<string>
+  isRead: boolean
+  isIdempotent: boolean
 }
+
+/** A request without a fault, and what is known about it. */
+export type Sample = Surroundings &
+  Scale & {
+    example: Try
+    /** it copies its values into a row that exists */
+    overwrites: boolean
+  }
 
 /** Returns why an effect of a request without faults is incidental; null = it isn't. */
-export function whyIncidental(effect: Effect, sent: Try, { background, ofReads }: Surroundings): Incidental | null {
-  const { kind, at, name } = effect
-  if (ofReads.has(effectKey(effect))) return 'read'
-  if (kind === 'calls' || kind === 'increments') {
-    if (background.calls.has(nameKey({ link: at, call: name }))) return 'moving'
-    return kind === 'calls' && QUESTION.test(name) ? 'named' : null
-  }
-  if (background.moving.has(effectKey(effect))) return 'moving'
-  if (sent.changes.some(({ store, table, expires }) => store === at && table === name && expires)) return 'expiring'
-  if (isNamedInPassing(effect, sent)) return 'named'
-  const updates = sent.calls
-    .filter(({ link, call }) => calleeOf(link) === at && writesTo(call, name) && mayUpdate(call))
-    .map(({ call }) => assignmentsOf(call))
-  const onlyNotesTime = updates.every((set) => set.length > 0 && set.every(({ column }) => TIME_OF_USE.test(column)))
-  return kind === 'updated' && updates.length > 0 && onlyNotesTime ? 'touched' : null
+export function whyIncidental(effect: Effect, sample: Sample): Incidental | null {
+  const { background, ofReads, isRead, fields } = sample
+  const [key, call] = [effectKey(effect), { link: effect.at, call: effect.name }]
+  if (effect.kind === 'calls' ? background.calls.has(nameKey(call)) : background.moving.has(key)) return 'moving'
+  if (isAmount(sample.columns.get(key))) return null
+  if (ofReads.has(key) || (isRead && effect.kind === 'calls' && !createsSomething(call, fields))) return 'read'
+  return isRead && expires(effect, sample.example) ? 'expiring' : null
 }
 
-/** Whether a table or a key pattern has the name of a cache, a log or the like. */
-export function isNamedInPassing({ at, name }: Pick<Effect, 'at' | 'name'>, sent: Pick<Observation, 'calls'>): boolean {
-  return (hasKeys(at, sent.calls) ? PASSING_KEYS : PASSING_TABLE).test(name.replace(/([a-z])([A-Z])/g, '$1_$2'))
+/**
+ * Returns why a difference in an effect may be harmless; null = it is a bug.
+ *
+ * @param all the effects of the footprint
+ */
+export function doubtAbout(effect: Effect, all: readonly Effect[], sample: Sample): Doubt | null {
+  const { example, columns, fields, isRead, isIdempotent } = sample
+  const { kind, at, name } = effect
+  const column = columns.get(effectKey(effect))
+  const stored = all.flatMap((one) => (one.kind !== 'shown' && columns.get(effectKey(one))) || [])
+  if (isAmount(column)) return null
+  if (kind === 'shown' && isNewView(at, example) && column?.meaning === 'set') return 'content'
+  if (expires(effect, example)) return 'expiring'
+  // A read that takes from a balance or a quota is a write.
+  if (isRead && !stored.some((one) => isAmount(one) || one.meaning === 'countdown')) return 'read'
+  if (column?.meaning === 'count') return 'counter'
+  if (column?.meaning === 'varies') return 'varies'
+  if (kind === 'calls') {
+    const call = example.calls.find((one) => one.link === at && one.call === name)
+    const mayStoreNothing = call?.fingerprints && call.keyHash === undefined && !createsSomething(call, fields)
+    return mayStoreNothing ? 'calls' : null
+  }
+  const isOverwrite = isIdempotent && sample.overwrites && !stored.some(isAmount)
+  return kind === 'added' && isOverwrite ? 'history' : null
 }
+
+/** Whether a place in an answer tells anything. In an answer about a new thing, an id is no effect. */
+export function isTelling({ at, name }: Effect, { example, columns }: Sample): boolean {
+  const column = columns.get(effectKey({ kind: 'shown', at, name }))
+  return name === FOUND || !isNewView(at, example) || column?.steps != null || column?.value !== undefined
+}
+
+export const expires = ({ at, name }: Effect, { changes }: Try): boolean =>
+  changes.some((change) => change.store === at && change.table === name && change.expires)
+
+const isAmount = (column: Column | undefined): boolean => column?.meaning === 'amount'
+
+const isNewView = (request: string, { views = [] }: Try): boolean =>
+  views.some((view) => view.request === request && view.isNew)

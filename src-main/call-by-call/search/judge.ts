@@ -4,8 +4,8 @@ import type { Text } from '@shared/languages/text'
 import type { Plan } from '@shared/plan/plan'
 import type { Effects, FaultTally } from '@shared/call-by-call/effects'
 import type { Attempt } from '@shared/run/records/attempt'
-import { findingsOf, shownSending } from './findings'
-import { type Gaps, listGaps } from './not-seen'
+import { findingsOf, listedEffects, shownSending } from './findings'
+import { type Gaps, hasUnseenEffects, listGaps } from './not-seen'
 import { type RequestSurvey, type Survey, surveyOf } from './survey'
 import { isLate, type Trial } from './trial'
 
@@ -22,15 +22,16 @@ export function judgeEffects(
   const { blindSpots, notSeen } = listGaps(plan, survey, attempts, unreadLinks)
   const [first, last] = [attempts[0], attempts.at(-1)]
   return {
-    findings: all.filter(({ intended }) => intended === undefined),
+    findings: all.filter((one) => one.intended === undefined && !('question' in one)),
+    questions: all.filter((one) => 'question' in one),
     intended: all.filter(({ intended }) => intended !== undefined),
     inconclusive: whyInconclusive(plan, survey, attempts),
     requests: survey.requests.map((request) => ({
       name: request.name,
       to: plan.workload.requests.find(({ name }) => name === request.name)!.to!,
       footprint: request.footprint && {
-        ...shownSending(request.footprint.example, [], request.footprint, survey.background),
-        effects: request.footprint.effects,
+        ...shownSending(request.footprint.example, [], request.footprint),
+        effects: listedEffects(request.footprint.effects),
       },
       faults: tallyOf(request.trials),
       not_tried: notTried(request),
@@ -87,7 +88,6 @@ function whyInconclusive(plan: Plan, { requests }: Survey, attempts: readonly At
   if (hit.length === 0) return say.nothingHit
   const open = trials.filter(({ state }) => state === 'unknown' || state === 'unconfirmed')
   if (hit.every((trial) => open.includes(trial)) || (given !== null && open.length > 0)) return say.unclear(open.length)
-  const writes = requests.filter(({ isRead }) => !isRead)
-  const isBlind = writes.length > 0 && writes.every(({ footprint }) => footprint!.effects.length === 0)
-  return isBlind ? say.nothingVisible(namesOf(writes)) : null
+  const unseen = requests.filter(hasUnseenEffects)
+  return unseen.length > 0 ? say.nothingVisible(namesOf(unseen)) : null
 }

@@ -2,11 +2,14 @@
 import { message } from '@shared/languages/message'
 import type { Text } from '@shared/languages/text'
 import { calleeOf, callerOf } from '@shared/call-by-call/settings'
+import type { Effect } from '@shared/call-by-call/effects'
 import type { Plan } from '@shared/plan/plan'
 import type { BlindSpot } from '@shared/run/blind-spots'
 import type { Attempt } from '@shared/run/records/attempt'
 import type { BlindSpotKind } from '@shared/vocabulary/runs'
 import { briefName, callsApplication } from './calls'
+import { effectKey } from './columns'
+import { isRowUpdate, nameOf } from './effects'
 import type { Footprint } from './footprint'
 import type { Incidental } from './incidental'
 import { isMisleading } from './outcome'
@@ -25,6 +28,10 @@ export interface Gaps {
   notSeen: Text[]
 }
 
+/** Whether a request writes, and neither a store, a call nor a reading request shows what. */
+export const hasUnseenEffects = ({ isRead, footprint }: RequestSurvey): boolean =>
+  !isRead && footprint?.effects.length === 0
+
 export function listGaps(
   plan: Plan,
   { requests }: Survey,
@@ -38,7 +45,9 @@ export function listGaps(
       .map(({ link }) => calleeOf(link))
       .filter((store) => !example.stores.includes(store) && !example.unseen.some((one) => one.store === store)),
   )
-  const withoutEffects = requests.filter(({ isRead, footprint }) => !isRead && footprint?.effects.length === 0)
+  const uncounted = footprints.flatMap(({ effects, columns }) =>
+    effects.filter((one) => one.kind !== 'shown' && (isRowUpdate(one) || columns.get(effectKey(one))?.hidesRepeats)),
+  )
   // The calls that arrive at a service stand for its data.
   const counted = footprints.flatMap(({ effects }) =>
     effects.flatMap(({ kind, at }) => (kind === 'calls' ? calleeOf(at) : [])),
@@ -50,13 +59,11 @@ export function listGaps(
   const blindSpots = [
     ...spot('unread-links', unreadLinks, say.unreadLinks),
     ...spot('unseen-effects', unreadStores, say.unreadStores),
-    ...withoutEffects.flatMap(({ name }) => spot('unseen-effects', [name], () => say.noEffects(name))),
+    ...requests.filter(hasUnseenEffects).flatMap((one) => spot('unseen-effects', [one.name], () => whyUnseen(one))),
     ...unseen.flatMap((one) => (isCounted(one) ? [] : spot('unseen-effects', [one.store], () => unseenSentence(one)))),
-    // Only their names suggest that these effects don't matter.
-    ...spot('unseen-effects', ignoredAs('named', footprints), say.ignored.named),
+    ...spot('unseen-effects', uncounted.map(placeName), say.uncounted),
   ]
   const reasons = new Set(footprints.flatMap(({ ignored }) => ignored.map(({ why }) => why)))
-  reasons.delete('named')
   const crashed = attempts.flatMap((attempt) => (attempt.kind === 'request' ? attempt.crashed : []))
   const all = [
     ...requests.flatMap((request) => ofRequest(request, plan)),
@@ -80,7 +87,19 @@ const unseenSentence = ({ store, table, why }: Unseen): Text => message.systems.
 const ignoredAs = (reason: Incidental, footprints: readonly Footprint[]): string[] =>
   footprints
     .flatMap(({ ignored }) => ignored.filter(({ why }) => why === reason))
-    .map(({ effect: { kind, at, name } }) => `${name} (${kind === 'calls' ? calleeOf(at) : at})`)
+    .map(({ effect }) => placeName(effect))
+
+function placeName(effect: Effect): string {
+  const { kind, at } = effect
+  return kind === 'shown' ? nameOf(effect) : `${nameOf(effect)} (${kind === 'calls' ? calleeOf(at) : at})`
+}
+
+/** Says what would help. A write to a store that was read has changed nothing, because the value was there already. */
+function whyUnseen({ name, footprint }: RequestSurvey): Text {
+  const { writes, example } = footprint!
+  const isRewrite = writes.some(({ link, kind }) => kind === 'write' && example.stores.includes(calleeOf(link)))
+  return isRewrite ? say.sameValues(name) : say.nothingShown(name)
+}
 
 function ofRequest({ name, learning, footprint, trials }: RequestSurvey, plan: Plan): Text[] {
   if (learning.state === 'failing') {

@@ -3,20 +3,24 @@ import { message } from '@shared/languages/message'
 import type { Message, Text } from '@shared/languages/text'
 import { calleeOf, callerOf, type FaultOnCall } from '@shared/call-by-call/settings'
 import type { Effect, EffectDifference, EffectFinding } from '@shared/call-by-call/effects'
-import type { SeenAnswer, Try } from '@shared/run/records/attempt'
+import type { RequestAttempt, SeenAnswer, Try } from '@shared/run/records/attempt'
+import { hasFoundWork } from './background'
 import { briefName, callsApplication, hasKeys, nameKey } from './calls'
 import { resentCalls } from './causes'
 import type { Footprint } from './footprint'
-import { extentOf, isReadable } from './outcome'
-import type { Confirmed } from './trial'
+import { FOUND, mentionedField } from './columns'
+import { nameOf } from './effects'
+import { extentOf, isReadable } from './extent'
+import type { Suspicion } from './outcome'
+import type { Question } from './questions'
+import { compareTries } from './repeats'
+import { type Confirmed, watchedMsOf } from './trial'
 
 const say = message.footprints
 const { grammar } = message
 
 /** A request may write to dozens of tables. */
 const NAMED_MAX = 4
-
-const TAKES_JOB = /^(\w*POP\w*|XREAD\w*) |\bSKIP LOCKED\b/
 
 type Sentences = Pick<EffectFinding, 'headline' | 'condition' | 'evidence' | 'remedy'>
 
@@ -30,10 +34,12 @@ interface Found {
 
 export function sentencesOf({ results, doubts, alsoIn }: Found, footprint: Footprint): Sentences {
   const shown = results[0]!
-  const { request, first } = shown.shownBy.at(-1)!
+  const { kind, faults, isByRepeat, question } = shown.suspicion
+  const attempt = shown.shownBy.at(-1)!
+  const { request, first } = attempt
   return {
-    headline: say.headlines[shown.suspicion.kind](request, doubts.length > 0),
-    condition: say.condition(conditionsOf(shown.suspicion.faults, shown.suspicion.isByRepeat)),
+    headline: say.headlines[kind](request, doubts.length > 0 || question !== undefined),
+    condition: say.condition(conditionsOf(withTransactions(faults, attempt, footprint), isByRepeat)),
     evidence: grammar.sentences([
       ...retryIn(first!, footprint),
       ...evidenceOf(shown, footprint),
@@ -45,11 +51,39 @@ export function sentencesOf({ results, doubts, alsoIn }: Found, footprint: Footp
   }
 }
 
-export const faultClause = ({ link, call, nth, fault }: FaultOnCall): Message =>
-  say.faults[fault](say.call(briefName(call), nth), callerOf(link), calleeOf(link))
+export const askingOf = ({ kind }: Suspicion, { doubt, about }: Question): Text =>
+  say.questions[doubt](about, kind === 'done-twice')
+
+/** `of`: the first write of the transaction that the call begins or ends */
+type NamedFault = FaultOnCall & { of?: string }
+
+export function faultClause({ link, call, nth, fault, of }: NamedFault): Message {
+  const name = of === undefined ? say.call(briefName(call), nth) : say.stepOf(briefName(call), briefName(of))
+  return say.faults[fault](name, callerOf(link), calleeOf(link))
+}
+
+/** A programmer looks for the statement, and not for its `COMMIT` or `EXEC`. */
+function withTransactions(
+  faults: readonly FaultOnCall[],
+  { first }: RequestAttempt,
+  { writes }: Footprint,
+): NamedFault[] {
+  return faults.map((fault) => {
+    const hit = first!.calls.find((call) => nameKey(call) === nameKey(fault) && call.nth === fault.nth)
+    const write = first!.calls.find(
+      (call) =>
+        hit?.transactionStep !== undefined &&
+        call.link === hit.link &&
+        call.transaction === hit.transaction &&
+        call.transactionStep === undefined &&
+        writes.some((usual) => nameKey(usual) === nameKey(call)),
+    )
+    return write ? { ...fault, of: write.call } : fault
+  })
+}
 
 /** Returns a clause for each fault. The same fault on a call and on its retry is one clause. */
-export function conditionsOf(faults: readonly FaultOnCall[], isByRepeat = false): Text[] {
+export function conditionsOf(faults: readonly NamedFault[], isByRepeat = false): Text[] {
   const [first, second] = faults
   const isTwice =
     faults.length === 2 &&
@@ -60,28 +94,27 @@ export function conditionsOf(faults: readonly FaultOnCall[], isByRepeat = false)
   return isByRepeat ? [...clauses, say.faults.repeated] : clauses
 }
 
-const keyOf = ({ call, retry }: ReturnType<typeof resentCalls>[number]): 'none' | 'same' | 'other' =>
-  retry.keyHash === undefined ? 'none' : retry.keyHash === call.keyHash ? 'same' : 'other'
-
 /** Names the outermost call that was sent again. The calls that it has led to were not their callers' retries. */
 function retryIn(sent: Try, footprint: Footprint): Message[] {
-  return resentCalls(sent, footprint)
-    .slice(0, 1)
-    .map(({ call, retry }) => {
-      const key = keyOf({ call, retry })
-      const afterMs = Math.round(retry.atMs - call.atMs)
-      return say.evidence.sentAgain(
-        callerOf(call.link),
-        briefName(call.call),
-        afterMs,
-        callsApplication(call) ? key : null,
-      )
-    })
+  const [resent] = resentCalls(sent, footprint)
+  if (!resent) return []
+  const { call, retry } = resent
+  const what = [callerOf(call.link), briefName(call.call), Math.round(retry.atMs - call.atMs)] as const
+  if (!callsApplication(call)) return [say.evidence.sentAgain(...what, null)]
+  const { key, field, answers } = compareTries(call, retry, footprint.fields)
+  return [
+    field === undefined
+      ? say.evidence.sentAgain(...what, key)
+      : say.evidence.sentAgainWith(...what, field, key === 'same'),
+    ...(answers === 'unknown' ? [] : [say.evidence.answered(calleeOf(call.link), answers === 'same')]),
+  ]
 }
 
 /** Names each further way in which the bug shows, so that joining results hides none. */
 function otherResults(results: readonly Confirmed[], { example }: Footprint): Message[] {
-  const distinct = Map.groupBy(results, ({ suspicion, cause }) => JSON.stringify([suspicion.kind, cause.missing]))
+  const distinct = Map.groupBy(results, ({ suspicion: { kind, differences } }) =>
+    JSON.stringify([kind, differences.map(nameOf)]),
+  )
   return [...distinct.values()].slice(1).map(([result]) => {
     const { faults, differences, isByRepeat } = result!.suspicion
     const { first, again } = result!.shownBy.at(-1)!
@@ -92,14 +125,15 @@ function otherResults(results: readonly Confirmed[], { example }: Footprint): Me
 
 function evidenceOf({ suspicion, shownBy, control }: Confirmed, footprint: Footprint): Message[] {
   const { first, again } = shownBy.at(-1)!
-  const { kind, subjects, differences, isByRepeat, lacking } = suspicion
+  const { kind, certainty, subjects, differences, isByRepeat, lacking } = suspicion
+  const extent = (...tries: Try[]) => extentOf(tries, footprint, certainty)
   const clauses = (some: readonly EffectDifference[]): Text[] => effectClauses(some, footprint.example)
   const got = answerOf(first!.answer)
   const { evidence } = say
   if (kind === 'wrong-answer') {
     const usual = answerOf(footprint.example.answer)
     if (lacking.length > 0) return [evidence.lacking(got, lacking.slice(0, NAMED_MAX))]
-    const { present, missing } = extentOf([first!], footprint)
+    const { present, missing } = extent(first!)
     const isRefusal = first!.answer.status! >= 400
     return [
       isRefusal ? evidence.blamed(got, usual) : evidence.badContent(first!.answer.error ?? got),
@@ -110,20 +144,20 @@ function evidenceOf({ suspicion, shownBy, control }: Confirmed, footprint: Footp
     const absent = differences.filter(({ count }) => count === 0)
     const half = evidence.half(got, clauses(subjects), effectClauses(absent, footprint.example, subjects))
     if (!again?.isQuiet || !isReadable(again, footprint)) return [half]
-    if (extentOf([again], footprint).present.length === 0) return [half, evidence.unchanged(answerOf(again.answer))]
-    const afterwards = extentOf([first!, again], footprint).differences
+    if (extent(again).present.length === 0) return [half, evidence.unchanged(answerOf(again.answer))]
+    const afterwards = extent(first!, again).differences
     const second = answerOf(again.answer)
     return [
       half,
       afterwards.length > 0 ? evidence.afterRepeat(second, clauses(afterwards)) : evidence.completed(second),
     ]
   }
-  const watchedMs = Math.floor((isByRepeat ? again! : first!).watchedMs / 100) * 100
+  const watchedMs = Math.floor(Math.max(...shownBy.map((one) => watchedMsOf(one, suspicion))) / 100) * 100
   const answers = isByRepeat ? evidence.gotTwo(got, answerOf(again!.answer)) : evidence.got(got)
   if (kind === 'lost') return [answers, evidence.stillLacking(watchedMs, clauses(subjects))]
   if (!isByRepeat) return [answers, evidence.doubled(clauses(subjects))]
-  const wasDone = extentOf([first!], footprint).missing.length === 0
-  const isAlwaysSo = control.again !== null && extentOf([control.first!, control.again], footprint).doubled.length > 0
+  const wasDone = extent(first!).missing.length === 0
+  const isAlwaysSo = control.again !== null && extent(control.first!, control.again).doubled.length > 0
   return [
     wasDone ? evidence.failedButDone(got, answerOf(again!.answer)) : answers,
     evidence.doubled(clauses(subjects)),
@@ -138,13 +172,30 @@ function evidenceOf({ suspicion, shownBy, control }: Confirmed, footprint: Footp
  * @param before the effects that the sentence has named so far
  */
 function effectClauses(effects: readonly EffectDifference[], example: Try, before: readonly Effect[] = []): Text[] {
-  const clauses = effects.slice(0, NAMED_MAX).map(({ kind, at, name, count, expected }, index) => {
-    if (kind === 'calls' || kind === 'increments')
-      return say.effects[kind](calleeOf(at), briefName(name), count, expected)
+  const clauses = effects.slice(0, NAMED_MAX).map((effect, index) => {
+    const { kind, at, name, column, count, expected, values = null } = effect
+    if (kind === 'calls') return say.effects.calls(calleeOf(at), briefName(name), count, expected)
+    if (kind === 'shown') return shownClause(effect)
+    if (kind === 'increments' || column !== undefined)
+      return say.effects.column(nameOf(effect), count, expected, values)
     const previous = effects[index - 1] ?? (before.length > NAMED_MAX ? undefined : before.at(-1))
-    return say.effects.data(kind, previous?.at === at ? null : at, name, count, expected, hasKeys(at, example.calls))
+    return say.effects.data(
+      kind,
+      previous?.at === at && previous.column === undefined ? null : at,
+      name,
+      count,
+      expected,
+      hasKeys(at, example.calls),
+    )
   })
   return effects.length > NAMED_MAX ? [...clauses, say.effects.more(effects.length - NAMED_MAX)] : clauses
+}
+
+function shownClause({ at, name, count, expected, values }: EffectDifference): Text {
+  if (name === FOUND) return say.effects.found(at, count > 0)
+  const field = mentionedField(name)
+  if (field !== undefined) return say.effects.mentioned(at, field, count)
+  return say.effects.shown(at, name, count, expected, values ?? null)
 }
 
 const answerOf = ({ status, outcome }: SeenAnswer): Text =>
@@ -152,21 +203,31 @@ const answerOf = ({ status, outcome }: SeenAnswer): Text =>
 
 function remedyOf({ suspicion, cause, shownBy }: Confirmed, footprint: Footprint): Text {
   const { remedies } = say
-  const { kind, isByRepeat, lacking } = suspicion
+  const { kind, faults, differences, isByRepeat, lacking } = suspicion
   const { service, resent, tornIn } = cause
+  if (kind !== 'done-twice' && differences.length > 0 && differences.every((one) => one.kind === 'shown')) {
+    if (faults.some(({ fault }) => fault === 'restart-callee')) return remedies.durable(service)
+    if (footprint.example.changes.length > 0) return remedies.stale(differences[0]!.at)
+  }
   switch (kind) {
     case 'done-twice': {
       if (isByRepeat) return remedies.keyFromUser
       if (!resent || !callsApplication(resent)) return remedies.idempotent(resent ? callerOf(resent.link) : service)
       const [again] = resentCalls(shownBy.at(-1)!.first!, footprint)
-      const remedy = again && keyOf(again) === 'same' ? remedies.keyIgnored : remedies.keyOnCall
+      const { key, field } = again ? compareTries(again.call, again.retry, footprint.fields) : {}
+      const isKeySame = key === 'same' && field === undefined
+      const remedy = isKeySame ? remedies.keyIgnored : remedies.keyOnCall
       return remedy(briefName(resent.call), calleeOf(resent.link))
     }
     case 'lost': {
       if (isByRepeat) return remedies.keyWithWork
       const { calls } = shownBy.at(-1)!.first!
       const hasTakenJob = calls.some(
-        ({ link, call, nth, isWithheld }) => callerOf(link) === service && nth && !isWithheld && TAKES_JOB.test(call),
+        (call) =>
+          callerOf(call.link) === service &&
+          call.nth &&
+          !call.isWithheld &&
+          (call.kind === 'delivery' || hasFoundWork(call, footprint.background)),
       )
       return hasTakenJob ? remedies.acknowledge(service) : remedies.outbox(service)
     }

@@ -1,15 +1,16 @@
 /**
  * Decides what one set of faults has shown, from its attempts. A suspicion becomes a finding when it shows a second
- * time, watched until the system has settled, and just after a control without faults has left the usual footprint.
+ * time, just after a control without faults has left the usual footprint. A loss has to last until the system has settled.
  */
 import type { FaultOnCall } from '@shared/call-by-call/settings'
 import type { RequestAttempt, RequestOrder } from '@shared/run/records/attempt'
-import { type Background, ownCalls } from './background'
+import { ownCalls } from './background'
 import { callKey } from './calls'
 import { type SuspicionOrigin, causeOf, resultKey } from './causes'
 import type { Footprint } from './footprint'
-import { effectKey } from './effects'
-import { extentOf, type Harmless, isSuspicion, isUsual, type Outcome, type Suspicion } from './outcome'
+import { effectKey } from './columns'
+import { extentOf } from './extent'
+import { type Harmless, isSuspicion, isUsual, type Outcome, type Suspicion } from './outcome'
 
 export type Trial = { faults: FaultOnCall[]; attempts: RequestAttempt[] } & Conclusion
 
@@ -35,7 +36,7 @@ export interface Confirmed {
 
 export interface Setting {
   footprint: Footprint
-  background: Background
+  settleMs: number
   judge: (attempt: RequestAttempt) => Outcome
   /** returns the attempts without faults that came directly after an attempt */
   controlsAfter: (attempt: RequestAttempt) => RequestAttempt[]
@@ -55,6 +56,10 @@ export const faultsKey = (faults: readonly FaultOnCall[]): string =>
 
 export const isLate = (trial: Trial): boolean => trial.state === 'unconfirmed' && trial.isLate === true
 
+/** Returns for how long the try of an attempt was watched in which a suspicion would show. */
+export const watchedMsOf = ({ first, again }: RequestAttempt, { isByRepeat }: Suspicion): number =>
+  (isByRepeat ? again : first)?.watchedMs ?? 0
+
 export const trialOf = (faults: FaultOnCall[], attempts: RequestAttempt[], setting: Setting): Trial => ({
   faults,
   attempts,
@@ -62,7 +67,7 @@ export const trialOf = (faults: FaultOnCall[], attempts: RequestAttempt[], setti
 })
 
 function conclude(faults: FaultOnCall[], all: readonly RequestAttempt[], setting: Setting): Conclusion {
-  const { footprint, judge, controlsAfter, known, passing } = setting
+  const { footprint, settleMs, judge, controlsAfter, known, passing } = setting
   const start = all.findIndex((attempt) => !['not_hit', 'unknown'].includes(judge(attempt).kind))
   if (start < 0) {
     if (all.length >= BLANKS_MAX)
@@ -98,7 +103,9 @@ function conclude(faults: FaultOnCall[], all: readonly RequestAttempt[], setting
   }
   if (!isSuspicion(latest) && wasOnlyLate(first, last, setting)) return { state: latest.kind }
   if (attempts.length >= SHOWINGS_MAX) return { state: 'unconfirmed', suspicion }
-  if (controlOf(last)) return { state: 'open', next: { faults, repeat: 'after-error', until: 'settled' } }
+  const hasLasted = attempts.some((one) => watchedMsOf(one, suspicion) >= settleMs)
+  const until = hasLasted || suspicion.kind === 'done-twice' || suspicion.kind === 'wrong-answer' ? 'quiet' : 'settled'
+  if (controlOf(last)) return { state: 'open', next: { faults, repeat: 'after-error', until } }
   if (controlsAfter(last).length >= CONTROLS_MAX) return { state: 'unconfirmed', suspicion }
   const repeat = suspicion.isByRepeat ? 'always' : 'never'
   return { state: 'open', next: { faults: [], repeat, until: 'quiet' } }
@@ -111,10 +118,10 @@ function hasArrivedIn(controls: readonly RequestAttempt[], missing: readonly str
 }
 
 /** Whether the longer watch has seen work after the time at which the short one had ended, such as a delayed retry. */
-function wasOnlyLate(short: RequestAttempt, long: RequestAttempt, { background, judge }: Setting): boolean {
+function wasOnlyLate(short: RequestAttempt, long: RequestAttempt, { footprint, judge }: Setting): boolean {
   if (short.until !== 'quiet' || ['not_hit', 'unknown'].includes(judge(long).kind)) return false
   return (['first', 'again'] as const).some((which) => {
     const [earlier, later] = [short[which], long[which]]
-    return earlier && later && ownCalls(later, background).some(({ atMs }) => atMs > earlier.watchedMs)
+    return earlier && later && ownCalls(later, footprint.background).some(({ atMs }) => atMs > earlier.watchedMs)
   })
 }

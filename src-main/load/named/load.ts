@@ -99,6 +99,23 @@ export class NamedLoad implements WorkloadDriver<FilledRequest> {
     return { op, isRead, isIdempotent, prepared, values, cells, turn: replicas.turns++ }
   }
 
+  /**
+   * Fills in a request with the values of another one, so that it asks about the same things. It keeps nothing, and needs
+   * no `end`. Returns null if it lacks a value.
+   */
+  beside(op: string, other: FilledRequest): FilledRequest | null {
+    const prepared = this.byName.get(op)!
+    const values = new Map([...other.values].filter(([name]) => !this.requests.isOwnValue(name)))
+    const cells = this.kept.draw(
+      prepared.needs.filter((name) => !values.has(name)),
+      [],
+    )
+    if (typeof cells === 'string') return null
+    for (const [name, { value }] of cells) if (!values.has(name)) values.set(name, value)
+    prepared.draw(values, 'k0')
+    return { op, isRead: true, isIdempotent: true, prepared, values, cells, turn: other.turn }
+  }
+
   end(call: FilledRequest, settled: Settled, record: Pick<OperationRecord, 'status' | 'remembered'>): SessionFate {
     const { prepared, values, cells } = call
     const { outcome, status, kept, error, isLoggedOut } = settled as Settled & NamedVerdict

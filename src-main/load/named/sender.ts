@@ -10,6 +10,7 @@ import type { ExchangeResult } from '../attempt'
 import { type ClientNode, createClient } from '../client'
 import { ClientPrograms } from '../client-programs'
 import { HttpAnswer } from './answer'
+import { isNumeric, listFields, type SentField, varyField } from './fields'
 import { type FilledRequest, NamedLoad } from './load'
 import { NamedRequests, secretsOf } from './requests'
 import { shapeOf } from './shape'
@@ -38,11 +39,28 @@ export interface HeldRequest {
   name: string
   /** what its placeholders stand for, except credentials */
   values: string[]
+  /** the values in its query and its body */
+  fields: SentField[]
+  /** how many of these may be varied, because no placeholder stands in them */
+  variable: number
+  /** Returns a reading request about the same things; null = it needs a value that was not kept yet. */
+  viewOf(name: string): HeldView | null
   /** Never rejects. The first sending keeps values for later requests. @param leaving closes the connection */
   send(withinMs: number, leaving?: AbortSignal): Promise<SeenAnswer>
 }
 
+export interface HeldView {
+  name: string
+  /** Never rejects, and keeps no value. */
+  send(withinMs: number): Promise<ViewAnswer>
+}
+
+/** `json` is undefined if the body is none. */
+export type ViewAnswer = { answer: SeenAnswer } & Pick<HttpAnswer, 'text' | 'json'>
+
 interface SendOptions {
+  /** the index of the field to change */
+  varied?: number | undefined
   node?: string | undefined
   leaving?: AbortSignal | undefined
 }
@@ -102,24 +120,33 @@ export class NamedSender {
     }
   }
 
-  /** Fills in the values of a request, or of an earlier one that it needs, and doesn't send it yet. */
-  hold(name: string): HeldRequest {
+  /**
+   * Fills in the values of a request, or of an earlier one that it needs, and doesn't send it yet.
+   *
+   * @param variant which of the request's variable values is changed. The numbers come first
+   */
+  hold(name: string, variant?: number): HeldRequest {
     const call = this.load.begin({ op: name, key: `k${this.held++}` })
+    const exchange = call.prepared.exchangeOf(call.values)
+    const variable = this.variableFields(call)
+    const varied = call.op === name && variant !== undefined ? variable[variant] : undefined
     let isEnded = false
     return {
       name: call.op,
       values: [...call.values].flatMap(([placeholder, value]) =>
         this.isCredential(placeholder) ? [] : valueText(value),
       ),
+      fields: listFields(varied === undefined ? exchange : varyField(exchange, varied)),
+      variable: variable.length,
+      viewOf: (view) => {
+        const reading = this.load.beside(view, call)
+        return reading && { name: view, send: (withinMs) => this.observe(reading, withinMs, {}) }
+      },
       send: async (withinMs, leaving) => {
-        const beganMs = performance.now()
-        const { settled, last } = await this.execute(call, withinMs, { leaving })
-        const tookMs = Math.round((performance.now() - beganMs) * 1e3) / 1e3
+        const { answer, settled } = await this.observe(call, withinMs, { leaving, varied })
         if (!isEnded) this.load.end(call, settled, {})
         isEnded = true
-        const { outcome, status, error } = settled
-        const shape = last?.kind === 'answer' && { shape: shapeOf(new HttpAnswer(last)) }
-        return { outcome, ...(status !== undefined && { status }), ...(error && { error }), ...shape, tookMs }
+        return answer
       },
     }
   }
@@ -136,8 +163,31 @@ export class NamedSender {
     this.programs?.close()
   }
 
+  /** Returns the indexes of the fields that stay the same when all placeholders have other values. */
+  private variableFields({ prepared, values }: FilledRequest): number[] {
+    if (prepared.request.http === null) return []
+    const others = new Map([...values].map(([name, value]) => [name, typeof value === 'number' ? value + 1 : '0']))
+    const [fields, changed] = [values, others].map((some) => listFields(prepared.exchangeOf(some)))
+    const written = fields!.flatMap(({ name, value }, index) =>
+      changed!.some((one) => one.name === name && one.value === value) ? index : [],
+    )
+    const isNumber = (index: number): number => Number(isNumeric(fields![index]!.value))
+    return written.sort((a, b) => isNumber(b) - isNumber(a))
+  }
+
+  private async observe(call: FilledRequest, withinMs: number, options: SendOptions) {
+    const beganMs = performance.now()
+    const { settled, last } = await this.execute(call, withinMs, options)
+    const tookMs = Math.round((performance.now() - beganMs) * 1e3) / 1e3
+    const { outcome, status, error } = settled
+    const body = last?.kind === 'answer' ? new HttpAnswer(last) : null
+    const known = { ...(status !== undefined && { status }), ...(error && { error }) }
+    const answer: SeenAnswer = { outcome, ...known, ...(body && { shape: shapeOf(body) }), tookMs }
+    return { answer, text: body?.text ?? '', json: body?.json, settled }
+  }
+
   /** Sends a request once, on a new connection. */
-  private async execute(call: FilledRequest, withinMs: number, { node, leaving }: SendOptions) {
+  private async execute(call: FilledRequest, withinMs: number, { node, leaving, varied }: SendOptions) {
     const signal = AbortSignal.any([this.closing.signal, ...(leaving ? [leaving] : [])])
     const { load, nodes, requests } = this
     const { program } = this.workload
@@ -146,10 +196,10 @@ export class NamedSender {
     let last = null as ExchangeResult | null
     const api: ServiceApi<FilledRequest> = {
       ...load.api,
-      exchangeOf: ({ prepared, values }) => ({
-        ...prepared.exchangeOf(values, signal),
-        keptBytes: Infinity,
-      }),
+      exchangeOf({ prepared, values }) {
+        const exchange = { ...prepared.exchangeOf(values, signal), keptBytes: Infinity }
+        return varied === undefined ? exchange : varyField(exchange, varied)
+      },
       verdictOf: (op, attempt) => load.api.verdictOf(op, (last = attempt), call),
       replicasFor(asked) {
         const replicas = load.api.replicasFor!(asked)

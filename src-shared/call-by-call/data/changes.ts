@@ -18,6 +18,33 @@ export interface TableChange {
   changed: number
   /** Redis: each key of this pattern has a time to live, as in a cache */
   expires?: true
+  /** how the values have changed, also in new rows after their insert; absent = only the counts are known */
+  cells?: CellChange[]
+}
+
+/** A number, the hash of any other value, or null. */
+export type CellValue = number | string | null
+
+/** How one column of one row has changed, or one place in the answer of a reading request. */
+export interface CellChange {
+  /** A member of JSON follows a dot, and `[]` stands for the length of a list or of a text that grows. */
+  column: string
+  /** a hash of its key */
+  row: string
+  /** A `date` has moved by whole hours, and is given in days. Of any other `time`, no value is kept. */
+  sort: 'number' | 'date' | 'text' | 'time'
+  from: CellValue
+  to: CellValue
+  /** the writes that have changed it */
+  writes: number
+  /** of a number or a date: those that have raised it, less those that have lowered it */
+  steps?: number
+  /** the new value is one that the request has sent */
+  isCopy?: true
+  /** its first write has moved it by a number that the request has sent */
+  isSentStep?: true
+  /** Not each write was seen, so one may stand for several. */
+  isMerged?: true
 }
 
 /** Data of which a comparison can't say that it is unchanged. */

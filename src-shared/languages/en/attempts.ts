@@ -15,7 +15,8 @@ export const attempts = {
     link: 'the link of the call, such as `orders->payments`',
     call: 'the name of the call as a result shows it, such as `POST /charges` or `COMMIT`',
     nth: 'which of the calls with this name is hit, counted from the start of the request',
-    fault: 'the call never arrives, its answer is lost, or the caller is killed just after it',
+    fault:
+      'the call never arrives, its answer is lost, the caller is killed just after it, or the called service is restarted after the request',
     faultAs: 'what the caller notices of the lost call or answer',
   },
   plan: {
@@ -30,7 +31,7 @@ export const attempts = {
     noFault: 'name at least one fault, or remove `faults` to break each call in turn',
     tooManyFaults: (most: number) => `at most ${most} faults can be tried together`,
     sameCall: (call: string) => `another fault already hits this ${call}; give one of them another nth`,
-    noLoss: 'a caller that is killed notices nothing; remove `as`',
+    noLoss: 'a service that is killed notices nothing; remove `as`',
     unknownLink: (link: string, links: readonly string[]) =>
       `there is no link ${link}; ${links.length === 0 ? 'no service calls another one' : `the links are ${listed(links)}`}`,
     notOurs: (service: string) => `Faultline doesn't start ${service}, so it can't kill it`,

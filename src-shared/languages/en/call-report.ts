@@ -59,7 +59,8 @@ export const callReport = {
     added: (name: string, at: string) => `New in ${name} (${at})`,
     removed: (name: string, at: string) => `Deleted from ${name} (${at})`,
     updated: (name: string, at: string) => `Updated in ${name} (${at})`,
-    increments: (name: string, at: string) => `Applied: ${name} (${at})`,
+    increments: (name: string, at: string) => `Changes of ${name} (${at})`,
+    shown: (name: string, at: string) => `Shown by ${at}${name && `: ${name}`}`,
     calls: (name: string, at: string) => `Accepted: ${name} (${at})`,
   },
 

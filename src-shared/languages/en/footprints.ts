@@ -1,5 +1,5 @@
 /** The findings of a run that goes call by call, and what it could not see. */
-import type { FindingKind } from '../../vocabulary/call-by-call'
+import type { Doubt, FindingKind } from '../../vocabulary/call-by-call'
 import { listed, plural } from './grammar'
 import { duration } from './numbers'
 
@@ -19,6 +19,18 @@ const SEEMED = {
   'wrong-answer': 'to get a wrong answer',
 }
 
+/** a number before and after an attempt, and where it goes without the fault */
+export type Values = { from: number; to: number; usual?: number } | null
+
+function changed(place: string, count: number, expected: number, values: Values): string {
+  const often = count === expected ? '' : ` ${times(count)} instead of ${times(expected)}`
+  if (values === null) return `${place} has changed${often}`
+  const { from, to, usual } = values
+  const went = `${place} went from ${from} to ${to}`
+  if (usual !== undefined && usual !== to) return `${went}, and goes to ${usual} without the fault`
+  return often ? `${went} and has changed${often}` : went
+}
+
 export const footprints = {
   /** With its condition, a headline is one sentence. */
   headlines: {
@@ -29,11 +41,14 @@ export const footprints = {
   },
   condition: (clauses: readonly string[]) => `if ${listed(clauses)}.`,
   call: (name: string, nth: number) => (nth === 1 ? name : `the ${ordinal(nth)} ${name}`),
+  stepOf: (step: string, write: string) => `the ${step} of ${write}`,
   faults: {
     'lost-call': (call: string, caller: string, callee: string) =>
       `${call} is lost on its way from ${caller} to ${callee}`,
     'lost-answer': (call: string, _caller: string, _callee: string) => `the answer to ${call} is lost`,
     'kill-caller': (call: string, caller: string, _callee: string) => `${caller} is killed just after ${call}`,
+    'restart-callee': (_call: string, _caller: string, callee: string) =>
+      `${callee} is killed and restarted just after the user has the answer`,
     twice: (clause: string) => `${clause} twice in a row`,
     repeated: 'the user tries again',
   },
@@ -63,13 +78,24 @@ export const footprints = {
       count === 0
         ? `${callee} has accepted no ${call}`
         : `${callee} has accepted ${call}${count === expected ? '' : ` ${times(count)} instead of ${times(expected)}`}`,
-    increments: (store: string, statement: string, count: number, expected: number) =>
-      `${store} has applied ${statement}, which adds to a column or subtracts from it, ${times(count)} instead of ${times(expected)}`,
+    column: (column: string, count: number, expected: number, values: Values) =>
+      count === 0 && values === null ? `${column} did not get its new value` : changed(column, count, expected, values),
+    shown: (request: string, place: string, count: number, expected: number, values: Values) =>
+      count === 0 && values === null
+        ? `the answer to ${request} does not show the change${place && ` in ${place}`}`
+        : changed(`${place && `${place} in `}the answer to ${request}`, count, expected, values),
+    found: (request: string, isChanged: boolean) => `${request} ${isChanged ? 'shows' : 'does not show'} the change`,
+    mentioned: (request: string, field: string, count: number) =>
+      `the answer to ${request} ${count === 0 ? 'does not show' : 'shows'} the ${field} that was sent${count > 1 ? ` ${times(count)}` : ''}`,
     more: (count: number) => `likewise for ${plural(count, 'other effect')}`,
   },
   evidence: {
     sentAgain: (caller: string, call: string, afterMs: number, key: 'none' | 'same' | 'other' | null) =>
       `${caller} sent ${call} again after ${duration(afterMs)}${key === null ? '' : KEYS[key]}.`,
+    sentAgainWith: (caller: string, call: string, afterMs: number, field: string, isSame: boolean) =>
+      `${caller} sent ${call} again after ${duration(afterMs)}, with ${isSame ? 'the same' : 'another'} value in ${field}.`,
+    answered: (callee: string, isSame: boolean) =>
+      `${callee} gave ${isSame ? 'the same answer both times' : 'two different answers'}.`,
     got: (answer: string) => `The user got ${answer}.`,
     gotTwo: (answer: string, second: string) => `The user got ${answer}, and then ${second} for the same request.`,
     doubled: (effects: readonly string[]) => `Now ${listed(effects)}.`,
@@ -96,6 +122,26 @@ export const footprints = {
     lacking: (answer: string, paths: readonly string[]) =>
       `The user got ${answer}, but the answer has no value in ${listed(paths.map((path) => path || 'its body'))}. Without the fault, each answer had one.`,
   },
+  /** @param isTwice it has happened twice. Otherwise it was left alone after an error, or is missing */
+  questions: {
+    counter: (column: string, isTwice: boolean) =>
+      `Does it matter if ${column} goes up ${isTwice ? 'twice' : 'although the request fails'}? For a revision it doesn’t, and for a count that is billed or shown it does.`,
+    varies: (column: string, isTwice: boolean) =>
+      `Does it matter if ${column} changes ${isTwice ? 'twice' : 'although the request fails'}? It moves by another step each time, as interest does, and a random version too.`,
+    history: (table: string, isTwice: boolean) =>
+      `Does it matter if ${table} gets ${isTwice ? 'a second row' : 'a row although the request fails'}? For a history of edits it doesn’t, and for a ledger it does.`,
+    calls: (call: string, isTwice: boolean) =>
+      `Does it matter if ${call} arrives ${isTwice ? 'twice' : 'although the request fails'}? Its answers don’t show whether it acts, as a mail does, or stores nothing, as a preview does.`,
+    expiring: (keys: string, _isTwice: boolean) =>
+      `Does it matter if ${keys} differs? Its keys expire, as those of a cache do, and those of a session or a reservation too.`,
+    read: (effect: string, _isTwice: boolean) =>
+      `Does it matter if ${effect} differs? The request is meant to read, and writes this on the side.`,
+    content: (place: string, _isTwice: boolean) =>
+      `Does it matter if ${place} differs? Without a fault, it has the same value for each new thing.`,
+    fallback: (call: string, _isTwice: boolean) =>
+      `Is it on purpose that the answer leaves out a part if ${call} fails?`,
+    undone: (call: string, _isTwice: boolean) => `Does ${call} make up for what the failed request has left?`,
+  } satisfies Record<Doubt, unknown>,
   /** Each says why a finding is only a risk. */
   doubts: {
     onlyCalls: (services: readonly string[]) =>
@@ -123,6 +169,9 @@ export const footprints = {
       `Let ${service} keep a record of the pending work, such as a row in an outbox, and retry until it is done. Each step must then be safe to repeat.`,
     transaction: (store: string) => `Make the changes in ${store} in one transaction.`,
     resume: 'Undo the first steps when a later one fails, or record the pending work and retry until it is done.',
+    durable: (service: string) => `Let ${service} store the change before it confirms it, and not only in its memory.`,
+    stale: (request: string) =>
+      `If ${request} reads from a cache or another copy, retry its update until it succeeds, or put the version of the data into the key.`,
     unavailable: 'Answer 503 when a dependency fails, so that clients know that they can try again.',
     noSilentFallback:
       'Answer 503 instead of leaving content out. If the fallback is on purpose, declare it as intended.',
@@ -145,7 +194,12 @@ export const footprints = {
     unprepared: (request: string, needed: string, error: string) =>
       `${request} could not be sent, because it needs ${needed}, which failed (${error}).`,
     noCalls: (request: string) => `${request} made no call that Faultline can read and that came each time.`,
-    noEffects: (request: string) => `No effect of ${request} can be seen, so only its answers were judged.`,
+    nothingShown: (request: string) =>
+      `No effect of ${request} can be seen, so only its answers were judged. Add a request that reads what it writes. If it stores nothing, give it read: true.`,
+    sameValues: (request: string) =>
+      `${request} writes, but no value changes each time, so only its answers were judged. Let it send new values, such as \${counter}.`,
+    uncounted: (names: readonly string[]) =>
+      `An update that is made twice would not show in ${listed(names)}, because the store doesn’t report each write there.`,
     gone: (call: string, caller: string, others: number) =>
       `${caller} did not make the call ${call}, so the same fault was tried on ${plural(others, 'other call')} of ${caller}.`,
     unconfirmed: (request: string, kind: FindingKind, faults: readonly string[]) =>
@@ -161,16 +215,14 @@ export const footprints = {
     unreadStores: (stores: readonly string[]) =>
       `Requests write to ${listed(stores)}, whose data was not read. Faultline reads only databases that it has started.`,
     onlyCalls: (services: readonly string[]) =>
-      `Of ${listed(services)}, only the arriving calls were seen. Calls with the same idempotency key count once.`,
+      `Of ${listed(services)}, only the arriving calls were seen. Their keys and their answers were compared.`,
     unseen: (store: string, table: string | null, why: string) =>
       `Not all changes in ${table === null ? store : `${table} (${store})`} can be seen: ${why}`,
     ignored: {
       moving: (names: readonly string[]) => `Not judged, because it also happens without a request: ${listed(names)}.`,
       read: (names: readonly string[]) => `Not judged, because a request that only reads causes it: ${listed(names)}.`,
       expiring: (names: readonly string[]) => `Not judged, because the keys expire: ${listed(names)}.`,
-      named: (names: readonly string[]) =>
-        `Not judged, because the name suggests a cache, a session, a lock, a log, a sequence or a query: ${listed(names)}.`,
-      touched: (names: readonly string[]) => `Not judged, because only a time of use is updated: ${listed(names)}.`,
+      touched: (names: readonly string[]) => `Not judged, because only a time is updated: ${listed(names)}.`,
       unsteady: (names: readonly string[]) =>
         `Not judged, because it differs between requests without a fault: ${listed(names)}.`,
     },
@@ -193,7 +245,7 @@ export const footprints = {
     help: {
       intended: 'findings of call by call that are no bugs, each with its reason',
       finding: 'the kind of finding that is intended; without it, any kind',
-      effect: 'the table, key pattern or call that may differ, as the finding names it; * stands for any text',
+      effect: 'the table, column, key pattern or call that may differ, as the finding names it; * stands for any text',
       call: 'only if a fault has hit this call; * stands for any text',
       undoneBy: 'only if the request has also made this call or written to this table, such as a refund',
       byRepeat: 'true: only if the finding needs the user’s repeat, as for a POST that creates something each time',

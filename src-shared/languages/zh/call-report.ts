@@ -54,7 +54,8 @@ export const callReport: typeof en.callReport = {
     added: (name, at) => `${name} 中新增（${at}）`,
     removed: (name, at) => `${name} 中删除（${at}）`,
     updated: (name, at) => `${name} 中更新（${at}）`,
-    increments: (name, at) => `已执行：${name}（${at}）`,
+    increments: (name, at) => `${name} 的变化（${at}）`,
+    shown: (name, at) => `${at} 所显示${name && `：${name}`}`,
     calls: (name, at) => `已接受：${name}（${at}）`,
   },
 

@@ -11,6 +11,15 @@ const SEEMED = {
   'wrong-answer': '得到了错误的响应',
 }
 
+function changed(place: string, count: number, expected: number, values: en.Values): string {
+  const often = count === expected ? '' : `变化了 ${count} 次（应为 ${expected} 次）`
+  if (values === null) return `${place} ${often || '已经变化'}`
+  const { from, to, usual } = values
+  const went = `${place} 从 ${from} 变为 ${to}`
+  if (usual !== undefined && usual !== to) return `${went}，而没有故障时会变为 ${usual}`
+  return often ? `${went}，${often}` : went
+}
+
 export const footprints: typeof en.footprints = {
   headlines: {
     'done-twice': (request, isRisk) => `${request} ${isRisk ? '可能' : '会'}被执行两次`,
@@ -20,10 +29,12 @@ export const footprints: typeof en.footprints = {
   },
   condition: (clauses) => `（触发条件：${clauses.join('；')}）。`,
   call: (name, nth) => (nth === 1 ? name : `第 ${nth} 次 ${name}`),
+  stepOf: (step, write) => `${write} 所在事务的 ${step}`,
   faults: {
     'lost-call': (call, caller, callee) => `${caller} 发出的 ${call} 没有到达 ${callee}`,
     'lost-answer': (call) => `${call} 的响应丢失`,
     'kill-caller': (call, caller) => `${caller} 刚发出 ${call} 就被杀死`,
+    'restart-callee': (_call, _caller, callee) => `用户刚得到响应，${callee} 就被杀死并重启`,
     twice: (clause) => `${clause}（连续两次）`,
     repeated: '用户再试一次',
   },
@@ -40,13 +51,23 @@ export const footprints: typeof en.footprints = {
       count === 0
         ? `${callee} 没有接受过 ${call}`
         : `${callee} 接受了 ${count} 次 ${call}${count === expected ? '' : `（应为 ${expected} 次）`}`,
-    increments: (store, statement, count, expected) =>
-      `${store} 执行了 ${count} 次对列做加减的 ${statement}（应为 ${expected} 次）`,
+    column: (column, count, expected, values) =>
+      count === 0 && values === null ? `${column} 没有得到新值` : changed(column, count, expected, values),
+    shown: (request, place, count, expected, values) =>
+      count === 0 && values === null
+        ? `${request} 的响应没有反映${place ? ` ${place} 的` : '这次'}变化`
+        : changed(`${request} 的响应${place && `中的 ${place}`}`, count, expected, values),
+    found: (request, isChanged) => `${request} ${isChanged ? '反映了' : '没有反映'}这次变化`,
+    mentioned: (request, field, count) =>
+      `${request} 的响应中${count === 0 ? '没有' : '有'}所发送的 ${field}${count > 1 ? `，出现了 ${count} 次` : ''}`,
     more: (count) => `另有 ${count} 项效果也是如此`,
   },
   evidence: {
     sentAgain: (caller, call, afterMs, key) =>
       `${caller} 在 ${duration(afterMs)} 后重发了 ${call}${key === null ? '' : KEYS[key]}。`,
+    sentAgainWith: (caller, call, afterMs, field, isSame) =>
+      `${caller} 在 ${duration(afterMs)} 后重发了 ${call}，其中 ${field} 的值${isSame ? '相同' : '不同'}。`,
+    answered: (callee, isSame) => `${callee} 两次的响应${isSame ? '相同' : '不同'}。`,
     got: (answer) => `用户得到的结果是${answer}。`,
     gotTwo: (answer, second) => `用户得到的结果是${answer}，重发同一请求后是${second}。`,
     doubled: (effects) => `最终 ${effects.join('，')}。`,
@@ -66,6 +87,21 @@ export const footprints: typeof en.footprints = {
     badContent: (error) => `状态码表示成功，但响应不符合要求：${error}。`,
     lacking: (answer, paths) =>
       `用户得到${answer}，但这些位置没有内容：${listed(paths.map((path) => path || '响应体'))}。没有故障时，每个响应在这些位置都有值。`,
+  },
+  questions: {
+    counter: (column, isTwice) =>
+      `${column} ${isTwice ? '增加两次' : '在请求失败时仍然增加'}有影响吗？如果是修订号就没有，如果是用于计费或展示的计数就有。`,
+    varies: (column, isTwice) =>
+      `${column} ${isTwice ? '变化两次' : '在请求失败时仍然变化'}有影响吗？它每次变化的幅度都不同，利息如此，随机版本号也如此。`,
+    history: (table, isTwice) =>
+      `${table} ${isTwice ? '多出一行' : '在请求失败时仍新增一行'}有影响吗？如果是编辑历史就没有，如果是账本就有。`,
+    calls: (call, isTwice) =>
+      `${call} ${isTwice ? '到达两次' : '在请求失败时仍然到达'}有影响吗？从响应看不出它是像发邮件那样有实际效果，还是像预览那样什么都不保存。`,
+    expiring: (keys) => `${keys} 出现偏差有影响吗？这些键会过期，缓存如此，会话和预订也如此。`,
+    read: (effect) => `${effect} 出现偏差有影响吗？这个请求本意是读取，却顺带写入了它。`,
+    content: (place) => `${place} 出现偏差有影响吗？没有故障时，每个新建对象的这个值都相同。`,
+    fallback: (call) => `${call} 失败时响应省略一部分内容，这是有意的吗？`,
+    undone: (call) => `${call} 是否弥补了失败的请求留下的效果？`,
   },
   doubts: {
     onlyCalls: (services) => `Faultline 只看到这些调用到达了 ${listed(services)}，看不到它们在那里做了什么。`,
@@ -87,6 +123,8 @@ export const footprints: typeof en.footprints = {
       `让 ${service} 把待办的工作记录下来（例如写入发件箱表），并一直重试到完成为止。此时每一步都必须可以安全地重复。`,
     transaction: (store) => `把对 ${store} 的这些修改放进同一个事务。`,
     resume: '后面的步骤失败时撤销前面的步骤，或者把待办的工作记录下来，并一直重试到完成为止。',
+    durable: (service) => `让 ${service} 先把修改持久保存再确认，不要只放在内存里。`,
+    stale: (request) => `如果 ${request} 读的是缓存或其他副本，请重试它的更新直到成功，或者把数据的版本放进键里。`,
     unavailable: '依赖出故障时返回 503，让客户端知道可以重试。',
     noSilentFallback: '返回 503，而不是悄悄省略内容。如果这是有意的降级，请在 intended 中声明。',
   },
@@ -106,7 +144,11 @@ export const footprints: typeof en.footprints = {
       `${request} 在没有故障时就失败了（${error}），因此没有破坏它的调用。它必须每次都成功：需要唯一的值请用 \${counter} 或 \${uuid}。`,
     unprepared: (request, needed, error) => `无法发送 ${request}：它依赖的 ${needed} 失败了（${error}）。`,
     noCalls: (request) => `${request} 没有发出每次都出现、且 Faultline 能解析的调用。`,
-    noEffects: (request) => `看不到 ${request} 的任何效果，因此只评判了它的响应。`,
+    nothingShown: (request) =>
+      `看不到 ${request} 的任何效果，因此只评判了它的响应。请添加一个读取它所写内容的请求；如果它不保存任何东西，请给它加上 read: true。`,
+    sameValues: (request) =>
+      `${request} 有写入，但没有哪个值每次都变化，因此只评判了它的响应。请让它发送新的值，例如 \${counter}。`,
+    uncounted: (names) => `${listed(names)} 中重复执行的更新看不出来，因为存储不报告那里的每一次写入。`,
     gone: (call, caller, others) => `${caller} 没有发出 ${call}，因此改为对它的另外 ${others} 个调用注入同样的故障。`,
     unconfirmed: (request, kind, faults) =>
       `未确认：${request} 似乎${SEEMED[kind]}（触发条件：${faults.join('，')}）。这一现象没有重现，或者没有故障的请求也出现了偏差。`,
@@ -117,14 +159,13 @@ export const footprints: typeof en.footprints = {
       `在 ${faults} 个故障之后，${request} 没有留下可见的效果，但用户的重试失败了（如状态码 ${status}）。锁、内存或文件中可能有残留。`,
     unreadLinks: (links) => `${listed(links)} 上的调用无法解析，因此既没有被破坏，也没有被计数。`,
     unreadStores: (stores) => `请求会写入 ${listed(stores)}，但它的数据没有被读取。Faultline 只读取自己启动的数据库。`,
-    onlyCalls: (services) => `对于 ${listed(services)}，只看到了到达的调用。幂等键相同的调用只算一次。`,
+    onlyCalls: (services) => `对于 ${listed(services)}，只看到了到达的调用。已比较它们的键和响应。`,
     unseen: (store, table, why) => `${table === null ? store : `${store} 的 ${table}`} 中有些变化看不到：${why}`,
     ignored: {
       moving: (names) => `没有请求时也会发生，因此不作评判：${listed(names)}。`,
       read: (names) => `只读请求也会引起，因此不作评判：${listed(names)}。`,
       expiring: (names) => `这些键会过期，因此不作评判：${listed(names)}。`,
-      named: (names) => `从名称看是缓存、会话、锁、日志、序列或查询，因此不作评判：${listed(names)}。`,
-      touched: (names) => `只更新了使用时间，因此不作评判：${listed(names)}。`,
+      touched: (names) => `只更新了时间，因此不作评判：${listed(names)}。`,
       unsteady: (names) => `没有故障时各次请求也不一致，因此不作评判：${listed(names)}。`,
     },
     crashed: (nodes) => `${listed(nodes)} 在一次尝试中自行退出（并非被故障杀死），已重新启动。`,
@@ -145,7 +186,7 @@ export const footprints: typeof en.footprints = {
     help: {
       intended: '逐个调用时不算缺陷的发现，每项都要写明原因',
       finding: '属于有意行为的发现类型；不写则为任何类型',
-      effect: '允许出现偏差的表、键模式或调用，写法与发现中相同；* 代表任意文本',
+      effect: '允许出现偏差的表、列、键模式或调用，写法与发现中相同；* 代表任意文本',
       call: '仅当故障命中这个调用时适用；* 代表任意文本',
       undoneBy: '仅当请求还发出了这个调用或写入了这张表（例如退款）时适用',
       byRepeat: 'true：仅当用户重发请求才出现这项发现时适用，例如每次都会新建数据的 POST',

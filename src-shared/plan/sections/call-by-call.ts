@@ -3,10 +3,11 @@ import { message } from '../../languages/message'
 import {
   CALL_FAULTS,
   type CallByCall,
-  callerOf,
-  canKillCaller,
+  canKill,
   type FaultOnCall,
   LOSSES,
+  userLink,
+  victimOf,
 } from '../../call-by-call/settings'
 import type { Plan } from '../plan'
 import { choice, duration, flag, integer, text } from '../../yaml/field'
@@ -68,7 +69,7 @@ function readFaults(section: PlanMap, system: System | null): FaultOnCall[] {
     const as = map.readOptional('as', lossField)
     if (!values) continue
     const { link, call, nth, fault } = values
-    if (as && fault === 'kill-caller') source.error(map.at('as'), say.noLoss)
+    if (as && victimOf({ link, fault }) !== null) source.error(map.at('as'), say.noLoss)
     if (faults.some((other) => other.link === link && other.call === call && other.nth === nth))
       source.error(map.path, say.sameCall(call))
     if (system) checkLink(map, values, system)
@@ -80,9 +81,11 @@ function readFaults(section: PlanMap, system: System | null): FaultOnCall[] {
 }
 
 function checkLink(map: PlanMap, { link, fault }: FaultOnCall, { cluster }: System): void {
-  const links = linkNames(cluster)
+  const ofUser = fault === 'restart-callee' ? cluster.services.map(({ name }) => userLink(name)) : []
+  const links = [...linkNames(cluster), ...ofUser]
   if (!links.includes(link))
     return map.source.error(map.at('link'), say.unknownLink(link, links), nearestWord(link, links))
-  if (fault === 'kill-caller' && !canKillCaller(cluster, link))
-    map.source.error(map.at('fault'), say.notOurs(callerOf(link)), 'lost-answer')
+  const victim = victimOf({ link, fault })
+  if (victim !== null && !canKill(cluster, victim))
+    map.source.error(map.at('fault'), say.notOurs(victim), 'lost-answer')
 }

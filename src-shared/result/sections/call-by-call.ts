@@ -92,7 +92,8 @@ function blocksOf(finding: EffectFinding, { report, planText, planPaths }: Shown
 
 const details = (id: string, summary: RichText[], blocks: Block[]): Block => ({ kind: 'details', id, summary, blocks })
 
-const effectName = ({ kind, at, name }: Effect): string => say.effects[kind](name, at)
+const effectName = ({ kind, at, name, column }: Effect): string =>
+  say.effects[kind](column === undefined ? name : `${name}.${column}`, at)
 
 function differences({ id, differences: all }: EffectFinding): Block {
   const rows = all.map((one): Cell[] => [effectName(one), one.expected, one.count])

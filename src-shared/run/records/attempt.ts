@@ -1,9 +1,10 @@
 /**
  * The records of a run that goes call by call. An attempt sends one request, with or without faults on its calls, and
- * notes what happens until the links are quiet. No record has a value of a statement, a row or an answer.
+ * notes what happens until the links are quiet. Of the values in statements, rows and answers, a record has only the
+ * numbers that the request has changed.
  */
 import type { CallName, FaultOnCall } from '../../call-by-call/settings'
-import type { TableChange, UnseenData } from '../../call-by-call/data/changes'
+import type { CellChange, TableChange, UnseenData } from '../../call-by-call/data/changes'
 import type { CallFacts, LinkCall } from './calls'
 import type { Outcome } from './operation'
 
@@ -27,6 +28,8 @@ export interface RequestOrder {
    * or the section's `settleMs` are over. `settled`: for the whole `settleMs`, whatever the data shows.
    */
   until: 'quiet' | 'settled'
+  /** Which of the request's `variable` values is changed, from 0; absent = it is sent as it is written. */
+  varied?: number
 }
 
 export type Attempt = IdleAttempt | RequestAttempt
@@ -51,6 +54,8 @@ export interface RequestAttempt extends Omit<RequestOrder, 'faults'>, Numbered {
   unprepared?: { request: string; error: string }
   /** the user's repeat, without faults; null = there was none */
   again: Try | null
+  /** how many values of the request may be changed, to learn what follows them; absent = none */
+  variable?: number
   /** nodes that ended during the attempt although no fault killed them. The engine has started them again */
   crashed: string[]
   /**
@@ -63,7 +68,7 @@ export interface RequestAttempt extends Omit<RequestOrder, 'faults'>, Numbered {
 export interface TriedFault extends FaultOnCall {
   /** false = no such call was made */
   isHit: boolean
-  /** the nodes that `kill-caller` has killed */
+  /** the nodes that the fault has killed */
   killed?: string[]
 }
 
@@ -79,6 +84,8 @@ export interface Observation {
   unseen: UnseenData[]
   /** the stores that the lab has tried to read. Of other services, only the calls are known */
   stores: string[]
+  /** by store, where it reports them: the transactions that it has committed */
+  commits?: Record<string, number>
   watchedMs: number
 }
 
@@ -87,6 +94,16 @@ export interface Try extends Observation {
   answer: SeenAnswer
   /** false = calls other than those of the idle system were still being made when the engine stopped waiting */
   isQuiet: boolean
+  /** since before the attempt's first try, for each reading request that could be asked; absent = none was */
+  views?: ViewChange[]
+}
+
+/** How the answer of one of the system's own reading requests has changed. */
+export interface ViewChange {
+  request: string
+  cells: CellChange[]
+  /** It needs a value that the write keeps, so it has no earlier answer. */
+  isNew?: true
 }
 
 export interface SeenAnswer {

@@ -88,6 +88,35 @@ it('a missing transaction is not hidden in unfinished steps', () => {
   ])
 })
 
+it('a finding of writes in a row names each different part that is left', () => {
+  const seat = call('orders->db INSERT INTO seats')
+  const { findings, evidence } = new Run()
+    .learns('order', sent(201, [order, ticket, seat], { ...stored, seats: 1 }))
+    .confirms(sent(500, [order, lostCall(ticket)], { orders: 1 }))
+    .confirms(sent(500, [order, ticket, lostCall(seat)], stored))
+    .judged()
+  expect(findings).toHaveLength(1)
+  expect(evidence).toContain('Likewise, if INSERT INTO seats is lost')
+})
+
+it('a finding is named by the write, and not by housekeeping or by the end of its transaction alone', () => {
+  const [ping, multi, exec] = ['PING', 'MULTI', 'EXEC'].map((name) =>
+    call(`orders->queue ${name}`, { isChanging: undefined }),
+  )
+  const learned = () =>
+    new Run().learns('order', sent(201, [order, ping!, multi!, push, exec!], { orders: 1, jobs: 1 }))
+  const losing = (...calls: (typeof order)[]) => sent(201, [order, ...calls], { orders: 1 })
+  const run = learned().confirms(losing(ping!, multi!, lostCall(push)))
+  expect(run.tries(losing(lostCall(ping!))).judged().sentences).toEqual([
+    expect.stringContaining('if LPUSH jobs is lost'),
+  ])
+  expect(
+    learned()
+      .confirms(losing(ping!, multi!, push, lostCall(exec!)))
+      .judged().sentences,
+  ).toEqual([expect.stringContaining('if the EXEC of LPUSH jobs is lost')])
+})
+
 it('effects that go missing independently are findings of their own', () => {
   const { findings } = new Run()
     .learns('order', sent(201, [order, ticket], stored))
@@ -97,14 +126,14 @@ it('effects that go missing independently are findings of their own', () => {
   expect(findings.map(({ id }) => id)).toEqual(['order-lost', 'order-lost-2'])
 })
 
-it('two fallbacks that leave out different content are two findings', () => {
+it('two fallbacks that leave out different content are two questions', () => {
   const [price, stock] = [call('app->prices GET /prices'), call('app->stock GET /stock')]
-  const { findings } = new Run()
+  const { findings, questions } = new Run()
     .learns('view', sent(200, [price, stock], {}, { shape: '{price:number,stock:number}' }), { isRead: true })
     .confirms(sent(200, [lostCall(price), stock], {}, { shape: '{price:null,stock:number}' }))
     .confirms(sent(200, [price, lostCall(stock)], {}, { shape: '{price:number,stock:null}' }))
     .judged()
-  expect(findings).toHaveLength(2)
+  expect([findings, questions!.map(({ entry }) => entry.call)]).toEqual([[], ['GET /prices', 'GET /stock']])
 })
 
 it('the same wrong answer of several requests to the same fault is one finding', () => {

@@ -25,15 +25,12 @@ it('a table that a read changes too is not judged', () => {
   expect(namesIn(run)).toEqual(['added orders'])
 })
 
-it.each(['sessions', 'AuditLog', 'idempotency_keys'])('%s is left out by its name', (table) => {
-  const run = new Run().learns('order', sent(201, [order], { orders: 1, [table]: 1 }))
-  expect(namesIn(run)).toEqual(['added orders'])
-  expect(run.judged().notSeen).toContain(`${table} (db)`)
-})
-
-it.each(['session_bookings', 'blogs', 'catalog', 'blocks'])('%s is judged', (table) => {
-  expect(namesIn(new Run().learns('order', sent(201, [order], { [table]: 1 })))).toEqual([`added ${table}`])
-})
+it.each(['sessions', 'AuditLog', 'idempotency_keys', 'session_bookings', 'blogs', 'catalog', 'blocks'])(
+  '%s is judged',
+  (table) => {
+    expect(namesIn(new Run().learns('order', sent(201, [order], { [table]: 1 })))).toEqual([`added ${table}`])
+  },
+)
 
 it('background calls are listed, and are no calls of the request', () => {
   const beat = call('worker->bank POST /heartbeats')

@@ -77,6 +77,12 @@ export class Run {
     return this
   }
 
+  /** Adds a sending in which a value of the request was another one. */
+  varies(first: Sending): this {
+    Object.assign(this.tries(first).attempts.at(-1)!, { varied: 0 })
+    return this
+  }
+
   /** Chooses the request of the following attempts. */
   of(name: string): this {
     this.request = name

@@ -3,7 +3,7 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { Attempt } from '@shared/run/records/attempt'
 import { judgeEffects } from '../../../src-main/call-by-call/search/judge'
-import { isAtRest } from '../../../src-main/call-by-call/search/rest'
+import { describeUnrest } from '../../../src-main/call-by-call/search/rest'
 import { nextAttempt } from '../../../src-main/call-by-call/search/search'
 import { surveyOf } from '../../../src-main/call-by-call/search/survey'
 import { type Handler, nameOf, orElse, planWith, search, sentTo, withFaults } from './model-service'
@@ -60,18 +60,29 @@ describe('learning', () => {
 })
 
 describe('single faults', () => {
-  it('lose each call and each answer, and last kill only after a change that stays', () => {
+  it('lose each call and each answer, those of writes first, and kill only after a change that stays', () => {
     const names = tried((web) => {
       web.read('shows')
       web.read('shows')
       web.transaction('orders')
     })
-    const calls = ['SELECT * FROM shows', 'SELECT * FROM shows 2', 'BEGIN', 'INSERT INTO orders', 'COMMIT']
+    const losing = (...calls: string[]): string[] =>
+      ['lost-call', 'lost-answer'].flatMap((fault) => calls.map((call) => `${fault} db ${call}`))
     expect([...new Set(names)]).toEqual([
-      ...calls.map((call) => `lost-call db ${call}`),
-      ...calls.map((call) => `lost-answer db ${call}`),
+      ...losing('INSERT INTO orders'),
+      ...losing('COMMIT'),
       'kill-caller db COMMIT',
+      ...losing('SELECT * FROM shows', 'SELECT * FROM shows 2'),
+      ...losing('BEGIN'),
     ])
+  })
+
+  it('hit housekeeping last', () => {
+    const names = tried((web) => {
+      web.read('settings', { kind: 'housekeeping' })
+      web.transaction('orders')
+    })
+    expect(names.slice(-2)).toEqual(['lost-call', 'lost-answer'].map((fault) => `${fault} db SELECT * FROM settings`))
   })
 
   it('are tried once if they are harmless', () => {
@@ -280,7 +291,7 @@ describe('the search', () => {
 
 describe('the data of a try is at rest', () => {
   const whole: Handler = (web) => web.transaction('orders', 'tickets')
-  const { background, requests } = surveyOf(plan, search({ handle: whole }))
+  const { requests } = surveyOf(plan, search({ handle: whole }))
   const footprint = requests[0]!.footprint!
   const left = (outcome: 'ok' | 'error', ...tables: string[]) =>
     sentTo({
@@ -298,9 +309,9 @@ describe('the data of a try is at rest', () => {
     [false, 'after a success that has left nothing', [left('ok')]],
     [false, 'while a part is missing', [left('error', 'orders')]],
     [false, 'while a row of an outbox is left over', [left('ok', 'orders', 'tickets', 'outbox')]],
-  ])('%s %s', (expected, _, tries) => expect(isAtRest(tries, footprint, background)).toBe(expected))
+  ])('%s %s', (expected, _, tries) => expect(describeUnrest(tries, footprint) === null).toBe(expected))
 
   it('not after an error, if the request is known to work without calls', () => {
-    expect(isAtRest([left('error')], { ...footprint, until: 'settled' }, background)).toBe(false)
+    expect(describeUnrest([left('error')], { ...footprint, until: 'settled' })).not.toBeNull()
   })
 })

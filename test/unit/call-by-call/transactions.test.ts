@@ -1,7 +1,6 @@
 /** A statement shares the fate of its own transaction only. `integration/faults/postgresql` shows it on a real server. */
 import { expect, it } from 'vitest'
-import { commitOf } from '../../../src-main/call-by-call/search/calls'
-import { effectsOf } from '../../../src-main/call-by-call/search/effects'
+import { commitOf, wasCommitted } from '../../../src-main/call-by-call/search/calls'
 import { call, sent } from './recorded-attempts'
 
 const DEBIT = 'app->db UPDATE accounts SET balance = balance - ?'
@@ -22,7 +21,7 @@ it.each([
   { where: 'in another one that is still open', around: () => 7, times: 0 },
 ])('beside a repeated transaction, a debit $where acts $times times', ({ around, times }) => {
   const sending = repeated(around)
-  const increments = effectsOf([sending], new Set([DEBIT])).find(({ kind }) => kind === 'increments')
-  expect(increments?.count ?? 0).toBe(times)
+  const debits = sending.calls.filter((one) => one.kind === 'write' && wasCommitted(one, sending.calls))
+  expect(debits).toHaveLength(times)
   expect(commitOf(sending.calls[4]!, sending.calls)).toBe(times === 1 ? sending.calls[5] : null)
 })

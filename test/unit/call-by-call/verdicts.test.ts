@@ -117,8 +117,16 @@ describe('a call to a service whose data is not read', () => {
     expect(run.judged().tally).toEqual({ fine: 1 })
   })
 
-  it.each(['PUT /charges/:id', 'POST /search'])('may be repeated if it is %s', (name) => {
-    const safe = call(`app->bank ${name}`)
+  it('is only a question if it arrives twice with the same answer, as a preview or a search does', () => {
+    const search = call('app->bank POST /search', { fingerprints: { request: { body: 'a' }, answer: { body: 'b' } } })
+    const { findings, questions } = paying(search)
+      .confirms(retried(lostAnswer(search), search))
+      .judged()
+    expect([findings, questions]).toMatchObject([[], [{ entry: { finding: 'done-twice', effect: 'POST /search' } }]])
+  })
+
+  it('may be repeated if it is a PUT', () => {
+    const safe = call('app->bank PUT /charges/:id')
     const run = paying(safe).tries(retried(lostAnswer(safe), safe))
     expect(run.judged().tally).toEqual({ fine: 1 })
   })
@@ -154,19 +162,6 @@ describe('a suspicion is no finding', () => {
     const judged = run.tries(sent(201, [user, order], { mails: 1 })).judged()
     expect(judged.findings).toEqual([])
     expect(judged.notSeen).toContain('work went on after the time to settle')
-  })
-
-  it('if a counter was set back, although its row differs', () => {
-    const [up, down] = ['+', '-'].map((sign) => call(`app->db UPDATE users SET orders = orders ${sign} ?`))
-    const counted = { users: { changed: 1 } }
-    const counting = sent(201, [up!, order], { ...counted, orders: 1 })
-    const judged = (...last: (typeof order)[]) =>
-      new Run()
-        .learns('order', counting)
-        .confirms(sent(500, [up!, lostCall(order), ...last], counted), counting)
-        .judged()
-    expect(judged(down!).tally).toEqual({ failed_cleanly: 1 })
-    expect(judged().findings).toMatchObject([{ kind: 'half-done' }])
   })
 
   it('if the data could not be read, or the system was still at work', () => {

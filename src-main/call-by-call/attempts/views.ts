@@ -1,0 +1,82 @@
+/** Finds out how a write changes what the system's own reading requests show, by sending them before and after it. */
+import type { ViewChange } from '@shared/run/records/attempt'
+import type { HeldRequest, HeldView, ViewAnswer } from '../../load/named/sender'
+import { FOUND, mentionsOf } from '../search/columns'
+import { describeChange, flatten, type Reference } from './cells'
+
+/** A shorter value, such as 1 or "de", also stands in an answer by chance. */
+const MENTION_CHARS_MIN = 4
+const PLACES_MAX = 200
+const NOT_FOUND = [404, 410]
+
+/** By place, such as `balance` or `items[]`; null = the answer says nothing about the data. */
+type Shown = Map<string, string | null> | null
+
+/** Sends a reading request, and resolves when the work that it causes is over. */
+export type SendView = (view: HeldView) => Promise<ViewAnswer>
+
+/** The reading requests beside one held request. */
+export class Views {
+  /** by request, for those that could be sent before the write. The others need a value that the write keeps */
+  private readonly earlier = new Map<string, { view: HeldView; shown: Shown }>()
+
+  /** @param restless by request: the places that change without a write, such as a request id */
+  constructor(
+    private readonly request: HeldRequest,
+    private readonly names: readonly string[],
+    private readonly send: SendView,
+    private readonly restless: Map<string, Set<string>>,
+  ) {}
+
+  /** Reads the state before the write, which also fills the caches. @param isTwice learns the restless places */
+  async begin(isTwice: boolean): Promise<void> {
+    for (const view of this.names.flatMap((name) => this.request.viewOf(name) ?? []))
+      this.earlier.set(view.name, { view, shown: await this.read(view) })
+    if (!isTwice) return
+    for (const one of this.earlier.values()) {
+      const [first, second] = [one.shown, await this.read(one.view)]
+      const places = this.restless.get(one.view.name) ?? new Set()
+      for (const [place, value] of second ?? []) if (first && first.get(place) !== value) places.add(place)
+      this.restless.set(one.view.name, places)
+      one.shown = second
+    }
+  }
+
+  /** Returns all changes since `begin`, for each request whose answers could be read. */
+  async changes(reference: Reference): Promise<ViewChange[]> {
+    const changes: ViewChange[] = []
+    for (const request of this.names) {
+      const { view = this.request.viewOf(request), shown: before = new Map() } = this.earlier.get(request) ?? {}
+      const after = view && before && (await this.read(view))
+      if (!after) continue
+      const isNew = !this.earlier.has(request)
+      const cells = [...after]
+        .filter(([place]) => !this.restless.get(request)?.has(place))
+        .slice(0, PLACES_MAX)
+        .flatMap(([column, value]) =>
+          describeChange({ column, row: '' }, [before.get(column) ?? null, value], reference),
+        )
+        .filter(({ from, to, sort }) => sort !== 'time' && (from ?? 0) !== (to ?? 0))
+        .map((cell) => ({ ...cell, isMerged: true as const }))
+      changes.push({ request, cells, ...(isNew && { isNew }) })
+    }
+    return changes
+  }
+
+  /** A connection that a fault has broken may fail one more request. */
+  private async read(view: HeldView): Promise<Shown> {
+    return this.placesIn(await this.send(view)) ?? this.placesIn(await this.send(view))
+  }
+
+  private placesIn({ answer: { outcome, status = 0 }, text, json }: ViewAnswer): Shown {
+    if (NOT_FOUND.includes(status)) return new Map([[FOUND, '0']])
+    if (outcome !== 'ok' && (status < 200 || status >= 300)) return null
+    const places: Shown = new Map([[FOUND, '1']])
+    for (const { name, value } of this.request.fields)
+      if (value.length >= MENTION_CHARS_MIN) places.set(mentionsOf(name), String(text.split(value).length - 1))
+    flatten(json ?? text, '', places)
+    // A page differs in its tokens and times, so only what it mentions counts.
+    if (json === undefined && /^\s*</.test(text)) places.delete('')
+    return places
+  }
+}

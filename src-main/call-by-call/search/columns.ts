@@ -1,0 +1,123 @@
+/**
+ * Learns what the change of a column means from how it behaves, and counts how often a try has made it. A place in the
+ * answer of a reading request is treated as a column too.
+ */
+import type { CellChange, CellValue } from '@shared/call-by-call/data/changes'
+import type { Effect } from '@shared/call-by-call/effects'
+import type { Observation, Try } from '@shared/run/records/attempt'
+
+/** Besides the paths of its JSON, an answer has these places: whether it is no 404, and how often it has a sent value. */
+export const FOUND = '(found)'
+export const mentionsOf = (field: string): string => `(sent ${field})`
+export const mentionedField = (place: string): string | undefined => /^\(sent (.*)\)$/s.exec(place)?.[1]
+
+export type Place = Omit<Effect, 'count'>
+
+export interface Cell extends CellChange {
+  place: Place
+}
+
+export interface Column {
+  /**
+   * - `set`: it gets a value, so a second write changes nothing.
+   * - `amount`: it moves by what the request says, or by a fixed step other than 1. So does the length of a list.
+   * - `count`: it goes up by 1, as a revision does, and a billed counter too.
+   * - `countdown`: it goes down by 1, as a stock or a quota does.
+   * - `varies`: a number that moves by another step each time.
+   */
+  meaning: 'set' | 'amount' | 'count' | 'countdown' | 'varies'
+  /** the steps of its rows, if they have the same size each time */
+  steps: number[] | null
+  /** the value that it gets each time */
+  value?: CellValue
+  /** how many rows the request changes */
+  rows: number
+  /** Two writes in a row would look like one, because neither they nor the size of their step are known. */
+  hidesRepeats: boolean
+}
+
+/** Identifies an effect. A column is the same one whether or not it is known to be incremented. */
+export const effectKey = ({ kind, at, name, column }: Place): string =>
+  `${kind === 'increments' ? 'updated' : kind} ${at} ${name}${column === undefined ? '' : `.${column}`}`
+
+/** Returns the changed values of one sending, or of a sending and its repeat together. */
+export function cellsOf(tries: readonly (Observation & Pick<Try, 'views'>)[]): Cell[] {
+  const stored = tries.flatMap(({ changes }) =>
+    changes.flatMap(({ store: at, table: name, cells = [] }) =>
+      cells.map((cell): Cell => ({ ...cell, place: { kind: 'updated', at, name, column: cell.column } })),
+    ),
+  )
+  const shown = (tries.at(-1)!.views ?? []).flatMap(({ request: at, cells }) =>
+    cells.map((cell): Cell => ({ ...cell, place: { kind: 'shown', at, name: cell.column } })),
+  )
+  const byRow = Map.groupBy(stored, ({ place, row }) => `${row} ${effectKey(place)}`)
+  return [...Array.from(byRow.values(), (same) => same.reduce(followedBy)), ...shown]
+}
+
+const followedBy = (first: Cell, second: Cell): Cell => ({
+  ...second,
+  from: first.from,
+  writes: first.writes + second.writes,
+  steps: (first.steps ?? 0) + (second.steps ?? 0),
+})
+
+export const cellsByPlace = (tries: Parameters<typeof cellsOf>[0]): Map<string, Cell[]> =>
+  Map.groupBy(
+    cellsOf(tries).filter(({ sort }) => sort !== 'time'),
+    ({ place }) => effectKey(place),
+  )
+
+/** Returns how far a number or a date has moved; null = it is neither. */
+export const stepOf = ({ from, to }: CellChange): number | null =>
+  typeof to === 'number' && typeof from !== 'string' ? precise(to - (from ?? 0)) : null
+
+export const precise = (number: number): number => Number(number.toFixed(6))
+
+/**
+ * Returns the columns that each of the tries has changed, by `effectKey`.
+ *
+ * @param varied sendings in which one value of the request was another one
+ */
+export function learnColumns(tries: readonly Try[], varied: readonly Try[]): Map<string, Column> {
+  const [usual, others] = [tries, varied].map((some) => some.map((one) => cellsByPlace([one])))
+  const keys = [...usual![0]!.keys()].filter((key) => usual!.every((cells) => cells.has(key)))
+  const cellsAt = (key: string, sendings: readonly Map<string, Cell[]>[]): Cell[] =>
+    sendings.flatMap((cells) => cells.get(key) ?? [])
+  return new Map(keys.map((key) => [key, columnOf(cellsAt(key, usual!), cellsAt(key, others!), tries.length)]))
+}
+
+function columnOf(cells: readonly Cell[], varied: readonly Cell[], sendings: number): Column {
+  const steps = [...new Set(cells.map(stepOf))]
+  const known = { rows: Math.ceil(cells.length / sendings), steps: null, hidesRepeats: false }
+  if (!steps.every((step) => step !== null)) {
+    const { to } = cells[0]!
+    return { ...known, meaning: 'set', ...(cells.every((cell) => cell.to === to) && { value: to }) }
+  }
+  const size = Math.abs(steps[0]!)
+  if (size > 0 && steps.every((step) => Math.abs(step) === size)) {
+    const follows = varied.some((cell) => Math.abs(stepOf(cell) ?? size) !== size)
+    const { column, sort } = cells[0]!
+    const isLength = column.endsWith('[]') || column === FOUND || mentionedField(column) !== undefined
+    const isUnit = size === 1 && sort === 'number' && steps.length === 1 && !follows && !isLength
+    return { ...known, steps, meaning: isUnit ? (steps[0] === 1 ? 'count' : 'countdown') : 'amount' }
+  }
+  const hidesRepeats = cells.some(({ isMerged }) => isMerged)
+  if (cells.every(({ isSentStep }) => isSentStep)) return { ...known, hidesRepeats, meaning: 'amount' }
+  return cells.every(({ isCopy }) => isCopy)
+    ? { ...known, meaning: 'set' }
+    : { ...known, hidesRepeats, meaning: 'varies' }
+}
+
+/** Returns how often one row has got the usual change of its column. A change that was undone counts as none. */
+export function timesChanged(cell: CellChange, column: Column | undefined): number {
+  if (cell.from === cell.to) return 0
+  const step = stepOf(cell)
+  if (step === null) return Number(column?.value === undefined || cell.to === column.value || cell.isCopy === true)
+  const writes = Math.max(1, Math.abs(cell.steps ?? 1))
+  if (!column?.steps) return writes
+  const usual = column.steps.find((one) => Math.sign(one) === Math.sign(step))
+  if (usual === undefined) return 0
+  if (!cell.isMerged) return writes
+  const multiple = precise(step / usual)
+  return Number.isInteger(multiple) && !cell.isCopy ? multiple : 1
+}

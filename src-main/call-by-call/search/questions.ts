@@ -1,0 +1,61 @@
+/** Decides which suspicions only the user can judge, and with which entry under `intended` the user answers. */
+import { calleeOf } from '@shared/call-by-call/settings'
+import type { Effect, EffectQuestion } from '@shared/call-by-call/effects'
+import type { SeenCall, Try } from '@shared/run/records/attempt'
+import type { Doubt } from '@shared/vocabulary/call-by-call'
+import { briefName, callsApplication } from './calls'
+import { effectKey } from './columns'
+import { unusualChanges } from './doubts'
+import { nameOf } from './effects'
+import { isDispensable } from './extent'
+import type { Footprint } from './footprint'
+import type { Suspicion } from './outcome'
+import { pathsOf } from './shapes'
+
+export interface Question {
+  doubt: Doubt
+  /** the name of the effect or the call in question */
+  about: string
+  entry: EffectQuestion['entry']
+}
+
+/** Returns null if it is a bug whatever the application means to do. */
+export function questionAbout(suspicion: Suspicion, sent: Try, footprint: Footprint): Question | null {
+  const { kind, certainty, subjects, differences, lacking } = suspicion
+  if (certainty === 'possible') {
+    const doubtOf = (effect: Effect): Doubt | undefined => footprint.doubts.get(effectKey(effect))
+    const concerned = [...subjects, ...differences]
+    const effect = concerned.find((one) => doubtOf(one) !== undefined || one.kind === 'calls') ?? concerned[0]!
+    // What has no doubt of its own is a call that may have acted once, or the counter of an upsert.
+    const doubt = doubtOf(effect) ?? (effect.kind === 'calls' ? 'calls' : 'counter')
+    const about = nameOf(effect)
+    return { doubt, about, entry: { ...(!isDispensable(doubt) && { finding: kind }), effect: about } }
+  }
+  const broken = sent.calls.findLast(({ hitBy }) => hitBy !== undefined)
+  if (broken && lacking.length > 0 && isFallback(broken, sent, footprint)) {
+    const about = briefName(broken.call)
+    return { doubt: 'fallback', about, entry: { finding: kind, call: about } }
+  }
+  const undoing =
+    kind === 'half-done' && unusualChanges(sent, footprint).find((call) => mayUndo(call, subjects, sent, footprint))
+  if (!undoing) return null
+  const about = briefName(undoing.call)
+  return { doubt: 'undone', about, entry: { finding: kind, undoneBy: about } }
+}
+
+/**
+ * Whether an answer that lacks content says something new, such as "degraded", or only leaves out the part of another
+ * service. If a store fails, an answer without its rows claims that there are none.
+ */
+function isFallback(broken: SeenCall, { answer }: Try, { content, example }: Footprint): boolean {
+  const [paths, usual] = [answer, example.answer].map(({ shape = '' }) => pathsOf(shape))
+  const hasNews = paths!.some((path) => !usual!.includes(path))
+  return hasNews || (callsApplication(broken) && paths!.some((path) => content.includes(path)))
+}
+
+/** Whether a call that only the fault has led to goes to a service that has acted, or changes a table that was left. */
+function mayUndo(call: SeenCall, left: readonly Effect[], { changes }: Try, { writes }: Footprint): boolean {
+  if (callsApplication(call)) return writes.some(({ link }) => link === call.link)
+  const isLeft = (table: string): boolean => left.some(({ at, name }) => at === calleeOf(call.link) && name === table)
+  return changes.some(({ table, cells }) => cells !== undefined && isLeft(table) && call.call.includes(table))
+}
