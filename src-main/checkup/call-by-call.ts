@@ -8,6 +8,7 @@ import type { Text } from '@shared/languages/text'
 import { applyEdits, setValue, valueAt } from '@shared/yaml/edit'
 import { findingPlan } from '@shared/plan/templates/finding-plan'
 import { reasonOf } from '@shared/result/outcome'
+import { answerCommand } from '@shared/result/sections/questions'
 import type { BlindSpot } from '@shared/run/blind-spots'
 import { isUsable } from '@shared/run/evidence'
 import type { BrokenCall, EffectFinding, Effects } from '@shared/call-by-call/effects'
@@ -92,6 +93,7 @@ export function resultOfSearch(
   const planOf = (text: string): string => forPeople(text, search.basis.plan.seed)
   const replays = all.filter((one) => !isDismissed(one))
   const notExamined = [
+    ...(report ? questionsIn(report) : []),
     ...(report?.effects && report.effects.faults_hit > 0 ? gapsIn(report.effects) : []),
     ...all.filter(isDismissed).map(noteOf),
   ]
@@ -116,13 +118,22 @@ function withoutFinding({ runs: [run], skipped }: ExperimentRuns): [RowState, Te
   if (run === undefined) return skipped ? [skipped.state, skipped.why] : ['waiting', '']
   const { report } = run
   if (!isUsable(report) || !report.effects) return ['unknown', reasonOf(report)]
-  const { faults_hit: hit, inconclusive, requests } = report.effects
+  const { faults_hit: hit, inconclusive, requests, questions } = report.effects
   if (hit === 0) return ['not-exercised', inconclusive ?? reasonOf(report)]
   if (isAborted(report.effects) || isUnclear(report.effects)) return ['unknown', reasonOf(report)]
   const judged = requests.filter(({ footprint }) => footprint !== null).map(({ name }) => name)
-  if (inconclusive === null) return ['survived', say.nothingFound(hit, judged)]
-  return ['unverified', message.grammar.sentences([say.inconclusive(inconclusive), say.nothingFound(hit, judged)])]
+  const seen = (questions?.length ? message.openQuestions.searched : say.nothingFound)(hit, judged)
+  if (inconclusive === null) return ['survived', seen]
+  return ['unverified', message.grammar.sentences([say.inconclusive(inconclusive), seen])]
 }
+
+/** A question is no weakness. The blind spots of the search count the questions, and these notes name each. */
+const questionsIn = ({ run, effects }: Report): NotExamined[] =>
+  (effects?.questions ?? []).map((one) => ({
+    kind: 'requests',
+    names: [one.request],
+    sentence: message.openQuestions.inCheckup(one.request, one.question, answerCommand(run, one)),
+  }))
 
 const doubtsAbout = ({ inconclusive, requests }: Effects): BlindSpot[] =>
   inconclusive === null

@@ -180,8 +180,9 @@ function statusOf(frame: LiveFrame): string {
   const { nowMs, totalMs, phase, step, isLed, leader, load } = frame
   const elapsed = `${(nowMs / 1000).toFixed(0)} s`.padStart(8)
   if (frame.capabilities.includes('call-by-call')) {
-    const { attempts = 0, faultsHit = 0, findings = [] } = frame.callByCall ?? {}
-    return [elapsed, texts.callReport.progress(attempts, faultsHit, findings.length), translated(step)].join('  ')
+    const { attempts = 0, faultsHit = 0, findings = [], questions = 0 } = frame.callByCall ?? {}
+    const counts = texts.callReport.progress(attempts, faultsHit, findings.length, questions)
+    return [elapsed, counts, translated(step)].join('  ')
   }
   if (frame.capabilities.includes('timeouts') || (phase === 'warmup' && step !== ''))
     return `${elapsed}  ${translated(step)}`

@@ -34,6 +34,7 @@ import { scenarios } from '../studies/scenarios/scenario'
 import { shipped } from '../plans/shipped'
 import { spaceOf } from '../run/archive/space'
 import { compareStudies } from './stored-studies'
+import { describeAnswer, saveAnswer } from '../applications/loading/answers'
 import { SystemLibrary } from '../applications/loading/library'
 import { shippedSystems, systemEntryOf, trustVersion, withEngineChecked } from '../applications/loading/located'
 
@@ -175,6 +176,8 @@ function boot(): void {
     'comparisons:list': () => comparisons.list(),
     'comparison:result': ({ comparison }) => comparisons.result(comparison),
     'call-by-call:plan': (chosen) => ({ text: callByCallPlanText(chosen, homedir()) }),
+    'question:answer': async ({ run, ...answer }) =>
+      describeAnswer(saveAnswer(await archive.model(run), answer, archive.data)),
     'timeouts:plan': (chosen) => ({ text: timeoutsPlanText(chosen, homedir()) }),
     'checkup:preview': async (subject) => previewCheckup(await examineSystem(subject, homedir(), archive.data)),
     'checkup:drills': ({ checkup }) =>

@@ -10,6 +10,7 @@ import type { LongRecords } from '../store/records'
 import { judgeEffects } from '../call-by-call/search/judge'
 import { judgeTimeouts } from '../timeouts/analysis/judge'
 import { aboutModel, countCleanup, isoOf, originOf } from './about-run'
+import { openQuestions } from './blind-spots/open-questions'
 import { stoppedCalls } from './blind-spots/stopped-calls'
 import { withheldRequests } from './blind-spots/unsent'
 import { judgeEffectExpectations, judgeTimeoutExpectations } from './expectations/findings'
@@ -77,7 +78,11 @@ export function judgeOneAtATime(records: LongRecords, plan: Plan): ReportModel {
 
 function foundInAttempts({ attempts = [] }: LongRecords, plan: Plan, run: TimedRun): Found {
   const { blindSpots, ...effects } = judgeEffects(plan, attempts, unreadLinks(run))
-  return { figures: { effects }, expectations: judgeEffectExpectations(plan.expect, effects), blindSpots }
+  return {
+    figures: { effects },
+    expectations: judgeEffectExpectations(plan.expect, effects),
+    blindSpots: [...openQuestions(effects), ...blindSpots],
+  }
 }
 
 function foundInRounds({ rounds = [] }: LongRecords, plan: Plan): Found {

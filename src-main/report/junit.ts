@@ -218,19 +218,28 @@ function casesOf(report: Report): Case[] {
 }
 
 /**
- * Returns a case for each finding of a run that went call by call, and one for each other request. That one passes only
- * if all its faults were tried and judged.
+ * Returns a case for each finding and question of a run that went call by call, and one for each other request. That
+ * one passes only if all its faults were tried and judged.
  */
 function searchCases(report: Report): Case[] {
-  const { requests = [], findings = [] } = report.effects ?? {}
+  const { requests = [], findings = [], questions = [] } = report.effects ?? {}
   const { caseName, notJudged } = texts.callReport.junit
   const found = findings.map((one): Case => ({
     name: one.id,
     outcome: report.verdict === 'NOT_HELD' ? 'failure' : 'skipped',
     sentence: [plain(findingSentence(one)), ...[one.evidence, one.remedy].map(translated), whereOf(report)].join(' '),
   }))
+  const asked = questions.map((one): Case => ({
+    name: one.id,
+    outcome: 'skipped',
+    sentence: [
+      texts.openQuestions.asked(translated(one.question)),
+      ...[plain(findingSentence(one)), translated(one.evidence), whereOf(report)],
+    ].join(' '),
+  }))
   const others = requests.filter(
-    ({ name }) => !findings.some(({ request, also_in }) => request === name || also_in?.includes(name)),
+    ({ name }) =>
+      ![...findings, ...questions].some(({ request, also_in }) => request === name || also_in?.includes(name)),
   )
   const clean = others.map(({ name, faults, not_tried }): Case => {
     const judged =
@@ -242,7 +251,7 @@ function searchCases(report: Report): Case[] {
       sentence: `${notJudged} ${whereOf(report)}`,
     }
   })
-  return [...found, ...clean]
+  return [...found, ...asked, ...clean]
 }
 
 /** Returns a case for each flag, and one for each other link. That one passes only if all of it was measured. */

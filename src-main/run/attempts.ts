@@ -13,15 +13,15 @@ export function attemptsStep(context: ExperimentContext, { cluster, linkUse }: E
   const { plan, clock, halt, journal, recorder, source } = context
   let explorer: Explorer | null = null
   let all: readonly Attempt[] = []
-  let judged: Omit<AttemptProgress, 'attempts'> = { faultsHit: 0, findings: [] }
+  let judged: Omit<AttemptProgress, 'attempts'> = { faultsHit: 0, findings: [], questions: 0 }
   let nextJudgedMs = 0
   let areLinksChecked = false
 
   const show = (isLast: boolean): void => {
     const beganMs = performance.now()
     if (isLast || beganMs >= nextJudgedMs) {
-      const { faults_hit: faultsHit, findings } = judgeEffects(plan, all)
-      judged = { faultsHit, findings }
+      const { faults_hit: faultsHit, findings, questions = [] } = judgeEffects(plan, all)
+      judged = { faultsHit, findings, questions: questions.length }
       nextJudgedMs = beganMs + (performance.now() - beganMs) / JUDGING_SHARE
     }
     journal.progress({ attempts: all.length, ...judged })

@@ -21,9 +21,10 @@ export interface JournalListener {
 
 export interface AttemptProgress {
   attempts: number
-  /** These two are updated a few times a second, and after the last attempt. Each finding is confirmed. */
+  /** These three are updated a few times a second, and after the last attempt. Each finding is confirmed. */
   faultsHit: number
   findings: EffectFinding[]
+  questions: number
 }
 
 /** Whether an operator could read of the event, in a node's log or from the monitoring. */

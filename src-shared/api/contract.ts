@@ -22,6 +22,7 @@ import { drillChannels } from './drills'
 import { postmortemChannels } from './postmortems'
 import type { LiveFrame } from '../run/live'
 import { planChannels } from './plans'
+import { questionChannels } from './questions'
 import { settingsChannels } from './settings'
 import { systemChannels } from './systems'
 
@@ -231,6 +232,7 @@ export const contract = {
   ...checkupChannels,
   ...drillChannels,
   ...postmortemChannels,
+  ...questionChannels,
   ...systemChannels,
   ...settingsChannels,
   /**

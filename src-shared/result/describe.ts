@@ -28,6 +28,7 @@ import { faultDetails, faults } from './sections/faults'
 import { requests } from './sections/impact'
 import { calls, links } from './sections/links'
 import { limits, overhead, plan, reproduce, terms, validity } from './sections/method'
+import { questions } from './sections/questions'
 import { intervals, objectives, service } from './sections/service'
 import { checkDetails, checkVerdicts } from './sections/declared-checks'
 import { serviceFacts } from './sections/services'
@@ -61,6 +62,7 @@ const parts: readonly (readonly [id: string, question: string | null, sections: 
       evidence,
       checkVerdicts,
       findings,
+      questions,
       notSeen,
       timeoutFlags,
       timeoutGaps,

@@ -169,7 +169,9 @@ function decisionOf(report: Report): Message {
   }
 }
 
-function withoutFinding({ faults_hit, intended, requests }: Effects): Message {
+/** The blind spots, which come before this sentence, have counted the questions. */
+function withoutFinding({ faults_hit, intended, questions, requests }: Effects): Message {
+  if (questions?.length) return message.openQuestions.noFinding(faults_hit)
   const sawSomething = intended.length > 0 || requests.some(({ faults }) => faults.unconfirmed > 0)
   return message.callReport.verdict[sawSomething ? 'noneCounted' : 'none'](faults_hit)
 }

@@ -225,6 +225,7 @@ export const liveFrame = z.object({
       attempts: z.number(),
       faultsHit: z.number(),
       findings: z.array(z.object({ id: z.string(), headline: textSchema, condition: textSchema })),
+      questions: z.number(),
     })
     .optional(),
   /** absent unless the run is one of a repeat: the runs that have ended, and the time until all have */

@@ -23,6 +23,8 @@ export const intendedSchema = z.object({
 /** An entry applies if all its keys do. Without `effect`, it covers the whole finding. */
 export type Intended = z.infer<typeof intendedSchema>
 
+export const REASON_LENGTH_MAX = 500
+
 const PATTERNS = ['effect', 'call', 'undoneBy'] as const
 
 export function readIntended(request: PlanMap): Intended[] {
@@ -31,7 +33,9 @@ export function readIntended(request: PlanMap): Intended[] {
     const isNarrow = byRepeat === true || ['finding', ...PATTERNS].some((key) => map.has(key))
     if (!isNarrow && !map.source.isBroken(map.path)) map.source.error(map.path, tooWide, 'effect: POST /events')
     const finding = map.readOptional('finding', choice({ help: help.finding, options: FINDING_KINDS }))
-    const entry: Intended = { because: map.read('because', text({ help: help.because, maxLength: 500 })) ?? '' }
+    const entry: Intended = {
+      because: map.read('because', text({ help: help.because, maxLength: REASON_LENGTH_MAX })) ?? '',
+    }
     for (const key of PATTERNS) {
       const pattern = map.readOptional(key, text({ help: help[key], maxLength: 500 }))
       if (pattern !== null) entry[key] = pattern
@@ -41,4 +45,12 @@ export function readIntended(request: PlanMap): Intended[] {
     if (bug !== null) entry.bug = bug
     return finding === null ? entry : { finding, ...entry }
   })
+}
+
+/** Writes an entry as YAML in one line. */
+export function intendedText(entry: Intended): string {
+  const pairs = Object.entries(entry).flatMap(([key, value]) =>
+    value === undefined ? [] : `${key}: ${key === 'finding' ? String(value) : JSON.stringify(value)}`,
+  )
+  return `{ ${pairs.join(', ')} }`
 }

@@ -28,7 +28,8 @@ export function currentSurvey(description: Description, home: string): ProjectSu
 
 /** Changes with what a description sends, and with what decides where its services listen and whom they call. */
 export function writtenVersionOf(description: Description): string {
-  const requests = description.compose!.hasOwnRequests ? namedRequestsOf(description) : []
+  const own = description.compose!.hasOwnRequests ? namedRequestsOf(description) : []
+  const requests = own.map(({ intended: _intended, ...sent }) => sent)
   // An earlier answer may allow all hosts without a change of the description.
   const hosts = description.compose!.allow?.filter((host) => host !== ALL_HOSTS) ?? []
   const services = servicesAndSteps(description).map(({ name, composed, port, at, cwd, description: { env, run } }) =>

@@ -116,10 +116,18 @@ export function lastShown(data: DataFolder, file: string): Disclosure | null {
 /**
  * Lets the answer for a description count for another text of it, which runs the same commands.
  * @param heir the file with that text, in the same folder
+ * @param env the variables of a plan, if the answer was given for them too
  */
-export function passTrustOn(data: DataFolder, file: string, before: string, after: string, heir = file): void {
+export function passTrustOn(
+  data: DataFolder,
+  file: string,
+  before: string,
+  after: string,
+  heir = file,
+  env?: PlanEnv,
+): void {
   const { description } = parseSystem(before, dirname(file))
-  const reviewed = (text: string): Reviewed => reviewedOf({ file, text, isShipped: false }, description!)
+  const reviewed = (text: string): Reviewed => reviewedOf({ file, text, isShipped: false }, description!, env)
   if (!description || !mayRun(data, reviewed(before))) return
   trust(data, heir, reviewed(after).text, allowsAllHosts(data, reviewed(before)))
   const shown = heir === file ? null : lastShown(data, file)

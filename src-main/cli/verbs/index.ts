@@ -27,6 +27,7 @@ const groups = {
   },
   ci: {
     calls: async () => (await import('./calls')).calls,
+    answer: async () => (await import('./answer')).answer,
     timeouts: async () => (await import('./timeouts')).timeouts,
     gate: async () => (await import('./gate')).gate,
     baseline: async () => (await import('./baseline')).baseline,

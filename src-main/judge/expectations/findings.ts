@@ -6,14 +6,20 @@ import type { Timeouts } from '@shared/timeouts/timeouts'
 import type { FindingKind } from '@shared/vocabulary/call-by-call'
 import { exactly, meetsExpectation, NO_VALUE, type MetricObservation } from './observation'
 
-/** The kind of findings that each metric counts; null = all. */
+const findingsOf =
+  (kind: FindingKind) =>
+  ({ findings }: Effects): number =>
+    findings.filter((one) => one.kind === kind || one.also_kinds?.includes(kind)).length
+
+/** What each metric counts. */
 const COUNTED = {
-  'effects.findings': null,
-  'effects.lost': 'lost',
-  'effects.half_done': 'half-done',
-  'effects.done_twice': 'done-twice',
-  'effects.wrong_answers': 'wrong-answer',
-} as const satisfies Partial<Record<Metric, FindingKind | null>>
+  'effects.findings': ({ findings }) => findings.length,
+  'effects.lost': findingsOf('lost'),
+  'effects.half_done': findingsOf('half-done'),
+  'effects.done_twice': findingsOf('done-twice'),
+  'effects.wrong_answers': findingsOf('wrong-answer'),
+  'effects.questions': ({ questions = [] }) => questions.length,
+} satisfies Partial<Record<Metric, (effects: Effects) => number>>
 export type FindingMetric = keyof typeof COUNTED | 'timeouts.flags'
 
 const isAboutEffects = (metric: Metric): metric is keyof typeof COUNTED => metric in COUNTED
@@ -22,7 +28,7 @@ export const isAboutFindings = (metric: Metric): metric is FindingMetric =>
   isAboutEffects(metric) || metric === 'timeouts.flags'
 
 export const judgeEffectExpectations = (expectations: readonly Expectation[], effects: Effects): ExpectationResult[] =>
-  judgeEach(expectations, (metric) => (isAboutEffects(metric) ? countOfFindings(effects, COUNTED[metric]) : NO_VALUE))
+  judgeEach(expectations, (metric) => (isAboutEffects(metric) ? observed(COUNTED[metric](effects), effects) : NO_VALUE))
 
 /** Such a plan can have no other metric than `timeouts.flags`. */
 export const judgeTimeoutExpectations = (
@@ -42,8 +48,7 @@ const judgeEach = (
   })
 
 /** A run that is not conclusive may have missed findings, so it gives only a lower bound. */
-function countOfFindings(effects: Effects, kind: FindingKind | null): MetricObservation {
-  const count = effects.findings.filter((one) => !kind || one.kind === kind || one.also_kinds?.includes(kind)).length
-  if (effects.inconclusive === null) return exactly(count)
+function observed(count: number, { inconclusive }: Effects): MetricObservation {
+  if (inconclusive === null) return exactly(count)
   return count === 0 ? NO_VALUE : { value: null, atLeast: count, coverage: { at_least: count } }
 }

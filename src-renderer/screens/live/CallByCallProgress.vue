@@ -33,6 +33,7 @@ const progress = computed(() => props.frame.callByCall)
       <KeyFigure :name="say.attempts" :value="count(progress.attempts)" note="" />
       <KeyFigure :name="texts.callReport.figures.hit" :value="count(progress.faultsHit)" note="" />
       <KeyFigure :name="say.findings" :value="count(progress.findings.length)" note="" />
+      <KeyFigure :name="texts.openQuestions.screen.live" :value="count(progress.questions)" note="" />
       <KeyFigure :name="say.time" :value="clock(Math.max(0, frame.nowMs))" note="" />
     </dl>
   </PanelBox>
@@ -56,7 +57,7 @@ const progress = computed(() => props.frame.callByCall)
 
 .figures {
   display: grid;
-  grid-template-columns: repeat(4, minmax(0, 200px));
+  grid-template-columns: repeat(5, minmax(0, 200px));
   gap: var(--gap-4);
   margin-top: var(--gap-2);
 }

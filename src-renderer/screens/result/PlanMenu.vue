@@ -29,6 +29,10 @@ const items = computed(() => [
     text: texts.callReport.screen.openPlan(i + 1, translated(finding.headline)),
     run: () => openPlan(findingPlan(props.model.planText, finding), finding.id),
   })),
+  ...(props.model.report.effects?.questions ?? []).map((question, i) => ({
+    text: texts.openQuestions.screen.openPlan(i + 1, translated(question.headline)),
+    run: () => openPlan(findingPlan(props.model.planText, question), question.id),
+  })),
   { text: t.result.runAgain, run: () => (isRepeating.value = true) },
   { text: t.result.saveAsPlan, run: () => openPlan(props.model.planText) },
   ...(timeView.isZoomed

@@ -5,6 +5,7 @@ import { filmWords, words } from '@shared/languages'
 import { describeRun } from '@shared/result/describe'
 import { reportFormatNames } from '@shared/result/formats'
 import { runsOfStudy } from '@shared/result/runs'
+import { canBeAnswered, questionSectionId } from '@shared/result/sections/questions'
 import { ADVICE_SECTION } from '@shared/result/timeouts/advice'
 import { isDrill } from '@shared/run/drills/outages'
 import { had } from '@shared/run/report'
@@ -24,6 +25,7 @@ import { result } from '../../stores/result'
 import { runs } from '../../stores/runs'
 import DebriefButtons from '../drills/DebriefButtons.vue'
 import { timeView } from '../../stores/timeView'
+import AnswerForm from './AnswerForm.vue'
 import FilmPlayer from './FilmPlayer.vue'
 import PlanMenu from './PlanMenu.vue'
 import ValueComparison from './ValueComparison.vue'
@@ -39,7 +41,12 @@ watch(
   { immediate: true },
 )
 const next = computed(() => (result.model?.drill ? course.after(result.model.drill.drill) : null))
-const document = computed(() => (result.model === null ? null : describeRun(result.model)))
+const document = computed(() => (result.model === null ? null : describeRun({ ...result.model, hasAnswerForms: true })))
+/** the id of each question that can be answered, by its section */
+const questions = computed(() => {
+  const all = result.model && canBeAnswered(result.model) ? result.model.report.effects?.questions : []
+  return new Map(all?.map((one) => [questionSectionId(one), one.id]))
+})
 const hasStory = computed(() => (result.model?.report.faults.length ?? 0) > 0)
 
 /** Choosing a moment or a span opens the player. It belongs to one result. */
@@ -110,6 +117,12 @@ async function showStory(): Promise<void> {
           :key="result.model!.report.run"
           :run="result.model!.report.run"
           :timeouts="result.model!.report.timeouts!"
+        />
+        <AnswerForm
+          v-else-if="questions.has(id)"
+          :key="`${result.model!.report.run} ${id}`"
+          :run="result.model!.report.run"
+          :question="questions.get(id)!"
         />
       </template>
     </DocumentView>

@@ -38,6 +38,8 @@ export const blindSpots = {
   },
   next: {
     'failed-checks': 'Add `{ metric: check, check: NAME, is: ok }` to the expectations of the plan.',
+    'open-questions':
+      'Answer each question: is the difference intended, or a bug? The description keeps your answer, so you are asked only once.',
     'stopped-calls':
       'If the load may reach such a host, list it in `allow` under `compose` in the description. Otherwise give the service a test double; `faultline handbook compose` shows both.',
     'unjudged-content': declareContent,

@@ -51,6 +51,7 @@ export const callReport = {
     answerLost: 'the answer is lost',
     killed: (service: string) => `${service} is killed before it gets the answer`,
     unanswered: '(no answer)',
+    housekeeping: (calls: number) => `… ${plural(calls, 'housekeeping call')}`,
     folded: (calls: number, changing: number) =>
       `… ${calls} other calls${changing === 0 ? '' : `, ${changing} of them with a change`}`,
   },
@@ -109,13 +110,19 @@ export const callReport = {
     none: 'Add the requests that the description lacks, and keep this run in CI.',
   },
 
+  moved: {
+    taken: (named: string, found: string) => `${named} does not exist, so the plan uses ${found}.`,
+    otherClone: (named: string, own: string) =>
+      `The plan tests ${named}, although it lies near ${own}. To test that one, give cluster.system a relative path.`,
+  },
+
   junit: {
     caseName: (request: string) => `${request}, call by call`,
     notJudged: 'Not all faults on this request were tried and judged.',
   },
 
-  progress: (attempts: number, faults: number, findings: number) =>
-    `${plural(attempts, 'attempt')}, ${plural(faults, 'fault')} hit, ${plural(findings, 'finding')}`,
+  progress: (attempts: number, faults: number, findings: number, questions: number) =>
+    `${plural(attempts, 'attempt')}, ${plural(faults, 'fault')} hit, ${plural(findings, 'finding')}${questions === 0 ? '' : `, ${plural(questions, 'question')}`}`,
 
   verb: {
     summary: 'break each call of each request, and find what is lost or done twice',

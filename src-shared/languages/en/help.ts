@@ -3,6 +3,7 @@
  * added to it.
  */
 import { callReport } from './call-report'
+import { openQuestions } from './open-questions'
 import { timeouts } from './timeouts'
 import { checkups } from './checkups'
 import { recording } from './recording'
@@ -116,6 +117,7 @@ export const help = {
     },
     checkup: { summary: checkups.verb.summary },
     calls: { summary: callReport.verb.summary },
+    answer: { summary: openQuestions.verb.summary },
     timeouts: { summary: timeouts.verb.summary },
     record: { summary: recording.verb.summary },
     system: {

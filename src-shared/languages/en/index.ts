@@ -57,6 +57,7 @@ import { metricHelp } from './metric-help'
 import { needs } from './needs'
 import { node } from './node'
 import { numbers } from './numbers'
+import { openQuestions } from './open-questions'
 import { opening } from './opening'
 import { output } from './output'
 import { ownDrills } from './own-drills'
@@ -166,6 +167,7 @@ export const texts = {
   needs,
   node,
   numbers,
+  openQuestions,
   opening,
   output,
   ownDrills,

@@ -130,6 +130,7 @@ export const opening = {
       'effects.half_done': 'number of half-done requests',
       'effects.done_twice': 'number of effects done twice',
       'effects.wrong_answers': 'number of wrong answers',
+      'effects.questions': 'number of open questions',
       'timeouts.flags': 'number of flags',
       check: 'check',
       slo: 'objective',

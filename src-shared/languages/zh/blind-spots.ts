@@ -35,6 +35,7 @@ export const blindSpots: typeof en.blindSpots = {
   },
   next: {
     'failed-checks': '请在计划的期望中加上 `{ metric: check, check: NAME, is: ok }`。',
+    'open-questions': '请逐一回答这些疑问：偏差是有意为之，还是缺陷？回答会保存在描述文件中，因此只需回答一次。',
     'stopped-calls':
       '如果允许负载访问这样的主机，请把它列在系统描述中 `compose` 的 `allow` 里；否则请为服务提供测试替身。两种做法见 `faultline handbook compose`。',
     'unjudged-content': declareContent,

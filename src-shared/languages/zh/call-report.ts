@@ -47,6 +47,7 @@ export const callReport: typeof en.callReport = {
     answerLost: '响应丢失',
     killed: (service) => `${service} 在收到响应前被杀死`,
     unanswered: '（无响应）',
+    housekeeping: (calls) => `… ${calls} 次连接维护调用`,
     folded: (calls, changing) => `… 另有 ${calls} 次调用${changing === 0 ? '' : `，其中 ${changing} 次是写操作`}`,
   },
 
@@ -103,12 +104,19 @@ export const callReport: typeof en.callReport = {
     none: '把还缺少的请求加入描述文件，并在 CI 中保留这次运行。',
   },
 
+  moved: {
+    taken: (named, found) => `${named} 不存在，因此计划改用 ${found}。`,
+    otherClone: (named, own) =>
+      `此计划测试的是 ${named}，而不是它附近的 ${own}。若要测试后者，请把 cluster.system 改为相对路径。`,
+  },
+
   junit: {
     caseName: (request) => `${request}：逐个调用`,
     notJudged: '此请求的故障没有全部得到尝试和判定。',
   },
 
-  progress: (attempts, faults, findings) => `${attempts} 次尝试，命中 ${faults} 个故障，发现 ${findings} 个问题`,
+  progress: (attempts, faults, findings, questions) =>
+    `${attempts} 次尝试，命中 ${faults} 个故障，发现 ${findings} 个问题${questions === 0 ? '' : `、${questions} 个疑问`}`,
 
   verb: {
     summary: '逐个破坏每个请求的每次调用，找出丢失或重复执行的操作',

@@ -1,6 +1,7 @@
 /** The help of the command line. */
 import type * as en from '../en/help'
 import { callReport } from './call-report'
+import { openQuestions } from './open-questions'
 import { timeouts } from './timeouts'
 import { checkups } from './checkups'
 import { recording } from './recording'
@@ -111,6 +112,7 @@ export const help: typeof en.help = {
     },
     checkup: { summary: checkups.verb.summary },
     calls: { summary: callReport.verb.summary },
+    answer: { summary: openQuestions.verb.summary },
     timeouts: { summary: timeouts.verb.summary },
     record: { summary: recording.verb.summary },
     system: {

@@ -58,6 +58,7 @@ import { metricHelp } from './metric-help'
 import { needs } from './needs'
 import { node } from './node'
 import { numbers } from './numbers'
+import { openQuestions } from './open-questions'
 import { opening } from './opening'
 import { output } from './output'
 import { ownDrills } from './own-drills'
@@ -167,6 +168,7 @@ export const texts: typeof en.texts = {
   needs,
   node,
   numbers,
+  openQuestions,
   opening,
   output,
   ownDrills,

@@ -116,6 +116,7 @@ export const opening: typeof en.opening = {
       'effects.half_done': '只做了一半的请求数',
       'effects.done_twice': '重复执行的效果数',
       'effects.wrong_answers': '错误响应数',
+      'effects.questions': '待回答的疑问数',
       check: '检查',
       slo: 'SLO',
     },

@@ -180,6 +180,7 @@ const all = {
   'effects.half_done': ofFindings(message.footprints.metrics.halfDone),
   'effects.done_twice': ofFindings(message.footprints.metrics.doneTwice),
   'effects.wrong_answers': ofFindings(message.footprints.metrics.wrongAnswers),
+  'effects.questions': ofFindings(message.openQuestions.metric),
   'timeouts.flags': { unit: 'count', help: message.timeouts.help.metric, needs: ['timeouts'], narrowedBy: [] },
   check: {
     unit: 'word',

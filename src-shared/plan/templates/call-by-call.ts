@@ -26,4 +26,5 @@ export const oneAtATimePlan = (
     '',
   ].join('\n')
 
-const inLine = (value: unknown): string => stringify(value, { collectionStyle: 'flow', lineWidth: 0 }).trimEnd()
+/** Writes a value as YAML in one line. */
+export const inLine = (value: unknown): string => stringify(value, { collectionStyle: 'flow', lineWidth: 0 }).trimEnd()

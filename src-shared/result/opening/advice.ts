@@ -25,6 +25,7 @@ export function adviceFor(model: FactSource, facts = deriveFacts(model)): Messag
   if (report.cleanup.done < report.cleanup.of) return actions.clean
   if (!report.valid) return actions.invalid
   if (report.effects?.findings.length) return message.callReport.next.found
+  if (report.effects?.questions?.length) return message.blindSpots.next['open-questions']
   if (report.effects && report.end === 'COMPLETED')
     return report.verdict === 'HELD'
       ? (blindSpotAdvice(report) ?? message.callReport.next.none)

@@ -35,6 +35,8 @@ const ROWS_OF_FOOTPRINT = 200
 export interface ShownModel extends ReportModel {
   /** where the plan of each finding was saved, by its id, as a word of a command; absent = beside the report */
   planPaths?: Readonly<Record<string, string>>
+  /** the window has a form for each question, in place of the commands that answer it */
+  hasAnswerForms?: true
 }
 
 /** Returns a finding in one sentence, with its headline in bold. */
@@ -68,34 +70,54 @@ export const findings = (model: ShownModel): Section[] =>
     return section(`finding-${finding.id}`, title, blocksOf(finding, model), { isBelow: true, isTitled: true })
   })
 
-function blocksOf(finding: EffectFinding, { report, planText, planPaths }: ShownModel): Block[] {
-  const { id, request, sending, repeat, also } = finding
+function blocksOf(finding: EffectFinding, model: ShownModel): Block[] {
   const words = say.finding
-  const { to } = report.effects!.requests.find(({ name }) => name === request)!
-  const hasPlan = !namesItsFaults(planText)
   return present<Block>([
     paragraph(translated(finding.evidence)),
-    { kind: 'sequence', sequence: sequenceOf(words.calls, { request, to, first: sending, repeat }, ROWS_OF_FINDING) },
+    diagramOf(finding, model),
     paragraph([strong(words.remedy), ` ${translated(finding.remedy)}`]),
-    hasPlan && paragraph([strong(words.repeat), ' ', code(`faultline run ${planPaths?.[id] ?? planFileOf(finding)}`)]),
-    finding.differences.length > 0 && details(`data-${id}`, [words.data, words.dataSummary], [differences(finding)]),
-    also.length > 0 &&
-      details(`also-${id}`, [words.also, words.alsoSummary(also.length)], [list(also.map(faultsText))]),
-    hasPlan &&
-      details(
-        `plan-${id}`,
-        [words.plan, planFileOf(finding)],
-        [note(words.planNote), code(findingPlan(planText, finding).trimEnd())],
-      ),
+    repeatCommand(finding, model),
+    finding.differences.length > 0 &&
+      details(`data-${finding.id}`, [words.data, words.dataSummary], [differences(finding)]),
+    otherFaults(finding),
+    planOf(finding, model, words.planNote),
   ])
 }
 
-const details = (id: string, summary: RichText[], blocks: Block[]): Block => ({ kind: 'details', id, summary, blocks })
+export function diagramOf({ request, sending, repeat }: EffectFinding, { report }: ReportModel): Block {
+  const { to } = report.effects!.requests.find(({ name }) => name === request)!
+  const sequence = sequenceOf(say.finding.calls, { request, to, first: sending, repeat }, ROWS_OF_FINDING)
+  return { kind: 'sequence', sequence }
+}
+
+/** It is a block of code, because a terminal would wrap a paragraph at the spaces of a path. */
+export function repeatCommand(finding: EffectFinding, { planText, planPaths }: ShownModel): Block | null {
+  const text = `faultline run ${planPaths?.[finding.id] ?? planFileOf(finding)}`
+  return namesItsFaults(planText) ? null : { kind: 'code', title: say.finding.repeat, text }
+}
+
+export function otherFaults({ id, also }: EffectFinding): Block | null {
+  const summary = [say.finding.also, say.finding.alsoSummary(also.length)]
+  return also.length === 0 ? null : details(`also-${id}`, summary, [list(also.map(faultsText))])
+}
+
+export function planOf(finding: EffectFinding, { planText }: ReportModel, remark: string): Block | null {
+  if (namesItsFaults(planText)) return null
+  const blocks = [note(remark), code(findingPlan(planText, finding).trimEnd())]
+  return details(`plan-${finding.id}`, [say.finding.plan, planFileOf(finding)], blocks)
+}
+
+export const details = (id: string, summary: RichText[], blocks: Block[]): Block => ({
+  kind: 'details',
+  id,
+  summary,
+  blocks,
+})
 
 const effectName = ({ kind, at, name, column }: Effect): string =>
   say.effects[kind](column === undefined ? name : `${name}.${column}`, at)
 
-function differences({ id, differences: all }: EffectFinding): Block {
+export function differences({ id, differences: all }: EffectFinding): Block {
   const rows = all.map((one): Cell[] => [effectName(one), one.expected, one.count])
   const columns = columnsOf(say.finding.columns, { effect: null, expected: 'count', found: 'count' })
   return table(`changes-${id}`, columns, rows)

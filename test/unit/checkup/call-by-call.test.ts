@@ -7,10 +7,15 @@ import type { Effects } from '@shared/call-by-call/effects'
 import { compareCheckups } from '@shared/checkup/document/changes'
 import { withAccepted } from '@shared/checkup/accepted'
 import type { Checkup } from '@shared/checkup/checkup'
+import { verdictOf } from '@shared/checkup/document/weaknesses'
+import { blindSpotsField } from '@shared/run/blind-spots'
+import { openQuestions } from '../../../src-main/judge/blind-spots/open-questions'
+import { QUESTION, withQuestion } from '../../questions'
 import { judgeRecord } from '../../records/judged'
 import { checkedUp } from './drawn'
 
-const found = judgeRecord('call-by-call/ticket-shop').report.effects!
+const { model } = judgeRecord('call-by-call/ticket-shop')
+const found = model.report.effects!
 const nothing = { ...found, findings: [] }
 
 /** @param comesAgain whether the plan of a finding shows it */
@@ -26,7 +31,8 @@ const searched = (search: Effects, comesAgain = true, isStrict = false) =>
           ({ call, fault }, at) =>
             `${callByCall.faults![at]?.call} ${callByCall.faults![at]?.fault}` === `${call} ${fault}`,
         )
-      return { more: { effects: callByCall.faults ? { ...search, findings: search.findings.filter(isOwn) } : search } }
+      if (callByCall.faults) return { more: { effects: { ...search, findings: search.findings.filter(isOwn) } } }
+      return { more: { effects: search, ...blindSpotsField(openQuestions(search)) } }
     },
     { only: ['call-by-call'], isStrict },
   )
@@ -70,6 +76,17 @@ it('a search without a finding counts its faults, and one that ran out of time s
     result.not_examined!.some(({ sentence }) => translated(sentence).includes('Not every call')),
   )
   expect(gaps).toEqual([false, true])
+})
+
+it('a question is no weakness, but the headline counts it, and the result says how to answer it', async () => {
+  const { result, row } = await searched(withQuestion(model, './system.yaml').report.effects!, true, true)
+  expect([result.weaknesses, result.answer]).toEqual([[], 'passed'])
+  expect(verdictOf(result)).toMatchObject({ tone: 'weak', sentence: expect.stringContaining('1 question about order') })
+  const notes = result.not_examined!.map(({ sentence }) => sentence).join()
+  expect(notes).toContain(
+    `raised twice? To answer it, run \`faultline answer ${row('call-by-call').runs[0]} ${QUESTION}\``,
+  )
+  expect(translated(row('call-by-call').sentence)).not.toContain('Nothing was seen')
 })
 
 it('a search that has hit no call is not exercised', async () => {
