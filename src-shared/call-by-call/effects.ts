@@ -52,6 +52,8 @@ export interface ShownCall extends NamedCall {
   changing?: true
   /** it works only on the connection or the server, as `PING` and `CLIENT SETINFO` do */
   housekeeping?: true
+  /** it begins or ends a transaction */
+  transaction?: true
   /** the HTTP status or the error code of a statement */
   status?: number | string
   fault?: BrokenCall['fault']

@@ -103,6 +103,7 @@ export function shownSending(sent: Try, faults: readonly FaultOnCall[], footprin
         answered: ending === 'answered',
         ...(facts.isChanging && { changing: true }),
         ...(facts.kind === 'housekeeping' && { housekeeping: true }),
+        ...(facts.kind === 'transaction' && { transaction: true }),
         ...(error !== undefined && { status: error }),
         ...(hitBy !== undefined && faults[hitBy] && { fault: faults[hitBy].fault }),
       })),

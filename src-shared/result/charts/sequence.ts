@@ -2,11 +2,10 @@
 import { texts } from '../../languages'
 import { calleeOf, callerOf } from '../../call-by-call/settings'
 import type { ShownCall, ShownSending } from '../../call-by-call/effects'
-import { transactionStepOf } from '../../run/records/transactions'
 
 const say = texts.callReport.sequence
 
-/** A folded row stands for at least this many calls. */
+/** A folded row stands for at least this many calls, unless they are housekeeping. */
 const FOLDED_MIN = 3
 
 export interface Sequence {
@@ -49,14 +48,17 @@ export interface Sent {
 
 interface Step extends Omit<SequenceRow, 'arrow'> {
   arrow: (Omit<Arrow, 'from' | 'to'> & { from: string; to: string }) | null
-  /** only for a call that went well and is not like a broken one; these may be folded */
-  routine?: 'read' | 'change' | 'transaction'
+  /** only for a call that is not like a broken one, and went well or is housekeeping; these may be folded */
+  routine?: 'housekeeping' | 'read' | 'change' | 'transaction'
 }
 
 /** No service can have this name. */
 const USER = ''
 
-/** @param rowsMax a sending with more rows has its reads folded, and then also its changes */
+/**
+ * Housekeeping calls are always folded.
+ * @param rowsMax a sending with more rows has its reads folded too, and then also its changes
+ */
 export function sequenceOf(title: string, sent: Sent, rowsMax: number): Sequence {
   const { first, repeat } = sent
   const broken = new Set(first.calls.filter(({ fault }) => fault).map(nameOf))
@@ -120,26 +122,27 @@ function stepsOfCall(call: ShownCall, isLikeBroken: boolean): Step[] {
   if (answered && typeof status === 'number' && status >= 400) return withAnswer(say.error(status), 'arrived')
   const remark = answered ? (status === undefined ? '' : `→ ${status}`) : say.unanswered
   const isFailure = !answered || typeof status === 'string'
-  if (isFailure || isLikeBroken) return [{ atMs, name, remark, arrow }]
-  return [
-    {
-      atMs,
-      name,
-      remark,
-      arrow,
-      routine: call.changing ? 'change' : transactionStepOf(name) ? 'transaction' : 'read',
-    },
-  ]
+  // Clients expect some housekeeping to fail, as `CLIENT SETINFO` does on an older Redis.
+  if (isLikeBroken || (isFailure && !call.housekeeping)) return [{ atMs, name, remark, arrow }]
+  return [{ atMs, name, remark, arrow, routine: routineOf(call) }]
 }
+
+function routineOf({ housekeeping, changing, transaction }: ShownCall): NonNullable<Step['routine']> {
+  if (housekeeping) return 'housekeeping'
+  return changing ? 'change' : transaction ? 'transaction' : 'read'
+}
+
+const isHousekeeping = ({ routine }: Step): boolean => routine === 'housekeeping'
 
 /** Changes explain a finding, so they are folded last. */
 function within(rowsMax: number, steps: Step[]): Step[] {
-  if (steps.length <= rowsMax) return steps
-  const withoutReads = folded(steps, ({ routine }) => routine === 'read')
+  const whole = folded(steps, isHousekeeping)
+  if (whole.length <= rowsMax) return whole
+  const withoutReads = folded(steps, (step) => isHousekeeping(step) || step.routine === 'read')
   return withoutReads.length <= 2 * rowsMax ? withoutReads : folded(steps, ({ routine }) => routine !== undefined)
 }
 
-/** Replaces each long run of calls by a row that counts them. */
+/** Replaces each long run of calls, and each run of housekeeping, by a row that counts them. */
 function folded(steps: readonly Step[], mayFold: (step: Step) => boolean): Step[] {
   const runs: Step[][] = []
   for (const step of steps) {
@@ -148,10 +151,13 @@ function folded(steps: readonly Step[], mayFold: (step: Step) => boolean): Step[
     else runs.push([step])
   }
   return runs.flatMap((run): Step[] => {
-    if (run.length < FOLDED_MIN) return run
+    const isOnlyHousekeeping = run.every(isHousekeeping)
+    if (!isOnlyHousekeeping && run.length < FOLDED_MIN)
+      return run.some(isHousekeeping) ? folded(run, isHousekeeping) : run
     const { arrow } = run[0]!
     const isOneLink = run.every((step) => step.arrow!.from === arrow!.from && step.arrow!.to === arrow!.to)
-    const remark = say.folded(run.length, run.filter(({ routine }) => routine === 'change').length)
+    const changes = run.filter(({ routine }) => routine === 'change').length
+    const remark = isOnlyHousekeeping ? say.housekeeping(run.length) : say.folded(run.length, changes)
     return [{ atMs: null, name: '', remark, arrow: isOneLink ? arrow : null, look: 'folded' }]
   })
 }

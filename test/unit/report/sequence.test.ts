@@ -65,7 +65,7 @@ it('sends the request to its service, even if another one makes the first call t
 it('folds long runs of reads, but no change, broken call, repetition of it, or error', () => {
   const reads = (from: number): ShownCall[] => [0, 1, 2, 3, 4, 5].map((i) => call(from + i, 'web->db', `S${from + i}`))
   const others = [
-    call(5, 'web->db', 'BEGIN'),
+    call(5, 'web->db', 'BEGIN', { transaction: true }),
     call(13.5, 'web->db', 'INSERT', { changing: true }),
     call(20, 'web->db', 'SELECT', { arrived: false, answered: false, fault: 'lost-call' }),
     call(32.5, 'web->db', 'SELECT'),
@@ -86,6 +86,26 @@ it('folds long runs of reads, but no change, broken call, repetition of it, or e
     ...['… 6 other calls', 'COMMIT → 40001', '… 3 other calls', 'success (201)'],
   ])
   expect(textsOf(reads(10))).toHaveLength(8)
+})
+
+it('folds housekeeping, also if it fails, unless a fault has hit it', () => {
+  const housekeeping = (at: number, name: string, more: Partial<ShownCall> = {}): ShownCall =>
+    call(at, 'web->cache', name, { housekeeping: true, ...more })
+  const calls = [
+    housekeeping(1, 'CLIENT SETINFO', { status: 'ERR' }),
+    housekeeping(2, 'SELECT'),
+    call(3, 'web->cache', 'GET cart:*'),
+    housekeeping(4, 'PING', { arrived: false, answered: false, fault: 'lost-call' }),
+    housekeeping(5, 'QUIT'),
+  ]
+  expect(textsOf(calls).slice(1, -1)).toEqual([
+    '… 2 housekeeping calls',
+    'GET cart:*',
+    'PING never arrives',
+    '… 1 housekeeping call',
+  ])
+  const alternating = Array.from({ length: 30 }, (_, i) => (i % 2 ? housekeeping(i, 'PING') : call(i, 'web->db', 'S')))
+  expect(textsOf(alternating)).toEqual(['order', '… 30 other calls', 'success (201)'])
 })
 
 it('folds hundreds of calls that alternate between links, and counts their changes', () => {
