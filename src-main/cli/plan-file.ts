@@ -4,6 +4,7 @@ import { requireKind, type Wanted } from '@shared/file-kinds'
 import { texts } from '@shared/languages'
 import { message } from '@shared/languages/message'
 import type { Text } from '@shared/languages/text'
+import { translated } from '@shared/languages/translated'
 import type { ParsedPlan, PlanComparison } from '@shared/plan/parse'
 import type { Plan } from '@shared/plan/plan'
 import { problemsWithSeed } from '@shared/plan/validation/check'
@@ -12,6 +13,7 @@ import type { Systems } from '@shared/descriptions/in-plan'
 import { decodeText, encodingOf } from '@shared/text'
 import { systemsFrom } from '../applications/loading/read-system'
 import { fileErrorText } from '../files/text-files'
+import { withOwnSystem } from '../plans/moved-plans'
 import { portable, variantTextAt } from '../plans/plan-files'
 import { fileNamed } from '../plans/shipped'
 import { protectInput } from '../files/ownership'
@@ -39,7 +41,13 @@ export const planOptions = {
  * @throws FaultlineError for an unreadable file, or a path that a plan doesn't have
  */
 export function readPlanWithSets(file: string, sets: readonly string[]): string {
-  return withValues(readFileOrStdin(file === '-' ? file : fileNamed(file)), sets, systemsOf(file))
+  const written = readFileOrStdin(file === '-' ? file : fileNamed(file))
+  const setsSystem = sets.some((one) => /^\s*cluster\.system\s*=/.test(one))
+  const { text, notes } = setsSystem
+    ? { text: written, notes: [] }
+    : withOwnSystem(written, folderOf(file), resolve('.'))
+  for (const one of notes) note(translated(one))
+  return withValues(text, sets, systemsOf(file))
 }
 
 /** @throws FaultlineError for a path that a plan doesn't have */

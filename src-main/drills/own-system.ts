@@ -1,13 +1,14 @@
 /** Finds the system of a sealed drill on this computer. The file has only the path that its author had, and a mark. */
 import { existsSync } from 'node:fs'
 import { homedir } from 'node:os'
-import { dirname, join, resolve } from 'node:path'
+import { resolve } from 'node:path'
 import type { MissingSystem } from '@shared/api/drills'
 import { FaultlineError } from '@shared/failure'
 import { type Description, namedRequestsOf, servicesAndSteps } from '@shared/descriptions/description'
 import { withReferences } from '@shared/descriptions/in-plan'
 import { readSystem } from '../applications/loading/read-system'
 import { sha256Of } from '../files/text-files'
+import { placesNear } from '../plans/moved-plans'
 
 /** What a sealed file says about the descriptions that its plan names. Earlier versions wrote no names, or neither. */
 export interface SealedSystems {
@@ -53,7 +54,6 @@ export function relocated(
   search: DescriptionSearch,
 ): Relocated {
   const paths = referencesIn(plan)
-  const folders = new Set([folder, search.folder ?? folder].flatMap(withParents))
   const fits = (path: string): boolean => {
     const description = existsSync(path) ? descriptionAt(path) : null
     return description !== null && marks.includes(markOf(description))
@@ -65,7 +65,7 @@ export function relocated(
   const found = new Map(
     paths.map((path, i): [string, string | null] => {
       if (i === 0 && search.named !== undefined) return [path, checkedDescription(search.named)]
-      const near = [...folders].flatMap((one) => endsOf(path).map((end) => join(one, end)))
+      const near = placesNear(path, [folder, search.folder ?? folder])
       return [path, [path, ...near, ...opened].find(fits) ?? (existsSync(path) ? path : null)]
     }),
   )
@@ -88,18 +88,6 @@ export function referencesIn(plan: string): string[] {
   const paths = new Set<string>()
   withReferences(plan, (path) => (paths.add(path), path))
   return [...paths].toReversed() // they are visited from the end
-}
-
-const withParents = (folder: string): string[] =>
-  dirname(folder) === folder ? [folder] : [folder, ...withParents(dirname(folder))]
-
-/** No description lies deeper in its clone. */
-const DEPTH_MAX = 12
-
-/** Returns `a/b/c`, `b/c` and `c` for `/a/b/c`: the author's clone may have begun at any of these folders. */
-function endsOf(path: string): string[] {
-  const steps = path.split('/').filter(Boolean).slice(-DEPTH_MAX)
-  return steps.map((_, i) => steps.slice(i).join('/'))
 }
 
 function descriptionAt(path: string): Description | null {

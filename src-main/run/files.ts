@@ -4,6 +4,7 @@ import { findingPlan, namesItsFaults, planFileOf } from '@shared/plan/templates/
 import type { ReportModel } from '@shared/run/report'
 import type { Content } from '../files/disk'
 import { writeFiles } from '../files/write'
+import { savedIn } from '../plans/moved-plans'
 import { textFormats } from '../report/formats'
 import { renderLogs } from '../report/logs'
 import type { Store } from '../store/store'
@@ -15,7 +16,7 @@ export const RUN_FILES = [...REPORT_FILES, 'history.jsonl']
 
 export interface RunFiles {
   htmlPath: string
-  /** by the id of each finding */
+  /** by the id of each finding and question */
   planPaths: Record<string, string>
 }
 
@@ -32,14 +33,14 @@ export function writeRunFiles(
   description?: string,
 ): RunFiles {
   const { run, effects } = model.report
-  const findings = effects && !namesItsFaults(model.planText) ? effects.findings : []
+  const findings = effects && !namesItsFaults(model.planText) ? [...effects.findings, ...(effects.questions ?? [])] : []
   const files: Record<string, Content> = {
     'report.html': textFormats.html(model),
     'report.json': textFormats.json(model),
     'history.jsonl': (path) => store.writeHistory(run, path),
     ...(model.logs?.lines.length && { 'logs.txt': renderLogs(model.logs) }),
     ...(description !== undefined && { 'system.yaml': description }),
-    ...Object.fromEntries(findings.map((one) => [planFileOf(one), findingPlan(model.planText, one)])),
+    ...Object.fromEntries(findings.map((one) => [planFileOf(one), savedIn(dir, findingPlan(model.planText, one))])),
   }
   if (traces) {
     const { header, ...records } = store.loadTraces(run)
