@@ -55,8 +55,10 @@ export function saveAnswer(model: ReportModel, answer: Answer, data: DataFolder)
   const base =
     description.compose?.hasOwnRequests === false ? withPages(written, namedRequestsOf(description)) : written
   const edited = withIntended(base, request, entry, index)
-  const [old, now] = [base, edited].map((one) => parseSystem(one, dirname(file)).description)
-  const isExact = old && now && allBut(request, old) === allBut(request, now)
+  const { description: old, problems } = parseSystem(base, dirname(file))
+  if (!old) throw refused(errors.needsRequests(file, problems.find(({ severity }) => severity === 'error')!.message))
+  const now = parseSystem(edited, dirname(file)).description
+  const isExact = now && allBut(request, old) === allBut(request, now)
   if (!isExact || !areSame(intendedOf(now, request) ?? [], wanted)) throw refused(errors.entangled(request, file))
 
   const after = /^.*\r\n/.test(text) ? edited.replaceAll('\n', '\r\n') : edited

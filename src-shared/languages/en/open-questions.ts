@@ -52,6 +52,8 @@ export const openQuestions = {
     shipped: (system: string) => `${system} ships with Faultline, so its description can’t be changed.`,
     copyIt: 'Run a copy of the description, and answer the question of that run.',
     noRequest: (request: string, file: string) => `${file} no longer has the request ${request}.`,
+    needsRequests: (file: string, problem: string) =>
+      `${file} has no requests, and its pages can’t be written as requests: ${problem}.`,
     entangled: (request: string, file: string) =>
       `Faultline can’t add the answer to ${file} without changing more than ${request}, for example through a YAML anchor.`,
     byHand: (request: string, entry: string) =>

@@ -46,6 +46,7 @@ export const openQuestions: typeof en.openQuestions = {
     shipped: (system) => `${system} 是 Faultline 自带的系统，它的描述文件不能修改。`,
     copyIt: '请运行该描述文件的副本，再回答那次运行的疑问。',
     noRequest: (request, file) => `${file} 中已经没有请求 ${request}。`,
+    needsRequests: (file, problem) => `${file} 没有声明请求，它的页面也无法写成请求：${problem}。`,
     entangled: (request, file) =>
       `把回答写入 ${file} 会改动 ${request} 以外的内容（例如通过 YAML 锚点），因此没有写入。`,
     byHand: (request, entry) => `请自行把这个条目加入 ${request} 的 \`intended\` 列表：${entry}`,

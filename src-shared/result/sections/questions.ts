@@ -40,6 +40,7 @@ function blocksOf(question: EffectQuestion, model: ShownModel): Block[] {
   const evidence = present<Block>([
     diagramOf(question, model),
     question.differences.length > 0 && differences(question),
+    otherFaults(question),
   ])
   const written = `intended:\n  - ${intendedText({ ...entry, because: say.reasons.intended })}`
   return present<Block>([
@@ -47,8 +48,8 @@ function blocksOf(question: EffectQuestion, model: ShownModel): Block[] {
     howToAnswer(question, model),
     repeatCommand(question, model),
     details(`evidence-${id}`, [say.evidence, say.evidenceSummary], evidence),
-    otherFaults(question),
-    details(`entry-${id}`, [say.byHand, say.byHandSummary], [note(say.byHandNote(request)), code(written)]),
+    !model.hasAnswerForms &&
+      details(`entry-${id}`, [say.byHand, say.byHandSummary], [note(say.byHandNote(request)), code(written)]),
     planOf(question, model, say.planNote),
   ])
 }

@@ -41,7 +41,10 @@ it.skipIf(!isInstalled('docker-compose'))(
     vi.stubEnv('FAULTLINE_DATA', sandbox.data)
     onTestFinished(() => void vi.unstubAllEnvs())
     mkdirSync(sandbox.data)
-    const compose = sandbox.file('compose.yaml', 'services: { order: { image: a }, admin: { image: b } }\n')
+    const compose = sandbox.file(
+      'compose.yaml',
+      'services: { order: { image: a, expose: [80] }, admin: { image: b, expose: [80] } }\n',
+    )
     const read = () => loadPlanDescription({ reference: compose, settings: {} }).description
     const survey = (): void => {
       const seen = { ports: [80], mainPort: 80, speaks: 'http' as const, isStep: false, calls: [], page: '/' }
