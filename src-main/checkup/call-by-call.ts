@@ -12,6 +12,7 @@ import { answerCommand } from '@shared/result/sections/questions'
 import type { BlindSpot } from '@shared/run/blind-spots'
 import { isUsable } from '@shared/run/evidence'
 import type { BrokenCall, EffectFinding, Effects } from '@shared/call-by-call/effects'
+import { calleeOf } from '@shared/call-by-call/settings'
 import type { Report } from '@shared/run/report'
 import type { CheckupRow } from '@shared/checkup/checkup'
 import type { StudyRuns } from '@shared/run/studies/study'
@@ -160,8 +161,10 @@ function rowOf(replay: Replay, search: Report): Omit<CheckupRow, 'plan'> {
   const sentence = message.grammar.sentences(confirmed ? told : [...told, message.checkupAgenda.onlyWarm])
   const counts = { seen: 1 + Number(confirmed), of: 1 + runs.filter(({ report }) => isUsable(report)).length }
   const { fault, link } = found.faults[0]!
+  const restarted = restartedIn(found)
+  const name = restarted === null ? say.ofRequest(found.request) : say.ofRestart(found.request, restarted)
   return {
-    ...{ id, name: say.ofRequest(found.request), fault, target: link, state: 'found', finding, confirmed, sentence },
+    ...{ id, name, fault, target: restarted ?? link, state: 'found', finding, confirmed, sentence },
     findings: [
       {
         ...{ finding, confirmed, ...counts, ...(!confirmed && { only_warm: true }) },
@@ -172,6 +175,10 @@ function rowOf(replay: Replay, search: Report): Omit<CheckupRow, 'plan'> {
   }
 }
 
+/** A restart is about a service. Its link may be the user's, which the system doesn't have. */
+const restartedIn = ({ faults: [first] }: EffectFinding): string | null =>
+  first!.fault === 'restart-callee' ? calleeOf(first!.link) : null
+
 /** Its id names the request, the link and the faults with their calls, so it is the same whatever else was found. */
 function weaknessOf(row: CheckupRow, { finding: found }: Replay): Weakness {
   const { kind, faults, headline, remedy, request, also_in: others = [] } = found
@@ -181,7 +188,7 @@ function weaknessOf(row: CheckupRow, { finding: found }: Replay): Weakness {
     ...{ id: `${formerId}:${faults.map((one) => placeOf(one, faults[0]!.link)).join('+')}`, former_id: formerId },
     ...{ kind: finding, title: headline, sentence, advice: remedy },
     ...{ finding, confirmed, shown_by: [{ row: row.id, finding }], run },
-    ...{ requests: [request, ...others], link: row.target! },
+    ...{ requests: [request, ...others], [restartedIn(found) === null ? 'link' : 'service']: row.target! },
   }
 }
 

@@ -32,6 +32,8 @@ export const callReport = {
     data: 'Data',
     dataSummary: 'what the request left, with and without the fault',
     columns: { effect: 'What the request left', expected: 'Without a fault', found: 'With the fault' },
+    /** below the row of a number that has changed */
+    value: (before: number) => `… its value, which was ${before}`,
     also: 'Other faults',
     alsoSummary: (faults: number) => `${faults} more with the same cause`,
     plan: 'Plan',
@@ -50,6 +52,7 @@ export const callReport = {
     neverArrives: 'never arrives',
     answerLost: 'the answer is lost',
     killed: (service: string) => `${service} is killed before it gets the answer`,
+    restarted: (service: string) => `${service} is killed and restarted`,
     unanswered: '(no answer)',
     housekeeping: (calls: number) => `… ${plural(calls, 'housekeeping call')}`,
     folded: (calls: number, changing: number) =>

@@ -4,6 +4,7 @@ import { listed, plural } from './grammar'
 export const checkupCalls = {
   name: 'Each call is lost in turn',
   ofRequest: (request: string) => `A single call of ${request} fails`,
+  ofRestart: (request: string, service: string) => `${service} restarts just after ${request}`,
   dismissed: (request: string, call: string) =>
     `After a fault on ${call}, ${request} seemed to leave other effects than usual, but not on two fresh systems. Retries that come many seconds later were not followed.`,
   ran: (faults: number, findings: number) => `${plural(faults, 'fault')}, ${plural(findings, 'finding')}`,

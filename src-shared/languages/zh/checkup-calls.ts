@@ -5,6 +5,7 @@ import { listed } from './grammar'
 export const checkupCalls: typeof en.checkupCalls = {
   name: '逐个丢失每次调用',
   ofRequest: (request) => `${request} 的单次调用失败`,
+  ofRestart: (request, service) => `${request} 刚完成，${service} 就重启`,
   dismissed: (request, call) =>
     `在 ${call} 上注入故障后，${request} 的效果似乎与平时不同，但在两个全新的系统上都没有重现。许多秒之后才发生的重试没有被跟踪。`,
   ran: (faults, findings) => `${faults} 次故障，${findings} 项发现`,

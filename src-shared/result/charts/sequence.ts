@@ -33,7 +33,7 @@ export interface Arrow {
   from: number
   to: number
   isAnswer: boolean
-  /** `lost`: it ends halfway. `killed`: it ends at a service that is killed */
+  /** `lost`: it ends halfway. `killed`: it ends at a service that is killed, and may begin there too */
   end: 'arrived' | 'lost' | 'killed'
 }
 
@@ -44,6 +44,8 @@ export interface Sent {
   first: ShownSending
   /** the user's second try, after an error */
   repeat?: ShownSending | undefined
+  /** the services that were killed and started again just after the first answer */
+  restarted?: readonly string[]
 }
 
 interface Step extends Omit<SequenceRow, 'arrow'> {
@@ -60,11 +62,12 @@ const USER = ''
  * @param rowsMax a sending with more rows has its reads folded too, and then also its changes
  */
 export function sequenceOf(title: string, sent: Sent, rowsMax: number): Sequence {
-  const { first, repeat } = sent
+  const { first, repeat, restarted = [] } = sent
   const broken = new Set(first.calls.filter(({ fault }) => fault).map(nameOf))
-  const rowsOf = (sending: ShownSending): Step[] => within(rowsMax, stepsOf(sent, sending, broken))
+  const rowsOf = (sending: ShownSending, killed: readonly string[] = []): Step[] =>
+    within(rowsMax, stepsOf({ ...sent, restarted: killed }, sending, broken))
   const heading: Step = { atMs: null, name: '', remark: say.repeat, arrow: null, look: 'heading' }
-  const steps = [...rowsOf(first), ...(repeat ? [heading, ...rowsOf(repeat)] : [])]
+  const steps = [...rowsOf(first, restarted), ...(repeat ? [heading, ...rowsOf(repeat)] : [])]
   const lanes = [...new Set(steps.flatMap(({ arrow }) => (arrow ? [arrow.from, arrow.to] : [])))]
   return {
     title,
@@ -78,7 +81,7 @@ export function sequenceOf(title: string, sent: Sent, rowsMax: number): Sequence
 
 const nameOf = ({ link, call }: ShownCall): string => `${link} ${call}`
 
-function stepsOf({ request, to }: Sent, sending: ShownSending, broken: ReadonlySet<string>): Step[] {
+function stepsOf({ request, to, restarted = [] }: Sent, sending: ShownSending, broken: ReadonlySet<string>): Step[] {
   const { calls, status, outcome, took_ms } = sending
   const isAnswered = status !== null || outcome === 'ok'
   const arrow = { from: USER, to, isAnswer: false, end: 'arrived' } as const
@@ -88,7 +91,11 @@ function stepsOf({ request, to }: Sent, sending: ShownSending, broken: ReadonlyS
     remark: answerText(sending),
     arrow: { from: to, to: USER, isAnswer: true, end: isAnswered ? 'arrived' : 'lost' },
   }
-  const later = [...calls.flatMap((call) => stepsOfCall(call, broken.has(nameOf(call)))), answer]
+  const restarts = restarted.map((service): Step => ({
+    ...{ atMs: took_ms, name: '', remark: say.restarted(service), look: 'broken' },
+    arrow: { from: service, to: service, isAnswer: false, end: 'killed' },
+  }))
+  const later = [...calls.flatMap((call) => stepsOfCall(call, broken.has(nameOf(call)))), answer, ...restarts]
   return [{ atMs: 0, name: request, remark: '', arrow }, ...later.toSorted((a, b) => a.atMs! - b.atMs!)]
 }
 
@@ -100,7 +107,9 @@ function answerText({ outcome, status }: ShownSending): string {
 
 /** An answer gets a row of its own if a fault has hit it, or if it is an HTTP error, which follows its causes. */
 function stepsOfCall(call: ShownCall, isLikeBroken: boolean): Step[] {
-  const { call: name, fault, status, arrived, answered, at_ms, took_ms } = call
+  const { call: name, status, arrived, answered, at_ms, took_ms } = call
+  // A restart has a row of its own, and leaves the call alone.
+  const fault = call.fault === 'restart-callee' ? undefined : call.fault
   const [from, to] = [callerOf(call.link), calleeOf(call.link)]
   // A blocking call takes part from the moment at which it is answered.
   const endMs = Math.max(0, at_ms + took_ms)

@@ -3,7 +3,14 @@ import { grammar, texts } from '../../languages'
 import { translated } from '../../languages/translated'
 import { calleeOf, callerOf } from '../../call-by-call/settings'
 import { findingPlan, namesItsFaults, planFileOf } from '../../plan/templates/finding-plan'
-import type { BrokenCall, Effect, EffectFinding, Effects, RequestEffects } from '../../call-by-call/effects'
+import type {
+  BrokenCall,
+  Effect,
+  EffectDifference,
+  EffectFinding,
+  Effects,
+  RequestEffects,
+} from '../../call-by-call/effects'
 import type { Report, ReportModel } from '../../run/report'
 import { sequenceOf } from '../charts/sequence'
 import {
@@ -84,9 +91,10 @@ function blocksOf(finding: EffectFinding, model: ShownModel): Block[] {
   ])
 }
 
-export function diagramOf({ request, sending, repeat }: EffectFinding, { report }: ReportModel): Block {
+export function diagramOf({ request, sending, repeat, faults }: EffectFinding, { report }: ReportModel): Block {
   const { to } = report.effects!.requests.find(({ name }) => name === request)!
-  const sequence = sequenceOf(say.finding.calls, { request, to, first: sending, repeat }, ROWS_OF_FINDING)
+  const restarted = faults.flatMap(({ fault, link }) => (fault === 'restart-callee' ? calleeOf(link) : []))
+  const sequence = sequenceOf(say.finding.calls, { request, to, first: sending, repeat, restarted }, ROWS_OF_FINDING)
   return { kind: 'sequence', sequence }
 }
 
@@ -118,10 +126,14 @@ const effectName = ({ kind, at, name, column }: Effect): string =>
   say.effects[kind](column === undefined ? name : `${name}.${column}`, at)
 
 export function differences({ id, differences: all }: EffectFinding): Block {
-  const rows = all.map((one): Cell[] => [effectName(one), one.expected, one.count])
+  const rows = all.flatMap((one) => [[effectName(one), one.expected, one.count], ...valueRows(one)])
   const columns = columnsOf(say.finding.columns, { effect: null, expected: 'count', found: 'count' })
   return table(`changes-${id}`, columns, rows)
 }
+
+/** The values are the application's, so they are not rounded. */
+const valueRows = ({ values }: EffectDifference): Cell[][] =>
+  values ? [[say.finding.value(values.from), values.usual?.toString() ?? null, String(values.to)]] : []
 
 /** Unlike the sentence of a finding, it has the whole name of each call. */
 export function faultsText(faults: readonly BrokenCall[]): string {

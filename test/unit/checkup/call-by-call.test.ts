@@ -54,6 +54,13 @@ it('each finding is a weakness, which its own plan confirms on a fresh system', 
   expect(parse(plan!).cluster).not.toHaveProperty('outline')
 })
 
+it('a finding after a restart is a weakness of the service', async () => {
+  const faults = [{ link: 'user->orders', call: 'order', nth: 1, fault: 'restart-callee' as const }]
+  const { result } = await searched({ ...found, findings: [{ ...found.findings[0]!, faults }] })
+  expect(result.weaknesses).toMatchObject([{ service: 'orders', confirmed: true }])
+  expect(result.weaknesses![0]).not.toHaveProperty('link')
+})
+
 it('a finding that two fresh systems do not show stays unconfirmed', async () => {
   const { result, runs } = await searched({ ...found, findings: [{ ...found.findings[0]!, certainty: 'fact' }] }, false)
   expect(runs).toHaveLength(4)

@@ -4,6 +4,9 @@ import { parse } from 'yaml'
 import { parsePlan } from '@shared/plan/parse'
 import { noDescriptions } from '@shared/descriptions/in-plan'
 import { findingPlan } from '@shared/plan/templates/finding-plan'
+import type { EffectDifference } from '@shared/call-by-call/effects'
+import type { Table } from '@shared/result/document'
+import { differences } from '@shared/result/sections/call-by-call'
 import { shownHeadline } from '@shared/result/outcome'
 import { exitOf, terminalSummary } from '../../../src-main/cli/summary'
 import { judgeEffectExpectations } from '../../../src-main/judge/expectations/findings'
@@ -47,6 +50,17 @@ it('shows questions after the findings', () => {
   const effects = { ...recorded.report.effects!, questions: report.effects!.questions! }
   const text = terminalSummary({ ...model, report: { ...recorded.report, effects } })
   expect(text.indexOf(ASKED)).toBeGreaterThan(text.lastIndexOf('Usual remedy:'))
+})
+
+it('shows the values of a number below its count, and does not round them', () => {
+  const effect = { kind: 'increments' as const, at: 'db', name: 'accounts', column: 'balance', count: 2, expected: 1 }
+  const valuesOf = (values: EffectDifference['values']) =>
+    (differences({ ...report.effects!.questions![0]!, differences: [{ ...effect, values }] }) as Table).rows
+  expect(valuesOf({ from: 100, to: 39.5, usual: 69.75 })).toEqual([
+    ['Changes of accounts.balance (db)', 1, 2],
+    ['… its value, which was 100', '69.75', '39.5'],
+  ])
+  expect([valuesOf({ from: 1, to: 3 })[1]![1], valuesOf(undefined).length]).toEqual([null, 1])
 })
 
 it('offers no command for a system that ships', () => {

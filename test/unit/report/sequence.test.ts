@@ -50,6 +50,17 @@ it('shows a kill, the missing answer, and the user’s repeat', () => {
   ])
 })
 
+it('shows a restart after the user’s answer, and before the calls of the new process', () => {
+  const calls = [call(10, 'web->pay', 'POST /charges', { fault: 'restart-callee' }), call(900, 'pay->db', 'SELECT')]
+  const diagram = sequenceOf('Calls', { request: 'order', to: 'web', first: sending(calls), restarted: ['pay'] }, 20)
+  expect(sequenceLines(diagram).slice(3)).toEqual([
+    ' 10 ms  │    ├───>│    │  POST /charges',
+    '500 ms  │<╌╌╌┤    │    │  success (201)',
+    '500 ms  │    │    ✕    │  pay is killed and restarted',
+    '900 ms  │    │    ├───>│  SELECT',
+  ])
+})
+
 it('shows the error of a service after the call that has caused it', () => {
   const calls = [
     call(1, 'web->pay', 'POST /charges', { took_ms: 5, status: 500 }),
