@@ -162,7 +162,7 @@ export class Explorer {
     const { isRead } = requests.find(({ name }) => name === request.name)!
     const names = footprint?.views ?? (isRead ? [] : reads.slice(0, VIEWS_MAX).map(({ name }) => name))
     if (names.length === 0) return undefined
-    const views = new Views(request, names, (view) => this.observer.view(view), this.restless)
+    const views = new Views(request, names, this.observer, this.restless)
     await views.begin(footprint === null)
     return views
   }

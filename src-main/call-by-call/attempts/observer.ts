@@ -2,7 +2,7 @@
 import type { CallByCall, FaultOnCall } from '@shared/call-by-call/settings'
 import { linkNames } from '@shared/plan/topology/services'
 import type { Committed } from '@shared/call-by-call/data/writes'
-import type { IdleAttempt, Observation, RequestOrder, TriedFault, Try } from '@shared/run/records/attempt'
+import type { IdleAttempt, Observation, RequestOrder, SeenAnswer, TriedFault, Try } from '@shared/run/records/attempt'
 import { backgroundOf } from '../search/background'
 import type { HeldRequest, HeldView, ViewAnswer } from '../../load/named/sender'
 import type { Cluster } from '../../cluster/cluster'
@@ -52,6 +52,8 @@ export class Observer {
   private readonly explained = new Set<string>()
   /** Requests share the code that makes their calls, so a caller has to be seen to give up only once. */
   private abandoned = UNKNOWN_PACE.abandoned
+  /** the reading requests that were seen to make no call after their answers */
+  private readonly promptViews = new Set<string>()
 
   constructor(
     private readonly cluster: Cluster,
@@ -81,13 +83,27 @@ export class Observer {
     return window.observation(calls, sumUp([await this.read()], referenceOf({ values: [], fields: [] })))
   }
 
+  /** Sends the reading requests that are new, all in one try, to learn whether they work on after their answers. */
+  async learnViews(views: readonly HeldView[]): Promise<void> {
+    const unknown = views.filter(({ name }) => !this.promptViews.has(name) && !this.paces.has(name))
+    if (unknown.length === 0) return
+    const name = unknown.map((view) => view.name).join(' ')
+    const send = async (withinMs: number): Promise<SeenAnswer> => {
+      const beganMs = performance.now()
+      for (const view of unknown) await view.send(withinMs)
+      return { outcome: 'ok', tookMs: performance.now() - beganMs }
+    }
+    await this.aside(name, send)
+    if (this.paceOf(name).late.size === 0) for (const view of unknown) this.promptViews.add(view.name)
+  }
+
   /** Sends a reading request. If it may work on after its answer, this waits for that too. */
   async view(view: HeldView): Promise<ViewAnswer> {
     const { usual, late } = this.paceOf(view.name)
-    if (usual !== null && late.size === 0) return view.send(this.section.timeoutMs)
+    const isPrompt = usual === null ? this.promptViews.has(view.name) : late.size === 0
+    if (isPrompt) return view.send(this.section.timeoutMs)
     let seen: ViewAnswer
-    const send = async (withinMs: number) => (seen = await view.send(withinMs)).answer
-    await this.try({ name: view.name, values: [], fields: [], send }, { until: 'quiet', role: 'aside' })
+    await this.aside(view.name, async (withinMs) => (seen = await view.send(withinMs)).answer)
     return seen!
   }
 
@@ -105,6 +121,10 @@ export class Observer {
       if (!isAtRest || isAtRest(viewed) || this.halt.reason) return { sent: viewed, faults }
       await this.halt.orAfter(VIEW_EVERY_MS)
     }
+  }
+
+  private async aside(name: string, send: Sendable['send']): Promise<void> {
+    await this.watch({ name, values: [], fields: [], send }, { until: 'quiet', role: 'aside' })
   }
 
   private async watch(request: Sendable, order: TryOrder) {

@@ -2,6 +2,7 @@
  * Decides when the work on a request is over. Waiting takes most of the time of an attempt, so this learns from the
  * tries without faults which calls come late, and after which pauses. All times are ms since the request was sent.
  */
+import { callerOf } from '@shared/call-by-call/settings'
 import type { SeenCall, Try } from '@shared/run/records/attempt'
 import { type Background, hasFoundWork } from '../search/background'
 import { callsApplication, nameKey } from '../search/calls'
@@ -119,7 +120,8 @@ function pendingRetries(moment: Moment, { pace, background, ofWorkers }: Knowled
     if (call.hitBy === undefined || isRedone(call) || !(isDetached || call.isChanging)) return []
     // Statements whose failure is passed on to the user are many, and are handled alike.
     const what = isDetached || isOk || callsApplication(call) ? nameKey(call) : call.link
-    const key = `${what} ${restartedMs === null ? 'lost' : 'restarted'}`
+    // What a service resumes after its start doesn't depend on the call after which it was killed.
+    const key = restartedMs === null ? what : callerOf(call.link)
     return pace.abandoned.has(key) ? [] : { key, sinceMs: Math.max(endOf(call), answeredMs, restartedMs ?? 0) }
   })
 }

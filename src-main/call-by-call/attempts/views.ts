@@ -12,8 +12,12 @@ const NOT_FOUND = [404, 410]
 /** By place, such as `balance` or `items[]`; null = the answer says nothing about the data. */
 type Shown = Map<string, string | null> | null
 
-/** Sends a reading request, and resolves when the work that it causes is over. */
-export type SendView = (view: HeldView) => Promise<ViewAnswer>
+export interface ViewSender {
+  /** is called before some of the views are sent for the first time */
+  learnViews(views: readonly HeldView[]): Promise<void>
+  /** Resolves when the work that the request causes is over. */
+  view(view: HeldView): Promise<ViewAnswer>
+}
 
 /** The reading requests beside one held request. */
 export class Views {
@@ -24,14 +28,13 @@ export class Views {
   constructor(
     private readonly request: HeldRequest,
     private readonly names: readonly string[],
-    private readonly send: SendView,
+    private readonly sender: ViewSender,
     private readonly restless: Map<string, Set<string>>,
   ) {}
 
   /** Reads the state before the write, which also fills the caches. @param isTwice learns the restless places */
   async begin(isTwice: boolean): Promise<void> {
-    for (const view of this.names.flatMap((name) => this.request.viewOf(name) ?? []))
-      this.earlier.set(view.name, { view, shown: await this.read(view) })
+    for (const view of await this.hold(this.names)) this.earlier.set(view.name, { view, shown: await this.read(view) })
     if (!isTwice) return
     for (const one of this.earlier.values()) {
       const [first, second] = [one.shown, await this.read(one.view)]
@@ -45,10 +48,14 @@ export class Views {
   /** Returns all changes since `begin`, for each request whose answers could be read. */
   async changes(reference: Reference): Promise<ViewChange[]> {
     const changes: ViewChange[] = []
-    for (const request of this.names) {
-      const { view = this.request.viewOf(request), shown: before = new Map() } = this.earlier.get(request) ?? {}
-      const after = view && before && (await this.read(view))
+    const fresh = await this.hold(this.names.filter((name) => !this.earlier.has(name)))
+    for (const { view, shown: before } of [
+      ...this.earlier.values(),
+      ...fresh.map((one) => ({ view: one, shown: new Map() })),
+    ]) {
+      const after = before && (await this.read(view))
       if (!after) continue
+      const request = view.name
       const isNew = !this.earlier.has(request)
       const cells = [...after]
         .filter(([place]) => !this.restless.get(request)?.has(place))
@@ -63,9 +70,15 @@ export class Views {
     return changes
   }
 
+  private async hold(names: readonly string[]): Promise<HeldView[]> {
+    const views = names.flatMap((name) => this.request.viewOf(name) ?? [])
+    await this.sender.learnViews(views)
+    return views
+  }
+
   /** A connection that a fault has broken may fail one more request. */
   private async read(view: HeldView): Promise<Shown> {
-    return this.placesIn(await this.send(view)) ?? this.placesIn(await this.send(view))
+    return this.placesIn(await this.sender.view(view)) ?? this.placesIn(await this.sender.view(view))
   }
 
   private placesIn({ answer: { outcome, status = 0 }, text, json }: ViewAnswer): Shown {

@@ -5,6 +5,7 @@ import type { Doubt } from '@shared/vocabulary/call-by-call'
 import { type Cell, cellsByPlace, type Column, effectKey, precise, stepOf, timesChanged } from './columns'
 import { callEffects, canDouble, countIn, effectsOf, netCount } from './effects'
 import type { Footprint } from './footprint'
+import { expires } from './incidental'
 
 export type Extent = Record<'doubled' | 'missing' | 'present' | 'differences', EffectDifference[]>
 
@@ -44,8 +45,11 @@ export function extentOf(tries: readonly Try[], footprint: Footprint, certainty:
   // Where all that a request leaves is in the stores, a reading request can only repeat what they say.
   const stored = footprint.effects.filter(({ kind }) => kind !== 'shown')
   const needsViews = stored.length === 0 || stored.some(({ kind }) => kind === 'calls')
+  // A cache is cleared again if it was filled in between.
+  const isTellingTwice = (one: Effect): boolean =>
+    one.kind === 'shown' ? needsViews : one.kind !== 'removed' || !expires(one, footprint.example)
   const doubled = preferringStores([
-    ...all.filter((one) => canDouble(one) && one.count > one.expected && (one.kind !== 'shown' || needsViews)),
+    ...all.filter((one) => canDouble(one) && one.count > one.expected && isTellingTwice(one)),
     ...upserted([...cells.values()].flat(), footprint).filter(({ values }) => !isSure || values!.usual !== 1),
   ])
   const missing = preferringStores(all.filter((one) => one.count < one.expected))

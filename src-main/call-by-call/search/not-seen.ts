@@ -118,7 +118,7 @@ function ofRequest({ name, learning, footprint, trials }: RequestSurvey, plan: P
   const [given, ...similar] = plan.callByCall!.faults ? trials : []
   const gone = similar.length > 0 ? given!.faults[0] : undefined
   return [
-    ...(footprint.calls.length === 0 ? [say.noCalls(name)] : []),
+    ...(footprint.calls.length === 0 && trials.length === 0 ? [say.noCalls(name)] : []),
     ...(gone ? [say.gone(briefName(gone.call), callerOf(gone.link), similar.length)] : []),
     ...unconfirmed
       .slice(0, NAMED_MAX)
