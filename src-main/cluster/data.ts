@@ -1,12 +1,9 @@
 /** The protocol `data` of a system: how the engine looks into its databases, beside the links, so that no fault acts. */
 import type { Text } from '@shared/languages/text'
-import type { Snapshot } from '@shared/call-by-call/data/snapshot'
 import type { Committed } from '@shared/call-by-call/data/writes'
 
 /** No method rejects. Each has a time limit, and says why it has no answer. */
 export interface Data {
-  /** Reads all stores at once. One that is down, or can't be read at all, is there with the reason. */
-  snapshot(): Promise<Snapshot>
   /** Returns all that was committed before this call, and after the previous one. The first call finds no changes. */
   committed(): Promise<Committed>
   /**

@@ -265,6 +265,8 @@ export interface ClusterSettings extends Monitoring {
   relayed?: readonly Path[]
   /** other programs may add toxics, so all traffic has to pass the proxies at all times */
   hasOutsiders?: boolean
+  /** the lab's databases are started so that `Data.committed` can follow them */
+  followsCommits?: boolean
   /** interval of the nodes' reports */
   reportEveryMs: number
 }

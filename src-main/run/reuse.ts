@@ -35,6 +35,7 @@ export function clusterSettingsOf(plan: Plan, isPlayground = false): Omit<Cluste
     groups: groupNames(plan),
     direct: process.env[DIRECT_ENV] === '1',
     relayed: isPlayground ? pathsWithOwnAddresses(plan) : pathsThatHang(plan),
+    ...(plan.callByCall && { followsCommits: true }),
     reportEveryMs: plan.observe.everyMs,
     ...monitoringOf(plan),
   }

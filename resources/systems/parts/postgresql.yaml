@@ -38,7 +38,8 @@ files:
     rm -f data/postmaster.pid     # a killed server may still be in the process table, as a zombie
     # Shared memory is a file in the data folder, so that none stays behind after a crash.
     exec postgres -D data -p ${pg.port} -c listen_addresses=127.0.0.1 -c unix_socket_directories= \
-      -c dynamic_shared_memory_type=mmap -c max_connections=${maxConnections} -c fsync=${fsync} -c synchronous_commit=${synchronousCommit} "$@"
+      -c dynamic_shared_memory_type=mmap -c max_connections=${maxConnections} -c fsync=${fsync} -c synchronous_commit=${synchronousCommit} "$@" \
+      $FAULTLINE_SERVER_OPTIONS   # set in a run that goes call by call
 run:
   postgres: sh start.sh
 unprivileged: [postgres]

@@ -63,7 +63,8 @@ export class Containers {
       stopped: (finding) => cluster.note('error', noteOf(finding)),
       broken: (what) => cluster.broken(what),
     }
-    opened.project = await LabProject.create({ lab: cluster.lab, outside }, engine, this.configured, contexts, signal)
+    const owner = { lab: cluster.lab, outside, followsCommits: cluster.settings.followsCommits ?? false }
+    opened.project = await LabProject.create(owner, engine, this.configured, contexts, signal)
     signal.throwIfAborted()
     opened.sidecars = new Sidecars(cluster, opened.project)
     opened.watch = new EngineWatch(cluster, engine)

@@ -8,6 +8,7 @@ import { type Copy, type Mount, type Mounts, reachesEngine } from '@shared/descr
 import { hostNamesOf, networkKeysOf } from '@shared/descriptions/compose/networks'
 import { extraHostsOf } from '@shared/descriptions/compose/outside-hosts'
 import type { FileUse, ResolvedMount, ResolvedProject, ResolvedService } from '@shared/descriptions/compose/resolved'
+import type { ContainerCommand } from './server-commands'
 
 export interface LabNode {
   id: string
@@ -35,6 +36,8 @@ export interface Prepared {
   labels: Record<string, string>
   /** ids by the key of a service */
   images: Record<string, string>
+  /** by the key of a service: what replaces its own */
+  commands?: Record<string, ContainerCommand>
   mounts: Mounts
   /** names by their keys in the user's project */
   networks: Record<string, string>
@@ -124,6 +127,7 @@ function serviceOf(project: ResolvedProject, node: LabNode, nodes: readonly LabN
     (own[kind] ?? []).filter(({ source }) => !isInline(project[kind]?.[source]))
   const service: ResolvedService = {
     ...Object.fromEntries([...keysThatAre('kept', own), ...keysThatAre('asked', own), ...shared]),
+    ...prepared.commands?.[node.key],
     image: prepared.images[node.key]!,
     pull_policy: 'never',
     // The engine would resolve a `hostname` to the container, past its ambassador.

@@ -2,7 +2,7 @@
 import { readFileSync, statSync } from 'node:fs'
 import { resolve } from 'node:path'
 import type { ResolvedProject, ResolvedService } from '@shared/descriptions/compose/resolved'
-import { imagesUsedBy } from '@shared/drafts/compose/dockerfile'
+import { imageOf as builtImageOf, imagesUsedBy } from '@shared/drafts/compose/dockerfile'
 
 export interface ImagePlan {
   /** the name of an image by the key of a service */
@@ -73,14 +73,25 @@ function contextsForBases(project: ResolvedProject, key: string): Record<string,
   )
 }
 
-function imagesNamedBy(build: NonNullable<ResolvedService['build']>): string[] {
+/** Returns the image on which the Dockerfile of a service builds; null = it has none, or that can't be read. */
+export function baseImageOf({ build }: ResolvedService): string | null {
+  const target = typeof build?.['target'] === 'string' ? build['target'] : null
+  const base = build && fromDockerfile(build, (text, args) => builtImageOf(text, { target, args }, () => {})?.base)
+  return base || null
+}
+
+const imagesNamedBy = (build: Build): string[] => fromDockerfile(build, imagesUsedBy) ?? []
+
+type Build = NonNullable<ResolvedService['build']>
+
+function fromDockerfile<T>(build: Build, read: (text: string, args: Record<string, string>) => T): T | undefined {
   const { context = '', dockerfile = 'Dockerfile', dockerfile_inline: inline } = build as Record<string, string>
   const file = resolve(context, dockerfile)
   const args = Object.entries(build['args'] ?? {}).filter(([, value]) => value !== null)
   try {
-    return imagesUsedBy(inline ?? (statSync(file).isFile() ? readFileSync(file, 'utf8') : ''), Object.fromEntries(args))
+    return read(inline ?? (statSync(file).isFile() ? readFileSync(file, 'utf8') : ''), Object.fromEntries(args))
   } catch {
-    return [] // it is in a remote context, or the build will say what is wrong with it
+    return undefined // it is in a remote context, or the build will say what is wrong with it
   }
 }
 

@@ -32,12 +32,14 @@ import {
   type OwnAmbassador,
 } from './generated-project'
 import type { HookTime } from './hooks'
+import { baseImageOf } from './image-plan'
 import { uidOf } from './image-users'
 import { provideImages } from './images'
 import { inlineFilesOf, variablesFor, writeInlineFiles } from './inline-files'
 import { refuseNeighbours } from './neighbours'
 import { planOwnAmbassadors } from './own-ambassadors'
 import { replaceContainer, SHARED_NAMESPACES } from './replacement'
+import { serverCommandOf } from './server-commands'
 import { type Composing, inspectHostPath, mountsOf, type UserProject, userProjectOf } from './user-project'
 
 const say = message.labProject
@@ -135,7 +137,7 @@ export class LabProject {
    * @param signal ends the copying. Compose is left to finish, so that nothing appears after the cleanup
    */
   static async create(
-    { lab, outside }: { lab: Owner; outside?: EgressListener },
+    { lab, outside, followsCommits = false }: { lab: Owner; outside?: EgressListener; followsCommits?: boolean },
     engine: Engine,
     configured: Composing,
     contexts: readonly PlaceholderContext[],
@@ -151,7 +153,7 @@ export class LabProject {
         })),
       )
     const project = new LabProject(lab, engine, configured, nodes, outside)
-    await project.create(signal).catch((error: unknown) => {
+    await project.create(followsCommits, signal).catch((error: unknown) => {
       project.egress.close()
       throw error
     })
@@ -213,9 +215,10 @@ export class LabProject {
     }))
   }
 
-  /** Returns the image that the user's project names for a node; null = it is only built. */
-  imageOf(node: string): string | null {
-    return this.writtenFor(node).image ?? null
+  /** Returns the image that the user's project names for a node, and the one that it is built on, if there are any. */
+  imagesOf(node: string): string[] {
+    const written = this.writtenFor(node)
+    return [written.image ?? [], baseImageOf(written) ?? []].flat()
   }
 
   specOf(node: string): ContainerSpec {
@@ -289,7 +292,7 @@ export class LabProject {
     return below.startsWith('../..') ? path : below.startsWith('..') ? below : `./${below}`
   }
 
-  private async create(signal: AbortSignal | undefined): Promise<void> {
+  private async create(followsCommits: boolean, signal: AbortSignal | undefined): Promise<void> {
     const { engine, labels, mounts, nodes, user } = this
     await refuseNeighbours(engine, user, mounts)
     const { ids: images } = (await provideImages(this.configured, { signal }))!
@@ -307,7 +310,10 @@ export class LabProject {
     const prepared = { networks: await this.createNetworks(), volumes: await this.createVolumes() }
     signal?.throwIfAborted()
     if (nodes.length === 0) return
-    await this.createContainers({ name: this.name, labels, images, mounts, copies, ...prepared })
+    const commands: Prepared['commands'] = {}
+    for (const { key } of followsCommits ? nodes : [])
+      commands[key] ??= await serverCommandOf(engine, images[key]!, user.project.services[key]!)
+    await this.createContainers({ name: this.name, labels, images, commands, mounts, copies, ...prepared })
     await this.egress.ready()
     this.writeFiles = (id) => writeInlineFiles(engine, this.containerOf(id), inline.get(this.keyOf(id))!, variables)
     for (const { id } of nodes) await this.writeFiles(id)

@@ -3,17 +3,19 @@ import { basename } from 'node:path'
 import { imageName } from '@shared/descriptions/compose/project'
 import { message } from '@shared/languages/message'
 import { traitsOf } from '@shared/protocols/protocols'
-import { isContainer, textFor } from '@shared/descriptions/description'
+import { isContainer } from '@shared/descriptions/description'
 import { type KnownPart, knownPartsOf, partKnownAs } from '@shared/descriptions/known-parts'
 import { fill, type PlaceholderContext } from '@shared/descriptions/texts/placeholders'
 import { currentLeader, type NodeProcess } from '../../cluster/node-process'
 import type { ClusterContext } from '../../cluster/system'
 import { shippedParts } from '../loading/read-system'
 import type { Containers } from '../compose/containers'
+import { programsOfContainer } from '../compose/server-commands'
 import { commandsOf, programsFolder } from '../nodes/commands'
-import { KINDS } from './kinds'
+import { KINDS, partOffering } from './kinds'
 import type { ServerStart } from './logins'
 import { type StoreLogin, Unreadable } from './reader'
+import { keepsDataIn } from './server-options'
 import { SqliteStore } from './sqlite'
 import { ServerStore, type DataStore, unreadStore } from './store'
 
@@ -22,8 +24,8 @@ const say = message.stores.store
 const FILE_WITHIN_MS = 3_000
 
 interface Launch extends ServerStart {
-  /** null = it is no container, or its image is built */
-  image: string | null
+  /** that of a container, and the one that it is built on */
+  images: readonly string[]
   /** the first word of its command, and for a container also that of its entry point */
   programs: readonly string[]
 }
@@ -58,6 +60,7 @@ export async function storeOf(
   const nodes = cluster.nodes.filter(({ id }) => places.some((place) => place.id === id))
   return new ServerStore({
     reader: kind.reader(),
+    isUsers: start !== null && !isContainer(service) && !keepsDataIn(places[0]!.dir, kind, start),
     port: () => portOf(nodes),
     logins: async () => (start ? kind.logins(start) : [loginOfPart(context)]),
   })
@@ -65,13 +68,11 @@ export async function storeOf(
 
 /** A part is known by the URL that it offers, and another service by its image or its program. */
 function partOf({ description }: PlaceholderContext, start: Launch | null): KnownPart | null {
+  if (start === null) return partOffering(description)
   const parts = knownPartsOf(shippedParts)
-  if (start === null) {
-    const url = description.offers['url']
-    return partKnownAs(parts, 'schemes', (url?.kind === 'by-node' && textFor(url, '')?.split(':')[0]) || '')
-  }
   const [byProgram = null] = programsOf(start).flatMap((word) => partKnownAs(parts, 'programs', basename(word)) ?? [])
-  return partKnownAs(parts, 'images', imageName(start.image)) ?? byProgram
+  const [byImage] = start.images.flatMap((image) => partKnownAs(parts, 'images', imageName(image)) ?? [])
+  return byImage ?? byProgram
 }
 
 /** An argument is not a program: `ssh postgres -L …` leads to a server that the lab has not started. */
@@ -85,16 +86,14 @@ async function startOf(context: PlaceholderContext, containers: Containers | nul
   if (!isContainer(context.service)) {
     const [command] = commandsOf(context, node)
     const words = command ? [command.program, ...command.args] : []
-    return { variables: command?.env ?? {}, words, programs: words.slice(0, 1), image: null, linesOf: async () => null }
+    return { variables: command?.env ?? {}, words, programs: words.slice(0, 1), images: [], linesOf: async () => null }
   }
   const container = containers!.containerOf(node)
   const { Image, Config } = await container.inspect()
   const { Env, Entrypoint, Cmd } = Config
-  // The entry points of the usual images put the server in front of a command that has only options.
-  const command = Cmd?.[0]?.startsWith('-') ? await container.commandOfImage(Image) : Cmd
   return {
-    image: containers!.project.imageOf(node),
-    programs: [[Entrypoint ?? []].flat()[0] ?? [], command?.[0] ?? []].flat(),
+    images: containers!.project.imagesOf(node),
+    programs: programsOfContainer([Entrypoint ?? []].flat(), Cmd ?? [], await container.commandOfImage(Image)),
     variables: Object.fromEntries((Env ?? []).map((pair) => pair.split(/=(.*)/s, 2))),
     words: [Entrypoint ?? [], Cmd ?? []].flat(),
     async linesOf(path, word = '') {

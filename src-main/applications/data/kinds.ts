@@ -1,4 +1,7 @@
 /** The kinds of server whose data the lab can read. */
+import { type Description, textFor } from '@shared/descriptions/description'
+import { type KnownPart, knownPartsOf, partKnownAs } from '@shared/descriptions/known-parts'
+import { shippedParts } from '../loading/read-system'
 import { mysqlLogins, postgresqlLogins, redisLogins, type ServerStart } from './logins'
 import { MysqlReader } from './mysql'
 import { PostgresqlReader } from './postgresql'
@@ -14,6 +17,10 @@ export interface ServerKind {
    * be added to each command, so `Reader.follow` asks the server.
    */
   options: readonly string[]
+  /** the programs that take them */
+  programs: readonly string[]
+  /** what precedes the path of its data in a command or its variables; null = following leaves no trace there */
+  dataFolder: RegExp | null
 }
 
 /** By the name of the part that runs such a server. Its `knownAs` says how to recognize one. */
@@ -22,11 +29,22 @@ export const KINDS: Readonly<Record<string, ServerKind>> = {
     reader: () => new PostgresqlReader(),
     logins: postgresqlLogins,
     options: ['-c', 'wal_level=logical'],
+    programs: ['postgres', 'postmaster'],
+    dataFolder: /(?:\s-D\s*|PGDATA=|data.directory=|--pgdata[= ])/,
   },
   mysql: {
     reader: () => new MysqlReader(),
     logins: mysqlLogins,
+    programs: ['mysqld', 'mariadbd', 'mysqld_safe'],
+    dataFolder: /--datadir[= ]/,
     options: [],
   },
-  valkey: { reader: () => new RedisReader(), logins: redisLogins, options: [] },
+  valkey: { reader: () => new RedisReader(), logins: redisLogins, options: [], programs: [], dataFolder: null },
+}
+
+/** A part, which may be the user's own, is known by the URL that it offers. */
+export function partOffering({ offers }: Description): KnownPart | null {
+  const url = offers['url']
+  const scheme = (url?.kind === 'by-node' && textFor(url, '')?.split(':')[0]) || ''
+  return partKnownAs(knownPartsOf(shippedParts), 'schemes', scheme)
 }

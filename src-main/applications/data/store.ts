@@ -28,12 +28,13 @@ export const unreadStore = (why: Text): DataStore => ({
 export class ServerStore implements DataStore {
   private readonly session: KeptSession<StoreSession>
   private readonly feed: KeptSession<Feed | null>
-  private canFollow = true
+  private canFollow: boolean
   /** the feed of the previous reading; null = that has failed, undefined = there was none */
   private lastFeed: Feed | null | undefined
 
   constructor(server: Server) {
     const { reader } = server
+    this.canFollow = !server.isUsers
     this.session = new KeptSession(server, (...to) => reader.connect(...to))
     this.feed = new KeptSession(server, async (...to) => (await reader.follow?.(...to)) ?? null)
   }
@@ -79,9 +80,10 @@ export class ServerStore implements DataStore {
       return null
     }
     const commits = await feed.next()
-    const hasGap = this.lastFeed !== undefined && this.lastFeed !== feed
+    const { lastFeed } = this
     this.lastFeed = feed
-    return hasGap ? { ...commits, unseen: [allUnseen(say.gap), ...commits.unseen] } : commits
+    if (lastFeed === undefined) return { ...commits, writes: [], tables: [] }
+    return lastFeed === feed ? commits : { ...commits, unseen: [allUnseen(say.gap), ...commits.unseen] }
   }
 }
 

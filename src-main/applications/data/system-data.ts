@@ -34,6 +34,7 @@ export class SystemData implements Data {
     private readonly containers: Containers | null,
   ) {}
 
+  /** Reads all stores as `committed` reads those that it can't follow. Tests and benchmarks compare the two ways. */
   async snapshot(): Promise<Snapshot> {
     const entries = this.contexts.map(async (context) => {
       const snapshot = await (await this.storeOf(context))?.snapshot()

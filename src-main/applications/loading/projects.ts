@@ -15,6 +15,7 @@ import { type ResolvedProject, resolveWithInputs } from '../../lab/containers/pr
 import { textOrNothing } from '../../files/read'
 import { hide } from '../../lab/processes/logs'
 import { dataFolder } from '../../lab/processes/paths'
+import { baseImageOf } from '../compose/image-plan'
 
 /** A key or a certificate fits; a larger file among the `secrets` is data. */
 const SECRET_BYTES_MAX = 16 * 1024
@@ -45,7 +46,7 @@ export function findProject({ files: named, profiles, empty }: ProjectSource, fo
     const { resolved, secrets, version, fingerprint } = openProject({ files, profiles }, folder)
     const unmounted = unmountedAmong(empty, resolved, folder)
     if (unmounted) return unmounted
-    const services = servicesIn(resolved, secrets)
+    const services = servicesIn(resolved, secrets, baseImageOf)
     if ('invalid' in services) return { problem: message.composed.read.invalid(services.invalid), suggestion: null }
     return { project: { name: resolved.name, files, version, fingerprint, services } }
   } catch (error) {

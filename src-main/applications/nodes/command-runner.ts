@@ -7,6 +7,7 @@ import type { Runner } from '../../cluster/runner'
 import type { ClusterContext } from '../../cluster/system'
 import { hasExited, tell } from '../../lab/processes/processes'
 import type { LinkProcess } from '../../cluster/peer-links/link-process'
+import { followable } from '../data/server-options'
 import type { RouterOrder } from '../links/router'
 import { changedVariables, commandsOf } from './commands'
 import { hasFolder, prepareFolder, writeNodeFiles } from './folders'
@@ -62,7 +63,7 @@ export class CommandRunner implements Runner<RunningNode> {
         preparation: preparationOf(lab, context, id, this.processes, isFirst ? this.seed : []),
         onChange: (part) => this.partChanged(running, part),
       },
-      commands,
+      this.cluster.settings.followsCommits ? commands.map((command) => followable(command, context)) : commands,
       context.description.children,
     )
     this.running = running

@@ -109,9 +109,9 @@ export class RunningTrial {
     readonly lab: Lab,
   ) {
     const { nodes, services, raft } = plan.cluster
-    const { description, home, settings } = options
+    const { description, home, settings, followsCommits = false } = options
     const system = describedSystem({ description, home, settings }, secrets)
-    const observed = { reportEveryMs: plan.observe.everyMs, ...monitoringOf(plan) }
+    const observed = { reportEveryMs: plan.observe.everyMs, ...monitoringOf(plan), followsCommits }
     this.cluster = new Cluster(
       lab,
       new RunClock(),

@@ -63,6 +63,8 @@ export interface TrialOptions extends Configured {
   /** gets the end of each node's output, again and again */
   onLogs?(logs: Record<string, string>): void
   isAborted(): boolean
+  /** starts the databases as a run that goes call by call does */
+  followsCommits?: boolean
   /** for services: sends requests when they are ready, in place of those of the description */
   sendRequests?(running: RunningServices): Promise<SentTo[]>
 }

@@ -8,7 +8,7 @@ import { isHelper } from './helpers'
 import { hostNamesOf, networkKeysOf } from './networks'
 import { type Demands, demandsOf } from './obstacles'
 import { type Container, projectOf } from './project'
-import type { ResolvedProject } from './resolved'
+import type { ResolvedProject, ResolvedService } from './resolved'
 import type { ProjectSecrets } from './secrets'
 
 /** Finds a project. Null = it can't be looked up here. */
@@ -30,6 +30,8 @@ export interface ProjectService extends Pick<
   'image' | 'ports' | 'dependsOn' | 'replicas' | 'startPeriodMs'
 > {
   key: string
+  /** the image on which its Dockerfile builds; null = it has none, or that can't be read */
+  base: string | null
   /** also at a port that the engine chooses */
   isPublished: boolean
   /** those without a secret */
@@ -50,7 +52,11 @@ export interface ProjectService extends Pick<
 const HOST = /(?<![\w.-])([\w.-]+)(?::(\d{1,5})(?!\w))?/g
 
 /** Returns the services of a project, or the path of the first value that has no valid form. */
-export function servicesIn(resolved: ResolvedProject, secrets: ProjectSecrets): ProjectService[] | { invalid: string } {
+export function servicesIn(
+  resolved: ResolvedProject,
+  secrets: ProjectSecrets,
+  baseOf: (service: ResolvedService) => string | null = () => null,
+): ProjectService[] | { invalid: string } {
   const read = projectOf(resolved)
   if ('invalid' in read) return read
   const { project } = read
@@ -66,8 +72,10 @@ export function servicesIn(resolved: ResolvedProject, secrets: ProjectSecrets): 
       return other === key ? [] : { key: other, port: port === undefined ? null : Number(port) }
     })
     const neighbours = project.filter(({ name }) => networks.get(name)!.some((one) => networks.get(key)!.includes(one)))
+    const base = baseOf(resolved.services[key]!)
     return {
       key,
+      base: base && secrets.shown(base),
       image: image && secrets.shown(image),
       ports,
       isPublished: resolved.services[key]!.ports?.some(({ protocol = 'tcp' }) => protocol === 'tcp') ?? false,

@@ -262,7 +262,8 @@ export class DescribedProject implements ComposeSection {
 
   /** Returns the part that has the same server as a container, such as `postgresql`. */
   private partLike(own: ProjectService | undefined): KnownPart | null {
-    return partKnownAs(this.knownParts, 'images', imageName(own?.image ?? null))
+    const partOf = (image: string | null = null) => partKnownAs(this.knownParts, 'images', imageName(image))
+    return partOf(own?.image) ?? partOf(own?.base)
   }
 
   /** Whether the user reaches a service without the lab. */

@@ -30,7 +30,7 @@ const WORD = /(?:'[^']*'|"[^"\\]*(?:\\.[^"\\]*)*"|\\.|\$\{[^{}]{0,200}\}|[^\s'"\
  */
 export function imageOf(
   dockerfile: string,
-  { target, args: given }: Build,
+  { target, args: given }: Pick<Build, 'target' | 'args'>,
   count: (chars: number) => void,
 ): Image | null {
   const stages = new Map<string, Stage>()

@@ -29,6 +29,10 @@ export const stores = {
     forbidden: 'Faultline’s account may not read all of its rows',
     otherDatabases:
       'Faultline’s account sees only its own databases, since the root password is unknown or was refused',
+    truncated: 'it was emptied with TRUNCATE, which doesn’t name the rows',
+    restructured: 'it was dropped or renamed, or its partitions have changed',
+    hugeTransaction: 'too much was written at once, so its changes are only counted',
+    noOldValues: 'the server has not logged its old values, so its changes are only counted',
     remote: 'its rows are on another server',
   },
   sqlite: {

@@ -28,6 +28,10 @@ export const stores: typeof en.stores = {
     locked: '它被另一个会话锁住了',
     forbidden: 'Faultline 使用的账号无权读取它的全部行',
     otherDatabases: 'root 密码未知或被拒绝，Faultline 使用的账号只能看到自己的数据库',
+    truncated: '它被 TRUNCATE 清空了，无法得知删除了哪些行',
+    restructured: '它被删除或改名了，或者它的分区发生了变化',
+    hugeTransaction: '一次写入的数据太多，因此只统计变更的行数',
+    noOldValues: '服务器没有记录它的旧值，因此只统计变更的行数',
     remote: '它的行在另一台服务器上',
   },
   sqlite: {

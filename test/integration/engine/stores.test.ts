@@ -8,7 +8,7 @@ import pg from 'pg'
 import { afterEach, expect, it, vi } from 'vitest'
 import { unseenIn } from '@shared/call-by-call/data/changes'
 import type { Cluster } from '../../../src-main/cluster/cluster'
-import type { Data } from '../../../src-main/cluster/data'
+import type { SystemData } from '../../../src-main/applications/data/system-data'
 import { condaFolderOf } from '../../runner/conda.mjs'
 import { inRoot } from '../../../src-main/setup/places.mjs'
 import { findOnPath } from '../../../src-main/setup/run.mjs'
@@ -28,15 +28,15 @@ const HOSTILE = `x' or '1'='1'; --\\`
 
 afterEach(() => void vi.unstubAllEnvs())
 
-const unseen = async (data: Data): Promise<string[]> =>
+const unseen = async (data: SystemData): Promise<string[]> =>
   unseenIn(await data.snapshot()).map(({ store, table, extent, why }) => `${store} ${table} ${extent}: ${why}`)
 
-async function first(data: Data, statement: string, values = {}, store = 'db'): Promise<unknown> {
+async function first(data: SystemData, statement: string, values = {}, store = 'db'): Promise<unknown> {
   const answer = await data.query(store, statement, values)
   return answer.kind === 'rows' ? answer.rows[0] : String(answer.why)
 }
 
-async function crash(cluster: Cluster, data: Data, node: string): Promise<void> {
+async function crash(cluster: Cluster, data: SystemData, node: string): Promise<void> {
   cluster.signal(node, 'SIGKILL')
   await until('it is down', () => cluster.node(node).state === 'down')
   expect(await unseen(data)).toContain(`${node} null all: ${node} is not running`)

@@ -10,13 +10,14 @@ import { Secrets } from '@shared/descriptions/texts/secrets'
 import type { Cluster } from '../../../src-main/cluster/cluster'
 import type { Data } from '../../../src-main/cluster/data'
 import { dataFolder } from '../../../src-main/lab/processes/paths'
+import type { SystemData } from '../../../src-main/applications/data/system-data'
 import { programsOf } from '../../../src-main/applications/loading/located'
 import { parseSystem } from '../../../src-main/applications/loading/read-system'
 import { withServices } from '../../../src-main/applications/trial/running'
 
 export interface Stores {
   cluster: Cluster
-  data: Data
+  data: SystemData
   /** Returns what has changed meanwhile, as `db orders +1 -0 ~0`. */
   changesOf(write: () => Promise<unknown>): Promise<string[]>
 }
@@ -32,13 +33,14 @@ export async function withStores(home: string, text: string, use: (stores: Store
     data: dataFolder({ FAULTLINE_DATA: join(home, 'data') }),
     onStep: (step: { ok: boolean }) => void (step.ok || failed.push(step)),
     isAborted: () => false,
+    followsCommits: true,
   }
   await withServices(options, Secrets.of(description, process.env), async (trial) => {
     const { cluster } = trial
     await cluster.start()
     await trial.untilReady()
     if (trial.hasFailed) throw new Error(JSON.stringify(failed))
-    const data = cluster.system.data!
+    const data = trial.system.data!
     const changesOf = async (write: () => Promise<unknown>): Promise<string[]> => {
       const before = await data.snapshot()
       await write()
