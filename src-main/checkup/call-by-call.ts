@@ -181,11 +181,14 @@ const restartedIn = ({ faults: [first] }: EffectFinding): string | null =>
 
 /** Its id names the request, the link and the faults with their calls, so it is the same whatever else was found. */
 function weaknessOf(row: CheckupRow, { finding: found }: Replay): Weakness {
-  const { kind, faults, headline, remedy, request, also_in: others = [] } = found
-  const formerId = `${SYMPTOMS[kind]}:${request}:${faults[0]!.link}`
+  const { kind, faults, also, headline, remedy, request, also_in: others = [] } = found
+  const shortIdOf = ([first]: readonly BrokenCall[]): string => `${SYMPTOMS[kind]}:${request}:${first!.link}`
+  const idOf = (some: readonly BrokenCall[]): string =>
+    `${shortIdOf(some)}:${some.map((one) => placeOf(one, some[0]!.link)).join('+')}`
+  const formerId = shortIdOf(faults)
   const { finding, confirmed, sentence, run } = row.findings[0]!
   return {
-    ...{ id: `${formerId}:${faults.map((one) => placeOf(one, faults[0]!.link)).join('+')}`, former_id: formerId },
+    ...{ id: idOf(faults), former_id: formerId, ...(also.length > 0 && { other_ids: also.map(idOf) }) },
     ...{ kind: finding, title: headline, sentence, advice: remedy },
     ...{ finding, confirmed, shown_by: [{ row: row.id, finding }], run },
     ...{ requests: [request, ...others], [restartedIn(found) === null ? 'link' : 'service']: row.target! },

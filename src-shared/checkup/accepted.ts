@@ -24,7 +24,7 @@ export function withAccepted(
 ): Required<Pick<Checkup, 'rows' | 'weaknesses'>> & Pick<Checkup, 'accepted'> {
   const written = entries.map(({ weakness }) => weakness)
   const isNamedBy = ({ weakness: id }: Acceptance, weakness: Weakness): boolean =>
-    id === weakness.id || id === formerIdAmong(written, weakness, weaknesses)
+    id === weakness.id || weakness.other_ids?.includes(id) || id === formerIdAmong(written, weakness, weaknesses)
   const entryFor = (weakness: Weakness, symptom: FindingKind | null): Acceptance | undefined =>
     entries.find((entry) => isNamedBy(entry, weakness) && covers(entry, weakness.kind, symptom))
   const isAccepted = (row: string, finding: FindingKind): boolean => {

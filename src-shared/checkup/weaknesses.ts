@@ -9,6 +9,8 @@ export interface Weakness {
   id: string
   /** the id that earlier versions gave it. They numbered further weaknesses with the same one: `ID:2`, `ID:3` */
   former_id?: string
+  /** the ids that it has if another of its faults is tried first. `accepted` may name any of them */
+  other_ids?: string[]
   kind: WeaknessKind
   /** what is wrong, in a few words */
   title: Text
