@@ -35,7 +35,8 @@ files:
         options="$options --innodb-log-file-size=32M --log-warnings=1 --character-set-server=utf8mb4"
         initialize() {
           install=$(command -v mariadb-install-db || command -v mysql_install_db)
-          "$install" --no-defaults --datadir=./new --auth-root-authentication-method=normal --skip-test-db --skip-name-resolve \
+          # A starting server deletes all temporary tables in its folder, so two of them must not share /tmp.
+          TMPDIR=$PWD "$install" --no-defaults --datadir=./new --auth-root-authentication-method=normal --skip-test-db --skip-name-resolve \
             --innodb-log-file-size=32M --innodb-flush-method=nosync --debug-no-sync > /dev/null
         } ;;
       *)
