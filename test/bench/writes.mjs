@@ -71,10 +71,10 @@ function searchAndScore(system, cases) {
     encoding: 'utf8',
     maxBuffer: Infinity,
   })
-  const { effects, run, end } = JSON.parse(stdout || '{}')
-  if (!effects) {
+  const { effects, run, end, summary } = JSON.parse(stdout || '{}')
+  if (!effects || end === 'ERRORED') {
     process.exitCode = 1
-    return print(`## ${system}`, 'No result, so the totals leave it out.', stdout, stderr)
+    return print(`## ${system}`, 'No result, so the totals leave it out.', summary ?? stdout + stderr)
   }
   const search = { effects, scores: scoreCases(cases, effects) }
   searches.push(search)
