@@ -139,6 +139,11 @@ describe('two findings of one request on one link', () => {
     expect(acceptedBy(one, both.weaknesses![0]!.id)).toEqual([false])
   })
 
+  it('stay accepted if the search shows them by another of their faults', async () => {
+    const [{ id }] = (await resultOf(charge)).weaknesses!
+    expect(acceptedBy(await resultOf({ ...refund, also: [charge.faults] }), id)).toEqual([true])
+  })
+
   it('are accepted by the ids of earlier versions only where those can mean nothing else', async () => {
     const both = await resultOf(refund, charge)
     expect(acceptedBy(await resultOf(charge), FORMER)).toEqual([true])
