@@ -64,7 +64,11 @@ export class CallFingerprints {
     const location = head.headers('location').map((value): Field => ['header:location', value])
     const fields = [...location, ...bodyFields(head, body)].map(([name, value], index): Field => {
       if (index >= FIELDS_MAX || this.recorded.has(value)) return [name, value]
-      const own = this.quotable.reduce((text, quoted) => text.replaceAll(quoted, '*'), value)
+      const masked = this.quotable.reduce((text, quoted) => text.replaceAll(quoted, '*'), value)
+      // In a sentence, such as "queued for order 17", a short value is a word of its own.
+      const own = masked.includes(' ')
+        ? masked.replace(/\w+/g, (word) => (this.recorded.has(word) ? '*' : word))
+        : masked
       return [name === 'body' && own.length > PLAIN_ANSWER_CHARS_MAX ? 'rest' : name, own]
     })
     return this.hashFields(fields)

@@ -3,17 +3,17 @@
  * they are. Any other value becomes a hash that only this process can make.
  */
 import { createHmac, randomBytes } from 'node:crypto'
-import type { CellChange } from '@shared/call-by-call/data/changes'
+import { type CellChange, SOME_TIME } from '@shared/call-by-call/data/changes'
 import { isNumeric } from '../../load/named/fields'
 import { FIELD_NAME } from '../../load/named/shape'
 
 const SALT = randomBytes(16)
-const SOME_TIME = 'time'
 const DEPTH_MAX = 4
 const [HOUR_MS, DAY_MS] = [3_600_000, 86_400_000]
 const DATE = /^\d{4}-\d\d-\d\d(?:[T ]\d\d:\d\d|$)/
-/** Longer numbers may be those of a card or a telephone. */
-const NUMBER_MAX = 1e10
+/** A larger number may be a code or a telephone number. It is kept only if it moves as an amount does. */
+const NUMBER_MAX = 1e5
+const FLAGS = new Map(Object.entries({ t: 'true', f: 'false', true: 'true', false: 'false' }))
 
 /** What the values of a try are compared with. */
 export interface Reference {
@@ -54,17 +54,16 @@ export function describeChange(
     if (!isExtended) return [{ ...cell, from: null, to: null, sort: 'time' }]
     return [{ ...cell, ...counting(timesMs.map((ms) => ms / DAY_MS)), sort: 'date' }]
   }
-  const isNumber = (value: string | null, at: number): boolean =>
-    value === null ? at === 0 : isNumeric(value) && Math.abs(Number(value)) < NUMBER_MAX && timesMs[at] === null
-  if (held.every(isNumber)) {
-    const firstStep = Math.abs(Number(held[1]) - Number(first))
-    const isSentStep = sent.has(normalize(firstStep.toFixed(6))) && { isSentStep: true as const }
+  if (held.every((value, at) => (value === null ? at === 0 : isNumeric(value) && timesMs[at] === null))) {
     const numbers = held.map((value) => (value === null ? null : Number(value)))
-    return [{ ...cell, ...counting(numbers), ...isSentStep, sort: 'number' }]
+    const firstStep = Math.abs(Number(held[1]) - Number(first))
+    const isSentStep = sent.has(normalize(firstStep.toFixed(6)))
+    const isKept = firstStep < NUMBER_MAX || (isSentStep && first !== null)
+    if (isKept) return [{ ...cell, ...counting(numbers), ...(isSentStep && { isSentStep }), sort: 'number' }]
   }
-  // A column that is empty until something happens, such as `paid_at`, gets another time in each try.
-  const to = last && (timesMs.at(-1) === null || isCopy ? conceal(last) : SOME_TIME)
-  const changed: CellChange = { ...cell, from: first && conceal(first), to, sort: 'text' }
+  const hide = (value: string | null): string | null => value && (FLAGS.get(value) ?? conceal(value))
+  const to = timesMs.at(-1) === null || isCopy ? hide(last) : SOME_TIME
+  const changed: CellChange = { ...cell, from: hide(first), to, sort: 'text' }
   const isAppended = held.every((value, at) => value && (at === 0 || value.startsWith(held[at - 1]!)))
   if (!isAppended || isCopy) return [changed]
   const lengths = counting(held.map((value) => value!.length))

@@ -14,6 +14,7 @@ import type { SeenCall } from '@shared/run/records/attempt'
 import { hasFoundWork, ownCalls } from './background'
 import { callKey, callsApplication, commitOf, isInTransaction, nameKey, wasAccepted } from './calls'
 import type { Footprint } from './footprint'
+import { isHarmless } from './outcome'
 import { faultsKey, type Trial } from './trial'
 
 export interface Choosing {
@@ -23,8 +24,6 @@ export interface Choosing {
   request: { name: string; to: string | null }
   cluster: Plan['cluster']
 }
-
-const HARMLESS = ['fine', 'failed_cleanly', 'failed_but_done', 'completed_by_repeat']
 
 /** Returns all sets of faults that the trials so far call for, tried or not. Single faults come before pairs. */
 export function candidatesOf(trials: readonly Trial[], choosing: Choosing): FaultOnCall[][] {
@@ -90,7 +89,7 @@ function pairsOf(trials: readonly Trial[], choosing: Choosing): FaultOnCall[][] 
   for (const { faults, attempts, state } of trials) {
     const [first] = faults
     // After a kill, the new calls are those of the start.
-    if (faults.length > 1 || victimOf(first!) !== null || !HARMLESS.includes(state)) continue
+    if (faults.length > 1 || victimOf(first!) !== null || !isHarmless(state)) continue
     const calls = ownCalls(attempts.at(-1)!.first!, choosing.footprint.background)
     const hit = calls.find(({ hitBy }) => hitBy !== undefined)
     const later = hit ? calls.slice(calls.indexOf(hit) + 1) : []

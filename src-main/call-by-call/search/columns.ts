@@ -23,7 +23,7 @@ export interface Column {
    * - `amount`: it moves by what the request says, or by a fixed step other than 1. So does the length of a list.
    * - `count`: it goes up by 1, as a revision does, and a billed counter too.
    * - `countdown`: it goes down by 1, as a stock or a quota does.
-   * - `varies`: a number that moves by another step each time.
+   * - `varies`: it moves by another step each time, or gets a text that the request hasn't sent.
    */
   meaning: 'set' | 'amount' | 'count' | 'countdown' | 'varies'
   /** the steps of its rows, if they have the same size each time */
@@ -32,6 +32,10 @@ export interface Column {
   value?: CellValue
   /** how many rows the request changes */
   rows: number
+  /** how often it changes each of them */
+  writes: number
+  /** it has had no value before, as a new key of a cache */
+  isNew: boolean
   /** Two writes in a row would look like one, because neither they nor the size of their step are known. */
   hidesRepeats: boolean
 }
@@ -87,37 +91,51 @@ export function learnColumns(tries: readonly Try[], varied: readonly Try[]): Map
 }
 
 function columnOf(cells: readonly Cell[], varied: readonly Cell[], sendings: number): Column {
+  const [first] = cells as [Cell]
   const steps = [...new Set(cells.map(stepOf))]
-  const known = { rows: Math.ceil(cells.length / sendings), steps: null, hidesRepeats: false }
+  const known = {
+    rows: Math.ceil(cells.length / sendings),
+    writes: Math.max(1, Math.abs(first.steps ?? 1)),
+    isNew: cells.every(({ from }) => from === null),
+    steps: null,
+    hidesRepeats: false,
+  }
+  const isCopied = cells.every(({ isCopy }) => isCopy)
+  const isConstant = cells.every(({ to }) => to === first.to)
   if (!steps.every((step) => step !== null)) {
-    const { to } = cells[0]!
-    return { ...known, meaning: 'set', ...(cells.every((cell) => cell.to === to) && { value: to }) }
+    if (isConstant) return { ...known, meaning: 'set', value: first.to }
+    return { ...known, meaning: isCopied || isFlag(first.to) || first.place.kind === 'shown' ? 'set' : 'varies' }
   }
   const size = Math.abs(steps[0]!)
-  if (size > 0 && steps.every((step) => Math.abs(step) === size)) {
-    const follows = varied.some((cell) => Math.abs(stepOf(cell) ?? size) !== size)
-    const { column, sort } = cells[0]!
-    const isLength = column.endsWith('[]') || column === FOUND || mentionedField(column) !== undefined
-    const isUnit = size === 1 && sort === 'number' && steps.length === 1 && !follows && !isLength
-    return { ...known, steps, meaning: isUnit ? (steps[0] === 1 ? 'count' : 'countdown') : 'amount' }
+  if (size === 0 || steps.some((step) => Math.abs(step) !== size)) {
+    const hidesRepeats = cells.some(({ isMerged }) => isMerged)
+    if (cells.every(({ isSentStep }) => isSentStep)) return { ...known, hidesRepeats, meaning: 'amount' }
+    return isCopied ? { ...known, meaning: 'set' } : { ...known, hidesRepeats, meaning: 'varies' }
   }
-  const hidesRepeats = cells.some(({ isMerged }) => isMerged)
-  if (cells.every(({ isSentStep }) => isSentStep)) return { ...known, hidesRepeats, meaning: 'amount' }
-  return cells.every(({ isCopy }) => isCopy)
-    ? { ...known, meaning: 'set' }
-    : { ...known, hidesRepeats, meaning: 'varies' }
+  const follows = varied.some((cell) => Math.abs(stepOf(cell) ?? size) !== size)
+  const isLength = first.column.endsWith('[]') || first.column === FOUND || mentionedField(first.column) !== undefined
+  if (follows || isLength || first.sort === 'date' || steps.length > 1) return { ...known, steps, meaning: 'amount' }
+  if (size === known.writes) return { ...known, steps, meaning: steps[0]! > 0 ? 'count' : 'countdown' }
+  // Many applications store the states of an enum as small numbers.
+  const isState = isConstant && !first.isSentStep && [first.from, first.to].every((one) => /^\d$/.test(`${one}`))
+  return isState ? { ...known, meaning: 'set', value: first.to } : { ...known, steps, meaning: 'amount' }
 }
+
+/** Whether a value is one of the two that a switch has. */
+export const isFlag = (value: CellValue): boolean => ['true', 'false', 0, 1].includes(value!)
 
 /** Returns how often one row has got the usual change of its column. A change that was undone counts as none. */
 export function timesChanged(cell: CellChange, column: Column | undefined): number {
   if (cell.from === cell.to) return 0
+  if (column?.value !== undefined) return Number(cell.to === column.value || cell.isCopy === true)
   const step = stepOf(cell)
-  if (step === null) return Number(column?.value === undefined || cell.to === column.value || cell.isCopy === true)
+  if (step === null) return column?.meaning === 'varies' ? cell.writes : 1
   const writes = Math.max(1, Math.abs(cell.steps ?? 1))
   if (!column?.steps) return writes
   const usual = column.steps.find((one) => Math.sign(one) === Math.sign(step))
   if (usual === undefined) return 0
-  if (!cell.isMerged) return writes
+  // An ORM may subtract twice in memory, and write once. A count that is computed anew may catch up with a lost one.
   const multiple = precise(step / usual)
-  return Number.isInteger(multiple) && !cell.isCopy ? multiple : 1
+  const isAddedUp = !cell.isCopy && (cell.isMerged || column.meaning !== 'count')
+  return multiple === 1 || (isAddedUp && Number.isInteger(multiple)) ? multiple * column.writes : writes
 }

@@ -2,7 +2,7 @@
 import type { Effect, EffectDifference } from '@shared/call-by-call/effects'
 import type { SeenAnswer, Try } from '@shared/run/records/attempt'
 import type { Doubt } from '@shared/vocabulary/call-by-call'
-import { type Cell, cellsByPlace, type Column, effectKey, precise, stepOf, timesChanged } from './columns'
+import { type Cell, cellsByPlace, type Column, effectKey, isFlag, precise, stepOf, timesChanged } from './columns'
 import { callEffects, canDouble, countIn, effectsOf, netCount } from './effects'
 import type { Footprint } from './footprint'
 import { expires } from './incidental'
@@ -32,7 +32,7 @@ export function extentOf(tries: readonly Try[], footprint: Footprint, certainty:
     const own = cells.get(effectKey(effect)) ?? []
     const found = netCount(effect, left, usual)
     // A switch that is flipped twice has its old value again.
-    const isFlipped = found === 0 && isSuccess(last.answer) && own.some(({ from, to }) => from === to)
+    const isFlipped = found === 0 && isSuccess(last.answer) && own.some(({ from, to }) => from === to && isFlag(to))
     const most = isFlipped ? 2 * expected : found
     const calls = isSure && effect.kind === 'calls' && callEffects(tries, footprint.fields, 'atLeast')
     const least = calls ? countIn(calls, effect) : doubtOf(effect) ? 0 : most
@@ -42,9 +42,9 @@ export function extentOf(tries: readonly Try[], footprint: Footprint, certainty:
   const all = footprint.effects
     .filter((effect) => !isDispensable(doubtOf(effect)) && isShown(effect, last))
     .map(compared)
-  // Where all that a request leaves is in the stores, a reading request can only repeat what they say.
+  // Where all that a request leaves is in the stores, a reading request that says more is only a question.
   const stored = footprint.effects.filter(({ kind }) => kind !== 'shown')
-  const needsViews = stored.length === 0 || stored.some(({ kind }) => kind === 'calls')
+  const needsViews = !isSure || stored.length === 0 || stored.some(({ kind }) => kind === 'calls')
   // A cache is cleared again if it was filled in between.
   const isTellingTwice = (one: Effect): boolean =>
     one.kind === 'shown' ? needsViews : one.kind !== 'removed' || !expires(one, footprint.example)
@@ -122,13 +122,13 @@ function valuesOf(
 
 /** An upsert that adds a row without a fault adds to that row when it runs again. */
 function upserted(cells: readonly Cell[], { effects, columns, ignored }: Footprint): EffectDifference[] {
-  return cells.flatMap(({ place, sort, from, to }): EffectDifference[] => {
+  return cells.flatMap(({ place, sort, from, to, writes }): EffectDifference[] => {
     const key = effectKey(place)
     if (sort !== 'number' || !from || columns.has(key) || ignored.some(({ effect }) => effectKey(effect) === key))
       return []
     const count = precise(Number(to) / Number(from))
     const isAdded = effects.some(({ kind, at, name }) => kind === 'added' && at === place.at && name === place.name)
-    if (!isAdded || count < 2 || !Number.isInteger(count)) return []
+    if (!isAdded || count !== writes + 1) return []
     return [
       { ...place, kind: 'increments', count, expected: 1, values: { from: 0, to: Number(to), usual: Number(from) } },
     ]

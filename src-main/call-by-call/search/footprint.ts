@@ -139,6 +139,9 @@ function footprintOf(tries: readonly Try[], varied: readonly Try[], until: Watch
     ),
     ignored: [
       ...judged.flatMap(({ effect, why }) => (why === null || effect.kind === 'shown' ? [] : { effect, why })),
+      ...[...Map.groupBy(shown, ({ at }) => at).keys()]
+        .slice(VIEWS_MAX)
+        .map((at) => ({ effect: { kind: 'shown' as const, at, name: '', count: 1 }, why: 'unasked' as const })),
       ...distinct(touched).map((effect) => ({ effect, why: 'touched' as const })),
     ],
     content: paths[0]!.filter((path) => paths.every((others) => others.includes(path))),

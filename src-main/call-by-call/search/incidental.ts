@@ -2,6 +2,7 @@
  * Weighs the effects of a request by their behavior, never by their names. Some happen in passing, and are no part of
  * its footprint. Of others, only the user can say whether they matter.
  */
+import { SOME_TIME } from '@shared/call-by-call/data/changes'
 import type { Effect } from '@shared/call-by-call/effects'
 import type { Try } from '@shared/run/records/attempt'
 import type { Doubt } from '@shared/vocabulary/call-by-call'
@@ -14,11 +15,12 @@ import { createsSomething } from './repeats'
 /**
  * - `moving`: it also changes without a request.
  * - `read`: a request that only reads causes it too.
- * - `expiring`: a read has left keys with a time to live, as in a cache.
+ * - `expiring`: keys with a time to live that a read fills, or that a write clears while reading requests show the result.
  * - `touched`: it is a time, which gets a later one.
  * - `unsteady`: it differs from one request to the next.
+ * - `unasked`: it shows in a further reading request, which is not sent.
  */
-export type Incidental = 'moving' | 'read' | 'expiring' | 'touched' | 'unsteady'
+export type Incidental = 'moving' | 'read' | 'expiring' | 'touched' | 'unsteady' | 'unasked'
 
 export interface Surroundings {
   background: Background
@@ -43,7 +45,8 @@ export function whyIncidental(effect: Effect, sample: Sample): Incidental | null
   if (effect.kind === 'calls' ? background.calls.has(nameKey(call)) : background.moving.has(key)) return 'moving'
   if (isAmount(sample.columns.get(key))) return null
   if (ofReads.has(key) || (isRead && effect.kind === 'calls' && !createsSomething(call, fields))) return 'read'
-  return isRead && expires(effect, sample.example) ? 'expiring' : null
+  const isShownInstead = effect.kind === 'removed' && sample.example.views?.some(({ cells }) => cells.length > 0)
+  return (isRead || isShownInstead) && expires(effect, sample.example) ? 'expiring' : null
 }
 
 /**
@@ -63,6 +66,7 @@ export function doubtAbout(effect: Effect, all: readonly Effect[], sample: Sampl
   if (isRead && !stored.some((one) => isAmount(one) || one.meaning === 'countdown')) return 'read'
   if (column?.meaning === 'count') return 'counter'
   if (column?.meaning === 'varies') return 'varies'
+  if (column?.value === SOME_TIME) return 'time'
   if (kind === 'calls') {
     const call = example.calls.find((one) => one.link === at && one.call === name)
     const mayStoreNothing = call?.fingerprints && call.keyHash === undefined && !createsSomething(call, fields)
@@ -81,7 +85,7 @@ export function isTelling({ at, name }: Effect, { example, columns }: Sample): b
 export const expires = ({ at, name }: Effect, { changes }: Try): boolean =>
   changes.some((change) => change.store === at && change.table === name && change.expires)
 
-const isAmount = (column: Column | undefined): boolean => column?.meaning === 'amount'
+const isAmount = (column: Column | undefined): boolean => column?.meaning === 'amount' && !column.isNew
 
 const isNewView = (request: string, { views = [] }: Try): boolean =>
   views.some((view) => view.request === request && view.isNew)

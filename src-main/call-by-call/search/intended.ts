@@ -1,6 +1,6 @@
 /** Matches the entries of a request's `intended` with what an attempt has shown. */
 import { calleeOf } from '@shared/call-by-call/settings'
-import type { Effect } from '@shared/call-by-call/effects'
+import type { EffectDifference } from '@shared/call-by-call/effects'
 import type { Try } from '@shared/run/records/attempt'
 import { namesFor } from '@shared/protocols/call-name'
 import type { FindingKind } from '@shared/vocabulary/call-by-call'
@@ -33,13 +33,17 @@ export function applyingEntries(
   )
 }
 
-/** Whether an entry names an effect. A column can also be named by its table, or by the statement that increments it. */
-export function covers({ effect: pattern }: Intended, effect: Effect, { writes }: Footprint): boolean {
-  const { kind, at, name, column } = effect
+/**
+ * Whether an entry names an effect. A column can also be named by the statement that increments it, or by its table.
+ * But a table doesn't excuse an increment that is made twice.
+ */
+export function covers({ effect: pattern }: Intended, effect: EffectDifference, { writes }: Footprint): boolean {
+  const { kind, at, name, column, count, expected } = effect
   const statements = writes.filter(
     ({ link, call }) => kind === 'increments' && calleeOf(link) === at && call.includes(name) && call.includes(column!),
   )
-  const names = [nameOf(effect), kind === 'shown' ? at : name, ...statements.map(({ call }) => call)]
+  const whole = kind === 'increments' && count > expected ? [] : [kind === 'shown' ? at : name]
+  const names = [nameOf(effect), ...whole, ...statements.map(({ call }) => call)]
   return pattern !== undefined && names.some((one) => matches(pattern, one))
 }
 

@@ -12,7 +12,7 @@ import { effectKey } from './columns'
 import { isRowUpdate, nameOf } from './effects'
 import type { Footprint } from './footprint'
 import type { Incidental } from './incidental'
-import { isMisleading } from './outcome'
+import { isHarmless, isMisleading } from './outcome'
 import { conditionsOf } from './sentences'
 import type { RequestSurvey, Survey } from './survey'
 import { isLate } from './trial'
@@ -61,6 +61,9 @@ export function listGaps(
     ...spot('unseen-effects', unreadStores, say.unreadStores),
     ...requests.filter(hasUnseenEffects).flatMap((one) => spot('unseen-effects', [one.name], () => whyUnseen(one))),
     ...unseen.flatMap((one) => (isCounted(one) ? [] : spot('unseen-effects', [one.store], () => unseenSentence(one)))),
+    ...requests.flatMap((one) =>
+      failedViews(one).flatMap((sentence) => spot('unseen-effects', [one.name], () => sentence)),
+    ),
     ...spot('unseen-effects', uncounted.map(placeName), say.uncounted),
   ]
   const reasons = new Set(footprints.flatMap(({ ignored }) => ignored.map(({ why }) => why)))
@@ -92,6 +95,19 @@ const ignoredAs = (reason: Incidental, footprints: readonly Footprint[]): string
 function placeName(effect: Effect): string {
   const { kind, at } = effect
   return kind === 'shown' ? nameOf(effect) : `${nameOf(effect)} (${kind === 'calls' ? calleeOf(at) : at})`
+}
+
+/** Names the reading requests that had no answer after a fault which looked harmless. One about a new thing needs its id. */
+function failedViews({ name, footprint, trials }: RequestSurvey): Text[] {
+  const failed = trials.flatMap(({ state, attempts }) => {
+    const { first } = attempts.at(-1)!
+    if (!first || !isHarmless(state)) return []
+    const due = footprint!.example.views?.filter(({ isNew }) => !isNew || first.answer.outcome === 'ok') ?? []
+    const views = due.map(({ request }) => request).filter((view) => footprint!.views.includes(view))
+    const lacking = views.filter((view) => !first.views?.some(({ request }) => request === view))
+    return lacking.length > 0 ? [lacking] : []
+  })
+  return failed.length > 0 ? [say.viewFailed(name, failed.length, [...new Set(failed.flat())])] : []
 }
 
 /** Says what would help. A write to a store that was read has changed nothing, because the value was there already. */

@@ -17,13 +17,15 @@ import type { EffectDifference } from '@shared/call-by-call/effects'
 import type { RequestAttempt, SeenAnswer, Try } from '@shared/run/records/attempt'
 import { meantStatus } from '@shared/protocols/rpc/errors'
 import type { FindingKind } from '@shared/vocabulary/call-by-call'
+import { effectKey } from './columns'
 import { type Certainty, extentOf, isReadable, isSuccess } from './extent'
 import type { Footprint } from './footprint'
 import { applyingEntries, covers } from './intended'
 import { type Question, questionAbout } from './questions'
 import { lackingIn } from './shapes'
 
-export type Harmless = 'fine' | 'failed_cleanly' | 'failed_but_done' | 'completed_by_repeat'
+const HARMLESS = ['fine', 'failed_cleanly', 'failed_but_done', 'completed_by_repeat'] as const
+export type Harmless = (typeof HARMLESS)[number]
 
 export type Outcome = { kind: Harmless | 'not_hit' | 'unknown' } | Suspicion
 
@@ -53,6 +55,8 @@ export interface Suspicion {
 /** These ask the user to come back later, so they blame nobody. */
 const TRY_LATER = [408, 423, 424, 425, 429, 499]
 
+export const isHarmless = (state: string): boolean => HARMLESS.some((one) => one === state)
+
 export const isSuspicion = (outcome: Outcome): outcome is Suspicion => 'differences' in outcome
 
 /** Judges an attempt with faults. What the description declares as intended is left out first. */
@@ -73,11 +77,12 @@ export function outcomeOf(attempt: RequestAttempt, footprint: Footprint, request
   const excuse = concerned.flatMap((effect) => excuses.filter((entry) => covers(entry, effect, footprint)))[0]
   if (excuse) {
     // Without these effects the attempt may show something else. The reading requests would only show them again.
-    const effects = footprint.effects.filter(
-      (effect) => effect.kind !== 'shown' && !excuses.some((entry) => covers(entry, effect, footprint)),
-    )
-    const rest = effects.length < footprint.effects.length && outcomeOf(attempt, { ...footprint, effects }, request)
-    return rest && isSuspicion(rest) ? rest : { ...outcome, intended: excuse.because }
+    const excused = concerned.filter((effect) => excuses.some((entry) => covers(entry, effect, footprint)))
+    const keys = new Set(excused.map(effectKey))
+    const effects = footprint.effects.filter((effect) => effect.kind !== 'shown' && !keys.has(effectKey(effect)))
+    const ignored = [...footprint.ignored, ...excused.map((effect) => ({ effect, why: 'unsteady' as const }))]
+    const rest = outcomeOf(attempt, { ...footprint, effects, ignored }, request)
+    return isSuspicion(rest) ? rest : { ...outcome, intended: excuse.because }
   }
   const isBug = applying.some(
     (entry) => entry.bug && (entry.effect === undefined || concerned.some((one) => covers(entry, one, footprint))),
@@ -123,7 +128,8 @@ function compare(attempt: RequestAttempt, footprint: Footprint, isIdempotent: bo
   const both = again && isReadable(again, footprint) ? extentOf([first!, again], footprint, certainty) : null
   const isPart = once.missing.length > 0 && once.present.length > 0
   // The client of an idempotent request is meant to repeat it. Any other user may give up, and leave the part for good.
-  if (isPart && !(isIdempotent && both?.differences.length === 0)) return suspect('half-done', once.present)
+  const isCompleted = both?.missing.length === 0 && (certainty === 'possible' || both.doubled.length === 0)
+  if (isPart && !(isIdempotent && isCompleted)) return suspect('half-done', once.present)
   if (isMisleading(answer)) return suspect('wrong-answer', [])
   if (both && both.doubled.length > 0) return suspect('done-twice', both.doubled, both)
   if (both && both.missing.length > 0 && isSuccess(again!.answer))

@@ -24,10 +24,11 @@ export function questionAbout(suspicion: Suspicion, sent: Try, footprint: Footpr
   const { kind, certainty, subjects, differences, lacking } = suspicion
   if (certainty === 'possible') {
     const doubtOf = (effect: Effect): Doubt | undefined => footprint.doubts.get(effectKey(effect))
-    const concerned = [...subjects, ...differences]
+    const concerned = [...differences.filter((one) => isDispensable(doubtOf(one))), ...subjects, ...differences]
     const effect = concerned.find((one) => doubtOf(one) !== undefined || one.kind === 'calls') ?? concerned[0]!
-    // What has no doubt of its own is a call that may have acted once, or the counter of an upsert.
-    const doubt = doubtOf(effect) ?? (effect.kind === 'calls' ? 'calls' : 'counter')
+    // What has no doubt of its own is a call that may have acted once, a step in an answer, or the counter of an upsert.
+    const doubt =
+      doubtOf(effect) ?? (effect.kind === 'calls' ? 'calls' : effect.kind === 'shown' ? 'content' : 'counter')
     const about = nameOf(effect)
     return { doubt, about, entry: { ...(!isDispensable(doubt) && { finding: kind }), effect: about } }
   }

@@ -14,8 +14,14 @@ type Change = (field: SentField) => string
 /** A member of a JSON object that is a string or a number. The text is edited, so that all else keeps its bytes. */
 const IN_JSON = /("(?:[^"\\]|\\.)*")(?:(\s*:\s*)("(?:[^"\\]|\\.)*"|-?\d[\d.eE+-]*))?/g
 const FORM = /^[^\s=&]+=\S*$/
+const FREE_TEXT = /^[\p{L}\p{N},!?'-]+(?: [\p{L}\p{N},.!?'-]+)+$/u
+const RISKY_NAME = /port$|pass|pin$|code$|secret|token/i
 
 export const isNumeric = (text: string): boolean => /^-?\d{1,15}(?:\.\d+)?$/.test(text)
+
+/** Whether a field may be changed: an amount or a free text, and nothing that could be an address or a secret. */
+export const isSafeToVary = ({ name, value }: SentField): boolean =>
+  !RISKY_NAME.test(name) && (isNumeric(value) ? Math.abs(Number(value)) < 100_000 : FREE_TEXT.test(value))
 
 export function listFields(sent: Sent): SentField[] {
   const fields: SentField[] = []

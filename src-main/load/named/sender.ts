@@ -10,7 +10,7 @@ import type { ExchangeResult } from '../attempt'
 import { type ClientNode, createClient } from '../client'
 import { ClientPrograms } from '../client-programs'
 import { HttpAnswer } from './answer'
-import { isNumeric, listFields, type SentField, varyField } from './fields'
+import { isNumeric, isSafeToVary, listFields, type SentField, varyField } from './fields'
 import { type FilledRequest, NamedLoad } from './load'
 import { NamedRequests, secretsOf } from './requests'
 import { shapeOf } from './shape'
@@ -169,7 +169,7 @@ export class NamedSender {
     const others = new Map([...values].map(([name, value]) => [name, typeof value === 'number' ? value + 1 : '0']))
     const [fields, changed] = [values, others].map((some) => listFields(prepared.exchangeOf(some)))
     const written = fields!.flatMap(({ name, value }, index) =>
-      changed!.some((one) => one.name === name && one.value === value) ? index : [],
+      isSafeToVary({ name, value }) && changed!.some((one) => one.name === name && one.value === value) ? index : [],
     )
     const isNumber = (index: number): number => Number(isNumeric(fields![index]!.value))
     return written.sort((a, b) => isNumber(b) - isNumber(a))

@@ -22,8 +22,11 @@ export interface TableChange {
   cells?: CellChange[]
 }
 
-/** A number, the hash of any other value, or null. */
+/** A number, `true` or `false` as a text, `SOME_TIME`, the hash of any other value, or null. */
 export type CellValue = number | string | null
+
+/** A column that is empty until something happens, such as `paid_at`, gets another time in each try. */
+export const SOME_TIME = 'time'
 
 /** How one column of one row has changed, or one place in the answer of a reading request. */
 export interface CellChange {

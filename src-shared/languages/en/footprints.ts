@@ -127,7 +127,9 @@ export const footprints = {
     counter: (column: string, isTwice: boolean) =>
       `Does it matter if ${column} goes up ${isTwice ? 'twice' : 'although the request fails'}? For a revision it doesn’t, and for a count that is billed or shown it does.`,
     varies: (column: string, isTwice: boolean) =>
-      `Does it matter if ${column} changes ${isTwice ? 'twice' : 'although the request fails'}? It moves by another step each time, as interest does, and a random version too.`,
+      `Does it matter if ${column} changes ${isTwice ? 'twice' : 'although the request fails'}? It changes in another way each time, as interest does, and a random version too.`,
+    time: (column: string, _isTwice: boolean) =>
+      `Does it matter if ${column} is set although the request fails? For the time of the last change it doesn’t, and for that of a payment it does.`,
     history: (table: string, isTwice: boolean) =>
       `Does it matter if ${table} gets ${isTwice ? 'a second row' : 'a row although the request fails'}? For a history of edits it doesn’t, and for a ledger it does.`,
     calls: (call: string, isTwice: boolean) =>
@@ -137,7 +139,7 @@ export const footprints = {
     read: (effect: string, _isTwice: boolean) =>
       `Does it matter if ${effect} differs? The request is meant to read, and writes this on the side.`,
     content: (place: string, _isTwice: boolean) =>
-      `Does it matter if ${place} differs? Without a fault, it has the same value for each new thing.`,
+      `Does it matter if ${place} differs? No store shows that, only this reading request.`,
     fallback: (call: string, _isTwice: boolean) =>
       `Is it on purpose that the answer leaves out a part if ${call} fails?`,
     undone: (call: string, _isTwice: boolean) => `Does ${call} make up for what the failed request has left?`,
@@ -208,6 +210,8 @@ export const footprints = {
       `The result of ${plural(faults, 'fault')} on ${request} is unknown, because work went on after the time to settle. Raise callByCall.settle.`,
     unknown: (request: string, faults: number) =>
       `The result of ${plural(faults, 'fault')} on ${request} is unknown: data could not be read, or the system was still at work.`,
+    viewFailed: (request: string, faults: number, views: readonly string[]) =>
+      `After ${plural(faults, 'fault')} on ${request}, ${listed(views)} failed, so what users read was not judged.`,
     repeatRefused: (request: string, faults: number, status: number) =>
       `After ${plural(faults, 'fault')}, ${request} had left nothing that can be seen, but the user’s repeat failed with a status such as ${status}. Something may be left in a lock, in memory or in a file.`,
     unreadLinks: (links: readonly string[]) =>
@@ -223,6 +227,8 @@ export const footprints = {
       read: (names: readonly string[]) => `Not judged, because a request that only reads causes it: ${listed(names)}.`,
       expiring: (names: readonly string[]) => `Not judged, because the keys expire: ${listed(names)}.`,
       touched: (names: readonly string[]) => `Not judged, because only a time is updated: ${listed(names)}.`,
+      unasked: (names: readonly string[]) =>
+        `Not judged, because other reading requests are sent for the same write: ${listed(names)}.`,
       unsteady: (names: readonly string[]) =>
         `Not judged, because it differs between requests without a fault: ${listed(names)}.`,
     },

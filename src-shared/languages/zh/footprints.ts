@@ -92,14 +92,15 @@ export const footprints: typeof en.footprints = {
     counter: (column, isTwice) =>
       `${column} ${isTwice ? '增加两次' : '在请求失败时仍然增加'}有影响吗？如果是修订号就没有，如果是用于计费或展示的计数就有。`,
     varies: (column, isTwice) =>
-      `${column} ${isTwice ? '变化两次' : '在请求失败时仍然变化'}有影响吗？它每次变化的幅度都不同，利息如此，随机版本号也如此。`,
+      `${column} ${isTwice ? '变化两次' : '在请求失败时仍然变化'}有影响吗？它每次的变化都不同，利息如此，随机版本号也如此。`,
+    time: (column) => `${column} 在请求失败时仍被设置有影响吗？如果是最后修改时间就没有，如果是付款时间就有。`,
     history: (table, isTwice) =>
       `${table} ${isTwice ? '多出一行' : '在请求失败时仍新增一行'}有影响吗？如果是编辑历史就没有，如果是账本就有。`,
     calls: (call, isTwice) =>
       `${call} ${isTwice ? '到达两次' : '在请求失败时仍然到达'}有影响吗？从响应看不出它是像发邮件那样有实际效果，还是像预览那样什么都不保存。`,
     expiring: (keys) => `${keys} 出现偏差有影响吗？这些键会过期，缓存如此，会话和预订也如此。`,
     read: (effect) => `${effect} 出现偏差有影响吗？这个请求本意是读取，却顺带写入了它。`,
-    content: (place) => `${place} 出现偏差有影响吗？没有故障时，每个新建对象的这个值都相同。`,
+    content: (place) => `${place} 出现偏差有影响吗？存储中看不出这一点，只有这个读请求能显示。`,
     fallback: (call) => `${call} 失败时响应省略一部分内容，这是有意的吗？`,
     undone: (call) => `${call} 是否弥补了失败的请求留下的效果？`,
   },
@@ -155,6 +156,8 @@ export const footprints: typeof en.footprints = {
     late: (request, faults) =>
       `${request} 有 ${faults} 个故障的结果未知：等待时间结束后工作仍在进行。请调大 callByCall.settle。`,
     unknown: (request, faults) => `${request} 有 ${faults} 个故障的结果未知：数据无法读取，或系统仍在处理。`,
+    viewFailed: (request, faults, views) =>
+      `在 ${request} 的 ${faults} 个故障之后，${listed(views)} 失败了，因此没有评判用户读到的内容。`,
     repeatRefused: (request, faults, status) =>
       `在 ${faults} 个故障之后，${request} 没有留下可见的效果，但用户的重试失败了（如状态码 ${status}）。锁、内存或文件中可能有残留。`,
     unreadLinks: (links) => `${listed(links)} 上的调用无法解析，因此既没有被破坏，也没有被计数。`,
@@ -166,6 +169,7 @@ export const footprints: typeof en.footprints = {
       read: (names) => `只读请求也会引起，因此不作评判：${listed(names)}。`,
       expiring: (names) => `这些键会过期，因此不作评判：${listed(names)}。`,
       touched: (names) => `只更新了时间，因此不作评判：${listed(names)}。`,
+      unasked: (names) => `同一个写请求已经用其他读请求检查，因此不作评判：${listed(names)}。`,
       unsteady: (names) => `没有故障时各次请求也不一致，因此不作评判：${listed(names)}。`,
     },
     crashed: (nodes) => `${listed(nodes)} 在一次尝试中自行退出（并非被故障杀死），已重新启动。`,

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest'
 import { translated } from '@shared/languages/translated'
 import { Views } from '../../../src-main/call-by-call/attempts/views'
-import { listFields, varyField } from '../../../src-main/load/named/fields'
+import { isSafeToVary, listFields, varyField } from '../../../src-main/load/named/fields'
 import type { HeldRequest } from '../../../src-main/load/named/sender'
 import { call, lostAnswer, lostCall, Run, sent } from './recorded-attempts'
 
@@ -66,6 +66,14 @@ describe('the judge', async () => {
       expect(new Run().learns('edit', usual).tries(forgetful(views)).judged().tally).toEqual({ fine: 1 })
   })
 
+  it('names one that has failed after a fault', () => {
+    const { notSeen } = new Run()
+      .learns('edit', usual)
+      .tries(forgetful({ views: [] }))
+      .judged()
+    expect(notSeen).toContain('After 1 fault on edit, page failed, so what users read was not judged.')
+  })
+
   it('drops a place that a request without a fault does not change either', () => {
     const run = new Run().learns('edit', usual).tries(forgetful(stale))
     const judged = run.tries({ ...usual, ...stale }).judged()
@@ -105,4 +113,18 @@ it('one value of a request can be varied, and all else keeps its bytes', () => {
   expect(varyField(request, 0)).toEqual({ ...request, path: '/pay?fee=2.50&to=a%20b' })
   expect(varyField(request, 3)).toEqual({ ...request, body: request.body.replace('"x"', '"xx"') })
   expect(varyField({ path: '/', body: 'qty=1&sku=a' }, 0).body).toBe('qty=2&sku=a')
+})
+
+it('only amounts and free texts are varied', () => {
+  const body = {
+    qty: 1,
+    note: 'a gift',
+    hook: 'http://hooks',
+    host: 'hooks',
+    port: 80,
+    password: 'a b',
+    tel: 4155550123,
+  }
+  const safe = listFields({ path: '/', body: JSON.stringify(body) }).filter(isSafeToVary)
+  expect(safe.map(({ name }) => name)).toEqual(['qty', 'note'])
 })

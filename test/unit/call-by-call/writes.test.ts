@@ -58,6 +58,8 @@ describe('a write that is made twice', () => {
 
   it.each([
     ['a transfer', (times: number) => [-30, 30].flatMap((step, key) => moved('accounts', step, times, `${key}`))],
+    ['an amount that is subtracted twice in memory', (times: number) => column('a.sum', 100, 100 - 30 * times)],
+    ['a large balance', (times: number) => column('a.sum', ...[9e12, 9e12 - 5, 9e12 - 10].slice(0, times + 1))],
     ['a stock', (times: number) => moved('stock', -1, times)],
     ['a NULL that counts as 0', (times: number) => column('a.sum', null, ...[30, 60].slice(0, times))],
     ['an upsert', (times: number) => row('totals', [null, { sum: 30 }, { sum: 60 }].slice(0, times + 1))],
@@ -116,11 +118,21 @@ describe('a counter that goes up twice', () => {
     expect(judged({ ...entry, bug: true, because: 'billed' })).toMatchObject({ findings: [{}], questions: [] })
   })
 
-  it.each(['pages', 'UPDATE pages SET revision = revision + ?'])('can be declared as %s', (effect) => {
+  it.each(['pages.*', 'UPDATE pages SET revision = revision + ?'])('can be declared as %s', (effect) => {
     const raise = call('app->db UPDATE pages SET revision = revision + ?')
     const run = new Run().learns('edit', wrote(200, [raise], once), { intended: [{ effect, because: 'a version' }] })
     run.confirms(wrote(200, [lostAnswer(raise), raise], twice))
     expect(run.judged()).toMatchObject({ questions: [], intended: [{}] })
+  })
+
+  it('is not excused by the name of its table, and its excuse hides no other effect', () => {
+    expect(judged({ effect: 'pages', because: 'they may be lost' }).questions).toHaveLength(1)
+    const upsert = (times: number) => row('usage', [null, { units: 5 }, { units: 10 }].slice(0, times + 1))
+    const run = learning([...upsert(1), ...added('charges', 1)], {
+      intended: [{ effect: 'usage.units', because: 'rough' }],
+    })
+    run.confirms(retried([...upsert(2), ...added('charges', 1), ...added('charges', 2)]))
+    expect(run.judged().findings).toMatchObject([{ differences: [{ name: 'charges' }] }])
   })
 
   it('is a finding if it has followed another amount in the request', () => {
@@ -161,9 +173,9 @@ describe('a failed request', () => {
     expect(failed(touch, touch).notSeen).toContain('only a time is updated: tokens.anything (db)')
   })
 
-  it('that has set a time which was empty is half done', () => {
+  it('that has only set a time which was empty is a question', () => {
     const paid = column('carts.last_login', null, '2026-03-01 12:00:00')
-    expect(failed(paid, paid).findings).toMatchObject([{ kind: 'half-done' }])
+    expect(failed(paid, paid)).toMatchObject({ findings: [], questions: [{ kind: 'half-done' }] })
   })
 
   it('that has set a counter back has failed cleanly, although its row differs', () => {
@@ -172,12 +184,12 @@ describe('a failed request', () => {
         'users',
         values.map((orders, at) => ({ orders, seen: `2026-03-01 12:00:0${at}` })),
       )
-    expect(failed(counted(5, 7), counted(5, 7, 5)).tally).toEqual({ failed_cleanly: 1 })
-    expect(failed(counted(5, 7), counted(5, 7)).findings).toMatchObject([{ kind: 'half-done' }])
+    expect(failed(counted(50, 70), counted(50, 70, 50)).tally).toEqual({ failed_cleanly: 1 })
+    expect(failed(counted(50, 70), counted(50, 70)).findings).toMatchObject([{ kind: 'half-done' }])
   })
 
-  it('that has only used up a number of a sequence is a question', () => {
-    const next = column('hibernate_sequence.next_val', 8, 9)
+  it('that has only used up numbers of a sequence is a question', () => {
+    const next = column('hibernate_sequence.next_val', 8, 9, 10)
     expect(failed(next, next)).toMatchObject({ findings: [], questions: [{ kind: 'half-done' }] })
   })
 })
@@ -186,6 +198,23 @@ it('a column that gets another value than without a fault is a lost effect', () 
   const run = learning(column('orders.state', 'new', 'paid'))
   run.confirms(wrote(200, [lostCall(work)], column('orders.state', 'new', 'failed')))
   expect(run.judged().evidence).toContain('orders.state did not get its new value')
+})
+
+it('a state that is stored as a number is no amount', () => {
+  const run = learning(column('orders.state', 0, 2)).tries(retried(column('orders.state', 0, 3, 2)))
+  run.tries(wrote(500, [lostCall(work)], column('orders.state', 0, 4)))
+  expect(run.judged().tally).toEqual({ fine: 1, failed_cleanly: 1 })
+})
+
+it('a debit that is refunded although the user got a success is lost, and not done twice', () => {
+  const run = learning(column('a.sum', 100, 70)).confirms(wrote(200, [lostCall(work)], column('a.sum', 100, 70, 100)))
+  expect(run.judged().findings).toMatchObject([{ kind: 'lost' }])
+})
+
+it('a number that a GET puts into a cache is not judged', () => {
+  const filled = merged(row('likes:*', [null, { value: 42 }], { expires: true }))
+  const run = learning(filled, { isRead: true }).tries(wrote(200, [lostCall(work)], []))
+  expect(run.judged().tally).toEqual({ fine: 1 })
 })
 
 it('a GET that takes from a balance is a write, and one that counts visits raises a question', () => {
@@ -202,8 +231,8 @@ it('a record has no text of a row, and no long number', () => {
     200,
     [],
     row('cards', [
-      { name: 'Ann', number: 4111111111111111 },
-      { name: 'Bob', number: 42424242424242 },
+      { name: 'Ann', number: null },
+      { name: 'Bob', number: 4242424 },
     ]),
   )
   expect(changes[0]!.cells).toHaveLength(2)
