@@ -11,8 +11,9 @@ const say = message.stores.store
 
 const CLAIMS_EVERY_MS = 200
 const SLOTS_EVERY_MS = 10
-/** No free sender or slot, an open transaction that has written, and a server without the plugin. */
-const CANNOT_FOLLOW = /^(?:53300|53400|55P03|58P01)$/
+/** SQLSTATE of a server that starts, stops or has lost the connection, and of a database that has just been dropped */
+const PASSING = /^(?:57P|08|3D)/
+const LOCKED = '55P03'
 
 const WRITING = { default_transaction_read_only: 'off', search_path: 'pg_catalog', jit: 'off' }
 
@@ -37,8 +38,17 @@ const claimsOn = (guard: string): string => `select from pg_locks
       and objid in (select oid from pg_database where ${OF_APPLICATIONS})
     else ${guard} = any (pg_blocking_pids(pid)) end`
 
-/** Returns null if the server can't be followed. */
-export async function followPostgresql(connect: Connect, main: string, signal: AbortSignal): Promise<Feed | null> {
+/**
+ * Returns null if the server can't be followed: it may lack a setting, a free slot or the plugin, or a transaction that
+ * has written may stay open.
+ *
+ * @param wasFollowed so a lock is only a reason to try again later
+ */
+export async function followPostgresql(
+  connect: Connect,
+  { main, wasFollowed }: { main: string; wasFollowed: boolean },
+  signal: AbortSignal,
+): Promise<Feed | null> {
   const end = new AbortController()
   signal.addEventListener('abort', () => end.abort())
   const open = (database: string, settings: object) => connect(database, { ...WRITING, ...settings }, end.signal)
@@ -50,7 +60,9 @@ export async function followPostgresql(connect: Connect, main: string, signal: A
     await feed.start()
     return feed
   } catch (error) {
-    if (error instanceof Unreadable || CANNOT_FOLLOW.test((error as pg.DatabaseError).code ?? '')) return null
+    const { severity, code = '' } = error as pg.DatabaseError
+    const isRefused = severity !== undefined && !PASSING.test(code) && !(wasFollowed && code === LOCKED)
+    if (isRefused || error instanceof Unreadable) return null
     throw error
   }
 }

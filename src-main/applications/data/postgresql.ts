@@ -18,6 +18,7 @@ const DATABASES = `select datname, txid_current_snapshot(), pg_is_in_recovery() 
 export class PostgresqlReader implements Reader {
   /** by database */
   private readonly tables = new Map<string, SqlTables>()
+  private wasFollowed = false
 
   async connect(port: number, login: StoreLogin, signal: AbortSignal): Promise<StoreSession> {
     for (const tables of this.tables.values()) tables.forgetRows()
@@ -49,8 +50,11 @@ export class PostgresqlReader implements Reader {
     }
   }
 
-  follow(port: number, login: StoreLogin, signal: AbortSignal): Promise<Feed | null> {
-    return followPostgresql(connectorFor(port, login), login.database, signal)
+  async follow(port: number, login: StoreLogin, signal: AbortSignal): Promise<Feed | null> {
+    const { wasFollowed } = this
+    const feed = await followPostgresql(connectorFor(port, login), { main: login.database, wasFollowed }, signal)
+    this.wasFollowed = true
+    return feed
   }
 
   /** Class 28 is a refused login, and 3D000 an unknown database. */
