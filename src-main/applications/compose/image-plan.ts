@@ -73,10 +73,17 @@ function contextsForBases(project: ResolvedProject, key: string): Record<string,
   )
 }
 
+const EXPANDED_CHARS_MAX = 1e6
+
 /** Returns the image on which the Dockerfile of a service builds; null = it has none, or that can't be read. */
 export function baseImageOf({ build }: ResolvedService): string | null {
   const target = typeof build?.['target'] === 'string' ? build['target'] : null
-  const base = build && fromDockerfile(build, (text, args) => builtImageOf(text, { target, args }, () => {})?.base)
+  // It is read before anybody has trusted the project, and variables that repeat each other can grow without end.
+  let left = EXPANDED_CHARS_MAX
+  const count = (chars: number): void => {
+    if ((left -= chars) < 0) throw new RangeError('the Dockerfile expands too far')
+  }
+  const base = build && fromDockerfile(build, (text, args) => builtImageOf(text, { target, args }, count)?.base)
   return base || null
 }
 

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest'
+import { baseImageOf } from '../../../src-main/applications/compose/image-plan'
 import { programsOfContainer } from '../../../src-main/applications/compose/server-commands'
 import { KINDS } from '../../../src-main/applications/data/kinds'
 import { keepsDataIn, withServerOptions } from '../../../src-main/applications/data/server-options'
@@ -59,4 +60,12 @@ it('knows whether a server keeps its data in the folder of its node', () => {
   expect(keeps('postgres -D "/my lab/db2"')).toBe(false)
   expect(keeps('postgres -D "/my lab/db/../../mine"')).toBe(false)
   expect(keeps('postgres -D /home/me/data', { PGDATA: '/my lab/db' })).toBe(false)
+})
+
+it('knows the image on which a Dockerfile builds, unless its variables grow without end', () => {
+  const baseOf = (dockerfile_inline: string, more = {}) => baseImageOf({ build: { dockerfile_inline, ...more } })
+  const stages = 'ARG TAG=16\nFROM postgres:$TAG AS db\nFROM db AS seeded\nFROM node'
+  expect(baseOf(stages)).toBe('node')
+  expect(baseOf(stages, { target: 'seeded', args: { TAG: '17' } })).toBe('postgres:17')
+  expect(baseOf(`FROM postgres\nENV A=a\n${'ENV A=$A$A\n'.repeat(60)}`)).toBeNull()
 })
