@@ -41,6 +41,8 @@ files:
         } ;;
       *)
         options="$options --skip-log-bin --loose-mysqlx=OFF"
+        # Call by call turns the binlog on. With GTIDs, the server would then refuse some statements.
+        options="$options --gtid-mode=OFF --enforce-gtid-consistency=OFF"
         initialize() {
           "$server" --no-defaults --initialize-insecure --datadir="$PWD/new" $options \
             --innodb-flush-method=nosync --innodb-doublewrite=0 --innodb-flush-log-at-trx-commit=0 --performance-schema=0
@@ -62,7 +64,8 @@ files:
     mkdir -p files
     exec "$server" --no-defaults --datadir="$PWD/data" $options --init-file="$PWD/accounts.sql" --secure-file-priv="$PWD/files" \
       --bind-address=127.0.0.1 --port=${sql.port} --socket= --skip-name-resolve --max-connections=${maxConnections} \
-      --wait-timeout=${waitTimeout.s} --innodb-lock-wait-timeout=${lockWaitTimeout.s}
+      --wait-timeout=${waitTimeout.s} --innodb-lock-wait-timeout=${lockWaitTimeout.s} \
+      $FAULTLINE_SERVER_OPTIONS   # set in a run that goes call by call
   client.sh: |                    # the client for this server, whatever my.cnf says
     #!/bin/sh
     MYSQL_PWD=$MYSQL_PASSWORD exec "$CLIENT" --no-defaults --default-character-set=utf8mb4 --user="$MYSQL_USER" "$@" --protocol=tcp --host=127.0.0.1 --port=${sql.port}

@@ -4,6 +4,7 @@ import { type KnownPart, knownPartsOf, partKnownAs } from '@shared/descriptions/
 import { shippedParts } from '../loading/read-system'
 import { mysqlLogins, postgresqlLogins, redisLogins, type ServerStart } from './logins'
 import { MysqlReader } from './mysql'
+import { binlogOptions } from './mysql-feed'
 import { PostgresqlReader } from './postgresql'
 import type { Reader, StoreLogin } from './reader'
 import { RedisReader } from './redis'
@@ -37,7 +38,9 @@ export const KINDS: Readonly<Record<string, ServerKind>> = {
     logins: mysqlLogins,
     programs: ['mysqld', 'mariadbd', 'mysqld_safe'],
     dataFolder: /--datadir[= ]/,
-    options: [],
+    get options() {
+      return binlogOptions()
+    },
   },
   valkey: { reader: () => new RedisReader(), logins: redisLogins, options: [], programs: [], dataFolder: null },
 }

@@ -3,9 +3,11 @@ import { connect } from 'node:net'
 import type { Connection, FieldPacket, QueryError } from 'mysql2'
 import { message } from '@shared/languages/message'
 import { ANSWER_ROWS_MAX, type Column, type Table } from '../../cluster/data'
+import { followBinlog } from './mysql-feed'
 import { MYSQL_QUOTING, withParameters } from './parameters'
 import {
   failedStatement,
+  type Feed,
   type StoreLogin,
   type Reader,
   type Rows,
@@ -50,39 +52,8 @@ const RUNNING_DEFINITIONS = `select count(*) from information_schema.processlist
 export class MysqlReader implements Reader {
   private readonly tables = new SqlTables()
 
-  async connect(port: number, { user, password, database }: StoreLogin, signal: AbortSignal): Promise<StoreSession> {
-    const { default: driver } = await import('mysql2')
-    signal.throwIfAborted()
-    const socket = connect({ host: '127.0.0.1', port, noDelay: true })
-    const connection = driver.createConnection({
-      stream: socket,
-      user,
-      password,
-      database,
-      flags: ['-LOCAL_FILES'],
-      rowsAsArray: true,
-      supportBigNumbers: true,
-      bigNumberStrings: true,
-      dateStrings: true,
-      jsonStrings: true,
-      maxPreparedStatements: 20,
-    })
-    connection.on('error', () => undefined) // the next statement fails with it
-    signal.addEventListener('abort', () => {
-      // The server logs a warning unless it gets a goodbye. A frozen one would keep the socket open.
-      connection.end(() => undefined)
-      setTimeout(() => socket.destroy(), GOODBYE_MS).unref()
-    })
-    const select = async (sql: string): Promise<Rows> => {
-      const [rows] = await connection.promise().query(sql)
-      return Array.isArray(rows) ? (rows as unknown[][]).map(textsOf) : []
-    }
-    const [[version]] = (await select('select version()')) as [[string]]
-    const timeLimit = version.includes('MariaDB')
-      ? `max_statement_time = ${STATEMENT_WITHIN_MS / 1_000}`
-      : `max_execution_time = ${STATEMENT_WITHIN_MS}`
-    await select(`set session ${timeLimit}, lock_wait_timeout = 1, innodb_lock_wait_timeout = 1, autocommit = 1`)
-    await select('set session transaction isolation level repeatable read, read only')
+  async connect(port: number, login: StoreLogin, signal: AbortSignal): Promise<StoreSession> {
+    const { connection, select } = await logIn(port, login, signal)
     const [isCopy, seesAll] = [await isReplica(select), await seesAllDatabases(select)]
 
     let listed: { definitions: string | null; tables: SqlTable[] } = { definitions: null, tables: [] }
@@ -92,7 +63,7 @@ export class MysqlReader implements Reader {
         const definitions = (await select(DEFINITIONS)).join()
         if (definitions !== listed.definitions) {
           const isSettled = (await select(RUNNING_DEFINITIONS)).join() === '0'
-          const tables = tablesOf(await select(TABLES), await select(COLUMNS), database)
+          const tables = tablesOf(await select(TABLES), await select(COLUMNS), login.database)
           listed = { definitions: isSettled ? definitions : null, tables }
         }
         await select('start transaction read only')
@@ -111,9 +82,57 @@ export class MysqlReader implements Reader {
     }
   }
 
+  async follow(port: number, login: StoreLogin, signal: AbortSignal): Promise<Feed | null> {
+    const { select } = await logIn(port, login, signal)
+    if ((await isReplica(select)) || !(await seesAllDatabases(select))) return null
+    return followBinlog({ port, login, signal, select, nameOf: (...table) => nameOf(login.database, ...table) })
+  }
+
   isRefusal(error: unknown): boolean {
     return REFUSALS.includes((error as QueryError).errno ?? 0)
   }
+}
+
+async function logIn(
+  port: number,
+  { user, password, database }: StoreLogin,
+  signal: AbortSignal,
+): Promise<{ connection: Connection; select: Select }> {
+  const { default: driver } = await import('mysql2')
+  signal.throwIfAborted()
+  const socket = connect({ host: '127.0.0.1', port, noDelay: true })
+  const connection = driver.createConnection({
+    stream: socket,
+    user,
+    password,
+    database,
+    // MySQL 8 needs that for the first login of an account without TLS. The server is the lab's own, on this computer.
+    allowPublicKeyRetrieval: true,
+    flags: ['-LOCAL_FILES'],
+    rowsAsArray: true,
+    supportBigNumbers: true,
+    bigNumberStrings: true,
+    dateStrings: true,
+    jsonStrings: true,
+    maxPreparedStatements: 20,
+  })
+  connection.on('error', () => undefined) // the next statement fails with it
+  signal.addEventListener('abort', () => {
+    // The server logs a warning unless it gets a goodbye. A frozen one would keep the socket open.
+    connection.end(() => undefined)
+    setTimeout(() => socket.destroy(), GOODBYE_MS).unref()
+  })
+  const select = async (sql: string): Promise<Rows> => {
+    const [rows] = await connection.promise().query(sql)
+    return Array.isArray(rows) ? (rows as unknown[][]).map(textsOf) : []
+  }
+  const [[version]] = (await select('select version()')) as [[string]]
+  const timeLimit = version.includes('MariaDB')
+    ? `max_statement_time = ${STATEMENT_WITHIN_MS / 1_000}`
+    : `max_execution_time = ${STATEMENT_WITHIN_MS}`
+  await select(`set session ${timeLimit}, lock_wait_timeout = 1, innodb_lock_wait_timeout = 1, autocommit = 1`)
+  await select('set session transaction isolation level repeatable read, read only')
+  return { connection, select }
 }
 
 function execute(connection: Connection, sql: string, values: (string | null)[]): Promise<Table> {
@@ -177,6 +196,9 @@ function bytesOf(columns: readonly Rows[number][]): string {
 
 const hashOf = (columns: readonly Rows[number][]): string => `left(sha2(${bytesOf(columns)}, 256), 15)`
 
+const nameOf = (main: string, database: string, table: string): string =>
+  database === main ? table : `${database}.${table}`
+
 function tablesOf(tables: Rows, allColumns: Rows, main: string): SqlTable[] {
   const columnsOf = Map.groupBy(allColumns, ([database, table]) => `${quoted(database!)}.${quoted(table!)}`)
   return tables.map(([database, table, engine, bytes]) => {
@@ -185,7 +207,7 @@ function tablesOf(tables: Rows, allColumns: Rows, main: string): SqlTable[] {
     const key = columns.filter(([, , , kind]) => kind === 'PRI')
     const serial = columns.find(([, , , , extra]) => extra?.includes('auto_increment'))?.[2]
     return {
-      name: database === main ? table! : `${database}.${table}`,
+      name: nameOf(main, database!, table!),
       from,
       identity: key.length > 0 ? hashOf(key) : `''`,
       content: hashOf(columns),

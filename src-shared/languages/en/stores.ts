@@ -33,6 +33,8 @@ export const stores = {
     restructured: 'it was dropped or renamed, or its partitions have changed',
     hugeTransaction: 'too much was written at once, so its changes are only counted',
     noOldValues: 'the server has not logged its old values, so its changes are only counted',
+    cascade: 'a foreign key may have removed or changed its rows, which the binlog doesn’t show',
+    statement: 'the binlog has a statement such as DROP TABLE, and not the rows that it has changed',
     remote: 'its rows are on another server',
   },
   sqlite: {

@@ -32,6 +32,8 @@ export const stores: typeof en.stores = {
     restructured: '它被删除或改名了，或者它的分区发生了变化',
     hugeTransaction: '一次写入的数据太多，因此只统计变更的行数',
     noOldValues: '服务器没有记录它的旧值，因此只统计变更的行数',
+    cascade: '外键可能级联删除或修改了它的行，而 binlog 不记录这些变更',
+    statement: 'binlog 只记录了 DROP TABLE 之类的语句，没有记录受影响的行',
     remote: '它的行在另一台服务器上',
   },
   sqlite: {
