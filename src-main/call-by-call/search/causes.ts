@@ -52,7 +52,7 @@ export function resultKey({ suspicion, cause }: Caused, sent: Try): string {
   if (question) return JSON.stringify(question.entry)
   const { service, isKilled, resent, tornIn, missing } = cause
   const what = {
-    'done-twice': isByRepeat ? [] : [resent ? nameKey(resent) : service, subjects.map(effectKey)],
+    'done-twice': [isByRepeat ? '' : resent ? nameKey(resent) : service, subjects.map(effectKey)],
     // A retry in memory fixes a loss after an error, but not one after a kill.
     lost: [service, missing, isKilled],
     'half-done': [service, tornIn, missing],
@@ -65,11 +65,11 @@ export function resultKey({ suspicion, cause }: Caused, sent: Try): string {
  * Joins the results that one remedy fixes. Each group begins with the
  * result that shows its bug best, and the groups keep the order in which they were found.
  */
-export function byBug<T extends Caused>(results: readonly T[]): T[][] {
+export function byBug<T extends Caused>(results: readonly T[], isIdempotent: boolean): T[][] {
   const groups: T[][] = []
   const isHalfDone = ({ suspicion }: T): number => Number(suspicion.kind === 'half-done')
   for (const result of results.toSorted((a, b) => isHalfDone(a) - isHalfDone(b))) {
-    const group = groups.find((others) => belongsTo(others, result))
+    const group = groups.find((others) => belongsTo(others, result, isIdempotent))
     if (group) group.push(result)
     else groups.push([result])
   }
@@ -78,14 +78,14 @@ export function byBug<T extends Caused>(results: readonly T[]): T[][] {
 }
 
 /**
- * One retry is one bug, and so are the writes in a row to one store. Steps belong to one sequence if the failure of one
+ * The writes in a row to one store are one bug. Steps belong to one sequence if the failure of one
  * also skips the later ones, so that one set of missing effects contains the other. Effects that go missing independently
  * have bugs of their own.
  */
-function belongsTo(group: readonly Caused[], result: Caused): boolean {
+function belongsTo(group: readonly Caused[], result: Caused, isIdempotent: boolean): boolean {
   const [first, { suspicion, cause }] = [group[0]!, result]
   if (first.suspicion.question || suspicion.question || first.suspicion.intended !== suspicion.intended) return false
-  if (first.cause.resent && cause.resent) return nameKey(first.cause.resent) === nameKey(cause.resent)
+  if (suspicion.kind === 'done-twice') return group.some((other) => hasSameRemedy(other, result, isIdempotent))
   if (first.cause.service !== cause.service || first.cause.tornIn !== cause.tornIn) return false
   if (cause.tornIn !== null) return true
   const isUnfinished = (one: Caused): boolean => one.suspicion.kind === 'lost' || one.suspicion.kind === 'half-done'
@@ -95,6 +95,18 @@ function belongsTo(group: readonly Caused[], result: Caused): boolean {
   return first.suspicion.kind === suspicion.kind
     ? group.every((other) => hasLess(other) || hasMore(other))
     : group.some((other) => hasLess(other) && hasMore(other))
+}
+
+/**
+ * One retry is one bug, and so is the user's repeat. If the request has a key of its own, using that key fixes both
+ * where they double the same effects.
+ */
+function hasSameRemedy(a: Caused, b: Caused, isIdempotent: boolean): boolean {
+  if (a.suspicion.kind !== b.suspicion.kind) return false
+  if (a.cause.resent && b.cause.resent) return nameKey(a.cause.resent) === nameKey(b.cause.resent)
+  const repeats = [a, b].filter(({ suspicion }) => suspicion.isByRepeat).length
+  const [first, second] = [a, b].map(({ suspicion }) => String(suspicion.subjects.map(effectKey)))
+  return repeats === 2 || (repeats === 1 && isIdempotent && first === second)
 }
 
 /** A kill comes before an error, because a plan with it holds only if the work outlives its process. */

@@ -87,4 +87,4 @@ export const canDouble = (effect: Effect): boolean =>
 
 /** Returns the name by which sentences and `intended` refer to an effect: `orders`, or `accounts.balance`. */
 export const nameOf = ({ kind, at, name, column }: Place): string =>
-  kind === 'shown' ? [at, name].filter(Boolean).join('.') : column === undefined ? name : `${name}.${column}`
+  kind === 'shown' ? `${at}.${name || '(body)'}` : column === undefined ? name : `${name}.${column}`

@@ -28,7 +28,10 @@ interface Bug {
 /** Returns the findings, also intended ones and questions, with the gravest kind first. */
 export function findingsOf({ requests }: Survey): (EffectFinding | EffectQuestion)[] {
   const bugs = requests.flatMap((request) =>
-    byBug(request.trials.filter((trial) => trial.state === 'confirmed')).map((results) => ({ request, results })),
+    byBug(
+      request.trials.filter((trial) => trial.state === 'confirmed'),
+      request.isIdempotent,
+    ).map((results) => ({ request, results })),
   )
   const counts = new Map<string, number>()
   const findings = [...Map.groupBy(bugs, (bug, index) => sharedKey(bug) ?? index).values()].map(([bug, ...others]) => {

@@ -42,7 +42,7 @@ export function covers({ effect: pattern }: Intended, effect: EffectDifference, 
   const statements = writes.filter(
     ({ link, call }) => kind === 'increments' && calleeOf(link) === at && call.includes(name) && call.includes(column!),
   )
-  const whole = kind === 'increments' && count > expected ? [] : [kind === 'shown' ? at : name]
+  const whole = kind === 'shown' || (kind === 'increments' && count > expected) ? [] : [name]
   const names = [nameOf(effect), ...whole, ...statements.map(({ call }) => call)]
   return pattern !== undefined && names.some((one) => matches(pattern, one))
 }

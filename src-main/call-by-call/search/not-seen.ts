@@ -94,7 +94,11 @@ const ignoredAs = (reason: Incidental, footprints: readonly Footprint[]): string
 
 function placeName(effect: Effect): string {
   const { kind, at } = effect
-  return kind === 'shown' ? nameOf(effect) : `${nameOf(effect)} (${kind === 'calls' ? calleeOf(at) : at})`
+  return kind === 'shown'
+    ? effect.name
+      ? nameOf(effect)
+      : at
+    : `${nameOf(effect)} (${kind === 'calls' ? calleeOf(at) : at})`
 }
 
 /** Names the reading requests that had no answer after a fault which looked harmless. One about a new thing needs its id. */

@@ -47,7 +47,7 @@ export function sentencesOf({ results, doubts, alsoIn }: Found, footprint: Footp
       ...otherResults(results, footprint),
       ...(alsoIn.length > 0 ? [say.evidence.alsoIn(alsoIn)] : []),
     ]),
-    remedy: remedyOf(shown, footprint),
+    remedy: remedyOf(results.find((one) => kind === 'done-twice' && one.suspicion.isByRepeat) ?? shown, footprint),
   }
 }
 
@@ -112,8 +112,8 @@ function retryIn(sent: Try, footprint: Footprint): Message[] {
 
 /** Names each further way in which the bug shows, so that joining results hides none. */
 function otherResults(results: readonly Confirmed[], { example }: Footprint): Message[] {
-  const distinct = Map.groupBy(results, ({ suspicion: { kind, differences } }) =>
-    JSON.stringify([kind, differences.map(nameOf)]),
+  const distinct = Map.groupBy(results, ({ suspicion: { kind, isByRepeat, differences } }) =>
+    JSON.stringify([kind, isByRepeat, differences.map(nameOf)]),
   )
   return [...distinct.values()].slice(1).map(([result]) => {
     const { faults, differences, isByRepeat } = result!.suspicion
@@ -161,7 +161,7 @@ function evidenceOf({ suspicion, shownBy, control }: Confirmed, footprint: Footp
   return [
     wasDone ? evidence.failedButDone(got, answerOf(again!.answer)) : answers,
     evidence.doubled(clauses(subjects)),
-    ...(isAlwaysSo ? [evidence.alwaysTwice] : []),
+    ...(isAlwaysSo && !suspicion.question ? [evidence.alwaysTwice] : []),
   ]
 }
 

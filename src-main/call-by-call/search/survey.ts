@@ -20,6 +20,7 @@ export interface Survey {
 export interface RequestSurvey {
   name: string
   isRead: boolean
+  isIdempotent: boolean
   learning: Learning
   /** null unless it is learned */
   footprint: Footprint | null
@@ -78,7 +79,13 @@ function basisOf(plan: Plan, attempts: readonly Attempt[]): Basis {
     }
     const healthy = sent.filter(({ request }) => request === name)
     const learning = learningOf(healthy, early, { ...early, background, ...(!early.isRead && { ofReads }) })
-    return { name, isRead: early.isRead, learning, footprint: learning.state === 'learned' ? learning.footprint : null }
+    return {
+      name,
+      isRead: early.isRead,
+      isIdempotent,
+      learning,
+      footprint: learning.state === 'learned' ? learning.footprint : null,
+    }
   })
   return { plan, background, requests, latest: new Map() }
 

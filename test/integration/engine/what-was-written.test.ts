@@ -30,7 +30,6 @@ describe.skipIf(!hasServers)('a wallet', () => {
       const { findings, questions } = await search(false)
       expect(findings).toMatchObject([
         { request: 'pay', kind: 'done-twice', faults: [{ fault: 'lost-answer', call: 'SELECT pay(?, ?)' }] },
-        { request: 'pay', kind: 'done-twice', repeat: { outcome: 'ok' } },
         { request: 'rename', kind: 'lost', faults: [{ fault: 'lost-call', call: 'DEL name' }] },
         { request: 'vote', kind: 'lost', faults: [{ fault: 'restart-callee' }] },
       ])

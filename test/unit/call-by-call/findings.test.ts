@@ -40,6 +40,23 @@ it('a caller that has sent the same idempotency key is not advised to send it', 
   expect(remedyAfter('a', 'b')).toMatch(/^Send the same Idempotency-Key/)
 })
 
+it('a retry and the repeat of the user that double the same are one finding only if the request has a key', () => {
+  const usual = sent(201, [order], { orders: 1 })
+  const judged = (isIdempotent: boolean) =>
+    new Run()
+      .learns('order', usual, { isIdempotent })
+      .confirms(sent(201, [lostAnswer(order), order], { orders: 2 }))
+      .confirms(sent(502, [killedAfter(order)], { orders: 1 }), usual, usual)
+      .judged()
+  expect(judged(false).findings).toHaveLength(2)
+  expect(judged(true).findings.map(({ remedy }) => translated(remedy))).toEqual([
+    expect.stringContaining('Recognize a repeat'),
+  ])
+  expect(judged(true).evidence).toContain(
+    'Likewise, if orders is killed just after INSERT INTO orders and the user tries again',
+  )
+})
+
 it('a statement that the request always sends twice is not called a retry', () => {
   const run = new Run().learns('order', sent(201, [ticket, ticket], { tickets: 2 }))
   const { evidence } = run.confirms(sent(201, [lostCall(ticket), ticket], { tickets: 1 })).judged()

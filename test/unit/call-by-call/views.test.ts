@@ -81,6 +81,11 @@ describe('the judge', async () => {
     expect(judged.notSeen).toContain('it differs between requests without a fault')
   })
 
+  it('does not take an intended key or table for the reading request of the same name', () => {
+    const run = new Run().learns('edit', usual, { intended: [{ effect: 'page', because: 'it is a cache' }] })
+    expect(run.confirms(forgetful(stale)).judged().findings).toHaveLength(1)
+  })
+
   it('does not report again what is declared as intended for the store', () => {
     const run = new Run().learns('edit', usual, { intended: [{ effect: 'edits', because: 'it is on purpose' }] })
     run.confirms(sent(200, [lostCall(update), clear], {}, stale))
