@@ -9,7 +9,7 @@ import { callsApplication, nameKey } from '../search/calls'
 
 /** The silence that ends a try in which nothing more is expected. Calls in a row follow each other much faster. */
 export const QUIET_MS = 30
-/** A service that has just been started again may look for unfinished work. */
+/** A service that has just been started again may look for unfinished work, unless it was seen not to. */
 const AFTER_RESTART_MS = 300
 /** is added to the learned pause, for a busy computer */
 const MARGIN_MS = 100
@@ -93,11 +93,12 @@ export function quietFromMs(moment: Moment, knowledge: Knowledge): number {
   const lastMs = Math.max(answeredMs, unreadMs, restartedMs ?? 0, ...work.map(endOf))
   const counts = countsOf(work.filter(({ hitBy }) => hitBy === undefined))
   const isLacking = [...(pace.usual ?? [])].some(([key, n]) => pace.late.has(key) && (counts.get(key) ?? 0) < n)
+  const resumesNothing = work.some(({ link, hitBy }) => hitBy !== undefined && pace.abandoned.has(callerOf(link)))
   return Math.max(
     lastMs + QUIET_MS,
     isLacking ? lastMs + Math.min(settleMs, lateMs(pace)) : 0,
     isPlain && (isLacking || pace.usual === null) ? answeredMs + settleMs : 0,
-    restartedMs === null ? 0 : restartedMs + Math.min(settleMs, AFTER_RESTART_MS),
+    restartedMs === null || resumesNothing ? 0 : restartedMs + Math.min(settleMs, AFTER_RESTART_MS),
     ...pendingRetries(moment, knowledge).map(({ sinceMs }) => sinceMs + settleMs),
   )
 }

@@ -102,6 +102,9 @@ function pairsOf(trials: readonly Trial[], choosing: Choosing): FaultOnCall[][] 
     for (const second of faultsOn(added, calls, choosing)) {
       const isChanging = added.some((call) => callKey(call) === callKey(second) && call.isChanging)
       if (!isChanging && second.fault !== 'lost-call') continue
+      // A retry of a call that never arrived leaves what the call itself does, so a kill after it shows nothing new.
+      if (first!.fault === 'lost-call' && second.fault === 'kill-caller' && nameKey(second) === nameKey(first!))
+        continue
       // What a second fault does depends on the first one only if that has changed something.
       const key = `${isChanging && hit!.isChanging ? first!.fault : ''} ${faultsKey([second])}`
       if (!pairs.has(key)) pairs.set(key, [first!, second])

@@ -113,6 +113,14 @@ describe('a try', () => {
     expect(quietFrom(seenUntil(settledMs, [...broken, mail(1_000)]), broken)).toBe(settledMs)
   })
 
+  it('waits for a restarted service only until it was seen to resume nothing', () => {
+    const killed = [{ ...push, isChanging: true, hitBy: 0, ending: 'given-up' } as const]
+    const restart = { restartedMs: 500, isOk: false }
+    expect(quietFrom(direct, killed, restart)).toBe(500 + SETTLE_MS)
+    const pace = withAbandoned(momentOf(killed, { ...restart, nowMs: 500 + SETTLE_MS }), direct)
+    expect(quietFrom({ ...direct, pace }, killed, restart)).toBe(500 + QUIET_MS)
+  })
+
   it('does not learn a long pause from a stray call', () => {
     const strayed = after(withWorker, [push, poll(209, {}), mail(215), mail(2_000)])
     expect(strayed.pace).toEqual(withWorker.pace)
