@@ -27,7 +27,8 @@ export const savedIn = (folder: string, plan: string): string =>
 
 /**
  * Returns the plan of a finding with the path of its system on this computer. If the file that it names is missing, it
- * gets the nearest one that ends alike and has its request and links. Other plans stay as they are.
+ * gets one with its request and links from the project of the plan, or else from that of the current folder. Other
+ * plans stay as they are.
  *
  * @param folder of the plan
  * @param current the current folder
@@ -45,11 +46,11 @@ export function withOwnSystem(plan: string, folder: string, current: string): { 
     const named = systemPath(reference, folder)
     if (existsSync(named)) {
       const isInProject = withParents(realFolder(folder)).includes(projectOf(realFolder(dirname(named))))
-      const own = isInProject ? undefined : placesNear(named, [folder]).find(fits)
+      const own = isInProject ? undefined : placesInProject(named, folder).find(fits)
       if (own !== undefined && realpathSync(own) !== realpathSync(named)) notes.push(say.otherClone(named, own))
       return reference
     }
-    const found = placesNear(named, [folder, current]).find(fits)
+    const found = [folder, current].flatMap((one) => placesInProject(named, one)).find(fits)
     if (found !== undefined) notes.push(say.taken(named, found))
     return found ?? reference
   })
@@ -57,10 +58,23 @@ export function withOwnSystem(plan: string, folder: string, current: string): { 
 }
 
 /** Returns where a file of another clone may be: each end of its path, in these folders and those above them. */
-export function placesNear(path: string, folders: readonly string[]): string[] {
+export const placesNear = (path: string, folders: readonly string[]): string[] =>
+  [...new Set(folders.flatMap(withParents))].flatMap((folder) => endsOf(path).map((end) => join(folder, end)))
+
+/**
+ * The same without leaving the project, since a file above it may be anybody's. The longest end comes first, so
+ * `staging/system.yaml` is not mistaken for a nearer `system.yaml`.
+ */
+function placesInProject(path: string, folder: string): string[] {
+  const above = withParents(realFolder(folder))
+  const inProject = above.slice(0, above.indexOf(projectOf(above[0]!)) + 1)
+  return endsOf(path).flatMap((end) => inProject.map((one) => join(one, end)))
+}
+
+/** Returns `a/b/c`, `b/c` and `c` for `/a/b/c`: the other clone may have begun at any of these folders. */
+function endsOf(path: string): string[] {
   const steps = path.split('/').filter(Boolean).slice(-DEPTH_MAX)
-  const ends = steps.map((_, i) => steps.slice(i).join('/'))
-  return [...new Set(folders.flatMap(withParents))].flatMap((folder) => ends.map((end) => join(folder, end)))
+  return steps.map((_, i) => steps.slice(i).join('/'))
 }
 
 /** A run saves the description beside its report. Its commands would not work there. */

@@ -84,6 +84,21 @@ it('takes no description without its request', () => {
   expect(() => opened(plan, join(root, 'moved'))).toThrow(system)
 })
 
+it('takes no description from above its project', () => {
+  const { root, home, system, plan } = project()
+  renameSync(system, join(root, 'system.yaml'))
+  for (const folder of [join(home, 'test'), join(root, 'results')])
+    expect(() => opened(plan, folder, folder)).toThrow(system)
+})
+
+it('prefers the description whose path is most alike to a nearer one', () => {
+  const { root, home, system, plan } = project()
+  const moved = join(root, 'moved')
+  cpSync(system, join(home, 'test', 'system.yaml'))
+  renameSync(home, moved)
+  expect(opened(plan, join(moved, 'test')).system).toBe(join(moved, 'deploy', 'system.yaml'))
+})
+
 it('warns if a plan in one clone tests another one', () => {
   const { root, home, system, plan } = project()
   cpSync(home, join(root, 'clone'), { recursive: true })
