@@ -44,6 +44,9 @@ export function saveAnswer(model: ReportModel, answer: Answer, data: DataFolder)
   const { file, text, found } = readSystem(reference, '.')
   if ('problem' in found) throw refused(found.problem)
   const { description } = found
+  const usesPages = description.compose?.hasOwnRequests === false
+  if (usesPages && !description.compose!.isSurveyed)
+    throw new FaultlineError('usage', errors.unknownPages(file), errors.runAgain)
   const before = intendedOf(description, request)
   if (before === null) throw refused(errors.noRequest(request, file))
   const index = before.findIndex((one) => isDeepStrictEqual(keysOf(one), keysOf(entry)))
@@ -52,8 +55,7 @@ export function saveAnswer(model: ReportModel, answer: Answer, data: DataFolder)
 
   const isNew = isComposeAt(file)
   const written = (isNew ? starterFor(file) : text).replaceAll('\r\n', '\n')
-  const base =
-    description.compose?.hasOwnRequests === false ? withPages(written, namedRequestsOf(description)) : written
+  const base = usesPages ? withPages(written, namedRequestsOf(description)) : written
   const edited = withIntended(base, request, entry, index)
   const { description: old, problems } = parseSystem(base, dirname(file))
   if (!old) throw refused(errors.needsRequests(file, problems.find(({ severity }) => severity === 'error')!.message))

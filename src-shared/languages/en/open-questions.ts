@@ -54,6 +54,8 @@ export const openQuestions = {
     noRequest: (request: string, file: string) => `${file} no longer has the request ${request}.`,
     needsRequests: (file: string, problem: string) =>
       `${file} has no requests, and its pages can’t be written as requests: ${problem}.`,
+    unknownPages: (file: string) => `${file} has no requests, and no run has found the pages of its current version.`,
+    runAgain: 'Run it again, and answer the question of that run.',
     entangled: (request: string, file: string) =>
       `Faultline can’t add the answer to ${file} without changing more than ${request}, for example through a YAML anchor.`,
     byHand: (request: string, entry: string) =>

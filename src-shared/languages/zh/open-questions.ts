@@ -47,6 +47,8 @@ export const openQuestions: typeof en.openQuestions = {
     copyIt: '请运行该描述文件的副本，再回答那次运行的疑问。',
     noRequest: (request, file) => `${file} 中已经没有请求 ${request}。`,
     needsRequests: (file, problem) => `${file} 没有声明请求，它的页面也无法写成请求：${problem}。`,
+    unknownPages: (file) => `${file} 没有声明请求，也还没有运行探测过它当前版本的页面。`,
+    runAgain: '请重新运行，再回答那次运行的疑问。',
     entangled: (request, file) =>
       `把回答写入 ${file} 会改动 ${request} 以外的内容（例如通过 YAML 锚点），因此没有写入。`,
     byHand: (request, entry) => `请自行把这个条目加入 ${request} 的 \`intended\` 列表：${entry}`,

@@ -52,9 +52,10 @@ it.skipIf(!isInstalled('docker-compose'))(
       saveSurvey(read(), realpathSync(sandbox.dir), { ...found, services: { order: seen, admin: seen } })
     }
     const entry = () => systemEntryOf(compose, '', dataFolder())
+    const run = storeQuestion(sandbox.data, compose)
+    expect((await sandbox.call('answer', run, QUESTION, '--intended', 'fine')).stderr).toContain('Run it again')
     survey()
     trustVersion(compose, entry().version, dataFolder())
-    const run = storeQuestion(sandbox.data, compose)
 
     expect(await sandbox.call('answer', run, QUESTION, '--intended', 'fine')).toMatchObject({ code: 0 })
     expect(entry()).toMatchObject({ file: join(sandbox.dir, 'system.yaml'), isTrusted: true })
