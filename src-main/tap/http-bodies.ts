@@ -58,7 +58,7 @@ export class RequestBody extends Body {
     super(head, isWanted ? BODY_BYTES_MAX : NAMING_BYTES_MAX)
     this.mayBeRpc = head.method === 'POST' && MAY_NAME.test(this.contentType)
     this.isLong = Number(head.header('content-length')) > NAMING_BYTES_MAX
-    if (!this.mayBeRpc && !isWanted) this.pieces = null
+    if (!this.mayName && !isWanted) this.pieces = null
   }
 
   /** Whether the rest of it may still show an operation in time. */

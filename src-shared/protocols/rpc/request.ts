@@ -63,7 +63,7 @@ export function recognizeRpc(
     return graphqlIn({ ...inAddress, query: body })
   const sent = /^\s*[[{]/.test(body) ? jsonOf(body) : body ? parametersIn(body) : inAddress
   const recognize = (one: Fields): RpcRequest | null =>
-    jsonRpcIn(one) ?? graphqlIn({ ...inAddress, ...one }, storedReads)
+    jsonRpcIn(one) ?? graphqlIn(inAddress ? { ...inAddress, ...one } : one, storedReads)
   const calls = [sent].flat().map((one) => (isFields(one) ? recognize(one) : null))
   const known = calls.filter((one) => one !== null)
   if (known.length === 0) return null
