@@ -84,7 +84,7 @@ export class CallWatch {
     salt?: string,
   ): Promise<CallWatch> {
     const watch = new CallWatch(relay, onHit)
-    // Either order hands over the calls that have ended before.
+    // The taps confirm any order with a report, which hands over the calls that have ended before.
     await relay.tellAll(salt === undefined ? { type: 'waiting' } : { type: 'fingerprint', salt })
     watch.stopListening = relay.listen((report) => watch.take(report))
     if (faults.length > 0) await watch.arm(faults)

@@ -234,7 +234,9 @@ function searchCases(report: Report): Case[] {
     outcome: 'skipped',
     sentence: [
       texts.openQuestions.asked(translated(one.question)),
-      ...[plain(findingSentence(one)), translated(one.evidence), whereOf(report)],
+      plain(findingSentence(one)),
+      translated(one.evidence),
+      whereOf(report),
     ].join(' '),
   }))
   const others = requests.filter(

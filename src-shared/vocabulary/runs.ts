@@ -36,7 +36,7 @@ export type GateName = 'send_lag' | 'not_sent' | 'generator_stall' | 'engine_sta
  * The gravest first.
  *
  * - `failed-checks`: a check has failed, but the plan doesn't expect it, so the verdict ignores it.
- * - `open-questions`: call by call has confirmed differences of which only the user knows whether they are bugs.
+ * - `open-questions`: call by call has confirmed differences, and only the user knows whether they are bugs.
  * - `stopped-calls`: the lab has kept a container from an outside host, so what needs that host was not tested.
  * - `undelivered-writes`: writes were confirmed while their calls to a service failed.
  * - `unjudged-content`: a service got an error in a 200, and nothing shows that its own answers were right.

@@ -116,7 +116,7 @@ export const callReport = {
   moved: {
     taken: (named: string, found: string) => `${named} does not exist, so the plan uses ${found}.`,
     otherClone: (named: string, own: string) =>
-      `The plan tests ${named}, although it lies near ${own}. To test that one, give cluster.system a relative path.`,
+      `The plan tests ${named}, but its own project has ${own}. To test that one, give cluster.system a relative path.`,
   },
 
   junit: {

@@ -109,7 +109,7 @@ export const callReport: typeof en.callReport = {
   moved: {
     taken: (named, found) => `${named} 不存在，因此计划改用 ${found}。`,
     otherClone: (named, own) =>
-      `此计划测试的是 ${named}，而不是它附近的 ${own}。若要测试后者，请把 cluster.system 改为相对路径。`,
+      `此计划测试的是 ${named}，而不是它所在项目中的 ${own}。若要测试后者，请把 cluster.system 改为相对路径。`,
   },
 
   junit: {
