@@ -42,7 +42,7 @@ files:
       *)
         options="$options --skip-log-bin --loose-mysqlx=OFF"
         # Call by call turns the binlog on. With GTIDs, the server would then refuse some statements.
-        options="$options --gtid-mode=OFF --enforce-gtid-consistency=OFF"
+        [ -z "$FAULTLINE_SERVER_OPTIONS" ] || options="$options --gtid-mode=OFF --enforce-gtid-consistency=OFF"
         initialize() {
           "$server" --no-defaults --initialize-insecure --datadir="$PWD/new" $options \
             --innodb-flush-method=nosync --innodb-doublewrite=0 --innodb-flush-log-at-trx-commit=0 --performance-schema=0
