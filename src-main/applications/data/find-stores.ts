@@ -1,5 +1,7 @@
 /** Finds out which services keep data, what kind of server each is, and how to log in. */
+import { existsSync, realpathSync } from 'node:fs'
 import { basename } from 'node:path'
+import { contains } from '@shared/descriptions/compose/mounts'
 import { imageName } from '@shared/descriptions/compose/project'
 import { message } from '@shared/languages/message'
 import { traitsOf } from '@shared/protocols/protocols'
@@ -15,7 +17,6 @@ import { commandsOf, programsFolder } from '../nodes/commands'
 import { KINDS, partOffering } from './kinds'
 import type { ServerStart } from './logins'
 import { type StoreLogin, Unreadable } from './reader'
-import { keepsDataIn } from './server-options'
 import { SqliteStore } from './sqlite'
 import { ServerStore, type DataStore, unreadStore } from './store'
 
@@ -59,12 +60,16 @@ export async function storeOf(
   if (places.length > 1 && description.status === null) return unreadStore(say.replicas)
   const nodes = cluster.nodes.filter(({ id }) => places.some((place) => place.id === id))
   return new ServerStore({
-    reader: kind.reader(),
-    isUsers: start !== null && !isContainer(service) && !keepsDataIn(places[0]!.dir, kind, start),
+    // Whatever a container can write to is the lab's.
+    reader: kind.reader((folder) => isContainer(service) || places.some(({ dir }) => isInside(dir, folder))),
     port: () => portOf(nodes),
     logins: async () => (start ? kind.logins(start) : [loginOfPart(context)]),
   })
 }
+
+/** A link may lead out of a node's folder. */
+const isInside = (folder: string, path: string): boolean =>
+  existsSync(folder) && existsSync(path) && contains(realpathSync(folder), realpathSync(path))
 
 /** A part is known by the URL that it offers, and another service by its image or its program. */
 function partOf({ description }: PlaceholderContext, start: Launch | null): KnownPart | null {

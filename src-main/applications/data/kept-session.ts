@@ -8,8 +8,6 @@ const WITHIN_MS = STATEMENT_WITHIN_MS + 3_000
 
 export interface Server {
   reader: Reader
-  /** Its data may be the user's, which outlasts the run. So it is only read, and never followed. */
-  isUsers?: boolean
   /** Returns its port on 127.0.0.1, which changes with the primary. @throws Unreadable */
   port(): number
   /** Returns the accounts to try, in order. They stay in memory. */

@@ -10,7 +10,8 @@ import type { Reader, StoreLogin } from './reader'
 import { RedisReader } from './redis'
 
 export interface ServerKind {
-  reader(): Reader
+  /** @param isLabs whether a data folder of the server ends with the lab */
+  reader(isLabs: (folder: string) => boolean): Reader
   logins(start: ServerStart): Promise<StoreLogin[]>
   /**
    * What the server has to be started with, so that its commits can be followed. In a run that goes call by call, these
@@ -20,14 +21,14 @@ export interface ServerKind {
   options: readonly string[]
   /** the programs that take them */
   programs: readonly string[]
-  /** what precedes the path of its data in a command or its variables; null = following leaves no trace there */
+  /** what precedes the path of its data in a command or its variables; null = it takes no options */
   dataFolder: RegExp | null
 }
 
 /** By the name of the part that runs such a server. Its `knownAs` says how to recognize one. */
 export const KINDS: Readonly<Record<string, ServerKind>> = {
   postgresql: {
-    reader: () => new PostgresqlReader(),
+    reader: (isLabs) => new PostgresqlReader(isLabs),
     logins: postgresqlLogins,
     options: ['-c', 'wal_level=logical'],
     programs: ['postgres', 'postmaster'],

@@ -42,11 +42,12 @@ const claimsOn = (guard: string): string => `select from pg_locks
  * Returns null if the server can't be followed: it may lack a setting, a free slot or the plugin, or a transaction that
  * has written may stay open.
  *
+ * @param isLabs Following changes the catalog, so a server with the user's own data folder is left alone.
  * @param wasFollowed so a lock is only a reason to try again later
  */
 export async function followPostgresql(
   connect: Connect,
-  { main, wasFollowed }: { main: string; wasFollowed: boolean },
+  { main, isLabs, wasFollowed }: { main: string; isLabs(folder: string): boolean; wasFollowed: boolean },
   signal: AbortSignal,
 ): Promise<Feed | null> {
   const end = new AbortController()
@@ -55,6 +56,8 @@ export async function followPostgresql(
   const control = new Connection(await open(main, { synchronous_commit: 'local' }))
   const [isAble, confirms] = (await control.select(ABILITY))[0]!
   if (isAble !== 'true') return null
+  const [folder] = (await control.select('show data_directory'))[0]!
+  if (!isLabs(folder!)) return null
   try {
     const feed = new PostgresqlFeed({ open, main, end, control, confirms: confirms === 'true' })
     await feed.start()

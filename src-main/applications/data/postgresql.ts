@@ -20,6 +20,8 @@ export class PostgresqlReader implements Reader {
   private readonly tables = new Map<string, SqlTables>()
   private wasFollowed = false
 
+  constructor(private readonly isLabs: (folder: string) => boolean) {}
+
   async connect(port: number, login: StoreLogin, signal: AbortSignal): Promise<StoreSession> {
     for (const tables of this.tables.values()) tables.forgetRows()
     const open = async (database: string) => new Connection(await connectorFor(port, login)(database, {}, signal))
@@ -51,8 +53,12 @@ export class PostgresqlReader implements Reader {
   }
 
   async follow(port: number, login: StoreLogin, signal: AbortSignal): Promise<Feed | null> {
-    const { wasFollowed } = this
-    const feed = await followPostgresql(connectorFor(port, login), { main: login.database, wasFollowed }, signal)
+    const { isLabs, wasFollowed } = this
+    const feed = await followPostgresql(
+      connectorFor(port, login),
+      { main: login.database, isLabs, wasFollowed },
+      signal,
+    )
     this.wasFollowed = true
     return feed
   }

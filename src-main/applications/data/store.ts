@@ -28,13 +28,12 @@ export const unreadStore = (why: Text): DataStore => ({
 export class ServerStore implements DataStore {
   private readonly session: KeptSession<StoreSession>
   private readonly feed: KeptSession<Feed | null>
-  private canFollow: boolean
+  private canFollow = true
   /** the feed of the previous reading; null = that has failed, undefined = there was none */
   private lastFeed: Feed | null | undefined
 
   constructor(server: Server) {
     const { reader } = server
-    this.canFollow = !server.isUsers
     this.session = new KeptSession(server, (...to) => reader.connect(...to))
     this.feed = new KeptSession(server, async (...to) => (await reader.follow?.(...to)) ?? null)
   }

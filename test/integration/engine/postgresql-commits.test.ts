@@ -195,19 +195,21 @@ it('follows a server that the description starts, unless its data is outside the
   const script = `#!/bin/sh
     export PATH="$PATH:${postgresqlFolders().join(':')}"
     as="${AS_USER.join(' ')}"
+    [ -z "$ELSEWHERE" ] || { mkdir "$ELSEWHERE" && ln -s "$ELSEWHERE" "$2"; }
     $as initdb -N -A trust -U app "$2" && exec $as postgres "$@"`
   chmodSync(sandbox.file('postgres', script), 0o755)
-  const serverIn = (folder: string, options = ''): string =>
+  const serverIn = (folder: string, options = '', env = {}): string =>
     JSON.stringify({
       run: `./postgres -D ${folder} -F -p \${port} -c unix_socket_directories= ${options}`,
       speaks: 'postgresql',
-      env: { POSTGRES_USER: 'app', POSTGRES_DB: 'postgres' },
+      env: { POSTGRES_USER: 'app', POSTGRES_DB: 'postgres', ...env },
     })
   const users = serverIn(`"${join(sandbox.dir, 'users')}"`, '-c wal_level=logical')
-  const text = describing(`own: ${serverIn('${dir}/data')}`, `users: ${users}`)
+  const linked = serverIn('${dir}/data', '', { ELSEWHERE: join(sandbox.dir, 'linked') })
+  const text = describing(`own: ${serverIn('${dir}/data')}`, `users: ${users}`, `linked: ${linked}`)
   await withStores(sandbox.dir, text, async ({ cluster, data }) => {
     const clients: pg.Client[] = []
-    for (const node of ['own', 'users'])
+    for (const node of ['own', 'users', 'linked'])
       await until('it takes logins', () =>
         connect(cluster, { node, database: 'postgres' }).then(
           (one) => clients.push(one) > 0,
@@ -220,12 +222,12 @@ it('follows a server that the description starts, unless its data is outside the
     await each('insert into log values (1)')
     expect(await data.committed()).toEqual({
       writes: { own: [expect.objectContaining({ table: 'log', after: { n: '1' } })] },
-      tables: [{ store: 'users', table: 'log', gained: 1, lost: 0, changed: 0 }],
+      tables: ['linked', 'users'].map((store) => ({ store, table: 'log', gained: 1, lost: 0, changed: 0 })),
       unseen: [],
-      stores: ['own', 'users'],
+      stores: ['own', 'users', 'linked'],
     })
     const identities = await each(`select relreplident from pg_class where relname = 'log'`)
-    expect(identities.map(({ rows }) => rows[0].relreplident)).toEqual(['f', 'd'])
+    expect(identities.map(({ rows }) => rows[0].relreplident)).toEqual(['f', 'd', 'd'])
     await Promise.all(clients.map((client) => client.end()))
   })
 })
