@@ -58,7 +58,10 @@ export class SystemData implements Data {
       }),
     )
     const stores = names.flat()
-    const earlier = Object.entries(this.last ?? now).filter(([store]) => !followed.has(store))
+    // A store that couldn't be found at the previous reading stays in, and so is named as unseen.
+    const earlier = Object.entries(this.last ?? now).filter(
+      ([store, last]) => last !== NOT_COMPARED || !followed.has(store),
+    )
     const { tables, unseen } = changesBetween(Object.fromEntries(earlier), now)
     this.last = now
     const writes: Record<string, Write[]> = {}
