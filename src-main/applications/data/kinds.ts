@@ -14,11 +14,11 @@ export interface ServerKind {
   reader(isLabs: (folder: string) => boolean): Reader
   logins(start: ServerStart): Promise<StoreLogin[]>
   /**
-   * What the server has to be started with, so that its commits can be followed. In a run that goes call by call, these
+   * What one server has to be started with, so that its commits can be followed. In a run that goes call by call, these
    * words end its command. A part's script finds them in `$FAULTLINE_SERVER_OPTIONS`, so none has a space. They can't
    * be added to each command, so `Reader.follow` asks the server.
    */
-  options: readonly string[]
+  options(): string[]
   /** the programs that take them */
   programs: readonly string[]
   /** what precedes the path of its data in a command or its variables; null = it takes no options */
@@ -30,20 +30,18 @@ export const KINDS: Readonly<Record<string, ServerKind>> = {
   postgresql: {
     reader: (isLabs) => new PostgresqlReader(isLabs),
     logins: postgresqlLogins,
-    options: ['-c', 'wal_level=logical'],
+    options: () => ['-c', 'wal_level=logical'],
     programs: ['postgres', 'postmaster'],
     dataFolder: /(?:\s-D\s*|PGDATA=|data.directory=|--pgdata[= ])/,
   },
   mysql: {
     reader: () => new MysqlReader(),
     logins: mysqlLogins,
+    options: binlogOptions,
     programs: ['mysqld', 'mariadbd', 'mysqld_safe'],
     dataFolder: /--datadir[= ]/,
-    get options() {
-      return binlogOptions()
-    },
   },
-  valkey: { reader: () => new RedisReader(), logins: redisLogins, options: [], programs: [], dataFolder: null },
+  valkey: { reader: () => new RedisReader(), logins: redisLogins, options: () => [], programs: [], dataFolder: null },
 }
 
 /** A part, which may be the user's own, is known by the URL that it offers. */

@@ -30,7 +30,7 @@ export function withServerOptions(
   const at = shell < 0 ? -1 : words.findIndex((word, index) => index > shell && !word.startsWith('-'))
   if (at < 0 || !/^-[a-z]*c$/.test(words[at - 1]!)) {
     const kind = kindAmong([...programs, ...words.filter((_, index) => /entrypoint/.test(words[index - 1] ?? ''))])
-    return kind ? [...words, ...kind.options] : null
+    return kind ? [...words, ...kind.options()] : null
   }
   const script = words[at]!.trimEnd()
   const last = script
@@ -38,14 +38,14 @@ export function withServerOptions(
     .split(/[;&|\n]/)
     .at(-1)!
   const kind = kindAmong(LAST_COMMAND.exec(last)?.slice(1) ?? [])
-  return kind ? words.with(at, [script, ...kind.options].join(' ')) : null
+  return kind ? words.with(at, [script, ...kind.options()].join(' ')) : null
 }
 
 /** Returns a command of a local node with the options. */
 export function followable(command: CommandToRun, context: PlaceholderContext): CommandToRun {
   const { node, program, args, env } = command
   if (context.service?.part) {
-    const options = KINDS[partOffering(context.description)?.use ?? '']?.options ?? []
+    const options = KINDS[partOffering(context.description)?.use ?? '']?.options() ?? []
     return options.length === 0 ? command : { ...command, env: { ...env, [OPTIONS_ENV]: options.join(' ') } }
   }
   const start = { words: [program, ...args], variables: env }

@@ -4,7 +4,7 @@ import { programsOfContainer } from '../../../src-main/applications/compose/serv
 import { KINDS } from '../../../src-main/applications/data/kinds'
 import { keepsDataIn, withServerOptions } from '../../../src-main/applications/data/server-options'
 
-const OPTIONS = KINDS['postgresql']!.options
+const OPTIONS = KINDS['postgresql']!.options()
 const ENTRY = ['docker-entrypoint.sh']
 
 const started = (entrypoint: string[], command: string[]): string[] | null =>
