@@ -2,10 +2,9 @@
 import { join } from 'node:path'
 import { Redis } from 'ioredis'
 import { expect, it, vi } from 'vitest'
-import { unseenIn } from '@shared/call-by-call/data/changes'
 import { BASE_IMAGE } from '../container-engine/images.mjs'
 import { emptySandbox } from '../integration/engine/command-line'
-import { withStores } from '../integration/engine/stores'
+import { unseenIn, withStores } from '../integration/engine/stores'
 
 vi.mock('../../src-main/lab/processes/paths', async (original) => ({
   ...(await original<object>()),

@@ -78,9 +78,6 @@ export function changesBetween(before: Snapshot, after: Snapshot): DataChanges {
   return changes
 }
 
-/** Returns what a snapshot leaves out. */
-export const unseenIn = (snapshot: Snapshot): UnseenData[] => changesBetween(snapshot, snapshot).unseen
-
 /** A row that has gone because its time to live has ended was not removed by a request. */
 function withoutExpired(earlier: TableSnapshot, later: TableSnapshot, nowMs: number): TableSnapshot {
   const isDue = ([, , expiresMs = Infinity]: RowHash): boolean => expiresMs <= nowMs

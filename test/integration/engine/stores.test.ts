@@ -6,7 +6,6 @@ import { Redis } from 'ioredis'
 import mysql from 'mysql2/promise'
 import pg from 'pg'
 import { afterEach, expect, it, vi } from 'vitest'
-import { unseenIn } from '@shared/call-by-call/data/changes'
 import type { Cluster } from '../../../src-main/cluster/cluster'
 import type { SystemData } from '../../../src-main/applications/data/system-data'
 import { condaFolderOf } from '../../runner/conda.mjs'
@@ -15,7 +14,7 @@ import { findOnPath } from '../../../src-main/setup/run.mjs'
 import { until } from '../../until'
 import { CHARGES, expectAnswers, REDIS_CHECKS, REDIS_KEYS, SQL_CHECKS } from './check-answers'
 import { emptySandbox } from './command-line'
-import { describing, needs, withStores } from './stores'
+import { describing, needs, unseenIn, withStores } from './stores'
 
 vi.mock('../../../src-main/lab/processes/paths', async (original) => ({
   ...(await original<object>()),

@@ -4,7 +4,8 @@
  */
 import { join } from 'node:path'
 import type { TestContext } from 'vitest'
-import { changesBetween, type TableChange } from '@shared/call-by-call/data/changes'
+import { changesBetween, type TableChange, type UnseenData } from '@shared/call-by-call/data/changes'
+import type { Snapshot } from '@shared/call-by-call/data/snapshot'
 import type { Row } from '@shared/call-by-call/data/writes'
 import { Secrets } from '@shared/descriptions/texts/secrets'
 import type { Cluster } from '../../../src-main/cluster/cluster'
@@ -65,6 +66,9 @@ export function needs({ skip }: TestContext, part: string): void {
     skip(`${part} is not installed`)
   }
 }
+
+/** Returns what a snapshot leaves out. */
+export const unseenIn = (snapshot: Snapshot): UnseenData[] => changesBetween(snapshot, snapshot).unseen
 
 /** Returns what the stores have committed, as `accounts [7] balance=100 -> balance=70`, then the counts, then what is unseen. */
 export async function committedBy(data: Data): Promise<string[]> {

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { changesBetween, unseenIn } from '@shared/call-by-call/data/changes'
+import { changesBetween } from '@shared/call-by-call/data/changes'
 import type { RowHash, Snapshot, TableSnapshot } from '@shared/call-by-call/data/snapshot'
 
 /** `1=a` is the row with the key 1 and the content a. */
@@ -61,6 +61,6 @@ describe('the comparison of two snapshots', () => {
     expect(changesBetween(of(hashed('1=a')), of(unread))).toEqual(unknown('orders'))
     expect(changesBetween(of(hashed('1=a', '2=a')), of(newest('2=a')))).toEqual(unknown('orders'))
     expect(changesBetween({ db: unread }, of(hashed('1=a')))).toEqual(unknown(null))
-    expect(unseenIn({ db: unread })).toEqual(unknown(null).unseen)
+    expect(changesBetween({ db: unread }, { db: unread })).toEqual(unknown(null))
   })
 })
