@@ -54,11 +54,8 @@ function laterInTransaction(call: SeenCall, calls: readonly SeenCall[]): SeenCal
   return later.filter(({ link, transaction }) => link === call.link && transaction === call.transaction)
 }
 
-/** Orders calls by how likely a programmer is to look for them: work, its commit, reads, and last a ping or a setting. */
-export function obscurityOf({ kind, transactionStep, isChanging }: SeenCall): number {
-  if (kind === 'transaction') return transactionStep === 'commit' && isChanging ? 1 : 3
-  return { write: 0, delivery: 0, read: 2, housekeeping: 4 }[kind]
-}
+/** Whether a programmer would look for a call: it does work, or commits some. A read, a `BEGIN` or a ping doesn't. */
+export const isProminent = ({ kind, isChanging }: SeenCall): boolean => isChanging === true || kind === 'delivery'
 
 /** Shortens the name of a call for a sentence: `INSERT INTO orders`, `SELECT … FROM users`. */
 export function briefName(call: string): string {

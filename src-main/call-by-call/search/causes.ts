@@ -6,7 +6,7 @@ import { calleeOf, callerOf, victimOf } from '@shared/call-by-call/settings'
 import type { SeenCall, Try } from '@shared/run/records/attempt'
 import { meantStatus } from '@shared/protocols/rpc/errors'
 import { FINDING_KINDS } from '@shared/vocabulary/call-by-call'
-import { callsApplication, isInTransaction, nameKey, obscurityOf, wasAccepted, wasCommitted } from './calls'
+import { callsApplication, isInTransaction, isProminent, nameKey, wasAccepted, wasCommitted } from './calls'
 import { effectKey } from './columns'
 import type { Footprint } from './footprint'
 import type { Suspicion } from './outcome'
@@ -22,8 +22,8 @@ export interface SuspicionOrigin {
   tornIn: string | null
   /** the `effectKey` of what is missing */
   missing: string[]
-  /** of the broken call; see `obscurityOf` */
-  obscurity: number
+  /** a programmer would look for the broken call */
+  isProminent: boolean
 }
 
 interface Caused {
@@ -42,7 +42,7 @@ export function causeOf(suspicion: Suspicion, sent: Try, footprint: Footprint): 
     resent: kind === 'done-twice' && !isByRepeat ? (resentCalls(sent, footprint)[0]?.call ?? null) : null,
     tornIn: kind === 'half-done' ? tornStore(suspicion, sent, footprint) : null,
     missing: differences.filter(({ count, expected }) => count < expected).map(effectKey),
-    obscurity: hit ? obscurityOf(hit) : 0,
+    isProminent: hit === undefined || isProminent(hit),
   }
 }
 
@@ -114,7 +114,7 @@ const byClarity = (a: Caused, b: Caused): number =>
   a.suspicion.faults.length - b.suspicion.faults.length ||
   FINDING_KINDS.indexOf(a.suspicion.kind) - FINDING_KINDS.indexOf(b.suspicion.kind) ||
   Number(a.suspicion.isByRepeat) - Number(b.suspicion.isByRepeat) ||
-  Number(a.cause.obscurity > 1) - Number(b.cause.obscurity > 1) ||
+  Number(b.cause.isProminent) - Number(a.cause.isProminent) ||
   Number(b.cause.isKilled) - Number(a.cause.isKilled)
 
 /**

@@ -87,5 +87,6 @@ export const expires = ({ at, name }: Effect, { changes }: Try): boolean =>
 
 const isAmount = (column: Column | undefined): boolean => column?.meaning === 'amount' && !column.isNew
 
-const isNewView = (request: string, { views = [] }: Try): boolean =>
+/** Whether a reading request could be sent only after the write, with a value that the write has kept. */
+export const isNewView = (request: string, { views = [] }: Try): boolean =>
   views.some((view) => view.request === request && view.isNew)

@@ -20,6 +20,7 @@ import type { FindingKind } from '@shared/vocabulary/call-by-call'
 import { effectKey } from './columns'
 import { type Certainty, extentOf, isReadable, isSuccess } from './extent'
 import type { Footprint } from './footprint'
+import { isNewView } from './incidental'
 import { applyingEntries, covers } from './intended'
 import { type Question, questionAbout } from './questions'
 import { lackingIn } from './shapes'
@@ -117,12 +118,15 @@ function compare(attempt: RequestAttempt, footprint: Footprint, isIdempotent: bo
   // Work that is still going on may yet complete the footprint.
   if (!isQuiet && once.missing.length > 0) return { kind: 'unknown' }
   if (isSuccess(answer)) {
-    if (once.missing.length > 0) return suspect('lost', once.missing)
-    // Only a reading request shows what a service has forgotten.
-    if (faults.some(({ fault }) => fault === 'restart-callee') && views.length === 0) return { kind: 'unknown' }
     const isUsualStatus = answer.status === footprint.example.answer.status
     const lacking = isUsualStatus ? lackingIn(answer.shape ?? '', footprint.content) : []
-    return lacking.length > 0 ? { ...suspect('wrong-answer', []), lacking } : { kind: 'fine' }
+    // An answer that lacks content may also lack the id by which a reading request would find the new thing.
+    const isUnfindable =
+      lacking.length > 0 && once.missing.every(({ kind, at }) => kind === 'shown' && isNewView(at, first!))
+    if (once.missing.length > 0 && !isUnfindable) return suspect('lost', once.missing)
+    // Only a reading request shows what a service has forgotten.
+    if (faults.some(({ fault }) => fault === 'restart-callee') && views.length === 0) return { kind: 'unknown' }
+    return lacking.length > 0 ? { ...suspect('wrong-answer', []), differences: [], lacking } : { kind: 'fine' }
   }
 
   const both = again && isReadable(again, footprint) ? extentOf([first!, again], footprint, certainty) : null

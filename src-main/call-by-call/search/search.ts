@@ -5,12 +5,14 @@
 import { type FaultOnCall, victimOf } from '@shared/call-by-call/settings'
 import type { Plan } from '@shared/plan/plan'
 import type { Attempt, AttemptOrder } from '@shared/run/records/attempt'
-import { callKey, obscurityOf } from './calls'
+import { callKey } from './calls'
 import type { Footprint } from './footprint'
 import { surveyOf } from './survey'
 
 /** Health checks and polls often come once a second. */
 const IDLE_MIN_MS = 1_200
+/** In this time, a dozen calls could be broken instead. */
+const SLOW_KILL_MS = 3_000
 
 /** Returns null if nothing is left to try. The engine keeps to the budget, so the likeliest faults come first. */
 export function nextAttempt(plan: Plan, attempts: readonly Attempt[]): AttemptOrder | null {
@@ -25,9 +27,13 @@ export function nextAttempt(plan: Plan, attempts: readonly Attempt[]): AttemptOr
     }
   for (const { name: request, trials } of requests)
     for (const trial of trials) if (trial.state === 'open') return { kind: 'request', request, ...trial.next }
+  const areKillsSlow = attempts.some(
+    (one) =>
+      one.kind === 'request' && one.faults.some(({ killed }) => killed) && one.tookMs > section.settleMs + SLOW_KILL_MS,
+  )
   const [next] = requests
     .flatMap((request) =>
-      request.untried.map((faults) => ({ request, faults, turn: turnOf(faults, request.footprint!) })),
+      request.untried.map((faults) => ({ request, faults, turn: turnOf(faults, request.footprint!, areKillsSlow) })),
     )
     .sort((a, b) => a.turn - b.turn)
   if (next === undefined) return null
@@ -37,14 +43,14 @@ export function nextAttempt(plan: Plan, attempts: readonly Attempt[]): AttemptOr
   return { kind: 'request', request: request.name, faults, repeat: 'after-error', until: 'quiet' }
 }
 
-/** Faults on writes come first, then kills, which cost a restart, faults on reads, pairs, and faults on housekeeping. */
-function turnOf(faults: readonly FaultOnCall[], { calls, writes }: Footprint): number {
+const TURNS = ['write', 'commit', 'kill', 'read', 'slow kill', 'begin', 'pair', 'housekeeping'] as const
+
+/** Returns the place of a set of faults in `TURNS`. */
+function turnOf(faults: readonly FaultOnCall[], { calls, writes }: Footprint, areKillsSlow: boolean): number {
   const call = calls.find((one) => callKey(one) === callKey(faults[0]!))
-  const isPair = faults.length > 1
-  if (call?.kind === 'housekeeping') return isPair ? 7 : 6
-  if (isPair) return 5
-  if (call === undefined || victimOf(faults[0]!) !== null) return 2
-  const obscurity = obscurityOf(call)
-  if (obscurity <= 1) return obscurity
-  return writes.includes(call) && call.kind === 'read' ? 0 : obscurity + 1
+  if (call?.kind === 'housekeeping') return TURNS.indexOf('housekeeping')
+  if (faults.length > 1) return TURNS.indexOf('pair')
+  if (call === undefined || victimOf(faults[0]!) !== null) return TURNS.indexOf(areKillsSlow ? 'slow kill' : 'kill')
+  if (call.kind === 'transaction') return TURNS.indexOf(writes.includes(call) ? 'commit' : 'begin')
+  return TURNS.indexOf(call.kind === 'read' && !writes.includes(call) ? 'read' : 'write')
 }

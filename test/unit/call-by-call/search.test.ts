@@ -77,6 +77,28 @@ describe('single faults', () => {
     ])
   })
 
+  it('kill after the faults on reads once a restart has been slow', () => {
+    const attempts = search(
+      {
+        handle(web, sending) {
+          reads(web, sending)
+          charges(web, sending)
+          web.post('spare', 'key')
+        },
+      },
+      planWith('{ requests: [order] }'),
+    )
+    const next = (tookMs: number) => {
+      const at = attempts.findIndex((one) => one.kind === 'request' && one.faults[0]?.fault === 'kill-caller')
+      const later = attempts.findIndex(
+        (one, index) => index > at && one.kind === 'request' && one.faults[0]?.link === 'web->spare',
+      )
+      return nextAttempt(plan, attempts.slice(0, later).with(at, { ...attempts[at]!, tookMs }))
+    }
+    expect(next(100)).toMatchObject({ faults: [{ fault: 'kill-caller' }] })
+    expect(next(20_000)).toMatchObject({ faults: [{ call: 'SELECT * FROM shows' }] })
+  })
+
   it('hit housekeeping last', () => {
     const names = tried((web) => {
       web.read('settings', { kind: 'housekeeping' })

@@ -74,6 +74,15 @@ describe('the judge', async () => {
     expect(notSeen).toContain('After 1 fault on edit, page failed, so what users read was not judged.')
   })
 
+  it('calls an answer without content wrong, and not lost, if its id leads nowhere', () => {
+    const asNew = (changes: typeof fresh) => ({
+      views: changes.views.map((view) => ({ ...view, isNew: true as const })),
+    })
+    const run = new Run().learns('add', sent(201, [update, clear], { edits: 1 }, asNew(fresh)))
+    run.confirms(sent(201, [update, lostCall(clear)], { edits: 1 }, { ...asNew(stale), shape: '{id:null}' }))
+    expect(run.judged().findings).toMatchObject([{ kind: 'wrong-answer' }])
+  })
+
   it('drops a place that a request without a fault does not change either', () => {
     const run = new Run().learns('edit', usual).tries(forgetful(stale))
     const judged = run.tries({ ...usual, ...stale }).judged()
