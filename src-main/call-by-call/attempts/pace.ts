@@ -20,15 +20,13 @@ const LONG_POLL_MS = 200
 export interface RequestPace {
   /** by `nameKey`: how often each try that was watched to the end has made a call. null = there was no such try */
   usual: ReadonlyMap<string, number> | null
-  /** the usual calls that have ever ended after the user had the answer */
-  late: ReadonlySet<string>
-  /** the longest silence before one of these */
-  pauseMs: number
+  /** the usual calls that have ever ended after the user had the answer, each with the longest silence before it */
+  late: ReadonlyMap<string, number>
   /** the keys of the `pendingRetries` after which nothing more has happened for the whole time to settle */
   abandoned: ReadonlySet<string>
 }
 
-export const UNKNOWN_PACE: RequestPace = { usual: null, late: new Set(), pauseMs: 0, abandoned: new Set() }
+export const UNKNOWN_PACE: RequestPace = { usual: null, late: new Map(), abandoned: new Set() }
 
 /** A try in progress, whose user has an answer or has given up. */
 export interface Moment {
@@ -64,14 +62,14 @@ export function learnedPace(sent: Try, { pace, background, settleMs }: Knowledge
   const expected = [...Map.groupBy(work, nameKey)].flatMap(([key, same]) => same.slice(0, usual?.get(key) ?? 0))
   // The tap may note the end of a request's last call just after the user has the answer.
   const late = expected.filter((call) => call.atMs > sent.answer.tookMs || endOf(call) > sent.answer.tookMs + QUIET_MS)
-  const endsMs = [sent.answer.tookMs, ...late.map(endOf).sort((a, b) => a - b)]
-  const pausesMs = endsMs.slice(1).map((endMs, index) => endMs - endsMs[index]!)
-  return {
-    ...pace,
-    usual,
-    late: new Set([...pace.late, ...late.map(nameKey)]),
-    pauseMs: Math.max(pace.pauseMs, ...pausesMs),
+  const pausesMs = new Map(pace.late)
+  let previousMs = sent.answer.tookMs
+  for (const call of late.toSorted((a, b) => endOf(a) - endOf(b))) {
+    pausesMs.set(nameKey(call), Math.max(pausesMs.get(nameKey(call)) ?? 0, endOf(call) - previousMs))
+    previousMs = endOf(call)
   }
+  // The call of a slow timer may have looked usual at first.
+  return { ...pace, usual, late: new Map([...pausesMs].filter(([key]) => usual?.has(key))) }
 }
 
 /** Adds the broken calls that nobody has repeated, so that the next fault on them needs no long wait. */
@@ -128,7 +126,7 @@ function pendingRetries(moment: Moment, { pace, background, ofWorkers }: Knowled
 }
 
 /** Returns the longest silence after which one of the usual late calls is still expected. */
-const lateMs = ({ pauseMs }: RequestPace): number => 2 * pauseMs + MARGIN_MS
+const lateMs = ({ late }: RequestPace): number => 2 * Math.max(0, ...late.values()) + MARGIN_MS
 
 /** Returns the links that a request always uses. */
 export const usualLinks = ({ usual }: RequestPace): Set<string> =>

@@ -7,6 +7,7 @@ import { describeChange, flatten, type Reference } from './cells'
 /** A shorter value, such as 1 or "de", also stands in an answer by chance. */
 const MENTION_CHARS_MIN = 4
 const PLACES_MAX = 200
+const LOCATION = '(Location)'
 const NOT_FOUND = [404, 410]
 
 /** By place, such as `balance` or `items[]`; null = the answer says nothing about the data. */
@@ -81,15 +82,16 @@ export class Views {
     return this.placesIn(await this.sender.view(view)) ?? this.placesIn(await this.sender.view(view))
   }
 
-  private placesIn({ answer: { outcome, status = 0 }, text, json }: ViewAnswer): Shown {
+  private placesIn({ answer: { outcome, status = 0 }, text, json, location = '' }: ViewAnswer): Shown {
     if (NOT_FOUND.includes(status)) return new Map([[FOUND, '0']])
     if (outcome !== 'ok' && (status < 200 || status >= 300)) return null
     const places: Shown = new Map([[FOUND, '1']])
     for (const { name, value } of this.request.fields)
-      if (value.length >= MENTION_CHARS_MIN) places.set(mentionsOf(name), String(text.split(value).length - 1))
-    flatten(json ?? text, '', places)
+      if (value.length >= MENTION_CHARS_MIN)
+        places.set(mentionsOf(name), String(`${location} ${text}`.split(value).length - 1))
+    if (location) places.set(LOCATION, location)
     // A page differs in its tokens and times, so only what it mentions counts.
-    if (json === undefined && /^\s*</.test(text)) places.delete('')
+    if (json !== undefined || /^\s*[^\s<]/.test(text)) flatten(json ?? text, '', places)
     return places
   }
 }

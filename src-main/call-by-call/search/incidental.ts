@@ -8,7 +8,7 @@ import type { Try } from '@shared/run/records/attempt'
 import type { Doubt } from '@shared/vocabulary/call-by-call'
 import type { Background } from './background'
 import { nameKey } from './calls'
-import { type Column, effectKey, FOUND } from './columns'
+import { type Column, effectKey, FOUND, mentionedField } from './columns'
 import type { Scale } from './effects'
 import { createsSomething } from './repeats'
 
@@ -76,10 +76,19 @@ export function doubtAbout(effect: Effect, all: readonly Effect[], sample: Sampl
   return kind === 'added' && isOverwrite ? 'history' : null
 }
 
-/** Whether a place in an answer tells anything. In an answer about a new thing, an id is no effect. */
+/**
+ * Whether a place in an answer tells anything. In an answer about a new thing, an id is no effect. A list stops growing
+ * when its page is full, so it isn't counted where a new value of the request shows the same.
+ */
 export function isTelling({ at, name }: Effect, { example, columns }: Sample): boolean {
   const column = columns.get(effectKey({ kind: 'shown', at, name }))
-  return name === FOUND || !isNewView(at, example) || column?.steps != null || column?.value !== undefined
+  const { cells, isNew } = example.views!.find(({ request }) => request === at)!
+  const fresh = cells
+    .filter((cell) => mentionedField(cell.column) !== undefined && !cell.from)
+    .map((cell) => cell.column)
+  const isTally = name.endsWith('[]') || mentionedField(name) !== undefined
+  if (!isNew) return !isTally || fresh.length === 0 || fresh.includes(name)
+  return name === FOUND || column?.steps != null || column?.value !== undefined
 }
 
 export const expires = ({ at, name }: Effect, { changes }: Try): boolean =>

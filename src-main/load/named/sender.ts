@@ -56,7 +56,7 @@ export interface HeldView {
 }
 
 /** `json` is undefined if the body is none. */
-export type ViewAnswer = { answer: SeenAnswer } & Pick<HttpAnswer, 'text' | 'json'>
+export type ViewAnswer = { answer: SeenAnswer } & Pick<HttpAnswer, 'text' | 'json'> & { location?: string | undefined }
 
 interface SendOptions {
   /** the index of the field to change */
@@ -183,7 +183,7 @@ export class NamedSender {
     const body = last?.kind === 'answer' ? new HttpAnswer(last) : null
     const known = { ...(status !== undefined && { status }), ...(error && { error }) }
     const answer: SeenAnswer = { outcome, ...known, ...(body && { shape: shapeOf(body) }), tookMs }
-    return { answer, text: body?.text ?? '', json: body?.json, settled }
+    return { answer, text: body?.text ?? '', json: body?.json, location: body?.header('location'), settled }
   }
 
   /** Sends a request once, on a new connection. */

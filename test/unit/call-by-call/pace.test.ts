@@ -126,6 +126,12 @@ describe('a try', () => {
     expect(strayed.pace).toEqual(withWorker.pace)
   })
 
+  it('forgets the pause before a call that has turned out not to be usual', () => {
+    const work = [push, poll(209, {}), mail(215)]
+    const timer = call('worker->queue', 'EVAL delayed', 2_000)
+    expect(after(after(unknown, [...work, timer]), work).pace).toEqual(withWorker.pace)
+  })
+
   it('counts bytes on a link whose calls are unknown', () => {
     expect(quietFrom(direct, [push], { unreadMs: 100 })).toBe(100 + QUIET_MS)
   })

@@ -17,6 +17,7 @@ async function viewed(...answers: (object | string | number)[]) {
     const body = answers.length > 1 ? answers.shift()! : answers[0]!
     const status = typeof body === 'number' ? body : 200
     const answer = { outcome: status === 200 ? ('ok' as const) : ('fail' as const), status, tookMs: 1 }
+    if (typeof body === 'object' && 'location' in body) return { answer, text: '', json: undefined, ...body }
     return {
       answer,
       ...(typeof body === 'object' ? { text: JSON.stringify(body), json: body } : { text: `${body}`, json: undefined }),
@@ -37,6 +38,13 @@ describe('a reading request', () => {
 
   it('shows only the values that were sent if it is a page', async () => {
     expect(placesIn(await viewed('<p>token 1', `<p>token 2, ${TITLE}`))).toEqual(['(sent title)'])
+  })
+
+  it('shows where it redirects to', async () => {
+    expect(placesIn(await viewed({ location: '/old' }, { location: `/${TITLE}` }))).toEqual([
+      '(sent title)',
+      '(Location)',
+    ])
   })
 
   it('leaves out what also changes without a write', async () => {
